@@ -15,7 +15,7 @@ const ascii: NonNullable<Options['plugins']>[number] = {
 /** Scripts cannot import modules by themselves when their compiled code was kept. `main.js` does it for them. */
 const importByMain: typeof ascii = {
   name: 'import-by-main',
-  renderChunk: (code, { map }) => ({ code: code.replace(/\bimport\((?=")/g, 'importModule('), map: map ?? null }),
+  renderChunk: (code, { map }) => ({ code: code.replace(/\bimport\((?=\s*")/g, 'importModule('), map: map ?? null }),
 };
 
 /** Parts that only some servers need. They are files of their own, so that all others start without reading them. */
@@ -26,6 +26,24 @@ const onDemand: NonNullable<Options['esbuildPlugins']>[number] = {
       path,
       external: true,
     })),
+};
+
+/** Modules that many members never use. They are part of Node or of the script, so running them at their first use reads no file. */
+const atFirstUse: typeof onDemand = {
+  name: 'at-first-use',
+  setup({ onResolve, onLoad }) {
+    const namespace = 'at-first-use';
+    onResolve({ filter: /^(node:tls|ws)$/ }, ({ path, namespace: importer }) =>
+      importer === namespace ? undefined : { path, namespace },
+    );
+    // Imports read their names at each use, from an object with the same prototype.
+    onLoad({ filter: /./, namespace }, ({ path }) => ({
+      contents: `module.exports = Object.create(new Proxy({}, {
+        get: (_, name) => (name === '__esModule' ? undefined : require('${path}')[name]),
+      }));`,
+      resolveDir: '.',
+    }));
+  },
 };
 
 /** The packages of this repository are part of each build: users install one package, and loading few files takes less time than many. */
@@ -66,10 +84,16 @@ const builds: Options[] = [
       js: "(function (exports, require, module, importModule, moduleUrl) { 'use strict';",
     },
     plugins: [ascii, importByMain],
-    esbuildPlugins: [onDemand],
+    // Otherwise tsup resolves the modules of Node before `atFirstUse` sees them.
+    removeNodeProtocol: false,
+    esbuildPlugins: [onDemand, atFirstUse],
     footer: { js: `})\n/*! Contains ws.\n${readFileSync('node_modules/ws/LICENSE', 'utf8')}*/` },
     esbuildOptions(options, context) {
       bundle.esbuildOptions?.(options, context);
+      // The text stays in memory. Names are kept for stack traces, and lines are short because Node prints that of an uncaught error.
+      options.minifyWhitespace = true;
+      options.minifySyntax = true;
+      options.lineLimit = 160;
       options.define = {
         'import.meta.url': 'moduleUrl',
         // Native additions to `ws`, which are not installed.

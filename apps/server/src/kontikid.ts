@@ -1,7 +1,6 @@
 import { lookup } from 'node:dns/promises';
 import { existsSync, readFileSync, renameSync } from 'node:fs';
 import { auditCommand } from './audit/command.js';
-import { closeDebugger } from './close-debugger.js';
 import { KONTIKI_VERSION } from './cluster/version.js';
 import { checkBootstrap } from './config/bootstrap.js';
 import type { ServerOptions } from './config/options.js';
@@ -10,27 +9,38 @@ import { errorText } from './error-text.js';
 import { kontikictlCommand } from './observability/kontikictl-command.js';
 import { openLogger, type ServerLogger } from './observability/logger.js';
 import { welcomeText } from './observability/welcome.js';
+import { closeDebugger } from './runtime/close-debugger.js';
+import { processPorts } from './runtime/process-ports.js';
+import type { V8Flags } from './runtime/v8-flags.js';
+import { V8Mode } from './runtime/v8-mode.js';
 import { Server } from './server.js';
 import { endBySignal, stopSignals } from './stop-signals.js';
 import { MemberRemovedError } from './storage/member-removed-error.js';
+import { storedBytes } from './storage/stored-bytes.js';
 import { SystemdNotifier } from './systemd.js';
 
 /** Invalid command line, as in other Unix tools. */
 const EXIT_USAGE = 2;
 const EXIT_FAILED = 1;
+/** A larger database takes too long to open without compilers. */
+const MAX_SMALL_BYTES = 2 ** 20;
 
 /**
  * The command line program.
  *
- * @param onStarted - called once, when a member serves clients
+ * @param flags - `always` and `small` must be set
+ * @param saveCode - called once, when a member serves clients
  */
-export async function kontikid(onStarted: () => void): Promise<void> {
+export async function kontikid(flags: V8Flags, saveCode: () => void): Promise<void> {
+  const mode = new V8Mode(flags, processPorts);
   await closeDebugger();
   if (process.argv[2] === 'audit') {
+    mode.speedUp();
     process.exitCode = await auditCommand(process.argv.slice(3), (line) => process.stdout.write(`${line}\n`));
     return;
   }
   if (process.argv[2] === 'gateway' || process.argv[2] === 'grpc-proxy') {
+    mode.speedUp();
     const { proxyCommand } = await import('./proxy/main.js');
     return proxyCommand(process.argv.slice(2));
   }
@@ -87,8 +97,9 @@ export async function kontikid(onStarted: () => void): Promise<void> {
     return start(joining(parsed.options, error.initialCluster));
   };
 
+  if (storedBytes(dataDirectory) > MAX_SMALL_BYTES) mode.speedUp();
   await start(parsed.options);
-  onStarted();
+  mode.started(saveCode);
   for (const signal of stopSignals(process)) {
     process.once(signal, () => {
       systemd.stopping();

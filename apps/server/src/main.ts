@@ -1,8 +1,9 @@
 #!/usr/bin/env node
 import { fileURLToPath } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
-import { CachedProgram } from './cached-program.js';
-import { lowerPriorityOfV8Threads } from './thread-priority.js';
+import { CachedProgram } from './runtime/cached-program.js';
+import { lowerPriorityOfV8Threads } from './runtime/thread-priority.js';
+import { v8FlagsFor } from './runtime/v8-flags.js';
 
 /** The modules of Node that each member uses. */
 const NODE_MODULES = [
@@ -14,7 +15,6 @@ const NODE_MODULES = [
   'fs',
   'fs/promises',
   'http',
-  'https',
   'inspector',
   'module',
   'net',
@@ -25,9 +25,9 @@ const NODE_MODULES = [
   'stream',
   'stream/promises',
   'timers/promises',
-  'tls',
   'url',
   'util',
+  'v8',
   'worker_threads',
   'zlib',
 ];
@@ -41,18 +41,16 @@ lowerPriorityOfV8Threads();
 // Must be loaded before the flags below are set: V8 refuses the compiled code of these modules, which Node contains, once flags differ.
 for (const name of NODE_MODULES) process.getBuiltinModule(name);
 
-// Makes V8 collect type feedback from the first call on. Otherwise it optimizes request handling before it has seen a connection
-// close: the first client that disconnects from a busy member causes a deoptimization, which slows all others down.
-setFlagsFromString('--no-lazy-feedback-allocation');
-// Lets V8 optimize a function after about a sixteenth of the usual number of calls. Otherwise a member that receives one write after the
-// other runs unoptimized code for many seconds, which takes twice the time. Later versions of Node do not have this setting.
-if (process.versions.node.startsWith('20.')) setFlagsFromString('--interrupt-budget=4000');
-// Collects young garbage in the main thread alone. It is little work, and with the help of threads of lower priority it takes twice as long on
-// a busy machine: the main thread has to wait for the last of them.
-setFlagsFromString('--no-parallel-scavenge');
+const flags = v8FlagsFor({
+  major: Number.parseInt(process.versions.node, 10),
+  arch: process.arch,
+  hasMaglev: Boolean(Reflect.get(process.config.variables, 'v8_enable_maglev')),
+  options: [...process.execArgv, process.env['NODE_OPTIONS']].join(' '),
+});
+for (const flag of [...flags.always, ...flags.small]) setFlagsFromString(flag);
 
 const program = new CachedProgram<typeof import('./kontikid.js')>(
   fileURLToPath(new URL('kontikid.cjs', import.meta.url)),
   (name) => import(name),
 );
-await program.exports.kontikid(() => program.save());
+await program.exports.kontikid(flags, () => program.save());

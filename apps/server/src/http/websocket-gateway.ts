@@ -21,21 +21,24 @@ const LINE_END = 0x0a;
  * `new WebSocket(url, ['Bearer', token])`.
  */
 export class WebSocketGateway {
-  readonly #server: WebSocketServer;
+  readonly #maxMessageBytes: number;
+  /** Created for the first connection: most members never have one. */
+  #server: WebSocketServer | undefined;
 
   /** @param maxMessageBytes  a longer message closes the connection */
   constructor(maxMessageBytes: number) {
-    this.#server = new WebSocketServer({
-      noServer: true,
-      clientTracking: false,
-      maxPayload: maxMessageBytes,
-      handleProtocols: (names) => names.has('Bearer') && 'Bearer',
-    });
+    this.#maxMessageBytes = maxMessageBytes;
   }
 
   /** @param head  the bytes that followed the upgrade request */
   open(request: IncomingMessage, socket: Duplex, head: Buffer, handle: HandleRequest): void {
     request.socket.setKeepAlive(true, KEEPALIVE_MS);
+    this.#server ??= new WebSocketServer({
+      noServer: true,
+      clientTracking: false,
+      maxPayload: this.#maxMessageBytes,
+      handleProtocols: (names) => names.has('Bearer') && 'Bearer',
+    });
     this.#server.handleUpgrade(request, socket, head, (client) => {
       // An error is always followed by `close`.
       client.on('error', () => {});

@@ -1,4 +1,4 @@
-import { monitorEventLoopDelay } from 'node:perf_hooks';
+import { type IntervalHistogram, monitorEventLoopDelay } from 'node:perf_hooks';
 import type { MvccMetrics } from '@kontiki/mvcc';
 import type { WatchSendSeconds } from '@kontiki/rules';
 import { assert, type Counter, type Gauge, type Histogram } from '@kontiki/std';
@@ -175,8 +175,8 @@ export function createMetrics(
     family(name).value(label).set(1);
   };
 
-  const loop = monitorEventLoopDelay({ resolution: 10 });
-  loop.enable();
+  /** Sampled from the first scrape on: it wakes the process a hundred times a second, which is most of the CPU time of an idle member. */
+  let loop: IntervalHistogram | undefined;
   /** Names of the metrics that the system does not provide. They are not exposed. */
   const unavailable = new Set<string>();
   const readProcess = (): void => {
@@ -202,6 +202,10 @@ export function createMetrics(
     setIfKnown('nodejs_heap_size_total_bytes', memory.heapTotal);
     setIfKnown('nodejs_heap_size_used_bytes', memory.heapUsed);
     setIfKnown('nodejs_external_memory_bytes', memory.external);
+    if (loop === undefined) {
+      loop = monitorEventLoopDelay({ resolution: 10 });
+      loop.enable();
+    }
     setIfKnown('nodejs_eventloop_lag_p50_seconds', loop.percentile(50) / 1e9);
     setIfKnown('nodejs_eventloop_lag_p99_seconds', loop.percentile(99) / 1e9);
     setIfKnown('nodejs_eventloop_lag_max_seconds', loop.max / 1e9);
@@ -374,6 +378,6 @@ export function createMetrics(
     expose: () => expose(readFamilies()),
     exposeProtobuf: () => exposeProtobuf(readFamilies()),
     series: (name) => family(name).series(),
-    close: () => loop.disable(),
+    close: () => loop?.disable(),
   };
 }

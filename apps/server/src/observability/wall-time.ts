@@ -27,8 +27,16 @@ export class WallTime {
     const second = Math.floor(micros / 1e6);
     if (second !== this.#second) {
       this.#second = second;
-      this.#prefix = new Date(second * 1000).toISOString().slice(0, 20);
+      this.#prefix = prefixOf(new Date(second * 1000));
     }
     return `${this.#prefix}${String(micros - second * 1e6).padStart(6, '0')}Z`;
   }
+}
+
+/** `2026-11-24T23:31:01.` For `toISOString`, V8 would load the time zones: a megabyte. */
+function prefixOf(date: Date): string {
+  const two = (number: number): string => String(number).padStart(2, '0');
+  const day = [date.getUTCFullYear(), date.getUTCMonth() + 1, date.getUTCDate()];
+  const time = [date.getUTCHours(), date.getUTCMinutes(), date.getUTCSeconds()];
+  return `${day.map(two).join('-')}T${time.map(two).join(':')}.`;
 }

@@ -116,10 +116,11 @@ describe('to other users of the machine', () => {
 });
 
 describe('starting', () => {
-  it('loads all modules of Node that the program uses before it sets flags, which their compiled code would not fit', () => {
+  it('loads all modules of Node that every member uses before it sets flags, which their compiled code would not fit', () => {
     const main = findKontiki()!;
-    const required = readFileSync(join(main, '..', 'kontikid.cjs'), 'latin1').matchAll(/require\("([\w/]+)"\)/g);
-    const used = [...new Set([...required].map(([, name]) => name))].sort();
+    const script = readFileSync(join(main, '..', 'kontikid.cjs'), 'latin1').replaceAll(/\\?\n/g, '');
+    const required = [...script.matchAll(/require\("(?:node:)?([\w/]+)"\)/g)].map(([, name]) => name);
+    const used = [...new Set(required)].filter((name) => name !== 'tls' && name !== 'https').sort();
     const [, list = ''] = /NODE_MODULES = \[([^\]]+)\]/.exec(readFileSync(main, 'latin1')) ?? [];
     expect(used.length).toBeGreaterThan(10);
     expect(list.match(/[\w/]+/g)).toEqual(used);

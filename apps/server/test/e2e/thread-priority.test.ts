@@ -4,7 +4,7 @@ import { getPriority, platform } from 'node:os';
 import { promisify } from 'node:util';
 import { expect, it } from 'vitest';
 import { ServerProcess } from '../../../../tools/harness/src/index.js';
-import { lowerPriorityOfV8Threads } from '../../src/thread-priority.js';
+import { lowerPriorityOfV8Threads } from '../../src/runtime/thread-priority.js';
 
 const OWN = getPriority();
 const LOWER = OWN + 10;

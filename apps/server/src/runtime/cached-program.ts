@@ -19,8 +19,8 @@ export class CachedProgram<Exports> {
   readonly exports: Exports;
   readonly #file: string;
   readonly #checksum: number;
-  readonly #script: Script;
-  readonly #hasCurrentCache: boolean;
+  /** Only while its code has to be saved: it holds on to code that has run once. */
+  #unsaved: Script | undefined;
 
   /**
    * Runs the program.
@@ -30,26 +30,29 @@ export class CachedProgram<Exports> {
    */
   constructor(file: string, importModule: (name: string) => Promise<unknown>) {
     this.#file = file;
+    const bytes = readFileSync(file);
+    this.#checksum = crc32(bytes);
     // V8 uses such a text in place. Any change to it would be a copy that stays in the heap.
-    const source = readFileSync(file, 'latin1');
-    this.#checksum = crc32(source);
+    const source = bytes.toString('latin1');
     const cachedData = this.#readCache();
-    this.#script = new Script(source, { filename: file, ...(cachedData && { cachedData }) });
+    const script = new Script(source, { filename: file, ...(cachedData && { cachedData }) });
     // V8 refuses the code of another version or of other flags.
-    this.#hasCurrentCache = cachedData !== undefined && this.#script.cachedDataRejected !== true;
+    if (cachedData === undefined || script.cachedDataRejected === true) this.#unsaved = script;
     const module = { exports: {} as Exports };
-    const run = this.#script.runInThisContext();
+    const run = script.runInThisContext();
     run(module.exports, createRequire(file), module, importModule, pathToFileURL(file).href);
     this.exports = module.exports;
   }
 
   /** Keeps what is compiled by now for the next start, if that had to compile it anew. */
   save(): void {
-    if (this.#hasCurrentCache) return;
+    const script = this.#unsaved;
+    if (script === undefined) return;
+    this.#unsaved = undefined;
     const temporary = `${this.#cacheFile}.${process.pid}`;
     try {
       if (!this.#isOwnedBy(process.geteuid?.())) return;
-      const code = this.#script.createCachedData();
+      const code = script.createCachedData();
       writeFileSync(temporary, Buffer.concat([code, this.#trailer(code)]), { flag: 'wx' });
       // For all users who can run the program.
       chmodSync(temporary, 0o644);
