@@ -244,6 +244,7 @@ function openRpc(
   const scheduler = new RangeScheduler({
     clock,
     nextIteration: (callback) => void setImmediate(callback),
+    isPacing: () => server.isPacing,
     isBusy: () => server.isBusy,
     keepsArrivalOrder: options.limits.keepsArrivalOrder === true,
   });
@@ -284,6 +285,7 @@ function openRpc(
     errorTrailers: limitTrailersOf(clientLimitsOf(options)),
     maxReceiveBytes: maxReceiveBytes(options),
     maxConcurrentStreams: options.limits.maxConcurrentStreams,
+    floodPauseMs: options.limits.floodPauseMs,
     keepsArrivalOrder: options.limits.keepsArrivalOrder === true,
     keepalive: options.limits.grpcKeepAlive,
     minPingIntervalMs: options.limits.grpcMinPingIntervalMs,
@@ -291,6 +293,7 @@ function openRpc(
     logger: logger.named('rpc'),
     nextIteration: (callback) => eventLoop.nextIteration(callback),
   });
+  metrics.service.floodPaced.readFrom(() => (server.isPacing ? 1 : 0));
   frontends.add((graceMs) => server.drain(graceMs));
   return {
     server,

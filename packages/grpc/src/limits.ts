@@ -42,6 +42,11 @@ export interface GrpcLimits {
    * `Infinity` serves all in the order of arrival.
    */
   readonly maxIterationMs: number;
+  /**
+   * Time between two rounds of turns while many clients flood the server beside quiet ones. The flood gets fewer responses, and the others get
+   * theirs sooner. At most 100; 0 for no pauses.
+   */
+  readonly floodPauseMs?: number;
   /** Queued output of one connection above which its further unary calls are deferred. */
   readonly busyQueuedBytes: number;
   /**
@@ -103,7 +108,8 @@ export const DEFAULT_LIMITS: GrpcLimits = Object.freeze({
   maxSettings: 100,
   maxPings: 500,
   maxIdleFrames: 100_000,
-  maxIterationMs: 0.5,
+  maxIterationMs: 1.5,
+  floodPauseMs: 0,
   busyQueuedBytes: 16 * 1024 * 1024,
   maxQueuedBytes: 256 * 1024 * 1024,
   maxQueuedBytesOfAll: 1024 * 1024 * 1024,
@@ -125,6 +131,8 @@ export const DEFAULT_LIMITS: GrpcLimits = Object.freeze({
   permitPingWithoutStream: false,
 });
 
+const MAX_FLOOD_PAUSE_MS = 100;
+
 /** @throws GrpcError GRPC_BAD_OPTION */
 export function limitsOf(given: Partial<GrpcLimits> = {}): GrpcLimits {
   const limits = withDefaults(DEFAULT_LIMITS, given);
@@ -135,6 +143,8 @@ export function limitsOf(given: Partial<GrpcLimits> = {}): GrpcLimits {
     if (!Number.isInteger(limits[name])) bad(name, 'is not an integer', limits[name]);
     if (limits[name] > LARGEST_WINDOW_BYTES) bad(name, `is more than ${LARGEST_WINDOW_BYTES}`, limits[name]);
   }
+  if ((limits.floodPauseMs ?? 0) > MAX_FLOOD_PAUSE_MS)
+    bad('floodPauseMs', `is more than ${MAX_FLOOD_PAUSE_MS}`, limits.floodPauseMs);
   if (limits.streamWindowBytes < 1024) bad('streamWindowBytes', 'is less than 1024', limits.streamWindowBytes);
   if (limits.connectionWindowBytes < DEFAULT_WINDOW_BYTES) {
     bad('connectionWindowBytes', `is less than ${DEFAULT_WINDOW_BYTES}`, limits.connectionWindowBytes);

@@ -1,3 +1,4 @@
+import { Heap } from '@kontiki/std';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { TurnScheduler, type WaitingConnection } from './turn-scheduler.js';
 
@@ -11,7 +12,8 @@ beforeEach(() => {
   due = [];
   nowMs = 0;
   turns = new TurnScheduler({
-    clock: { monotonic: () => nowMs },
+    clock: { monotonic: () => nowMs, after: () => expect.unreachable() },
+    floodPauseMs: 0,
     maxIterationMs: 2,
     nextIteration: (callback) => due.push(callback),
   });
@@ -69,12 +71,13 @@ describe('received data', () => {
     expect(turns.isBusy).toBe(false);
   });
 
-  it('is processed in shorter iterations while others wait', () => {
-    const noisy = Array.from({ length: 100 }, (_, i) => new TestConnection(`noisy ${i}`));
+  it('is processed in shorter iterations while it waits beside a quiet client', () => {
+    const noisy = Array.from({ length: 200 }, (_, i) => new TestConnection(`noisy ${i}`));
     for (const each of noisy) each.send();
     const first = served.splice(0).length;
     nextIteration();
-    served = [];
+    expect(served.splice(0)).toHaveLength(first);
+    turns.quietRequest(nowMs);
     nextIteration();
     expect(served.length).toBeGreaterThan(1);
     expect(served.length).toBeLessThan(first / 2);
@@ -112,5 +115,80 @@ describe('received data', () => {
       nextIteration();
       expect(served).toHaveLength(i);
     }
+  });
+});
+
+describe('a flood', () => {
+  /**
+   * Simulates clients whose requests take 0.1 ms. Each sends the next one `thinkMs` after its response.
+   * @returns the share of each second in which the server has worked
+   */
+  function simulate({
+    clients = 300,
+    quietEveryMs = 20,
+    quietAtOnce = 1,
+    floodPauseMs = 3,
+    seconds = 3,
+    thinkMs = (): number => 0,
+  }) {
+    const events = new Heap<() => void>();
+    const after = (delayMs: number, callback: () => void) => {
+      events.set(() => callback(), nowMs + delayMs);
+      return { cancel() {} };
+    };
+    const scheduler = new TurnScheduler({
+      clock: { monotonic: () => nowMs, after },
+      maxIterationMs: 5,
+      floodPauseMs,
+      nextIteration: (callback) => after(0.001, callback),
+    });
+    const worked: number[] = new Array(seconds + 1).fill(0);
+    for (let i = 0; i < clients; i++) {
+      const client = {
+        receiveNext() {
+          nowMs += 0.1;
+          worked[Math.floor(nowMs / 1000)]! += 0.1 / 1000;
+          scheduler.worked(client, 0.1, 0.1);
+          after(thinkMs(), () => scheduler.enqueue(client));
+        },
+      };
+      scheduler.enqueue(client);
+    }
+    const quiet = () => {
+      for (let i = 0; i < quietAtOnce; i++) scheduler.quietRequest(nowMs);
+      after(quietEveryMs, quiet);
+    };
+    quiet();
+    while (nowMs < seconds * 1000) {
+      const { key: callback, priority } = events.peek()!;
+      events.pop();
+      nowMs = Math.max(nowMs, priority);
+      callback();
+    }
+    return worked.slice(0, seconds);
+  }
+
+  it('gets a part of the time beside quiet clients, once it has lasted for a while', () => {
+    const [first, , last] = simulate({});
+    expect(first).toBeGreaterThan(0.5);
+    expect(last).toBeGreaterThan(0.1);
+    expect(last).toBeLessThan(0.3);
+  });
+
+  it.each([
+    ['without pauses', { floodPauseMs: 0 }],
+    ['of few clients', { clients: 50 }],
+    ['beside a health probe', { quietEveryMs: 500 }],
+    ['whose clients all seem idle after a stall', { quietEveryMs: 700, quietAtOnce: 300 }],
+    ['of quiet clients', { quietEveryMs: 1, quietAtOnce: 50 }],
+    ['whose clients wait for more than a second anyway', { clients: 15_000, seconds: 6 }],
+  ])('%s gets all of the time', (_, options) => {
+    expect(simulate(options).at(-1)).toBeGreaterThan(0.95);
+  });
+
+  it('ends if clients only wait because of the pauses', () => {
+    const worked = simulate({ seconds: 64, thinkMs: () => (nowMs < 2_000 ? 0 : 60) });
+    expect(worked[30]).toBeLessThan(0.3);
+    expect(worked.at(-1)).toBeGreaterThan(0.45);
   });
 });

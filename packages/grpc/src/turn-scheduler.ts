@@ -1,18 +1,21 @@
 import { type Clock, FairQueue } from '@kontiki/std';
+import { FloodDetector } from './flood-detector.js';
 
 /** Work of an event-loop iteration below which its end does not matter. Saves a callback for each request. */
 const UNTIMED_MS = 0.5;
-/** Share of `maxIterationMs` while data waits: the shorter the iterations, the sooner a client with little to do is served. */
-const BUSY_SHARE = 0.3;
+/** Share of `maxIterationMs` while data waits beside quiet clients: the shorter the iterations, the sooner a client with little to do is served. */
+const BUSY_SHARE = 0.1;
 /** But received data gets at least this part of an iteration, so that it does not pile up beside long work of another kind. */
 const MIN_PART = 0.07;
 /** Cost that a connection may cause in a row after it was idle. */
 const BURST = 0.2;
 
 export interface TurnSchedulerOptions {
-  readonly clock: Pick<Clock, 'monotonic'>;
-  /** Work of one event-loop iteration, after which connections have to wait: less while others wait. 0 serves one in each iteration. */
+  readonly clock: Pick<Clock, 'monotonic' | 'after'>;
+  /** Work of one event-loop iteration, after which connections have to wait: less beside quiet clients. 0 serves one in each iteration. */
   readonly maxIterationMs: number;
+  /** See `GrpcLimits`. */
+  readonly floodPauseMs: number;
   /** Calls back in the next event-loop iteration, after all sockets were read. */
   nextIteration(callback: () => void): void;
 }
@@ -23,15 +26,25 @@ export interface WaitingConnection {
   receiveNext(): void;
 }
 
+interface Turn {
+  readonly connection: WaitingConnection;
+  readonly sinceMs: number;
+}
+
 /**
  * Limits the work of one event-loop iteration, so that the sockets of all clients are read often. Connections whose data
  * arrives later take turns in the following iterations: the next one is that which has caused the least work, so a client
  * that sends little need not wait for those that send as much as they can. While there is time left and none waits, data
  * is processed at once.
+ *
+ * Order alone does not protect quiet clients from the garbage collection and the disk writes that a flood causes. So a flood
+ * can be paced: its turns have pauses between them.
  */
 export class TurnScheduler {
   readonly #options: TurnSchedulerOptions;
-  readonly #queue = new FairQueue<WaitingConnection, WaitingConnection>(BURST);
+  readonly #queue = new FairQueue<WaitingConnection, Turn>(BURST);
+  readonly #flood = new FloodDetector();
+  #isPacing = false;
   /** Work of this iteration, and its limit. */
   #usedMs = 0;
   #limitMs: number;
@@ -41,22 +54,25 @@ export class TurnScheduler {
   readonly #beginIteration = (): void => {
     this.#isArmed = false;
     this.#usedMs = 0;
-    // Before anything else is scheduled for the next iteration, so that this comes first again.
-    const isBusy = this.#queue.size > 0;
-    if (isBusy) this.#arm();
-    const { clock, maxIterationMs } = this.#options;
+    const { clock, maxIterationMs, floodPauseMs } = this.#options;
     const nowMs = clock.monotonic();
     const lastMs = nowMs - this.#beganMs;
     this.#beganMs = nowMs;
-    this.#limitMs = isBusy
-      ? Math.min(maxIterationMs, Math.max(BUSY_SHARE * maxIterationMs, MIN_PART * lastMs))
+    const isContended = this.isBusy && this.#flood.hasQuietClients(nowMs);
+    this.#isPacing = isContended && floodPauseMs > 0 && this.#flood.needsPacing(nowMs);
+    // Before anything else is scheduled for the next iteration, so that this comes first again.
+    if (this.isBusy) this.#arm();
+    this.#limitMs = isContended
+      ? Math.min(maxIterationMs, Math.max(BUSY_SHARE * maxIterationMs, this.#isPacing ? 0 : MIN_PART * lastMs))
       : maxIterationMs;
     do {
-      const next = this.#queue.take();
-      if (next === undefined) return;
-      next.receiveNext();
+      const turn = this.#queue.take();
+      if (turn === undefined) return;
+      this.#flood.turnTaken(nowMs, nowMs - turn.sinceMs, this.#queue.size);
+      turn.connection.receiveNext();
     } while (this.#isInTime);
   };
+  readonly #awaitIteration = (): void => this.#options.nextIteration(this.#beginIteration);
 
   constructor(options: TurnSchedulerOptions) {
     this.#options = options;
@@ -86,7 +102,7 @@ export class TurnScheduler {
    * little work, and in its next turn it would wait for the rest of this event-loop iteration.
    */
   get isFreeForIdle(): boolean {
-    return this.#usedMs < 8 * this.#limitMs;
+    return this.#usedMs < 2 * this.#options.maxIterationMs;
   }
 
   /** Whether a connection would have the next turn, because it has caused much less work than others. */
@@ -94,9 +110,19 @@ export class TurnScheduler {
     return this.#queue.isFarBehind(connection);
   }
 
+  /** Whether turns have pauses between them. */
+  get isPacing(): boolean {
+    return this.#isPacing;
+  }
+
+  /** Must be called for requests of clients that were idle. */
+  quietRequest(nowMs: number): void {
+    this.#flood.quietRequest(nowMs);
+  }
+
   /** Must be called once for every chunk that waits. */
   enqueue(connection: WaitingConnection): void {
-    this.#queue.add(connection, connection);
+    this.#queue.add(connection, { connection, sinceMs: this.#options.clock.monotonic() });
     this.#arm();
   }
 
@@ -119,6 +145,7 @@ export class TurnScheduler {
   #arm(): void {
     if (this.#isArmed) return;
     this.#isArmed = true;
-    this.#options.nextIteration(this.#beginIteration);
+    if (this.#isPacing) this.#options.clock.after(this.#options.floodPauseMs, this.#awaitIteration);
+    else this.#awaitIteration();
   }
 }

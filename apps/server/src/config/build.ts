@@ -107,6 +107,7 @@ export function buildOptions(flags: FlagValues): ServerOptions {
       maxRequestBytes: flags['max-request-bytes'],
       maxConcurrentStreams: flags['max-concurrent-streams'],
       keepsArrivalOrder: flags['request-order'] === 'arrival',
+      floodPauseMs: flags['flood-pause'],
       grpcKeepAlive: intervalMs > 0 && timeoutMs > 0 ? { intervalMs, timeoutMs } : undefined,
       grpcMinPingIntervalMs: flags['grpc-keepalive-min-time'],
       requestTimeoutMs: 5000 + 2 * electionMs,

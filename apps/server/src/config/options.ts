@@ -237,6 +237,8 @@ export interface LimitOptions {
   readonly maxConcurrentStreams: number;
   /** Whether requests are served in the order of their arrival. Default: connections take turns. */
   readonly keepsArrivalOrder?: boolean;
+  /** Time between the turns of clients that flood the member beside quiet ones. Default: 0. */
+  readonly floodPauseMs?: number;
   /** Idle time before a client is pinged, and the timeout of the response; `undefined` disables pings. */
   readonly grpcKeepAlive: { readonly intervalMs: number; readonly timeoutMs: number } | undefined;
   /** Connections of clients that ping more often are closed. */

@@ -125,10 +125,11 @@ describe('ports that other processes share', () => {
   });
 });
 
-describe('tracing and discovery', () => {
+describe('tracing, discovery and floods', () => {
   it.each([
     [['--enable-distributed-tracing', '--distributed-tracing-address=http://a:1'], '"http://a:1" must be host:port'],
     [['--discovery-srv=a.example', '--initial-cluster=a=http://a:1'], 'multiple discovery or bootstrap flags are set.'],
+    [['--flood-pause=1s'], '--flood-pause must be from 0 to 100ms'],
     [['--discovery-token=t'], 'both --discovery-token and --discovery-endpoints must be set'],
     [['--discovery-srv=a', '--discovery-fallback=proxy'], 'v2 proxy is deprecated, and --discovery-fallback can'],
     [['--discovery-token=t', '--discovery-endpoints=nowhere'], 'expected host:port or a URL instead of nowhere'],

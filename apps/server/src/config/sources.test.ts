@@ -36,6 +36,7 @@ const valid: Record<Exclude<FlagName, 'config-file' | 'version' | 'help'>, fc.Ar
     'listen-client-urls': urls,
     'listen-client-http-urls': elsewhere,
     'request-order': fc.constantFrom('fair', 'arrival'),
+    'flood-pause': fc.constantFrom('0s', '2ms', '100ms'),
     'max-snapshots': int(0),
     'max-wals': int(0),
     'quota-backend-bytes': int(-5),

@@ -14,6 +14,7 @@ import { bindProblem, isSameAddress } from './urls.js';
 export const JOURNAL = 'systemd/journal';
 const HOUR_MS = 3_600_000;
 const MAX_ELECTION_MS = 50_000;
+const MAX_FLOOD_PAUSE_MS = 100;
 
 /** Checks flags against each other. @returns the first problem, with etcd's text if it has one */
 export function validate({ values }: Merged): string | undefined {
@@ -22,6 +23,7 @@ export function validate({ values }: Merged): string | undefined {
     timeProblem(values) ??
     problemOf(discoveryOptions(values)) ??
     tracingProblem(values) ??
+    floodPauseProblem(values) ??
     problemOf(tlsVersions(values)) ??
     problemOf(tlsSides(values)) ??
     problemOf(authToken(values['auth-token'])) ??
@@ -46,6 +48,12 @@ function tracingProblem(values: FlagValues): string | undefined {
   return !values['enable-distributed-tracing'] || /^(\[[\da-f:.]+\]|[^\s:/]+):\d+$/i.test(address)
     ? undefined
     : `--distributed-tracing-address "${address}" must be host:port`;
+}
+
+function floodPauseProblem({ 'flood-pause': pauseMs }: FlagValues): string | undefined {
+  return pauseMs >= 0 && pauseMs <= MAX_FLOOD_PAUSE_MS
+    ? undefined
+    : `--flood-pause must be from 0 to ${MAX_FLOOD_PAUSE_MS}ms`;
 }
 
 function urlProblem(values: FlagValues): string | undefined {

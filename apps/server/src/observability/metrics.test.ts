@@ -67,7 +67,7 @@ process_virtual_memory_max_bytes promhttp_metric_handler_requests_in_flight prom
 describe('metrics', () => {
   it('contain the names of a new member, sorted', async () => {
     const names = (await lines(create(), /^# TYPE/)).map((line) => line.split(' ')[2]!);
-    expect(names.filter((name) => !name.startsWith('nodejs_'))).toEqual(AT_START);
+    expect(names.filter((name) => !/^(nodejs|kontiki)_/.test(name))).toEqual(AT_START);
     expect(names).toEqual([...names].sort());
   });
 

@@ -8,7 +8,7 @@ export function metricsReference(): string {
     '',
     '<!-- Generated from apps/server/src/observability/metric-table.ts: change the table there, then run `vitest -u`. -->',
     '',
-    'Served as Prometheus text or protobuf at `/metrics` on every client address that serves HTTP and on `--listen-metrics-urls`. Names, types, labels and buckets are those of etcd 3.7, so its dashboards and alerts work.',
+    'Served as Prometheus text or protobuf at `/metrics` on every client address that serves HTTP and on `--listen-metrics-urls`. Names, types, labels and buckets are those of etcd 3.7, so its dashboards and alerts work; only those that begin with `kontiki_` are additions.',
     '',
     'A metric without labels starts at 0; one with labels appears with its first use. The `grpc_server_` counters appear at 0 for every method that is served. As in etcd, some gauges have names that end in `_total`.',
     '',

@@ -5,17 +5,28 @@ let started: string[];
 let nowMs: number;
 let due: (() => void)[];
 let isBusy: boolean;
+let isPacing: boolean;
+let timers: { delayMs: number; callback: () => void }[];
 
 beforeEach(() => {
   started = [];
   nowMs = 0;
   due = [];
   isBusy = false;
+  isPacing = false;
+  timers = [];
 });
 
 function create(keepsArrivalOrder = false): RangeScheduler {
   return new RangeScheduler({
-    clock: { monotonic: () => nowMs },
+    clock: {
+      monotonic: () => nowMs,
+      after(delayMs, callback) {
+        timers.push({ delayMs, callback });
+        return { cancel() {} };
+      },
+    },
+    isPacing: () => isPacing,
     nextIteration: (callback) => due.push(callback),
     isBusy: () => isBusy,
     keepsArrivalOrder,
@@ -123,4 +134,23 @@ it('continues after a read that failed, and after one that neither ends nor paus
   expect(started).toEqual([]);
   await nextIteration();
   expect(started).toEqual(['c']);
+});
+
+it('sleeps between the reads of a paced flood, which only a few reads of other clients overtake', async () => {
+  const scheduler = create();
+  isBusy = isPacing = true;
+  for (let i = 0; i < 5; i++) void read(scheduler, 'noisy', [1]);
+  await settled();
+  await nextIteration();
+  expect([started.splice(0), due]).toEqual([['noisy'], []]);
+  for (const client of ['noisy', 'a', 'b', 'c']) {
+    void read(scheduler, client, [1]);
+    await settled();
+  }
+  expect(started.splice(0)).toEqual(['a', 'b']);
+  expect(timers.map(({ delayMs }) => delayMs)).toEqual([15]);
+  nowMs += 13;
+  timers[0]!.callback();
+  await settled();
+  expect(started).toHaveLength(1);
 });

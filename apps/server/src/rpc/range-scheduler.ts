@@ -6,6 +6,8 @@ const TIME_SLICE_MS = 2;
 const BUSY_TIME_SLICE_MS = 0.2;
 /** While other requests wait, they have this many times as much time as range reads. */
 const BUSY_REST = 3;
+/** The same while a flood is paced. */
+const PACED_REST = 15;
 /** The time to write a response to the socket, which happens after the read. */
 const MS_PER_BYTE = 3e-7;
 
@@ -13,11 +15,13 @@ const MS_PER_BYTE = 3e-7;
 export type Pause = () => Promise<void>;
 
 export interface RangeSchedulerOptions {
-  readonly clock: Pick<Clock, 'monotonic'>;
+  readonly clock: Pick<Clock, 'monotonic' | 'after'>;
   /** Calls back in the next event-loop iteration, after all sockets were read. */
   nextIteration(callback: () => void): void;
   /** Whether other requests wait. Reads then have a small share of the time. Default: no. */
   isBusy?(): boolean;
+  /** Whether the main thread should have idle time. Reads then have a smaller share. Default: no. */
+  isPacing?(): boolean;
   /** Whether reads of all clients are started in the order of their arrival. */
   readonly keepsArrivalOrder?: boolean;
 }
@@ -32,6 +36,8 @@ export class RangeScheduler {
   readonly #waiting = new FairQueue<unknown, () => void>(TIME_SLICE_MS);
   /** Time used in this event-loop iteration. */
   #usedMs = 0;
+  /** Time of the reads that did not wait for the end of the current rest. */
+  #overtakenMs = 0;
   /** A read was started that has not used its time slice. */
   #isReading = false;
   /** `#beginIteration` will be called. */
@@ -43,10 +49,15 @@ export class RangeScheduler {
   readonly #beginIteration = (): void => {
     this.#isArmed = false;
     const nowMs = this.#options.clock.monotonic();
-    if (this.#usedMs > 0) this.#restsUntilMs = nowMs + BUSY_REST * this.#usedMs;
+    const isPacing = this.#options.isPacing?.() === true;
+    if (this.#usedMs > 0) {
+      const pacedMs = isPacing ? PACED_REST * Math.min(this.#usedMs, TIME_SLICE_MS) : 0;
+      this.#restsUntilMs = nowMs + Math.max(pacedMs, BUSY_REST * this.#usedMs);
+    }
     this.#usedMs = 0;
     this.#isSkipping = nowMs < this.#restsUntilMs && this.#options.isBusy?.() === true;
-    if (this.#isSkipping) return this.#arm();
+    if (this.#isSkipping) return this.#arm(isPacing ? this.#restsUntilMs - nowMs : 0);
+    this.#overtakenMs = 0;
     this.#isReading = false;
     if (this.#waiting.size > 0) this.#arm();
     this.#startNext();
@@ -65,7 +76,7 @@ export class RangeScheduler {
   async run<T>(client: unknown, read: (pause: Pause) => Promise<T>): Promise<T> {
     const { clock } = this.#options;
     const key = this.#keyOf(client);
-    await this.#turn(key);
+    if (!this.#overtake(key)) await this.#turn(key);
     let startedMs = clock.monotonic();
     const stop = (): void => {
       this.#worked(key, clock.monotonic() - startedMs);
@@ -88,6 +99,14 @@ export class RangeScheduler {
     this.#worked(this.#keyOf(client), bytes * MS_PER_BYTE);
   }
 
+  /** A client that reads much less than others need not wait for the rest that their reads have caused. @returns whether it reads now */
+  #overtake(key: unknown): boolean {
+    const waiting = this.#waiting;
+    if (!this.#isSkipping || this.#isReading || this.#overtakenMs >= TIME_SLICE_MS) return false;
+    this.#isReading = waiting.size > 0 && waiting.isFarBehind(key);
+    return this.#isReading;
+  }
+
   #turn(key: unknown): Promise<void> {
     this.#arm();
     return new Promise((resolve) => {
@@ -97,7 +116,8 @@ export class RangeScheduler {
   }
 
   #worked(key: unknown, tookMs: number): void {
-    this.#usedMs += tookMs;
+    if (this.#isSkipping) this.#overtakenMs += tookMs;
+    else this.#usedMs += tookMs;
     // More than a time slice was an interruption, such as garbage collection, which is not the fault of this client.
     this.#waiting.charge(key, Math.min(tookMs, TIME_SLICE_MS));
   }
@@ -116,9 +136,10 @@ export class RangeScheduler {
     start();
   }
 
-  #arm(): void {
+  #arm(delayMs = 0): void {
     if (this.#isArmed) return;
     this.#isArmed = true;
-    this.#options.nextIteration(this.#beginIteration);
+    if (delayMs > 0) this.#options.clock.after(delayMs, this.#beginIteration);
+    else this.#options.nextIteration(this.#beginIteration);
   }
 }

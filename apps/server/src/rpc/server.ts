@@ -21,6 +21,8 @@ export interface RpcServerOptions extends UnaryOptions, StreamingOptions {
   readonly maxConcurrentStreams: number;
   /** Whether requests are served in the order of their arrival. Default: connections take turns. */
   readonly keepsArrivalOrder?: boolean;
+  /** See `GrpcLimits`. */
+  readonly floodPauseMs?: number | undefined;
   /** Idle time after which a client is pinged, and timeout of its response; `undefined` disables pings. */
   readonly keepalive: { readonly intervalMs: number; readonly timeoutMs: number } | undefined;
   /** Connections of clients that ping more often are closed. */
@@ -40,6 +42,8 @@ export interface RpcServer {
   readonly openCalls: number;
   /** Whether received data waits, because more arrives than can be processed. */
   readonly isBusy: boolean;
+  /** Whether a flood is slowed down in favour of quiet clients. */
+  readonly isPacing: boolean;
   /** Serves an HTTP/2 connection. Bytes that were read from it must have been put back. */
   accept(socket: Socket, options?: AcceptOptions): void;
   /** Accepts no new calls, and aborts those that have not ended after `graceMs`. */
@@ -79,6 +83,7 @@ export function createRpcServer(options: RpcServerOptions): RpcServer {
       maxConcurrentStreams: Math.min(options.maxConcurrentStreams, MAX_STREAMS),
       keepaliveIntervalMs: keepalive?.intervalMs ?? Number.POSITIVE_INFINITY,
       ...(keepalive !== undefined && { keepaliveTimeoutMs: keepalive.timeoutMs }),
+      floodPauseMs: options.floodPauseMs ?? 0,
       minPingIntervalMs: options.minPingIntervalMs,
       ...(options.keepsArrivalOrder === true && { maxIterationMs: Number.POSITIVE_INFINITY }),
     },
@@ -88,6 +93,9 @@ export function createRpcServer(options: RpcServerOptions): RpcServer {
     methods,
     get openCalls() {
       return server.openUnaryCalls;
+    },
+    get isPacing() {
+      return server.isPacing;
     },
     get isBusy() {
       return server.isBusy;

@@ -1,6 +1,7 @@
 import { RangeScheduler } from '../rpc/range-scheduler.js';
+import { ManualClock } from './manual-clock.js';
 
 /** A scheduler for reads that take no time: each starts immediately. */
 export function immediateScheduler(): RangeScheduler {
-  return new RangeScheduler({ clock: { monotonic: () => 0 }, nextIteration() {} });
+  return new RangeScheduler({ clock: new ManualClock(), nextIteration() {} });
 }

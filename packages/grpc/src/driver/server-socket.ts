@@ -121,7 +121,11 @@ export class ServerSocket implements WaitingConnection {
   #mayProcess(chunk: Buffer): boolean {
     const { clock, turns } = this.#host;
     if (turns.isFree) return true;
-    if (turns.isFreeForIdle && clock.monotonic() - this.#lastActiveMs >= IDLE_MS) return true;
+    const nowMs = clock.monotonic();
+    if (nowMs - this.#lastActiveMs >= IDLE_MS) {
+      turns.quietRequest(nowMs);
+      if (turns.isFreeForIdle) return true;
+    }
     return turns.isFreeForUrgent && (turns.isNext(this) || this.connection.isUrgent(chunk));
   }
 

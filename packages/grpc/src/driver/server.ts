@@ -94,6 +94,7 @@ export class GrpcServer {
       turns: new TurnScheduler({
         clock: options.clock,
         maxIterationMs: limits.maxIterationMs,
+        floodPauseMs: limits.floodPauseMs ?? 0,
         nextIteration: options.nextIteration ?? ((callback) => void setImmediate(callback)),
       }),
       scheduleFlush: (socket) => this.#scheduleFlush(socket),
@@ -119,6 +120,11 @@ export class GrpcServer {
   /** Whether received data waits, because more arrives than can be processed. */
   get isBusy(): boolean {
     return this.#host.turns.isBusy;
+  }
+
+  /** Whether a flood is slowed down in favour of quiet clients: see `floodPauseMs`. */
+  get isPacing(): boolean {
+    return this.#host.turns.isPacing;
   }
 
   /** Takes over an accepted socket. The server closes it. */

@@ -22,6 +22,7 @@ export interface MemberFlags {
   readonly 'max-request-bytes': number;
   readonly 'max-concurrent-streams': number;
   readonly 'request-order': 'fair' | 'arrival';
+  readonly 'flood-pause': number;
   readonly 'grpc-keepalive-min-time': number;
   readonly 'grpc-keepalive-interval': number;
   readonly 'grpc-keepalive-timeout': number;
@@ -132,6 +133,13 @@ export const memberFlags: FlagTable<MemberFlags> = {
     'fair',
     'Kontiki',
     'Order of requests when more arrive than can be served: fair lets connections take turns, those first that have caused the least work; arrival is the order of etcd',
+  ),
+  'flood-pause': flag(
+    'Member',
+    type.duration,
+    '3ms',
+    'Kontiki',
+    'Pause between the turns of clients while dozens of them flood the member beside quiet ones, at most 100ms: the flood gets fewer responses, and the quiet ones get theirs sooner; 0 for none',
   ),
   'grpc-keepalive-min-time': flag(
     'Member',
