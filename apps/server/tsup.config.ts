@@ -1,6 +1,8 @@
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { createRequire } from 'node:module';
+import { join, resolve } from 'node:path';
 import type { Options } from 'tsup';
+import type { Block, Node } from 'typescript';
 import { preset } from '../../tsup.preset.ts';
 
 /**
@@ -18,6 +20,27 @@ const importByMain: typeof ascii = {
   renderChunk: (code, { map }) => ({ code: code.replace(/\bimport\((?=\s*")/g, 'importModule('), map: map ?? null }),
 };
 
+/**
+ * Declares the constants and classes of all modules with `let`. esbuild writes `var`, whose values V8 loads and checks at each use. It compiles them
+ * into the code if it sees that a `let` is never assigned. No position in the text changes.
+ */
+const constantBindings: typeof ascii = {
+  name: 'constant-bindings',
+  renderChunk(code, { map }) {
+    // `npm start` installs it only there.
+    const ts: typeof import('typescript') = createRequire(resolve('../../tools/build/package.json'))('typescript');
+    const script = ts.createSourceFile('script.js', code, ts.ScriptTarget.Latest);
+    const outermostBlock = (node: Node): Block | undefined =>
+      ts.isBlock(node) ? node : node.forEachChild(outermostBlock);
+    const text = Buffer.from(code, 'latin1');
+    for (const statement of outermostBlock(script)!.statements) {
+      const at = statement.getStart(script);
+      if (ts.isVariableStatement(statement) && code.startsWith('var', at)) text.write('let', at);
+    }
+    return { code: text.toString('latin1'), map: map ?? null };
+  },
+};
+
 /** Parts that only some servers need. They are files of their own, so that all others start without reading them. */
 const onDemand: NonNullable<Options['esbuildPlugins']>[number] = {
   name: 'on-demand',
@@ -33,7 +56,7 @@ const atFirstUse: typeof onDemand = {
   name: 'at-first-use',
   setup({ onResolve, onLoad }) {
     const namespace = 'at-first-use';
-    onResolve({ filter: /^(node:tls|ws)$/ }, ({ path, namespace: importer }) =>
+    onResolve({ filter: /^(node:(dns\/promises|tls)|ws)$/ }, ({ path, namespace: importer }) =>
       importer === namespace ? undefined : { path, namespace },
     );
     // Imports read their names at each use, from an object with the same prototype.
@@ -81,9 +104,10 @@ const builds: Options[] = [
     splitting: false,
     noExternal: [/^@kontiki\//, 'ws'],
     banner: {
-      js: "(function (exports, require, module, importModule, moduleUrl) { 'use strict';",
+      // These globals are getters, which each request would call several times.
+      js: "(function (exports, require, module, importModule, moduleUrl) { 'use strict'; const { Buffer, performance, process } = globalThis;",
     },
-    plugins: [ascii, importByMain],
+    plugins: [ascii, importByMain, constantBindings],
     // Otherwise tsup resolves the modules of Node before `atFirstUse` sees them.
     removeNodeProtocol: false,
     esbuildPlugins: [onDemand, atFirstUse],
@@ -120,8 +144,13 @@ const builds: Options[] = [
     format: ['cjs'],
     splitting: false,
     sourcemap: false,
+    // In a function, so that its declarations do not collide with globals such as `crypto`.
+    banner: { js: "(() => { 'use strict';" },
+    footer: { js: '})();' },
+    plugins: [ascii, constantBindings],
     esbuildOptions(options, context) {
       bundle.esbuildOptions?.(options, context);
+      options.minifyWhitespace = true;
       options.logOverride = { 'ignored-bare-import': 'silent' };
     },
   },

@@ -41,6 +41,7 @@ export async function kontikid(flags: V8Flags, saveCode: () => void): Promise<vo
   }
   if (process.argv[2] === 'gateway' || process.argv[2] === 'grpc-proxy') {
     mode.speedUp();
+    mode.started();
     const { proxyCommand } = await import('./proxy/main.js');
     return proxyCommand(process.argv.slice(2));
   }

@@ -10,7 +10,6 @@ const NODE_MODULES = [
   'buffer',
   'child_process',
   'crypto',
-  'dns/promises',
   'events',
   'fs',
   'fs/promises',

@@ -1,6 +1,6 @@
 import { Session } from 'node:inspector';
 import { setImmediate as nextIteration } from 'node:timers/promises';
-import { setFlagsFromString } from 'node:v8';
+import { getHeapSpaceStatistics, setFlagsFromString } from 'node:v8';
 import { systemClock } from '@kontiki/std/node';
 import type { V8ModePorts } from './v8-mode.js';
 
@@ -8,6 +8,11 @@ import type { V8ModePorts } from './v8-mode.js';
 export const processPorts: V8ModePorts = {
   clock: systemClock,
   setFlag: setFlagsFromString,
+  heapBytes: (): number =>
+    getHeapSpaceStatistics().reduce(
+      (sum, space) => sum + (space.space_name.startsWith('new') ? 0 : space.space_used_size),
+      0,
+    ),
   cpuMs(): number {
     const { user, system } = process.cpuUsage();
     return (user + system) / 1000;

@@ -3,14 +3,16 @@ import { ManualClock } from '../testing/manual-clock.js';
 import { v8FlagsFor } from './v8-flags.js';
 import { V8Mode } from './v8-mode.js';
 
-function open(flags = { always: [], small: ['small'], fast: ['fast'] }) {
+function open(flags = { always: [], serving: [], small: ['small'], fast: ['fast'] }) {
   const clock = new ManualClock();
   const events: string[] = [];
+  const heap = { bytes: 0, flags: [] as string[] };
   let cpuMs = 0;
   const mode = new V8Mode(flags, {
     clock,
     cpuMs: () => cpuMs,
-    setFlag: (flag) => void events.push(flag),
+    setFlag: (flag) => void (flag.startsWith('--heap') ? heap.flags : events).push(flag),
+    heapBytes: () => heap.bytes,
     async releaseMemory() {
       cpuMs += 200;
       events.push('released');
@@ -22,7 +24,7 @@ function open(flags = { always: [], small: ['small'], fast: ['fast'] }) {
       await clock.advance(100);
     }
   };
-  return { mode, clock, events, work, started: () => mode.started(() => void events.push('saved')) };
+  return { mode, heap, events, work, started: () => mode.started(() => void events.push('saved')) };
 }
 
 it('stays small through a usual start, the release of its memory and a long time with little work', async () => {
@@ -37,12 +39,11 @@ it.each([
   ['a burst, however long it was idle', 100, 1],
   ['moderate work that lasts', 2_000, 0.1],
 ])('speeds up once for %s', async (_, ms, share) => {
-  const { clock, events, work, started } = open();
+  const { events, work, started } = open();
   started();
   await work(30_000, 0);
   await work(ms, share);
   expect(events).toEqual(['saved', 'released', 'fast']);
-  expect(clock.pending).toBe(0);
 });
 
 it('does not stop a member that is busy at once to release memory', async () => {
@@ -58,6 +59,17 @@ it('speeds up a long start, and saves its code with the flags of the next one', 
   started();
   await work(3_000, 0);
   expect(events).toEqual(['fast', 'small', 'saved', 'fast']);
+});
+
+it('lets a small heap grow by a larger share than a large one', async () => {
+  const { mode, heap, work } = open();
+  mode.speedUp();
+  mode.started();
+  for (const mebibytes of [10, 64, 2_000]) {
+    heap.bytes = mebibytes * 2 ** 20;
+    await work(500, 1);
+  }
+  expect(heap.flags).toEqual([200, 100, 50].map((percent) => `--heap-growing-percent=${percent}`));
 });
 
 it.each([{ options: '--jitless' }, { options: '--no-opt' }, { options: '--no_sparkplug' }, { arch: 's390x' }])(

@@ -1,4 +1,5 @@
 import type { Clock, Timer } from '@kontiki/std';
+import { heapGrowthPercent } from './heap-growth.js';
 import { detectLoad, type LoadDetectorOptions } from './load-detector.js';
 import type { V8Flags } from './v8-flags.js';
 
@@ -7,9 +8,12 @@ const START_BURST_MS = 1_000;
 const BURST_MS = 60;
 /** Releasing memory takes tens of milliseconds. The first clients should not wait for that, and a busy member does without. */
 const RELEASE_AFTER_MS = 1_000;
+const HEAP_CHECK_MS = 500;
 
 export interface V8ModePorts extends Omit<LoadDetectorOptions, 'burstMs'> {
   readonly clock: Clock;
+  /** The size of the objects in the old generation. */
+  heapBytes(): number;
   setFlag(flag: string): void;
   /** Must collect all garbage, and return the free memory to the system. */
   releaseMemory(): Promise<void>;
@@ -26,6 +30,7 @@ export class V8Mode {
   readonly #ports: V8ModePorts;
   #detector: Timer | undefined;
   #isFast: boolean;
+  #isServing = false;
 
   /** @param flags  `always` and `small` must be set */
   constructor(flags: V8Flags, ports: V8ModePorts) {
@@ -40,23 +45,32 @@ export class V8Mode {
     this.#isFast = true;
     this.#detector?.cancel();
     this.#set(this.#flags.fast);
+    if (this.#isServing) this.#limitHeapGrowth();
   }
 
   /**
    * Must be called when the start is complete. Releases what only the start needed.
    * @param saveCode  runs with the flags of a start, because V8 refuses compiled code that was saved with others
    */
-  started(saveCode: () => void): void {
-    if (this.#isFast) {
-      this.#set(this.#flags.small);
-      saveCode();
-      this.#set(this.#flags.fast);
-      return;
-    }
+  started(saveCode: () => void = () => {}): void {
+    const { small, fast, serving } = this.#flags;
     this.#detector?.cancel();
+    this.#isServing = true;
+    if (this.#isFast) this.#set(small);
     saveCode();
-    this.#awaitLoad(BURST_MS);
-    this.#ports.clock.after(RELEASE_AFTER_MS, () => void this.#releaseMemory());
+    this.#set(serving);
+    if (!this.#isFast) {
+      this.#awaitLoad(BURST_MS);
+      this.#ports.clock.after(RELEASE_AFTER_MS, () => void this.#releaseMemory());
+    } else if (fast.length > 0) {
+      this.#set(fast);
+      this.#limitHeapGrowth();
+    }
+  }
+
+  #limitHeapGrowth(): void {
+    const { clock, setFlag, heapBytes } = this.#ports;
+    clock.every(HEAP_CHECK_MS, () => setFlag(`--heap-growing-percent=${heapGrowthPercent(heapBytes())}`));
   }
 
   async #releaseMemory(): Promise<void> {

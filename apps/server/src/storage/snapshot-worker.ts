@@ -35,10 +35,8 @@ export class SnapshotWorker {
 
   /** @param program  source text that calls {@link runSnapshotWorker} in its thread; it must load no other file */
   constructor(program: string) {
-    // In a function, so that its declarations do not collide with globals such as `crypto`.
-    const script = `(() => {${program}\n})()`;
     // The options of this process may be those for running the sources.
-    this.#thread = new Worker(script, { eval: true, name: 'snapshot', workerData: this.#memory, execArgv: [] });
+    this.#thread = new Worker(program, { eval: true, name: 'snapshot', workerData: this.#memory, execArgv: [] });
     this.#thread.unref();
     this.#messages = on(this.#thread, 'message', { close: ['exit'] }) as AsyncIterator<readonly [FromThread]>;
   }
@@ -68,7 +66,7 @@ export class SnapshotWorker {
   async *#chunks(end: (sha256: Uint8Array) => void): AsyncGenerator<Uint8Array> {
     let message = await this.#next();
     for (let slot = 0; message.kind === 'chunk'; slot = (slot + 1) % SLOTS) {
-      this.#chunk.set(new Uint8Array(this.#memory, slot * SLOT_BYTES, message.bytes));
+      copy(new Uint8Array(this.#memory, slot * SLOT_BYTES, message.bytes), this.#chunk);
       this.#send({ kind: 'free' });
       yield this.#chunk.subarray(0, message.bytes);
       message = await this.#next();
@@ -89,6 +87,11 @@ export class SnapshotWorker {
   }
 }
 
+/** `set` copies shared memory in atomic steps, which takes several times as long. A slot is used by one thread at a time. */
+function copy(source: Uint8Array, target: Uint8Array): void {
+  Buffer.from(target.buffer, target.byteOffset, source.length).fill(source);
+}
+
 /** Main loop of the worker thread; runs until the thread is terminated. */
 export async function runSnapshotWorker(
   port: MessagePort,
@@ -107,7 +110,7 @@ export async function runSnapshotWorker(
       for (let at = 0; at < bytes.length; at += SLOT_BYTES) {
         if (sent >= SLOTS) await messages.next();
         const chunk = bytes.subarray(at, at + SLOT_BYTES);
-        new Uint8Array(memory, (sent++ % SLOTS) * SLOT_BYTES).set(chunk);
+        copy(chunk, new Uint8Array(memory, (sent++ % SLOTS) * SLOT_BYTES));
         send({ kind: 'chunk', bytes: chunk.length });
       }
     }

@@ -120,7 +120,7 @@ describe('starting', () => {
     const main = findKontiki()!;
     const script = readFileSync(join(main, '..', 'kontikid.cjs'), 'latin1').replaceAll(/\\?\n/g, '');
     const required = [...script.matchAll(/require\("(?:node:)?([\w/]+)"\)/g)].map(([, name]) => name);
-    const used = [...new Set(required)].filter((name) => name !== 'tls' && name !== 'https').sort();
+    const used = [...new Set(required)].filter((name) => !['dns/promises', 'https', 'tls'].includes(name!)).sort();
     const [, list = ''] = /NODE_MODULES = \[([^\]]+)\]/.exec(readFileSync(main, 'latin1')) ?? [];
     expect(used.length).toBeGreaterThan(10);
     expect(list.match(/[\w/]+/g)).toEqual(used);

@@ -71,7 +71,8 @@ function key(text: string): Uint8Array {
 
 function uint64(value: number): Uint8Array {
   const bytes = new Uint8Array(8);
-  new DataView(bytes.buffer).setBigUint64(0, BigInt(value));
+  // For each batch of entries. A `DataView` would make V8 move the bytes out of its heap.
+  for (let at = 7, rest = value; rest > 0; at--, rest = Math.floor(rest / 256)) bytes[at] = rest % 256;
   return bytes;
 }
 
