@@ -40,10 +40,13 @@ export class BufferedSink {
     this.#filled += rest.length;
   }
 
+  get hasRoom(): boolean {
+    return this.#unwritten <= 1 && this.#failure === undefined;
+  }
+
   /** If defined, must be awaited before more is appended, to limit the memory. Rejects with the error of the sink. */
   get room(): Promise<void> | undefined {
-    if (this.#unwritten <= 1 && this.#failure === undefined) return undefined;
-    return this.#after(this.#beforeLast);
+    return this.hasRoom ? undefined : this.#after(this.#beforeLast);
   }
 
   /** Writes all appended bytes. */

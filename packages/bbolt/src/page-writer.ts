@@ -33,6 +33,10 @@ export class PageWriter {
     return this.#next;
   }
 
+  get hasRoom(): boolean {
+    return this.#output?.hasRoom ?? true;
+  }
+
   /** See {@link BufferedSink.room}. */
   get room(): Promise<void> | undefined {
     return this.#output?.room;

@@ -107,18 +107,23 @@ export class DatabaseWriter {
     for await (const chunk of records) {
       const cursor = 'next' in chunk ? chunk : new ArrayCursor(chunk);
       // Checked when the complete file is written.
-      while (this.#frontOnly && cursor.next()) tree.measure(cursor.key, cursor.valueBytes);
-      while (cursor.next()) {
-        const { key, value } = cursor;
-        last.advance(key, bucket);
-        if (value.length > MAX_VALUE_BYTES) {
-          throw new BboltError('BBOLT_RECORD', `a value has ${value.length} bytes, more than ${MAX_VALUE_BYTES}`);
-        }
-        tree.add(key, value);
-        const { room } = this.#pages;
-        if (room !== undefined) await room;
-      }
+      if (this.#frontOnly) measureAll(tree, cursor);
+      else while (this.#addWhileRoom(tree, cursor, last, bucket)) await this.#pages.room;
     }
+  }
+
+  /** Not part of the asynchronous loop, which V8 optimizes less. @returns false at the end of the records */
+  #addWhileRoom(tree: TreeWriter, cursor: RecordCursor, last: LastKey, bucket: Uint8Array): boolean {
+    while (cursor.next()) {
+      const { key, value } = cursor;
+      last.advance(key, bucket);
+      if (value.length > MAX_VALUE_BYTES) {
+        throw new BboltError('BBOLT_RECORD', `a value has ${value.length} bytes, more than ${MAX_VALUE_BYTES}`);
+      }
+      tree.add(key, value);
+      if (!this.#pages.hasRoom) return true;
+    }
+    return false;
   }
 
   async #run<T>(then: 'writing' | 'finished', work: () => Promise<T>): Promise<T> {
@@ -138,6 +143,10 @@ export class DatabaseWriter {
       throw error;
     }
   }
+}
+
+function measureAll(tree: TreeWriter, cursor: RecordCursor): void {
+  while (cursor.next()) tree.measure(cursor.key, cursor.valueBytes);
 }
 
 class ArrayCursor implements RecordCursor {

@@ -8,8 +8,10 @@ import { pause, TimeSlicer } from './time-slicer.js';
 /** Pause after each time slice: saving is not urgent. */
 const PAUSE_MS = 10;
 
-/** Time until the next save, for each time slice of 2 ms that the last one took: so saving takes at most 4% of the time. */
+/** Time until the next save, for each time slice of 2 ms that the last one took: so saving takes 4% of the time. */
 const REST_MS = 40;
+/** But all that is written meanwhile must be read again after a crash. */
+const MAX_REST_MS = 5_000;
 
 /** An index is saved again when this share of it has changed. */
 const CHANGED_SHARE = 1 / 8;
@@ -123,7 +125,7 @@ export class IndexSaver {
     this.#slices = 0;
     await this.#save((parts) => this.#inSlices(parts), { signal: this.#stopping.signal });
     await this.#dropReleased();
-    await this.#pause(this.#slices * REST_MS);
+    await this.#pause(Math.min(this.#slices * REST_MS, MAX_REST_MS));
     if (!this.#isStopped) this.#schedule(from);
   }
 

@@ -9,6 +9,8 @@ export const HISTORY_TABLE = 'key';
 
 /** Size of one read. Its rows are processed in about a millisecond. */
 const CHUNK_BYTES = 256 * 1024;
+/** The same without checksums. */
+const UNCHECKED_CHUNK_BYTES = 4 * CHUNK_BYTES;
 
 export function tablesOf(backend: BackendContent): readonly string[] {
   return [HISTORY_TABLE, ...backend.tables()];
@@ -46,7 +48,11 @@ export function historyRuns(
   history: BackendContent['history'],
   options: { readonly unchecked?: boolean } = {},
 ): AsyncIterableIterator<RowCursor> {
-  return new HistoryCursors(history, { ...options, passing: true });
+  return new HistoryCursors(history, {
+    ...options,
+    passing: true,
+    chunkBytes: options.unchecked === true ? UNCHECKED_CHUNK_BYTES : CHUNK_BYTES,
+  });
 }
 
 /** Not a generator, because `return` of a generator that was not started does not release the scan. */
@@ -54,7 +60,7 @@ class HistoryCursors implements AsyncIterableIterator<RowCursor> {
   readonly #scan: AsyncIterator<VersionCursor>;
 
   constructor(history: BackendContent['history'], options: HistoryScanOptions) {
-    this.#scan = history.scan({ ...options, chunkBytes: CHUNK_BYTES })[Symbol.asyncIterator]();
+    this.#scan = history.scan({ chunkBytes: CHUNK_BYTES, ...options })[Symbol.asyncIterator]();
   }
 
   [Symbol.asyncIterator](): this {
@@ -77,6 +83,10 @@ class VersionRows implements RowCursor {
   readonly #put = new Uint8Array(REVISION_BYTES);
   readonly #tombstone = new Uint8Array(REVISION_BYTES + 1);
   #key: Uint8Array = EMPTY;
+  /** Those of the last version, with their buffer and offset: reading these properties costs time. */
+  #bytes: Uint8Array = EMPTY;
+  #buffer: ArrayBufferLike = EMPTY.buffer;
+  #offset = 0;
 
   constructor(versions: VersionCursor) {
     this.#versions = versions;
@@ -98,7 +108,8 @@ class VersionRows implements RowCursor {
   /** Created on demand, because that is the most expensive step. */
   get value(): Uint8Array {
     const { bytes, start, end } = this.#versions;
-    return new Uint8Array(bytes.buffer, bytes.byteOffset + start, end - start);
+    if (bytes !== this.#bytes) [this.#bytes, this.#buffer, this.#offset] = [bytes, bytes.buffer, bytes.byteOffset];
+    return new Uint8Array(this.#buffer, this.#offset + start, end - start);
   }
 
   get valueBytes(): number {

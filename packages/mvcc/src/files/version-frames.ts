@@ -146,7 +146,8 @@ export class FileVersionCursor {
       const { ordinal } = this;
       if (ordinal >= endOrdinal) return false;
       while (this.#nextDropped < dropped.length && dropped[this.#nextDropped]! < ordinal) this.#nextDropped++;
-      if (dropped[this.#nextDropped] !== ordinal && this.main >= fromMain) return true;
+      const isDropped = this.#nextDropped < dropped.length && dropped[this.#nextDropped] === ordinal;
+      if (!isDropped && this.main >= fromMain) return true;
     }
     return false;
   }

@@ -40,6 +40,7 @@ export class View {
 
   range(range: KeyRange, options: RangeOptions): RangeResult {
     const plan = planRange(options, this.#revision, this.#source.compactedRevision);
+    checkRange(range);
     const { count, more, entries } = this.#read(plan, range);
     const kvs = entries.map((one) => (one instanceof Uint8Array ? decodeKeyValue(one) : one.kv));
     return { revision: this.#revision, kvs: plan.keysOnly ? kvs.map(withoutKvValue) : kvs, more, count };
@@ -47,13 +48,19 @@ export class View {
 
   rangeEncoded(range: KeyRange, options: RangeOptions): EncodedRangeResult {
     const plan = planRange(options, this.#revision, this.#source.compactedRevision);
+    checkRange(range);
+    if (range.single && plan.filter === undefined && !plan.keysOnly && !plan.countOnly) {
+      // Most reads are of one whole entry, which needs no order and no limit.
+      const version = this.#source.index.at(range.start, plan.revision);
+      const kvs = version === undefined ? [] : [this.#source.load(version.ordinal)];
+      return { revision: this.#revision, kvs, more: false, count: kvs.length };
+    }
     const { count, more, entries } = this.#read(plan, range);
     const kvs = entries.map((one) => (one instanceof Uint8Array ? one : one.bytes));
     return { revision: this.#revision, kvs: plan.keysOnly ? kvs.map(withoutValue) : kvs, more, count };
   }
 
   #read(plan: Plan, range: KeyRange): { count: number; more: boolean; entries: readonly (Uint8Array | Entry)[] } {
-    checkRange(range);
     const { index } = this.#source;
     const hits: number[] = [];
     if (!plan.countOnly) index.collect(range, plan.revision, plan.readLimit, plan.backwards, hits);
