@@ -1,6 +1,9 @@
 import { type ServerKind, ServerProcess } from '../../harness/src/index.js';
 import { type Server, ServerSession } from './server-session.js';
 
+/** Histories raise the alarm NOSPACE, which Kontiki would end by itself. */
+const STRICT = ['--nospace-recovery=false'];
+
 export interface PairOptions {
   /** The kind of the server under test. */
   readonly against: ServerKind;
@@ -37,7 +40,11 @@ export class Pair {
     const started = await Promise.allSettled<Server>([
       ServerProcess.start({ kind: 'etcd', flags, ...common }),
       options.createServerUnderTest?.() ??
-        ServerProcess.start({ kind: options.against, flags: [...flags, ...(options.extraFlags ?? [])], ...common }),
+        ServerProcess.start({
+          kind: options.against,
+          flags: [...flags, ...(options.against === 'kontiki' ? STRICT : []), ...(options.extraFlags ?? [])],
+          ...common,
+        }),
     ]);
     const servers = started.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
     const failed = started.find((result) => result.status === 'rejected');
