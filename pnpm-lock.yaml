@@ -524,6 +524,9 @@ importers:
       '@kontiki/client':
         specifier: workspace:^
         version: link:../../packages/client
+      '@kontiki/grpc':
+        specifier: workspace:^
+        version: link:../../packages/grpc
       '@kontiki/proto':
         specifier: workspace:^
         version: link:../../packages/proto

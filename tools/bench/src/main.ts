@@ -61,7 +61,7 @@ async function main(options: Arguments): Promise<number> {
   if (options.steps) {
     const timelines = await tracePuts({ name: 'kontiki', kind: 'kontiki', ...nodeOptions }, shape, scratch);
     console.log(stepsText(timelines));
-    if (options.save) writeFileSync(join(BENCHMARKS, 'one-put.svg'), stepsPicture(timelines));
+    if (options.save) writeFileSync(join(repositoryRoot, 'docs', 'pictures', 'one-put.svg'), stepsPicture(timelines));
     return 0;
   }
   const contestants = contestantsOf(options);

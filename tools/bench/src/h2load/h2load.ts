@@ -36,7 +36,23 @@ export function h2loadVersion(): string | undefined {
 /** Runs h2load once over HTTP/2 without TLS, posting `bodyFile` as gRPC. @throws Error if the program fails */
 export async function h2load(options: H2loadOptions): Promise<H2loadRun> {
   rmSync(options.logFile, { force: true }); // it appends
-  const child = spawn('h2load', argumentsOf(options), { stdio: ['ignore', 'pipe', 'pipe'] });
+  try {
+    const { totals, generatorSeconds } = await run([`--log-file=${options.logFile}`, ...argumentsOf(options)]);
+    const log = parseLog(readFileSync(options.logFile, 'latin1'));
+    return { totals, log, generatorCores: log.seconds === 0 ? 0 : generatorSeconds / log.seconds };
+  } finally {
+    rmSync(options.logFile, { force: true });
+  }
+}
+
+/** The same without latencies. Their log is a system call for each request, with which h2load is slower than a fast server. */
+export async function h2loadWithoutLog(options: H2loadOptions): Promise<Omit<H2loadRun, 'log'>> {
+  const { totals, generatorSeconds } = await run(argumentsOf(options));
+  return { totals, generatorCores: (generatorSeconds * totals.requestsPerSecond) / totals.done };
+}
+
+async function run(args: readonly string[]): Promise<{ readonly totals: Totals; readonly generatorSeconds: number }> {
+  const child = spawn('h2load', args, { stdio: ['ignore', 'pipe', 'pipe'] });
   const kill = (): void => void child.kill('SIGKILL');
   process.once('exit', kill);
   let text = '';
@@ -51,17 +67,14 @@ export async function h2load(options: H2loadOptions): Promise<H2loadRun> {
       child.once('close', resolve);
     });
     if (code !== 0) throw new Error(`h2load ended with code ${code}:\n${text.slice(-2_000)}`);
-    const log = parseLog(readFileSync(options.logFile, 'latin1'));
-    const generatorCores = log.seconds === 0 ? 0 : generatorSeconds / log.seconds;
-    return { totals: parseTotals(text), log, generatorCores };
+    return { totals: parseTotals(text), generatorSeconds };
   } finally {
     clearInterval(sampler);
     process.removeListener('exit', kill);
-    rmSync(options.logFile, { force: true });
   }
 }
 
-function argumentsOf({ url, bodyFile, connections, streams, until, logFile }: H2loadOptions): string[] {
+function argumentsOf({ url, bodyFile, connections, streams, until }: H2loadOptions): string[] {
   return [
     ...('requests' in until ? [`--requests=${until.requests}`] : [`--duration=${Math.round(until.seconds * 1e3)}ms`]),
     `--clients=${connections}`,
@@ -70,7 +83,6 @@ function argumentsOf({ url, bodyFile, connections, streams, until, logFile }: H2
     `--data=${bodyFile}`,
     '--header=content-type: application/grpc',
     '--header=te: trailers',
-    `--log-file=${logFile}`,
     url,
   ];
 }

@@ -18,6 +18,7 @@ time for request:    27.22ms    356.96ms    198.21ms     91.27ms    58.70%
 describe('parseTotals', () => {
   it('reads the end of a run', () =>
     expect(parseTotals(ended)).toEqual({
+      requestsPerSecond: 4037.13,
       done: 2995,
       succeeded: 2990,
       failed: 12,

@@ -1,5 +1,7 @@
 /** The summary that h2load prints. It counts HTTP statuses: a gRPC error is a success for it. */
 export interface Totals {
+  /** Of the whole run, with opening the connections. */
+  readonly requestsPerSecond: number;
   readonly done: number;
   readonly succeeded: number;
   /** Failed, errored and timed out requests. */
@@ -10,6 +12,7 @@ export interface Totals {
   readonly dataBytes: number;
 }
 
+const RATE = /^finished in \S+ ([\d.]+) req\/s/m;
 const REQUESTS =
   /^requests: \d+ total, \d+ started, (\d+) done, (\d+) succeeded, (\d+) failed, (\d+) errored, (\d+) timeout$/m;
 const STATUSES = /^status codes: (\d+) 2xx, (\d+) 3xx, (\d+) 4xx, (\d+) 5xx$/m;
@@ -20,6 +23,7 @@ export function parseTotals(text: string): Totals {
   const requests = numbers(REQUESTS, text);
   const [success, ...others] = numbers(STATUSES, text);
   return {
+    requestsPerSecond: numbers(RATE, text)[0]!,
     done: requests[0]!,
     succeeded: requests[1]!,
     failed: sum(requests.slice(2)),

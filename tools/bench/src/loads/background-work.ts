@@ -82,6 +82,17 @@ export const hotKey: Load = stallLoad({
     await callRepeatedly(stage, '/etcdserverpb.KV/Put', put, 2 * stage.shape.keys);
   },
   phases: [quiet, compaction],
+  last: {
+    name: 'compactionStepMs',
+    title: 'no step of the compaction took longer than',
+    unit: 'ms',
+    better: 'less',
+    async read({ server }) {
+      const metrics = await (await fetch(`${server.url}/metrics`)).text();
+      const buckets = [...metrics.matchAll(/compaction_pause_duration_milliseconds_bucket\{le="(.+)"\} (.+)/g)];
+      return Number(buckets.find(([, , count]) => count === buckets.at(-1)![2])?.[1]);
+    },
+  },
 });
 
 /** As many leases as the large store has keys. */

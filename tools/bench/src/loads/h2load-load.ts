@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { rpc } from '@kontiki/proto';
 import { ChangingFile } from '../changing-file.js';
 import { framedBytes } from '../grpc-frame.js';
-import { type H2loadOptions, type H2loadRun, h2load } from '../h2load/h2load.js';
+import { type H2loadOptions, type H2loadRun, h2load, h2loadWithoutLog } from '../h2load/h2load.js';
 import type { Load, LoadContext, PreparedLoad } from '../load.js';
 import type { BenchServer } from '../server.js';
 import {
@@ -23,6 +23,8 @@ const ANSWERS_PROBED = 50;
 const ROUNDS_MIN = 3;
 /** With fewer different keys, the body was not changed while it was read. A run of a second writes hundreds. */
 const KEYS_WRITTEN_MIN = 20;
+/** With more requests in flight, the rate is measured in a pass of its own, without the log of latencies. */
+const LOGGED_IN_FLIGHT_MAX = 100;
 
 /**
  * Many clients send the same kind of request, each the next one after the response.
@@ -63,15 +65,17 @@ async function prepare(load: RequestLoad, { server, shape, scratch }: LoadContex
       await warmUp(() => round({ connections: shape.connections, streams: shape.streams }));
     const expected = Math.round((await warmUp(round)) * shape.seconds);
     const requests = Math.max(expected, ROUNDS_MIN * connections * streams);
+    const pass = { ...common, until: { requests } };
+    const logged = connections * streams > LOGGED_IN_FLIGHT_MAX ? await h2load(pass) : undefined;
     const revisionBefore = await settledRevisionOf(client);
     let dataBytes = 0;
     return {
       async run() {
-        const run = await h2load({ ...common, until: { requests } });
+        const run = logged === undefined ? await h2load(pass) : { ...logged, ...(await h2loadWithoutLog(pass)) };
         verifyTotals(run, requests);
         ({ dataBytes } = run.totals);
-        const { seconds, latenciesUs } = run.log;
-        const latenciesMs = latenciesUs.map((latency) => latency / 1e3);
+        const seconds = logged === undefined ? run.log.seconds : requests / run.totals.requestsPerSecond;
+        const latenciesMs = run.log.latenciesUs.map((latency) => latency / 1e3);
         return { work: { count: requests, seconds, latenciesMs }, generatorCores: run.generatorCores };
       },
       async check() {

@@ -1,7 +1,9 @@
+import { randomFillSync } from 'node:crypto';
+import { rpc } from '@kontiki/proto';
 import type { Client } from '../../../harness/src/index.js';
 import { type EtcdctlOptions, runEtcdctl } from '../etcdctl.js';
 import type { BenchServer } from '../server.js';
-import { answered, randomValue } from './key-space.js';
+import { VALUE_BYTES } from './key-space.js';
 
 /** The timeout for long calls. */
 export const PATIENCE = { timeoutMs: 600_000 } as const;
@@ -28,10 +30,15 @@ export async function fillLarge(client: Client, keys: number): Promise<void> {
     while (next < keys) {
       const first = next;
       next = Math.min(keys, first + BATCH);
-      const success = Array.from({ length: next - first }, (_, i) => ({
-        request: { $case: 'requestPut' as const, value: { key: largeKey(first + i), value: randomValue() } },
-      }));
-      answered(await client.kv.txn({ success }, PATIENCE));
+      const values = randomFillSync(Buffer.allocUnsafe((next - first) * VALUE_BYTES));
+      const success = Array.from({ length: next - first }, (_, i) => {
+        const value = values.subarray(i * VALUE_BYTES, (i + 1) * VALUE_BYTES);
+        return { request: { $case: 'requestPut' as const, value: { key: largeKey(first + i), value } } };
+      });
+      // The response is not decoded: the client would need more time than the server.
+      const request = rpc.TxnRequest.encode(rpc.TxnRequest.fromPartial({ success })).finish();
+      const { code, details, body } = await client.raw.unary('/etcdserverpb.KV/Txn', request, PATIENCE);
+      if (body === undefined) throw new Error(`a transaction was answered with status ${code}: ${details}`);
     }
   };
   await Promise.all(Array.from({ length: TRANSACTIONS_AT_ONCE }, lane));

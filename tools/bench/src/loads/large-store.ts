@@ -4,6 +4,7 @@ import { rpc } from '@kontiki/proto';
 import { UnaryCalls } from '../client/calls.js';
 import { runLanes } from '../client/lanes.js';
 import type { Figures } from '../figure.js';
+import { saveBareSnapshot } from '../limits/snapshot.js';
 import type { Load, LoadContext } from '../load.js';
 import type { RestartTimes } from '../server.js';
 import { percentile, spread } from '../spread.js';
@@ -11,8 +12,9 @@ import { answered } from './key-space.js';
 import { fillLarge, largeKey, largeRange, PATIENCE, saveSnapshot } from './large-keys.js';
 
 const PAGE_KEYS = 500;
-const SNAPSHOTS = 3;
-const RESTARTS = 3;
+/** Snapshots and starts are repeated within a run, unless the store is so large that each takes long. */
+const REPEATS = 3;
+const REPEATED_KEYS_MAX = 500_000;
 /** How long keys are written before a crash. */
 const BEFORE_CRASH_MS = 5_000;
 
@@ -29,6 +31,7 @@ export const largeStore: Load = {
     { name: 'pageCpuMs', title: "the server's CPU time for it", unit: 'ms', better: 'less' },
     { name: 'snapshotSeconds', title: 'etcdctl snapshot save', unit: 's', better: 'less' },
     { name: 'snapshotMegabytes', title: 'its size', unit: 'MB', better: 'less' },
+    { name: 'bareSnapshotSeconds', title: 'as many bytes from a server without a database', unit: 's', better: 'less' },
     { name: 'stopSeconds', title: 'stop', unit: 's', better: 'less' },
     { name: 'restartSeconds', title: 'start until the first answer', unit: 's', better: 'less' },
     { name: 'restartedMegabytes', title: 'RSS after that', unit: 'MB', better: 'less' },
@@ -40,22 +43,25 @@ export const largeStore: Load = {
 async function run(stage: LoadContext): Promise<Figures> {
   const { server, scratch } = stage;
   const { keys } = stage.shape;
+  const repeats = keys <= REPEATED_KEYS_MAX ? REPEATS : 1;
   const loadSeconds = await secondsOf(() => fillLarge(server.client, keys));
   const loadedMegabytes = server.usage().rssBytes / 1e6;
   const pages = await readPages(stage);
   const snapshots: number[] = [];
   const file = join(scratch, 'snapshot');
   let snapshotMegabytes = 0;
-  for (let i = 0; i < SNAPSHOTS; i++) {
+  for (let i = 0; i < repeats; i++) {
     snapshots.push(await secondsOf(() => saveSnapshot(server, file)));
     snapshotMegabytes = statSync(file).size / 1e6;
     rmSync(file);
   }
+  const bareSnapshotSeconds = await secondsOf(() => saveBareSnapshot(snapshotMegabytes * 1e6, file));
+  rmSync(file);
   const restarts: RestartTimes[] = [];
-  for (let i = 0; i < RESTARTS; i++) restarts.push(await server.restart());
+  for (let i = 0; i < repeats; i++) restarts.push(await server.restart());
   const restartedMegabytes = server.usage().rssBytes / 1e6;
   const crashes: RestartTimes[] = [];
-  for (let i = 0; i < RESTARTS; i++) crashes.push(await crashWhileWriting(stage));
+  for (let i = 0; i < repeats; i++) crashes.push(await crashWhileWriting(stage));
   const { count } = answered(await server.client.kv.range({ ...largeRange(), countOnly: true }, PATIENCE));
   if (count !== keys) throw new Error(`of ${keys} keys ${count} are there after a restart`);
   return {
@@ -64,6 +70,7 @@ async function run(stage: LoadContext): Promise<Figures> {
     ...pages,
     snapshotSeconds: spread(snapshots).median,
     snapshotMegabytes,
+    bareSnapshotSeconds,
     stopSeconds: spread(restarts.map(({ stopMs }) => stopMs / 1e3)).median,
     restartSeconds: spread(restarts.map(({ startMs }) => startMs / 1e3)).median,
     restartedMegabytes,

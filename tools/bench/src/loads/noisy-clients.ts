@@ -12,6 +12,8 @@ const PAUSE_MS = 100;
 const QUIET_WARM_UP_MS = 2_000;
 /** So that the quiet clients measure the server and not their own wait for a CPU. */
 const QUIET_NICENESS = -15;
+/** The quiet clients send 33 requests of each kind per second. A p99 needs hundreds, so phases are longer than the runs of other loads. */
+const PHASE_FACTOR = 5;
 const KINDS = ['put', 'get', 'renewal'] as const;
 
 /**
@@ -61,7 +63,7 @@ async function prepare({ server, shape }: LoadContext): Promise<PreparedLoad> {
     const noisy = await startBackgroundClient('./noisy.ts', [noisyUrl, NOISY_CLIENTS]);
     clients.push(noisy);
     await sleep(shape.warmUpSeconds * 1e3);
-    const p99Ms = await measureQuiet(shape.seconds);
+    const p99Ms = await measureQuiet(PHASE_FACTOR * shape.seconds);
     const responses = Object.values(JSON.parse(await noisy.stop()) as Record<string, number>);
     const count = responses.reduce((sum, each) => sum + each, 0);
     return { p99Ms, perSecond: count / ((performance.now() - startedAt) / 1e3) };
@@ -76,7 +78,7 @@ async function prepare({ server, shape }: LoadContext): Promise<PreparedLoad> {
   return {
     close,
     async run() {
-      const calm = await measureQuiet(shape.seconds);
+      const calm = await measureQuiet(PHASE_FACTOR * shape.seconds);
       const elsewhere = await measureBeside(other.url);
       const beside = await measureBeside(url);
       const figures: Figures[] = KINDS.map((kind, i) => ({

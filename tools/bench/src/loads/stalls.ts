@@ -26,21 +26,23 @@ export interface StallOptions extends Pick<Load, 'name' | 'setup'> {
   readonly title: string;
   /** The first one is the reference. */
   readonly phases: readonly Phase[];
+  /** A further figure, which is read at the end. */
+  readonly last?: Figure & { read(stage: LoadContext): Promise<number> };
   /** Writes the data that the phases need, before the puts. */
   readonly fill?: (stage: LoadContext) => Promise<unknown>;
 }
 
 /** The latency of puts at a constant rate while the server does something else, one thing after another. */
-export function stallLoad({ name, title, setup, phases, fill }: StallOptions): Load {
+export function stallLoad({ name, title, setup, phases, fill, last }: StallOptions): Load {
   return {
     name,
     title: `${PUTS_PER_SECOND.toLocaleString('en')} puts/s ${title}`,
     ...(setup && { setup }),
     runsMax: 5,
-    figures: phases.flatMap(figuresOf),
+    figures: [...phases.flatMap(figuresOf), ...(last === undefined ? [] : [last])],
     async prepare(stage) {
       await fill?.(stage);
-      return prepare(stage, phases);
+      return prepare(stage, phases, last);
     },
   };
 }
@@ -52,7 +54,11 @@ function figuresOf({ name, title }: Phase): Figure[] {
   ];
 }
 
-async function prepare(stage: LoadContext, phases: readonly Phase[]): Promise<PreparedLoad> {
+async function prepare(
+  stage: LoadContext,
+  phases: readonly Phase[],
+  last: StallOptions['last'],
+): Promise<PreparedLoad> {
   const { url } = stage.server;
   const file = join(stage.scratch, 'puts');
   const puts = await startSteadyPuts({ url, putsPerSecond: PUTS_PER_SECOND, connections: CONNECTIONS, file });
@@ -81,6 +87,7 @@ async function prepare(stage: LoadContext, phases: readonly Phase[]): Promise<Pr
           [`${phase.name}MaxMs`]: percentile(latencies, 1),
         };
       });
+      if (last !== undefined) figures.push({ [last.name]: await last.read(stage) });
       return { figures: Object.assign({}, ...figures) };
     },
   };
