@@ -75,13 +75,13 @@ const REBUILD_PAUSE_MS = 500;
 export const rebuild: Run = async (invocation) => {
   const id = memberIdOf(invocation.args);
   const { host } = invocation;
-  const patiently = async <T>(request: () => Promise<T>): Promise<T> => {
+  const patiently = async <T>(request: () => Promise<T>, mayRepeat = (_error: Error): boolean => true): Promise<T> => {
     const untilMs = host.now() + REBUILD_MS;
     for (;;) {
       try {
         return await request();
       } catch (error) {
-        if (host.now() >= untilMs) throw error;
+        if (host.now() >= untilMs || !mayRepeat(error as Error)) throw error;
         await host.sleep(REBUILD_PAUSE_MS);
       }
     }
@@ -95,7 +95,11 @@ export const rebuild: Run = async (invocation) => {
     if (members.filter(({ isLearner }) => !isLearner).length < 3) {
       throw new Exit(ExitCode.Error, 'a member can be rebuilt only if at least two other voters have the data');
     }
-    await session.call(methods.memberRemove, { ID: id }, limited).catch(exitWith());
+    // For some seconds after a member has connected, as when its start has revealed the damage, the cluster counts as unhealthy.
+    await patiently(
+      () => session.call(methods.memberRemove, { ID: id }, limited),
+      ({ message }) => message.includes('etcdserver: unhealthy cluster'),
+    ).catch(exitWith());
     await patiently(async () => {
       // An attempt without a response may have succeeded.
       const { members: remaining } = await list();
