@@ -102,7 +102,7 @@ export class TurnScheduler {
    * little work, and in its next turn it would wait for the rest of this event-loop iteration.
    */
   get isFreeForIdle(): boolean {
-    return this.#usedMs < 2 * this.#options.maxIterationMs;
+    return this.#usedMs < Math.max(8 * this.#limitMs, 2 * this.#options.maxIterationMs);
   }
 
   /** Whether a connection would have the next turn, because it has caused much less work than others. */

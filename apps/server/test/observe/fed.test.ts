@@ -27,6 +27,8 @@ const NOT_SEEN = [
   'etcd_disk_defrag_inflight',
   'etcd_mvcc_db_open_read_transactions',
   'etcd_server_proposals_pending',
+  // Needs hundreds of busy clients.
+  'kontiki_server_flood_paced',
   // Needs a member that cannot reach the others.
   'etcd_server_proposals_failed_total',
   'etcd_server_read_indexes_failed_total',
