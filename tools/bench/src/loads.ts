@@ -7,28 +7,31 @@ import { h2loadLoad } from './loads/h2load-load.js';
 import { largeStore } from './loads/large-store.js';
 import { noisyClients } from './loads/noisy-clients.js';
 import { get, getOne, list, page, put, putFew, putOne, type RequestLoad, serializableGet } from './loads/requests.js';
+import { saturatingLoad } from './loads/saturating-load.js';
 import { clusterKeepalive, keepalive, watch, watcherStreams, watchers, watchInStep } from './loads/streams.js';
 
 const KINE = { canRunOnKine: true };
 
 /** All loads, in the order of the tables. */
 export const loads: readonly Load[] = [
-  h2loadLoad(put),
+  saturatingLoad(put),
+  withH2load(put),
   h2loadLoad(putOne, KINE),
   conditionalUpdate,
-  h2loadLoad(get, KINE),
-  h2loadLoad(serializableGet),
+  saturatingLoad(get, KINE),
+  withH2load(get),
+  saturatingLoad(serializableGet),
   h2loadLoad(list, KINE),
   h2loadLoad(page, KINE),
-  h2loadLoad(put, { name: 'tls-put', title: `${put.title}, TLS`, setup: { tls: true } }),
-  h2loadLoad(get, { name: 'tls-get', title: `${get.title}, TLS`, setup: { tls: true } }),
-  h2loadLoad(put, { name: 'cluster-put', title: `${put.title}, 3 members`, setup: { members: 3 } }),
+  saturatingLoad(put, { name: 'tls-put', title: `${put.title}, TLS`, setup: { tls: true } }),
+  saturatingLoad(get, { name: 'tls-get', title: `${get.title}, TLS`, setup: { tls: true } }),
+  saturatingLoad(put, { name: 'cluster-put', title: `${put.title}, 3 members`, setup: { members: 3 } }),
   ofCluster(putOne),
   ofCluster(putOne, { tls: true }),
   ofCluster(putFew),
   ofCluster(putFew, { tls: true }),
   ofCluster(getOne),
-  h2loadLoad(get, {
+  saturatingLoad(get, {
     name: 'cluster-get',
     title: `${get.title}, from a follower`,
     setup: { members: 3, target: 'follower' },
@@ -56,4 +59,9 @@ function ofCluster(requests: RequestLoad, { tls = false } = {}): Load {
     title: `${requests.title}, 3 members${tls ? ', TLS' : ''}`,
     setup: { members: 3, tls },
   });
+}
+
+/** A load of the own client again, from a program that others have written. */
+function withH2load(requests: RequestLoad): Load {
+  return h2loadLoad(requests, { name: `h2load-${requests.name}`, title: `${requests.title}, from h2load` });
 }

@@ -13,6 +13,7 @@ export const LARGE_PREFIX = 'large/';
 /** The number of keys in one transaction. */
 const BATCH = 100;
 const TRANSACTIONS_AT_ONCE = 16;
+const PUT = rpc.PutRequest.create();
 
 /** The prefix as a range. */
 export function largeRange(): { key: Uint8Array; rangeEnd: Uint8Array } {
@@ -33,10 +34,10 @@ export async function fillLarge(client: Client, keys: number): Promise<void> {
       const values = randomFillSync(Buffer.allocUnsafe((next - first) * VALUE_BYTES));
       const success = Array.from({ length: next - first }, (_, i) => {
         const value = values.subarray(i * VALUE_BYTES, (i + 1) * VALUE_BYTES);
-        return { request: { $case: 'requestPut' as const, value: { key: largeKey(first + i), value } } };
+        return { request: { $case: 'requestPut' as const, value: { ...PUT, key: largeKey(first + i), value } } };
       });
       // The response is not decoded: the client would need more time than the server.
-      const request = rpc.TxnRequest.encode(rpc.TxnRequest.fromPartial({ success })).finish();
+      const request = rpc.TxnRequest.encode({ compare: [], success, failure: [] }).finish();
       const { code, details, body } = await client.raw.unary('/etcdserverpb.KV/Txn', request, PATIENCE);
       if (body === undefined) throw new Error(`a transaction was answered with status ${code}: ${details}`);
     }

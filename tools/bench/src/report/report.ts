@@ -47,7 +47,7 @@ export function reportMarkdown(report: Report, chartFiles: readonly string[]): s
     '',
     ...chartFiles.flatMap((file) => [`![Ratio to etcd for each load](${file})`, '']),
     ...tablesOf(report).flatMap((table) => [markdown(table), '']),
-    'Both servers sync every write to the disk and get the same prebuilt gRPC requests from `h2load`. A run counts only if every',
+    'Both servers sync every write to the disk and get the same prebuilt gRPC requests from the same load generator. A run counts only if every',
     'request was answered, and answered right. Definitions of the columns, and how disturbed runs are repeated:',
     '[tools/bench](../../tools/bench/README.md).',
     '',

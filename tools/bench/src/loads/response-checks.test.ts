@@ -1,8 +1,8 @@
 import { rpc } from '@kontiki/proto';
 import { describe, expect, it } from 'vitest';
 import { framedBytes } from '../grpc-frame.js';
-import { rangeProblem, readsProblem, writesProblem } from './h2load-load.js';
 import { VALUE_BYTES } from './key-space.js';
+import { rangeProblem, readsProblem, writesProblem } from './response-checks.js';
 
 describe('writes', () => {
   it('are correct if every request made one revision', () => expect(writesProblem(1_000, 1_000)).toBeUndefined());
