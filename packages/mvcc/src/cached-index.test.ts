@@ -132,6 +132,31 @@ it('a store that was killed is opened from the index that was saved while it ran
   await close(opened);
 });
 
+it('an index with few changes is saved once the writes calm down, not before', async () => {
+  const disk = new MemoryFileSystem();
+  let opened = await open(disk);
+  for (let i = 0; i < 40_000; i++) opened.store.put(`key/${i}`, value);
+  await close(opened);
+  opened = await open(disk, 10);
+  let saves = 0;
+  disk.before = ({ kind, path }) => void (kind === 'rename' && path === '/db/index.tmp' && saves++);
+  const write = async (perSecond: number, seconds: number): Promise<void> => {
+    for (let ms = 0; ms < seconds * 1000; ms += 100) {
+      for (let i = 0; i < perSecond / 10; i++) opened.store.put(`key/${i}`, value);
+      await clock.until(new Promise<void>((resolve) => clock.after(100, resolve)));
+    }
+  };
+  // Too few changes.
+  await write(100, 5);
+  expect(saves).toBe(0);
+  // Enough, but the store is busy.
+  await write(1_200, 3);
+  expect(saves).toBe(0);
+  await write(10, 5);
+  expect(saves).toBe(1);
+  await close(opened);
+});
+
 it('an index that was not finished is removed when the backend opens', async () => {
   const { disk, shown } = await killed();
   disk.alter('/db/index.tmp', () => new Uint8Array(1000));

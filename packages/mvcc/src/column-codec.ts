@@ -3,19 +3,25 @@
  *
  *   number of numbers, 8 bytes | numbers, 8 each | characters, 1 each          64-bit floats in the byte order of the machine
  */
-import { fromLatin1 } from '@kontiki/std';
+import { putLatin1 } from '@kontiki/std';
 import { MvccError } from './errors.js';
 
 const NUMBER_BYTES = 8;
 
 /** @param text  latin1 */
 export function encodeColumns(numbers: ArrayLike<number>, text: string): Uint8Array {
-  const bytes = new Uint8Array((1 + numbers.length) * NUMBER_BYTES + text.length);
-  const column = new Float64Array(bytes.buffer, 0, 1 + numbers.length);
-  column[0] = numbers.length;
-  column.set(numbers, 1);
-  bytes.set(fromLatin1(text), column.byteLength);
-  return bytes;
+  const columns = createColumns(numbers.length, text.length);
+  columns.numbers.set(numbers);
+  putLatin1(columns.bytes, columns.textAt, text);
+  return columns.bytes;
+}
+
+/** @returns the bytes for so many numbers and characters, which the caller fills in */
+export function createColumns(count: number, characters: number): Columns & { readonly bytes: Uint8Array } {
+  const textAt = (1 + count) * NUMBER_BYTES;
+  const bytes = new Uint8Array(textAt + characters);
+  new Float64Array(bytes.buffer, 0, 1)[0] = count;
+  return { bytes, numbers: new Float64Array(bytes.buffer, NUMBER_BYTES, count), textAt };
 }
 
 export interface Columns {

@@ -1,4 +1,4 @@
-import { type Clock, Deferred, type Logger } from '@kontiki/std';
+import { type Clock, Deferred, type Logger, type Timer } from '@kontiki/std';
 import type { Backend, SaveIndexOptions } from './backend/backend.js';
 import { encodeCachedIndex } from './cached-index.js';
 import type { KeyIndex } from './index/key-index.js';
@@ -15,6 +15,11 @@ const MAX_REST_MS = 5_000;
 
 /** An index is saved again when this share of it has changed. */
 const CHANGED_SHARE = 1 / 8;
+/** Or this share, once there are few writes. A start reads a changed version five times as long as a saved one. */
+const CALM_CHANGED_SHARE = 1 / 64;
+/** Few writes are at most so many versions in that time. */
+const CALM_VERSIONS = 1_000;
+const CALM_MS = 1_000;
 
 /** A larger index is not saved when the store closes, which would take too long. */
 const MAX_ENTRIES_AT_CLOSE = 500_000;
@@ -53,6 +58,9 @@ export class IndexSaver {
   #retained: number[];
   /** A save starts when the history has reached this ordinal. */
   #startAt = Number.POSITIVE_INFINITY;
+  /** From this ordinal on, it starts when there are few writes. */
+  #calmStartAt = Number.POSITIVE_INFINITY;
+  #calmTimer: Timer | undefined;
   #running: Promise<void> = Promise.resolve();
   /** Number of time slices that the last save took. */
   #slices = 0;
@@ -70,7 +78,9 @@ export class IndexSaver {
 
   /** Must be called after every write. */
   onWrite(): void {
-    if (this.#options.backend.history.next >= this.#startAt) this.#start();
+    const { next } = this.#options.backend.history;
+    if (next >= this.#startAt) this.#start();
+    else if (next >= this.#calmStartAt) this.#awaitCalm();
   }
 
   /** Drops a compacted version from the backend, perhaps later. */
@@ -81,6 +91,7 @@ export class IndexSaver {
 
   /** Ends a save in progress. */
   async stop(): Promise<void> {
+    this.#cancelStart();
     this.#stopping.abort();
     this.#stopped.resolve();
     await this.#running;
@@ -108,12 +119,30 @@ export class IndexSaver {
   #schedule(from: number): void {
     if (!this.#isEnabled) return;
     const { index, minVersions } = this.#options;
-    this.#startAt = from + Math.max(minVersions, Math.ceil((index.size + index.stale) * CHANGED_SHARE));
+    const after = (share: number): number =>
+      from + Math.max(minVersions, Math.ceil((index.size + index.stale) * share));
+    this.#startAt = after(CHANGED_SHARE);
+    this.#calmStartAt = after(CALM_CHANGED_SHARE);
     this.onWrite();
   }
 
+  #awaitCalm(): void {
+    const { backend, clock } = this.#options;
+    const before = backend.history.next;
+    this.#calmStartAt = Number.POSITIVE_INFINITY;
+    this.#calmTimer = clock.after(CALM_MS, () => {
+      if (backend.history.next - before <= CALM_VERSIONS) this.#start();
+      else this.#awaitCalm();
+    });
+  }
+
+  #cancelStart(): void {
+    this.#startAt = this.#calmStartAt = Number.POSITIVE_INFINITY;
+    this.#calmTimer?.cancel();
+  }
+
   #start(): void {
-    this.#startAt = Number.POSITIVE_INFINITY;
+    this.#cancelStart();
     this.#running = this.#run();
   }
 

@@ -122,6 +122,15 @@ export class MvccStore implements AsyncClosable {
     return new View(this.#state.versions, this.revision).rangeEncoded(range, options);
   }
 
+  /** The current entry of one key, encoded; undefined if it does not exist. Faster than {@link rangeEncoded}. */
+  getEncoded(key: Key): Uint8Array | undefined {
+    this.#assertOpen();
+    this.#metrics.ranges.add();
+    const { versions } = this.#state;
+    const head = versions.index.head(key);
+    return head === undefined ? undefined : versions.load(head.ordinal);
+  }
+
   /**
    * Like {@link range}, but yields to the event loop every few milliseconds. The result is the state as of the call, even if the store is
    * compacted meanwhile. Rejects with the signal's reason.

@@ -167,3 +167,19 @@ describe('an encoded index', () => {
     expect(parts).toBeGreaterThan(300);
   });
 });
+
+it('saving packs the keys of a large index, and leaves them where they are the next time', () => {
+  const tree = new BTree();
+  const index = new KeyIndex(tree);
+  for (let i = 1; i <= 20_000; i++) index.put(`key/${100_000 + i}`, i, i);
+  const texts = (): (Uint8Array | undefined)[] => {
+    const found: (Uint8Array | undefined)[] = [];
+    tree.walk('', null, { enter: () => true, visit: (leaf) => found.push(leaf.packed?.text) > 0 });
+    return found;
+  };
+  decode(index.encoder());
+  const before = new Set(texts());
+  const decoded = decode(index.encoder());
+  expect(texts().filter((text) => text !== undefined && before.has(text)).length).toBeGreaterThan(0.9 * texts().length);
+  expect(contentOf(decoded, 20_000, 20_000)).toEqual(contentOf(index, 20_000, 20_000));
+});

@@ -10,8 +10,8 @@
  *
  * The index may change between two parts. So a key is in the state of some moment, and may be missing if it was removed or created meanwhile.
  */
-import { toLatin1 } from '@kontiki/std';
-import { type Columns, encodeColumns } from '../column-codec.js';
+import { putLatin1, toLatin1 } from '@kontiki/std';
+import { type Columns, createColumns, encodeColumns } from '../column-codec.js';
 import type { Key } from '../types.js';
 import type { BTree } from './btree.js';
 import { Leaf, MAX_WIDTH, sumLeaf } from './btree-node.js';
@@ -26,6 +26,8 @@ const PART_LEAVES = 64;
 const PART_VALUES = 8_192;
 const PART_CHARACTERS = 1 << 20;
 const OLDER_VERSIONS = -1;
+/** So many of the leaves of a part may keep their strings. Saving reads the first leaf, and packing it would copy the keys of all. */
+const MAX_UNPACKED_SHARE = 1 / 16;
 
 export interface IndexEncoderOptions {
   /** Keys with more values of older versions have parts of their own; for tests. */
@@ -114,8 +116,12 @@ export class IndexEncoder {
         return false;
       }
       let end = from;
+      if (leaf.history === undefined) {
+        end = to;
+        characters += charactersOf(leaf, from, to);
+      }
       for (; end < to; end++) {
-        const older = 2 * (leaf.history?.count(end) ?? 0);
+        const older = 2 * leaf.history!.count(end);
         // Only the first key of a part can have more, most of which are encoded.
         if (older > this.#maxOlder && (parts.length > 0 || end > from)) break;
         if (values >= this.#partValues && end > from) break;
@@ -127,7 +133,7 @@ export class IndexEncoder {
       return end === to;
     };
     this.#tree.walk(start, null, { enter: () => true, visit });
-    const bytes = encodeLeaves(parts, this.#lastOrdinal);
+    const bytes = encodeLeaves(parts, characters, this.#lastOrdinal);
     this.#next = next;
     this.#lastOrdinal = 0;
     return bytes;
@@ -148,7 +154,7 @@ function firstAfter(older: Older, ordinal: number): number {
 }
 
 /** @param lastOrdinal  the older versions of the first key up to this one are encoded */
-function encodeLeaves(parts: readonly LeafPart[], lastOrdinal: number): Uint8Array {
+function encodeLeaves(parts: readonly LeafPart[], characters: number, lastOrdinal: number): Uint8Array {
   const [first] = parts;
   const firstOlder = lastOrdinal === 0 ? undefined : first!.leaf.history?.get(first!.from);
   const skipped = firstOlder === undefined ? 0 : firstAfter(firstOlder, lastOrdinal);
@@ -159,8 +165,8 @@ function encodeLeaves(parts: readonly LeafPart[], lastOrdinal: number): Uint8Arr
     length += to - from;
     for (let i = from; i < to; i++) length += 2 * leaf.history.count(i);
   }
-  const numbers = new Float64Array(length);
-  let text = '';
+  const { bytes, numbers, textAt } = createColumns(length, characters);
+  let keyAt = textAt;
   let at = 0;
   for (const { leaf, from, to } of parts) {
     const { rows, history } = leaf;
@@ -169,7 +175,7 @@ function encodeLeaves(parts: readonly LeafPart[], lastOrdinal: number): Uint8Arr
     numbers.set(rows.subarray(from * ROW, to * ROW), at);
     at += (to - from) * ROW;
     for (let i = from; i < to; i++) numbers[at++] = lengthOf(leaf, i);
-    text += textOf(leaf, from, to);
+    keyAt = putKeys(bytes, keyAt, leaf, from, to);
     if (history === undefined) continue;
     for (let i = from; i < to; i++) {
       const start = leaf === first!.leaf && i === first!.from ? skipped : 0;
@@ -177,15 +183,15 @@ function encodeLeaves(parts: readonly LeafPart[], lastOrdinal: number): Uint8Arr
       at = history.copy(i, start, numbers, at);
     }
   }
-  const bytes = encodeColumns(numbers, text);
-  packKeys(parts, bytes.subarray(bytes.length - text.length));
+  packKeys(parts, bytes.subarray(textAt));
   return bytes;
 }
 
 /** Replaces the strings of the leaves that are there as a whole. @param text  the characters of all keys */
 function packKeys(parts: readonly LeafPart[], text: Uint8Array): void {
   const isWhole = ({ leaf, from, to }: LeafPart): boolean => to - from === leaf.width;
-  if (!parts.some((part) => isWhole(part) && part.leaf.packed === undefined)) return;
+  const unpacked = parts.filter((part) => isWhole(part) && part.leaf.packed === undefined);
+  if (unpacked.length <= parts.length * MAX_UNPACKED_SHARE) return;
   const kept = text.slice();
   const lengths = new Uint32Array(parts.reduce((sum, { from, to }) => sum + to - from, 0));
   let textAt = 0;
@@ -208,14 +214,21 @@ function lengthOf(leaf: Leaf, index: number): number {
   return packed === undefined ? leaf.keys[index]!.length : packed.lengths[packed.lengthsAt + index]!;
 }
 
-/** @returns the characters of some keys */
-function textOf(leaf: Leaf, from: number, to: number): string {
+/** @returns the length of some keys together */
+function charactersOf(leaf: Leaf, from: number, to: number): number {
+  let characters = 0;
+  for (let i = from; i < to; i++) characters += lengthOf(leaf, i);
+  return characters;
+}
+
+/** Writes the characters of some keys. @returns their end */
+function putKeys(bytes: Uint8Array, at: number, leaf: Leaf, from: number, to: number): number {
   const { packed } = leaf;
-  if (packed === undefined || to - from < packed.count) return leaf.keys.slice(from, to).join('');
-  const { text, textAt, lengths, lengthsAt, count } = packed;
-  let end = textAt;
-  for (let i = 0; i < count; i++) end += lengths[lengthsAt + i]!;
-  return toLatin1(text, textAt, end);
+  if (packed === undefined) return putLatin1(bytes, at, leaf.keys.slice(from, to).join(''));
+  const start = packed.textAt + charactersOf(leaf, 0, from);
+  const length = charactersOf(leaf, from, to);
+  bytes.set(packed.text.subarray(start, start + length), at);
+  return at + length;
 }
 
 /** Decodes the parts of an {@link IndexEncoder}. */
@@ -268,7 +281,7 @@ function decodeLeaves(bytes: Uint8Array, numbers: Float64Array, textAt: number, 
       leaf.history = new LeafHistory(MAX_WIDTH);
       for (let i = 0; i < count; i++) {
         const length = numbers[at++]!;
-        if (length > 0) leaf.history.set(i, numbers.subarray(at, at + length));
+        leaf.history.load(i, numbers, at, at + length);
         at += length;
       }
     }

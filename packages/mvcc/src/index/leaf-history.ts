@@ -121,15 +121,18 @@ export class LeafHistory {
   }
 
   /** Replaces the older versions of an entry. `older` must not be used any more. */
-  set(at: number, older: Older | Float64Array | undefined): void {
+  set(at: number, older: Older | undefined): void {
     this.#free(at);
     if (this.#long !== undefined) this.#long[at] = undefined;
     if (older === undefined) return;
-    if (older.length > 2 * MAX_SHORT) {
-      this.#setLong(at, older instanceof Float64Array ? appendAll(undefined, older) : older);
-      return;
-    }
-    for (let i = 0; i < older.length; i += 2) this.append(at, older.at(i)!, older.at(i + 1)!);
+    if (older.length > 2 * MAX_SHORT) this.#setLong(at, older);
+    else for (let i = 0; i < older.length; i += 2) this.append(at, valueAt(older, i), valueAt(older, i + 1));
+  }
+
+  /** Gives an entry without older versions those from `start` to before `end`, as {@link copy} has written them. */
+  load(at: number, values: Float64Array, start: number, end: number): void {
+    if (end - start > 2 * MAX_SHORT) this.#setLong(at, appendAll(undefined, values.subarray(start, end)));
+    else for (let i = start; i < end; i += 2) this.append(at, values[i]!, values[i + 1]!);
   }
 
   /** Makes room for an entry without older versions. @param width  number of entries before */

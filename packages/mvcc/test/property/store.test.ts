@@ -2,6 +2,7 @@ import type { PowerCutMode } from '@kontiki/std/testing';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { encodeKeyValue } from '../../src/codec.js';
+import { single } from '../../src/range.js';
 import { singleEntries } from '../../src/testing/single-entries.js';
 import type { Txn } from '../../src/txn/txn.js';
 import { isReadOnly } from '../../src/txn/txn.js';
@@ -53,6 +54,7 @@ const range = (range: KeyRange, options: RangeOptions): Command =>
       return { ...result, kvs: result.kvs.map(encodeKeyValue) };
     });
     expect(outcome(() => store.rangeEncoded(range, options))).toBe(encoded);
+    expect(store.getEncoded(range.start)).toEqual(store.rangeEncoded(single(range.start)).kvs[0]);
     // What is asked for again is put together, and then found so.
     for (let times = 0; times < 3; times++) {
       const sliced = async () => singleEntries(await clock.until(store.rangeEncodedInSlices(range, options)));
