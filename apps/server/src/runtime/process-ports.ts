@@ -26,7 +26,10 @@ export const processPorts: V8ModePorts = {
       // Node's permission model forbids it. V8 releases the memory later.
       return;
     }
+    // Most of the bytecode has run once, for the start. V8 would keep it for five more collections, which an idle process does not have.
+    setFlagsFromString('--stress-flush-code');
     await new Promise((resolve) => session.post('HeapProfiler.collectGarbage', resolve));
+    setFlagsFromString('--no-stress-flush-code');
     // Disconnecting within the callback would be a deadlock.
     await nextIteration();
     session.disconnect();
