@@ -101,9 +101,11 @@ describe('Membership', () => {
           }
           list.sort((a, b) => (a.id < b.id ? -1 : 1));
           expect(membership.list()).toEqual(list);
+          expect(membership.hasLearners).toBe(list.some(({ isLearner }) => isLearner));
         }
         const again = new Membership(1n, saved, saved.load(), maxLearners);
         expect(again.list()).toEqual(list);
+        expect(again.hasLearners).toBe(membership.hasLearners);
         for (const gone of removed) expect(again.isRemoved(gone)).toBe(true);
       }),
     );

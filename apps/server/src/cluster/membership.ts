@@ -55,6 +55,7 @@ export class Membership {
   readonly #store: MemberStore;
   readonly #maxLearners: number;
   #members: Map<bigint, Member> = new Map();
+  #hasLearners = false;
   #removed: Set<bigint> = new Set();
   #clusterVersion: string | undefined;
   #downgrade: Downgrade = NO_DOWNGRADE;
@@ -80,6 +81,10 @@ export class Membership {
 
   get downgrade(): Downgrade {
     return this.#downgrade;
+  }
+
+  get hasLearners(): boolean {
+    return this.#hasLearners;
   }
 
   member(id: bigint): Member | undefined {
@@ -135,6 +140,7 @@ export class Membership {
         this.#store.removeMember(change.id);
         break;
     }
+    this.#findLearners();
     this.#notify();
   }
 
@@ -181,6 +187,11 @@ export class Membership {
     this.#removed = new Set(removed);
     this.#clusterVersion = clusterVersion;
     this.#downgrade = downgrade;
+    this.#findLearners();
+  }
+
+  #findLearners(): void {
+    this.#hasLearners = this.list().some(({ isLearner }) => isLearner);
   }
 
   #save(member: Member): void {

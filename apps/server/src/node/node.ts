@@ -128,7 +128,9 @@ export class Node {
   }
 
   get isLearner(): boolean {
-    return this.membership.member(this.memberId)?.isLearner ?? false;
+    const { membership } = this;
+    // Every request asks, and finding a bigint in a map takes long.
+    return membership.hasLearners && membership.member(this.memberId)?.isLearner === true;
   }
 
   get isReadReplica(): boolean {

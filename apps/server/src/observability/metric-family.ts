@@ -185,3 +185,9 @@ export function memoize<T>(create: (name: string) => T): (name: string) => T {
     return value;
   };
 }
+
+/** Like {@link memoize} for one series, without a look-up. */
+export function once<T>(create: () => T): () => T {
+  let value: T | undefined;
+  return () => (value ??= create());
+}

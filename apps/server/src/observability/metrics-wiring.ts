@@ -15,6 +15,7 @@ import type { MemberMetrics } from '../member/dependencies.js';
 import type { LocalMember } from '../member/local-member.js';
 import type { RpcMetrics } from '../rpc/metrics.js';
 import type { BlockingSyncPolicy } from '../storage/blocking-sync-policy.js';
+import { once } from './metric-family.js';
 import type { ServerMetrics } from './metrics.js';
 
 const MS = 1000;
@@ -144,9 +145,11 @@ export function rpcMetrics({ grpc, service }: ServerMetrics, syncPolicy: Blockin
       const request = MEASURED_CALLS.get(method.path);
       if (request === undefined) return grpc.of(method);
       const failures = request === 'Range' ? undefined : NOT_APPLIED;
+      const succeeded = once(() => service.requestSeconds(request, true));
       return {
         ...grpc.of(method),
-        requestSeconds: (code) => service.requestSeconds(request, code === OK || failures?.has(code) === false),
+        requestSeconds: (code) =>
+          code === OK ? succeeded() : service.requestSeconds(request, failures?.has(code) === false),
       };
     },
     clientRequests: (kind, version) => service.clientRequests(kind, version),

@@ -5,7 +5,7 @@ import { assert, type Counter, type Gauge, type Histogram } from '@kontiki/std';
 import type { PeerMetrics } from '../peers/metrics.js';
 import { expose } from './exposition.js';
 import { GrpcMetrics } from './grpc-metrics.js';
-import { MetricFamily, MetricValue, memoize, type Series } from './metric-family.js';
+import { MetricFamily, MetricValue, memoize, once, type Series } from './metric-family.js';
 import { METRICS, PROCESS_METRICS } from './metric-table.js';
 import { type ProcessStats, readProcessStats } from './process-stats.js';
 import { exposeProtobuf } from './protobuf-exposition.js';
@@ -231,7 +231,8 @@ export function createMetrics(
   const failedApplies = memoize((op) => buckets(latency, REQUEST_VERSION, op, 'false'));
   const succeededRequests = memoize((type) => buckets('etcd_server_request_duration_seconds', type, 'true'));
   const failedRequests = memoize((type) => buckets('etcd_server_request_duration_seconds', type, 'false'));
-  const ranges = memoize((success) => buckets('etcd_server_range_duration_seconds', success));
+  const succeededRanges = once(() => buckets('etcd_server_range_duration_seconds', 'true'));
+  const failedRanges = once(() => buckets('etcd_server_range_duration_seconds', 'false'));
   const unary = memoize((version) => value('etcd_server_client_requests_total', 'unary', version));
   const stream = memoize((version) => value('etcd_server_client_requests_total', 'stream', version));
 
@@ -338,7 +339,7 @@ export function createMetrics(
       quotaBytes: value('etcd_server_quota_backend_bytes'),
       authRevision: value('etcd_debugging_auth_revision'),
       applySeconds: (op, success) => (success ? succeededApplies : failedApplies)(op),
-      rangeSeconds: (success) => ranges(String(success)),
+      rangeSeconds: (success) => (success ? succeededRanges : failedRanges)(),
       requestSeconds: (type, success) => (success ? succeededRequests : failedRequests)(type),
       clientRequests: (type, apiVersion) => (type === 'unary' ? unary : stream)(limitVersions(apiVersion)),
       streamFailures: (type, api) => value('etcd_network_server_stream_failures_total', type, api),

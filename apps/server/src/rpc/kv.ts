@@ -18,6 +18,7 @@ import type { Node } from '../node/node.js';
 import type { Reader } from '../node/read-barrier.js';
 import type { ResponseFields, Waiter } from '../node/waiter.js';
 import { checkQuota } from './check-quota.js';
+import { getFastPath } from './get-fast-path.js';
 import type { Pause, RangeScheduler } from './range-scheduler.js';
 import { type RangeStreamOptions, streamRange } from './range-stream.js';
 import { ResponseWithHeader } from './response-with-header.js';
@@ -87,8 +88,9 @@ export function kvService(node: Node, options: KvOptions): Service {
       }
     },
   };
+  const range = getFastPath(ranges);
   // The fast path for transactions accepts one operation per branch, which a limit of 0 forbids.
-  return service(rpc.KVDefinition, handlers, options.maxTxnOps > 0 ? { put, txn } : { put });
+  return service(rpc.KVDefinition, handlers, options.maxTxnOps > 0 ? { range, put, txn } : { range, put });
 }
 
 class RangeResponse extends PreencodedRangeResponse {

@@ -95,9 +95,10 @@ class GrpcUnaryCall extends GrpcCall implements UnaryCall {
   }
 
   reauthorize(): void {
-    const { authorizer, rule } = this.#method;
+    const { authorizer, rule, method } = this.#method;
     if (authorizer.isOpen) return;
     this.#authorization ??= authorizer.create(this);
+    this.#request ??= decode(method, this.message);
     this.#authorization.mustStill(rule, this.#request);
   }
 

@@ -1,0 +1,96 @@
+import type { Key } from '@kontiki/mvcc';
+import { numberFieldBytes, putNumberField } from '@kontiki/proto';
+import type { HeaderField } from '@kontiki/rules';
+import { type Histogram, toLatin1 } from '@kontiki/std';
+import { ServerError } from '../errors.js';
+import type { Node } from '../node/node.js';
+import type { Reader } from '../node/read-barrier.js';
+import { GetRequestView } from './get-request-view.js';
+import type { FastPath, OutgoingMessage, UnaryCall } from './service.js';
+
+/** Tags of the fields of a RangeResponse. */
+const KVS = 0x12;
+const COUNT = 0x20;
+const COUNT_BYTES = 2;
+
+export interface GetDependencies {
+  readonly node: Node;
+  readonly headers: HeaderField;
+  /** Duration of range reads, without the read barrier. */
+  seconds(success: boolean): Histogram;
+}
+
+/** Fast path for reads of the current entry of one key: the request is not decoded, and the stored bytes are copied into the response. */
+export function getFastPath(dependencies: GetDependencies): FastPath {
+  const { node } = dependencies;
+  const request = new GetRequestView();
+  return {
+    matches: (message) => request.read(message),
+    handle(call) {
+      const get = new Get(dependencies, toLatin1(call.message, request.keyStart, request.keyEnd), call);
+      if (request.isSerializable) return get.read();
+      if (!node.servesClients) throw new ServerError('NotSupportedForLearner');
+      node.admit(get);
+    },
+  };
+}
+
+class Get implements Reader {
+  readonly #dependencies: GetDependencies;
+  readonly #key: Key;
+  readonly #call: UnaryCall;
+
+  constructor(dependencies: GetDependencies, key: Key, call: UnaryCall) {
+    this.#dependencies = dependencies;
+    this.#key = key;
+    this.#call = call;
+  }
+
+  read(): void {
+    const { node, headers, seconds } = this.#dependencies;
+    const startedMs = node.nowMs();
+    let entry: Uint8Array | undefined;
+    try {
+      // Authentication may have been enabled while the read waited.
+      this.#call.reauthorize();
+      entry = node.store.getEncoded(this.#key);
+    } catch (error) {
+      seconds(false).observe((node.nowMs() - startedMs) / 1000);
+      return this.failed(error);
+    }
+    seconds(true).observe((node.nowMs() - startedMs) / 1000);
+    const revision = node.revision();
+    this.#call.respond(new GetResponse(headers.encode(revision), entry), revision);
+  }
+
+  failed(error: unknown): void {
+    this.#call.fail(error);
+  }
+}
+
+/** A RangeResponse with one entry or none. */
+class GetResponse implements OutgoingMessage {
+  readonly byteLength: number;
+  readonly #header: Uint8Array;
+  readonly #entry: Uint8Array | undefined;
+
+  constructor(header: Uint8Array, entry: Uint8Array | undefined) {
+    this.#header = header;
+    this.#entry = entry;
+    this.byteLength =
+      header.length + (entry === undefined ? 0 : numberFieldBytes(entry.length) + entry.length + COUNT_BYTES);
+  }
+
+  get summary(): { readonly count: number } {
+    return { count: this.#entry === undefined ? 0 : 1 };
+  }
+
+  writeTo(into: Uint8Array, start: number): void {
+    const entry = this.#entry;
+    into.set(this.#header, start);
+    if (entry === undefined) return;
+    const at = putNumberField(into, start + this.#header.length, KVS, entry.length);
+    into.set(entry, at);
+    putNumberField(into, at + entry.length, COUNT, 1);
+  }
+}
