@@ -9,12 +9,13 @@ export class LeafSizer {
   firstKey: Uint8Array = EMPTY;
 
   add(key: Uint8Array, value: Uint8Array, _isBucket: boolean): void {
-    this.measure(key, value.length);
+    this.measure({ key }, key.length + value.length);
   }
 
-  measure(key: Uint8Array, valueBytes: number): void {
-    if (this.count++ === 0) this.firstKey = key.slice();
-    this.bytes += ELEMENT_BYTES + key.length + valueBytes;
+  /** @param dataBytes  length of key and value */
+  measure(record: { readonly key: Uint8Array }, dataBytes: number): void {
+    if (this.count++ === 0) this.firstKey = record.key.slice();
+    this.bytes += ELEMENT_BYTES + dataBytes;
   }
 
   close(_id: number, _overflow: number): readonly [head: Uint8Array, data: Uint8Array] {

@@ -31,6 +31,8 @@ export interface RecordCursor {
   next(): boolean;
   readonly key: Uint8Array;
   readonly value: Uint8Array;
+  /** The length of `key`, if creating that takes time. */
+  readonly keyBytes?: number;
   /** The length of `value`, without creating it. */
   readonly valueBytes: number;
 }

@@ -18,7 +18,7 @@ describe('a streamed database', () => {
   it('has the same bytes as a written file', async () => {
     const length = fc.oneof(fc.nat({ max: 400 }), fc.nat({ max: 20_000 }));
     const lengths = fc.oneof(fc.array(length, { maxLength: 5 }), fc.array(length, { maxLength: 400, size: 'max' }));
-    const options = fc.constantFrom<WriterOptions[]>({}, { fillPercent: 100 }, { pageSize: 1024 });
+    const options = fc.constantFrom<WriterOptions[]>({}, { fillPercent: 100 }, { pageSize: 1024 }, { leafPages: 16 });
     await fc.assert(
       fc.asyncProperty(fc.array(lengths, { maxLength: 4 }), options, async (all, options) => {
         const buckets = all.map((each, name) => bucketOf(name, each));

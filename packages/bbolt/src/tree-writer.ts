@@ -3,6 +3,13 @@ import type { LeafBuilder } from './leaf-builder.js';
 import { LeafSizer } from './leaf-sizer.js';
 import { BUCKET_BYTES, ELEMENT_BYTES, HEADER_BYTES, MAX_COUNT, MIN_SPLIT_COUNT, viewOf, writeU64 } from './page.js';
 import type { BranchElement, PageWriter } from './page-writer.js';
+import type { RecordCursor } from './ports.js';
+
+/** Maximum lengths of pages with more than two elements. */
+export interface FillBytes {
+  readonly leaf: number;
+  readonly branch: number;
+}
 
 /** The unwritten pages of one level of branches. */
 interface Level {
@@ -24,15 +31,14 @@ interface Level {
  */
 export class TreeWriter {
   readonly #pages: PageWriter;
-  readonly #threshold: number;
+  readonly #fill: FillBytes;
   readonly #levels: Level[] = [];
   readonly #leaf: LeafBuilder | LeafSizer;
 
-  /** @param fillBytes  maximum length of a page with more than two elements */
-  constructor(pages: PageWriter, fillBytes: number, leaf: LeafBuilder | LeafSizer) {
+  constructor(pages: PageWriter, fill: FillBytes, leaf: LeafBuilder | LeafSizer) {
     this.#leaf = leaf;
     this.#pages = pages;
-    this.#threshold = fillBytes;
+    this.#fill = fill;
   }
 
   /** Copies key and value. Keys must ascend. */
@@ -41,16 +47,18 @@ export class TreeWriter {
     this.#leaf.add(key, value, isBucket);
   }
 
-  /** Like {@link add}, for a tree that is only measured. */
-  measure(key: Uint8Array, valueBytes: number): void {
-    assert(this.#leaf instanceof LeafSizer, 'a leaf that is written needs the value');
-    this.#closeLeafIfFull(key.length + valueBytes);
-    this.#leaf.measure(key, valueBytes);
+  /** Like {@link add} with the record of a cursor, for a tree that is only measured. */
+  measure(record: RecordCursor): void {
+    const leaf = this.#leaf;
+    assert(leaf instanceof LeafSizer, 'a leaf that is written needs the value');
+    const dataBytes = (record.keyBytes ?? record.key.length) + record.valueBytes;
+    this.#closeLeafIfFull(dataBytes);
+    leaf.measure(record, dataBytes);
   }
 
   #closeLeafIfFull(dataBytes: number): void {
     const { count, bytes } = this.#leaf;
-    if (isFull(count, bytes + ELEMENT_BYTES + dataBytes, this.#threshold)) this.#closeLeaf();
+    if (isFull(count, bytes + ELEMENT_BYTES + dataBytes, this.#fill.leaf)) this.#closeLeaf();
   }
 
   /**
@@ -92,7 +100,7 @@ export class TreeWriter {
   #addBranch(depth: number, element: BranchElement): void {
     const level = (this.#levels[depth] ??= { full: undefined, open: [], openBytes: HEADER_BYTES, written: false });
     const bytes = ELEMENT_BYTES + element.key.length;
-    if (isFull(level.open.length, level.openBytes + bytes, this.#threshold)) {
+    if (isFull(level.open.length, level.openBytes + bytes, this.#fill.branch)) {
       if (level.full !== undefined) this.#writeBranch(depth, level.full);
       level.full = level.open;
       level.open = [];

@@ -30,6 +30,19 @@ describe('pages of the writer', () => {
     }
   });
 
+  it('are longer for leaves if requested, and not for branches', async () => {
+    const pages = new MemoryPages();
+    const writer = new DatabaseWriter(pages, { pageSize: 1024, fillPercent: 100, leafPages: 4 });
+    await writer.bucket(bytesOf('b'), [numbered(5000, 'v'.repeat(100))]);
+    await writer.finish();
+    const { pages: found, root } = readNaively(pages.bytes);
+    const mostOf = (wanted: string) => Math.max(...found.map(({ kind, count }) => (kind === wanted ? count : 0)));
+    expect(mostOf('leaf')).toBe(Math.floor((4096 - 16) / (16 + 8 + 100)));
+    expect(mostOf('branch')).toBe(Math.floor((1024 - 16) / (16 + 8)));
+    expect(root.buckets.get('b')!.records.size).toBe(5000);
+    await (await DatabaseReader.open(pages)).check();
+  });
+
   it('have at least two children per branch, for any number of records and levels', async () => {
     // Keys of 400 bytes: two per page of 1 KiB.
     for (const count of [1, 2, 3, 4, 5, 6, 7, 8, 9, 17, 64, 65, 127, 129, 255, 257]) {
@@ -155,6 +168,9 @@ describe('the writer rejects', () => {
       { pageSize: Number.NaN },
       { fillPercent: 0.9 },
       { fillPercent: 101 },
+      { leafPages: 0 },
+      { leafPages: 1.5 },
+      { leafPages: 1025 },
       { fillPercent: Number.NaN },
       { txid: 0 },
       { txid: 1.5 },

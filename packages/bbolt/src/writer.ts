@@ -6,7 +6,9 @@ import { writeMeta } from './meta.js';
 import { isPageSize, MAX_KEY_BYTES, MAX_PAGE_BYTES, MAX_VALUE_BYTES, MIN_PAGE_BYTES } from './page.js';
 import { PageWriter } from './page-writer.js';
 import type { PageSink, RecordCursor, Records } from './ports.js';
-import { TreeWriter } from './tree-writer.js';
+import { type FillBytes, TreeWriter } from './tree-writer.js';
+
+const MAX_LEAF_PAGES = 1024;
 
 export interface WriterOptions {
   /** In bytes, a power of two from 1,024 to 16,777,216. Default 4,096. */
@@ -16,6 +18,11 @@ export interface WriterOptions {
    * Default 90.
    */
   readonly fillPercent?: number;
+  /**
+   * Consecutive pages that one leaf may take, 1 to 1,024. Longer leaves waste less space and are written faster; bbolt splits one when it
+   * first changes it. Default 1.
+   */
+  readonly leafPages?: number;
   /** Number of the last transaction, from 1 on. Default 2. */
   readonly txid?: number;
   /** Writes only the two meta pages, with the same content as in the complete file. */
@@ -35,7 +42,7 @@ export type RecordChunks = AsyncIterable<Records | RecordCursor> | Iterable<Reco
  */
 export class DatabaseWriter {
   readonly #pages: PageWriter;
-  readonly #fillBytes: number;
+  readonly #fill: FillBytes;
   readonly #txid: bigint;
   readonly #frontOnly: boolean;
   readonly #buckets: TreeWriter;
@@ -43,15 +50,20 @@ export class DatabaseWriter {
   #state: 'writing' | 'busy' | 'finished' | 'failed' = 'writing';
 
   /** @throws BboltError `BBOLT_OPTION` */
-  constructor(sink: PageSink, { pageSize = 4096, fillPercent = 90, txid = 2, frontOnly = false }: WriterOptions = {}) {
+  constructor(sink: PageSink, options: WriterOptions = {}) {
+    const { pageSize = 4096, fillPercent = 90, leafPages = 1, txid = 2, frontOnly = false } = options;
     if (!isPageSize(pageSize)) {
       throw badOption('pageSize', `a power of two from ${MIN_PAGE_BYTES} to ${MAX_PAGE_BYTES}`, pageSize);
     }
     if (!(fillPercent >= 10 && fillPercent <= 100)) throw badOption('fillPercent', 'from 10 to 100', fillPercent);
+    if (!Number.isInteger(leafPages) || leafPages < 1 || leafPages > MAX_LEAF_PAGES) {
+      throw badOption('leafPages', `a whole number from 1 to ${MAX_LEAF_PAGES}`, leafPages);
+    }
     if (!Number.isSafeInteger(txid) || txid < 1) throw badOption('txid', 'a whole number from 1 on', txid);
     this.#pages = new PageWriter(sink, pageSize, frontOnly);
     this.#frontOnly = frontOnly;
-    this.#fillBytes = Math.floor((pageSize * fillPercent) / 100);
+    const branch = Math.floor((pageSize * fillPercent) / 100);
+    this.#fill = { branch, leaf: Math.min(branch * leafPages, MAX_PAGE_BYTES) };
     this.#txid = BigInt(txid);
     this.#buckets = this.#tree();
   }
@@ -99,7 +111,7 @@ export class DatabaseWriter {
   }
 
   #tree(): TreeWriter {
-    return new TreeWriter(this.#pages, this.#fillBytes, this.#frontOnly ? new LeafSizer() : new LeafBuilder());
+    return new TreeWriter(this.#pages, this.#fill, this.#frontOnly ? new LeafSizer() : new LeafBuilder());
   }
 
   async #addAll(tree: TreeWriter, records: RecordChunks, bucket: Uint8Array): Promise<void> {
@@ -146,7 +158,7 @@ export class DatabaseWriter {
 }
 
 function measureAll(tree: TreeWriter, cursor: RecordCursor): void {
-  while (cursor.next()) tree.measure(cursor.key, cursor.valueBytes);
+  while (cursor.next()) tree.measure(cursor);
 }
 
 class ArrayCursor implements RecordCursor {

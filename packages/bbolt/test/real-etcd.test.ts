@@ -61,7 +61,7 @@ describe.skipIf(etcd === undefined)(
       await server.startAgain();
     });
 
-    it.each([{}, { pageSize: 1024, fillPercent: 100 }])(
+    it.each([{}, { pageSize: 1024, fillPercent: 100 }, { leafPages: 16, fillPercent: 100 }])(
       'starts from a copy through reader and writer, and goes on with it: %j',
       async (options) => {
         const state = await stateOf(server);
