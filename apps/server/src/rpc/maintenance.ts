@@ -6,6 +6,7 @@ import { formatDuration } from '../config/duration.js';
 import { ServerError } from '../errors.js';
 import { Downgrades } from '../node/downgrades.js';
 import type { Node } from '../node/node.js';
+import { copyShared } from '../storage/copy-shared.js';
 import type { ServingStatus } from './health.js';
 import { type OutgoingMessage, type Service, service } from './service.js';
 
@@ -145,7 +146,7 @@ class SnapshotChunk implements OutgoingMessage {
 
   writeTo(into: Uint8Array, at: number): void {
     into.set(this.#head, at);
-    into.set(this.#blob, at + this.#head.length);
+    copyShared(this.#blob, into, at + this.#head.length);
   }
 }
 

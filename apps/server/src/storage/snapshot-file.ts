@@ -39,8 +39,8 @@ const MAX_PENDING_BYTES = 8 * 2 ** 20;
 
 const encoder = new TextEncoder();
 
-/** Revisions are only appended, so pages need no free space. */
-const FULL = { fillPercent: 100 };
+/** Revisions are only appended, so pages need no free space. Leaves of 64 KiB waste little at their ends. */
+const FULL = { fillPercent: 100, leafPages: 16 };
 
 /** Streams the bytes of a snapshot file with this content, without writing a file. */
 export function streamDatabaseOf(content: BackendContent): Promise<DatabaseStream> {

@@ -13,7 +13,7 @@ export interface Sha256 {
 
 export interface SnapshotStream {
   readonly sizeBytes: number;
-  /** Can be iterated once. A chunk is valid until the next one is requested. */
+  /** Can be iterated once. A chunk is valid until the next one is requested, and may be in shared memory: see `copyShared`. */
   readonly chunks: AsyncIterable<Uint8Array>;
   /** Of all chunks; available after the last one. */
   sha256(): Uint8Array;

@@ -11,6 +11,7 @@
 import { on } from 'node:events';
 import { type MessagePort, Worker } from 'node:worker_threads';
 import type { ReadView } from '@kontiki/mvcc/files';
+import { copyShared } from './copy-shared.js';
 import type { SnapshotStream } from './snapshot-stream.js';
 
 /** Chunks generated in advance. */
@@ -29,8 +30,6 @@ export class SnapshotWorker {
   readonly #messages: AsyncIterator<readonly [FromThread]>;
   // Shared, not transferred: transferred buffers count as external memory of each thread and trigger garbage collections.
   readonly #memory = new SharedArrayBuffer(SLOTS * SLOT_BYTES);
-  // Chunks are copied out of the shared memory, because Node copies from it byte by byte if source and target are not aligned.
-  readonly #chunk = new Uint8Array(SLOT_BYTES);
   #isIdle = true;
 
   /** @param program  source text that calls {@link runSnapshotWorker} in its thread; it must load no other file */
@@ -66,9 +65,8 @@ export class SnapshotWorker {
   async *#chunks(end: (sha256: Uint8Array) => void): AsyncGenerator<Uint8Array> {
     let message = await this.#next();
     for (let slot = 0; message.kind === 'chunk'; slot = (slot + 1) % SLOTS) {
-      copy(new Uint8Array(this.#memory, slot * SLOT_BYTES, message.bytes), this.#chunk);
+      yield new Uint8Array(this.#memory, slot * SLOT_BYTES, message.bytes);
       this.#send({ kind: 'free' });
-      yield this.#chunk.subarray(0, message.bytes);
       message = await this.#next();
     }
     if (message.kind !== 'end') return;
@@ -85,11 +83,6 @@ export class SnapshotWorker {
     if (done === true) throw new Error('the snapshot worker has exited');
     return value[0];
   }
-}
-
-/** `set` copies shared memory in atomic steps, which takes several times as long. A slot is used by one thread at a time. */
-function copy(source: Uint8Array, target: Uint8Array): void {
-  Buffer.from(target.buffer, target.byteOffset, source.length).fill(source);
 }
 
 /** Main loop of the worker thread; runs until the thread is terminated. */
@@ -110,7 +103,7 @@ export async function runSnapshotWorker(
       for (let at = 0; at < bytes.length; at += SLOT_BYTES) {
         if (sent >= SLOTS) await messages.next();
         const chunk = bytes.subarray(at, at + SLOT_BYTES);
-        copy(chunk, new Uint8Array(memory, (sent++ % SLOTS) * SLOT_BYTES));
+        copyShared(chunk, new Uint8Array(memory), (sent++ % SLOTS) * SLOT_BYTES);
         send({ kind: 'chunk', bytes: chunk.length });
       }
     }

@@ -9,8 +9,6 @@ export const HISTORY_TABLE = 'key';
 
 /** Size of one read. Its rows are processed in about a millisecond. */
 const CHUNK_BYTES = 256 * 1024;
-/** The same without checksums. */
-const UNCHECKED_CHUNK_BYTES = 4 * CHUNK_BYTES;
 
 export function tablesOf(backend: BackendContent): readonly string[] {
   return [HISTORY_TABLE, ...backend.tables()];
@@ -36,7 +34,8 @@ export interface RowCursor {
   next(): boolean;
   readonly key: Uint8Array;
   readonly value: Uint8Array;
-  /** The length of `value`, without creating it. */
+  /** The lengths of `key` and `value`, without creating them. */
+  readonly keyBytes?: number;
   readonly valueBytes: number;
 }
 
@@ -48,11 +47,7 @@ export function historyRuns(
   history: BackendContent['history'],
   options: { readonly unchecked?: boolean } = {},
 ): AsyncIterableIterator<RowCursor> {
-  return new HistoryCursors(history, {
-    ...options,
-    passing: true,
-    chunkBytes: options.unchecked === true ? UNCHECKED_CHUNK_BYTES : CHUNK_BYTES,
-  });
+  return new HistoryCursors(history, { ...options, passing: true });
 }
 
 /** Not a generator, because `return` of a generator that was not started does not release the scan. */
@@ -82,7 +77,6 @@ class VersionRows implements RowCursor {
   readonly #versions: VersionCursor;
   readonly #put = new Uint8Array(REVISION_BYTES);
   readonly #tombstone = new Uint8Array(REVISION_BYTES + 1);
-  #key: Uint8Array = EMPTY;
   /** Those of the last version, with their buffer and offset: reading these properties costs time. */
   #bytes: Uint8Array = EMPTY;
   #buffer: ArrayBufferLike = EMPTY.buffer;
@@ -93,16 +87,18 @@ class VersionRows implements RowCursor {
   }
 
   next(): boolean {
-    const versions = this.#versions;
-    if (!versions.next()) return false;
-    const { tombstone } = versions;
-    this.#key = tombstone ? this.#tombstone : this.#put;
-    writeRevision(this.#key, versions.main, versions.sub, tombstone);
-    return true;
+    return this.#versions.next();
   }
 
   get key(): Uint8Array {
-    return this.#key;
+    const { main, sub, tombstone } = this.#versions;
+    const key = tombstone ? this.#tombstone : this.#put;
+    writeRevision(key, main, sub, tombstone);
+    return key;
+  }
+
+  get keyBytes(): number {
+    return this.#versions.tombstone ? REVISION_BYTES + 1 : REVISION_BYTES;
   }
 
   /** Created on demand, because that is the most expensive step. */
