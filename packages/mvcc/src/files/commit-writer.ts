@@ -1,7 +1,7 @@
 import { type Clock, type Histogram, noopHistogram } from '@kontiki/std';
 import { TimeSlicer } from '../time-slicer.js';
 import { allocateCommit } from './commit.js';
-import { newSegment, prepareFile, publishFile, SYNC_BYTES } from './create-segment.js';
+import { newSegment, prepareFile, publishFile } from './create-segment.js';
 import { type DroppedVersions, encodeDrops, encodeIndexEpoch } from './dropped-versions.js';
 import type { FileVersionLog } from './file-version-log.js';
 import { createFrame, SUCCESSOR } from './frame.js';
@@ -41,6 +41,9 @@ interface TakenFrames {
 }
 
 const MS_PER_SECOND = 1000;
+
+/** The last segment is fsynced after so many bytes, so that the fsync that completes it is short. */
+const SYNC_BYTES = 4 * 2 ** 20;
 
 /**
  * Writes commits to the last segment, and starts a new segment when that is full.

@@ -12,11 +12,8 @@ import { encodeManifest, type ManifestEntry } from './manifest.js';
 import { Segment } from './segment.js';
 import { printSegmentName, temporaryName } from './segment-name.js';
 
-/**
- * A new file is fsynced after every 4 MiB. That keeps the final fsync short and does not delay the fsyncs of other files, such as the
- * write-ahead log.
- */
-export const SYNC_BYTES: number = 4 * 2 ** 20;
+/** A file that is written in the background is fsynced after so many bytes: an fsync of the write-ahead log waits for all of them. */
+export const BACKGROUND_SYNC_BYTES: number = 2 ** 20;
 
 /** Content that every new segment begins with. */
 export interface InitialSegmentContent {
@@ -69,7 +66,7 @@ export async function prepareFile(
       for (const frame of framesOf(content, checksum)) {
         frames.push(frame);
         bytes += frame.length;
-        if (bytes >= SYNC_BYTES) await flush();
+        if (bytes >= BACKGROUND_SYNC_BYTES) await flush();
         if (slices?.isExpired) await slices.yield(PAUSE_MS);
       }
       if (bytes > 0) await flush();

@@ -9,9 +9,6 @@ import { acquireSegments, HistoryScan, type SegmentSnapshot, scanBounds } from '
 import type { Segment } from './segment.js';
 import { TailWriter } from './tail-writer.js';
 
-/** Ordinals per chunk of {@link FileVersionLog.droppedVersions}. */
-const CHUNK_ORDINALS = 4096;
-
 /** The owner of the files. */
 export interface VersionLogHost {
   /** Called before every change. Throws if the backend is closed or has failed. */
@@ -118,11 +115,7 @@ export class FileVersionLog implements VersionLog {
 
   #markDropped(ordinal: number, epoch: number): void {
     const segment = this.#segmentOf(ordinal);
-    const extent = segment?.extentOf(ordinal);
-    if (segment === undefined || extent === undefined || ordinal > extent.last || epoch <= segment.epoch) return;
-    extent.dropped ??= [];
-    extent.dropped.push(ordinal);
-    segment.droppedBytes += extent.bytes / extent.count;
+    if (segment !== undefined && epoch > segment.epoch) segment.markDropped(ordinal);
   }
 
   scan(options?: HistoryScanOptions): AsyncIterableIterator<VersionCursor> {
@@ -178,16 +171,12 @@ export class FileVersionLog implements VersionLog {
     this.#tail = new TailWriter(segment.extents, this.#checksum);
   }
 
-  /**
-   * Replaces consecutive segments, not including the last one, by one.
-   * @param dropped  versions that were dropped while the new segment was being written
-   */
-  replace(old: readonly Segment[], replacement: Segment, dropped: readonly number[]): void {
+  /** Replaces consecutive segments, not including the last one, by one. */
+  replace(old: readonly Segment[], replacement: Segment): void {
     const at = this.#segments.indexOf(old[0]!);
     assert(at >= 0 && old.every((one, i) => this.#segments[at + i] === one), 'the replaced segments are consecutive');
     // A new array, because `segments` is compared by identity.
     this.#segments = this.#segments.toSpliced(at, old.length, replacement);
-    for (const ordinal of dropped) this.#markDropped(ordinal, Number.POSITIVE_INFINITY);
   }
 
   #segmentOf(ordinal: number): Segment | undefined {
@@ -203,16 +192,7 @@ export class FileVersionLog implements VersionLog {
 function* chunksOf(
   snapshots: readonly { readonly segment: Segment; readonly counts: Uint32Array }[],
 ): Generator<readonly number[]> {
-  let chunk: number[] = [];
-  for (const { segment, counts } of snapshots) {
-    for (const [i, count] of counts.entries()) {
-      for (let j = 0; j < count; j++) chunk.push(segment.extents[i]!.dropped![j]!);
-      if (chunk.length < CHUNK_ORDINALS) continue;
-      yield chunk;
-      chunk = [];
-    }
-  }
-  if (chunk.length > 0) yield chunk;
+  for (const { segment, counts } of snapshots) yield* segment.droppedBetween(undefined, counts);
 }
 
 function missing(ordinal: number): MvccError {

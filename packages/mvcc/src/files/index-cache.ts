@@ -9,7 +9,7 @@
  */
 import type { File } from '@kontiki/std';
 import type { SaveIndexOptions } from '../backend/backend.js';
-import { SYNC_BYTES } from './create-segment.js';
+import { BACKGROUND_SYNC_BYTES } from './create-segment.js';
 import { createFrame, FRAME_HEADER_BYTES, frameAt, INDEX_END, INDEX_PART } from './frame.js';
 import { type BackendLocation, pathIn } from './location.js';
 import { readFrames } from './read-frames.js';
@@ -61,7 +61,7 @@ export async function writeIndexCache(
         const frame = createFrame(kind, body, checksum);
         await file.write([frame], at);
         at += frame.length;
-        if (urgent || (kind === INDEX_PART && at - synced < SYNC_BYTES)) return;
+        if (urgent || (kind === INDEX_PART && at - synced < BACKGROUND_SYNC_BYTES)) return;
         await file.datasync();
         synced = at;
       };

@@ -54,9 +54,10 @@ export async function describeSegments(
   for (const { segment, extents, droppedCounts } of snapshots) {
     const dropped = new Float64Array(droppedCounts.reduce((sum, count) => sum + count, 0));
     let at = 0;
-    for (const [i, { dropped: ordinals }] of extents.entries()) {
-      const count = droppedCounts[i]!;
-      for (let j = 0; j < count; j++) dropped[at++] = ordinals![j]!;
+    for (const ordinals of segment.droppedBetween(undefined, droppedCounts)) {
+      dropped.set(ordinals, at);
+      at += ordinals.length;
+      if (slices.isExpired) await slices.yield();
     }
     const { name, sizeBytes, epoch } = segment;
     segments.push({ name, sizeBytes, footer: encodeFooter(extents, epoch, 0, checksum), dropped });
@@ -113,7 +114,7 @@ export class ViewedContent implements BackendContent {
         const file = await fileSystem.open(`${view.directory}/${printSegmentName(name)}`, 'read');
         const segment = new Segment(name, file, extents, sizeBytes, epoch);
         segments.push(segment);
-        for (const ordinal of dropped) (segment.extentOf(ordinal)!.dropped ??= []).push(ordinal);
+        for (const ordinal of dropped) segment.markDropped(ordinal);
       }
       return new ViewedContent(view, segments, checksum);
     } catch (error) {

@@ -52,3 +52,34 @@ it('removes replaced files before it is closed', async () => {
   removed.resolve();
   await closed;
 });
+
+it('forgets no version that is dropped at any step of a rewrite', async () => {
+  const disk = new MemoryFileSystem();
+  const options = { clock: new ManualClock() };
+  const backend = await openMemoryBackend(options, disk);
+  const left = new Set<number>();
+  for (let ordinal = 1; ordinal <= 100_000; ordinal++) {
+    backend.history.add(ordinal + 1, 0, false, 10);
+    left.add(ordinal);
+  }
+  await backend.commit();
+  let next = 1;
+  const drop = (count: number): void => {
+    for (const end = next + 2 * count; next < end && left.delete(next); next += 2) backend.history.drop(next);
+  };
+  drop(10_000);
+  disk.before = ({ kind }) => void (kind === 'rename' || kind === 'datasync' ? drop(4_200) : drop(10));
+  await backend.defragment();
+  disk.before = () => undefined;
+  expect(next).toBeLessThan(100_000);
+  const scanned = async ({ history }: Backend): Promise<number[]> => {
+    const ordinals: number[] = [];
+    for await (const run of history.scan()) while (run.next()) ordinals.push(run.ordinal);
+    return ordinals;
+  };
+  expect(await scanned(backend)).toEqual([...left]);
+  await backend.close();
+  const reopened = await openMemoryBackend(options, disk);
+  expect(await scanned(reopened)).toEqual([...left]);
+  await reopened.close();
+});

@@ -1,5 +1,5 @@
 import type { File } from '@kontiki/std';
-import { SYNC_BYTES } from './create-segment.js';
+import { BACKGROUND_SYNC_BYTES } from './create-segment.js';
 import { encodeFileHeader } from './file-header.js';
 import type { Checksum } from './frame.js';
 import { HistoryScan } from './scan.js';
@@ -54,8 +54,11 @@ export interface RewriteOptions {
 
 export interface RewriteResult {
   readonly segment: Segment;
-  /** @returns ordinals of versions that were dropped since the rewrite began, and may be in the new segment */
-  droppedMeanwhile(): number[];
+  /**
+   * Marks the versions in the new segment that were dropped since the rewrite began, or since the last call. Each step of the iteration
+   * marks some; it must be run to its end.
+   */
+  carryOverDrops(): Iterable<void>;
 }
 
 /** Copies the versions of some segments that were not dropped into a new one. Its file is not durable yet. */
@@ -68,13 +71,13 @@ export async function rewrite(old: readonly Segment[], options: RewriteOptions):
   const bounds = { fromMain: 0, endOrdinal: Number.POSITIVE_INFINITY, chunkBytes: CHUNK_BYTES, passing: true };
   // Created synchronously with the new epoch, so that it skips exactly the versions dropped before.
   const scan = new HistoryScan(old, bounds, checksum);
-  const droppedBefore = old.map((one) => one.droppedCounts());
+  let carried = old.map((one) => one.droppedCounts());
   const tail = new TailWriter(extents, checksum);
   let synced = 0;
   const write = async (frames: readonly Uint8Array[]): Promise<void> => {
     await file.write(frames, segment.sizeBytes);
     for (const { length } of frames) segment.sizeBytes += length;
-    if (segment.sizeBytes - synced < SYNC_BYTES) return;
+    if (segment.sizeBytes - synced < BACKGROUND_SYNC_BYTES) return;
     await file.datasync();
     synced = segment.sizeBytes;
   };
@@ -100,7 +103,15 @@ export async function rewrite(old: readonly Segment[], options: RewriteOptions):
   await write([footer]);
   return {
     segment,
-    droppedMeanwhile: () =>
-      old.flatMap(({ extents }, i) => extents.flatMap(({ dropped }, j) => dropped?.slice(droppedBefore[i]![j]) ?? [])),
+    *carryOverDrops() {
+      const before = carried;
+      carried = old.map((one) => one.droppedCounts());
+      for (const [i, one] of old.entries()) {
+        for (const ordinals of one.droppedBetween(before[i], carried[i]!)) {
+          for (const ordinal of ordinals) segment.markDropped(ordinal);
+          yield;
+        }
+      }
+    },
   };
 }

@@ -30,3 +30,14 @@ it('reads only what is in the file while the next commit is being written', asyn
   expect(await ordinalsOf(backend.history.scan())).toEqual([1, 2]);
   await backend.close();
 });
+
+it('skips few dropped versions in one step', async () => {
+  const backend = await openMemoryBackend({ clock: new ManualClock() });
+  for (let ordinal = 1; ordinal <= 50_000; ordinal++) backend.history.add(ordinal + 1, 0, false, 10);
+  for (let ordinal = 1; ordinal < 50_000; ordinal++) backend.history.drop(ordinal);
+  let steps = 0;
+  for await (const _ of backend.history.scan()) steps++;
+  expect(steps).toBeGreaterThanOrEqual(10);
+  expect(await ordinalsOf(backend.history.scan())).toEqual([50_000]);
+  await backend.close();
+});

@@ -1,7 +1,7 @@
 import type { HistoryScanOptions } from '../backend/backend.js';
 import { checkFrames, type Extent, firstExtentFrom } from './extent.js';
 import type { Checksum } from './frame.js';
-import type { Segment } from './segment.js';
+import { DROPPED_CHUNK, type Segment } from './segment.js';
 import { FileVersionCursor, type SkippedVersions } from './version-frames.js';
 
 /** The versions of a segment at some moment. */
@@ -125,7 +125,9 @@ export class HistoryScan implements AsyncIterableIterator<FileVersionCursor> {
     const { position } = extents[from]!;
     let end = position;
     const dropped: number[] = [];
-    while (this.#extent < extents.length && (this.#extent === from || end - position < chunkBytes)) {
+    // Skipping dropped versions takes time too, in which the caller cannot yield.
+    const hasRoom = (): boolean => end - position < chunkBytes && dropped.length < DROPPED_CHUNK;
+    while (this.#extent < extents.length && (this.#extent === from || hasRoom())) {
       const extent = extents[this.#extent]!;
       // The last extent may have grown since, by versions that are not written yet.
       end = Math.min(extent.position + extent.bytes, segment.sizeBytes);

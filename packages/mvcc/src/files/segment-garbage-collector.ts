@@ -118,20 +118,18 @@ export class SegmentGarbageCollector {
     this.#assertOpen();
     const file = await fileSystem.open(temporaryPath, 'create');
     try {
-      const { segment, droppedMeanwhile } = await rewrite(old, {
-        file,
-        name,
-        nextEpoch,
-        checksum,
-        yieldIfDue: this.#createYielder(),
-      });
+      const yieldIfDue = this.#createYielder();
+      const { segment, carryOverDrops } = await rewrite(old, { file, name, nextEpoch, checksum, yieldIfDue });
+      // A compaction may have dropped millions meanwhile. Few are left for the step that replaces the segments.
+      for (const _ of carryOverDrops()) await yieldIfDue();
       await file.datasync();
       await commit();
       await file.close();
       await fileSystem.rename(temporaryPath, path);
       await fileSystem.syncDirectory(directory);
       segment.file = await fileSystem.open(path, 'read');
-      this.#history.replace(old, segment, droppedMeanwhile());
+      for (const _ of carryOverDrops());
+      this.#history.replace(old, segment);
       for (const segment of old) this.#replaced.add(segment);
     } catch (error) {
       // If this fails too, the next open removes the file.

@@ -3,6 +3,9 @@ import { checkFrames, createBlock, type Extent, extentIndexOf } from './extent.j
 import type { Checksum } from './frame.js';
 import type { SegmentName } from './segment-name.js';
 
+/** About so many dropped versions are processed in one step. A segment may have millions. */
+export const DROPPED_CHUNK = 4096;
+
 /** A file with versions, and the index of its extents. */
 export class Segment {
   readonly name: SegmentName;
@@ -22,6 +25,7 @@ export class Segment {
   footerChecksum = 0;
   /** The number of its extents that were added to the `ExtentCache`, or need not be. */
   cachedExtents: number;
+  #hasDropped = false;
   #readers = 0;
   #onReleased: (() => void) | undefined;
 
@@ -49,6 +53,16 @@ export class Segment {
     return this.extents[extentIndexOf(this.extents, ordinal)];
   }
 
+  /** Notes that a version is garbage. No effect if it is outside of all extents. */
+  markDropped(ordinal: number): void {
+    const extent = this.extentOf(ordinal);
+    if (extent === undefined || ordinal > extent.last) return;
+    extent.dropped ??= [];
+    extent.dropped.push(ordinal);
+    this.droppedBytes += extent.bytes / extent.count;
+    this.#hasDropped = true;
+  }
+
   /**
    * Returns the number of dropped versions of each extent, from the index `from` on. Lists of dropped versions only grow, so the counts define
    * what was dropped by now.
@@ -56,12 +70,28 @@ export class Segment {
   droppedCounts(from = 0): Uint32Array {
     const { extents } = this;
     const counts = new Uint32Array(extents.length - from);
+    if (!this.#hasDropped) return counts;
     // A large database has hundreds of thousands of extents, and this blocks the event loop: a callback for each takes ten times as long.
     for (let i = 0; i < counts.length; i++) {
       const { dropped } = extents[from + i]!;
       if (dropped !== undefined) counts[i] = dropped.length;
     }
     return counts;
+  }
+
+  /**
+   * Yields the ordinals that were dropped between two results of {@link droppedCounts}, in chunks, since there may be very many.
+   * @param before  absent: all that were dropped by `counts`
+   */
+  *droppedBetween(before: Uint32Array | undefined, counts: Uint32Array): Generator<readonly number[]> {
+    let chunk: number[] = [];
+    for (let i = 0; i < counts.length; i++) {
+      for (let j = before?.[i] ?? 0; j < counts[i]!; j++) chunk.push(this.extents[i]!.dropped![j]!);
+      if (chunk.length < DROPPED_CHUNK) continue;
+      yield chunk;
+      chunk = [];
+    }
+    if (chunk.length > 0) yield chunk;
   }
 
   /** Reads an extent into memory, synchronously. Throws `CORRUPT` and errors of the file system. */
