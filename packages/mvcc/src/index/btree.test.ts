@@ -164,6 +164,35 @@ describe('BTree', () => {
     }
   });
 
+  it('finds keys again after they have moved, and not after they are removed', () => {
+    const keys = 6_000;
+    fc.assert(
+      fc.property(fc.array(steps(2 * keys), { minLength: 2_000, maxLength: 2_000 }), fc.nat(keys), (all, gap) => {
+        const tree = new BTree();
+        const model = new Map<string, Entry>();
+        let main = 0;
+        const changeAll = (): void => {
+          for (let key = 0; key < 2 * keys; key += 2) apply(tree, model, { kind: 'change', key, dead: false }, ++main);
+        };
+        changeAll();
+        changeAll();
+        for (const step of all) apply(tree, model, step, ++main);
+        for (let key = gap; key < gap + keys / 4; key++) apply(tree, model, { kind: 'remove', key }, ++main);
+        changeAll();
+        expect(read(tree)).toEqual(model);
+      }),
+      { numRuns: 3, endOnFailure: true },
+    );
+  });
+
+  it('tells keys apart that have the same hash', () => {
+    const tree = new BTree();
+    const keys = Array.from({ length: 6_000 }, (_, i) => name(i) + 'x'.repeat(100));
+    for (const key of keys) if (!tree.find(key)) tree.insert(key, 1, 0, 1, 1);
+    for (const key of keys) expect(tree.find(key) && tree.leaf.keys[tree.at]).toBe(key);
+    expect(tree.find(name(6_000) + 'x'.repeat(100))).toBe(false);
+  });
+
   it('finds the next key like any other', () =>
     fc.assert(
       fc.property(fc.array(fc.array(fc.nat(2000), { maxLength: 400, size: 'max' }), { maxLength: 6 }), (batches) => {

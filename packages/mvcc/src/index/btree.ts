@@ -29,6 +29,7 @@ import {
 import { CODE, isTombstoneCode, MAIN, ROW } from './generations.js';
 import { LeafHistory } from './leaf-history.js';
 import { type Older, removeNewest } from './older-versions.js';
+import { hashOfKey, NO_HINT, PathHints } from './path-hints.js';
 import { RowPool } from './row-pool.js';
 
 /** Two neighbours are merged if they have no more entries or children together. */
@@ -36,6 +37,11 @@ const MAX_MERGED_WIDTH = 48;
 
 /** There is no current entry. */
 const NO_ENTRY = -1;
+
+/** A path as a number has so many bits for each index, the lowest for that in the root. */
+const INDEX_BITS = Math.log2(MAX_WIDTH);
+/** A lower tree stays in the processor's cache. */
+const MIN_HINTED_HEIGHT = 2;
 
 export interface Visitor {
   /** Called for every node whose keys are all in the range. Returns false to skip it. */
@@ -58,6 +64,7 @@ export class BTree {
   readonly #chunkLength: number | undefined;
   /** Of all leaves. */
   readonly #rows: RowPool;
+  #hints: PathHints | undefined;
 
   /** @param chunkLength  see older-versions.ts */
   constructor(chunkLength?: number, rows: RowPool = new RowPool()) {
@@ -107,6 +114,36 @@ export class BTree {
   find(key: Key): boolean {
     // Writes mostly follow a read of the same key.
     if (this.leaf.keys[this.at] === key) return true;
+    if (this.#height < MIN_HINTED_HEIGHT) return this.#search(key);
+    const hints = (this.#hints ??= new PathHints());
+    const hash = hashOfKey(key);
+    const hint = hints.get(hash);
+    if (hint !== NO_HINT && this.#follow(hint) === key) return true;
+    if (!this.#search(key)) return false;
+    let path = this.at;
+    for (let level = this.#height - 1; level >= 0; level--) path = (path << INDEX_BITS) | this.#childIndexes[level]!;
+    hints.set(hash, path);
+    return true;
+  }
+
+  /** Makes the entry at the end of a path the current one. @returns its key; undefined if there is none: then a search must follow */
+  #follow(path: number): Key | undefined {
+    let node = this.#root;
+    let rest = path;
+    for (let level = 0; level < this.#height; level++, rest >>>= INDEX_BITS) {
+      const branch = node as Branch;
+      const child = rest & (MAX_WIDTH - 1);
+      if (child >= branch.children.length) return undefined;
+      this.#path[level] = branch;
+      this.#childIndexes[level] = child;
+      node = branch.children[child]!;
+    }
+    this.leaf = node as Leaf;
+    this.at = rest;
+    return this.leaf.keys[rest];
+  }
+
+  #search(key: Key): boolean {
     let node = this.#root;
     for (let level = 0; level < this.#height; level++) {
       const branch = node as Branch;

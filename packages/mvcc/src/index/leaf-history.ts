@@ -104,11 +104,15 @@ export class LeafHistory {
 
   /** Adds a version that is newer than the others of the entry. @param chunkLength  see older-versions.ts */
   append(at: number, main: number, code: number, chunkLength?: number): void {
-    const newest = this.#newest[at]!;
     const long = this.#long?.[at];
+    if (long !== undefined) {
+      this.#long![at] = appendOlder(long, main, code, chunkLength);
+      return;
+    }
+    const newest = this.#newest[at]!;
     const count = newest === NO_NODE ? 0 : this.#node(newest, COUNT);
-    if (long !== undefined || count === MAX_SHORT) {
-      this.#setLong(at, appendOlder(long ?? this.get(at), main, code, chunkLength));
+    if (count === MAX_SHORT) {
+      this.#setLong(at, appendOlder(this.get(at), main, code, chunkLength));
       return;
     }
     const node = this.#allocate();
