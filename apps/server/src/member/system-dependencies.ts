@@ -14,6 +14,7 @@ import type { PeerNetwork } from '../peers/peer-network.js';
 import type { PreloadedModules } from '../preload.js';
 import type { BlockingSyncPolicy } from '../storage/blocking-sync-policy.js';
 import { removeDatabaseDir } from '../storage/database-dirs.js';
+import { withGradualRemoval } from '../storage/gradual-removal.js';
 import { sha256 } from '../storage/sha256.js';
 import { SpaceWaitingFiles } from '../storage/space-waiting-files.js';
 import type { MemberDependencies } from './dependencies.js';
@@ -32,14 +33,15 @@ export function createMemberDependencies(
   options: ServerOptions,
   { logger, metrics, modules, peerNetwork, syncPolicy, eventLoop }: SystemDependencies,
 ): MemberDependencies {
+  const fileSystem = withGradualRemoval(nodeFileSystem, systemClock);
   const waitingFiles = new SpaceWaitingFiles({
-    fileSystem: nodeFileSystem,
+    fileSystem,
     clock: systemClock,
     logger: logger.named('storage/space'),
   });
   const findBackend = (directory: string, onError?: (error: unknown) => void): Promise<FoundBackend> =>
     findFileBackend({
-      fileSystem: nodeFileSystem,
+      fileSystem,
       ...(onError && { commitFileSystem: waitingFiles.fileSystem, onError }),
       directory,
       clock: systemClock,
@@ -53,7 +55,7 @@ export function createMemberDependencies(
   return {
     clock: systemClock,
     random: systemRandom,
-    fileSystem: nodeFileSystem,
+    fileSystem,
     waitingFiles,
     sha1: (bytes) => createHash('sha1').update(bytes).digest(),
     sha256,
