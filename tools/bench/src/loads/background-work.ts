@@ -75,7 +75,9 @@ export const clusterStalls: Load = stallLoad({
 export const hotKey: Load = stallLoad({
   name: 'hot-key',
   title: 'beside a key with very many versions',
-  setup: { flags: ['--quota-backend-bytes=8589934592'] },
+  // With the usual pause of 10 ms, the compaction takes ten times as long.
+  setup: { flags: ['--quota-backend-bytes=8589934592', '--compaction-sleep-interval=1ms'] },
+  probesTurns: true,
   async fill(stage) {
     const value = randomValue(16);
     const put = rpc.PutRequest.encode(rpc.PutRequest.create({ key: Buffer.from('hot'), value })).finish();

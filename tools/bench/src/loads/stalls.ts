@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { longestTurnMs } from '../client/longest-turn.js';
 import { startSteadyPuts } from '../client/steady-puts.js';
 import type { Figure, Figures } from '../figure.js';
 import type { Load, LoadContext, PreparedLoad } from '../load.js';
@@ -26,6 +27,8 @@ export interface StallOptions extends Pick<Load, 'name' | 'setup'> {
   readonly title: string;
   /** The first one is the reference. */
   readonly phases: readonly Phase[];
+  /** Also measures the longest event-loop iteration of each phase. */
+  readonly probesTurns?: boolean;
   /** A further figure, which is read at the end. */
   readonly last?: Figure & { read(stage: LoadContext): Promise<number> };
   /** Writes the data that the phases need, before the puts. */
@@ -33,32 +36,36 @@ export interface StallOptions extends Pick<Load, 'name' | 'setup'> {
 }
 
 /** The latency of puts at a constant rate while the server does something else, one thing after another. */
-export function stallLoad({ name, title, setup, phases, fill, last }: StallOptions): Load {
+export function stallLoad(options: StallOptions): Load {
+  const { name, title, setup, phases, fill, last, probesTurns = false } = options;
   return {
     name,
     title: `${PUTS_PER_SECOND.toLocaleString('en')} puts/s ${title}`,
     ...(setup && { setup }),
     runsMax: 5,
-    figures: [...phases.flatMap(figuresOf), ...(last === undefined ? [] : [last])],
+    figures: [...phases.flatMap((phase) => figuresOf(phase, probesTurns)), ...(last === undefined ? [] : [last])],
     async prepare(stage) {
       await fill?.(stage);
-      return prepare(stage, phases, last);
+      return prepare(stage, options);
     },
   };
 }
 
-function figuresOf({ name, title }: Phase): Figure[] {
+function figuresOf({ name, title }: Phase, probesTurns: boolean): Figure[] {
+  const turn: Figure = {
+    name: `${name}TurnMs`,
+    title: `${title}: longest serializable get`,
+    unit: 'ms',
+    better: 'less',
+  };
   return [
     { name: `${name}P999Ms`, title: `${title}: p99.9`, unit: 'ms', better: 'less' },
     { name: `${name}MaxMs`, title: `${title}: longest`, unit: 'ms', better: 'less' },
+    ...(probesTurns ? [turn] : []),
   ];
 }
 
-async function prepare(
-  stage: LoadContext,
-  phases: readonly Phase[],
-  last: StallOptions['last'],
-): Promise<PreparedLoad> {
+async function prepare(stage: LoadContext, { phases, last, probesTurns }: StallOptions): Promise<PreparedLoad> {
   const { url } = stage.server;
   const file = join(stage.scratch, 'puts');
   const puts = await startSteadyPuts({ url, putsPerSecond: PUTS_PER_SECOND, connections: CONNECTIONS, file });
@@ -67,6 +74,7 @@ async function prepare(
     close: () => puts.close(),
     async run() {
       const windows: { readonly phase: Phase; readonly from: number; readonly to: number }[] = [];
+      const turns: Record<string, number> = {};
       for (const phase of phases) {
         if (phase.prepare !== undefined) {
           await phase.prepare(stage);
@@ -74,7 +82,9 @@ async function prepare(
           await sleep(CALM_MS);
         }
         const from = Date.now();
-        await Promise.all([phase.work(stage), sleep(PHASE_MS)]);
+        const work = Promise.all([phase.work(stage), sleep(PHASE_MS)]);
+        if (probesTurns === true) turns[`${phase.name}TurnMs`] = await longestTurnMs(stage.server, work);
+        await work;
         windows.push({ phase, from, to: Date.now() });
         await sleep(CALM_MS);
       }
@@ -88,7 +98,7 @@ async function prepare(
         };
       });
       if (last !== undefined) figures.push({ [last.name]: await last.read(stage) });
-      return { figures: Object.assign({}, ...figures) };
+      return { figures: Object.assign(turns, ...figures) };
     },
   };
 }
