@@ -92,6 +92,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       'member/system-dependencies.ts',
       'offline/host.ts',
       'storage/file-permissions.ts',
+      'storage/gradual-removal.ts',
       'storage/sha256.ts',
       'storage/snapshot-worker-pool.ts',
       'storage/snapshot-worker.ts',

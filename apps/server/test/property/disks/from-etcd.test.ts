@@ -125,7 +125,7 @@ it('a full disk, or a corrupt file, ends the start and leaves everything as it w
       disk.capacityBytes = [...etcdFiles.values()].reduce((sum, { length }) => sum + length, 5000);
     },
     'member/snap/db': (disk) =>
-      disk.alter('/data/member/snap/db', (bytes) => bytes.fill(0xff, 3 * 4096, 3 * 4096 + 16)),
+      disk.alter('/data/member/snap/db', (bytes) => bytes.fill(0xff, 2 * 4096, 2 * 4096 + 16)),
     '0000000000000000-0000000000000000.wal': (disk) =>
       disk.alter('/data/member/wal/0000000000000000-0000000000000000.wal', (bytes) => bytes.fill(7, 300, 310)),
   };
