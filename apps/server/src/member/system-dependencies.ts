@@ -33,7 +33,7 @@ export function createMemberDependencies(
   options: ServerOptions,
   { logger, metrics, modules, peerNetwork, syncPolicy, eventLoop }: SystemDependencies,
 ): MemberDependencies {
-  const fileSystem = withGradualRemoval(nodeFileSystem, systemClock);
+  const fileSystem = withGradualRemoval(nodeFileSystem, systemClock, logger.named('storage/space'));
   const waitingFiles = new SpaceWaitingFiles({
     fileSystem,
     clock: systemClock,

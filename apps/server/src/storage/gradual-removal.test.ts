@@ -1,6 +1,6 @@
 import { link, mkdtemp, open, readdir, readFile, rm, stat, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import type { Clock } from '@kontiki/std';
+import { type Clock, noopLogger } from '@kontiki/std';
 import { nodeFileSystem, systemClock } from '@kontiki/std/node';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { STEP_BYTES, withGradualRemoval } from './gradual-removal.js';
@@ -23,12 +23,14 @@ async function world(syncDirectory = nodeFileSystem.syncDirectory) {
       return { cancel() {} };
     },
   };
+  const warn = vi.fn();
   const files = withGradualRemoval(
     { ...nodeFileSystem, syncDirectory: (synced) => note(`sync ${synced}`).then(() => syncDirectory(synced)) },
     clock,
+    { ...noopLogger, warn },
   );
   const steps = [[`sync ${directory}`, SIZE], ...[1, 2, 3].map((step) => ['pause', SIZE - step * STEP_BYTES])];
-  return { directory, path, files, handle, sizes, steps };
+  return { directory, path, files, handle, sizes, steps, warn };
 }
 
 describe.skipIf(process.platform === 'win32')('gradual removal', () => {
@@ -65,11 +67,12 @@ describe.skipIf(process.platform === 'win32')('gradual removal', () => {
 
   it('keeps the content if the removal may not be durable, and continues with the next file', async () => {
     const sync = vi.fn(nodeFileSystem.syncDirectory).mockRejectedValueOnce(new Error('EIO'));
-    const { directory, path, files, handle, sizes } = await world(sync);
+    const { directory, path, files, handle, sizes, warn } = await world(sync);
     await files.remove(path);
     await writeFile(`${directory}/next`, Buffer.alloc(STEP_BYTES + 1));
     await files.remove(`${directory}/next`);
     await vi.waitFor(() => expect(sizes).toHaveLength(3), 20_000);
     expect((await handle.stat()).size).toBe(SIZE);
+    expect(warn.mock.calls).toEqual([['cannot free a removed file in steps', { path, error: 'Error: EIO' }]]);
   });
 });

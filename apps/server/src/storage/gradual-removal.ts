@@ -1,6 +1,6 @@
 import { type FileHandle, open, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { type Clock, type FileSystem, pause } from '@kontiki/std';
+import { type Clock, type FileSystem, type Logger, pause } from '@kontiki/std';
 
 /** Freed in one step. Smaller files are removed at once. */
 export const STEP_BYTES: number = 2 * 2 ** 20;
@@ -17,7 +17,7 @@ const MAX_PACED_FILES = 16;
  *
  * @param fileSystem  must be that of Node
  */
-export function withGradualRemoval(fileSystem: FileSystem, clock: Clock): FileSystem {
+export function withGradualRemoval(fileSystem: FileSystem, clock: Clock, logger: Logger): FileSystem {
   // There the name of an open file stays in use.
   if (process.platform === 'win32') return fileSystem;
   let queue: Promise<void> = Promise.resolve();
@@ -51,7 +51,7 @@ export function withGradualRemoval(fileSystem: FileSystem, clock: Clock): FileSy
         waiting--;
         return file.close();
       })
-      .catch(() => {});
+      .catch((error: unknown) => logger.warn('cannot free a removed file in steps', { path, error: String(error) }));
   };
 
   return {
