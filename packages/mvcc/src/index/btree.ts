@@ -14,6 +14,7 @@
  */
 import { assert } from '@kontiki/std';
 import type { Key } from '../types.js';
+import { lowerBound, upperBound } from './binary-search.js';
 import {
   addToSums,
   Branch,
@@ -384,28 +385,4 @@ export class BTree {
     mergeWithNext(parent, index, areLeaves);
     if (areLeaves) this.#rows.release((next as Leaf).rows);
   }
-}
-
-/** @returns the index of the first key >= `key` */
-export function lowerBound(keys: readonly Key[], key: Key): number {
-  let low = 0;
-  let high = keys.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (keys[middle]! < key) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
-
-/** @returns the index of the first key > `key` */
-function upperBound(keys: readonly Key[], key: Key): number {
-  let low = 0;
-  let high = keys.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (keys[middle]! <= key) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }
