@@ -75,7 +75,7 @@ export const clusterStalls: Load = stallLoad({
 export const hotKey: Load = stallLoad({
   name: 'hot-key',
   title: 'beside a key with very many versions',
-  // With the usual pause of 10 ms, the compaction takes ten times as long.
+  // With the usual pause of 10 ms, the compaction alone takes more than three minutes.
   setup: { flags: ['--quota-backend-bytes=8589934592', '--compaction-sleep-interval=1ms'] },
   probesTurns: true,
   async fill(stage) {
