@@ -56,10 +56,10 @@ export async function loadCachedIndex(backend: Backend): Promise<CachedIndex | u
   const leases = new LargeMap<Key, bigint>();
   const decoder = KeyIndex.decoder();
   let revision = 0;
-  const from = await backend.loadIndexCache?.((part) => {
+  const from = await backend.loadIndexCache?.((part, keep) => {
     const columns = decodeColumns(part);
     const { numbers, textAt } = columns;
-    if (revision > 0 && numbers[0] !== 0) return decoder.add(part, columns);
+    if (revision > 0 && numbers[0] !== 0) return decoder.add(part, columns, keep);
     let keyAt = textAt;
     for (let at = 1; at < numbers.length; at += 3) {
       const key = toLatin1(part, keyAt, (keyAt += numbers[at]!));

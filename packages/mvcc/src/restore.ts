@@ -35,6 +35,8 @@ const CHUNK_BYTES = 4 << 20;
 
 /** Versions are sorted by key before they are added to the index, so that consecutive ones are in the same node. */
 const BATCH_VERSIONS = 200_000;
+/** The same after a cached index. Its leaves exist already, so that a larger batch only makes more keys outlive a garbage collection. */
+const REPLAY_BATCH_VERSIONS = 20_000;
 
 /** The same for a restore that yields: both take only a few milliseconds. */
 const SMALL_BATCH_VERSIONS = 500;
@@ -63,7 +65,7 @@ export async function restore(
   };
   const { chunkBytes, batchSize } =
     yieldIfDue === undefined
-      ? { chunkBytes: CHUNK_BYTES, batchSize: BATCH_VERSIONS }
+      ? { chunkBytes: CHUNK_BYTES, batchSize: cached === undefined ? BATCH_VERSIONS : REPLAY_BATCH_VERSIONS }
       : { chunkBytes: SMALL_CHUNK_BYTES, batchSize: SMALL_BATCH_VERSIONS };
   let batch = new Batch();
   let newest = Math.max(1, revision);

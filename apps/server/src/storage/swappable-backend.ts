@@ -64,7 +64,7 @@ export class SwappableBackend implements MemberBackend {
   saveIndexCache(...args: Parameters<FileBackend['saveIndexCache']>): Promise<void> {
     return this.#current.saveIndexCache(...args);
   }
-  loadIndexCache(take: (part: Uint8Array) => void): Promise<number | undefined> {
+  loadIndexCache(take: (part: Uint8Array, keep?: () => void) => void): Promise<number | undefined> {
     return this.#current.loadIndexCache(take);
   }
   keep(parts: Iterable<Uint8Array>): Promise<void> {

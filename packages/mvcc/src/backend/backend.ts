@@ -115,12 +115,12 @@ export interface Backend extends BackendContent {
     options?: SaveIndexOptions,
   ): Promise<void>;
   /**
-   * Loads the index that was saved last: calls `take` with each part, which is valid only during that call. It may contain versions that
-   * were dropped since. Must be called before the first write.
+   * Loads the index that was saved last: calls `take` with each part, which is valid only during that call, unless a `keep` is
+   * passed and `take` calls it: then the caller owns the bytes. The index may contain versions that were dropped since. Must be called before the first write.
    * @returns its `from`, for which the obligation of {@link saveIndexCache} applies again; undefined if the index is missing, outdated or
    *   damaged: then the parts must be ignored
    */
-  loadIndexCache?(take: (part: Uint8Array) => void): Promise<number | undefined>;
+  loadIndexCache?(take: (part: Uint8Array, keep?: () => void) => void): Promise<number | undefined>;
   /**
    * Like `saveIndexCache` for an index of all versions, which becomes invalid when a version is dropped. The caller must not write until the
    * promise resolves.

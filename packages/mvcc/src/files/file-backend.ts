@@ -290,7 +290,7 @@ export class FileBackend implements Backend, AsyncClosable {
     }
   }
 
-  async loadIndexCache(take: (part: Uint8Array) => void): Promise<number | undefined> {
+  async loadIndexCache(take: (part: Uint8Array, keep?: () => void) => void): Promise<number | undefined> {
     this.#assertUsable();
     const { history } = this;
     for (const name of INDEX_CACHE_FILES) {
@@ -319,7 +319,7 @@ export class FileBackend implements Backend, AsyncClosable {
 
   /** @deprecated Use `loadIndexCache`. */
   async kept(take: (part: Uint8Array) => void): Promise<boolean> {
-    const from = await this.loadIndexCache(take);
+    const from = await this.loadIndexCache((part) => take(part));
     this.#writer.useIndex(this.#writer.indexEpoch, false);
     return from !== undefined;
   }

@@ -120,18 +120,18 @@ async function readEnd(
   return undefined;
 }
 
-/** Calls `take` with each part, which is valid only during the call. @returns false if the file is damaged: then the parts are invalid */
+/** Calls `take` with each part, as `Backend.loadIndexCache` does. @returns false if the file is damaged: then the parts are invalid */
 export function readIndexCache(
   location: BackendLocation,
   name: string,
-  take: (part: Uint8Array) => void,
+  take: (part: Uint8Array, keep: () => void) => void,
 ): Promise<boolean> {
   return readFile(location, name, async (file, size) => {
-    for await (const { bytes, isLast } of readFrames(file, size)) {
+    for await (const { bytes, isLast, keep } of readFrames(file, size)) {
       const frame = frameAt(bytes, 0, location.checksum);
       if (frame?.kind === INDEX_END) return isLast;
       if (frame?.kind !== INDEX_PART) return false;
-      take(bytes.subarray(frame.start, frame.end));
+      take(bytes.subarray(frame.start, frame.end), keep);
     }
     return false;
   });

@@ -17,7 +17,7 @@ export interface PackedKeys {
   readonly text: Uint8Array;
   readonly textAt: number;
   /** The length of each key, from `lengthsAt` on. */
-  readonly lengths: Uint32Array;
+  readonly lengths: Uint32Array | Float64Array;
   readonly lengthsAt: number;
   readonly count: number;
 }
@@ -26,7 +26,8 @@ export class Leaf {
   #keys: Key[] = [];
   /** Replaces `#keys` until they are read. */
   #packed: PackedKeys | undefined;
-  readonly rows: Float64Array;
+  /** From a `RowPool`, or still where they were loaded, without room for more. */
+  rows: Float64Array;
   /** The older versions of its entries; undefined if there are none. */
   history: LeafHistory | undefined = undefined;
   live = 0;
@@ -35,7 +36,6 @@ export class Leaf {
   /** Written by `EncodedLeafCache`, and removed by every change. */
   encoded: EncodedLeaf | undefined = undefined;
 
-  /** @param rows  of a `RowPool` */
   constructor(rows: Float64Array, packed?: PackedKeys) {
     this.rows = rows;
     this.#packed = packed;
@@ -141,7 +141,7 @@ export function widthOf(node: Node, isLeaf: boolean): number {
   return isLeaf ? (node as Leaf).width : (node as Branch).children.length;
 }
 
-/** Merges `children[index + 1]` into its left neighbour. */
+/** Merges `children[index + 1]` into its left neighbour, whose rows must have room. */
 export function mergeWithNext(parent: Branch, index: number, areLeaves: boolean): void {
   const left = parent.children[index]!;
   const right = parent.children[index + 1]!;

@@ -194,6 +194,7 @@ export class BTree {
     }
     const { leaf, at } = this;
     const count = leaf.keys.length;
+    if (leaf.rows.length === count * ROW) this.moveRows(leaf);
     if (at === count) leaf.keys.push(key);
     else {
       leaf.keys.splice(at, 0, key);
@@ -204,6 +205,11 @@ export class BTree {
     writeRow(leaf.rows, at, main, code, created, version);
     const dead = isTombstoneCode(code) ? 1 : 0;
     this.#adjust(1 - dead, dead, main);
+  }
+
+  /** Moves the rows of a leaf from where they were loaded to where they can grow. */
+  moveRows(leaf: Leaf): void {
+    leaf.rows = this.#rows.adopt(leaf.rows);
   }
 
   /** Adds a newer version to the current entry. */
@@ -382,6 +388,7 @@ export class BTree {
 
   #mergeWithNext(parent: Branch, index: number, areLeaves: boolean): void {
     const next = parent.children[index + 1]!;
+    if (areLeaves) this.moveRows(parent.children[index] as Leaf);
     mergeWithNext(parent, index, areLeaves);
     if (areLeaves) this.#rows.release((next as Leaf).rows);
   }

@@ -5,7 +5,6 @@
  * Changes must be made in order of their revisions. Invariant: the index contains a key as long as it has a version.
  */
 import { assert } from '@kontiki/std';
-import type { Columns } from '../column-codec.js';
 import type { Key, KeyRange } from '../types.js';
 import { BTree } from './btree.js';
 import type { Leaf, Node } from './btree-node.js';
@@ -20,7 +19,8 @@ import {
   ROW,
   VERSION,
 } from './generations.js';
-import { IndexDecoder, IndexEncoder, type IndexEncoderOptions } from './leaf-codec.js';
+import { IndexDecoder } from './index-decoder.js';
+import { IndexEncoder, type IndexEncoderOptions } from './leaf-codec.js';
 import { NOT_FOUND } from './leaf-history.js';
 
 /** A version of a key. */
@@ -54,10 +54,10 @@ export class KeyIndex {
   }
 
   /** Decodes the parts of an {@link encoder}. */
-  static decoder(): { add(part: Uint8Array, columns: Columns): void; finish(): KeyIndex } {
+  static decoder(): { add: IndexDecoder['add']; finish(): KeyIndex } {
     const decoder = new IndexDecoder();
     return {
-      add: (part, columns) => decoder.add(part, columns),
+      add: (part, columns, keep) => decoder.add(part, columns, keep),
       finish: () => new KeyIndex(BTree.fromLeaves(decoder.leaves, decoder.rows)),
     };
   }

@@ -4,6 +4,7 @@ import { decodeColumns } from '../column-codec.js';
 import { all } from '../range.js';
 import { BTree } from './btree.js';
 import type { Leaf } from './btree-node.js';
+import { IndexDecoder } from './index-decoder.js';
 import { KeyIndex } from './key-index.js';
 import type { IndexEncoder } from './leaf-codec.js';
 
@@ -165,6 +166,64 @@ describe('an encoded index', () => {
       { numRuns: 300 },
     );
     expect(parts).toBeGreaterThan(300);
+  });
+});
+
+describe('leaves that stay in their parts', () => {
+  const load = (index: KeyIndex) => {
+    const decoder = new IndexDecoder();
+    const encoder = index.encoder({ partLeaves: 4 });
+    const kept = new Set<ArrayBufferLike>();
+    for (let next = encoder.next(); next !== undefined; next = encoder.next()) {
+      const part = next;
+      decoder.add(part, decodeColumns(part), () => void kept.add(part.buffer));
+      if (!kept.has(part.buffer)) part.fill(0xff);
+    }
+    const tree = BTree.fromLeaves(decoder.leaves, decoder.rows);
+    const inParts = () =>
+      decoder.leaves.filter(
+        ({ rows, packed }) => kept.has(rows.buffer) || kept.has(packed?.text.buffer as ArrayBuffer),
+      );
+    return { index: new KeyIndex(tree), kept, inParts };
+  };
+  const filled = (): Scenario => {
+    const scenario = new Scenario();
+    for (let i = 0; i < 600; i++) scenario.change(`k${1000 + ((i * 7) % 600) * 2}`, false);
+    return scenario;
+  };
+
+  it('change like those that were never saved', () => {
+    const runs = fc.array(fc.tuple(fc.nat(1200), fc.nat(150), fc.boolean()), { maxLength: 8 });
+    const apply = (scenario: Scenario, list: [number, number, boolean][]): void => {
+      for (const [from, count, dead] of list) {
+        for (let i = from; i < from + count; i += dead ? 2 : 1) scenario.change(`k${1000 + (dead ? i & ~1 : i)}`, dead);
+        if (dead) scenario.compact(scenario.main);
+      }
+    };
+    fc.assert(
+      fc.property(runs, runs, (before, after) => {
+        const [twin, saved] = [filled(), filled()];
+        for (const scenario of [twin, saved]) apply(scenario, before);
+        Object.assign(saved, { index: load(saved.index).index });
+        for (const scenario of [twin, saved]) apply(scenario, after);
+        const revisions = [Math.max(twin.compacted, twin.main - 3), twin.main] as const;
+        expect(contentOf(saved.index, ...revisions)).toEqual(contentOf(twin.index, ...revisions));
+      }),
+    );
+  });
+
+  it('leave them when they were read and are saved again', () => {
+    const { index, inParts } = load(filled().index);
+    expect(inParts().length).toBeGreaterThan(8);
+    index.forEachHead(all(), () => true);
+    decode(index.encoder());
+    expect(inParts()).toEqual([]);
+  });
+
+  it('are copied if most of a part is history', () => {
+    const scenario = filled();
+    for (let i = 0; i < 600; i++) scenario.change(`k${1000 + i * 2}`, false);
+    expect(load(scenario.index).kept.size).toBe(0);
   });
 });
 

@@ -10,22 +10,20 @@
  *
  * The index may change between two parts. So a key is in the state of some moment, and may be missing if it was removed or created meanwhile.
  */
-import { putLatin1, toLatin1 } from '@kontiki/std';
-import { type Columns, createColumns, encodeColumns } from '../column-codec.js';
+import { putLatin1 } from '@kontiki/std';
+import { createColumns, encodeColumns } from '../column-codec.js';
 import type { Key } from '../types.js';
 import type { BTree } from './btree.js';
-import { Leaf, MAX_WIDTH, sumLeaf } from './btree-node.js';
+import type { Leaf } from './btree-node.js';
 import { ordinalOf, ROW } from './generations.js';
-import { LeafHistory } from './leaf-history.js';
-import { appendAll, CHUNK_LENGTH, type Older } from './older-versions.js';
-import { RowPool } from './row-pool.js';
+import { CHUNK_LENGTH, type Older } from './older-versions.js';
 
 /** Leaves per part. With short keys it has about 256 KiB, and takes less than a millisecond. */
 const PART_LEAVES = 64;
 /** A part has about as many values of older versions and characters at most. */
 const PART_VALUES = 8_192;
 const PART_CHARACTERS = 1 << 20;
-const OLDER_VERSIONS = -1;
+export const OLDER_VERSIONS = -1;
 /** So many of the leaves of a part may keep their strings. Saving reads the first leaf, and packing it would copy the keys of all. */
 const MAX_UNPACKED_SHARE = 1 / 16;
 
@@ -133,7 +131,8 @@ export class IndexEncoder {
       return end === to;
     };
     this.#tree.walk(start, null, { enter: () => true, visit });
-    const bytes = encodeLeaves(parts, characters, this.#lastOrdinal);
+    const { bytes, textAt } = encodeLeaves(parts, characters, this.#lastOrdinal);
+    packKeys(this.#tree, parts, bytes.subarray(textAt));
     this.#next = next;
     this.#lastOrdinal = 0;
     return bytes;
@@ -154,7 +153,11 @@ function firstAfter(older: Older, ordinal: number): number {
 }
 
 /** @param lastOrdinal  the older versions of the first key up to this one are encoded */
-function encodeLeaves(parts: readonly LeafPart[], characters: number, lastOrdinal: number): Uint8Array {
+function encodeLeaves(
+  parts: readonly LeafPart[],
+  characters: number,
+  lastOrdinal: number,
+): { readonly bytes: Uint8Array; readonly textAt: number } {
   const [first] = parts;
   const firstOlder = lastOrdinal === 0 ? undefined : first!.leaf.history?.get(first!.from);
   const skipped = firstOlder === undefined ? 0 : firstAfter(firstOlder, lastOrdinal);
@@ -183,12 +186,14 @@ function encodeLeaves(parts: readonly LeafPart[], characters: number, lastOrdina
       at = history.copy(i, start, numbers, at);
     }
   }
-  packKeys(parts, bytes.subarray(textAt));
-  return bytes;
+  return { bytes, textAt };
 }
 
-/** Replaces the strings of the leaves that are there as a whole. @param text  the characters of all keys */
-function packKeys(parts: readonly LeafPart[], text: Uint8Array): void {
+/**
+ * Replaces the strings of the leaves that are there as a whole. Then nothing of them is in a loaded part any more, so that its memory is freed.
+ * @param text  the characters of all keys
+ */
+function packKeys(tree: BTree, parts: readonly LeafPart[], text: Uint8Array): void {
   const isWhole = ({ leaf, from, to }: LeafPart): boolean => to - from === leaf.width;
   const unpacked = parts.filter((part) => isWhole(part) && part.leaf.packed === undefined);
   if (unpacked.length <= parts.length * MAX_UNPACKED_SHARE) return;
@@ -204,6 +209,7 @@ function packKeys(parts: readonly LeafPart[], text: Uint8Array): void {
       lengths[lengthsAt++] = length;
       textAt += length;
     }
+    tree.moveRows(leaf);
     if (isWhole(part)) leaf.pack(packed);
   }
 }
@@ -229,63 +235,4 @@ function putKeys(bytes: Uint8Array, at: number, leaf: Leaf, from: number, to: nu
   const length = charactersOf(leaf, from, to);
   bytes.set(packed.text.subarray(start, start + length), at);
   return at + length;
-}
-
-/** Decodes the parts of an {@link IndexEncoder}. */
-export class IndexDecoder {
-  readonly leaves: Leaf[] = [];
-  /** Those of the leaves. */
-  readonly rows: RowPool = new RowPool();
-  /** Older versions of a key whose leaf follows. */
-  #older: Older | undefined;
-  #key: Key | undefined;
-
-  add(part: Uint8Array, { numbers, textAt }: Columns): void {
-    if (numbers[0] === OLDER_VERSIONS) {
-      this.#older = appendAll(numbers[1] === 1 ? this.#older : undefined, numbers.subarray(2));
-      this.#key = toLatin1(part, textAt);
-      return;
-    }
-    const first = this.leaves.length;
-    decodeLeaves(part, numbers, textAt, this.leaves, this.rows);
-    const leaf = this.leaves[first];
-    // Otherwise the key was removed meanwhile.
-    if (this.#older !== undefined && this.#older.length > 0 && leaf?.firstKey === this.#key) {
-      leaf!.history ??= new LeafHistory(MAX_WIDTH);
-      leaf!.history.set(0, appendAll(this.#older, leaf!.history.get(0) ?? []));
-      sumLeaf(leaf!);
-    }
-    this.#older = undefined;
-  }
-}
-
-/** Appends the leaves. */
-function decodeLeaves(bytes: Uint8Array, numbers: Float64Array, textAt: number, leaves: Leaf[], rows: RowPool): void {
-  // The bytes are valid only during the call.
-  const text = bytes.slice(textAt);
-  const lengths = new Uint32Array(numbers.length / (ROW + 1));
-  let keyAt = 0;
-  let lengthsAt = 0;
-  for (let at = 0; at < numbers.length; ) {
-    const count = numbers[at++]!;
-    const hasOlder = numbers[at++] === 1;
-    const leaf = new Leaf(rows.take(), { text, textAt: keyAt, lengths, lengthsAt, count });
-    leaf.rows.set(numbers.subarray(at, at + count * ROW));
-    at += count * ROW;
-    for (let i = 0; i < count; i++) {
-      const length = numbers[at++]!;
-      lengths[lengthsAt++] = length;
-      keyAt += length;
-    }
-    if (hasOlder) {
-      leaf.history = new LeafHistory(MAX_WIDTH);
-      for (let i = 0; i < count; i++) {
-        const length = numbers[at++]!;
-        leaf.history.load(i, numbers, at, at + length);
-        at += length;
-      }
-    }
-    sumLeaf(leaf);
-    leaves.push(leaf);
-  }
 }

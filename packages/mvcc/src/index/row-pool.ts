@@ -1,3 +1,4 @@
+import { uncountedMemory } from '../uncounted-memory.js';
 import { MAX_WIDTH } from './btree-node.js';
 import { ROW } from './generations.js';
 
@@ -5,10 +6,6 @@ const ROWS_NUMBERS = MAX_WIDTH * ROW;
 const ROWS_BYTES = ROWS_NUMBERS * Float64Array.BYTES_PER_ELEMENT;
 /** Leaves per block. */
 const BLOCK_LEAVES = 64;
-
-/** V8 collects garbage after every 64 MB of new buffers, and visits all keys each time. It does not count shared ones. */
-const BlockMemory: new (bytes: number) => ArrayBufferLike =
-  typeof SharedArrayBuffer === 'undefined' ? ArrayBuffer : SharedArrayBuffer;
 
 /**
  * Memory for the rows of the leaves of one tree, in blocks: a buffer for each leaf would take longer to allocate.
@@ -27,9 +24,18 @@ export class RowPool {
     return rows;
   }
 
-  /** @param rows  of {@link take}; they must not be used any more */
+  /** @returns `rows` if they are from {@link take}; otherwise a copy that is, with room for a full leaf */
+  adopt(rows: Float64Array): Float64Array {
+    if (this.#blocks.has(rows.buffer)) return rows;
+    const copy = this.take();
+    copy.set(rows);
+    return copy;
+  }
+
+  /** @param rows  they must not be used any more; ignored unless they are from {@link take} */
   release(rows: Float64Array): void {
-    const free = this.#blocks.get(rows.buffer)!;
+    const free = this.#blocks.get(rows.buffer);
+    if (free === undefined) return;
     free.push(rows);
     this.#available.add(free);
     if (free.length < BLOCK_LEAVES || this.#available.size === 1) return;
@@ -38,7 +44,7 @@ export class RowPool {
   }
 
   #addBlock(): Float64Array[] {
-    const memory = new BlockMemory(BLOCK_LEAVES * ROWS_BYTES);
+    const memory = uncountedMemory(BLOCK_LEAVES * ROWS_BYTES);
     const free = Array.from(
       { length: BLOCK_LEAVES },
       (_, i) => new Float64Array(memory, (BLOCK_LEAVES - 1 - i) * ROWS_BYTES, ROWS_NUMBERS),
