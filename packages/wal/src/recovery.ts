@@ -18,6 +18,8 @@ export interface ExaminedSegment {
   readonly end: SegmentEnd;
   /** The offset after the last byte of an interrupted write; undefined if there was none. */
   readonly tornEnd: number | undefined;
+  /** The last record of the type that was asked for. */
+  readonly checkpoint: WalRecord | undefined;
 }
 
 export interface Recovered {
@@ -32,20 +34,21 @@ export interface Recovered {
 export async function examineSegment(
   { fileSystem, directory }: Pick<WalOptions, 'fileSystem' | 'directory'>,
   segment: Segment,
+  checkpointType?: number,
 ): Promise<ExaminedSegment> {
   const path = join(directory, segment.name);
   const file = await fileSystem.open(path, 'write');
   try {
-    const end = await drain(readSegment(file, { collect: false }));
+    const { end, last: checkpoint } = await drain(readSegment(file, { collect: false, collectType: checkpointType }));
     const { offset, chain, lastMarker } = end;
     if (end.certain) throw corrupt(path, offset, end.reason);
     const tail = await classifyTail(file, offset, chain, lastMarker !== undefined, end.reason);
     if (tail.kind === 'corrupt') throw corrupt(path, offset, tail.reason);
     // A segment gets its name only after its head is durable, so an interrupted write cannot be the reason.
     if (offset === 0) throw corrupt(path, 0, 'it has no head');
-    if (tail.kind === 'clean') return { segment, file, end, tornEnd: undefined };
+    if (tail.kind === 'clean') return { segment, file, end, tornEnd: undefined, checkpoint };
     if (end.records === 0 && lastMarker === undefined) throw corrupt(path, offset, 'its head is incomplete');
-    return { segment, file, end, tornEnd: tail.contentEnd };
+    return { segment, file, end, tornEnd: tail.contentEnd, checkpoint };
   } catch (error) {
     await file.close();
     throw error;
@@ -111,9 +114,12 @@ export async function firstRecords(fileSystem: FileSystem, path: string): Promis
   }
 }
 
-async function drain(reading: AsyncGenerator<unknown, SegmentEnd>): Promise<SegmentEnd> {
-  for (;;) {
+async function drain(
+  reading: AsyncGenerator<readonly WalRecord[], SegmentEnd>,
+): Promise<{ readonly end: SegmentEnd; readonly last: WalRecord | undefined }> {
+  for (let last: WalRecord | undefined; ; ) {
     const step = await reading.next();
-    if (step.done === true) return step.value;
+    if (step.done === true) return { end: step.value, last };
+    last = step.value.at(-1);
   }
 }

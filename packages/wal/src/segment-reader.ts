@@ -11,6 +11,8 @@ export interface ReadOptions {
   readonly chain?: number | undefined;
   /** If false, records are only checked and not returned. */
   readonly collect: boolean;
+  /** Records of this type are returned even if `collect` is false. */
+  readonly collectType?: number | undefined;
   /** See {@link WalOptions.check}. */
   readonly check?: ((record: WalRecord) => string | undefined) | undefined;
 }
@@ -115,11 +117,12 @@ export async function* readSegment(
       const crc = crc32c(data, chain);
       if (crc !== head.crc) return stop('invalid', 'the checksum does not match');
       if (hasNonzeroPadding) return stop('invalid', NONZERO_PADDING, true);
-      if (options.collect || options.check !== undefined) {
+      const isCollected = options.collect || head.type === options.collectType;
+      if (isCollected || options.check !== undefined) {
         const record = { type: head.type, data: new Uint8Array(data) };
         const problem = options.check?.(record);
         if (problem !== undefined) return stop('invalid', problem, true);
-        if (options.collect) batch.push(record);
+        if (isCollected) batch.push(record);
       }
       chain = crc;
       records++;

@@ -120,6 +120,21 @@ describe('opening', () => {
     expect((await readAll(disk, { from: 99 })).texts).toEqual(['1:head']);
   });
 
+  it('reads from the position of the last valid checkpoint in the last segment', async () => {
+    await (await createOf(4)).close();
+    const { wal } = await Wal.open(options(disk));
+    await wal.append([record(5, '1'), record(5, '3'), record(2, '0')], { sync: true, nextPosition: 4 });
+    await wal.close();
+    const checkpoints = { type: 5, position: ({ data }: WalRecord) => Number(Buffer.from(data).toString()) };
+    expect((await readAll(disk, { checkpoints })).texts).toEqual(['2:number 3', '5:1', '5:3', '2:0']);
+    expect((await readAll(disk, { checkpoints, from: 4 })).texts).toEqual(['5:1', '5:3', '2:0']);
+    const check = ({ type }: WalRecord) => (type === 5 ? 'not a checkpoint' : undefined);
+    const position = () => expect.unreachable();
+    await expect(readAll(disk, { checkpoints: { type: 5, position }, check })).rejects.toMatchObject({
+      code: 'WAL_CORRUPT',
+    });
+  });
+
   it('reports that the position was released', async () => {
     const wal = await createOf(4);
     await wal.releaseBefore(3);

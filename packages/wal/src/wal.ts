@@ -33,6 +33,11 @@ export interface OpenOptions extends WalOptions {
    */
   readonly from?: number | ((first: readonly WalRecord[]) => number | undefined);
   /**
+   * Records that say from which position on the log is needed, such as the marks of snapshots. If the last segment has any, reading starts
+   * with the segment of the last one's position, unless `from` is later.
+   */
+  readonly checkpoints?: { readonly type: number; position(record: WalRecord): number };
+  /**
    * Called with the records before any change on disk. If it rejects, `open` rejects with the same error and the log is
    * unchanged. Until `open` resolves, the records may be in the page cache only and lost in a power cut.
    */
@@ -150,7 +155,7 @@ export class Wal implements AsyncClosable {
   static async #open(options: OpenOptions, lock: DirectoryLock | undefined): Promise<OpenedWal> {
     const { fileSystem, directory } = options;
     const { segments, unfinished } = await listSegments(fileSystem, directory);
-    const { from } = options;
+    const { from, checkpoints } = options;
     const position =
       typeof from === 'function' ? from(await firstRecords(fileSystem, join(directory, segments.at(-1)!.name))) : from;
     let first = position === undefined ? 0 : segmentOf(segments, position);
@@ -159,12 +164,16 @@ export class Wal implements AsyncClosable {
     if (first < 0) {
       throw new WalError('WAL_MISSING', `the oldest segment of ${directory} starts after position ${position}`);
     }
-    const needed = segments.slice(first);
-    requireConsecutive(directory, needed);
-    const examined = await examineSegment(options, needed.at(-1)!);
-    const range: LogRange = { segments: needed, end: examined.end.offset };
-    const records = recordsIn(options, range);
+    requireConsecutive(directory, segments.slice(first));
+    const examined = await examineSegment(options, segments.at(-1)!, checkpoints?.type);
     try {
+      const { checkpoint } = examined;
+      // An invalid one is reported when the records are read.
+      if (checkpoint !== undefined && options.check?.(checkpoint) === undefined) {
+        first = Math.max(first, segmentOf(segments, checkpoints!.position(checkpoint)));
+      }
+      const range: LogRange = { segments: segments.slice(first), end: examined.end.offset };
+      const records = recordsIn(options, range);
       await options.accept?.(records);
       for (const name of unfinished) await fileSystem.remove(join(directory, name));
       const { current, repaired } = await repairSegment(options, examined);

@@ -95,6 +95,7 @@ export async function bootstrap(options: BootstrapOptions): Promise<Bootstrapped
   const { wal, repaired } = await Wal.open({
     ...walOptions,
     from: neededFrom,
+    checkpoints: { type: SNAPSHOT, position: firstNeeded },
     accept: async (records) => {
       recovered = await recoverRaftLog(records);
       checkEnd(recovered, walDirectory);
@@ -169,7 +170,12 @@ function boundsOf(log: RecoveredRaftLog): { readonly base: number; readonly last
 /** Index of the first entry needed, from the snapshot mark in the head of the last segment. */
 function neededFrom(first: readonly WalRecord[]): number | undefined {
   const mark = first.find(({ type }) => type === SNAPSHOT);
-  return mark && decodeSnapshotMark(mark.data).index + 1;
+  return mark && firstNeeded(mark);
+}
+
+/** The entry of the mark itself: its term shows whether the entries after it continue the snapshot or were replaced by it. */
+function firstNeeded(mark: WalRecord): number {
+  return decodeSnapshotMark(mark.data).index;
 }
 
 async function hasLog(fileSystem: FileSystem, directory: string): Promise<boolean> {

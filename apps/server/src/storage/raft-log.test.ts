@@ -223,6 +223,49 @@ describe('bootstrap', () => {
     await close(again);
   });
 
+  it('reads only the last segment if it has the entry of the last mark', async () => {
+    const disk = new MemoryFileSystem();
+    const { raftLog, wal } = await bootstrap(options(disk, { maxSegments: 0 }));
+    let index = 2;
+    for (; wal.segments.length < 3; index++) await raftLog.append({ entries: [entry(index)], mustSync: true });
+    await raftLog.append({
+      entries: [entry(index), entry(index + 1)],
+      compacted: { index, term: 1, confState },
+      mustSync: true,
+    });
+    await wal.close();
+    const read = new Set<string>();
+    disk.before = ({ kind, path }) => void (kind === 'read' && read.add(path));
+    const again = await bootstrap(options(disk, { maxSegments: 0 }));
+    expect(again.log).toMatchObject({ snapshot: { index }, entries: [entry(index + 1)] });
+    expect(read.size).toBe(1);
+    await close(again);
+  });
+
+  it.each([0, 1])(
+    'forgets what a snapshot has replaced, wherever segments begin, keeping %i of them',
+    async (maxSegments) => {
+      const last = 100;
+      for (let index = 2; index <= last; index++) {
+        const disk = new MemoryFileSystem();
+        const { raftLog, wal } = await bootstrap(options(disk, { maxSegments }));
+        for (let stale = 2; stale <= last; stale++) await raftLog.append({ entries: [entry(stale)], mustSync: true });
+        expect(wal.segments.length).toBeGreaterThan(1);
+        const snapshot = { meta: { index, term: 2, confState }, data: new Uint8Array(0) };
+        await raftLog.append({
+          entries: [],
+          snapshot,
+          hardState: { term: 2, vote: 7n, commit: index },
+          mustSync: true,
+        });
+        await wal.close();
+        const again = await bootstrap(options(disk, { maxSegments }));
+        expect(again.log).toMatchObject({ snapshot: { index }, entries: [] });
+        await close(again);
+      }
+    },
+  );
+
   /** The twin keeps the acknowledged batches; after a power cut nothing acknowledged may be missing or changed. */
   it('gives back every acknowledged batch after any history of appends, compactions, snapshots and power cuts', async () => {
     const step = fc.oneof(

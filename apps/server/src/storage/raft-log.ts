@@ -190,7 +190,8 @@ export class RaftLog implements LogWriter {
     if (mark !== undefined) this.#onMark(mark);
     await this.#wal.append(records, { sync: batch.mustSync, nextPosition: this.#last + 1 });
     if (mark !== undefined && this.#maxSegments > 0) {
-      await this.#wal.releaseBefore(mark.index + 1, { segments: this.#maxSegments });
+      // The entry of the mark stays: see `isFromLeader`.
+      await this.#wal.releaseBefore(mark.index, { segments: this.#maxSegments });
     }
   }
 }
