@@ -1,5 +1,6 @@
 import { MvccError } from '../errors.js';
 import { type Checksum, frameAt } from './frame.js';
+import type { OrdinalRuns } from './ordinal-runs.js';
 import { FileVersionCursor, lengthAt } from './version-frames.js';
 
 /** Neighbours that are tried before an extent is searched by bisection. */
@@ -55,8 +56,8 @@ export class Extent {
   bytes = 0;
   /** Number of versions. */
   count = 0;
-  /** Ordinals of dropped versions, in any order. */
-  dropped: number[] | undefined = undefined;
+  /** Undefined if no version was dropped. */
+  dropped: OrdinalRuns | undefined = undefined;
   /** Its versions, while they are in memory. */
   block: Block | undefined = undefined;
   /** The block was read since the last eviction of the `ExtentCache`. */

@@ -132,8 +132,9 @@ export class HistoryScan implements AsyncIterableIterator<FileVersionCursor> {
       // The last extent may have grown since, by versions that are not written yet.
       end = Math.min(extent.position + extent.bytes, segment.sizeBytes);
       const count = droppedCounts[this.#extent++]!;
-      if (count > 0) dropped.push(...extent.dropped!.slice(0, count).sort((a, b) => a - b));
+      extent.dropped?.copyTo(dropped, 0, count);
     }
+    dropped.sort((a, b) => a - b);
     const bytes = this.#buffer(end - position);
     await segment.file.read(bytes, position);
     if (this.#bounds.unchecked !== true) checkFrames(bytes, segment.file.path, position, this.#checksum);

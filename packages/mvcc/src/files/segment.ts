@@ -1,6 +1,7 @@
 import type { File } from '@kontiki/std';
 import { checkFrames, createBlock, type Extent, extentIndexOf } from './extent.js';
 import type { Checksum } from './frame.js';
+import { OrdinalRuns } from './ordinal-runs.js';
 import type { SegmentName } from './segment-name.js';
 
 /** About so many dropped versions are processed in one step. A segment may have millions. */
@@ -57,7 +58,7 @@ export class Segment {
   markDropped(ordinal: number): void {
     const extent = this.extentOf(ordinal);
     if (extent === undefined || ordinal > extent.last) return;
-    extent.dropped ??= [];
+    extent.dropped ??= new OrdinalRuns();
     extent.dropped.push(ordinal);
     this.droppedBytes += extent.bytes / extent.count;
     this.#hasDropped = true;
@@ -86,7 +87,7 @@ export class Segment {
   *droppedBetween(before: Uint32Array | undefined, counts: Uint32Array): Generator<readonly number[]> {
     let chunk: number[] = [];
     for (let i = 0; i < counts.length; i++) {
-      for (let j = before?.[i] ?? 0; j < counts[i]!; j++) chunk.push(this.extents[i]!.dropped![j]!);
+      this.extents[i]!.dropped?.copyTo(chunk, before?.[i] ?? 0, counts[i]!);
       if (chunk.length < DROPPED_CHUNK) continue;
       yield chunk;
       chunk = [];
