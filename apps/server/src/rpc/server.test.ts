@@ -1,11 +1,12 @@
 import { type AddressInfo, createServer } from 'node:net';
 import * as grpc from '@grpc/grpc-js';
+import { AuthState } from '@kontiki/auth';
 import { rpc } from '@kontiki/proto';
 import { noopCounter, noopHistogram, noopLogger } from '@kontiki/std';
 import { afterEach, expect, it } from 'vitest';
 import { ServerError } from '../errors.js';
 import { ManualClock } from '../testing/manual-clock.js';
-import type { Authorizer } from './authorization.js';
+import { type Authorizer, type AuthorizerDependencies, createAuthorizer } from './authorization.js';
 import type { RpcMetrics } from './metrics.js';
 import { createRpcServer } from './server.js';
 import { type Service, service, type UnaryCall } from './service.js';
@@ -32,7 +33,12 @@ interface Running {
   readonly logged: Readonly<Record<string, unknown>>[];
 }
 
-async function serve(services: readonly Service[], maxReceiveBytes = 1000, identity?: string): Promise<Running> {
+async function serve(
+  services: readonly Service[],
+  maxReceiveBytes = 1000,
+  identity?: string,
+  authorizer = OPEN,
+): Promise<Running> {
   const counted: string[] = [];
   const logged: Readonly<Record<string, unknown>>[] = [];
   const clock = new ManualClock();
@@ -51,7 +57,7 @@ async function serve(services: readonly Service[], maxReceiveBytes = 1000, ident
   };
   const server = createRpcServer({
     services,
-    authorizer: OPEN,
+    authorizer,
     audit: undefined,
     interceptors: [],
     metrics,
@@ -221,4 +227,28 @@ it('a handler can respond later through its call, with the same metrics and logs
   expect(logged).toMatchObject([{ 'time spent': '400ms', 'response count': 3, 'request content': 'key:"a" ' }]);
   const range = ['received 3', 'sent 2', 'Range ended with 0'];
   expect(counted).toEqual([...range, 'received 3', `Range ended with ${grpc.status.INVALID_ARGUMENT}`, ...range]);
+});
+
+it('refuses a call on the fast path that still waits when authentication is enabled', async () => {
+  const auth = new AuthState();
+  auth.addUser('root', { noPassword: true });
+  auth.addRole('root');
+  auth.grantRole('root', 'root');
+  const waiting: UnaryCall[] = [];
+  const fastPath = { matches: () => true, handle: (call: UnaryCall) => void waiting.push(call) };
+  const kv = service(rpc.KVDefinition, { range: () => undefined }, { range: fastPath });
+  const { client } = await serve([kv], 1000, undefined, createAuthorizer({ auth } as AuthorizerDependencies));
+  const answer = unary(client, rpc.KVDefinition.methods.range.path, Uint8Array.of(0x0a, 1, 0x61));
+  await expect.poll(() => waiting.length, { interval: 1 }).toBe(1);
+  const call = waiting[0]!;
+  call.reauthorize();
+  auth.enable();
+  try {
+    call.reauthorize();
+    call.respond({ byteLength: 0, writeTo() {} }, 1);
+  } catch (error) {
+    call.fail(error);
+  }
+  // As for every call without a user.
+  expect(await answer).toEqual({ code: grpc.status.INVALID_ARGUMENT });
 });
