@@ -1,14 +1,15 @@
 import type { Clock, Random } from '@kontiki/std';
 import { type KindsOf, SIGNAL } from './arguments.js';
+import { closed, isFinal, misconfigured, toError, toFailure } from './call-errors.js';
 import { callListener } from './call-listener.js';
 import { canceled, unlessAborted } from './cancellation.js';
 import { DURATION, type Duration, toMs } from './duration.js';
 import type { EndpointPool, PooledEndpoint } from './endpoint-pool.js';
-import { codeOf, EtcdError, type EtcdErrorCode, isEtcdError } from './errors.js';
+import { codeOf, EtcdError, type EtcdErrorCode } from './errors.js';
 import type { CallEnd, Observer } from './observer.js';
 import { type Backoff, decideRetry, type Failure, outcomeOf, waitMs } from './policy/retry.js';
 import { type Credentials, Token } from './token.js';
-import type { CallOptions, MessageStream, TransportFailure } from './transport.js';
+import type { CallOptions, MessageStream } from './transport.js';
 import { revisionOf } from './wire/header.js';
 
 /** Options of every call. */
@@ -365,37 +366,4 @@ function metadataFor(token: string | undefined, requireLeader: boolean): Metadat
   // The token is empty if the server has authentication disabled.
   const any: Record<string, string> = token ? { token } : {};
   return { token, any, leader: requireLeader ? { ...any, hasleader: 'true' } : any };
-}
-
-/** Whether the error would be the same for every server and at any time. */
-export function isFinal(error: EtcdError): boolean {
-  return isEtcdError(
-    error,
-    'CLOSED',
-    'INVALID_ARGUMENT',
-    'MISCONFIGURED',
-    'PERMISSION_DENIED',
-    'UNAUTHENTICATED',
-    'UNIMPLEMENTED',
-  );
-}
-
-function closed(): EtcdError {
-  return new EtcdError('CLOSED', 'the client is closed');
-}
-
-/** Accepts any value, in case a transport throws something else than a {@link TransportFailure}. */
-function toFailure(error: unknown): Failure & { readonly cause: unknown } {
-  const { grpcCode = 14, unsent = false, message = String(error) } = error as Partial<TransportFailure>;
-  return { grpcCode, notProcessed: unsent, message, cause: error };
-}
-
-function misconfigured(obstacle: string, failure: Failure, endpoint: string, attempts: number): EtcdError {
-  return toError({ ...failure, message: obstacle }, 'MISCONFIGURED', endpoint, attempts);
-}
-
-function toError(failure: Failure, code: EtcdErrorCode, endpoint: string, attempts: number): EtcdError {
-  const { grpcCode, message } = failure;
-  const text = code === 'MAYBE_APPLIED' ? `the write may have been applied, or not: ${message}` : message;
-  return new EtcdError(code, text, { grpcCode, endpoint, attempts, cause: (failure as { cause?: unknown }).cause });
 }

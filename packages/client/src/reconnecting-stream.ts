@@ -1,4 +1,5 @@
-import { type CallExecutor, isFinal, type OpenStream, type StreamEnd } from './call-executor.js';
+import { isFinal } from './call-errors.js';
+import type { CallExecutor, OpenStream, StreamEnd } from './call-executor.js';
 import { EtcdError } from './errors.js';
 import { waitMs } from './policy/retry.js';
 
