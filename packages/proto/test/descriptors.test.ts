@@ -10,7 +10,9 @@ import { root } from './support/schema.js';
  * Go programs contain the descriptors of their messages. Those in the installed etcd, which may be an older release,
  * must match our files. Skipped without etcd.
  */
-const etcd = fileURLToPath(new URL('../../../.setup/etcd/usr/bin/etcd', import.meta.url));
+const etcd = ['bin', 'usr/bin']
+  .map((folder) => fileURLToPath(new URL(`../../../.setup/etcd/${folder}/etcd`, import.meta.url)))
+  .find((path) => existsSync(path));
 
 /** Added in 3.6 or 3.7, so missing in an older etcd. */
 const NEWER = [
@@ -70,8 +72,8 @@ interface FileDescriptor {
   }[];
 }
 
-describe.skipIf(!existsSync(etcd))('the descriptors inside a real etcd', () => {
-  const files = existsSync(etcd) ? descriptorsIn(readFileSync(etcd)) : [];
+describe.skipIf(etcd === undefined)('the descriptors inside a real etcd', () => {
+  const files = etcd === undefined ? [] : descriptorsIn(readFileSync(etcd));
 
   it('are found', () => {
     const packages = files.map((file) => file.package);

@@ -15,7 +15,9 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { Wal, type WalRecord } from '../src/index.js';
 import { collect, options } from './support.js';
 
-const ETCD = fileURLToPath(new URL('../../../.setup/etcd/usr/bin/etcd', import.meta.url));
+const ETCD = ['bin', 'usr/bin']
+  .map((folder) => fileURLToPath(new URL(`../../../.setup/etcd/${folder}/etcd`, import.meta.url)))
+  .find((path) => existsSync(path));
 const METADATA = 1;
 const ENTRY = 2;
 const STATE = 3;
@@ -45,7 +47,7 @@ async function freePort(): Promise<number> {
 async function start(data: string, peer: string): Promise<void> {
   client = `http://127.0.0.1:${await freePort()}`;
   child = spawn(
-    ETCD,
+    ETCD!,
     ['--data-dir', data, '--log-level', 'error', '--listen-client-urls', client, '--advertise-client-urls', client]
       .concat('--listen-peer-urls', peer, '--initial-advertise-peer-urls', peer)
       .concat('--initial-cluster', `default=${peer}`),
@@ -107,7 +109,7 @@ function keysIn(records: readonly WalRecord[]): string {
     .join('\n');
 }
 
-describe.skipIf(!existsSync(ETCD))('a real etcd', () => {
+describe.skipIf(ETCD === undefined)('a real etcd', () => {
   it('killed under load, leaves a log that is read up to the last acknowledged write; it starts from ours', async () => {
     const data = join(directory, 'theirs');
     const peer = `http://127.0.0.1:${await freePort()}`;
