@@ -114,6 +114,22 @@ tests:
         eval_time: 15m
         exp_samples:
           - { labels: '{alertname="KontikiCorrupt", cluster="bad"}', value: 1 }
+  - name: a member stays in trouble
+    interval: 1m
+    input_series:
+      - {
+          series: 'kontiki_server_trouble{job="kontiki", cluster="bad", instance="bad1", kind="low_space"}',
+          values: 0+0x10 1+0x20,
+        }
+      - {
+          series: 'kontiki_server_trouble{job="kontiki", cluster="good", instance="good1", kind="disk_stall"}',
+          values: 0+0x14 1 0+0x15,
+        }
+    promql_expr_test:
+      - expr: count by (alertname, cluster) (ALERTS{alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - { labels: '{alertname="KontikiMemberInTrouble", cluster="bad"}', value: 1 }
   - name: the alarm NOSPACE is raised
     interval: 1m
     input_series:

@@ -88,6 +88,14 @@ groups:
           summary: The database of cluster {{ $labels.cluster }} has reached its quota
           description: Writes are rejected until space is freed and the alarm is disarmed.
           guide: docs/guides/disk-full.md
+      - alert: KontikiMemberInTrouble
+        expr: kontiki_server_trouble{job="kontiki"} == 1
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: Member {{ $labels.instance }} reports {{ $labels.kind }}
+          description: A healthy majority goes on writing, but tolerates one failure less. The log of the member has the reason.
+          guide: docs/guides/monitoring.md#a-member-in-trouble
       - alert: KontikiQuotaNearlyUsed
         expr: instance:kontiki_database_quota:ratio > 0.8
         for: 5m

@@ -14,6 +14,7 @@ const member: MemberState = {
   version: undefined,
   sizeBytes: undefined,
   usedBytes: undefined,
+  trouble: [],
 };
 
 it('counts voting members only', () => {
@@ -23,5 +24,6 @@ it('counts voting members only', () => {
 
 it('reads alarms from the errors of the status', () => {
   expect(alarmOf('memberID:255 alarm:NOSPACE')).toEqual([{ memberId: 'ff', name: 'NOSPACE' }]);
+  expect(alarmOf('alarm:CORRUPT')).toEqual([{ memberId: '0', name: 'CORRUPT' }]);
   expect(alarmOf('etcdserver: no leader')).toEqual([]);
 });

@@ -1,5 +1,8 @@
 import type { Gateway } from '../api/gateway.js';
 
+const TROUBLE_KINDS = ['low_space', 'corruption', 'disk_stall'] as const;
+export type TroubleKind = (typeof TROUBLE_KINDS)[number];
+
 export interface MemberState {
   /** Hexadecimal, as etcdctl shows it. */
   readonly id: string;
@@ -20,6 +23,8 @@ export interface MemberState {
   /** Of its database. */
   readonly sizeBytes: number | undefined;
   readonly usedBytes: number | undefined;
+  /** What it reports to be wrong with itself. */
+  readonly trouble: readonly TroubleKind[];
 }
 
 export interface Alarm {
@@ -49,7 +54,7 @@ export async function readCluster(gateway: Gateway, signal: AbortSignal): Promis
   ]);
   const members = (list.members ?? []).map((member): MemberState => {
     const id = hexOf(member.ID);
-    const { isConnected = false, version, sizeBytes, usedBytes, lag } = states[id] ?? {};
+    const { isConnected = false, version, sizeBytes, usedBytes, lag, trouble = [] } = states[id] ?? {};
     return {
       id,
       name: member.name ?? '',
@@ -63,6 +68,7 @@ export async function readCluster(gateway: Gateway, signal: AbortSignal): Promis
       version,
       sizeBytes,
       usedBytes,
+      trouble: TROUBLE_KINDS.filter((kind) => trouble.includes(kind)),
     };
   });
   return {
@@ -107,11 +113,11 @@ function hexOf(id: string): string {
 
 /**
  * Alarms are read from the status, because audit logs have a line for each call about alarms.
- * @param error  `memberID:77 alarm:NOSPACE`
+ * @param error  `memberID:77 alarm:NOSPACE`; without the id if it concerns the whole cluster
  */
 export function alarmOf(error: string): readonly Alarm[] {
-  const [, id, name] = /^memberID:(\d+) alarm:(\w+)/.exec(error) ?? [];
-  return id === undefined ? [] : [{ memberId: hexOf(id), name: name! }];
+  const [, id = '0', name] = /^(?:memberID:(\d+) )?alarm:(\w+)/.exec(error) ?? [];
+  return name === undefined ? [] : [{ memberId: hexOf(id), name }];
 }
 
 interface MemberListBody {
@@ -136,4 +142,4 @@ interface StatusBody {
 }
 
 /** Of a member in `members.json`. */
-type StateBody = Partial<Pick<MemberState, 'isConnected' | 'version' | 'sizeBytes' | 'usedBytes' | 'lag'>>;
+type StateBody = Partial<Pick<MemberState, 'isConnected' | 'version' | 'sizeBytes' | 'usedBytes' | 'lag' | 'trouble'>>;

@@ -8,7 +8,8 @@ export function Health({ state }: { readonly state: ClusterState }): JSX.Element
   const { voters, connected, needed } = quorumOf(members);
   const silent = members.filter(({ isConnected }) => !isConnected).map(nameOf);
   const hasLeader = members.some(({ isLeader }) => isLeader);
-  const isGood = hasLeader && silent.length === 0 && alarms.length === 0;
+  const troubles = members.flatMap((member) => member.trouble.map((kind) => ({ kind, member: nameOf(member) })));
+  const isGood = hasLeader && troubles.length === 0 && silent.length === 0 && alarms.length === 0;
   return (
     <div class={`health ${isGood ? 'good' : hasLeader && alarms.length === 0 ? 'warning' : 'bad'}`} role="status">
       {!hasLeader && (
@@ -20,9 +21,17 @@ export function Health({ state }: { readonly state: ClusterState }): JSX.Element
       {alarms.map(({ memberId, name }) => (
         <p key={`${memberId} ${name}`}>
           <strong>{name}</strong>{' '}
-          {t(name === 'NOSPACE' ? 'alarm.space' : 'alarm.corrupt', {
+          {t(name === 'NOSPACE' ? 'alarm.space' : memberId === '0' ? 'alarm.differ' : 'alarm.corrupt', {
             member: nameOf(members.find(({ id }) => id === memberId) ?? { id: memberId, name: '' }),
           })}
+        </p>
+      ))}
+      {troubles.map(({ kind, member }) => (
+        <p key={`${member} ${kind}`}>
+          <strong>
+            {member}: {t(`trouble.${kind}`)}.
+          </strong>{' '}
+          {t(`trouble.${kind}Remedy`)}
         </p>
       ))}
       {silent.length > 0 && (

@@ -100,7 +100,9 @@ export function Members({ state, isReadOnly, onChanged }: MembersProps): JSX.Ele
                 </th>
                 <td>{roleOf(member)}</td>
                 <td>
-                  <span class={member.isConnected ? 'dot good' : 'dot bad'}>{stateOf(member)}</span>
+                  <span class={member.isConnected && member.trouble.length === 0 ? 'dot good' : 'dot bad'}>
+                    {stateOf(member)}
+                  </span>
                   <div class="muted if-narrow">
                     {member.version} {databaseOf(member)}
                   </div>
@@ -153,9 +155,10 @@ function databaseOf({ sizeBytes }: MemberState): string {
   return sizeBytes === undefined ? '' : sizeText(sizeBytes);
 }
 
-function stateOf({ name, lag, isConnected }: MemberState): string {
+function stateOf({ name, lag, isConnected, trouble }: MemberState): string {
   if (name === '') return t('member.unstarted');
   if (!isConnected) return t('member.silent');
+  if (trouble.length > 0) return trouble.map((kind) => t(`trouble.${kind}`)).join(', ');
   if (lag === undefined) return t('member.connected');
   return lag === 0 ? t('member.current') : t('member.entries', { count: lag });
 }

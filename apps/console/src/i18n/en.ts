@@ -2,6 +2,8 @@
 export const en = {
   access: 'Access',
   actions: 'Actions',
+  'alarm.differ':
+    'The members have different data, and no majority of them agrees. Writes are rejected until one does.',
   audit: 'Audit log',
   bytes: '{count} bytes',
   cancel: 'Cancel',
@@ -43,6 +45,12 @@ export const en = {
   separator: 'Separator of folders',
   settings: 'Settings',
   slow: 'Slowest requests of the last ten minutes',
+  'trouble.corruption': 'corrupt data',
+  'trouble.corruptionRemedy': 'Rebuild it with kontikictl member rebuild. A single member is restored from a backup.',
+  'trouble.disk_stall': 'disk hangs',
+  'trouble.disk_stallRemedy': 'It cannot write. Look at its disk; it continues by itself when that responds.',
+  'trouble.low_space': 'low on space',
+  'trouble.low_spaceRemedy': 'Free space on its disk, or raise its quota; its log says which. It continues by itself.',
   users: 'Users',
   value: 'Value',
   view: 'View',

@@ -20,6 +20,7 @@ export function createHealthProbe(node: Node): HealthProbe {
       ...(node.alarms.has(NOSPACE) ? (['NOSPACE'] as const) : []),
       ...(node.alarms.has(CORRUPT) ? (['CORRUPT'] as const) : []),
     ],
+    trouble: (kind) => node.trouble.reasonOf(kind),
     hasLeader: () => node.hasLeader,
     isLearner: () => !node.servesClients,
   };

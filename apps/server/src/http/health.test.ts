@@ -1,5 +1,6 @@
 import { type LogFields, type Logger, noopLogger } from '@kontiki/std';
 import { beforeEach, describe, expect, it } from 'vitest';
+import type { TroubleKind } from '../node/trouble.js';
 import type { HealthMetrics } from '../observability/metrics.js';
 import { type AlarmName, type HealthProbe, healthRoutes } from './health.js';
 import type { HttpResponse } from './response.js';
@@ -7,6 +8,7 @@ import type { HttpResponse } from './response.js';
 /** A member whose state a test sets. */
 class FakeMember implements HealthProbe {
   alarm: readonly AlarmName[] = [];
+  troubles: readonly TroubleKind[] = [];
   leader = true;
   learner = false;
   local: Error | undefined;
@@ -22,6 +24,7 @@ class FakeMember implements HealthProbe {
     if (this.linear !== undefined) throw this.linear;
   }
   alarms = (): readonly AlarmName[] => this.alarm;
+  trouble = (kind: TroubleKind): string | undefined => (this.troubles.includes(kind) ? 'the reason' : undefined);
   hasLeader = (): boolean => this.leader;
   isLearner = (): boolean => this.learner;
 }
@@ -117,13 +120,38 @@ describe('/health', () => {
   });
 });
 
+describe('trouble of this member', () => {
+  it.each([
+    ['low_space', 'disk_space', 'NOSPACE'],
+    ['corruption', 'data_corruption', 'CORRUPT'],
+    ['disk_stall', 'disk_stall', 'disk_stall'],
+  ] as const)('%s fails /readyz and /health, but no liveness probe', async (kind, check, name) => {
+    member.troubles = [kind];
+    expect(await get('/readyz')).toMatchObject({
+      status: 503,
+      body: expect.stringContaining(`[-]${check} failed: the reason`),
+    });
+    expect((await get('/health')).body).toBe(`{"health":"false","reason":"TROUBLE ${kind}"}\n`);
+    for (const path of ['/livez', '/health?serializable=true', `/health?exclude=${name}`, `/readyz?exclude=${check}`]) {
+      expect((await get(path)).status, path).toBe(200);
+    }
+  });
+
+  it('leaves a member ready that is low on space while the whole cluster is', async () => {
+    member.troubles = ['low_space'];
+    member.alarm = ['NOSPACE'];
+    expect((await get('/readyz')).status).toBe(200);
+  });
+});
+
 describe('/livez and /readyz', () => {
   it('return ok, and each check if verbose', async () => {
     const headers = { 'Content-Type': 'text/plain; charset=utf-8', 'X-Content-Type-Options': 'nosniff' };
     expect(await get('/livez')).toEqual({ status: 200, headers, body: 'ok\n' });
     expect((await get('/livez?verbose')).body).toBe('[+]serializable_read ok\nok\n');
     expect((await get('/readyz?verbose=false')).body).toBe(
-      '[+]serializable_read ok\n[+]data_corruption ok\n[+]linearizable_read ok\n[+]non_learner ok\nok\n',
+      '[+]serializable_read ok\n[+]data_corruption ok\n[+]linearizable_read ok\n[+]non_learner ok\n' +
+        '[+]disk_space ok\n[+]disk_stall ok\nok\n',
     );
     expect(counted).toContain('readyz linearizable_read true');
   });
@@ -140,6 +168,8 @@ describe('/livez and /readyz', () => {
         '[-]data_corruption failed: alarm activated: CORRUPT',
         '[-]linearizable_read failed: etcdserver: request timed out',
         '[-]non_learner failed: not supported for learner',
+        '[+]disk_space ok',
+        '[+]disk_stall ok',
         '',
         '',
       ].join('\n'),
@@ -165,7 +195,7 @@ describe('/livez and /readyz', () => {
   it('skip excluded checks, and log those that do not exist', async () => {
     member.linear = TIMED_OUT;
     expect((await get('/readyz?verbose&exclude=linearizable_read&exclude=non_learner&exclude=odd')).body).toBe(
-      '[+]serializable_read ok\n[+]data_corruption ok\nok\n',
+      '[+]serializable_read ok\n[+]data_corruption ok\n[+]disk_space ok\n[+]disk_stall ok\nok\n',
     );
     expect(logged).toEqual([['some health checks cannot be excluded', { 'missing-health-checks': ['odd'] }]]);
     expect((await get('/livez?verbose&exclude=serializable_read')).body).toBe('ok\n');

@@ -1,4 +1,5 @@
 import type { Logger } from '@kontiki/std';
+import type { TroubleKind } from '../node/trouble.js';
 import type { HealthMetrics } from '../observability/metrics.js';
 import { type HttpHandler, type HttpRequest, type HttpResponse, onlyGet, TEXT, textResponse } from './response.js';
 
@@ -11,6 +12,8 @@ export interface HealthProbe {
   linearizableRead(): Promise<void>;
   /** Alarms of all members. */
   alarms(): readonly AlarmName[];
+  /** Why this member has that trouble; `undefined` if it does not. */
+  trouble(kind: TroubleKind): string | undefined;
   hasLeader(): boolean;
   isLearner(): boolean;
 }
@@ -57,6 +60,10 @@ export function healthRoutes(
 }
 
 function checksOf(probe: HealthProbe): readonly Check[] {
+  const checkTrouble = (kind: TroubleKind): void => {
+    const reason = probe.trouble(kind);
+    if (reason !== undefined) throw new Error(reason);
+  };
   return [
     { name: 'serializable_read', on: ['livez', 'readyz'], run: () => probe.serializableRead() },
     {
@@ -64,6 +71,7 @@ function checksOf(probe: HealthProbe): readonly Check[] {
       on: ['readyz'],
       async run() {
         if (probe.alarms().includes('CORRUPT')) throw new Error('alarm activated: CORRUPT');
+        checkTrouble('corruption');
       },
     },
     { name: 'linearizable_read', on: ['readyz'], run: () => probe.linearizableRead() },
@@ -74,6 +82,15 @@ function checksOf(probe: HealthProbe): readonly Check[] {
         if (probe.isLearner()) throw new Error('not supported for learner');
       },
     },
+    {
+      name: 'disk_space',
+      on: ['readyz'],
+      async run() {
+        // No other member accepts writes then, and clients must reach one to read and to delete.
+        if (!probe.alarms().includes('NOSPACE')) checkTrouble('low_space');
+      },
+    },
+    { name: 'disk_stall', on: ['readyz'], run: async () => checkTrouble('disk_stall') },
   ];
 }
 
@@ -99,15 +116,28 @@ async function health(
 
 /** The message that etcd logs for a reason of {@link whyUnhealthy}. */
 function logMessageOf(reason: string): [message: string, fields?: Readonly<Record<string, string>>] {
+  if (reason.startsWith('TROUBLE')) return ['serving /health false due to trouble of this member', { reason }];
   const [, alarm, error] = /^ALARM (.*)|^RANGE ERROR:(.*)/s.exec(reason) ?? [];
   if (alarm !== undefined) return ['serving /health false due to an alarm', { alarm: `alarm:${alarm}` }];
   return error === undefined ? ['serving /health false; no leader'] : ['serving /health false; Range fails', { error }];
 }
 
+/** Each kind of trouble, and the name that excludes it from `/health`. */
+const TROUBLES: readonly (readonly [TroubleKind, string])[] = [
+  ['low_space', 'NOSPACE'],
+  ['corruption', 'CORRUPT'],
+  ['disk_stall', 'disk_stall'],
+];
+
 /** @returns the first reason; empty if the member is healthy */
 async function whyUnhealthy(probe: HealthProbe, excluded: ReadonlySet<string>, serializable: boolean): Promise<string> {
   const alarm = probe.alarms().find((name) => !excluded.has(name));
   if (alarm !== undefined) return `ALARM ${alarm}`;
+  // A restart mends none of these, and liveness probes ask for a serializable read.
+  const trouble = serializable
+    ? undefined
+    : TROUBLES.find(([kind, name]) => probe.trouble(kind) && !excluded.has(name));
+  if (trouble !== undefined) return `TROUBLE ${trouble[0]}`;
   if (!serializable && !probe.hasLeader()) return 'RAFT NO LEADER';
   try {
     await (serializable ? probe.serializableRead() : probe.linearizableRead());

@@ -16,6 +16,7 @@ import type { PeerHash } from '../node/corruption-check.js';
 import type { Links, MembershipMetrics } from '../node/membership-changes.js';
 import type { ReadBarrierMetrics } from '../node/read-barrier.js';
 import type { PeerEvents } from '../peers/context.js';
+import type { MemberStatus } from '../peers/status.js';
 import type { BlockingSyncPolicy } from '../storage/blocking-sync-policy.js';
 import type { DatabaseMetrics } from '../storage/database.js';
 import type { Sha256, SnapshotStream } from '../storage/snapshot-stream.js';
@@ -99,6 +100,7 @@ export interface PeerClientPort {
     peerUrls: readonly string[],
     timeoutMs: number,
   ): Promise<{ readonly server: string; readonly cluster: string; readonly isReadReplica?: boolean }>;
+  status(peerUrls: readonly string[], timeoutMs: number): Promise<Pick<MemberStatus, 'trouble'>>;
   isDowngrading(peerUrls: readonly string[], timeoutMs: number): Promise<boolean>;
   renewLease(peerUrls: readonly string[], id: bigint, timeoutMs: number, signal?: AbortSignal): Promise<number>;
   leaseTimeToLive(

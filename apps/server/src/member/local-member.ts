@@ -7,8 +7,10 @@ import type { CorruptionCheck } from '../node/corruption-check.js';
 import type { Leadership } from '../node/leadership.js';
 import type { Node } from '../node/node.js';
 import type { Proposer } from '../node/propose.js';
+import { Trouble } from '../node/trouble.js';
 import type { MemberDependencies } from './dependencies.js';
 import { guardSpace } from './guard-space.js';
+import { handOverInTrouble } from './hand-over.js';
 import { startLeaderTasks } from './leader-tasks.js';
 import { startNode } from './node.js';
 import { startRaft } from './raft.js';
@@ -66,6 +68,7 @@ export class LocalMember {
     const context: StartContext = {
       options,
       dependencies,
+      trouble: new Trouble(dependencies.logger('node/trouble')),
       onStop: (step) => stopSteps.push(step),
       fail: (error) => {
         // `stop` itself rejects if the database cannot be closed, for example on a full disk.
@@ -89,6 +92,7 @@ export class LocalMember {
       const { node, proposer } = startNode(context, { storage, tables, snapshots, raft });
       const { driver, leadership } = raft;
       const checks = startLeaderTasks(context, node, leadership);
+      handOverInTrouble(context, node, raft);
       if (options.clustering.recoversFromNoSpace) guardSpace(context, node);
       return new LocalMember({ node, driver, proposer, leadership, checks, failed: failure.promise, stop });
     } catch (error) {

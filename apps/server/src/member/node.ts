@@ -1,5 +1,6 @@
 import { BcryptPasswords } from '@kontiki/auth/node';
 import { Lessor } from '@kontiki/lease';
+import { ClusterTrouble } from '../node/cluster-trouble.js';
 import { LeaseForwarder } from '../node/lease-forwarder.js';
 import { MembershipChanges } from '../node/membership-changes.js';
 import { Node, type NodeServices } from '../node/node.js';
@@ -31,8 +32,8 @@ export interface StartedNode {
 
 /** Creates the node, through which the services use raft and the tables. */
 export function startNode(context: StartContext, inputs: NodeInputs): StartedNode {
-  const { options, dependencies, onStop } = context;
-  const { clock, metrics } = dependencies;
+  const { options, dependencies, trouble, onStop } = context;
+  const { clock, metrics, remote } = dependencies;
   const { storage, tables, snapshots, raft } = inputs;
   const { driver, leadership, quota } = raft;
   const { memberId, database } = storage;
@@ -61,6 +62,13 @@ export function startNode(context: StartContext, inputs: NodeInputs): StartedNod
       leases,
       membership,
       alarms,
+      trouble,
+      clusterTrouble: new ClusterTrouble({
+        memberId,
+        own: trouble,
+        membership,
+        request: async ({ peerUrls }) => (await remote.status(peerUrls, options.member.electionMs)).trouble ?? [],
+      }),
       auth,
       quota,
       minLeaseTtlSeconds: options.limits.minLeaseTtlSeconds,

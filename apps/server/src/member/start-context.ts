@@ -1,10 +1,12 @@
 import type { ServerOptions } from '../config/options.js';
+import type { Trouble } from '../node/trouble.js';
 import type { MemberDependencies } from './dependencies.js';
 
 /** What every phase of a member's start receives. */
 export interface StartContext {
   readonly options: ServerOptions;
   readonly dependencies: MemberDependencies;
+  readonly trouble: Trouble;
   /** Registers a step that undoes the phase. They run in reverse order, when the member stops or a later phase fails. */
   readonly onStop: (step: () => Promise<void>) => void;
   /** Reports an error after which the member cannot go on, and which no caller receives. */

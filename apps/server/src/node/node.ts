@@ -13,12 +13,14 @@ import type { Downgrade, Membership } from '../cluster/membership.js';
 import { ServerError } from '../errors.js';
 import type { Database } from '../storage/database.js';
 import type { MemberSnapshots } from '../storage/snapshots.js';
+import type { ClusterTrouble } from './cluster-trouble.js';
 import type { Leadership } from './leadership.js';
 import type { LeaseForwarder } from './lease-forwarder.js';
 import type { MembershipChanges } from './membership-changes.js';
 import type { Proposer } from './propose.js';
 import { ReadBarrier, type ReadBarrierMetrics, type Reader } from './read-barrier.js';
 import type { RequestIds } from './request-ids.js';
+import type { Trouble } from './trouble.js';
 import type { UniformTimeout } from './uniform-timeout.js';
 import type { UserAuthentication } from './user-authentication.js';
 import type { Waiter } from './waiter.js';
@@ -33,6 +35,8 @@ export interface NodeParts {
   readonly leases: LeaseTable;
   readonly membership: Membership;
   readonly alarms: Alarms;
+  readonly trouble: Trouble;
+  readonly clusterTrouble: ClusterTrouble;
   readonly auth: AuthState;
   readonly quota: Quota;
   readonly minLeaseTtlSeconds: number;
@@ -93,6 +97,12 @@ export class Node {
   }
   get alarms(): Alarms {
     return this.#parts.alarms;
+  }
+  get trouble(): Trouble {
+    return this.#parts.trouble;
+  }
+  get clusterTrouble(): ClusterTrouble {
+    return this.#parts.clusterTrouble;
   }
   get auth(): AuthState {
     return this.#parts.auth;

@@ -13,6 +13,7 @@ import { stageOf } from '../config/feature-gates.js';
 import type { ServerOptions } from '../config/options.js';
 import type { MemberMetrics } from '../member/dependencies.js';
 import type { LocalMember } from '../member/local-member.js';
+import { TROUBLE_KINDS } from '../node/trouble.js';
 import type { RpcMetrics } from '../rpc/metrics.js';
 import type { BlockingSyncPolicy } from '../storage/blocking-sync-policy.js';
 import { once } from './metric-family.js';
@@ -104,6 +105,7 @@ export function registerMemberGauges(metrics: ServerMetrics, member: LocalMember
   backend.sizeBytes.readFrom(() => node.database.sizeBytes());
   backend.sizeInUseBytes.readFrom(() => node.database.sizeInUseBytes());
   service.quotaBytes.readFrom(() => node.quota.limitBytes ?? 0);
+  for (const kind of TROUBLE_KINDS) service.trouble(kind).readFrom(() => (node.trouble.has(kind) ? 1 : 0));
   service.authRevision.readFrom(() => node.auth.revision);
   const watchStatus = (): WatchStatus => node.store.watchStatus;
   watch.watchers.readFrom(() => watchStatus().watchers);

@@ -83,6 +83,7 @@ export interface RaftMetrics {
 export interface ServiceMetrics {
   readonly slowApplies: Counter;
   readonly floodPaced: LiveGauge;
+  trouble(kind: string): LiveGauge;
   readonly quotaBytes: LiveGauge;
   readonly authRevision: LiveGauge;
   /** @param op  name of the request: Put, Range, Txn, ... */
@@ -336,6 +337,7 @@ export function createMetrics(
     service: {
       slowApplies: value('etcd_server_slow_apply_total'),
       floodPaced: value('kontiki_server_flood_paced'),
+      trouble: (kind) => value('kontiki_server_trouble', kind),
       quotaBytes: value('etcd_server_quota_backend_bytes'),
       authRevision: value('etcd_debugging_auth_revision'),
       applySeconds: (op, success) => (success ? succeededApplies : failedApplies)(op),

@@ -12,18 +12,21 @@ export interface MemberStatus {
   readonly usedBytes?: number;
   /** How many committed entries each member lacks, by its hexadecimal id. Only the leader knows them: empty on others. */
   readonly lags: Readonly<Record<string, number>>;
+  /** The kinds of its own trouble; absent if it has none. */
+  readonly trouble?: readonly string[];
 }
 
 /** The path is not one of etcd, whose members respond with 404. */
 export const STATUS_PATH = '/members/status';
 
-export function memberStatusOf(node: Pick<Node, 'raft' | 'database'>): MemberStatus {
+export function memberStatusOf(node: Pick<Node, 'raft' | 'database' | 'trouble'>): MemberStatus {
   const { commit, followers } = node.raft();
   return {
     version: KONTIKI_VERSION,
     sizeBytes: node.database.sizeBytes(),
     usedBytes: node.database.sizeInUseBytes(),
     lags: Object.fromEntries(followers.map(({ id, match }) => [hexId(id), Math.max(0, commit - match)])),
+    ...(node.trouble.any && { trouble: node.trouble.kinds }),
   };
 }
 
@@ -42,10 +45,15 @@ export function parseStatus({
   sizeBytes,
   usedBytes,
   lags,
+  trouble,
 }: Readonly<Record<string, unknown>>): MemberStatus | undefined {
   if (typeof version !== 'string' || !isCount(sizeBytes) || !isCount(usedBytes)) return undefined;
   if (typeof lags !== 'object' || lags === null || !Object.values(lags).every(isCount)) return undefined;
-  return { version, sizeBytes, usedBytes, lags: lags as Readonly<Record<string, number>> };
+  const status = { version, sizeBytes, usedBytes, lags: lags as Readonly<Record<string, number>> };
+  if (trouble === undefined) return status;
+  return Array.isArray(trouble) && trouble.every((kind) => typeof kind === 'string')
+    ? { ...status, trouble }
+    : undefined;
 }
 
 function isCount(value: unknown): value is number {

@@ -29,6 +29,8 @@ const NOT_SEEN = [
   'etcd_server_proposals_pending',
   // Needs hundreds of busy clients.
   'kontiki_server_flood_paced',
+  // Needs a disk that fails: see test/trouble.
+  'kontiki_server_trouble',
   // Needs a member that cannot reach the others.
   'etcd_server_proposals_failed_total',
   'etcd_server_read_indexes_failed_total',

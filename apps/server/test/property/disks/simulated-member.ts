@@ -61,6 +61,7 @@ export function openMember(options: ServerOptions, surroundings: Surroundings): 
   const remote: PeerClientPort = {
     members: unreachable,
     version: unreachable,
+    status: unreachable,
     isDowngrading: unreachable,
     renewLease: unreachable,
     leaseTimeToLive: unreachable,
