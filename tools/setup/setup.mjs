@@ -7,7 +7,7 @@ import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
 const home = join(root, '.setup');
@@ -41,7 +41,7 @@ const commands = {
   start: {
     install: 'server',
     build: false,
-    run: (args) => run('node', ['tools/build/server.mjs']) || run('node', ['apps/server/dist/main.js', ...args]),
+    run: (args) => run('node', ['tools/build/server.mjs']) || becomeServer(args),
   },
   server: { install: 'server', build: false, run: () => run('node', ['tools/build/server.mjs']) },
   build: { build: true, run: () => 0 },
@@ -119,7 +119,16 @@ ensurePnpm();
 ensureInstalled(command.install ?? 'tools');
 if (command.clean) removeBuilds();
 if (command.build) build();
-process.exit(command.run(args));
+const status = await command.run(args);
+if (status !== undefined) process.exit(status);
+
+/** Runs the server in this process, which is the one that npm passes signals on to. */
+async function becomeServer(args) {
+  const main = join(root, 'apps/server/dist/main.js');
+  process.chdir(root);
+  process.argv = [process.execPath, main, ...args];
+  await import(pathToFileURL(main).href);
+}
 
 /** Options such as --global are for the npm that runs this, not for the installations here; how to reach the registry is for both. */
 function forgetCallingNpm() {

@@ -1,14 +1,17 @@
-import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as delay } from 'node:timers/promises';
-import { quote } from './go/quote.js';
+import type { ProcessSignals } from '@kontiki/std/node';
+import { runChild } from './child-program.js';
 import type { Host, Input, Output } from './host.js';
+import { inheritedDescriptors } from './inherited-descriptors.js';
 import { forTerminal, toBytes, toText } from './text.js';
 
 /** The process that was started from a command line. */
-export function processHost(): Host {
+export function processHost(signals: ProcessSignals): Host {
+  const descriptors = inheritedDescriptors();
+  let children = 0;
   return {
     name: basename(process.argv[1] ?? '') === 'etcdctl' ? 'etcdctl' : 'kontikictl',
     words: wordsOf(process.argv.slice(2)),
@@ -18,23 +21,13 @@ export function processHost(): Host {
     stderr: new ProcessOutput(process.stderr),
     now: () => performance.now(),
     sleep: (milliseconds) => delay(milliseconds, undefined, { ref: true }),
-    onInterrupt: (listener) => {
-      const signals = ['SIGINT', 'SIGTERM'] as const;
-      for (const signal of signals) process.once(signal, listener);
-      return () => {
-        for (const signal of signals) process.off(signal, listener);
-      };
+    // A command must not outlive the process that keeps its lock.
+    onInterrupt: (listener) => signals.onStop(listener, () => children === 0),
+    execute: (command, env, { isInteractive } = { isInteractive: false }) => {
+      children++;
+      const { ignoresHangup } = signals;
+      return runChild(command, { env, isInteractive, descriptors, ignoresHangup }).finally(() => children--);
     },
-    execute: ([command = '', ...args], env, { isInteractive } = { isInteractive: false }) =>
-      new Promise((resolve, reject) => {
-        const stdio = [isInteractive ? 'inherit' : 'ignore', 'inherit', 'inherit'] as const;
-        const child = spawn(command, args, { env: { ...env, ...process.env, ...env }, stdio: [...stdio] });
-        child.on('error', (error: NodeJS.ErrnoException) => {
-          const isMissing = error.code === 'ENOENT' && !command.includes('/');
-          reject(isMissing ? new Error(`exec: ${quote(command)}: executable file not found in $PATH`) : error);
-        });
-        child.on('exit', (code, signal) => resolve(code ?? (signal === null ? 1 : 255)));
-      }),
   };
 }
 

@@ -1,5 +1,7 @@
 import { lookup } from 'node:dns/promises';
 import { existsSync, readFileSync, renameSync } from 'node:fs';
+import { setTimeout as delay } from 'node:timers/promises';
+import type { ProcessSignals } from '@kontiki/std/node';
 import { auditCommand } from './audit/command.js';
 import { KONTIKI_VERSION } from './cluster/version.js';
 import { checkBootstrap } from './config/bootstrap.js';
@@ -10,40 +12,34 @@ import { kontikictlCommand } from './observability/kontikictl-command.js';
 import { openLogger, type ServerLogger } from './observability/logger.js';
 import { welcomeText } from './observability/welcome.js';
 import { closeDebugger } from './runtime/close-debugger.js';
-import { processPorts } from './runtime/process-ports.js';
-import type { V8Flags } from './runtime/v8-flags.js';
-import { V8Mode } from './runtime/v8-mode.js';
+import { shutDownOnSignal } from './runtime/shutdown.js';
+import { configureV8 } from './runtime/v8-settings.js';
+import { leaveWorkingDirectory } from './runtime/working-directory.js';
 import { Server } from './server.js';
-import { endBySignal, stopSignals } from './stop-signals.js';
 import { MemberRemovedError } from './storage/member-removed-error.js';
-import { storedBytes } from './storage/stored-bytes.js';
 import { SystemdNotifier } from './systemd.js';
 
 /** Invalid command line, as in other Unix tools. */
 const EXIT_USAGE = 2;
 const EXIT_FAILED = 1;
-/** A larger database takes too long to open without compilers. */
-const MAX_SMALL_BYTES = 2 ** 20;
+/** How long a signal waits for the end of a start. One that takes longer is cut off, which is as safe as a crash. */
+const START_GRACE_MS = 1000;
 
 /**
  * The command line program.
  *
- * @param flags - `always` and `small` must be set
  * @param saveCode - called once, when a member serves clients
  */
-export async function kontikid(flags: V8Flags, saveCode: () => void): Promise<void> {
-  const mode = new V8Mode(flags, processPorts);
+export async function kontikid(signals: ProcessSignals, saveCode: () => void): Promise<void> {
   await closeDebugger();
   if (process.argv[2] === 'audit') {
-    mode.speedUp();
     process.exitCode = await auditCommand(process.argv.slice(3), (line) => process.stdout.write(`${line}\n`));
     return;
   }
   if (process.argv[2] === 'gateway' || process.argv[2] === 'grpc-proxy') {
-    mode.speedUp();
-    mode.started();
     const { proxyCommand } = await import('./proxy/main.js');
-    return proxyCommand(process.argv.slice(2));
+    configureV8();
+    return proxyCommand(process.argv.slice(2), signals);
   }
   const parsed = parseCommandLine(process.argv.slice(2), process.env, (path) => readFileSync(path));
   if (parsed.kind === 'print') {
@@ -73,14 +69,16 @@ export async function kontikid(flags: V8Flags, saveCode: () => void): Promise<vo
     process.exit(EXIT_FAILED);
   };
 
+  const stopping = new AbortController();
   let server: Server | undefined;
   const start = async (options: ServerOptions): Promise<Server | undefined> => {
     try {
-      server = await Server.start(options, logger);
+      server = await Server.start(options, logger, { signal: stopping.signal });
     } catch (error) {
       if (error instanceof MemberRemovedError) return removed(error);
       return exitWithError('cannot start', error);
     }
+    systemd.started(server);
     server.failed.catch((error: unknown) => {
       if (error instanceof MemberRemovedError) {
         removed(error).catch((failure: unknown) => exitWithError('cannot join the cluster again', failure));
@@ -98,18 +96,25 @@ export async function kontikid(flags: V8Flags, saveCode: () => void): Promise<vo
     return start(joining(parsed.options, error.initialCluster));
   };
 
-  if (storedBytes(dataDirectory) > MAX_SMALL_BYTES) mode.speedUp();
-  await start(parsed.options);
-  mode.started(saveCode);
-  for (const signal of stopSignals(process)) {
-    process.once(signal, () => {
-      systemd.stopping();
-      void shutDown(server, logger, signal);
-    });
-  }
-  await systemd.ready();
+  shutDownOnSignal(signals, logger, async () => {
+    systemd.stopping();
+    stopping.abort();
+    await Promise.race([starting, delay(START_GRACE_MS)]);
+    if (server === undefined) return;
+    logger.named('main').info('closing etcd server');
+    await server.stop();
+    logger.named('main').info('closed etcd server');
+  });
+  const starting = start(parsed.options);
+  await starting;
+  if (stopping.signal.aborted) return;
+  leaveWorkingDirectory(parsed.options);
+  saveCode();
+  configureV8();
   if (isOnTerminal) {
     logger.flushSync();
+    // The terminal may have been closed during the start.
+    process.stderr.on('error', () => {});
     const [clientUrl = ''] = parsed.options.advertise.clientUrls;
     process.stderr.write(
       welcomeText({
@@ -146,22 +151,6 @@ function setAside({ dataDirectory, walDirectory }: ServerOptions['member']): rea
 function joining(options: ServerOptions, initialCluster: string): ServerOptions {
   const { discovery: _, ...clustering } = options.clustering;
   return { ...options, clustering: { ...clustering, initialCluster, initialClusterState: 'existing' } };
-}
-
-/** Stops the server, then ends the process with the same signal, so that its parent sees the cause. */
-async function shutDown(server: Server | undefined, logger: ServerLogger, signal: NodeJS.Signals): Promise<void> {
-  const log = logger.named('main');
-  log.info('received signal; shutting down', { signal });
-  log.info('closing etcd server');
-  try {
-    await server?.stop();
-    log.info('closed etcd server');
-  } catch (error) {
-    logger.error('stopping failed', { error: String(error) });
-  }
-  await logger.close();
-  // `once` has removed the handler.
-  endBySignal(signal, process);
 }
 
 function exitWithUsageError(message: string): void {

@@ -98,6 +98,11 @@ export interface ListenAddresses {
   readonly peerUrls: readonly string[];
 }
 
+export interface StartOptions {
+  readonly onListening?: (addresses: ListenAddresses) => void;
+  readonly signal?: AbortSignal;
+}
+
 /** A running server: a member and everything that listens. */
 export class Server {
   private constructor(
@@ -107,18 +112,26 @@ export class Server {
     readonly stop: () => Promise<void>,
     /** Whether the web console is served below `/console/`. */
     readonly hasConsole: boolean,
+    /**
+     * Resolves when the member has joined its cluster: a quorum has committed an entry that it proposed after its start, and
+     * it has applied the log up to there. Stays pending if the member stops first.
+     */
+    readonly ready: Promise<void>,
+    /** Whether the member knows a leader now. */
+    readonly hasLeader: () => boolean,
   ) {}
 
   /**
    * Resolves when clients are served. Clients that connect before that wait; other members get answers as soon as the
    * member runs.
    * @param onListening  called when every address is bound, which is long before `start` resolves
+   * @param signal  ends the wait for the cluster, for a caller that is going to stop the server
    * @throws an Error whose message names the problem and, for a damaged directory, the remedy; MemberRemovedError
    */
   static async start(
     given: ServerOptions,
     logger: ServerLogger,
-    { onListening }: { readonly onListening?: (addresses: ListenAddresses) => void } = {},
+    { onListening, signal }: StartOptions = {},
   ): Promise<Server> {
     const stopSteps: (() => Promise<unknown>)[] = [];
     const stop = async (): Promise<void> => {
@@ -162,10 +175,11 @@ export class Server {
       // Before clients can read corrupt data.
       if (options.tuning.initialCorruptCheck) await member.checks.initial();
       // Before clients are served, so that the cluster can tell them the addresses of this member.
-      await publish(context, member);
+      const ready = publish(context, member);
+      await waitForCluster(context, Promise.race([ready, member.failed]), signal);
       const page = openConsole(context, member, peerSide, rpc, modules);
       serveClients(context, network, member, rpc, endpoints, new Map([...(modules.profiles?.routes ?? []), ...page]));
-      return new Server(member.failed, stop, modules.consoleFiles.size > 0);
+      return new Server(member.failed, stop, modules.consoleFiles.size > 0, ready, () => member.node.hasLeader);
     } catch (error) {
       await stop();
       throw error;
@@ -315,12 +329,12 @@ function serveMetrics({ frontends }: Network, endpoints: EndpointDependencies): 
   frontends.serveHttp('metrics', frontends.openHttp({ routes: metricsRoutes(endpoints), access: undefined }));
 }
 
-/** Stores name and client URLs of this member in the cluster. Resolves then, or after {@link CLUSTER_READY_MS}. */
+/** Stores name and client URLs of this member in the cluster. Resolves then, and never if it stops first. */
 async function publish({ options, logger, onStop }: StartContext, { node, failed }: LocalMember): Promise<void> {
   const publishing = new AbortController();
   onStop(async () => publishing.abort());
   failed.catch(() => publishing.abort());
-  const published = publishMember({
+  await publishMember({
     memberId: node.memberId,
     membership: node.membership,
     name: options.member.name,
@@ -331,13 +345,19 @@ async function publish({ options, logger, onStop }: StartContext, { node, failed
     logger: logger.named('server'),
     signal: publishing.signal,
   });
-  // A cluster that cannot elect a leader must still let operators inspect its members.
+  if (publishing.signal.aborted) await new Promise(() => {});
+}
+
+/** Waits at most {@link CLUSTER_READY_MS}: a cluster that cannot elect a leader must still let operators inspect its members. */
+async function waitForCluster({ logger }: StartContext, ready: Promise<void>, signal?: AbortSignal): Promise<void> {
   const timeout = new Deferred<void>();
+  if (signal?.aborted) timeout.resolve();
+  signal?.addEventListener('abort', () => timeout.resolve(), { once: true });
   const timer = systemClock.after(CLUSTER_READY_MS, () => {
     logger.named('server').warn('timed out waiting for the cluster to be ready; clients are served anyway');
     timeout.resolve();
   });
-  await Promise.race([published, timeout.promise, failed]).finally(() => timer.cancel());
+  await Promise.race([ready, timeout.promise]).finally(() => timer.cancel());
 }
 
 /** Serves gRPC and, on the same addresses or on their own, HTTP with the JSON gateway. @param optional  routes of parts that are not always on */

@@ -3,12 +3,10 @@
  */
 import { parentPort, workerData } from 'node:worker_threads';
 import { nodeFileSystem } from '@kontiki/std/node';
-import { lowerPriorityOfThisThread } from './runtime/thread-priority.js';
 import { withBlockingReads } from './storage/blocking-reads.js';
 import { sha256 } from './storage/sha256.js';
 import { streamSnapshot } from './storage/snapshot-stream.js';
 import { runSnapshotWorker } from './storage/snapshot-worker.js';
 
-lowerPriorityOfThisThread();
 const fileSystem = withBlockingReads(nodeFileSystem);
 void runSnapshotWorker(parentPort!, workerData, (view) => streamSnapshot(fileSystem, view, sha256()));

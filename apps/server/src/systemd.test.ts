@@ -3,9 +3,9 @@ import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline/promises';
-import { type LogFields, noopLogger } from '@kontiki/std';
+import { Deferred, type LogFields, noopLogger } from '@kontiki/std';
 import { afterEach, describe, expect, it } from 'vitest';
-import { SystemdNotifier } from './systemd.js';
+import { type StartedMember, SystemdNotifier } from './systemd.js';
 
 /** Prints each message with the process it came from, as systemd sees it: Node has no datagram sockets of this kind. */
 const RECEIVER = `
@@ -40,6 +40,8 @@ async function receive(name: string): Promise<() => Promise<readonly [number, st
   return async () => JSON.parse((await lines.next()).value as string);
 }
 
+const joined: StartedMember = { ready: Promise.resolve(), hasLeader: () => true };
+
 const hasPython = spawnSync('python3', ['--version']).status === 0;
 
 /** Needs Python to receive what is sent. */
@@ -49,7 +51,7 @@ describe.runIf(process.platform === 'linux' && hasPython)('the service manager',
     async (name) => {
       const next = await receive(name);
       const manager = new SystemdNotifier({ NOTIFY_SOCKET: name, WATCHDOG_USEC: '1000' }, noopLogger);
-      await manager.ready();
+      manager.started(joined);
       const [pid, ready] = await next();
       expect(pid).toBe(process.pid);
       expect(ready.split('\n')).toContain('READY=1');
@@ -69,7 +71,7 @@ describe.runIf(process.platform === 'linux' && hasPython)('the service manager',
     const alone = mkdtempSync(join(folder, 'bin-'));
     symlinkSync(execFileSync(program, [option, script], { encoding: 'utf8' }), join(alone, program));
     process.env['PATH'] = alone;
-    await new SystemdNotifier({ NOTIFY_SOCKET: process.env['NOTIFY_SOCKET'] }, noopLogger).ready();
+    new SystemdNotifier({ NOTIFY_SOCKET: process.env['NOTIFY_SOCKET'] }, noopLogger).started(joined);
     expect((await next())[0]).toBe(process.pid);
   });
 
@@ -77,17 +79,41 @@ describe.runIf(process.platform === 'linux' && hasPython)('the service manager',
     const next = await receive(join(folder, 'slow'));
     const manager = new SystemdNotifier({ NOTIFY_SOCKET: join(folder, 'slow') }, noopLogger, 5);
     expect((await next())[1].split('\n')).toContain('EXTEND_TIMEOUT_USEC=15000');
-    await manager.ready();
+    manager.started(joined);
     let last = await next();
     while (last[1].startsWith('EXTEND')) last = await next();
     expect(last[1]).toMatch(/^READY=1/);
+  });
+
+  it('hears of readiness only with a quorum, and waits longer only for a member that has a leader', async () => {
+    const next = await receive(join(folder, 'quorum'));
+    const manager = new SystemdNotifier(
+      { NOTIFY_SOCKET: join(folder, 'quorum'), WATCHDOG_USEC: '1000' },
+      noopLogger,
+      5,
+    );
+    const after = async (repeated: string): Promise<string> => {
+      const [, message] = await next();
+      return message === repeated ? after(repeated) : message;
+    };
+    const ready = new Deferred<void>();
+    let hasLeader = false;
+    manager.started({ ready: ready.promise, hasLeader: () => hasLeader });
+    const waiting = 'STATUS=waiting for a quorum';
+    for (let i = 0; i < 3; i++) expect((await next())[1]).toBe(waiting);
+    hasLeader = true;
+    const catchingUp = 'EXTEND_TIMEOUT_USEC=15000\nSTATUS=catching up with the leader';
+    expect(await after(waiting)).toBe(catchingUp);
+    ready.resolve();
+    expect(await after(catchingUp)).toMatch(/^READY=1/);
+    manager.stopping();
   });
 
   it('gets no watchdog messages if they are expected from another process', async () => {
     const next = await receive(join(folder, 'other'));
     const environment = { NOTIFY_SOCKET: join(folder, 'other'), WATCHDOG_USEC: '1000', WATCHDOG_PID: '1' };
     const manager = new SystemdNotifier(environment, noopLogger);
-    await manager.ready();
+    manager.started(joined);
     await next();
     await new Promise((resolve) => setTimeout(resolve, 20));
     manager.stopping();
@@ -99,15 +125,15 @@ describe.runIf(process.platform === 'linux' && hasPython)('the service manager',
     const logger = { ...noopLogger, warn: (_message: string, fields?: LogFields) => warnings.push(fields) };
     process.env['PATH'] = folder;
     const manager = new SystemdNotifier({ NOTIFY_SOCKET: '/nowhere' }, logger);
-    await manager.ready();
+    manager.started(joined);
+    await expect.poll(() => warnings).toEqual([{ socket: '/nowhere' }]);
     manager.stopping();
-    expect(warnings).toEqual([{ socket: '/nowhere' }]);
   });
 
   it('is not contacted without NOTIFY_SOCKET', async () => {
     const logger = { ...noopLogger, warn: () => expect.unreachable() };
     const manager = new SystemdNotifier({ WATCHDOG_USEC: '1000' }, logger);
-    await manager.ready();
+    manager.started(joined);
     manager.stopping();
   });
 });

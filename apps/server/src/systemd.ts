@@ -51,17 +51,31 @@ export type SystemdEnvironment = Readonly<
   Partial<Record<'NOTIFY_SOCKET' | 'WATCHDOG_USEC' | 'WATCHDOG_PID', string | undefined>>
 >;
 
+/** A member that runs, but may not have joined its cluster yet. */
+export interface StartedMember {
+  /** Resolves when it has joined. */
+  readonly ready: Promise<void>;
+  hasLeader(): boolean;
+}
+
 /** How often a start that takes long is reported. The manager waits three times as long for the next report. */
 const STARTING_INTERVAL_MS = 10_000;
 
-/** Notifies the service manager. Does nothing without `NOTIFY_SOCKET`. */
+/**
+ * Notifies the service manager. Does nothing without `NOTIFY_SOCKET`.
+ *
+ * States: starting -> ready -> stopping, or starting -> stopping.
+ */
 export class SystemdNotifier {
   readonly #logger: Logger;
   readonly #connecting: Promise<Send | undefined>;
   readonly #watchdogMs: number | undefined;
   #watchdog: NodeJS.Timeout | undefined;
   readonly #starting: NodeJS.Timeout;
+  readonly #extendTimeout: string;
   #write: Send | undefined;
+  #state: 'starting' | 'ready' | 'stopping' = 'starting';
+  #member: StartedMember | undefined;
 
   constructor(environment: SystemdEnvironment, logger: Logger, startingIntervalMs: number = STARTING_INTERVAL_MS) {
     this.#logger = logger;
@@ -70,26 +84,48 @@ export class SystemdNotifier {
     // Half of the timeout, as sd_watchdog_enabled(3) recommends.
     this.#watchdogMs = isWatched ? Number(timeoutUs) / 2000 : undefined;
     this.#connecting = socket === undefined || socket === '' ? Promise.resolve(undefined) : this.#connect(socket);
-    // The start timeout is 90 s by default: less than it may take to convert the data of etcd or to replay a log.
-    const extended = `EXTEND_TIMEOUT_USEC=${startingIntervalMs * 3000}\nSTATUS=starting`;
-    this.#starting = setInterval(() => this.#notify(extended), startingIntervalMs).unref();
+    this.#extendTimeout = `EXTEND_TIMEOUT_USEC=${startingIntervalMs * 3000}`;
+    this.#starting = setInterval(() => this.#reportProgress(), startingIntervalMs).unref();
   }
 
-  /** Reports that clients are served. Resolves when systemd is notified or cannot be reached. */
-  async ready(): Promise<void> {
-    const send = await this.#connecting;
-    clearInterval(this.#starting);
-    if (send === undefined) return;
-    this.#notify(`READY=1\nSTATUS=serving clients\nMAINPID=${process.pid}`);
-    if (this.#watchdogMs === undefined) return;
-    this.#watchdog = setInterval(() => this.#notify('WATCHDOG=1'), this.#watchdogMs).unref();
+  /** Reports readiness once the member has joined its cluster: a rolling restart goes on to the next member at that message. */
+  started(member: StartedMember): void {
+    this.#member = member;
+    void this.#connecting.then(() => member.hasLeader() || this.#reportProgress());
+    // A member that fails says so itself.
+    Promise.all([this.#connecting, member.ready]).then(
+      () => this.#ready(),
+      () => {},
+    );
   }
 
   /** Reports an orderly shutdown. */
   stopping(): void {
+    this.#state = 'stopping';
     clearInterval(this.#starting);
     clearInterval(this.#watchdog);
     this.#notify('STOPPING=1\nSTATUS=stopping');
+  }
+
+  /**
+   * The start timeout is 90 s by default: less than it may take to convert the data of etcd, to replay a log or to receive a
+   * snapshot. So it is extended while the member works. Without a leader it runs, as it does for etcd.
+   */
+  #reportProgress(): void {
+    if (this.#state !== 'starting') return;
+    if (this.#member === undefined) this.#notify(`${this.#extendTimeout}\nSTATUS=starting`);
+    else if (this.#member.hasLeader()) this.#notify(`${this.#extendTimeout}\nSTATUS=catching up with the leader`);
+    else this.#notify('STATUS=waiting for a quorum');
+  }
+
+  #ready(): void {
+    if (this.#state !== 'starting') return;
+    this.#state = 'ready';
+    clearInterval(this.#starting);
+    this.#notify(`READY=1\nSTATUS=serving clients\nMAINPID=${process.pid}`);
+    // systemd starts its watchdog at this message, too.
+    if (this.#watchdogMs === undefined || this.#write === undefined) return;
+    this.#watchdog = setInterval(() => this.#notify('WATCHDOG=1'), this.#watchdogMs).unref();
   }
 
   #notify(message: string): void {

@@ -1,8 +1,10 @@
 /**
  * Implementations of the ports of `@kontiki/std` for Node: system time, system randomness and the file system.
+ * Also the signals of a command line program.
  *
  * @packageDocumentation
  */
 export { nodeFileSystem } from './adapters/node-file-system.js';
+export { ProcessSignals, type ProcessSignalsOptions, type SignalTarget } from './adapters/process-signals.js';
 export { systemClock } from './adapters/system-clock.js';
 export { systemRandom } from './adapters/system-random.js';

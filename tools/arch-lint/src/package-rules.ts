@@ -96,7 +96,6 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       'storage/sha256.ts',
       'storage/snapshot-worker-pool.ts',
       'storage/snapshot-worker.ts',
-      'storage/stored-bytes.ts',
       'observability/',
       'config/file.ts',
     ],
@@ -109,6 +108,8 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
     ioAllowed: [
       'main.ts',
       'process-host.ts',
+      'child-program.ts',
+      'inherited-descriptors.ts',
       'log.ts',
       'session/',
       'backup/hash-file.ts',

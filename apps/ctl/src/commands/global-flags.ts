@@ -25,7 +25,12 @@ export const GLOBAL_FLAGS: readonly Flag[] = [
     initial: 5_000,
     usage: 'timeout for short commands',
   },
-  { name: 'keepalive-time', type: 'duration', initial: 2_000, usage: 'idle time before a keepalive ping' },
+  {
+    name: 'keepalive-time',
+    type: 'duration',
+    initial: 2_000,
+    usage: 'idle time before a keepalive ping; less than 10s counts as 10s, 0 turns pings off',
+  },
   {
     name: 'keepalive-timeout',
     type: 'duration',

@@ -1,4 +1,4 @@
-import { type Client, createClient, type MessageStream } from '@kontiki/client';
+import { type Client, createClient, type KeepaliveOptions, type MessageStream } from '@kontiki/client';
 import { type DeepPartial, type MethodDefinition, rpc } from '@kontiki/proto';
 import { Exit, ExitCode } from '../exit.js';
 import type { Log } from '../log.js';
@@ -7,6 +7,9 @@ import type { Credentials, Settings } from './settings.js';
 
 /** For calls without a limit: a day, which Node's timers can still count. */
 const FOREVER_MS = 24 * 60 * 60 * 1000;
+/** Servers close a connection that pings more often than every 5 s. etcdctl raises shorter times to the same value. */
+const MIN_KEEPALIVE_MS = 10_000;
+const DEFAULT_KEEPALIVE_TIMEOUT_MS = 20_000;
 const { path: AUTHENTICATE } = rpc.AuthDefinition.methods.authenticate;
 
 /** Methods that only read, so that they can be asked again. */
@@ -116,17 +119,24 @@ function connect(
   try {
     // What says http:// is spoken to in plain text, whatever certificates there are.
     const isPlain = endpoints.every((endpoint) => endpoint.startsWith('http://'));
-    const { timeMs, timeoutMs } = keepalive;
     return createClient({
       endpoints,
       tls: isPlain ? undefined : tls,
       auth,
-      keepalive: { time: Math.max(timeMs, 1), timeout: Math.max(timeoutMs, 1) },
+      keepalive: keepaliveOf(keepalive),
       requireLeader: false,
     });
   } catch (error) {
     throw new Exit(ExitCode.BadConnection, (error as Error).message);
   }
+}
+
+/** As in etcdctl, a time of 0 turns pings off, and a timeout of 0 stands for gRPC's default. */
+export function keepaliveOf({ timeMs, timeoutMs }: Settings['keepalive']): KeepaliveOptions {
+  return {
+    time: timeMs > 0 ? Math.max(timeMs, MIN_KEEPALIVE_MS) : FOREVER_MS,
+    timeout: timeoutMs > 0 ? Math.max(timeoutMs, 1) : DEFAULT_KEEPALIVE_TIMEOUT_MS,
+  };
 }
 
 /** @returns a token; empty where the server asks for none */

@@ -1,7 +1,9 @@
 /*
  * Entry point of the proxies, `kontikid gateway` and `kontikid grpc-proxy`: loaded only by these commands.
  */
+import type { ProcessSignals } from '@kontiki/std/node';
 import { openLogger, type ServerLogger } from '../observability/logger.js';
+import { shutDownOnSignal } from '../runtime/shutdown.js';
 import { type ProxyFlags, parseArguments, usageOf, type ValuesOf } from './arguments.js';
 import { GATEWAY_PURPOSE, gatewayFlags } from './gateway-flags.js';
 import { startGateway } from './gateway-program.js';
@@ -12,9 +14,9 @@ const EXIT_FAILED = 1;
 const EXIT_USAGE = 2;
 
 /** Runs until a signal arrives. @param argv  the name of the proxy, `start`, and flags */
-export async function proxyCommand(argv: readonly string[]): Promise<void> {
-  if (argv[0] === 'gateway') return run('gateway', GATEWAY_PURPOSE, gatewayFlags, startGateway, argv.slice(1));
-  return run('grpc-proxy', GRPC_PROXY_PURPOSE, grpcProxyFlags, startGrpcProxy, argv.slice(1));
+export async function proxyCommand(argv: readonly string[], signals: ProcessSignals): Promise<void> {
+  if (argv[0] === 'gateway') return run('gateway', GATEWAY_PURPOSE, gatewayFlags, startGateway, argv.slice(1), signals);
+  return run('grpc-proxy', GRPC_PROXY_PURPOSE, grpcProxyFlags, startGrpcProxy, argv.slice(1), signals);
 }
 
 async function run<Flags extends ProxyFlags>(
@@ -23,6 +25,7 @@ async function run<Flags extends ProxyFlags>(
   flags: Flags,
   start: (values: ValuesOf<Flags>, logger: ServerLogger) => Promise<() => Promise<void>>,
   [action, ...argv]: readonly string[],
+  signals: ProcessSignals,
 ): Promise<void> {
   const command = `kontikid ${name} start`;
   const parsed = parseArguments(flags, action === 'start' ? argv : ['--help']);
@@ -40,16 +43,7 @@ async function run<Flags extends ProxyFlags>(
     rotation: undefined,
   });
   try {
-    const stop = await start(parsed.values, logger);
-    for (const signal of ['SIGTERM', 'SIGINT'] as const) {
-      process.once(signal, async () => {
-        logger.named(name).info('received signal; shutting down', { signal });
-        await stop();
-        await logger.close();
-        // `once` has removed the handler, so the default action ends the process.
-        process.kill(process.pid, signal);
-      });
-    }
+    shutDownOnSignal(signals, logger, await start(parsed.values, logger));
   } catch (error) {
     process.stderr.write(`${command}: ${(error as Error).message}\n`);
     process.exit(EXIT_FAILED);

@@ -116,16 +116,6 @@ describe('to other users of the machine', () => {
 });
 
 describe('starting', () => {
-  it('loads all modules of Node that every member uses before it sets flags, which their compiled code would not fit', () => {
-    const main = findKontiki()!;
-    const script = readFileSync(join(main, '..', 'kontikid.cjs'), 'latin1').replaceAll(/\\?\n/g, '');
-    const required = [...script.matchAll(/require\("(?:node:)?([\w/]+)"\)/g)].map(([, name]) => name);
-    const used = [...new Set(required)].filter((name) => !['dns/promises', 'https', 'tls'].includes(name!)).sort();
-    const [, list = ''] = /NODE_MODULES = \[([^\]]+)\]/.exec(readFileSync(main, 'latin1')) ?? [];
-    expect(used.length).toBeGreaterThan(10);
-    expect(list.match(/[\w/]+/g)).toEqual(used);
-  });
-
   it('prints its version in the shape of etcd, with its own behind', async () => {
     const { code, stdout } = await run(['--version']);
     expect(code).toBe(0);
