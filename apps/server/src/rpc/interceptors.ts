@@ -1,12 +1,15 @@
 import { type AnyMethodDefinition, rpc, type ServiceDefinition } from '@kontiki/proto';
-import type { Clock, Counter, Timer } from '@kontiki/std';
+import type { Counter } from '@kontiki/std';
 import { ServerError } from '../errors.js';
 import type { Node } from '../node/node.js';
 import type { RpcMetrics } from './metrics.js';
-import type { Call, StreamControl } from './service.js';
+import type { Call } from './service.js';
 
-/** A check that runs before the handler of a call. Throws the error that the client gets. */
-export type Check = (call: Call) => void;
+/**
+ * A check that runs before the handler of a call. Throws the error that the client gets. One that cannot decide yet
+ * returns a promise, which the call waits for.
+ */
+export type Check = (call: Call) => Promise<void> | void;
 
 /** Creates the check for the calls of one method, if it needs one. */
 export type Interceptor = (service: ServiceDefinition, method: AnyMethodDefinition) => Check | undefined;
@@ -18,6 +21,15 @@ export function checksOf(
   method: AnyMethodDefinition,
 ): readonly Check[] {
   return interceptors.flatMap((intercept) => intercept(service, method) ?? []);
+}
+
+/** Runs the checks in order. @returns a promise only if one of them does */
+export function runChecks(checks: readonly Check[], call: Call, start = 0): Promise<void> | undefined {
+  for (let i = start; i < checks.length; i++) {
+    const decided = checks[i]!(call);
+    if (decided !== undefined) return decided.then(() => runChecks(checks, call, i + 1));
+  }
+  return undefined;
 }
 
 /** Counts calls by the API version that the client sends. */
@@ -57,35 +69,4 @@ export function refuseOnLearner(node: Node): Interceptor {
 
 function isEtcdService({ fullName }: ServiceDefinition): boolean {
   return fullName.startsWith('etcdserverpb.');
-}
-
-/** Election timeouts after which a stream that requires a leader ends. */
-const LEADERLESS_ELECTIONS = 3;
-
-/**
- * Implements the metadata key `hasleader`: calls are rejected if there is no leader, and streams end after three
- * election timeouts without one.
- */
-export function requireLeader(
-  node: Node,
-  options: { readonly clock: Clock; readonly electionMs: number },
-): Interceptor {
-  const streams = new Set<StreamControl>();
-  let timer: Timer | undefined;
-  const endStreams = (): void => {
-    for (const stream of [...streams]) stream.end(new ServerError('NoLeader'));
-  };
-  node.onLeader((hasLeader) => {
-    timer?.cancel();
-    timer = hasLeader ? undefined : options.clock.after(LEADERLESS_ELECTIONS * options.electionMs, endStreams);
-  });
-  const check: Check = (call) => {
-    if (call.metadata('hasleader') !== 'true') return;
-    if (!node.hasLeader) throw new ServerError('NoLeader');
-    const { stream } = call;
-    if (stream === undefined) return;
-    streams.add(stream);
-    stream.onEnd(() => streams.delete(stream));
-  };
-  return () => check;
 }

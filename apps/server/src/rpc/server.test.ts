@@ -2,11 +2,12 @@ import { type AddressInfo, createServer } from 'node:net';
 import * as grpc from '@grpc/grpc-js';
 import { AuthState } from '@kontiki/auth';
 import { rpc } from '@kontiki/proto';
-import { noopCounter, noopHistogram, noopLogger } from '@kontiki/std';
+import { Deferred, noopCounter, noopHistogram, noopLogger } from '@kontiki/std';
 import { afterEach, expect, it } from 'vitest';
 import { ServerError } from '../errors.js';
 import { ManualClock } from '../testing/manual-clock.js';
 import { type Authorizer, type AuthorizerDependencies, createAuthorizer } from './authorization.js';
+import type { Interceptor } from './interceptors.js';
 import type { RpcMetrics } from './metrics.js';
 import { createRpcServer } from './server.js';
 import { type Service, service, type UnaryCall } from './service.js';
@@ -38,6 +39,7 @@ async function serve(
   maxReceiveBytes = 1000,
   identity?: string,
   authorizer = OPEN,
+  interceptors: readonly Interceptor[] = [],
 ): Promise<Running> {
   const counted: string[] = [];
   const logged: Readonly<Record<string, unknown>>[] = [];
@@ -59,7 +61,7 @@ async function serve(
     services,
     authorizer,
     audit: undefined,
-    interceptors: [],
+    interceptors,
     metrics,
     slowRequests: new SlowRequestLog({
       thresholdMs: 300,
@@ -251,4 +253,42 @@ it('refuses a call on the fast path that still waits when authentication is enab
   }
   // As for every call without a user.
   expect(await answer).toEqual({ code: grpc.status.INVALID_ARGUMENT });
+});
+
+it('lets a call wait for a check that cannot decide yet, and loses none of its messages', async () => {
+  const decisions: Deferred<void>[] = [];
+  const served: bigint[] = [];
+  const leases = service(rpc.LeaseDefinition, {
+    leaseRevoke({ ID }) {
+      served.push(ID);
+      return { header: undefined };
+    },
+    leaseKeepAlive: (call) => call.receive(({ ID }) => void served.push(ID)),
+  });
+  const waiting: Interceptor = () => () => decisions[decisions.push(new Deferred()) - 1]!.promise;
+  const { client } = await serve([leases], 1000, undefined, OPEN, [waiting]);
+  const { leaseRevoke, leaseKeepAlive } = rpc.LeaseDefinition.methods;
+  const lease = (id: number): Uint8Array => Uint8Array.of(0x08, id);
+  const codes = Promise.all([
+    unary(client, leaseRevoke.path, lease(1)).then(({ code }) => code),
+    stream(client, leaseKeepAlive.path, [lease(2), lease(3)]),
+    unary(client, leaseRevoke.path, lease(4)).then(({ code }) => code),
+    stream(client, leaseKeepAlive.path, [lease(5)]),
+  ]);
+  await expect.poll(() => decisions.length, { timeout: 20_000 }).toBe(4);
+  expect(served).toEqual([]);
+  for (const decision of decisions) decision.resolve();
+  expect([await codes, served.sort()]).toEqual([
+    [0, 0, 0, 0],
+    [1n, 2n, 3n, 4n, 5n],
+  ]);
+
+  const rejected = Promise.all([
+    unary(client, leaseRevoke.path, lease(6)),
+    stream(client, leaseKeepAlive.path, [lease(7)]),
+  ]);
+  await expect.poll(() => decisions.length, { timeout: 20_000 }).toBe(6);
+  for (const decision of decisions.slice(4)) decision.reject(new ServerError('NoLeader'));
+  expect(await rejected).toEqual([{ code: grpc.status.UNAVAILABLE }, grpc.status.UNAVAILABLE]);
+  expect(served).toHaveLength(5);
 });

@@ -7,7 +7,7 @@ import type { Auditor, MethodAudit } from '../audit/auditor.js';
 import type { Authorizer, CallAuthorization } from './authorization.js';
 import { toRpcError } from './errors.js';
 import { GrpcCall } from './grpc-call.js';
-import { type Check, checksOf, type Interceptor } from './interceptors.js';
+import { type Check, checksOf, type Interceptor, runChecks } from './interceptors.js';
 import { decode, encode, joinIfMany } from './message.js';
 import type { MethodMetrics, RpcMetrics } from './metrics.js';
 import type { OutgoingMessage, StreamCall, StreamControl, StreamHandler } from './service.js';
@@ -82,13 +82,11 @@ class GrpcStreamCall extends GrpcCall implements StreamCall<unknown, unknown>, S
   }
 
   run(): void {
-    const { checks, counts, authorizer, rule } = this.#method;
+    const { checks, counts } = this.#method;
     counts.started.add();
     try {
-      for (const check of checks) check(this);
-      const served = authorizer.isOpen
-        ? this.#serve()
-        : this.admission.admit(rule, undefined).then(() => this.#serve());
+      const checked = runChecks(checks, this);
+      const served = checked === undefined ? this.#authorize() : checked.then(() => this.#authorize());
       served.then(
         () => this.#finish(this.cancelled ? errors.GrpcCode.Canceled : errors.GrpcCode.OK),
         (error: unknown) => this.#fail(error),
@@ -180,6 +178,11 @@ class GrpcStreamCall extends GrpcCall implements StreamCall<unknown, unknown>, S
 
   drained(): Promise<void> {
     return this.cancelled ? Promise.resolve() : this.#raw.drained();
+  }
+
+  #authorize(): Promise<void> {
+    const { authorizer, rule } = this.#method;
+    return authorizer.isOpen ? this.#serve() : this.admission.admit(rule, undefined).then(() => this.#serve());
   }
 
   #serve(): Promise<void> {

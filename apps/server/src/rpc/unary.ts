@@ -7,7 +7,7 @@ import type { Auditor, MethodAudit } from '../audit/auditor.js';
 import type { Authorizer, CallAuthorization } from './authorization.js';
 import { toRpcError } from './errors.js';
 import { GrpcCall } from './grpc-call.js';
-import { type Check, checksOf, type Interceptor } from './interceptors.js';
+import { type Check, checksOf, type Interceptor, runChecks } from './interceptors.js';
 import { decode, encode } from './message.js';
 import type { MethodMetrics, RpcMetrics } from './metrics.js';
 import type { FastPath, OutgoingMessage, UnaryCall, UnaryHandler } from './service.js';
@@ -103,7 +103,7 @@ class GrpcUnaryCall extends GrpcCall implements UnaryCall {
   }
 
   start(): void {
-    const { method, checks, metrics, counts, authorizer, rule, fastPath } = this.#method;
+    const { method, checks, metrics, counts, authorizer, fastPath } = this.#method;
     counts.started.add();
     counts.messagesReceived.add();
     metrics.receivedBytes.add(this.message.length);
@@ -111,11 +111,24 @@ class GrpcUnaryCall extends GrpcCall implements UnaryCall {
     try {
       if (matching === undefined) this.#request = decode(method, this.message);
       this.#isValid = true;
-      for (const check of checks) check(this);
+      const checked = runChecks(checks, this);
+      if (checked !== undefined) {
+        // Not by the fast path: authentication may be enabled meanwhile.
+        const resume = (): void => {
+          this.#request ??= decode(method, this.message);
+          this.#authorize();
+        };
+        return void checked.then(resume).catch((error) => this.fail(error));
+      }
       if (matching !== undefined) return matching.handle(this);
     } catch (error) {
       return this.fail(error);
     }
+    this.#authorize();
+  }
+
+  #authorize(): void {
+    const { authorizer, rule } = this.#method;
     if (authorizer.isOpen) return this.#serve();
     this.#authorization = authorizer.create(this);
     this.#authorization.admit(rule, this.#request).then(

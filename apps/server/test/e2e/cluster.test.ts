@@ -116,6 +116,29 @@ describe.skipIf(findEtcdctl() === undefined)('three members', () => {
     clients.delete(leader);
   });
 
+  it('a watch that resumes at another member during the election after a crash is not rejected', async () => {
+    const leader = await cluster.leader('m1', 'm2', 'm3');
+    const create = rpc.WatchRequest.encode(
+      rpc.WatchRequest.fromPartial({ requestUnion: { $case: 'createRequest', value: { key: text('w') } } }),
+    ).finish();
+    const outcomes: Promise<string>[] = [];
+    const resume = (name: string): Promise<string> =>
+      new Promise((resolve) => {
+        const metadata = { hasleader: 'true' };
+        const watch = client(name).raw.duplex('/etcdserverpb.Watch/Watch', () => resolve('created'), { metadata });
+        watch.send(create);
+        void watch.ended.then(({ details }) => resolve(details));
+      });
+    const resuming = setInterval(() => outcomes.push(...others(leader).map(resume)), 5);
+    await cluster.server(leader).kill();
+    await ok(client(others(leader)[0]!).kv.range({ key: text('w') })).finally(() => clearInterval(resuming));
+    const distinct = new Set(await Promise.all(outcomes));
+    for (const one of clients.values()) one.close();
+    clients.clear();
+    await cluster.server(leader).startAgain();
+    expect(distinct).toEqual(new Set(['created']));
+  });
+
   it('without a majority a member says so, to everybody who asks', async () => {
     const leader = await cluster.leader('m1', 'm2', 'm3');
     const [one, two] = others(leader) as [string, string];
