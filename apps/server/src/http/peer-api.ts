@@ -1,5 +1,6 @@
 import type { Node } from '../node/node.js';
 import { hashKvHandler } from '../peers/hashkv.js';
+import { LEASE_BATCH_PATH, leaseBatchHandler } from '../peers/lease-batch.js';
 import { leaseHandlers } from '../peers/lease-requests.js';
 import { membersHandler } from '../peers/members.js';
 import { PROMOTE_PATH, promoteHandler } from '../peers/promote.js';
@@ -24,6 +25,7 @@ export function peerApiRoutes(node: Node): Routes {
         revision: () => node.revision(),
       }),
     ],
+    [LEASE_BATCH_PATH, leaseBatchHandler((ids) => node.renewals.renewBatchAsLeader(ids))],
     ...leaseHandlers({
       renew: (id, signal) => node.renewals.renewAsLeader(id, signal),
       async timeToLive(id, keys) {

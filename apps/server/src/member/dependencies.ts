@@ -103,6 +103,12 @@ export interface PeerClientPort {
   status(peerUrls: readonly string[], timeoutMs: number): Promise<Pick<MemberStatus, 'trouble'>>;
   isDowngrading(peerUrls: readonly string[], timeoutMs: number): Promise<boolean>;
   renewLease(peerUrls: readonly string[], id: bigint, timeoutMs: number, signal?: AbortSignal): Promise<number>;
+  renewLeases(
+    peerUrls: readonly string[],
+    ids: readonly bigint[],
+    timeoutMs: number,
+    signal?: AbortSignal,
+  ): Promise<readonly (number | undefined)[] | undefined>;
   leaseTimeToLive(
     peerUrls: readonly string[],
     request: { readonly id: bigint; readonly keys: boolean },

@@ -132,6 +132,7 @@ function createNodeServices({ options, dependencies }: StartContext, inputs: Nod
       readBarrier,
       remote: {
         renew: (leader, id, ms, signal) => remote.renewLease(leader.peerUrls, id, ms, signal),
+        renewBatch: (leader, ids, ms, signal) => remote.renewLeases(leader.peerUrls, ids, ms, signal),
         async timeToLive(leader, id, keys, ms) {
           const lease = await remote.leaseTimeToLive(leader.peerUrls, { id, keys }, ms);
           return lease && { ttlSeconds: lease.TTL, grantedSeconds: lease.grantedTTL, keys: lease.keys };

@@ -41,7 +41,7 @@ export async function asLeader<T>(work: () => Promise<T>): Promise<T> {
 }
 
 /** Whether the error means that this member is not the leader any more. */
-export function isDeposed(error: unknown): boolean {
+function isDeposed(error: unknown): boolean {
   if (error instanceof ServerError) return error.condition === 'LeaderChanged' || error.condition === 'NotLeader';
   return error instanceof LeaseError && error.code === 'NOT_PRIMARY';
 }

@@ -1,10 +1,16 @@
 import { LeaseError, type LeaseTable, type Lessor } from '@kontiki/lease';
 import { fromLatin1 } from '@kontiki/std';
 import type { Member } from '../cluster/membership.js';
-import { asLeader, callLeader, isDeposed, type LeaderCallOptions } from './call-leader.js';
+import { asLeader, callLeader, type LeaderCallOptions } from './call-leader.js';
 
 /** TTL in the response to a keepalive of a lease that does not exist. */
 export const LEASE_NOT_FOUND_TTL = 0;
+
+/** Renewals of one batch that are requested separately at the same time. */
+export const MAX_SEPARATE_RENEWALS = 128;
+
+/** For each lease of a batch its TTL; `undefined` if it must be renewed separately, which waits or finds the error. */
+export type RenewedBatch = readonly (number | undefined)[];
 
 /** Remaining and granted time of a lease, in whole seconds. */
 export interface TimeToLive {
@@ -18,6 +24,13 @@ export interface TimeToLive {
 export interface RemoteLeases {
   /** @returns the TTL; {@link LEASE_NOT_FOUND_TTL} */
   renew(leader: Member, id: bigint, timeoutMs: number, signal?: AbortSignal): Promise<number>;
+  /** @returns undefined if the leader takes no batches, as etcd does not */
+  renewBatch(
+    leader: Member,
+    ids: readonly bigint[],
+    timeoutMs: number,
+    signal?: AbortSignal,
+  ): Promise<RenewedBatch | undefined>;
   /** @returns undefined if the lease does not exist */
   timeToLive(leader: Member, id: bigint, keys: boolean, timeoutMs: number): Promise<TimeToLive | undefined>;
 }
@@ -49,6 +62,8 @@ export interface LeaseForwarderOptions extends LeaderCallOptions {
  */
 export class LeaseForwarder {
   readonly #options: LeaseForwarderOptions;
+  /** The term of a leader that takes no batches. It cannot be upgraded without another election. */
+  #termWithoutBatches: number | undefined;
 
   constructor(options: LeaseForwarderOptions) {
     this.#options = options;
@@ -76,7 +91,8 @@ export class LeaseForwarder {
   }
 
   /**
-   * Renews leases with one heartbeat round for all.
+   * Renews leases with one request to the leader and one heartbeat round for all. Those that this leaves out are renewed
+   * separately, {@link MAX_SEPARATE_RENEWALS} at a time.
    * @param respond  called with the result of {@link renew} for each lease, in order; the next call waits for the
    *   returned promise
    */
@@ -85,19 +101,42 @@ export class LeaseForwarder {
     respond: (id: bigint, ttlSeconds: number) => void | Promise<void>,
     signal?: AbortSignal,
   ): Promise<void> {
-    const { leadership, lessor } = this.#options;
-    let renewed: readonly (number | undefined)[] = [];
-    try {
-      if (leadership.isLeader && ids.length > 0) renewed = await lessor.renewAll(ids);
-    } catch (error) {
-      // Another member leads: `renew` forwards each renewal to it.
-      if (!isDeposed(error)) throw error;
-    }
+    if (ids.length === 0) return;
+    const renewed = await callLeader(this.#options, {
+      local: () => this.renewBatchAsLeader(ids),
+      forward: (leader, timeoutMs) => this.#forwardBatch(leader, ids, timeoutMs, signal),
+      ...(signal !== undefined && { signal }),
+    });
+    // One request for each lease, because the results of two could contradict each other in the order of the responses.
+    const separate = new Map<bigint, Promise<number>>();
+    let requested = 0;
     for (const [i, id] of ids.entries()) {
-      const ttlSeconds = renewed[i] ?? (await this.renew(id, signal));
-      const written = respond(id, ttlSeconds);
+      for (const end = Math.min(ids.length, i + MAX_SEPARATE_RENEWALS); requested < end; requested++) {
+        const next = ids[requested]!;
+        if (renewed[requested] !== undefined || separate.has(next)) continue;
+        const renewal = this.renew(next, signal);
+        // Its error is thrown in its turn, unless an earlier one has ended the batch.
+        renewal.catch(() => {});
+        separate.set(next, renewal);
+      }
+      const written = respond(id, renewed[i] ?? (await separate.get(id)!));
       if (written !== undefined) await written;
     }
+  }
+
+  async #forwardBatch(
+    leader: Member,
+    ids: readonly bigint[],
+    timeoutMs: number,
+    signal: AbortSignal | undefined,
+  ): Promise<RenewedBatch> {
+    const { leadership, remote } = this.#options;
+    const { term } = leadership;
+    if (ids.length === 1) return [await remote.renew(leader, ids[0]!, timeoutMs, signal)];
+    if (term === this.#termWithoutBatches) return [];
+    const renewed = await remote.renewBatch(leader, ids, timeoutMs, signal);
+    if (renewed === undefined) this.#termWithoutBatches = term;
+    return renewed ?? [];
   }
 
   /** @returns undefined if the lease does not exist */
@@ -118,6 +157,11 @@ export class LeaseForwarder {
         throw error;
       }
     });
+  }
+
+  /** Handles a batch that another member may have forwarded. @throws LeaderUnavailableError, ServerError */
+  renewBatchAsLeader(ids: readonly bigint[]): Promise<RenewedBatch> {
+    return asLeader(() => this.#options.lessor.renewAll(ids));
   }
 
   /** Handles a query that another member may have forwarded. @throws LeaderUnavailableError, ServerError */

@@ -27,7 +27,7 @@ export interface RenewalStreamOptions {
 /**
  * Handles the renewals of one LeaseKeepAlive stream. Responses are sent in the order of the requests; one that waits
  * for a revoke delays those behind it, as in etcd. Requests that arrive together, or while others are processed, share
- * one heartbeat round.
+ * one request to the leader and one heartbeat round.
  */
 export class RenewalStream {
   readonly #options: RenewalStreamOptions;

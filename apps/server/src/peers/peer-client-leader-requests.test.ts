@@ -3,6 +3,7 @@ import type { Socket } from 'node:net';
 import { LeaseError } from '@kontiki/lease';
 import { afterEach, describe, expect, it } from 'vitest';
 import { ServerError } from '../errors.js';
+import { LEASE_BATCH_PATH, leaseBatchHandler } from './lease-batch.js';
 import { type LeasePorts, leaseHandlers } from './lease-requests.js';
 import { PROMOTE_PATH, type PromotePorts, promoteHandler } from './promote.js';
 import { CLUSTER, MEMBERS, PeerApi, TIMEOUT_MS, unusedUrl } from './testing/peer-api.js';
@@ -36,6 +37,19 @@ describe('a lease', () => {
     });
     // The member was deposed, and the caller can try another one.
     await expect(client.renewLease([url], 2n, TIMEOUT_MS)).rejects.toMatchObject({ code: 'REMOTE_REFUSED' });
+  });
+
+  it('is renewed with others in one request, by a leader that knows it', async () => {
+    const handler = leaseBatchHandler(async (ids) => {
+      if (ids.includes(2n)) throw new LeaseError('NOT_PRIMARY', 'only the primary counts time');
+      return ids.filter((id) => id !== 3n).map((id) => (id < 0n ? 9_000_000_000 : undefined));
+    });
+    const url = await api.startMember(new Map([[LEASE_BATCH_PATH, handler]]));
+    const renew = (at: string, ...ids: bigint[]) => api.client().renewLeases([at], ids, TIMEOUT_MS);
+    expect(await renew(url, 2n ** 63n - 1n, -(2n ** 63n))).toEqual([undefined, 9_000_000_000]);
+    await expect(renew(url, 1n, 2n)).rejects.toMatchObject({ code: 'REMOTE_REFUSED' });
+    await expect(renew(url, 1n, 3n)).rejects.toMatchObject({ code: 'REMOTE_MALFORMED' });
+    expect(await renew(await api.startMember(leaseHandlers(ports)), -5n, 7n)).toBeUndefined();
   });
 
   it('is not reported as missing by a server without the lease API', async () => {

@@ -3,6 +3,7 @@ import type { Clock, Logger } from '@kontiki/std';
 import { hexId } from '../cluster/member-id.js';
 import { type Condition, ServerError } from '../errors.js';
 import type { Dialer } from './dial.js';
+import { decodeTtls, encodeIds, LEASE_BATCH_PATH } from './lease-batch.js';
 import { PeerHttpClient, type PeerHttpRequest, type PeerHttpResponse } from './peer-http-client.js';
 import { PeerRequestError } from './peer-request-error.js';
 import { idOf, parseJson } from './remote-json.js';
@@ -132,6 +133,26 @@ export class PeerClient {
     const reply = decoded(response, rpc.LeaseKeepAliveResponse);
     if (reply.ID !== id) throw malformed(response, 'it concerns another lease');
     return reply.TTL;
+  }
+
+  /**
+   * Renews leases on the leader with one request.
+   * @returns for each its TTL, or `undefined` if it needs {@link renewLease}; `undefined` if the leader, or a proxy in
+   *   front of it, does not know the request
+   */
+  async renewLeases(
+    peerUrls: readonly string[],
+    ids: readonly bigint[],
+    timeoutMs: number,
+    signal?: AbortSignal,
+  ): Promise<readonly (number | undefined)[] | undefined> {
+    const how = { timeoutMs, signal, repeatable: true };
+    const response = await this.#post(peerUrls, LEASE_BATCH_PATH, encodeIds(ids), how);
+    if (response.status >= 300 && response.status < 500) return undefined;
+    this.#checkStatus(response);
+    const ttls = decodeTtls(response.body, ids.length);
+    if (ttls === undefined) throw malformed(response, 'not one TTL for each lease');
+    return ttls;
   }
 
   /**

@@ -167,6 +167,7 @@ describe.skipIf(missing)('between members', () => {
   it('we have it renew a lease, and tell what is left of it', async () => {
     expect(await remote.renewLease([etcd.peerUrl], leaseId, MS)).toBe(1000);
     expect(await remote.renewLease([etcd.peerUrl], NO_NODE - 2n ** 64n, MS)).toBe(0);
+    expect(await remote.renewLeases([etcd.peerUrl], [leaseId, leaseId], MS)).toBeUndefined();
     const left = await remote.leaseTimeToLive([etcd.peerUrl], { id: leaseId, keys: true }, MS);
     expect(left).toMatchObject({ ID: leaseId, grantedTTL: 1000, keys: [Uint8Array.of(0xff, 1)] });
     expect(left!.TTL).toBeGreaterThan(900);

@@ -64,6 +64,7 @@ export function openMember(options: ServerOptions, surroundings: Surroundings): 
     status: unreachable,
     isDowngrading: unreachable,
     renewLease: unreachable,
+    renewLeases: unreachable,
     leaseTimeToLive: unreachable,
     promote: unreachable,
     hashKv: unreachable,

@@ -1,0 +1,49 @@
+/*
+ * Renewals of many leases in one request to the leader, which etcd does not have. The request has a lease id in each 8
+ * bytes, big-endian, and the response the TTL of each in seconds: 0 if the lease must be renewed by `/leases`.
+ */
+import { type HttpHandler, type HttpResponse, readingBody, textResponse } from '../http/response.js';
+import { toRpcError } from '../rpc/errors.js';
+
+export const LEASE_BATCH_PATH = '/leases/batch';
+
+const ITEM_BYTES = 8;
+/** Several times what one stream lets wait. */
+const MAX_LEASES = 8192;
+
+type Ttls = readonly (number | undefined)[];
+
+/** @param renew  resolves with the TTL of each lease, or `undefined` for one that needs a request of its own */
+export function leaseBatchHandler(renew: (ids: readonly bigint[]) => Promise<Ttls>): HttpHandler {
+  return readingBody(
+    async ({ method, body }): Promise<HttpResponse> => {
+      if (method !== 'POST') return textResponse(405, 'Method Not Allowed');
+      if (body.length % ITEM_BYTES !== 0) return textResponse(400, 'error unmarshalling request');
+      try {
+        const ttls = (await renew(decodeItems(body))).map((ttlSeconds) => BigInt(ttlSeconds ?? 0));
+        return { status: 200, headers: { 'Content-Type': 'application/octet-stream' }, body: encodeIds(ttls) };
+      } catch (error) {
+        // Not 400 as for one renewal: the sender takes that for a leader that does not know batches.
+        return textResponse(503, toRpcError(error).message);
+      }
+    },
+    { maxBodyBytes: MAX_LEASES * ITEM_BYTES },
+  );
+}
+
+export function encodeIds(ids: readonly bigint[]): Uint8Array {
+  const view = new DataView(new ArrayBuffer(ids.length * ITEM_BYTES));
+  for (const [i, id] of ids.entries()) view.setBigInt64(i * ITEM_BYTES, id);
+  return new Uint8Array(view.buffer);
+}
+
+/** @returns undefined unless the bytes are `count` TTLs */
+export function decodeTtls(bytes: Uint8Array, count: number): Ttls | undefined {
+  if (bytes.length !== count * ITEM_BYTES) return undefined;
+  return decodeItems(bytes).map((ttlSeconds) => (ttlSeconds > 0n ? Number(ttlSeconds) : undefined));
+}
+
+function decodeItems(bytes: Uint8Array): bigint[] {
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  return Array.from({ length: bytes.length / ITEM_BYTES }, (_, i) => view.getBigInt64(i * ITEM_BYTES));
+}
