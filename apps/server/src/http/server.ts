@@ -4,6 +4,7 @@ import type { Duplex } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { type Clock, Deferred, type Logger } from '@kontiki/std';
 import type { ConnectionInfo } from '../net/connection-mux.js';
+import { remoteAddressOf } from '../net/remote-address.js';
 import { type AccessRequest, type AccessRules, checkAccess } from './access.js';
 import { BodyBudget, BodyBuffer } from './body-buffer.js';
 import {
@@ -203,7 +204,7 @@ export class HttpServer {
     }
     const { identity, onFirstRequest } = this.#sockets.get(request.socket) ?? {};
     onFirstRequest?.();
-    const caller = { peer: peerOf(request.socket), identity, secure: 'encrypted' in request.socket };
+    const caller = { peer: remoteAddressOf(request.socket), identity, secure: 'encrypted' in request.socket };
     webSockets.open(request, socket, head, (message) => this.handle({ ...message, ...caller }));
   }
 
@@ -238,7 +239,7 @@ export class HttpServer {
     });
     const respond = async (body: Uint8Array): Promise<void> => {
       const { method = '', headers, socket } = request;
-      const caller = { peer: peerOf(socket), identity: this.#sockets.get(socket)?.identity };
+      const caller = { peer: remoteAddressOf(socket), identity: this.#sockets.get(socket)?.identity };
       const { signal } = disconnected;
       this.#send(response, await this.#callHandler(route, { method, headers, body, signal, ...caller }));
     };
@@ -338,7 +339,3 @@ function withoutUpgrade({ method, url, httpVersion, rawHeaders }: IncomingMessag
 }
 
 /** The client's address in the form that gRPC calls have. */
-function peerOf({ remoteAddress, remotePort }: Socket): string {
-  if (remoteAddress === undefined) return '';
-  return remoteAddress.includes(':') ? `[${remoteAddress}]:${remotePort}` : `${remoteAddress}:${remotePort}`;
-}

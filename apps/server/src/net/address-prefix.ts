@@ -1,11 +1,12 @@
+import { unmapped } from './remote-address.js';
+
 /**
  * The part of a client's address that it cannot choose freely: the IPv4 address, or the /64 prefix of an IPv6 address.
  * Rate limits count by it.
  */
 export function addressPrefix(address: string): string {
-  const mapped = /^::ffff:(\d+\.\d+\.\d+\.\d+)$/i.exec(address);
-  if (mapped !== null) return mapped[1]!;
-  if (!address.includes(':')) return address;
+  const plain = unmapped(address);
+  if (!plain.includes(':')) return plain;
   const [head = '', tail] = address.replace(/%.*$/, '').split('::');
   const before = head === '' ? [] : head.split(':');
   const after = tail ? tail.split(':') : [];

@@ -1,28 +1,59 @@
 import { lstat, unlink } from 'node:fs/promises';
-import { connect, type ListenOptions, type Server } from 'node:net';
+import { connect, isIPv6, type ListenOptions, type Server } from 'node:net';
 import type { EndpointUrl } from '../config/urls.js';
 
 /** Connections that the system completes before they are accepted. Beyond it, clients retry only after a second. */
 const BACKLOG = 4096;
 
+export interface BindOptions {
+  /** Whether other processes may listen on the same TCP address. */
+  readonly reusePort?: boolean;
+  /** The other addresses of the process. */
+  readonly beside?: readonly EndpointUrl[];
+}
+
 /** Has a server listen at an address. @throws Error with a human-readable message if the address cannot be bound */
-export async function bindTo(server: Server, url: EndpointUrl, reusePort = false): Promise<void> {
+export async function bindTo(server: Server, url: EndpointUrl, options: BindOptions = {}): Promise<void> {
+  const { reusePort = false, beside = [] } = options;
   try {
     if (url.kind === 'unix') await bindUnix(server, url.path);
-    else await bindTcp(server, url.host, { port: url.port, ...(reusePort && { reusePort }) });
+    else await bindFirst(server, hostsOf(url, beside), { port: url.port, ...(reusePort && { reusePort }) });
   } catch (error) {
     throw new Error(`cannot listen on ${url.text}: ${reasonOf(error)}`, { cause: error });
   }
 }
 
-/** For `localhost` Node may choose IPv6 only, but clients that resolve the name try IPv4 first. */
-async function bindTcp(server: Server, host: string, options: ListenOptions): Promise<void> {
-  if (host !== 'localhost') return bind(server, { host, ...options });
+/** The address to listen on, and the one for a machine that lacks its family. */
+function hostsOf(
+  { host, port }: Extract<EndpointUrl, { kind: 'tcp' }>,
+  beside: readonly EndpointUrl[],
+): readonly [string, string?] {
+  // Node may choose IPv6 only, but clients that resolve the name try IPv4 first.
+  if (host === 'localhost') return ['127.0.0.1', '::1'];
+  if (host !== '0.0.0.0' && host !== '::') return [host];
+  const hasOwnIpv6 = port !== 0 && beside.some((url) => url.kind === 'tcp' && url.port === port && isIPv6(url.host));
+  // As in etcd, either wildcard stands for all addresses of both families, unless that takes one from another listener.
+  return host === '0.0.0.0' && hasOwnIpv6 ? [host] : ['::', '0.0.0.0'];
+}
+
+/** How systems say that a family of addresses, or one socket for both, is not available. */
+const NO_SUCH_FAMILY: ReadonlySet<string | undefined> = new Set([
+  'EADDRNOTAVAIL',
+  'EAFNOSUPPORT',
+  'EPROTONOSUPPORT',
+  'EINVAL',
+]);
+
+async function bindFirst(
+  server: Server,
+  [host, fallback]: readonly [string, string?],
+  options: ListenOptions,
+): Promise<void> {
   try {
-    await bind(server, { host: '127.0.0.1', ...options });
+    await bind(server, { host, ...options });
   } catch (error) {
-    if (codeOf(error) !== 'EADDRNOTAVAIL') throw error;
-    await bind(server, { host: '::1', ...options });
+    if (fallback === undefined || !NO_SUCH_FAMILY.has(codeOf(error))) throw error;
+    await bind(server, { host: fallback, ...options });
   }
 }
 

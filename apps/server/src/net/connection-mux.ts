@@ -4,10 +4,11 @@ import { type EndpointUrl, isSecure } from '../config/urls.js';
 import { HandshakeScheduler } from '../tls/handshake-scheduler.js';
 import type { HandshakeHandler, TlsHandshaker } from '../tls/handshaker.js';
 import { addressPrefix } from './address-prefix.js';
-import { bindTo, boundUrl } from './bind.js';
+import { type BindOptions, bindTo, boundUrl } from './bind.js';
 import { ConnectionLimit } from './connection-limit.js';
 import { detectProtocol, type Protocol } from './detect-protocol.js';
 import { DEFAULT_PENDING_LIMITS, type PendingConnectionLimits, PendingConnections } from './pending-connections.js';
+import { remoteAddressOf } from './remote-address.js';
 
 /** What is known of a connection when its handler takes it over. */
 export interface ConnectionInfo {
@@ -31,7 +32,7 @@ export interface ProtocolHandlers {
   readonly http?: ConnectionHandler;
 }
 
-export interface ListenOptions {
+export interface ListenOptions extends BindOptions {
   /** The kind of callers, for the log. Default: clients. */
   readonly side?: 'client' | 'peer';
   readonly clock: Clock;
@@ -41,8 +42,6 @@ export interface ListenOptions {
   readonly limits?: Partial<PendingConnectionLimits>;
   /** Connections beyond it are closed at once. Shared by the listeners of a process. Default: its file descriptors. */
   readonly connectionLimit?: ConnectionLimit;
-  /** Whether other processes may listen on the same TCP addresses. Default: no. */
-  readonly reusePort?: boolean;
 }
 
 /** Warnings with the same message are limited within this period, so that a flood of connections does not flood the log. */
@@ -88,7 +87,7 @@ export class ConnectionMux {
   readonly #tls: TlsHandshaker | undefined;
   readonly #connectionLimit: ConnectionLimit;
   readonly #side: 'client' | 'peer';
-  readonly #reusePort: boolean;
+  readonly #bindOptions: BindOptions;
   readonly #servers: Server[] = [];
   readonly #urls = new Map<string, string>();
   readonly #sockets = new Set<Socket>();
@@ -107,7 +106,7 @@ export class ConnectionMux {
     this.#handshakes = new HandshakeScheduler(options.clock);
     this.#tls = options.tls;
     this.#side = options.side ?? 'client';
-    this.#reusePort = options.reusePort ?? false;
+    this.#bindOptions = options;
     this.#connectionLimit = options.connectionLimit ?? ConnectionLimit.ofProcess();
   }
 
@@ -131,7 +130,7 @@ export class ConnectionMux {
     const security: PortSecurity = { tls: urls.some(isSecure), plaintext: !urls.every(isSecure) };
     assert(!security.tls || this.#tls !== undefined, 'a secure address has a certificate');
     const server = createServer({ noDelay: true }, (socket) => this.#accept(socket, security));
-    await bindTo(server, urls[0]!, this.#reusePort);
+    await bindTo(server, urls[0]!, this.#bindOptions);
     for (const url of urls) this.#urls.set(url.text, boundUrl(server, url));
     server.on('error', (error) => this.#logger.error('listener failed', { url: urls[0]!.text, error }));
     this.#servers.push(server);
@@ -243,7 +242,3 @@ function groupByAddress(urls: readonly EndpointUrl[]): Iterable<readonly Endpoin
 }
 
 function ignore(): void {}
-
-function remoteAddressOf({ remoteAddress, remotePort }: Socket): string {
-  return remoteAddress === undefined ? '' : `${remoteAddress}:${remotePort}`;
-}

@@ -51,6 +51,7 @@ export async function openListeners(
     logger: logger.named('listen'),
     connectionLimit: ConnectionLimit.ofProcess(),
     reusePort: listening.reusePort ?? false,
+    beside: [...listening.clientUrls, ...listening.clientHttpUrls, ...listening.peerUrls, ...listening.metricsUrls],
   };
   const opened: ConnectionMux[] = [];
   const open = async (

@@ -1,4 +1,4 @@
-import type { ServerResponse } from 'node:http';
+import type { OutgoingHttpHeaders, ServerResponse } from 'node:http';
 
 /** A response without an end, of which each write is sent at once. */
 export interface EndlessResponse {
@@ -17,14 +17,24 @@ const CR = 13;
 const LF = 10;
 
 /**
- * Writes chunks directly to the socket of a response whose headers are sent. Node's response would pass on the size, the contents and the line end of
- * a chunk one by one, in the next microtask.
+ * Sends the headers of a successful response, and then writes directly to its socket. Node's response would pass on the
+ * size, the contents and the line end of a chunk one by one, in the next microtask.
  */
-export function endlessResponse(response: ServerResponse): EndlessResponse {
+export function endlessResponse(response: ServerResponse, headers: OutgoingHttpHeaders): EndlessResponse {
+  // HTTP/1.0, which many proxies speak to their servers, has no chunks: the body ends with the connection.
+  const isChunked = response.req.httpVersion !== '1.0';
+  if (!isChunked) response.removeHeader('Transfer-Encoding');
+  response.writeHead(200, {
+    ...headers,
+    ...(isChunked ? { 'Transfer-Encoding': 'chunked' } : { Connection: 'close' }),
+    // Otherwise nginx holds messages back until they fill its buffer.
+    'X-Accel-Buffering': 'no',
+  });
+  response.flushHeaders();
   const socket = response.socket!;
   socket.setNoDelay(true);
   return {
-    write: (bytes) => socket.write(chunkOf(bytes)),
+    write: (bytes) => socket.write(isChunked ? chunkOf(bytes) : bytes),
     end: (done) => void response.end(done),
     destroy: () => void response.destroy(),
     on: (event: string, listener: (error: Error) => void) =>

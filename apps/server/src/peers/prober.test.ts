@@ -21,13 +21,21 @@ interface Probed {
   stop(): void;
 }
 
-async function probing(answer: (nowMs: number) => string, status = 200): Promise<Probed> {
+/** @param standStill  how long the processes take before and after the peer reads its clock */
+async function probing(
+  answer: (nowMs: number) => string,
+  status = 200,
+  standStill = { beforeMs: 0, afterMs: 0 },
+): Promise<Probed> {
   let requests = 0;
   const base = testContext({ readMs: 5000 });
-  server = createServer((request, response) => {
-    requests++;
+  server = createServer(async (request, response) => {
     expect(request.url).toBe('/raft/probing');
-    response.writeHead(status).end(answer(base.clock.now()));
+    await base.clock.advance(standStill.beforeMs);
+    const body = answer(base.clock.now());
+    await base.clock.advance(standStill.afterMs);
+    response.writeHead(status).end(body);
+    requests++;
   });
   server.listen(0, '127.0.0.1');
   await once(server, 'listening');
@@ -74,6 +82,25 @@ it('warns of a clock difference, but not for every probe', async () => {
   for (let i = 0; i < 9; i++) await probed.probe();
   expect(probed.warnings.length).toBe(2);
   expect(probed.warnings[0]).toMatchObject({ 'remote-peer-id': '2', 'clock-drift': '90.000s' });
+  probed.stop();
+});
+
+it.each([
+  { beforeMs: 3000, afterMs: 0 },
+  { beforeMs: 0, afterMs: 3000 },
+])('does not take a slow round trip for a clock difference: %o', async (standStill) => {
+  const probed = await probing(probeResponse, 200, standStill);
+  await probed.probe();
+  await until(() => probed.trips.length > 0);
+  expect([probed.trips, probed.warnings]).toEqual([[3], []]);
+  probed.stop();
+});
+
+it('warns of a clock that is ahead by more than a slow round trip explains', async () => {
+  const probed = await probing((nowMs) => probeResponse(nowMs + 5000), 200, { beforeMs: 0, afterMs: 3000 });
+  await probed.probe();
+  await until(() => probed.trips.length > 0);
+  expect(probed.warnings).toMatchObject([{ 'clock-drift': '2.000s' }]);
   probed.stop();
 });
 

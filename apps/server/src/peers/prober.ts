@@ -43,6 +43,7 @@ export class Prober {
     const { clock, limits } = this.#context;
     const url = picker.pick();
     if (url === undefined || this.#inFlight !== undefined) return;
+    const sentAtMs = clock.now();
     let probe: InFlightRequest;
     try {
       probe = startRequest({ ...requestTarget(url, PROBING_PATH), agent }, limits.readMs, this.#context);
@@ -59,7 +60,7 @@ export class Prober {
     probe.request.end();
     probe.response
       .then(
-        ({ status, body }) => this.#onResponse(status, body, clock.monotonic() - startedMs),
+        ({ status, body }) => this.#onResponse(status, body, sentAtMs, clock.monotonic() - startedMs),
         (error: unknown) => this.#failed(error),
       )
       .finally(() => {
@@ -67,7 +68,7 @@ export class Prober {
       });
   }
 
-  #onResponse(status: number, body: string, roundTripMs: number): void {
+  #onResponse(status: number, body: string, sentAtMs: number, roundTripMs: number): void {
     const peerMs = status === 200 ? timeOf(body) : undefined;
     if (peerMs === undefined) {
       this.#failed(new PeerError('PEER_REFUSED', `invalid response with status ${status}`));
@@ -75,7 +76,9 @@ export class Prober {
     }
     const { clock, limits, logger } = this.#context;
     this.#options.roundTripSeconds.observe(roundTripMs / 1000);
-    const differenceMs = Math.abs(clock.now() - peerMs - roundTripMs / 2);
+    // The peer read its clock at some time between request and response. Only what lies outside of that is certain:
+    // either process may have stood still for most of the round trip.
+    const differenceMs = Math.max(sentAtMs - peerMs, peerMs - clock.now());
     if (differenceMs <= limits.clockDifferenceMs) {
       this.#probesUntilWarning = 0;
       return;

@@ -156,9 +156,7 @@ export class PeerServer {
       send(request, response, { ...rejection, headers: { ...headers, ...rejection.headers } });
       return;
     }
-    response.writeHead(200, headers);
-    response.flushHeaders();
-    this.#peers.attach(stream.id, stream.kind, endlessResponse(response));
+    this.#peers.attach(stream.id, stream.kind, endlessResponse(response, headers));
   }
 
   #checkStreamRequest(

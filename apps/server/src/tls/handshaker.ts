@@ -11,6 +11,7 @@ import {
 } from 'node:tls';
 import type { Clock, Logger } from '@kontiki/std';
 import type { TlsSide, TlsVersions } from '../config/options.js';
+import { remoteAddressOf, unmapped } from '../net/remote-address.js';
 import { PeerCertificate } from './certificate.js';
 import { findRevoked, rejectionReason } from './certificate-policy.js';
 import { checkPeerAddress, type NameService } from './check-peer-address.js';
@@ -135,7 +136,7 @@ export class TlsHandshaker {
     const { side, dns } = this.#options;
     // A unix socket has no address: its clients are on this machine.
     if (!side.checkAddress || remoteAddress === undefined) return undefined;
-    return checkPeerAddress(certificate, remoteAddress.replace(/^::ffff:(?=\d+\.)/, ''), dns);
+    return checkPeerAddress(certificate, unmapped(remoteAddress), dns);
   }
 
   #track(secure: TLSSocket, { serials }: PeerCertificate): void {
@@ -153,7 +154,7 @@ export class TlsHandshaker {
       const serial = findRevoked(serials, credentials.current.revoked);
       if (serial === undefined) continue;
       logger.warn('closed a connection whose certificate was revoked', {
-        'remote-addr': `${secure.remoteAddress}:${secure.remotePort}`,
+        'remote-addr': remoteAddressOf(secure),
         serial,
       });
       secure.destroy();

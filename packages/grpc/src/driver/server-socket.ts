@@ -258,7 +258,9 @@ export class ServerSocket implements WaitingConnection {
 function peerOf(socket: Socket): string {
   const { remoteAddress, remotePort } = socket;
   if (remoteAddress !== undefined) {
-    return remoteAddress.includes(':') ? `[${remoteAddress}]:${remotePort}` : `${remoteAddress}:${remotePort}`;
+    // A listener for both families reports an IPv4 client as ::ffff:10.0.0.1.
+    const host = remoteAddress.replace(/^::ffff:(?=\d+\.)/, '');
+    return host.includes(':') ? `[${host}]:${remotePort}` : `${host}:${remotePort}`;
   }
   const address = socket.address() as { readonly path?: string } | string;
   return (typeof address === 'string' ? address : address.path) ?? '';
