@@ -5,6 +5,7 @@
 import { JwtTokens } from '@kontiki/auth/node';
 import { systemClock } from '@kontiki/std/node';
 import type { ServerOptions } from './config/options.js';
+import type { DiscoveredCluster } from './discovery/main.js';
 import { type ConsoleFiles, readConsoleFiles } from './http/console-files.js';
 import type { MemberDependencies } from './member/dependencies.js';
 import type { ServerLogger } from './observability/logger.js';
@@ -13,7 +14,9 @@ import { createSnapshotBuilder } from './storage/snapshot-worker-pool.js';
 import { readTokenKeys } from './tls/token-keys.js';
 import type { Tracing } from './tracing/tracing.js';
 
-export interface PreloadedModules extends Pick<MemberDependencies, 'discover' | 'jwt' | 'streamSnapshot'> {
+export interface PreloadedModules extends Pick<MemberDependencies, 'jwt' | 'streamSnapshot'> {
+  /** `undefined` if `--initial-cluster` names the members. */
+  readonly discover: (() => Promise<DiscoveredCluster>) | undefined;
   /** `undefined` without `--enable-distributed-tracing`. */
   readonly tracing: Tracing | undefined;
   /** `undefined` without `--enable-pprof`. */

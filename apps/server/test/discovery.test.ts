@@ -1,9 +1,7 @@
-import { createSocket, type Socket } from 'node:dgram';
 import dns from 'node:dns';
-import { once } from 'node:events';
-import type { AddressInfo } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { InProcess } from './in-process.js';
+import { type NameServer, startNameServer } from './name-server.js';
 
 const servers: InProcess[] = [];
 afterEach(async () => {
@@ -46,15 +44,12 @@ describe('three members find each other', () => {
 
   describe('by DNS', () => {
     const usual = dns.getServers();
-    let nameServer: Socket;
+    let nameServer: NameServer;
     const ports: number[] = [];
 
     beforeEach(async () => {
-      nameServer = createSocket('udp4');
-      nameServer.on('message', (query, { port, address }) => nameServer.send(answer(query, ports), port, address));
-      nameServer.bind(0, '127.0.0.1');
-      await once(nameServer, 'listening');
-      dns.setServers([`127.0.0.1:${(nameServer.address() as AddressInfo).port}`]);
+      nameServer = await startNameServer('_etcd-server._tcp.kontiki.test', ports);
+      dns.setServers([nameServer.address]);
     });
     afterEach(() => {
       dns.setServers(usual);
@@ -81,43 +76,3 @@ describe('three members find each other', () => {
     });
   });
 });
-
-/** The answer of a DNS server that knows one service: `localhost` at these ports. */
-function answer(query: Buffer, ports: readonly number[]): Buffer {
-  const end = query.indexOf(0, 12) + 5;
-  const isKnown = query.subarray(13, 13 + query[12]!).toString() === '_etcd-server';
-  const records = isKnown ? ports.map(srvRecord) : [];
-  const header = Buffer.alloc(12);
-  query.copy(header, 0, 0, 2);
-  // A response; the name does not exist if there are no records.
-  header.writeUInt16BE(isKnown ? 0x8580 : 0x8583, 2);
-  header.writeUInt16BE(1, 4);
-  header.writeUInt16BE(records.length, 6);
-  return Buffer.concat([header, query.subarray(12, end), ...records]);
-}
-
-function srvRecord(port: number): Buffer {
-  const target = Buffer.from('\x09localhost\0', 'latin1');
-  // Name of the question, SRV, IN, 60 s; then priority, weight and port.
-  const head = Buffer.from([
-    0xc0,
-    12,
-    0,
-    33,
-    0,
-    1,
-    0,
-    0,
-    0,
-    60,
-    0,
-    6 + target.length,
-    0,
-    0,
-    0,
-    0,
-    port >> 8,
-    port & 255,
-  ]);
-  return Buffer.concat([head, target]);
-}

@@ -1,10 +1,13 @@
 /**
  * Implementations of the ports of `@kontiki/std` for Node: system time, system randomness and the file system.
  * Also the signals of a command line program.
+ * Implementations of the ports of `@kontiki/std` for Node: system time, system randomness and the file system; and the
+ * lookup of SRV records.
  *
  * @packageDocumentation
  */
 export { nodeFileSystem } from './adapters/node-file-system.js';
 export { ProcessSignals, type ProcessSignalsOptions, type SignalTarget } from './adapters/process-signals.js';
+export { lookUpSrv } from './adapters/srv-lookup.js';
 export { systemClock } from './adapters/system-clock.js';
 export { systemRandom } from './adapters/system-random.js';

@@ -1,4 +1,4 @@
-import { resolveSrv } from 'node:dns/promises';
+import { lookUpSrv } from '@kontiki/std/node';
 import type { Flags } from '../command-line/flag.js';
 import { Exit, ExitCode } from '../exit.js';
 import { quote } from '../go/quote.js';
@@ -29,7 +29,7 @@ export async function endpointsOf(flags: Flags, stderr: Output): Promise<readonl
 }
 
 async function lookUp(service: string, scheme: string): Promise<readonly string[]> {
-  const records = await resolveSrv(service);
+  const records = await lookUpSrv(service);
   return records.map(({ name, port }) => `${scheme}://${name}:${port}`);
 }
 

@@ -22,7 +22,7 @@ export function discoveryOptions(flags: FlagValues): Parsed<DiscoveryOptions | u
   }
   return domain === ''
     ? registryOptions(flags)
-    : { value: { kind: 'srv', domain: domain.replace(/\.$/, ''), serviceName: flags['discovery-srv-name'] } };
+    : { value: { kind: 'srv', domain, serviceName: flags['discovery-srv-name'] } };
 }
 
 function registryOptions(flags: FlagValues): Parsed<RegistryOptions> {

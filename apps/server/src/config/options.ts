@@ -172,6 +172,7 @@ export type DiscoveryOptions = SrvDiscoveryOptions | RegistryOptions;
 /** Members are in the SRV records of a domain. */
 export interface SrvDiscoveryOptions {
   readonly kind: 'srv';
+  /** With a dot at its end, the system's search domains are not tried. */
   readonly domain: string;
   /** Suffix of the name of the service; may be empty. */
   readonly serviceName: string;

@@ -4,7 +4,7 @@
 import { createHash } from 'node:crypto';
 import dns from 'node:dns/promises';
 import type { Logger } from '@kontiki/std';
-import { systemClock, systemRandom } from '@kontiki/std/node';
+import { lookUpSrv, systemClock, systemRandom } from '@kontiki/std/node';
 import { hexId, memberId } from '../cluster/member-id.js';
 import { checkBootstrap } from '../config/bootstrap.js';
 import type { DiscoveryOptions, ServerOptions } from '../config/options.js';
@@ -16,11 +16,12 @@ import { discoverBySrv, type NameResolver } from './srv.js';
 export interface DiscoveredCluster {
   readonly initialCluster: string;
   readonly token: string;
+  /** If set, the certificates of peers must be valid for this name. */
+  readonly peerName?: string | undefined;
 }
 
 const resolver: NameResolver = {
-  // Not imported by name: `dns.setServers` replaces the functions of the module.
-  services: (name) => dns.resolveSrv(name),
+  services: lookUpSrv,
   address: async (host) => (await dns.lookup(host)).address,
 };
 
@@ -30,7 +31,7 @@ const resolver: NameResolver = {
  */
 export async function discoverCluster(
   discovery: DiscoveryOptions,
-  { member, advertise, clustering }: ServerOptions,
+  { member, advertise, clustering, tls }: ServerOptions,
   logger: Logger,
 ): Promise<DiscoveredCluster> {
   const discovered =
@@ -38,6 +39,8 @@ export async function discoverCluster(
       ? {
           initialCluster: await discoverBySrv(discovery, { name: member.name, ...advertise }, resolver),
           token: clustering.initialClusterToken,
+          // Whoever can forge a record can get a public certificate for the host that it names, but not for the domain.
+          peerName: tls.peer.trustedCaFile === undefined ? discovery.domain.replace(/\.$/, '') : undefined,
         }
       : await register(discovery, member.name, advertise.peerUrls, logger);
   const { initialCluster } = discovered;

@@ -46,9 +46,9 @@ export async function discoverBySrv(
   let others = 0;
   let found = false;
   const members: string[] = [];
-  for (const url of urls) {
-    const key = await addressOf(url, resolver);
-    const advertised = own.find((each) => each.key === key);
+  const keys = await Promise.all(urls.map((url) => addressOf(url, resolver)));
+  for (const [i, url] of urls.entries()) {
+    const advertised = own.find(({ key }) => key === keys[i]);
     if (advertised !== undefined && urlOf(advertised.text).scheme !== url.scheme) {
       throw new Error(
         `bootstrap at ${url.text} from DNS has scheme mismatch with expected peer ${advertised.text}: change ` +

@@ -28,6 +28,18 @@ export interface SystemDependencies {
   readonly eventLoop: EventLoop;
 }
 
+/** Has the connections to peers verify the name that discovery requires. */
+function discovering(
+  discover: NonNullable<PreloadedModules['discover']>,
+  peerNetwork: PeerNetwork,
+): MemberDependencies['discover'] {
+  return async () => {
+    const cluster = await discover();
+    if (cluster.peerName !== undefined) peerNetwork.requireName(cluster.peerName);
+    return cluster;
+  };
+}
+
 /** The dependencies of a member in a real process: the system's clock, randomness, files and network. */
 export function createMemberDependencies(
   options: ServerOptions,
@@ -61,7 +73,7 @@ export function createMemberDependencies(
     sha256,
     streamSnapshot: modules.streamSnapshot,
     jwt: modules.jwt,
-    discover: modules.discover,
+    discover: modules.discover && discovering(modules.discover, peerNetwork),
     tracing: modules.tracing,
     syncPolicy,
     scheduler: eventLoop,

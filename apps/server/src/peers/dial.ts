@@ -20,6 +20,8 @@ export interface Dialer {
    * @throws Error if the URL requires TLS, which is not configured
    */
   connect(url: EndpointUrl, onRead: OnRead): Socket;
+  /** From now on, the certificate of every peer must be valid for this name instead of the host of its URL. */
+  requireName(name: string): void;
 }
 
 /** Called with a buffer that is used again. Returns false to stop reading. */
@@ -72,10 +74,12 @@ function secureOptions(host: string | null | undefined): ConnectionOptions {
 }
 
 /**
- * @param tls           if absent, requests to `https://` URLs fail
+ * @param secure        if absent, requests to `https://` URLs fail
  * @param localAddress  from which connections are made; default: the system's choice
  */
-export function createDialer(tls?: SecureDialer, localAddress?: string): Dialer {
+export function createDialer(secure?: SecureDialer, localAddress?: string): Dialer {
+  let required: { readonly servername: string } | undefined;
+  const tls: SecureDialer | undefined = secure && { connect: (options) => secure.connect({ ...options, ...required }) };
   const local = localAddress === undefined ? {} : { localAddress };
   const unpooled = new PeerAgent({ keepAlive: false, ...local }, tls);
   return {
@@ -87,6 +91,9 @@ export function createDialer(tls?: SecureDialer, localAddress?: string): Dialer 
       if (!isSecure(url)) return connect({ ...address, onread });
       if (tls === undefined) throw new Error(NO_TLS);
       return tls.connect({ ...address, ...secureOptions(url.kind === 'unix' ? 'localhost' : url.host), onread });
+    },
+    requireName(servername) {
+      required = { servername };
     },
   };
 }

@@ -57,6 +57,11 @@ export class PeerNetwork {
     return transport;
   }
 
+  /** @see Dialer.requireName */
+  requireName(name: string): void {
+    this.#dialer.requireName(name);
+  }
+
   /** Called when the member is ready. Before, all requests except those of raft get status 503. */
   open(): void {
     this.#isOpen = true;
