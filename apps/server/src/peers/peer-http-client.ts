@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import type { Agent, IncomingMessage } from 'node:http';
 import { type Clock, Deferred } from '@kontiki/std';
 import { type Dialer, type DialOptions, peerUrls, plainDialer, requestTarget } from './dial.js';
@@ -137,6 +138,8 @@ export class PeerHttpClient {
       fail('REMOTE_ABORTED', 'cancelled', call.signal?.reason);
       request.destroy();
     };
+    // The renewals of a stream share one signal, and Node takes more than ten listeners for a leak.
+    if (call.signal !== undefined) setMaxListeners(0, call.signal);
     call.signal?.addEventListener('abort', cancel, { once: true });
     request.end(call.body);
     try {

@@ -1,10 +1,9 @@
-import { setMaxListeners } from 'node:events';
 import { single } from '@kontiki/mvcc';
 import { rpc } from '@kontiki/proto';
 import { CallerPermissions, checkKeepAlivePermission, HeaderField, header } from '@kontiki/rules';
 import { type Counter, toLatin1 } from '@kontiki/std';
 import { costOfLease } from '../apply/quota.js';
-import { LEASE_NOT_FOUND_TTL, MAX_SEPARATE_RENEWALS } from '../node/lease-forwarder.js';
+import { LEASE_NOT_FOUND_TTL } from '../node/lease-forwarder.js';
 import type { Node } from '../node/node.js';
 import { RenewalStream } from '../node/renewal-stream.js';
 import { checkQuota } from './check-quota.js';
@@ -36,8 +35,6 @@ export function leaseService(node: Node, options: LeaseServiceOptions): Service 
 
     leaseKeepAlive(stream) {
       const cancelled = new AbortController();
-      // Each renewal in flight listens, and Node takes more than ten listeners for a leak.
-      setMaxListeners(2 * MAX_SEPARATE_RENEWALS, cancelled.signal);
       stream.onCancel(() => cancelled.abort());
       return new Promise((resolve, reject) => {
         const renewals = new RenewalStream({
