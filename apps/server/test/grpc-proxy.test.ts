@@ -111,7 +111,7 @@ it('equal watchers are one at the server, miss nothing while it restarts, and ca
   expect(late.versions).toEqual([1, 2, 3, 4]);
 });
 
-it('serializable reads are cached until a write through the proxy, and clients see the proxy as the only member', async () => {
+it('serializable reads are cached until their keys change, and clients see the proxy as the only member', async () => {
   const address = await startProxy('--advertise-client-url=proxy.example:1', '--cache-max-age=1h');
   const [client, direct] = [clientOf(address), clientOf(server.endpoint)];
   const read = async (): Promise<number | undefined> => {
@@ -120,8 +120,14 @@ it('serializable reads are cached until a write through the proxy, and clients s
   };
   await client.kv.put({ key });
   expect(await read()).toBe(1);
+  const hits = async (): Promise<number | undefined> => {
+    await read();
+    const metrics = await (await fetch(`http://${address}/proxy/metrics`)).text();
+    return readExposition(metrics).get('etcd_grpc_proxy_cache_hits_total')!.series.get('');
+  };
+  await expect.poll(hits).toBeGreaterThan(0);
   await direct.kv.put({ key });
-  expect(await read()).toBe(1);
+  await expect.poll(read).toBe(2);
   await client.kv.put({ key });
   expect(await read()).toBe(3);
   const members = await client.cluster.memberList({});

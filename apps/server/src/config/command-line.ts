@@ -61,7 +61,8 @@ function unknownFlag(name: string): string {
 
 function leftover(extra: string, before: string | undefined): string {
   const message = `'${printable(extra)}' is not a valid flag`;
-  if (extra === 'gateway' || extra === 'grpc-proxy') return `${message}: Kontiki has no sub-program ${extra}`;
+  if (extra === 'gateway' || extra === 'grpc-proxy')
+    return `${message}: the name of a proxy comes first, as in kontikid ${extra} start`;
   const name = before?.replace(/^--?/, '') ?? '';
   const known = findFlag(name);
   const isBoolean = known !== undefined && known.kind !== 'ignored' && impliedValue(known) !== undefined;

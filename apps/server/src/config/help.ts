@@ -31,7 +31,7 @@ export function helpText(): string {
     '  kontikid [flags]                  start a server',
     '  kontikid --config-file FILE       start a server; other flags and the environment are ignored',
     '  kontikid gateway start            forward TCP connections to the servers of a cluster',
-    '  kontikid grpc-proxy start         forward gRPC calls, and combine watchers and lease renewals',
+    '  kontikid grpc-proxy start         forward gRPC calls, and combine equal watchers',
     '  kontikid audit verify FILE...     check that no line of an audit log was changed or removed',
     '  kontikid --version | --help',
     '',

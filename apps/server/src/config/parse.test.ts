@@ -24,7 +24,10 @@ describe('the command line', () => {
     [['5'], "'5' is not a valid flag"],
     [['--name', 'a', '--', 'x'], "'x' is not a valid flag"],
     [['-'], "'-' is not a valid flag"],
-    [['gateway', 'start'], "'gateway' is not a valid flag: Kontiki has no sub-program gateway"],
+    [
+      ['gateway', 'start'],
+      "'gateway' is not a valid flag: the name of a proxy comes first, as in kontikid gateway start",
+    ],
     [['---name'], 'bad flag syntax: ---name'],
     [['--=x'], 'bad flag syntax: --=x'],
     [['--name'], 'flag needs an argument: -name'],

@@ -1,4 +1,4 @@
-import type { ValueType } from '../config/value-types.js';
+import { list, type ValueType } from '../config/value-types.js';
 
 /** A flag of a proxy program. */
 export interface ProxyFlag<T> {
@@ -24,25 +24,39 @@ export function proxyFlag<T>(type: ValueType<T>, defaultValue: string, help: str
   return { type, defaultValue, help };
 }
 
-/** Parses `--name=value` and `--name value`; a boolean without a value is true. The last occurrence wins. */
+/**
+ * Parses `--name=value` and `--name value`; a boolean without a value is true. A list that is given again grows; of
+ * other flags the last occurrence wins.
+ *
+ * @param command  must be among the arguments, before or after any flag
+ */
 export function parseArguments<Flags extends ProxyFlags>(
   flags: Flags,
   argv: readonly string[],
+  command?: string,
 ): ParsedArguments<Flags> {
-  const texts = new Map(Object.entries(flags).map(([name, { defaultValue }]) => [name, defaultValue]));
+  const texts = new Map<string, string>();
+  let lacksCommand = command !== undefined;
   for (let i = 0; i < argv.length; i++) {
     const argument = argv[i]!;
     if (/^--?h(elp)?$/.test(argument)) return { kind: 'help' };
+    if (lacksCommand && argument === command) {
+      lacksCommand = false;
+      continue;
+    }
     const [, name = '', value] = /^--([^=]+)(?:=(.*))?$/s.exec(argument) ?? [];
     const flag = Object.hasOwn(flags, name) ? flags[name] : undefined;
     if (flag === undefined) return { kind: 'problem', message: `unknown argument: ${argument}` };
     const text = value ?? flag.type.implicitValue ?? argv[++i];
     if (text === undefined) return { kind: 'problem', message: `--${name} needs a value` };
-    texts.set(name, text);
+    texts.set(name, flag.type === list && texts.has(name) ? `${texts.get(name)},${text}` : text);
   }
+  if (lacksCommand)
+    return argv.length === 0 ? { kind: 'help' } : { kind: 'problem', message: `the word "${command}" is missing` };
   const values: Record<string, unknown> = {};
-  for (const [name, text] of texts) {
-    const parsed = flags[name]!.type.parse(text);
+  for (const [name, { type, defaultValue }] of Object.entries(flags)) {
+    const text = texts.get(name) ?? defaultValue;
+    const parsed = type.parse(text);
     if ('problem' in parsed)
       return { kind: 'problem', message: `invalid value "${text}" for --${name}: ${parsed.problem}` };
     values[name] = parsed.value;

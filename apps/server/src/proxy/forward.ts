@@ -1,17 +1,20 @@
 import type { Method, StreamCall, UnaryCall } from '@kontiki/grpc';
-import { type ClientStream, GrpcCallError, StatusCode } from '@kontiki/grpc/client';
-import { type AnyMethodDefinition, election, lock, rpc } from '@kontiki/proto';
-import type { Logger } from '@kontiki/std';
-import type { KeepAlives } from './keep-alives.js';
+import { GrpcCallError, StatusCode } from '@kontiki/grpc/client';
+import { type AnyMethodDefinition, election, health, lock, rpc } from '@kontiki/proto';
+import type { Clock, Logger, Random } from '@kontiki/std';
+import { RpcError } from '../rpc/errors.js';
+import { decodeRequest } from './decode-request.js';
+import { serveKeepAlives } from './keep-alives.js';
 import type { Namespace } from './namespace.js';
 import type { RangeCache } from './range-cache.js';
-import { metadataOf, type Upstream } from './upstream.js';
-import type { Watches } from './watches.js';
+import { READS, type Upstream } from './upstream.js';
+import type { Watches } from './watch/watches.js';
 
 export interface ForwardOptions {
   readonly upstream: Upstream;
   readonly watches: Watches;
-  readonly keepAlives: KeepAlives;
+  readonly clock: Clock;
+  readonly random: Random;
   /** `undefined` if nothing is cached. */
   readonly cache: RangeCache | undefined;
   readonly namespace: Namespace;
@@ -32,16 +35,21 @@ const SERVICES = [
   rpc.AuthDefinition,
   lock.LockDefinition,
   election.ElectionDefinition,
+  health.HealthDefinition,
 ];
-const KV = rpc.KVDefinition.methods;
-const WRITES: ReadonlySet<string> = new Set([KV.put, KV.deleteRange, KV.txn, KV.compact].map(({ path }) => path));
+const { range } = rpc.KVDefinition.methods;
+/** As at a server: a late renewal loses a lease, and a late health check a proxy. */
+const URGENT: ReadonlySet<string> = new Set([
+  rpc.LeaseDefinition.methods.leaseKeepAlive.path,
+  health.HealthDefinition.methods.check.path,
+]);
 
 /** The methods of a proxy: those of the servers, some of them with a shortcut. */
 export function forwardingMethods(options: ForwardOptions): ReadonlyMap<string, Method> {
   const methods = new Map<string, Method>();
   for (const { methods: definitions } of SERVICES) {
     for (const definition of Object.values(definitions) as AnyMethodDefinition[]) {
-      methods.set(definition.path, methodOf(definition, options));
+      methods.set(definition.path, { ...methodOf(definition, options), isUrgent: URGENT.has(definition.path) });
     }
   }
   return methods;
@@ -57,8 +65,15 @@ function methodOf({ path, requestStream, responseStream }: AnyMethodDefinition, 
       open: (call) => {
         const changed = changedStream(call, change, changeBack);
         serve(changed).then(
-          () => call.end(),
-          (error: unknown) => call.end(...statusOf(error)),
+          () => {
+            call.end();
+            options.log?.info('grpc call', { path, peer: call.peer, code: 0 });
+          },
+          (error: unknown) => {
+            const [code, details] = statusOf(error);
+            call.end(code, details);
+            options.log?.info('grpc call', { path, peer: call.peer, code, details });
+          },
         );
       },
     };
@@ -68,9 +83,9 @@ function methodOf({ path, requestStream, responseStream }: AnyMethodDefinition, 
     kind: 'unary',
     handle(call) {
       // Invalid messages are rejected here if they must be decoded, else by the server.
-      new Promise<Uint8Array>((resolve) => resolve(serve(call, change(call.message)))).then(
+      new Promise<Uint8Array>((resolve) => resolve(serve(call, change(call.message)))).then(changeBack).then(
         (response) => {
-          call.respond(changeBack(response));
+          call.respond(response);
           options.log?.info('grpc call', { path, peer: call.peer, code: 0, bytes: response.length });
         },
         (error: unknown) => {
@@ -86,11 +101,7 @@ function methodOf({ path, requestStream, responseStream }: AnyMethodDefinition, 
 type UnaryHandler = (call: UnaryCall, message: Uint8Array) => Promise<Uint8Array> | Uint8Array;
 
 function unaryHandler(path: string, { upstream, cache, members, readsInOrder }: ForwardOptions): UnaryHandler {
-  const forward = (call: UnaryCall, message: Uint8Array): Promise<Uint8Array> => {
-    const aborted = new AbortController();
-    call.onCancel(() => aborted.abort());
-    return upstream.forward(call, message, aborted.signal);
-  };
+  const forward = (call: UnaryCall, message: Uint8Array): Promise<Uint8Array> => upstream.forward(call, message);
   if (path === rpc.ClusterDefinition.methods.memberList.path) {
     return (call, message) => {
       const listed = members();
@@ -98,49 +109,36 @@ function unaryHandler(path: string, { upstream, cache, members, readsInOrder }: 
       return rpc.MemberListResponse.encode(rpc.MemberListResponse.create({ members: listed })).finish();
     };
   }
-  if (path === KV.range.path && readsInOrder) {
-    return (call, message) => {
-      const request = rpc.RangeRequest.decode(message);
-      return forward(call, rpc.RangeRequest.encode({ ...request, serializable: false }).finish());
-    };
+  if (path === range.path && readsInOrder) {
+    return (call, message) =>
+      forward(call, rpc.RangeRequest.encode({ ...decodeRequest(range, message), serializable: false }).finish());
   }
   if (cache === undefined) return forward;
-  if (WRITES.has(path)) {
-    return async (call, message) => {
-      cache.clear();
-      try {
-        return await forward(call, message);
-      } finally {
-        cache.clear();
+  if (path === range.path) {
+    return (call, message) => {
+      // Only a server knows whether a token is still valid, and whether it has a leader.
+      if (['token', 'authorization', 'hasleader'].some((name) => call.metadata(name) !== undefined)) {
+        return forward(call, message);
       }
+      return cache.get(decodeRequest(range, message), () => forward(call, message));
     };
   }
-  if (path !== KV.range.path) return forward;
-  return (call, message) => {
-    if (!rpc.RangeRequest.decode(message).serializable) return forward(call, message);
-    const user = call.metadata('token') ?? call.metadata('authorization') ?? '';
-    // Not cancelled with the call: others may get the response.
-    return cache.get(user, message, () => upstream.unary(path, message, { metadata: metadataOf(call) }));
-  };
+  if (READS.has(path)) return forward;
+  // A client must see its own change at once, and the watcher of the cache may report it later than the response.
+  return (call, message) => forward(call, message).finally(() => cache.clear());
 }
 
-function streamHandler(
-  path: string,
-  { upstream, watches, keepAlives }: ForwardOptions,
-): (call: StreamCall) => Promise<void> {
-  if (path === rpc.WatchDefinition.methods.watch.path) return (call) => watches.serve(call);
-  if (path === rpc.LeaseDefinition.methods.leaseKeepAlive.path) return (call) => keepAlives.serve(call);
+function streamHandler(path: string, options: ForwardOptions): (call: StreamCall) => Promise<void> {
+  if (path === rpc.WatchDefinition.methods.watch.path) return (call) => options.watches.serve(call);
+  if (path === rpc.LeaseDefinition.methods.leaseKeepAlive.path) return (call) => serveKeepAlives(call, options);
   // All other streams have a single request.
   return async (call) => {
     const request = await call.read();
-    if (request !== undefined) await upstream.serverStream(call, request, (stream) => forwardResponses(stream, call));
+    if (request === undefined) return;
+    await options.upstream.forwardStream(call, request, async (response) => {
+      if (!call.write(response)) await call.drained();
+    });
   };
-}
-
-async function forwardResponses(stream: ClientStream, call: StreamCall): Promise<void> {
-  for (let messages = await stream.receive(); messages !== undefined; messages = await stream.receive()) {
-    for (const message of messages) if (!call.write(message)) await call.drained();
-  }
 }
 
 /** A stream whose messages are changed on their way. */
@@ -173,5 +171,6 @@ function unchanged(message: Uint8Array): Uint8Array {
 
 function statusOf(error: unknown): [code: number, details: string] {
   if (error instanceof GrpcCallError) return [error.grpcCode, error.message];
-  return [StatusCode.Unavailable, `kontikid grpc-proxy: ${error instanceof Error ? error.message : String(error)}`];
+  if (error instanceof RpcError) return [error.code, error.message];
+  return [StatusCode.Internal, `kontikid grpc-proxy: ${error instanceof Error ? error.message : String(error)}`];
 }

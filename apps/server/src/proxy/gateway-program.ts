@@ -2,11 +2,16 @@ import { readFile } from 'node:fs/promises';
 import { systemClock } from '@kontiki/std/node';
 import type { EndpointUrl } from '../config/urls.js';
 import { bindTo } from '../net/bind.js';
+import { ConnectionLimit } from '../net/connection-limit.js';
 import type { ServerLogger } from '../observability/logger.js';
 import type { ValuesOf } from './arguments.js';
 import { resolveEndpoints, splitAddress } from './endpoints.js';
 import type { gatewayFlags } from './gateway-flags.js';
+import { OwnAddress } from './own-address.js';
 import { TcpGateway } from './tcp-gateway.js';
+
+/** For a `--retry-delay` of 0, as in etcd. */
+const DEFAULT_RETRY_MS = 300_000;
 
 /** @returns the function that stops it */
 export async function startGateway(
@@ -14,16 +19,21 @@ export async function startGateway(
   logger: ServerLogger,
 ): Promise<() => Promise<void>> {
   const caFile = values['trusted-ca-file'];
-  const ca = caFile === '' ? undefined : await readFile(caFile);
-  const endpoints = await resolveEndpoints(values, ca, logger.named('gateway'));
-  if (endpoints.length === 0) throw new Error('--endpoints needs at least one address');
+  const url = listenUrl(values['listen-addr'], false);
+  const tls = caFile === '' ? {} : { ca: await readFile(caFile) };
+  const endpoints = await resolveEndpoints(values, tls, logger.named('gateway'));
+  const own = await OwnAddress.of(values['listen-addr']);
+  await own.checkEndpoints(endpoints, logger.named('gateway'));
   const gateway = new TcpGateway({
     endpoints,
-    retryMs: Math.max(1, values['retry-delay']),
+    resolve: (endpoint) => own.resolve(endpoint),
+    // Each has a second one, to its server.
+    maxConnections: Math.ceil(ConnectionLimit.ofProcess().max / 2),
+    retryMs: values['retry-delay'] > 0 ? values['retry-delay'] : DEFAULT_RETRY_MS,
     clock: systemClock,
     logger: logger.named('gateway'),
   });
-  await bindTo(gateway.server, listenUrl(values['listen-addr'], false));
+  await bindTo(gateway.server, url);
   logger.named('gateway').info('ready to proxy client requests', {
     address: values['listen-addr'],
     endpoints: endpoints.map(({ address }) => address),

@@ -2,9 +2,11 @@ import * as type from '../config/value-types.js';
 import { type ProxyFlag, proxyFlag } from './arguments.js';
 
 export const GRPC_PROXY_PURPOSE =
-  'Forwards gRPC calls to the servers of a cluster. Equal watchers and lease renewals of its clients are one at the servers.';
+  'Forwards gRPC calls to the servers of a cluster. Equal watchers of its clients are one at the servers.';
 
 const MAX_INT32 = 2 ** 31 - 1;
+/** The default limit of servers. */
+export const DEFAULT_MAX_SEND_BYTES = 1_572_864;
 
 export type GrpcProxyFlags = {
   readonly 'listen-addr': ProxyFlag<string>;
@@ -40,7 +42,7 @@ export type GrpcProxyFlags = {
   readonly 'auto-tls': ProxyFlag<boolean>;
   readonly 'self-signed-cert-validity': ProxyFlag<number>;
   readonly 'data-dir': ProxyFlag<string>;
-  readonly 'listen-cipher-suites': ProxyFlag<string>;
+  readonly 'listen-cipher-suites': ProxyFlag<readonly string[]>;
   readonly 'tls-min-version': ProxyFlag<string>;
   readonly 'tls-max-version': ProxyFlag<string>;
   readonly 'enable-pprof': ProxyFlag<boolean>;
@@ -65,7 +67,7 @@ export const grpcProxyFlags: GrpcProxyFlags = {
   'cache-max-age': proxyFlag(
     type.duration,
     '1s',
-    'Time for which the response to a serializable read is given again; a write through this proxy ends it, one elsewhere does not. 0 disables the cache',
+    'Longest time for which the response to a serializable read without a token is given again; every change of its keys ends it. 0 disables the cache',
   ),
   'cache-max-bytes': proxyFlag(type.integer(0), '67108864', 'Size of all cached responses; the oldest make room'),
   namespace: proxyFlag(
@@ -79,9 +81,13 @@ export const grpcProxyFlags: GrpcProxyFlags = {
     'Address that clients get in the list of members; empty gives them those of the members',
   ),
   'resolver-prefix': proxyFlag(type.text, '', 'Prefix below which the proxies of a cluster register'),
-  'resolver-ttl': proxyFlag(type.integer(0), '0', 'Seconds after which a registration expires; 0 does not register'),
+  'resolver-ttl': proxyFlag(type.integer(0), '0', 'Seconds after which a registration expires'),
   'metrics-addr': proxyFlag(type.text, '', 'Additional listen address for /metrics and /health, as a URL'),
-  'max-send-bytes': proxyFlag(type.integer(1), '1572864', 'Maximum size of a request'),
+  'max-send-bytes': proxyFlag(
+    type.integer(1),
+    String(DEFAULT_MAX_SEND_BYTES),
+    'Maximum size of a request. With the default, servers get requests of up to 2 MiB and apply their own limit',
+  ),
   'max-recv-bytes': proxyFlag(type.integer(1, MAX_INT32), String(MAX_INT32), 'Maximum size of a response'),
   'max-concurrent-streams': proxyFlag(type.integer(1, 2 ** 32 - 1), '4294967295', 'Open calls per connection'),
   'dial-keepalive-time': proxyFlag(type.duration, '0s', 'Silence after which a server is pinged; 0 disables pings'),
@@ -90,7 +96,7 @@ export const grpcProxyFlags: GrpcProxyFlags = {
   'grpc-keepalive-min-time': proxyFlag(type.duration, '5s', 'Minimum interval between pings of a client'),
   'grpc-keepalive-interval': proxyFlag(type.duration, '2h', 'Silence after which a client is pinged; 0 disables pings'),
   'grpc-keepalive-timeout': proxyFlag(type.duration, '20s', 'Time for its answer'),
-  cert: proxyFlag(type.text, '', 'PEM file with the client certificate for the servers'),
+  cert: proxyFlag(type.text, '', 'PEM file with the client certificate for the servers. It must have no Common Name'),
   key: proxyFlag(type.text, '', 'The key of --cert'),
   cacert: proxyFlag(type.text, '', 'PEM file with the CAs of the servers'),
   'insecure-skip-tls-verify': proxyFlag(type.boolean, 'false', 'Accept any certificate of a server. For tests only'),
@@ -101,7 +107,7 @@ export const grpcProxyFlags: GrpcProxyFlags = {
   'auto-tls': proxyFlag(type.boolean, 'false', 'Without --cert-file, create a self-signed certificate'),
   'self-signed-cert-validity': proxyFlag(type.integer(1), '1', 'Its validity in years'),
   'data-dir': proxyFlag(type.text, 'default.proxy', 'Directory of that certificate'),
-  'listen-cipher-suites': proxyFlag(type.text, '', 'Cipher suites of TLS 1.2 by their Go names'),
+  'listen-cipher-suites': proxyFlag(type.list, '', 'Cipher suites of TLS 1.2 by their Go names'),
   'tls-min-version': proxyFlag(type.text, 'TLS1.2', 'TLS1.2 or TLS1.3'),
   'tls-max-version': proxyFlag(type.text, '', 'TLS1.2 or TLS1.3'),
   'enable-pprof': proxyFlag(

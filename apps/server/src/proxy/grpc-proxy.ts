@@ -1,79 +1,84 @@
-import { readFile } from 'node:fs/promises';
 import type { ConnectionOptions } from 'node:tls';
 import { GrpcServer } from '@kontiki/grpc';
 import { GrpcChannel } from '@kontiki/grpc/client';
-import { rpc } from '@kontiki/proto';
 import type { Logger } from '@kontiki/std';
 import { systemClock, systemRandom } from '@kontiki/std/node';
 import type { ServerOptions } from '../config/options.js';
 import { parseCommandLine } from '../config/parse.js';
-import { parseUrls } from '../config/urls.js';
+import { type EndpointUrl, isSecure, parseUrls } from '../config/urls.js';
 import { HttpServer } from '../http/server.js';
+import { ConnectionLimit } from '../net/connection-limit.js';
 import { listen } from '../net/connection-mux.js';
 import type { ServerLogger } from '../observability/logger.js';
 import { openProfiles } from '../profiling/main.js';
 import { unknownPath } from '../rpc/unknown-path.js';
 import { createTlsHandshaker } from '../tls/create-handshaker.js';
 import type { ValuesOf } from './arguments.js';
-import { type ProxiedEndpoint, parseEndpoint, resolveEndpoints } from './endpoints.js';
+import { openDialTls } from './dial-tls.js';
+import { resolveEndpoints } from './endpoints.js';
 import { forwardingMethods } from './forward.js';
-import type { grpcProxyFlags } from './grpc-proxy-flags.js';
-import { KeepAlives } from './keep-alives.js';
+import { DEFAULT_MAX_SEND_BYTES, type grpcProxyFlags } from './grpc-proxy-flags.js';
 import { namespaceOf } from './namespace.js';
+import { OwnAddress } from './own-address.js';
 import { proxyRoutes } from './proxy-routes.js';
 import { RangeCache } from './range-cache.js';
 import { Registration } from './registration.js';
+import { syncEndpoints } from './sync-endpoints.js';
 import { Upstream } from './upstream.js';
-import { Watches } from './watches.js';
+import { Watches } from './watch/watches.js';
 
 type Values = ValuesOf<typeof grpcProxyFlags>;
 
 const clock = systemClock;
 const GRACE_MS = 1000;
-/** Between the size of a request and that of its message. */
+/** What servers accept beyond their limit for requests, in order to answer with their own error. */
 const OVERHEAD_BYTES = 512 * 1024;
 const MAX_STREAMS = 2 ** 31 - 1;
 
 /** @returns the function that stops it. @throws Error that names the flag that cannot be used */
 export async function startGrpcProxy(values: Values, logger: ServerLogger): Promise<() => Promise<void>> {
-  if (values['experimental-leasing-prefix'] !== '') {
-    throw new Error(
-      '--experimental-leasing-prefix is not supported: every writer would have to use it; see --cache-max-age',
-    );
-  }
-  const log = logger.named('grpc-proxy');
-  const tls = listenerOptions(values);
   const stopSteps: (() => unknown)[] = [];
   const stop = async (): Promise<void> => {
     for (const step of stopSteps.splice(0).reverse()) await step();
   };
+  try {
+    await start(values, logger.named('grpc-proxy'), stopSteps);
+    return stop;
+  } catch (error) {
+    await stop();
+    throw error;
+  }
+}
 
-  const material = await dialMaterial(values);
-  const isSecure = Object.keys(material).length > 1 || values['insecure-skip-tls-verify'];
-  const endpoints = await resolveEndpoints(values, material.ca as Buffer | undefined, log, isSecure);
-  const channelTo = ({ address, secure }: ProxiedEndpoint): GrpcChannel =>
-    createChannel(values, address, secure, material);
-  const upstream = new Upstream(endpoints.map(channelTo), clock, log);
+async function start(values: Values, log: Logger, stopSteps: (() => unknown)[]): Promise<void> {
+  checkFlags(values);
+  const tls = listenerOptions(values);
+  const metricsUrls = metricsUrlsOf(values);
+  const dial = await openDialTls(values, { clock, logger: log });
+  stopSteps.push(() => dial.close());
+  const endpoints = await resolveEndpoints(values, dial.options, log, dial.isConfigured);
+  const own = await OwnAddress.of(values['listen-addr']);
+  await own.checkEndpoints(endpoints, log);
+  const upstream = new Upstream({
+    endpoints,
+    createChannel: ({ address, secure }) => createChannel(values, address, secure, dial.options),
+    clock,
+    logger: log,
+  });
   stopSteps.push(() => upstream.close());
   const syncMs = values['endpoints-auto-sync-interval'];
   if (syncMs > 0) {
-    const timer = clock.every(
-      syncMs,
-      () => void syncEndpoints(upstream, (text) => channelTo(parseEndpoint(text, isSecure)), log),
-    );
+    const needsTls = endpoints.every(({ secure }) => secure);
+    const timer = clock.every(syncMs, () => void syncEndpoints({ upstream, own, needsTls, logger: log }));
     stopSteps.push(() => timer.cancel());
   }
 
-  const watches = new Watches({ upstream, clock, random: systemRandom, logger: log });
-  const keepAlives = new KeepAlives({ upstream, clock, random: systemRandom });
+  const dependencies = { upstream, clock, random: systemRandom };
+  const watches = new Watches(dependencies);
   const ordered = values['experimental-serializable-ordering'];
   const cache =
     values['cache-max-age'] > 0 && !ordered
-      ? new RangeCache({
-          maxAgeMs: values['cache-max-age'],
-          maxBytes: values['cache-max-bytes'],
-          nowMs: () => clock.monotonic(),
-        })
+      ? new RangeCache({ ...dependencies, maxAgeMs: values['cache-max-age'], maxBytes: values['cache-max-bytes'] })
       : undefined;
   const registration = new Registration({
     upstream,
@@ -85,15 +90,14 @@ export async function startGrpcProxy(values: Values, logger: ServerLogger): Prom
   });
   stopSteps.push(() => {
     registration.stop();
-    watches.close();
-    keepAlives.close();
+    cache?.close();
   });
 
+  const maxSendBytes = values['max-send-bytes'];
   const intervalMs = values['grpc-keepalive-interval'];
   const methods = forwardingMethods({
-    upstream,
+    ...dependencies,
     watches,
-    keepAlives,
     cache,
     namespace: namespaceOf(values.namespace),
     members: () => registration.members,
@@ -106,7 +110,7 @@ export async function startGrpcProxy(values: Values, logger: ServerLogger): Prom
     clock,
     logger: log,
     limits: {
-      maxReceiveBytes: values['max-send-bytes'] + OVERHEAD_BYTES,
+      maxReceiveBytes: maxSendBytes + (maxSendBytes === DEFAULT_MAX_SEND_BYTES ? OVERHEAD_BYTES : 0),
       maxConcurrentStreams: Math.min(values['max-concurrent-streams'], MAX_STREAMS),
       keepaliveIntervalMs: intervalMs > 0 ? intervalMs : Number.POSITIVE_INFINITY,
       ...(values['grpc-keepalive-timeout'] > 0 && { keepaliveTimeoutMs: values['grpc-keepalive-timeout'] }),
@@ -115,12 +119,11 @@ export async function startGrpcProxy(values: Values, logger: ServerLogger): Prom
   });
   const profiles = values['enable-pprof'] ? await openProfiles() : undefined;
   stopSteps.push(() => profiles?.close());
-  const http = new HttpServer({
-    routes: new Map([...proxyRoutes({ upstream, endpoints, material, watches, cache }), ...(profiles?.routes ?? [])]),
-    access: undefined,
-    clock,
-    logger: log,
-  });
+  const routes = proxyRoutes({ upstream, tls: dial.options, watches, cache });
+  const httpOptions = { access: undefined, clock, logger: log };
+  const http = new HttpServer({ ...httpOptions, routes: new Map([...routes, ...(profiles?.routes ?? [])]) });
+  // Others than clients may reach that address, so it has no profiles.
+  const metrics = new HttpServer({ ...httpOptions, routes });
   const handlers = {
     grpc: (socket, { identity, onFirstRequest }) => grpc.accept(socket, { identity, onGreeted: onFirstRequest }),
     http: (socket, connection) => http.accept(socket, connection),
@@ -136,28 +139,56 @@ export async function startGrpcProxy(values: Values, logger: ServerLogger): Prom
     logger: log,
   });
   stopSteps.push(() => handshaker?.close());
-  const options = { clock, logger: log, tls: handshaker?.handshaker };
+  const options = { clock, logger: log, tls: handshaker?.handshaker, connectionLimit: ConnectionLimit.ofProcess() };
   const listeners = [await listen(clientUrls, handlers, options)];
   stopSteps.push(async () => {
-    await Promise.all([grpc.drain(GRACE_MS), http.close(GRACE_MS), ...listeners.map((each) => each.close(GRACE_MS))]);
+    await Promise.all([grpc.drain(GRACE_MS), ...[http, metrics, ...listeners].map((each) => each.close(GRACE_MS))]);
   });
-  if (values['metrics-addr'] !== '') {
-    const parsed = parseUrls(values['metrics-addr']);
-    if ('problem' in parsed) throw new Error(`--metrics-addr: ${parsed.problem}`);
-    listeners.push(await listen(parsed.value, { http: handlers.http }, options));
-  }
+  log.info('listening for gRPC proxy client requests', { address: values['listen-addr'] });
+  listeners.push(await listen(metricsUrls, { http: (socket, info) => metrics.accept(socket, info) }, options));
   log.info('started gRPC proxy', {
     address: listeners[0]!.urls.join(),
     endpoints: endpoints.map(({ address }) => address),
   });
-  return stop;
+}
+
+/** @throws Error if flags contradict each other, or one would have no effect */
+function checkFlags(values: Values): void {
+  if (values['experimental-leasing-prefix'] !== '') {
+    throw new Error(
+      '--experimental-leasing-prefix is not supported: every writer would have to use it; see --cache-max-age',
+    );
+  }
+  const { 'resolver-prefix': prefix, 'resolver-ttl': ttlSeconds } = values;
+  if (prefix !== '' && ttlSeconds === 0) throw new Error('invalid resolver-ttl 0: --resolver-prefix needs one');
+  if (prefix === '' && ttlSeconds > 0) throw new Error('invalid resolver-prefix "": --resolver-ttl needs one');
+  if (prefix !== '' && values['advertise-client-url'] === '') {
+    throw new Error('invalid advertise-client-url "": --resolver-prefix needs an address to register');
+  }
+  for (const name of ['key-file', 'trusted-ca-file', 'client-crl-file'] as const) {
+    if (values[name] === '' || servesTls(values)) continue;
+    throw new Error(`--${name} needs --cert-file: without it the proxy would let in every client, without TLS`);
+  }
+}
+
+function servesTls(values: Values): boolean {
+  return values['cert-file'] !== '' || values['auto-tls'];
+}
+
+function metricsUrlsOf(values: Values): readonly EndpointUrl[] {
+  if (values['metrics-addr'] === '') return [];
+  const parsed = parseUrls(values['metrics-addr']);
+  if ('problem' in parsed) throw new Error(`--metrics-addr: ${parsed.problem}`);
+  if (parsed.value.some(isSecure) && !servesTls(values)) {
+    throw new Error('--metrics-addr: an address with TLS needs --cert-file and --key-file, or --auto-tls');
+  }
+  return parsed.value;
 }
 
 /** The same checks of certificates, versions and cipher suites as for a server. @throws Error */
 function listenerOptions(values: Values): ServerOptions {
   const address = values['listen-addr'].replace(/^:/, '[::]:');
-  const isSecure = values['cert-file'] !== '' || values['auto-tls'];
-  const url = `${isSecure ? 'https' : 'http'}://${address}`;
+  const url = `${servesTls(values) ? 'https' : 'http'}://${address}`;
   const shared = [
     'cert-file',
     'key-file',
@@ -171,7 +202,7 @@ function listenerOptions(values: Values): ServerOptions {
   const parsed = parseCommandLine(
     [
       ...[`--listen-client-urls=${url}`, `--advertise-client-urls=${url}`],
-      `--cipher-suites=${values['listen-cipher-suites']}`,
+      `--cipher-suites=${values['listen-cipher-suites'].join()}`,
       ...shared.map((name) => `--${name}=${values[name]}`),
     ],
     {},
@@ -180,13 +211,6 @@ function listenerOptions(values: Values): ServerOptions {
   if (parsed.kind === 'fail') throw new Error(parsed.message);
   if (parsed.kind === 'print') throw new Error('unreachable');
   return parsed.options;
-}
-
-async function dialMaterial(values: Values): Promise<ConnectionOptions> {
-  const files = { cert: values.cert, key: values.key, ca: values.cacert };
-  const read = Object.entries(files).flatMap(([name, path]) => (path === '' ? [] : [[name, path] as const]));
-  const contents = await Promise.all(read.map(async ([name, path]) => [name, await readFile(path)] as const));
-  return { ...Object.fromEntries(contents), rejectUnauthorized: !values['insecure-skip-tls-verify'] };
 }
 
 function createChannel(values: Values, address: string, secure: boolean, tls: ConnectionOptions): GrpcChannel {
@@ -202,20 +226,4 @@ function createChannel(values: Values, address: string, secure: boolean, tls: Co
       withoutCalls: values['permit-without-stream'],
     },
   });
-}
-
-/** Takes the endpoints from the members of the cluster, if they have changed. */
-async function syncEndpoints(
-  upstream: Upstream,
-  channelTo: (url: string) => GrpcChannel,
-  logger: Logger,
-): Promise<void> {
-  try {
-    const request = rpc.MemberListRequest.encode(rpc.MemberListRequest.create({})).finish();
-    const response = await upstream.unary(rpc.ClusterDefinition.methods.memberList.path, request, { timeoutMs: 5000 });
-    const urls = rpc.MemberListResponse.decode(response).members.flatMap(({ clientURLs }) => clientURLs);
-    await upstream.use([...new Set(urls)].sort(), channelTo);
-  } catch (error) {
-    logger.warn('failed to take the endpoints from the members', { error: String(error) });
-  }
 }

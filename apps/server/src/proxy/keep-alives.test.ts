@@ -1,140 +1,134 @@
-import type { StreamCall } from '@kontiki/grpc';
-import { type ClientStream, GrpcCallError, StatusCode } from '@kontiki/grpc/client';
+import { StatusCode } from '@kontiki/grpc/client';
 import { rpc } from '@kontiki/proto';
-import { SeededRandom } from '@kontiki/std';
 import { expect, it } from 'vitest';
-import { ManualClock } from '../testing/manual-clock.js';
-import { KeepAlives } from './keep-alives.js';
-import { MessageQueue } from './testing/message-queue.js';
+import { serveKeepAlives } from './keep-alives.js';
+import {
+  callError,
+  FakeClient,
+  type FakeCluster,
+  type FakeServer,
+  fakeCluster,
+  LOST,
+  NO_LEADER,
+  REFUSED,
+  settled,
+} from './testing/fake-servers.js';
 
-interface Client {
-  /** Asks for a renewal of lease 7. */
-  renew(): Promise<void>;
-  leave(): void;
-  readonly ttls: number[];
-  /** With what the proxy has ended the call. */
-  error: unknown;
-}
-
-const settled = (): Promise<void> => new Promise(setImmediate);
-
-/** A proxy whose server is the test. */
-function proxy() {
-  const clock = new ManualClock();
-  const requests: bigint[] = [];
-  let server = new MessageQueue();
-  let fail: (error: Error) => void = () => {};
-  let failures = 0;
-  const open = (): ClientStream => {
-    const messages = new MessageQueue();
-    server = messages;
-    const failed = new Promise<never>((_, reject) => {
-      fail = reject;
-    });
-    return {
-      send: (message) => requests.push(rpc.LeaseKeepAliveRequest.decode(message).ID) > 0,
-      drained: async () => {},
-      end() {},
-      cancel() {},
-      receive: () => Promise.race([messages.next(), failed]),
-    };
-  };
-  const keepAlives = new KeepAlives({
-    upstream: { stream: () => ({ stream: open(), failed: () => void failures++ }) },
-    clock,
-    random: new SeededRandom(1),
+function clientOf(cluster: FakeCluster) {
+  const renewed: string[] = [];
+  const client = new FakeClient((message) => {
+    const { ID, TTL } = rpc.LeaseKeepAliveResponse.decode(message);
+    renewed.push(`${ID}: ${TTL}`);
   });
-  return {
-    clock,
-    requests,
-    failures: () => failures,
-    async answer(TTL: number): Promise<void> {
-      server.push(rpc.LeaseKeepAliveResponse.encode(rpc.LeaseKeepAliveResponse.create({ ID: 7n, TTL })).finish());
-      await settled();
-    },
-    async fail(code: number): Promise<void> {
-      fail(new GrpcCallError({ code, details: 'from the test' }, false));
-      await settled();
-    },
-    client(): Client {
-      const sent = new MessageQueue();
-      let cancelled = false;
-      const client: Client = {
-        ttls: [],
-        error: undefined,
-        async renew() {
-          sent.push(rpc.LeaseKeepAliveRequest.encode({ ID: 7n }).finish());
-          await settled();
-        },
-        leave() {
-          cancelled = true;
-        },
-      };
-      const call: Partial<StreamCall> = {
-        metadata: () => undefined,
-        read: async () => (await sent.next())[0],
-        write: (message) => client.ttls.push(rpc.LeaseKeepAliveResponse.decode(message!).TTL) > 0,
-        get cancelled() {
-          return cancelled;
-        },
-      };
-      keepAlives.serve(call as StreamCall).catch((error: unknown) => {
-        client.error = error;
-      });
-      return client;
-    },
+  client.servedBy(serveKeepAlives(client.call, cluster));
+  const renew = (...ids: readonly number[]): Promise<void> => {
+    for (const id of ids) client.requests.push(rpc.LeaseKeepAliveRequest.encode({ ID: BigInt(id) }).finish());
+    return settled();
   };
+  return { client, renewed, renew };
 }
 
-it('a lease is renewed once for all clients that wait, and always after they have asked', async () => {
-  const { client, requests, answer } = proxy();
-  const clients = [client(), client(), client()];
-  for (const each of clients) await each.renew();
-  expect(requests).toEqual([7n]);
-  await answer(60);
-  expect(clients.map(({ ttls }) => ttls)).toEqual([[60], [], []]);
-  expect(requests).toEqual([7n, 7n]);
-  await answer(59);
-  expect(clients.map(({ ttls }) => ttls)).toEqual([[60], [59], [59]]);
-  expect(requests).toHaveLength(2);
-});
-
-it('clients do not notice that a server is lost: the next one renews their leases', async () => {
-  const { client, clock, requests, answer, fail, failures } = proxy();
-  const [first, second, gone] = [client(), client(), client()];
-  await first.renew();
-  await second.renew();
-  await fail(StatusCode.Unavailable);
-  await clock.advance(50);
-  await fail(StatusCode.Unavailable);
-  await clock.advance(100);
-  expect([requests, failures()]).toEqual([[7n, 7n, 7n], 2]);
-  await answer(60);
-  expect([first.ttls, second.ttls]).toEqual([[60], [60]]);
-
-  // The lease of a client that has left is not renewed.
-  await gone.renew();
-  await fail(StatusCode.Unavailable);
-  gone.leave();
-  await clock.advance(10_000);
-  expect(requests).toHaveLength(4);
-});
-
-it('a refusal reaches the client at once, and a missing server after some seconds', async () => {
-  const { client, clock, fail } = proxy();
-  const refused = client();
-  await refused.renew();
-  await fail(StatusCode.PermissionDenied);
-  expect(refused.error).toMatchObject({ grpcCode: StatusCode.PermissionDenied });
-
-  const waiting = client();
-  await waiting.renew();
-  for (let seconds = 0; seconds < 6; seconds++) {
-    await fail(StatusCode.Unavailable);
-    await clock.advance(1000);
+/** One round trip. @returns the number of renewals that the server had */
+async function answer(
+  { streams }: Pick<FakeServer, 'streams'>,
+  TTL: number,
+  limit = Number.POSITIVE_INFINITY,
+): Promise<number> {
+  let count = 0;
+  for (const { requests, responses } of streams) {
+    for (const request of requests.splice(0, limit)) {
+      const { ID } = rpc.LeaseKeepAliveRequest.decode(request);
+      responses.push(rpc.LeaseKeepAliveResponse.encode(rpc.LeaseKeepAliveResponse.create({ ID, TTL })).finish());
+      count++;
+    }
   }
-  expect(waiting.error).toBeUndefined();
-  await clock.advance(1000);
-  await fail(StatusCode.Unavailable);
-  expect(waiting.error).toMatchObject({ grpcCode: StatusCode.Unavailable });
+  await settled();
+  return count;
+}
+
+it('100 renewals on one stream take one round trip, and are answered in order', async () => {
+  const cluster = fakeCluster();
+  const { renew, renewed } = clientOf(cluster);
+  const ids = Array.from({ length: 100 }, (_, i) => (i * 7) % 60);
+  await renew(...ids);
+  await answer(cluster.servers[0], 60);
+  expect(renewed).toEqual(ids.map((id) => `${id}: 60`));
+});
+
+it('a client gets no TTL from a renewal before its request', async () => {
+  const cluster = fakeCluster();
+  const [first, second] = [clientOf(cluster), clientOf(cluster)];
+  await first.renew(7);
+  const early = cluster.servers[0].streams[0]!;
+  await second.renew(7);
+  await answer({ streams: [early] }, 60);
+  expect([first.renewed, second.renewed]).toEqual([['7: 60'], []]);
+  await answer(cluster.servers[0], 0);
+  expect(second.renewed).toEqual(['7: 0']);
+});
+
+it.each(['is lost', 'hangs'])('when a server %s, the next one gets the renewals without a response', async (how) => {
+  const cluster = fakeCluster();
+  const { servers, clock } = cluster;
+  const [{ renew, renewed }, gone] = [clientOf(cluster), clientOf(cluster)];
+  await renew(1, 2, 3);
+  await answer(servers[0], 60, 1);
+  await gone.renew(9);
+  if (how === 'hangs') servers[0].state = 'hangs';
+  else servers[0].fail(LOST, REFUSED);
+  gone.client.cancel();
+  await renew(4);
+  await clock.advance(3000);
+  // The lease of the client that has left is not among them.
+  expect(await answer(servers[1], 59)).toBe(3);
+  expect(renewed).toEqual(['1: 60', '2: 59', '3: 59', '4: 59']);
+});
+
+it('a refusal ends the stream of its client only', async () => {
+  const cluster = fakeCluster();
+  const [refused, other] = [clientOf(cluster), clientOf(cluster)];
+  await Promise.all([refused.renew(1), other.renew(2)]);
+  const denied = callError(StatusCode.PermissionDenied, 'etcdserver: permission denied');
+  cluster.servers[0].streams[0]!.responses.end(denied);
+  await answer(cluster.servers[0], 60);
+  expect([refused.client.outcome, other.client.outcome, other.renewed]).toEqual([denied, undefined, ['2: 60']]);
+});
+
+it('the stream ends after some seconds without any server', async () => {
+  const cluster = fakeCluster();
+  const { client, renew } = clientOf(cluster);
+  await renew(1);
+  for (const server of cluster.servers) server.fail(LOST, REFUSED);
+  await cluster.clock.advance(6000);
+  expect(client.outcome).toBeUndefined();
+  await cluster.clock.advance(3000);
+  expect(client.outcome).toBe(REFUSED);
+});
+
+it('"no leader" reaches the client if every server says so, but not during the election after a lost one', async () => {
+  const cluster = fakeCluster();
+  const { servers, clock } = cluster;
+  const { client, renew, renewed } = clientOf(cluster);
+  await renew(1);
+  servers[1].state = servers[2].state = NO_LEADER;
+  servers[0].fail(LOST, REFUSED);
+  await clock.advance(2000);
+  servers[2].state = 'serves';
+  await clock.advance(2000);
+  await answer(servers[2], 60);
+  expect([client.outcome, renewed]).toEqual([undefined, ['1: 60']]);
+  servers[2].fail(NO_LEADER);
+  await clock.advance(500);
+  expect(client.outcome).toBe(NO_LEADER);
+});
+
+it('a client that has ended its requests gets all responses, and one that floods is read no further', async () => {
+  const cluster = fakeCluster();
+  const { client, renew, renewed } = clientOf(cluster);
+  await renew(...Array.from({ length: 1500 }, (_, i) => i));
+  client.requests.end();
+  expect(await answer(cluster.servers[0], 60)).toBe(1000);
+  expect(client.outcome).toBeUndefined();
+  await answer(cluster.servers[0], 60);
+  expect([client.outcome, renewed.length]).toEqual(['ok', 1500]);
 });

@@ -4,6 +4,7 @@
 import type { ProcessSignals } from '@kontiki/std/node';
 import { openLogger, type ServerLogger } from '../observability/logger.js';
 import { shutDownOnSignal } from '../runtime/shutdown.js';
+import { SystemdNotifier } from '../systemd.js';
 import { type ProxyFlags, parseArguments, usageOf, type ValuesOf } from './arguments.js';
 import { GATEWAY_PURPOSE, gatewayFlags } from './gateway-flags.js';
 import { startGateway } from './gateway-program.js';
@@ -24,11 +25,11 @@ async function run<Flags extends ProxyFlags>(
   purpose: string,
   flags: Flags,
   start: (values: ValuesOf<Flags>, logger: ServerLogger) => Promise<() => Promise<void>>,
-  [action, ...argv]: readonly string[],
+  argv: readonly string[],
   signals: ProcessSignals,
 ): Promise<void> {
   const command = `kontikid ${name} start`;
-  const parsed = parseArguments(flags, action === 'start' ? argv : ['--help']);
+  const parsed = parseArguments(flags, argv[0] === 'help' ? ['--help'] : argv, 'start');
   if (parsed.kind === 'help') return void process.stdout.write(usageOf(command, purpose, flags));
   if (parsed.kind === 'problem') {
     process.stderr.write(`${command}: ${parsed.message}\n`);
@@ -42,8 +43,15 @@ async function run<Flags extends ProxyFlags>(
     outputs: [{ kind: 'stderr' }],
     rotation: undefined,
   });
+  const systemd = new SystemdNotifier(process.env, logger.named('systemd'));
   try {
-    shutDownOnSignal(signals, logger, await start(parsed.values, logger));
+    const stop = await start(parsed.values, logger);
+    shutDownOnSignal(signals, logger, () => {
+      systemd.stopping();
+      return stop();
+    });
+    // As in etcd, a proxy is ready when it listens, whatever the state of the cluster.
+    systemd.started({ ready: Promise.resolve(), hasLeader: () => true });
   } catch (error) {
     process.stderr.write(`${command}: ${(error as Error).message}\n`);
     process.exit(EXIT_FAILED);

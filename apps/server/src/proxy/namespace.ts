@@ -1,5 +1,6 @@
 import { type AnyMethodDefinition, election, lock, rpc } from '@kontiki/proto';
 import { concat, equals, prefixEnd } from '@kontiki/std';
+import { decodeRequest } from './decode-request.js';
 
 /** Adds a prefix to the keys of requests, and removes it from those of responses, so that clients see only the keys below it. */
 export interface Namespace {
@@ -21,8 +22,8 @@ export function namespaceOf(prefix: string): Namespace {
   /** A range that is open at its end ends with the namespace. */
   const addRange = (range: Keys): void => {
     const isOpen = range.rangeEnd.length === 1 && range.rangeEnd[0] === 0;
-    // An empty key is invalid without a range; the server says so.
-    if (range.key.length === 0 && range.rangeEnd.length === 0) return;
+    // An empty key is invalid; the server says so.
+    if (range.key.length === 0) return;
     range.key = add(range.key);
     if (isOpen) range.rangeEnd = prefixEnd(bytes) ?? range.rangeEnd;
     else if (range.rangeEnd.length > 0) range.rangeEnd = add(range.rangeEnd);
@@ -61,15 +62,17 @@ export function namespaceOf(prefix: string): Namespace {
     change: (request: Request) => void,
     changeBack: (response: Response) => void,
   ): void => {
-    const changed =
-      (type: AnyMethodDefinition['requestType'], apply: (message: never) => void) =>
-      (message: Uint8Array): Uint8Array => {
-        const decoded = type.decode(message);
-        apply(decoded as never);
-        return type.encode(decoded).finish();
-      };
-    requests.set(definition.path, changed(definition.requestType, change));
-    responses.set(definition.path, changed(definition.responseType, changeBack));
+    const { path, requestType, responseType } = definition;
+    requests.set(path, (message) => {
+      const request = decodeRequest(definition, message);
+      change(request as Request);
+      return requestType.encode(request).finish();
+    });
+    responses.set(path, (message) => {
+      const response = responseType.decode(message);
+      changeBack(response as Response);
+      return responseType.encode(response).finish();
+    });
   };
 
   const kv = rpc.KVDefinition.methods;
@@ -85,7 +88,10 @@ export function namespaceOf(prefix: string): Namespace {
   method<rpc.WatchRequest, rpc.WatchResponse>(
     rpc.WatchDefinition.methods.watch,
     ({ requestUnion }) => {
-      if (requestUnion?.$case === 'createRequest') addRange(requestUnion.value);
+      if (requestUnion?.$case !== 'createRequest') return;
+      // For a watcher it is valid, and means the smallest key.
+      if (requestUnion.value.key.length === 0) requestUnion.value.key = Uint8Array.of(0);
+      addRange(requestUnion.value);
     },
     ({ events }) => {
       for (const { kv, prevKv } of events) removeFrom(kv, prevKv);

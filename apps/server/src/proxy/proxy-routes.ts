@@ -1,34 +1,27 @@
 import { request as requestPlain } from 'node:http';
 import { request as requestSecure } from 'node:https';
 import type { ConnectionOptions } from 'node:tls';
-import { rpc } from '@kontiki/proto';
 import { type HttpHandler, type HttpResponse, onlyGet, type Routes, textResponse } from '../http/response.js';
 import { EXPOSITION_CONTENT_TYPE } from '../observability/exposition.js';
 import { type ProxiedEndpoint, splitAddress } from './endpoints.js';
 import type { RangeCache } from './range-cache.js';
 import type { Upstream } from './upstream.js';
-import type { Watches } from './watches.js';
+import type { Watches } from './watch/watches.js';
 
 export interface ProxyRoutesOptions {
   readonly upstream: Upstream;
-  readonly endpoints: readonly ProxiedEndpoint[];
-  readonly material: ConnectionOptions;
+  readonly tls: ConnectionOptions;
   readonly watches: Watches;
   readonly cache: RangeCache | undefined;
 }
 
-const TIMEOUT_MS = 1000;
-const PERMISSION_DENIED = 7;
+const TIMEOUT_MS = 5000;
 
 /** The paths of etcd's proxy: metrics and health of a server, and of the proxy itself. */
-export function proxyRoutes({ upstream, endpoints, material, watches, cache }: ProxyRoutesOptions): Routes {
+export function proxyRoutes({ upstream, tls, watches, cache }: ProxyRoutesOptions): Routes {
   const health = onlyGet(async () => {
-    const key = rpc.RangeRequest.encode(rpc.RangeRequest.create({ key: Buffer.from('a') })).finish();
-    const reason = await upstream.unary(rpc.KVDefinition.methods.range.path, key, { timeoutMs: TIMEOUT_MS }).then(
-      () => '',
-      (error: { grpcCode?: number; message: string }) =>
-        error.grpcCode === PERMISSION_DENIED ? '' : `GET ERROR:${error.message}`,
-    );
+    const problem = await upstream.check();
+    const reason = problem === undefined ? '' : `GET ERROR:${problem.message}`;
     return {
       status: reason === '' ? 200 : 503,
       headers: { 'Content-Type': 'application/json' },
@@ -45,9 +38,9 @@ export function proxyRoutes({ upstream, endpoints, material, watches, cache }: P
         'gauge',
         'watchers_coalescing_total',
         'Total number of current watchers coalescing',
-        Math.max(0, watches.clientWatchers - watches.size),
+        watches.shared.watchers,
       ),
-      metric('counter', 'events_coalescing_total', 'Total number of events coalescing', watches.sharedEvents),
+      metric('counter', 'events_coalescing_total', 'Total number of events coalescing', watches.shared.events),
       metric('gauge', 'cache_keys_total', 'Total number of keys/ranges cached', cache?.size ?? 0),
       metric('gauge', 'cache_hits_total', 'Total number of cache hits', cache?.hits ?? 0),
       metric('gauge', 'cache_misses_total', 'Total number of cache misses', cache?.misses ?? 0),
@@ -57,11 +50,11 @@ export function proxyRoutes({ upstream, endpoints, material, watches, cache }: P
     ['/health', health],
     ['/proxy/health', health],
     ['/proxy/metrics', onlyGet(own)],
-    ['/metrics', onlyGet(() => metricsOf(endpoints[0]!, material))],
+    ['/metrics', onlyGet(() => metricsOf(upstream.current.endpoint, tls))],
   ]);
 }
 
-/** The metrics of one server, as they are. */
+/** The metrics of the server in use, as they are. */
 async function metricsOf({ address, secure }: ProxiedEndpoint, tls: ConnectionOptions): Promise<HttpResponse> {
   const target = { ...splitAddress(address), path: '/metrics', timeout: TIMEOUT_MS, agent: false };
   return new Promise((resolve) => {
@@ -72,6 +65,7 @@ async function metricsOf({ address, secure }: ProxiedEndpoint, tls: ConnectionOp
     request.once('response', async (response) => {
       try {
         const body = Buffer.concat(await response.toArray());
+        if (response.statusCode !== 200) return failed();
         resolve({ status: 200, headers: { 'Content-Type': EXPOSITION_CONTENT_TYPE }, body });
       } catch {
         failed();

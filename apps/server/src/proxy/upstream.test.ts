@@ -1,54 +1,148 @@
-import type { StreamCall } from '@kontiki/grpc';
-import { GrpcCallError, type GrpcChannel, StatusCode } from '@kontiki/grpc/client';
-import { rpc } from '@kontiki/proto';
-import { noopLogger } from '@kontiki/std';
-import { expect, it } from 'vitest';
-import { ManualClock } from '../testing/manual-clock.js';
-import { Upstream } from './upstream.js';
+import { StatusCode } from '@kontiki/grpc/client';
+import { lock, rpc } from '@kontiki/proto';
+import { EMPTY } from '@kontiki/std';
+import { describe, expect, it } from 'vitest';
+import { callError, type FakeCluster, fakeCluster, LEARNER, LOST, NO_LEADER, REFUSED } from './testing/fake-servers.js';
 
 const { range, put } = rpc.KVDefinition.methods;
+const TIMED_OUT = callError(StatusCode.Unavailable, 'etcdserver: request timed out');
+const current = ({ upstream }: FakeCluster): string => upstream.current.endpoint.address;
+const puts = ({ servers }: FakeCluster): number[] =>
+  servers.map(({ calls }) => calls.filter((path) => path === put.path).length);
 
-/** Calls a method through a proxy whose first server fails with a text. @returns the name of the server that has answered */
-async function callAfter(details: string, path: string): Promise<string> {
-  const failing = {
-    unary: async () => {
-      throw new GrpcCallError({ code: StatusCode.Unavailable, details }, false);
-    },
-  };
-  const working = { unary: async () => Buffer.from('second') };
-  const upstream = new Upstream([failing, working] as unknown as GrpcChannel[], new ManualClock(), noopLogger);
-  return Buffer.from(await upstream.unary(path, new Uint8Array(0))).toString();
+/** @returns the outcome of the call so far */
+function start({ upstream }: FakeCluster, path: string, options = {}): () => string {
+  let outcome = 'open';
+  void upstream
+    .unary(path, EMPTY, options)
+    .then(
+      () => 'ok',
+      (error: Error) => error.message,
+    )
+    .then((text) => {
+      outcome = text;
+    });
+  return () => outcome;
 }
 
-it('repeats a read at the next server if the connection is lost, and never a write or what a server has answered', async () => {
-  const lost = '127.0.0.1:2379: read ECONNRESET';
-  expect(await callAfter(lost, range.path)).toBe('second');
-  await expect(callAfter(lost, put.path)).rejects.toThrow(lost);
-  const answered = 'etcdserver: request timed out';
-  await expect(callAfter(answered, range.path)).rejects.toThrow(answered);
+describe('a call goes to the next server', () => {
+  it.each([
+    ['a read', 'is lost', range.path, LOST],
+    ['a read', 'has no leader', range.path, NO_LEADER],
+    ['a write', 'refuses connections', put.path, REFUSED],
+    ['a write', 'is a learner', put.path, LEARNER],
+  ])('if it is %s and the first one %s', async (_what, _why, path, error) => {
+    const { upstream, servers } = fakeCluster();
+    servers[0].state = error;
+    await upstream.unary(path, EMPTY);
+    expect(servers.map(({ calls }) => calls.length)).toEqual([1, 1, 0]);
+  });
+
+  it.each([LOST, NO_LEADER, TIMED_OUT])(
+    'never if it is a write that may have been applied: $message',
+    async (error) => {
+      const cluster = fakeCluster();
+      cluster.servers[0].state = error;
+      await expect(cluster.upstream.unary(put.path, EMPTY)).rejects.toBe(error);
+      expect(puts(cluster)).toEqual([1, 0, 0]);
+    },
+  );
+
+  it('until all were tried; what a server has answered says more than a lost connection', async () => {
+    const { upstream, servers, warnings } = fakeCluster();
+    [servers[0].state, servers[1].state, servers[2].state] = [REFUSED, NO_LEADER, REFUSED];
+    for (let i = 0; i < 3; i++) await expect(upstream.unary(range.path, EMPTY)).rejects.toBe(NO_LEADER);
+    expect(warnings.map(({ endpoint }) => endpoint)).toEqual(['0', '2']);
+  });
 });
 
-it('sends the request of a stream to the next server, too, and reports each lost server once', async () => {
-  const refused = new GrpcCallError({ code: StatusCode.Unavailable, details: 'connect ECONNREFUSED' }, true);
-  const streamOf = (receive: () => Promise<undefined>): Partial<GrpcChannel> => ({
-    stream: () => ({ send: () => true, drained: async () => {}, end() {}, cancel() {}, receive }),
+describe('a server that keeps its connection', () => {
+  it.each(['hangs', 'lags'] as const)(
+    'is replaced if it %s: reads move with it, writes are not repeated',
+    async (state) => {
+      const cluster = fakeCluster();
+      cluster.servers[0].state = state;
+      const [read, write] = [start(cluster, range.path), start(cluster, put.path)];
+      await cluster.clock.advance(3000);
+      expect([current(cluster), read(), write()]).toEqual(['1', 'ok', 'open']);
+      await cluster.upstream.unary(put.path, EMPTY);
+      await cluster.clock.advance(10_000);
+      expect(puts(cluster)).toEqual([1, 1, 0]);
+      // A server that still answers may still apply the write.
+      expect(write()).toBe(state === 'hangs' ? 'kontikid grpc-proxy: 0 does not serve clients' : 'open');
+    },
+  );
+
+  it('is replaced if calls time out between two checks', async () => {
+    const cluster = fakeCluster();
+    cluster.servers[0].state = 'lags';
+    start(cluster, put.path, { timeoutMs: 100 });
+    await cluster.clock.advance(2000);
+    expect(current(cluster)).toBe('1');
   });
-  let answered = 0;
-  const channels = [
-    streamOf(() => Promise.reject(refused)),
-    streamOf(async () => {
-      answered++;
-      return undefined;
-    }),
-  ];
-  const warnings: string[] = [];
-  const logger = { ...noopLogger, warn: (message: string) => void warnings.push(message) };
-  const upstream = new Upstream(channels as GrpcChannel[], new ManualClock(), logger);
-  const call = { path: '/etcdserverpb.Maintenance/Snapshot', metadata: () => undefined, onCancel() {} };
-  for (let calls = 0; calls < 2; calls++) {
-    await upstream.serverStream(call as unknown as StreamCall, new Uint8Array(0), async (stream) => {
-      await stream.receive();
-    });
-  }
-  expect([answered, warnings.length]).toEqual([2, 1]);
+
+  it('is replaced if it has no leader, by one that serves', async () => {
+    const cluster = fakeCluster();
+    [cluster.servers[0].state, cluster.servers[1].state] = [NO_LEADER, 'hangs'];
+    start(cluster, put.path);
+    await cluster.clock.advance(1000);
+    expect(current(cluster)).toBe('2');
+  });
+
+  it('stays while no other one is better', async () => {
+    const cluster = fakeCluster();
+    for (const server of cluster.servers) server.state = 'lags';
+    const read = start(cluster, range.path);
+    await cluster.clock.advance(30_000);
+    expect([current(cluster), read(), cluster.warnings]).toEqual(['0', 'open', []]);
+  });
+
+  it('stays while a client waits for a lock', async () => {
+    const cluster = fakeCluster();
+    cluster.servers[0].state = 'lags';
+    const locking = start(cluster, lock.LockDefinition.methods.lock.path);
+    await cluster.clock.advance(30_000);
+    expect([current(cluster), locking()]).toEqual(['0', 'open']);
+  });
+});
+
+it('an idle proxy calls no server', async () => {
+  const { clock, servers } = fakeCluster();
+  await clock.advance(30_000);
+  expect(servers.flatMap(({ calls }) => calls)).toEqual([]);
+});
+
+it('new endpoints do not end calls in progress, and former ones are disconnected afterwards', async () => {
+  const cluster = fakeCluster();
+  const { upstream, servers, clock } = cluster;
+  servers[0].state = 'lags';
+  const locking = start(cluster, lock.LockDefinition.methods.lock.path, { timeoutMs: 20_000 });
+  upstream.use([{ address: '2', secure: false, priority: 0 }]);
+  await clock.advance(19_000);
+  expect([current(cluster), locking()]).toEqual(['2', 'open']);
+  await clock.advance(5000);
+  expect([locking(), servers[0].connections]).toEqual(['context deadline exceeded', 0]);
+});
+
+it('clients that cancel at once do not make the proxy look like a flood of resets, but a lock is given up at once', async () => {
+  const cluster = fakeCluster();
+  cluster.servers[0].state = 'hangs';
+  const aborted = new AbortController();
+  const calls = [range, lock.LockDefinition.methods.lock].map(({ path }) =>
+    start(cluster, path, { signal: aborted.signal }),
+  );
+  aborted.abort();
+  await cluster.clock.advance(100);
+  expect(calls.map((outcome) => outcome())).toEqual(['open', 'context canceled']);
+  await cluster.clock.advance(100);
+  expect(calls[0]!()).toBe('context canceled');
+});
+
+it('at most 100 streams share a connection', async () => {
+  const { upstream, servers, clock } = fakeCluster();
+  const open = (count: number) => Array.from({ length: count }, () => upstream.current.stream('/a/b', {}));
+  for (const stream of open(250)) stream.cancel();
+  await clock.advance(500);
+  open(300);
+  expect(servers[0].connections).toBe(3);
 });

@@ -1,0 +1,37 @@
+/*
+ * What the error of a call says about the server that got it.
+ */
+import { GrpcCallError, StatusCode } from '@kontiki/grpc/client';
+import { errors } from '@kontiki/proto';
+
+const { NoLeader, NotSupportedForLearner, Stopped } = errors.etcdErrors;
+
+/** An error of the proxy itself, after which clients connect again. @param unsent  see `GrpcCallError` */
+export function unavailable(reason: string, unsent = false): GrpcCallError {
+  return new GrpcCallError({ code: StatusCode.Unavailable, details: `kontikid grpc-proxy: ${reason}` }, unsent);
+}
+
+export function isConnectionLost({ grpcCode, message }: GrpcCallError): boolean {
+  // Servers have the same code for requests that they cannot serve at the moment.
+  return grpcCode === StatusCode.Unavailable && (message === Stopped.message || !message.startsWith('etcdserver: '));
+}
+
+/** The server has not processed the call, and will not process others. */
+export function isFromLearner({ message }: GrpcCallError): boolean {
+  return message === NotSupportedForLearner.message;
+}
+
+export function isWithoutLeader({ message }: GrpcCallError): boolean {
+  return message === NoLeader.message;
+}
+
+/** Whether the cause may be the server instead of the request. Clients cancel calls that take too long. */
+export function mayBeOfServer(error: GrpcCallError): boolean {
+  const { grpcCode } = error;
+  return (
+    grpcCode === StatusCode.Unavailable ||
+    grpcCode === StatusCode.DeadlineExceeded ||
+    grpcCode === StatusCode.Cancelled ||
+    isFromLearner(error)
+  );
+}

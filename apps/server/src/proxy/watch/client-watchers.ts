@@ -1,0 +1,233 @@
+import type { StreamCall } from '@kontiki/grpc';
+import { rpc } from '@kontiki/proto';
+import { copy, Deferred } from '@kontiki/std';
+import { unavailable } from '../call-errors.js';
+import { decodeRequest } from '../decode-request.js';
+import type { StreamDependencies } from '../resuming-stream.js';
+import { metadataOf } from '../upstream.js';
+import type { Subscriber, WatchHub } from './watch-hub.js';
+import { NO_WATCHER, type Watcher, WatchStream } from './watch-stream.js';
+import type { WatchUpdate } from './watch-update.js';
+
+/** Requests for watchers that may wait for their response before reading from the client is paused. */
+const MAX_UNANSWERED = 1000;
+/** Output for a client whose buffer is full, above which its watchers leave the hub. */
+const MAX_BACKLOG_BYTES = 1024 * 1024;
+const DUPLICATE_ID = 'mvcc: duplicate watch ID provided on the WatchStream';
+
+interface ClientWatcher extends Watcher, Subscriber {
+  /** {@link NO_WATCHER} until it is created. */
+  id: bigint;
+  /** Appended to responses of the server, in which it replaces the id: the last value of a field counts. */
+  idField: Uint8Array;
+}
+
+/**
+ * Serves the watch stream of one client.
+ *
+ * Every watcher is created on the client's own stream to a server, so it is the server that checks it and sends its
+ * history, as fast as the client reads. It may then move to the hub, and returns if the client falls behind. Progress
+ * concerns all watchers of a stream, so after its first request a client shares nothing, and gets the server's
+ * responses in their order.
+ */
+export class ClientWatchers {
+  readonly #call: StreamCall;
+  readonly #hub: WatchHub;
+  readonly #dependencies: StreamDependencies;
+  readonly #ended = new Deferred<void>();
+  /** `undefined` while the hub serves all watchers. */
+  #stream: WatchStream | undefined;
+  /** By id. */
+  readonly #watchers = new Map<bigint, ClientWatcher>();
+  readonly #subscribed = new Set<ClientWatcher>();
+  /** Watchers that a compaction has ended. Clients cancel them all the same, so their ids are not given to others. */
+  readonly #compactedIds = new Set<bigint>();
+  #nextId = 0n;
+  #unanswered = 0;
+  #onAnswer: (() => void) | undefined;
+  #wantsProgress = false;
+  /** Requests for progress that wait until all watchers have left the hub. */
+  #postponedProgress = 0;
+  /** Bytes written since the client's buffer is full; 0 if it has room. */
+  #backlogBytes = 0;
+  /** The last one of a server that has a revision. */
+  #header: rpc.ResponseHeader | undefined;
+  #closed = false;
+
+  constructor(call: StreamCall, hub: WatchHub, dependencies: StreamDependencies) {
+    this.#call = call;
+    this.#hub = hub;
+    this.#dependencies = dependencies;
+  }
+
+  /** Resolves when the client cancels the call; a half-close does not end it. Rejects with the error for the client. */
+  async serve(): Promise<void> {
+    // The server may refuse a stream before its first request.
+    this.#ownStream();
+    this.#call.onCancel(() => this.#ended.resolve());
+    this.#readRequests().catch((error: unknown) => this.#ended.reject(error));
+    try {
+      await this.#ended.promise;
+    } finally {
+      this.#closed = true;
+      this.#stream?.close();
+      for (const watcher of this.#watchers.values()) this.#hub.remove(watcher);
+    }
+  }
+
+  async #readRequests(): Promise<void> {
+    const call = this.#call;
+    for (let message = await call.read(); message !== undefined; message = await call.read()) {
+      // A request is kept as long as its watcher, and must not keep the whole buffer of the socket.
+      const { requestUnion: request } = decodeRequest(rpc.WatchDefinition.methods.watch, copy(message));
+      // A cancellation may name a watcher whose id is not known yet.
+      const maxUnanswered = request?.$case === 'cancelRequest' ? 0 : MAX_UNANSWERED;
+      while (this.#unanswered > maxUnanswered) {
+        await new Promise<void>((resolve) => {
+          this.#onAnswer = resolve;
+        });
+      }
+      if (this.#closed) return;
+      if (request?.$case === 'createRequest') this.#create(request.value);
+      else if (request?.$case === 'cancelRequest') this.#cancel(request.value.watchId);
+      else if (request?.$case === 'progressRequest') this.#requestProgress();
+      await Promise.all([this.#stream?.drained(), call.drained()]);
+    }
+  }
+
+  #ownStream(): WatchStream {
+    this.#stream ??= new WatchStream(this.#dependencies, {
+      metadata: metadataOf(this.#call),
+      progress: ({ response, message }) => this.#write(response.header, message),
+      pause: () => (this.#backlogBytes > 0 ? this.#call.drained() : undefined),
+      failed: (error) => this.#ended.reject(error),
+    });
+    return this.#stream;
+  }
+
+  #create(request: rpc.WatchCreateRequest): void {
+    const watcher: ClientWatcher = {
+      request,
+      nextRevision: 0,
+      id: NO_WATCHER,
+      idField: idFieldOf(NO_WATCHER),
+      answered: (response) => this.#answered(watcher, response),
+      updated: (update) => {
+        this.#deliver(watcher, update);
+        if (this.#backlogBytes === 0) this.#hub.advanced(watcher);
+      },
+      canceled: (response) => {
+        if (response.compactRevision > 0) this.#compactedIds.add(watcher.id);
+        this.#respond({ ...response, watchId: watcher.id });
+        this.#remove(watcher);
+      },
+      // As if the connection was lost: clients then log in again, and continue from their last event.
+      notResumed: ({ cancelReason }) => this.#ended.reject(unavailable(`cannot continue a watch: ${cancelReason}`)),
+      subscribed: () => this.#subscribe(watcher),
+      offer: (update) => {
+        if (this.#backlogBytes > MAX_BACKLOG_BYTES) return false;
+        this.#deliver(watcher, update);
+        return true;
+      },
+      unsubscribed: () => {
+        this.#ownStream().add(watcher);
+        this.#unsubscribed(watcher);
+      },
+      failed: (error) => this.#ended.reject(error),
+    };
+    this.#unanswered++;
+    this.#ownStream().add(watcher);
+  }
+
+  #answered(watcher: ClientWatcher, response: rpc.WatchResponse): void {
+    this.#unanswered--;
+    this.#onAnswer?.();
+    if (response.canceled) return this.#respond(response);
+    const id = this.#idFor(watcher.request.watchId);
+    if (id === undefined) {
+      this.#stream!.remove(watcher);
+      return this.#respond({ ...response, watchId: NO_WATCHER, canceled: true, cancelReason: DUPLICATE_ID });
+    }
+    watcher.id = id;
+    watcher.idField = idFieldOf(id);
+    this.#watchers.set(id, watcher);
+    this.#respond({ ...response, watchId: id });
+    if (!this.#wantsProgress) this.#hub.add(watcher);
+  }
+
+  /** The requested id, or by default the next unused one; undefined if the requested id is in use. */
+  #idFor(requested: bigint): bigint | undefined {
+    const isUsed = (id: bigint): boolean => this.#watchers.has(id) || this.#compactedIds.has(id);
+    if (requested !== 0n) return isUsed(requested) ? undefined : requested;
+    while (isUsed(this.#nextId)) this.#nextId++;
+    return this.#nextId++;
+  }
+
+  #cancel(watchId: bigint): void {
+    const watcher = this.#watchers.get(watchId);
+    if (watcher === undefined && !this.#compactedIds.delete(watchId)) return;
+    this.#respond(rpc.WatchResponse.create({ header: this.#header, watchId, canceled: true }));
+    if (watcher !== undefined) this.#remove(watcher);
+  }
+
+  #remove(watcher: ClientWatcher): void {
+    this.#watchers.delete(watcher.id);
+    this.#stream?.remove(watcher);
+    this.#hub.remove(watcher);
+    this.#unsubscribed(watcher);
+  }
+
+  #subscribe(watcher: ClientWatcher): void {
+    this.#subscribed.add(watcher);
+    const stream = this.#stream!;
+    stream.remove(watcher);
+    if (stream.size > 0) return;
+    stream.close();
+    this.#stream = undefined;
+  }
+
+  #unsubscribed(watcher: ClientWatcher): void {
+    this.#subscribed.delete(watcher);
+    this.#forwardProgressRequests();
+  }
+
+  #requestProgress(): void {
+    if (!this.#wantsProgress) for (const watcher of this.#watchers.values()) this.#hub.release(watcher);
+    this.#wantsProgress = true;
+    this.#postponedProgress = Math.min(this.#postponedProgress + 1, MAX_UNANSWERED);
+    this.#forwardProgressRequests();
+  }
+
+  #forwardProgressRequests(): void {
+    if (this.#subscribed.size > 0) return;
+    for (; this.#postponedProgress > 0; this.#postponedProgress--) this.#stream?.requestProgress();
+  }
+
+  #deliver(watcher: ClientWatcher, update: WatchUpdate): void {
+    // Servers report no progress to a watcher of a revision that does not exist yet.
+    if (update.nextRevision <= watcher.request.startRevision) return;
+    for (const message of update.from(watcher.nextRevision)) this.#write(update.header, message, watcher.idField);
+    watcher.nextRevision = Math.max(watcher.nextRevision, update.nextRevision);
+  }
+
+  #respond(response: rpc.WatchResponse): void {
+    this.#write(response.header, rpc.WatchResponse.encode(response).finish());
+  }
+
+  #write(header: rpc.ResponseHeader | undefined, message: Uint8Array, ...more: Uint8Array[]): void {
+    if (header !== undefined && header.revision > 0) this.#header = header;
+    if (this.#call.write(message, ...more)) return;
+    if (this.#backlogBytes === 0) {
+      void this.#call.drained().then(() => {
+        this.#backlogBytes = 0;
+      });
+    }
+    this.#backlogBytes += message.length;
+  }
+}
+
+function idFieldOf(watchId: bigint): Uint8Array {
+  // The encoder omits a field with the value 0.
+  if (watchId === 0n) return Uint8Array.of(0x10, 0);
+  return rpc.WatchResponse.encode(rpc.WatchResponse.create({ watchId })).finish();
+}

@@ -1,0 +1,29 @@
+import type { StreamCall } from '@kontiki/grpc';
+import type { StreamDependencies } from '../resuming-stream.js';
+import { metadataOf } from '../upstream.js';
+import { ClientWatchers } from './client-watchers.js';
+import { type SharingCounts, WatchHub } from './watch-hub.js';
+
+/** Serves the Watch method: equal watchers of clients with the same headers are one watcher at the server. */
+export class Watches {
+  readonly shared: SharingCounts = { watchers: 0, events: 0 };
+  readonly #dependencies: StreamDependencies;
+  readonly #hubs = new Map<string, WatchHub>();
+
+  constructor(dependencies: StreamDependencies) {
+    this.#dependencies = dependencies;
+  }
+
+  async serve(call: StreamCall): Promise<void> {
+    const { traceparent: _, tracestate: __, ...headers } = metadataOf(call);
+    const key = JSON.stringify(headers);
+    const hub = this.#hubs.get(key) ?? new WatchHub(this.#dependencies, headers, this.shared);
+    this.#hubs.set(key, hub);
+    hub.clients++;
+    try {
+      await new ClientWatchers(call, hub, this.#dependencies).serve();
+    } finally {
+      if (--hub.clients === 0) this.#hubs.delete(key);
+    }
+  }
+}
