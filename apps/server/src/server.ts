@@ -42,7 +42,6 @@ import { createRpcServer, type RpcServer } from './rpc/server.js';
 import { createServices, RPC_OVERHEAD_BYTES } from './rpc/services.js';
 import { SlowRequestLog } from './rpc/slow-request-log.js';
 import { SlowestRequests } from './rpc/slowest-requests.js';
-import { BlockingSyncPolicy } from './storage/blocking-sync-policy.js';
 import { restrictDataDirectory } from './storage/file-permissions.js';
 import { warnOfReadableKeys } from './tls/key-permissions.js';
 import { openServerTls, type ServerTls } from './tls/server-tls.js';
@@ -72,12 +71,6 @@ interface Rpc {
   readonly server: RpcServer;
   readonly scheduler: RangeScheduler;
   readonly logs: CallLogs;
-}
-
-/** How requests and raft share the main thread. */
-interface Workload {
-  readonly syncPolicy: BlockingSyncPolicy;
-  readonly eventLoop: EventLoop;
 }
 
 /** The listen sockets, and the servers behind them. */
@@ -163,11 +156,10 @@ export class Server {
       const context = { ...beforeListening, options };
       // Before the member, because members that bootstrap a cluster query each other: none may keep another one waiting.
       const peerSide = openPeerNetwork(context, network);
-      const syncPolicy = new BlockingSyncPolicy();
       const eventLoop = new EventLoop((callback) => void setImmediate(callback));
-      const member = await openMember(context, network, peerSide, modules, { syncPolicy, eventLoop });
+      const member = await openMember(context, network, peerSide, modules, eventLoop);
       // Before anything is served, because it fails if the audit log cannot be written.
-      const rpc = openRpc(context, network, member, { syncPolicy, eventLoop }, modules.tracing);
+      const rpc = openRpc(context, network, member, eventLoop, modules.tracing);
       const endpoints = createEndpointDependencies(member.node, metrics, logger.named('http'));
       // Before everything that waits for the cluster, because the cluster may be waiting for this member.
       servePeers(peerSide, member, endpoints);
@@ -226,9 +218,9 @@ async function openMember(
   { frontends }: Network,
   { peerNetwork }: PeerSide,
   modules: PreloadedModules,
-  workload: Workload,
+  eventLoop: EventLoop,
 ): Promise<LocalMember> {
-  const dependencies = createMemberDependencies(options, { logger, metrics, modules, peerNetwork, ...workload });
+  const dependencies = createMemberDependencies(options, { logger, metrics, modules, peerNetwork, eventLoop });
   const member = await LocalMember.open(options, dependencies);
   const { node } = member;
   onStop(() => member.stop());
@@ -252,7 +244,7 @@ function openRpc(
   { options, logger, metrics, onStopped }: StartContext,
   { frontends }: Network,
   { node }: LocalMember,
-  { syncPolicy, eventLoop }: Workload,
+  eventLoop: EventLoop,
   tracing: Tracing | undefined,
 ): Rpc {
   const clock = systemClock;
@@ -273,7 +265,7 @@ function openRpc(
     openCalls: () => server.openCalls,
   });
   for (const { definition } of services) metrics.grpc.register(definition);
-  const callMetrics = rpcMetrics(metrics, syncPolicy);
+  const callMetrics = rpcMetrics(metrics);
   const audit = options.audit && new AuditLog({ ...options.audit, clock, logger: logger.named('audit') });
   // Calls that end during the stop are recorded, too.
   onStopped(async () => audit?.close());

@@ -8,6 +8,7 @@ import { ETCD_VERSION } from '../src/cluster/version.js';
 import { parseCommandLine } from '../src/config/parse.js';
 import type { PeerOptions, PeerTransportPort } from '../src/member/dependencies.js';
 import type { LocalMember } from '../src/member/local-member.js';
+import { memberStatusOf } from '../src/peers/status.js';
 import { openMember } from './property/disks/simulated-member.js';
 
 const random = new SeededRandom(1);
@@ -76,6 +77,7 @@ export class MemoryMember {
       clock: systemClock,
       random,
       logger: noopLogger,
+      watchesDisk: true,
       connect: (links) => this.#connect(links),
       remote: {
         members: async () => {
@@ -89,6 +91,8 @@ export class MemoryMember {
             (member) => urls.includes(member.peerUrl) && member.running.node.isReadReplica,
           ),
         }),
+        status: async (urls) =>
+          memberStatusOf([...this.#byId.values()].findLast(({ peerUrl }) => urls.includes(peerUrl))!.running.node),
         isDowngrading: async () => false,
       },
     });

@@ -6,7 +6,7 @@
  *
  * @packageDocumentation
  */
-export { nodeFileSystem } from './adapters/node-file-system.js';
+export { nodeFileSystem, nonBlockingFileSystem } from './adapters/node-file-system.js';
 export { ProcessSignals, type ProcessSignalsOptions, type SignalTarget } from './adapters/process-signals.js';
 export { lookUpSrv } from './adapters/srv-lookup.js';
 export { systemClock } from './adapters/system-clock.js';

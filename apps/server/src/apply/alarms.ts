@@ -58,6 +58,11 @@ export class Alarms {
     return (this.#active.get(alarm)?.size ?? 0) > 0;
   }
 
+  /** Whether one member has this alarm. */
+  hasOf(memberID: bigint, alarm: number): boolean {
+    return this.#active.get(alarm)?.has(memberID) === true;
+  }
+
   /** Whether an alarm of any type is active. */
   get any(): boolean {
     return this.#count > 0;

@@ -41,7 +41,8 @@ const MAX_ALLOWANCE_BYTES = 1024 * 1024;
 /** Size limit of the database of this member, and of the disk below it. */
 export class Quota {
   readonly #sizeBytes: () => number;
-  readonly #isDiskFull: () => boolean;
+  /** No request may be proposed then. One that is in the log already is applied. */
+  readonly isDiskFull: () => boolean;
   /** Bytes that fit according to the last size, so that it need not be read for every request. */
   #allowanceBytes = 0;
 
@@ -52,18 +53,13 @@ export class Quota {
     isDiskFull: () => boolean = () => false,
   ) {
     this.#sizeBytes = sizeBytes;
-    this.#isDiskFull = isDiskFull;
+    this.isDiskFull = isDiskFull;
   }
 
   /** Interprets `--quota-backend-bytes` as etcd does: 0 is the default, a negative number disables the quota. */
   static fromFlag(flagBytes: number, sizeBytes: () => number): Quota {
     if (flagBytes < 0) return new Quota(undefined, sizeBytes);
     return new Quota(flagBytes === 0 ? DEFAULT_QUOTA_BYTES : flagBytes, sizeBytes);
-  }
-
-  /** Whether a request of this cost may be proposed. One that is in the log already is applied even if the disk is full. */
-  admitsProposal(cost: number): boolean {
-    return !this.#isDiskFull() && this.admits(cost);
   }
 
   /**

@@ -1,4 +1,4 @@
-import { from } from '@kontiki/mvcc';
+import { single } from '@kontiki/mvcc';
 import { CORRUPT, NOSPACE } from '../apply/alarms.js';
 import type { Node } from '../node/node.js';
 import { toRpcError } from '../rpc/errors.js';
@@ -7,13 +7,15 @@ import type { HealthProbe } from './health.js';
 /** Checks the health of a member by reading one key, as a client would. */
 export function createHealthProbe(node: Node): HealthProbe {
   const readOne = async (): Promise<void> => {
-    node.store.range(from('\0'), { limit: 1, keysOnly: true });
+    // From the index alone: a liveness probe must not depend on the disk.
+    node.store.range(single('\0'), { countOnly: true });
   };
   return {
     serializableRead: () => toClientError(readOne),
     linearizableRead: () =>
       toClientError(async () => {
-        await node.readBarrier();
+        // A member in trouble may not apply anything, and must still say why.
+        await (node.trouble.any ? node.promptReadBarrier() : node.readBarrier());
         await readOne();
       }),
     alarms: () => [

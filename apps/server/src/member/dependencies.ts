@@ -17,8 +17,8 @@ import type { Links, MembershipMetrics } from '../node/membership-changes.js';
 import type { ReadBarrierMetrics } from '../node/read-barrier.js';
 import type { PeerEvents } from '../peers/context.js';
 import type { MemberStatus } from '../peers/status.js';
-import type { BlockingSyncPolicy } from '../storage/blocking-sync-policy.js';
 import type { DatabaseMetrics } from '../storage/database.js';
+import type { DiskWatchdog } from '../storage/disk-watchdog.js';
 import type { Sha256, SnapshotStream } from '../storage/snapshot-stream.js';
 import type { MemberSnapshots, SnapshotMetrics } from '../storage/snapshots.js';
 import type { SpaceWaitingFiles } from '../storage/space-waiting-files.js';
@@ -32,6 +32,8 @@ export interface MemberDependencies {
   readonly fileSystem: FileSystem;
   /** For the log. Absent if its writes fail on a full disk, which ends the member. */
   readonly waitingFiles?: SpaceWaitingFiles;
+  /** Watches the operations of `fileSystem`. Absent if stalls of the disk are not detected. */
+  readonly diskWatchdog?: DiskWatchdog;
   readonly sha1: Sha1;
   sha256(): Sha256;
   /** Generates a snapshot while it is read. */
@@ -60,7 +62,6 @@ export interface MemberDependencies {
   readonly remote: PeerClientPort;
   /** Replaces host names in URLs by IP addresses. A URL whose host cannot be resolved is returned unchanged. */
   resolve(urls: readonly string[]): Promise<readonly string[]>;
-  readonly syncPolicy: BlockingSyncPolicy;
   /** Runs raft. Default: in the next event-loop iteration. */
   readonly scheduler?: Scheduler;
   /** Signs user tokens; undefined if tokens are random. */

@@ -1,31 +1,46 @@
-import { rpc } from '@kontiki/proto';
 import { NOSPACE } from '../apply/alarms.js';
 import { SpaceGuard } from '../cluster/space-guard.js';
+import { SpaceMonitor } from '../cluster/space-monitor.js';
 import type { Node } from '../node/node.js';
 import type { StartContext } from './start-context.js';
 
+const INTERVAL_MS = 1000;
+
 /** Watches the space of this member until it stops. */
-export function guardSpace({ options, dependencies, onStop }: StartContext, node: Node): void {
-  const { clock, logger, fileSystem } = dependencies;
+export function guardSpace({ options, dependencies, trouble, onStop }: StartContext, node: Node): void {
+  const { clock, logger, fileSystem, waitingFiles } = dependencies;
   const { memberId, alarms, database, quota } = node;
   const { dataDirectory, walDirectory = dataDirectory } = options.member;
   const availableIn = async (directory: string): Promise<number> =>
     (await fileSystem.availableBytes?.(directory)) ?? Number.POSITIVE_INFINITY;
+  const hasAlarm = (): boolean => alarms.hasOf(memberId, NOSPACE);
+  const disk = new SpaceMonitor(
+    {
+      // The log may have a disk of its own.
+      availableBytes: async () => Math.min(await availableIn(dataDirectory), await availableIn(walDirectory)),
+      isWaiting: () => waitingFiles?.isFull === true,
+      isOverOwnQuota: () => node.isLearner && database.sizeBytes() >= (quota.limitBytes ?? Number.POSITIVE_INFINITY),
+      trouble,
+    },
+    hasAlarm(),
+  );
   const guard = new SpaceGuard({
     quotaBytes: quota.limitBytes,
     sizeBytes: () => database.sizeBytes(),
     sizeInUseBytes: () => database.sizeInUseBytes(),
-    // The log may have a disk of its own.
-    availableBytes: async () => Math.min(await availableIn(dataDirectory), await availableIn(walDirectory)),
-    isFull: () => alarms.list(NOSPACE).some(({ memberID }) => memberID === memberId),
-    setFull: (isFull) =>
-      isFull
-        ? node.raiseAlarm(memberId, NOSPACE)
-        : node.alarm({ action: rpc.AlarmRequest_AlarmAction.DEACTIVATE, memberID: memberId, alarm: NOSPACE }),
+    disk,
+    isVoter: () => node.isVoter,
+    majority: () => node.clusterTrouble.majority('low_space'),
+    hasAlarm,
+    setAlarm: (isActive) => (isActive ? node.raiseAlarm(memberId, NOSPACE) : node.endAlarm(memberId, NOSPACE)),
     defragment: () => database.defragment(),
-    clock,
     logger: logger('cluster/space'),
   });
-  dependencies.waitingFiles?.onFull(() => void guard.check());
-  onStop(async () => guard.stop());
+  const check = async (): Promise<void> => {
+    await disk.check();
+    if (options.clustering.recoversFromNoSpace) await guard.check();
+  };
+  const timer = clock.every(INTERVAL_MS, () => void check());
+  waitingFiles?.onFull(() => void check());
+  onStop(async () => timer.cancel());
 }

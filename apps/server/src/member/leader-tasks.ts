@@ -13,6 +13,7 @@ import { LeaderTasks } from '../node/leader-tasks.js';
 import type { Leadership } from '../node/leadership.js';
 import { MemberVersions } from '../node/member-versions.js';
 import type { Node } from '../node/node.js';
+import { orphanedAlarms } from '../node/orphaned-alarms.js';
 import type { StartContext } from './start-context.js';
 
 /** Timeouts of requests for the version of another member, and for the hash of its data. */
@@ -46,6 +47,12 @@ export function startLeaderTasks(context: StartContext, node: Node, leadership: 
       clusterVersionMonitor(versions),
       downgradeMonitor(versions, options.clustering.downgradeCheckIntervalMs),
       corruptionCheck,
+      orphanedAlarms({
+        node,
+        recoversFromNoSpace: options.clustering.recoversFromNoSpace === true,
+        clock,
+        logger: logger('cluster/alarms'),
+      }),
       learnerPromotion({
         afterMs: options.clustering.promoteLearnersAfterMs ?? 0,
         members: () => node.membership.list(),

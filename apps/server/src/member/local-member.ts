@@ -1,6 +1,5 @@
 import type { RaftDriver } from '@kontiki/raft';
 import { Deferred } from '@kontiki/std';
-import { NOSPACE } from '../apply/alarms.js';
 import type { Outcome } from '../apply/state-machine.js';
 import type { ServerOptions } from '../config/options.js';
 import type { CorruptionCheck } from '../node/corruption-check.js';
@@ -86,14 +85,15 @@ export class LocalMember {
         tables,
         snapshots,
         claim: (idLow, idHigh) => proposer.claim(idLow, idHigh),
-        // If this fails, the next write raises the alarm.
-        onOverQuota: () => void node.raiseAlarm(storage.memberId, NOSPACE).catch(() => {}),
+        onOverQuota: () => node.onOverQuota(),
       });
       const { node, proposer } = startNode(context, { storage, tables, snapshots, raft });
       const { driver, leadership } = raft;
       const checks = startLeaderTasks(context, node, leadership);
       handOverInTrouble(context, node, raft);
-      if (options.clustering.recoversFromNoSpace) guardSpace(context, node);
+      guardSpace(context, node);
+      const watching = dependencies.diskWatchdog?.start(dependencies.clock, context.trouble);
+      context.onStop(async () => watching?.cancel());
       return new LocalMember({ node, driver, proposer, leadership, checks, failed: failure.promise, stop });
     } catch (error) {
       await stop();

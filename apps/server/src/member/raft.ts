@@ -20,6 +20,11 @@ import type { MemberTables } from './tables.js';
 const READ_RETRY_MS = 500;
 /** Time between the removal of this member and its stop, in which the other members still receive its messages. */
 const REMOVED_GRACE_MS = 1000;
+/**
+ * Applied changes that may wait in memory for a database whose disk is full or hangs. It takes a log on another disk to
+ * get there.
+ */
+const MAX_UNWRITTEN_BYTES = 64 * 1024 ** 2;
 
 export interface RaftParts extends Required<Pick<StateMachinePorts, 'claim' | 'onOverQuota'>> {
   readonly storage: MemberStorage;
@@ -41,7 +46,7 @@ export interface StartedRaft {
  * called, in a later event-loop iteration.
  */
 export function startRaft(context: StartContext, parts: RaftParts): StartedRaft {
-  const { options, dependencies, onStop, fail } = context;
+  const { options, dependencies, trouble, onStop, fail } = context;
   const { clock, logger, metrics } = dependencies;
   const { storage, tables, snapshots } = parts;
   const { memberId, clusterId, log, backend } = storage;
@@ -69,7 +74,8 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
     clusterId,
     ownPeerUrls: () => membership.member(memberId)?.peerUrls ?? options.advertise.peerUrls,
     receive: (message) => {
-      if (message.type === 'append' && message.entries.length > 0) dependencies.syncPolicy.requestReceived();
+      // Raft sends the entries again.
+      if (message.type === 'append' && trouble.any && backend.pending.bytes > MAX_UNWRITTEN_BYTES) return;
       driver.receive(message);
     },
     reportUnreachable: (id) => driver.reportUnreachable(id),

@@ -200,7 +200,6 @@ async function openLog(
       clock: world.clock,
       logger: world.logger('wal'),
       sync: options.member.sync,
-      allowBlockingSync: () => world.syncPolicy.takeDecision(),
       ...world.metrics.wal,
     },
     maxSegments: options.member.maxWalFiles,

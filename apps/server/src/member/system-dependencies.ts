@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { lookup } from 'node:dns/promises';
 import { rm } from 'node:fs/promises';
 import { type FoundBackend, findFileBackend } from '@kontiki/mvcc/files';
-import { nodeFileSystem, systemClock, systemRandom } from '@kontiki/std/node';
+import { nodeFileSystem, nonBlockingFileSystem, systemClock, systemRandom } from '@kontiki/std/node';
 import { resolveAll } from '../config/bootstrap.js';
 import type { ServerOptions } from '../config/options.js';
 import { findEtcdLock } from '../etcd-directory/etcd-lock.js';
@@ -12,8 +12,9 @@ import type { ServerMetrics } from '../observability/metrics.js';
 import { createMemberMetrics } from '../observability/metrics-wiring.js';
 import type { PeerNetwork } from '../peers/peer-network.js';
 import type { PreloadedModules } from '../preload.js';
-import type { BlockingSyncPolicy } from '../storage/blocking-sync-policy.js';
+import { dataDirPaths } from '../storage/data-dir.js';
 import { removeDatabaseDir } from '../storage/database-dirs.js';
+import { DiskWatchdog } from '../storage/disk-watchdog.js';
 import { withGradualRemoval } from '../storage/gradual-removal.js';
 import { sha256 } from '../storage/sha256.js';
 import { SpaceWaitingFiles } from '../storage/space-waiting-files.js';
@@ -24,7 +25,6 @@ export interface SystemDependencies {
   readonly metrics: ServerMetrics;
   readonly modules: PreloadedModules;
   readonly peerNetwork: PeerNetwork;
-  readonly syncPolicy: BlockingSyncPolicy;
   readonly eventLoop: EventLoop;
 }
 
@@ -43,9 +43,13 @@ function discovering(
 /** The dependencies of a member in a real process: the system's clock, randomness, files and network. */
 export function createMemberDependencies(
   options: ServerOptions,
-  { logger, metrics, modules, peerNetwork, syncPolicy, eventLoop }: SystemDependencies,
+  { logger, metrics, modules, peerNetwork, eventLoop }: SystemDependencies,
 ): MemberDependencies {
-  const fileSystem = withGradualRemoval(nodeFileSystem, systemClock, logger.named('storage/space'));
+  const { dataDirectory, walDirectory, electionMs } = options.member;
+  const diskWatchdog = new DiskWatchdog({ logDirectory: dataDirPaths(dataDirectory, walDirectory).wal, electionMs });
+  const fileSystem = diskWatchdog.watch(
+    withGradualRemoval(nonBlockingFileSystem, systemClock, logger.named('storage/space')),
+  );
   const waitingFiles = new SpaceWaitingFiles({
     fileSystem,
     clock: systemClock,
@@ -69,13 +73,13 @@ export function createMemberDependencies(
     random: systemRandom,
     fileSystem,
     waitingFiles,
+    diskWatchdog,
     sha1: (bytes) => createHash('sha1').update(bytes).digest(),
     sha256,
     streamSnapshot: modules.streamSnapshot,
     jwt: modules.jwt,
     discover: modules.discover && discovering(modules.discover, peerNetwork),
     tracing: modules.tracing,
-    syncPolicy,
     scheduler: eventLoop,
     connect: (peers) => peerNetwork.connect(peers),
     remote: peerNetwork.remote,

@@ -5,7 +5,7 @@ import { rpc } from '@kontiki/proto';
 import { NO_NODE, type RaftDriver, type RaftStatus } from '@kontiki/raft';
 import type { CompactionReply, Reply, Request } from '@kontiki/rules';
 import type { Clock } from '@kontiki/std';
-import type { Alarms } from '../apply/alarms.js';
+import { type Alarms, NOSPACE } from '../apply/alarms.js';
 import type { EncodedOperation } from '../apply/operation.js';
 import type { Quota } from '../apply/quota.js';
 import type { Outcome } from '../apply/state-machine.js';
@@ -143,6 +143,11 @@ export class Node {
     return membership.hasLearners && membership.member(this.memberId)?.isLearner === true;
   }
 
+  /** False also for a member that joins, until it has applied its own addition. */
+  get isVoter(): boolean {
+    return this.membership.member(this.memberId)?.isLearner === false;
+  }
+
   get isReadReplica(): boolean {
     return this.#parts.isReadReplica;
   }
@@ -184,6 +189,11 @@ export class Node {
   /** Resolves when every write acknowledged before this call is visible on this member. */
   readBarrier(): Promise<void> {
     return this.#barrier.pass();
+  }
+
+  /** {@link readBarrier} with the timeout of {@link caughtUp}. @throws ServerError Timeout */
+  promptReadBarrier(): Promise<void> {
+    return this.#parts.applyTimeout.guard(this.readBarrier(), () => new ServerError('Timeout'));
   }
 
   /** {@link readBarrier} with callbacks, which are called synchronously if possible. */
@@ -228,6 +238,14 @@ export class Node {
   /** @param memberID  0 for the whole cluster */
   raiseAlarm(memberID: bigint, alarm: rpc.AlarmType): Promise<rpc.AlarmResponse> {
     return this.alarm({ action: rpc.AlarmRequest_AlarmAction.ACTIVATE, memberID, alarm });
+  }
+  endAlarm(memberID: bigint, alarm: rpc.AlarmType): Promise<rpc.AlarmResponse> {
+    return this.alarm({ action: rpc.AlarmRequest_AlarmAction.DEACTIVATE, memberID, alarm });
+  }
+  /** The quota of a voter stops writes in the whole cluster, as in etcd. That of a learner concerns only itself. */
+  onOverQuota(): void {
+    // If this fails, the next write raises the alarm.
+    if (this.isVoter) this.raiseAlarm(this.memberId, NOSPACE).catch(() => {});
   }
   publish(name: string, clientUrls: readonly string[]): Promise<Reply> {
     return this.#propose({

@@ -15,7 +15,6 @@ import type { MemberMetrics } from '../member/dependencies.js';
 import type { LocalMember } from '../member/local-member.js';
 import { TROUBLE_KINDS } from '../node/trouble.js';
 import type { RpcMetrics } from '../rpc/metrics.js';
-import type { BlockingSyncPolicy } from '../storage/blocking-sync-policy.js';
 import { once } from './metric-family.js';
 import type { ServerMetrics } from './metrics.js';
 
@@ -137,11 +136,8 @@ const MEASURED_CALLS: ReadonlyMap<string, string> = new Map(
   }),
 );
 
-/**
- * The metrics of gRPC calls.
- * @param syncPolicy  is notified of every received message
- */
-export function rpcMetrics({ grpc, service }: ServerMetrics, syncPolicy: BlockingSyncPolicy): RpcMetrics {
+/** The metrics of gRPC calls. */
+export function rpcMetrics({ grpc, service }: ServerMetrics): RpcMetrics {
   return {
     of(method) {
       const request = MEASURED_CALLS.get(method.path);
@@ -159,12 +155,7 @@ export function rpcMetrics({ grpc, service }: ServerMetrics, syncPolicy: Blockin
       const api = COUNTED_STREAMS.get(method.path);
       return api === undefined ? noopCounter : service.streamFailures(kind, api);
     },
-    receivedBytes: {
-      add(bytes) {
-        syncPolicy.requestReceived();
-        service.receivedBytes.add(bytes);
-      },
-    },
+    receivedBytes: service.receivedBytes,
     sentBytes: service.sentBytes,
   };
 }

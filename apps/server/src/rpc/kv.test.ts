@@ -38,7 +38,7 @@ beforeAll(async () => {
     nowMs: () => 0,
     store,
     servesClients: true,
-    quota: { admitsProposal: () => true },
+    quota: { isDiskFull: () => false, admits: () => true },
     admit: (reader: { read(): void }) => reader.read(),
     submit: (_operation: string, _body: Uint8Array, waits: Waiter) => {
       waiter = waits;
@@ -132,7 +132,7 @@ it('the quota applies to puts in nested transactions', () => {
   const get = { request: { $case: 'requestRange', value: { key: bytes('k') } } } as const;
   const within = (op: typeof put | typeof get, depth: number): object =>
     depth === 0 ? { failure: [op] } : { success: [{ request: { $case: 'requestTxn', value: within(op, depth - 1) } }] };
-  const full = { ...node, submit() {}, quota: { admitsProposal: () => false }, raiseAlarm: () => Promise.resolve() };
+  const full = { ...node, submit() {}, quota: { isDiskFull: () => false, admits: () => false }, onOverQuota() {} };
   const scheduler = immediateScheduler();
   const options = { maxTxnOps: 128, clock: new ManualClock(), scheduler, rangeSeconds: () => noopHistogram };
   const { handlers } = kvService(full as unknown as Node, options);

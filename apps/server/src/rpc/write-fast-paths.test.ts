@@ -14,8 +14,8 @@ function world(room: number) {
   const node = {
     clusterId: 5n,
     memberId: 7n,
-    quota: { admitsProposal: (cost: number) => done.push(`${cost} bytes`) > 0 && cost < room },
-    raiseAlarm: () => Promise.resolve(done.push('alarm')),
+    quota: { isDiskFull: () => false, admits: (cost: number) => done.push(`${cost} bytes`) > 0 && cost < room },
+    onOverQuota: () => done.push('alarm'),
     submit: (operation: string, body: Uint8Array) => done.push([operation, [...body]]),
   } as unknown as Node;
   return {

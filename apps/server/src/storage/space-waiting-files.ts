@@ -69,7 +69,7 @@ export class SpaceWaitingFiles {
         }
       },
       truncate: (length) => this.#untilSpace(file.path, () => file.truncate(length)),
-      datasync: (here) => file.datasync(here),
+      datasync: () => file.datasync(),
       close: () => file.close(),
     };
   }

@@ -10,6 +10,12 @@ import type { State } from './state.js';
  * bundle, so all entries that arrived together are sent together.
  */
 
+/**
+ * Further probes are empty until one has a reply. Each reply to a heartbeat causes a probe, and each read a heartbeat: a
+ * member whose disk hangs would get the same entries thousands of times a second.
+ */
+const MAX_FULL_PROBES = 3;
+
 /** Marks every other member: see {@link markDue}. */
 export function markAllDue(state: State, due: 'new' | 'append'): void {
   for (const [id, progress] of state.tracker.progress) if (id !== state.id) markDue(progress, due);
@@ -108,7 +114,8 @@ function sendAppend(state: State, to: NodeId, progress: Progress, evenIfEmpty: b
     if (progress.active) progress.wantsSnapshot = true;
     return false;
   }
-  const entries = windowFull ? [] : log.entries(progress.next, log.last + 1, state.options.maxMessageBytes);
+  const isEmpty = windowFull || progress.unansweredProbes >= MAX_FULL_PROBES;
+  const entries = isEmpty ? [] : log.entries(progress.next, log.last + 1, state.options.maxMessageBytes);
   const hasNewCommit = log.committed > progress.sentCommit && progress.sentCommit < prevIndex;
   if (entries.length === 0 && !evenIfEmpty && !(hasNewCommit && needsCommitNow(state, progress))) return false;
   const commit = log.committed;

@@ -28,6 +28,8 @@ export class Progress {
   pendingSnapshot: LogIndex = 0;
   /** In state `probe`: an append was sent and neither it nor a heartbeat has a reply yet. */
   probeSent = false;
+  /** In state `probe`: appends with entries that were sent since the last reply to one. */
+  unansweredProbes = 0;
   /** Needs a snapshot that has to be captured first. */
   wantsSnapshot = false;
   /** Whether the member has replied since the last quorum check. */
@@ -84,6 +86,7 @@ export class Progress {
     } else {
       assert(this.state === 'probe', 'an append was sent while a snapshot is pending');
       this.probeSent = true;
+      if (count > 0) this.unansweredProbes++;
     }
   }
 
@@ -93,6 +96,7 @@ export class Progress {
     if (index <= this.match) return false;
     this.match = index;
     this.probeSent = false;
+    this.unansweredProbes = 0;
     return true;
   }
 
@@ -112,6 +116,7 @@ export class Progress {
     if (this.next - 1 !== rejected) return false;
     this.next = Math.max(Math.min(rejected, hint + 1), this.match + 1);
     this.probeSent = false;
+    this.unansweredProbes = 0;
     return true;
   }
 
@@ -119,6 +124,7 @@ export class Progress {
     this.state = state;
     this.pendingSnapshot = 0;
     this.probeSent = false;
+    this.unansweredProbes = 0;
     this.wantsSnapshot = false;
     this.inflights.clear();
   }

@@ -33,11 +33,13 @@ export async function syncDirectory(directory: string, platform: NodeJS.Platform
   }
 }
 
-/** The file system of Node. */
+function openHandle(path: string, mode: 'read' | 'write' | 'create'): Promise<fs.FileHandle> {
+  return fs.open(path, { read: 'r', write: 'r+', create: 'wx+' }[mode], 0o600);
+}
+
+/** The file system of Node. Writes of up to 256 KiB are made in the calling thread. */
 export const nodeFileSystem: FileSystem = {
-  async open(path, mode) {
-    return new NodeFile(path, await fs.open(path, { read: 'r', write: 'r+', create: 'wx+' }[mode], 0o600));
-  },
+  open: async (path, mode) => new NodeFile(path, await openHandle(path, mode)),
   async list(directory) {
     return (await fs.readdir(directory)).sort();
   },
@@ -62,6 +64,15 @@ export const nodeFileSystem: FileSystem = {
     return blocks === 0 ? Number.POSITIVE_INFINITY : bavail * bsize;
   },
   lock: lockDirectory,
+};
+
+/**
+ * Like {@link nodeFileSystem}, but no write is made in the calling thread: even one into the page cache waits for a disk
+ * that hangs or is frozen. Each small write takes a switch of threads longer.
+ */
+export const nonBlockingFileSystem: FileSystem = {
+  ...nodeFileSystem,
+  open: async (path, mode) => new NodeFile(path, await openHandle(path, mode), { maxSyncBytes: 0 }),
 };
 
 /**

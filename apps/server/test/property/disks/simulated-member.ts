@@ -9,11 +9,12 @@ import type { PeerClientPort, PeerOptions, PeerTransportPort } from '../../../sr
 import { LocalMember } from '../../../src/member/local-member.js';
 import { createMetrics } from '../../../src/observability/metrics.js';
 import { createMemberMetrics } from '../../../src/observability/metrics-wiring.js';
-import { BlockingSyncPolicy } from '../../../src/storage/blocking-sync-policy.js';
 import { isFile } from '../../../src/storage/data-dir.js';
 import { removeDatabaseDir } from '../../../src/storage/database-dirs.js';
+import { DiskWatchdog } from '../../../src/storage/disk-watchdog.js';
 import { sha256 } from '../../../src/storage/sha256.js';
 import { streamSnapshot } from '../../../src/storage/snapshot-stream.js';
+import { SpaceWaitingFiles } from '../../../src/storage/space-waiting-files.js';
 
 const CLIENT_PORT = 2379;
 
@@ -49,6 +50,8 @@ export interface Surroundings {
   readonly random: Random;
   readonly logger: Logger;
   connect(peers: PeerOptions): PeerTransportPort;
+  /** Whether the log waits for space and its stalls are noticed, as in the server. Default: no. */
+  readonly watchesDisk?: boolean;
   /** What other members answer; absent: nobody does. */
   readonly remote?: Partial<PeerClientPort>;
 }
@@ -56,6 +59,8 @@ export interface Surroundings {
 /** The member that the server runs, with its real storage, on a disk in memory. Nothing listens. */
 export function openMember(options: ServerOptions, surroundings: Surroundings): Promise<LocalMember> {
   const { disk, clock, random, logger, connect } = surroundings;
+  const diskWatchdog = new DiskWatchdog({ logDirectory: '/data/member/wal', electionMs: options.member.electionMs });
+  const waitingFiles = new SpaceWaitingFiles({ fileSystem: diskWatchdog.watch(disk), clock, logger });
   const metrics = createMetrics(options.metrics);
   const unreachable = (): Promise<never> => Promise.reject(new Error('nobody can be asked'));
   const remote: PeerClientPort = {
@@ -74,6 +79,7 @@ export function openMember(options: ServerOptions, surroundings: Surroundings): 
     clock,
     random,
     fileSystem: disk,
+    ...(surroundings.watchesDisk === true && { diskWatchdog, waitingFiles }),
     sha1: (bytes) => createHash('sha1').update(bytes).digest(),
     sha256,
     streamSnapshot: (view) => streamSnapshot(disk, view, sha256()),
@@ -87,12 +93,12 @@ export function openMember(options: ServerOptions, surroundings: Surroundings): 
         cacheBytes: 20_000,
         logger,
         ...(onError && { onError }),
+        ...(onError && surroundings.watchesDisk === true && { commitFileSystem: waitingFiles.fileSystem }),
       }),
     removeDatabase: (directory) => removeDatabaseDir(disk, directory, (path) => removeTree(disk, path, random)),
     connect,
     remote,
     resolve: async (urls) => urls,
-    syncPolicy: new BlockingSyncPolicy(),
     jwt: undefined,
     logger: () => logger,
     // The segments of the log are an option that no flag sets: here they are handed over beside its metrics.

@@ -1,0 +1,96 @@
+import type { Clock, File, FileSystem, Timer } from '@kontiki/std';
+import type { Trouble } from '../node/trouble.js';
+
+export interface DiskWatchdogOptions {
+  /** Of the raft log, for which every write of a client waits. */
+  readonly logDirectory: string;
+  readonly electionMs: number;
+}
+
+interface Operation {
+  readonly name: string;
+  readonly path: string;
+  /** Ticks at which it was pending. */
+  ticks: number;
+}
+
+const TICK_MS = 100;
+/** A shorter wait is no stall, however short the election timeout is. */
+const MIN_STALL_MS = 1000;
+/** Other files than the log are written in larger pieces, and no request waits for them. */
+const OTHER_FILES_FACTOR = 5;
+/** The trouble ends so many limits after the last stall: a disk that recovers for moments gets no leader back. */
+const RECOVERY_FACTOR = 3;
+
+/**
+ * Makes an operation on a file that does not end the trouble `disk_stall`. It counts ticks instead of time, so a process
+ * that was suspended or had no CPU does not blame its disk.
+ */
+export class DiskWatchdog {
+  readonly #logDirectory: string;
+  readonly #limitTicks: number;
+  /** Oldest first. */
+  readonly #pending = new Set<Operation>();
+
+  constructor({ logDirectory, electionMs }: DiskWatchdogOptions) {
+    this.#logDirectory = logDirectory;
+    this.#limitTicks = Math.ceil(Math.max(MIN_STALL_MS, electionMs) / TICK_MS);
+  }
+
+  /** @returns the same file system, whose operations are watched */
+  watch(fileSystem: FileSystem): FileSystem {
+    return {
+      makeDirectory: (directory) => this.#track('mkdir', directory, fileSystem.makeDirectory(directory)),
+      exists: (path) => this.#track('access', path, fileSystem.exists(path)),
+      lock: (directory) => fileSystem.lock(directory),
+      open: async (path, mode) => this.#watchFile(await this.#track('open', path, fileSystem.open(path, mode))),
+      list: (directory) => this.#track('readdir', directory, fileSystem.list(directory)),
+      rename: (from, to) => this.#track('rename', to, fileSystem.rename(from, to)),
+      remove: (path) => this.#track('unlink', path, fileSystem.remove(path)),
+      syncDirectory: (directory) => this.#track('fsync', directory, fileSystem.syncDirectory(directory)),
+      ...(fileSystem.availableBytes && {
+        availableBytes: (directory) => this.#track('statfs', directory, fileSystem.availableBytes!(directory)),
+      }),
+    };
+  }
+
+  /** Reports stalls until the timer is cancelled. */
+  start(clock: Clock, trouble: Pick<Trouble, 'begin' | 'end'>): Timer {
+    let ticksUntilRecovery = 0;
+    return clock.every(TICK_MS, () => {
+      for (const operation of this.#pending) {
+        const { name, path } = operation;
+        const limitTicks = this.#limitTicks * (path.startsWith(this.#logDirectory) ? 1 : OTHER_FILES_FACTOR);
+        if (++operation.ticks <= limitTicks) continue;
+        ticksUntilRecovery = RECOVERY_FACTOR * this.#limitTicks;
+        trouble.begin('disk_stall', `${name} of ${path} has taken more than ${limitTicks * TICK_MS} ms`);
+      }
+      if (ticksUntilRecovery > 0 && --ticksUntilRecovery === 0) trouble.end('disk_stall');
+    });
+  }
+
+  #watchFile(file: File): File {
+    const { path } = file;
+    return {
+      path,
+      size: () => this.#track('fstat', path, file.size()),
+      read: (buffer, position) => this.#track('read', path, file.read(buffer, position)),
+      readNow: (buffer, position) => file.readNow(buffer, position),
+      write: (chunks, position) => {
+        const writing = file.write(chunks, position);
+        return writing && this.#track('write', path, writing);
+      },
+      truncate: (length) => this.#track('ftruncate', path, file.truncate(length)),
+      datasync: () => this.#track('fdatasync', path, file.datasync()),
+      close: () => this.#track('close', path, file.close()),
+    };
+  }
+
+  #track<T>(name: string, path: string, result: Promise<T>): Promise<T> {
+    const operation: Operation = { name, path, ticks: 0 };
+    const end = (): void => void this.#pending.delete(operation);
+    this.#pending.add(operation);
+    result.then(end, end);
+    return result;
+  }
+}

@@ -1,0 +1,126 @@
+import { Deferred } from '@kontiki/std';
+import { afterEach, describe, expect, it } from 'vitest';
+import { CORRUPT, NOSPACE } from '../../src/apply/alarms.js';
+import { createHealthProbe } from '../../src/http/health-probe.js';
+import { MemoryCluster, type MemoryMember } from '../memory-cluster.js';
+
+const MIB = 2 ** 20;
+const VALUE = new Uint8Array(100);
+const PATIENCE = { timeout: 20_000, interval: 50 };
+
+let cluster: MemoryCluster;
+let resume: Deferred<void> | undefined;
+afterEach(() => {
+  resume?.resolve();
+  return cluster.stop();
+});
+
+/** @returns the voters, the leader first */
+async function startVoters(count: number): Promise<readonly [MemoryMember, MemoryMember, MemoryMember]> {
+  cluster = new MemoryCluster();
+  const members = Array.from({ length: count }, (_, i) => cluster.member(`m${i}`, ['--initial-cluster-token=t']));
+  const initial = members.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join();
+  await Promise.all(members.map((member) => member.start(initial)));
+  await acceptsWrites(members[0]!);
+  return members.toSorted((a, b) => Number(leads(b)) - Number(leads(a))) as [MemoryMember, MemoryMember, MemoryMember];
+}
+
+async function addReplica(leader: MemoryMember, flags: readonly string[] = []): Promise<MemoryMember> {
+  const replica = cluster.member('replica', ['--read-replica', '--initial-cluster-state=existing', ...flags]);
+  await leader.running.node.members.add([replica.peerUrl], true);
+  await replica.start(`${leader.name}=${leader.peerUrl},replica=${replica.peerUrl}`);
+  await expect.poll(() => replica.running.node.isLearner, PATIENCE).toBe(true);
+  return replica;
+}
+
+const leads = (member: MemoryMember): boolean => member.running.node.isLeader;
+const troubleOf = (member: MemoryMember): readonly string[] => member.running.node.trouble.kinds;
+const hasAlarm = (member: MemoryMember): boolean => member.running.node.alarms.any;
+
+function acceptsWrites(member: MemoryMember): Promise<void> {
+  return expect.poll(() => member.put('k', VALUE).catch(String), PATIENCE).toBeUndefined();
+}
+
+async function leave(member: MemoryMember, bytes: number): Promise<void> {
+  member.disk.capacityBytes = bytes;
+  await expect.poll(() => troubleOf(member), PATIENCE).toEqual(bytes < 64 * MIB ? ['low_space'] : []);
+}
+
+/** Resolves when all that `member` has proposed so far is applied. */
+async function settle(member: MemoryMember): Promise<void> {
+  for (let i = 0; i < 3; i++) await member.put('k', VALUE);
+}
+
+describe('a disk that is nearly full', () => {
+  it('stops no write if it is that of a read replica', async () => {
+    const [leader] = await startVoters(1);
+    const replica = await addReplica(leader);
+    await leave(replica, 50 * MIB);
+    await settle(replica);
+    expect(hasAlarm(leader)).toBe(false);
+    expect(await leader.running.node.clusterTrouble.isHealthy(replica.running.node.memberId)).toBe(false);
+  });
+
+  it('makes a leader hand over, and stops writes only while no majority has space', async () => {
+    const [first, second, third] = await startVoters(3);
+    await leave(first, 50 * MIB);
+    await expect.poll(() => leads(second) || leads(third), PATIENCE).toBe(true);
+    await acceptsWrites(first);
+    expect(hasAlarm(first)).toBe(false);
+
+    await leave(second, 50 * MIB);
+    await expect.poll(() => third.put('k', VALUE).catch(String), PATIENCE).toContain('NoSpace');
+    await expect.poll(() => leads(third), PATIENCE).toBe(true);
+
+    // The alarm of the second member must not outlast its process.
+    await expect.poll(() => third.running.node.alarms.list(NOSPACE).length, PATIENCE).toBe(2);
+    await second.stop();
+    await leave(first, 500 * MIB);
+    await acceptsWrites(third);
+  });
+});
+
+it('a leader whose disk is full leaves the writes to the others, and catches up when it has space', async () => {
+  const [leader, other] = await startVoters(3);
+  leader.disk.capacityBytes = 0;
+  await expect.poll(() => other.put('k', VALUE).then(() => leads(leader), String), PATIENCE).toBe(false);
+  await acceptsWrites(other);
+  expect(hasAlarm(other)).toBe(false);
+  await leave(leader, 500 * MIB);
+  await acceptsWrites(leader);
+});
+
+it('a read replica with a smaller quota than the voters raises no alarm', async () => {
+  const [leader] = await startVoters(1);
+  const replica = await addReplica(leader, ['--quota-backend-bytes=20000']);
+  for (let i = 0; i < 10; i++) await leader.put(`big${i}`, new Uint8Array(5000));
+  await expect.poll(() => troubleOf(replica), PATIENCE).toEqual(['low_space']);
+  await settle(leader);
+  expect(hasAlarm(leader)).toBe(false);
+});
+
+it('the alarms of a removed member end, and no others', async () => {
+  const [leader] = await startVoters(1);
+  const { node } = leader.running;
+  const { member } = await node.members.add(['http://127.0.0.1:1'], true);
+  for (const id of [member.id, 77n]) await node.raiseAlarm(id, CORRUPT);
+  await node.members.remove(member.id);
+  await expect.poll(() => node.alarms.list(0), PATIENCE).toEqual([{ memberID: 77n, alarm: CORRUPT }]);
+});
+
+it('a leader whose disk hangs hands over, answers its probes, and catches up afterwards', async () => {
+  const [leader, ...others] = await startVoters(3);
+  const hanging = new Deferred<void>();
+  resume = hanging;
+  leader.disk.before = () => hanging.promise;
+  leader.put('k', VALUE).catch(() => {});
+  await expect.poll(() => others.some(leads), PATIENCE).toBe(true);
+  expect(troubleOf(leader)).toEqual(['disk_stall']);
+  await acceptsWrites(others[0]);
+
+  const probe = createHealthProbe(leader.running.node);
+  await probe.serializableRead();
+  await expect(probe.linearizableRead()).rejects.toThrow('timed out');
+  hanging.resolve();
+  await acceptsWrites(leader);
+});
