@@ -13,6 +13,7 @@ interface AuditLine {
   readonly user?: string;
   readonly from?: string;
   readonly result?: string;
+  readonly target?: Readonly<Record<string, unknown>>;
   readonly keys?: readonly string[];
 }
 
@@ -70,12 +71,13 @@ export function Audit(): JSX.Element {
               </tr>
             </thead>
             <tbody>
-              {shown.map(({ number, time, user, from, method, result, keys }) => (
+              {shown.map(({ number, time, user, from, method, result, target, keys }) => (
                 <tr key={number}>
                   <td class="time-of-day">{timeText(new Date(time))}</td>
                   <td title={from}>{user ?? '–'}</td>
                   <td class="id">
                     <span class="call">{method}</span>
+                    {target !== undefined && <span class="muted"> {targetText(target)}</span>}
                     {result !== 'OK' && <span class="delete if-narrow">{result}</span>}
                     <span class="if-narrow">{keys?.join(' ')}</span>
                   </td>
@@ -92,6 +94,12 @@ export function Audit(): JSX.Element {
 }
 
 /** @param text  in lower case */
-function contains({ user = '', from = '', method, result = '', keys = [] }: AuditLine, text: string): boolean {
-  return [user, from, method, result, ...keys].join('\n').toLowerCase().includes(text);
+function contains({ user = '', from = '', method, result = '', target = {}, keys = [] }: AuditLine, text: string): boolean {
+  return [user, from, method, result, targetText(target), ...keys].join('\n').toLowerCase().includes(text);
+}
+
+function targetText(target: Readonly<Record<string, unknown>>): string {
+  return Object.entries(target)
+    .map(([name, value]) => `${name}=${value}`)
+    .join(' ');
 }

@@ -125,3 +125,37 @@ it('names a file that cannot be read', async () => {
     expect(printed).toEqual([expect.stringContaining(`cannot read ${file}: `)]);
   }
 });
+
+it('does not call a first line unchanged that it cannot check, and checks it against a recorded hash', async () => {
+  await write([{ user: 'a' }, { user: 'b' }, { user: 'c' }]);
+  const [, before, ...rest] = lines();
+  const after = `--after=${JSON.parse(before!).hash}`;
+  const run = async (...words: string[]): Promise<string> => {
+    const printed: string[] = [];
+    const code = await auditCommand(['verify', ...words, path], (line) => printed.push(line));
+    return [code, ...printed].join('\n');
+  };
+  writeFileSync(path, rest.join('\n'));
+  expect(await run(after)).toMatch(/^0\nlines 3 to 4 are unchanged; .*$/);
+  writeFileSync(path, rest.join('\n').replace('"b"', '"x"'));
+  expect(await run()).toMatch(/^0\nlines 4 to 4 are unchanged; .*\nline 3 was NOT checked/);
+  expect(await run(after)).toMatch(/^1\n.*:1 does not follow on line 2/);
+  writeFileSync(path, rest[0]!);
+  expect(await run()).toMatch(/^1\nline 3 was NOT checked/);
+});
+
+it('cuts long names and keys, which would make it drop the lines after them', async () => {
+  const long = 'é'.repeat(1_000_000);
+  const call = { target: { user: long }, keys: [{ access: 'write', range: single(`k${'\xc3\xa9'.repeat(500_000)}`) }] };
+  await write([call, call, call, call, { user: 'last' }]);
+  expect(lines()).toHaveLength(6);
+  expect(JSON.parse(lines()[1]!)).toMatchObject({
+    target: { user: `${long.slice(0, 1024)}...` },
+    keys: [expect.stringMatching(/^write ké{511}\.\.\.#[0-9a-f]{16}$/)],
+  });
+});
+
+it('gives up on a file that has no lines', async () => {
+  writeFileSync(path, Buffer.alloc(9 * 2 ** 20));
+  await expect(verify([path])).rejects.toThrow('too long for an audit log');
+});

@@ -15,7 +15,8 @@ import { LogSink } from '../observability/log-sink.js';
 import { RotatingFile } from '../observability/rotating-file.js';
 import { ChainedTarget } from './chained-target.js';
 import { CHAIN_START, type ChainPosition, positionOf } from './hash-chain.js';
-import { describeKeys, type KeyAccess, type KeyPolicy } from './keys.js';
+import { describeKeys, type KeyAccess, type KeyPolicy, MAX_LISTED, MAX_TEXT_LENGTH } from './keys.js';
+import type { Target } from './subjects.js';
 
 export interface AuditLogOptions {
   readonly path: string;
@@ -33,7 +34,10 @@ export interface AuditedCall {
   readonly user: string | undefined;
   /** The client's address as host:port. */
   readonly from: string;
+  readonly target?: Target | undefined;
   readonly keys: readonly KeyAccess[];
+  /** Number of further key ranges. */
+  readonly omittedKeys?: number;
   readonly result: string;
   /** Store revision of the response, if it has one. */
   readonly revision: number | undefined;
@@ -43,7 +47,7 @@ export interface AuditedCall {
 const MAX_RECENT = 500;
 const LINE_START = '{"time":';
 /** Longer than any line. */
-const TAIL_BYTES = 64 * 1024;
+const TAIL_BYTES = 1024 * 1024;
 
 /**
  * The audit log: one JSON object per line, in a hash chain. Lines are written after the response is sent, so a killed process
@@ -68,8 +72,9 @@ export class AuditLog {
     this.#sink.write(this.#line({ event: 'begins', partialLine }));
   }
 
-  record({ keys, ...call }: AuditedCall): void {
-    this.#sink.write(this.#line({ ...call, keys: describeKeys(keys, this.#options.keys) }));
+  record({ target, keys, omittedKeys, ...call }: AuditedCall): void {
+    const subject = { target: target && shortened(target), keys: describeKeys(keys, this.#options.keys, omittedKeys) };
+    this.#sink.write(this.#line({ ...call, ...subject }));
   }
 
   /** The last lines that this process has written, oldest first. */
@@ -88,6 +93,17 @@ export class AuditLog {
   #remember(line: string): void {
     if (this.#recent.push(line) > MAX_RECENT) this.#recent.shift();
   }
+}
+
+/** Anybody can try to log in, with a name of any length. */
+function shortened(target: Target): Target {
+  const short = (text: string): string => (text.length > MAX_TEXT_LENGTH ? `${text.slice(0, MAX_TEXT_LENGTH)}...` : text);
+  const entries = Object.entries(target).map(([name, value]) => {
+    if (typeof value !== 'object') return [name, typeof value === 'string' ? short(value) : value];
+    const more = value.length > MAX_LISTED ? [`${value.length - MAX_LISTED} more`] : [];
+    return [name, [...value.slice(0, MAX_LISTED).map(short), ...more]];
+  });
+  return Object.fromEntries(entries);
 }
 
 /** Removes the partial line that a crash left at the end of the file. Other text remains, on a line of its own. @returns the removed text */

@@ -2,8 +2,9 @@ import type { Access, Identity } from '@kontiki/auth';
 import { type KeyRange, single } from '@kontiki/mvcc';
 import { errors, type ServiceDefinition } from '@kontiki/proto';
 import { type AccessRule, type Caller, checkRule, ruleOf } from '@kontiki/rules';
-import type { AuditLog } from './audit-log.js';
-import type { KeyAccess } from './keys.js';
+import type { AuditedCall, AuditLog } from './audit-log.js';
+import { type KeyAccess, MAX_LISTED } from './keys.js';
+import { type Describe, describerOf } from './subjects.js';
 
 /** Read-only methods. They are logged if the caller is rejected, or if reads are enabled. */
 const READ_METHODS: ReadonlySet<string> = new Set([
@@ -33,12 +34,24 @@ export interface CompletedCall {
 
 export interface MethodAudit {
   /**
-   * @param request   `undefined` if there was none or it could not be decoded
+   * Records a unary call.
+   *
+   * @param request   `undefined` if it could not be decoded
    * @param code      gRPC status code
    * @param revision  store revision of the response, if it has one
+   * @param response  `undefined` if there is none, or only its encoded form
    */
-  ended(call: CompletedCall, request: unknown, code: number, revision: number | undefined): void;
+  ended(call: CompletedCall, request: unknown, code: number, revision: number | undefined, response?: unknown): void;
+  openStream(): StreamAudit;
 }
+
+/** A stream gets one line, at its end. */
+export interface StreamAudit {
+  received(request: unknown): void;
+  ended(call: CompletedCall, code: number): void;
+}
+
+type CallSubject = Pick<AuditedCall, 'target' | 'keys' | 'omittedKeys'>;
 
 /** Decides which calls are logged, and describes them. */
 export class Auditor {
@@ -55,20 +68,66 @@ export class Auditor {
     const method = `${definition.name}/${definition.methods[name]!.name}`;
     const rule = ruleOf(definition, name);
     const logsOnlyRejections = !this.#reads && READ_METHODS.has(method);
+    const describe = describerOf(definition, name);
+    const record = ({ by, peer }: CompletedCall, code: number, subject: () => CallSubject, revision?: number): void => {
+      const isRejected = code === errors.GrpcCode.PermissionDenied || code === errors.GrpcCode.Unauthenticated;
+      if (logsOnlyRejections && !isRejected) return;
+      const result = Object.entries(errors.GrpcCode).find(([, number]) => number === code)?.[0] ?? String(code);
+      this.#log.record({ method, user: by?.user, from: peer, result, revision, ...subject() });
+    };
     return {
-      ended: ({ by, peer }, request, code, revision) => {
-        if (logsOnlyRejections && code !== errors.GrpcCode.PermissionDenied && code !== errors.GrpcCode.Unauthenticated)
-          return;
-        const result = Object.entries(errors.GrpcCode).find(([, number]) => number === code)?.[0] ?? String(code);
-        this.#log.record({ method, user: by?.user, from: peer, keys: keysOf(rule, request), result, revision });
+      ended(call, request, code, revision, response) {
+        const subject = (): CallSubject => {
+          if (request === undefined) return { keys: [] };
+          const { target, keys = [] } = describe(request, response);
+          return { target, keys: [...keysOf(rule, request), ...keys] };
+        };
+        record(call, code, subject, revision);
+      },
+      openStream() {
+        const requests = new StreamRequests(describe);
+        return {
+          received: (request) => requests.add(request),
+          ended: (call, code) => record(call, code, () => requests.subject),
+        };
       },
     };
   }
 }
 
+/** The first key ranges and leases that the requests of a stream name. */
+class StreamRequests {
+  readonly #describe: Describe;
+  readonly #keys: KeyAccess[] = [];
+  #omittedKeys = 0;
+  /** A lease is named again with each renewal, so further ones cannot be counted without keeping them all. */
+  readonly #leases: string[] = [];
+
+  constructor(describe: Describe) {
+    this.#describe = describe;
+  }
+
+  get subject(): CallSubject {
+    const leases = this.#leases.length > MAX_LISTED ? this.#leases.slice(0, MAX_LISTED) : this.#leases;
+    const target = { leases, hasMoreLeases: leases !== this.#leases || undefined };
+    return { target: leases.length === 0 ? undefined : target, keys: this.#keys, omittedKeys: this.#omittedKeys };
+  }
+
+  add(request: unknown): void {
+    const { target, keys = [] } = this.#describe(request);
+    for (const key of keys) {
+      if (this.#keys.length < MAX_LISTED) this.#keys.push(key);
+      else this.#omittedKeys++;
+    }
+    const lease = target?.['lease'];
+    if (typeof lease !== 'string' || this.#leases.length > MAX_LISTED || this.#leases.includes(lease)) return;
+    this.#leases.push(lease);
+  }
+}
+
 /** The key ranges that the authorization rule of the method checks. */
 function keysOf(rule: AccessRule<unknown>, request: unknown): readonly KeyAccess[] {
-  if (typeof rule !== 'function' || request === undefined) return [];
+  if (typeof rule !== 'function') return [];
   const recorder = new AccessRecorder();
   checkRule(rule, recorder, request);
   return recorder.accesses;

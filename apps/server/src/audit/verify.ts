@@ -4,37 +4,45 @@ import { createGunzip } from 'node:zlib';
 import { CHAIN_START, type ChainPosition, isValidSuccessor, positionOf } from './hash-chain.js';
 
 export interface Verified {
+  /** Number of lines that were checked and are unchanged. */
   readonly lines: number;
+  /** The number of the first of them. */
   readonly first: number;
+  /** The number of the first line of the first file, if that could not be checked: its hash depends on the line before it. */
+  readonly unchecked: number | undefined;
   readonly last: ChainPosition;
   /** The first line that does not match the hash chain: a line was changed, added or removed there. */
   readonly broken: { readonly path: string; readonly line: number } | undefined;
 }
 
+/** Longer than any line that a release has written. */
+const MAX_LINE_LENGTH = 8 * 1024 * 1024;
+
 /**
- * Checks the hash chain of the files of one log, given in order. Lines removed before the first file cannot be detected.
- * Lines removed at the end can only be detected by comparing the last hash with a recorded one.
+ * Checks the hash chain of the files of one log, given in order. Lines removed at the end can only be detected by comparing the
+ * last hash with a recorded one.
+ *
+ * @param afterHash  of the line before the first file. Without it, lines removed before that file cannot be detected
  */
-export async function verify(paths: readonly string[]): Promise<Verified> {
+export async function verify(paths: readonly string[], afterHash?: string): Promise<Verified> {
   let lines = 0;
-  let first = 0;
+  let unchecked: number | undefined;
   let last: ChainPosition = CHAIN_START;
+  const result = (broken?: Verified['broken']): Verified => ({ lines, first: last.number - lines + 1, unchecked, last, broken });
   for (const path of paths) {
     let lineNumber = 0;
     for await (const line of linesOf(path)) {
       lineNumber++;
       const position = positionOf(line);
-      // The lines before the first file are not checked.
-      const isFirst = lines === 0 && position !== undefined && position.number > 1;
-      if (position === undefined || !(isFirst || isValidSuccessor(line, last))) {
-        return { lines, first, last, broken: { path, line: lineNumber } };
-      }
-      if (lines === 0) first = position.number;
+      if (position === undefined) return result({ path, line: lineNumber });
+      if (last === CHAIN_START && afterHash !== undefined) last = { number: position.number - 1, hash: afterHash };
+      if (last === CHAIN_START && position.number > 1) unchecked = position.number;
+      else if (isValidSuccessor(line, last)) lines++;
+      else return result({ path, line: lineNumber });
       last = position;
-      lines++;
     }
   }
-  return { lines, first, last, broken: undefined };
+  return result();
 }
 
 /** @throws Error if the file cannot be read. `readline` would leave that error unhandled, which ends the process. */
@@ -47,6 +55,7 @@ async function* linesOf(path: string): AsyncGenerator<string> {
       const lines = `${rest}${text}`.split(/\r?\n/);
       rest = lines.pop()!;
       yield* lines;
+      if (rest.length > MAX_LINE_LENGTH) throw new Error('it has a line that is too long for an audit log');
     }
   } catch (cause) {
     throw new Error(`cannot read ${path}: ${(cause as Error).message}`, { cause });

@@ -3,7 +3,7 @@ import type { Method, StreamCall as RawStream } from '@kontiki/grpc';
 import { type AnyMethodDefinition, errors, type ServiceDefinition } from '@kontiki/proto';
 import { type AccessRule, EncodedParts, ruleOf } from '@kontiki/rules';
 import type { Clock } from '@kontiki/std';
-import type { Auditor, MethodAudit } from '../audit/auditor.js';
+import type { Auditor, MethodAudit, StreamAudit } from '../audit/auditor.js';
 import type { Authorizer, CallAuthorization } from './authorization.js';
 import { toRpcError } from './errors.js';
 import { GrpcCall } from './grpc-call.js';
@@ -59,6 +59,7 @@ class GrpcStreamCall extends GrpcCall implements StreamCall<unknown, unknown>, S
   readonly #raw: RawStream;
   readonly #method: StreamMethodContext;
   readonly #startedMs: number;
+  readonly #audit: StreamAudit | undefined;
   #admission: CallAuthorization | undefined = undefined;
   #onEnd: (() => void)[] | undefined = undefined;
   #onCancel: (() => void)[] | undefined = undefined;
@@ -71,6 +72,7 @@ class GrpcStreamCall extends GrpcCall implements StreamCall<unknown, unknown>, S
     this.#raw = call;
     this.#method = method;
     this.#startedMs = method.clock.monotonic();
+    this.#audit = method.audit?.openStream();
   }
 
   override get stream(): StreamControl {
@@ -202,9 +204,9 @@ class GrpcStreamCall extends GrpcCall implements StreamCall<unknown, unknown>, S
     if (this.#isFinished) return;
     this.#isFinished = true;
     for (const each of this.#onEnd ?? []) each();
-    const { counts, clock, audit } = this.#method;
+    const { counts, clock } = this.#method;
     counts.handled(code).add();
-    audit?.ended(this, undefined, code, undefined);
+    this.#audit?.ended(this, code);
     counts.handlingSeconds.observe((clock.monotonic() - this.#startedMs) / 1000);
     this.#raw.end(code, message);
   }
@@ -213,7 +215,9 @@ class GrpcStreamCall extends GrpcCall implements StreamCall<unknown, unknown>, S
     this.#method.counts.messagesReceived.add();
     this.#method.metrics.receivedBytes.add(bytes.length);
     try {
-      return decode(this.#method.method, bytes);
+      const request = decode(this.#method.method, bytes);
+      this.#audit?.received(request);
+      return request;
     } catch (error) {
       this.#method.metrics.streamFailures('receive', this.#method.method).add();
       throw error;

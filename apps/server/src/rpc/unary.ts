@@ -179,14 +179,14 @@ class GrpcUnaryCall extends GrpcCall implements UnaryCall {
     this.#raw.respond(bytes);
     metrics.sentBytes.add(bytes.length);
     counts.messagesSent.add();
-    const tookMs = this.#finished(errors.GrpcCode.OK, (response as Reply).header?.revision);
+    const tookMs = this.#finished(errors.GrpcCode.OK, (response as Reply).header?.revision, response);
     if (this.#isSlow(tookMs)) this.#logSlow(tookMs, bytes.length, response);
   }
 
   /** Records the end of the call. @returns its duration in milliseconds */
-  #finished(code: number, revision: number | undefined): number {
+  #finished(code: number, revision: number | undefined, response?: unknown): number {
     const { counts, clock, audit } = this.#method;
-    audit?.ended(this, this.#request, code, revision);
+    audit?.ended(this, this.#request, code, revision, response);
     const tookMs = clock.monotonic() - this.startedMs;
     counts.handled(code).add();
     counts.handlingSeconds.observe(tookMs / 1000);
