@@ -25,3 +25,8 @@ export class Exit extends Error {
 export function badArguments(message: string): Exit {
   return new Exit(ExitCode.BadArguments, message);
 }
+
+/** @param what  such as `the value` */
+export function inputTooLarge(what: string, maxBytes: number): Exit {
+  return new Exit(ExitCode.Error, `${what} on standard input has more than ${maxBytes} bytes`);
+}

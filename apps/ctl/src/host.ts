@@ -28,10 +28,13 @@ export interface Host {
   ): Promise<number>;
 }
 
+/** Of a value, a line or a transaction on standard input: far more than servers accept by default. */
+export const MAX_INPUT_BYTES: number = 64 * 2 ** 20;
+
 export interface Input {
-  /** Everything up to the end. */
-  readAll(): Promise<Uint8Array>;
-  /** The next line without its end; undefined once there is no whole line left. */
+  /** Everything up to the end. @throws Exit beyond `maxBytes` */
+  readAll(maxBytes: number): Promise<Uint8Array>;
+  /** The next line without its end; undefined once there is no whole line left. @throws Exit beyond {@link MAX_INPUT_BYTES} */
   readLine(): Promise<string | undefined>;
   /**
    * Asks on the terminal of the user without showing what is typed.

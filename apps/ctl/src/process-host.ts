@@ -4,7 +4,8 @@ import { createInterface } from 'node:readline';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { ProcessSignals } from '@kontiki/std/node';
 import { runChild } from './child-program.js';
-import type { Host, Input, Output } from './host.js';
+import { inputTooLarge } from './exit.js';
+import { type Host, type Input, MAX_INPUT_BYTES, type Output } from './host.js';
 import { inheritedDescriptors } from './inherited-descriptors.js';
 import { forTerminal, toBytes, toText } from './text.js';
 
@@ -89,9 +90,14 @@ class ProcessInput implements Input {
   #rest: Buffer = Buffer.alloc(0);
   #hasEnded = false;
 
-  async readAll(): Promise<Uint8Array> {
+  async readAll(maxBytes: number): Promise<Uint8Array> {
     const chunks = [this.#rest];
-    for (let chunk = await this.#nextChunk(); chunk !== undefined; chunk = await this.#nextChunk()) chunks.push(chunk);
+    let length = this.#rest.length;
+    for (let chunk = await this.#nextChunk(); chunk !== undefined; chunk = await this.#nextChunk()) {
+      length += chunk.length;
+      if (length > maxBytes) throw inputTooLarge('the value', maxBytes);
+      chunks.push(chunk);
+    }
     this.#rest = Buffer.alloc(0);
     return Buffer.concat(chunks);
   }
@@ -100,7 +106,10 @@ class ProcessInput implements Input {
     const chunks: Buffer[] = [];
     let last = this.#rest;
     let end = last.indexOf('\n');
+    let length = 0;
     while (end < 0) {
+      length += last.length;
+      if (length > MAX_INPUT_BYTES) throw inputTooLarge('a line', MAX_INPUT_BYTES);
       chunks.push(last);
       const next = await this.#nextChunk();
       if (next === undefined) {

@@ -1,11 +1,12 @@
 import { lookup } from 'node:dns/promises';
-import { existsSync, readFileSync, renameSync } from 'node:fs';
+import { existsSync, renameSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { ProcessSignals } from '@kontiki/std/node';
+import { type ProcessSignals, readSmallFileSync } from '@kontiki/std/node';
 import { auditCommand } from './audit/command.js';
 import { KONTIKI_VERSION } from './cluster/version.js';
 import { checkBootstrap } from './config/bootstrap.js';
 import type { ServerOptions } from './config/options.js';
+import { MAX_CONFIG_BYTES } from './config/file.js';
 import { parseCommandLine } from './config/parse.js';
 import { errorText } from './error-text.js';
 import { kontikictlCommand } from './observability/kontikictl-command.js';
@@ -41,7 +42,7 @@ export async function kontikid(signals: ProcessSignals, saveCode: () => void): P
     configureV8();
     return proxyCommand(process.argv.slice(2), signals);
   }
-  const parsed = parseCommandLine(process.argv.slice(2), process.env, (path) => readFileSync(path));
+  const parsed = parseCommandLine(process.argv.slice(2), process.env, (path) => readSmallFileSync(path, MAX_CONFIG_BYTES));
   if (parsed.kind === 'print') {
     process.stdout.write(parsed.text);
     return;

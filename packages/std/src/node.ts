@@ -1,13 +1,12 @@
 /**
  * Implementations of the ports of `@kontiki/std` for Node: system time, system randomness and the file system.
- * Also the signals of a command line program.
- * Implementations of the ports of `@kontiki/std` for Node: system time, system randomness and the file system; and the
- * lookup of SRV records.
+ * Also the signals of a command line program, the files that its user names, and the lookup of SRV records.
  *
  * @packageDocumentation
  */
 export { nodeFileSystem, nonBlockingFileSystem } from './adapters/node-file-system.js';
 export { ProcessSignals, type ProcessSignalsOptions, type SignalTarget } from './adapters/process-signals.js';
 export { lookUpSrv } from './adapters/srv-lookup.js';
+export { readSmallFile, readSmallFileSync } from './adapters/read-small-file.js';
 export { systemClock } from './adapters/system-clock.js';
 export { systemRandom } from './adapters/system-random.js';

@@ -1,7 +1,7 @@
-import { readFileSync } from 'node:fs';
 import { type ConnectionOptions, createSecureContext } from 'node:tls';
 import type { Invocation } from '../command-line/command.js';
 import type { Flags } from '../command-line/flag.js';
+import { readSmallFileSync } from '@kontiki/std/node';
 import { badArguments } from '../exit.js';
 
 /** How to reach a cluster, and as whom. */
@@ -116,9 +116,12 @@ function checkPem(files: { readonly ca?: Buffer }, { cert, key, ca }: TlsFlags):
   }
 }
 
+/** A bundle of all public authorities has a quarter of a megabyte. */
+const MAX_PEM_BYTES = 16 * 2 ** 20;
+
 function readFile(path: string): Buffer {
   try {
-    return readFileSync(path);
+    return readSmallFileSync(path, MAX_PEM_BYTES);
   } catch (error) {
     throw badArguments(systemMessage('open', path, error));
   }

@@ -9,7 +9,7 @@ const UNIT_NANOSECONDS: ReadonlyMap<string, number> = new Map([
   ['h', 3600e9],
 ]);
 
-const PART = /(\d+\.?\d*|\.\d+)(ns|us|\u00b5s|\u03bcs|ms|s|m|h)/y;
+const PART = /(\d+(?:\.\d*)?|\.\d+)(ns|us|\u00b5s|\u03bcs|ms|s|m|h)/y;
 
 /** The longest duration a 64-bit count of nanoseconds holds, in milliseconds. */
 const MAX_MS = 2 ** 63 / 1e6;

@@ -133,7 +133,7 @@ describe('a configuration file', () => {
     ['data-dir: \u201c/d\u201d', 'its typographic quotes are part of the value: use plain quotes, or none'],
     ['election-timeout: 1000ms', 'expected a whole number of at least 0, without a unit'],
     ['ETCD_NAME=m1\nETCD_DATA_DIR=/d', 'this is an environment file: load its variables instead'],
-    ['x: &a {<<: *a}\n<<: *a\nname: {a: 1}', 'expected one value or a list of values'],
+    ['x: &a {<<: *a}\n<<: *a\nname: {a: 1}', 'c.yml:1: the alias *a is part of its own value'],
   ])('%j is refused with the way out', (content, expected) => {
     expect(message(content)).toContain(expected);
   });

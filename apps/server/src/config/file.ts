@@ -1,10 +1,11 @@
 import { createRequire } from 'node:module';
-import type { Document, LineCounter, Node, Pair, YAMLMap } from 'yaml';
+import type { LineCounter, Node, Pair, YAMLMap } from 'yaml';
 import { closestMatch } from './closest-match.js';
 import { BLOCKS, DISCOVERY_BLOCK, flagOfKey, kebabCase } from './file-keys.js';
 import { findFlag, flagNames } from './flags.js';
 import { addSetting, type Origin, printable, type Settings, type Warning } from './settings.js';
 import { decodeText } from './text-file.js';
+import { resolveAliases, sizeProblem } from './yaml-limits.js';
 import { booleanFromYaml } from './yaml-forms.js';
 import { syntaxProblem } from './yaml-syntax.js';
 
@@ -15,10 +16,10 @@ export type FromFile =
 /** Loaded only when a file is read, because that takes time and most servers have none. */
 let yaml: typeof import('yaml');
 
-const MAX_LENGTH = 1 << 20;
+export const MAX_CONFIG_BYTES: number = 1 << 20;
 
-/** Maps that are merged by `<<` beyond this depth are ignored. */
-const MAX_MERGE_DEPTH = 8;
+/** Unknown keys that are compared with all flags, to find typing errors. Each takes a millisecond. */
+const MAX_COMPARED_KEYS = 200;
 
 const COMMAND_LINE_ONLY: ReadonlySet<string> = new Set(['config-file', 'version', 'help']);
 
@@ -26,7 +27,7 @@ const COMMAND_LINE_ONLY: ReadonlySet<string> = new Set(['config-file', 'version'
 const FOREIGN_SPACES = /[\u00a0\u2000-\u200b\u202f\u2060\u3000\ufeff]/g;
 
 /** A variable of an environment file: `ETCD_NAME=m1`. */
-const VARIABLE = /^\s*(?:export\s+)?(?:ETCD|KONTIKI)_[A-Z0-9_]+=/m;
+const VARIABLE = /^[ \t]*(?:export[ \t]+)?(?:ETCD|KONTIKI)_[A-Z0-9_]+=/m;
 
 /**
  * Reads a YAML configuration. Keys are flag names, lists equal comma-separated values, durations are integers in nanoseconds
@@ -36,7 +37,7 @@ const VARIABLE = /^\s*(?:export\s+)?(?:ETCD|KONTIKI)_[A-Z0-9_]+=/m;
  * @param path  for messages
  */
 export function readConfigFile(content: string | Uint8Array, path: string): FromFile {
-  if (content.length > MAX_LENGTH) return { problem: `${path} is too large for a configuration file` };
+  if (content.length > MAX_CONFIG_BYTES) return { problem: `${path} is too large for a configuration file` };
   let text: string;
   try {
     text = decodeText(content).replace(FOREIGN_SPACES, ' ');
@@ -44,6 +45,8 @@ export function readConfigFile(content: string | Uint8Array, path: string): From
     return { problem: `${path} ${(error as Error).message}` };
   }
   yaml = createRequire(import.meta.url)('yaml') as typeof yaml;
+  const tooLarge = sizeProblem(yaml, text);
+  if (tooLarge !== undefined) return { problem: `${path} ${tooLarge}` };
   const lines = new yaml.LineCounter();
   const document = yaml.parseDocument(text, { lineCounter: lines, prettyErrors: false, uniqueKeys: false });
   // The parser reports a second document as an error of the first one. etcd reads only the first.
@@ -66,7 +69,9 @@ export function readConfigFile(content: string | Uint8Array, path: string): From
     return { settings: new Map(), warnings };
   }
   if (!yaml.isMap(document.contents)) return { problem: notPairs(path, text) };
-  return new Reader(path, lines, document, warnings).read(document.contents);
+  const aliases = resolveAliases(yaml, document.contents);
+  if ('problem' in aliases) return { problem: `${path}:${lines.linePos(aliases.offset).line}: ${aliases.problem}` };
+  return new Reader(path, lines, aliases.targets, warnings).read(document.contents);
 }
 
 function notPairs(path: string, text: string): string {
@@ -79,15 +84,16 @@ class Reader {
   readonly #warnings: Warning[];
   readonly #path: string;
   readonly #lines: LineCounter;
-  readonly #document: Document.Parsed;
+  /** The node of each alias. */
+  readonly #targets: ReadonlyMap<unknown, unknown>;
   /** Values by flag, with their position. */
   readonly #given = new Map<string, { readonly text: string; readonly at: string }>();
 
-  constructor(path: string, lines: LineCounter, document: Document.Parsed, warnings: Warning[]) {
+  constructor(path: string, lines: LineCounter, targets: ReadonlyMap<unknown, unknown>, warnings: Warning[]) {
     this.#warnings = warnings;
     this.#path = path;
     this.#lines = lines;
-    this.#document = document;
+    this.#targets = targets;
   }
 
   read(top: YAMLMap): FromFile {
@@ -172,7 +178,7 @@ class Reader {
   }
 
   #unknown(key: string, pair: Pair, block?: ReadonlyMap<string, string>): string | undefined {
-    const meant = COMMAND_LINE_ONLY.has(key)
+    const meant = COMMAND_LINE_ONLY.has(key) || this.#warnings.length > MAX_COMPARED_KEYS
       ? undefined
       : closestMatch(kebabCase(key), [...(block?.keys() ?? []), ...flagNames()]);
     if (meant !== undefined) return `${this.#at(pair)}: unknown key "${printable(key)}" (did you mean ${meant}?)`;
@@ -191,23 +197,24 @@ class Reader {
   }
 
   /** The pairs of a map and of those that it merges with `<<`. The first pair with a key wins. */
-  #entries(map: YAMLMap, depth = 0): readonly Pair[] {
+  #entries(map: YAMLMap): readonly Pair[] {
     const isMerge = (pair: Pair): boolean => keyOf(pair) === '<<';
     const entries = map.items.filter((pair) => !isMerge(pair));
-    if (depth === MAX_MERGE_DEPTH) return entries;
+    const keys = new Set(entries.map(keyOf));
     for (const { value } of map.items.filter(isMerge)) {
       const source = this.#resolve(value);
       for (const each of yaml.isSeq(source) ? source.items.map((item) => this.#resolve(item)) : [source]) {
         if (!yaml.isMap(each)) continue;
-        const keys = new Set(entries.map(keyOf));
-        entries.push(...this.#entries(each, depth + 1).filter((pair) => !keys.has(keyOf(pair))));
+        const merged = this.#entries(each).filter((pair) => !keys.has(keyOf(pair)));
+        for (const pair of merged) keys.add(keyOf(pair));
+        entries.push(...merged);
       }
     }
     return entries;
   }
 
   #resolve(node: unknown): unknown {
-    return yaml.isAlias(node) ? node.resolve(this.#document) : node;
+    return yaml.isAlias(node) ? this.#targets.get(node) : node;
   }
 
   #at(pair: Pair): string {
@@ -217,6 +224,8 @@ class Reader {
 }
 
 function keyOf(pair: Pair): string {
+  // The text of a key that is a collection doubles with each level.
+  if (yaml.isCollection(pair.key)) return '(a list or map)';
   return yaml.isScalar(pair.key) ? String(pair.key.value) : String(pair.key);
 }
 

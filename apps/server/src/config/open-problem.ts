@@ -5,6 +5,7 @@
  */
 export function openProblem(error: unknown, path: string): string {
   const { code, message } = error as NodeJS.ErrnoException;
+  if (code === 'EFBIG') return message;
   const reasons: Readonly<Record<string, string>> = {
     ENOENT: 'no such file or directory',
     EACCES: 'permission denied: the user that runs the server must be able to read it',

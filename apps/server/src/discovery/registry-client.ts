@@ -1,8 +1,8 @@
-import { readFile } from 'node:fs/promises';
 import type { ConnectionOptions } from 'node:tls';
 import { GrpcCallError, GrpcChannel, StatusCode } from '@kontiki/grpc/client';
 import { type MethodDefinition, rpc } from '@kontiki/proto';
 import { type Clock, prefixEnd } from '@kontiki/std';
+import { readBytes } from '../tls/pem-file.js';
 import type { RegistryOptions } from '../config/options.js';
 import type { Registry } from './registry.js';
 
@@ -102,7 +102,7 @@ export class RegistryClient implements Registry {
 async function tlsMaterial({ tls }: RegistryOptions): Promise<ConnectionOptions> {
   const { certFile, keyFile, caFile, verify } = tls;
   const read = async (name: keyof ConnectionOptions, path: string | undefined): Promise<ConnectionOptions> =>
-    path === undefined ? {} : { [name]: await readFile(path) };
+    path === undefined ? {} : { [name]: await readBytes(path) };
   const files = await Promise.all([read('cert', certFile), read('key', keyFile), read('ca', caFile)]);
   return { ...Object.assign({}, ...files), rejectUnauthorized: verify };
 }

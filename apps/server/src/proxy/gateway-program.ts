@@ -1,5 +1,5 @@
-import { readFile } from 'node:fs/promises';
 import { systemClock } from '@kontiki/std/node';
+import { readBytes } from '../tls/pem-file.js';
 import type { EndpointUrl } from '../config/urls.js';
 import { bindTo } from '../net/bind.js';
 import { ConnectionLimit } from '../net/connection-limit.js';
@@ -20,7 +20,7 @@ export async function startGateway(
 ): Promise<() => Promise<void>> {
   const caFile = values['trusted-ca-file'];
   const url = listenUrl(values['listen-addr'], false);
-  const tls = caFile === '' ? {} : { ca: await readFile(caFile) };
+  const tls = caFile === '' ? {} : { ca: await readBytes(caFile) };
   const endpoints = await resolveEndpoints(values, tls, logger.named('gateway'));
   const own = await OwnAddress.of(values['listen-addr']);
   await own.checkEndpoints(endpoints, logger.named('gateway'));

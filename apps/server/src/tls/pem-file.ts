@@ -1,9 +1,12 @@
 import { createPrivateKey, createPublicKey } from 'node:crypto';
-import { readFile } from 'node:fs/promises';
+import { readSmallFile } from '@kontiki/std/node';
 import { openProblem } from '../config/open-problem.js';
 import { decodeAsciiText } from '../config/text-file.js';
 import { Tag } from './der.js';
 import { describeContent, type PemBlock, pemBlocks } from './pem.js';
+
+/** The revocation lists of large public authorities have tens of megabytes. */
+const MAX_FILE_BYTES = 64 * 2 ** 20;
 
 export interface PemFile {
   readonly path: string;
@@ -21,7 +24,7 @@ export async function readPemFile(path: string): Promise<PemFile> {
 
 /** @throws Error that names the file and says why it cannot be read */
 export async function readBytes(path: string): Promise<Buffer> {
-  return readFile(path).catch((error: unknown) => {
+  return readSmallFile(path, MAX_FILE_BYTES).catch((error: unknown) => {
     throw new Error(openProblem(error, path), { cause: error });
   });
 }

@@ -10,7 +10,9 @@ export interface PemBlock {
   readonly isEncrypted: boolean;
 }
 
-const BLOCK = /-----BEGIN ([A-Z0-9 ]+)-----(.*?)-----END \1-----/gs;
+const BEGIN = '-----BEGIN ';
+/** What follows `BEGIN`. */
+const BLOCK = /^([A-Z0-9 ]+)-----(.*?)-----END \1-----/s;
 const HEADER = /^[\w-]+:.*$/gm;
 const LINE = 64;
 
@@ -23,7 +25,11 @@ const LINE = 64;
  * @see RFC 7468
  */
 export function pemBlocks(text: string): readonly PemBlock[] {
-  const found = [...text.matchAll(BLOCK)].map(([, label = '', body = '']) => {
+  // Split first, or each block without an end would be searched for in all the rest.
+  const [, ...parts] = text.split(BEGIN);
+  return parts.map((part) => {
+    const [, label, body] = BLOCK.exec(part) ?? [];
+    if (label === undefined || body === undefined) throw new Error('is truncated');
     const lines = body.replace(/\\[rn]/g, '\n').replace(/^[^\S\n]+/gm, '');
     const base64 = lines.replace(HEADER, '').replace(/\s/g, '');
     const wrapped = base64.match(new RegExp(`.{1,${LINE}}`, 'g')) ?? [];
@@ -33,8 +39,6 @@ export function pemBlocks(text: string): readonly PemBlock[] {
       isEncrypted: label.startsWith('ENCRYPTED') || /^Proc-Type:.*ENCRYPTED/m.test(lines),
     };
   });
-  if (found.length < text.split('-----BEGIN ').length - 1) throw new Error('is truncated');
-  return found;
 }
 
 /** What is in a file that was expected to hold something else, as the end of "the file …", with the way out. */

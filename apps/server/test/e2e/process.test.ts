@@ -149,6 +149,7 @@ describe('starting', () => {
       /duplicate url/,
     ],
     [['leftover'], /leftover/],
+    [['--config-file=/dev/zero'], /has more than 1048576 bytes/],
   ])('says in one line what is wrong with %j, and exits 2', async (args, reason) => {
     const { code, stdout, stderr } = await run(args);
     expect(stderr.trimEnd().split('\n')).toHaveLength(1);

@@ -3,12 +3,12 @@ import type { Run } from '../../command-line/command.js';
 import type { Flags } from '../../command-line/flag.js';
 import { badArguments } from '../../exit.js';
 import { parseInt64 } from '../../go/integer.js';
-import type { Input } from '../../host.js';
+import { type Input, MAX_INPUT_BYTES } from '../../host.js';
 import { exitWith, withSession } from '../../session/open.js';
 import { toBytes } from '../../text.js';
 
 export const put: Run = async (invocation) => {
-  const request = await putRequest(invocation.args, invocation.flags, invocation.host.stdin);
+  const request = await putRequest(invocation.args, invocation.flags, invocation.host.stdin, Math.max(MAX_INPUT_BYTES, invocation.flags.number('max-request-bytes')));
   await withSession(invocation, async ({ session, print, limited }) => {
     const response = await session.call(rpc.KVDefinition.methods.put, request, limited).catch(exitWith());
     print.show('put', { response });
@@ -20,6 +20,7 @@ export async function putRequest(
   args: readonly string[],
   flags: Flags,
   stdin: Input,
+  maxBytes: number = MAX_INPUT_BYTES,
 ): Promise<DeepPartial<rpc.PutRequest>> {
   const [key, value] = args;
   const missing = 'put command needs 1 argument and input from stdin or 2 arguments';
@@ -28,7 +29,7 @@ export async function putRequest(
   if (ignoreValue && value !== undefined) {
     throw badArguments("put command needs only 1 argument when 'ignore-value' is set");
   }
-  const given = value === undefined && !ignoreValue ? await stdin.readAll() : toBytes(value ?? '');
+  const given = value === undefined && !ignoreValue ? await stdin.readAll(maxBytes) : toBytes(value ?? '');
   if (value === undefined && !ignoreValue && given.length === 0) throw badArguments(missing);
   const lease = parseInt64(flags.text('lease'), 16);
   if ('problem' in lease) throw badArguments(`bad lease ID (${lease.problem}), expecting ID in Hex`);

@@ -3,8 +3,8 @@ import type { Run } from '../../command-line/command.js';
 import { Flags } from '../../command-line/flag.js';
 import { usageText } from '../../command-line/help.js';
 import { parseArguments } from '../../command-line/parse.js';
-import { badArguments, Exit, ExitCode } from '../../exit.js';
-import type { Host } from '../../host.js';
+import { badArguments, Exit, ExitCode, inputTooLarge } from '../../exit.js';
+import { type Host, MAX_INPUT_BYTES } from '../../host.js';
 import { exitWith, withSession } from '../../session/open.js';
 import { parseCompare } from './compare.js';
 import { deleteRequest } from './delete.js';
@@ -12,6 +12,8 @@ import { DELETE, GET, PUT } from './flags.js';
 import { rangeRequest } from './get.js';
 import { putRequest } from './put.js';
 import { splitWords } from './words.js';
+
+const MIN_LINE_BYTES = 256;
 
 type Operation = DeepPartial<rpc.RequestOp>;
 
@@ -37,10 +39,13 @@ export const txn: Run = async (invocation) => {
 /** Lines up to an empty one. @throws Exit when the input ends before that */
 async function readBlock<T>({ stdin }: Host, parse: (line: string) => T | Promise<T>): Promise<T[]> {
   const parsed: T[] = [];
-  for (;;) {
+  for (let length = 0; ; ) {
     const line = (await stdin.readLine())?.trim();
     if (line === undefined) throw new Exit(ExitCode.InvalidInput, 'EOF');
     if (line === '') return parsed;
+    // A parsed line takes some hundred bytes, however short it is.
+    length += Math.max(line.length, MIN_LINE_BYTES);
+    if (length > MAX_INPUT_BYTES) throw inputTooLarge('the transaction', MAX_INPUT_BYTES);
     parsed.push(await parse(line));
   }
 }
