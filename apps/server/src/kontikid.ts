@@ -5,8 +5,8 @@ import { type ProcessSignals, readSmallFileSync } from '@kontiki/std/node';
 import { auditCommand } from './audit/command.js';
 import { KONTIKI_VERSION } from './cluster/version.js';
 import { checkBootstrap } from './config/bootstrap.js';
-import type { ServerOptions } from './config/options.js';
 import { MAX_CONFIG_BYTES } from './config/file.js';
+import type { ServerOptions } from './config/options.js';
 import { parseCommandLine } from './config/parse.js';
 import { errorText } from './error-text.js';
 import { kontikictlCommand } from './observability/kontikictl-command.js';
@@ -42,7 +42,9 @@ export async function kontikid(signals: ProcessSignals, saveCode: () => void): P
     configureV8();
     return proxyCommand(process.argv.slice(2), signals);
   }
-  const parsed = parseCommandLine(process.argv.slice(2), process.env, (path) => readSmallFileSync(path, MAX_CONFIG_BYTES));
+  const parsed = parseCommandLine(process.argv.slice(2), process.env, (path) =>
+    readSmallFileSync(path, MAX_CONFIG_BYTES),
+  );
   if (parsed.kind === 'print') {
     process.stdout.write(parsed.text);
     return;

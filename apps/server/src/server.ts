@@ -16,6 +16,7 @@ import { Frontends } from './http/frontends.js';
 import { createHttp2Handler } from './http/http2-handler.js';
 import { limitsHandler } from './http/limits.js';
 import { createEndpointDependencies } from './http/member-endpoints.js';
+import { createPageGuard } from './http/page-guard.js';
 import { peerApiRoutes } from './http/peer-api.js';
 import type { HttpHandler, Routes } from './http/response.js';
 import { clientRoutes, type EndpointDependencies, metricsRoutes, peerRoutes } from './http/routes.js';
@@ -206,6 +207,7 @@ function openPeerNetwork(
   const server = frontends.openHttp({
     routes,
     access: undefined,
+    guard: createPageGuard({ urls: options.advertise.peerUrls }),
     intercept: (request, response) => peerNetwork.take(request, response),
   });
   listeners.serve('peer', (socket, connection) => server.accept(socket, connection));
@@ -362,7 +364,7 @@ function serveClients(
   endpoints: EndpointDependencies,
   optional: Routes,
 ): void {
-  const { corsOrigins, hostWhitelist, jsonGateway, clientHttpUrls } = options.listening;
+  const { corsOrigins, hostWhitelist, pageGuard, jsonGateway, clientHttpUrls } = options.listening;
   const gateway = (): Routes =>
     gatewayRoutes({
       methods: rpc.methods,
@@ -379,6 +381,9 @@ function serveClients(
       ...optional,
     ]),
     access: { corsOrigins, hostWhitelist },
+    guard:
+      pageGuard &&
+      createPageGuard({ ...pageGuard, urls: options.advertise.clientUrls, isActive: () => !node.auth.enabled }),
   });
   const maxBodyBytes = maxJsonBytes(maxReceiveBytes(options));
   // On a shared TLS address, HTTP clients may negotiate HTTP/2 as gRPC clients do.

@@ -6,7 +6,7 @@
  */
 export { nodeFileSystem, nonBlockingFileSystem } from './adapters/node-file-system.js';
 export { ProcessSignals, type ProcessSignalsOptions, type SignalTarget } from './adapters/process-signals.js';
-export { lookUpSrv } from './adapters/srv-lookup.js';
 export { readSmallFile, readSmallFileSync } from './adapters/read-small-file.js';
+export { lookUpSrv } from './adapters/srv-lookup.js';
 export { systemClock } from './adapters/system-clock.js';
 export { systemRandom } from './adapters/system-random.js';

@@ -94,7 +94,10 @@ export function Audit(): JSX.Element {
 }
 
 /** @param text  in lower case */
-function contains({ user = '', from = '', method, result = '', target = {}, keys = [] }: AuditLine, text: string): boolean {
+function contains(
+  { user = '', from = '', method, result = '', target = {}, keys = [] }: AuditLine,
+  text: string,
+): boolean {
   return [user, from, method, result, targetText(target), ...keys].join('\n').toLowerCase().includes(text);
 }
 

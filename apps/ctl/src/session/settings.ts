@@ -1,7 +1,7 @@
 import { type ConnectionOptions, createSecureContext } from 'node:tls';
+import { readSmallFileSync } from '@kontiki/std/node';
 import type { Invocation } from '../command-line/command.js';
 import type { Flags } from '../command-line/flag.js';
-import { readSmallFileSync } from '@kontiki/std/node';
 import { badArguments } from '../exit.js';
 
 /** How to reach a cluster, and as whom. */

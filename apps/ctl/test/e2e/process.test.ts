@@ -72,9 +72,12 @@ describe.runIf(process.platform === 'linux')('kontikictl', () => {
     expect(await holders('job')).toBe(0);
   });
 
-  it.each(['put key </dev/zero', 'txn </dev/zero', 'get key --cacert /dev/zero'])('stops reading at %s', async (words) => {
-    expect(await outputOf(`ulimit -d 1000000; "$CTL" ${words}`)).toMatch(/^Error: .* has more than \d+ bytes/);
-  });
+  it.each(['put key </dev/zero', 'txn </dev/zero', 'get key --cacert /dev/zero'])(
+    'stops reading at %s',
+    async (words) => {
+      expect(await outputOf(`ulimit -d 1000000; "$CTL" ${words}`)).toMatch(/^Error: .* has more than \d+ bytes/);
+    },
+  );
 
   it('leaves SIGHUP to a command that no terminal can hang up on', async () => {
     expect(await outputOf(`"$CTL" lock job -- sh -c 'trap "echo trapped" HUP; kill -HUP $$'`)).toBe('trapped\n');

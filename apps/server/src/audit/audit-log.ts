@@ -97,7 +97,8 @@ export class AuditLog {
 
 /** Anybody can try to log in, with a name of any length. */
 function shortened(target: Target): Target {
-  const short = (text: string): string => (text.length > MAX_TEXT_LENGTH ? `${text.slice(0, MAX_TEXT_LENGTH)}...` : text);
+  const short = (text: string): string =>
+    text.length > MAX_TEXT_LENGTH ? `${text.slice(0, MAX_TEXT_LENGTH)}...` : text;
   const entries = Object.entries(target).map(([name, value]) => {
     if (typeof value !== 'object') return [name, typeof value === 'string' ? short(value) : value];
     const more = value.length > MAX_LISTED ? [`${value.length - MAX_LISTED} more`] : [];

@@ -89,7 +89,9 @@ it('names the members, leases, keys and locks of a call, and no value', () => {
 });
 
 it('names the id that the server has chosen', () => {
-  expect(audited(rpc.LeaseDefinition, 'leaseGrant', [{ TTL: 1 }], { ID: -1n, TTL: 2 })).toBe(`lease=${'f'.repeat(16)}; ttl=2`);
+  expect(audited(rpc.LeaseDefinition, 'leaseGrant', [{ TTL: 1 }], { ID: -1n, TTL: 2 })).toBe(
+    `lease=${'f'.repeat(16)}; ttl=2`,
+  );
   expect(audited(rpc.ClusterDefinition, 'memberAdd', [{}], { member: { ID: 0xefn } })).toContain('member=ef');
 });
 

@@ -1,6 +1,7 @@
 import { type Verified, verify } from './verify.js';
 
-const USAGE = 'usage: kontikid audit verify [--after=HASH] FILE...   (one log, its files in order; HASH is the last one before them)';
+const USAGE =
+  'usage: kontikid audit verify [--after=HASH] FILE...   (one log, its files in order; HASH is the last one before them)';
 
 /** Runs `kontikid audit`. @returns the exit code */
 export async function auditCommand(

@@ -18,7 +18,11 @@ export interface KeyAccess {
 }
 
 /** Formats key ranges: `["write a", "read [a, b)"]`. @param omitted  number of further ones */
-export function describeKeys(accesses: readonly KeyAccess[], policy: KeyPolicy, omitted = 0): readonly string[] | undefined {
+export function describeKeys(
+  accesses: readonly KeyAccess[],
+  policy: KeyPolicy,
+  omitted = 0,
+): readonly string[] | undefined {
   if (policy === 'off' || accesses.length === 0) return undefined;
   const show = policy === 'plain' ? plain : hashed;
   const shown = accesses.slice(0, MAX_LISTED).map(({ access, range: { start, end, single } }) => {

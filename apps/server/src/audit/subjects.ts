@@ -53,7 +53,9 @@ const watch: Subjects<typeof rpc.WatchDefinition> = {
 };
 
 const leases: Subjects<typeof rpc.LeaseDefinition> = {
-  leaseGrant: ({ ID, TTL }, granted) => ({ target: { lease: optionalId(granted?.ID ?? ID), ttl: granted?.TTL ?? TTL } }),
+  leaseGrant: ({ ID, TTL }, granted) => ({
+    target: { lease: optionalId(granted?.ID ?? ID), ttl: granted?.TTL ?? TTL },
+  }),
   leaseRevoke: lease,
   leaseKeepAlive: lease,
   leaseTimeToLive: lease,

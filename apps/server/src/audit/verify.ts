@@ -28,7 +28,13 @@ export async function verify(paths: readonly string[], afterHash?: string): Prom
   let lines = 0;
   let unchecked: number | undefined;
   let last: ChainPosition = CHAIN_START;
-  const result = (broken?: Verified['broken']): Verified => ({ lines, first: last.number - lines + 1, unchecked, last, broken });
+  const result = (broken?: Verified['broken']): Verified => ({
+    lines,
+    first: last.number - lines + 1,
+    unchecked,
+    last,
+    broken,
+  });
   for (const path of paths) {
     let lineNumber = 0;
     for await (const line of linesOf(path)) {

@@ -3,7 +3,7 @@ import { assert } from '@kontiki/std';
 import { authToken } from './auth-token.js';
 import { discoveryOptions } from './discovery.js';
 import { FEATURE_GATES, type FeatureGate, resolveFeatureGates } from './feature-gates.js';
-import type { FlagValues } from './flags.js';
+import type { FlagName, FlagValues } from './flags.js';
 import type { ServerOptions } from './options.js';
 import type { Parsed } from './parsed.js';
 import { type Warning, withoutEffect } from './settings.js';
@@ -19,14 +19,15 @@ const DEFAULT_BATCH_LIMIT = 10_000;
 /** With a shorter timeout, connections to slow members would be closed. */
 const MIN_RAFT_TIMEOUT_MS = 5000;
 
-/** @param flags  validated by `validate` */
-export function buildOptions(flags: FlagValues): ServerOptions {
+/** @param flags  validated by `validate`. @param given  those that were set explicitly */
+export function buildOptions(flags: FlagValues, given: ReadonlySet<FlagName>): ServerOptions {
   const peerUrls = flags['initial-advertise-peer-urls'].map((url) => url.text);
   const electionMs = flags['election-timeout'];
   const heartbeatMs = flags['heartbeat-interval'];
   const quota = flags['quota-backend-bytes'];
   const intervalMs = flags['grpc-keepalive-interval'];
   const timeoutMs = flags['grpc-keepalive-timeout'];
+  const hostWhitelist = unlessAll(flags['host-whitelist']);
   const featureGates = unwrapParsed(resolveFeatureGates(flags['feature-gates']));
   const on = (gate: FeatureGate): boolean => featureGates.get(gate) === true;
   return {
@@ -53,7 +54,8 @@ export function buildOptions(flags: FlagValues): ServerOptions {
       reusePort: flags['socket-reuse-port'],
       metricsUrls: distinctListeners(flags['listen-metrics-urls']),
       corsOrigins: unlessAll(flags.cors)?.flatMap(originsOf),
-      hostWhitelist: unlessAll(flags['host-whitelist']),
+      hostWhitelist,
+      pageGuard: given.has('cors') ? undefined : { hosts: given.has('host-whitelist') ? (hostWhitelist ?? 'any') : [] },
       jsonGateway: flags['enable-grpc-gateway'],
       console: consoleMode(flags),
     },

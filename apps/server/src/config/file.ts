@@ -5,8 +5,8 @@ import { BLOCKS, DISCOVERY_BLOCK, flagOfKey, kebabCase } from './file-keys.js';
 import { findFlag, flagNames } from './flags.js';
 import { addSetting, type Origin, printable, type Settings, type Warning } from './settings.js';
 import { decodeText } from './text-file.js';
-import { resolveAliases, sizeProblem } from './yaml-limits.js';
 import { booleanFromYaml } from './yaml-forms.js';
+import { resolveAliases, sizeProblem } from './yaml-limits.js';
 import { syntaxProblem } from './yaml-syntax.js';
 
 export type FromFile =
@@ -178,9 +178,10 @@ class Reader {
   }
 
   #unknown(key: string, pair: Pair, block?: ReadonlyMap<string, string>): string | undefined {
-    const meant = COMMAND_LINE_ONLY.has(key) || this.#warnings.length > MAX_COMPARED_KEYS
-      ? undefined
-      : closestMatch(kebabCase(key), [...(block?.keys() ?? []), ...flagNames()]);
+    const meant =
+      COMMAND_LINE_ONLY.has(key) || this.#warnings.length > MAX_COMPARED_KEYS
+        ? undefined
+        : closestMatch(kebabCase(key), [...(block?.keys() ?? []), ...flagNames()]);
     if (meant !== undefined) return `${this.#at(pair)}: unknown key "${printable(key)}" (did you mean ${meant}?)`;
     this.#warnings.push({
       message: 'unknown key in the configuration file, ignoring it',

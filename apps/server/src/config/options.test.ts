@@ -34,6 +34,7 @@ describe('defaults', () => {
         reusePort: false,
         corsOrigins: undefined,
         hostWhitelist: undefined,
+        pageGuard: { hosts: [] },
         jsonGateway: true,
         console: 'on',
       },

@@ -66,6 +66,11 @@ export interface ListeningOptions {
   readonly corsOrigins: readonly string[] | undefined;
   /** Accepted `Host` headers of plaintext HTTP; `undefined` allows all. */
   readonly hostWhitelist: readonly string[] | undefined;
+  /**
+   * Set unless `--cors` is: without authentication, web pages of other sites are rejected. `hosts` are those of an explicit
+   * `--host-whitelist`.
+   */
+  readonly pageGuard?: { readonly hosts: readonly string[] | 'any' } | undefined;
   /** Whether the JSON gateway is served below `/v3/`. */
   readonly jsonGateway: boolean;
   /** The web console below `/console/`, which calls the JSON gateway. `read-only` offers no changes. Default `off`. */

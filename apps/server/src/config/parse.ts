@@ -121,7 +121,7 @@ function run(
   if (values['socket-reuse-port'] && !canReusePorts(version)) {
     return fail(`--socket-reuse-port needs Node.js 22.12 or 23.1, which can set SO_REUSEPORT; this is ${version}`);
   }
-  const options = buildOptions(values);
+  const options = buildOptions(values, given);
   if (values['log-outputs'].includes(JOURNAL)) {
     warnings.push({ message: 'log lines are written to stderr, which systemd leads to its journal', fields: {} });
   }

@@ -10,7 +10,11 @@ function expanding(line: (aliases: string) => string, last: string): string {
 const chain = Array.from({ length: 100 }, (_, i) => `a${i + 1}: &a${i + 1} {<<: *a${i}}`).join('\n');
 
 it.each([
-  ['merges of merges', expanding((aliases) => `{<<: [${aliases}]}`, '<<: *a7'), /^c:4: .* more than 10000 keys and values/],
+  [
+    'merges of merges',
+    expanding((aliases) => `{<<: [${aliases}]}`, '<<: *a7'),
+    /^c:4: .* more than 10000 keys and values/,
+  ],
   [
     'blocks of blocks',
     expanding((aliases) => `{${aliases.replaceAll('*', 'k: *')}}`, 'discovery-config: *a7'),

@@ -2,8 +2,8 @@ import type { ConnectionOptions } from 'node:tls';
 import { GrpcCallError, GrpcChannel, StatusCode } from '@kontiki/grpc/client';
 import { type MethodDefinition, rpc } from '@kontiki/proto';
 import { type Clock, prefixEnd } from '@kontiki/std';
-import { readBytes } from '../tls/pem-file.js';
 import type { RegistryOptions } from '../config/options.js';
+import { readBytes } from '../tls/pem-file.js';
 import type { Registry } from './registry.js';
 
 const MIN_PING_INTERVAL_MS = 10_000;

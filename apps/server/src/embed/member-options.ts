@@ -70,7 +70,7 @@ export function parseMemberOptions(given: MemberOptions): {
   const problem = validate(merged.value);
   if (problem !== undefined) throw new MemberOptionsError(withOptionNames(problem));
   const { values } = merged.value;
-  const options = buildOptions(values);
+  const options = buildOptions(values, merged.value.given);
   return { options, warnings: [...warnings, ...plaintextWarnings(values), ...configWarnings(options)] };
 }
 

@@ -30,7 +30,7 @@ export function checkAccess(
 }
 
 /** @see CVE-2018-5702: through DNS rebinding, any web page can make a browser send requests here under its own host name */
-function misdirected(host: string): HttpResponse {
+export function misdirected(host: string): HttpResponse {
   const shown = host.replace(/[^\w.:[\]-]/g, '?').slice(0, 255);
   return textResponse(
     421,
@@ -54,7 +54,7 @@ function corsHeaders(
 }
 
 /** Removes the port, and the brackets of an IPv6 address. */
-function hostname(host: string): string {
+export function hostname(host: string): string {
   const match = /^(?:\[([^\]]*)\]|([^:]*)):\d*$/.exec(host);
   return match === null ? host : (match[1] ?? match[2] ?? '');
 }

@@ -26,7 +26,7 @@ export class Frontends {
   }
 
   /** Opens an HTTP/1.1 server. It gets connections by `accept`, or by {@link serveHttp}. */
-  openHttp(options: Pick<HttpOptions, 'routes' | 'access' | 'intercept'>): HttpServer {
+  openHttp(options: Pick<HttpOptions, 'routes' | 'access' | 'guard' | 'intercept'>): HttpServer {
     const server = new HttpServer({ ...options, ...this.#shared });
     this.add((graceMs) => server.close(graceMs));
     return server;

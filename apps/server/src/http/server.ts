@@ -7,6 +7,7 @@ import type { ConnectionInfo } from '../net/connection-mux.js';
 import { remoteAddressOf } from '../net/remote-address.js';
 import { type AccessRequest, type AccessRules, checkAccess } from './access.js';
 import { BodyBudget, BodyBuffer } from './body-buffer.js';
+import type { PageGuard } from './page-guard.js';
 import {
   type HttpRequest,
   type HttpResponse,
@@ -21,8 +22,10 @@ export interface HttpOptions {
   readonly routes: Routes;
   /** Host and CORS rules of a client address; `undefined` on other addresses. */
   readonly access: AccessRules | undefined;
+  /** Asked before everything else. */
+  readonly guard?: PageGuard | undefined;
   /**
-   * Called first with every request. If it returns true, it has taken the request over: it reads the body and responds,
+   * Called with every request that the guard admits. If it returns true, it has taken the request over: it reads the body and responds,
    * and only the limits on headers apply, so that it can serve endless streams and uploads of minutes.
    */
   readonly intercept?: (request: IncomingMessage, response: ServerResponse) => boolean;
@@ -167,7 +170,8 @@ export class HttpServer {
     this.#busy.add(socket);
     response.once('close', () => this.#busy.delete(socket));
     try {
-      if (this.#options.intercept?.(request, response) === true) return;
+      const { intercept } = this.#options;
+      if (intercept !== undefined && this.#isAdmitted(request) && intercept(request, response)) return;
     } catch (error) {
       this.#options.logger.error('failed to serve an HTTP request', { path: request.url, error });
       request.socket.destroy();
@@ -196,7 +200,7 @@ export class HttpServer {
       return;
     }
     const isWebSocket = request.headers.upgrade?.toLowerCase() === 'websocket';
-    if (!isWebSocket || !acceptsWebSocket(this.#options.routes, request.url ?? '')) {
+    if (!isWebSocket || !acceptsWebSocket(this.#options.routes, request.url ?? '') || !this.#isAdmitted(request)) {
       // Node has detached the connection: it gets the request again, without the header.
       socket.unshift(Buffer.concat([withoutUpgrade(request), head]));
       this.#server.emit('connection', socket);
@@ -208,9 +212,15 @@ export class HttpServer {
     webSockets.open(request, socket, head, (message) => this.handle({ ...message, ...caller }));
   }
 
+  #isAdmitted({ method = '', url = '', headers, socket }: IncomingMessage): boolean {
+    return this.#options.guard?.(url, { method, headers, secure: 'encrypted' in socket }) === undefined;
+  }
+
   /** @returns a response if no handler is needed: a redirect, an error, or a CORS preflight */
   #match(url: string, request: AccessRequest): MatchedRoute | HttpResponse {
-    const { access, routes } = this.#options;
+    const { guard, access, routes } = this.#options;
+    const rejection = guard?.(url, request);
+    if (rejection !== undefined) return rejection;
     const decision = access === undefined ? { headers: {} } : checkAccess(access, request);
     if ('response' in decision) return decision.response;
     const route = findRoute(routes, request.method, url);

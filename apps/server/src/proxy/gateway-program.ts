@@ -1,9 +1,9 @@
 import { systemClock } from '@kontiki/std/node';
-import { readBytes } from '../tls/pem-file.js';
 import type { EndpointUrl } from '../config/urls.js';
 import { bindTo } from '../net/bind.js';
 import { ConnectionLimit } from '../net/connection-limit.js';
 import type { ServerLogger } from '../observability/logger.js';
+import { readBytes } from '../tls/pem-file.js';
 import type { ValuesOf } from './arguments.js';
 import { resolveEndpoints, splitAddress } from './endpoints.js';
 import type { gatewayFlags } from './gateway-flags.js';

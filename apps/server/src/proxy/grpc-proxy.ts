@@ -6,6 +6,7 @@ import { systemClock, systemRandom } from '@kontiki/std/node';
 import type { ServerOptions } from '../config/options.js';
 import { parseCommandLine } from '../config/parse.js';
 import { type EndpointUrl, isSecure, parseUrls } from '../config/urls.js';
+import { createPageGuard } from '../http/page-guard.js';
 import { HttpServer } from '../http/server.js';
 import { ConnectionLimit } from '../net/connection-limit.js';
 import { listen } from '../net/connection-mux.js';
@@ -120,7 +121,8 @@ async function start(values: Values, log: Logger, stopSteps: (() => unknown)[]):
   const profiles = values['enable-pprof'] ? await openProfiles() : undefined;
   stopSteps.push(() => profiles?.close());
   const routes = proxyRoutes({ upstream, tls: dial.options, watches, cache });
-  const httpOptions = { access: undefined, clock, logger: log };
+  const guard = createPageGuard({ urls: [`http://${values['advertise-client-url'].replace(/^\w+:\/\//, '')}`] });
+  const httpOptions = { access: undefined, guard, clock, logger: log };
   const http = new HttpServer({ ...httpOptions, routes: new Map([...routes, ...(profiles?.routes ?? [])]) });
   // Others than clients may reach that address, so it has no profiles.
   const metrics = new HttpServer({ ...httpOptions, routes });

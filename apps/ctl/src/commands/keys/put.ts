@@ -8,7 +8,12 @@ import { exitWith, withSession } from '../../session/open.js';
 import { toBytes } from '../../text.js';
 
 export const put: Run = async (invocation) => {
-  const request = await putRequest(invocation.args, invocation.flags, invocation.host.stdin, Math.max(MAX_INPUT_BYTES, invocation.flags.number('max-request-bytes')));
+  const request = await putRequest(
+    invocation.args,
+    invocation.flags,
+    invocation.host.stdin,
+    Math.max(MAX_INPUT_BYTES, invocation.flags.number('max-request-bytes')),
+  );
   await withSession(invocation, async ({ session, print, limited }) => {
     const response = await session.call(rpc.KVDefinition.methods.put, request, limited).catch(exitWith());
     print.show('put', { response });

@@ -81,7 +81,13 @@ export const observingFlags: FlagTable<ObservingFlags> = {
     '3.6',
     'Calls recorded per million; a caller that sends a traceparent header has decided itself',
   ),
-  cors: flag('Security', type.origins, '*', '3.4', 'Allowed origins of web pages; * allows all'),
+  cors: flag(
+    'Security',
+    type.origins,
+    '*',
+    '3.4',
+    'Allowed origins of web pages; * allows all. Unless it is set, a member without authentication only allows pages of this machine',
+  ),
   'host-whitelist': flag(
     'Security',
     type.list,
