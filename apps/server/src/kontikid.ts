@@ -1,5 +1,5 @@
 import { lookup } from 'node:dns/promises';
-import { existsSync, renameSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import { type ProcessSignals, readSmallFileSync } from '@kontiki/std/node';
 import { auditCommand } from './audit/command.js';
@@ -91,12 +91,7 @@ export async function kontikid(signals: ProcessSignals, saveCode: () => void): P
   };
   const removed = async (error: MemberRemovedError): Promise<Server | undefined> => {
     await server?.stop();
-    if (error.initialCluster === undefined) return exitAfterRemoval(logger, error, dataDirectory);
-    const keptIn = setAside(parsed.options.member);
-    logger
-      .named('main')
-      .warn('this member was removed and added anew; it joins again with empty data', { 'kept-in': keptIn });
-    return start(joining(parsed.options, error.initialCluster));
+    return error.rejoins ? start(parsed.options) : exitAfterRemoval(logger, error, dataDirectory);
   };
 
   shutDownOnSignal(signals, logger, async () => {
@@ -138,22 +133,6 @@ async function exitAfterRemoval(logger: ServerLogger, error: Error, dataDirector
   });
   await logger.close();
   process.exit(0);
-}
-
-/** Renames the directories of a removed member. @returns their new names */
-function setAside({ dataDirectory, walDirectory }: ServerOptions['member']): readonly string[] {
-  const suffix = `removed-${new Date().toISOString().replace(/[^\d]/g, '').slice(0, 14)}`;
-  return [`${dataDirectory}/member`, ...(walDirectory === undefined ? [] : [walDirectory])].map((directory) => {
-    const name = `${directory}.${suffix}`;
-    renameSync(directory, name);
-    return name;
-  });
-}
-
-/** The options of a new member of a running cluster. */
-function joining(options: ServerOptions, initialCluster: string): ServerOptions {
-  const { discovery: _, ...clustering } = options.clustering;
-  return { ...options, clustering: { ...clustering, initialCluster, initialClusterState: 'existing' } };
 }
 
 function exitWithUsageError(message: string): void {

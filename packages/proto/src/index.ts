@@ -15,6 +15,8 @@ export * as election from './gen/election.js';
 export * as etcdserver from './gen/etcdserver.js';
 /** `grpc.health.v1`. */
 export * as health from './gen/health.js';
+/** What only Kontiki serves (`kontikipb`). */
+export * as kontiki from './gen/kontiki.js';
 /** Key, value, event (`mvccpb`). */
 export * as kv from './gen/kv.js';
 /** Stored leases, and requests for leases between members (`leasepb`). */

@@ -1,5 +1,6 @@
 import { ElectionDefinition } from '../src/gen/election.js';
 import { HealthDefinition } from '../src/gen/health.js';
+import { RebuildsDefinition } from '../src/gen/kontiki.js';
 import { LockDefinition } from '../src/gen/lock.js';
 import {
   AuthDefinition,
@@ -28,6 +29,7 @@ const SERVICES: readonly { readonly fullName: string; readonly methods: Readonly
     LockDefinition,
     ElectionDefinition,
     HealthDefinition,
+    RebuildsDefinition,
   ];
 
 /** What each method does, by service and name. */
@@ -48,6 +50,8 @@ const PURPOSES: Readonly<Record<string, string>> = {
   'Cluster/MemberRemove': 'Removes a member',
   'Cluster/MemberUpdate': 'Changes the peer URLs of a member',
   'Cluster/MemberList': 'Lists the members',
+  'Rebuilds/Start': 'Only Kontiki: has the cluster replace the data of a member',
+  'Rebuilds/List': 'Only Kontiki: the rebuilds that have not ended',
   'Cluster/MemberPromote': 'Makes a learner a voter',
   'Maintenance/Alarm': 'Lists, raises and disarms alarms',
   'Maintenance/Status': 'Version, size, leader, raft state and limits of this member',

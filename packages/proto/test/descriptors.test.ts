@@ -34,7 +34,12 @@ const NEWER = [
 const OLDER = ['etcdserverpb.Request', 'etcdserverpb.InternalRaftRequest.v2'];
 
 /** Only Kontiki has these. */
-const OWN = ['etcdserverpb.StatusResponse.limits', 'etcdserverpb.Limit'];
+const OWN = [
+  'kontikipb',
+  'etcdserverpb.MemberAddRequest.autoPromote',
+  'etcdserverpb.StatusResponse.limits',
+  'etcdserverpb.Limit',
+];
 
 interface FieldDescriptor {
   readonly name: string;

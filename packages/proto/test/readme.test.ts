@@ -7,7 +7,7 @@ const readme = readFileSync(new URL('../README.md', import.meta.url), 'utf8');
 describe('the README', () => {
   it('names every namespace', () => {
     const namespaces = Object.entries(proto).filter(([, value]) => typeof value === 'object');
-    expect(namespaces.length).toBe(14);
+    expect(namespaces.length).toBe(15);
     for (const [name] of namespaces) expect(readme).toMatch(new RegExp(`^\\|.*\`${name}\`.*\\|`, 'm'));
   });
 

@@ -1,7 +1,7 @@
 /**
  * The authorization rule of each method. A method without a rule is a compile error, and a service without rules fails at the start.
  */
-import { election, health, lock, type RequestOf, rpc, type ServiceDefinition } from '@kontiki/proto';
+import { election, health, kontiki, lock, type RequestOf, rpc, type ServiceDefinition } from '@kontiki/proto';
 import { assert } from '@kontiki/std';
 import {
   type Caller,
@@ -112,6 +112,8 @@ const elections: Rules<typeof election.ElectionDefinition> = {
   resign: 'anyone',
 };
 
+const rebuilds: Rules<typeof kontiki.RebuildsDefinition> = { start: 'root', list: 'known' };
+
 const RULES: ReadonlyMap<string, Readonly<Record<string, AccessRule>>> = new Map(
   (
     [
@@ -119,6 +121,7 @@ const RULES: ReadonlyMap<string, Readonly<Record<string, AccessRule>>> = new Map
       [rpc.WatchDefinition, watch],
       [rpc.LeaseDefinition, lease],
       [rpc.ClusterDefinition, cluster],
+      [kontiki.RebuildsDefinition, rebuilds],
       [rpc.MaintenanceDefinition, maintenance],
       [rpc.AuthDefinition, auth],
       [health.HealthDefinition, healthChecks],

@@ -5,6 +5,7 @@
  * @packageDocumentation
  */
 
+export { syncPath } from './directory.js';
 export { WalError, type WalErrorCode, type WalErrorOptions } from './errors.js';
 export type { NewRecord, WalRecord, WalRecordWriter } from './frame.js';
 // For authors of tools that read or write the files themselves.

@@ -63,8 +63,8 @@ async function removeUnfinishedLog(fileSystem: FileSystem, directory: string): P
   for (const name of await fileSystem.list(unfinished)) await fileSystem.remove(join(unfinished, name));
 }
 
-/** Names that are allowed in the folder of a new log: locks, incomplete files, and the folder of fsck. */
-const IGNORED_NAMES = /^(LOCK\..*|.*\.tmp|lost\+found)$/;
+/** Names that are allowed in the folder of a new log: locks, incomplete files, earlier logs that were set aside, and the folder of fsck. */
+const IGNORED_NAMES = /^(LOCK\..*|.*\.tmp|.*\.removed-\d+|lost\+found)$/;
 
 /** Checks what the types say, before anything is created. */
 function checkWalOptions(caller: string, options: WalOptions): void {

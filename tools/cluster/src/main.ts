@@ -8,6 +8,7 @@ import { runClients } from './clients/run.js';
 import { Cluster } from './cluster.js';
 import { runLocks } from './locks/run.js';
 import { NEMESES, type NemesisReport, type RunOptions, runNemesis } from './nemesis/run.js';
+import { runRebuilds } from './rebuilds/run.js';
 
 interface StartArguments {
   readonly size: number;
@@ -52,6 +53,11 @@ const KINDS: readonly Kind[] = [
     run: runLocks,
   },
   {
+    name: 'rebuilds',
+    description: 'rebuilds a member, and kills the tool, the leader or the member at each step; --rounds, up to 18',
+    run: runRebuilds,
+  },
+  {
     name: 'backups',
     description:
       'kills the backup tool and members for --minutes, then restores --rounds random revisions and compares them',
@@ -82,7 +88,7 @@ for (const one of KINDS) {
       '--rounds <n>',
       'number of rounds',
       atLeastOne,
-      one.name === 'leader-kills' || one.name === 'locks' || one.name === 'backups' ? 100 : 3,
+      ['leader-kills', 'locks', 'backups', 'rebuilds'].includes(one.name) ? 100 : 3,
     )
     .option('--minutes <n>', 'duration', Number, 5)
     .option('--clients <n>', 'clients of the load', atLeastOne, one.name === 'clients' || one.name === 'locks' ? 4 : 8)

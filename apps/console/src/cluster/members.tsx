@@ -173,7 +173,7 @@ function AddMember({ onAdded, onClose }: AddMemberProps): JSX.Element {
   const [url, setUrl] = useState('');
   const [isLearner, setLearner] = useState(true);
   const add = async (): Promise<void> => {
-    await gateway.call('cluster/member/add', { peerURLs: [url], isLearner });
+    await gateway.call('cluster/member/add', { peerURLs: [url], isLearner, autoPromote: isLearner });
     onAdded();
   };
   return (

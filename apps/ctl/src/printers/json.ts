@@ -1,4 +1,4 @@
-import type { auth, kv, rpc } from '@kontiki/proto';
+import { type auth, kontiki, type kv, type rpc } from '@kontiki/proto';
 import type { RestorableRange } from '../backup/chains.js';
 import { formatTime } from '../backup/format-time.js';
 import { type GoValue, goJson, omitEmpty } from '../go/json.js';
@@ -64,6 +64,16 @@ export function jsonRenderers({ stdout }: Host, { isHex }: PrinterOptions): Rend
     memberUpdate: ({ response }) => membership(response),
     memberPromote: ({ response }) => membership(response),
     memberList: ({ response }) => membership(response),
+    rebuilds: ({ response }) =>
+      write(
+        response.rebuilds.map(({ name, ID, replacementID, peerURLs, phase }) => ({
+          name,
+          ID: ID.toString(16),
+          replacementID: replacementID.toString(16),
+          peerURLs,
+          phase: Object.keys(kontiki.Rebuild_Phase)[phase] ?? phase,
+        })),
+      ),
     endpointHealth: (all) =>
       write(
         all.map(({ endpoint, isHealthy, took, error }) => ({

@@ -1,4 +1,4 @@
-import type { rpc } from '@kontiki/proto';
+import type { kontiki, rpc } from '@kontiki/proto';
 import type { BackupListing } from '../backup/listing.js';
 
 interface Answer<Response> {
@@ -36,6 +36,7 @@ export interface Results {
   readonly memberUpdate: Identified<rpc.MemberUpdateResponse>;
   readonly memberPromote: Identified<rpc.MemberPromoteResponse>;
   readonly memberList: Answer<rpc.MemberListResponse>;
+  readonly rebuilds: Answer<kontiki.ListRebuildsResponse>;
   readonly endpointHealth: readonly EndpointHealth[];
   readonly endpointStatus: readonly EndpointAnswer<rpc.StatusResponse>[];
   readonly endpointHashKv: readonly EndpointAnswer<rpc.HashKVResponse>[];

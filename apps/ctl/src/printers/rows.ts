@@ -1,4 +1,4 @@
-import type { rpc } from '@kontiki/proto';
+import type { kontiki, rpc } from '@kontiki/proto';
 import type { RestorableRange } from '../backup/chains.js';
 import { formatTime } from '../backup/format-time.js';
 import type { BackupListing } from '../backup/listing.js';
@@ -22,6 +22,31 @@ export function memberRows({ members }: rpc.MemberListResponse): Rows {
       String(isLearner),
     ]),
   };
+}
+
+export function rebuildRows({ rebuilds }: kontiki.ListRebuildsResponse): Rows {
+  return {
+    header: ['Name', 'Former ID', 'New ID', 'Peer Addrs', 'Step'],
+    rows: rebuilds.map(({ name, ID, replacementID, peerURLs, phase }) => [
+      name,
+      ID.toString(16),
+      replacementID.toString(16),
+      peerURLs.join(','),
+      phaseText(phase),
+    ]),
+  };
+}
+
+const PHASE_TEXTS = [
+  'adding its address anew',
+  'waiting for it to start and receive the data',
+  'waiting for its promotion',
+  'rebuilt',
+  'abandoned',
+];
+
+export function phaseText(phase: kontiki.Rebuild_Phase): string {
+  return PHASE_TEXTS[phase] ?? `step ${phase}`;
 }
 
 export function healthRows(list: readonly EndpointHealth[]): Rows {

@@ -9,6 +9,7 @@ import {
   healthRows,
   memberRows,
   type Rows,
+  rebuildRows,
   snapshotRows,
   statusRows,
 } from './rows.js';
@@ -23,6 +24,7 @@ export function tableRenderers({ stdout }: Host, _options: PrinterOptions): Rend
     endpointHashKv: (all) => draw(hashRows(all)),
     snapshotStatus: (status) => draw(snapshotRows(status)),
     fileHash: (hash) => draw(fileHashRows(hash)),
+    rebuilds: ({ response }) => draw(rebuildRows(response)),
     backup: (listing) => draw(backupRows(listing)),
   };
 }

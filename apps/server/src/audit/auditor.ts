@@ -15,6 +15,7 @@ const READ_METHODS: ReadonlySet<string> = new Set([
   'Lease/LeaseTimeToLive',
   'Lease/LeaseLeases',
   'Cluster/MemberList',
+  'Rebuilds/List',
   'Maintenance/Status',
   'Maintenance/Hash',
   'Maintenance/HashKV',

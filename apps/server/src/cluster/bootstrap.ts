@@ -1,4 +1,4 @@
-import type { Logger } from '@kontiki/std';
+import { type Clock, type Logger, pause } from '@kontiki/std';
 import { type InitialCluster, localNameProblem, parseInitialCluster } from '../config/bootstrap.js';
 import { incompatibilityOf } from './compatibility.js';
 import { clusterId, hexId, memberId, type Sha1 } from './member-id.js';
@@ -49,6 +49,19 @@ export interface InitialMembersOptions {
   resolve(urls: readonly string[]): Promise<readonly string[]>;
 }
 
+/** The cluster that the process of a removed member joins again. */
+export interface Rejoin {
+  readonly clusterId: bigint;
+  readonly removedId: bigint;
+  /** With which the new member was added. */
+  readonly peerUrls: readonly string[];
+  /** Peer URLs of the other members. */
+  readonly others: readonly (readonly string[])[];
+}
+
+/** What it takes to join a running cluster. */
+export type JoinPorts = Pick<InitialMembersOptions, 'logger' | 'membersOf' | 'clusterVersionOf' | 'isDowngrading'>;
+
 /** The cluster cannot be bootstrapped or joined with the given flags. */
 export class ClusterBootstrapError extends Error {
   override readonly name = 'ClusterBootstrapError';
@@ -69,6 +82,48 @@ export async function resolveInitialMembers(options: InitialMembersOptions): Pro
     throw new ClusterBootstrapError(localNameProblem(options.name, [...cluster.keys()]));
   }
   return options.state === 'new' ? bootstrapNewCluster(cluster, options) : joinCluster(cluster, options);
+}
+
+/** Time for which a member that joins again waits for the others, which may be restarting or electing a leader. */
+const REJOIN_MS = 60_000;
+const REJOIN_PAUSE_MS = 500;
+
+/**
+ * Joins a cluster again, as the member that was added at the address of a removed one. Never bootstraps a cluster.
+ * @throws ClusterBootstrapError with the remedy
+ */
+export async function rejoinCluster(rejoin: Rejoin, ports: JoinPorts, clock: Clock): Promise<InitialMembers> {
+  const { clusterId, removedId, peerUrls, others } = rejoin;
+  const deadlineMs = clock.monotonic() + REJOIN_MS;
+  for (;;) {
+    const found = await Promise.any(
+      others.map(async (urls) => {
+        const running = await ports.membersOf(urls);
+        const added = running.clusterId === clusterId ? findAdded(running, peerUrls, removedId) : undefined;
+        if (added === undefined) throw new Error('it has no new member at this address');
+        return { added, running };
+      }),
+    ).catch(({ errors }: AggregateError) => errors as Error[]);
+    if (!Array.isArray(found)) return join(found.added, found.running, ports);
+    if (clock.monotonic() >= deadlineMs) {
+      throw new ClusterBootstrapError(
+        `this member was removed from cluster ${hexId(clusterId)} to be rebuilt, and cannot join it again: ` +
+          `${found.map(({ message }, i) => `${others[i]!.join()}: ${message}`).join('; ')}. ` +
+          `Start it again when the others run and "member list" has an unstarted member at ${peerUrls.join()}`,
+      );
+    }
+    await pause(clock, REJOIN_PAUSE_MS);
+  }
+}
+
+/** The member that was added at the address of a removed one, unless it has been started. */
+export function findAdded(
+  { members }: RunningCluster,
+  peerUrls: readonly string[],
+  removedId: bigint,
+): KnownMember | undefined {
+  const own = [...peerUrls].sort().join();
+  return members.find((each) => each.id !== removedId && !wasStarted(each) && [...each.peerUrls].sort().join() === own);
 }
 
 async function bootstrapNewCluster(cluster: InitialCluster, options: InitialMembersOptions): Promise<InitialMembers> {
@@ -143,11 +198,7 @@ async function joinCluster(cluster: InitialCluster, options: InitialMembersOptio
   return join(await matchMembers(cluster, running.members, options), running, options);
 }
 
-async function join(
-  self: KnownMember,
-  running: RunningCluster,
-  options: InitialMembersOptions,
-): Promise<InitialMembers> {
+async function join(self: KnownMember, running: RunningCluster, options: JoinPorts): Promise<InitialMembers> {
   if (wasStarted(self)) throw alreadyBootstrapped(self.id);
   const known = running.members.filter(({ id }) => id !== self.id);
   await checkCompatible(known, options);
@@ -157,7 +208,7 @@ async function join(
 /** @throws ClusterBootstrapError if the cluster does not support the version of this server */
 async function checkCompatible(
   others: readonly KnownMember[],
-  { clusterVersionOf, isDowngrading, logger }: InitialMembersOptions,
+  { clusterVersionOf, isDowngrading, logger }: JoinPorts,
 ): Promise<void> {
   // One response is enough, because the other members may be down.
   const responses = await Promise.allSettled(others.map(({ peerUrls }) => clusterVersionOf(peerUrls)));
@@ -230,6 +281,6 @@ function wasStarted({ clientUrls }: KnownMember): boolean {
 function alreadyBootstrapped(id: bigint): ClusterBootstrapError {
   return new ClusterBootstrapError(
     `member ${hexId(id)} has already been bootstrapped: it has run in this cluster and its data is gone. ` +
-      'Remove it, and add it anew with an empty data directory',
+      `Run "kontikictl member rebuild ${hexId(id)}", or remove it and add it anew; then start it again`,
   );
 }

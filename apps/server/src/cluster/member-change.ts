@@ -2,8 +2,10 @@
  * Encodes membership changes as log entries, in etcd's format: the context of a raft configuration change is JSON about
  * the member. Its ids are 64-bit JSON numbers, which JSON.stringify cannot write.
  */
+
 import type { MembershipChange } from '@kontiki/raft';
 import type { Member, MemberChange } from './membership.js';
+import { decodeRebuild, encodeRebuild } from './rebuild.js';
 
 /** etcd's JSON of a member, without the id: keys in this order, empty values omitted. */
 interface MemberJson {
@@ -12,6 +14,8 @@ interface MemberJson {
   readonly name?: string;
   readonly clientURLs?: readonly string[];
   readonly isPromote?: boolean;
+  /** Only Kontiki has it. */
+  readonly autoPromote?: boolean;
 }
 
 /** Returns etcd's JSON of a member. */
@@ -21,6 +25,7 @@ export function describeMember(member: Member, more: { readonly isPromote?: true
     ...(member.isLearner && { isLearner: true }),
     ...(member.name !== '' && { name: member.name }),
     ...(member.clientUrls.length > 0 && { clientURLs: member.clientUrls }),
+    ...(member.autoPromote && { autoPromote: true }),
     ...more,
   };
   return `{"id":${member.id},${JSON.stringify(json).slice(1)}`;
@@ -45,7 +50,7 @@ export function encodeMemberChange(id: bigint, change: MemberChange): Membership
     case 'promote':
       return single('addVoter', change.id, describeMember({ ...empty, id: change.id }, { isPromote: true }));
     case 'remove':
-      return single('remove', change.id, '');
+      return single('remove', change.id, change.rebuild === undefined ? '' : encodeRebuild(change.rebuild));
     case 'update':
       return single('update', change.id, describeMember({ ...empty, id: change.id, peerUrls: change.peerUrls }));
   }
@@ -58,8 +63,12 @@ export function encodeMemberChange(id: bigint, change: MemberChange): Membership
 export function decodeMemberChange(change: MembershipChange): MemberChange | undefined {
   if (change.kind !== 'change') return undefined;
   const { action, node: id } = change.step;
-  if (action === 'remove') return { kind: 'remove', id };
-  const json = JSON.parse(new TextDecoder().decode(change.context)) as MemberJson;
+  const context = new TextDecoder().decode(change.context);
+  if (action === 'remove') {
+    const rebuild = decodeRebuild(context);
+    return { kind: 'remove', id, ...(rebuild && { rebuild }) };
+  }
+  const json = JSON.parse(context) as MemberJson;
   if (action === 'update') return { kind: 'update', id, peerUrls: json.peerURLs ?? [] };
   if (json.isPromote === true) return { kind: 'promote', id };
   return {
@@ -70,6 +79,7 @@ export function decodeMemberChange(change: MembershipChange): MemberChange | und
       isLearner: json.isLearner ?? false,
       name: json.name ?? '',
       clientUrls: json.clientURLs ?? [],
+      ...(json.autoPromote === true && { autoPromote: true }),
     },
   };
 }

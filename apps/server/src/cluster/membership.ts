@@ -1,5 +1,6 @@
 import { assert } from '@kontiki/std';
 import type { Condition } from '../errors.js';
+import type { Rebuild, RebuildPhase, RebuildPlan, RebuildState } from './rebuild.js';
 import { checkClusterVersion } from './version.js';
 
 /** Entry of the replicated membership. */
@@ -7,6 +8,8 @@ export interface Member {
   readonly id: bigint;
   readonly peerUrls: readonly string[];
   readonly isLearner: boolean;
+  /** Set for a learner that was added to become a voter. Members of etcd do not keep it. */
+  readonly autoPromote?: true;
   /** `name` and `clientUrls` are empty until the member has started once and published them. */
   readonly name: string;
   readonly clientUrls: readonly string[];
@@ -17,7 +20,7 @@ export type MemberChange =
   | { readonly kind: 'add'; readonly member: Member }
   /** A learner becomes a voter. */
   | { readonly kind: 'promote'; readonly id: bigint }
-  | { readonly kind: 'remove'; readonly id: bigint }
+  | { readonly kind: 'remove'; readonly id: bigint; readonly rebuild?: RebuildPlan }
   | { readonly kind: 'update'; readonly id: bigint; readonly peerUrls: readonly string[] };
 
 /** State of a downgrade. While it is enabled, members can be replaced by members of the target version. */
@@ -33,6 +36,8 @@ export interface PersistedMembership {
   readonly members: readonly Member[];
   /** Ids of removed members, which can never be used again. */
   readonly removed: readonly bigint[];
+  /** The removals that were the first step of a rebuild. */
+  readonly rebuilds?: readonly Rebuild[];
   readonly clusterVersion: string | undefined;
   /** Absent if no downgrade has ever been enabled. */
   readonly downgrade?: Downgrade | undefined;
@@ -41,8 +46,8 @@ export interface PersistedMembership {
 /** Stores the membership. Each change must be written in the same batch as the applied index of its entry. */
 export interface MemberStore {
   saveMember(member: Member): void;
-  /** Must remember the id as removed. */
-  removeMember(id: bigint): void;
+  /** Must remember the id as removed, with its rebuild. */
+  removeMember(id: bigint, rebuild?: Rebuild): void;
   saveClusterVersion(version: string): void;
   saveDowngrade(downgrade: Downgrade): void;
 }
@@ -57,6 +62,8 @@ export class Membership {
   #members: Map<bigint, Member> = new Map();
   #hasLearners = false;
   #removed: Set<bigint> = new Set();
+  /** By the id of the removed member. */
+  #rebuilds: Map<bigint, Rebuild> = new Map();
   #clusterVersion: string | undefined;
   #downgrade: Downgrade = NO_DOWNGRADE;
   #onClusterVersion: (version: string) => void = () => {};
@@ -105,6 +112,17 @@ export class Membership {
     return this.list().filter((member) => !member.isLearner);
   }
 
+  /** All rebuilds that were ever recorded. */
+  rebuilds(): readonly RebuildState[] {
+    return [...this.#rebuilds.values()].map((rebuild) => ({ ...rebuild, phase: this.#phaseOf(rebuild) }));
+  }
+
+  /** The rebuild of a removed member; if its replacement was rebuilt in turn, the latest one. */
+  rebuildOf(id: bigint): RebuildState | undefined {
+    const rebuild = this.#rebuilds.get(id);
+    return rebuild && (this.rebuildOf(rebuild.replacementId) ?? { ...rebuild, phase: this.#phaseOf(rebuild) });
+  }
+
   /** Returns the error for a change that is not allowed, or `undefined`. The checks are in etcd's order. */
   rejectionOf(change: MemberChange): Condition | undefined {
     const id = change.kind === 'add' ? change.member.id : change.id;
@@ -128,16 +146,16 @@ export class Membership {
       case 'add':
         this.#save(change.member);
         break;
-      case 'promote':
-        this.#save({ ...this.#members.get(change.id)!, isLearner: false });
+      case 'promote': {
+        const { autoPromote: _, ...member } = this.#members.get(change.id)!;
+        this.#save({ ...member, isLearner: false });
         break;
+      }
       case 'update':
         this.#save({ ...this.#members.get(change.id)!, peerUrls: change.peerUrls });
         break;
       case 'remove':
-        this.#members.delete(change.id);
-        this.#removed.add(change.id);
-        this.#store.removeMember(change.id);
+        this.#remove(change.id, change.rebuild);
         break;
     }
     this.#findLearners();
@@ -182,9 +200,10 @@ export class Membership {
     this.#onChange.push(listener);
   }
 
-  #load({ members, removed, clusterVersion, downgrade = NO_DOWNGRADE }: PersistedMembership): void {
+  #load({ members, removed, rebuilds = [], clusterVersion, downgrade = NO_DOWNGRADE }: PersistedMembership): void {
     this.#members = new Map(members.map((member) => [member.id, member]));
     this.#removed = new Set(removed);
+    this.#rebuilds = new Map(rebuilds.map((rebuild) => [rebuild.id, rebuild]));
     this.#clusterVersion = clusterVersion;
     this.#downgrade = downgrade;
     this.#findLearners();
@@ -197,6 +216,26 @@ export class Membership {
   #save(member: Member): void {
     this.#members.set(member.id, member);
     this.#store.saveMember(member);
+  }
+
+  #remove(id: bigint, plan: RebuildPlan | undefined): void {
+    this.#members.delete(id);
+    this.#removed.add(id);
+    const rebuild = plan && { ...plan, id, removals: this.#removed.size };
+    if (rebuild !== undefined) this.#rebuilds.set(id, rebuild);
+    this.#store.removeMember(id, rebuild);
+  }
+
+  #phaseOf({ id, replacementId, peerUrls, isVoter, removals }: Rebuild): RebuildPhase {
+    const replacement = this.#members.get(replacementId);
+    if (replacement !== undefined) {
+      if (!isStarted(replacement)) return 'joining';
+      return isVoter && replacement.isLearner ? 'promoting' : 'done';
+    }
+    // Whoever removes members meanwhile, as `--force-new-cluster` does, wants another cluster than the plan.
+    const laterRebuilds = [...this.#rebuilds.values()].filter((other) => other.removals > removals).length;
+    const isUndisturbed = this.#removed.size === removals + laterRebuilds && !this.#isUrlUsed(peerUrls, id);
+    return isUndisturbed && !this.#removed.has(replacementId) ? 'adding' : 'abandoned';
   }
 
   #notify(): void {

@@ -1,41 +1,69 @@
+import { noopLogger } from '@kontiki/std';
 import { expect, it } from 'vitest';
 import { ManualClock } from '../testing/manual-clock.js';
 import type { KnownMember } from './bootstrap.js';
-import { findReplacement } from './replacement.js';
+import { awaitRebuild, isAddedAnew, type Removal, type ReplacementPorts } from './replacement.js';
 
-const member = (id: bigint, isStarted: boolean): KnownMember => ({
-  id,
-  name: isStarted ? `m${id}` : '',
-  peerUrls: [`http://10.0.0.${id % 10n}:2380`],
-  clientUrls: isStarted ? ['http://a:1'] : [],
-});
+const peerUrls = ['http://10.0.0.3:2380'];
 
-/** @param lists  the members as the cluster lists them, one list for each request; the last one stays */
-async function search(...lists: readonly (readonly KnownMember[])[]): Promise<string | undefined> {
+/** Runs a search for a minute. @returns 'waits' if it has not ended then */
+async function within<T>(search: (ports: ReplacementPorts) => Promise<T>, ports: Partial<ReplacementPorts>) {
   const clock = new ManualClock();
-  let requests = 0;
-  const found = findReplacement({
-    name: 'm3',
-    peerUrls: ['http://10.0.0.3:2380'],
-    others: [['http://10.0.0.9:2380'], ['http://10.0.0.1:2380']],
-    async membersOf([url]) {
-      if (url === 'http://10.0.0.9:2380') throw new Error('down');
-      return { members: lists[Math.min(requests++, lists.length - 1)]! };
-    },
-    clock,
-  });
-  await clock.advance(30_000);
-  return found;
+  const down = () => Promise.reject(new Error('down'));
+  const { signal } = new AbortController();
+  const all = {
+    id: 3n,
+    others: [['0'], ['1']],
+    removalAt: down,
+    membersOf: down,
+    logger: noopLogger,
+    signal,
+    ...ports,
+  };
+  const result = search({ ...all, clock });
+  return Promise.race([result, clock.advance(60_000).then(() => 'waits')]);
 }
 
-it('a removed member finds that its address was added anew, also a moment later', async () => {
-  const added = [member(1n, true), member(13n, false)];
-  const cluster = '1=http://10.0.0.1:2380,m3=http://10.0.0.3:2380';
-  expect(await search(added)).toBe(cluster);
-  expect(await search([member(1n, true)], [member(1n, true)], added)).toBe(cluster);
+type Answer = Removal['state'] | 'etcd' | 'down';
+
+it.each<[own: Removal['state'], answers: Answer[], outcome: string]>([
+  ['member', ['joining', 'down'], 'joins'],
+  ['member', ['removed', 'joining'], 'joins'],
+  ['adding', ['etcd', 'joining'], 'joins'],
+  ['member', ['joining', 'done'], 'ends'],
+  ['adding', ['abandoned', 'adding'], 'ends'],
+  ['member', ['member', 'removed'], 'ends'],
+  ['removed', ['down', 'down'], 'ends'],
+  ['member', ['etcd', 'etcd'], 'ends'],
+  ['member', ['etcd', 'down'], 'ends'],
+  ['member', ['down', 'down'], 'waits'],
+  ['member', ['adding', 'etcd'], 'waits'],
+  ['adding', ['etcd', 'down'], 'waits'],
+])('a removed member that knows %s and hears %j %s', async (own, answers, outcome) => {
+  const result = await within((ports) => awaitRebuild({ state: own, peerUrls }, ports), {
+    async removalAt([index]) {
+      const state = answers[Number(index)]!;
+      if (state === 'down') throw new Error('down');
+      return state === 'etcd' ? undefined : { state, peerUrls };
+    },
+  });
+  expect(result).toEqual({ joins: peerUrls, ends: undefined, waits: 'waits' }[outcome]);
 });
 
-it('it does not take the place of a member that runs, and gives up if there is none', async () => {
-  expect(await search([member(1n, true), member(13n, true)])).toBeUndefined();
-  expect(await search([member(1n, true)])).toBeUndefined();
+it('an address counts as added anew if it has another id, and has not been started', async () => {
+  const member = (id: bigint, isStarted: boolean): KnownMember => ({
+    id,
+    name: '',
+    peerUrls,
+    clientUrls: isStarted ? ['http://a:1'] : [],
+  });
+  const search = (...lists: readonly KnownMember[][]) => {
+    let requests = 0;
+    const membersOf = async () => ({ clusterId: 1n, members: lists[Math.min(requests++, lists.length - 1)]! });
+    return within((ports) => isAddedAnew(peerUrls, ports), { others: [['0']], membersOf });
+  };
+  expect(await search([member(3n, true)], [], [member(4n, false)])).toBe(true);
+  expect(await search([member(3n, false)])).toBe(false);
+  expect(await search([member(4n, true)])).toBe(false);
+  expect(await search([])).toBe(false);
 });

@@ -67,7 +67,7 @@ describe('defaults', () => {
         promoteLearnersAfterMs: 60_000,
         isReadReplica: false,
         recoversFromNoSpace: true,
-        rejoins: true,
+        promotesAllLearners: false,
         downgradeCheckIntervalMs: 5000,
       },
       logging: { level: 'info', format: 'json', outputs: [{ kind: 'stderr' }], rotation: undefined },

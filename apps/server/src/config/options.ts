@@ -160,12 +160,17 @@ export interface ClusteringOptions {
   readonly maxLearners: number;
   /** Time for which a learner must keep up before it is promoted; 0 disables that. */
   readonly promoteLearnersAfterMs?: number;
+  /** Whether learners are also promoted if they were not added for that, and the cluster survives no more failures. */
+  readonly promotesAllLearners?: boolean;
   /** Whether this member stays a learner, and serves clients like a voter. */
   readonly isReadReplica?: boolean;
   /** Whether members end the alarm NOSPACE themselves. */
   readonly recoversFromNoSpace?: boolean;
-  /** Whether a member that was removed or has no data joins if its address was added anew. */
-  readonly rejoins?: boolean;
+  /**
+   * Whether a member that was removed or has no data joins if its address was added anew. `undefined`: one without data
+   * does, and a removed one only for a rebuild.
+   */
+  readonly rejoins?: boolean | undefined;
   /** Start as a new cluster with this member only and its existing data. */
   readonly forceNewCluster: boolean;
   /** Interval in which the leader checks whether a downgrade is complete; 0 disables it. */

@@ -4,6 +4,7 @@ import { LEASE_BATCH_PATH, leaseBatchHandler } from '../peers/lease-batch.js';
 import { leaseHandlers } from '../peers/lease-requests.js';
 import { membersHandler } from '../peers/members.js';
 import { PROMOTE_PATH, promoteHandler } from '../peers/promote.js';
+import { rebuildHandlers } from '../peers/rebuild-requests.js';
 import { memberStatusOf, STATUS_PATH, statusHandler } from '../peers/status.js';
 import type { HttpHandler, Routes } from './response.js';
 import { downgradeHandler } from './version.js';
@@ -26,6 +27,7 @@ export function peerApiRoutes(node: Node): Routes {
       }),
     ],
     [LEASE_BATCH_PATH, leaseBatchHandler((ids) => node.renewals.renewBatchAsLeader(ids))],
+    ...rebuildHandlers({ clusterId, membership: node.membership, rejoinReadiness: node.rejoinReadiness }),
     ...leaseHandlers({
       renew: (id, signal) => node.renewals.renewAsLeader(id, signal),
       async timeToLive(id, keys) {

@@ -12,9 +12,11 @@ import type { KnownMember } from '../cluster/bootstrap.js';
 import type { Sha1 } from '../cluster/member-id.js';
 import type { Member as ClusterMember } from '../cluster/membership.js';
 import type { PeerLinks } from '../cluster/peer-synchronizer.js';
+import type { Removal } from '../cluster/replacement.js';
 import type { PeerHash } from '../node/corruption-check.js';
 import type { Links, MembershipMetrics } from '../node/membership-changes.js';
 import type { ReadBarrierMetrics } from '../node/read-barrier.js';
+import type { RejoinReadiness } from '../node/rebuilds.js';
 import type { PeerEvents } from '../peers/context.js';
 import type { MemberStatus } from '../peers/status.js';
 import type { DatabaseMetrics } from '../storage/database.js';
@@ -116,6 +118,9 @@ export interface PeerClientPort {
     timeoutMs: number,
   ): Promise<{ readonly TTL: number; readonly grantedTTL: number; readonly keys: readonly Uint8Array[] } | undefined>;
   promote(peerUrls: readonly string[], id: bigint, timeoutMs: number): Promise<readonly ClusterMember[]>;
+  /** Resolves with `undefined` if the member does not know rebuilds. */
+  removal(peerUrls: readonly string[], id: bigint, timeoutMs: number): Promise<Removal | undefined>;
+  rejoinReadiness(peerUrls: readonly string[], sizeBytes: number, timeoutMs: number): Promise<RejoinReadiness>;
   hashKv(peerUrls: readonly string[], revision: number, timeoutMs: number): Promise<PeerHash>;
 }
 

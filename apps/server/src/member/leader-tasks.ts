@@ -1,5 +1,4 @@
 import { CORRUPT } from '../apply/alarms.js';
-import { learnerPromotion } from '../cluster/learner-promotion.js';
 import { ETCD_VERSION } from '../cluster/version.js';
 import { AutoCompaction } from '../node/auto-compaction.js';
 import {
@@ -11,6 +10,7 @@ import { CorruptionCheck } from '../node/corruption-check.js';
 import { HeartbeatMonitor } from '../node/heartbeat-monitor.js';
 import { LeaderTasks } from '../node/leader-tasks.js';
 import type { Leadership } from '../node/leadership.js';
+import { learnerPromotion } from '../node/learner-promotion.js';
 import { MemberVersions } from '../node/member-versions.js';
 import type { Node } from '../node/node.js';
 import { orphanedAlarms } from '../node/orphaned-alarms.js';
@@ -55,9 +55,9 @@ export function startLeaderTasks(context: StartContext, node: Node, leadership: 
       }),
       learnerPromotion({
         afterMs: options.clustering.promoteLearnersAfterMs ?? 0,
-        members: () => node.membership.list(),
+        isExplicit: options.clustering.promotesAllLearners === true,
+        membership: node.membership,
         isReady: (id) => node.members.isReadyToPromote(id),
-        isReadReplica: (id) => node.members.isReadReplica(id),
         promote: (id) => node.members.promoteAsLeader(id),
         clock,
         logger: logger('cluster/learners'),

@@ -1,15 +1,18 @@
 import { BcryptPasswords } from '@kontiki/auth/node';
 import { Lessor } from '@kontiki/lease';
+import { rpc } from '@kontiki/proto';
 import { ClusterTrouble } from '../node/cluster-trouble.js';
 import { LeaseForwarder } from '../node/lease-forwarder.js';
 import { MembershipChanges } from '../node/membership-changes.js';
 import { Node, type NodeServices } from '../node/node.js';
 import { Proposer } from '../node/propose.js';
+import { Rebuilds } from '../node/rebuilds.js';
 import { RequestIds } from '../node/request-ids.js';
 import { UniformTimeout } from '../node/uniform-timeout.js';
 import { UserAuthentication } from '../node/user-authentication.js';
 import type { MemberSnapshots } from '../storage/snapshots.js';
 import type { StartedRaft } from './raft.js';
+import { rejoinReadiness } from './removal.js';
 import type { StartContext } from './start-context.js';
 import type { MemberStorage } from './storage.js';
 import type { MemberTables } from './tables.js';
@@ -98,7 +101,8 @@ interface NodeServiceInputs extends NodeInputs, StartedNode {
   readonly passwords: BcryptPasswords;
 }
 
-function createNodeServices({ options, dependencies }: StartContext, inputs: NodeServiceInputs): NodeServices {
+function createNodeServices(context: StartContext, inputs: NodeServiceInputs): NodeServices {
+  const { options, dependencies } = context;
   const { clock, remote, sha1, jwt, metrics, logger } = dependencies;
   const { node, proposer, passwords, storage, tables, raft } = inputs;
   const { driver, leadership, transport, tokens } = raft;
@@ -150,6 +154,8 @@ function createNodeServices({ options, dependencies }: StartContext, inputs: Nod
       clock,
       timeoutMs,
       strict: options.clustering.strictReconfigCheck,
+      isHealthy: (id) => node.clusterTrouble.isHealthy(id),
+      maxLagMs: options.member.electionMs,
       metrics: metrics.members,
       forwardPromotion: (leader, id, ms) => remote.promote(leader.peerUrls, id, ms),
       isReadReplica: async ({ peerUrls }) =>
@@ -157,6 +163,8 @@ function createNodeServices({ options, dependencies }: StartContext, inputs: Nod
       caughtUp: () => node.caughtUp(),
       readBarrier,
     }),
+    rebuilds: startRebuilds(context, inputs),
+    rejoinReadiness: (sizeBytes) => rejoinReadiness(context, storage.dataDir, sizeBytes),
     users: new UserAuthentication({
       auth,
       passwords,
@@ -168,4 +176,29 @@ function createNodeServices({ options, dependencies }: StartContext, inputs: Nod
       propose: (request, by) => proposer.propose(request, by),
     }),
   };
+}
+
+function startRebuilds({ dependencies, onStop }: StartContext, inputs: NodeServiceInputs): Rebuilds {
+  const { clock, remote, sha1, logger } = dependencies;
+  const { node, proposer, storage, tables, raft } = inputs;
+  const rebuilds = new Rebuilds({
+    memberId: storage.memberId,
+    membership: tables.membership,
+    isHealthy: async (id) => node.members.isConnectedSteadily(id) && node.clusterTrouble.isHealthy(id),
+    isLeader: () => raft.leadership.isLeader,
+    readBarrier: () => node.readBarrier(),
+    change: (change) => proposer.proposeChange(change),
+    async endAlarmsOf(id) {
+      for (const { memberID, alarm } of tables.alarms.list(rpc.AlarmType.NONE)) {
+        if (memberID === id) await node.alarm({ action: rpc.AlarmRequest_AlarmAction.DEACTIVATE, memberID, alarm });
+      }
+    },
+    readinessOf: ({ peerUrls }) =>
+      remote.rejoinReadiness(peerUrls, storage.database.sizeInUseBytes(), VERSION_TIMEOUT_MS),
+    sha1,
+    clock,
+    logger: logger('cluster/rebuilds'),
+  });
+  onStop(async () => rebuilds.stop());
+  return rebuilds;
 }

@@ -65,7 +65,7 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
   const removed = (): void => {
     if (isLeaving) return;
     isLeaving = true;
-    void removalError(context, membership, memberId).then(fail);
+    removalError(context, storage, membership).then(fail, fail);
   };
   // Raft sends through the transport, so the transport comes first. It has no peers, and so nothing to report, until
   // the driver exists.
@@ -193,13 +193,25 @@ function campaignIfSingleVoter(driver: RaftDriver<Outcome>, log: RecoveredRaftLo
   );
 }
 
-/** Stops the member some time after its removal. */
+/** Stops the member some time after its removal, and tells if it votes although it was started as a read replica. */
 function followOwnMembership(
-  { dependencies: { clock }, onStop }: StartContext,
+  { options, dependencies: { clock, logger }, onStop }: StartContext,
   { storage, tables }: RaftParts,
   removed: () => void,
 ): void {
   const { membership } = tables;
+  let warnsOfVote = options.clustering.isReadReplica === true;
+  // It goes on, because the others count on its vote.
+  const checkRole = (): void => {
+    if (!warnsOfVote || membership.member(storage.memberId)?.isLearner !== false) return;
+    warnsOfVote = false;
+    logger('cluster').error(
+      '--read-replica has no effect: this member is a voter, and counts for the quorum. ' +
+        'To make it a replica, remove it, add it with "member add --learner", and start it with empty data',
+    );
+  };
+  checkRole();
+  membership.onChange(checkRole);
   let removedTimer: Timer | undefined;
   membership.onChange(() => {
     if (removedTimer !== undefined || !membership.isRemoved(storage.memberId)) return;

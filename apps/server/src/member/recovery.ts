@@ -1,13 +1,23 @@
 /*
  * Opens the log and the database of a data directory, or creates them for a new member.
  */
+
 import { MvccError } from '@kontiki/mvcc';
-import { type KnownMember, resolveInitialMembers } from '../cluster/bootstrap.js';
+import {
+  ClusterBootstrapError,
+  type InitialMembers,
+  type JoinPorts,
+  type KnownMember,
+  type Rejoin,
+  rejoinCluster,
+  resolveInitialMembers,
+} from '../cluster/bootstrap.js';
 import type { ServerOptions } from '../config/options.js';
 import { type Bootstrapped, bootstrap, checkApplied, isCovered } from '../storage/bootstrap.js';
 import { type DataDir, DataDirError } from '../storage/data-dir.js';
 import { databasesUpTo, listDatabases } from '../storage/database-dirs.js';
 import type { RecoveredRaftLog } from '../storage/raft-log.js';
+import { endRejoin, findSetAside, resumeRejoin } from '../storage/rejoin.js';
 import { removeStaleSnapshots } from '../storage/snapshots.js';
 import type { MemberBackend } from '../storage/swappable-backend.js';
 import { appliedIn } from '../storage/tables/meta.js';
@@ -36,6 +46,8 @@ export interface OpenedStorage extends OpenedLog {
   readonly backend: MemberBackend;
   /** Of the database. */
   readonly path: string;
+  /** Whether this start has completed the join of a removed member. */
+  readonly hasRejoined: boolean;
 }
 
 /**
@@ -49,14 +61,21 @@ export async function openStorage(
   fail: (error: unknown) => void,
 ): Promise<OpenedStorage> {
   let found: FoundDatabases[] = [];
+  const rejoin = await resumeRejoin(world.fileSystem, dataDir);
+  if (rejoin !== undefined) {
+    world.logger('cluster/removal').warn('this member was removed and added anew; it joins again with empty data', {
+      'kept-in': await findSetAside(world.fileSystem, dataDir),
+    });
+  }
   try {
-    const log = await openLog(options, world, dataDir, async (log) => {
+    const log = await openLog(options, world, dataDir, rejoin, async (log) => {
       found.push(await findDatabase(world, dataDir, log, fail));
     });
     const [databases] = found;
     found = [];
     try {
-      return { ...log, ...(await openDatabase(world, dataDir, databases!)) };
+      if (rejoin !== undefined) await endRejoin(world.fileSystem, dataDir);
+      return { ...log, ...(await openDatabase(world, dataDir, databases!)), hasRejoined: rejoin !== undefined };
     } catch (error) {
       await log.wal.close();
       throw error;
@@ -170,6 +189,7 @@ async function openLog(
   options: ServerOptions,
   world: MemberDependencies,
   dataDir: DataDir,
+  rejoin: Rejoin | undefined,
   accept: (log: RecoveredRaftLog) => Promise<void>,
 ): Promise<OpenedLog> {
   let known: readonly KnownMember[] = [];
@@ -179,20 +199,7 @@ async function openLog(
     accept,
     founding: async () => {
       await checkNoOrphan(world, dataDir);
-      const { initialCluster, initialClusterToken } = options.clustering;
-      const cluster = (await world.discover?.()) ?? { initialCluster, token: initialClusterToken };
-      const initial = await resolveInitialMembers({
-        ...cluster,
-        name: options.member.name,
-        state: options.clustering.initialClusterState,
-        rejoins: options.clustering.rejoins,
-        sha1: world.sha1,
-        logger: world.logger('cluster/founding'),
-        membersOf: (urls) => world.remote.members(urls, ASK_MEMBERS_MS),
-        clusterVersionOf: async (urls) => (await world.remote.version(urls, ASK_MEMBERS_MS)).cluster,
-        isDowngrading: (urls) => world.remote.isDowngrading(urls, ASK_MEMBERS_MS),
-        resolve: (urls) => world.resolve(urls),
-      });
+      const initial = await findInitialMembers(options, world, dataDir, rejoin);
       known = initial.known;
       return { memberId: initial.memberId, clusterId: initial.clusterId, members: initial.members };
     },
@@ -205,6 +212,40 @@ async function openLog(
     maxSegments: options.member.maxWalFiles,
   });
   return { ...bootstrapped, known };
+}
+
+/** @throws ClusterBootstrapError */
+async function findInitialMembers(
+  { member, clustering }: ServerOptions,
+  world: MemberDependencies,
+  dataDir: DataDir,
+  rejoin: Rejoin | undefined,
+): Promise<InitialMembers> {
+  const { remote } = world;
+  const ports: JoinPorts = {
+    logger: world.logger('cluster/founding'),
+    membersOf: (urls) => remote.members(urls, ASK_MEMBERS_MS),
+    clusterVersionOf: async (urls) => (await remote.version(urls, ASK_MEMBERS_MS)).cluster,
+    isDowngrading: (urls) => remote.isDowngrading(urls, ASK_MEMBERS_MS),
+  };
+  if (rejoin !== undefined) return rejoinCluster(rejoin, ports, world.clock);
+  const { initialCluster, initialClusterToken } = clustering;
+  const initial = await resolveInitialMembers({
+    ...ports,
+    ...((await world.discover?.()) ?? { initialCluster, token: initialClusterToken }),
+    name: member.name,
+    state: clustering.initialClusterState,
+    rejoins: clustering.rejoins !== false,
+    sha1: world.sha1,
+    resolve: (urls) => world.resolve(urls),
+  });
+  const [setAside] = await findSetAside(world.fileSystem, dataDir);
+  if (initial.members.length === 0 || setAside === undefined) return initial;
+  throw new ClusterBootstrapError(
+    `${setAside} shows that this directory belonged to a cluster, so no new one is bootstrapped in it. ` +
+      'To join that cluster, set --initial-cluster-state=existing and name all members in --initial-cluster; ' +
+      'to bootstrap a new one, move that folder away',
+  );
 }
 
 /** @throws DataDirError if there is a database without a log: it must not be used for a new member */

@@ -1,24 +1,78 @@
 import type { Membership } from '../cluster/membership.js';
-import { findReplacement } from '../cluster/replacement.js';
+import { awaitRebuild, isAddedAnew, type ReplacementPorts, removalOf } from '../cluster/replacement.js';
+import type { RejoinReadiness } from '../node/rebuilds.js';
+import type { DataDirPaths } from '../storage/data-dir.js';
 import { MemberRemovedError } from '../storage/member-removed-error.js';
+import { recordRejoin } from '../storage/rejoin.js';
 import type { StartContext } from './start-context.js';
+import type { MemberStorage } from './storage.js';
 
 const REQUEST_MS = 2000;
+/** Space beyond the data: a segment of the log. */
+const RESERVE_BYTES = 64 * 2 ** 20;
 
-/** The error of a member that was removed. It names the cluster if the member can join again. */
+/**
+ * Finds out what becomes of this member after its removal. If it is to join again, that is recorded in its directory,
+ * and the next start does it.
+ * @returns the error with which the member stops
+ */
 export async function removalError(
-  { options, dependencies }: Pick<StartContext, 'options' | 'dependencies'>,
+  { options, dependencies, onStop }: StartContext,
+  { memberId, clusterId, dataDir, knownMembers }: MemberStorage,
   membership: Membership,
-  memberId: bigint,
 ): Promise<MemberRemovedError> {
-  if (!options.clustering.rejoins) return new MemberRemovedError();
-  const { clock, remote } = dependencies;
-  const cluster = await findReplacement({
-    name: options.member.name,
-    peerUrls: options.advertise.peerUrls,
-    others: membership.list().flatMap(({ id, peerUrls }) => (id === memberId ? [] : [peerUrls])),
+  const { rejoins } = options.clustering;
+  if (rejoins === false) return new MemberRemovedError();
+  const { clock, remote, fileSystem } = dependencies;
+  const stopping = new AbortController();
+  const members = new Map([...knownMembers, ...membership.list()].map(({ id, peerUrls }) => [id, peerUrls]));
+  members.delete(memberId);
+  const ports: ReplacementPorts = {
+    id: memberId,
+    others: [...members.values()],
+    removalAt: (urls) => remote.removal(urls, memberId, REQUEST_MS),
     membersOf: (urls) => remote.members(urls, REQUEST_MS),
     clock,
+    logger: dependencies.logger('cluster/removal'),
+    signal: stopping.signal,
+  };
+  let recording: Promise<void> | undefined;
+  // The lock of the directory is released later.
+  onStop(async () => {
+    stopping.abort();
+    await recording?.catch(() => {});
   });
-  return new MemberRemovedError(cluster);
+  let peerUrls = await awaitRebuild(removalOf(membership, memberId), ports);
+  if (peerUrls === undefined && rejoins === true && (await isAddedAnew(options.advertise.peerUrls, ports))) {
+    peerUrls = options.advertise.peerUrls;
+  }
+  if (peerUrls === undefined) return new MemberRemovedError();
+  stopping.signal.throwIfAborted();
+  const rejoin = { clusterId, removedId: memberId, peerUrls, others: ports.others };
+  recording = recordRejoin(fileSystem, dataDir, rejoin, clock.now());
+  await recording;
+  return new MemberRemovedError(true);
+}
+
+/** @param sizeBytes  of the database that this member would receive */
+export async function rejoinReadiness(
+  { options, dependencies: { fileSystem } }: StartContext,
+  { snap, wal }: DataDirPaths,
+  sizeBytes: number,
+): Promise<RejoinReadiness> {
+  if (options.clustering.rejoins === false) return { rejoins: false };
+  // The old data is kept, and a snapshot is received as a file before it becomes a database.
+  for (const [directory, neededBytes] of [
+    [snap, 2 * sizeBytes + RESERVE_BYTES],
+    [wal, RESERVE_BYTES],
+  ] as const) {
+    const availableBytes = (await fileSystem.availableBytes?.(directory)) ?? Number.POSITIVE_INFINITY;
+    if (availableBytes >= neededBytes) continue;
+    const mebibytes = (bytes: number): number => Math.ceil(bytes / 2 ** 20);
+    const obstacle =
+      `the member needs ${mebibytes(neededBytes)} MiB beside its old data, but the disk of ${directory} has ` +
+      `${mebibytes(availableBytes)} MiB free: make room, or stop the member and delete its data first`;
+    return { rejoins: true, obstacle };
+  }
+  return { rejoins: true };
 }

@@ -62,9 +62,11 @@ export async function openMemberStorage({ options, dependencies, onStop, fail }:
   await defragmentAtBoot(database, options.tuning.bootstrapDefragThresholdMegabytes, logger('storage/boot-defrag'));
   const meta = new MetaTable(backend);
   const applied = meta.applied().index;
-  const log = options.clustering.forceNewCluster
-    ? await forceNewCluster(opened.log, opened.raftLog, meta.confState() ?? NO_MEMBERS, applied)
-    : opened.log;
+  // After a rejoin the flag is left over from an earlier start, and there is no data to go on with.
+  const log =
+    options.clustering.forceNewCluster && !opened.hasRejoined
+      ? await forceNewCluster(opened.log, opened.raftLog, meta.confState() ?? NO_MEMBERS, applied)
+      : opened.log;
   const { nodeId: memberId, clusterId } = log.metadata;
   logger('storage/bootstrap').info(opened.isNew ? 'created a new member' : 'recovered a member', {
     'data-dir': dataDir.root,

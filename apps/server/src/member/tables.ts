@@ -19,10 +19,8 @@ export interface MemberTables extends Tables {
  * Loads the replicated state from the database.
  * @throws as {@link openTables}; MemberRemovedError
  */
-export async function loadTables(
-  context: StartContext,
-  { backend, memberId, clusterId }: MemberStorage,
-): Promise<MemberTables> {
+export async function loadTables(context: StartContext, storage: MemberStorage): Promise<MemberTables> {
+  const { backend, memberId, clusterId } = storage;
   const { options, dependencies, onStop } = context;
   const { clock, logger, metrics } = dependencies;
   const leases = new LeaseTable({
@@ -48,6 +46,6 @@ export async function loadTables(
     },
   });
   onStop(() => tables.store.close());
-  if (tables.membership.isRemoved(memberId)) throw await removalError(context, tables.membership, memberId);
+  if (tables.membership.isRemoved(memberId)) throw await removalError(context, storage, tables.membership);
   return { ...tables, leases };
 }

@@ -1,5 +1,5 @@
 import type { RaftDriver } from '@kontiki/raft';
-import type { Clock, Counter } from '@kontiki/std';
+import { type Clock, type Counter, pause } from '@kontiki/std';
 import type { MembersReply } from '../apply/cluster.js';
 import type { Outcome } from '../apply/state-machine.js';
 import { memberId, type Sha1 } from '../cluster/member-id.js';
@@ -9,14 +9,7 @@ import { type Condition, ServerError } from '../errors.js';
 import { asLeader, callLeader, type LeaderCallOptions } from './call-leader.js';
 import type { Leadership } from './leadership.js';
 import type { Proposer } from './propose.js';
-import {
-  type ClusterView,
-  HEALTHY_MS,
-  isReadyToVote,
-  riskOfAdding,
-  riskOfPromoting,
-  riskOfRemoving,
-} from './reconfiguration.js';
+import { type ClusterView, HEALTHY_MS, riskOfAdding, riskOfPromoting, riskOfRemoving } from './reconfiguration.js';
 
 /** Connections to other members. */
 export interface Links {
@@ -42,8 +35,12 @@ export interface MembershipChangesOptions extends LeaderCallOptions {
   readonly clock: Clock;
   /** `--strict-reconfig-check`: reject changes that could cost the cluster its quorum. */
   readonly strict: boolean;
+  /** Time within which a learner must have received what is committed, to count as keeping up. */
+  readonly maxLagMs: number;
   /** Requests the promotion of a learner from the leader. */
   forwardPromotion(leader: Member, id: bigint, timeoutMs: number): Promise<readonly Member[]>;
+  /** Whether a member responds and reports no trouble. */
+  isHealthy(id: bigint): Promise<boolean>;
   /** Asks a learner whether it stays one. Rejects if it does not respond. */
   isReadReplica(learner: Member): Promise<boolean>;
   /** Resolves when all committed entries are applied on this member. */
@@ -53,6 +50,8 @@ export interface MembershipChangesOptions extends LeaderCallOptions {
 }
 
 const MS = 1000;
+/** Interval in which the progress of a learner is looked at while its lag is measured. */
+const LAG_POLL_MS = 20;
 
 /** Requests that change the membership or the leader. */
 export class MembershipChanges {
@@ -64,14 +63,26 @@ export class MembershipChanges {
 
   /**
    * Adds a member that has not started yet. Its id is derived from its URLs and the time.
+   * @param autoPromote  whether a learner is meant to become a voter
    * @throws ServerError MemberBadURLs, MemberNotEnoughStarted, Unhealthy, PeerURLExist, TooManyLearners
    */
-  async add(peerUrls: readonly string[], isLearner: boolean): Promise<{ member: Member; members: readonly Member[] }> {
+  async add(
+    peerUrls: readonly string[],
+    isLearner: boolean,
+    autoPromote = false,
+  ): Promise<{ member: Member; members: readonly Member[] }> {
     const { sha1, clock } = this.#options;
     const urls = checkedUrls(peerUrls);
     this.#checkRisk(riskOfAdding(isLearner, this.#view()));
     const id = memberId(urls, String(Math.floor(clock.now() / MS)), sha1);
-    const member: Member = { id, peerUrls: urls, isLearner, name: '', clientUrls: [] };
+    const member: Member = {
+      id,
+      peerUrls: urls,
+      isLearner,
+      name: '',
+      clientUrls: [],
+      ...(isLearner && autoPromote && { autoPromote: true }),
+    };
     return { member, members: await this.#change({ kind: 'add', member }) };
   }
 
@@ -125,27 +136,35 @@ export class MembershipChanges {
     if (!leadership.isLeader) throw new ServerError('NotLeader');
     const rejection = membership.rejectionOf({ kind: 'promote', id });
     if (rejection !== undefined) throw new ServerError(rejection);
-    if (!this.isReadyToPromote(id) || (await this.isReadReplica(id))) throw new ServerError('LearnerNotReady');
+    if (!(await this.isReadyToPromote(id))) throw new ServerError('LearnerNotReady');
     if (strict) this.#checkRisk(riskOfPromoting({ voters: membership.voters() }));
     return this.#change({ kind: 'promote', id });
   }
 
-  /** Whether a learner must stay one. True if it does not respond, because it may be one that must. */
-  async isReadReplica(id: bigint): Promise<boolean> {
-    const member = this.#options.membership.member(id);
-    return member === undefined || this.#options.isReadReplica(member).catch(() => true);
-  }
-
-  /** Whether the leader knows that a learner has started, and has nearly all of the log. */
-  isReadyToPromote(id: bigint): boolean {
-    const { membership, driver } = this.#options;
-    const { followers, id: self } = driver.status();
-    const learner = followers.find((follower) => follower.id === id);
-    const leader = followers.find((follower) => follower.id === self);
+  /** On the leader: whether a learner has started, keeps up, is not in trouble, and is no read replica. */
+  async isReadyToPromote(id: bigint): Promise<boolean> {
+    const { membership, isReadReplica, isHealthy } = this.#options;
     const member = membership.member(id);
     // A learner that has the whole log may still be restoring a snapshot. It publishes its name after that.
-    const isRestored = member !== undefined && isStarted(member);
-    return isRestored && learner !== undefined && leader !== undefined && isReadyToVote(learner.match, leader.match);
+    if (member === undefined || !isStarted(member) || !(await this.#keepsUp(id))) return false;
+    return !(await isReadReplica(member).catch(() => true)) && isHealthy(id);
+  }
+
+  /**
+   * Whether a learner has what is committed now within `maxLagMs`. A number of entries says nothing: behind a slow link
+   * ten of them can take minutes.
+   */
+  async #keepsUp(id: bigint): Promise<boolean> {
+    const { driver, clock, maxLagMs } = this.#options;
+    const { commit } = driver.status();
+    const deadlineMs = clock.monotonic() + maxLagMs;
+    for (;;) {
+      const learner = driver.status().followers.find((follower) => follower.id === id);
+      if (learner === undefined) return false;
+      if (learner.match >= commit) return true;
+      if (clock.monotonic() >= deadlineMs) return false;
+      await pause(clock, LAG_POLL_MS);
+    }
   }
 
   /**
@@ -192,6 +211,12 @@ export class MembershipChanges {
       };
       driver.transferLeadership(target);
     });
+  }
+
+  /** Whether it is this member, or has been connected to it for some seconds. */
+  isConnectedSteadily(id: bigint): boolean {
+    const { self, isHealthy } = this.#view();
+    return id === self || isHealthy(id);
   }
 
   async #change(change: MemberChange): Promise<readonly Member[]> {

@@ -19,6 +19,7 @@ import type { LeaseForwarder } from './lease-forwarder.js';
 import type { MembershipChanges } from './membership-changes.js';
 import type { Proposer } from './propose.js';
 import { ReadBarrier, type ReadBarrierMetrics, type Reader } from './read-barrier.js';
+import type { Rebuilds, RejoinReadiness } from './rebuilds.js';
 import type { RequestIds } from './request-ids.js';
 import type { Trouble } from './trouble.js';
 import type { UniformTimeout } from './uniform-timeout.js';
@@ -54,6 +55,9 @@ export interface NodeServices {
   readonly lessor: Lessor;
   readonly renewals: LeaseForwarder;
   readonly members: MembershipChanges;
+  readonly rebuilds: Rebuilds;
+  /** Whether this member could join again, and receive a database of that size. */
+  readonly rejoinReadiness: (sizeBytes: number) => Promise<RejoinReadiness>;
   readonly users: UserAuthentication;
 }
 
@@ -67,16 +71,20 @@ export class Node {
   readonly lessor: Lessor;
   readonly renewals: LeaseForwarder;
   readonly members: MembershipChanges;
+  readonly rebuilds: Rebuilds;
+  readonly rejoinReadiness: NodeServices['rejoinReadiness'];
   readonly users: UserAuthentication;
 
   /** @param createServices  must not call the node before the constructor returns */
   constructor(parts: NodeParts, createServices: (node: Node) => NodeServices) {
     this.#parts = parts;
     this.#barrier = new ReadBarrier(parts.driver, parts.readMetrics);
-    const { lessor, renewals, members, users } = createServices(this);
+    const { lessor, renewals, members, rebuilds, rejoinReadiness, users } = createServices(this);
     this.lessor = lessor;
     this.renewals = renewals;
     this.members = members;
+    this.rebuilds = rebuilds;
+    this.rejoinReadiness = rejoinReadiness;
     this.users = users;
   }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Member } from '../cluster/membership.js';
-import { type ClusterView, isReadyToVote, riskOfAdding, riskOfPromoting, riskOfRemoving } from './reconfiguration.js';
+import { type ClusterView, riskOfAdding, riskOfPromoting, riskOfRemoving } from './reconfiguration.js';
 
 /** One letter per voter, this member first: `h` healthy, `c` connected recently, `d` down, `u` never started. */
 function view(letters: string): ClusterView {
@@ -64,11 +64,5 @@ describe('promoting', () => {
     expect(riskOfPromoting(view('h'))).toBeUndefined();
     expect(riskOfPromoting(view('hu'))).toBeUndefined();
     expect(riskOfPromoting(view('huu'))).toBe('MemberNotEnoughStarted');
-  });
-
-  it('waits until the learner has nine tenths of the log', () => {
-    expect(isReadyToVote(90, 100)).toBe(true);
-    expect(isReadyToVote(89, 100)).toBe(false);
-    expect(isReadyToVote(0, 10)).toBe(false);
   });
 });

@@ -3,8 +3,6 @@ import type { Condition } from '../errors.js';
 
 /** Minimum time without an interruption after which a connection counts as healthy. */
 export const HEALTHY_MS = 5000;
-/** Part of the leader's log that a learner must have before it can be promoted. */
-const READY_SHARE = 0.9;
 
 /** The voters and their connections, as seen by the member that handles the request. */
 export interface ClusterView {
@@ -45,15 +43,10 @@ export function riskOfPromoting({ voters }: Pick<ClusterView, 'voters'>): Condit
   return started >= quorum(voters.length + 1) ? undefined : 'MemberNotEnoughStarted';
 }
 
-/** @param match  last durable log index of the learner */
-export function isReadyToVote(match: number, leaderMatch: number): boolean {
-  return match >= leaderMatch * READY_SHARE;
-}
-
 function healthy(voters: readonly Member[], { self, isHealthy }: Omit<ClusterView, 'voters'>): number {
   return voters.filter(({ id }) => id === self || isHealthy(id)).length;
 }
 
-function quorum(size: number): number {
+export function quorum(size: number): number {
   return Math.floor(size / 2) + 1;
 }

@@ -95,6 +95,7 @@ export const METRICS: readonly MetricSpec[] = [
     ['etcd_server_proposals_pending', 'Proposals that wait for their outcome'],
     ['etcd_server_quota_backend_bytes', 'Size of the database at which writes are rejected'],
     ['etcd_server_version', '1 for the version of etcd that the server is compatible with', ['server_version']],
+    ['kontiki_server_rebuilds', 'Rebuilds of members that have not ended'],
     ['kontiki_server_flood_paced', '1 while a flood of requests is slowed down in favour of quiet clients'],
     ['kontiki_server_trouble', '1 while this member has a trouble: low_space, corruption or disk_stall', ['kind']],
     ['os_fd_limit', 'Limit of file descriptors of the process'],

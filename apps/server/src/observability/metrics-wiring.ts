@@ -1,12 +1,14 @@
 /**
  * Connects metrics to the running server: counters that its components update, and gauges that are read at each scrape.
  */
+
 import { MvccError, type WatchStatus } from '@kontiki/mvcc';
 import { errors, rpc } from '@kontiki/proto';
 import { type Logger, noopCounter } from '@kontiki/std';
 import { CORRUPT } from '../apply/alarms.js';
 import { type Outcome, operationName } from '../apply/state-machine.js';
 import { hexId } from '../cluster/member-id.js';
+import { isRunning } from '../cluster/rebuild.js';
 import { ETCD_VERSION } from '../cluster/version.js';
 import { formatDuration } from '../config/duration.js';
 import { stageOf } from '../config/feature-gates.js';
@@ -105,6 +107,7 @@ export function registerMemberGauges(metrics: ServerMetrics, member: LocalMember
   backend.sizeInUseBytes.readFrom(() => node.database.sizeInUseBytes());
   service.quotaBytes.readFrom(() => node.quota.limitBytes ?? 0);
   for (const kind of TROUBLE_KINDS) service.trouble(kind).readFrom(() => (node.trouble.has(kind) ? 1 : 0));
+  service.rebuilds.readFrom(() => node.membership.rebuilds().filter(isRunning).length);
   service.authRevision.readFrom(() => node.auth.revision);
   const watchStatus = (): WatchStatus => node.store.watchStatus;
   watch.watchers.readFrom(() => watchStatus().watchers);

@@ -82,6 +82,7 @@ export interface RaftMetrics {
 
 export interface ServiceMetrics {
   readonly slowApplies: Counter;
+  readonly rebuilds: LiveGauge;
   readonly floodPaced: LiveGauge;
   trouble(kind: string): LiveGauge;
   readonly quotaBytes: LiveGauge;
@@ -336,6 +337,7 @@ export function createMetrics(
     }),
     service: {
       slowApplies: value('etcd_server_slow_apply_total'),
+      rebuilds: value('kontiki_server_rebuilds'),
       floodPaced: value('kontiki_server_flood_paced'),
       trouble: (kind) => value('kontiki_server_trouble', kind),
       quotaBytes: value('etcd_server_quota_backend_bytes'),

@@ -1,11 +1,14 @@
 import { lease, rpc } from '@kontiki/proto';
 import type { Clock, Logger } from '@kontiki/std';
 import { hexId } from '../cluster/member-id.js';
+import type { Removal } from '../cluster/replacement.js';
 import { type Condition, ServerError } from '../errors.js';
+import type { RejoinReadiness } from '../node/rebuilds.js';
 import type { Dialer } from './dial.js';
 import { decodeTtls, encodeIds, LEASE_BATCH_PATH } from './lease-batch.js';
 import { PeerHttpClient, type PeerHttpRequest, type PeerHttpResponse } from './peer-http-client.js';
 import { PeerRequestError } from './peer-request-error.js';
+import { parseRemoval, REJOIN_PATH, REMOVAL_PATH } from './rebuild-requests.js';
 import { idOf, parseJson } from './remote-json.js';
 import { parseCondition } from './remote-text.js';
 import { type MemberStatus, parseStatus, STATUS_PATH } from './status.js';
@@ -109,6 +112,25 @@ export class PeerClient {
     const status = parseStatus(objectIn(response));
     if (status === undefined) throw malformed(response, 'no status');
     return status;
+  }
+
+  /** Requests what has become of a removed member. @returns `undefined` if the asked one does not know rebuilds */
+  async removal(peerUrls: readonly string[], id: bigint, timeoutMs: number): Promise<Removal | undefined> {
+    const path = `${REMOVAL_PATH}?id=${hexId(id)}`;
+    const request = { method: 'GET', path, timeoutMs, maxBytes: MAX_BYTES, repeatable: true } as const;
+    const response = await this.#http.call(peerUrls, { ...request, headers: this.#headers() });
+    if (response.status === 404) return undefined;
+    this.#checkStatus(response);
+    const removal = parseRemoval(objectIn(response));
+    if (removal === undefined) throw malformed(response, 'no state of a removal');
+    return removal;
+  }
+
+  /** Requests whether a member could join again, and receive a database of that size. */
+  async rejoinReadiness(peerUrls: readonly string[], sizeBytes: number, timeoutMs: number): Promise<RejoinReadiness> {
+    const response = await this.#get(peerUrls, `${REJOIN_PATH}?size=${sizeBytes}`, timeoutMs, MAX_BYTES);
+    const { rejoins, obstacle } = objectIn(response);
+    return { rejoins: rejoins === true, obstacle: typeof obstacle === 'string' ? obstacle : undefined };
   }
 
   /** Requests whether a downgrade is enabled. */

@@ -1,6 +1,6 @@
 import type { Method, StreamCall, UnaryCall } from '@kontiki/grpc';
 import { GrpcCallError, StatusCode } from '@kontiki/grpc/client';
-import { type AnyMethodDefinition, election, health, lock, rpc } from '@kontiki/proto';
+import { type AnyMethodDefinition, election, health, kontiki, lock, rpc } from '@kontiki/proto';
 import type { Clock, Logger, Random } from '@kontiki/std';
 import { RpcError } from '../rpc/errors.js';
 import { decodeRequest } from './decode-request.js';
@@ -31,6 +31,7 @@ const SERVICES = [
   rpc.WatchDefinition,
   rpc.LeaseDefinition,
   rpc.ClusterDefinition,
+  kontiki.RebuildsDefinition,
   rpc.MaintenanceDefinition,
   rpc.AuthDefinition,
   lock.LockDefinition,

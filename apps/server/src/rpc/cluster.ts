@@ -12,7 +12,7 @@ export function clusterService(node: Node): Service {
     },
 
     async memberAdd(request) {
-      const { member, members } = await node.members.add(request.peerURLs, request.isLearner);
+      const { member, members } = await node.members.add(request.peerURLs, request.isLearner, request.autoPromote);
       return { header: clusterHeader(node), member: fromMember(member), members: members.map(fromMember) };
     },
 
@@ -33,7 +33,7 @@ export function clusterService(node: Node): Service {
   });
 }
 
-function fromMember(member: Member): rpc.Member {
+export function fromMember(member: Member): rpc.Member {
   return {
     ID: member.id,
     name: member.name,

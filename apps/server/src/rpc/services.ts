@@ -14,6 +14,7 @@ import { limitUsage } from './limit-usage.js';
 import { lockService } from './lock.js';
 import { maintenanceService } from './maintenance.js';
 import type { RangeScheduler } from './range-scheduler.js';
+import { rebuildsService } from './rebuilds.js';
 import type { Service } from './service.js';
 import { watchService } from './watch.js';
 
@@ -59,6 +60,7 @@ export function createServices(
     }),
     leaseService(node, { renewed: metrics.lease.renewed }),
     clusterService(node),
+    rebuildsService(node),
     maintenanceService(node, {
       clock,
       logger,

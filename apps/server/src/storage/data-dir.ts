@@ -1,4 +1,5 @@
 import type { DirectoryLock, FileSystem } from '@kontiki/std';
+import { syncPath } from '@kontiki/wal';
 import { levelDatabaseProblem } from './leveldb.js';
 import { unexpandedPathProblem } from './unexpanded-path.js';
 
@@ -62,6 +63,8 @@ export async function openDataDir(
     // Replaces `member`, so nothing in it is locked before.
     await migrate(paths);
     await explainRefusal(snap, () => fileSystem.makeDirectory(snap));
+    // Opening the log makes its own path durable, and with it the names in `member` if it is there.
+    if (wal !== `${root}/member/wal`) await syncPath(fileSystem, snap);
     if (!isWalSeparate) await lock(wal);
     const problem = await levelDatabaseProblem(fileSystem, snap);
     if (problem !== undefined) throw new DataDirError(problem);

@@ -2,8 +2,12 @@
 export class MemberRemovedError extends Error {
   override readonly name = 'MemberRemovedError';
 
-  /** @param initialCluster  set if the address of the member was added anew: it can join again with empty data */
-  constructor(readonly initialCluster?: string) {
-    super('the member has been permanently removed from the cluster');
+  /** @param rejoins  whether the next start sets the data aside, and joins the cluster as a new member */
+  constructor(readonly rejoins: boolean = false) {
+    super(
+      rejoins
+        ? 'the member has been removed from the cluster and added anew: it joins with empty data when it is started again'
+        : 'the member has been permanently removed from the cluster',
+    );
   }
 }

@@ -4,6 +4,7 @@ import {
   type DeepPartial,
   election,
   health,
+  kontiki,
   lock,
   type RequestOf,
   rpc,
@@ -118,6 +119,11 @@ const cluster: Samples<typeof rpc.ClusterDefinition> = {
   memberPromote: one({ ID: 5n }, 'to manage'),
 };
 
+const rebuilds: Samples<typeof kontiki.RebuildsDefinition> = {
+  start: one({ ID: 5n }, 'to manage'),
+  list: one({}, 'to be known'),
+};
+
 const maintenance: Samples<typeof rpc.MaintenanceDefinition> = {
   alarm: [
     { request: {}, needs: ['to be known'] },
@@ -162,6 +168,7 @@ export const SAMPLES: readonly MethodSample[] = (
     [rpc.KVDefinition, kv],
     [rpc.WatchDefinition, watch],
     [rpc.ClusterDefinition, cluster],
+    [kontiki.RebuildsDefinition, rebuilds],
     [rpc.MaintenanceDefinition, maintenance],
     [lock.LockDefinition, locks],
     [election.ElectionDefinition, elections],

@@ -29,6 +29,8 @@ const NOT_SEEN = [
   'etcd_server_proposals_pending',
   // Needs hundreds of busy clients.
   'kontiki_server_flood_paced',
+  // Needs three members: see test/property/rebuild.
+  'kontiki_server_rebuilds',
   // Needs a disk that fails: see test/trouble.
   'kontiki_server_trouble',
   // Needs a member that cannot reach the others.

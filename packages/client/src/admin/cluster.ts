@@ -43,7 +43,10 @@ export class Cluster {
     return (await callRead(this.#calls, methods.memberList, { linearizable: true }, options)).members.map(toMember);
   }
 
-  /** Adds a member, which must be started afterwards. A learner does not affect the quorum if it fails to start. */
+  /**
+   * Adds a member, which must be started afterwards. A learner does not affect the quorum if it fails to start. A
+   * leader of Kontiki promotes it once it keeps up, unless it is started as a read replica.
+   */
   async add(
     peerUrls: readonly string[],
     options: { readonly isLearner?: boolean | undefined } & RequestOptions = {},
@@ -51,7 +54,7 @@ export class Cluster {
     check('peerUrls', peerUrls, URLS);
     checkOptions(options, { ...REQUEST_OPTIONS, isLearner: FLAG });
     const { isLearner = false, signal, timeout } = options;
-    const request = { peerURLs: peerUrls, isLearner };
+    const request = { peerURLs: peerUrls, isLearner, ...(isLearner && { autoPromote: true }) };
     const { member } = await callWrite(this.#calls, methods.memberAdd, request, { signal, timeout });
     return toMember(member!);
   }

@@ -395,6 +395,8 @@ export interface Member {
 export interface MemberAddRequest {
   peerURLs: string[];
   isLearner: boolean;
+  /** Only Kontiki: the learner is meant to vote, so the leader promotes it when it keeps up. */
+  autoPromote?: boolean | undefined;
 }
 
 export interface MemberAddResponse {
@@ -3498,7 +3500,7 @@ export const Member: MessageFns<Member> = {
 };
 
 function createBaseMemberAddRequest(): MemberAddRequest {
-  return { peerURLs: [], isLearner: false };
+  return { peerURLs: [], isLearner: false, autoPromote: undefined };
 }
 
 export const MemberAddRequest: MessageFns<MemberAddRequest> = {
@@ -3508,6 +3510,9 @@ export const MemberAddRequest: MessageFns<MemberAddRequest> = {
     }
     if (message.isLearner !== false) {
       writer.tag(16).bool(message.isLearner);
+    }
+    if (message.autoPromote !== undefined) {
+      writer.tag(8000).bool(message.autoPromote);
     }
     return writer;
   },
@@ -3531,6 +3536,12 @@ export const MemberAddRequest: MessageFns<MemberAddRequest> = {
           message.isLearner = reader.bool();
           continue;
         }
+        case 1000: {
+          if (tag !== 8000) break;
+
+          message.autoPromote = reader.bool();
+          continue;
+        }
       }
       reader.skip(tag);
     }
@@ -3545,6 +3556,7 @@ export const MemberAddRequest: MessageFns<MemberAddRequest> = {
     const message = createBaseMemberAddRequest();
     message.peerURLs = object.peerURLs?.map((e) => e) || [];
     message.isLearner = object.isLearner ?? false;
+    message.autoPromote = object.autoPromote ?? undefined;
     return message;
   },
 };

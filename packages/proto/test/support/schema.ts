@@ -18,6 +18,7 @@ const NAMESPACES: Readonly<Record<string, readonly object[]>> = {
   raftpb: [proto.raft],
   walpb: [proto.wal],
   snappb: [proto.snap],
+  kontikipb: [proto.kontiki],
   v3lockpb: [proto.lock],
   v3electionpb: [proto.election],
   'grpc.health.v1': [proto.health],

@@ -105,10 +105,21 @@ is learner, raft term, raft index, raft applied index, errors, downgrade target 
         load: async () => (await import('./member.js')).promote,
       },
       {
-        use: 'rebuild <memberID>',
-        summary: 'Replaces the data of a running member by that of the others',
+        use: 'rebuild <memberID> [options]',
+        summary: 'Replaces the data of a member by that of the others',
+        description: `Has the cluster remove the member and add its address anew. Its process sets the old data aside and joins again.
+Everything is checked before the first step. After it the cluster completes the rebuild by itself, so this
+command can be interrupted, and repeated with the same ID.`,
+        flags: [{ name: 'wait', type: 'bool', usage: 'wait until the member has the data and its vote again' }],
         isAddition: true,
-        load: async () => (await import('./member.js')).rebuild,
+        load: async () => (await import('./rebuild.js')).rebuild,
+      },
+      {
+        use: 'rebuilds',
+        summary: 'Prints the rebuilds that have not ended',
+        description: 'Prints a line for each rebuild: name, former ID, new ID, peer addresses, step.',
+        isAddition: true,
+        load: async () => (await import('./rebuild.js')).rebuilds,
       },
     ],
   },

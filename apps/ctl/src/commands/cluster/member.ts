@@ -19,23 +19,33 @@ export const add: Run = async (invocation) => {
   }
   const peerUrls = flags.text('peer-urls');
   if (peerUrls === '') throw badArguments(NO_URLS);
-  const request = { peerURLs: splitUrls(peerUrls), isLearner: flags.isOn('learner') };
+  const isLearner = flags.isOn('learner');
+  const request = { peerURLs: splitUrls(peerUrls), isLearner, ...(isLearner && { autoPromote: true }) };
   await withSession(invocation, async ({ session, print, limited }) => {
     const response = await session.call(methods.memberAdd, request, limited).catch(exitWith());
     print.show('memberAdd', { response });
     if (print.format !== 'simple') return;
-    // What the new member needs to be told at its first start.
-    const cluster = response.members.flatMap((member) =>
-      member.peerURLs.map((url) => `${member.ID === response.member?.ID ? name : member.name}=${url}`),
-    );
-    host.stdout.write(`
+    host.stdout.write(joinSettings(name, peerUrls, response.member?.ID, response.members));
+  });
+};
+
+/** What a new member needs to be told at its first start. */
+export function joinSettings(
+  name: string,
+  peerUrls: string,
+  id: bigint | undefined,
+  members: readonly rpc.Member[],
+): string {
+  const cluster = members.flatMap((member) =>
+    member.peerURLs.map((url) => `${member.ID === id ? name : member.name}=${url}`),
+  );
+  return `
 ETCD_NAME=${quote(name)}
 ETCD_INITIAL_CLUSTER=${quote(cluster.join(','))}
 ETCD_INITIAL_ADVERTISE_PEER_URLS=${quote(peerUrls)}
 ETCD_INITIAL_CLUSTER_STATE="existing"
-`);
-  });
-};
+`;
+}
 
 export const remove: Run = async (invocation) => {
   const id = memberIdOf(invocation.args);
@@ -64,60 +74,6 @@ export const promote: Run = async (invocation) => {
   });
 };
 
-/** How long `rebuild` repeats requests: removing the leader causes an election. */
-const REBUILD_MS = 30_000;
-const REBUILD_PAUSE_MS = 500;
-
-/**
- * Removes a member and adds its address anew, as a learner: its process joins again with empty data, and the leader promotes it when it has
- * caught up. Its alarms end, or the cluster would go on rejecting writes.
- */
-export const rebuild: Run = async (invocation) => {
-  const id = memberIdOf(invocation.args);
-  const { host } = invocation;
-  const patiently = async <T>(request: () => Promise<T>, mayRepeat = (_error: Error): boolean => true): Promise<T> => {
-    const untilMs = host.now() + REBUILD_MS;
-    for (;;) {
-      try {
-        return await request();
-      } catch (error) {
-        if (host.now() >= untilMs || !mayRepeat(error as Error)) throw error;
-        await host.sleep(REBUILD_PAUSE_MS);
-      }
-    }
-  };
-  await withSession(invocation, async ({ session, print, limited }) => {
-    const list = (): Promise<rpc.MemberListResponse> =>
-      session.call(methods.memberList, { linearizable: true }, limited);
-    const { members } = await list().catch(exitWith());
-    const member = members.find(({ ID }) => ID === id);
-    if (member === undefined) throw new Exit(ExitCode.Error, `no member has the ID ${id.toString(16)}`);
-    if (members.filter(({ isLearner }) => !isLearner).length < 3) {
-      throw new Exit(ExitCode.Error, 'a member can be rebuilt only if at least two other voters have the data');
-    }
-    // For some seconds after a member has connected, as when its start has revealed the damage, the cluster counts as unhealthy.
-    await patiently(
-      () => session.call(methods.memberRemove, { ID: id }, limited),
-      ({ message }) => message.includes('etcdserver: unhealthy cluster'),
-    ).catch(exitWith());
-    await patiently(async () => {
-      // An attempt without a response may have succeeded.
-      const { members: remaining } = await list();
-      if (remaining.some(({ peerURLs }) => peerURLs.join() === member.peerURLs.join())) return;
-      await session.call(methods.memberAdd, { peerURLs: member.peerURLs, isLearner: true }, limited);
-    }).catch(exitWith());
-    const { alarm } = rpc.MaintenanceDefinition.methods;
-    const { GET, DEACTIVATE } = rpc.AlarmRequest_AlarmAction;
-    await patiently(async () => {
-      const { alarms } = await session.call(alarm, { action: GET }, limited);
-      for (const active of alarms.filter(({ memberID }) => memberID === id)) {
-        await session.call(alarm, { ...active, action: DEACTIVATE }, limited);
-      }
-    }).catch(exitWith());
-    print.show('memberList', { response: await patiently(list).catch(exitWith()) });
-  });
-};
-
 export const list: Run = async (invocation) => {
   const linearizable = !isSerializable(invocation.flags);
   await withSession(invocation, async ({ session, print, limited }) => {
@@ -126,7 +82,7 @@ export const list: Run = async (invocation) => {
   });
 };
 
-function memberIdOf(args: readonly string[]): bigint {
+export function memberIdOf(args: readonly string[]): bigint {
   if (args.length !== 1) throw badArguments('member ID is not provided');
   const id = parseUint64(args[0]!, 16);
   if ('problem' in id) throw badArguments(`bad member ID arg (${id.problem}), expecting ID in Hex`);

@@ -93,7 +93,7 @@ export const clusteringFlags: FlagTable<ClusteringFlags> = {
     type.duration,
     '1m',
     'Kontiki',
-    'Time for which a learner must keep up before the leader makes it a voter; 0 leaves that to member promote, as etcd does',
+    'Time for which a learner must keep up before the leader makes it a voter; 0 leaves that to member promote, as etcd does. Unless this flag is set, a learner that a tool of etcd has added is promoted only if the cluster then survives more failures',
   ),
   'read-replica': flag(
     'Clustering',
@@ -112,9 +112,9 @@ export const clusteringFlags: FlagTable<ClusteringFlags> = {
   rejoin: flag(
     'Clustering',
     type.boolean,
-    'true',
+    'false',
     'Kontiki',
-    'Join with empty data, also with --initial-cluster-state=new, if the address of this member was added to the running cluster, as member rebuild does; data of a removed member is set aside. false ends the process, as etcd does',
+    'After its removal, set the data aside and join again whenever the address of this member is added anew. Unless this flag is set, only member rebuild causes that. An explicit false always ends the process, and makes a member without data need --initial-cluster-state=existing, as etcd does',
   ),
   'data-check-interval': flag(
     'Clustering',

@@ -2,6 +2,7 @@ import type { Backend } from '@kontiki/mvcc';
 import { describeMember } from '../../cluster/member-change.js';
 import { hexId } from '../../cluster/member-id.js';
 import type { Downgrade, Member, MemberStore, PersistedMembership } from '../../cluster/membership.js';
+import { decodeRebuild, encodeRebuild, type Rebuild } from '../../cluster/rebuild.js';
 import { storageVersionOf } from '../../cluster/version.js';
 import { MetaTable } from './meta.js';
 
@@ -10,7 +11,7 @@ const REMOVED = 'members_removed';
 const CLUSTER = 'cluster';
 const CLUSTER_VERSION = new TextEncoder().encode('clusterVersion');
 const DOWNGRADE = new TextEncoder().encode('downgrade');
-/** The value that etcd stores for the id of a removed member. */
+/** The value that etcd stores for the id of a removed member. It never reads it, so a rebuild takes its place. */
 const REMOVED_VALUE = new TextEncoder().encode('removed');
 
 interface StoredMember {
@@ -18,6 +19,7 @@ interface StoredMember {
   readonly isLearner?: boolean;
   readonly name?: string;
   readonly clientURLs?: readonly string[];
+  readonly autoPromote?: boolean;
 }
 
 interface StoredDowngrade {
@@ -47,12 +49,19 @@ export class MembersTable implements MemberStore {
       for (const [key, value] of chunk) members.push(decodeMember(key, value));
     }
     const removed: bigint[] = [];
+    const rebuilds: Rebuild[] = [];
     for await (const chunk of gone) {
-      for (const [key] of chunk) removed.push(decodeId(key));
+      for (const [key, value] of chunk) {
+        const id = decodeId(key);
+        const rebuild = decodeRebuild(new TextDecoder().decode(value));
+        removed.push(id);
+        if (rebuild !== undefined) rebuilds.push({ ...rebuild, id });
+      }
     }
     return {
       members,
       removed,
+      ...(rebuilds.length > 0 && { rebuilds }),
       clusterVersion,
       downgrade: downgrade === undefined ? undefined : decodeDowngrade(downgrade),
     };
@@ -62,9 +71,10 @@ export class MembersTable implements MemberStore {
     this.#backend.put(MEMBERS, encodeId(member.id), new TextEncoder().encode(describeMember(member)));
   }
 
-  removeMember(id: bigint): void {
+  removeMember(id: bigint, rebuild?: Rebuild): void {
     this.#backend.delete(MEMBERS, encodeId(id));
-    this.#backend.put(REMOVED, encodeId(id), REMOVED_VALUE);
+    const value = rebuild === undefined ? REMOVED_VALUE : new TextEncoder().encode(encodeRebuild(rebuild));
+    this.#backend.put(REMOVED, encodeId(id), value);
   }
 
   /** Updates the storage version in the same commit. */
@@ -105,5 +115,6 @@ function decodeMember(key: Uint8Array, value: Uint8Array): Member {
     isLearner: stored.isLearner ?? false,
     name: stored.name ?? '',
     clientUrls: stored.clientURLs ?? [],
+    ...(stored.autoPromote === true && { autoPromote: true }),
   };
 }

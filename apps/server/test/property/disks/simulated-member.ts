@@ -73,6 +73,8 @@ export function openMember(options: ServerOptions, surroundings: Surroundings): 
     leaseTimeToLive: unreachable,
     promote: unreachable,
     hashKv: unreachable,
+    removal: unreachable,
+    rejoinReadiness: unreachable,
     ...surroundings.remote,
   };
   return LocalMember.open(options, {

@@ -1,9 +1,9 @@
 import { noopLogger } from '@kontiki/std';
 import { expect, it } from 'vitest';
+import type { Member } from '../cluster/membership.js';
 import { ServerError } from '../errors.js';
 import { ManualClock } from '../testing/manual-clock.js';
 import { learnerPromotion } from './learner-promotion.js';
-import type { Member } from './membership.js';
 
 const member = (id: bigint, isLearner: boolean): Member => ({
   id,
@@ -13,16 +13,21 @@ const member = (id: bigint, isLearner: boolean): Member => ({
   clientUrls: [],
 });
 
-function taskFor(members: readonly Member[], afterMs = 10_000, rejects: () => boolean = () => false) {
+function taskFor(
+  members: readonly Member[],
+  afterMs = 10_000,
+  rejects: () => boolean = () => false,
+  isExplicit = true,
+) {
   const clock = new ManualClock();
   const ready = new Set<bigint>();
   const promoted: bigint[] = [];
-  const replicas = new Set<bigint>();
+  const list = () => members.map((each) => (promoted.includes(each.id) ? { ...each, isLearner: false } : each));
   const task = learnerPromotion({
     afterMs,
-    members: () => members.filter(({ id }) => !promoted.includes(id)),
-    isReady: (id) => ready.has(id),
-    isReadReplica: async (id) => replicas.has(id),
+    isExplicit,
+    membership: { list, voters: () => list().filter(({ isLearner }) => !isLearner), rebuilds: () => [] },
+    isReady: async (id) => ready.has(id),
     async promote(id) {
       if (rejects()) throw new ServerError('LearnerNotReady');
       promoted.push(id);
@@ -31,7 +36,7 @@ function taskFor(members: readonly Member[], afterMs = 10_000, rejects: () => bo
     logger: noopLogger,
   });
   task.start();
-  return { clock, ready, promoted, replicas };
+  return { clock, ready, promoted, task };
 }
 
 it('a learner is promoted when it has kept up for the whole time', async () => {
@@ -47,15 +52,25 @@ it('a learner is promoted when it has kept up for the whole time', async () => {
   expect(promoted).toEqual([2n]);
 });
 
-it('a read replica stays a learner until it is started as another member', async () => {
-  const { clock, ready, promoted, replicas } = taskFor([member(2n, true)]);
+it('the time begins anew with each leadership', async () => {
+  const { clock, ready, promoted, task } = taskFor([member(2n, true)]);
   ready.add(2n);
-  replicas.add(2n);
+  await clock.advance(5000);
+  task.stop();
   await clock.advance(60_000);
+  task.start();
+  await clock.advance(9000);
   expect(promoted).toEqual([]);
-  replicas.delete(2n);
-  await clock.advance(12_000);
+  await clock.advance(3000);
   expect(promoted).toEqual([2n]);
+});
+
+it('of two learners that nobody has asked for, only the one votes that makes three voters of two', async () => {
+  const members = [member(1n, false), member(2n, false), member(3n, true), member(4n, true)];
+  const { clock, ready, promoted } = taskFor(members, 10_000, () => false, false);
+  ready.add(3n).add(4n);
+  await clock.advance(60_000);
+  expect(promoted).toEqual([3n]);
 });
 
 it('a rejected promotion is repeated after the same time, and 0 disables all of it', async () => {

@@ -1,0 +1,245 @@
+import type { Message } from '@kontiki/raft';
+import { noopLogger, SeededRandom } from '@kontiki/std';
+import { MemoryFileSystem } from '@kontiki/std/testing';
+import { publishMember } from '../../../src/cluster/publish-member.js';
+import { removalOf } from '../../../src/cluster/replacement.js';
+import { ETCD_VERSION } from '../../../src/cluster/version.js';
+import { parseCommandLine } from '../../../src/config/parse.js';
+import type { PeerClientPort, PeerOptions, PeerTransportPort } from '../../../src/member/dependencies.js';
+import type { LocalMember } from '../../../src/member/local-member.js';
+import type { Node } from '../../../src/node/node.js';
+import { memberStatusOf } from '../../../src/peers/status.js';
+import { MemberRemovedError } from '../../../src/storage/member-removed-error.js';
+import { put } from '../disks/requests.js';
+import { openMember } from '../disks/simulated-member.js';
+import { SimulatedTime } from '../disks/time.js';
+
+/** Whole members that join, are removed and are killed, on simulated disks and in simulated time. */
+export class SimulatedCluster {
+  readonly time = new SimulatedTime();
+  readonly machines: Machine[] = [];
+  readonly random: SeededRandom;
+
+  constructor(seed = 1) {
+    this.random = new SeededRandom(seed);
+  }
+
+  /** Grows from one member, as kubeadm does it: the flags of the first one name only itself. */
+  static async grown(voters: number, flags: readonly string[] = [], seed = 1): Promise<SimulatedCluster> {
+    const cluster = new SimulatedCluster(seed);
+    const first = new Machine(cluster, flags);
+    first.start();
+    await cluster.until('a leader', () => cluster.leader);
+    for (let i = 1; i < voters; i++) await cluster.add({ flags });
+    for (let i = 0; i < 30; i++) await cluster.wait(put(cluster.leader!.node!, `key${i}`, 'value'));
+    return cluster;
+  }
+
+  async add({ isLearner = false, autoPromote = false, flags = [] as readonly string[] } = {}): Promise<Machine> {
+    const machine = new Machine(this, flags);
+    machine.joins = this.machines.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join();
+    await this.wait(this.leader!.node!.members.add([machine.peerUrl], isLearner, autoPromote));
+    machine.start();
+    await this.until('a join', () => this.leader?.node?.membership.list().every(({ name }) => name !== ''));
+    return machine;
+  }
+
+  get leader(): Machine | undefined {
+    return this.machines.find(({ node }) => node?.isLeader === true && node.membership.member(node.memberId));
+  }
+
+  /** Name and role of each member, as the leader has them. */
+  get roles(): readonly string[] {
+    const members = this.leader?.node?.membership.list() ?? [];
+    return members.map(({ name, isLearner }) => `${name}${isLearner ? ' learner' : ''}`).sort();
+  }
+
+  wait<T>(promise: Promise<T>): Promise<T> {
+    return this.time.until(promise, 'a request');
+  }
+
+  async until(what: string, holds: () => unknown): Promise<void> {
+    const endMs = this.time.clock.monotonic() + 120_000;
+    while (!holds()) {
+      if (this.time.clock.monotonic() > endMs) {
+        throw new Error(`no sign of ${what}\n${this.machines.map(({ log }) => log.slice(-6).join('\n')).join('\n')}`);
+      }
+      await this.time.clock.advance(STEP_MS);
+    }
+  }
+
+  async hashes(): Promise<ReadonlySet<number>> {
+    await this.wait(put(this.leader!.node!, 'last', 'value'));
+    const revision = this.leader!.node!.revision();
+    await this.until('equal revisions', () => this.machines.every(({ node }) => node?.revision() === revision));
+    const hashes = await this.wait(Promise.all(this.machines.map(({ node }) => node!.store.hash())));
+    return new Set(hashes.map(({ hash }) => hash));
+  }
+
+  stop(): void {
+    for (const machine of this.machines) machine.kill();
+  }
+}
+
+const STEP_MS = 20;
+
+/** Runs a member as `kontikid` does. */
+export class Machine {
+  readonly name: string;
+  readonly peerUrl: string;
+  readonly log: string[] = [];
+  flags: readonly string[];
+  joins: string | undefined;
+  disk = new MemoryFileSystem();
+  /** Called before each operation of the disk. */
+  onDisk: MemoryFileSystem['before'] = () => {};
+  /** Of each message to this machine. */
+  delayMs = 1;
+  /** Why the process has ended by itself. */
+  exit: unknown;
+  readonly #cluster: SimulatedCluster;
+  #process: { readonly ended: AbortController; member?: LocalMember; links?: PeerOptions } | undefined;
+
+  constructor(cluster: SimulatedCluster, flags: readonly string[]) {
+    this.#cluster = cluster;
+    this.flags = flags;
+    this.name = `m${cluster.machines.push(this)}`;
+    this.peerUrl = `http://127.0.0.1:${1000 + cluster.machines.length}`;
+  }
+
+  get node(): Node | undefined {
+    return this.#process?.member?.node;
+  }
+
+  get isRunning(): boolean {
+    return this.#process !== undefined;
+  }
+
+  start(): void {
+    this.exit = undefined;
+    this.disk.before = (operation) => this.onDisk(operation);
+    const process = { ended: new AbortController() };
+    this.#process = process;
+    this.#run(process).catch(async (error: unknown) => {
+      if (this.#process !== process) return;
+      const rejoins = error instanceof MemberRemovedError && error.rejoins;
+      if (rejoins) await this.#process.member?.stop().catch(() => {});
+      if (this.#process !== process) return;
+      this.kill();
+      if (rejoins) return this.start();
+      this.exit = error;
+      this.log.push(`${this.name} has ended: ${error}`);
+    });
+  }
+
+  kill(how: 'kill' | 'power cut' = 'kill'): void {
+    const process = this.#process;
+    this.#process = undefined;
+    const { capacityBytes } = this.disk;
+    this.disk = how === 'kill' ? this.disk.restart() : this.disk.powerCut(this.#cluster.random);
+    this.disk.capacityBytes = capacityBytes;
+    process?.ended.abort();
+    void process?.member?.stop().catch(() => {});
+  }
+
+  async #run(process: { readonly ended: AbortController; member?: LocalMember; links?: PeerOptions }): Promise<never> {
+    const { time, random } = this.#cluster;
+    const parsed = parseCommandLine(
+      [
+        ...[`--name=${this.name}`, '--data-dir=/data', '--snapshot-count=15', '--snapshot-catchup-entries=5'],
+        ...['--heartbeat-interval=100', '--election-timeout=500', '--strict-reconfig-check=false'],
+        ...[`--listen-peer-urls=${this.peerUrl}`, `--initial-advertise-peer-urls=${this.peerUrl}`],
+        ...(this.joins === undefined ? [] : [`--initial-cluster=${this.joins}`, '--initial-cluster-state=existing']),
+        ...this.flags,
+      ],
+      {},
+      () => '',
+    );
+    if (parsed.kind !== 'run') throw new Error(JSON.stringify(parsed));
+    const say = (message: string, fields?: object): void =>
+      void this.log.push(`${this.name}: ${message} ${JSON.stringify(fields)}`);
+    const member = await openMember(parsed.options, {
+      disk: this.disk,
+      clock: time.clock,
+      random,
+      logger: { ...noopLogger, warn: say, error: say },
+      connect: (links) => {
+        process.links = links;
+        return this.#transport(links, process.ended.signal);
+      },
+      remote: this.#remote(),
+    });
+    process.member = member;
+    const { signal } = process.ended;
+    if (signal.aborted) await member.stop();
+    const { node } = member;
+    void publishMember({
+      memberId: node.memberId,
+      membership: node.membership,
+      name: this.name,
+      clientUrls: [`${this.peerUrl}1`],
+      propose: (name, urls) => node.publish(name, urls),
+      clock: time.clock,
+      random,
+      logger: noopLogger,
+      signal,
+    });
+    return member.failed;
+  }
+
+  #remote(): Partial<PeerClientPort> {
+    const at = async (urls: readonly string[]): Promise<Node> => {
+      await this.#cluster.time.sleep(1);
+      const node = this.#cluster.machines.find(({ peerUrl }) => urls.includes(peerUrl))?.node;
+      if (node === undefined) throw new Error('connection refused');
+      return node;
+    };
+    return {
+      members: async (urls) => {
+        const { clusterId, membership } = await at(urls);
+        return { clusterId, members: membership.list() };
+      },
+      version: async (urls) => {
+        const { membership, isReadReplica } = await at(urls);
+        return { server: ETCD_VERSION, cluster: membership.clusterVersion ?? '3.7.0', isReadReplica };
+      },
+      isDowngrading: async (urls) => (await at(urls)).membership.downgrade.enabled,
+      status: async (urls) => memberStatusOf(await at(urls)),
+      removal: async (urls, id) => removalOf((await at(urls)).membership, id),
+      rejoinReadiness: async (urls, sizeBytes) => (await at(urls)).rejoinReadiness(sizeBytes),
+    };
+  }
+
+  #transport(links: PeerOptions, ended: AbortSignal): PeerTransportPort {
+    const { machines, time } = this.#cluster;
+    const machineOf = (id: bigint): Machine | undefined =>
+      machines.find((each) => each.#process?.links?.memberId === id);
+    const deliver = async (message: Message): Promise<void> => {
+      await time.sleep(machineOf(message.to)?.delayMs ?? 1);
+      const to = machineOf(message.to);
+      if (ended.aborted) return;
+      const receiver = to === undefined ? undefined : to.#process?.links;
+      if (receiver?.isRemoved(links.memberId)) return links.onRemoved();
+      if (message.type !== 'snapshot')
+        return receiver ? receiver.receive(message) : links.reportUnreachable(message.to);
+      try {
+        const sent = await links.snapshots.open(message.snapshot.data);
+        const data = await receiver!.snapshots.receive(message, sent.chunks, sent.sha256).finally(() => sent.release());
+        receiver!.receive({ ...message, snapshot: { ...message.snapshot, data } });
+        links.reportSnapshot(message.to, true);
+      } catch {
+        // One of the two has ended.
+        if (!ended.aborted) links.reportSnapshot(message.to, false);
+      }
+    };
+    return {
+      send: (messages) => {
+        for (const message of messages) void deliver(message);
+      },
+      addPeer() {},
+      removePeer() {},
+      activeSince: (id) => (machineOf(id) === undefined ? undefined : -60_000),
+      stop: async () => {},
+    };
+  }
+}
