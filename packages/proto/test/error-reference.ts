@@ -41,7 +41,7 @@ const SECTIONS: readonly { readonly title: string; readonly errors: Partial<Read
     title: 'State of the cluster',
     errors: {
       NoLeader:
-        'Less than a majority is connected, or an election is in progress: repeat, and look at the [members](../guides/lose-the-quorum.md)',
+        'Less than a majority is connected, or an election takes long: repeat, and look at the [members](../guides/lose-the-quorum.md)',
       NotLeader: 'Send the request to the leader; only requests about leadership need that',
       LeaderChanged: 'Repeat a read. A write may have been applied',
       Timeout:
