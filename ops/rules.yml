@@ -79,7 +79,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: The members of cluster {{ $labels.cluster }} have different data
-          description: All writes are rejected until the damaged member is rebuilt and the alarm is disarmed.
+          description: All writes are rejected until the damaged members are rebuilt.
           guide: docs/guides/damaged-member.md
       - alert: KontikiNoSpace
         expr: max by (cluster) (etcd_debugging_server_alarms{job="kontiki", alarm_type="NOSPACE"}) == 1

@@ -37,6 +37,7 @@ import { memberStatusOf } from './peers/status.js';
 import { type PreloadedModules, preloadModules } from './preload.js';
 import { createAuthorizer } from './rpc/authorization.js';
 import { countClient, refuseOnLearner } from './rpc/interceptors.js';
+import { refuseOutOfService } from './rpc/out-of-service.js';
 import { RangeScheduler } from './rpc/range-scheduler.js';
 import { requireLeader } from './rpc/require-leader.js';
 import { createRpcServer, type RpcServer } from './rpc/server.js';
@@ -167,7 +168,7 @@ export class Server {
       // Before the cluster is ready, because monitoring has to see that it is not.
       serveMetrics(network, endpoints);
       // Before clients can read corrupt data.
-      if (options.tuning.initialCorruptCheck) await member.checks.initial();
+      if (options.tuning.initialCorruptCheck && !member.node.trouble.has('corruption')) await member.checks.initial();
       // Before clients are served, so that the cluster can tell them the addresses of this member.
       const ready = publish(context, member);
       await waitForCluster(context, Promise.race([ready, member.failed]), signal);
@@ -237,7 +238,8 @@ async function openMember(
 
 /** The others need not wait for an election timeout. */
 async function transferLeadershipBeforeStop(node: Node, logger: ServerLogger): Promise<void> {
-  const outcome = await node.members.transferLeadershipBeforeStop(LEADERSHIP_TRANSFER_MS);
+  const inTrouble = node.isLeader ? await node.clusterTrouble.unhealthyVoters() : [];
+  const outcome = await node.members.transferLeadershipBeforeStop(LEADERSHIP_TRANSFER_MS, inTrouble);
   if (outcome !== 'not needed') logger.named('server').info('leadership transfer before stopping', { outcome });
 }
 
@@ -280,6 +282,7 @@ function openRpc(
     audit: audit && new Auditor(audit, options.audit!.reads),
     interceptors: [
       refuseOnLearner(node),
+      refuseOutOfService(node),
       countClient(callMetrics),
       requireLeader(node, { clock, electionMs: options.member.electionMs }),
     ],

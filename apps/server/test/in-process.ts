@@ -46,6 +46,11 @@ export class InProcess {
     return this.#ports[1]!;
   }
 
+  /** Rejects with the error that made the running server stop by itself. */
+  get failed(): Promise<never> {
+    return this.#server!.failed;
+  }
+
   get endpoint(): string {
     return `127.0.0.1:${this.#ports[0]}`;
   }

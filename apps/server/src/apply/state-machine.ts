@@ -34,6 +34,11 @@ export interface StateMachinePorts {
   /** Called when an applied request has exceeded the quota. */
   onOverQuota(): void;
   /**
+   * Called when the entry at `index` needs data that is damaged. If this returns true, it has raised the alarm CORRUPT,
+   * and the entry is rejected like all after it. Otherwise `apply` throws, with the state as of the entry before.
+   */
+  rejectsOnDamage?(index: number): boolean;
+  /**
    * Returns the waiter of the operation with that id (lower and upper 32 bits, unsigned), which the state machine then
    * calls.
    */
@@ -72,7 +77,14 @@ export class ServerStateMachine implements StateMachine<Outcome> {
       // The first entry of each leader is empty.
       if (data.length === 0 || this.#puts.apply(data)) continue;
       this.#puts.flushMetrics();
-      applied.push(this.#applyRequest(decodeRequest(data), index));
+      try {
+        applied.push(this.#applyRequest(decodeRequest(data), index));
+      } catch (error) {
+        // The database stays open, and commits the changes of the earlier entries.
+        const before = entries.findLast((entry) => entry.index < index);
+        if (isDamage(error) && before !== undefined) this.#ports.saveApplied(before.index, before.term);
+        throw error;
+      }
     }
     this.#puts.flushMetrics();
     const last = entries.at(-1);
@@ -124,12 +136,21 @@ export class ServerStateMachine implements StateMachine<Outcome> {
       for (const check of applyChecks) check(request, state);
       const cost = costOf(request);
       const admitted = cost === 0 || quota.admits(cost);
-      const reply = handle(request, state, index);
+      const reply = this.#handle(request, index);
       if (admitted) return reply;
       // As in etcd, the request is applied but the client gets an error.
       this.#ports.onOverQuota();
       throw new ServerError('NoSpace');
     });
+  }
+
+  #handle(request: Request, index: number): Reply {
+    try {
+      return handle(request, this.#ports.state, index);
+    } catch (error) {
+      if (!isDamage(error) || this.#ports.rejectsOnDamage?.(index) !== true) throw error;
+      throw new ServerError('Corrupt', { cause: error });
+    }
   }
 
   #toOutcome(work: () => Reply): Outcome {
@@ -145,6 +166,10 @@ export class ServerStateMachine implements StateMachine<Outcome> {
       throw error;
     }
   }
+}
+
+function isDamage(error: unknown): boolean {
+  return error instanceof MvccError && error.code === 'CORRUPT';
 }
 
 function operationOf(request: Request): EncodedOperation | undefined {

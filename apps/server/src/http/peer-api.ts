@@ -1,4 +1,5 @@
 import type { Node } from '../node/node.js';
+import { CORRUPT_PATH, corruptionReportHandler } from '../peers/corruption-report.js';
 import { hashKvHandler } from '../peers/hashkv.js';
 import { LEASE_BATCH_PATH, leaseBatchHandler } from '../peers/lease-batch.js';
 import { leaseHandlers } from '../peers/lease-requests.js';
@@ -17,6 +18,7 @@ export function peerApiRoutes(node: Node): Routes {
     [STATUS_PATH, statusHandler(clusterId, () => memberStatusOf(node))],
     ['/downgrade/enabled', downgradeHandler(node)],
     [PROMOTE_PATH, promoteHandler({ clusterId, promote: (id) => node.members.promoteAsLeader(id) })],
+    [CORRUPT_PATH, corruptionReportHandler({ clusterId, memberId, onContradicted: (at) => node.onContradicted(at) })],
     [
       '/members/hashkv',
       hashKvHandler({

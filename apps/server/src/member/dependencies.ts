@@ -13,7 +13,7 @@ import type { Sha1 } from '../cluster/member-id.js';
 import type { Member as ClusterMember } from '../cluster/membership.js';
 import type { PeerLinks } from '../cluster/peer-synchronizer.js';
 import type { Removal } from '../cluster/replacement.js';
-import type { PeerHash } from '../node/corruption-check.js';
+import type { PeerHash } from '../node/data-comparer.js';
 import type { Links, MembershipMetrics } from '../node/membership-changes.js';
 import type { ReadBarrierMetrics } from '../node/read-barrier.js';
 import type { RejoinReadiness } from '../node/rebuilds.js';
@@ -42,7 +42,7 @@ export interface MemberDependencies {
   streamSnapshot(view: ReadView): Promise<SnapshotStream>;
   /**
    * Opens the database in a directory for reading only; an empty one if there is none. Must reject if it is corrupt.
-   * @param onError  called when a commit has failed. Absent for a database that is being built: it can be removed, so its writes must fail
+   * @param onError  called when a commit has failed, or a read has found damage. Absent for a database that is being built: it can be removed, so its writes must fail
    *   on a full disk instead of waiting
    */
   findBackend(directory: string, onError?: (error: unknown) => void): Promise<FoundDatabase>;
@@ -122,6 +122,7 @@ export interface PeerClientPort {
   removal(peerUrls: readonly string[], id: bigint, timeoutMs: number): Promise<Removal | undefined>;
   rejoinReadiness(peerUrls: readonly string[], sizeBytes: number, timeoutMs: number): Promise<RejoinReadiness>;
   hashKv(peerUrls: readonly string[], revision: number, timeoutMs: number): Promise<PeerHash>;
+  reportCorrupt(peerUrls: readonly string[], id: bigint, revision: number, timeoutMs: number): Promise<void>;
 }
 
 export interface MemberMetrics {

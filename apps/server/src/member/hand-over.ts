@@ -10,7 +10,7 @@ export function handOverInTrouble(context: StartContext, node: Node, { driver }:
   const handOver = new HandOver({
     trouble: node.trouble,
     others: node.clusterTrouble,
-    raft: () => driver.status(),
+    raft: () => node.raft(),
     transferLeadership: (target) => driver.transferLeadership(target),
     electionMs,
     clock,

@@ -6,6 +6,7 @@ import {
   downgradeMonitor,
   type VersionMonitorOptions,
 } from '../node/cluster-version-monitor.js';
+import { WHOLE_CLUSTER } from '../node/compare-hashes.js';
 import { CorruptionCheck } from '../node/corruption-check.js';
 import { HeartbeatMonitor } from '../node/heartbeat-monitor.js';
 import { LeaderTasks } from '../node/leader-tasks.js';
@@ -115,16 +116,24 @@ function createCorruptionCheck({ options, dependencies }: StartContext, node: No
       logger: logger('node/corruption-check'),
       memberId,
       peers: () => membership.list().flatMap(({ id }) => (id === memberId ? [] : [id])),
+      voters: () => membership.voters().map(({ id }) => id),
       hash: (revision) => store.hash(revision),
       peerHash: (id, revision) => remote.hashKv(peerUrls(node, id), revision, HASH_TIMEOUT_MS),
+      isKnownCorrupt: async (id) => (await node.clusterTrouble.of(id))?.includes('corruption') === true,
+      async reportCorrupt(id, revision) {
+        if (id === memberId) node.onContradicted(revision);
+        else await remote.reportCorrupt(peerUrls(node, id), id, revision, HASH_TIMEOUT_MS);
+      },
       compactionHashes: () => store.compactionHashes,
       barrier: () => node.readBarrier(),
       revision: () => node.revision(),
       raiseAlarm: (id) => node.raiseAlarm(id, CORRUPT),
+      hasClusterAlarm: () => node.alarms.hasOf(WHOLE_CLUSTER, CORRUPT),
+      endClusterAlarm: () => node.endAlarm(WHOLE_CLUSTER, CORRUPT),
     },
     {
       ...(corruptCheckIntervalMs > 0
-        ? { intervalMs: corruptCheckIntervalMs }
+        ? { intervalMs: corruptCheckIntervalMs, raisesAlarms: true }
         : { intervalMs: dataCheckIntervalMs, maxShare: MAX_DATA_CHECK_SHARE }),
       compactionIntervalMs: compactHashCheck ? compactHashCheckIntervalMs : 0,
     },

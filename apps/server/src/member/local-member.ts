@@ -7,7 +7,9 @@ import type { Leadership } from '../node/leadership.js';
 import type { Node } from '../node/node.js';
 import type { Proposer } from '../node/propose.js';
 import { Trouble } from '../node/trouble.js';
+import { corruptionIn } from '../storage/corruption.js';
 import type { MemberDependencies } from './dependencies.js';
+import { guardData, keepCorruptionMark } from './guard-data.js';
 import { guardSpace } from './guard-space.js';
 import { handOverInTrouble } from './hand-over.js';
 import { startLeaderTasks } from './leader-tasks.js';
@@ -64,18 +66,22 @@ export class LocalMember {
     const failure = new Deferred<never>();
     // The caller handles it once the member is open. Until then, errors are thrown from here.
     failure.promise.catch(() => {});
+    const trouble = new Trouble(dependencies.logger('node/trouble'));
     const context: StartContext = {
       options,
       dependencies,
-      trouble: new Trouble(dependencies.logger('node/trouble')),
+      trouble,
       onStop: (step) => stopSteps.push(step),
       fail: (error) => {
+        const corruption = corruptionIn(error);
+        if (corruption !== undefined) return trouble.begin('corruption', corruption);
         // `stop` itself rejects if the database cannot be closed, for example on a full disk.
         if (!isStopping) failure.reject(error);
       },
     };
     try {
       const storage = await openMemberStorage(context);
+      await keepCorruptionMark(context, storage);
       const tables = await loadTables(context, storage);
       const snapshots = createSnapshots(context, storage);
       // Raft applies its first entry in the next event-loop iteration and then needs `proposer` and `node`: no `await`
@@ -92,7 +98,8 @@ export class LocalMember {
       const checks = startLeaderTasks(context, node, leadership);
       handOverInTrouble(context, node, raft);
       guardSpace(context, node);
-      const watching = dependencies.diskWatchdog?.start(dependencies.clock, context.trouble);
+      guardData(context, node, checks);
+      const watching = dependencies.diskWatchdog?.start(dependencies.clock, trouble);
       context.onStop(async () => watching?.cancel());
       return new LocalMember({ node, driver, proposer, leadership, checks, failed: failure.promise, stop });
     } catch (error) {

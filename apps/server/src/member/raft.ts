@@ -1,12 +1,14 @@
 import { SimpleTokens } from '@kontiki/auth/node';
-import { RaftDriver } from '@kontiki/raft';
+import { NO_NODE, RaftDriver, type RaftStatus } from '@kontiki/raft';
 import type { Timer } from '@kontiki/std';
+import { CORRUPT } from '../apply/alarms.js';
 import { Quota } from '../apply/quota.js';
 import { type Outcome, ServerStateMachine, type StateMachinePorts } from '../apply/state-machine.js';
 import { PeerSynchronizer } from '../cluster/peer-synchronizer.js';
 import { storageVersionOf } from '../cluster/version.js';
 import { Leadership } from '../node/leadership.js';
 import { raftLog } from '../observability/events.js';
+import { corruptionIn } from '../storage/corruption.js';
 import type { RecoveredRaftLog } from '../storage/raft-log.js';
 import type { MemberSnapshots } from '../storage/snapshots.js';
 import type { PeerTransportPort } from './dependencies.js';
@@ -124,7 +126,11 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
       leadership.update(state);
       logState(state);
     },
-    onFatal: fail,
+    onFatal: (error) => {
+      // The process goes on without raft, to say what is wrong and to notice its removal.
+      if (corruptionIn(error) !== undefined) leaveRaft(driver.status(), transport, leadership);
+      fail(error);
+    },
   });
   if (options.member.initialElectionTickAdvance) campaignIfSingleVoter(driver, log);
   onStop(() => {
@@ -140,6 +146,13 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
   return { driver, transport, leadership, quota, tokens };
 }
 
+/** Raft has stopped. If this member led, the most complete voter need not wait for an election timeout. */
+function leaveRaft({ id, term, followers }: RaftStatus, transport: PeerTransportPort, leadership: Leadership): void {
+  const [next] = followers.filter((other) => other.id !== id && !other.learner).sort((a, b) => b.match - a.match);
+  if (next !== undefined) transport.send([{ type: 'timeoutNow', from: id, to: next.id, term }]);
+  leadership.update({ leader: NO_NODE, role: 'follower', term });
+}
+
 interface StateMachineParts extends RaftParts {
   readonly quota: Quota;
   readonly tokens: SimpleTokens;
@@ -148,9 +161,10 @@ interface StateMachineParts extends RaftParts {
 
 function createStateMachine(
   { options, dependencies: { clock, metrics } }: StartContext,
-  { tables, quota, tokens, installer, claim, onOverQuota }: StateMachineParts,
+  { storage, tables, quota, tokens, installer, claim, onOverQuota }: StateMachineParts,
 ): ServerStateMachine {
   const { store, leases, leaseStore, alarms, auth, membership, meta } = tables;
+  const lastRecovered = storage.log.entries.at(-1)?.index ?? 0;
   return new ServerStateMachine({
     state: {
       store,
@@ -171,6 +185,12 @@ function createStateMachine(
     },
     restore: (snapshot) => installer.install(snapshot.meta.index),
     onOverQuota,
+    rejectsOnDamage(index) {
+      // Other members would apply the entry, and this one may have applied and acknowledged it before it was restarted.
+      if (membership.list().length > 1 || index <= lastRecovered) return false;
+      alarms.activate(storage.memberId, CORRUPT);
+      return true;
+    },
     claim,
     observe: (request, outcome, startedMs) => metrics.applied(request, outcome, clock.monotonic() - startedMs),
     observePuts: (operation, count, startedMs) => metrics.appliedPuts(operation, count, clock.monotonic() - startedMs),

@@ -1,4 +1,7 @@
 import type { Gauge, Logger } from '@kontiki/std';
+import type { Trouble } from '../node/trouble.js';
+import { corruptionIn } from '../storage/corruption.js';
+import type { SnapshotStream } from '../storage/snapshot-stream.js';
 import { MemberSnapshots } from '../storage/snapshots.js';
 import type { Tables } from '../storage/tables.js';
 import type { StartContext } from './start-context.js';
@@ -6,7 +9,7 @@ import type { MemberStorage } from './storage.js';
 
 /** Creates the snapshots of the database in use. */
 export function createSnapshots(
-  { dependencies, fail }: StartContext,
+  { dependencies, trouble, fail }: StartContext,
   { dataDir, backend, databasePath }: MemberStorage,
 ): MemberSnapshots {
   return new MemberSnapshots({
@@ -17,12 +20,38 @@ export function createSnapshots(
     createBackend: async (directory) => (await dependencies.findBackend(directory)).open(),
     openBackend: async (directory) => (await dependencies.findBackend(directory, fail)).open(),
     removeDatabase: (directory) => dependencies.removeDatabase(directory),
-    stream: (view) => dependencies.streamSnapshot(view),
+    stream: (view) => streamIfSound(trouble, () => dependencies.streamSnapshot(view)),
     sha256: () => dependencies.sha256(),
     clock: dependencies.clock,
     logger: dependencies.logger('storage/snapshots'),
     metrics: dependencies.metrics.snapshots,
   });
+}
+
+/** Corrupt data must reach no other member and no backup. Damage that the snapshot finds becomes the member's trouble. */
+async function streamIfSound(trouble: Trouble, open: () => Promise<SnapshotStream>): Promise<SnapshotStream> {
+  const check = (): void => {
+    const reason = trouble.reasonOf('corruption');
+    if (reason !== undefined) throw new Error(`the data of this member is corrupt, so it sends no snapshot: ${reason}`);
+  };
+  const report = (error: unknown): never => {
+    const reason = corruptionIn(error);
+    if (reason !== undefined) trouble.begin('corruption', reason);
+    throw error;
+  };
+  check();
+  const stream = await open().catch(report);
+  async function* chunks(): AsyncGenerator<Uint8Array> {
+    try {
+      for await (const chunk of stream.chunks) {
+        check();
+        yield chunk;
+      }
+    } catch (error) {
+      report(error);
+    }
+  }
+  return { ...stream, chunks: chunks() };
 }
 
 export interface SnapshotInstallerOptions {

@@ -9,6 +9,6 @@ export interface StartContext {
   readonly trouble: Trouble;
   /** Registers a step that undoes the phase. They run in reverse order, when the member stops or a later phase fails. */
   readonly onStop: (step: () => Promise<void>) => void;
-  /** Reports an error after which the member cannot go on, and which no caller receives. */
+  /** Reports an error that no caller receives. It stops the member, except corrupt data, which becomes its trouble. */
   readonly fail: (error: unknown) => void;
 }

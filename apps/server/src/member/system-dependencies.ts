@@ -58,7 +58,7 @@ export function createMemberDependencies(
   const findBackend = (directory: string, onError?: (error: unknown) => void): Promise<FoundBackend> =>
     findFileBackend({
       fileSystem,
-      ...(onError && { commitFileSystem: waitingFiles.fileSystem, onError }),
+      ...(onError && { commitFileSystem: waitingFiles.fileSystem, onError, onCorrupt: onError }),
       directory,
       clock: systemClock,
       commitIntervalMs: options.tuning.backendBatchIntervalMs,

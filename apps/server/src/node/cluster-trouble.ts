@@ -36,6 +36,13 @@ export class ClusterTrouble {
     return (await this.of(id))?.length === 0;
   }
 
+  /** The voters that report a trouble or do not respond. */
+  async unhealthyVoters(): Promise<readonly bigint[]> {
+    const ids = this.#options.membership.voters().map(({ id }) => id);
+    const areHealthy = await Promise.all(ids.map((id) => this.isHealthy(id)));
+    return ids.filter((_, i) => !areHealthy[i]);
+  }
+
   /** Asks all voters. Learners and read replicas do not count. */
   async majority(kind: TroubleKind): Promise<Majority> {
     const reports = await Promise.all(this.#options.membership.voters().map(({ id }) => this.of(id)));

@@ -4,38 +4,47 @@ export interface MemberHash {
   readonly hash: number;
   /** Compacted revision when the hash was computed. Only hashes with equal compacted revisions can be compared. */
   readonly compactRevision: number;
+  /** It has a revision that the leader does not, so it differs from all that are not ahead, whatever its hash is. */
+  readonly isAhead?: boolean;
 }
 
 export interface HashComparison {
-  /** Number of other members whose hash could be compared. */
-  readonly compared: number;
-  readonly differ: boolean;
-  /**
-   * Members whose hash differs from that of the majority, ascending; {@link WHOLE_CLUSTER} alone if no majority of the
-   * members has equal hashes. Empty if all hashes are equal.
-   */
+  /** The members whose hash could be compared, this one included. Nothing is known about the others. */
+  readonly compared: readonly bigint[];
+  /** Those of them that have the data of a majority of all voters; empty if no such majority is known. */
+  readonly sound: readonly bigint[];
+  /** Those that have other data than that majority. */
   readonly corrupt: readonly bigint[];
+  /** Voters differ, and no majority is known that would tell which of them are right. */
+  readonly isSplit: boolean;
 }
 
 /** Member id of an alarm that concerns the whole cluster. */
 export const WHOLE_CLUSTER = 0n;
 
 /**
- * Compares hashes of one revision.
+ * Compares hashes of one revision. Learners can be found corrupt, but never make another member so.
  *
- * @param others   hashes of the members that responded
- * @param members  number of all members, because a majority is one of all of them
+ * @param others  hashes of the members that responded
+ * @param voters  all of them, because a majority is one of all
  */
-export function compareHashes(own: MemberHash, others: readonly MemberHash[], members: number): HashComparison {
-  const comparable = others.filter((other) => other.compactRevision === own.compactRevision);
-  const idsByHash = new Map<number, bigint[]>([[own.hash, [own.id]]]);
-  for (const { hash, id } of comparable) idsByHash.set(hash, [...(idsByHash.get(hash) ?? []), id]);
-  if (idsByHash.size === 1) return { compared: comparable.length, differ: false, corrupt: [] };
-  const majority = Math.floor(members / 2) + 1;
-  const correctHash = [...idsByHash].find(([, ids]) => ids.length >= majority)?.[0];
-  const corrupt =
-    correctHash === undefined
-      ? [WHOLE_CLUSTER]
-      : [...idsByHash].flatMap(([hash, ids]) => (hash === correctHash ? [] : ids)).sort((a, b) => (a < b ? -1 : 1));
-  return { compared: comparable.length, differ: true, corrupt };
+export function compareHashes(
+  own: MemberHash,
+  others: readonly MemberHash[],
+  voters: readonly bigint[],
+): HashComparison {
+  const comparable = [own, ...others].filter(({ compactRevision }) => compactRevision === own.compactRevision);
+  const groups = new Map<string, bigint[]>();
+  for (const { id, hash, isAhead = false } of comparable) {
+    const key = `${hash} ${isAhead}`;
+    groups.set(key, [...(groups.get(key) ?? []), id]);
+  }
+  const votesOf = (ids: readonly bigint[]): number => ids.filter((id) => voters.includes(id)).length;
+  const compared = comparable.map(({ id }) => id);
+  const sound = [...groups.values()].find((ids) => votesOf(ids) > voters.length / 2);
+  if (sound !== undefined) {
+    return { compared, sound, corrupt: compared.filter((id) => !sound.includes(id)), isSplit: false };
+  }
+  const isSplit = [...groups.values()].filter((ids) => votesOf(ids) > 0).length > 1;
+  return { compared, sound: [], corrupt: [], isSplit };
 }

@@ -74,7 +74,7 @@ async function compared(
   damage(members);
   const leader = members[0]!.store;
   const line = (message: string): void => {
-    if (/is equal|inconsistency|different data|failed/.test(message)) rounds++;
+    if (/equal|inconsistency|different data|failed/.test(message)) rounds++;
   };
   const check = new CorruptionCheck(
     {
@@ -82,6 +82,11 @@ async function compared(
       logger: { ...noopLogger, info: line, warn: line, error: line },
       memberId: 1n,
       peers: () => [2n, 3n],
+      voters: () => [1n, 2n, 3n],
+      isKnownCorrupt: async () => false,
+      reportCorrupt: async (id) => void alarms.push(id),
+      hasClusterAlarm: () => false,
+      endClusterAlarm: async () => {},
       hash: async (revision) => {
         moveOn();
         return leader.hash(revision);

@@ -1,14 +1,21 @@
 import { noopLogger, pause } from '@kontiki/std';
 import { describe, expect, it } from 'vitest';
 import { ManualClock } from '../testing/manual-clock.js';
-import { CorruptDataError, CorruptionCheck, type LocalHash, type PeerHash } from './corruption-check.js';
+import { CorruptDataError, CorruptionCheck } from './corruption-check.js';
+import type { LocalHash, PeerHash } from './data-comparer.js';
 
 const SELF = 1n;
 
 /** A cluster whose members respond with the hashes of the test. */
 function cluster(
   peers: Record<string, PeerHash | Error>,
-  options: { everyMs?: number; compactionIntervalMs?: number; maxShare?: number; hashMs?: number } = {},
+  options: {
+    everyMs?: number;
+    compactionIntervalMs?: number;
+    maxShare?: number;
+    hashMs?: number;
+    raisesAlarms?: boolean;
+  } = {},
 ) {
   const clock = new ManualClock();
   const state = {
@@ -18,9 +25,13 @@ function cluster(
     revision: 10,
     requests: [] as number[],
     leads: true,
+    learners: [] as bigint[],
+    knownCorrupt: [] as bigint[],
     onBarrier: () => {},
   };
   const alarms: bigint[] = [];
+  /** The members that were told that they are corrupt. */
+  const told: bigint[] = [];
   const lines: string[] = [];
   const line = (message: string): number => lines.push(message);
   const subject = new CorruptionCheck(
@@ -29,6 +40,11 @@ function cluster(
       logger: { ...noopLogger, info: line, warn: line, error: line },
       memberId: SELF,
       peers: () => Object.keys(state.peers).map(BigInt),
+      voters: () => [SELF, ...Object.keys(state.peers).map(BigInt)].filter((id) => !state.learners.includes(id)),
+      isKnownCorrupt: async (id) => state.knownCorrupt.includes(id),
+      reportCorrupt: async (id) => void told.push(id),
+      hasClusterAlarm: () => alarms.includes(0n),
+      endClusterAlarm: async () => alarms.splice(0, alarms.length, ...alarms.filter((id) => id !== 0n)),
       async hash() {
         if (options.hashMs !== undefined) await pause(clock, options.hashMs);
         return state.own;
@@ -49,11 +65,12 @@ function cluster(
     },
     {
       intervalMs: options.everyMs ?? 0,
+      raisesAlarms: options.raisesAlarms ?? true,
       compactionIntervalMs: options.compactionIntervalMs ?? 0,
       ...(options.maxShare !== undefined && { maxShare: options.maxShare }),
     },
   );
-  return { subject, clock, state, alarms, lines };
+  return { subject, clock, state, alarms, told, lines };
 }
 
 const says = (hash: number, compactRevision = 2, revision = 10): PeerHash => ({ hash, compactRevision, revision });
@@ -84,10 +101,18 @@ describe('before serving', () => {
     await started;
   });
 
+  it('a member that a majority confirms can start beside one that differs, and beside any learner', async () => {
+    await cluster({ 2: says(7), 3: says(8) }).subject.initial();
+    const { subject, state } = cluster({ 2: says(8), 3: says(8) });
+    state.learners = [2n, 3n];
+    await subject.initial();
+  });
+
   it('members that do not respond or have compacted another revision are ignored', async () => {
     const { subject, lines } = cluster({ 2: new Error('FutureRev'), 3: says(9, 4) });
     await subject.initial();
     expect(lines).toContain('cannot compare data with a member');
+    expect(lines.at(-1)).toBe('data is not known to be equal on all members');
   });
 });
 
@@ -143,12 +168,14 @@ describe('on the leader, complete histories', () => {
     subject.stop();
   });
 
-  it('cause no alarm while they are equal', async () => {
+  it('are not called equal if a member cannot be compared, which causes no alarm', async () => {
     const { subject, clock, alarms, lines } = cluster({ 2: says(7), 3: new Error('down') }, { everyMs: 5000 });
     subject.start();
     await clock.advance(16_500);
     expect(alarms).toEqual([]);
-    expect(lines.filter((line) => line === 'data is equal on all members that could be compared')).toHaveLength(3);
+    expect(lines.filter((line) => line.includes('equal'))).toEqual(
+      Array(3).fill('data is not known to be equal on all members'),
+    );
     subject.stop();
   });
 
@@ -199,6 +226,66 @@ describe('on the leader, complete histories', () => {
     expect(alarms).toEqual([]);
     expect(clock.pending).toBe(0);
   });
+});
+
+describe('who is blamed', () => {
+  /** Compares once. */
+  async function compared(peers: Parameters<typeof cluster>[0], learners: bigint[] = [], raisesAlarms = false) {
+    const one = cluster(peers, { everyMs: 600_000, raisesAlarms });
+    one.state.learners = learners;
+    one.subject.start();
+    await one.clock.advance(604_000);
+    return one;
+  }
+
+  it('a voter outside the majority is told, and no alarm stops the others', async () => {
+    expect(await compared({ 2: says(7), 3: says(8) })).toMatchObject({ told: [3n], alarms: [] });
+  });
+
+  it('the leader itself, also if it only lacks revisions that the others have', async () => {
+    expect(await compared({ 2: says(8), 3: says(8) })).toMatchObject({ told: [SELF], alarms: [] });
+    expect(await compared({ 2: says(7, 2, 12), 3: says(7, 2, 12) })).toMatchObject({ told: [SELF], alarms: [] });
+  });
+
+  it('learners outvote nobody, and cause no alarm even if a flag asks for alarms', async () => {
+    expect(await compared({ 2: says(8), 3: says(8) }, [2n, 3n], true)).toMatchObject({ told: [2n, 3n], alarms: [] });
+  });
+
+  it('the whole cluster without a majority, until one agrees and each other voter is accounted for', async () => {
+    const { clock, state, alarms, told } = await compared({ 2: says(8), 3: new Error('down') });
+    expect({ alarms, told }).toEqual({ alarms: [0n], told: [] });
+    state.peers = { 2: new Error('down'), 3: says(7) };
+    await clock.advance(30_000);
+    expect(alarms).toEqual([0n]);
+    state.peers['2'] = says(8);
+    await clock.advance(30_000);
+    expect({ alarms, told }).toEqual({ alarms: [], told: [2n] });
+  });
+
+  it('the alarm of the cluster ends when the voter that differs is replaced, also under the next leader', async () => {
+    const { subject, clock, state, alarms } = cluster({ 4: new Error('FutureRev') }, { everyMs: 600_000 });
+    alarms.push(0n);
+    state.learners = [4n];
+    subject.start();
+    await clock.advance(10_000);
+    expect(alarms).toEqual([]);
+  });
+
+  it('a member that knows that it is corrupt does not split the cluster', async () => {
+    const { subject, clock, state, alarms } = cluster({ 2: says(8), 3: new Error('down') }, { everyMs: 5000 });
+    state.knownCorrupt = [2n];
+    subject.start();
+    await clock.advance(20_000);
+    expect(alarms).toEqual([]);
+  });
+});
+
+it.each([
+  [true, { 2: says(7), 3: says(8) }],
+  [false, { 2: says(8), 3: says(8) }],
+  [false, { 2: says(7, 4), 3: says(7, 4) }],
+])('data is sound only if a majority is known to have the same: %s', async (isSound, peers) => {
+  expect(await cluster(peers).subject.isSound()).toBe(isSound);
 });
 
 it('leaves no timer when it is stopped', async () => {

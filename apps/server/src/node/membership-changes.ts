@@ -179,9 +179,10 @@ export class MembershipChanges {
     if (!(await this.#transferLeadership(target, timeoutMs))) throw new ServerError('LeaderTransferTimeout');
   }
 
-  /** Transfers leadership to the voter that has been connected for longest. Called before this member stops. */
+  /** Transfers leadership to the voter without trouble that has been connected for longest, before this member stops. */
   async transferLeadershipBeforeStop(
     timeoutMs: number,
+    inTrouble: readonly bigint[] = [],
   ): Promise<'transferred' | 'not needed' | 'no target' | 'timed out'> {
     const { leadership, membership, memberId: self, links } = this.#options;
     if (!leadership.isLeader || membership.voters().length < 2) return 'not needed';
@@ -190,7 +191,7 @@ export class MembershipChanges {
       .filter(({ id }) => id !== self)
       .map(({ id }) => ({ id, since: links.activeSince(id) ?? Number.POSITIVE_INFINITY }))
       .filter(({ since }) => since !== Number.POSITIVE_INFINITY)
-      .sort((a, b) => a.since - b.since);
+      .sort((a, b) => Number(inTrouble.includes(a.id)) - Number(inTrouble.includes(b.id)) || a.since - b.since);
     if (best === undefined) return 'no target';
     return (await this.#transferLeadership(best.id, timeoutMs)) ? 'transferred' : 'timed out';
   }

@@ -134,7 +134,10 @@ export class Node {
   }
 
   raft(): RaftStatus {
-    return this.#parts.driver.status();
+    const status = this.#parts.driver.status();
+    // Raft keeps its last state when it has stopped for corrupt data.
+    const isOutdated = !this.hasLeader && this.trouble.has('corruption');
+    return isOutdated ? { ...status, leader: NO_NODE, role: 'follower', followers: [] } : status;
   }
 
   get hasLeader(): boolean {
@@ -154,6 +157,14 @@ export class Node {
   /** False also for a member that joins, until it has applied its own addition. */
   get isVoter(): boolean {
     return this.membership.member(this.memberId)?.isLearner === false;
+  }
+
+  /**
+   * Whether clients must use another member, because the data of this one is corrupt. The only voter has no other to
+   * send them to, and none that could contradict it: it goes on serving what passes its checksums.
+   */
+  get isOutOfService(): boolean {
+    return this.trouble.has('corruption') && !(this.isVoter && this.membership.voters().length === 1);
   }
 
   get isReadReplica(): boolean {
@@ -254,6 +265,10 @@ export class Node {
   onOverQuota(): void {
     // If this fails, the next write raises the alarm.
     if (this.isVoter) this.raiseAlarm(this.memberId, NOSPACE).catch(() => {});
+  }
+  /** A majority of the voters has other data than this member. */
+  onContradicted(revision: number): void {
+    this.trouble.begin('corruption', `a majority of the voters has other data at revision ${revision}`);
   }
   publish(name: string, clientUrls: readonly string[]): Promise<Reply> {
     return this.#propose({

@@ -4,6 +4,7 @@ import { hexId } from '../cluster/member-id.js';
 import type { Removal } from '../cluster/replacement.js';
 import { type Condition, ServerError } from '../errors.js';
 import type { RejoinReadiness } from '../node/rebuilds.js';
+import { CORRUPT_PATH } from './corruption-report.js';
 import type { Dialer } from './dial.js';
 import { decodeTtls, encodeIds, LEASE_BATCH_PATH } from './lease-batch.js';
 import { PeerHttpClient, type PeerHttpRequest, type PeerHttpResponse } from './peer-http-client.js';
@@ -247,6 +248,12 @@ export class PeerClient {
       revision: ownRevision,
       ...(typeof member === 'string' && { member }),
     };
+  }
+
+  /** Tells a member that a majority of the voters has other data. Rejects for one of etcd or of an earlier release. */
+  async reportCorrupt(peerUrls: readonly string[], id: bigint, revision: number, timeoutMs: number): Promise<void> {
+    const path = `${CORRUPT_PATH}${hexId(id)}/${revision}`;
+    this.#checkStatus(await this.#post(peerUrls, path, undefined, { timeoutMs, repeatable: true }));
   }
 
   /** Closes the connections that are kept for the next call. */

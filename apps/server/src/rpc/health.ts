@@ -7,14 +7,21 @@ const { SERVING, NOT_SERVING, SERVICE_UNKNOWN } = health.HealthCheckResponse_Ser
 /** What gRPC health checks are told. */
 export class ServingStatus {
   #isServing = true;
+  #isOutOfService = false;
   readonly #listeners = new Set<() => void>();
 
   get value(): health.HealthCheckResponse_ServingStatus {
-    return this.#isServing ? SERVING : NOT_SERVING;
+    return this.#isServing && !this.#isOutOfService ? SERVING : NOT_SERVING;
   }
 
   set isServing(isServing: boolean) {
     this.#isServing = isServing;
+    for (const listener of this.#listeners) listener();
+  }
+
+  set isOutOfService(isOutOfService: boolean) {
+    if (isOutOfService === this.#isOutOfService) return;
+    this.#isOutOfService = isOutOfService;
     for (const listener of this.#listeners) listener();
   }
 

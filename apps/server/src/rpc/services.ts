@@ -40,6 +40,11 @@ export function createServices(
   { clock, scheduler, random, logger, metrics, methods, openCalls }: ServiceDependencies,
 ): Service[] {
   const status = new ServingStatus();
+  const followTrouble = (): void => {
+    status.isOutOfService = node.isOutOfService;
+  };
+  followTrouble();
+  node.trouble.onChange(followTrouble);
   const limits = clientLimitsOf(options);
   const pausesForDefrag = options.featureGates.get('StopGRPCServiceOnDefrag') === true;
   return [

@@ -61,6 +61,11 @@ export interface FileBackendOptions {
   readonly openScans?: { add(amount: number): void };
   /** Called once when a commit has failed. All later calls throw `POISONED`. */
   readonly onError?: (error: unknown) => void;
+  /**
+   * Called whenever a read finds a file damaged, also one in the background. The read fails with the same error, of
+   * code `CORRUPT`; the rest of the backend stays usable.
+   */
+  readonly onCorrupt?: (error: MvccError) => void;
 }
 
 const MIB = 2 ** 20;
@@ -111,6 +116,9 @@ export class FileBackend implements Backend, AsyncClosable {
     const guard = <T extends object>(metric: T | undefined, name: string): T | undefined =>
       metric && guardMetric(metric, name, logger);
     const openScans = guard(options.openScans, 'openScans');
+    const onReadError = (error: unknown): void => {
+      if (error instanceof MvccError && error.code === 'CORRUPT') options.onCorrupt?.(error);
+    };
     this.#lock = lock;
     // Another process has taken over the directory, because this one was suspended for long.
     void lock?.lost?.then((error) => this.#fail('the lock of the directory was lost', error));
@@ -124,6 +132,7 @@ export class FileBackend implements Backend, AsyncClosable {
       commit: () => this.commit(),
       assertUsable: () => this.#assertUsable(),
       onScansChanged: (difference) => openScans?.add(difference),
+      onReadError,
     });
     for (const dropped of recovered.drops) this.history.restoreDrops(dropped);
     const commitLocation = { ...this.#location, fileSystem: options.commitFileSystem ?? fileSystem };
@@ -143,6 +152,7 @@ export class FileBackend implements Backend, AsyncClosable {
       checksum,
       nextEpoch: () => writer.nextEpoch(),
       commit: () => this.commit({ sync: true }),
+      onError: onReadError,
       quietPeriodMs: 2 * this.#intervalMs,
     });
   }

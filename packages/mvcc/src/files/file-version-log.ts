@@ -19,6 +19,8 @@ export interface VersionLogHost {
   assertUsable(): void;
   /** The number of open scans has changed. */
   onScansChanged(difference: 1 | -1): void;
+  /** Called before a read throws. */
+  onReadError(error: unknown): void;
 }
 
 /** All versions, in segments. New versions are appended to the last one. */
@@ -72,7 +74,12 @@ export class FileVersionLog implements VersionLog {
       extent.used = true;
       if (found !== undefined) return found;
     }
-    return this.#find(ordinal);
+    try {
+      return this.#find(ordinal);
+    } catch (error) {
+      this.#host.onReadError(error);
+      throw error;
+    }
   }
 
   #find(ordinal: number): Uint8Array {
@@ -123,6 +130,7 @@ export class FileVersionLog implements VersionLog {
     this.#host.onScansChanged(1);
     return new HistoryScan(this.#segments, scanBounds(this.#next, options), this.#checksum, {
       onStart: () => this.#host.commit(),
+      onError: (error) => this.#host.onReadError(error),
       onEnd: () => this.#host.onScansChanged(-1),
     });
   }

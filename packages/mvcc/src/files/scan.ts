@@ -50,6 +50,8 @@ export function acquireSegments(segments: readonly Segment[], fromMain: number):
 export interface ScanEvents {
   /** Called before the first read. Must resolve when all versions of the scan are in the files. */
   onStart(): Promise<void>;
+  /** Called before the scan rejects. */
+  onError(error: unknown): void;
   /** The files are not used any more. */
   onEnd(): void;
 }
@@ -97,6 +99,7 @@ export class HistoryScan implements AsyncIterableIterator<FileVersionCursor> {
       this.#nextChunk.catch(() => {});
       return { done: false, value: cursor };
     } catch (error) {
+      this.#events?.onError(error);
       await this.return();
       throw error;
     }

@@ -21,6 +21,8 @@ export interface GarbageCollectorOptions {
   readonly nextEpoch: () => number;
   /** Must resolve when all drops so far and a manifest of the current segments are durable. */
   readonly commit: () => Promise<void>;
+  /** Called when a rewrite has failed. */
+  readonly onError: (error: unknown) => void;
   /** Time without drops before a rewrite starts. */
   readonly quietPeriodMs: number;
 }
@@ -132,6 +134,7 @@ export class SegmentGarbageCollector {
       this.#history.replace(old, segment);
       for (const segment of old) this.#replaced.add(segment);
     } catch (error) {
+      this.#options.onError(error);
       // If this fails too, the next open removes the file.
       await file.close().catch(() => {});
       await fileSystem.remove(temporaryPath).catch(() => {});

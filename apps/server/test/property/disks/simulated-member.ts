@@ -75,6 +75,7 @@ export function openMember(options: ServerOptions, surroundings: Surroundings): 
     hashKv: unreachable,
     removal: unreachable,
     rejoinReadiness: unreachable,
+    reportCorrupt: unreachable,
     ...surroundings.remote,
   };
   return LocalMember.open(options, {
@@ -94,7 +95,7 @@ export function openMember(options: ServerOptions, surroundings: Surroundings): 
         segmentBytes: 6000,
         cacheBytes: 20_000,
         logger,
-        ...(onError && { onError }),
+        ...(onError && { onError, onCorrupt: onError }),
         ...(onError && surroundings.watchesDisk === true && { commitFileSystem: waitingFiles.fileSystem }),
       }),
     removeDatabase: (directory) => removeDatabaseDir(disk, directory, (path) => removeTree(disk, path, random)),

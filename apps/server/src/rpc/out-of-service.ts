@@ -1,0 +1,42 @@
+import { errors, health, rpc } from '@kontiki/proto';
+import type { Node } from '../node/node.js';
+import { RpcError } from './errors.js';
+import type { Check, Interceptor } from './interceptors.js';
+import type { StreamControl } from './service.js';
+
+/** What it takes to find and to rebuild the member. None of it returns keys. */
+const SERVED: ReadonlySet<string> = new Set(
+  [
+    ...Object.values(health.HealthDefinition.methods),
+    ...Object.values(rpc.ClusterDefinition.methods),
+    ...Object.values(rpc.MaintenanceDefinition.methods).filter(({ name }) => name !== 'Snapshot'),
+    rpc.AuthDefinition.methods.authenticate,
+    rpc.AuthDefinition.methods.authStatus,
+  ].map(({ path }) => path),
+);
+
+/** With this code clients try another member. */
+function outOfService(): RpcError {
+  return new RpcError(
+    errors.GrpcCode.Unavailable,
+    'etcdserver: the data of this member is corrupt; use another member',
+  );
+}
+
+/** Rejects calls while the member is out of service, and ends its streams when that begins. */
+export function refuseOutOfService(node: Pick<Node, 'isOutOfService' | 'trouble'>): Interceptor {
+  const streams = new Set<StreamControl>();
+  node.trouble.onChange(() => {
+    // Not at once: the read that has found the damage may be that of one of them.
+    queueMicrotask(() => {
+      if (node.isOutOfService) for (const stream of [...streams]) stream.end(outOfService());
+    });
+  });
+  const check: Check = ({ stream }) => {
+    if (node.isOutOfService) throw outOfService();
+    if (stream === undefined) return;
+    streams.add(stream);
+    stream.onEnd(() => streams.delete(stream));
+  };
+  return (_service, method) => (SERVED.has(method.path) ? undefined : check);
+}
