@@ -190,7 +190,7 @@ function startRebuilds({ dependencies, onStop }: StartContext, inputs: NodeServi
     change: (change) => proposer.proposeChange(change),
     async endAlarmsOf(id) {
       for (const { memberID, alarm } of tables.alarms.list(rpc.AlarmType.NONE)) {
-        if (memberID === id) await node.alarm({ action: rpc.AlarmRequest_AlarmAction.DEACTIVATE, memberID, alarm });
+        if (memberID === id) await node.endAlarm(memberID, alarm);
       }
     },
     readinessOf: ({ peerUrls }) =>

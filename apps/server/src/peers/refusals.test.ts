@@ -119,7 +119,7 @@ describe('a message', () => {
       'for another',
       encodeMessage({ type: 'timeoutNow', from: 2n, to: 5n, term: 3 }),
       {},
-      403,
+      412,
       '{"message":"cannot process message to mismatch member"}',
     ],
     [

@@ -94,13 +94,16 @@ export class SnapshotReceiver {
   }
 }
 
-/** The text is etcd's, because a removed member recognizes by it that it was removed. */
+/**
+ * The text is etcd's, because a removed member recognizes by it that it was removed. A member of etcd ends at every 403,
+ * whatever the text: it must not get one from a process that only has the address of its successor.
+ */
 export function rejectionResponse(rejection: 'removed' | 'mismatch' | 'forged'): HttpResponse {
   const reason = { removed: 'from removed member', mismatch: 'to mismatch member', forged: 'with a forged sender' }[
     rejection
   ];
   return {
-    status: 403,
+    status: rejection === 'removed' ? 403 : 412,
     headers: { 'Content-Type': 'application/json' },
     body: JSON.stringify({ message: `cannot process message ${reason}` }),
   };

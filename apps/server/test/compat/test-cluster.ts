@@ -244,8 +244,7 @@ export class TestCluster {
         tls: { ...certificates.member, ca: certificates.ca, clients: { ...certificates.client, ca: certificates.ca } },
         peerTls: { ...certificates.member, ca: certificates.ca },
       }),
-      // Removed members end at once, as those of etcd do.
-      flags: [...(as.kind === 'kontiki' ? ['--rejoin=false'] : []), ...this.#flags(as.kind)],
+      flags: this.#flags(as.kind),
       readyMs: 120_000,
       member: {
         name: as.name,
