@@ -42,6 +42,8 @@ export interface ListenOptions extends BindOptions {
   readonly limits?: Partial<PendingConnectionLimits>;
   /** Connections beyond it are closed at once. Shared by the listeners of a process. Default: its file descriptors. */
   readonly connectionLimit?: ConnectionLimit;
+  /** Whether connections wait, without a handshake and without a time limit, until {@link ConnectionMux.release}. */
+  readonly isHeld?: boolean;
 }
 
 /** Warnings with the same message are limited within this period, so that a flood of connections does not flood the log. */
@@ -95,6 +97,8 @@ export class ConnectionMux {
   readonly #handshakes: HandshakeScheduler;
   /** The current period of each message: how often it was logged, and when the period ends. */
   readonly #warnings = new Map<string, { logged: number; readonly endMs: number }>();
+  /** Connections that wait for {@link release}; `undefined` after it. */
+  #held: Map<Socket, PortSecurity> | undefined;
   #closing = false;
   #onEmpty: (() => void) | undefined;
 
@@ -108,6 +112,7 @@ export class ConnectionMux {
     this.#side = options.side ?? 'client';
     this.#bindOptions = options;
     this.#connectionLimit = options.connectionLimit ?? ConnectionLimit.ofProcess();
+    this.#held = options.isHeld === true ? new Map() : undefined;
   }
 
   /** The URLs as bound: with the port that the system chose for port 0. */
@@ -136,6 +141,13 @@ export class ConnectionMux {
     this.#servers.push(server);
   }
 
+  /** Serves the connections that were held, and all later ones. Idempotent. */
+  release(): void {
+    const held = this.#held ?? [];
+    this.#held = undefined;
+    for (const [socket, security] of held) if (!socket.destroyed) this.#admit(socket, security);
+  }
+
   /**
    * Stops accepting, closes the pending connections, waits for the handlers to close theirs (the caller must have them do
    * so), and destroys what is still open after `graceMs`.
@@ -144,6 +156,7 @@ export class ConnectionMux {
     this.#closing = true;
     for (const server of this.#servers) server.close();
     this.#pendingConnections.closeAll();
+    for (const socket of this.#held?.keys() ?? []) socket.destroy();
     if (this.#sockets.size === 0) return;
     const timer = this.#clock.after(graceMs, () => {
       for (const socket of this.#sockets) socket.destroy();
@@ -169,6 +182,11 @@ export class ConnectionMux {
     }
     this.#sockets.add(socket);
     socket.once('close', () => this.#onSocketClosed(socket));
+    if (this.#held === undefined) this.#admit(socket, security);
+    else this.#held.set(socket, security);
+  }
+
+  #admit(socket: Socket, security: PortSecurity): void {
     const closed = this.#pendingConnections.add(socket);
     if (closed > 0) this.#warnRateLimited('too many silent connections; closed the oldest', { closed });
     detectProtocol(socket, (protocol) => {
@@ -216,6 +234,7 @@ export class ConnectionMux {
 
   #onSocketClosed(socket: Socket): void {
     this.#pendingConnections.remove(socket);
+    this.#held?.delete(socket);
     this.#sockets.delete(socket);
     this.#connectionLimit.release();
     if (this.#sockets.size === 0) this.#onEmpty?.();

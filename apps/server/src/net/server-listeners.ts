@@ -13,7 +13,10 @@ const GRACE_MS = 1000;
 
 type Kind = 'grpc' | 'http' | 'peer' | 'metrics';
 
-/** All listen addresses of the server, bound together. Connections that arrive before a handler is registered are queued. */
+/**
+ * All listen addresses of the server, bound together. Connections wait until their address has its handlers, and so do
+ * their TLS handshakes: an API server of Kubernetes alone opens hundreds, which would delay the recovery of the member.
+ */
 export interface ServerListeners {
   /** As bound: with the port that the system chose for port 0. */
   readonly urls: readonly string[];
@@ -34,42 +37,36 @@ export async function openListeners(
   logger: ServerLogger,
 ): Promise<ServerListeners> {
   const handlers: Partial<Record<Kind, ConnectionHandler>> = {};
-  const queue: (readonly [Kind, ...Parameters<ConnectionHandler>])[] = [];
-  const dispatch =
-    (kind: Kind): ConnectionHandler =>
-    (socket, connection) => {
-      const handler = handlers[kind];
-      if (handler !== undefined) handler(socket, connection);
-      else {
-        // While the server starts, a client must not be closed for its silence: nothing reads from it.
-        connection.onFirstRequest();
-        queue.push([kind, socket, connection]);
-      }
-    };
   const options = {
+    isHeld: true,
     clock: systemClock,
     logger: logger.named('listen'),
     connectionLimit: ConnectionLimit.ofProcess(),
     reusePort: listening.reusePort ?? false,
     beside: [...listening.clientUrls, ...listening.clientHttpUrls, ...listening.peerUrls, ...listening.metricsUrls],
   };
-  const opened: ConnectionMux[] = [];
+  const opened = new Map<ConnectionMux, readonly Kind[]>();
   const open = async (
     urls: readonly EndpointUrl[],
-    protocols: ProtocolHandlers,
+    kinds: Partial<Record<keyof ProtocolHandlers, Kind>>,
     handshaker?: TlsHandshaker,
     side: 'client' | 'peer' = 'client',
   ): Promise<ReadonlyMap<string, string>> => {
     if (urls.length === 0) return new Map();
+    const protocols = Object.fromEntries(
+      Object.entries(kinds).map(([protocol, kind]): [string, ConnectionHandler] => [
+        protocol,
+        (socket, connection) => handlers[kind]!(socket, connection),
+      ]),
+    );
     const mux = await listen(urls, protocols, { ...options, tls: handshaker, side });
-    opened.push(mux);
+    opened.set(mux, Object.values(kinds));
     return mux.boundUrls;
   };
   const close = async (): Promise<void> => {
-    for (const [, socket] of queue) socket.destroy();
-    await Promise.all(opened.map((mux) => mux.close(GRACE_MS)));
+    await Promise.all([...opened.keys()].map((mux) => mux.close(GRACE_MS)));
   };
-  const [grpc, http, peer, metrics] = [dispatch('grpc'), dispatch('http'), dispatch('peer'), dispatch('metrics')];
+  const [grpc, http, peer, metrics] = ['grpc', 'http', 'peer', 'metrics'] as const;
   let bound: BoundUrls;
   try {
     // With `--listen-client-http-urls` the other client addresses serve gRPC only.
@@ -83,14 +80,11 @@ export async function openListeners(
     throw error;
   }
   return {
-    urls: opened.flatMap((mux) => mux.urls),
+    urls: [...opened.keys()].flatMap((mux) => mux.urls),
     bound,
     serve(kind, handler) {
       handlers[kind] = handler;
-      for (const [queuedKind, socket, connection] of queue.splice(0)) {
-        if (queuedKind !== kind) queue.push([queuedKind, socket, connection]);
-        else if (!socket.destroyed) handler(socket, connection);
-      }
+      for (const [mux, kinds] of opened) if (kinds.every((each) => handlers[each] !== undefined)) mux.release();
     },
     close,
   };
