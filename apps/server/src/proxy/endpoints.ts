@@ -1,8 +1,8 @@
 import type { SrvRecord } from 'node:dns';
-import dns from 'node:dns/promises';
 import { isIP } from 'node:net';
 import { type ConnectionOptions, checkServerIdentity, connect } from 'node:tls';
 import type { Logger } from '@kontiki/std';
+import { lookUpSrv } from '@kontiki/std/node';
 
 /** A server behind a proxy. */
 export interface ProxiedEndpoint {
@@ -39,7 +39,7 @@ export async function resolveEndpoints(
   tls: ConnectionOptions,
   logger: Logger,
   isSecure = false,
-  findServices: FindServices = (name) => dns.resolveSrv(name),
+  findServices: FindServices = lookUpSrv,
 ): Promise<readonly ProxiedEndpoint[]> {
   const named = options.endpoints.map((text) => parseEndpoint(text, isSecure));
   const discovered = options['discovery-srv'] === '' ? [] : await discover(options, tls, logger, findServices);
