@@ -99,6 +99,20 @@ export function findKontiki(env: NodeJS.ProcessEnv = process.env): string | unde
   return existsSync(main) ? main : undefined;
 }
 
+/**
+ * The folder with kube-apiserver, kube-controller-manager, kube-scheduler and kubectl: `KONTIKI_KUBERNETES`, or that of
+ * `tools/setup/install-kubernetes.sh`. Not PATH, whose kubectl may be a wrapper for somebody's real cluster.
+ */
+export function findKubernetes(env: NodeJS.ProcessEnv = process.env): string | undefined {
+  const asked = nonEmpty(env['KONTIKI_KUBERNETES']);
+  if (asked !== undefined) {
+    if (!existsSync(join(asked, 'kube-apiserver'))) throw new Error(`no kube-apiserver in ${asked}`);
+    return asked;
+  }
+  const installed = join(repositoryRoot, '.setup', 'kubernetes');
+  return existsSync(join(installed, '.pins')) ? join(installed, 'bin') : undefined;
+}
+
 export interface ProgramOptions {
   /** The path of etcd; default: see {@link findEtcd}. */
   readonly etcd?: string;

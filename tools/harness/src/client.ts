@@ -66,8 +66,13 @@ export class Client {
   /** Opens a watch stream; `onResponse` receives every response in order. */
   watch(
     onResponse: (response: rpc.WatchResponse) => void,
+    options?: RawCallOptions,
   ): TypedStream<Asked<typeof rpc.WatchDefinition.methods.watch>> {
-    const stream = this.raw.duplex('/etcdserverpb.Watch/Watch', (bytes) => onResponse(rpc.WatchResponse.decode(bytes)));
+    const stream = this.raw.duplex(
+      '/etcdserverpb.Watch/Watch',
+      (bytes) => onResponse(rpc.WatchResponse.decode(bytes)),
+      options,
+    );
     return {
       send: (request) => stream.send(rpc.WatchRequest.encode(rpc.WatchRequest.fromPartial(request)).finish()),
       end: () => stream.end(),

@@ -10,6 +10,7 @@ export {
   findEtcdctl,
   findEtcdOf,
   findKontiki,
+  findKubernetes,
   oncePreliminary,
   type Program,
   type ProgramOptions,

@@ -1,13 +1,25 @@
+import { join } from 'node:path';
 import { Argument, Command, InvalidArgumentError, Option } from 'commander';
-import { programOf, type ServerKind } from '../../harness/src/index.js';
+import { findKubernetes, programOf, repositoryRoot, type ServerKind } from '../../harness/src/index.js';
+import { runGuide } from '../../runbooks/src/index.js';
+import { runControlPlane } from './control-plane/run.js';
 import { missingGo, runGoTests } from './go-test.js';
 import { PACKAGE_NAMES, type PackageName } from './packages.js';
+
+/** The parts that need Kubernetes' programs. */
+const SCENARIOS = ['control-plane', 'proxy', 'guide'] as const;
+type Scenario = (typeof SCENARIOS)[number];
+
+const DEFAULT_KILLS = 5;
+const OBJECTS = 300;
+const GUIDE_MS = 300_000;
 
 interface Arguments {
   readonly against: ServerKind;
   readonly etcd?: string;
   readonly run?: string;
   readonly minutes: number;
+  readonly kills?: number;
 }
 
 function whole(text: string): number {
@@ -17,36 +29,84 @@ function whole(text: string): number {
 }
 
 const program = new Command('kubernetes')
-  .description("Runs the tests of Kubernetes' storage layer against the built server.")
-  .addArgument(new Argument('[packages...]', 'default: all').choices(PACKAGE_NAMES))
+  .description("Runs a real control plane, and the tests of Kubernetes' storage layer, against the built server.")
+  .addArgument(new Argument('[parts...]', 'default: all').choices([...SCENARIOS, ...PACKAGE_NAMES]))
   .addOption(
     new Option('--against <server>', 'what stores the objects').choices(['kontiki', 'etcd']).default('kontiki'),
   )
   .option('--etcd <path>', 'the path of etcd')
   .option('--run <pattern>', 'only tests whose name matches, as in `go test -run`')
   .option('--minutes <n>', 'time limit for each package', whole, 60)
+  .option(
+    '--kills <n>',
+    `kills of the leader (default: ${DEFAULT_KILLS}); without parts, only control-plane runs`,
+    whole,
+  )
   .parse();
 
 process.once('SIGINT', () => process.exit(130));
 process.once('SIGTERM', () => process.exit(143));
 
-const { against, etcd, run, minutes } = program.opts<Arguments>();
-const asked = program.processedArgs[0] as readonly PackageName[];
-const missing = missingGo();
-if (missing !== undefined) {
-  console.error(`kubernetes: ${missing}; its modules need Go 1.26`);
-  process.exit(1);
+const { against, etcd, run, minutes, kills } = program.opts<Arguments>();
+const server = etcd === undefined ? {} : { etcd };
+const asked = program.processedArgs[0] as readonly (Scenario | PackageName)[];
+
+/** Options that belong to some parts select them. The guide is about Kontiki only. */
+function defaultParts(): readonly (Scenario | PackageName)[] {
+  const selected = [
+    ...(kills === undefined ? [] : (['control-plane'] as const)),
+    ...(run === undefined ? [] : PACKAGE_NAMES),
+  ];
+  if (selected.length > 0) return selected;
+  return [...(against === 'kontiki' ? SCENARIOS : (['control-plane'] as const)), ...PACKAGE_NAMES];
 }
-let failed = 0;
-for (const name of asked.length > 0 ? asked : PACKAGE_NAMES) {
+
+/** @returns whether it has passed, or was skipped without having been asked for */
+async function runScenario(name: Scenario): Promise<boolean> {
+  const report = (line: string): void => console.log(`${name}: ${line}`);
+  const programs = findKubernetes();
+  if (programs === undefined) {
+    report('skipped, because there is no Kubernetes here: run tools/setup/install-kubernetes.sh');
+    return asked.length === 0 && kills === undefined;
+  }
+  try {
+    if (name === 'guide') {
+      if (against !== 'kontiki') throw new Error('the guide starts Kontiki: leave out --against');
+      await runGuide(join(repositoryRoot, 'docs', 'guides', 'kubernetes.md'), { timeoutMs: GUIDE_MS });
+    } else {
+      const size = { objects: OBJECTS, kills: kills ?? DEFAULT_KILLS };
+      await runControlPlane({ ...server, ...size, kind: against, hasProxy: name === 'proxy', programs, report });
+    }
+    report('passed');
+    return true;
+  } catch (error) {
+    console.log(`FAILED ${name}: ${(error as Error).message}`);
+    return false;
+  }
+}
+
+/** @returns whether all its tests have passed */
+async function runPackage(name: PackageName): Promise<boolean> {
+  const missing = missingGo();
+  if (missing !== undefined) {
+    console.error(`kubernetes: ${missing}; its modules need Go 1.26`);
+    process.exit(1);
+  }
   const tally = await runGoTests({
     packages: [name],
-    server: programOf(against, etcd === undefined ? {} : { etcd }),
+    server: programOf(against, server),
     ...(run !== undefined && { run }),
     timeoutMinutes: minutes,
     onFailure: (test, output) => console.log(`FAILED ${test}\n${output}`),
   });
-  failed += tally.failed.length;
   console.log(`${name}: ${tally.passed} passed, ${tally.failed.length} failed, ${tally.skipped} skipped`);
+  return tally.failed.length === 0;
 }
-process.exit(failed === 0 ? 0 : 1);
+
+const isScenario = (name: string): name is Scenario => (SCENARIOS as readonly string[]).includes(name);
+
+let hasFailed = false;
+for (const name of asked.length > 0 ? asked : defaultParts()) {
+  if (!(await (isScenario(name) ? runScenario(name) : runPackage(name)))) hasFailed = true;
+}
+process.exit(hasFailed ? 1 : 0);

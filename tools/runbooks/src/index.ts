@@ -4,3 +4,4 @@
  * @packageDocumentation
  */
 export { sectionOf } from './guide.js';
+export { runGuide } from './run-guide.js';

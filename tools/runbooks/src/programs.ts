@@ -1,6 +1,6 @@
 import { accessSync, constants } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { findEtcd, findEtcdctl, findKontiki, repositoryRoot } from '../../harness/src/index.js';
+import { findEtcd, findEtcdctl, findKontiki, findKubernetes, repositoryRoot } from '../../harness/src/index.js';
 
 /** The commands that start the programs of guides; undefined for a program that is missing. */
 export type Programs = ReadonlyMap<string, readonly string[] | undefined>;
@@ -9,6 +9,7 @@ export type Programs = ReadonlyMap<string, readonly string[] | undefined>;
 export function findPrograms(): Programs {
   const etcd = findEtcd();
   const etcdctl = findEtcdctl(etcd);
+  const kubernetes = findKubernetes();
   const commands: Record<string, readonly (string | undefined)[]> = {
     kontikid: [process.execPath, findKontiki()],
     kontikictl: [process.execPath, join(repositoryRoot, 'apps', 'ctl', 'dist', 'main.js')],
@@ -16,6 +17,8 @@ export function findPrograms(): Programs {
     etcdctl: [etcdctl],
     etcdutl: [etcdctl && join(etcdctl, '..', 'etcdutl')],
     curl: [findOnPath('curl')],
+    kubectl: [kubernetes && join(kubernetes, 'kubectl')],
+    'kube-apiserver': [kubernetes && join(kubernetes, 'kube-apiserver')],
     openssl: [findOnPath('openssl')],
     prometheus: [findOnPath('prometheus')],
     promtool: [findOnPath('promtool')],

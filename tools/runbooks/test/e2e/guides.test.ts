@@ -14,7 +14,7 @@ const GUIDES: Readonly<Record<string, number>> = {
   'deploy.md': 60,
   'disk-full.md': 120,
   'first-cluster.md': 120,
-  'kubernetes.md': 120,
+  'kubernetes.md': 240,
   'lose-a-member.md': 120,
   'lose-the-quorum.md': 120,
   'monitoring.md': 120,
