@@ -33,8 +33,16 @@ export async function preloadModules(options: ServerOptions, logger: ServerLogge
     profiles: options.profiles ? await (await import('./profiling/main.js')).openProfiles() : undefined,
     jwt: await openTokens(options),
     streamSnapshot: createSnapshotBuilder(systemClock),
-    consoleFiles: options.listening.console === 'off' ? new Map() : await readConsoleFiles(),
+    consoleFiles: options.listening.console === 'off' ? new Map() : await loadConsoleFiles(),
   };
+}
+
+/** Kept for a member that starts again in this process, to rejoin its cluster. */
+let consoleFiles: ConsoleFiles | undefined;
+
+async function loadConsoleFiles(): Promise<ConsoleFiles> {
+  consoleFiles ??= await readConsoleFiles();
+  return consoleFiles;
 }
 
 async function loadTracing(options: ServerOptions, logger: ServerLogger): Promise<Tracing | undefined> {

@@ -13,10 +13,13 @@ const MAX_WORKERS = 4;
 /** Idle workers are kept this long, because the next snapshot starts faster in them. */
 const IDLE_MS = 60_000;
 
+/** Read at the first start in this process: the installed files may be replaced before a snapshot, or before a member rejoins. */
+let installed: { readonly program: string | undefined } | undefined;
+
 /** Generates snapshots in worker threads, or in this thread if all workers are busy. */
 export function createSnapshotBuilder(clock: Clock): (view: ReadView) => Promise<SnapshotStream> {
-  // Read at startup: the installed files may be replaced before the first snapshot is requested.
-  const program = existsSync(PROGRAM) ? readFileSync(PROGRAM, 'utf8') : undefined;
+  installed ??= { program: existsSync(PROGRAM) ? readFileSync(PROGRAM, 'utf8') : undefined };
+  const { program } = installed;
   let left = MAX_WORKERS;
   const idle = new Map<SnapshotWorker, Timer>();
   const end = async (thread: SnapshotWorker): Promise<void> => {
