@@ -132,7 +132,7 @@ function connect(
 }
 
 /** As in etcdctl, a time of 0 turns pings off, and a timeout of 0 stands for gRPC's default. */
-export function keepaliveOf({ timeMs, timeoutMs }: Settings['keepalive']): KeepaliveOptions {
+function keepaliveOf({ timeMs, timeoutMs }: Settings['keepalive']): KeepaliveOptions {
   return {
     time: timeMs > 0 ? Math.max(timeMs, MIN_KEEPALIVE_MS) : FOREVER_MS,
     timeout: timeoutMs > 0 ? Math.max(timeoutMs, 1) : DEFAULT_KEEPALIVE_TIMEOUT_MS,

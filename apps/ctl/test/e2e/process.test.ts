@@ -1,6 +1,7 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
+import { type AddressInfo, connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
@@ -78,6 +79,23 @@ describe.runIf(process.platform === 'linux')('kontikictl', () => {
       expect(await outputOf(`ulimit -d 1000000; "$CTL" ${words}`)).toMatch(/^Error: .* has more than \d+ bytes/);
     },
   );
+
+  it('is not thrown out for its pings during a silent call', async () => {
+    let received = '';
+    const relay = createServer((socket) => {
+      const upstream = connect(server.clientPort, '127.0.0.1').on('data', (chunk) => (received += chunk));
+      for (const side of [socket, upstream]) side.on('error', () => {});
+      socket.pipe(upstream).pipe(socket);
+    }).listen(0, '127.0.0.1');
+    onTestFinished(() => void relay.close());
+    await once(relay, 'listening');
+    await client.kv.put({ key: Buffer.from('silent') });
+    const endpoint = `ETCDCTL_ENDPOINTS=127.0.0.1:${(relay.address() as AddressInfo).port}`;
+    const { output } = bash(`${endpoint} exec "$CTL" watch silent --rev 1 --keepalive-time 20ms`);
+    await expect.poll(output, SOON).toContain('PUT');
+    await delay(1500);
+    expect(received).not.toContain('too_many_pings');
+  });
 
   it('leaves SIGHUP to a command that no terminal can hang up on', async () => {
     expect(await outputOf(`"$CTL" lock job -- sh -c 'trap "echo trapped" HUP; kill -HUP $$'`)).toBe('trapped\n');
