@@ -44,7 +44,7 @@ it('gives back at boot what deleted data still holds, when that is enough, and k
   expect(after.runs).toBe(1);
   expect(after.all).toBeLessThan(before.all - 2_000_000);
   const said = server.lines.filter(({ caller }) => caller === 'storage/boot-defrag').map(({ message }) => message);
-  expect(said).toEqual(['skipping defragmentation', 'defragmenting', 'defragmented']);
+  expect(said).toEqual(['Skipping defragmentation', 'defragmenting', 'defragmented']);
   const again = server.client();
   const read = await again.kv.range({ key: Buffer.from('small') });
   expect(read.ok && read.response.count).toBe(1);

@@ -111,6 +111,12 @@ it('equal watchers are one at the server, miss nothing while it restarts, and ca
   expect(late.versions).toEqual([1, 2, 3, 4]);
 });
 
+it('pages of other sites are rejected', async () => {
+  const url = `http://${await startProxy()}/proxy/metrics`;
+  expect((await fetch(url, { headers: { Origin: 'https://site.invalid' } })).status).toBe(403);
+  expect((await fetch(url, { headers: { Origin: 'http://localhost:5173' } })).status).toBe(200);
+});
+
 it('serializable reads are cached until their keys change, and clients see the proxy as the only member', async () => {
   const address = await startProxy('--advertise-client-url=proxy.example:1', '--cache-max-age=1h');
   const [client, direct] = [clientOf(address), clientOf(server.endpoint)];

@@ -241,8 +241,8 @@ describe('conflicting flags', () => {
     ],
     [['--listen-peer-urls='], '--listen-peer-urls needs at least one URL'],
     [
-      ['--auto-compaction-mode=revision', '--auto-compaction-retention=5m'],
-      'invalid value "5m" for --auto-compaction-retention: expected a number of revisions in revision mode',
+      ['--auto-compaction-mode=revision', '--auto-compaction-retention=many'],
+      'invalid value "many" for --auto-compaction-retention: expected a number of revisions in revision mode',
     ],
     [
       ['--auto-compaction-retention=xx'],

@@ -10,7 +10,7 @@ import { openProblem } from './open-problem.js';
 import type { ServerOptions } from './options.js';
 import type { Settings, Warning } from './settings.js';
 import { plaintextWarnings } from './tls.js';
-import { JOURNAL, lacksAdvertisedUrls, validate } from './validate.js';
+import { JOURNAL, lacksAdvertisedUrls, retentionWarnings, validate } from './validate.js';
 
 export type { Environment } from './environment.js';
 export type { Warning } from './settings.js';
@@ -118,6 +118,10 @@ function run(
   const wrong = validate(merged.value);
   if (wrong !== undefined) return fail(wrong);
   const { values, given } = merged.value;
+  // As in etcd, a file may have any stage.
+  if (source === 'flags' && values['v2-deprecation'] === 'not-yet') {
+    return fail('invalid value "not-yet" for flag -v2-deprecation: there is no v2 store; remove the flag');
+  }
   if (values['socket-reuse-port'] && !canReusePorts(version)) {
     return fail(`--socket-reuse-port needs Node.js 22.12 or 23.1, which can set SO_REUSEPORT; this is ${version}`);
   }
@@ -128,7 +132,7 @@ function run(
   return {
     kind: 'run',
     options,
-    warnings: [...warnings, ...plaintextWarnings(values), ...configWarnings(options)],
+    warnings: [...warnings, ...plaintextWarnings(values), ...retentionWarnings(values), ...configWarnings(options)],
     hasDefaultLog: !given.has('log-format') && !given.has('log-outputs'),
   };
 }

@@ -83,7 +83,7 @@ const valid: Record<Exclude<FlagName, 'config-file' | 'version' | 'help'>, fc.Ar
     'downgrade-check-time': duration,
     'auto-compaction-retention': fc.oneof(duration, int(0)),
     'auto-compaction-mode': fc.constantFrom('periodic', 'revision'),
-    'v2-deprecation': fc.constantFrom('not-yet', 'write-only', 'gone'),
+    'v2-deprecation': fc.constantFrom('write-only', 'gone'),
     metrics: fc.constantFrom('basic', 'extensive'),
     'listen-metrics-urls': urls,
     'enable-distributed-tracing': bool,

@@ -76,6 +76,7 @@ function clientFlags(values: FlagValues): SideFlags {
   return {
     name: 'client',
     listens: [...values['listen-client-urls'], ...values['listen-client-http-urls'], ...values['listen-metrics-urls']],
+    metrics: values['listen-metrics-urls'],
     own: [values['cert-file'], values['key-file']],
     dial: [values['client-cert-file'], values['client-key-file']],
     auto: values['auto-tls'],
@@ -107,6 +108,8 @@ function peerFlags(values: FlagValues): SideFlags {
 interface SideFlags {
   readonly name: 'client' | 'peer';
   readonly listens: readonly EndpointUrl[];
+  /** Those of `listens` that serve only metrics. */
+  readonly metrics?: readonly EndpointUrl[];
   readonly own: readonly [cert: string, key: string];
   readonly dial: readonly [cert: string, key: string];
   readonly auto: boolean;
@@ -130,6 +133,9 @@ function side(given: SideFlags): Parsed<TlsSide> {
   }
   if (secure !== undefined && certFile === '' && !auto) {
     const flags = `--${prefix}cert-file, --${prefix}key-file`;
+    if (given.metrics?.includes(secure)) {
+      return { problem: `client TLS key/cert (${flags}) must be provided for metrics secure url ${secure.text}` };
+    }
     return { problem: `TLS key/cert (${flags}) must be provided for ${name} url ${secure.text} with HTTPS scheme` };
   }
   const [dialCert, dialKey] = dial;

@@ -7,6 +7,7 @@ import { parseInteger } from './integer.js';
 import type { Merged } from './merge.js';
 import type { CompactionOptions, LogOutput, LogRotationOptions } from './options.js';
 import type { Parsed } from './parsed.js';
+import type { Warning } from './settings.js';
 import { tlsSides, tlsVersions } from './tls.js';
 import { bindProblem, isSameAddress } from './urls.js';
 
@@ -117,23 +118,39 @@ function timeProblem(values: FlagValues): string | undefined {
   return undefined;
 }
 
-/** A bare number counts hours in periodic mode and revisions in revision mode. */
+/**
+ * A bare number counts hours in periodic mode and revisions in revision mode. As in etcd, it is decimal also with a leading zero,
+ * and a duration in revision mode stands for as many revisions as it has nanoseconds.
+ */
 export function compactionPolicy(
   mode: FlagValues['auto-compaction-mode'],
   retention: string,
 ): Parsed<CompactionOptions['policy']> {
-  const number = parseInteger(retention, { min: 0, max: Number.MAX_SAFE_INTEGER });
+  const number = parseInteger(retention.replace(/^([+-]?)0+(?=\d+$)/, '$1'), { min: 0, max: Number.MAX_SAFE_INTEGER });
   if ('value' in number) {
     if (number.value === 0) return { value: { mode: 'off' } };
     return mode === 'revision'
       ? { value: { mode, revisions: number.value } }
       : { value: { mode, periodMs: number.value * HOUR_MS } };
   }
-  const expected = `invalid value "${retention}" for --auto-compaction-retention: expected`;
-  if (mode === 'revision') return { problem: `${expected} a number of revisions in revision mode` };
   const periodMs = parseDuration(retention);
-  if (periodMs === undefined || periodMs < 0) return { problem: `${expected} hours, or a duration such as 30m` };
-  return { value: periodMs === 0 ? { mode: 'off' } : { mode, periodMs } };
+  if (periodMs === undefined || periodMs < 0) {
+    const expected =
+      mode === 'revision' ? 'a number of revisions in revision mode' : 'hours, or a duration such as 30m';
+    return { problem: `invalid value "${retention}" for --auto-compaction-retention: expected ${expected}` };
+  }
+  const nanoseconds = Math.min(Math.round(periodMs * 1e6), Number.MAX_SAFE_INTEGER);
+  if (nanoseconds === 0) return { value: { mode: 'off' } };
+  return { value: mode === 'revision' ? { mode, revisions: nanoseconds } : { mode, periodMs } };
+}
+
+/** Warns of a retention that looks like a time, but does not compact for a very long one. */
+export function retentionWarnings(values: FlagValues): readonly Warning[] {
+  const { 'auto-compaction-mode': mode, 'auto-compaction-retention': retention } = values;
+  if (mode !== 'revision' || !parseDuration(retention)) return [];
+  const message =
+    'in revision mode, a duration keeps one revision for each of its nanoseconds; use --auto-compaction-mode=periodic';
+  return [{ message, fields: { 'auto-compaction-retention': retention } }];
 }
 
 /** Names for stderr. systemd forwards it to the journal. */

@@ -9,7 +9,7 @@ import type { ServerOptions } from '../config/options.js';
 import { addSetting, type Settings, type Warning } from '../config/settings.js';
 import { plaintextWarnings } from '../config/tls.js';
 import type { EndpointUrl } from '../config/urls.js';
-import { validate } from '../config/validate.js';
+import { retentionWarnings, validate } from '../config/validate.js';
 
 type CamelCase<Name extends string> = Name extends `${infer First}-${infer Rest}`
   ? `${First}${Capitalize<CamelCase<Rest>>}`
@@ -71,7 +71,10 @@ export function parseMemberOptions(given: MemberOptions): {
   if (problem !== undefined) throw new MemberOptionsError(withOptionNames(problem));
   const { values } = merged.value;
   const options = buildOptions(values, merged.value.given);
-  return { options, warnings: [...warnings, ...plaintextWarnings(values), ...configWarnings(options)] };
+  return {
+    options,
+    warnings: [...warnings, ...plaintextWarnings(values), ...retentionWarnings(values), ...configWarnings(options)],
+  };
 }
 
 /** Addresses on this machine, with ports that the system chooses. Others are told the addresses on which the member listens. */

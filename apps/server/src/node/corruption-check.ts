@@ -132,16 +132,19 @@ export class CorruptionCheck {
 
   /** Starts with the latest compaction: if all members agree on it, they agree on the earlier ones, too. */
   async #checkCompactions(): Promise<void> {
-    const { compactionHashes, peers } = this.#ports;
+    const { compactionHashes, peers, logger } = this.#ports;
     const hashes = compactionHashes().filter(({ hashRevision }) => hashRevision > this.#checkedCompactRevision);
+    let checked = 0;
     for (const own of hashes.sort((a, b) => b.hashRevision - a.hashRevision)) {
-      if (peers().length === 0) return;
+      if (peers().length === 0) break;
       const comparison = await this.#check('compacted data', () => this.#comparer.compare(own), true);
       if (comparison === undefined) return;
+      checked++;
       if (!differs(comparison) && comparison.unknown.length > 0) continue;
       this.#checkedCompactRevision = own.hashRevision;
-      return;
+      break;
     }
+    logger.info('finished compaction hash check', { 'number-of-hashes-checked': checked });
   }
 
   /** Compares and acts. @returns `undefined` if this member has stopped leading meanwhile */

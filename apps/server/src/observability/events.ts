@@ -5,6 +5,7 @@ import { rpc } from '@kontiki/proto';
 import type { Logger } from '@kontiki/std';
 import { hexId } from '../cluster/member-id.js';
 import { ETCD_VERSION, KONTIKI_VERSION } from '../cluster/version.js';
+import { formatDuration } from '../config/duration.js';
 import type { ServerOptions } from '../config/options.js';
 import { type EndpointUrl, isSecure } from '../config/urls.js';
 
@@ -125,7 +126,8 @@ export function logAuthentication(
 }
 
 /** Logs versions and options, so that servers with different behaviour can be compared. */
-export function logStart({ member, listening, advertise, clustering, limits }: ServerOptions, logger: Logger): void {
+export function logStart(options: ServerOptions, logger: Logger): void {
+  const { member, listening, advertise, clustering, limits, tuning, compaction } = options;
   const textOf = (urls: readonly EndpointUrl[]): readonly string[] => urls.map(({ text }) => text);
   logger.info('starting an etcd server', {
     'etcd-version': ETCD_VERSION,
@@ -134,9 +136,13 @@ export function logStart({ member, listening, advertise, clustering, limits }: S
     name: member.name,
     'data-dir': member.dataDirectory,
     'wal-dir': member.walDirectory ?? '',
-    'heartbeat-interval': `${member.heartbeatMs}ms`,
-    'election-timeout': `${member.electionMs}ms`,
+    'force-new-cluster': clustering.forceNewCluster,
+    'heartbeat-interval': formatDuration(member.heartbeatMs),
+    'election-timeout': formatDuration(member.electionMs),
+    'initial-election-tick-advance': member.initialElectionTickAdvance,
     'snapshot-count': member.snapshotEveryEntries,
+    'max-wals': member.maxWalFiles,
+    'snapshot-catchup-entries': member.snapshotCatchUpEntries,
     'initial-advertise-peer-urls': advertise.peerUrls,
     'listen-peer-urls': textOf(listening.peerUrls),
     'advertise-client-urls': advertise.clientUrls,
@@ -144,9 +150,26 @@ export function logStart({ member, listening, advertise, clustering, limits }: S
     'listen-metrics-urls': textOf(listening.metricsUrls),
     'initial-cluster-state': clustering.initialClusterState,
     'initial-cluster-token': clustering.initialClusterToken,
+    'quota-backend-bytes': limits.quotaBackendBytes ?? -1,
     'max-request-bytes': limits.maxRequestBytes,
+    'max-concurrent-streams': limits.maxConcurrentStreams,
     'pre-vote': member.preVote,
+    'initial-corrupt-check': tuning.initialCorruptCheck,
+    'corrupt-check-time-interval': formatDuration(tuning.corruptCheckIntervalMs),
+    'compact-check-time-interval': formatDuration(tuning.compactHashCheckIntervalMs),
+    'auto-compaction-mode': compaction.policy.mode === 'revision' ? 'revision' : 'periodic',
+    'auto-compaction-retention': formatDuration(retentionMsOf(compaction.policy)),
+    'downgrade-check-interval': formatDuration(clustering.downgradeCheckIntervalMs),
+    'max-learners': clustering.maxLearners,
+    // The flag has no effect.
+    'v2-deprecation': 'write-only',
   });
+}
+
+/** etcd prints a number of revisions as so many nanoseconds. */
+function retentionMsOf(policy: ServerOptions['compaction']['policy']): number {
+  if (policy.mode === 'off') return 0;
+  return policy.mode === 'periodic' ? policy.periodMs : policy.revisions / 1e6;
 }
 
 /** Logs all addresses, and which of them are not encrypted. */

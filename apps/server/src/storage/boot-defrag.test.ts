@@ -38,7 +38,7 @@ it('says what it did, or why it did not', async () => {
   await defragmentAtBoot(database, 4, logger);
   expect(said).toEqual([
     [
-      'skipping defragmentation',
+      'Skipping defragmentation',
       {
         'current-db-size-bytes': 10 * MEGABYTE,
         'current-db-size-in-use-bytes': 6 * MEGABYTE,

@@ -15,7 +15,7 @@ export async function defragmentAtBoot(database: Database, thresholdMegabytes: n
     'current-db-size-in-use-bytes': database.sizeInUseBytes(),
   });
   if (database.sizeBytes() - database.sizeInUseBytes() < thresholdBytes) {
-    logger.info('skipping defragmentation', { ...sizes(), 'bootstrap-defrag-threshold-bytes': thresholdBytes });
+    logger.info('Skipping defragmentation', { ...sizes(), 'bootstrap-defrag-threshold-bytes': thresholdBytes });
     return;
   }
   logger.info('defragmenting', sizes());

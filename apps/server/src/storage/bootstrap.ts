@@ -117,6 +117,7 @@ export async function bootstrap(options: BootstrapOptions): Promise<Bootstrapped
     const raftLog = new RaftLog(wal, {
       last: boundsOf(log).last,
       maxSegments: options.maxSegments,
+      logger: options.wal.logger,
       onState: (state) => {
         current.hardState = state;
       },

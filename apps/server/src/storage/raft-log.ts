@@ -1,4 +1,5 @@
 import type { Entry, HardState, LogWriter, Persist, RecoveredLog } from '@kontiki/raft';
+import type { Logger } from '@kontiki/std';
 import { type NewRecord, Wal, type WalOptions, type WalRecord } from '@kontiki/wal';
 import {
   decodeEntry,
@@ -150,6 +151,7 @@ export class RaftLog implements LogWriter {
   readonly #maxSegments: number;
   readonly #onState: (state: HardState) => void;
   readonly #onMark: (mark: SnapshotMark) => void;
+  readonly #logger: Logger | undefined;
   #last: number;
 
   /**
@@ -164,6 +166,7 @@ export class RaftLog implements LogWriter {
       readonly maxSegments: number;
       readonly onState: (state: HardState) => void;
       readonly onMark: (mark: SnapshotMark) => void;
+      readonly logger?: Logger | undefined;
     },
   ) {
     this.#wal = wal;
@@ -171,6 +174,7 @@ export class RaftLog implements LogWriter {
     this.#maxSegments = options.maxSegments;
     this.#onState = options.onState;
     this.#onMark = options.onMark;
+    this.#logger = options.logger;
   }
 
   async append(batch: Persist): Promise<void> {
@@ -189,6 +193,9 @@ export class RaftLog implements LogWriter {
     const mark = batch.compacted ?? batch.snapshot?.meta;
     if (mark !== undefined) this.#onMark(mark);
     await this.#wal.append(records, { sync: batch.mustSync, nextPosition: this.#last + 1 });
+    if (batch.compacted !== undefined) {
+      this.#logger?.info('saved snapshot to disk', { 'snapshot-index': batch.compacted.index });
+    }
     if (mark !== undefined && this.#maxSegments > 0) {
       // The entry of the mark stays: see `isFromLeader`.
       await this.#wal.releaseBefore(mark.index, { segments: this.#maxSegments });

@@ -143,7 +143,7 @@ export const clusteringFlags: FlagTable<ClusteringFlags> = {
       type.choice('not-yet', 'write-only', 'write-only-skip-check', 'write-only-drop-data', 'gone'),
       'write-only',
       '3.5',
-      'Deprecated and without effect, as in etcd since 3.6: there is no v2 store',
+      'Deprecated and without effect, as in etcd since 3.6: there is no v2 store, so not-yet is rejected except in a configuration file',
     ),
     deprecated:
       '--v2-deprecation is deprecated and scheduled for removal in v3.8. The default value is enforced, ignoring user input.',
