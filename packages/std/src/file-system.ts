@@ -27,7 +27,7 @@ export interface FileSystem {
   availableBytes?(directory: string): Promise<number>;
   /**
    * Locks the folder for this process until `release` or the end of the process, however it ends. Files in the folder whose
-   * names begin with `LOCK.` are reserved, also after the release.
+   * names begin with `LOCK.` are reserved. They are removed by `release`, or after a crash by the next owner.
    * @throws {@link DirectoryLockedError} if another running process has locked it
    */
   lock(directory: string): Promise<DirectoryLock>;

@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -9,7 +9,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { lockBySocket } from '../src/adapters/node-directory-lock.js';
 import { lockByPipe } from '../src/adapters/node-pipe-lock.js';
 import { type DirectoryLock, DirectoryLockedError } from '../src/index.js';
-import { nodeFileSystem } from '../src/node.js';
+import { findLockHolder, nodeFileSystem } from '../src/node.js';
 
 let directory: string;
 const children: ChildProcess[] = [];
@@ -94,7 +94,7 @@ describe('lock', () => {
     expect(new Set(names).size).toBe(1);
   });
 
-  it('has one owner among concurrent claimants, and one file is left at the end', async () => {
+  it('has one owner among concurrent claimants, and no file is left at the end', async () => {
     for (let round = 0; round < 5; round++) {
       const outcomes = await Promise.allSettled(Array.from({ length: 20 }, () => nodeFileSystem.lock(directory)));
       const owners = outcomes.filter((outcome) => outcome.status === 'fulfilled');
@@ -107,6 +107,28 @@ describe('lock', () => {
     const quiet = await nodeFileSystem.lock(directory);
     expect(readdirSync(directory)).toEqual([expect.stringMatching(/^LOCK\.[0-9]+$/)]);
     await quiet.release();
+    expect(readdirSync(directory)).toEqual([]);
+  });
+
+  it('leaves the lock of another folder that has taken the place of its own', async () => {
+    const data = join(directory, 'data');
+    mkdirSync(data);
+    const first = await lockBySocket(data);
+    renameSync(data, `${data}.old`);
+    mkdirSync(data);
+    const second = await lockBySocket(data);
+    await first.release();
+    await refusal(lockBySocket(data));
+    await second.release();
+  });
+
+  it('has a holder that is found without a change of the folder', async () => {
+    const { child } = await holder();
+    expect(await findLockHolder(directory)).toBe(`process ${child.pid}`);
+    child.kill('SIGKILL');
+    await once(child, 'exit');
+    expect(await findLockHolder(directory)).toBeUndefined();
+    expect(readdirSync(directory)).toEqual(['LOCK.1']);
   });
 
   it('fails while another process holds it, and succeeds as soon as that is killed', async () => {

@@ -1,5 +1,5 @@
 /** The lock of a directory that is shared by several hosts, which are simulated in one process. */
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
@@ -28,8 +28,9 @@ it('has one owner among several hosts, and is free when that releases it', async
   const first = await lockOn('a');
   await expect(lockOn('b')).rejects.toBeInstanceOf(DirectoryLockedError);
   await first.release();
+  expect(readdirSync(directory)).toEqual([]);
   await lockOn('b', undefined, Number.POSITIVE_INFINITY);
-  expect(readdirSync(directory)).toEqual(['LOCK.2.beat']);
+  expect(readdirSync(directory)).toEqual(['LOCK.1.beat']);
 });
 
 it('is taken over from an owner that no longer updates its file', async () => {
@@ -47,6 +48,21 @@ it('informs an owner that has lost the lock', async () => {
   const first = await lockOn('a');
   writeFileSync(join(directory, 'LOCK.2.beat'), 'b 4711 0123456789ab 0');
   expect(await first.lost).toBeInstanceOf(DirectoryLockedError);
+});
+
+it('informs an owner whose number a later owner has, and leaves the file of that one', async () => {
+  const first = await lockOn('a');
+  writeFileSync(join(directory, 'next'), 'b 4711 0123456789ab 0');
+  renameSync(join(directory, 'next'), join(directory, 'LOCK.1.beat'));
+  expect(await first.lost).toBeInstanceOf(DirectoryLockedError);
+  await first.release();
+  expect(readdirSync(directory)).toEqual(['LOCK.1.beat']);
+});
+
+it('is free immediately after an earlier release has left its file', async () => {
+  writeFileSync(join(directory, 'LOCK.7.beat'), 'released');
+  await lockOn('b', undefined, Number.POSITIVE_INFINITY);
+  expect(readdirSync(directory)).toEqual(['LOCK.8.beat']);
 });
 
 it('does not lock a copy of the directory', async () => {

@@ -6,17 +6,16 @@
  *   LOCK.4be0a1c2d3e4.new    the socket of a claimant, under a unique name
  *
  * The kernel closes the sockets of a process however it ends, so there are no stale locks and no process ids that could be
- * reused. A stale name is not replaced, because two processes that both found it stale could remove each other's new name.
- * Instead the next owner uses the next number: the highest number counts, and no number is used twice.
+ * reused. The highest number counts. An owner removes it when it releases the folder; after a crash it remains, and the next
+ * owner uses the next number.
  *
- * Lower numbers could be removed, but a claimant that read the folder before might create one again. So an owner removes lower
- * numbers only if it finds no claimants, and a claimant creates its number as a hard link to its own name, which fails if
- * that was removed.
+ * Two claimants that read the folder before and after a release would create different numbers. So only one process at a time
+ * may change the numbers: it announces itself with its own name, then reads the folder, and withdraws if it finds the name of
+ * another running process. Of two that overlap, at least the later one finds the other. A name that does not listen yet may be
+ * removed as that of a dead process; a number is a hard link to that name, so its claimant then has to start again.
  *
- * Invariants: the socket of a number listens before the number appears. While a claimant's own name exists, the highest number
- * from before it is not removed: only an owner with a higher number could do so, and only if it had looked for claimants
- * before this one appeared. So a claimant sees the highest number of that time or a later one, however long it takes to read
- * the folder, and the next number is free only if it was never used.
+ * Earlier releases announce themselves in the same way, but neither withdraw nor remove the highest number. An owner that
+ * releases the folder is announced too, so no number disappears while one of them and a claimant of this kind overlap.
  */
 export interface LockDirectoryPort {
   /** The claimant's own name, whose socket is already listening. */
@@ -38,35 +37,50 @@ const NUMBER = /^LOCK\.([1-9][0-9]*)$/;
 const TEMPORARY_NAME = /^LOCK\.[0-9a-z]+\.new$/;
 
 /**
- * Claims the folder. An owner remains the owner until it closes its socket, and must never remove its number. The claimant must
- * remove its own name afterwards.
+ * Claims the folder. An owner remains the owner until it calls {@link vacate} or closes its socket. The claimant must remove its
+ * own name afterwards.
  *
- * @returns `taken` if the folder has an owner; `again` if the own name was removed as that of a dead claimant: call again with
- *   another name
+ * @returns the name of the owner's number; `taken` if the folder has an owner; `again` if another process is claiming or
+ *   releasing it: call again with another name, after a random time
  */
-export async function claim(directory: LockDirectoryPort): Promise<'owner' | 'taken' | 'again'> {
-  for (;;) {
-    const highest = Math.max(0, ...numbers(await directory.names()));
-    if (highest > 0 && (await directory.answers(`LOCK.${highest}`))) return 'taken';
-    const linked = await directory.link(`LOCK.${highest + 1}`);
-    if (linked === 'gone') return 'again';
-    if (linked === 'taken') continue;
-    await removeStaleNames(directory, highest + 1);
-    return 'owner';
-  }
+export async function claim(directory: LockDirectoryPort): Promise<{ readonly name: string } | 'taken' | 'again'> {
+  const isAlone = await hasNoRival(directory);
+  const stale = numbers(await directory.names());
+  const highest = Math.max(0, ...stale);
+  if (highest > 0 && (await directory.answers(`LOCK.${highest}`))) return 'taken';
+  const name = `LOCK.${highest + 1}`;
+  if (!isAlone || (await directory.link(name)) !== 'linked') return 'again';
+  // A claimant of an earlier release that has come since may be about to create one of the lower numbers again.
+  if (await hasNoRival(directory)) for (const number of stale) await directory.remove(`LOCK.${number}`);
+  return { name };
 }
 
-/** Removes the names of dead claimants, and lower numbers if there are no other claimants. */
-async function removeStaleNames(directory: LockDirectoryPort, ownNumber: number): Promise<void> {
-  const names = await directory.names();
-  let claimants = 0;
-  for (const name of names) {
+/**
+ * Removes all numbers, that of the owner last. The caller must be the owner, with an own name for its socket, and must remove that
+ * name and close the socket afterwards.
+ *
+ * @returns false if another process is claiming the folder; the caller is still the owner then
+ */
+export async function vacate(directory: LockDirectoryPort): Promise<boolean> {
+  if (!(await hasNoRival(directory))) return false;
+  for (const number of numbers(await directory.names()).sort((a, b) => a - b)) await directory.remove(`LOCK.${number}`);
+  return true;
+}
+
+/** Whether the folder has an owner. Changes nothing. */
+export async function isOwned(directory: Pick<LockDirectoryPort, 'names' | 'answers'>): Promise<boolean> {
+  const highest = Math.max(0, ...numbers(await directory.names()));
+  return highest > 0 && directory.answers(`LOCK.${highest}`);
+}
+
+/** Whether no other running process has announced itself. Removes the names of dead ones. */
+async function hasNoRival(directory: LockDirectoryPort): Promise<boolean> {
+  for (const name of await directory.names()) {
     if (!TEMPORARY_NAME.test(name) || name === directory.ownName) continue;
-    if (await directory.answers(name)) claimants++;
-    else await directory.remove(name);
+    if (await directory.answers(name)) return false;
+    await directory.remove(name);
   }
-  if (claimants > 0) return;
-  for (const number of numbers(names)) if (number < ownNumber) await directory.remove(`LOCK.${number}`);
+  return true;
 }
 
 function numbers(names: readonly string[]): number[] {

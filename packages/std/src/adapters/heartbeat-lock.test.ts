@@ -37,9 +37,11 @@ class LockSimulation {
           this.files.set(name, who);
           return true;
         },
-        beats: async (name) => {
+        watch: async (name) => {
           await turn();
-          return this.files.get(name)?.alive === true;
+          const creator = this.files.get(name);
+          if (creator === undefined) return 'missing';
+          return creator.alive ? 'alive' : 'dead';
         },
         remove: async (name) => {
           await turn();
@@ -51,6 +53,13 @@ class LockSimulation {
     if (number === undefined) return;
     if ([...this.owners].some(({ alive }) => alive)) this.together++;
     this.owners.add(who);
+  }
+
+  /** The owner removes its file and ends. */
+  release(who: Process): void {
+    if (!who.alive || !this.owners.has(who)) return;
+    for (const [name, creator] of this.files) if (creator === who) this.files.delete(name);
+    who.alive = false;
   }
 
   async step(choice: number): Promise<boolean> {
@@ -68,7 +77,7 @@ class LockSimulation {
   }
 }
 
-it('has one owner at a time, and eventually one, for any order of steps and any crashes', async () => {
+it('has one owner at a time, and eventually one, for any order of steps, releases and crashes', async () => {
   const seen = { owners: 0, deaths: 0 };
   await fc.assert(
     fc.asyncProperty(
@@ -82,6 +91,7 @@ it('has one owner at a time, and eventually one, for any order of steps and any 
             who.alive = false;
             seen.deaths++;
           } else if (event === 1) processes.push(simulation.start());
+          else if (event <= 3) for (const owner of simulation.owners) simulation.release(owner);
           await simulation.step(choice);
         }
         await simulation.finish();

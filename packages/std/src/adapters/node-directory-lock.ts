@@ -3,17 +3,24 @@ import * as fs from 'node:fs/promises';
 import type { Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join, relative, resolve } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { type DirectoryLock, DirectoryLockedError } from '../file-system.js';
-import { claim } from './directory-lock.js';
+import { claim, isOwned, type LockDirectoryPort, vacate } from './directory-lock.js';
 import { createLockSocket, readLockOwner } from './lock-socket.js';
-import { type HeartbeatOptions, lockByHeartbeat } from './node-heartbeat-lock.js';
-import { lockByPipe } from './node-pipe-lock.js';
+import { findHeartbeatOwner, type HeartbeatOptions, lockByHeartbeat } from './node-heartbeat-lock.js';
+import { findPipeOwner, lockByPipe } from './node-pipe-lock.js';
 
 /** Maximum bytes of a socket path including the final zero: 108 on Linux, 104 on other systems. */
 const MAX_SOCKET_PATH = 104;
 
 /** Bytes of the longest name of a socket. */
 const MAX_NAME = 24;
+
+/** Attempts while other processes claim the folder. The random pauses between them add up to about 8 s and 0.15 s. */
+const CLAIM_ATTEMPTS = 40;
+const RELEASE_ATTEMPTS = 6;
+const FIRST_PAUSE_MS = 10;
+const MAX_PAUSE_MS = 500;
 
 /** `statfs` types of file systems that only one host can write to, for which a socket lock is sufficient. */
 const LOCAL_FILE_SYSTEMS: ReadonlySet<number> = new Set([
@@ -52,6 +59,23 @@ export async function lockDirectory(directory: string): Promise<DirectoryLock> {
   };
   ownLocks.set(path, ownLock);
   return ownLock;
+}
+
+/**
+ * Finds the running process that has locked a folder. Takes no lock and changes nothing, so it also works on a read-only file system.
+ * @returns a description of the process; undefined if there is none
+ */
+export async function findLockHolder(directory: string): Promise<string | undefined> {
+  if (process.platform === 'win32') return findPipeOwner(directory);
+  const holder = await withShortPath(directory, process.platform, async (pathOf) => {
+    let owner: string | undefined;
+    await isOwned({
+      names: () => fs.readdir(directory),
+      answers: async (name) => (owner = await readLockOwner(pathOf(name))) !== undefined,
+    });
+    return owner;
+  });
+  return holder ?? findHeartbeatOwner(directory);
 }
 
 /**
@@ -107,40 +131,93 @@ export async function lockBySocket(
   directory: string,
   platform: NodeJS.Platform = process.platform,
 ): Promise<DirectoryLock> {
-  const folder = await openShortPath(directory, platform);
-  const pathOf = (name: string): string => join(folder.path, name);
-  try {
-    for (;;) {
-      const server = await tryLock(directory, pathOf);
-      // Closing the socket releases the lock. Its name remains; the next owner uses the next number.
-      if (server !== undefined) return { release: async () => void server.close() };
+  return withShortPath(directory, platform, async (pathOf) => {
+    for (let attempt = 0; attempt < CLAIM_ATTEMPTS; attempt++) {
+      if (attempt > 0) await pauseBefore(attempt);
+      const owned = await tryLock(directory, pathOf);
+      if (owned === undefined) continue;
+      let released: Promise<void> | undefined;
+      return { release: () => (released ??= release(directory, platform, owned)) };
     }
-  } finally {
-    await folder.close();
-  }
+    throw new DirectoryLockedError(directory, 'another process, which has stopped while it was locking it');
+  });
 }
 
-/** @returns the socket that owns the folder; undefined if a new attempt is needed. Throws DirectoryLockedError */
-async function tryLock(directory: string, pathOf: (name: string) => string): Promise<Server | undefined> {
-  const ownName = `LOCK.${randomBytes(6).toString('hex')}.new`;
-  const server = await createLockSocket(pathOf(ownName));
+/** The socket that owns a folder. */
+interface OwnedSocket {
+  readonly server: Server;
+  readonly name: string;
+  /** Tells it from another file with the same name. */
+  readonly fileId: string;
+}
+
+/** @returns undefined if a new attempt is needed. Throws DirectoryLockedError */
+async function tryLock(directory: string, pathOf: (name: string) => string): Promise<OwnedSocket | undefined> {
+  let owner: string | undefined;
+  const port = createPort(directory, pathOf, (found) => {
+    owner = found;
+  });
+  const server = await createLockSocket(pathOf(port.ownName));
   try {
-    let owner: string | undefined;
-    const outcome = await claim({
-      ownName,
-      names: () => fs.readdir(directory),
-      link: (name) => link(join(directory, ownName), join(directory, name)),
-      remove: (name) => fs.rm(join(directory, name), { force: true }),
-      answers: async (name) => (owner = await readLockOwner(pathOf(name))) !== undefined,
-    }).finally(() => fs.rm(join(directory, ownName), { force: true }));
-    if (outcome === 'owner') return server;
+    const outcome = await claim(port).finally(() => port.remove(port.ownName));
     if (outcome === 'taken') throw new DirectoryLockedError(directory, owner!);
+    if (outcome !== 'again') return { server, name: outcome.name, fileId: await fileIdOf(pathOf(outcome.name)) };
   } catch (error) {
     server.close();
     throw error;
   }
   server.close();
   return undefined;
+}
+
+/** Removes the name of the socket, which tools that copy files stumble over, and closes it. */
+async function release(directory: string, platform: NodeJS.Platform, owned: OwnedSocket): Promise<void> {
+  try {
+    await withShortPath(directory, platform, async (pathOf) => {
+      for (let attempt = 0; attempt < RELEASE_ATTEMPTS; attempt++) {
+        if (attempt > 0) await pauseBefore(attempt);
+        // The folder may have been moved, and another one with its own lock may be in its place.
+        if ((await fileIdOf(pathOf(owned.name))) !== owned.fileId) return;
+        const port = createPort(directory, pathOf);
+        await fs.link(join(directory, owned.name), join(directory, port.ownName));
+        if (await vacate(port).finally(() => port.remove(port.ownName))) return;
+      }
+    });
+  } catch {
+    // The folder is gone, or its disk refuses changes. A name without a listener is no lock, and the next owner removes it.
+  } finally {
+    owned.server.close();
+  }
+}
+
+/** @param onOwner  gets the description of each process that answers */
+function createPort(
+  directory: string,
+  pathOf: (name: string) => string,
+  onOwner: (owner: string) => void = () => {},
+): LockDirectoryPort {
+  const ownName = `LOCK.${randomBytes(6).toString('hex')}.new`;
+  return {
+    ownName,
+    names: () => fs.readdir(directory),
+    link: (name) => link(join(directory, ownName), join(directory, name)),
+    remove: (name) => fs.rm(join(directory, name), { force: true }),
+    async answers(name) {
+      const owner = await readLockOwner(pathOf(name));
+      if (owner !== undefined) onOwner(owner);
+      return owner !== undefined;
+    },
+  };
+}
+
+/** Random, so that one of several claimants gets ahead. */
+function pauseBefore(attempt: number): Promise<void> {
+  return sleep(Math.random() * Math.min(FIRST_PAUSE_MS * 2 ** (attempt - 1), MAX_PAUSE_MS));
+}
+
+async function fileIdOf(path: string): Promise<string> {
+  const { dev, ino } = await fs.lstat(path, { bigint: true });
+  return `${dev}:${ino}`;
 }
 
 async function link(from: string, to: string): Promise<'linked' | 'taken' | 'gone'> {
@@ -155,20 +232,24 @@ async function link(from: string, to: string): Promise<'linked' | 'taken' | 'gon
   }
 }
 
-/** Opens a path to the folder that is short enough for sockets. It is valid until it is closed. */
-async function openShortPath(
+/** Runs `work` with paths in the folder that are short enough for sockets. They are valid until it ends. */
+async function withShortPath<T>(
   directory: string,
   platform: NodeJS.Platform,
-): Promise<{ readonly path: string; close(): Promise<void> }> {
+  work: (pathOf: (name: string) => string) => Promise<T>,
+): Promise<T> {
   const folder = await fs.open(directory, 'r');
-  const fitting = [directory, relative('.', directory)].find(
-    (path) => Buffer.byteLength(path) + 1 + MAX_NAME < MAX_SOCKET_PATH,
-  );
-  if (fitting !== undefined || platform === 'linux') {
-    return { path: fitting ?? `/proc/self/fd/${folder.fd}`, close: () => folder.close() };
+  try {
+    const fitting = [directory, relative('.', directory)].find(
+      (path) => Buffer.byteLength(path) + 1 + MAX_NAME < MAX_SOCKET_PATH,
+    );
+    if (fitting !== undefined || platform === 'linux') {
+      return await work((name) => join(fitting ?? `/proc/self/fd/${folder.fd}`, name));
+    }
+    const path = join(tmpdir(), `kontiki-${randomBytes(6).toString('hex')}`);
+    await fs.symlink(resolve(directory), path);
+    return await work((name) => join(path, name)).finally(() => fs.rm(path));
+  } finally {
+    await folder.close();
   }
-  await folder.close();
-  const path = join(tmpdir(), `kontiki-${randomBytes(6).toString('hex')}`);
-  await fs.symlink(resolve(directory), path);
-  return { path, close: () => fs.rm(path) };
 }
