@@ -166,7 +166,7 @@ it('an index that was not finished is removed when the backend opens', async () 
   await close(opened);
 });
 
-it('an index of release 0.1 is used until the next one is saved', async () => {
+it('an index of release 0.1, which no history has recorded, is replaced by a new one', async () => {
   const { disk, shown } = await left();
   const index = disk.contents('/db/index');
   const parts = index.subarray(0, index.length - FRAME_HEADER_BYTES - 3 * UINT64_BYTES);
@@ -175,7 +175,7 @@ it('an index of release 0.1 is used until the next one is saved', async () => {
   disk.alter('/db/kept', () => concat([parts, end]));
   await disk.remove('/db/index');
   const opened = await open(disk);
-  expect(opened.readBytes).toBeLessThan(30_000);
+  expect(opened.readBytes).toBeGreaterThan(30_000);
   expect(showing(opened)).toBe(shown);
   opened.store.put('key/1', value);
   const later = showing(opened);

@@ -22,6 +22,7 @@ export type MvccErrorCode =
 
 export interface MvccErrorOptions extends ErrorOptions {
   readonly compactRevision?: number;
+  readonly file?: string;
 }
 
 /** An invalid request, or a failure of the storage. `code` is part of the API. */
@@ -30,12 +31,20 @@ export class MvccError extends Error {
   readonly code: MvccErrorCode;
   /** Of `COMPACTED`: the oldest revision that can be read. */
   readonly compactRevision: number | undefined;
+  /** Of `CORRUPT`: the path of the file that is damaged or missing, if it is known. */
+  readonly file: string | undefined;
 
   constructor(code: MvccErrorCode, message: string, options?: MvccErrorOptions) {
     super(message, options);
     this.code = code;
     this.compactRevision = options?.compactRevision;
+    this.file = options?.file;
   }
+}
+
+/** @param problem  continues a sentence that begins with the path */
+export function corruptFile(file: string, problem: string): MvccError {
+  return new MvccError('CORRUPT', `${file} ${problem}`, { file });
 }
 
 export function compactedError(revision: number, compactRevision: number): MvccError {

@@ -9,11 +9,22 @@ import { lockBackend } from '../files/backend-lock.js';
 import { newSegment, prepareFile, publishFile } from '../files/create-segment.js';
 import { checkSizes, FileBackend, type FileBackendOptions } from '../files/file-backend.js';
 import type { BackendLocation } from '../files/location.js';
+import { readContent, type StoredContent } from '../files/read-content.js';
 import { type HeldReadView, type ReadView, ViewedContent } from '../files/read-view.js';
 import { closeInspection, type Inspection, inspect, type Recovered, recover } from '../files/recovery.js';
 import { Tables } from '../files/tables.js';
+import { type FileProblem, type VerifiedBackend, verifyBackend } from '../files/verify.js';
 
-export type { FileBackend, FileBackendOptions, HeldReadView, ReadView, ViewedContent };
+export type {
+  FileBackend,
+  FileBackendOptions,
+  FileProblem,
+  HeldReadView,
+  ReadView,
+  StoredContent,
+  VerifiedBackend,
+  ViewedContent,
+};
 
 const checksum = (bytes: Uint8Array): number => crc32(bytes);
 
@@ -52,6 +63,26 @@ export function findFileBackend(options: FileBackendOptions): Promise<FoundBacke
   return findBackend(options, undefined);
 }
 
+/**
+ * Opens a backend directory for reading only, also on a read-only disk. Throws `CORRUPT` like {@link openFileBackend}, and if there is no
+ * backend or its last file has a torn end. The caller must ensure that no other process writes to the directory.
+ */
+export function readFileBackend(options: Pick<FileBackendOptions, 'fileSystem' | 'directory'>): Promise<StoredContent> {
+  checkOptions('readFileBackend', options, { fileSystem: 'fileSystem', directory: 'path' });
+  return readContent({ fileSystem: options.fileSystem, directory: options.directory, checksum });
+}
+
+/**
+ * Reads all files of a backend directory without changing them, and reports each that is damaged or missing. The caller must ensure that no
+ * other process writes to the directory.
+ */
+export function verifyFileBackend(
+  options: Pick<FileBackendOptions, 'fileSystem' | 'directory'>,
+): Promise<VerifiedBackend> {
+  checkOptions('verifyFileBackend', options, { fileSystem: 'fileSystem', directory: 'path' });
+  return verifyBackend({ fileSystem: options.fileSystem, directory: options.directory, checksum });
+}
+
 async function findBackend(options: FileBackendOptions, lock: DirectoryLock | undefined): Promise<FoundBackend> {
   checkSizes(options);
   const fileSystem = options.commitFileSystem ?? options.fileSystem;
@@ -76,9 +107,8 @@ async function open(
   const segments = [...recovered.segments];
   try {
     if (recovered.isComplete) {
-      const { tables, drops, next, indexEpoch } = recovered;
       const last = newSegment((segments.at(-1)?.name.last ?? 0) + 1);
-      await prepareFile(last, { next, complete: segments, drops, indexEpoch, rows: tables.allWrites() }, location);
+      await prepareFile(last, { ...recovered, complete: segments, rows: recovered.tables.allWrites() }, location);
       await publishFile(last, location);
       segments.push(last);
     }

@@ -42,19 +42,23 @@ export interface RowCursor {
 /**
  * Like {@link rowsOf} for the table `key`, but without an object per record. A cursor is valid until the next one is requested.
  * @param options.unchecked  checksums need not be verified, because the caller reads the same records again
+ * @param options.compactedRevision  of the last finished compaction: tombstones below it are skipped. A store keeps some of them for its
+ *   saved index. etcd has none, and would count them in its hash if no key exists
  */
 export function historyRuns(
   history: BackendContent['history'],
-  options: { readonly unchecked?: boolean } = {},
+  { compactedRevision = 0, ...options }: { readonly unchecked?: boolean; readonly compactedRevision?: number } = {},
 ): AsyncIterableIterator<RowCursor> {
-  return new HistoryCursors(history, { ...options, passing: true });
+  return new HistoryCursors(history, { ...options, passing: true }, compactedRevision);
 }
 
 /** Not a generator, because `return` of a generator that was not started does not release the scan. */
 class HistoryCursors implements AsyncIterableIterator<RowCursor> {
   readonly #scan: AsyncIterator<VersionCursor>;
+  readonly #compactedRevision: number;
 
-  constructor(history: BackendContent['history'], options: HistoryScanOptions) {
+  constructor(history: BackendContent['history'], options: HistoryScanOptions, compactedRevision = 0) {
+    this.#compactedRevision = compactedRevision;
     this.#scan = history.scan({ chunkBytes: CHUNK_BYTES, ...options })[Symbol.asyncIterator]();
   }
 
@@ -64,7 +68,9 @@ class HistoryCursors implements AsyncIterableIterator<RowCursor> {
 
   async next(): Promise<IteratorResult<RowCursor>> {
     const { done, value } = await this.#scan.next();
-    return done === true ? { done, value: undefined } : { done: false, value: new VersionRows(value) };
+    return done === true
+      ? { done, value: undefined }
+      : { done: false, value: new VersionRows(value, this.#compactedRevision) };
   }
 
   async return(): Promise<IteratorReturnResult<undefined>> {
@@ -75,6 +81,7 @@ class HistoryCursors implements AsyncIterableIterator<RowCursor> {
 
 class VersionRows implements RowCursor {
   readonly #versions: VersionCursor;
+  readonly #compactedRevision: number;
   readonly #put = new Uint8Array(REVISION_BYTES);
   readonly #tombstone = new Uint8Array(REVISION_BYTES + 1);
   /** Those of the last version, with their buffer and offset: reading these properties costs time. */
@@ -82,12 +89,15 @@ class VersionRows implements RowCursor {
   #buffer: ArrayBufferLike = EMPTY.buffer;
   #offset = 0;
 
-  constructor(versions: VersionCursor) {
+  constructor(versions: VersionCursor, compactedRevision: number) {
+    this.#compactedRevision = compactedRevision;
     this.#versions = versions;
   }
 
   next(): boolean {
-    return this.#versions.next();
+    const versions = this.#versions;
+    while (versions.next()) if (!versions.tombstone || versions.main >= this.#compactedRevision) return true;
+    return false;
   }
 
   get key(): Uint8Array {

@@ -5,6 +5,7 @@ import { newSegment, prepareFile, publishFile } from './create-segment.js';
 import { type DroppedVersions, encodeDrops, encodeIndexEpoch } from './dropped-versions.js';
 import type { FileVersionLog } from './file-version-log.js';
 import { createFrame, SUCCESSOR } from './frame.js';
+import { encodeIndexChecksums } from './index-checksum.js';
 import type { BackendLocation } from './location.js';
 import { encodeManifest } from './manifest.js';
 import type { PendingCommit } from './pending-commit.js';
@@ -51,6 +52,8 @@ const SYNC_BYTES = 4 * 2 ** 20;
  * A commit is a row of frames: versions, drops, manifest, changes of tables. Commits must be written one at a time.
  */
 export class CommitWriter {
+  /** See index-checksum.ts. Written with the next commit that stores an epoch. */
+  indexChecksums: readonly number[];
   readonly #log: FileVersionLog;
   readonly #tables: Tables;
   readonly #location: BackendLocation;
@@ -70,7 +73,7 @@ export class CommitWriter {
 
   constructor(
     log: FileVersionLog,
-    { segments, drops, tables, hasManifest, indexEpoch }: Recovered,
+    { segments, drops, tables, hasManifest, indexEpoch, indexChecksums = [] }: Recovered,
     location: BackendLocation,
     options: CommitWriterOptions,
   ) {
@@ -83,6 +86,7 @@ export class CommitWriter {
     this.#epoch = latestEpoch(segments, drops);
     this.#storedEpoch = this.#epoch;
     this.#indexEpoch = indexEpoch;
+    this.indexChecksums = indexChecksums;
   }
 
   get epoch(): number {
@@ -147,6 +151,7 @@ export class CommitWriter {
       if (hasDrops && !this.#isIndexMaintained) this.#indexEpoch = this.#storedEpoch;
       frames.push(encodeDrops({ epoch: this.#storedEpoch, ordinals: dropped }, checksum));
       frames.push(encodeIndexEpoch(this.#indexEpoch, checksum));
+      frames.push(encodeIndexChecksums(this.indexChecksums, checksum));
     }
     const { segments } = this.#log;
     frames.push(encodeManifest(this.#listedSegments === segments ? undefined : segments.slice(0, -1), checksum));
@@ -180,6 +185,7 @@ export class CommitWriter {
       complete: [...log.segments.slice(0, -1), completed],
       drops: withEpoch(this.#epoch, log.droppedVersions()),
       indexEpoch: this.#indexEpoch,
+      indexChecksums: this.indexChecksums,
       rows: this.#tables.allWrites(),
     };
     this.#storedEpoch = this.#epoch;

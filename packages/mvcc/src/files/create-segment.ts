@@ -7,6 +7,7 @@ import { encodeCommit, type RowWrite } from './commit.js';
 import { type DroppedVersions, encodeDrops, encodeIndexEpoch } from './dropped-versions.js';
 import { encodeFileHeader } from './file-header.js';
 import type { Checksum } from './frame.js';
+import { encodeIndexChecksums } from './index-checksum.js';
 import { type BackendLocation, pathIn } from './location.js';
 import { encodeManifest, type ManifestEntry } from './manifest.js';
 import { Segment } from './segment.js';
@@ -23,6 +24,8 @@ export interface InitialSegmentContent {
   readonly complete: readonly ManifestEntry[];
   readonly drops: Iterable<DroppedVersions>;
   readonly indexEpoch: number;
+  /** Default: none. */
+  readonly indexChecksums?: readonly number[];
   /** All rows of all tables. */
   readonly rows: Iterable<RowWrite>;
 }
@@ -84,12 +87,13 @@ export async function prepareFile(
 
 /** There may be very many rows, so they are divided into several commits. */
 function* framesOf(
-  { next, complete, drops, indexEpoch, rows }: InitialSegmentContent,
+  { next, complete, drops, indexEpoch, indexChecksums = [], rows }: InitialSegmentContent,
   checksum: Checksum,
 ): Generator<Uint8Array> {
   yield encodeFileHeader(next, checksum);
   for (const dropped of drops) yield encodeDrops(dropped, checksum);
   yield encodeIndexEpoch(indexEpoch, checksum);
+  if (indexChecksums.length > 0) yield encodeIndexChecksums(indexChecksums, checksum);
   yield encodeManifest(complete, checksum);
   let writes: RowWrite[] = [];
   for (const row of rows) {

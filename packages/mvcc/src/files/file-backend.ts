@@ -19,18 +19,11 @@ import { type CommitOptions, CommitWriter } from './commit-writer.js';
 import { FILE_HEADER_BYTES } from './file-header.js';
 import { FileVersionLog } from './file-version-log.js';
 import type { Checksum } from './frame.js';
-import {
-  INDEX_CACHE_FILES,
-  type IndexCacheVersion,
-  readIndexCache,
-  readIndexCacheVersion,
-  removeIndexCache,
-  writeIndexCache,
-} from './index-cache.js';
 import type { BackendLocation } from './location.js';
 import { PendingCommit } from './pending-commit.js';
 import { describeSegments, type HeldReadView, packRows } from './read-view.js';
 import type { Recovered } from './recovery.js';
+import { SavedIndex } from './saved-index.js';
 import { SegmentGarbageCollector } from './segment-garbage-collector.js';
 import type { Tables } from './tables.js';
 
@@ -91,6 +84,7 @@ export class FileBackend implements Backend, AsyncClosable {
   readonly history: FileVersionLog;
   readonly #tables: Tables;
   readonly #writer: CommitWriter;
+  readonly #index: SavedIndex;
   readonly #collector: SegmentGarbageCollector;
   readonly #options: FileBackendOptions;
   readonly #location: BackendLocation;
@@ -143,6 +137,13 @@ export class FileBackend implements Backend, AsyncClosable {
       commitWriteSeconds: guard(options.commitWriteSeconds, 'commitWriteSeconds'),
     });
     this.#writer = writer;
+    this.#index = new SavedIndex({
+      location: this.#location,
+      history: this.history,
+      writer,
+      logger,
+      commit: () => this.#enqueueCommit({ sync: true, storeEpoch: true }),
+    });
     this.#collector = new SegmentGarbageCollector(this.history, {
       fileSystem,
       directory,
@@ -279,45 +280,12 @@ export class FileBackend implements Backend, AsyncClosable {
     options: SaveIndexOptions = {},
   ): Promise<void> {
     this.#assertUsable();
-    this.#writer.startIndex();
-    const complete = async (): Promise<IndexCacheVersion> => {
-      const { next } = this.history;
-      const epoch = this.#writer.nextEpoch();
-      // Afterwards, a shorter history has lost data.
-      await this.#enqueueCommit({ sync: true, storeEpoch: true });
-      return { epoch, next, from };
-    };
-    try {
-      const { epoch } = await writeIndexCache(this.#location, parts, complete, options);
-      this.#writer.useIndex(epoch, true);
-    } catch (error) {
-      if (options.signal?.aborted !== true) {
-        // The one before is removed too, because the disk may be full. If that fails, the next drops invalidate it.
-        this.#writer.useIndex(this.#writer.nextEpoch(), false);
-        for (const name of INDEX_CACHE_FILES) await removeIndexCache(this.#location, name).catch(() => {});
-      }
-      throw error;
-    }
+    await this.#index.save(from, parts, options);
   }
 
   async loadIndexCache(take: (part: Uint8Array, keep?: () => void) => void): Promise<number | undefined> {
     this.#assertUsable();
-    const { history } = this;
-    for (const name of INDEX_CACHE_FILES) {
-      const version = await readIndexCacheVersion(this.#location, name);
-      if (version === undefined) continue;
-      const { epoch, next, from } = version;
-      const isValid = epoch >= this.#writer.indexEpoch && next <= history.next && !history.hasPendingDrops;
-      const isComplete = isValid && (await readIndexCache(this.#location, name, take));
-      if (isComplete) {
-        this.#writer.useIndex(epoch, true);
-        return from;
-      }
-      await removeIndexCache(this.#location, name);
-      // The caller has received some parts.
-      if (isValid) return undefined;
-    }
-    return undefined;
+    return this.#index.load(take);
   }
 
   /** @deprecated Use `saveIndexCache`. */

@@ -3,7 +3,7 @@
  *
  *   version of the format, 4 bytes | ordinal of the next version when the file was created, 8
  */
-import { MvccError } from '../errors.js';
+import { corruptFile } from '../errors.js';
 import { type Checksum, createFrame, FRAME_HEADER_BYTES, type Frame, HEADER } from './frame.js';
 import { putUint32, putUint64, UINT64_BYTES, uint32At, uint64At } from './varint.js';
 
@@ -22,5 +22,5 @@ export function encodeFileHeader(next: number, checksum: Checksum): Uint8Array {
 /** @returns the ordinal. Throws `CORRUPT` for another format. */
 export function readFileHeader(bytes: Uint8Array, frame: Frame, path: string): number {
   if (frame.kind === HEADER && uint32At(bytes, frame.start) === FORMAT_VERSION) return uint64At(bytes, frame.start + 4);
-  throw new MvccError('CORRUPT', `${path} is in a format that this version does not read`);
+  throw corruptFile(path, 'is in a format that this version does not read');
 }

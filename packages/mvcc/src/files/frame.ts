@@ -32,6 +32,8 @@ export const SUCCESSOR = 9;
 
 /** Beside dropped versions: see dropped-versions.ts. */
 export const INDEX_EPOCH = 10;
+/** The cached indexes that were built from this history: see index-checksum.ts. */
+export const INDEX_CHECKSUMS = 11;
 
 const MARK = [0x6b, 0x76, 0x73] as const;
 

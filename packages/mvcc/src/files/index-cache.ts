@@ -1,6 +1,7 @@
 /*
  * The file `index`: the index that a store has built from all versions, so that the next open need not read them. It is written under a
- * temporary name while the store changes, and replaces the one before. It is a cache: ignored if it is damaged.
+ * temporary name while the store changes, and replaces the one before. It is a cache: ignored if it is damaged, or of
+ * another history (see index-checksum.ts).
  *
  *   index part, any number of times   bytes of the store
  *   index end                         epoch, 8 bytes | ordinal of the next version, 8 | ordinal of the first version to read again, 8
@@ -11,6 +12,7 @@ import type { File } from '@kontiki/std';
 import type { SaveIndexOptions } from '../backend/backend.js';
 import { BACKGROUND_SYNC_BYTES } from './create-segment.js';
 import { createFrame, FRAME_HEADER_BYTES, frameAt, INDEX_END, INDEX_PART } from './frame.js';
+import { extendIndexChecksum } from './index-checksum.js';
 import { type BackendLocation, pathIn } from './location.js';
 import { readFrames } from './read-frames.js';
 import { temporaryName } from './segment-name.js';
@@ -32,6 +34,13 @@ export interface IndexCacheVersion {
   readonly from: number;
 }
 
+/** The history whose index is written. Both methods are called when all parts are written, without a pause between them. */
+export interface IndexCacheOwner {
+  version(): IndexCacheVersion;
+  /** Must make that version and the checksum of the index durable. */
+  record(checksum: number): Promise<void>;
+}
+
 export async function removeIndexCache(location: BackendLocation, name: string): Promise<void> {
   const path = pathIn(location, name);
   if (await location.fileSystem.exists(path)) await location.fileSystem.remove(path);
@@ -39,13 +48,12 @@ export async function removeIndexCache(location: BackendLocation, name: string):
 
 /**
  * Replaces the cached index. If this throws, the one before is still there.
- * @param complete  called when all parts are written
  * @param options.urgent  the file is not synced, so a power cut may damage it
  */
 export async function writeIndexCache(
   location: BackendLocation,
   parts: Iterable<Uint8Array> | AsyncIterable<Uint8Array>,
-  complete: () => Promise<IndexCacheVersion>,
+  owner: IndexCacheOwner,
   { urgent = false, signal }: SaveIndexOptions,
 ): Promise<IndexCacheVersion> {
   const { fileSystem, directory, checksum } = location;
@@ -57,24 +65,28 @@ export async function writeIndexCache(
     try {
       let at = 0;
       let synced = 0;
-      const write = async (kind: number, body: Uint8Array): Promise<void> => {
-        const frame = createFrame(kind, body, checksum);
+      let sum = 0;
+      const write = async (frame: Uint8Array, isLast: boolean): Promise<void> => {
         await file.write([frame], at);
         at += frame.length;
-        if (urgent || (kind === INDEX_PART && at - synced < BACKGROUND_SYNC_BYTES)) return;
+        if (urgent || (!isLast && at - synced < BACKGROUND_SYNC_BYTES)) return;
         await file.datasync();
         synced = at;
       };
       for await (const part of parts) {
         signal?.throwIfAborted();
-        await write(INDEX_PART, part);
+        const frame = createFrame(INDEX_PART, part, checksum);
+        sum = extendIndexChecksum(sum, frame, checksum);
+        await write(frame, false);
       }
-      version = await complete();
+      version = owner.version();
       const end = new Uint8Array(3 * UINT64_BYTES);
       putUint64(end, 0, version.epoch);
       putUint64(end, UINT64_BYTES, version.next);
       putUint64(end, 2 * UINT64_BYTES, version.from);
-      await write(INDEX_END, end);
+      const frame = createFrame(INDEX_END, end, checksum);
+      await owner.record(extendIndexChecksum(sum, frame, checksum));
+      await write(frame, true);
     } finally {
       await file.close();
     }
@@ -120,20 +132,25 @@ async function readEnd(
   return undefined;
 }
 
-/** Calls `take` with each part, as `Backend.loadIndexCache` does. @returns false if the file is damaged: then the parts are invalid */
+/**
+ * Calls `take` with each part, as `Backend.loadIndexCache` does.
+ * @returns the checksum of the index; undefined if the file is damaged: then the parts are invalid
+ */
 export function readIndexCache(
   location: BackendLocation,
   name: string,
   take: (part: Uint8Array, keep: () => void) => void,
-): Promise<boolean> {
+): Promise<number | undefined> {
   return readFile(location, name, async (file, size) => {
+    let sum = 0;
     for await (const { bytes, isLast, keep } of readFrames(file, size)) {
       const frame = frameAt(bytes, 0, location.checksum);
-      if (frame?.kind === INDEX_END) return isLast;
-      if (frame?.kind !== INDEX_PART) return false;
+      sum = extendIndexChecksum(sum, bytes, location.checksum);
+      if (frame?.kind === INDEX_END && isLast) return sum;
+      if (frame?.kind !== INDEX_PART) return undefined;
       take(bytes.subarray(frame.start, frame.end), keep);
     }
-    return false;
+    return undefined;
   });
 }
 

@@ -1,5 +1,5 @@
 import type { File } from '@kontiki/std';
-import { MvccError } from '../errors.js';
+import { corruptFile } from '../errors.js';
 import { durableBytesOf, writesIn } from './commit.js';
 import { type DroppedVersions, decodeDrops, decodeIndexEpoch } from './dropped-versions.js';
 import { Extent } from './extent.js';
@@ -12,11 +12,13 @@ import {
   FRAME_HEADER_BYTES,
   type Frame,
   frameAt,
+  INDEX_CHECKSUMS,
   INDEX_EPOCH,
   MANIFEST,
   SUCCESSOR,
   VERSIONS,
 } from './frame.js';
+import { decodeIndexChecksums } from './index-checksum.js';
 import { decodeManifest, type ManifestEntry } from './manifest.js';
 import { Tables } from './tables.js';
 import { EXTENT_BYTES, MAX_GAP_BYTES } from './tail-writer.js';
@@ -31,6 +33,8 @@ export interface LastFile {
   readonly drops: readonly DroppedVersions[];
   /** See dropped-versions.ts. */
   readonly indexEpoch: number;
+  /** See index-checksum.ts. */
+  readonly indexChecksums: readonly number[];
   /** The ordinal of the next version. */
   readonly next: number;
   /** Size of what it had before anything was appended. */
@@ -62,6 +66,7 @@ export async function readLastFile(file: File, checksum: Checksum): Promise<Last
   const manifests = new Manifests();
   const commits: Frame[] = [];
   let indexEpoch = 0;
+  let indexChecksums: readonly number[] = [];
   for (const frame of frames.slice(0, end + 1)) {
     if (frame.kind === VERSIONS) extents.add(bytes, frame);
     else if (frame.kind === DROPS) {
@@ -69,6 +74,7 @@ export async function readLastFile(file: File, checksum: Checksum): Promise<Last
       drops.push(dropped);
       indexEpoch = dropped.epoch;
     } else if (frame.kind === INDEX_EPOCH) indexEpoch = decodeIndexEpoch(bytes, frame);
+    else if (frame.kind === INDEX_CHECKSUMS) indexChecksums = decodeIndexChecksums(bytes, frame);
     else if (frame.kind === MANIFEST) manifests.add(decodeManifest(bytes, frame));
     else if (frame.kind === COMMIT) {
       commits.push(frame);
@@ -84,6 +90,7 @@ export async function readLastFile(file: File, checksum: Checksum): Promise<Last
     tables,
     drops,
     indexEpoch,
+    indexChecksums,
     next: extents.next,
     // Only the commits of the initial content know no durable size.
     initialBytes: commits.findLast((frame) => durableBytesOf(bytes, frame) === 0)?.end ?? 0,
@@ -108,10 +115,7 @@ function validFrames(bytes: Uint8Array, path: string, checksum: Checksum): reado
   for (let later = at + 1; later + FRAME_HEADER_BYTES <= bytes.length; later++) {
     const frame = bytes[later + 8] === COMMIT ? frameAt(bytes, later, checksum) : undefined;
     if (frame === undefined || durableBytesOf(bytes, frame) <= at) continue;
-    throw new MvccError(
-      'CORRUPT',
-      `${path} is damaged at byte ${at}, which was on the disk before: restore it from a copy or a peer`,
-    );
+    throw corruptFile(path, `is damaged at byte ${at}, which was on the disk before: restore it from a copy or a peer`);
   }
   return frames;
 }

@@ -9,7 +9,7 @@
  * only in the page cache, since the kernel marks pages as clean after it failed to write them.
  */
 import type { File, Logger } from '@kontiki/std';
-import { MvccError } from '../errors.js';
+import { corruptFile, type MvccError } from '../errors.js';
 import { publishFile } from './create-segment.js';
 import type { DroppedVersions } from './dropped-versions.js';
 import { INDEX_CACHE_FILES, readIndexCacheVersion, UNFINISHED_INDEX_CACHE_FILE } from './index-cache.js';
@@ -43,6 +43,8 @@ export interface Recovered {
   readonly hasManifest: boolean;
   /** See dropped-versions.ts. */
   readonly indexEpoch: number;
+  /** See index-checksum.ts. Default: none. */
+  readonly indexChecksums?: readonly number[];
 }
 
 /** The content of a backend directory, which was not changed. */
@@ -122,7 +124,9 @@ export async function recover(
     // Makes the names of new files durable before the files that they replace are removed.
     await fileSystem.syncDirectory(directory);
     for (const name of leftovers) {
-      logger.info('removed an obsolete file', { file: name });
+      if (INDEX_CACHE_FILES.includes(name)) {
+        logger.warn('the saved index is damaged; it is built again', { file: pathIn(location, name) });
+      } else logger.info('removed an obsolete file', { file: name });
       await fileSystem.remove(pathIn(location, name));
     }
   } catch (error) {
@@ -130,8 +134,8 @@ export async function recover(
     throw error;
   }
   if (history === undefined) return undefined;
-  const { tables, drops, next, isComplete, manifest, indexEpoch } = history.last;
-  return { segments, tables, drops, next, isComplete, hasManifest: manifest !== undefined, indexEpoch };
+  const { tables, drops, next, isComplete, manifest, indexEpoch, indexChecksums } = history.last;
+  return { segments, tables, drops, next, isComplete, hasManifest: manifest !== undefined, indexEpoch, indexChecksums };
 }
 
 /** Closes all opened files if one of them is corrupt. */
@@ -186,7 +190,7 @@ async function findLast(
     const complete = names.includes(printSegmentName(before)) ? await files.readLast(before) : undefined;
     if (complete?.isComplete === true && !complete.hasSuccessor) return { last: complete, predecessor: undefined };
     const path = pathIn(location, printSegmentName(newest));
-    throw new MvccError('CORRUPT', `${path} is empty or cut short: restore all files from one copy`);
+    throw corruptFile(path, 'is empty or cut short: restore all files from one copy');
   }
   if (!last.hasSuccessor) return { last, predecessor: undefined };
   const next = segmentName(newest.last + 1);
@@ -230,10 +234,7 @@ async function openCompleteFile(
   // A truncation whose fsync failed may not have reached the disk: then the file is longer, with remains that nothing refers to.
   const size = sizeBytes ?? fileBytes;
   if (fileBytes < size) {
-    throw new MvccError(
-      'CORRUPT',
-      `${file.path} has ${fileBytes} bytes instead of ${size}: restore all files from one copy`,
-    );
+    throw corruptFile(file.path, `has ${fileBytes} bytes instead of ${size}: restore all files from one copy`);
   }
   const pointer = new Uint8Array(FOOTER_POINTER_BYTES);
   if (size > FOOTER_POINTER_BYTES) await file.read(pointer, size - FOOTER_POINTER_BYTES);
@@ -246,10 +247,10 @@ async function openCompleteFile(
       const segment = new Segment(name, file, footer.extents, size, footer.epoch);
       segment.footerChecksum = uint32At(bytes, 0);
       if (footerChecksum === undefined || footerChecksum === segment.footerChecksum) return segment;
-      throw new MvccError('CORRUPT', `${file.path} is from another time or place: restore all files from one copy`);
+      throw corruptFile(file.path, 'is from another time or place: restore all files from one copy');
     }
   }
-  throw new MvccError('CORRUPT', `${file.path} does not end with a footer, although another file follows it`);
+  throw corruptFile(file.path, 'does not end with a footer, although another file follows it');
 }
 
 /** Finds the complete files by their names, for releases without manifests. Throws `CORRUPT` if a number is missing. */
@@ -288,17 +289,24 @@ async function findLeftovers(
 /** The cached index was built from durable history, so it cannot be newer than the files. Throws `CORRUPT` if it is. */
 async function checkIndexCache(
   location: BackendLocation,
-  last: LastFile | undefined,
+  last: OpenLastFile | undefined,
   complete: readonly Segment[],
 ): Promise<void> {
   const epoch = latestEpoch(complete, last?.drops ?? []);
   for (const name of INDEX_CACHE_FILES) {
     const cached = await readIndexCacheVersion(location, name);
     if (cached === undefined || (cached.next <= (last?.next ?? 1) && cached.epoch <= epoch)) continue;
-    throw new MvccError(
-      'CORRUPT',
-      `${pathIn(location, name)} was made of a longer history than there is: the last file was lost, cut short or replaced ` +
-        'by an older one. Restore all files from one copy',
+    const proof = `${pathIn(location, name)} was made of a longer history`;
+    if (last !== undefined && last.committedBytes < last.bytes.length) {
+      throw corruptFile(
+        last.file.path,
+        `is damaged behind byte ${last.committedBytes}, and not by a crash: ${proof}. Restore it from a copy or a peer`,
+      );
+    }
+    throw corruptFile(
+      last?.file.path ?? pathIn(location, printSegmentName({ first: 1, last: 1, rewrites: 0 })),
+      `is ${last === undefined ? 'missing or damaged' : 'cut short or an older copy, or a later file is missing'}: ${proof}. ` +
+        'Restore all files from one copy, into an empty directory',
     );
   }
 }
@@ -331,9 +339,9 @@ async function makeDurable(
 
 function missing(location: BackendLocation, name: SegmentName, reason: string): MvccError {
   const path = pathIn(location, printSegmentName(name));
-  return new MvccError('CORRUPT', `${path} is missing: ${reason}. Put it back, or restore all files from one copy`);
+  return corruptFile(path, `is missing: ${reason}. Put it back, or restore all files from one copy`);
 }
 
 function misplaced(path: string): MvccError {
-  return new MvccError('CORRUPT', `${path} does not follow the file before it: restore all files from one copy`);
+  return corruptFile(path, 'does not follow the file before it: restore all files from one copy');
 }

@@ -1,0 +1,110 @@
+/*
+ * Checks every byte of the files of a backend that nobody has open. Opening it checks only that the files fit together, and the last one.
+ * One damaged file does not end the check. Memory holds the last file and one frame of the others.
+ */
+import { toLatin1 } from '@kontiki/std';
+import { corruptFile, MvccError } from '../errors.js';
+import { frameAt } from './frame.js';
+import { INDEX_CACHE_FILES, readIndexCache, readIndexCacheVersion } from './index-cache.js';
+import { readLastFile } from './last-file.js';
+import { type BackendLocation, pathIn } from './location.js';
+import { readOnly } from './read-content.js';
+import { readFrames } from './read-frames.js';
+import { closeInspection, type Inspection, inspect } from './recovery.js';
+import { currentSegments, printSegmentName } from './segment-name.js';
+
+/** What is wrong with one file. */
+export interface FileProblem {
+  /**
+   * - `corrupt`: durable data is damaged or missing.
+   * - `torn`: the last file ends with bytes that are no whole commit. A crash leaves such bytes, and opening removes them.
+   * - `cache`: the cached index is damaged. Opening builds it again.
+   */
+  readonly kind: 'corrupt' | 'torn' | 'cache';
+  readonly file: string;
+  /** Begins with the path. */
+  readonly message: string;
+}
+
+export interface VerifiedBackend {
+  /** At most one for each file. */
+  readonly problems: readonly FileProblem[];
+  /** The tables as of the last commit; undefined if the files do not fit together. */
+  readonly tables: { get(table: string, key: Uint8Array): Uint8Array | undefined } | undefined;
+}
+
+/** Throws errors of the file system. */
+export async function verifyBackend(writable: BackendLocation): Promise<VerifiedBackend> {
+  const location = readOnly(writable);
+  const problems = new Map<string, FileProblem>();
+  const report = (problem: FileProblem): void =>
+    void (problems.has(problem.file) || problems.set(problem.file, problem));
+  const attempt = <T>(work: Promise<T>): Promise<T | undefined> =>
+    work.catch((error: unknown) => {
+      if (!(error instanceof MvccError) || error.code !== 'CORRUPT') throw error;
+      return void report({ kind: 'corrupt', file: error.file ?? location.directory, message: error.message });
+    });
+
+  const inspection = await attempt(inspect(location));
+  if (inspection !== undefined) await closeInspection(inspection);
+  const history = inspection?.history;
+  const names = await location.fileSystem.list(location.directory);
+  if (history === undefined) {
+    const segments = currentSegments(names);
+    for (const name of segments) {
+      const path = pathIn(location, printSegmentName(name));
+      const isLast = name === segments.at(-1) && name.rewrites === 0;
+      await attempt(isLast ? checkLastFile(location, path) : checkCompleteFile(location, path));
+    }
+  } else {
+    for (const { file, sizeBytes } of history.complete)
+      await attempt(checkCompleteFile(location, file.path, sizeBytes));
+    const { file, committedBytes, bytes } = history.last;
+    if (committedBytes < bytes.length) {
+      const message = `${file.path} has an incomplete or damaged commit from byte ${committedBytes} on`;
+      report({ kind: 'torn', file: file.path, message });
+    }
+  }
+  for (const name of INDEX_CACHE_FILES) {
+    if (!names.includes(name) || (await isIndexWhole(location, name))) continue;
+    const file = pathIn(location, name);
+    report({ kind: 'cache', file, message: `${file} is damaged` });
+  }
+  return { problems: [...problems.values()], tables: inspection && tablesOf(inspection) };
+}
+
+function tablesOf({ history }: Inspection): NonNullable<VerifiedBackend['tables']> {
+  const tables = history?.last.tables;
+  return { get: (table, key) => tables?.get(table)?.get(toLatin1(key)) };
+}
+
+/** @param sizeBytes  from the manifest; absent: all of the file */
+async function checkCompleteFile(location: BackendLocation, path: string, sizeBytes?: number): Promise<void> {
+  const file = await location.fileSystem.open(path, 'read');
+  try {
+    const size = sizeBytes ?? (await file.size());
+    let at = 0;
+    for await (const { bytes } of readFrames(file, size)) {
+      if (frameAt(bytes, 0, location.checksum) === undefined) break;
+      at += bytes.length;
+    }
+    if (at < size || size === 0) throw corruptFile(path, `is damaged at byte ${at}`);
+  } finally {
+    await file.close();
+  }
+}
+
+async function checkLastFile({ fileSystem, checksum }: BackendLocation, path: string): Promise<void> {
+  const file = await fileSystem.open(path, 'read');
+  try {
+    // A file gets its name when its first commit is durable.
+    if ((await readLastFile(file, checksum)) === undefined) throw corruptFile(path, 'is damaged or cut short');
+  } finally {
+    await file.close();
+  }
+}
+
+async function isIndexWhole(location: BackendLocation, name: string): Promise<boolean> {
+  if ((await readIndexCacheVersion(location, name)) === undefined) return false;
+  return (await readIndexCache(location, name, () => {})) !== undefined;
+}
