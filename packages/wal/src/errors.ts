@@ -49,6 +49,11 @@ export function corruptDirectory(directory: string, reason: string): WalError {
   return new WalError('WAL_CORRUPT', `${directory} is corrupt: ${reason}. ${REMEDY}`);
 }
 
+/** The message of a `WAL_CORRUPT`, for callers that know a better remedy. */
+export function withoutRemedy({ message }: WalError): string {
+  return message.replace(`. ${REMEDY}`, '');
+}
+
 /** Whether the disk or the quota is full. */
 function isNoSpace(error: unknown): boolean {
   const code = (error as { code?: unknown } | undefined)?.code;

@@ -16,5 +16,6 @@ export type { LogCount } from './reader.js';
 export type { Repair } from './repair.js';
 export type { Segment } from './segment-name.js';
 export { parseSegment } from './segment-name.js';
+export { verifyWal, type WalProblem } from './verify-wal.js';
 export { type CreateOptions, type OpenedWal, type OpenOptions, Wal } from './wal.js';
 export type { AppendOptions } from './writer.js';

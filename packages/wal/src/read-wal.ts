@@ -18,7 +18,7 @@ export async function readWal(
   checkOptions('readWal', options, { fileSystem: 'fileSystem', directory: 'path' });
   const { segments } = await listSegments(options.fileSystem, options.directory);
   requireConsecutive(options.directory, segments);
-  const { file, end } = await examineSegment(options, segments.at(-1)!);
+  const { file, end } = await examineSegment(options, segments.at(-1)!, 'read');
   await file.close();
   return recordsIn(options, { segments, end: end.offset });
 }

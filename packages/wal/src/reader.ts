@@ -75,7 +75,7 @@ export function recordsIn(
 }
 
 /** Requires that the file has no data after its last record except for preallocated zeros. */
-async function requireEnd(file: File, path: string, end: SegmentEnd, limit: number | undefined): Promise<void> {
+export async function requireEnd(file: File, path: string, end: SegmentEnd, limit: number | undefined): Promise<void> {
   if (end.kind === 'invalid') throw corrupt(path, end.offset, end.reason);
   if (end.offset === 0) throw corrupt(path, 0, 'it has no head');
   const contentEnd = limit ?? (await new Window(file).contentEnd(end.offset, await file.size()));

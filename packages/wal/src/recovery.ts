@@ -34,10 +34,11 @@ export interface Recovered {
 export async function examineSegment(
   { fileSystem, directory }: Pick<WalOptions, 'fileSystem' | 'directory'>,
   segment: Segment,
+  mode: 'read' | 'write',
   checkpointType?: number,
 ): Promise<ExaminedSegment> {
   const path = join(directory, segment.name);
-  const file = await fileSystem.open(path, 'write');
+  const file = await fileSystem.open(path, mode);
   try {
     const { end, last: checkpoint } = await drain(readSegment(file, { collect: false, collectType: checkpointType }));
     const { offset, chain, lastMarker } = end;

@@ -165,7 +165,7 @@ export class Wal implements AsyncClosable {
       throw new WalError('WAL_MISSING', `the oldest segment of ${directory} starts after position ${position}`);
     }
     requireConsecutive(directory, segments.slice(first));
-    const examined = await examineSegment(options, segments.at(-1)!, checkpoints?.type);
+    const examined = await examineSegment(options, segments.at(-1)!, 'write', checkpoints?.type);
     try {
       const { checkpoint } = examined;
       // An invalid one is reported when the records are read.
