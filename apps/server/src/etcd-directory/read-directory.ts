@@ -3,6 +3,7 @@ import type { FileSystem } from '@kontiki/std';
 import { WalError } from '@kontiki/wal';
 import { hexId } from '../cluster/member-id.js';
 import { checkClusterVersion, ETCD_VERSION, isReadableStorageVersion } from '../cluster/version.js';
+import { DatabaseFile } from '../offline/database-file.js';
 import { checkApplied } from '../storage/bootstrap.js';
 import { DataDirError } from '../storage/data-dir.js';
 import type { RecoveredRaftLog } from '../storage/raft-log.js';
@@ -33,9 +34,34 @@ export async function openEtcdDirectory(
   const database = await openDatabaseFor(fileSystem, snap, log);
   try {
     checkVersion(database);
+    checkHasTerm(database);
     checkApplied(log, appliedIn(database.tables).index, wal);
     await explained(unreadable(database.path), () => database.reader.check());
     return { log, database };
+  } catch (error) {
+    await database.close();
+    throw error;
+  }
+}
+
+/**
+ * Opens a snapshot or a database that has no log, and checks it: its checksum if it has one, and every page. The caller must close it.
+ * @throws DataDirError with the file and the remedy
+ */
+export async function openLoneDatabase(fileSystem: FileSystem, path: string): Promise<EtcdDatabase> {
+  const database = await explained(`cannot read ${path}; nothing was changed. Use another snapshot`, async () => {
+    const file = await DatabaseFile.open(fileSystem, path);
+    try {
+      if (file.hasChecksum) await file.verifyChecksum({});
+      await file.check({});
+    } finally {
+      await file.close();
+    }
+    return openEtcdDatabase(fileSystem, path);
+  });
+  try {
+    checkVersion(database);
+    return database;
   } catch (error) {
     await database.close();
     throw error;
@@ -88,7 +114,10 @@ function checkVersion(database: EtcdDatabase): void {
   }
   const clusterVersion = text('cluster', 'clusterVersion');
   if (clusterVersion !== undefined) checkClusterVersion(clusterVersion);
-  // etcd 3.5 was the first to store the term beside the applied index.
+}
+
+/** etcd 3.5 was the first to store the term beside the applied index. @throws DataDirError */
+function checkHasTerm(database: EtcdDatabase): void {
   const { index, term } = appliedIn(database.tables);
   if (index > 0 && term === 0) {
     throw new DataDirError(
@@ -102,8 +131,10 @@ async function readLog(fileSystem: FileSystem, wal: string): Promise<RecoveredRa
   try {
     return await readEtcdLog(fileSystem, wal);
   } catch (error) {
-    const hint =
-      error instanceof WalError && error.code === 'WAL_MISSING' ? '. If etcd had a --wal-dir, start with the same' : '';
+    const isMissing = error instanceof WalError && error.code === 'WAL_MISSING';
+    const hint = isMissing
+      ? '. If etcd had a --wal-dir, start with the same. To found a new cluster on the database alone, start with --force-new-cluster'
+      : '';
     throw new DataDirError(`cannot read the log of etcd in ${wal}; nothing was changed${hint}`, { cause: error });
   }
 }

@@ -1,6 +1,6 @@
 import { equals, type FileSystem } from '@kontiki/std';
 import { readWal, type WalRecord } from '@kontiki/wal';
-import { type RecoveredRaftLog, recoverRaftLog } from '../storage/raft-log.js';
+import { RaftLogError, type RecoveredRaftLog, recoverRaftLog } from '../storage/raft-log.js';
 import {
   checkRecord,
   decodeEntry,
@@ -21,7 +21,11 @@ import {
  * @throws WalError if the log is missing or corrupt; RaftLogError if entries are missing
  */
 export async function readEtcdLog(fileSystem: FileSystem, directory: string): Promise<RecoveredRaftLog> {
-  const records = await readWal({ fileSystem, directory, check: checkRecord });
+  return recoverEtcdLog(await readWal({ fileSystem, directory, check: checkRecord }));
+}
+
+/** @param records  are iterated twice */
+export async function recoverEtcdLog(records: AsyncIterable<WalRecord>): Promise<RecoveredRaftLog> {
   return recoverRaftLog(sinceSnapshot(records, await lastSnapshotIndex(records)));
 }
 
@@ -46,7 +50,7 @@ async function* sinceSnapshot(records: AsyncIterable<WalRecord>, index: number):
     const { type, data } = record;
     if (type === METADATA) {
       if (metadata !== undefined && !equals(metadata, data)) {
-        throw new Error('the segments of the log belong to different members');
+        throw new RaftLogError('the segments of the log belong to different members');
       }
       metadata = data;
     }

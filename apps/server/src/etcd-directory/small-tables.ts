@@ -1,6 +1,14 @@
-import type { DatabaseReader } from '@kontiki/bbolt';
 import type { Backend, Records, ScanOptions } from '@kontiki/mvcc';
 import { compare, fromLatin1, toLatin1 } from '@kontiki/std';
+
+/** The tables of a database, as the reader of etcd's file has them. */
+export interface DatabaseContent {
+  readonly sizeBytes: number;
+  /** In order. */
+  buckets(): Promise<readonly Uint8Array[]>;
+  /** In order, in chunks that are not empty. */
+  records(bucket: Uint8Array): AsyncIterable<Records>;
+}
 
 /** Tables about the member and its cluster. They have few rows. */
 export const SMALL_TABLES: readonly string[] = ['cluster', 'members', 'members_removed', 'meta'];
@@ -11,7 +19,7 @@ export class SmallTables implements Pick<Backend, 'get' | 'put' | 'delete' | 'sc
   readonly #tables = new Map<string, Map<string, Uint8Array>>(SMALL_TABLES.map((table) => [table, new Map()]));
 
   /** @throws BboltError */
-  static async read(reader: DatabaseReader): Promise<SmallTables> {
+  static async read(reader: DatabaseContent): Promise<SmallTables> {
     const tables = new SmallTables();
     for (const bucket of await reader.buckets()) {
       const table = toLatin1(bucket);

@@ -1,7 +1,7 @@
-import { type Bucket, type DatabaseReader, DatabaseWriter, fileSink, type RecordChunks } from '@kontiki/bbolt';
+import { type Bucket, DatabaseWriter, fileSink, type RecordChunks } from '@kontiki/bbolt';
 import { compare, type FileSystem, fromLatin1, toLatin1 } from '@kontiki/std';
 import { EXPECTED_TABLES } from '../storage/snapshot-file.js';
-import { SMALL_TABLES, type SmallTables } from './small-tables.js';
+import { type DatabaseContent, SMALL_TABLES, type SmallTables } from './small-tables.js';
 
 export interface CopyOptions {
   /** What takes the place of the small tables. Read when their turn comes, after all keys. */
@@ -12,7 +12,7 @@ export interface CopyOptions {
 
 /** The buckets of a database as they are to be written again: with every table that etcd expects, and other small tables. */
 export async function* bucketsOf(
-  reader: DatabaseReader,
+  reader: DatabaseContent,
   { tables, replace = (_, records) => records }: CopyOptions,
 ): AsyncGenerator<Bucket, void, undefined> {
   const present = new Set((await reader.buckets()).map((name) => toLatin1(name)));

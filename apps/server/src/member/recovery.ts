@@ -16,6 +16,7 @@ import type { ServerOptions } from '../config/options.js';
 import { type Bootstrapped, bootstrap, checkApplied, isCovered } from '../storage/bootstrap.js';
 import { type DataDir, DataDirError } from '../storage/data-dir.js';
 import { databasesUpTo, listDatabases } from '../storage/database-dirs.js';
+import { checkNoLeftover } from '../storage/leftovers.js';
 import type { RecoveredRaftLog } from '../storage/raft-log.js';
 import { endRejoin, findSetAside, resumeRejoin } from '../storage/rejoin.js';
 import { removeStaleSnapshots } from '../storage/snapshots.js';
@@ -200,6 +201,7 @@ async function openLog(
     founding: async () => {
       await checkNoOrphan(world, dataDir);
       const initial = await findInitialMembers(options, world, dataDir, rejoin);
+      if (initial.members.length > 0) await checkNoLeftover(world.fileSystem, dataDir);
       known = initial.known;
       return { memberId: initial.memberId, clusterId: initial.clusterId, members: initial.members };
     },
@@ -258,7 +260,8 @@ async function checkNoOrphan(world: MemberDependencies, { snap, wal }: DataDir):
     if (applied > 0) {
       throw new DataDirError(
         `${wal} has no log, but the database has applied ${applied} entries: the log was ` +
-          'removed or --wal-dir points elsewhere. Put it back, or restore the data directory from a backup',
+          'removed or --wal-dir points elsewhere. Put it back, restore the data directory from a backup, or found a new ' +
+          'cluster on the database alone with --force-new-cluster',
       );
     }
   }

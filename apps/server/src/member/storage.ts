@@ -4,8 +4,10 @@ import { hexId } from '../cluster/member-id.js';
 import { defragmentAtBoot } from '../storage/boot-defrag.js';
 import { type DataDir, dataDirPaths, explainRefusal, openDataDir } from '../storage/data-dir.js';
 import { type Database, databaseOf } from '../storage/database.js';
+import { restoreDatabaseName } from '../storage/database-dirs.js';
 import { checkNotRunning, type EtcdMigrationOptions, migrateFromEtcd } from '../storage/etcd-migration.js';
 import { forceNewCluster } from '../storage/force-new-cluster.js';
+import { foundOnDatabase } from '../storage/found-on-database.js';
 import type { RaftLog, RecoveredRaftLog } from '../storage/raft-log.js';
 import { SwappableBackend } from '../storage/swappable-backend.js';
 import { MetaTable } from '../storage/tables/meta.js';
@@ -46,14 +48,33 @@ export async function openMemberStorage({ options, dependencies, onStop, fail }:
     openBackend: async (directory) => (await dependencies.findBackend(directory)).open(),
     remove: (directory) => dependencies.removeDatabase(directory),
     findEtcdLock: async (database, wal) => dependencies.findEtcdLock?.(database, wal),
+    allowMissingLog: options.clustering.forceNewCluster,
   };
   // Before anything is created in the directory, including locks.
   const paths = dataDirPaths(dataDirectory, walDirectory);
   await explainRefusal(dataDirectory, () => checkNotRunning(paths, migration));
   const dataDir = await openDataDir(fileSystem, dataDirectory, walDirectory, () => migrateFromEtcd(paths, migration));
   onStop(() => dataDir.release());
-  void dataDir.lost.then(fail);
+  let isLockLost = false;
+  void dataDir.lost.then((error) => {
+    isLockLost = true;
+    fail(error);
+  });
+  if (options.clustering.forceNewCluster) {
+    await foundOnDatabase(dataDir, {
+      ...migration,
+      logger: logger('storage/bootstrap'),
+      sha1: dependencies.sha1,
+      name: options.member.name,
+      peerUrls: options.advertise.peerUrls,
+      token: options.clustering.initialClusterToken,
+    });
+  }
   const opened = await openStorage(options, dependencies, dataDir, fail);
+  // Runs when the database and the log are closed.
+  onStop(async () => {
+    if (!isLockLost) await restoreDatabaseName(fileSystem, dataDir.snap, logger('storage/database'));
+  });
   onStop(() => opened.wal.close());
   const backend = new SwappableBackend(opened.backend);
   onStop(() => backend.close());

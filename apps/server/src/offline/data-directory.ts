@@ -2,9 +2,10 @@
  * Data directories of etcd and Kontiki. Both keep their data in `member`; `member/snap/db` is a file of etcd, or a directory of Kontiki.
  */
 import { type DirectoryLock, DirectoryLockedError } from '@kontiki/std';
-import { nodeFileSystem } from '@kontiki/std/node';
+import { findLockHolder, nodeFileSystem } from '@kontiki/std/node';
 import { findEtcdLock } from '../etcd-directory/etcd-lock.js';
-import { isFile } from '../storage/data-dir.js';
+import { OccupiedError } from '../etcd-directory/write-directory.js';
+import { isDirectory as isDirectoryOn, isFile } from '../storage/data-dir.js';
 import { isDatabaseName, listDatabases } from '../storage/database-dirs.js';
 import { OfflineError } from './errors.js';
 import { nodeHost } from './host.js';
@@ -39,8 +40,8 @@ export async function findOwner(database: string): Promise<string | undefined> {
   return found?.kind === 'kontiki' ? dataDirectory : undefined;
 }
 
-export async function isDirectory(path: string): Promise<boolean> {
-  return (await nodeFileSystem.exists(path)) && !(await isFile(nodeFileSystem, path));
+export function isDirectory(path: string): Promise<boolean> {
+  return isDirectoryOn(nodeFileSystem, path);
 }
 
 /** Keeps Kontiki from starting on a directory. @throws OfflineError `OFFLINE_NOT_FOUND`, `OFFLINE_IN_USE` */
@@ -48,12 +49,28 @@ export async function lockDirectory(path: string): Promise<DirectoryLock> {
   if (!(await isDirectory(path))) {
     throw new OfflineError('OFFLINE_NOT_FOUND', `open ${path}: no such file or directory`);
   }
-  try {
-    return await nodeFileSystem.lock(path);
-  } catch (error) {
-    if (!(error instanceof DirectoryLockedError)) throw error;
-    throw new OfflineError('OFFLINE_IN_USE', `${error.message}: stop the server first`, { cause: error });
-  }
+  return nodeFileSystem.lock(path).catch((error: unknown) => Promise.reject(explainLock(error)));
+}
+
+/** Takes no lock, so Kontiki may start right after this. @throws OfflineError `OFFLINE_IN_USE` */
+export async function refuseRunningMember(directory: string): Promise<void> {
+  const holder = await findLockHolder(directory);
+  if (holder !== undefined) throw explainLock(new DirectoryLockedError(directory, holder));
+}
+
+/**
+ * Gives the errors of `writeDirectory` their codes; other errors stay as they are.
+ * @param occupied  the message for each directory that has data
+ */
+export function explainWriting(error: unknown, occupied: Readonly<Record<'data' | 'wal', string>>): unknown {
+  return error instanceof OccupiedError
+    ? new OfflineError('OFFLINE_EXISTS', occupied[error.directory])
+    : explainLock(error);
+}
+
+function explainLock(error: unknown): unknown {
+  if (!(error instanceof DirectoryLockedError)) return error;
+  return new OfflineError('OFFLINE_IN_USE', `${error.message}: stop the server first`, { cause: error });
 }
 
 /** Refuses the database file of a running etcd: it changes while it is read. @throws OfflineError `OFFLINE_IN_USE` */

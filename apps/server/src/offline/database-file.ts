@@ -29,11 +29,7 @@ export class DatabaseFile {
   /** @throws OfflineError `OFFLINE_NOT_FOUND` */
   static async open(fileSystem: FileSystem, path: string): Promise<DatabaseFile> {
     if ((await fileSystem.exists(path)) && !(await isFile(fileSystem, path))) {
-      const remedy = 'Save a snapshot of the running member, or write its data directory as one of etcd with "export"';
-      throw new OfflineError(
-        'OFFLINE_NOT_FOUND',
-        `${path} is a directory, as the database of a Kontiki member is. ${remedy}`,
-      );
+      throw new OfflineError('OFFLINE_NOT_FOUND', `${path} is a directory, not a snapshot file`);
     }
     const file = await fileSystem.open(path, 'read').catch((error: NodeJS.ErrnoException) => {
       if (error.code !== 'ENOENT' && error.code !== 'ENOTDIR') throw error;

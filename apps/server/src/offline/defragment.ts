@@ -9,6 +9,8 @@ export interface DefragmentOptions extends CommandOptions {
   readonly dataDirectory: string;
   /** Where the log is, when it is not in the data directory. */
   readonly walDirectory?: string;
+  /** Called with the path and the size of the database, before it is changed. */
+  readonly onStart?: (database: { readonly path: string; readonly sizeBytes: number }) => void;
 }
 
 /** Of the database on the disk. */
@@ -23,13 +25,19 @@ export interface DefragmentResult {
  */
 export async function defragment(options: DefragmentOptions): Promise<DefragmentResult> {
   const { dataDirectory, walDirectory } = options;
+  const onStart = (sizeBytes: number): void =>
+    options.onStart?.({ path: `${dataDirectory}/member/snap/db`, sizeBytes });
   if ((await findDataDirectory(dataDirectory)).kind === 'etcd') {
-    const sizes = (await rewriteDatabase(nodeHost, options))!;
+    const sizes = (await rewriteDatabase(nodeHost, options, (_, sizeBytes) => {
+      onStart(sizeBytes);
+      return true;
+    }))!;
     return { sizeBytesBefore: sizes.before, sizeBytesAfter: sizes.after };
   }
   const { backend, close } = await openStoppedMember(dataDirectory, walDirectory);
   try {
     const sizeBytesBefore = backend.sizeBytes();
+    onStart(sizeBytesBefore);
     const meter = new Meter(options, 'write', backend.sizeInUseBytes());
     await backend.defragment();
     meter.finish();

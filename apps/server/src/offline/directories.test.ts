@@ -26,6 +26,7 @@ import {
   type Progress,
   restoreSnapshot,
   snapshotStatus,
+  verifyDirectory,
 } from './index.js';
 import { writeMemberDirectory } from './testing/member-directory.js';
 import { makeRandomStore, writeSnapshot } from './testing/random-store.js';
@@ -54,6 +55,8 @@ describe('a data directory of Kontiki', () => {
     await expect(defragment({ dataDirectory: directory })).rejects.toEqual(inUse);
     await expect(migrate({ dataDirectory: directory, targetVersion: '3.6' })).rejects.toEqual(inUse);
     await expect(exportEtcdDirectory({ from: directory, to: join(folder, 'none') })).rejects.toEqual(inUse);
+    await expect(verifyDirectory({ dataDirectory: directory })).rejects.toEqual(inUse);
+    await expect(snapshotStatus(join(directory, 'member/snap/db'))).rejects.toEqual(inUse);
     expect(existsSync(join(folder, 'none'))).toBe(false);
     await lock.release();
   });
@@ -76,15 +79,25 @@ describe('a data directory of Kontiki', () => {
     expect(await codeOf(directory, join(folder, 'old'), '3.5')).toBe('OFFLINE_OPTION');
   });
 
-  it('has a directory in place of the database file, which only hashKv reads', async () => {
-    const message = expect.stringMatching(
-      /snap\/db is a directory, .* or write its data directory as one of etcd with "export"$/,
-    );
-    const isDirectory = expect.objectContaining({ code: 'OFFLINE_NOT_FOUND', message });
-    const file = join(directory, 'member/snap/db');
-    expect(await hashKv({ path: file })).toEqual(served);
-    await expect(snapshotStatus(file)).rejects.toEqual(isDirectory);
-    await expect(restoreSnapshot({ file, dataDirectory: join(folder, 'none') })).rejects.toEqual(isDirectory);
+  it('has a database that is read and restored like a snapshot, in its place or copied', async () => {
+    const copy = join(folder, 'copy.db');
+    cpSync(join(directory, 'member/snap/db'), copy, { recursive: true });
+    const expected = { revision: served.hashRevision, totalKeys: 6, version: '3.7.0' };
+    for (const [i, file] of [join(directory, 'member/snap/db'), copy].entries()) {
+      expect(await hashKv({ path: file })).toEqual(served);
+      expect(await snapshotStatus(file)).toMatchObject(expected);
+      const dataDirectory = join(folder, `restored-${i}`);
+      await expect(restoreSnapshot({ file, dataDirectory })).rejects.toThrow('--skip-hash-check');
+      await restoreSnapshot({ file, dataDirectory, skipHashCheck: true });
+      expect(await hashKv({ path: dataDirectory })).toEqual(served);
+    }
+    const segment = join(copy, readdirSync(copy)[0]!);
+    writeFileSync(segment, readFileSync(segment).fill(1, 100, 110));
+    await expect(snapshotStatus(copy)).rejects.toMatchObject({
+      code: 'OFFLINE_CORRUPT',
+      message: expect.stringContaining(segment),
+    });
+    await expect(snapshotStatus(directory)).rejects.toThrow('is a directory without a database');
   });
 
   it('has a database that any path to it names, also after it was replaced by a snapshot', async () => {
@@ -98,6 +111,7 @@ describe('a data directory of Kontiki', () => {
       expect(await hashKv({ path: join(snap, 'db-0000000000000000') })).toEqual(served);
       renameSync(join(snap, 'db-0000000000000000'), join(snap, 'db-0000000000000009'));
       await expect(hashKv({ path: directory })).rejects.toThrow('no database in');
+      expect((await snapshotStatus(join(snap, 'db'))).revision).toBe(served.hashRevision);
       renameSync(join(snap, 'db-0000000000000009'), join(snap, 'db'));
     } finally {
       vi.restoreAllMocks();

@@ -19,13 +19,13 @@ import {
 } from '../cluster/version.js';
 import { SMALL_TABLES, SmallTables } from '../etcd-directory/small-tables.js';
 import { writeDatabase } from '../etcd-directory/write-database.js';
-import { isVacant, writeDirectory } from '../etcd-directory/write-directory.js';
+import { checkVacant, writeDirectory } from '../etcd-directory/write-directory.js';
 import { writeLog } from '../etcd-directory/write-log.js';
 import { writeSnapshotFile } from '../etcd-directory/write-snapshot-file.js';
 import { snapshotBuckets } from '../storage/snapshot-file.js';
 import { MembersTable } from '../storage/tables/members.js';
 import { MetaTable } from '../storage/tables/meta.js';
-import { findDataDirectory } from './data-directory.js';
+import { explainWriting, findDataDirectory } from './data-directory.js';
 import { OfflineError } from './errors.js';
 import { nodeHost } from './host.js';
 import { type CommandOptions, Meter } from './progress.js';
@@ -77,10 +77,14 @@ export async function exportEtcdDirectory(options: ExportOptions): Promise<Expor
     throw new OfflineError('OFFLINE_NOT_FOUND', `${from} is a data directory of etcd already`);
   }
   const to = nodeHost.resolvePath(options.to);
-  if (!(await isVacant(nodeHost, to))) throw new OfflineError('OFFLINE_EXISTS', `${options.to} is not empty`);
+  const explain = (error: unknown): never => {
+    const occupied = `${options.to} is not empty`;
+    throw explainWriting(error, { data: occupied, wal: occupied });
+  };
+  await checkVacant(nodeHost, { dataDirectory: to }).catch(explain);
   const member = await openStoppedMember(from, fromWalDirectory);
   try {
-    return await exportMember(member, to, version, options);
+    return await exportMember(member, to, version, options).catch(explain);
   } finally {
     await member.close();
   }

@@ -2,15 +2,16 @@ import { HISTORY_TABLE, readMarks, rowsOf } from '@kontiki/mvcc';
 import { nodeFileSystem } from '@kontiki/std/node';
 import { SmallTables } from '../etcd-directory/small-tables.js';
 import { findDataDirectory, findOwner, isDirectory, refuseLockedFile, refuseRunningEtcd } from './data-directory.js';
-import { DatabaseFile } from './database-file.js';
+import { hasDatabaseFiles } from './database-directory.js';
 import { type HashKvResult, hashHistory } from './hash-history.js';
 import { type CommandOptions, Meter } from './progress.js';
 import { openStoppedMember } from './stopped-member.js';
+import { openStoredDatabase } from './stored-database.js';
 
 export type { HashKvResult };
 
 export interface HashKvOptions extends CommandOptions {
-  /** A snapshot, the data directory of a stopped etcd or Kontiki, or `member/snap/db` in it. */
+  /** A snapshot, the data directory of a stopped etcd or Kontiki, `member/snap/db` in it, or a copy of that. */
   readonly path: string;
   /** Where the log of that server is, when it was started with `--wal-dir`. */
   readonly walDirectory?: string;
@@ -28,7 +29,7 @@ export async function hashKv(options: HashKvOptions): Promise<HashKvResult> {
   // The database of Kontiki is a directory. It is hashed together with the rest of its member.
   const owner = await findOwner(path);
   if (owner !== undefined) return hashMember(owner, options);
-  if (!(await isDirectory(path))) return hashFile(path, options);
+  if (!(await isDirectory(path)) || (await hasDatabaseFiles(nodeFileSystem, path))) return hashFile(path, options);
   const directory = await findDataDirectory(path);
   if (directory.kind === 'kontiki') return hashMember(path, options);
   await refuseRunningEtcd(path, walDirectory);
@@ -37,7 +38,7 @@ export async function hashKv(options: HashKvOptions): Promise<HashKvResult> {
 
 async function hashFile(path: string, options: HashKvOptions): Promise<HashKvResult> {
   await refuseLockedFile(path);
-  const database = await DatabaseFile.open(nodeFileSystem, path);
+  const database = await openStoredDatabase(nodeFileSystem, path);
   try {
     const { scheduled = -1, finished = -1 } = readMarks(await database.read({}, 'check', SmallTables.read));
     const compactedRevision = Math.max(scheduled, finished);

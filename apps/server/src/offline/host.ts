@@ -1,13 +1,15 @@
 import { createHash, randomUUID } from 'node:crypto';
 import { lookup } from 'node:dns/promises';
-import { lchown, lstat, readdir, rm, stat } from 'node:fs/promises';
-import { join, resolve } from 'node:path';
+import { lchown, lstat, readdir, realpath, rm, stat } from 'node:fs/promises';
+import { basename, dirname, join, resolve, sep } from 'node:path';
 import { nodeFileSystem } from '@kontiki/std/node';
 import type { Sha1 } from '../cluster/member-id.js';
 import type { DirectoryHost } from '../etcd-directory/write-directory.js';
 
 /** What commands need of the machine. */
 export interface Host extends DirectoryHost {
+  /** Another one each time, fit for a file name. */
+  uniqueName(): string;
   readonly sha1: Sha1;
   lookup(host: string): Promise<{ readonly address: string }>;
   /**
@@ -28,9 +30,23 @@ export function stayAlive(): () => void {
   return () => clearInterval(timer);
 }
 
+/** An error is left to the call that uses the path. */
+async function realPath(path: string): Promise<string> {
+  const parent = dirname(path);
+  const real = await realpath(path).catch(async () =>
+    parent === path ? path : join(await realPath(parent), basename(path)),
+  );
+  return real.split(sep).join('/');
+}
+
 export const nodeHost: Host = {
   fileSystem: nodeFileSystem,
-  removeDirectory: (path) => rm(path, { recursive: true, force: true }),
+  removeAll: (path) => rm(path, { recursive: true, force: true }),
+  realPath,
+  async leadsElsewhere(path) {
+    const found = await lstat(path);
+    return found.isSymbolicLink() || found.dev !== (await stat(dirname(path))).dev;
+  },
   uniqueName: randomUUID,
   sha1: (bytes) => createHash('sha1').update(bytes).digest(),
   lookup,

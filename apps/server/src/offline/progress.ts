@@ -1,4 +1,6 @@
 import type { PageSource } from '@kontiki/bbolt';
+import type { FileSystem } from '@kontiki/std';
+import { withReads } from './read-only-files.js';
 
 /** What a command is doing: `check` reads and verifies, `hash` computes checksums, `write` writes the result. */
 export type Phase = 'check' | 'hash' | 'write';
@@ -53,6 +55,14 @@ export class Meter {
     this.#reportedBytes = this.#doneBytes;
     this.#options.onProgress?.({ phase: this.#phase, doneBytes: this.#doneBytes, totalBytes: this.#totalBytes });
   }
+}
+
+/** The same files for reading only, with every read counted. */
+export function meteredFiles(fileSystem: FileSystem, meter: Meter): FileSystem {
+  return withReads(fileSystem, async (file, buffer, position) => {
+    meter.add(buffer.length);
+    return file.read(buffer, position);
+  });
 }
 
 /** The same source, with every read counted. */

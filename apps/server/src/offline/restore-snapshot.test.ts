@@ -1,4 +1,4 @@
-import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { lstatSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { DatabaseReader, fileSource } from '@kontiki/bbolt';
@@ -19,9 +19,7 @@ import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { loadSnapshotFile, openSnapshotFile } from '../storage/snapshot-file.js';
 import { ManualClock } from '../testing/manual-clock.js';
-import { nodeHost } from './host.js';
-import { hashKv, type RecordedChanges, restoreSnapshot, snapshotStatus } from './index.js';
-import { restoreOn } from './restore-snapshot.js';
+import { hashKv, type RecordedChanges, restoreSnapshot, snapshotStatus, verifyDirectory } from './index.js';
 import { makeRandomStore, steps, writeSnapshot } from './testing/random-store.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'kontiki-restore-'));
@@ -143,53 +141,50 @@ describe('restoreSnapshot', () => {
     await backend.close();
   });
 
-  it.each(['inside', 'elsewhere'])(
-    'leaves a complete directory or none if the process is killed, with the log %s',
-    async (place) => {
-      class Killed extends Error {}
-      for (let left = 0, isWhole = false; !isWhole; left++) {
-        const dataDirectory = freshFolder();
-        const walDirectory = place === 'inside' ? join(dataDirectory, 'member/wal') : freshFolder();
-        let calls = left;
-        const step = <A extends unknown[], T>(call: (...args: A) => Promise<T>) => {
-          return async (...args: A): Promise<T> => {
-            if (calls-- <= 0) throw new Killed();
-            return call(...args);
-          };
-        };
-        const host = {
-          ...nodeHost,
-          removeDirectory: step(nodeHost.removeDirectory),
-          fileSystem: {
-            ...nodeFileSystem,
-            open: step(nodeFileSystem.open),
-            makeDirectory: step(nodeFileSystem.makeDirectory),
-            rename: step(nodeFileSystem.rename),
-            remove: step(nodeFileSystem.remove),
-            syncDirectory: step(nodeFileSystem.syncDirectory),
-          },
-        };
-        isWhole = await restoreOn(host, { ...member, file, dataDirectory, walDirectory }).then(
-          () => true,
-          (error: unknown) => {
-            if (!(error instanceof Killed)) throw error;
-            return false;
-          },
-        );
-        const segments = existsSync(walDirectory) ? readdirSync(walDirectory) : [];
-        const hasDatabase = existsSync(join(dataDirectory, 'member/snap/db'));
-        // Two segments that do not follow each other: no server opens that.
-        const isUsable = segments.length === 1;
-        expect(isUsable && !hasDatabase).toBe(false);
-        if (isWhole) expect([isUsable, hasDatabase]).toEqual([true, true]);
-        else if (hasDatabase) expect(segments.length).toBeGreaterThan(0);
-        // What is left is no obstacle to the next attempt, unless a part has its name already.
-        if (hasDatabase || segments.length > 0) continue;
-        await restoreSnapshot({ ...member, file, dataDirectory, walDirectory });
-        expect(readdirSync(dataDirectory)).toEqual(['member']);
-      }
-    },
-  );
+  it('writes into directories that a killed member, a mount or an earlier conversion have left', async () => {
+    const [dataDirectory, walDirectory] = [freshFolder(), freshFolder()];
+    for (const name of ['lost+found', 'member.etcd/snap', 'member/snap'])
+      mkdirSync(join(dataDirectory, name), { recursive: true });
+    mkdirSync(join(walDirectory, 'lost+found'), { recursive: true });
+    for (const directory of [dataDirectory, walDirectory]) writeFileSync(join(directory, 'LOCK.3'), '');
+    const { ino } = statSync(walDirectory);
+    await restoreSnapshot({ ...member, file, dataDirectory, walDirectory: `${walDirectory}/` });
+    expect(readdirSync(dataDirectory)).toEqual(['lost+found', 'member', 'member.etcd']);
+    expect(statSync(walDirectory).ino).toBe(ino);
+    expect((await verifyDirectory({ dataDirectory, walDirectory })).findings).toEqual([]);
+  });
+
+  it('follows the links that operators made, and replaces none', async () => {
+    const [link, target] = [freshFolder(), freshFolder()];
+    mkdirSync(target);
+    symlinkSync(target, link);
+    await restoreSnapshot({ ...member, file, dataDirectory: link, walDirectory: join(target, 'member/wal') });
+    expect(lstatSync(link).isSymbolicLink()).toBe(true);
+    expect((await verifyDirectory({ dataDirectory: link })).findings).toEqual([]);
+
+    const [dataDirectory, disk] = [freshFolder(), freshFolder()];
+    for (const directory of [dataDirectory, disk]) mkdirSync(directory);
+    symlinkSync(disk, join(dataDirectory, 'member'));
+    await expect(restoreSnapshot({ ...member, file, dataDirectory })).rejects.toMatchObject({ code: 'OFFLINE_EXISTS' });
+  });
+
+  it('refuses the directory of a running member whose data was moved away', async () => {
+    const dataDirectory = freshFolder();
+    mkdirSync(dataDirectory);
+    const lock = await nodeFileSystem.lock(dataDirectory);
+    await expect(restoreSnapshot({ ...member, file, dataDirectory })).rejects.toMatchObject({ code: 'OFFLINE_IN_USE' });
+    await lock.release();
+  });
+
+  it('keeps what etcd, which ignores the lock, has written meanwhile', async () => {
+    const dataDirectory = freshFolder();
+    const onProgress = (): void => {
+      mkdirSync(join(dataDirectory, 'member/snap'), { recursive: true });
+      writeFileSync(join(dataDirectory, 'member/snap/db'), 'theirs');
+    };
+    await expect(restoreSnapshot({ ...member, file, dataDirectory, onProgress })).rejects.toThrow('not empty');
+    expect(statSync(join(dataDirectory, 'member/snap/db')).size).toBe(6);
+  });
 
   it('leaves nothing if it fails', async () => {
     const dataDirectory = freshFolder();

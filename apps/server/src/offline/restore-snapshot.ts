@@ -1,4 +1,4 @@
-import type { DatabaseReader, RecordChunks, RecordCursor } from '@kontiki/bbolt';
+import type { RecordChunks, RecordCursor } from '@kontiki/bbolt';
 import { decodeRevision, encodeRevision, HISTORY_TABLE, markScheduled, type Records, readMarks } from '@kontiki/mvcc';
 import { encodeChange } from '@kontiki/raft';
 import { EMPTY, fromLatin1, type Logger, noopLogger } from '@kontiki/std';
@@ -8,31 +8,32 @@ import type { Member, PersistedMembership } from '../cluster/membership.js';
 import { checkBootstrap, parseInitialCluster } from '../config/bootstrap.js';
 import type { Parsed } from '../config/parsed.js';
 import { parseUrls } from '../config/urls.js';
-import { SmallTables } from '../etcd-directory/small-tables.js';
+import { type DatabaseContent, SmallTables } from '../etcd-directory/small-tables.js';
 import { bucketsOf, writeDatabase } from '../etcd-directory/write-database.js';
-import { isVacant, writeDirectory } from '../etcd-directory/write-directory.js';
+import { checkVacant, writeDirectory } from '../etcd-directory/write-directory.js';
 import { type LogContent, writeLog } from '../etcd-directory/write-log.js';
 import { writeSnapshotFile } from '../etcd-directory/write-snapshot-file.js';
 import { LEASE_TABLE } from '../storage/tables/leases.js';
 import { MembersTable } from '../storage/tables/members.js';
 import { MetaTable } from '../storage/tables/meta.js';
 import { currentVersions } from './current-versions.js';
-import { DatabaseFile } from './database-file.js';
+import { explainWriting } from './data-directory.js';
 import { OfflineError } from './errors.js';
 import { type Host, nodeHost } from './host.js';
 import type { CommandOptions } from './progress.js';
 import { addLeases, appendChanges, type ChangeSource } from './recorded-changes.js';
+import { openStoredDatabase } from './stored-database.js';
 
 /** Term of the entries that add the first members. The first election has the next one. */
 const FIRST_TERM = 1;
 
 /** The flags of `etcdutl snapshot restore`, with its defaults. */
 export interface RestoreOptions extends CommandOptions {
-  /** A snapshot of etcd or Kontiki; with `skipHashCheck` also a bare `member/snap/db` of etcd. */
+  /** A snapshot of etcd or Kontiki; with `skipHashCheck` also the `member/snap/db` of either, or a copy of it. */
   readonly file: string;
   /** Must be empty or missing. Default: `<name>.etcd`. */
   readonly dataDirectory?: string;
-  /** Must be missing. Default: `member/wal` in the data directory. */
+  /** Must be empty or missing. Default: `member/wal` in the data directory. */
   readonly walDirectory?: string;
   /** Default: `default`. */
   readonly name?: string;
@@ -80,12 +81,13 @@ export async function restoreOn(host: Host, options: RestoreOptions): Promise<Re
   const cluster = await newClusterOf(host, name, options);
   const { dataDirectory = `${name}.etcd`, walDirectory = `${dataDirectory}/member/wal` } = options;
   const paths = { dataDirectory: host.resolvePath(dataDirectory), walDirectory: host.resolvePath(walDirectory) };
-  if (!(await isVacant(host, paths.dataDirectory).catch(() => false))) {
-    throw new OfflineError('OFFLINE_EXISTS', `data-dir "${dataDirectory}" not empty or could not be read`);
-  }
-  if (await host.fileSystem.exists(paths.walDirectory)) {
-    throw new OfflineError('OFFLINE_EXISTS', `wal-dir "${walDirectory}" exists`);
-  }
+  const explain = (error: unknown): never => {
+    throw explainWriting(error, {
+      data: `data-dir "${dataDirectory}" not empty or could not be read`,
+      wal: `wal-dir "${walDirectory}" exists`,
+    });
+  };
+  await checkVacant(host, paths).catch(explain);
   const about = {
     path: file,
     'wal-dir': walDirectory,
@@ -93,21 +95,21 @@ export async function restoreOn(host: Host, options: RestoreOptions): Promise<Re
     'snap-dir': `${dataDirectory}/member/snap`,
   };
   logger.info('restoring snapshot', about);
-  const database = await DatabaseFile.open(host.fileSystem, file);
+  const database = await openStoredDatabase(host.fileSystem, file);
   try {
-    if (options.skipHashCheck !== true) {
-      if (!database.hasChecksum) {
-        throw new OfflineError('OFFLINE_CORRUPT', 'snapshot missing hash but --skip-hash-check=false');
-      }
-      await database.verifyChecksum(options);
+    const mustVerify = options.skipHashCheck !== true;
+    if (mustVerify && !database.hasChecksum) {
+      throw new OfflineError('OFFLINE_CORRUPT', 'snapshot missing hash but --skip-hash-check=false');
     }
     await writeDirectory(host, paths, async ({ snap, wal }) => {
+      // Here, because it takes long: if the process is killed meanwhile, the directory shows that a restore has begun.
+      if (mustVerify) await database.verifyChecksum(options);
       await database.read(options, 'write', (reader) =>
         writeRestoredDatabase(host, `${snap}/db`, reader, cluster, { changes: options.changes, bumpRevision, logger }),
       );
       await writeSnapshotFile(host.fileSystem, snap, cluster.log.snapshot, cluster.membership);
       await writeLog(host.fileSystem, wal, cluster.log);
-    });
+    }).catch(explain);
   } finally {
     await database.close();
   }
@@ -186,7 +188,7 @@ interface DatabaseChanges {
 async function writeRestoredDatabase(
   { fileSystem }: Host,
   path: string,
-  reader: DatabaseReader,
+  reader: DatabaseContent,
   { ids, membership, log }: NewCluster,
   { changes, bumpRevision, logger }: DatabaseChanges,
 ): Promise<void> {

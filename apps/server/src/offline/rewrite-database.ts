@@ -25,7 +25,7 @@ export interface RewriteOptions extends CommandOptions {
 export async function rewriteDatabase(
   host: Host,
   { dataDirectory, walDirectory, ...options }: RewriteOptions,
-  change: (tables: SmallTables) => boolean | Promise<boolean> = () => true,
+  change: (tables: SmallTables, sizeBytes: number) => boolean | Promise<boolean> = () => true,
 ): Promise<{ readonly before: number; readonly after: number } | undefined> {
   const { fileSystem } = host;
   const snap = `${dataDirectory}/member/snap`;
@@ -36,7 +36,7 @@ export async function rewriteDatabase(
   const path = `${snap}/${UNFINISHED}${host.uniqueName()}`;
   try {
     const tables = await database.read({}, 'check', SmallTables.read);
-    if (!(await change(tables))) return undefined;
+    if (!(await change(tables, database.sizeBytes))) return undefined;
     const { sizeBytes: after, txid } = await database.read(options, 'write', async (reader) => ({
       ...(await writeDatabase(fileSystem, path, bucketsOf(reader, { tables }))),
       txid: reader.txid,

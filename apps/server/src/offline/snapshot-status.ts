@@ -1,14 +1,13 @@
-import type { DatabaseReader } from '@kontiki/bbolt';
 import { decodeRevision, HISTORY_TABLE, isTombstone, type Records } from '@kontiki/mvcc';
 import { crc32c } from '@kontiki/std';
 import { nodeFileSystem } from '@kontiki/std/node';
 import { parseMinorVersion } from '../cluster/version.js';
-import { SmallTables } from '../etcd-directory/small-tables.js';
+import { type DatabaseContent, SmallTables } from '../etcd-directory/small-tables.js';
 import { MetaTable } from '../storage/tables/meta.js';
 import { refuseLockedFile } from './data-directory.js';
-import { DatabaseFile } from './database-file.js';
 import { LatestVersions } from './latest-versions.js';
 import type { CommandOptions } from './progress.js';
+import { openStoredDatabase } from './stored-database.js';
 
 /** The numbers of `etcdutl snapshot status`. */
 export interface SnapshotStatus {
@@ -28,12 +27,12 @@ const DELETED = 0;
 const EXISTS = 1;
 
 /**
- * Reads a snapshot or database file and verifies all of it. A SHA-256 behind the database must be right, which etcdutl does not look at.
+ * Reads a snapshot, or the database of a stopped etcd or Kontiki, and verifies all of it. A SHA-256 behind the database must be right, which etcdutl does not look at.
  * @throws OfflineError `OFFLINE_NOT_FOUND`, `OFFLINE_IN_USE`, `OFFLINE_CORRUPT`
  */
 export async function snapshotStatus(file: string, options: CommandOptions = {}): Promise<SnapshotStatus> {
   await refuseLockedFile(file);
-  const database = await DatabaseFile.open(nodeFileSystem, file);
+  const database = await openStoredDatabase(nodeFileSystem, file);
   try {
     await database.check(options);
     if (database.hasChecksum) await database.verifyChecksum(options);
@@ -55,7 +54,7 @@ export async function snapshotStatus(file: string, options: CommandOptions = {})
 }
 
 async function hashBuckets(
-  reader: DatabaseReader,
+  reader: DatabaseContent,
   keys: LatestVersions,
 ): Promise<{ readonly hash: number; readonly revision: number }> {
   let hash = 0;
@@ -83,7 +82,7 @@ function countExisting(keys: LatestVersions): number {
   return count;
 }
 
-async function storageVersion(reader: DatabaseReader): Promise<string> {
+async function storageVersion(reader: DatabaseContent): Promise<string> {
   const text = new MetaTable(await SmallTables.read(reader)).storageVersion() ?? '';
   return parseMinorVersion(text) === undefined ? '' : text;
 }

@@ -179,7 +179,7 @@ function firstNeeded(mark: WalRecord): number {
   return decodeSnapshotMark(mark.data).index;
 }
 
-async function hasLog(fileSystem: FileSystem, directory: string): Promise<boolean> {
+export async function hasLog(fileSystem: FileSystem, directory: string): Promise<boolean> {
   if (!(await fileSystem.exists(directory))) return false;
   return (await fileSystem.list(directory)).some((name) => name.endsWith('.wal'));
 }

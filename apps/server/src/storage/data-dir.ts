@@ -60,7 +60,7 @@ export async function openDataDir(
   await lock(root);
   try {
     if (isWalSeparate) await lock(wal);
-    // Replaces `member`, so nothing in it is locked before.
+    // May give `member` its name, so nothing in it is created before.
     await migrate(paths);
     await explainRefusal(snap, () => fileSystem.makeDirectory(snap));
     // Opening the log makes its own path durable, and with it the names in `member` if it is there.
@@ -125,6 +125,15 @@ function normalized(path: string): string {
     else if (part !== '' && part !== '.') parts.push(part);
   }
   return (path.startsWith('/') ? '/' : '') + parts.join('/');
+}
+
+/** The names in a directory; none if it is missing. */
+export async function listIfExists(fileSystem: FileSystem, directory: string): Promise<readonly string[]> {
+  return (await fileSystem.exists(directory)) ? fileSystem.list(directory) : [];
+}
+
+export async function isDirectory(fileSystem: FileSystem, path: string): Promise<boolean> {
+  return (await fileSystem.exists(path)) && !(await isFile(fileSystem, path));
 }
 
 /** Whether there is a file, not a directory, with this path. */

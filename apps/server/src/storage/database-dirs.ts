@@ -1,4 +1,4 @@
-import type { FileSystem } from '@kontiki/std';
+import type { FileSystem, Logger } from '@kontiki/std';
 
 /**
  * One database of a member. `db` is the initial one; `db-<index>` was created from a snapshot that the leader sent. One is in use; another exists
@@ -49,6 +49,21 @@ export async function removeDatabaseDir(
   await fileSystem.rename(path, nameless);
   await fileSystem.syncDirectory(path.slice(0, path.lastIndexOf('/')));
   await remove(nameless);
+}
+
+/**
+ * Names the only database of a stopped member `db` again, where runbooks look for it. That name fits every log, and the database before it was
+ * removed only after the log had the mark of this one. A failure is logged: the other name works as well.
+ */
+export async function restoreDatabaseName(fileSystem: FileSystem, directory: string, logger: Logger): Promise<void> {
+  try {
+    const [only, ...others] = (await fileSystem.list(directory)).filter(isDatabaseName);
+    if (only === undefined || only === FIRST || others.length > 0) return;
+    await fileSystem.rename(`${directory}/${only}`, `${directory}/${FIRST}`);
+    await fileSystem.syncDirectory(directory);
+  } catch (error) {
+    logger.warn('cannot rename the database', { directory, error: String(error) });
+  }
 }
 
 /** Complete databases, ordered by index. `db` is always included, although it may not exist yet. */

@@ -1,5 +1,6 @@
-import { type Backend, rowsOf, tablesOf } from '@kontiki/mvcc';
+import { type Backend, HISTORY_TABLE, rowsOf, tablesOf } from '@kontiki/mvcc';
 import { type Clock, crc32c, type Gauge, type Histogram, toLatin1 } from '@kontiki/std';
+import { compactedHistory } from './snapshot-file.js';
 
 /** Size, defragmentation and hash of the database of this member. */
 export interface Database {
@@ -54,6 +55,11 @@ async function hashTables(backend: Backend): Promise<number> {
   let hash = 0;
   for (const table of [...tablesOf(backend)].sort()) {
     hash = crc32c(new TextEncoder().encode(table), hash);
+    if (table === HISTORY_TABLE) {
+      for await (const rows of compactedHistory(backend))
+        while (rows.next()) hash = crc32c(rows.value, crc32c(rows.key, hash));
+      continue;
+    }
     const skipped = LOCAL_KEYS[table] ?? [];
     for await (const chunk of rowsOf(backend, table)) {
       for (const [key, value] of chunk) {

@@ -3,12 +3,15 @@ import { decodeChange, stepsOf } from '@kontiki/raft';
 import type { Clock, FileSystem, Logger } from '@kontiki/std';
 import type { Member } from '../cluster/membership.js';
 import { storageVersionOf } from '../cluster/version.js';
-import { type EtcdDirectory, isRemovedMember, openEtcdDirectory } from '../etcd-directory/read-directory.js';
+import type { EtcdDatabase } from '../etcd-directory/read-database.js';
+import { isRemovedMember, openEtcdDirectory, openLoneDatabase } from '../etcd-directory/read-directory.js';
+import { hasLog } from './bootstrap.js';
 import { DataDirError, type DataDirPaths, isFile } from './data-dir.js';
-import { completeSwitch, migrationPaths, switchDirectories } from './etcd-migration-switch.js';
+import { completeSwitch, migrationPaths, removeCopies, switchDirectories } from './etcd-migration-switch.js';
 import { commandsToGoBack, commandsToReplace, quoted } from './etcd-way-back.js';
+import { checkRestoreFinished } from './leftovers.js';
 import { MemberRemovedError } from './member-removed-error.js';
-import { createRaftLog } from './raft-log.js';
+import { createRaftLog, type RecoveredRaftLog } from './raft-log.js';
 import { loadSnapshotFile } from './snapshot-file.js';
 import { MembersTable } from './tables/members.js';
 import { appliedIn, MetaTable } from './tables/meta.js';
@@ -23,6 +26,14 @@ export interface EtcdMigrationOptions {
   remove(directory: string): Promise<void>;
   /** A file that a running etcd has locked; undefined if there is none. */
   findEtcdLock(database: string, walDirectory: string): Promise<string | undefined>;
+  /** A database without a log is converted too, for `--force-new-cluster`. Default false. */
+  readonly allowMissingLog?: boolean;
+}
+
+/** What is converted. */
+interface Source {
+  readonly database: EtcdDatabase;
+  readonly log: RecoveredRaftLog | undefined;
 }
 
 /**
@@ -36,40 +47,45 @@ export interface EtcdMigrationOptions {
 export async function migrateFromEtcd(dataDir: DataDirPaths, options: EtcdMigrationOptions): Promise<void> {
   const { fileSystem, logger } = options;
   const paths = migrationPaths(dataDir);
+  await checkRestoreFinished(fileSystem, dataDir);
   if (await completeSwitch(paths, options)) {
     logger.info("completed an interrupted conversion of etcd's data directory; etcd's files are kept unchanged", {
-      'kept-in': [`${paths.member}.etcd`, ...(paths.separateWal === undefined ? [] : [`${paths.separateWal}/etcd`])],
+      'data-dir': dataDir.root,
     });
   }
   if (!(await isFile(fileSystem, `${dataDir.snap}/db`))) return;
   logger.info('converting the data directory of etcd', { 'data-dir': dataDir.root });
-  const directory = await openEtcdDirectory(fileSystem, dataDir);
+  const source: Source =
+    options.allowMissingLog === true && !(await hasLog(fileSystem, dataDir.wal))
+      ? { database: await openLoneDatabase(fileSystem, `${dataDir.snap}/db`), log: undefined }
+      : await openEtcdDirectory(fileSystem, dataDir);
+  const { database, log } = source;
   logger.info('checked the files of etcd; writing the converted ones', {
-    'applied-index': appliedIn(directory.database.tables).index,
-    'database-size-bytes': directory.database.reader.sizeBytes,
+    'applied-index': appliedIn(database.tables).index,
+    'database-size-bytes': database.reader.sizeBytes,
   });
   let members: readonly Member[];
   try {
-    if (isRemovedMember(directory)) throw new MemberRemovedError();
-    members = await convert(directory, dataDir, options);
+    if (log !== undefined && isRemovedMember({ log, database })) throw new MemberRemovedError();
+    members = await convert(source, dataDir, options);
   } finally {
-    await directory.database.close();
+    await database.close();
   }
   const kept = await switchDirectories(paths, options);
-  const keptDirectories = [kept.member, ...(kept.wal === undefined ? [] : [kept.wal])];
-  const self = members.find(({ id }) => id === directory.log.metadata.nodeId);
+  const keptDirectories = [kept.snap, ...(kept.wal === undefined ? [] : [kept.wal])];
+  const self = members.find(({ id }) => id === log?.metadata.nodeId);
   logger.info("converted the data directory of etcd; etcd's files are kept unchanged", {
     'kept-in': keptDirectories,
     'to-go-back':
-      self !== undefined && isOneOfSeveral(directory, members)
-        ? `stop this server, then: ${commandsToReplace(paths, self)}; start etcd with --initial-cluster-state=existing`
+      self !== undefined && isOneOfSeveral(log!, members)
+        ? `stop this server, then: ${commandsToReplace(paths, kept, self)}; start etcd with --initial-cluster-state=existing`
         : `stop this server, then: ${await commandsToGoBack(fileSystem, paths, kept)}`,
     'to-remove-them': `when you will not go back: rm -r ${keptDirectories.map(quoted).join(' ')}`,
   });
 }
 
 /** Whether there are other members, or have been since the last snapshot. */
-function isOneOfSeveral({ log }: EtcdDirectory, members: readonly Member[]): boolean {
+function isOneOfSeveral(log: RecoveredRaftLog, members: readonly Member[]): boolean {
   const changes = log.entries.flatMap((entry) => (entry.kind === 'normal' ? [] : stepsOf(decodeChange(entry))));
   return [...members.map(({ id }) => id), ...changes.map(({ node }) => node)].some((id) => id !== log.metadata.nodeId);
 }
@@ -90,30 +106,30 @@ export async function checkNotRunning(
 
 /** Writes the converted files, or none if it fails. @returns the members in the database */
 async function convert(
-  directory: EtcdDirectory,
+  { database, log }: Source,
   dataDir: DataDirPaths,
   options: EtcdMigrationOptions,
 ): Promise<readonly Member[]> {
-  const { fileSystem, clock, remove } = options;
-  const { unfinished, newWal, separateWal, root } = migrationPaths(dataDir);
-  const { log } = directory;
+  const { fileSystem, clock } = options;
+  const paths = migrationPaths(dataDir);
+  const { snap, wal } = paths;
   try {
-    const snap = `${unfinished}/snap`;
-    await fileSystem.makeDirectory(snap);
-    const { members, applied } = await convertDatabase(directory, `${snap}/db`, options);
-    // etcd may have applied entries whose commit index it had not stored yet.
-    const hardState = log.hardState && { ...log.hardState, commit: Math.max(log.hardState.commit, applied) };
-    await createRaftLog({ fileSystem, clock, directory: newWal }, { ...log, ...(hardState && { hardState }) });
-    for (const parent of [snap, unfinished, root]) await fileSystem.syncDirectory(parent);
+    await fileSystem.makeDirectory(snap.converted);
+    const { members, applied } = await convertDatabase(database, `${snap.converted}/db`, options);
+    if (log !== undefined) {
+      // etcd may have applied entries whose commit index it had not stored yet.
+      const hardState = log.hardState && { ...log.hardState, commit: Math.max(log.hardState.commit, applied) };
+      await createRaftLog({ fileSystem, clock, directory: wal.converted }, { ...log, ...(hardState && { hardState }) });
+    }
+    for (const parent of [snap.converted, snap.staging, snap.path]) await fileSystem.syncDirectory(parent);
     // It may have been started meanwhile.
     await checkNotRunning(dataDir, options);
     return members;
   } catch (error) {
-    await remove(unfinished);
-    if (separateWal !== undefined) await remove(newWal.slice(0, newWal.lastIndexOf('/')));
+    await removeCopies(paths, options);
     if (!isDiskFull(error)) throw error;
     throw new DataDirError(
-      `there is no space to convert the data directory of etcd: it takes about ${megabytes(directory)} MB beside etcd's own ` +
+      `there is no space to convert the data directory of etcd: it takes about ${megabytes(database)} MB beside etcd's own ` +
         `files, which are kept. Nothing was changed`,
       { cause: error },
     );
@@ -121,7 +137,7 @@ async function convert(
 }
 
 async function convertDatabase(
-  { database }: EtcdDirectory,
+  database: EtcdDatabase,
   path: string,
   { openBackend }: EtcdMigrationOptions,
 ): Promise<{ readonly members: readonly Member[]; readonly applied: number }> {
@@ -149,7 +165,7 @@ async function convertDatabase(
   }
 }
 
-function megabytes({ database }: EtcdDirectory): number {
+function megabytes(database: EtcdDatabase): number {
   return Math.ceil(database.reader.sizeBytes / 1_000_000);
 }
 

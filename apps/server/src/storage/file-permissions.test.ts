@@ -60,10 +60,13 @@ it('leaves the files of etcd as they are, before and after they were converted',
   await restrictDataDirectory({ dataDirectory: folder }, noopLogger);
   expect(modeOf('member/snap/db')).toBe(0o644);
   renameSync(join(folder, 'member'), join(folder, 'member.etcd'));
-  mkdirSync(join(folder, 'member'));
+  mkdirSync(join(folder, 'member/snap/etcd'), { recursive: true });
+  writeFileSync(join(folder, 'member/snap/etcd/db'), '');
+  chmodSync(join(folder, 'member/snap/etcd/db'), 0o644);
   chmodSync(folder, 0o755);
   await restrictDataDirectory({ dataDirectory: folder }, noopLogger);
   expect(['.', 'member', 'member.etcd/snap/db'].map(modeOf)).toEqual([0o700, 0o700, 0o644]);
+  expect(modeOf('member/snap/etcd/db')).toBe(0o644);
 });
 
 it('changes nothing on Windows, whose files have no modes', async () => {

@@ -64,7 +64,7 @@ export async function restrictPermissions(path: string, ours: RegExp, logger: Lo
 
 async function each(path: string, counts: Counts): Promise<void> {
   if (!(await restrictOne(path, counts))) return;
-  for (const name of await readdir(path).catch(() => [])) await each(join(path, name), counts);
+  for (const name of await readdir(path).catch(() => [])) if (!KEPT.test(name)) await each(join(path, name), counts);
 }
 
 /** @returns whether it is a directory */

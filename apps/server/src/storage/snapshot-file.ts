@@ -14,12 +14,15 @@ import {
   type BackendContent,
   HISTORY_TABLE,
   historyRuns,
+  META_TABLE,
   putRow,
   type Records,
+  type RowCursor,
+  readMarks,
   rowsOf,
   tablesOf,
 } from '@kontiki/mvcc';
-import { compare, type File } from '@kontiki/std';
+import { compare, equals, type File } from '@kontiki/std';
 
 /** Buckets that etcd expects, even if they are empty. */
 export const EXPECTED_TABLES: readonly string[] = [
@@ -48,14 +51,29 @@ export function streamDatabaseOf(content: BackendContent): Promise<DatabaseStrea
   return streamDatabase(snapshotBuckets(content, { unchecked: true }), snapshotBuckets(content), FULL);
 }
 
+/** The names of the buckets of a snapshot file with these contents, in order. */
+export function snapshotTables(content: BackendContent): readonly string[] {
+  const names = [...new Set([...EXPECTED_TABLES, ...tablesOf(content)])];
+  return names.sort((a, b) => compare(encoder.encode(a), encoder.encode(b)));
+}
+
 /** The buckets of a snapshot file with these contents, in order. */
 export function* snapshotBuckets(content: BackendContent, options?: { readonly unchecked: true }): Generator<Bucket> {
-  const names = [...new Set([...EXPECTED_TABLES, ...tablesOf(content)])]
-    .map((name) => ({ table: name, name: encoder.encode(name) }))
-    .sort((a, b) => compare(a.name, b.name));
-  for (const { table, name } of names) {
-    yield { name, records: table === HISTORY_TABLE ? historyRuns(content.history, options) : rowsOf(content, table) };
+  for (const table of snapshotTables(content)) {
+    const name = encoder.encode(table);
+    yield { name, records: table === HISTORY_TABLE ? compactedHistory(content, options) : rowsOf(content, table) };
   }
+}
+
+/** The versions that etcd would have after the same compactions. They do not depend on when this member has saved its index. */
+export async function* compactedHistory(
+  content: BackendContent,
+  options?: { readonly unchecked: true },
+): AsyncGenerator<RowCursor, void, undefined> {
+  const meta: Records[] = [];
+  for await (const records of content.scan(META_TABLE)) meta.push(records);
+  const { finished = 0 } = readMarks({ get: (_, key) => meta.flat().find(([name]) => equals(name, key))?.[1] });
+  yield* historyRuns(content.history, { ...options, compactedRevision: finished });
 }
 
 /** Size of a snapshot file of which only the beginning is written yet. @returns undefined if that is invalid */

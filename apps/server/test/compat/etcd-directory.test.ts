@@ -102,7 +102,7 @@ describe('the directory of an etcd', () => {
 
       const [, commands] = /"to-go-back":"stop this server, then: ([^"]+)"/.exec(kontiki.log(100_000))!;
       execFileSync('/bin/sh', ['-c', commands!]);
-      expect(existsSync(join(directory, 'data', 'member.etcd'))).toBe(false);
+      expect(existsSync(join(directory, 'data/member/snap/etcd'))).toBe(false);
       await original.startAgain();
       expect(await withClient(original, contents)).toEqual(before);
       await original.stop();

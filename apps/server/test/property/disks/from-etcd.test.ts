@@ -1,40 +1,32 @@
 /**
- * The conversion of an etcd member's directory, interrupted at every operation of its disk: the next start has everything that etcd had, and etcd's
+ * The conversion of an etcd member's directory, interrupted at every change of its disk: the next start has everything that etcd had, and etcd's
  * files are kept as they were.
  */
-import { noopLogger, SeededRandom, toLatin1 } from '@kontiki/std';
+import { createHash } from 'node:crypto';
+import type { MvccError } from '@kontiki/mvcc';
+import { readFileBackend } from '@kontiki/mvcc/files';
+import { toLatin1 } from '@kontiki/std';
 import { MemoryFileSystem } from '@kontiki/std/testing';
-import { beforeAll, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import type { ServerOptions } from '../../../src/config/options.js';
-import type { PeerOptions, PeerTransportPort } from '../../../src/member/dependencies.js';
-import type { LocalMember } from '../../../src/member/local-member.js';
+import type { PeerOptions } from '../../../src/member/dependencies.js';
+import {
+  exportSnapshot,
+  INTERRUPTIONS,
+  interrupt,
+  OPTIONS,
+  photograph,
+  start,
+  startAndStop,
+  time,
+  withWal,
+} from './lone-member.js';
 import { Promises } from './promises.js';
 import { put } from './requests.js';
-import { openMember, optionsOf } from './simulated-member.js';
-import { SimulatedTime } from './time.js';
 
-const OPTIONS = optionsOf(0, 1);
-/** Interrupted at one operation of so many, beginning with another one each time. */
-const STRIDE = Number(process.env['KONTIKI_STRIDE'] ?? 19);
-const time = new SimulatedTime();
 const promises = new Promises();
 /** What a stopped etcd member left: by path, as the default flags have it. */
 const etcdFiles = new Map<string, Uint8Array>();
-
-async function start(
-  disk: MemoryFileSystem,
-  options = OPTIONS,
-  onConnect?: (peers: PeerOptions) => void,
-): Promise<LocalMember> {
-  const connect = (peers: PeerOptions): PeerTransportPort => {
-    onConnect?.(peers);
-    return { send() {}, addPeer() {}, removePeer() {}, activeSince: () => undefined, stop: async () => {} };
-  };
-  const surroundings = { disk, clock: time.clock, random: new SeededRandom(1), logger: noopLogger, connect };
-  const member = await time.until(openMember(options, surroundings), 'a start');
-  await time.until(member.node.readBarrier(), 'a leader');
-  return member;
-}
 
 /** Our log has etcd's format, and so has a snapshot: together they are the directory of a member whose log is ahead of its database. */
 beforeAll(async () => {
@@ -48,11 +40,7 @@ beforeAll(async () => {
     const [key, value] = [`k${i % 20}`, `v${i}`];
     promises.acknowledged(key, value, await time.until(put(member.node, key, `${value} ${'x'.repeat(60)}`), 'a write'));
     if (i !== 40) continue;
-    const { chunks, release } = await peers.snapshots.export();
-    const database: Uint8Array[] = [];
-    for await (const chunk of chunks) database.push(new Uint8Array(chunk));
-    await release();
-    etcdFiles.set('/snap/db', Buffer.concat(database));
+    etcdFiles.set('/snap/db', await exportSnapshot(peers));
   }
   await time.until(member.stop(), 'a stop');
   for (const path of disk.paths()) {
@@ -77,49 +65,161 @@ function kept(disk: MemoryFileSystem, ...directories: readonly string[]): string
   });
 }
 
-const LAYOUTS: Readonly<Record<string, { options: ServerOptions; wal: string; kept: readonly string[] }>> = {
-  'the log in the data directory': { options: OPTIONS, wal: '/data/member/wal', kept: ['/data/member.etcd'] },
-  'a log of its own': {
-    options: { ...OPTIONS, member: { ...OPTIONS.member, walDirectory: '/log' } },
-    wal: '/log',
-    kept: ['/data/member.etcd', '/log/etcd'],
-  },
+const LAYOUTS: Readonly<Record<string, { options: ServerOptions; wal: string }>> = {
+  'the log in the data directory': { options: OPTIONS, wal: '/data/member/wal' },
+  'a log of its own': { options: withWal('/log/'), wal: '/log' },
 };
 
-for (const [name, layout] of Object.entries(LAYOUTS)) {
-  it.each(['kill', 'power cut'])(`a %s at any moment costs nothing, with ${name}`, async (how) => {
+async function expectAllData(disk: MemoryFileSystem, options: ServerOptions): Promise<void> {
+  const member = await start(disk, options);
+  expect([promises.checkHistory(member.node.store), member.node.store.revision]).toEqual([undefined, 61]);
+  await time.until(member.stop(), 'a stop');
+}
+
+for (const [name, { options, wal }] of Object.entries(LAYOUTS)) {
+  it.each(INTERRUPTIONS)(`a %s at any moment costs nothing, also a second one, with ${name}`, async (how) => {
     const original = [...etcdFiles].map(
       ([path, bytes]) => `${path.slice(path.lastIndexOf('/') + 1)} ${toLatin1(bytes)}`,
     );
-    let interrupted = 0;
-    for (let end = 1 + (how === 'kill' ? 0 : STRIDE >> 1); ; end += STRIDE) {
-      const disk = etcdDisk(layout.wal);
-      let left: MemoryFileSystem | undefined;
-      disk.before = ({ number }) => {
-        if (number === end) left = how === 'kill' ? disk.restart() : disk.powerCut(new SeededRandom(end), 'any');
-      };
-      const first = await start(disk, layout.options).catch(() => undefined);
-      disk.before = () => {};
-      if (left === undefined) {
-        await time.until(first!.stop(), 'a stop');
-        break;
-      }
-      void first?.stop().catch(() => {});
-      interrupted++;
-      const member = await start(left, layout.options);
-      expect([end, promises.checkHistory(member.node.store)]).toEqual([end, undefined]);
-      expect(member.node.store.revision).toBe(61);
-      await time.until(member.stop(), 'a stop');
-      expect(kept(left, ...layout.kept).sort()).toEqual(original.sort());
+    let end = 1;
+    for (let isConverted = false; !isConverted; end++) {
+      const disk = etcdDisk(wal);
+      const once = (await interrupt(disk, how, end, () => startAndStop(disk, options)))!;
+      isConverted = (await once.exists(`${wal}/etcd`)) && !(await once.exists(`${wal}/etcd.tmp`));
+      const left = (await interrupt(once, how, 1 + ((end * 7) % 23), () => startAndStop(once, options))) ?? once;
+      await expectAllData(left, options);
+      expect([end, kept(left, '/data/member/snap/etcd', `${wal}/etcd`).sort()]).toEqual([end, original.sort()]);
       expect(left.paths().filter((path) => /\.tmp|\.new/.test(path))).toEqual([]);
+      expect(await left.list('/data')).toEqual(['member']);
     }
-    expect(interrupted).toBeGreaterThan(10);
+    expect(end).toBeGreaterThan(30);
   });
 }
 
+/** The disk when the process is killed before the first rename of this path. */
+async function killedBefore(
+  renamed: string,
+  { options, wal } = LAYOUTS['a log of its own']!,
+): Promise<MemoryFileSystem> {
+  const disk = etcdDisk(wal);
+  let left: MemoryFileSystem | undefined;
+  disk.before = ({ kind, path }) => {
+    if (kind === 'rename' && path.replace('//', '/') === renamed) left = disk.restart();
+  };
+  await expect(startAndStop(disk, options)).rejects.toThrow();
+  return left!;
+}
+
+describe('after an interrupted conversion', () => {
+  it('nothing is changed if etcd has made a new database since', async () => {
+    const disk = await killedBefore('/data/member/snap/etcd-db.tmp/new');
+    disk.alter('/data/member/snap/db', () => new Uint8Array(4096));
+    const before = photograph(disk);
+    await expect(start(disk, withWal('/log'))).rejects.toThrow('there is a new /data/member/snap/db since');
+    expect(photograph(disk)).toEqual(before);
+  });
+
+  it('the log is neither lost nor replaced if the database is gone', async () => {
+    const disk = await killedBefore('/log/etcd.tmp/new');
+    await disk.rename('/data/member', '/elsewhere');
+    const before = photograph(disk);
+    await expect(start(disk, withWal('/log'))).rejects.toThrow('has the log of an interrupted conversion');
+    expect(photograph(disk)).toEqual(before);
+  });
+
+  it('of an earlier release, the switch is completed or begun again', async () => {
+    const converted = etcdDisk('/data/member/wal');
+    await startAndStop(converted, OPTIONS);
+    for (const isDecided of [true, false]) {
+      const disk = etcdDisk('/data/member/wal');
+      for (const path of converted.paths().filter((one) => !one.includes('/etcd/'))) {
+        disk.alter(path.replace('/member/', '/member.new/'), () => converted.contents(path));
+      }
+      if (isDecided) await disk.rename('/data/member', '/data/member.etcd');
+      await expectAllData(disk, OPTIONS);
+      expect(await disk.list('/data')).toEqual(isDecided ? ['member', 'member.etcd'] : ['member']);
+    }
+  });
+
+  it.each(['/data/member.tmp', '/data/member.etcd', '/data/member/snap/etcd', '/data/member/wal/etcd'])(
+    'no cluster is founded beside %s',
+    async (leftover) => {
+      const disk = new MemoryFileSystem();
+      disk.alter(`${leftover}/db`, () => new Uint8Array(1));
+      await expect(start(disk)).rejects.toThrow(`${leftover} is left from the conversion`);
+      expect(disk.paths()).toEqual([`${leftover}/db`]);
+    },
+  );
+});
+
+/** Does what the error asks for if the end of a database without a log is torn. */
+async function cutTornEnd(disk: MemoryFileSystem): Promise<void> {
+  const directory = '/data/member/snap/db';
+  if (!disk.paths().includes(`${directory}/00000001.kvs`)) return;
+  await readFileBackend({ fileSystem: disk, directory }).catch(({ file, message }: MvccError) => {
+    disk.alter(file!, (bytes) => bytes.slice(0, Number(/truncate -s (\d+)/.exec(message)![1])));
+  });
+}
+
+describe('a database without a log', () => {
+  const other = { ...OPTIONS, clustering: { ...OPTIONS.clustering, initialClusterToken: 'other' } };
+  const forced = { ...other, clustering: { ...other.clustering, forceNewCluster: true } };
+  const withChecksum = (): MemoryFileSystem => {
+    const disk = new MemoryFileSystem();
+    const database = etcdFiles.get('/snap/db')!;
+    disk.alter('/data/member/snap/db', () => Buffer.concat([database, createHash('sha256').update(database).digest()]));
+    return disk;
+  };
+
+  it.each(INTERRUPTIONS)('founds a cluster of one with --force-new-cluster, also after a %s', async (how) => {
+    for (let end = 1, isInterrupted = true; isInterrupted; end++) {
+      const disk = withChecksum();
+      const left = await interrupt(disk, how, end, () => startAndStop(disk, forced));
+      isInterrupted = left !== undefined;
+      if (left !== undefined) await cutTornEnd(left);
+      // Without the flag it has its data, or does not start.
+      const unforced = await start(left ?? disk, other).catch((error: Error) => {
+        expect(error.message).toContain('--force-new-cluster');
+      });
+      const member = unforced ?? (await start(left ?? disk, forced));
+      expect(member.node.store.revision).toBe(42);
+      expect(member.node.membership.list().map(({ id }) => id)).toEqual([member.node.memberId]);
+      await time.until(put(member.node, 'k', 'v'), 'a write');
+      await time.until(member.stop(), 'a stop');
+    }
+  });
+
+  it('is refused if its checksum is wrong', async () => {
+    const disk = withChecksum();
+    disk.alter('/data/member/snap/db', (bytes) => bytes.fill(1, bytes.length - 4));
+    await expect(start(disk, forced)).rejects.toThrow('Use another snapshot');
+  });
+
+  it('may be a copy of a database of Kontiki, but not one with a damaged end or a snapshot in it', async () => {
+    const disk = etcdDisk('/data/member/wal');
+    await expectAllData(disk, OPTIONS);
+    await disk.rename('/data/member/wal', '/lost');
+    disk.alter('/data/member/snap/db/snapshot.db', () => new Uint8Array(1));
+    await expect(start(disk, forced)).rejects.toThrow('snapshot.db is not a part of the database');
+    await disk.remove('/data/member/snap/db/snapshot.db');
+    const last = disk.paths().findLast((path) => path.endsWith('.kvs'))!;
+    disk.alter(last, (bytes) => Uint8Array.of(...bytes, 1));
+    await expect(start(disk, forced)).rejects.toThrow(`${last} is damaged or incomplete`);
+    await cutTornEnd(disk);
+    await expectAllData(disk, forced);
+  });
+});
+
+it('the database of a snapshot is named db again when the member stops', async () => {
+  const disk = etcdDisk('/data/member/wal');
+  await startAndStop(disk, OPTIONS);
+  await disk.rename('/data/member/snap/db', '/data/member/snap/db-0000000000000000');
+  await startAndStop(disk, OPTIONS);
+  expect(await disk.list('/data/member/snap')).toEqual(['db', 'etcd']);
+  await expectAllData(disk, OPTIONS);
+});
+
 it('a full disk, or a corrupt file, ends the start and leaves everything as it was', async () => {
-  const photograph = (disk: MemoryFileSystem): string[] =>
-    disk.paths().map((path) => `${path} ${toLatin1(disk.contents(path))}`);
   const damages: Readonly<Record<string, (disk: MemoryFileSystem) => void>> = {
     'there is no space': (disk) => {
       disk.capacityBytes = [...etcdFiles.values()].reduce((sum, { length }) => sum + length, 5000);

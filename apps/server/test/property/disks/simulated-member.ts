@@ -112,7 +112,7 @@ export function openMember(options: ServerOptions, surroundings: Surroundings): 
 let removed = 0;
 
 /** File by file in any order, as the system's own call does it. */
-async function removeTree(disk: MemoryFileSystem, directory: string, random: Random): Promise<void> {
+export async function removeTree(disk: MemoryFileSystem, directory: string, random: Random): Promise<void> {
   if (!(await disk.exists(directory))) return;
   const names = [...(await disk.list(directory))];
   while (names.length > 0) {
