@@ -4,8 +4,11 @@ import type { Output } from './host.js';
 /** Lines about what happens, on stderr, in the form of etcd's own programs. */
 export class Log implements Logger {
   readonly #output: Pick<Output, 'write'>;
+  readonly #caller: string | undefined;
 
-  constructor(output: Pick<Output, 'write'>) {
+  /** @param caller  given: columns with this name in the third, as etcdutl has them. Absent: JSON, as etcdctl has it */
+  constructor(output: Pick<Output, 'write'>, caller?: string) {
+    this.#caller = caller;
     this.#output = output;
   }
 
@@ -25,6 +28,14 @@ export class Log implements Logger {
   }
 
   write(level: 'info' | 'warn' | 'error' | 'fatal', message: string, fields: LogFields = {}): void {
-    this.#output.write(`${JSON.stringify({ level, ts: new Date().toISOString(), msg: message, ...fields })}\n`);
+    const ts = new Date().toISOString();
+    if (this.#caller === undefined) {
+      this.#output.write(`${JSON.stringify({ level, ts, msg: message, ...fields })}\n`);
+      return;
+    }
+    const pairs = Object.entries(fields).map(([name, value]) => `${JSON.stringify(name)}: ${JSON.stringify(value)}`);
+    const columns = [ts.replace(/\.\d+/, ''), level, this.#caller, message];
+    if (pairs.length > 0) columns.push(`{${pairs.join(', ')}}`);
+    this.#output.write(`${columns.join('\t')}\n`);
   }
 }

@@ -88,6 +88,15 @@ export function jsonRenderers({ stdout }: Host, { isHex }: PrinterOptions): Rend
     snapshotStatus: ({ hash, revision, totalKeys, totalSize, version }) =>
       write({ hash, revision, totalKey: totalKeys, totalSize, version }),
     fileHash: ({ hash, hashRevision, compactRevision }) => write({ hash, hashRevision, compactRevision }),
+    verification: ({ findings, format, files, sizeBytes, member }) =>
+      write({
+        sound: findings.length === 0,
+        format,
+        files,
+        size: sizeBytes,
+        ...(member && { ...member, id: member.id.toString(16), clusterId: member.clusterId.toString(16) }),
+        findings: findings.map((finding) => ({ ...finding })),
+      }),
     backup: ({ clusterId, ranges, gaps, fulls, bytes }) =>
       write({
         clusterId: clusterId.toString(16),

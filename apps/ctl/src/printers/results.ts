@@ -1,4 +1,5 @@
 import type { kontiki, rpc } from '@kontiki/proto';
+import type { VerifyResult } from 'kontiki/offline';
 import type { BackupListing } from '../backup/listing.js';
 
 interface Answer<Response> {
@@ -42,6 +43,7 @@ export interface Results {
   readonly endpointHashKv: readonly EndpointAnswer<rpc.HashKVResponse>[];
   readonly snapshotStatus: SnapshotStatus;
   readonly fileHash: FileHash;
+  readonly verification: Verification;
   readonly backup: BackupListing;
   readonly moveLeader: Answer<rpc.MoveLeaderResponse> & { readonly from: bigint; readonly to: bigint };
   readonly downgradeValidate: Answer<rpc.DowngradeResponse>;
@@ -85,6 +87,10 @@ export interface SnapshotStatus {
 }
 
 /** Of the keys in a file. */
+export interface Verification extends VerifyResult {
+  readonly dataDirectory: string;
+}
+
 export interface FileHash {
   readonly hash: number;
   readonly hashRevision: number;

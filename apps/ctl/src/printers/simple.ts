@@ -5,6 +5,7 @@ import { toText } from '../text.js';
 import { backupLines } from './backup-lines.js';
 import type { PrinterOptions, Renderers } from './results.js';
 import { fileHashRows, hashRows, memberRows, type Rows, rebuildRows, snapshotRows, statusRows } from './rows.js';
+import { verificationLines } from './verification-lines.js';
 
 const OPEN_END = '\0';
 const { READ, WRITE, READWRITE } = auth.Permission_Type;
@@ -82,6 +83,7 @@ export function simpleRenderers({ stdout, stderr }: Host, { isHex }: PrinterOpti
     snapshotStatus: (status) => list(snapshotRows(status)),
     fileHash: (hash) => list(fileHashRows(hash)),
     rebuilds: ({ response }) => list(rebuildRows(response)),
+    verification: (result) => verificationLines(result).forEach(line),
     backup: (listing) => backupLines(listing).forEach(line),
     moveLeader: ({ from, to }) => line(`Leadership transferred from ${from.toString(16)} to ${to.toString(16)}`),
     downgradeValidate: ({ response }) => line(`Downgrade validate success, cluster version ${response.version}`),

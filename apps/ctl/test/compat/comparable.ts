@@ -11,6 +11,7 @@ const ADDITIONS: readonly string[] = [
   'status',
   'top',
   'tree',
+  'verify',
 ];
 
 /**

@@ -1,10 +1,13 @@
 import { type SpawnSyncReturns, spawnSync } from 'node:child_process';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createClient } from '@kontiki/client';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { findKontiki, ServerProcess } from '../../../../tools/harness/src/index.js';
 
 const program = join(import.meta.dirname, '../../bin/kontikictl.js');
+/** That of util-linux, which runs a command on a terminal. */
+const hasScript = spawnSync('script', ['--version']).status === 0;
 
 describe.skipIf(findKontiki() === undefined)('a stopped member whose log is not in its data directory', () => {
   let member: ServerProcess;
@@ -30,5 +33,46 @@ describe.skipIf(findKontiki() === undefined)('a stopped member whose log is not 
   ])('%s needs to know where that is', (...words) => {
     expect(run(...words)).toMatchObject({ status: 1, stderr: expect.stringContaining('data/member/wal') });
     expect(run(...words, '--wal-dir=log')).toMatchObject({ status: 0 });
+  });
+
+  it('defrag and migrate log what they did, in the columns of etcdutl', () => {
+    const columns = (...words: readonly string[]): string[][] =>
+      run(...words, '--data-dir=data', '--wal-dir=log')
+        .stderr.trimEnd()
+        .split('\n')
+        .map((line) => line.split('\t').slice(3));
+    expect(columns('defrag')).toEqual([
+      ['defragmenting', expect.stringContaining('{"path": "data/member/snap/db", "current-db-size-bytes": ')],
+      ['finished defragmenting directory', expect.stringContaining('"took": ')],
+    ]);
+    expect(columns('migrate', '--target-version=3.6')).toEqual([
+      ['storage version up-to-date', '{"storage-version": "3.6"}'],
+    ]);
+  });
+
+  it.runIf(hasScript)('snapshot status prints nothing but its result on a terminal', () => {
+    const command = `'${process.execPath}' '${program}' snapshot status data/member/snap/db -w json`;
+    const { stdout } = spawnSync('script', ['-qc', command, '/dev/null'], { cwd: member.directory, encoding: 'utf8' });
+    expect(JSON.parse(stdout.trimEnd().split('\n').at(-1)!)).toMatchObject({ totalKey: 389 });
+  });
+
+  it('verify exits with 0 only if all is sound, and names a damaged file', () => {
+    expect(run('verify', 'data')).toMatchObject({ status: 1, stdout: expect.stringContaining('--wal-dir') });
+    expect(run('verify', 'data/', '--wal-dir=log/')).toMatchObject({
+      status: 0,
+      stdout: expect.stringMatching(/^data\/ is sound: /),
+    });
+    const [name] = readdirSync(join(member.directory, 'data/member/snap/db'));
+    const path = `data/member/snap/db/${name}`;
+    const bytes = readFileSync(join(member.directory, path));
+    bytes[bytes.length >> 1]! ^= 1;
+    writeFileSync(join(member.directory, path), bytes);
+    expect(run('verify', 'data', '--wal-dir=log')).toMatchObject({
+      status: 1,
+      stdout: expect.stringMatching(/^damaged: .*\.kvs is damaged at byte \d+\n {2}Do not start this member/),
+      stderr: 'Error: data is damaged\n',
+    });
+    const { stdout } = run('verify', 'data', '--wal-dir=log', '-w', 'json');
+    expect(JSON.parse(stdout)).toMatchObject({ sound: false, findings: [{ path, severity: 'damaged' }] });
   });
 });

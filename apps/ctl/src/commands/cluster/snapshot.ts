@@ -37,7 +37,7 @@ export const save: Run = async (invocation) => {
     const startedMs = host.now();
     // Without a limit of the user's it may take as long as it needs.
     const limits = flags.isSet('command-timeout') ? limited : {};
-    const bar = await openProgress(host.stderr, 'snapshot');
+    const bar = await openProgress(host, 'snapshot');
     log.write('info', 'fetching snapshot', { endpoint: endpoints[0]! });
     const { bytes, version } = await receive(session, file, limits, (done, total) => bar.update(done, total)).finally(
       () => bar.close(),

@@ -50,7 +50,7 @@ export const snapshotFileCommands: readonly Command[] = [
   {
     use: 'status <filename>',
     summary: 'Checks a snapshot and prints what is in it',
-    description: 'Checks a snapshot and prints hash, revision, total keys, total size, version.',
+    description: 'Checks a snapshot, or a member/snap/db, and prints hash, revision, total keys, total size, version.',
     isAddition: true,
     flags: [TIMEOUT],
     load: async () => (await import('./snapshot.js')).status,
@@ -85,6 +85,18 @@ export const snapshotFileCommands: readonly Command[] = [
 ];
 
 export const offlineCommands: readonly Command[] = [
+  {
+    use: 'verify <data-dir>',
+    summary: 'Reads a whole data directory of a stopped server and names what is damaged',
+    description:
+      'Checks the log, the snapshots, the database and its index, and that they belong together. Changes nothing. ' +
+      'Names each damaged file and what to do; exits with 0 only if all is sound.',
+    group,
+    isAddition: true,
+    check: (args) => (args.length === 1 ? undefined : `accepts 1 arg(s), received ${args.length}`),
+    flags: [SEPARATE_LOG, TIMEOUT],
+    load: async () => (await import('./verify.js')).verify,
+  },
   {
     use: 'hashkv <filename>',
     summary: 'Prints the hash of all keys in a snapshot, database or data directory',

@@ -45,9 +45,14 @@ export async function runOffline<T>(
   const timeoutMs = flags.number('timeout') || Number.POSITIVE_INFINITY;
   const startedMs = host.now();
   for (;;) {
-    const bar = await openProgress(host.stderr, what);
+    const bar = await openProgress(host, what);
     try {
-      const logger = new Log(host.stderr);
+      const write = (text: string): void => {
+        bar.close();
+        host.stderr.write(text);
+      };
+      // A restore has always logged JSON, which scripts may read.
+      const logger = new Log({ write }, what === 'restore' ? undefined : `kontikictl/${what}`);
       return await work({ logger, onProgress: ({ doneBytes, totalBytes }) => bar.update(doneBytes, totalBytes) });
     } catch (error) {
       const isBusy = error instanceof OfflineError && error.code === 'OFFLINE_IN_USE';

@@ -28,7 +28,7 @@ export const checkDatascale: Run = async (invocation) => {
   host.stdout.write(
     `Start data scale check for work load [${keys} key-value pairs, ${KEY_BYTES + VALUE_BYTES} bytes per key-value, ${clients} concurrent clients].\n`,
   );
-  const bar = await openProgress(host.stderr, 'check datascale');
+  const bar = await openProgress(host, 'check datascale');
   let begun = 0;
   await Promise.all(
     writers.sessions.map(async (session) => {

@@ -25,7 +25,7 @@ export const checkPerf: Run = async (invocation) => {
   const prepared = await prepare(invocation);
   await using writers = await Writers.open(prepared, clients, flags.text('prefix'), host);
   const { signal, stop } = interruption(host);
-  const bar = await openProgress(host.stderr, 'check perf');
+  const bar = await openProgress(host, 'check perf');
   const startedMs = host.now();
   const elapsedMs = (): number => host.now() - startedMs;
   let begun = 0;

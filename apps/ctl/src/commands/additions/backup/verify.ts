@@ -9,7 +9,7 @@ import { snapshotFiles } from './snapshots.js';
 
 export const verify: Run = async ({ flags, host }) => {
   const directory = flags.text('from');
-  const bar = await openProgress(host.stderr, 'verify');
+  const bar = await openProgress(host, 'verify');
   const { damaged, lost, ranges } = await verifyBackup({
     fileSystem: nodeFileSystem,
     directory,
