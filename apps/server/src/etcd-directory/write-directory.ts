@@ -49,10 +49,11 @@ export class OccupiedError extends Error {
 export const UNFINISHED_LOG_MARK: string = `${'f'.repeat(16)}-${'0'.repeat(16)}.wal`;
 const UNFINISHED = 'member.restore.tmp';
 const UNFINISHED_LOG = 'restore.tmp';
-/** The lock, also that of a process that was killed, and the folder of fsck at the top of a file system. */
-const NO_DATA = /^(LOCK\..*|lost\+found)$/;
-/** etcd's files that the conversion of earlier releases kept beside `member`. They stay as they are. */
-const KEPT = /^member\.etcd(-\d+)?$/;
+/** The lock, also that of a process that was killed; the folder of fsck; and what conversions and rebuilds have set aside. */
+const NO_DATA = {
+  data: /^(LOCK\..*|lost\+found|member\.removed-\d+|member\.etcd(-\d+)?)$/,
+  wal: /^(LOCK\..*|lost\+found|member\.removed-\d+|etcd(-\d+)?)$/,
+} as const;
 
 /** Whether an interrupted {@link writeDirectory} left this name in a data directory. Earlier releases chose a random middle part. */
 export function isRestoreLeftover(name: string): boolean {
@@ -118,12 +119,12 @@ export async function checkVacant(host: DirectoryHost, paths: DirectoryPaths): P
   const { root, member, separateWal } = await layoutOf(host, paths);
   const namesIn = (path: string, directory: 'data' | 'wal'): Promise<readonly string[]> =>
     listIfExists(host.fileSystem, path).then(
-      (names) => names.filter((name) => !NO_DATA.test(name)),
+      (names) => names.filter((name) => !NO_DATA[directory].test(name)),
       () => Promise.reject(new OccupiedError(directory)),
     );
   for (const name of await namesIn(root, 'data')) {
     const path = `${root}/${name}`;
-    if (isRestoreLeftover(name) || KEPT.test(name)) continue;
+    if (isRestoreLeftover(name)) continue;
     if (path !== member && `${separateWal}/`.startsWith(`${await host.realPath(path)}/`)) continue;
     if (path !== member || !(await isSkeleton(host, member))) throw new OccupiedError('data');
   }

@@ -16,6 +16,7 @@ import type { ServerOptions } from '../config/options.js';
 import { type Bootstrapped, bootstrap, checkApplied, isCovered } from '../storage/bootstrap.js';
 import { type DataDir, DataDirError } from '../storage/data-dir.js';
 import { databasesUpTo, listDatabases } from '../storage/database-dirs.js';
+import { foundOnDatabase } from '../storage/found-on-database.js';
 import { checkNoLeftover } from '../storage/leftovers.js';
 import type { RecoveredRaftLog } from '../storage/raft-log.js';
 import { endRejoin, findSetAside, resumeRejoin } from '../storage/rejoin.js';
@@ -66,6 +67,17 @@ export async function openStorage(
   if (rejoin !== undefined) {
     world.logger('cluster/removal').warn('this member was removed and added anew; it joins again with empty data', {
       'kept-in': await findSetAside(world.fileSystem, dataDir),
+    });
+  } else if (options.clustering.forceNewCluster) {
+    await foundOnDatabase(dataDir, {
+      fileSystem: world.fileSystem,
+      clock: world.clock,
+      logger: world.logger('storage/bootstrap'),
+      sha1: world.sha1,
+      openBackend: async (directory) => (await findOne(world, directory, fail)).open(),
+      name: options.member.name,
+      peerUrls: options.advertise.peerUrls,
+      token: options.clustering.initialClusterToken,
     });
   }
   try {

@@ -7,7 +7,6 @@ import { type Database, databaseOf } from '../storage/database.js';
 import { restoreDatabaseName } from '../storage/database-dirs.js';
 import { checkNotRunning, type EtcdMigrationOptions, migrateFromEtcd } from '../storage/etcd-migration.js';
 import { forceNewCluster } from '../storage/force-new-cluster.js';
-import { foundOnDatabase } from '../storage/found-on-database.js';
 import type { RaftLog, RecoveredRaftLog } from '../storage/raft-log.js';
 import { SwappableBackend } from '../storage/swappable-backend.js';
 import { MetaTable } from '../storage/tables/meta.js';
@@ -60,16 +59,6 @@ export async function openMemberStorage({ options, dependencies, onStop, fail }:
     isLockLost = true;
     fail(error);
   });
-  if (options.clustering.forceNewCluster) {
-    await foundOnDatabase(dataDir, {
-      ...migration,
-      logger: logger('storage/bootstrap'),
-      sha1: dependencies.sha1,
-      name: options.member.name,
-      peerUrls: options.advertise.peerUrls,
-      token: options.clustering.initialClusterToken,
-    });
-  }
   const opened = await openStorage(options, dependencies, dataDir, fail);
   // Runs when the database and the log are closed.
   onStop(async () => {

@@ -141,15 +141,15 @@ describe('restoreSnapshot', () => {
     await backend.close();
   });
 
-  it('writes into directories that a killed member, a mount or an earlier conversion have left', async () => {
+  it('writes into directories that a killed member, a mount, a conversion or a rebuild have left', async () => {
     const [dataDirectory, walDirectory] = [freshFolder(), freshFolder()];
-    for (const name of ['lost+found', 'member.etcd/snap', 'member/snap'])
+    for (const name of ['lost+found', 'member.etcd/snap', 'member.removed-1', 'member/snap'])
       mkdirSync(join(dataDirectory, name), { recursive: true });
     mkdirSync(join(walDirectory, 'lost+found'), { recursive: true });
     for (const directory of [dataDirectory, walDirectory]) writeFileSync(join(directory, 'LOCK.3'), '');
     const { ino } = statSync(walDirectory);
     await restoreSnapshot({ ...member, file, dataDirectory, walDirectory: `${walDirectory}/` });
-    expect(readdirSync(dataDirectory)).toEqual(['lost+found', 'member', 'member.etcd']);
+    expect(readdirSync(dataDirectory)).toEqual(['lost+found', 'member', 'member.etcd', 'member.removed-1']);
     expect(statSync(walDirectory).ino).toBe(ino);
     expect((await verifyDirectory({ dataDirectory, walDirectory })).findings).toEqual([]);
   });

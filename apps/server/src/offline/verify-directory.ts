@@ -2,10 +2,12 @@ import type { FileSystem } from '@kontiki/std';
 import { nodeFileSystem } from '@kontiki/std/node';
 import { isRestoreLeftover, UNFINISHED_LOG_MARK } from '../etcd-directory/write-directory.js';
 import { hasLog } from '../storage/bootstrap.js';
+import { readCorruptionMark } from '../storage/corruption-mark.js';
 import { type DataDirPaths, dataDirPaths, isDirectory, isFile, listIfExists } from '../storage/data-dir.js';
 import { isDatabaseName } from '../storage/database-dirs.js';
 import { migrationPaths } from '../storage/etcd-migration-switch.js';
 import { levelDatabaseProblem } from '../storage/leveldb.js';
+import { intentPath } from '../storage/rejoin.js';
 import { refuseRunningEtcd, refuseRunningMember } from './data-directory.js';
 import { OfflineError } from './errors.js';
 import { type Finding, Findings, REPLACE_LOG } from './findings.js';
@@ -100,6 +102,9 @@ export async function verifyFiles(
   if (!isSnapPresent) findings.damaged(snap, `${snap} is missing`);
   const database = isSnapPresent ? await verifyDatabase(fileSystem, snap, log, findings) : undefined;
   if (log !== undefined && database !== undefined) verifyTogether(log, database, findings);
+  const reason = format === 'kontiki' ? await readCorruptionMark(disk, snap) : undefined;
+  if (reason !== undefined)
+    findings.damaged(`${snap}/corrupt`, `${snap}/corrupt says that the data is corrupt: ${reason}`);
   meter.finish();
 
   if (String([...sizes]) !== String([...(await sizesOfFiles(disk, paths))])) {
@@ -110,7 +115,7 @@ export async function verifyFiles(
   return { ...about, findings: findings.all(), member };
 }
 
-/** Reports a restore or a conversion that did not finish. @returns whether there is one: the files are not in their places then */
+/** Reports a restore, conversion or rebuild that did not finish. @returns whether there is one: the files are not in their places then */
 async function findInterruption(disk: FileSystem, paths: DataDirPaths, findings: Findings): Promise<boolean> {
   const { root, wal } = paths;
   const names = await disk.list(root);
@@ -122,9 +127,10 @@ async function findInterruption(disk: FileSystem, paths: DataDirPaths, findings:
     if (!(await disk.exists(path))) continue;
     findings.damaged(path, `${path} is left from a restore that did not finish`, 'Run the restore again');
   }
-  for (const path of conversions) {
+  for (const path of [...conversions, intentPath(root)]) {
     if (!(await disk.exists(path))) continue;
-    const problem = `${path} is left from a conversion that did not finish, so nothing else was checked`;
+    const procedure = conversions.includes(path) ? 'conversion' : 'rebuild';
+    const problem = `${path} is left from a ${procedure} that did not finish, so nothing else was checked`;
     findings.repairable(path, problem, 'The next start finishes it');
   }
   return findings.all().length > 0;

@@ -6,6 +6,7 @@ import { storageVersionOf } from '../cluster/version.js';
 import type { EtcdDatabase } from '../etcd-directory/read-database.js';
 import { isRemovedMember, openEtcdDirectory, openLoneDatabase } from '../etcd-directory/read-directory.js';
 import { hasLog } from './bootstrap.js';
+import { setCorruptionMark } from './corruption-mark.js';
 import { DataDirError, type DataDirPaths, isFile } from './data-dir.js';
 import { completeSwitch, migrationPaths, removeCopies, switchDirectories } from './etcd-migration-switch.js';
 import { commandsToGoBack, commandsToReplace, quoted } from './etcd-way-back.js';
@@ -71,6 +72,8 @@ export async function migrateFromEtcd(dataDir: DataDirPaths, options: EtcdMigrat
   } finally {
     await database.close();
   }
+  // A mark is about the database that this file has replaced.
+  await setCorruptionMark(fileSystem, dataDir.snap, undefined);
   const kept = await switchDirectories(paths, options);
   const keptDirectories = [kept.snap, ...(kept.wal === undefined ? [] : [kept.wal])];
   const self = members.find(({ id }) => id === log?.metadata.nodeId);

@@ -94,7 +94,7 @@ async function moveEntries(
   }
 }
 
-function intentPath(root: string): string {
+export function intentPath(root: string): string {
   return `${root}/member/rejoin.json`;
 }
 

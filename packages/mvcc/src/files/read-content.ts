@@ -23,6 +23,7 @@ const UNCHANGING: VersionLogHost = {
   async commit() {},
   assertUsable() {},
   onScansChanged() {},
+  onReadError() {},
 };
 
 /** The same location, whose files are opened for reading only. */

@@ -189,6 +189,13 @@ describe('a database without a log', () => {
     }
   });
 
+  it('is not taken for the corrupt one that it replaces', async () => {
+    const disk = withChecksum();
+    disk.alter('/data/member/snap/corrupt', () => new Uint8Array(0));
+    await startAndStop(disk, forced);
+    expect(await disk.list('/data/member/snap')).toEqual(['db', 'etcd']);
+  });
+
   it('is refused if its checksum is wrong', async () => {
     const disk = withChecksum();
     disk.alter('/data/member/snap/db', (bytes) => bytes.fill(1, bytes.length - 4));

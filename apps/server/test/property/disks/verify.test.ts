@@ -138,6 +138,15 @@ it('a file that the disk cannot read is named', async () => {
   expect(findings).toMatchObject([{ path: broken, problem: expect.stringContaining('the disk reports an error') }]);
 });
 
+it.each([
+  ['/data/member/snap/corrupt', 'damaged'],
+  ['/data/member/rejoin.json', 'repairable'],
+])('what the member has noted in %s is reported', async (path, severity) => {
+  const disk = copy();
+  disk.alter(path, () => new Uint8Array(0));
+  expect((await verify(disk)).findings).toMatchObject([{ path, severity }]);
+});
+
 it('what a crash leaves is never called damage', async () => {
   for (let end = 1; end < 400; end += 29) {
     const disk = copy();
