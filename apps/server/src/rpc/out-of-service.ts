@@ -1,4 +1,4 @@
-import { errors, health, rpc } from '@kontiki/proto';
+import { errors, health, kontiki, rpc } from '@kontiki/proto';
 import type { Node } from '../node/node.js';
 import { RpcError } from './errors.js';
 import type { Check, Interceptor } from './interceptors.js';
@@ -9,6 +9,7 @@ const SERVED: ReadonlySet<string> = new Set(
   [
     ...Object.values(health.HealthDefinition.methods),
     ...Object.values(rpc.ClusterDefinition.methods),
+    ...Object.values(kontiki.RebuildsDefinition.methods),
     ...Object.values(rpc.MaintenanceDefinition.methods).filter(({ name }) => name !== 'Snapshot'),
     rpc.AuthDefinition.methods.authenticate,
     rpc.AuthDefinition.methods.authStatus,

@@ -1,4 +1,4 @@
-import { kontiki, type rpc } from '@kontiki/proto';
+import { type DeepPartial, kontiki, type MethodDefinition, type rpc } from '@kontiki/proto';
 import type { Run } from '../../command-line/command.js';
 import { badArguments, Exit, ExitCode } from '../../exit.js';
 import type { Host } from '../../host.js';
@@ -27,7 +27,8 @@ export const rebuild: Run = async (invocation) => {
   const id = memberIdOf(invocation.args);
   const { host, flags } = invocation;
   await withSession(invocation, async (connected) => {
-    const first = await startPatiently(id, connected, host, false);
+    const calls = new RebuildCalls(connected);
+    const first = await startPatiently(id, calls, host, false);
     let { response } = first;
     const { replacementID, name, peerURLs } = response.rebuild!;
     if (response.rebuild!.phase === DONE && !first.wasRepeated) {
@@ -50,7 +51,7 @@ export const rebuild: Run = async (invocation) => {
       shown = phase;
       if (phase === DONE || (phase !== ADDING && !flags.isOn('wait'))) break;
       await host.sleep(PAUSE_MS);
-      ({ response } = await startPatiently(id, connected, host, true));
+      ({ response } = await startPatiently(id, calls, host, true));
     }
     connected.print.show('memberList', { response });
   });
@@ -60,9 +61,7 @@ export const rebuilds: Run = async (invocation) => {
   if (invocation.args.length > 0)
     throw badArguments('member rebuilds takes no arguments: did you mean member rebuild?');
   await withSession(invocation, async (connected) => {
-    const response = await onEndpointThatRebuilds(connected, (endpoint) =>
-      connected.session.call(methods.list, {}, { ...connected.limited, ...endpoint }),
-    ).catch(exitWith());
+    const response = await new RebuildCalls(connected).callAny(methods.list, {}).catch(exitWith());
     connected.print.show('rebuilds', { response });
   });
 };
@@ -70,18 +69,14 @@ export const rebuilds: Run = async (invocation) => {
 /** @param isRecorded  whether the cluster is known to have recorded the rebuild */
 async function startPatiently(
   id: bigint,
-  connected: Connected,
+  calls: RebuildCalls,
   host: Host,
   isRecorded: boolean,
 ): Promise<{ readonly response: kontiki.StartRebuildResponse; readonly wasRepeated: boolean }> {
-  const { session, limited } = connected;
   const untilMs = host.now() + PATIENCE_MS;
   for (let wasRepeated = false; ; wasRepeated = true) {
     try {
-      const response = await onEndpointThatRebuilds(connected, (endpoint) =>
-        session.call(methods.start, { ID: id }, { ...limited, ...endpoint }),
-      );
-      return { response, wasRepeated };
+      return { response: await calls.call(methods.start, { ID: id }), wasRepeated };
     } catch (error) {
       if (!(error instanceof CallError)) throw error;
       const { message } = error;
@@ -97,29 +92,56 @@ async function startPatiently(
   }
 }
 
-/** Calls any endpoint. If that is an etcd or an earlier release, calls one after the other. */
-async function onEndpointThatRebuilds<Response>(
-  { settings }: Connected,
-  call: (target: { readonly endpoint?: string }) => Promise<Response>,
-): Promise<Response> {
-  let failure: unknown;
-  for (const target of [{}, ...settings.endpoints.map((endpoint) => ({ endpoint }))]) {
-    try {
-      return await call(target);
-    } catch (error) {
-      if (error instanceof CallError && UNIMPLEMENTED.test(error.message)) continue;
-      if (!('endpoint' in target) || !(error instanceof CallError) || error.obstacle === undefined) throw error;
-      failure = error;
-    }
+/**
+ * Calls one endpoint for as long as it responds. That of the member which is being rebuilt does not for some time, and
+ * those of etcd and of earlier releases do not know the calls.
+ */
+class RebuildCalls {
+  readonly #connected: Connected;
+  /** The one in use is the first. At the beginning it is whichever the session has connected to. */
+  readonly #targets: { readonly endpoint?: string }[];
+
+  constructor(connected: Connected) {
+    this.#connected = connected;
+    this.#targets = [{}, ...connected.settings.endpoints.map((endpoint) => ({ endpoint }))];
   }
-  throw (
-    failure ??
-    new Exit(
+
+  /** @throws CallError, after which the next call goes to another endpoint; Exit if none knows the method */
+  async call<Request, Response>(
+    method: MethodDefinition<Request, Response>,
+    request: DeepPartial<Request>,
+  ): Promise<Response> {
+    const { session, limited } = this.#connected;
+    for (let [target] = this.#targets; target !== undefined; [target] = this.#targets) {
+      try {
+        return await session.call(method, request, { ...limited, ...target });
+      } catch (error) {
+        this.#targets.shift();
+        if (error instanceof CallError && UNIMPLEMENTED.test(error.message)) continue;
+        if (target.endpoint !== undefined) this.#targets.push(target);
+        throw error;
+      }
+    }
+    throw new Exit(
       ExitCode.Error,
       'no endpoint can rebuild members: add one of a current Kontiki to --endpoints, ' +
         'or use "member remove" and "member add", and start the member with an empty data directory',
-    )
-  );
+    );
+  }
+
+  /** {@link call} that tries each endpoint once. */
+  async callAny<Request, Response>(
+    method: MethodDefinition<Request, Response>,
+    request: DeepPartial<Request>,
+  ): Promise<Response> {
+    for (let attempt = 1; ; attempt++) {
+      try {
+        return await this.call(method, request);
+      } catch (error) {
+        if (attempt >= this.#connected.settings.endpoints.length) throw error;
+      }
+    }
+  }
 }
 
 function startHint(name: string, peerUrls: readonly string[], id: bigint, members: readonly rpc.Member[]): string {
