@@ -3,6 +3,8 @@ import type { Log } from '../log.js';
 import type { Flag, Flags } from './flag.js';
 
 const PREFIX = 'ETCDCTL_';
+/** A user may be given as `name:password`. */
+const MAY_BE_SECRET = /PASS|PWD|SECRET|TOKEN|USER/;
 
 export function variableOf({ name }: Flag): string {
   return `${PREFIX}${name.toUpperCase().replaceAll('-', '_')}`;
@@ -34,7 +36,8 @@ export function applyEnvironment(
     }
     const isUsed = known.includes(variable) || (byVariable.has(variable) && value !== '');
     if (variable.startsWith(PREFIX) && !isUsed) {
-      log.write('warn', 'unrecognized environment variable', { 'environment-variable': `${variable}=${value}` });
+      const shown = value !== '' && MAY_BE_SECRET.test(variable) ? '<hidden>' : value;
+      log.write('warn', 'unrecognized environment variable', { 'environment-variable': `${variable}=${shown}` });
     }
   }
 }

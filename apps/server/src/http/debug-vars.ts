@@ -1,5 +1,6 @@
 import type { FollowerStatus } from '@kontiki/raft';
 import { readProcessStats } from '../observability/process-stats.js';
+import { shownCommandLine } from '../observability/shown-command-line.js';
 import { type HttpHandler, onlyGet } from './response.js';
 
 export interface RaftStatus {
@@ -24,7 +25,7 @@ export function debugVarsHandler(
     const memory = process.memoryUsage();
     const { id, term, vote, commit, lead, raftState, applied, followers } = raftStatus();
     const vars: Readonly<Record<string, unknown>> = {
-      cmdline: commandLine,
+      cmdline: shownCommandLine(commandLine),
       file_descriptor_limit: readProcessStats().maxFds ?? 0,
       // Go's names, where Node has an equivalent.
       memstats: {

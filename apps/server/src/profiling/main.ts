@@ -1,6 +1,7 @@
 /*
  * Entry point of profiling: loaded only by a server with `--enable-pprof`, or that logs at the level debug.
  */
+
 import { Session } from 'node:inspector/promises';
 import { setTimeout as wait } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
@@ -13,6 +14,7 @@ import {
   TEXT,
   textResponse,
 } from '../http/response.js';
+import { shownCommandLine } from '../observability/shown-command-line.js';
 import { fromCpuProfile, fromHeapProfile } from './from-v8.js';
 import { encodePprof, type Profile } from './pprof.js';
 
@@ -70,7 +72,7 @@ export async function openProfiles(): Promise<Profiles> {
     '': ({ path }) => (path === '/debug/pprof/' ? text(INDEX) : textResponse(404, 'Unknown profile')),
     profile: cpu,
     heap,
-    cmdline: () => text(process.argv.join('\0')),
+    cmdline: () => text(shownCommandLine(process.argv).join('\0')),
   };
   return {
     routes: new Map(Object.entries(handlers).map(([name, handler]) => [`/debug/pprof/${name}`, localOnly(handler)])),
