@@ -1,23 +1,11 @@
 import { type ClientStream, GrpcChannel } from '@kontiki/grpc/client';
 import { rpc } from '@kontiki/proto';
-import { noopLogger } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { Client, freePorts } from '../../../tools/harness/src/index.js';
-import type { ServerLogger } from '../src/observability/logger.js';
-import { parseArguments } from '../src/proxy/arguments.js';
-import { startGrpcProxy } from '../src/proxy/grpc-proxy.js';
-import { grpcProxyFlags } from '../src/proxy/grpc-proxy-flags.js';
 import { readExposition } from './exposition.js';
 import { InProcess } from './in-process.js';
+import { clientOf, Link, startProxy } from './proxies.js';
 
-const logger: ServerLogger = {
-  ...noopLogger,
-  named: () => noopLogger,
-  fatal: () => {},
-  flushSync: () => {},
-  close: async () => {},
-};
 const key = Buffer.from('k');
 
 let server: InProcess;
@@ -31,23 +19,8 @@ afterEach(async () => {
 });
 
 /** @returns the address of a proxy in front of the server */
-async function startProxy(...flags: readonly string[]): Promise<string> {
-  const [port] = await freePorts(1);
-  const address = `127.0.0.1:${port}`;
-  const parsed = parseArguments(grpcProxyFlags, [
-    `--listen-addr=${address}`,
-    `--endpoints=${server.endpoint}`,
-    ...flags,
-  ]);
-  if (parsed.kind !== 'run') throw new Error(JSON.stringify(parsed));
-  closing.push(await startGrpcProxy(parsed.values, logger));
-  return address;
-}
-
-function clientOf(address: string): Client {
-  const client = new Client(address);
-  closing.push(() => client.close());
-  return client;
+async function proxyWith(...flags: readonly string[]): Promise<string> {
+  return (await startProxy('grpc-proxy', `--endpoints=${server.endpoint}`, ...flags)).address;
 }
 
 interface Watching {
@@ -81,7 +54,7 @@ async function watch(address: string, startRevision = 0): Promise<Watching> {
 }
 
 it('equal watchers are one at the server, miss nothing while it restarts, and can begin in the past', async () => {
-  const address = await startProxy();
+  const address = await proxyWith();
   const client = clientOf(address);
   const put = async (): Promise<void> => {
     const reply = await client.kv.put({ key });
@@ -118,7 +91,7 @@ it('pages of other sites are rejected', async () => {
 });
 
 it('serializable reads are cached until their keys change, and clients see the proxy as the only member', async () => {
-  const address = await startProxy('--advertise-client-url=proxy.example:1', '--cache-max-age=1h');
+  const address = await proxyWith('--advertise-client-url=proxy.example:1', '--cache-max-age=1h');
   const [client, direct] = [clientOf(address), clientOf(server.endpoint)];
   const read = async (): Promise<number | undefined> => {
     const reply = await client.kv.range({ key, serializable: true });
@@ -141,7 +114,7 @@ it('serializable reads are cached until their keys change, and clients see the p
 });
 
 it('a namespace hides its prefix, and leases are renewed through the proxy', async () => {
-  const address = await startProxy('--namespace=a/');
+  const address = await proxyWith('--namespace=a/');
   const [client, direct] = [clientOf(address), clientOf(server.endpoint)];
   const granted = await client.lease.leaseGrant({ TTL: 60 });
   if (!granted.ok) throw new Error(granted.details);
@@ -161,4 +134,28 @@ it('a namespace hides its prefix, and leases are renewed through the proxy', asy
     renewed.push(...(await stream.receive())!.map((message) => rpc.LeaseKeepAliveResponse.decode(message).TTL));
   }
   expect(renewed).toEqual([60, 60, 60]);
+});
+
+it('calls and watchers leave a server that hangs', async () => {
+  const [first, second] = [await Link.to(server.endpoint), await Link.to(server.endpoint)];
+  const { address } = await startProxy('grpc-proxy', `--endpoints=${first.address},${second.address}`);
+  const { kv } = clientOf(address);
+  const watching = await Promise.all([watch(address), watch(address)]);
+  first.silence();
+  await clientOf(server.endpoint).kv.put({ key });
+  for (const { versions } of watching) await expect.poll(() => versions, { timeout: 30_000 }).toEqual([1]);
+  expect((await kv.put({ key })).ok).toBe(true);
+  expect((await fetch(`http://${address}/metrics`)).status).toBe(200);
+}, 60_000);
+
+it('a proxy that has taken its endpoints from the members no longer needs the first one', async () => {
+  const link = await Link.to(server.endpoint);
+  const flags = [`--endpoints=${link.address}`, '--endpoints-auto-sync-interval=100ms'];
+  const { address, lines } = await startProxy('grpc-proxy', ...flags);
+  const { versions } = await watch(address);
+  const synced = { message: 'set etcd endpoints by autoSync', endpoints: [`http://${server.endpoint}`] };
+  await expect.poll(() => lines, { timeout: 10_000 }).toContainEqual(synced);
+  link.cut();
+  expect((await clientOf(address).kv.put({ key })).ok).toBe(true);
+  await expect.poll(() => versions, { timeout: 10_000 }).toEqual([1]);
 });

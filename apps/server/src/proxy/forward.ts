@@ -2,9 +2,11 @@ import type { Method, StreamCall, UnaryCall } from '@kontiki/grpc';
 import { GrpcCallError, StatusCode } from '@kontiki/grpc/client';
 import { type AnyMethodDefinition, election, health, kontiki, lock, rpc } from '@kontiki/proto';
 import type { Clock, Logger, Random } from '@kontiki/std';
+import { addressOf } from '../rpc/auth.js';
 import { RpcError } from '../rpc/errors.js';
 import { decodeRequest } from './decode-request.js';
 import { serveKeepAlives } from './keep-alives.js';
+import { Logins } from './logins.js';
 import type { Namespace } from './namespace.js';
 import type { RangeCache } from './range-cache.js';
 import { READS, type Upstream } from './upstream.js';
@@ -39,6 +41,7 @@ const SERVICES = [
   health.HealthDefinition,
 ];
 const { range } = rpc.KVDefinition.methods;
+const { authenticate } = rpc.AuthDefinition.methods;
 /** As at a server: a late renewal loses a lease, and a late health check a proxy. */
 const URGENT: ReadonlySet<string> = new Set([
   rpc.LeaseDefinition.methods.leaseKeepAlive.path,
@@ -101,7 +104,7 @@ function methodOf({ path, requestStream, responseStream }: AnyMethodDefinition, 
 
 type UnaryHandler = (call: UnaryCall, message: Uint8Array) => Promise<Uint8Array> | Uint8Array;
 
-function unaryHandler(path: string, { upstream, cache, members, readsInOrder }: ForwardOptions): UnaryHandler {
+function unaryHandler(path: string, { upstream, cache, members, readsInOrder, clock }: ForwardOptions): UnaryHandler {
   const forward = (call: UnaryCall, message: Uint8Array): Promise<Uint8Array> => upstream.forward(call, message);
   if (path === rpc.ClusterDefinition.methods.memberList.path) {
     return (call, message) => {
@@ -109,6 +112,11 @@ function unaryHandler(path: string, { upstream, cache, members, readsInOrder }: 
       if (listed.length === 0) return forward(call, message);
       return rpc.MemberListResponse.encode(rpc.MemberListResponse.create({ members: listed })).finish();
     };
+  }
+  if (path === authenticate.path) {
+    const logins = new Logins(clock);
+    return (call, message) =>
+      logins.attempt(addressOf(call.peer), decodeRequest(authenticate, message).name, () => forward(call, message));
   }
   if (path === range.path && readsInOrder) {
     return (call, message) =>

@@ -23,6 +23,16 @@ it('a range stays inside of the namespace', () => {
   expect(changedRange('\0', '\0')).toEqual(['a/\0', 'a0']);
   // Invalid requests stay so.
   expect(changedRange('', '')).toEqual(['', '']);
+  expect(changedRange('', 'z')[0]).toBe('');
+});
+
+it.each(['', '\0', 'z'])('so does a watcher without a key, up to %j', (end) => {
+  const request = rpc.WatchRequest.fromPartial({
+    requestUnion: { $case: 'createRequest', value: { rangeEnd: utf8(end) } },
+  });
+  const change = namespace.requests.get(rpc.WatchDefinition.methods.watch.path)!;
+  const { value } = rpc.WatchRequest.decode(change(rpc.WatchRequest.encode(request).finish())).requestUnion!;
+  expect(text((value as rpc.WatchCreateRequest).key)).toBe('a/\0');
 });
 
 it('what was added to the keys of a request is removed from the same keys of a response', () => {

@@ -39,6 +39,6 @@ export function authService(node: Node, logger: Logger): Service {
 }
 
 /** Key by which failed logins are counted: without the port, and with IPv6 addresses reduced to their network. */
-function addressOf(peer: string): string {
+export function addressOf(peer: string): string {
   return addressPrefix(peer.replace(/:\d+$/, '').replace(/^\[|\]$/g, ''));
 }

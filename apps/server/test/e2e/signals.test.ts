@@ -153,4 +153,18 @@ describe.runIf(process.platform === 'linux')('a member', () => {
     launch(member('b', portB, { a, b }));
     await expect.poll(systemd.output, SOON).toContain('READY=1');
   });
+
+  it.runIf(works('python3', '--version')).each(['gateway', 'grpc-proxy'])(
+    '%s tells systemd that it listens',
+    async (name) => {
+      const socket = join(temporaryFolder(), 'notify');
+      const systemd = launch(['python3', join(repositoryRoot, 'tools/acceptance/python/notify_socket.py'), socket]);
+      await expect.poll(systemd.output, SOON).toContain('listening');
+      const [own, target] = (await freePorts(2)).map((port) => `127.0.0.1:${port}`);
+      launch(kontikid(name, `--listen-addr=${own}`, `--endpoints=${target}`, 'start'), {
+        env: { NOTIFY_SOCKET: socket },
+      });
+      await expect.poll(systemd.output, SOON).toContain('READY=1');
+    },
+  );
 });
