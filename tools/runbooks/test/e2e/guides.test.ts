@@ -20,6 +20,7 @@ const GUIDES: Readonly<Record<string, number>> = {
   'monitoring.md': 120,
   'move-in-from-etcd.md': 180,
   'move-out-to-etcd.md': 180,
+  'proxies.md': 120,
   'read-replicas.md': 120,
   'tls.md': 120,
   'users-and-roles.md': 120,
