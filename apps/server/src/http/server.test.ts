@@ -32,6 +32,7 @@ function endpoints(over: Partial<EndpointDependencies> = {}): EndpointDependenci
       serializableRead: async () => {},
       linearizableRead: async () => {},
       alarms: () => [],
+      trouble: () => undefined,
       hasLeader: () => true,
       isLearner: () => false,
     },
