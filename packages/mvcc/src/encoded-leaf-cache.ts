@@ -23,13 +23,14 @@ const TOO_LARGE = new EncodedLeaf(new Uint8Array(0), []);
  * are evicted that were not read since the last eviction.
  */
 export class EncodedLeafCache {
-  readonly #load: (ordinal: number) => Uint8Array;
+  readonly #load: (ordinal: number) => Uint8Array | undefined;
   readonly #maxBytes: number;
   /** All cached leaves, and some that were dropped. */
   #leaves = new Set<Leaf>();
   #bytes = 0;
 
-  constructor(load: (ordinal: number) => Uint8Array, maxBytes: number = MAX_BYTES) {
+  /** @param load  returns `undefined` for a version that is not in memory, whose leaf is then not encoded */
+  constructor(load: (ordinal: number) => Uint8Array | undefined, maxBytes: number = MAX_BYTES) {
     this.#load = load;
     this.#maxBytes = maxBytes;
   }
@@ -60,6 +61,7 @@ export class EncodedLeafCache {
       const code = rows[at * ROW + CODE]!;
       if (!isTombstoneCode(code)) {
         const kv = this.#load(ordinalOf(code));
+        if (kv === undefined) return undefined;
         kvs.push(kv);
         bytes += kvFieldLength(kv);
       }

@@ -26,6 +26,7 @@ export { HISTORY_TABLE, historyRuns, putRow, type RowCursor, rowsOf, tablesOf } 
 export { decodeKeyValue, encodeKeyValue, withoutValue } from './codec.js';
 // for implementations of a backend, and programs that read or write stored data
 export type { BundledRangeResult, History, HubOptions, RowRun, Versions } from './deprecated.js';
+export type { CachedReads } from './cached-reads.js';
 export { MvccError, type MvccErrorCode } from './errors.js';
 export type { HistoryHash } from './hash.js';
 export type { MvccMetrics } from './metrics.js';

@@ -2,6 +2,7 @@ import { type AsyncClosable, assert, type Clock, checkOptions } from '@kontiki/s
 import { assertBackend } from './backend/assert-backend.js';
 import type { Backend } from './backend/backend.js';
 import { markScheduled, readMarks } from './backend/layout.js';
+import { CachedReads } from './cached-reads.js';
 import { encodePut } from './codec.js';
 import { compactedError, futureRevisionError, MvccError, replacedError } from './errors.js';
 import type { HistoryHash } from './hash.js';
@@ -43,6 +44,8 @@ const NO_CHECK: TxnCheck = {};
  * Reads and writes are synchronous, unless they return a promise. A method that throws has changed nothing. An empty store has revision 1.
  */
 export class MvccStore implements AsyncClosable {
+  /** Reads that do not block on the disk. */
+  readonly cached: CachedReads;
   readonly #options: Omit<MvccOptions, 'backend'>;
   readonly #clock: Clock;
   readonly #hub: WatchHub;
@@ -77,6 +80,7 @@ export class MvccStore implements AsyncClosable {
       clock: options.clock,
       ranges: this.#metrics.ranges,
     });
+    this.cached = new CachedReads({ state: () => this.#openState(), metrics: this.#metrics });
     this.#hashes = new HistoryHashes({
       state: () => this.#state,
       assertOpen: () => this.#assertOpen(),
@@ -412,6 +416,11 @@ export class MvccStore implements AsyncClosable {
     this.#assertOpen();
     const { finished = -1 } = readMarks(this.#state.backend);
     if (finished < revision) throw replacedError(revision);
+  }
+
+  #openState(): StoreState {
+    this.#assertOpen();
+    return this.#state;
   }
 
   #assertOpen(): void {

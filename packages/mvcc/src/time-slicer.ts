@@ -1,4 +1,5 @@
 import type { Clock } from '@kontiki/std';
+import type { PauseRead } from './types.js';
 
 /** Time for which background work may block the event loop. */
 const SLICE_MS = 2;
@@ -12,11 +13,11 @@ export function pause(clock: Clock, delayMs: number): Promise<void> {
 /** Splits long work into time slices, so that the event loop can run in between. */
 export class TimeSlicer {
   readonly #clock: Clock;
-  readonly #pause: (() => Promise<void>) | undefined;
+  readonly #pause: PauseRead | undefined;
   #startedMs: number;
 
   /** @param pause  replaces the wait for the next event-loop iteration */
-  constructor(clock: Clock, pause?: () => Promise<void>) {
+  constructor(clock: Clock, pause?: PauseRead) {
     this.#clock = clock;
     this.#pause = pause;
     this.#startedMs = clock.monotonic();
@@ -25,6 +26,14 @@ export class TimeSlicer {
   /** The current time slice is over. */
   get isExpired(): boolean {
     return this.#clock.monotonic() - this.#startedMs >= SLICE_MS;
+  }
+
+  /** Settles as `waiting` does, at the beginning of the next time slice. */
+  async waitFor<T>(waiting: Promise<T>): Promise<T> {
+    // The pause must end even if `waiting` rejects, because the caller has its turn back only then.
+    await Promise.allSettled([waiting, this.#pause?.(waiting)]);
+    this.#startedMs = this.#clock.monotonic();
+    return waiting;
   }
 
   /** Resolves after `delayMs`, at the beginning of the next time slice. */

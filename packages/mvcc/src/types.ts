@@ -111,8 +111,9 @@ export type VisitKey = (key: Key, value: () => Uint8Array) => boolean | Key;
 /**
  * Called by a read that has used a time slice; the read continues when the promise resolves. Default: in the next
  * event-loop iteration.
+ * @param waiting  if the read waits for the disk instead: settles when it can continue
  */
-export type PauseRead = () => Promise<void>;
+export type PauseRead = (waiting?: Promise<unknown>) => Promise<void>;
 
 export type PinnedPartOptions = Omit<RangePartOptions, 'revision'>;
 

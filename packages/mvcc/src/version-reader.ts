@@ -14,10 +14,21 @@ export class VersionReader implements VersionSource {
     this.history = history;
     this.index = state.index;
     this.compactedRevision = state.compactedRevision;
-    this.encodedLeaves = new EncodedLeafCache((ordinal) => history.read(ordinal));
+    this.encodedLeaves = new EncodedLeafCache((ordinal) => this.loadCached(ordinal));
   }
 
   load(ordinal: number): Uint8Array {
     return this.history.read(ordinal);
+  }
+
+  /** @returns `undefined` if {@link load} would wait for the disk */
+  loadCached(ordinal: number): Uint8Array | undefined {
+    const { history } = this;
+    return history.readCached === undefined ? history.read(ordinal) : history.readCached(ordinal);
+  }
+
+  /** See `VersionLog.fetch`. */
+  fetch(ordinals: readonly number[], from: number): Promise<number> {
+    return this.history.fetch?.(ordinals, from) ?? Promise.resolve(ordinals.length);
   }
 }

@@ -1,4 +1,4 @@
-import type { Key } from '@kontiki/mvcc';
+import { type Key, single } from '@kontiki/mvcc';
 import { numberFieldBytes, putNumberField } from '@kontiki/proto';
 import type { HeaderField } from '@kontiki/rules';
 import { type Histogram, toLatin1 } from '@kontiki/std';
@@ -47,19 +47,36 @@ class Get implements Reader {
   }
 
   read(): void {
-    const { node, headers, seconds } = this.#dependencies;
+    const { node, seconds } = this.#dependencies;
     const startedMs = node.nowMs();
-    let entry: Uint8Array | undefined;
+    let entry: Uint8Array | undefined | null;
     try {
       // Authentication may have been enabled while the read waited.
       this.#call.reauthorize();
-      entry = node.store.getEncoded(this.#key);
+      entry = node.store.cached.getEncoded(this.#key);
     } catch (error) {
       seconds(false).observe((node.nowMs() - startedMs) / 1000);
       return this.failed(error);
     }
+    if (entry === null) void this.#readFromDisk(startedMs);
+    else this.#respond(entry, node.revision(), startedMs);
+  }
+
+  async #readFromDisk(startedMs: number): Promise<void> {
+    const { node, seconds } = this.#dependencies;
+    try {
+      const { kvs, revision } = await node.store.cached.rangeEncoded(single(this.#key));
+      this.#call.reauthorize();
+      this.#respond(kvs[0], revision, startedMs);
+    } catch (error) {
+      seconds(false).observe((node.nowMs() - startedMs) / 1000);
+      this.failed(error);
+    }
+  }
+
+  #respond(entry: Uint8Array | undefined, revision: number, startedMs: number): void {
+    const { node, headers, seconds } = this.#dependencies;
     seconds(true).observe((node.nowMs() - startedMs) / 1000);
-    const revision = node.revision();
     this.#call.respond(new GetResponse(headers.encode(revision), entry), revision);
   }
 

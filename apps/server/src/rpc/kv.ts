@@ -131,7 +131,9 @@ class Range implements Reader {
     this.#startedMs = node.nowMs();
     try {
       this.#call.reauthorize();
-      this.#respond(node.store.rangeEncoded(fromEtcd(this.#request.key, EMPTY), toRangeOptions(this.#request)));
+      const result = node.store.cached.rangeEncoded(fromEtcd(this.#request.key, EMPTY), toRangeOptions(this.#request));
+      if (result instanceof Promise) void this.#respondLater(() => result);
+      else this.#respond(result);
     } catch (error) {
       this.#fail(error);
     }
@@ -141,11 +143,16 @@ class Range implements Reader {
     if (this.#call.cancelled) return;
     this.#startedMs = this.#ranges.node.nowMs();
     const { key, rangeEnd } = this.#request;
-    try {
+    await this.#respondLater(() => {
       this.#call.reauthorize();
-      const { store } = this.#ranges.node;
       const options = toRangeOptions(this.#request);
-      const result = await store.rangeEncodedInSlices(fromEtcd(key, rangeEnd), options, undefined, pause);
+      return this.#ranges.node.store.rangeEncodedInSlices(fromEtcd(key, rangeEnd), options, undefined, pause);
+    });
+  }
+
+  async #respondLater(read: () => Promise<PackedRangeResult>): Promise<void> {
+    try {
+      const result = await read();
       // Permissions may have changed during the read.
       this.#call.reauthorize();
       this.#respond(result);
@@ -200,7 +207,9 @@ class Operation implements Waiter {
 async function readTxn(node: Node, request: rpc.TxnRequest, call: UnaryCall): Promise<rpc.TxnResponse> {
   if (!isSerializable(request)) await node.readBarrier();
   call.reauthorize();
-  const response = toProtoTxnResponse(node.store.read(fromProtoTxn(request)));
+  const response = toProtoTxnResponse(await node.store.cached.read(fromProtoTxn(request)));
+  // The read may have waited for the disk.
+  call.reauthorize();
   return { ...response, header: header(node, response.header?.revision) };
 }
 

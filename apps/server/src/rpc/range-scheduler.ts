@@ -11,8 +11,8 @@ const PACED_REST = 15;
 /** The time to write a response to the socket, which happens after the read. */
 const MS_PER_BYTE = 3e-7;
 
-/** Resolves when a read may use the next time slice. */
-export type Pause = () => Promise<void>;
+/** Resolves when a read may use the next time slice. @param waiting  for the disk: other reads go first until it settles */
+export type Pause = (waiting?: Promise<unknown>) => Promise<void>;
 
 export interface RangeSchedulerOptions {
   readonly clock: Pick<Clock, 'monotonic' | 'after'>;
@@ -84,8 +84,10 @@ export class RangeScheduler {
       this.#startNext();
     };
     try {
-      return await read(async () => {
+      return await read(async (waiting) => {
         stop();
+        // The read handles the error.
+        if (waiting !== undefined) await waiting.catch(() => {});
         await this.#turn(key);
         startedMs = clock.monotonic();
       });

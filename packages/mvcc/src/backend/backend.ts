@@ -46,6 +46,14 @@ export interface VersionLog {
   add(main: number, sub: number, tombstone: boolean, length: number): Uint8Array;
   /** @returns the stored KeyValue. Throws `CORRUPT` if it is missing. */
   read(ordinal: number): Uint8Array;
+  /** Like `read`, but `undefined` instead of a wait for the disk. Optional, together with `fetch`. */
+  readCached?(ordinal: number): Uint8Array | undefined;
+  /**
+   * Brings versions into memory without blocking: those of `ordinals` from the index `from` on, as many as is good for
+   * the cache. Must ignore versions that do not exist any more.
+   * @returns the index of the first one that was left out, which is above `from`
+   */
+  fetch?(ordinals: readonly number[], from: number): Promise<number>;
   /** The version is not needed any more. */
   drop(ordinal: number): void;
   /** @returns the versions as of this call that were not dropped. Retains that state until the iteration ends. */

@@ -23,11 +23,20 @@ export interface VersionLogHost {
   onReadError(error: unknown): void;
 }
 
+/** Limits of one `fetch`. Writes of the log wait for the same threads as its reads. */
+const MAX_FETCH_EXTENTS = 64;
+const MAX_FETCH_VERSIONS = 4096;
+/** What it reads must still be in the cache when it is used. */
+const FETCH_CACHE_SHARE = 1 / 16;
+
 /** All versions, in segments. New versions are appended to the last one. */
 export class FileVersionLog implements VersionLog {
   readonly #host: VersionLogHost;
   readonly #checksum: Checksum;
   readonly #cache: ExtentCache;
+  readonly #maxFetchBytes: number;
+  /** Extents that another thread is reading. */
+  readonly #fetching = new Map<Extent, Promise<void>>();
   #segments: Segment[];
   #tail: TailWriter;
   #next: number;
@@ -43,6 +52,7 @@ export class FileVersionLog implements VersionLog {
     this.#segments = segments;
     this.#next = next;
     this.#cache = new ExtentCache(cacheBytes);
+    this.#maxFetchBytes = FETCH_CACHE_SHARE * cacheBytes;
     this.#checksum = checksum;
     this.#host = host;
     this.#tail = new TailWriter(this.last.extents, checksum);
@@ -67,37 +77,74 @@ export class FileVersionLog implements VersionLog {
   }
 
   read(ordinal: number): Uint8Array {
+    return this.readCached(ordinal) ?? this.#load(ordinal);
+  }
+
+  readCached(ordinal: number): Uint8Array | undefined {
     // Versions that were written together are mostly read together.
-    const extent = this.#lastRead;
-    if (extent !== undefined && extent.block !== undefined && extent.ordinal <= ordinal && ordinal <= extent.last) {
-      const found = extent.block.find(ordinal);
-      extent.used = true;
-      if (found !== undefined) return found;
+    let extent = this.#lastRead;
+    if (extent?.block === undefined || ordinal < extent.ordinal || ordinal > extent.last) {
+      extent = this.#segmentOf(ordinal)?.extentOf(ordinal);
+      if (extent === undefined) return undefined;
+      this.#lastRead = extent;
     }
+    extent.used = true;
+    return extent.block?.find(ordinal);
+  }
+
+  #load(ordinal: number): Uint8Array {
     try {
-      return this.#find(ordinal);
+      const segment = this.#segmentOf(ordinal);
+      const extent = segment?.extentOf(ordinal);
+      if (segment === undefined || extent === undefined) throw missing(ordinal);
+      let { block } = extent;
+      if (block === undefined) {
+        this.#host.assertUsable();
+        segment.load(extent, this.#checksum);
+        block = extent.block!;
+        this.#cache.addRead(extent);
+      }
+      const found = block.find(ordinal);
+      if (found === undefined) throw missing(ordinal);
+      return found;
     } catch (error) {
       this.#host.onReadError(error);
       throw error;
     }
   }
 
-  #find(ordinal: number): Uint8Array {
-    const segment = this.#segmentOf(ordinal);
-    const extent = segment?.extentOf(ordinal);
-    if (segment === undefined || extent === undefined) throw missing(ordinal);
-    extent.used = true;
-    let { block } = extent;
-    if (block === undefined) {
-      this.#host.assertUsable();
-      segment.load(extent, this.#checksum);
-      block = extent.block!;
-      this.#cache.addRead(extent);
+  async fetch(ordinals: readonly number[], from: number): Promise<number> {
+    this.#host.assertUsable();
+    const fetches = new Set<Promise<void>>();
+    const end = Math.min(ordinals.length, from + MAX_FETCH_VERSIONS);
+    let at = from;
+    for (let bytes = 0; at < end && bytes <= this.#maxFetchBytes && fetches.size < MAX_FETCH_EXTENTS; at++) {
+      const segment = this.#segmentOf(ordinals[at]!);
+      const extent = segment?.extentOf(ordinals[at]!);
+      if (segment === undefined || extent === undefined || extent.block !== undefined) continue;
+      const fetch = this.#fetching.get(extent) ?? this.#fetch(segment, extent);
+      if (!fetches.has(fetch)) bytes += extent.bytes;
+      fetches.add(fetch);
     }
-    const found = block.find(ordinal);
-    if (found === undefined) throw missing(ordinal);
-    this.#lastRead = extent;
-    return found;
+    await Promise.all(fetches);
+    return at;
+  }
+
+  #fetch(segment: Segment, extent: Extent): Promise<void> {
+    const fetch = segment.fetch(extent, this.#checksum).then(
+      (isLoaded) => {
+        this.#fetching.delete(extent);
+        extent.used = true;
+        if (isLoaded) this.#cache.addRead(extent);
+      },
+      (error: unknown) => {
+        this.#fetching.delete(extent);
+        this.#host.onReadError(error);
+        throw error;
+      },
+    );
+    this.#fetching.set(extent, fetch);
+    return fetch;
   }
 
   get hasPendingDrops(): boolean {

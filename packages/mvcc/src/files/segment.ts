@@ -103,6 +103,17 @@ export class Segment {
     extent.block = createBlock(extent, bytes);
   }
 
+  /** Like {@link load}, in another thread. @returns false if the extent was loaded meanwhile */
+  async fetch(extent: Extent, checksum: Checksum): Promise<boolean> {
+    const bytes = new Uint8Array(extent.bytes);
+    this.acquire();
+    await this.file.read(bytes, extent.position).finally(() => this.release());
+    if (extent.block !== undefined) return false;
+    checkFrames(bytes, this.file.path, extent.position, checksum);
+    extent.block = createBlock(extent, bytes);
+    return true;
+  }
+
   async closeFile(): Promise<void> {
     const file: File | undefined = this.file;
     await file?.close();

@@ -98,10 +98,12 @@ export class IncrementalView {
     /** Entries since the last encoded leaf. */
     const single: Uint8Array[] = [];
     const pack = (): void => void kvs.push(...packEntries(single.splice(0)));
+    /** Hits after those, from the first one that is not in memory. Many are fetched together. */
+    const cold: number[] = [];
     let remaining = returned;
     const visit = (leaf: Leaf, from: number, to: number): boolean => {
       const encoded =
-        leaf.newest <= plan.revision ? encodedLeaves.get(leaf, Math.min(to - from, remaining)) : undefined;
+        leaf.newest <= plan.revision && cold.length === 0 ? encodedLeaves.get(leaf, Math.min(to - from, remaining)) : undefined;
       if (encoded !== undefined) {
         pack();
         const slice = encoded.slice(from, to, remaining);
@@ -110,14 +112,20 @@ export class IncrementalView {
       } else {
         const hits: number[] = [];
         collectFromLeaf(leaf, from, to, plan.revision, remaining, hits);
-        for (const hit of hits) single.push(this.#source.load(hit));
+        for (const hit of hits) {
+          const cached = cold.length === 0 ? this.#source.loadCached(hit) : undefined;
+          if (cached === undefined) cold.push(hit);
+          else single.push(cached);
+        }
         remaining -= hits.length;
         if (single.length >= PACKED_ENTRIES) pack();
       }
-      return remaining > 0 && !this.#slices.isExpired;
+      return remaining > 0 && cold.length < PACKED_ENTRIES && !this.#slices.isExpired;
     };
     for (let rest: KeyRange | null = range; remaining > 0 && rest !== null; ) {
       rest = index.leavesStep(rest, plan.revision, visit);
+      if (cold.length > 0) single.push(...(await this.#load(cold.splice(0), Number.POSITIVE_INFINITY)));
+      if (single.length >= PACKED_ENTRIES) pack();
       if (remaining > 0) await this.#yieldIfDue();
     }
     pack();
@@ -139,7 +147,8 @@ export class IncrementalView {
       if (loaded < hits.length) {
         // There is at least one more entry.
         if (kvs.length >= maxEntries || bytes >= maxBytes) break;
-        last = this.#source.load(hits[loaded++]!);
+        last = this.#source.loadCached(hits[loaded]!) ?? (await this.#fetch(hits, loaded));
+        loaded++;
         const shown = plan.keysOnly ? withoutValue(last) : last;
         bytes += shown.length;
         if (kvs.push(shown) % STRIDE === 0) await this.#yieldIfDue();
@@ -239,10 +248,18 @@ export class IncrementalView {
     const source = this.#source;
     const loaded: Uint8Array[] = [];
     for (let i = 0; i < length; i++) {
-      loaded.push(source.load(hits[i]!));
+      loaded.push(source.loadCached(hits[i]!) ?? (await this.#fetch(hits, i)));
       if (i % STRIDE === STRIDE - 1) await this.#yieldIfDue();
     }
     return loaded;
+  }
+
+  /** Waits without blocking for a version that is not in memory, and fetches the next ones with it. */
+  async #fetch(hits: readonly number[], at: number): Promise<Uint8Array> {
+    await this.#slices.waitFor(this.#source.fetch(hits, at));
+    this.#check();
+    // If it was evicted meanwhile, the system still has it in memory.
+    return this.#source.load(hits[at]!);
   }
 
   async #map<A, B>(list: readonly A[], change: (one: A) => B): Promise<B[]> {

@@ -1,0 +1,74 @@
+import { assert, EMPTY } from '@kontiki/std';
+import { countOperations, type MvccMetrics } from './metrics.js';
+import type { StoreState } from './store-state.js';
+import { isReadOnly, runTxn, type Txn, type TxnResult } from './txn/txn.js';
+import { type VersionSource, View } from './txn/view.js';
+import type { EncodedRangeResult, Key, KeyRange, RangeOptions } from './types.js';
+
+export interface CachedReadsOptions {
+  /** @returns the current state. Must throw once the store is closed. */
+  state(): StoreState;
+  readonly metrics: MvccMetrics;
+}
+
+/** One for the comparisons of a transaction, and one for the branch that they choose. */
+const MAX_FETCHES = 2;
+
+/**
+ * The synchronous reads of a store, without blocking on the disk. What is in memory is returned at once. Otherwise the
+ * result is a promise: the missing versions are fetched in another thread, and the read is repeated on the state as of
+ * then. Only a read of more than the cache holds takes the rest synchronously, from files that were just read.
+ */
+export class CachedReads {
+  readonly #options: CachedReadsOptions;
+
+  constructor(options: CachedReadsOptions) {
+    this.#options = options;
+  }
+
+  /** Like `MvccStore.getEncoded`. @returns `null` if the entry is not in memory: use {@link rangeEncoded} then */
+  getEncoded(key: Key): Uint8Array | undefined | null {
+    const { versions } = this.#options.state();
+    const head = versions.index.head(key);
+    const entry = head && (versions.loadCached(head.ordinal) ?? null);
+    if (entry !== null) this.#options.metrics.ranges.add();
+    return entry;
+  }
+
+  /** Like `MvccStore.rangeEncoded`. */
+  rangeEncoded(range: KeyRange, options: RangeOptions = {}): EncodedRangeResult | Promise<EncodedRangeResult> {
+    this.#options.metrics.ranges.add();
+    return this.#run((source, revision) => new View(source, revision).rangeEncoded(range, options), MAX_FETCHES);
+  }
+
+  /** Like `MvccStore.read`. */
+  async read(txn: Txn): Promise<TxnResult> {
+    assert(isReadOnly(txn), 'a read-only transaction has ranges and nothing else');
+    const result = await this.#run((source, revision) => runTxn(txn, source, revision, undefined, {}), MAX_FETCHES);
+    countOperations(this.#options.metrics, result.results);
+    return result;
+  }
+
+  #run<T>(read: (source: VersionSource, revision: number) => T, fetches: number): T | Promise<T> {
+    const state = this.#options.state();
+    const { versions, revision } = state;
+    if (fetches === 0) return read(versions, revision);
+    const missing: number[] = [];
+    const load = (ordinal: number): Uint8Array => {
+      const cached = versions.loadCached(ordinal);
+      if (cached === undefined) missing.push(ordinal);
+      // A valid entry, so that one pass finds all that are missing. Its result is discarded, and so is its error.
+      return cached ?? EMPTY;
+    };
+    try {
+      const result = read({ index: versions.index, compactedRevision: versions.compactedRevision, load }, revision);
+      if (missing.length === 0) return result;
+    } catch (error) {
+      if (missing.length === 0) throw error;
+    }
+    const fetch = async (): Promise<void> => {
+      for (let at = 0; at < missing.length; ) at = await versions.fetch(missing, at);
+    };
+    return state.whileReading(fetch).then(() => this.#run(read, fetches - 1));
+  }
+}
