@@ -9,6 +9,7 @@ import { Cluster } from './cluster.js';
 import { runLocks } from './locks/run.js';
 import { NEMESES, type NemesisReport, type RunOptions, runNemesis } from './nemesis/run.js';
 import { runRebuilds } from './rebuilds/run.js';
+import { addTroubleCommand } from './trouble/command.js';
 
 interface StartArguments {
   readonly size: number;
@@ -98,6 +99,7 @@ for (const one of KINDS) {
     .option('--keep', 'keep the data directories after a violation', false)
     .action((options: NemesisArguments) => runScenario(one, options));
 }
+addTroubleCommand(nemesis);
 // Exiting in this way also stops the members.
 process.once('SIGTERM', () => process.exit(143));
 const interrupted = (): never => process.exit(130);

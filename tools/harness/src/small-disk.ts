@@ -9,7 +9,8 @@ export type SmallDiskKind = 'tmpfs' | 'ext4';
 const CHUNK = Buffer.alloc(1024 * 1024);
 
 const mounted = new Set<SmallDisk>();
-process.once('exit', () => {
+// First: removing a directory of a frozen disk would hang.
+process.prependOnceListener('exit', () => {
   for (const disk of mounted) disk.unmount();
 });
 
@@ -17,6 +18,7 @@ process.once('exit', () => {
 export class SmallDisk {
   readonly #directory: string;
   readonly #image: string | undefined;
+  #isFrozen = false;
 
   private constructor(directory: string, image: string | undefined) {
     this.#directory = directory;
@@ -24,11 +26,11 @@ export class SmallDisk {
   }
 
   /** Whether this process may mount file systems. */
-  static isPossible(): boolean {
+  static isPossible(kind: SmallDiskKind = 'tmpfs'): boolean {
     try {
       const directory = mkdtempSync(join(tmpdir(), 'kontiki-mount-'));
       try {
-        SmallDisk.mount(directory, 1).unmount();
+        SmallDisk.mount(directory, 4, kind).unmount();
         return true;
       } finally {
         rmSync(directory, { recursive: true });
@@ -83,9 +85,24 @@ export class SmallDisk {
     rmSync(this.#filler, { force: true });
   }
 
+  /** Makes every change hang until {@link thaw}. @throws Error unless it is a mounted `ext4` */
+  freeze(): void {
+    // The directory would be one of another file system.
+    if (!mounted.has(this) || this.#image === undefined) throw new Error('only a mounted ext4 disk can be frozen');
+    run('fsfreeze', '--freeze', this.#directory);
+    this.#isFrozen = true;
+  }
+
+  /** Idempotent. */
+  thaw(): void {
+    if (this.#isFrozen) run('fsfreeze', '--unfreeze', this.#directory);
+    this.#isFrozen = false;
+  }
+
   /** No process may use it. Idempotent. */
   unmount(): void {
     if (!mounted.delete(this)) return;
+    this.thaw();
     run('umount', '--lazy', this.#directory);
     if (this.#image !== undefined) rmSync(join(this.#image, '..'), { recursive: true });
   }

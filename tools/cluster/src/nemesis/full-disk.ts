@@ -68,7 +68,7 @@ export const fullDisk: Nemesis = {
 };
 
 /** Stops a member and puts its data on a disk of its own. */
-async function moveToSmallDisk(member: ClusterMember, kind: SmallDiskKind): Promise<SmallDisk> {
+export async function moveToSmallDisk(member: ClusterMember, kind: SmallDiskKind): Promise<SmallDisk> {
   const { dataDirectory } = member.process;
   await member.stop();
   const before = `${dataDirectory}.before`;
