@@ -12,7 +12,7 @@ import type { PackedRangeResult } from './types.js';
 
 const KEYS = 300;
 const keyOf = (i: number): string => `k${String(i).padStart(3, '0')}`;
-const valueOf = (i: number): Uint8Array => new Uint8Array(900).fill(i);
+const storedIn = (i: number): Uint8Array => new Uint8Array(900).fill(i);
 
 /** A store that has just been opened, so that no value is in memory. It counts reads that block. */
 async function coldStore(cacheBytes = 2 ** 26) {
@@ -21,7 +21,11 @@ async function coldStore(cacheBytes = 2 ** 26) {
   const fileSystem: FileSystem = {
     async open(path, mode) {
       const file = await disk.open(path, mode);
-      return { ...file, readNow: (buffer, position) => (++seen.blockingReads, file.readNow(buffer, position)) };
+      const readNow: typeof file.readNow = (buffer, position) => {
+        seen.blockingReads++;
+        return file.readNow(buffer, position);
+      };
+      return { ...file, readNow };
     },
     list: (directory) => disk.list(directory),
     makeDirectory: (directory) => disk.makeDirectory(directory),
@@ -34,7 +38,7 @@ async function coldStore(cacheBytes = 2 ** 26) {
   const options = { fileSystem, directory: '/db', clock, cacheBytes, onCorrupt: () => seen.corrupt++ };
   const first = await openFileBackend(options);
   const writer = await MvccStore.open({ backend: first, clock });
-  for (let i = 0; i < KEYS; i++) writer.put(keyOf((i * 7) % KEYS), valueOf((i * 7) % KEYS));
+  for (let i = 0; i < KEYS; i++) writer.put(keyOf((i * 7) % KEYS), storedIn((i * 7) % KEYS));
   await writer.close();
   await first.close();
   const store = await MvccStore.open({ backend: await openFileBackend(options), clock });
@@ -44,7 +48,7 @@ async function coldStore(cacheBytes = 2 ** 26) {
 
 /** The stored bytes of the entries in one piece, however they are packed. */
 function bytesOf({ kvs }: PackedRangeResult): Buffer {
-  const field = (kv: Uint8Array): Uint8Array[] => [Uint8Array.of(0x12, 0x80 | kv.length % 128, kv.length >> 7), kv];
+  const field = (kv: Uint8Array): Uint8Array[] => [Uint8Array.of(0x12, 0x80 | (kv.length % 128), kv.length >> 7), kv];
   return Buffer.concat(kvs.flatMap((kv) => (kv instanceof Uint8Array ? field(kv) : [kv.fields])));
 }
 
@@ -58,7 +62,7 @@ it('reads of values that are not in memory give what blocking reads give, and bl
       for (const { how, from, to, ...options } of reads) {
         const range = between(keyOf(from), keyOf(to));
         const txn: Txn = {
-          compares: [{ range: single(keyOf(to)), target: 'value', result: 'equal', value: valueOf(to) }],
+          compares: [{ range: single(keyOf(to)), target: 'value', result: 'equal', value: storedIn(to) }],
           success: [{ kind: 'range', range, options }],
           failure: [],
         };
@@ -81,7 +85,7 @@ it('reads of values that are not in memory give what blocking reads give, and bl
 
 it('what is in memory is read while other reads wait for the disk', async () => {
   const { store, disk } = await coldStore();
-  store.put('new', valueOf(1));
+  store.put('new', storedIn(1));
   const resumed = new Deferred<void>();
   disk.before = () => resumed.promise;
   const waiting = [store.cached.rangeEncoded(single(keyOf(0))), store.rangeEncodedInSlices(all())];

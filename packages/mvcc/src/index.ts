@@ -23,10 +23,10 @@ export {
   readMarks,
 } from './backend/layout.js';
 export { HISTORY_TABLE, historyRuns, putRow, type RowCursor, rowsOf, tablesOf } from './backend/rows.js';
+export type { CachedReads } from './cached-reads.js';
 export { decodeKeyValue, encodeKeyValue, withoutValue } from './codec.js';
 // for implementations of a backend, and programs that read or write stored data
 export type { BundledRangeResult, History, HubOptions, RowRun, Versions } from './deprecated.js';
-export type { CachedReads } from './cached-reads.js';
 export { MvccError, type MvccErrorCode } from './errors.js';
 export type { HistoryHash } from './hash.js';
 export type { MvccMetrics } from './metrics.js';

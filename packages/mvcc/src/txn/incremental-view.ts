@@ -103,7 +103,9 @@ export class IncrementalView {
     let remaining = returned;
     const visit = (leaf: Leaf, from: number, to: number): boolean => {
       const encoded =
-        leaf.newest <= plan.revision && cold.length === 0 ? encodedLeaves.get(leaf, Math.min(to - from, remaining)) : undefined;
+        leaf.newest <= plan.revision && cold.length === 0
+          ? encodedLeaves.get(leaf, Math.min(to - from, remaining))
+          : undefined;
       if (encoded !== undefined) {
         pack();
         const slice = encoded.slice(from, to, remaining);

@@ -21,7 +21,9 @@ export function addTroubleCommand(nemesis: Command): void {
     new Option(flags, description).choices(all).default(all, 'all');
   nemesis
     .command('trouble')
-    .description('the longest pause of writes to healthy members while one member is in trouble, beside etcd; needs root')
+    .description(
+      'the longest pause of writes to healthy members while one member is in trouble, beside etcd; needs root',
+    )
     .addOption(some('--kind <names...>', 'of trouble', Object.keys(TROUBLE_FAULTS)))
     .addOption(some('--role <names...>', 'of the member in trouble', ROLES))
     .addOption(some('--server <names...>', 'to be measured', ['kontiki', 'etcd']))
@@ -71,11 +73,14 @@ function detailsOf(found: Measurement): string {
 function tableOf([head = [], ...rows]: readonly (readonly string[])[]): string {
   const widths = head.map((_, i) => Math.max(...[head, ...rows].map((row) => row[i]!.length)));
   const rule = widths.map((width) => '-'.repeat(width));
-  return [head, rule, ...rows].map((row) => `| ${row.map((cell, i) => cell.padEnd(widths[i]!)).join(' | ')} |`).join('\n');
+  return [head, rule, ...rows]
+    .map((row) => `| ${row.map((cell, i) => cell.padEnd(widths[i]!)).join(' | ')} |`)
+    .join('\n');
 }
 
 function secondsOf(text: string): number {
   const seconds = Number(text);
-  if (!(seconds >= MIN_SECONDS && seconds <= 300)) throw new InvalidArgumentError(`it must be from ${MIN_SECONDS} to 300`);
+  if (!(seconds >= MIN_SECONDS && seconds <= 300))
+    throw new InvalidArgumentError(`it must be from ${MIN_SECONDS} to 300`);
   return seconds;
 }

@@ -59,14 +59,21 @@ export async function measure({ trouble, role, server, etcd, seconds }: Cell): P
     await makeLeader(cluster, role === 'leader' ? member : voters[0]!);
     const written = await voters[0]!.client.kv.put({ key: Buffer.from('victim'), value: VALUE });
     if (!written.ok) throw new Error(`no write succeeds before the trouble: ${written.details}`);
-    writers = voters.filter((voter) => voter !== member).slice(0, 2).map((voter) => new SteadyWriter(voter));
+    writers = voters
+      .filter((voter) => voter !== member)
+      .slice(0, 2)
+      .map((voter) => new SteadyWriter(voter));
     await sleep(WARM_UP_MS);
     fault.inject({ cluster, member, disk });
     // Only now, because this process has waited for the injection.
     for (const writer of writers) writer.reset();
     await sleep(seconds * 1_000);
     const records = writers.map(({ record }) => record);
-    const [livez, readyz, leader] = await Promise.all([probe(member, 'livez'), probe(member, 'readyz'), cluster.leader()]);
+    const [livez, readyz, leader] = await Promise.all([
+      probe(member, 'livez'),
+      probe(member, 'readyz'),
+      cluster.leader(),
+    ]);
     return {
       pauseMs: Math.max(...records.map(({ pauseMs }) => pauseMs)),
       isStopped: records.some(({ silentMs }) => silentMs > STOPPED_MS),
