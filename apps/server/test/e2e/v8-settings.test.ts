@@ -1,0 +1,27 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import { expect, it, onTestFinished } from 'vitest';
+import { ServerProcess } from '../../../../tools/harness/src/index.js';
+
+/** Prints each flag that the program sets, and each command that it gives to the inspector, such as a collection. */
+const OBSERVER = `
+  const [v8, { Session }] = ['v8', 'inspector'].map((name) => process.getBuiltinModule(name));
+  for (const [owner, name] of [[v8, 'setFlagsFromString'], [Session.prototype, 'post']]) {
+    const original = owner[name];
+    owner[name] = function (...args) {
+      console.log('observed ' + String(args[0]).split('=')[0]);
+      return original.apply(this, args);
+    };
+  }
+  process.getBuiltinModule('module').syncBuiltinESMExports();
+`;
+
+it('a member turns off no compiler and forces no collection', async () => {
+  const env = { NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(OBSERVER)}` };
+  const server = await ServerProcess.start({ kind: 'kontiki', env });
+  onTestFinished(() => server.dispose());
+  const observed = (): string[] => [...server.log(1 << 20).matchAll(/^observed (.*)$/gm)].map(([, what]) => what!);
+  await expect.poll(observed, { timeout: 30_000 }).not.toEqual([]);
+  await delay(1500);
+  const harmless = /^--(no-parallel-scavenge|no-lazy-feedback-allocation|interrupt-budget|heap-growing-percent)$/;
+  expect(observed().filter((what) => !harmless.test(what))).toEqual([]);
+});
