@@ -93,6 +93,9 @@ it('names the id that the server has chosen', () => {
     `lease=${'f'.repeat(16)}; ttl=2`,
   );
   expect(audited(rpc.ClusterDefinition, 'memberAdd', [{}], { member: { ID: 0xefn } })).toContain('member=ef');
+  expect(audited(kontiki.RebuildsDefinition, 'start', [{ ID: 0xabn }], { rebuild: { replacementID: 0xefn } })).toBe(
+    'member=ab; replacement=ef',
+  );
 });
 
 it('keeps little of a stream with many requests', () => {

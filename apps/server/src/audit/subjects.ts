@@ -2,7 +2,16 @@
  * What each call is about, for the audit log. Fields are picked one by one, so that no password or value can get in.
  */
 import { fromEtcd, single } from '@kontiki/mvcc';
-import { election, health, lock, type RequestOf, type ResponseOf, rpc, type ServiceDefinition } from '@kontiki/proto';
+import {
+  election,
+  health,
+  kontiki,
+  lock,
+  type RequestOf,
+  type ResponseOf,
+  rpc,
+  type ServiceDefinition,
+} from '@kontiki/proto';
 import { toLatin1 } from '@kontiki/std';
 import { hexId } from '../cluster/member-id.js';
 import type { KeyAccess } from './keys.js';
@@ -72,6 +81,13 @@ const cluster: Subjects<typeof rpc.ClusterDefinition> = {
   memberPromote: member,
 };
 
+const rebuilds: Subjects<typeof kontiki.RebuildsDefinition> = {
+  start: ({ ID }, started) => ({
+    target: { member: hexId(ID), replacement: optionalId(started?.rebuild?.replacementID) },
+  }),
+  list: nothing,
+};
+
 const maintenance: Subjects<typeof rpc.MaintenanceDefinition> = {
   alarm: ({ action, alarm, memberID }) => ({
     target: {
@@ -134,6 +150,7 @@ const SUBJECTS: ReadonlyMap<string, object> = new Map<string, object>([
   [rpc.WatchDefinition.fullName, watch],
   [rpc.LeaseDefinition.fullName, leases],
   [rpc.ClusterDefinition.fullName, cluster],
+  [kontiki.RebuildsDefinition.fullName, rebuilds],
   [rpc.MaintenanceDefinition.fullName, maintenance],
   [rpc.AuthDefinition.fullName, auth],
   [health.HealthDefinition.fullName, healthChecks],
