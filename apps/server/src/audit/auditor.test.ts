@@ -1,4 +1,4 @@
-import { election, errors, lock, rpc, type ServiceDefinition } from '@kontiki/proto';
+import { election, errors, kontiki, lock, rpc, type ServiceDefinition } from '@kontiki/proto';
 import { expect, it } from 'vitest';
 import type { AuditedCall } from './audit-log.js';
 import { Auditor } from './auditor.js';
