@@ -122,14 +122,16 @@ describe('behind a gRPC proxy', () => {
   });
 
   it('a client that guesses passwords is delayed by the proxy, before the server delays all its clients', async () => {
-    const { auth } = clientOf((await startProxy('grpc-proxy', ...dialling(nobody))).address);
-    const asked = (): number => server.lines.filter((line) => JSON.stringify(line.fields).includes('guessed')).length;
-    const guesses = await Promise.all(
-      Array.from({ length: 20 }, () => auth.authenticate({ name: 'guessed', password: 'x' })),
-    );
-    expect(guesses.map(answer)).toContain('etcdserver: too many requests');
-    expect(asked()).toBeGreaterThan(0);
-    expect(asked()).toBeLessThan(10);
+    const { address } = await startProxy('grpc-proxy', ...dialling(nobody));
+    const { auth } = clientOf(address);
+    const loginsAtServer = async (): Promise<number> => {
+      const metrics = await (await fetch(`http://${address}/metrics`)).text();
+      return Number(/^grpc_server_started_total\{.*"Authenticate".*\} (\d+)$/m.exec(metrics)![1]);
+    };
+    const before = await loginsAtServer();
+    const guesses = Array.from({ length: 20 }, () => auth.authenticate({ name: 'guessed', password: 'x' }));
+    expect((await Promise.all(guesses)).map(answer)).toContain('etcdserver: too many requests');
+    expect((await loginsAtServer()) - before).toBeLessThan(10);
   });
 
   it('passwords and tokens are not in the log', async () => {

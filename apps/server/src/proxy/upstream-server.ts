@@ -1,3 +1,4 @@
+import type { CallInfo } from '@kontiki/grpc';
 import { type CallOptions, type ClientStream, GrpcCallError, type GrpcChannel } from '@kontiki/grpc/client';
 import type { Clock } from '@kontiki/std';
 import { mayBeOfServer, unavailable } from './call-errors.js';
@@ -8,7 +9,9 @@ export type Channel = Pick<GrpcChannel, 'unary' | 'stream' | 'close'>;
 /** `unary`: is answered at once. `wait`: waits for a lock or an election. Each kind has connections of its own. */
 export type CallKind = 'unary' | 'wait' | 'stream';
 
-export interface ServerCallOptions extends CallOptions {
+export interface ServerCallOptions extends Omit<CallOptions, 'signal'> {
+  /** The call of a client, with which this one is cancelled. */
+  readonly client?: Pick<CallInfo, 'onCancel'>;
   /** Whether the caller repeats the call at another server if this one is given up. */
   readonly isRepeatable?: boolean;
 }
@@ -77,19 +80,16 @@ export class UpstreamServer {
     kind: 'unary' | 'wait',
     path: string,
     message: Uint8Array,
-    { signal, isRepeatable = false, ...options }: ServerCallOptions,
+    { client, isRepeatable = false, ...options }: ServerCallOptions,
   ): Promise<Uint8Array> {
     const call = this.#begin(kind, isRepeatable);
     // A lock must not be acquired for a client that has left.
-    const cancel = kind === 'wait' ? (): void => call.aborted.abort() : (): void => this.#cancel(call);
-    if (signal?.aborted) call.aborted.abort();
-    signal?.addEventListener('abort', cancel);
+    client?.onCancel(() => (kind === 'wait' ? call.aborted.abort() : this.#cancel(call)));
     try {
       return await call.connection.channel.unary(path, message, { ...options, signal: call.aborted.signal });
     } catch (error) {
       throw this.#failed(call, error);
     } finally {
-      signal?.removeEventListener('abort', cancel);
       this.#end(call);
     }
   }
@@ -100,7 +100,7 @@ export class UpstreamServer {
   }
 
   /** The stream counts as open until it is cancelled, also after it has ended. */
-  stream(path: string, { isRepeatable = false, ...options }: Omit<ServerCallOptions, 'signal'>): ClientStream {
+  stream(path: string, { isRepeatable = false, ...options }: Omit<ServerCallOptions, 'client'>): ClientStream {
     const call = this.#begin('stream', isRepeatable);
     const stream = call.connection.channel.stream(path, { ...options, signal: call.aborted.signal });
     let isCancelled = false;

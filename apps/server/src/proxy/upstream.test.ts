@@ -2,7 +2,16 @@ import { StatusCode } from '@kontiki/grpc/client';
 import { lock, rpc } from '@kontiki/proto';
 import { EMPTY } from '@kontiki/std';
 import { describe, expect, it } from 'vitest';
-import { callError, type FakeCluster, fakeCluster, LEARNER, LOST, NO_LEADER, REFUSED } from './testing/fake-servers.js';
+import {
+  callError,
+  FakeClient,
+  type FakeCluster,
+  fakeCluster,
+  LEARNER,
+  LOST,
+  NO_LEADER,
+  REFUSED,
+} from './testing/fake-servers.js';
 
 const { range, put } = rpc.KVDefinition.methods;
 const TIMED_OUT = callError(StatusCode.Unavailable, 'etcdserver: request timed out');
@@ -127,11 +136,11 @@ it('new endpoints do not end calls in progress, and former ones are disconnected
 it('clients that cancel at once do not make the proxy look like a flood of resets, but a lock is given up at once', async () => {
   const cluster = fakeCluster();
   cluster.servers[0].state = 'hangs';
-  const aborted = new AbortController();
+  const client = new FakeClient(() => {});
   const calls = [range, lock.LockDefinition.methods.lock].map(({ path }) =>
-    start(cluster, path, { signal: aborted.signal }),
+    start(cluster, path, { client: client.call }),
   );
-  aborted.abort();
+  client.cancel();
   await cluster.clock.advance(100);
   expect(calls.map((outcome) => outcome())).toEqual(['open', 'context canceled']);
   await cluster.clock.advance(100);

@@ -5,7 +5,7 @@ import { type Clock, type Logger, pause, type Timer } from '@kontiki/std';
 import { isConnectionLost, isFromLearner, isWithoutLeader, unavailable } from './call-errors.js';
 import type { ProxiedEndpoint } from './endpoints.js';
 import { checkHealth, checkReading } from './probes.js';
-import { type Channel, UpstreamServer } from './upstream-server.js';
+import { type Channel, type ServerCallOptions, UpstreamServer } from './upstream-server.js';
 
 export interface UpstreamOptions {
   /** At least one. */
@@ -110,6 +110,7 @@ export class Upstream {
   /** The first server that was not tried, beginning with the current one. `undefined` if all were. */
   pick(tried: ReadonlySet<UpstreamServer>): UpstreamServer | undefined {
     if (this.#closed) return undefined;
+    if (!tried.has(this.#current)) return this.#current;
     const first = this.#servers.indexOf(this.#current);
     return [...this.#servers.slice(first), ...this.#servers.slice(0, first)].find((server) => !tried.has(server));
   }
@@ -125,7 +126,7 @@ export class Upstream {
    * Calls the next server if the last one has certainly not processed the request, or cannot serve a read.
    * @throws GrpcCallError
    */
-  unary(path: string, message: Uint8Array, options: CallOptions = {}): Promise<Uint8Array> {
+  unary(path: string, message: Uint8Array, options: ServerCallOptions = {}): Promise<Uint8Array> {
     const isRepeatable = READS.has(path);
     const kind = WAITS.has(path) ? 'wait' : 'unary';
     const deadlineMs = this.#options.clock.monotonic() + (options.timeoutMs ?? Number.POSITIVE_INFINITY);
@@ -137,10 +138,11 @@ export class Upstream {
 
   /** {@link unary} with headers and deadline of a client's call, and cancelled with it. */
   forward(call: CallInfo, message: Uint8Array): Promise<Uint8Array> {
-    const aborted = new AbortController();
-    call.onCancel(() => aborted.abort());
-    const options = { metadata: metadataOf(call), signal: aborted.signal, ...this.#timeout(call.deadlineMs) };
-    return this.unary(call.path, message, options);
+    return this.unary(call.path, message, {
+      metadata: metadataOf(call),
+      client: call,
+      ...this.#timeout(call.deadlineMs),
+    });
   }
 
   /** {@link forward} for a stream with one request. @param take  gets each response; the next one waits for it */

@@ -8,15 +8,14 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import {
   type Client,
   findEtcd,
-  type RawAnswer,
   type RawCallOptions,
-  type RawStream,
   type Reply,
   type ServerKind,
   ServerProcess,
 } from '../../../../tools/harness/src/index.js';
 import { InProcess } from '../in-process.js';
 import { clientOf, Link, startProxy } from '../proxies.js';
+import { comparable, WatchLog } from './watch-log.js';
 
 const FIRST_SEED = Number(process.env['KONTIKI_SEED'] ?? 20_261_226) % 2 ** 31;
 const SEEDS = Array.from({ length: Number(process.env['KONTIKI_HISTORIES'] ?? 1) }, (_, i) => FIRST_SEED + i);
@@ -27,66 +26,6 @@ type User = (typeof USERS)[number];
 type Call = (client: Client, by: RawCallOptions) => Promise<Reply<unknown>>;
 
 const eventually = (check: () => unknown): Promise<unknown> => vi.waitFor(check, { timeout: 20_000, interval: 5 });
-
-/** Without what differs between two clusters, or with the time. */
-function comparable(value: unknown, ...ignored: readonly string[]): unknown {
-  const replace = (name: string, field: unknown): unknown => {
-    if (['clusterId', 'memberId', 'raftTerm', 'token', ...ignored].includes(name)) return undefined;
-    if (name === 'TTL') return Math.sign(field as number);
-    return typeof field === 'bigint' ? String(field) : field;
-  };
-  return JSON.parse(JSON.stringify(value, replace));
-}
-
-/** What a watch stream has received. The order of different watchers and the division into responses are free. */
-class WatchLog {
-  readonly created: unknown[] = [];
-  /** Events and the cancellation, by id. */
-  readonly byWatcher = new Map<bigint, unknown[]>();
-  /** The revision up to which each open watcher is known to have all events. */
-  readonly open = new Map<bigint, number>();
-  /** Each response about progress, with the events before it. */
-  readonly progress: { readonly revision: number; readonly seen: unknown }[] = [];
-  readonly compacted: { readonly id: bigint; readonly known: number; readonly compactRevision: number }[] = [];
-  ended: RawAnswer | undefined;
-  readonly stream: RawStream;
-
-  constructor(client: Client, by: RawCallOptions) {
-    const { path } = rpc.WatchDefinition.methods.watch;
-    this.stream = client.raw.duplex(path, (message) => this.#take(rpc.WatchResponse.decode(message)), by);
-    void this.stream.ended.then((ended) => Object.assign(this, { ended }));
-  }
-
-  get seen(): unknown {
-    return comparable({ created: this.created, byWatcher: [...this.byWatcher] });
-  }
-
-  send(request: Parameters<typeof rpc.WatchRequest.fromPartial>[0]['requestUnion']): void {
-    this.stream.send(rpc.WatchRequest.encode(rpc.WatchRequest.fromPartial({ requestUnion: request })).finish());
-  }
-
-  #take(response: rpc.WatchResponse): void {
-    const { watchId: id, created, canceled, cancelReason, compactRevision, events, header } = response;
-    if (created) {
-      this.created.push(response);
-      if (canceled) return;
-      this.byWatcher.set(id, []);
-      this.open.set(id, 0);
-    } else if (id === -1n) this.progress.push({ revision: header!.revision, seen: this.seen });
-    else if (canceled) {
-      if (compactRevision > 0) {
-        this.compacted.push({ id, known: this.open.get(id)!, compactRevision });
-        // As clients do. Until then etcd reports no progress on the stream.
-        this.send({ $case: 'cancelRequest', value: { watchId: id } });
-      }
-      this.byWatcher.get(id)!.push({ cancelReason, compactRevision });
-      this.open.delete(id);
-    } else {
-      this.byWatcher.get(id)!.push(...events);
-      this.open.set(id, events.at(-1)!.kv!.modRevision);
-    }
-  }
-}
 
 /** One of the two servers, as its clients reach it. */
 interface Side {

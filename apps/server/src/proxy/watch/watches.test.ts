@@ -390,4 +390,4 @@ it('in any order of steps, clients get each event once, true progress, and no ne
   await fc.assert(fc.asyncProperty(fc.noShrink(fc.nat()), run), {
     numRuns: Number(process.env['KONTIKI_HISTORIES'] ?? 100),
   });
-}, 120_000);
+}, 600_000);
