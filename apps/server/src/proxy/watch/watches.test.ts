@@ -285,6 +285,22 @@ describe('progress', () => {
     expect(progressOf(client!)).toEqual([1, 1, 1, 1]);
   });
 
+  it('is dropped while a watcher is created again, which the server did not know when it responded', async () => {
+    const world = new World();
+    const [client] = await world.sharing(1, 'a');
+    world.loseServers();
+    world.history.changes.push(['a']);
+    world.history.compacted = 2;
+    await world.cluster.clock.advance(100);
+    const [model] = world.models;
+    model!.handleRequest();
+    for (const id of model!.watchers.keys()) model!.sendEvents(id);
+    // Unlike etcd, Kontiki does not count a compacted watcher.
+    model!.respond({ watchId: -1n });
+    await world.settle();
+    expect([revisionsOf(client!), progressOf(client!)]).toEqual([[2], []]);
+  });
+
   it('lets a watcher continue after a compaction up to the revision that it needs next', async () => {
     const world = new World();
     const [client] = await world.sharing(1, 'a');
