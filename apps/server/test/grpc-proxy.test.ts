@@ -85,7 +85,7 @@ it('equal watchers are one at the server, miss nothing while it restarts, and ca
 });
 
 it('pages of other sites are rejected', async () => {
-  const url = `http://${await startProxy()}/proxy/metrics`;
+  const url = `http://${await proxyWith()}/proxy/metrics`;
   expect((await fetch(url, { headers: { Origin: 'https://site.invalid' } })).status).toBe(403);
   expect((await fetch(url, { headers: { Origin: 'http://localhost:5173' } })).status).toBe(200);
 });

@@ -93,8 +93,8 @@ export function parseEndpoint(text: string, isSecure: boolean): ProxiedEndpoint 
 }
 
 /**
- * Whether a server has a valid certificate for the domain. One for its own name is enough if the CAs were named: whoever
- * forges a record chooses that name, and can get a public certificate for it.
+ * Whether a server has a valid certificate for the domain. One for its own name is enough if the CAs were named:
+ * whoever forges a record chooses that name, and can get a public certificate for it.
  */
 function isVerified({ address, secure }: ProxiedEndpoint, domain: string, tls: ConnectionOptions): Promise<boolean> {
   if (!secure) return Promise.resolve(false);

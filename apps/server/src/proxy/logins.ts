@@ -13,8 +13,8 @@ const MAX_WAITING = 1000;
 const MAX_NAME_LENGTH = 256;
 
 /**
- * Delays the logins of a client that keeps failing. Servers do that by address, and all clients of a proxy have the same
- * there: one with an outdated password in a loop would keep all others from logging in.
+ * Delays the logins of a client that keeps failing. Servers do that by address, and all clients of a proxy have
+ * the same there: one with an outdated password in a loop would keep all others from logging in.
  */
 export class Logins {
   readonly #clock: Pick<Clock, 'monotonic'>;

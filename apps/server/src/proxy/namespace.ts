@@ -2,7 +2,7 @@ import { type AnyMethodDefinition, election, lock, rpc } from '@kontiki/proto';
 import { concat, equals, prefixEnd } from '@kontiki/std';
 import { decodeRequest } from './decode-request.js';
 
-/** Adds a prefix to the keys of requests, and removes it from those of responses, so that clients see only the keys below it. */
+/** Adds a prefix to the keys of requests and removes it from responses, so that clients see only the keys below it. */
 export interface Namespace {
   readonly requests: ReadonlyMap<string, (message: Uint8Array) => Uint8Array>;
   readonly responses: ReadonlyMap<string, (message: Uint8Array) => Uint8Array>;

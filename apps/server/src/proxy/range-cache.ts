@@ -64,7 +64,7 @@ export class RangeCache {
     return this.#responses.size;
   }
 
-  /** The encoded response to a request without a user. @param load  asks the server; concurrent calls are not combined */
+  /** The encoded response to a request without a user. @param load  asks the server, also for concurrent calls */
   async get(decoded: rpc.RangeRequest, load: () => Promise<Uint8Array>): Promise<Uint8Array> {
     // No watcher reports that a past revision is compacted.
     if (!decoded.serializable || decoded.revision > 0 || decoded.key.length === 0) return load();

@@ -18,7 +18,10 @@ const { put, range } = rpc.KVDefinition.methods;
 const { leaseGrant } = rpc.LeaseDefinition.methods;
 const TIMEOUT_MS = 5000;
 
-/** Names this proxy, and the others with the same prefix, to clients that ask for the members of the cluster. Keys and values are those of etcd's proxy. */
+/**
+ * Names this proxy, and the others with the same prefix, to clients that ask for the members of the cluster. Keys and
+ * values are those of etcd's proxy.
+ */
 export class Registration {
   readonly #options: RegistrationOptions;
   readonly #timer: Timer | undefined;

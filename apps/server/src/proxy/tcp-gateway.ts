@@ -72,8 +72,8 @@ export class TcpGateway {
   }
 
   /**
-   * The endpoint whose turn it is among the active ones of the best priority, then the other active ones, then the rest:
-   * they may have started meanwhile.
+   * The endpoint whose turn it is among the active ones of the best priority, then the other active ones, then the
+   * rest: they may have started meanwhile.
    */
   #inOrder(): readonly Remote[] {
     const sorted = [...this.#remotes].sort(

@@ -29,7 +29,7 @@ interface ModelWatcher {
 
 /** The rules of etcd for one watch stream, in steps that a test orders as it likes. Responses wait in `outbox`. */
 export class WatchModel {
-  readonly watchers = new Map<bigint, ModelWatcher>();
+  readonly watchers: Map<bigint, ModelWatcher> = new Map();
   readonly outbox: Uint8Array[] = [];
   readonly #history: History;
   readonly #stream: FakeStream;
