@@ -150,7 +150,7 @@ class SnapshotChunk implements OutgoingMessage {
   }
 }
 
-/** As etcd writes them: its error's text, then each alarm in protobuf's text form. */
+/** As etcd writes them: its error's text, then each alarm in protobuf's text form. Then the member's own trouble. */
 function statusErrors(node: Node): string[] {
   const errors = node.hasLeader ? [] : ['etcdserver: no leader'];
   for (const { memberID, alarm } of node.alarms.list(0)) {
@@ -158,5 +158,5 @@ function statusErrors(node: Node): string[] {
     // A member of id 0 is left out, as zero fields are in that form.
     errors.push(`${memberID === 0n ? '' : `memberID:${memberID} `}alarm:${kind}`);
   }
-  return errors;
+  return [...errors, ...node.trouble.kinds.map((kind) => `trouble:${kind}`)];
 }

@@ -148,11 +148,27 @@ describe('a flipped bit on one member of three', () => {
     await healthy.put(KEY, true);
     await expect.poll(() => damaged.probes(), PATIENCE).toEqual([200, 503, 503]);
     await expect.poll(() => healthy.put(), PATIENCE).toBe('OK');
-    const { header, leader } = await damaged.status();
-    expect(leader).toBe(0n);
+    const { header, leader, errors } = await damaged.status();
+    expect({ leader, errors }).toEqual({ leader: 0n, errors: ['etcdserver: no leader', 'trouble:corruption'] });
     const removed = expect(damaged.server.failed).rejects.toThrow(/removed/);
     await healthy.client.cluster.memberRemove({ ID: header!.memberId });
     await removed;
+  });
+
+  it('that an entry needs lets the member start, and continue exactly there when its file is mended', async () => {
+    const [healthy, , damaged] = await start(3);
+    await damaged.rot();
+    await damaged.stop();
+    await expect.poll(() => healthy.put(), PATIENCE).toBe('OK');
+    // The member applies these together.
+    for (const needsVictim of [false, true, false]) await healthy.put(needsVictim ? KEY : undefined, needsVictim);
+    await damaged.start();
+    await expect.poll(() => damaged.get(), PATIENCE).toBe(OUT_OF_SERVICE);
+    await damaged.stop();
+    damaged.flip();
+    await damaged.start();
+    await expect.poll(() => damaged.get(), PATIENCE).toBe(`${VALUE}`);
+    expect((await damaged.status()).header!.revision).toBe((await healthy.status()).header!.revision);
   });
 });
 

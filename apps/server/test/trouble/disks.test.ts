@@ -124,3 +124,17 @@ it('a leader whose disk hangs hands over, answers its probes, and catches up aft
   hanging.resolve();
   await acceptsWrites(leader);
 });
+
+it('a member whose database hangs while its log does not keeps a limited amount in memory', async () => {
+  const [leader] = await startVoters(1);
+  const replica = await addReplica(leader);
+  const hanging = new Deferred<void>();
+  resume = hanging;
+  replica.disk.before = ({ path }) => (path.includes('/snap/') ? hanging.promise : undefined);
+  await leader.put('k', VALUE);
+  await expect.poll(() => troubleOf(replica), PATIENCE).toEqual(['disk_stall']);
+  for (let i = 0; i < 80; i++) await leader.put('big', new Uint8Array(MIB));
+  expect(replica.running.node.database.sizeBytes()).toBeLessThan(70 * MIB);
+  hanging.resolve();
+  await expect.poll(() => replica.running.node.revision(), PATIENCE).toBe(leader.running.node.revision());
+});
