@@ -18,6 +18,8 @@ export interface FaultTarget {
 export interface TroubleFault {
   readonly description: string;
   readonly disk?: SmallDiskKind;
+  /** Of each put, if not the usual size. */
+  readonly valueBytes?: number;
   inject(target: FaultTarget): void;
 }
 
@@ -25,6 +27,8 @@ export const TROUBLE_FAULTS = {
   space: {
     description: 'another file fills the disk',
     disk: 'tmpfs',
+    // etcd allocates its database 16 MiB at a time, and notices nothing before that is used up.
+    valueBytes: 20_000,
     inject: ({ disk }) => disk!.fill(),
   },
   corruption: {

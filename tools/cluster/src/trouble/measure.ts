@@ -1,5 +1,5 @@
 import type { ServerKind, SmallDisk } from '../../../harness/src/index.js';
-import { Cluster, sleep } from '../cluster.js';
+import { Cluster, sleep, statusOf } from '../cluster.js';
 import type { ClusterMember } from '../member.js';
 import { moveToSmallDisk } from '../nemesis/full-disk.js';
 import { TROUBLE_FAULTS, type TroubleFault, type TroubleName, VICTIM_VALUE } from './faults.js';
@@ -33,6 +33,7 @@ export interface Measurement {
   readonly readyz: number;
 }
 
+const START_MS = 60_000;
 const WARM_UP_MS = 1_500;
 /** Longer than an election. */
 const STOPPED_MS = 3_000;
@@ -54,7 +55,7 @@ export async function measure({ trouble, role, server, etcd, seconds }: Cell): P
     if (fault.disk !== undefined) {
       disk = await moveToSmallDisk(member, fault.disk);
       cluster.restart(member);
-      await member.process.ready();
+      await (role === 'replica' ? untilLearner(member) : member.process.ready());
     }
     await makeLeader(cluster, role === 'leader' ? member : voters[0]!);
     const written = await voters[0]!.client.kv.put({ key: Buffer.from('victim'), value: VALUE });
@@ -62,7 +63,7 @@ export async function measure({ trouble, role, server, etcd, seconds }: Cell): P
     writers = voters
       .filter((voter) => voter !== member)
       .slice(0, 2)
-      .map((voter) => new SteadyWriter(voter));
+      .map((voter) => new SteadyWriter(voter, fault.valueBytes));
     await sleep(WARM_UP_MS);
     fault.inject({ cluster, member, disk });
     // Only now, because this process has waited for the injection.
@@ -96,8 +97,19 @@ export async function measure({ trouble, role, server, etcd, seconds }: Cell): P
 async function addReplica(cluster: Cluster): Promise<ClusterMember> {
   const flags = cluster.kind === 'kontiki' ? ['--read-replica'] : [];
   const replica = await cluster.add(cluster.members[0]!, { learner: true, flags });
-  await replica.process.ready();
+  await untilLearner(replica);
   return replica;
+}
+
+/** A learner of etcd rejects the request that tells whether other members are ready. */
+async function untilLearner(member: ClusterMember): Promise<void> {
+  const deadline = performance.now() + START_MS;
+  for (;;) {
+    const status = await statusOf(member);
+    if (status?.isLearner === true && status.leader !== 0n) return;
+    if (performance.now() > deadline) throw new Error(`${member.name} does not follow the cluster as a learner`);
+    await sleep(100);
+  }
 }
 
 async function makeLeader(cluster: Cluster, wanted: ClusterMember): Promise<void> {

@@ -2,7 +2,6 @@ import type { Client } from '../../../harness/src/index.js';
 import type { ClusterMember } from '../member.js';
 
 const EVERY_MS = 10;
-const VALUE = Buffer.alloc(1000, 'v');
 /** Longer than any measurement, so that no timeout of the client shapes the result. */
 const TIMEOUT_MS = 600_000;
 
@@ -20,13 +19,15 @@ export interface WriteRecord {
 /** Sends puts to one member at a fixed rate, without waiting for the earlier ones. */
 export class SteadyWriter {
   readonly #client: Client;
+  readonly #value: Buffer;
   readonly #timer: NodeJS.Timeout;
   readonly #errors = new Set<string>();
   #acknowledgedAt = performance.now();
   #pauseMs = 0;
   #slowestMs = 0;
 
-  constructor(member: ClusterMember) {
+  constructor(member: ClusterMember, valueBytes = 1000) {
+    this.#value = Buffer.alloc(valueBytes, 'v');
     this.#client = member.connect();
     this.#timer = setInterval(() => void this.#put(Buffer.from(member.name)), EVERY_MS);
   }
@@ -51,7 +52,7 @@ export class SteadyWriter {
 
   async #put(key: Buffer): Promise<void> {
     const sentAt = performance.now();
-    const reply = await this.#client.kv.put({ key, value: VALUE }, { timeoutMs: TIMEOUT_MS });
+    const reply = await this.#client.kv.put({ key, value: this.#value }, { timeoutMs: TIMEOUT_MS });
     if (!reply.ok) return void this.#errors.add(reply.details);
     const now = performance.now();
     this.#pauseMs = Math.max(this.#pauseMs, now - this.#acknowledgedAt);
