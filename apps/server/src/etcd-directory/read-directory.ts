@@ -35,7 +35,7 @@ export async function openEtcdDirectory(
   try {
     checkVersion(database);
     checkHasTerm(database);
-    checkApplied(log, appliedIn(database.tables).index, wal);
+    checkTogether(log, database, wal);
     await explained(unreadable(database.path), () => database.reader.check());
     return { log, database };
   } catch (error) {
@@ -114,6 +114,16 @@ function checkVersion(database: EtcdDatabase): void {
   }
   const clusterVersion = text('cluster', 'clusterVersion');
   if (clusterVersion !== undefined) checkClusterVersion(clusterVersion);
+}
+
+/** A snapshot may have been put in the place of the database. @throws DataDirError */
+function checkTogether(log: RecoveredRaftLog, database: EtcdDatabase, wal: string): void {
+  try {
+    checkApplied(log, appliedIn(database.tables).index, wal);
+  } catch (error) {
+    const remedy = 'To found a new cluster on the database alone, move the log away and start with --force-new-cluster';
+    throw new DataDirError(`${(error as Error).message}. ${remedy}`);
+  }
 }
 
 /** etcd 3.5 was the first to store the term beside the applied index. @throws DataDirError */

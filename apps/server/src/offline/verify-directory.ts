@@ -3,7 +3,14 @@ import { nodeFileSystem } from '@kontiki/std/node';
 import { isRestoreLeftover, UNFINISHED_LOG_MARK } from '../etcd-directory/write-directory.js';
 import { hasLog } from '../storage/bootstrap.js';
 import { readCorruptionMark } from '../storage/corruption-mark.js';
-import { type DataDirPaths, dataDirPaths, isDirectory, isFile, listIfExists } from '../storage/data-dir.js';
+import {
+  type DataDirPaths,
+  dataDirPaths,
+  isDirectory,
+  isFile,
+  listIfExists,
+  withoutEndSlash,
+} from '../storage/data-dir.js';
 import { isDatabaseName } from '../storage/database-dirs.js';
 import { migrationPaths } from '../storage/etcd-migration-switch.js';
 import { levelDatabaseProblem } from '../storage/leveldb.js';
@@ -45,10 +52,7 @@ export interface VerifyResult {
  * @throws OfflineError `OFFLINE_NOT_FOUND`, `OFFLINE_IN_USE`, `OFFLINE_VERSION`
  */
 export async function verifyDirectory(options: VerifyOptions): Promise<VerifyResult> {
-  const paths = dataDirPaths(
-    withoutSlash(options.dataDirectory),
-    options.walDirectory && withoutSlash(options.walDirectory),
-  );
+  const paths = dataDirPaths(withoutEndSlash(options.dataDirectory), options.walDirectory);
   const { root, wal } = paths;
   if (!(await isDirectory(nodeFileSystem, root))) {
     throw new OfflineError('OFFLINE_NOT_FOUND', `open ${root}: no such directory`);
@@ -165,8 +169,4 @@ function withReportedErrors(fileSystem: FileSystem, findings: Findings): FileSys
       return Math.max(0, Math.min(buffer.length, (await file.size()) - position));
     }),
   );
-}
-
-function withoutSlash(path: string): string {
-  return path.replace(/(?<=.)\/+$/, '');
 }

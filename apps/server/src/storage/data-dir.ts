@@ -114,7 +114,11 @@ export function dataDirPaths(root: string, walDirectory: string | undefined): Da
   // Written like the other paths, so that a directory in `member` can be told by its beginning.
   if (inner.startsWith(`${outer}/`))
     return { root, wal: member + inner.slice(outer.length), isWalSeparate: false, snap };
-  return { root, wal: walDirectory!, isWalSeparate: true, snap };
+  return { root, wal: withoutEndSlash(walDirectory!), isWalSeparate: true, snap };
+}
+
+export function withoutEndSlash(path: string): string {
+  return path.replace(/(?<=.)\/+$/, '');
 }
 
 /** Without empty parts, `.` and, where possible, `..`. */
