@@ -127,6 +127,8 @@ describe.skipIf(missing)('HTTP on the client port', () => {
   const OF_ITS_OWN = new RegExp(
     [
       '^etcd_(cluster_version|server_version|server_go_version|server_id|network_known_peers)\\{',
+      // Services that etcd does not have.
+      'grpc_service="kontikipb\\.',
       // A method of etcd 3.7.
       'grpc_method="RangeStream"',
       // etcd has none of these until one is called, ours begin at 0 like the others.
