@@ -43,6 +43,11 @@ export class DatabaseFile {
     }
   }
 
+  /** Of a file that is open already. */
+  static async of(file: File): Promise<DatabaseFile> {
+    return new DatabaseFile(file, await fileSource(file));
+  }
+
   /** Size of the database without the checksum. */
   get sizeBytes(): number {
     return this.#source.sizeBytes - (this.hasChecksum ? CHECKSUM_BYTES : 0);
@@ -55,7 +60,7 @@ export class DatabaseFile {
   async verifyChecksum(options: CommandOptions): Promise<void> {
     const meter = new Meter(options, 'hash', this.sizeBytes);
     const hash = sha256();
-    const buffers = [new Uint8Array(CHUNK_BYTES), new Uint8Array(CHUNK_BYTES)];
+    const buffers = [0, 1].map(() => new Uint8Array(Math.min(CHUNK_BYTES, this.sizeBytes)));
     const read = async (at: number): Promise<Uint8Array> => {
       const bytes = buffers[(at / CHUNK_BYTES) % 2]!.subarray(0, Math.min(CHUNK_BYTES, this.sizeBytes - at));
       await this.#file.read(bytes, at);

@@ -6,8 +6,20 @@ import { LatestVersions } from './latest-versions.js';
 
 const encoder = new TextEncoder();
 const version = { createRevision: 2, modRevision: 3, version: 2, value: EMPTY, lease: 0n };
+const COLLIDING_KEYS = [
+  'k/860msnvzxk2lkl0jehpsmr767zr1drxeb9lxtg4vd1hf53ma4vnrb3r6a2c0qp7szionk68tzn3cu6r2xp0x9ckie4ykpdauhgdopq2ooiz3k179b0',
+  'k/s0ld7wwg4p94kl0jehpsmr76v46jfo8extpkh8mlyxhf53ma4vnrb3r6a2c0qp7szi886vsin4yis67vyw4lc7h1sdqo4m7k88177f2ooiz3k179b0',
+];
 
 describe('LatestVersions', () => {
+  it('tells keys apart that a multiplicative hash of 64 bits confuses', () => {
+    const latest = new LatestVersions();
+    for (const [i, key] of COLLIDING_KEYS.entries()) {
+      latest.set(encodeKeyValue({ ...version, key: encoder.encode(key) }), i);
+    }
+    expect([...latest.numbers()].sort()).toEqual([0, 1]);
+  });
+
   it('finds the newest version of each key, for every size of the table', () => {
     const key = fc.oneof(
       fc.nat({ max: 300 }).map((n) => `key/${n}`),

@@ -1,21 +1,24 @@
 /*
  * Finds the newest version of each key in bounded memory.
  *
- * A hash table holds 64 bits for each key instead of the key. If it is full, it drops the keys whose hash begins with 1 and continues with the
- * others; the dropped ones need another pass over the history:
+ * A hash table holds 128 bits of the SHA-256 of each key instead of the key. If it is full, it drops the keys whose
+ * hash begins with 1 and continues with the others; the dropped ones need another pass over the history:
  *
  *   pass 1:  all keys -> full -> half of them -> full -> a quarter of them
  *   pass 2:  the other quarter      pass 3:  the other half
  */
 
+import { sha256Latin1 } from '../storage/sha256.js';
 import { OfflineError } from './errors.js';
 
 /** Protobuf tag of the key, the first field of a KeyValue. */
 const KEY_TAG = 0x0a;
 
-/** Maximum size of the table: 50 MB. */
-const MAX_SLOTS = 1 << 22;
-const FIRST_SLOTS = 1 << 12;
+/** Of 32 bits, for the hash of a key. */
+const WORDS = 4;
+/** Maximum size of the table: 42 MB. */
+const MAX_SLOTS = 1 << 21;
+const FIRST_SLOTS = 1 << 6;
 /** Maximum share of used slots; above it lookups become slow. */
 const MAX_LOAD = 0.8;
 
@@ -28,19 +31,19 @@ interface Share {
 /**
  * Usage: call `set` for every version in order, read `numbers` at the end of the history, and repeat both while `next` returns true.
  *
- * Two keys with the same 64-bit hash count as one: with ten million keys the probability is 1 in 400,000.
+ * The hash is a cryptographic one, because two keys with the same hash would count as one.
  */
 export class LatestVersions {
   readonly #maxSlots: number;
   #share: Share = { prefix: 0, bits: 0 };
   readonly #others: Share[] = [];
-  #high = new Uint32Array(0);
-  #low = new Uint32Array(0);
+  readonly #hash = new Uint32Array(WORDS);
+  #hashes = new Uint32Array(0);
   /** 0 for a free slot, otherwise the number plus 1. */
   #numbers = new Uint32Array(0);
   #used = 0;
 
-  /** @param maxSlots  a power of two; memory is 12 bytes for each */
+  /** @param maxSlots  a power of two; memory is 20 bytes for each */
   constructor(maxSlots: number = MAX_SLOTS) {
     this.#maxSlots = maxSlots;
     this.#allocate(Math.min(FIRST_SLOTS, maxSlots));
@@ -66,19 +69,9 @@ export class LatestVersions {
       if (!(end <= keyValue.length))
         throw new OfflineError('OFFLINE_CORRUPT', 'cannot unmarshal value: its key is cut short');
     }
-    let high = 0x9747b28c;
-    let low = 0x5bd1e995;
-    for (let i = start; i < end; i++) {
-      const byte = keyValue[i]!;
-      high = Math.imul(high ^ byte, 0x9e3779b1);
-      high ^= high >>> 15;
-      low = Math.imul(low ^ byte, 0x85ebca77);
-      low ^= low >>> 13;
-    }
-    high = Math.imul(high ^ (end - start), 0xc2b2ae3d);
-    high ^= high >>> 16;
-    low = Math.imul(low, 0x27d4eb2f);
-    this.#set(high >>> 0, (low ^ (low >>> 15)) >>> 0, number);
+    const hash = sha256Latin1(keyValue.subarray(start, end));
+    for (let i = 0; i < 4 * WORDS; i++) this.#hash[i >> 2] = (this.#hash[i >> 2]! << 8) | hash.charCodeAt(i);
+    this.#set(this.#hash, 0, number);
   }
 
   /** The numbers of the newest versions found in this pass, unordered. */
@@ -96,39 +89,42 @@ export class LatestVersions {
     return true;
   }
 
-  #set(high: number, low: number, number: number): void {
-    if (!isIn(high, this.#share)) return;
+  /** @param at  where the hash is in `words` */
+  #set(words: Uint32Array, at: number, number: number): void {
+    if (!isIn(words[at]!, this.#share)) return;
     const mask = this.#numbers.length - 1;
-    let slot = low & mask;
-    while (this.#numbers[slot] !== 0 && (this.#low[slot] !== low || this.#high[slot] !== high))
-      slot = (slot + 1) & mask;
+    let slot = words[at + 1]! & mask;
+    while (this.#numbers[slot] !== 0 && !this.#has(slot, words, at)) slot = (slot + 1) & mask;
     if (this.#numbers[slot] === 0) {
       if (this.#used >= this.#numbers.length * MAX_LOAD) {
         this.#makeRoom();
-        this.#set(high, low, number);
+        this.#set(words, at, number);
         return;
       }
       this.#used++;
-      this.#high[slot] = high;
-      this.#low[slot] = low;
+      for (let i = 0; i < WORDS; i++) this.#hashes[slot * WORDS + i] = words[at + i]!;
     }
     this.#numbers[slot] = number + 1;
   }
 
+  #has(slot: number, words: Uint32Array, at: number): boolean {
+    for (let i = 0; i < WORDS; i++) if (this.#hashes[slot * WORDS + i] !== words[at + i]) return false;
+    return true;
+  }
+
   #makeRoom(): void {
-    const [highs, lows, numbers] = [this.#high, this.#low, this.#numbers];
+    const [hashes, numbers] = [this.#hashes, this.#numbers];
     if (numbers.length === this.#maxSlots) {
       const { prefix, bits } = this.#share;
       this.#others.push({ prefix: prefix * 2 + 1, bits: bits + 1 });
       this.#share = { prefix: prefix * 2, bits: bits + 1 };
     }
     this.#allocate(Math.min(numbers.length * 2, this.#maxSlots));
-    for (let i = 0; i < numbers.length; i++) if (numbers[i]! > 0) this.#set(highs[i]!, lows[i]!, numbers[i]! - 1);
+    for (let i = 0; i < numbers.length; i++) if (numbers[i]! > 0) this.#set(hashes, i * WORDS, numbers[i]! - 1);
   }
 
   #allocate(slots: number): void {
-    this.#high = new Uint32Array(slots);
-    this.#low = new Uint32Array(slots);
+    this.#hashes = new Uint32Array(slots * WORDS);
     this.#numbers = new Uint32Array(slots);
     this.#used = 0;
   }

@@ -49,7 +49,7 @@ describe('addLeases', () => {
     const rows = await collect(addLeases([[encodeLeaseRow(1n, 9), encodeLeaseRow(5n, 9)]], source));
     const found = rows.map(([, value]) => lease.Lease.decode(value)).map(({ ID, TTL }) => [ID, TTL]);
     expect(found).toEqual([
-      [1n, 9],
+      [1n, 8],
       [3n, 100],
       [5n, 9],
       [6n, 60],

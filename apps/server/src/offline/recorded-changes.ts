@@ -31,6 +31,8 @@ const DEFAULT_TTL_SECONDS = 60;
 export interface ChangeSource {
   /** Must return the same changes at each call: every revision after that of the snapshot, in order and without gaps. */
   read(): AsyncIterable<RecordedChanges>;
+  /** All rows of tables that take the place of those of the snapshot, by name and in key order: users, leases, alarms. */
+  readonly tables?: ReadonlyMap<string, Records>;
 }
 
 /**
@@ -67,16 +69,19 @@ export async function* appendChanges(
   }
 }
 
-/** The rows of the lease table of a snapshot, and those of the leases that keys were attached to since. */
+/**
+ * The rows of the lease table of a snapshot, and those of the leases that keys were attached to since. An id can be
+ * granted again, so a recorded TTL counts more than that of the snapshot.
+ */
 export async function* addLeases(rows: RecordChunks, changes: ChangeSource): AsyncGenerator<Records, void, undefined> {
-  const added = await findLeases(changes);
+  const { added, unknown } = await findLeases(changes);
   let at = 0;
   for await (const records of rows as AsyncIterable<Records>) {
     const merged: (readonly [Uint8Array, Uint8Array])[] = [];
     for (const row of records) {
       while (at < added.length && compare(added[at]![0], row[0]) < 0) merged.push(added[at++]!);
-      if (at < added.length && compare(added[at]![0], row[0]) === 0) at++;
-      merged.push(row);
+      const recorded = at < added.length && compare(added[at]![0], row[0]) === 0 ? added[at++]! : undefined;
+      merged.push(recorded === undefined || unknown.has(recorded) ? row : recorded);
     }
     yield merged;
   }
@@ -86,10 +91,12 @@ export async function* addLeases(rows: RecordChunks, changes: ChangeSource): Asy
 /**
  * Rows of the leases that keys are attached to by the changes, in order of their ids. Leases that have ended meanwhile are not among them,
  * so that memory is only needed for those that exist.
+ * @returns the rows, and those of them whose TTL was not recorded
  */
-async function findLeases(changes: ChangeSource): Promise<Records> {
+async function findLeases(changes: ChangeSource): Promise<{ added: Records; unknown: ReadonlySet<Records[number]> }> {
+  const unknown = new Set<Records[number]>();
   const attaching = await findAttached(changes);
-  if (attaching === undefined) return [];
+  if (attaching === undefined) return { added: [], unknown };
   const ids = new Set<bigint>();
   let ordinal = 0;
   for await (const { events } of changes.read()) {
@@ -99,9 +106,12 @@ async function findLeases(changes: ChangeSource): Promise<Records> {
   for await (const { leases } of changes.read()) {
     for (const { id, ttlSeconds } of leases) if (ids.has(id) && ttlSeconds > 0) ttls.set(id, ttlSeconds);
   }
-  return [...ids]
-    .map((id) => encodeLeaseRow(id, ttls.get(id) ?? DEFAULT_TTL_SECONDS))
-    .sort(([a], [b]) => compare(a, b));
+  const added = [...ids].map((id) => {
+    const row = encodeLeaseRow(id, ttls.get(id) ?? DEFAULT_TTL_SECONDS);
+    if (!ttls.has(id)) unknown.add(row);
+    return row;
+  });
+  return { added: added.sort(([a], [b]) => compare(a, b)), unknown };
 }
 
 /** The positions of events that are the latest of their key and attach it to a lease. Undefined if no event names a lease. */

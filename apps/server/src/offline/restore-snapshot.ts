@@ -1,7 +1,7 @@
 import type { RecordChunks, RecordCursor } from '@kontiki/bbolt';
 import { decodeRevision, encodeRevision, HISTORY_TABLE, markScheduled, type Records, readMarks } from '@kontiki/mvcc';
 import { encodeChange } from '@kontiki/raft';
-import { EMPTY, fromLatin1, type Logger, noopLogger } from '@kontiki/std';
+import { EMPTY, type File, fromLatin1, type Logger, noopLogger } from '@kontiki/std';
 import { encodeMemberChange } from '../cluster/member-change.js';
 import { clusterId, hexId, memberId } from '../cluster/member-id.js';
 import type { Member, PersistedMembership } from '../cluster/membership.js';
@@ -18,6 +18,7 @@ import { MembersTable } from '../storage/tables/members.js';
 import { MetaTable } from '../storage/tables/meta.js';
 import { currentVersions } from './current-versions.js';
 import { explainWriting } from './data-directory.js';
+import { DatabaseFile } from './database-file.js';
 import { OfflineError } from './errors.js';
 import { type Host, nodeHost } from './host.js';
 import type { CommandOptions } from './progress.js';
@@ -31,6 +32,8 @@ const FIRST_TERM = 1;
 export interface RestoreOptions extends CommandOptions {
   /** A snapshot of etcd or Kontiki; with `skipHashCheck` also the `member/snap/db` of either, or a copy of it. */
   readonly file: string;
+  /** The snapshot, if it is open already; `file` only names it in messages then. It stays open. */
+  readonly opened?: File;
   /** Must be empty or missing. Default: `<name>.etcd`. */
   readonly dataDirectory?: string;
   /** Must be empty or missing. Default: `member/wal` in the data directory. */
@@ -95,7 +98,8 @@ export async function restoreOn(host: Host, options: RestoreOptions): Promise<Re
     'snap-dir': `${dataDirectory}/member/snap`,
   };
   logger.info('restoring snapshot', about);
-  const database = await openStoredDatabase(host.fileSystem, file);
+  const { opened } = options;
+  const database = await (opened === undefined ? openStoredDatabase(host.fileSystem, file) : DatabaseFile.of(opened));
   try {
     const mustVerify = options.skipHashCheck !== true;
     if (mustVerify && !database.hasChecksum) {
@@ -111,7 +115,7 @@ export async function restoreOn(host: Host, options: RestoreOptions): Promise<Re
       await writeLog(host.fileSystem, wal, cluster.log);
     }).catch(explain);
   } finally {
-    await database.close();
+    if (opened === undefined) await database.close();
   }
   logger.info('restored snapshot', about);
   return { dataDirectory, walDirectory, ...cluster.ids };
@@ -213,13 +217,15 @@ async function writeRestoredDatabase(
   const { scheduled = -1, finished = -1 } = readMarks(tables);
   const compactedRevision = Math.max(scheduled, finished);
   const replace = (table: string, records: RecordChunks): RecordChunks => {
+    const recorded = changes?.tables?.get(table);
+    if (recorded !== undefined) return [recorded];
     if (table === LEASE_TABLE) return changes === undefined ? records : addLeases(records, changes);
     if (table !== HISTORY_TABLE) return records;
     if (changes === undefined) return bumpRevision > 0 ? bumped(records, bumpRevision, tables, logger) : records;
     if (bumpRevision === 0) return appendChanges(records, changes, compactedRevision);
     // The changes of a day can be many times larger than the keys. Left to the server, their compaction would leave a file above its quota.
     const scan = () => appendChanges(reader.records(fromLatin1(HISTORY_TABLE)), changes, compactedRevision);
-    return bumped(currentVersions(scan), bumpRevision, tables, logger);
+    return bumped(currentVersions(scan), bumpRevision, tables, logger, Math.max(1, compactedRevision));
   };
   await writeDatabase(fileSystem, path, bucketsOf(reader, { tables, replace }));
 }
@@ -230,10 +236,12 @@ async function* bumped(
   amount: number,
   tables: SmallTables,
   logger: Logger,
+  /** The revision of the store if it has no later row. etcdutl takes 0. */
+  atLeast = 0,
 ): AsyncGenerator<Records | RecordCursor, void, undefined> {
-  let latest = 0;
+  let latest = atLeast;
   for await (const records of history as AsyncIterable<Records>) {
-    latest = decodeRevision(records.at(-1)![0]).main;
+    latest = Math.max(latest, decodeRevision(records.at(-1)![0]).main);
     yield records;
   }
   const revision = latest + amount;

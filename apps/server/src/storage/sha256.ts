@@ -1,7 +1,12 @@
-import { createHash } from 'node:crypto';
+import { createHash, hash as hashOnce } from 'node:crypto';
 import type { Sha256 } from './snapshot-stream.js';
 
 export function sha256(): Sha256 {
   const hash = createHash('sha256');
   return { update: (bytes) => void hash.update(bytes), digest: () => hash.digest() };
+}
+
+/** The SHA-256 of a few bytes, with one character for each of its bytes: that allocates nothing outside of V8's heap. */
+export function sha256Latin1(bytes: Uint8Array): string {
+  return hashOnce('sha256', bytes, 'binary');
 }
