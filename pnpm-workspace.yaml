@@ -7,15 +7,18 @@ packages:
 # Every version that more than one package uses, pinned once.
 catalog:
   "@arethetypeswrong/cli": 0.18.5
+  "@aws-sdk/client-s3": 3.1194.0
   "@biomejs/biome": 2.6.8
   "@bufbuild/buf": 1.75.0
   "@bufbuild/protobuf": 2.17.0
   "@changesets/cli": 2.31.1
   "@grpc/grpc-js": 1.14.7
   "@peculiar/x509": 3.1.0
+  "@smithy/core": 3.43.3
   "@types/cli-progress": 3.11.6
   "@types/node": 20.19.43
   "@types/ws": 8.18.2
+  age-encryption: 0.3.1
   bcryptjs: 3.0.3
   cli-progress: 3.12.0
   cli-table3: 0.6.5

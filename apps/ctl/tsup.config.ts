@@ -6,7 +6,7 @@ export default {
   // Its own packages are part of it, each once: that is what makes it start quickly.
   skipNodeModulesBundle: false,
   noExternal: [/^@kontiki\//, /^kontiki\//],
-  external: ['cli-progress', 'cli-table3'],
+  external: ['@aws-sdk/client-s3', '@smithy/core', 'age-encryption', 'cli-progress', 'cli-table3'],
   esbuildOptions(options) {
     options.conditions = ['@kontiki/source'];
     // Has these packages where development dependencies are not installed: `npm start`.

@@ -24,5 +24,6 @@ export { freePorts } from './free-ports.js';
 export { type NodeBinary, nodeBinary } from './node-binary.js';
 export { type ClientTls, type RawAnswer, type RawCallOptions, RawClient, type RawStream } from './raw-client.js';
 export { runtimeBinary } from './runtime-binary.js';
+export { findBackupProgram, type S3Fault, S3Server } from './s3-server.js';
 export { type Exit, type MemberOptions, type ServerOptions, ServerProcess, type ServerTls } from './server-process.js';
 export { SmallDisk, type SmallDiskKind } from './small-disk.js';

@@ -16,6 +16,8 @@ export function findPrograms(): Programs {
     etcd: [etcd],
     etcdctl: [etcdctl],
     etcdutl: [etcdctl && join(etcdctl, '..', 'etcdutl')],
+    age: [findOnPath('age')],
+    'age-keygen': [findOnPath('age-keygen')],
     curl: [findOnPath('curl')],
     kubectl: [kubernetes && join(kubernetes, 'kubectl')],
     'kube-apiserver': [kubernetes && join(kubernetes, 'kube-apiserver')],

@@ -10,6 +10,8 @@ const root = fileURLToPath(new URL('../../..', import.meta.url));
 const lockfile = readLockfile(root);
 const shipped = Object.keys(lockfile.importers).filter((folder) => /^(apps|packages)\//.test(folder));
 
+const aws = (name: string): string => `@aws-sdk/${name}`;
+
 /**
  * All external runtime dependencies, including indirect ones. Adding one requires a decision according to
  * docs/decisions/0006. Packages that are not listed have no dependencies.
@@ -30,6 +32,16 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
     ...['cli-progress', 'cli-table3'],
     // The display width of text in a terminal.
     ...['@colors/colors', 'ansi-regex', 'emoji-regex', 'is-fullwidth-code-point', 'string-width', 'strip-ansi'],
+    // Loaded for s3:// only.
+    ...['checksums', 'client-s3', 'core', 'middleware-sdk-s3', 'nested-clients', 'signature-v4-multi-region'].map(aws),
+    ...['token-providers', 'types', 'xml-builder'].map(aws),
+    ...['env', 'http', 'ini', 'login', 'node', 'process', 'sso', 'web-identity'].map((name) =>
+      aws(`credential-provider-${name}`),
+    ),
+    ...['@smithy/core', '@smithy/credential-provider-imds', '@smithy/fetch-http-handler', '@smithy/node-http-handler'],
+    ...['@smithy/signature-v4', '@smithy/types', '@aws/lambda-invoke-store', 'bowser', 'tslib'],
+    // Loaded for encryption only.
+    ...['age-encryption', '@noble/ciphers', '@noble/curves', '@noble/hashes', '@noble/post-quantum', '@scure/base'],
   ],
   'apps/server': [...['bcryptjs', 'jose', 'ws', 'yaml']],
   'packages/auth': ['bcryptjs', 'jose'],
@@ -41,7 +53,9 @@ describe('at run time', () => {
   it.each(shipped)('%s needs nothing but what was decided', (folder) => {
     const names = [...runtimeTree(lockfile, folder).values()].flatMap(({ lock }) => lock?.name ?? []);
     // esbuild has a package for each platform.
-    expect(names.filter((name) => !name.startsWith('@esbuild/')).sort()).toEqual([...(ALLOWED[folder] ?? [])].sort());
+    expect([...new Set(names)].filter((name) => !name.startsWith('@esbuild/')).sort()).toEqual(
+      [...(ALLOWED[folder] ?? [])].sort(),
+    );
   });
 });
 

@@ -1,111 +1,141 @@
-import type { FileSystem } from '@kontiki/std';
-import { BackupError } from './errors.js';
-import { OPEN_SUFFIX, parseFileName } from './file-names.js';
-import { type Identity, readIdentity } from './identity.js';
-import { readSummary, SegmentReader, type SegmentSummary } from './segment-reader.js';
+import { BackupError, damaged, isDamage, missing } from './errors.js';
+import { INDEX_PREFIX, indexName, parseDataName, parseIndexName } from './format/file-names.js';
+import { readFormat1 } from './format/format-1.js';
+import { checkFormat, FORMAT_FILE, readFormatFile } from './format/format-file.js';
+import {
+  decodeIndexRecord,
+  type FullSnapshot,
+  type IndexRecord,
+  lastCheckOf,
+  MAX_INDEX_BYTES,
+} from './format/index-record.js';
+import type { ScratchSpace } from './storage/scratch.js';
+import { listAll, readUpTo, type Storage, type StoredFile } from './storage/storage.js';
 
-/** A full snapshot of the cluster. */
-export interface FullSnapshot {
-  readonly name: string;
-  readonly revision: number;
-  /** When it was complete. All changes up to its revision had been received then. */
-  readonly timeMs: number;
-  readonly bytes: number;
-}
+/** Index files that are read at the same time. */
+const MAX_READS = 16;
+/** How often a backup is listed if its files change meanwhile. */
+const MAX_LISTINGS = 5;
 
-/** A file of changes. */
-export interface Segment extends SegmentSummary {
-  readonly name: string;
-  readonly bytes: number;
-  /** It is being written, or its process ended before it was complete. */
-  readonly isOpen: boolean;
-}
-
-export interface DamagedFile {
-  readonly name: string;
-  readonly reason: string;
-}
-
-/** The files of a backup. */
+/** What a backup says about itself. The contents of its files are not looked at. */
 export interface Catalog {
-  readonly identity: Identity;
-  /** By revision, then time. */
-  readonly fulls: readonly FullSnapshot[];
-  readonly segments: readonly Segment[];
-  /** Files whose beginning or end cannot be read. The rest is not looked at. */
-  readonly damaged: readonly DamagedFile[];
+  /** In the order in which they were added, without those that were replaced. */
+  readonly records: readonly IndexRecord[];
+  /** Why files cannot be used, by their names. */
+  readonly damage: ReadonlyMap<string, string>;
+  /** The last file cannot be read, so nobody knows where the backup ends. */
+  readonly isEndUnknown: boolean;
+  /** Of the last index file; 0 if there is none. */
+  readonly lastSequence: number;
+  /** All there are. */
+  readonly files: readonly StoredFile[];
 }
 
-/** Lists the files of a backup, and reads what the changes say about themselves. @throws BackupError `CORRUPT`, `MISMATCH` */
-export async function readCatalog(fileSystem: FileSystem, directory: string): Promise<Catalog> {
-  const identity = await readIdentity(fileSystem, directory);
-  if (identity === undefined) {
-    throw new BackupError('MISMATCH', `${directory} has no backup: name the directory that \`backup run --to\` writes`);
+export interface CatalogOptions {
+  readonly storage: Storage;
+  readonly scratch: ScratchSpace;
+}
+
+/** @throws BackupError `MISMATCH` if there is no backup, or one of a later format */
+export async function readCatalog(options: CatalogOptions): Promise<Catalog> {
+  const catalog = await readSteadily(options, false);
+  if (catalog.files.some(({ name }) => isOfBackup(name))) return catalog;
+  const remedy = 'name the place that `backup run --to` writes';
+  throw new BackupError('MISMATCH', `${options.storage.location} has no backup: ${remedy}`);
+}
+
+/** Only the records from the last full snapshot on, which a writer needs. There may be none. */
+export function readCatalogEnd(options: CatalogOptions): Promise<Catalog> {
+  return readSteadily(options, true);
+}
+
+export function isOfBackup(name: string): boolean {
+  return name === FORMAT_FILE || parseIndexName(name) !== undefined || parseDataName(name) !== undefined;
+}
+
+/** A file that a writer or a prune removes during the listing looks like a missing one. */
+async function readSteadily(options: CatalogOptions, isEndEnough: boolean): Promise<Catalog> {
+  let catalog = await read(options, isEndEnough);
+  for (let listings = 1; catalog.damage.size > 0 && listings < MAX_LISTINGS; listings++) {
+    const before = [...catalog.damage.keys()].join();
+    catalog = await read(options, isEndEnough);
+    if ([...catalog.damage.keys()].join() === before) break;
   }
-  const fulls: FullSnapshot[] = [];
-  const segments: Segment[] = [];
-  const damaged: DamagedFile[] = [];
-  for (const name of await fileSystem.list(directory)) {
-    const parsed = parseFileName(name);
-    if (parsed === undefined) continue;
+  return catalog;
+}
+
+async function read({ storage, scratch }: CatalogOptions, isEndEnough: boolean): Promise<Catalog> {
+  // Index files first: the file that one names is older than it, so it is in the second listing.
+  const indexFiles = await listAll(storage, { prefix: INDEX_PREFIX });
+  const sequences = indexFiles.flatMap(({ name }) => parseIndexName(name) ?? []);
+  const files = await listAll(storage);
+  const { records, errors, firstSequence } = await readIndex(storage, sequences, isEndEnough);
+  const replaced = new Set(records.flatMap((record) => (record.kind === 'changes' ? record.replaces : [])));
+  const damage = new Map<string, string>();
+  const note = ({ file, message }: BackupError): void => void damage.set(file!, message);
+  const lastSequence = sequences.at(-1) ?? 0;
+  const present = new Set(sequences);
+  for (const [sequence, error] of errors) if (!replaced.has(sequence)) note(error);
+  // Those before the first one were pruned. One of each gap is named.
+  for (const known of new Set([...sequences, ...replaced])) {
+    const next = known + 1;
+    const isInside = known >= firstSequence && next < lastSequence;
+    if (isInside && !present.has(next) && !replaced.has(next)) note(missing(indexName(next)));
+  }
+  const current = records.filter(({ sequence }) => !replaced.has(sequence));
+  const sizes = new Map(files.map(({ name, bytes }) => [name, bytes]));
+  for (const { file } of current) {
+    const bytes = sizes.get(file.name);
+    if (bytes === undefined) note(missing(file.name));
+    else if (bytes !== file.bytes) note(damaged(file.name, `it has ${bytes} bytes instead of ${file.bytes}`));
+  }
+  const format = await readFormatFile(storage);
+  // Next to a sound index file of this format, a higher number is a flipped bit.
+  const isLater = typeof format === 'object' && format.format > 2;
+  if (isLater && !records.some(({ sequence }) => sequence === lastSequence)) checkFormat(FORMAT_FILE, format.format);
+  if (format === 'damaged' || isLater) note(damaged(FORMAT_FILE, 'the next `backup run` writes it again'));
+  const catalog = { records: current, damage, isEndUnknown: errors.has(lastSequence), lastSequence, files };
+  if (isEndEnough) return catalog;
+  const clusterId = typeof format === 'object' ? format.clusterId.toString(16) : '0';
+  const older = await readFormat1(storage, scratch, files, clusterId);
+  older.damage.forEach(note);
+  const hasFull = current.some(({ kind }) => kind === 'full');
+  const isEndUnknown = catalog.isEndUnknown || (older.isEndUnknown && !hasFull);
+  return { ...catalog, records: [...older.records, ...current], isEndUnknown };
+}
+
+interface Index {
+  readonly records: readonly IndexRecord[];
+  readonly errors: ReadonlyMap<number, BackupError>;
+  /** Of the oldest file that was read. */
+  readonly firstSequence: number;
+}
+
+/** Reads from the last file backwards. */
+async function readIndex(storage: Storage, sequences: readonly number[], isEndEnough: boolean): Promise<Index> {
+  const records: IndexRecord[] = [];
+  const errors = new Map<number, BackupError>();
+  const readOne = async (sequence: number): Promise<void> => {
     try {
-      const path = `${directory}/${name}`;
-      const bytes = await sizeOf(fileSystem, path);
-      const { kind, revision, timeMs, isOpen } = parsed;
-      if (kind === 'full') {
-        fulls.push({ name, revision, timeMs, bytes });
-        continue;
-      }
-      const summary = isOpen ? await scan(fileSystem, path) : await readSummary(fileSystem, path);
-      if (summary === undefined) continue;
-      if (summary.header.clusterId !== identity.clusterId) throw new BackupError('CORRUPT', 'it is of another cluster');
-      segments.push({ ...summary, name, bytes, isOpen });
+      records.push(decodeIndexRecord(sequence, await readUpTo(storage.read(indexName(sequence)), MAX_INDEX_BYTES)));
     } catch (error) {
-      if (isMissing(error)) {
-        // Its writer has completed it, under another name. Other files may have been removed by `prune`.
-        if (parsed.isOpen) return readCatalog(fileSystem, directory);
-        continue;
-      }
-      if (!(error instanceof BackupError) || error.code !== 'CORRUPT') throw error;
-      damaged.push({ name, reason: error.message });
+      if (!isDamage(error)) throw error;
+      errors.set(sequence, error);
     }
+  };
+  let end = sequences.length;
+  while (end > 0 && !(isEndEnough && reachesFullSnapshot(records))) {
+    const start = Math.max(0, end - MAX_READS);
+    await Promise.all(sequences.slice(start, end).map(readOne));
+    end = start;
   }
-  return { identity, fulls, segments, damaged };
+  return { records: records.sort((a, b) => a.sequence - b.sequence), errors, firstSequence: sequences[end] ?? 0 };
 }
 
-/** Opens a file of changes for reading, also if it was completed since the catalog was read. */
-export async function openSegment(
-  fileSystem: FileSystem,
-  directory: string,
-  { name, isOpen }: Segment,
-): Promise<SegmentReader> {
-  const path = `${directory}/${name}`;
-  return SegmentReader.open(fileSystem, path, isOpen).catch((error: unknown) => {
-    if (!isOpen || !isMissing(error)) throw error;
-    return SegmentReader.open(fileSystem, path.slice(0, -OPEN_SUFFIX.length), false);
-  });
-}
-
-function isMissing(error: unknown): boolean {
-  return (error as NodeJS.ErrnoException).code === 'ENOENT';
-}
-
-/** @returns undefined if it has no changes yet */
-async function scan(fileSystem: FileSystem, path: string): Promise<SegmentSummary | undefined> {
-  const reader = await SegmentReader.open(fileSystem, path, true);
-  try {
-    for await (const _ of reader.changes());
-    return reader.summary?.firstTimeMs === 0 ? undefined : reader.summary;
-  } finally {
-    await reader.close();
-  }
-}
-
-async function sizeOf(fileSystem: FileSystem, path: string): Promise<number> {
-  const file = await fileSystem.open(path, 'read');
-  try {
-    return await file.size();
-  } finally {
-    await file.close();
-  }
+/** A full snapshot is added after the changes that were recorded while it was stored. */
+function reachesFullSnapshot(records: readonly IndexRecord[]): boolean {
+  const isBefore = (record: IndexRecord, full: FullSnapshot): boolean =>
+    record !== full && (record.chain < full.chain || lastCheckOf(record).number <= full.at.number);
+  const fulls = records.filter((record) => record.kind === 'full');
+  return fulls.some((full) => records.some((record) => record.sequence < full.sequence && isBefore(record, full)));
 }

@@ -1,4 +1,4 @@
-/** RFC 3339, in UTC and whole seconds. */
+/** RFC 3339 in UTC, with milliseconds: given to `--at`, it names exactly this moment. */
 export function formatTime(timeMs: number): string {
-  return new Date(timeMs).toISOString().replace(/\.\d+Z$/, 'Z');
+  return new Date(timeMs).toISOString();
 }

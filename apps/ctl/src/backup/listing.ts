@@ -1,30 +1,57 @@
-import type { Catalog, FullSnapshot } from './catalog.js';
-import { type RestorableRange, restorableRanges } from './chains.js';
+import type { Catalog } from './catalog.js';
+import { between, findStretches, type RevisionRange, rangesOf } from './restorable.js';
+
+export interface ListedSnapshot {
+  readonly name: string;
+  readonly chain: number;
+  readonly revision: number;
+  readonly timeMs: number;
+  readonly bytes: number;
+}
 
 /** What a backup has, for `backup list`. */
 export interface BackupListing {
-  readonly clusterId: bigint;
-  readonly ranges: readonly RestorableRange[];
-  /** Revisions between two ranges. */
-  readonly gaps: readonly RestorableRange[];
-  readonly fulls: readonly FullSnapshot[];
+  /** Of the last chain, hexadecimal. */
+  readonly clusterId: string;
+  readonly ranges: readonly RevisionRange[];
+  /** Revisions whose users are not known. */
+  readonly keysOnly: readonly RevisionRange[];
+  /** Revisions between two ranges of which nothing can be restored. */
+  readonly gaps: readonly RevisionRange[];
+  readonly fulls: readonly ListedSnapshot[];
   /** Of all files. */
   readonly bytes: number;
 }
 
 export function listBackup(catalog: Catalog): BackupListing {
-  const { identity, fulls, segments } = catalog;
-  const ranges = restorableRanges(catalog);
-  const gaps = ranges.slice(1).flatMap((range, i) => {
-    const previous = ranges[i]!;
-    if (previous.lastRevision + 1 >= range.firstRevision) return [];
-    return {
-      firstRevision: previous.lastRevision + 1,
-      lastRevision: range.firstRevision - 1,
-      firstTimeMs: previous.lastTimeMs,
-      lastTimeMs: range.firstTimeMs,
-    };
-  });
-  const bytes = [...fulls, ...segments].reduce((sum, file) => sum + file.bytes, 0);
-  return { clusterId: identity.clusterId, ranges, gaps, fulls, bytes };
+  const stretches = findStretches(catalog);
+  const { restorable, keysOnly } = rangesOf(stretches);
+  const gaps = stretches.slice(1).map(({ chain, first }, i) => between(chain, stretches[i]!.last, first));
+  return {
+    clusterId: catalog.records.at(-1)?.clusterId ?? '0',
+    ranges: restorable,
+    keysOnly,
+    gaps: gaps.filter(({ firstRevision, lastRevision }) => firstRevision <= lastRevision),
+    fulls: stretches
+      .flatMap(({ fulls }) => fulls)
+      .map(({ chain, at: { revision, timeMs }, file: { name, bytes } }) => ({ name, chain, revision, timeMs, bytes })),
+    bytes: catalog.files.reduce((sum, { bytes }) => sum + bytes, 0),
+  };
+}
+
+/** A line of a listing. */
+export type ListedItem =
+  | ({ readonly kind: 'restorable' | 'keys only' | 'gap' } & RevisionRange)
+  | ({ readonly kind: 'full snapshot' } & ListedSnapshot);
+
+/** In the order of chains and revisions. */
+export function itemsOf({ ranges, keysOnly, gaps, fulls }: BackupListing): readonly ListedItem[] {
+  const items: ListedItem[] = [
+    ...ranges.map((range) => ({ kind: 'restorable' as const, ...range })),
+    ...keysOnly.map((range) => ({ kind: 'keys only' as const, ...range })),
+    ...gaps.map((range) => ({ kind: 'gap' as const, ...range })),
+    ...fulls.map((full) => ({ kind: 'full snapshot' as const, ...full })),
+  ];
+  const revisionOf = (item: ListedItem): number => ('revision' in item ? item.revision : item.firstRevision);
+  return items.sort((a, b) => a.chain - b.chain || revisionOf(a) - revisionOf(b));
 }

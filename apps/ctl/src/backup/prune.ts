@@ -1,54 +1,92 @@
-import type { FileSystem } from '@kontiki/std';
-import { type Catalog, type FullSnapshot, readCatalog } from './catalog.js';
+import type { Catalog } from './catalog.js';
+import { BackupError } from './errors.js';
+import { parseDataName, parseIndexName } from './format/file-names.js';
+import { FORMAT_1_CHAIN } from './format/format-1.js';
+import type { FullSnapshot, IndexRecord } from './format/index-record.js';
+import { BackupReader, type ReaderOptions } from './read/backup-reader.js';
+import { findStretches } from './restorable.js';
+import type { StoredFile } from './storage/storage.js';
 
-/** Which points stay restorable: the last `ageMs`, or everything from the oldest of the last `fulls` full snapshots on. */
+/** Which points stay restorable: the last `ageMs`, or everything from the oldest of the last `fulls` sound full snapshots on. */
 export type Keep = { readonly ageMs: number } | { readonly fulls: number };
 
-export interface PrunedFile {
-  readonly name: string;
-  readonly bytes: number;
-}
-
-export interface PruneOptions {
-  readonly fileSystem: FileSystem;
-  readonly directory: string;
+export interface PruneOptions extends ReaderOptions {
   readonly keep: Keep;
   readonly nowMs: number;
   /** Removes nothing. */
   readonly isDryRun: boolean;
+  readonly onRemoved?: (files: number, total: number) => void;
+}
+
+export interface Pruned {
+  readonly files: readonly StoredFile[];
+  /** What was noticed on the way. */
+  readonly damage: readonly string[];
 }
 
 /**
- * Removes the full snapshots that are not needed, and the changes before the oldest one that stays. A backup can be written meanwhile.
- * @returns the removed files
- * @throws BackupError `CORRUPT`, `MISMATCH`
+ * Removes what is older than a full snapshot that has been read and is sound. No point after that snapshot needs any of
+ * it. A backup can be written meanwhile.
+ * @throws BackupError `MISMATCH`; `UNKNOWN_POINT` if there is no sound full snapshot
  */
-export async function pruneBackup(options: PruneOptions): Promise<readonly PrunedFile[]> {
-  const { fileSystem, directory, keep, nowMs, isDryRun } = options;
-  const catalog = await readCatalog(fileSystem, directory);
-  const files = findUnneeded(catalog, keep, nowMs);
-  if (isDryRun || files.length === 0) return files;
-  // Snapshots first: without its changes a snapshot is still of use, but not the other way around.
-  for (const { name } of files) {
-    await fileSystem.remove(`${directory}/${name}`).catch((error: NodeJS.ErrnoException) => {
-      if (error.code !== 'ENOENT') throw error;
-    });
+export async function pruneBackup(options: PruneOptions): Promise<Pruned> {
+  const { storage, keep, nowMs, isDryRun, onRemoved } = options;
+  const reader = new BackupReader(options);
+  const verified = new Set<string>();
+  const pruned = await reader.despiteDamage(async (catalog) => {
+    const fulls = findStretches(catalog).flatMap((stretch) => stretch.fulls);
+    if (fulls.length === 0) {
+      const message = `${storage.location} has no sound full snapshot, so nothing is removed: run \`backup run\``;
+      throw new BackupError('UNKNOWN_POINT', message);
+    }
+    const counted = 'fulls' in keep ? fulls.slice(-keep.fulls) : [lastBefore(catalog, fulls, nowMs - keep.ageMs)];
+    const files = filesBefore(catalog, counted[0]!);
+    for (const full of files.length === 0 ? [] : counted) {
+      if (!verified.has(full.file.name)) await reader.verify(full);
+      verified.add(full.file.name);
+    }
+    return { files, damage: [...catalog.damage.values()] };
+  });
+  for (const [i, { name }] of isDryRun ? [] : pruned.files.entries()) {
+    await storage.remove(name);
+    onRemoved?.(i + 1, pruned.files.length);
   }
-  await fileSystem.syncDirectory(directory);
-  return files;
+  return pruned;
 }
 
-function findUnneeded({ fulls, segments }: Catalog, keep: Keep, nowMs: number): readonly PrunedFile[] {
-  const oldest = oldestNeeded(fulls, keep, nowMs);
-  if (oldest === undefined) return [];
-  const before = fulls.slice(0, fulls.indexOf(oldest));
-  // The last file says where the backup continues.
-  const changes = segments.slice(0, -1).filter(({ lastRevision }) => lastRevision <= oldest.revision);
-  return [...before, ...changes].map(({ name, bytes }) => ({ name, bytes }));
+/** The last snapshot that has no point after the limit before it. Clocks jump, so a later one can have an earlier time. */
+function lastBefore({ records }: Catalog, fulls: readonly FullSnapshot[], limitMs: number): FullSnapshot {
+  const recent = records.filter((record) => (record.kind === 'full' ? record.at.timeMs : record.latestMs) > limitMs);
+  const isTooLate = (full: FullSnapshot): boolean =>
+    full.at.timeMs > limitMs || recent.some((record) => isBefore(record, full));
+  const first = fulls.findIndex(isTooLate);
+  return fulls[first < 0 ? fulls.length - 1 : Math.max(0, first - 1)]!;
 }
 
-function oldestNeeded(fulls: readonly FullSnapshot[], keep: Keep, nowMs: number): FullSnapshot | undefined {
-  if ('fulls' in keep) return fulls.at(-keep.fulls) ?? fulls[0];
-  // The points right after the limit are restored from the last snapshot before it.
-  return fulls.findLast(({ timeMs }) => timeMs <= nowMs - keep.ageMs) ?? fulls[0];
+function isBefore(record: IndexRecord, { chain, at }: FullSnapshot): boolean {
+  if (record.chain !== chain) return record.chain < chain;
+  const { number, timeMs } = record.kind === 'full' ? record.at : record.to;
+  if (number !== at.number) return number < at.number;
+  return record.kind === 'full' ? timeMs < at.timeMs : timeMs <= at.timeMs;
+}
+
+/** In an order in which the rest is a sound backup after each removal. */
+function filesBefore({ records, files, lastSequence }: Catalog, oldest: FullSnapshot): readonly StoredFile[] {
+  const kept = records.filter((record) => !isBefore(record, oldest));
+  if (oldest.chain === FORMAT_1_CHAIN) {
+    // A writer of that format continues the last file of changes.
+    const last = records.findLast(({ kind, chain }) => kind === 'changes' && chain === FORMAT_1_CHAIN);
+    const unneeded = records.filter((record) => isBefore(record, oldest) && record !== last);
+    const fullsFirst = unneeded.sort((a, b) => Number(b.kind === 'full') - Number(a.kind === 'full'));
+    return fullsFirst.map(({ file: { name, bytes } }) => ({ name, bytes }));
+  }
+  // Index files have no gaps, so that a missing one is noticed.
+  const firstKept = kept.reduce((first, { sequence }) => Math.min(first, sequence), lastSequence);
+  const needed = new Set(records.filter(({ sequence }) => sequence >= firstKept).map(({ file }) => file.name));
+  const isOld = (sequence: number | undefined): boolean => sequence !== undefined && sequence < firstKept;
+  const index = files.filter(({ name }) => isOld(parseIndexName(name)));
+  // Also files that a writer has left when it was killed. One that is being added was begun after the last full snapshot.
+  const data = files.filter(({ name }) => isOld(parseDataName(name)?.sequence) && !needed.has(name));
+  const isFull = ({ name }: StoredFile): boolean => name.startsWith('full');
+  return [...index, ...data.filter(isFull), ...data.filter((file) => !isFull(file))];
 }

@@ -1,6 +1,6 @@
 import { type auth, kontiki, type kv, type rpc } from '@kontiki/proto';
-import type { RestorableRange } from '../backup/chains.js';
 import { formatTime } from '../backup/format-time.js';
+import type { RevisionRange } from '../backup/restorable.js';
 import { type GoValue, goJson, omitEmpty } from '../go/json.js';
 import type { Host } from '../host.js';
 import type { PrinterOptions, Renderers, Results } from './results.js';
@@ -97,13 +97,14 @@ export function jsonRenderers({ stdout }: Host, { isHex }: PrinterOptions): Rend
         ...(member && { ...member, id: member.id.toString(16), clusterId: member.clusterId.toString(16) }),
         findings: findings.map((finding) => ({ ...finding })),
       }),
-    backup: ({ clusterId, ranges, gaps, fulls, bytes }) =>
+    backup: ({ clusterId, ranges, keysOnly, gaps, fulls, bytes }) =>
       write({
-        clusterId: clusterId.toString(16),
+        clusterId,
         restorable: ranges.map(revisionsJson),
+        keysOnly: keysOnly.map(revisionsJson),
         gaps: gaps.map(revisionsJson),
-        fullSnapshots: fulls.map(({ name, revision, timeMs, bytes: size }) => {
-          return { file: name, revision, time: formatTime(timeMs), size };
+        fullSnapshots: fulls.map(({ name, chain, revision, timeMs, bytes: size }) => {
+          return { file: name, revision, time: formatTime(timeMs), size, chain };
         }),
         totalSize: bytes,
       }),
@@ -228,6 +229,6 @@ function base64(bytes: Uint8Array): string {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString('base64');
 }
 
-function revisionsJson({ firstRevision, lastRevision, firstTimeMs, lastTimeMs }: RestorableRange): Json {
-  return { firstRevision, lastRevision, firstTime: formatTime(firstTimeMs), lastTime: formatTime(lastTimeMs) };
+function revisionsJson({ firstRevision, lastRevision, firstTimeMs, lastTimeMs, chain }: RevisionRange): Json {
+  return { firstRevision, lastRevision, firstTime: formatTime(firstTimeMs), lastTime: formatTime(lastTimeMs), chain };
 }

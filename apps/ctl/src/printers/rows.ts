@@ -1,7 +1,6 @@
 import type { kontiki, rpc } from '@kontiki/proto';
-import type { RestorableRange } from '../backup/chains.js';
 import { formatTime } from '../backup/format-time.js';
-import type { BackupListing } from '../backup/listing.js';
+import { type BackupListing, itemsOf } from '../backup/listing.js';
 import type { EndpointAnswer, EndpointHealth, FileHash, SnapshotStatus } from './results.js';
 
 /** What is listed in columns: as a table, or with commas between. */
@@ -120,25 +119,18 @@ export function fileHashRows({ hash, hashRevision, compactRevision }: FileHash):
   };
 }
 
-export function backupRows({ ranges, gaps, fulls, bytes }: BackupListing): Rows {
-  const revisions = (kind: string, { firstRevision, lastRevision, firstTimeMs, lastTimeMs }: RestorableRange) => ({
-    firstRevision,
-    cells: [kind, String(firstRevision), String(lastRevision), formatTime(firstTimeMs), formatTime(lastTimeMs), ''],
+export function backupRows(listing: BackupListing): Rows {
+  const rows = itemsOf(listing).map((item) => {
+    if (item.kind === 'full snapshot') {
+      const [revision, time] = [String(item.revision), formatTime(item.timeMs)];
+      return [item.kind, revision, revision, time, time, humanBytes(item.bytes), String(item.chain)];
+    }
+    const times = [item.firstTimeMs, item.lastTimeMs].map(formatTime);
+    return [item.kind, String(item.firstRevision), String(item.lastRevision), ...times, '', String(item.chain)];
   });
-  const rows = [
-    ...ranges.map((range) => revisions('restorable', range)),
-    ...gaps.map((gap) => revisions('gap', gap)),
-    ...fulls.map(({ revision, timeMs, bytes: size }) => {
-      const [number, time] = [String(revision), formatTime(timeMs)];
-      return { firstRevision: revision, cells: ['full snapshot', number, number, time, time, humanBytes(size)] };
-    }),
-  ];
   return {
-    header: ['', 'first revision', 'last revision', 'from', 'to', 'size'],
-    rows: [
-      ...rows.sort((a, b) => a.firstRevision - b.firstRevision).map(({ cells }) => cells),
-      ['total', '', '', '', '', humanBytes(bytes)],
-    ],
+    header: ['', 'first revision', 'last revision', 'from', 'to', 'size', 'chain'],
+    rows: [...rows, ['total', '', '', '', '', humanBytes(listing.bytes), '']],
   };
 }
 

@@ -1,198 +1,142 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { readdir, readFile, stat } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { ManualClock } from '@kontiki/client/testing';
-import type { FileSystem, Logger } from '@kontiki/std';
-import { noopLogger } from '@kontiki/std';
-import { nodeFileSystem } from '@kontiki/std/node';
-import { checkSnapshot, snapshotAuthRevision } from 'kontiki/offline';
-import { afterAll, describe, expect, it } from 'vitest';
-import { readCatalog } from '../../src/backup/catalog.js';
-import { restorableRanges } from '../../src/backup/chains.js';
-import { type BackupOptions, runBackup } from '../../src/backup/run.js';
-import { ReferenceCluster } from './reference-cluster.js';
+import { SeededRandom } from '@kontiki/std';
+import { describe, expect, it } from 'vitest';
+import { formatMetrics } from '../../src/backup/metrics.js';
+import { BucketPlace, DirectoryPlace } from './model/places.js';
+import { CIPHER, World } from './model/world.js';
 
-const folder = mkdtempSync(join(tmpdir(), 'kontiki-backup-run-'));
-afterAll(() => rmSync(folder, { recursive: true }));
-let folders = 0;
+const inBucket = (isEncrypted = false): World => new World(new BucketPlace(new SeededRandom(1)), isEncrypted);
+const latest = async (world: World): Promise<number> => (await world.restore({ point: { kind: 'latest' } })).revision;
+const chains = async (world: World): Promise<number> =>
+  new Set((await world.verify()).ranges.map(({ chain }) => chain)).size;
 
-/** A backup that runs until it is ended. */
-class Running {
-  readonly cluster = new ReferenceCluster();
-  readonly directory = join(folder, String(++folders));
-  readonly clock = new ManualClock();
-  readonly messages: string[] = [];
-  readonly #stop = new AbortController();
-  readonly #done: Promise<void>;
-
-  constructor(fileSystem: FileSystem = nodeFileSystem) {
-    const logger: Logger = {
-      ...noopLogger,
-      info: (message) => void this.messages.push(message),
-      warn: (message) => void this.messages.push(message),
-    };
-    this.#done = runBackup({ ...this.options, fileSystem, logger, signal: this.#stop.signal });
-    this.#done.catch(() => undefined);
-  }
-
-  get options(): BackupOptions {
-    return {
-      fileSystem: nodeFileSystem,
-      directory: this.directory,
-      source: this.cluster,
-      snapshots: { check: checkSnapshot, authRevision: snapshotAuthRevision },
-      clock: this.clock,
-      logger: noopLogger,
-      fullEveryMs: 1e9,
-      once: false,
-      signal: this.#stop.signal,
-    };
-  }
-
-  /** Lets time pass until the condition holds. */
-  async until(isTrue: () => Promise<boolean> | boolean): Promise<void> {
-    while (!(await isTrue())) {
-      await this.clock.advance(1_000);
-      await new Promise((resolve) => setTimeout(resolve, 1));
+describe('a backup that follows its cluster', () => {
+  it('stores each change within the interval, in few files, with a known number of requests', async () => {
+    const world = inBucket();
+    const writer = world.start({ intervalMs: 10_000 });
+    await world.clock.advance(1);
+    const { requests } = (world.place as BucketPlace).bucket;
+    requests.clear();
+    for (let i = 0; i < 310; i++) {
+      world.cluster.write([{ key: 'a', value: String(i) }]);
+      world.cluster.compact(world.cluster.state.revision - 1);
+      await world.clock.advance(10_000);
+      expect(world.health.newest?.revision).toBe(world.cluster.state.revision);
     }
-  }
-
-  async fulls(): Promise<number> {
-    return (await readdir(this.directory).catch(() => [])).filter((name) => name.startsWith('full-')).length;
-  }
-
-  async lastRevision(): Promise<number> {
-    return (await readCatalog(nodeFileSystem, this.directory)).segments.at(-1)?.lastRevision ?? 0;
-  }
-
-  change(): void {
-    this.cluster.write([{ kind: 'put', key: 'key', value: String(this.cluster.revision) }]);
-  }
-
-  end(): Promise<void> {
-    this.#stop.abort();
-    return this.#done;
-  }
-}
-
-describe('a running backup', () => {
-  it('takes a full snapshot when users change, and goes on after failures of the cluster', async () => {
-    const running = new Running();
-    const { cluster } = running;
-    await running.until(async () => (await running.fulls()) === 1);
-    cluster.authRevision++;
-    await running.until(async () => (await running.fulls()) === 2);
-    cluster.isDown = true;
-    running.change();
-    await running.until(() => running.messages.includes('the watch fails and is repeated'));
-    cluster.isDown = false;
-    running.change();
-    await running.until(async () => (await running.lastRevision()) === 3);
-    await running.end();
-    const names = await readdir(running.directory);
-    expect(names.filter((name) => /open|tmp/.test(name))).toEqual([]);
-    for (const name of names.filter((each) => !each.startsWith('LOCK'))) {
-      expect((await stat(join(running.directory, name))).mode & 0o777, name).toBe(0o600);
-    }
-    const ranges = restorableRanges(await readCatalog(nodeFileSystem, running.directory));
-    expect(ranges).toMatchObject([{ firstRevision: 1, lastRevision: 3 }]);
+    expect(requests.get('ListObjectsV2')).toBe(310);
+    expect(requests.get('PutObject')).toBeLessThan(2 * 310 + 2);
+    expect(world.place.names().length).toBeLessThan(30);
+    await writer.stop();
+    expect((await world.verify()).ranges).toMatchObject([{ firstRevision: 1, lastRevision: 311 }]);
+    expect(world.cluster.snapshots).toHaveLength(1);
   });
 
-  it('watches at another member when one delivers nothing', async () => {
-    const running = new Running();
-    await running.until(async () => (await running.fulls()) === 1);
-    running.cluster.silentWatches = 2;
-    running.change();
-    await running.until(async () => (await running.lastRevision()) === 2);
-    expect(running.cluster.silentWatches).toBe(0);
-    await running.end();
-  });
-
-  it('begins anew when the cluster has compacted what is missing', async () => {
-    const running = new Running();
-    const { cluster } = running;
-    running.change();
-    await running.until(async () => (await running.fulls()) === 1 && (await running.lastRevision()) === 2);
-    cluster.isDown = true;
-    for (let i = 0; i < 5; i++) running.change();
-    cluster.compact(6);
-    cluster.isDown = false;
-    await running.until(async () => (await running.fulls()) === 2);
-    running.change();
-    await running.until(async () => (await running.lastRevision()) === cluster.revision);
-    await running.end();
-    const ranges = restorableRanges(await readCatalog(nodeFileSystem, running.directory));
-    expect(ranges).toMatchObject([{ lastRevision: 2 }, { firstRevision: 7, lastRevision: 8 }]);
-  });
-
-  it('waits for space on a full disk', async () => {
-    let isFull = false;
-    const running = new Running({
-      ...nodeFileSystem,
-      open: async (path, mode) => {
-        const file = await nodeFileSystem.open(path, mode);
-        const write = file.write.bind(file);
-        return Object.assign(file, {
-          write: async (chunks: readonly Uint8Array[], position: number): Promise<void> => {
-            if (!isFull) return write(chunks, position);
-            // A part of it fits.
-            await write([chunks[0]!.subarray(0, 5)], position);
-            throw Object.assign(new Error('no space left on device'), { code: 'ENOSPC' });
-          },
-        });
-      },
-    });
-    await running.until(async () => (await running.fulls()) === 1);
-    isFull = true;
-    running.change();
-    await running.until(() => running.messages.includes('the disk is full'));
-    isFull = false;
-    running.change();
-    await running.until(async () => (await running.lastRevision()) === 3);
-    await running.end();
-  });
-
-  it('does not continue with a cluster that was restored, though its id is the same', async () => {
-    const running = new Running();
-    for (let i = 0; i < 3; i++) running.change();
-    await running.until(async () => (await running.fulls()) === 1);
-    running.change();
-    await running.until(async () => (await running.lastRevision()) === running.cluster.revision);
-    await running.end();
-    const errorOf = (source: ReferenceCluster): Promise<string> =>
-      runBackup({ ...running.options, source, once: true, signal: new AbortController().signal }).then(
-        () => 'none',
-        (error: Error) => error.message,
-      );
-    expect(await errorOf(running.cluster)).toBe('none');
-    const restored = new ReferenceCluster();
-    const refusal =
-      /has another history than .*: it was restored, or has lost data\. Begin a backup in a new directory$/;
-    expect(await errorOf(restored)).toMatch(refusal);
-    for (let i = 0; i < 10; i++) restored.write([{ kind: 'put', key: 'other', value: '' }]);
-    expect(await errorOf(restored)).toMatch(refusal);
-    expect(await running.fulls()).toBe(1);
-  });
-
-  it('refuses directories that it must not write to, with the remedy', async () => {
-    const running = new Running();
-    await running.until(async () => (await running.fulls()) === 1);
-    const errorOf = (options: Partial<BackupOptions>): Promise<string> =>
-      runBackup({ ...running.options, once: true, signal: new AbortController().signal, ...options }).then(
-        () => 'none',
-        (error: Error) => error.message,
-      );
-    expect(await errorOf({})).toMatch(/is in use by .*: only one backup can write there$/);
-    await running.end();
-    const status = async () => ({ clusterId: 5n, revision: 1, authRevision: 1 });
-    expect(await errorOf({ source: Object.assign(new ReferenceCluster(), { status }) })).toMatch(
-      /has the backup of cluster cdf818194e3a8c32, and this one is 5: choose another directory$/,
+  it('writes once a minute while nothing changes', async () => {
+    const world = inBucket();
+    const writer = world.start();
+    await world.clock.advance(10 * 60_000);
+    expect(world.place.names().filter((name) => name.startsWith('changes'))).toHaveLength(10);
+    expect(formatMetrics(world.health)).toContain(
+      `kontiki_backup_newest_point_timestamp_seconds ${world.clock.now() / 1000}\n`,
     );
-    const identity = join(running.directory, 'backup.json');
-    const text = await readFile(identity, 'utf8');
-    writeFileSync(identity, text.replace('"format": 1', '"format": 2'));
-    expect(await errorOf({})).toMatch(/has format 2, and this version reads up to 1: use a newer kontikictl$/);
-    expect(await errorOf({ directory: folder })).toMatch(/has other files, such as 1: choose an empty directory$/);
+    await writer.stop();
+  });
+
+  it('goes on in the same chain after failures of the cluster, and a member that delivers nothing', async () => {
+    const world = inBucket();
+    const { cluster, clock } = world;
+    const writer = world.start();
+    await clock.advance(1_000);
+    cluster.isDown = true;
+    cluster.put('a', '1');
+    await clock.advance(10_000);
+    cluster.isDown = false;
+    await clock.advance(30_000);
+    cluster.silence();
+    cluster.put('a', '2');
+    await clock.advance(30_000);
+    expect([await latest(world), await chains(world)]).toEqual([3, 1]);
+    expect(world.health.failures).toBeGreaterThan(1);
+    await writer.stop();
+  });
+
+  it('waits for space on a full disk, and its metrics stand still meanwhile', async () => {
+    const world = new World(new DirectoryPlace(new SeededRandom(1)));
+    const writer = world.start();
+    await world.clock.advance(1_000);
+    world.place.setFailing(true);
+    world.cluster.put('a', 'x'.repeat(2_000));
+    await world.clock.advance(20_000);
+    expect(world.health).toMatchObject({ newest: { revision: 1 }, failures: 5 });
+    world.place.setFailing(false);
+    await world.clock.advance(6_000);
+    expect(await latest(world)).toBe(2);
+    await writer.stop();
+  });
+
+  it.each([false, true])(
+    'ends when another one writes to its bucket; conditions are ignored: %s',
+    async (isIgnored) => {
+      const world = inBucket();
+      (world.place as BucketPlace).bucket.ignoresConditions = isIgnored;
+      const first = world.start();
+      await world.clock.advance(1_000);
+      await world.once();
+      world.cluster.put('a', '1');
+      await world.clock.advance(2_000);
+      expect(await first.ended).toMatchObject({ code: 'IN_USE' });
+      await world.once();
+      expect([await latest(world), (await world.verify()).catalog.damage.size]).toEqual([2, 0]);
+    },
+  );
+});
+
+describe('a run', () => {
+  it('continues the chain if the cluster has compacted only what the backup has', async () => {
+    const world = inBucket();
+    const { cluster } = world;
+    for (const value of '12') cluster.put('a', value);
+    await world.once();
+    for (const value of '34') cluster.put('a', value);
+    cluster.compact(3);
+    await world.once();
+    expect(await chains(world)).toBe(1);
+    cluster.put('a', '5');
+    cluster.compact(6);
+    await world.once();
+    expect(await chains(world)).toBe(2);
+  });
+
+  it('writes nothing with other keys or none, unless it is told to', async () => {
+    const world = inBucket(true);
+    await world.once();
+    const names = world.place.names();
+    const other = { ...CIPHER, recipients: ['other'] };
+    await expect(world.once({ encryptor: undefined })).rejects.toThrow('is encrypted for public key');
+    await expect(world.once({ encryptor: other })).rejects.toThrow('--change-recipients');
+    expect(world.place.names()).toEqual(names);
+    await world.once({ encryptor: other, changesRecipients: true });
+    expect(await chains(world)).toBe(2);
+  });
+
+  it('leaves no key, value or user readable in an encrypted backup', async () => {
+    const world = inBucket(true);
+    for (const name of ['first', 'second']) {
+      world.cluster.put(`secret-${name}`, 'secret');
+      world.cluster.administer('users', `secret-${name}`, 'secret');
+      await world.once();
+    }
+    for (const bytes of (world.place as BucketPlace).bucket.objects.values()) {
+      expect(Buffer.from(bytes).toString('latin1')).not.toMatch(/secret|c2VjcmV0/);
+    }
+  });
+
+  it.each([
+    ['notes.txt', 'x', 'has other files, such as notes.txt'],
+    ['backup.json', '{ "format": 3, "clusterId": "1" }', 'use a newer kontikictl'],
+  ])('refuses a place with %s', async (name, text, message) => {
+    const world = inBucket();
+    world.place.alter(name, () => Buffer.from(text));
+    await expect(world.once()).rejects.toThrow(message);
+    expect(world.place.names()).toEqual([name]);
   });
 });

@@ -13,6 +13,8 @@ const ADDITIONS: readonly string[] = [
   'tree',
   'verify',
 ];
+/** Of `snapshot save` and `snapshot restore`, for object storage and encryption. */
+const ADDED_FLAGS = /^ {6}--(?:s3-[a-z-]+|recipient|identity-file|temp-dir) /;
 
 /**
  * An outcome without what differs between two runs of the same program: times, log lines with times, ids of new leases, sizes on the disk.
@@ -53,6 +55,7 @@ function shape(text: string): string {
     error +
     lines
       .filter((line) => !ADDITIONS.some((name) => line.startsWith(`  ${name} `)))
+      .filter((line) => !ADDED_FLAGS.test(line))
       .map((line) => {
         const flag = /^ {2}(?: {4}|-\w, )--\S+(?: \w+)?/.exec(line)?.[0];
         if (flag !== undefined) return `${flag}${/ \(default [^)]*\)$/.exec(line)?.[0] ?? ''}`;

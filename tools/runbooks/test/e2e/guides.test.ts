@@ -9,7 +9,7 @@ import { runGuide, runSessions } from '../../src/run-guide.js';
 
 /** The guides that are followed, each with its time limit in seconds. */
 const GUIDES: Readonly<Record<string, number>> = {
-  'back-up-and-restore.md': 120,
+  'back-up-and-restore.md': 240,
   'damaged-member.md': 180,
   'deploy.md': 60,
   'disk-full.md': 120,

@@ -1,5 +1,6 @@
 import type { Command } from '../../command-line/command.js';
 import type { Flag } from '../../command-line/flag.js';
+import { RECIPIENT, s3Flags } from '../additions/backup/flags.js';
 import { GROUPS } from '../groups.js';
 import { defragFlags, snapshotFileCommands } from '../offline/definition.js';
 
@@ -131,8 +132,9 @@ command can be interrupted, and repeated with the same ID.`,
     commands: [
       {
         use: 'save <filename>',
-        summary: 'Writes the database of one member to a file',
+        summary: 'Writes the database of one member to a file, or to s3://bucket/name',
         examples: SNAPSHOT_EXAMPLES,
+        flags: [RECIPIENT, ...s3Flags],
         load: async () => (await import('./snapshot.js')).save,
       },
       ...snapshotFileCommands,

@@ -1,5 +1,6 @@
 import type { Command } from '../../command-line/command.js';
 import type { Flag } from '../../command-line/flag.js';
+import { IDENTITY_FILE, s3Flags, TEMP_DIR } from '../additions/backup/flags.js';
 import { GROUPS } from '../groups.js';
 
 /* The commands of etcdutl: they work on files, without a server. */
@@ -78,6 +79,9 @@ export const snapshotFileCommands: readonly Command[] = [
         usage: 'add this to the latest revision, so that none comes a second time',
       },
       { name: 'mark-compacted', type: 'bool', usage: 'count all history as compacted; goes with --bump-revision' },
+      IDENTITY_FILE,
+      ...s3Flags,
+      TEMP_DIR,
       TIMEOUT,
     ],
     load: async () => (await import('./snapshot.js')).restore,

@@ -2,6 +2,7 @@ import { type RestoreOptions, restoreSnapshot, snapshotStatus } from 'kontiki/of
 import type { Run } from '../../command-line/command.js';
 import type { Flags } from '../../command-line/flag.js';
 import { badArguments } from '../../exit.js';
+import { fetchSnapshot } from '../additions/backup/snapshot-object.js';
 import { type OfflineOptions, offlinePrinter, runOffline } from './run-offline.js';
 
 export const status: Run = async (invocation) => {
@@ -18,11 +19,13 @@ export const restore: Run = async (invocation) => {
   const bumpRevision = flags.number('bump-revision');
   const markCompacted = flags.isOn('mark-compacted');
   if (bumpRevision > 0 !== markCompacted) throw badArguments('--mark-compacted required if --revision-bump > 0');
+  await using fetched = await fetchSnapshot(invocation, file);
   const restored = (options: OfflineOptions): Promise<unknown> =>
     restoreSnapshot({
       ...options,
       ...newMemberOptions(flags),
       file,
+      ...(fetched === undefined ? {} : { opened: fetched.file }),
       bumpRevision,
       markCompacted,
       skipHashCheck: flags.isOn('skip-hash-check'),

@@ -2,20 +2,41 @@ import type { Command } from '../../../command-line/command.js';
 import type { Flag } from '../../../command-line/flag.js';
 import { GROUPS } from '../../groups.js';
 import { newMemberFlags } from '../../offline/definition.js';
+import { IDENTITY_FILE, RECIPIENT, s3Flags, TEMP_DIR } from './flags.js';
 
-const FROM: Flag = { name: 'from', type: 'string', isRequired: true, usage: 'directory of the backup' };
+/** For every command that reads a backup. */
+const FROM: readonly Flag[] = [
+  { name: 'from', type: 'string', isRequired: true, usage: 'the backup: a directory, or s3://bucket/prefix' },
+  ...s3Flags,
+  TEMP_DIR,
+];
+const CHAIN: Flag = {
+  name: 'chain',
+  type: 'uint',
+  usage: 'only this chain of the backup, as `backup list` numbers them',
+};
+const POINT = 'revision, time (2026-12-20T17:30:00Z, local without a zone)';
 
 const RUN_EXAMPLES = `  # Follow the cluster until the program is ended
   kontikictl --endpoints=10.0.0.1:2379,10.0.0.2:2379 backup run --to /backups/main
 
   # Every few minutes by cron
-  kontikictl backup run --to /backups/main --once`;
+  kontikictl backup run --to /backups/main --once
+
+  # Encrypted, in object storage
+  kontikictl backup run --to s3://backups/main --recipient "$(cat backup-key.pub)"`;
+
+const LOG_EXAMPLES = `  # What has happened under a prefix in the last hour
+  kontikictl backup log --from /backups/main --prefix app/ --since 1h`;
 
 const RESTORE_EXAMPLES = `  # As it was ten minutes ago
   kontikictl backup restore --from /backups/main --at 10m --data-dir restored.etcd
 
   # As of a revision
-  kontikictl backup restore --from /backups/main --at 123456 --data-dir restored.etcd`;
+  kontikictl backup restore --from /backups/main --at 123456 --data-dir restored.etcd
+
+  # Show what it takes to put one prefix back into the running cluster
+  kontikictl backup restore --from /backups/main --at 123456 --prefix app/ --into-cluster`;
 
 export const backupCommand: Command = {
   use: 'backup <subcommand>',
@@ -24,64 +45,115 @@ export const backupCommand: Command = {
   isAddition: true,
   commands: [
     {
-      use: 'run --to <directory> [options]',
+      use: 'run --to <place> [options]',
       summary: 'Takes full snapshots and records every change between them',
       description: `Takes a full snapshot, then records every change of the cluster until it is ended. It continues where it was if it is started again.
 
-With authentication it needs a user with the role root. Users and roles are in full snapshots only: after a change of them a new one is
-taken. Changes name leases without their TTL, which is asked for; a lease that has ended by then is restored with 60 s.`,
+At each start, and after each change of users, it reads a snapshot: that shows whether the cluster still has the same history. If not, it
+begins a new chain with a full snapshot. With authentication it needs a user with the role root.`,
       examples: RUN_EXAMPLES,
       flags: [
-        { name: 'to', type: 'string', isRequired: true, usage: 'directory of the backup, new or of the same cluster' },
+        { name: 'to', type: 'string', isRequired: true, usage: 'the backup: a directory, or s3://bucket/prefix' },
         { name: 'full-every', type: 'duration', initial: 24 * 60 * 60_000, usage: 'time between full snapshots' },
         { name: 'once', type: 'bool', usage: 'end when the backup is up to date' },
+        {
+          name: 'interval',
+          type: 'duration',
+          usage: 'longest time until a change is stored (default: 1s, for s3:// 10s)',
+        },
+        RECIPIENT,
+        {
+          name: 'change-recipients',
+          type: 'bool',
+          usage: 'accept that the backup was encrypted for other keys so far',
+        },
+        {
+          name: 'listen-metrics',
+          type: 'string',
+          usage: 'address at which /metrics is served, such as 127.0.0.1:2382',
+        },
+        {
+          name: 'metrics-file',
+          type: 'string',
+          usage: 'file for the metrics, for the textfile collector of the node exporter',
+        },
+        ...s3Flags,
+        TEMP_DIR,
       ],
       load: async () => (await import('./run.js')).run,
     },
     {
-      use: 'list --from <directory>',
+      use: 'list --from <place>',
       summary: 'Prints the revisions and times that can be restored',
-      flags: [FROM],
+      flags: FROM,
       load: async () => (await import('./list.js')).list,
     },
     {
-      use: 'verify --from <directory>',
+      use: 'log --from <place> [options]',
+      summary: 'Prints the recorded changes, to find the revision of a mistake',
+      description: `Prints revision, time, kind and key of the recorded changes. One that was made while the backup was not following has two times,
+between which it lies. USERS is a change of users, roles or authentication.`,
+      examples: LOG_EXAMPLES,
+      flags: [
+        ...FROM,
+        IDENTITY_FILE,
+        CHAIN,
+        { name: 'prefix', type: 'strings', usage: 'only keys with this prefix; can be repeated' },
+        { name: 'since', type: 'string', usage: `first ${POINT} or time ago (10m, 2d)` },
+        { name: 'until', type: 'string', usage: 'last revision, time or time ago' },
+        { name: 'values', type: 'bool', usage: 'print values too' },
+      ],
+      load: async () => (await import('./log.js')).log,
+    },
+    {
+      use: 'verify --from <place>',
       summary: 'Reads all files and checks that they are sound and complete',
       description:
         'Reads all files and checks that they are sound and complete. Ends with code 1 and the revisions that are lost otherwise.',
-      flags: [FROM],
+      flags: [...FROM, IDENTITY_FILE],
       load: async () => (await import('./verify.js')).verify,
     },
     {
-      use: 'prune --from <directory> [options]',
+      use: 'prune --from <place> [options]',
       summary: 'Removes what is older than a time, or than some full snapshots',
       flags: [
-        FROM,
+        ...FROM,
         { name: 'keep', type: 'string', usage: 'keep every point in time of this last period, such as 7d or 12h' },
         {
           name: 'keep-full',
           type: 'uint',
-          usage: 'keep this number of full snapshots, and all changes since the oldest',
+          usage: 'keep this number of sound full snapshots, and all changes since the oldest',
         },
         { name: 'dry-run', type: 'bool', usage: 'print what would be removed' },
       ],
       load: async () => (await import('./prune.js')).prune,
     },
     {
-      use: 'restore --from <directory> --at <revision|time> [options]',
+      use: 'restore --from <place> --at <revision|time> [options]',
       summary: 'Writes the data directory of a new cluster with the state at a revision or time',
       description: `Writes the data directory of a new cluster with the state at a revision or time. etcd and Kontiki start from it.
 
-By default 1,000,000,000 is added to the revision, and all history counts as compacted: watches and caches of clients that have seen later
-revisions start anew instead of missing changes. --bump-revision=0 keeps revisions and history.`,
+By default a multiple of 1,000,000,000 is added to the revision, beyond all that the backup has seen, and all history counts as compacted:
+watches and caches of clients that have seen later revisions start anew instead of missing changes. --bump-revision=0 keeps revisions and history.
+
+With --into-cluster it puts the keys of a prefix back into the running cluster instead. It prints the differences and writes nothing, until
+it is repeated with --apply. Keys that have changed since that dry run are left alone.`,
       examples: RESTORE_EXAMPLES,
       flags: [
-        FROM,
+        ...FROM,
+        IDENTITY_FILE,
+        CHAIN,
         {
           name: 'at',
           type: 'string',
           isRequired: true,
-          usage: 'revision, time (2026-12-20T17:30:00Z, local without a zone), time ago (10m, 2d), or latest',
+          usage: `${POINT}, time ago (10m, 2d), or latest`,
+        },
+        {
+          name: 'users-from',
+          type: 'string',
+          choices: ['before', 'after'],
+          usage: 'for a revision whose users are not known: take those of the check before or after it',
         },
         ...newMemberFlags,
         {
@@ -95,6 +167,21 @@ revisions start anew instead of missing changes. --bump-revision=0 keeps revisio
           type: 'bool',
           initial: true,
           usage: 'count all history as compacted; goes with --bump-revision',
+        },
+        { name: 'into-cluster', type: 'bool', usage: 'put keys back into the cluster at --endpoints' },
+        { name: 'prefix', type: 'strings', usage: 'with --into-cluster: the keys with this prefix; can be repeated' },
+        {
+          name: 'apply',
+          type: 'uint',
+          usage: 'with --into-cluster: write the differences from this revision, which the dry run names',
+        },
+        {
+          name: 'ended-leases',
+          type: 'string',
+          initial: 'skip',
+          choices: ['skip', 'grant', 'detach'],
+          usage:
+            'with --into-cluster, for keys whose lease has ended: skip them, grant it again, or detach them from it',
         },
       ],
       load: async () => (await import('./restore.js')).restore,

@@ -1,10 +1,18 @@
 import { OfflineError } from 'kontiki/offline';
 import { BackupError } from '../../../backup/errors.js';
+import type { Run } from '../../../command-line/command.js';
 import { Exit, ExitCode } from '../../../exit.js';
+import { CallError } from '../../../session/call-error.js';
 
-/** For `catch`: ends the program with an error that a user can do something about. */
-export function exitWithReason(error: unknown): never {
-  const isSystem = typeof (error as NodeJS.ErrnoException).syscall === 'string';
-  const isExpected = error instanceof BackupError || error instanceof OfflineError || isSystem;
-  throw isExpected ? new Exit(ExitCode.Error, (error as Error).message, { cause: error }) : error;
+/** Ends the program with the message of an error that a user can do something about. */
+export function withReasons(run: Run): Run {
+  return async (invocation) => {
+    try {
+      await run(invocation);
+    } catch (error) {
+      const isSystem = typeof (error as NodeJS.ErrnoException).syscall === 'string';
+      const isExpected = [BackupError, OfflineError, CallError].some((kind) => error instanceof kind) || isSystem;
+      throw isExpected ? new Exit(ExitCode.Error, (error as Error).message, { cause: error }) : error;
+    }
+  };
 }

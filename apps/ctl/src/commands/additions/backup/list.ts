@@ -1,13 +1,13 @@
-import { nodeFileSystem } from '@kontiki/std/node';
 import { readCatalog } from '../../../backup/catalog.js';
 import { listBackup } from '../../../backup/listing.js';
 import type { Run } from '../../../command-line/command.js';
 import { offlinePrinter } from '../../offline/run-offline.js';
-import { exitWithReason } from './exit-with.js';
+import { withReasons } from './exit-with.js';
+import { openBackup } from './open.js';
 
-export const list: Run = async (invocation) => {
+export const list: Run = withReasons(async (invocation) => {
   const print = await offlinePrinter(invocation);
-  const catalog = await readCatalog(nodeFileSystem, invocation.flags.text('from')).catch(exitWithReason);
-  for (const { name, reason } of catalog.damaged) invocation.host.stderr.write(`${name}: ${reason}\n`);
+  const catalog = await readCatalog(await openBackup(invocation.flags));
+  for (const reason of catalog.damage.values()) invocation.host.stderr.write(`${reason}\n`);
   print.show('backup', listBackup(catalog));
-};
+});

@@ -1,22 +1,36 @@
-import { nodeFileSystem, systemClock } from '@kontiki/std/node';
-import { parseAge } from '../../../backup/point.js';
+import { systemClock } from '@kontiki/std/node';
 import { type Keep, pruneBackup } from '../../../backup/prune.js';
+import { parseAge } from '../../../backup/read/point.js';
 import type { Run } from '../../../command-line/command.js';
 import type { Flags } from '../../../command-line/flag.js';
 import { badArguments } from '../../../exit.js';
 import { humanBytes } from '../../../printers/rows.js';
-import { exitWithReason } from './exit-with.js';
+import { StatusLine } from '../../../status-line.js';
+import { withReasons } from './exit-with.js';
+import { openBackup } from './open.js';
 
-export const prune: Run = async ({ flags, host }) => {
+export const prune: Run = withReasons(async ({ flags, host }) => {
   const isDryRun = flags.isOn('dry-run');
-  const directory = flags.text('from');
-  const options = { fileSystem: nodeFileSystem, directory, keep: keepOf(flags), nowMs: systemClock.now(), isDryRun };
-  const files = await pruneBackup(options).catch(exitWithReason);
+  const keep = keepOf(flags);
+  const status = new StatusLine(host);
+  let readBytes = 0;
+  const { files, damage } = await pruneBackup({
+    ...(await openBackup(flags)),
+    keep,
+    nowMs: systemClock.now(),
+    isDryRun,
+    onRead: (bytes) => {
+      readBytes += bytes;
+      status.show(`verifying the snapshots that stay: ${humanBytes(readBytes)}`);
+    },
+    onRemoved: (done, total) => status.show(`removed ${done} of ${total} files`),
+  }).finally(() => status.close());
+  for (const reason of damage) host.stderr.write(`${reason}\n`);
   for (const { name } of files) host.stdout.write(`${name}\n`);
   const bytes = files.reduce((sum, file) => sum + file.bytes, 0);
   const count = files.length === 1 ? '1 file' : `${files.length} files`;
   host.stdout.write(`${isDryRun ? 'Would remove' : 'Removed'} ${count}, ${humanBytes(bytes)}\n`);
-};
+});
 
 /** @throws Exit */
 function keepOf(flags: Flags): Keep {

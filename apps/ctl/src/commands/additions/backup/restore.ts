@@ -1,38 +1,54 @@
-import { nodeFileSystem, systemClock } from '@kontiki/std/node';
 import { restoreSnapshot } from 'kontiki/offline';
-import { readCatalog } from '../../../backup/catalog.js';
-import { findPath } from '../../../backup/chains.js';
-import { findRevision, isRelativePoint, parsePoint } from '../../../backup/point.js';
-import { recordedChanges } from '../../../backup/recorded-changes.js';
-import type { Run } from '../../../command-line/command.js';
+import { formatTime } from '../../../backup/format-time.js';
+import type { Position } from '../../../backup/read/find-point.js';
+import { isRelativePoint } from '../../../backup/read/point.js';
+import type { Invocation, Run } from '../../../command-line/command.js';
+import type { Flags } from '../../../command-line/flag.js';
 import { badArguments } from '../../../exit.js';
+import { newMemberFlags } from '../../offline/definition.js';
 import { runOffline } from '../../offline/run-offline.js';
 import { newMemberOptions } from '../../offline/snapshot.js';
-import { exitWithReason } from './exit-with.js';
+import { withReasons } from './exit-with.js';
+import { fetchPoint } from './fetch-point.js';
+import { besideDataDirectory, pointOf } from './open.js';
 
-export const restore: Run = async (invocation) => {
+const DIRECTORY_FLAGS = [...newMemberFlags.map(({ name }) => name), 'bump-revision', 'mark-compacted', 'users-from'];
+const CLUSTER_FLAGS = ['prefix', 'apply', 'ended-leases'];
+
+export const restore: Run = withReasons(async (invocation) => {
+  const { flags } = invocation;
+  const isIntoCluster = flags.isOn('into-cluster');
+  const unused = (isIntoCluster ? DIRECTORY_FLAGS : CLUSTER_FLAGS).find((name) => flags.isSet(name));
+  if (unused !== undefined)
+    throw badArguments(`--${unused} ${isIntoCluster ? 'does not go with' : 'needs'} --into-cluster`);
+  if (!isIntoCluster) return restoreDirectory(invocation);
+  await (await import('./into-cluster.js')).restoreIntoCluster(invocation);
+});
+
+async function restoreDirectory(invocation: Invocation): Promise<void> {
   const { flags, host } = invocation;
-  const directory = flags.text('from');
-  const point = parsePoint(flags.text('at'), systemClock.now());
-  if (point === undefined) {
-    throw badArguments(`--at must be a revision, a time, a time ago such as 10m, or latest, not ${flags.text('at')}`);
+  const isBumped = flags.number('bump-revision') > 0;
+  const markCompacted = flags.isSet('mark-compacted') ? flags.isOn('mark-compacted') : isBumped;
+  if (isBumped !== markCompacted) throw badArguments('--mark-compacted required if --revision-bump > 0');
+  const usersFrom = flags.isSet('users-from') ? flags.text('users-from') : undefined;
+  if (usersFrom !== undefined && usersFrom !== 'before' && usersFrom !== 'after') {
+    throw badArguments(`--users-from must be before or after, not ${usersFrom}`);
   }
-  const bumpRevision = flags.number('bump-revision');
-  const markCompacted = flags.isSet('mark-compacted') ? flags.isOn('mark-compacted') : bumpRevision > 0;
-  if (bumpRevision > 0 !== markCompacted) throw badArguments('--mark-compacted required if --revision-bump > 0');
-  const catalog = await readCatalog(nodeFileSystem, directory).catch(exitWithReason);
-  const revision = await findRevision(nodeFileSystem, directory, catalog, point).catch(exitWithReason);
-  if (flags.text('initial-cluster').includes(',') && isRelativePoint(flags.text('at'))) {
-    const reason = 'all members of a cluster must be restored at the same revision';
-    throw badArguments(`${reason}: use --at ${revision} for each, not ${flags.text('at')}`);
-  }
-  const { full, segments } = findPath(catalog, revision)!;
+  const onPlan = (position: Position): void => {
+    if (!flags.text('initial-cluster').includes(',') || !isRelativePoint(flags.text('at'))) return;
+    const reason = 'all members of a cluster must be restored at the same point';
+    throw badArguments(`${reason}: use ${fixedPoint(flags, position)} for each, not --at ${flags.text('at')}`);
+  };
+  await using point = await fetchPoint(invocation, { usersFrom, onPlan }, besideDataDirectory(flags));
+  const { revision, full, snapshot, changes, notes } = point;
+  const bumpRevision = flags.isSet('bump-revision') ? flags.number('bump-revision') : point.bumpRevision;
   const { dataDirectory } = await runOffline(invocation, 'restore', (options) =>
     restoreSnapshot({
       ...options,
       ...newMemberOptions(flags),
-      file: `${directory}/${full.name}`,
-      changes: recordedChanges(nodeFileSystem, directory, segments, { after: full.revision, upTo: revision }),
+      file: `${flags.text('from')}/${full.file.name}`,
+      opened: snapshot,
+      changes,
       bumpRevision,
       markCompacted,
     }),
@@ -41,4 +57,12 @@ export const restore: Run = async (invocation) => {
   if (bumpRevision > 0) {
     host.stdout.write(`Its revision is ${revision + bumpRevision} now, and all history counts as compacted\n`);
   }
-};
+  for (const note of notes) host.stdout.write(`${note}\n`);
+}
+
+/** Flags that name the same point at any later time. */
+function fixedPoint(flags: Flags, { stretch, revision }: Position): string {
+  const point = pointOf(flags, 'at');
+  const at = point.kind === 'time' ? formatTime(point.timeMs) : revision;
+  return `--at ${at}${stretch.chain > 1 ? ` --chain ${stretch.chain}` : ''}`;
+}

@@ -1,24 +1,42 @@
-import { nodeFileSystem, systemClock } from '@kontiki/std/node';
-import { ClusterSource } from '../../../backup/cluster-source.js';
-import { runBackup } from '../../../backup/run.js';
+import type { Logger } from '@kontiki/std';
+import { systemClock } from '@kontiki/std/node';
+import { serveMetrics, writeMetrics } from '../../../backup/metrics.js';
+import { ClusterSource } from '../../../backup/write/cluster-source.js';
+import { type BackupHealth, runBackup } from '../../../backup/write/run.js';
 import type { Run } from '../../../command-line/command.js';
+import type { Flags } from '../../../command-line/flag.js';
 import { badArguments, Exit, ExitCode } from '../../../exit.js';
 import { Log } from '../../../log.js';
 import { prepare } from '../../../session/open.js';
 import { Session } from '../../../session/session.js';
 import { StatusLine } from '../../../status-line.js';
 import { interruption } from '../../utilities/interruption.js';
-import { exitWithReason } from './exit-with.js';
-import { snapshotFiles } from './snapshots.js';
+import { withReasons } from './exit-with.js';
+import { isUrl, openEncryptor, openStorage, scratchOf } from './open.js';
 
 /** Longer than any timer of a backup. */
 const DAY_MS = 24 * 60 * 60_000;
+/** Requests to object storage cost money. */
+const INTERVAL_MS = { directory: 1_000, s3: 10_000 };
 
-export const run: Run = async (invocation) => {
+export const run: Run = withReasons(async (invocation) => {
   const { flags, host } = invocation;
+  const location = flags.text('to');
+  const once = flags.isOn('once');
   const fullEveryMs = flags.number('full-every');
   if (fullEveryMs <= 0) throw badArguments('--full-every must be more than 0');
+  const intervalMs = flags.isSet('interval')
+    ? flags.number('interval')
+    : INTERVAL_MS[isUrl(location) ? 's3' : 'directory'];
+  if (intervalMs <= 0) throw badArguments('--interval must be more than 0');
+  const unused = ['interval', 'listen-metrics'].find((name) => once && flags.isSet(name));
+  if (unused !== undefined) throw badArguments(`--${unused} does not go with --once`);
+  const encryptor = await openEncryptor(flags);
+  const storage = await openStorage(flags, location);
   const { settings } = await prepare(invocation);
+  const status = new StatusLine(host);
+  const logger = new Log(status);
+  using metrics = await openMetrics(flags, logger);
   // While it runs, a backup logs itself what fails.
   let isOpen = false;
   const opening = new Log({ write: (text) => isOpen || host.stderr.write(text) });
@@ -30,29 +48,53 @@ export const run: Run = async (invocation) => {
     for (;;) await host.sleep(DAY_MS);
   };
   void staysAlive();
-  const status = new StatusLine(host);
   try {
     await runBackup({
-      fileSystem: nodeFileSystem,
-      directory: flags.text('to'),
+      storage,
+      // Nothing that is not encrypted is written to the place of an encrypted backup.
+      scratch: scratchOf(flags, isUrl(location) || encryptor !== undefined ? [] : [location]),
       source: new ClusterSource(session),
-      snapshots: snapshotFiles,
+      encryptor,
+      changesRecipients: flags.isOn('change-recipients'),
       clock: systemClock,
-      logger: new Log(status),
+      logger,
       fullEveryMs,
-      once: flags.isOn('once'),
+      intervalMs,
+      once,
+      attempts: settings.endpoints.length,
       signal,
-      onProgress: ({ revision, clusterRevision }) => {
-        const behind = clusterRevision - revision;
-        status.show(`revision ${revision}, ${behind > 0 ? `${behind} behind` : 'up to date'}`);
-      },
+      onProgress: (text) => status.show(text),
+      onHealth: metrics.update,
     });
   } catch (error) {
-    status.close();
-    if ((error as Error).name === 'Error') throw new Exit(ExitCode.Error, (error as Error).message, { cause: error });
-    exitWithReason(error);
+    throw (error as Error).name === 'Error'
+      ? new Exit(ExitCode.Error, (error as Error).message, { cause: error })
+      : error;
   } finally {
     status.close();
     stop();
   }
-};
+});
+
+/** @throws Exit; Error if the address cannot be used */
+async function openMetrics(flags: Flags, logger: Logger): Promise<Disposable & { update(health: BackupHealth): void }> {
+  let health: BackupHealth = { newest: undefined, fullTimeMs: undefined, failures: 0 };
+  const [address, path] = [flags.text('listen-metrics'), flags.text('metrics-file')];
+  const [, host, port] = /^\[?(.*?)\]?:(\d{1,5})$/.exec(address) ?? [];
+  if (address !== '' && (host === undefined || host.includes('/') || Number(port) > 65_535)) {
+    throw badArguments(`--listen-metrics must be an address such as 127.0.0.1:2382 or :2382, not ${address}`);
+  }
+  const server = host === undefined ? undefined : await serveMetrics(host, Number(port), () => health);
+  return {
+    update(latest) {
+      health = latest;
+      try {
+        if (path !== '') writeMetrics(path, health);
+      } catch (error) {
+        // The backup matters more, and the alert on its age tells.
+        logger.warn('the metrics cannot be written', { error: (error as Error).message });
+      }
+    },
+    [Symbol.dispose]: () => server?.[Symbol.dispose](),
+  };
+}

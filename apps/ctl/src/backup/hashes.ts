@@ -1,0 +1,68 @@
+import { createHash, hash, randomBytes } from 'node:crypto';
+
+/** The SHA-256 and the length of a stream. */
+export class Checksum {
+  readonly #hash = createHash('sha256');
+  bytes = 0;
+
+  add(chunk: Uint8Array): void {
+    this.#hash.update(chunk);
+    this.bytes += chunk.length;
+  }
+
+  async *of(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void, undefined> {
+    for await (const chunk of chunks) {
+      this.add(chunk);
+      yield chunk;
+    }
+  }
+
+  /** Ends the stream. */
+  hex(): string {
+    return this.#hash.digest('hex');
+  }
+}
+
+export function sha256Hex(data: string | Uint8Array): string {
+  return hash('sha256', data, 'hex');
+}
+
+/** For names of files that no other process chooses. */
+export function uniqueName(): string {
+  return randomBytes(4).toString('hex');
+}
+
+const WORDS = 8;
+
+/**
+ * Identifies a set of keys with their values, revisions and leases, and follows its changes: the sum of the SHA-256 of
+ * each encoded `mvccpb.KeyValue`.
+ */
+export class KeyDigest {
+  readonly #sum = new Uint32Array(WORDS);
+
+  add(version: Uint8Array): void {
+    this.#change(version, 1);
+  }
+
+  remove(version: Uint8Array): void {
+    this.#change(version, -1);
+  }
+
+  /**
+   * What may be published. The difference of two sums would let anybody test guesses of the one value that has changed;
+   * with their hashes that takes a guess of all keys and values.
+   */
+  get fingerprint(): string {
+    return sha256Hex(this.#sum.join());
+  }
+
+  #change(version: Uint8Array, sign: number): void {
+    const bytes = hash('sha256', version, 'binary');
+    for (let word = 0; word < WORDS; word++) {
+      let value = 0;
+      for (let at = 4 * word; at < 4 * word + 4; at++) value = (value << 8) | bytes.charCodeAt(at);
+      this.#sum[word]! += sign * value;
+    }
+  }
+}

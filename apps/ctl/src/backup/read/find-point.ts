@@ -1,0 +1,235 @@
+import type { Catalog } from '../catalog.js';
+import { BackupError } from '../errors.js';
+import { FORMAT_1_CHAIN } from '../format/format-1.js';
+import { type Check, type IndexRecord, lastCheckOf, type Segment } from '../format/index-record.js';
+import { formatTime } from '../format-time.js';
+import { findStretches, hasSeveralChains, type RevisionRange, rangesOf, type Stretch } from '../restorable.js';
+import type { BackupReader } from './backup-reader.js';
+import type { Point } from './point.js';
+
+/** A time is restored from what the backup has seen up to then, unless the last look was longer ago than this. */
+export const MAX_SILENCE_MS = 30_000;
+
+/** A state of the cluster that a backup has. */
+export interface Position {
+  readonly stretch: Stretch;
+  readonly revision: number;
+  /** The number of the last check that counts. Several can have the same revision. */
+  readonly lastCheck: number;
+  /** Format 1: no later full snapshot may be used, for its users. */
+  readonly notAfterMs?: number;
+  /** What the user should know about it. */
+  readonly notes: readonly string[];
+}
+
+export interface Wanted {
+  readonly point: Point;
+  /** Default: whichever has the point. */
+  readonly chain?: number | undefined;
+}
+
+/** @throws BackupError `UNKNOWN_POINT` with the nearest points that can be restored; those of the reader */
+export async function findPosition(reader: BackupReader, catalog: Catalog, wanted: Wanted): Promise<Position> {
+  const { point, chain } = wanted;
+  const all = findStretches(catalog);
+  const stretches = all.filter((stretch) => chain === undefined || stretch.chain === chain);
+  const refuse = (reason: string, remedy = ''): BackupError => {
+    const damage = [...catalog.damage.values()].slice(0, 3);
+    const nearest = stretches.length === 0 ? [] : [remedy || nearestPoints(stretches, point, hasSeveralChains(all))];
+    return new BackupError('UNKNOWN_POINT', [reason, ...damage, ...nearest].join('. '));
+  };
+  if (stretches.length === 0) {
+    const place = `${chain === undefined ? '' : `chain ${chain} of `}${reader.options.storage.location}`;
+    throw refuse(`${place} has no sound full snapshot`);
+  }
+  if (point.kind === 'latest') {
+    const position = findLatest(catalog, stretches.at(-1)!, chain);
+    if (position === undefined) throw refuse('the latest point of the backup cannot be restored');
+    return position;
+  }
+  const name = point.kind === 'time' ? formatTime(point.timeMs) : `revision ${point.revision}`;
+  const found: (Position | Unseen)[] = [];
+  for (const [i, stretch] of stretches.entries()) {
+    if (point.kind === 'time') {
+      // Of two checks in the same millisecond the later one counts.
+      const next = stretches[i + 1];
+      const isFollowed = next?.chain === stretch.chain && next.first.timeMs === stretch.last.timeMs;
+      if (!isFollowed || stretch.last.timeMs !== point.timeMs)
+        found.push(...(await findTime(reader, stretch, point.timeMs)));
+    } else if (stretch.first.revision <= point.revision && point.revision <= stretch.last.revision) {
+      found.push({ stretch, revision: point.revision, lastCheck: stretch.last.number, notes: [] });
+    }
+  }
+  const last = found.at(-1);
+  if (last === undefined) throw refuse(`${name} is not in the backup`);
+  // A chain that is damaged there has had the revision all the same.
+  const chains = new Set(found.map(({ stretch }) => stretch.chain));
+  for (const record of catalog.records) if (chain === undefined && covers(record, point)) chains.add(record.chain);
+  if (chains.size > 1) {
+    const remedy = `Choose one with --chain ${[...chains].sort((a, b) => a - b).join(' or --chain ')}`;
+    throw refuse(
+      `${name} is in several chains, which may be different histories`,
+      `${remedy}; \`backup list\` has their times`,
+    );
+  }
+  if (point.kind === 'time' && found.length > 1) {
+    const revisions = found.map((each) => ('before' in each ? each.before : each).revision);
+    throw refuse(
+      `the clock has shown ${name} more than once`,
+      `Name a revision: it was near ${revisions.join(' and ')}`,
+    );
+  }
+  if (!('before' in last)) return last;
+  const moments = [last.before, last.after].map(describeMoment).join(' and ');
+  throw refuse(
+    `the backup was not following the cluster at ${name}`,
+    `The nearest points are ${moments}; \`backup log\` shows the revisions between them`,
+  );
+}
+
+function covers(record: IndexRecord, point: Point): boolean {
+  if (point.kind === 'time') {
+    const [first, last] =
+      record.kind === 'full' ? [record.at.timeMs, record.at.timeMs] : [record.earliestMs, record.latestMs];
+    return record.chain !== FORMAT_1_CHAIN && first <= point.timeMs && point.timeMs <= last;
+  }
+  if (point.kind !== 'revision') return false;
+  if (record.kind === 'full') return record.at.revision === point.revision;
+  return record.from.revision < point.revision && point.revision <= record.to.revision;
+}
+
+/** @returns undefined if the backup is known or suspected to have gone on after the stretch */
+function findLatest(
+  { records, damage, isEndUnknown }: Catalog,
+  stretch: Stretch,
+  chain?: number,
+): Position | undefined {
+  const { last } = stretch;
+  const later = records.filter((record) =>
+    record.chain === stretch.chain
+      ? lastCheckOf(record).number > last.number
+      : chain === undefined && record.chain > stretch.chain,
+  );
+  // A chain whose first snapshot is still being stored, or whose writer was killed at that, has never had a point.
+  const isUnfinished =
+    damage.size === 0 && later.every((record) => record.chain > stretch.chain || record.chain === FORMAT_1_CHAIN);
+  const isLastChain = chain === undefined || records.every((record) => record.chain <= chain);
+  if ((isEndUnknown && isLastChain) || (later.length > 0 && !isUnfinished)) return undefined;
+  const notes =
+    later.length === 0 ? [] : ['Later changes are recorded, but the full snapshot that they need was not completed'];
+  return { stretch, revision: last.revision, lastCheck: last.number, notes };
+}
+
+type Moment = Pick<Check, 'revision' | 'timeMs'>;
+
+/** A time between two looks at the cluster, which has changed in between. */
+interface Unseen {
+  readonly stretch: Stretch;
+  readonly before: Moment;
+  readonly after: Moment;
+}
+
+/** One result for each time that the clock has shown it. */
+async function findTime(
+  reader: BackupReader,
+  stretch: Stretch,
+  timeMs: number,
+): Promise<readonly (Position | Unseen)[]> {
+  if (stretch.chain === FORMAT_1_CHAIN) return findTimeInFormat1(reader, stretch, timeMs);
+  const found: (Position | Unseen)[] = [];
+  for (const segment of stretch.segments) {
+    if (timeMs < segment.earliestMs || segment.latestMs < timeMs) continue;
+    found.push(...(await findTimeIn(reader, stretch, segment, timeMs)));
+  }
+  const { last } = stretch;
+  if (last.timeMs === timeMs) found.push({ stretch, revision: last.revision, lastCheck: last.number, notes: [] });
+  return found;
+}
+
+async function findTimeIn(
+  reader: BackupReader,
+  stretch: Stretch,
+  segment: Segment,
+  timeMs: number,
+): Promise<readonly (Position | Unseen)[]> {
+  const found: (Position | Unseen)[] = [];
+  let before = segment.from;
+  /** The last revision since that check that was received by the time. */
+  let received = before.revision;
+  let isPast = false;
+  for await (const entry of reader.entries(segment)) {
+    if (entry.kind === 'changes') {
+      isPast ||= entry.timeMs === 0 || entry.timeMs > timeMs;
+      if (!isPast) received = entry.revision;
+      continue;
+    }
+    const after = entry.check;
+    const isExact = before.timeMs === timeMs && after.timeMs !== timeMs;
+    if (isExact || (before.timeMs < timeMs && timeMs < after.timeMs)) {
+      const position = { stretch, revision: before.revision, lastCheck: before.number, notes: [] };
+      const isRecent = timeMs - before.timeMs <= MAX_SILENCE_MS;
+      const hasSameKeys = before.revision === after.revision;
+      const wasFollowing = entry.users === undefined;
+      if (isExact || (hasSameKeys && before.users === after.users)) found.push(position);
+      else if (isRecent && wasFollowing) found.push({ ...position, revision: received });
+      else if (isRecent && hasSameKeys) {
+        const times = `${formatTime(before.timeMs)} and ${formatTime(after.timeMs)}`;
+        found.push({
+          ...position,
+          notes: [`Users or roles were changed between ${times}; these are the earlier ones`],
+        });
+      } else found.push({ stretch, before, after });
+    }
+    [before, received, isPast] = [after, after.revision, false];
+  }
+  return found;
+}
+
+/** Its times never decrease. The revision of the cluster is known at changes that were not read from its history. */
+async function findTimeInFormat1(
+  reader: BackupReader,
+  stretch: Stretch,
+  timeMs: number,
+): Promise<readonly (Position | Unseen)[]> {
+  if (timeMs < stretch.first.timeMs || timeMs > stretch.last.timeMs) return [];
+  let before: Moment = stretch.first;
+  let after: Moment = stretch.last;
+  let wasFollowing = false;
+  const first = stretch.segments.findLastIndex(({ latestMs }) => latestMs <= timeMs);
+  search: for (const segment of stretch.segments.slice(Math.max(first, 0))) {
+    // Each run has begun a new file.
+    wasFollowing = false;
+    for await (const entry of reader.entries(segment)) {
+      if (entry.kind !== 'changes' || entry.revision < before.revision) continue;
+      if (entry.isBehind) wasFollowing = false;
+      else if (entry.timeMs <= timeMs) [before, wasFollowing] = [entry, true];
+      else {
+        after = entry;
+        break search;
+      }
+    }
+  }
+  const isKnown = before.timeMs === timeMs || before.revision === after.revision;
+  if (!isKnown && !(wasFollowing && after.timeMs - before.timeMs <= MAX_SILENCE_MS))
+    return [{ stretch, before, after }];
+  return [{ stretch, revision: before.revision, lastCheck: before.revision, notAfterMs: timeMs, notes: [] }];
+}
+
+function describeMoment({ revision, timeMs }: Moment): string {
+  return `revision ${revision} (${formatTime(timeMs)})`;
+}
+
+function nearestPoints(stretches: readonly Stretch[], point: Point, namesChains: boolean): string {
+  const ends = rangesOf(stretches).restorable.flatMap((range: RevisionRange) => [
+    { chain: range.chain, revision: range.firstRevision, timeMs: range.firstTimeMs },
+    { chain: range.chain, revision: range.lastRevision, timeMs: range.lastTimeMs },
+  ]);
+  const distance = ({ revision, timeMs }: Moment): number =>
+    point.kind === 'latest' ? 0 : point.kind === 'time' ? timeMs - point.timeMs : revision - point.revision;
+  ends.sort((a, b) => distance(a) - distance(b));
+  const nearest = [ends.findLast((end) => distance(end) <= 0), ends.find((end) => distance(end) > 0)];
+  const texts = nearest.flatMap((end) =>
+    end === undefined ? [] : `${describeMoment(end)}${namesChains ? ` of chain ${end.chain}` : ''}`,
+  );
+  return `The nearest ${texts.length === 1 ? 'point is' : 'points are'} ${texts.join(' and ')}`;
+}

@@ -1,0 +1,54 @@
+import { kv } from '@kontiki/proto';
+import { toLatin1 } from '@kontiki/std';
+import { SnapshotReader } from 'kontiki/offline';
+import { humanBytes } from '../../printers/rows.js';
+import { BackupError } from '../errors.js';
+import type { RestorePoint } from './restore-point.js';
+
+/** Of the keys and values under the prefixes, which are held in memory. */
+export const MAX_PREFIX_BYTES: number = 128 << 20;
+/** What a key takes beside its bytes. */
+const OVERHEAD_BYTES = 250;
+
+/** Its value and lease can be put back; it gets new revisions. */
+export interface KeyState {
+  /** Latin1. */
+  readonly value: string;
+  readonly lease: bigint;
+  readonly createRevision: number;
+}
+
+export function hasPrefix(key: Uint8Array, prefixes: readonly Uint8Array[]): boolean {
+  return prefixes.some((prefix) => prefix.length <= key.length && prefix.every((byte, i) => key[i] === byte));
+}
+
+/** The keys with one of the prefixes at a point, by their latin1 names. @throws BackupError `REFUSED` if they are too large */
+export async function readPrefixes(
+  { snapshot, full, changes }: RestorePoint,
+  prefixes: readonly Uint8Array[],
+  maxBytes: number = MAX_PREFIX_BYTES,
+): Promise<ReadonlyMap<string, KeyState>> {
+  const keys = new Map<string, KeyState>();
+  let bytes = 0;
+  const apply = ({ key, value, lease, createRevision }: kv.KeyValue, exists: boolean): void => {
+    if (!hasPrefix(key, prefixes)) return;
+    const name = toLatin1(key);
+    const before = keys.get(name);
+    if (before !== undefined) bytes -= OVERHEAD_BYTES + key.length + before.value.length;
+    if (!exists) return void keys.delete(name);
+    keys.set(name, { value: toLatin1(value), lease, createRevision });
+    bytes += OVERHEAD_BYTES + key.length + value.length;
+    if (bytes <= maxBytes) return;
+    throw new BackupError(
+      'REFUSED',
+      `the keys take more than ${humanBytes(maxBytes)}: put them back in parts, with longer prefixes`,
+    );
+  };
+  for await (const versions of (await SnapshotReader.open(snapshot)).versionsAt(full.at.revision)) {
+    for (const version of versions) apply(kv.KeyValue.decode(version), true);
+  }
+  for await (const { events } of changes.read()) {
+    for (const event of events) apply(event.kv!, event.type === kv.Event_EventType.PUT);
+  }
+  return keys;
+}

@@ -1,0 +1,115 @@
+/*
+ * Decides what a backup can restore. Every command asks here.
+ *
+ *   segments   [1000 … 1999][2000 … 2999][ damaged ][4000 … 4999][5000 … 5999]
+ *   full      999                                               4999
+ *   stretches 999 ……………………………………………… 2999                       4999 …… 5999
+ */
+import type { Catalog } from './catalog.js';
+import type { Check, FullSnapshot, Segment } from './format/index-record.js';
+import { formatTime } from './format-time.js';
+
+/** A sound full snapshot, and the sound files that continue it without a gap. */
+export interface Stretch {
+  readonly chain: number;
+  /** The first one, and those that are within the stretch. */
+  readonly fulls: readonly FullSnapshot[];
+  readonly segments: readonly Segment[];
+  readonly first: Check;
+  readonly last: Check;
+}
+
+/** Revisions of one chain, with the times at which the cluster had the first and the last one. */
+export interface RevisionRange {
+  readonly chain: number;
+  readonly firstRevision: number;
+  readonly lastRevision: number;
+  readonly firstTimeMs: number;
+  readonly lastTimeMs: number;
+}
+
+/** In the order of their chains, and within each in that of their checks. */
+export function findStretches({ records, damage }: Pick<Catalog, 'records' | 'damage'>): readonly Stretch[] {
+  const sound = records.filter(({ file }) => !damage.has(file.name));
+  const fulls = sound.filter((record) => record.kind === 'full');
+  const segments = sound.filter((record) => record.kind === 'changes');
+  fulls.sort((a, b) => a.chain - b.chain || a.at.number - b.at.number);
+  segments.sort((a, b) => a.chain - b.chain || a.from.number - b.from.number || a.to.number - b.to.number);
+  const stretches: (Stretch & { readonly fulls: FullSnapshot[] })[] = [];
+  let next = 0;
+  for (const full of fulls) {
+    const { chain, at } = full;
+    const previous = stretches.at(-1);
+    if (previous?.chain === chain && at.number <= previous.last.number) {
+      previous.fulls.push(full);
+      continue;
+    }
+    const following: Segment[] = [];
+    let last = at;
+    for (; next < segments.length && segments[next]!.chain <= chain; next++) {
+      const segment = segments[next]!;
+      if (segment.chain < chain || !goesBeyond(segment, last)) continue;
+      if (segment.from.number > last.number || segment.from.keys !== last.keys) break;
+      following.push(segment);
+      last = segment.to;
+    }
+    stretches.push({ chain, fulls: [full], segments: following, first: at, last });
+  }
+  return stretches;
+}
+
+/** In format 1 checks are numbered by their revisions, so a later one can have the same number. */
+export function goesBeyond({ to }: Segment, check: Check): boolean {
+  return to.number > check.number || (to.number === check.number && to.timeMs > check.timeMs);
+}
+
+/** Whether users, roles or authentication have changed at an unknown moment between the two ends of a segment. */
+export function changesUsers({ from, to }: Segment): boolean {
+  return from.users !== to.users;
+}
+
+export interface Ranges {
+  readonly restorable: readonly RevisionRange[];
+  /** Their keys are known, but not whether they came before or after a change of users. */
+  readonly keysOnly: readonly RevisionRange[];
+}
+
+export function rangesOf(stretches: readonly Stretch[]): Ranges {
+  const restorable: RevisionRange[] = [];
+  const keysOnly: RevisionRange[] = [];
+  for (const { chain, first, last, segments } of stretches) {
+    let start = first;
+    for (const { from, to } of segments.filter(changesUsers)) {
+      restorable.push(rangeOf(chain, start, from));
+      if (to.revision - from.revision > 1) keysOnly.push(between(chain, from, to));
+      start = to;
+    }
+    restorable.push(rangeOf(chain, start, last));
+  }
+  return { restorable, keysOnly };
+}
+
+type Moment = Pick<Check, 'revision' | 'timeMs'>;
+
+function rangeOf(chain: number, first: Moment, last: Moment): RevisionRange {
+  const revisions = { firstRevision: first.revision, lastRevision: last.revision };
+  return { chain, ...revisions, firstTimeMs: first.timeMs, lastTimeMs: last.timeMs };
+}
+
+/** Without the revisions of the two. */
+export function between(chain: number, before: Moment, after: Moment): RevisionRange {
+  return { ...rangeOf(chain, before, after), firstRevision: before.revision + 1, lastRevision: after.revision - 1 };
+}
+
+/** @param namesChains  whether the backup has several chains */
+export function describeRanges(ranges: readonly RevisionRange[], namesChains: boolean): string {
+  const texts = ranges.map(({ chain, firstRevision, lastRevision, firstTimeMs, lastTimeMs }) => {
+    const times = `${formatTime(firstTimeMs)} to ${formatTime(lastTimeMs)}`;
+    return `revisions ${firstRevision} to ${lastRevision}${namesChains ? ` of chain ${chain}` : ''} (${times})`;
+  });
+  return texts.join(', ');
+}
+
+export function hasSeveralChains(items: readonly { readonly chain: number }[]): boolean {
+  return items.some(({ chain }) => chain !== items[0]!.chain);
+}

@@ -1,0 +1,160 @@
+/*
+ * Puts keys back into a running cluster. The plan compares the backup with one revision of the cluster, which the user has
+ * seen in a dry run. A key is written only if it is still as at that revision, so the same command can be run again after
+ * an interruption: it makes the same plan, and finds a part of it done.
+ */
+import { type DeepPartial, rpc } from '@kontiki/proto';
+import { fromLatin1, toLatin1 } from '@kontiki/std';
+import { pagesOf } from '../session/pages.js';
+import type { CallOptions, Session } from '../session/session.js';
+import { hasPrefix, type KeyState } from './read/prefix-state.js';
+
+const { range: RANGE, txn: TXN } = rpc.KVDefinition.methods;
+const { leaseGrant: GRANT, leaseTimeToLive: TIME_TO_LIVE } = rpc.LeaseDefinition.methods;
+/** Of one transaction: half of what a server takes by default. */
+const MAX_OPERATIONS = 64;
+const MAX_BYTES = 768 << 10;
+
+/** What becomes of a key whose lease has ended: it is left out, its lease is granted again, or it gets none. */
+export type EndedLeases = 'skip' | 'grant' | 'detach';
+
+export interface Difference {
+  /** Latin1. */
+  readonly key: string;
+  readonly action: 'create' | 'change' | 'delete' | 'skip';
+  /** Of the key in the cluster; 0 if there is none. */
+  readonly modRevision: number;
+  /** Undefined for a key to delete. */
+  readonly wanted: KeyState | undefined;
+  /** The lease that it had in the backup, if that has ended. */
+  readonly endedLease?: bigint;
+}
+
+export interface UndoPlan {
+  /** Of the cluster. */
+  readonly revision: number;
+  /** By key. */
+  readonly differences: readonly Difference[];
+  readonly unchanged: number;
+}
+
+export interface UndoOptions {
+  readonly session: Session;
+  readonly limits: CallOptions;
+  readonly prefixes: readonly Uint8Array[];
+  readonly endedLeases: EndedLeases;
+}
+
+/** @param revision  of the cluster; 0 for the latest. @throws CallError */
+export async function planUndo(
+  { session, limits, prefixes, endedLeases }: UndoOptions,
+  wanted: ReadonlyMap<string, KeyState>,
+  revision: number,
+): Promise<UndoPlan> {
+  const ended = new Set<bigint>();
+  for (const ID of new Set([...wanted.values()].map(({ lease }) => lease))) {
+    if (ID !== 0n && (await session.call(TIME_TO_LIVE, { ID }, limits)).TTL < 0) ended.add(ID);
+  }
+  const differences: Difference[] = [];
+  let unchanged = 0;
+  const compare = (key: string, modRevision: number, found?: Contents): void => {
+    const state = wanted.get(key);
+    if (state === undefined) return void differences.push({ key, action: 'delete', modRevision, wanted: undefined });
+    const hasEnded = ended.has(state.lease);
+    const target = hasEnded && endedLeases === 'detach' ? { ...state, lease: 0n } : state;
+    if (isSame(found, target)) return void unchanged++;
+    const action = hasEnded && endedLeases === 'skip' ? 'skip' : found === undefined ? 'create' : 'change';
+    differences.push({ key, action, modRevision, wanted: target, ...(hasEnded ? { endedLease: state.lease } : {}) });
+  };
+  const absent = new Set(wanted.keys());
+  let readAt = revision;
+  for (const prefix of outermost(prefixes)) {
+    for await (const page of pagesOf(session, prefix, { revision: readAt }, limits)) {
+      readAt = page.revision;
+      for (const { key, value, lease, modRevision } of page.kvs) {
+        absent.delete(toLatin1(key));
+        compare(toLatin1(key), modRevision, { value: toLatin1(value), lease });
+      }
+    }
+  }
+  for (const key of absent) compare(key, 0);
+  return { revision: readAt, differences: differences.sort((a, b) => (a.key < b.key ? -1 : 1)), unchanged };
+}
+
+export interface ApplyOptions extends UndoOptions {
+  /** The TTL with which a lease that has ended is granted again. */
+  ttlOf(id: bigint): number;
+  onProgress?(done: number, total: number): void;
+}
+
+/** @returns the keys that somebody else has changed since the revision of the plan, and that are left alone. @throws CallError */
+export async function applyUndo(options: ApplyOptions, { differences }: UndoPlan): Promise<readonly string[]> {
+  const { session, limits, endedLeases, ttlOf, onProgress } = options;
+  const todo = differences.filter(({ action }) => action !== 'skip');
+  // As they were created: Kubernetes deletes an object that appears before its owner.
+  todo.sort((a, b) => (a.wanted?.createRevision ?? 0) - (b.wanted?.createRevision ?? 0));
+  const granted = new Set<bigint>();
+  const conflicts: string[] = [];
+  const write = async (batch: readonly Difference[]): Promise<boolean> =>
+    (await session.call(TXN, { compare: batch.map(guardOf), success: batch.map(operationOf) }, limits)).succeeded;
+  let done = 0;
+  for (const batch of batchesOf(todo)) {
+    // As late as possible: its time runs from now.
+    for (const { endedLease: ID } of endedLeases === 'grant' ? batch : []) {
+      if (ID === undefined || granted.has(ID)) continue;
+      await session.call(GRANT, { ID, TTL: ttlOf(ID) }, limits);
+      granted.add(ID);
+    }
+    const isWritten = await write(batch).catch((error: Error) => {
+      if (batch.length > 1 && /too many operations|request is too large/.test(error.message)) return false;
+      throw error;
+    });
+    for (const difference of isWritten ? [] : batch) {
+      if (await write([difference])) continue;
+      const [found] = (await session.call(RANGE, { key: fromLatin1(difference.key) }, limits)).kvs;
+      const state = found && { value: toLatin1(found.value), lease: found.lease };
+      if (!isSame(state, difference.wanted)) conflicts.push(difference.key);
+    }
+    done += batch.length;
+    onProgress?.(done, todo.length);
+  }
+  return conflicts;
+}
+
+type Contents = Pick<KeyState, 'value' | 'lease'>;
+
+function isSame(a: Contents | undefined, b: Contents | undefined): boolean {
+  return a?.value === b?.value && a?.lease === b?.lease;
+}
+
+/** Without those whose keys another one has too. */
+function outermost(prefixes: readonly Uint8Array[]): readonly Uint8Array[] {
+  const byLength = prefixes.toSorted((a, b) => a.length - b.length);
+  return byLength.filter((prefix, i) => !hasPrefix(prefix, byLength.slice(0, i)));
+}
+
+function* batchesOf(differences: readonly Difference[]): Generator<readonly Difference[], void, undefined> {
+  let batch: Difference[] = [];
+  let bytes = 0;
+  for (const difference of differences) {
+    const size = 2 * difference.key.length + (difference.wanted?.value.length ?? 0);
+    if (batch.length === MAX_OPERATIONS || (batch.length > 0 && bytes + size > MAX_BYTES)) {
+      yield batch;
+      [batch, bytes] = [[], 0];
+    }
+    batch.push(difference);
+    bytes += size;
+  }
+  if (batch.length > 0) yield batch;
+}
+
+function guardOf({ key, modRevision }: Difference): DeepPartial<rpc.Compare> {
+  const targetUnion = { $case: 'modRevision', value: modRevision } as const;
+  return { key: fromLatin1(key), target: rpc.Compare_CompareTarget.MOD, targetUnion };
+}
+
+function operationOf({ key: name, wanted }: Difference): DeepPartial<rpc.RequestOp> {
+  const key = fromLatin1(name);
+  if (wanted === undefined) return { request: { $case: 'requestDeleteRange', value: { key } } };
+  return { request: { $case: 'requestPut', value: { key, value: fromLatin1(wanted.value), lease: wanted.lease } } };
+}

@@ -1,0 +1,125 @@
+import { type DeepPartial, type kv, type MethodDefinition, rpc } from '@kontiki/proto';
+import { CallError, toCallError } from '../../session/call-error.js';
+import type { Session } from '../../session/session.js';
+import { BackupError } from '../errors.js';
+import type { BackupSource, ClusterStatus, SourceConnection } from './source.js';
+
+const { path: WATCH } = rpc.WatchDefinition.methods.watch;
+const { path: SNAPSHOT, requestType, responseType } = rpc.MaintenanceDefinition.methods.snapshot;
+/** The first key there can be, and as the end of a range: none. */
+const NUL = Uint8Array.of(0);
+const TIMEOUT_MS = 10_000;
+const NO_PERMISSION = /permission denied|user name is empty/;
+
+/** The cluster that a session is connected to. */
+export class ClusterSource implements BackupSource {
+  readonly #session: Session;
+  #next = 0;
+
+  constructor(session: Session) {
+    this.#session = session;
+  }
+
+  async connect(signal: AbortSignal): Promise<SourceConnection> {
+    const { endpoints } = this.#session.client;
+    const connection = new MemberConnection(this.#session, endpoints[this.#next++ % endpoints.length]!, signal);
+    await connection.open();
+    return connection;
+  }
+}
+
+class MemberConnection implements SourceConnection {
+  readonly #session: Session;
+  readonly #endpoint: string;
+  readonly #broken = new AbortController();
+  readonly #signal: AbortSignal;
+
+  constructor(session: Session, endpoint: string, signal: AbortSignal) {
+    this.#session = session;
+    this.#endpoint = endpoint;
+    this.#signal = AbortSignal.any([signal, this.#broken.signal]);
+  }
+
+  /** The client connects again by itself. A stream without watchers, which ends with its connection, shows when it has. */
+  async open(): Promise<void> {
+    // Unlike a stream, a call gives up on a member that does not answer, and renews its token. This one needs root.
+    await this.#call(rpc.AuthDefinition.methods.userList, {}).catch((cause: Error) => {
+      if (!NO_PERMISSION.test(cause.message)) throw cause;
+      const remedy = 'a backup needs a user with the role root: name it with --user';
+      throw new BackupError('REFUSED', `${cause.message}: ${remedy}`, { cause });
+    });
+    const options = { signal: this.#signal, endpoint: this.#endpoint };
+    const stream = await this.#session.client.stream(WATCH, options).catch(rethrow);
+    const end = (): void => this.#broken.abort(new Error(`the connection to ${this.#endpoint} has ended`));
+    stream.receive().then(end, end);
+  }
+
+  async status(): Promise<ClusterStatus> {
+    const { header, authRevision, enabled } = await this.#call(rpc.AuthDefinition.methods.authStatus, {});
+    return { clusterId: header!.clusterId, revision: header!.revision, authRevision, isAuthEnabled: enabled };
+  }
+
+  async *snapshot(): AsyncGenerator<Uint8Array, void, undefined> {
+    const request = requestType.encode(requestType.create()).finish();
+    for await (const message of this.#stream(SNAPSHOT, request)) yield responseType.decode(message).blob;
+  }
+
+  async *watch(fromRevision: number): AsyncGenerator<readonly kv.Event[], void, undefined> {
+    const value = { key: NUL, rangeEnd: NUL, startRevision: fromRevision, prevKv: true };
+    const request = rpc.WatchRequest.create({ requestUnion: { $case: 'createRequest', value } });
+    for await (const message of this.#stream(WATCH, rpc.WatchRequest.encode(request).finish())) {
+      const { canceled, cancelReason, compactRevision, events } = rpc.WatchResponse.decode(message);
+      if (compactRevision > 0) throw new Error(`the cluster has compacted revision ${compactRevision}`);
+      if (canceled) rethrow(new CallError(cancelReason));
+      if (events.length > 0) yield events;
+    }
+  }
+
+  async leases(): Promise<readonly bigint[]> {
+    return (await this.#call(rpc.LeaseDefinition.methods.leaseLeases, {})).leases.map(({ ID }) => ID);
+  }
+
+  async leaseTtl(ID: bigint): Promise<number> {
+    // It is 0 for a lease that is not found. One that has expired and is not revoked yet still has its keys.
+    return (await this.#call(rpc.LeaseDefinition.methods.leaseTimeToLive, { ID })).grantedTTL;
+  }
+
+  async alarms(): Promise<readonly rpc.AlarmMember[]> {
+    return (await this.#call(rpc.MaintenanceDefinition.methods.alarm, {})).alarms;
+  }
+
+  async #call<Request, Response>(
+    method: MethodDefinition<Request, Response>,
+    request: DeepPartial<Request>,
+  ): Promise<Response> {
+    this.#signal.throwIfAborted();
+    const options = { timeoutMs: TIMEOUT_MS, endpoint: this.#endpoint };
+    const response = await this.#session.call(method, request, options).catch(rethrow);
+    this.#signal.throwIfAborted();
+    return response;
+  }
+
+  async *#stream(path: string, request: Uint8Array): AsyncGenerator<Uint8Array, void, undefined> {
+    try {
+      const stream = await this.#session.client.stream(path, { signal: this.#signal, endpoint: this.#endpoint });
+      try {
+        stream.send(request);
+        if (path === SNAPSHOT) stream.end();
+        for (let messages = await stream.receive(); messages !== undefined; messages = await stream.receive()) {
+          this.#signal.throwIfAborted();
+          yield* messages;
+        }
+      } finally {
+        stream.cancel();
+      }
+    } catch (error) {
+      this.#signal.throwIfAborted();
+      rethrow(error);
+    }
+  }
+}
+
+function rethrow(error: unknown): never {
+  const { message, obstacle } = error instanceof CallError ? error : toCallError(error);
+  throw new Error(obstacle ?? message, { cause: error });
+}

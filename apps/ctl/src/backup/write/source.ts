@@ -1,0 +1,36 @@
+import type { kv, rpc } from '@kontiki/proto';
+
+/** The state of a cluster at one moment. */
+export interface ClusterStatus {
+  readonly clusterId: bigint;
+  readonly revision: number;
+  /** Changes with users and roles, and when authentication is switched off. */
+  readonly authRevision: number;
+  readonly isAuthEnabled: boolean;
+}
+
+/**
+ * The port for the cluster that is backed up. Whatever fails but could succeed later may throw any error; what will always fail must throw a
+ * BackupError `REFUSED`.
+ */
+export interface BackupSource {
+  /** The next call should use another member. The connection ends with the signal. */
+  connect(signal: AbortSignal): Promise<SourceConnection>;
+}
+
+/**
+ * One process of one member. Once that may have ended, every call must fail: the next one at its address may have been
+ * restored, and have the same id and revisions, but another history.
+ */
+export interface SourceConnection {
+  /** Must be linearizable. */
+  status(): Promise<ClusterStatus>;
+  /** The chunks of a snapshot file, as `snapshot save` writes it. It must have everything that `status` has reported. */
+  snapshot(): AsyncIterable<Uint8Array>;
+  /** All changes from a revision on, with the previous versions, in chunks of whole revisions. Fails if they are compacted. */
+  watch(fromRevision: number): AsyncIterable<readonly kv.Event[]>;
+  leases(): Promise<readonly bigint[]>;
+  /** The granted TTL in seconds; 0 if the lease has ended. */
+  leaseTtl(id: bigint): Promise<number>;
+  alarms(): Promise<readonly rpc.AlarmMember[]>;
+}

@@ -1,0 +1,30 @@
+import { BackupReader } from '../../../backup/read/backup-reader.js';
+import { openPoint, type PointOptions, type RestorePoint } from '../../../backup/read/restore-point.js';
+import type { Invocation } from '../../../command-line/command.js';
+import { openProgress } from '../../../progress.js';
+import { chainOf, openBackup, pointOf } from './open.js';
+
+/** Reads the files of the point that the flags name. */
+export async function fetchPoint(
+  { flags, host }: Invocation,
+  { usersFrom, onPlan }: Pick<PointOptions, 'usersFrom' | 'onPlan'>,
+  scratch?: readonly string[],
+): Promise<RestorePoint> {
+  const point = pointOf(flags, 'at');
+  const backup = await openBackup(flags, scratch);
+  const bar = await openProgress(host, 'read');
+  let [doneBytes, totalBytes] = [0, 0];
+  const onRead = (bytes: number): void => {
+    doneBytes += bytes;
+    bar.update(Math.min(doneBytes, totalBytes), totalBytes);
+  };
+  return openPoint(new BackupReader({ ...backup, onRead }), {
+    point,
+    chain: chainOf(flags),
+    usersFrom,
+    onPlan: (position, bytes) => {
+      onPlan?.(position, bytes);
+      [doneBytes, totalBytes] = [0, bytes];
+    },
+  }).finally(() => bar.close());
+}

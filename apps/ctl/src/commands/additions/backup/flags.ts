@@ -1,0 +1,33 @@
+import type { Flag } from '../../../command-line/flag.js';
+
+/** For a place that may be `s3://bucket/prefix`. */
+export const s3Flags: readonly Flag[] = [
+  {
+    name: 's3-endpoint',
+    type: 'string',
+    usage: 'URL of the service for s3:// (default: AWS_ENDPOINT_URL, or Amazon S3)',
+  },
+  {
+    name: 's3-metadata-service',
+    type: 'bool',
+    usage: 'ask the metadata service of this machine or container for credentials',
+  },
+];
+
+export const RECIPIENT: Flag = {
+  name: 'recipient',
+  type: 'strings',
+  usage: 'encrypt for this public key of age (age1…); can be repeated',
+};
+
+export const IDENTITY_FILE: Flag = {
+  name: 'identity-file',
+  type: 'string',
+  usage: 'file with the secret key of age, for what is encrypted',
+};
+
+export const TEMP_DIR: Flag = {
+  name: 'temp-dir',
+  type: 'string',
+  usage: 'directory for temporary files, with room for a snapshot',
+};

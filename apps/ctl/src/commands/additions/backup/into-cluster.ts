@@ -1,0 +1,97 @@
+import { fromLatin1 } from '@kontiki/std';
+import { isRelativePoint } from '../../../backup/read/point.js';
+import { readPrefixes } from '../../../backup/read/prefix-state.js';
+import { applyUndo, type Difference, type EndedLeases, planUndo, type UndoPlan } from '../../../backup/undo.js';
+import type { Invocation } from '../../../command-line/command.js';
+import { badArguments, Exit, ExitCode } from '../../../exit.js';
+import { openProgress } from '../../../progress.js';
+import { withSession } from '../../../session/open.js';
+import { forCell, toBytes, toText } from '../../../text.js';
+import { fetchPoint } from './fetch-point.js';
+
+const ENDED_LEASES: readonly EndedLeases[] = ['skip', 'grant', 'detach'];
+/** For a lease of format 1 that had ended before its TTL could be asked for. */
+const DEFAULT_TTL_SECONDS = 60;
+
+/** `backup restore --into-cluster`: a dry run, or with `--apply` the writes. */
+export async function restoreIntoCluster(invocation: Invocation): Promise<void> {
+  const { flags, host } = invocation;
+  const prefixes = flags.list('prefix').map(toBytes);
+  if (prefixes.length === 0 || prefixes.some(({ length }) => length === 0)) {
+    throw badArguments('--into-cluster needs a --prefix that is not empty; for all keys restore the cluster');
+  }
+  const endedLeases = ENDED_LEASES.find((choice) => choice === flags.text('ended-leases'));
+  if (endedLeases === undefined) {
+    throw badArguments(`--ended-leases must be skip, grant or detach, not ${flags.text('ended-leases')}`);
+  }
+  const isDryRun = !flags.isSet('apply');
+  if (!isDryRun && (flags.number('apply') === 0 || isRelativePoint(flags.text('at')))) {
+    throw badArguments('give --at and --apply as the dry run prints them: they name exactly what you have seen');
+  }
+  await withSession(invocation, async ({ session, limited }) => {
+    // Users are not put back, so it does not matter which they were.
+    await using point = await fetchPoint(invocation, { usersFrom: 'before' });
+    const wanted = await readPrefixes(point, prefixes);
+    const options = { session, limits: limited, prefixes, endedLeases };
+    const plan = await planUndo(options, wanted, flags.number('apply')).catch((error: Error) => {
+      if (!/required revision (?:has been compacted|is a future)/.test(error.message)) throw error;
+      throw new Exit(ExitCode.Error, `${error.message}: repeat the dry run, without --apply`, { cause: error });
+    });
+    const ttlOf = (id: bigint): number => point.leases.get(id) ?? DEFAULT_TTL_SECONDS;
+    const line = (text: string): void => host.stdout.write(`${text}\n`);
+    for (const difference of plan.differences) line(describe(difference, endedLeases, ttlOf));
+    line(summarize(plan, point.revision));
+    const count = plan.differences.filter(({ action }) => action !== 'skip').length;
+    if (count < plan.differences.length)
+      line('To put back keys whose lease has ended, give --ended-leases=grant or detach');
+    if (count === 0) return line('There is nothing to write');
+    if (isDryRun) {
+      const at = `--at ${point.revision}${point.chain > 1 ? ` --chain ${point.chain}` : ''}`;
+      return line(`Nothing was written. To write it, repeat the command with ${at} --apply ${plan.revision}`);
+    }
+    const bar = await openProgress(host, 'write');
+    const conflicts = await applyUndo({ ...options, ttlOf, onProgress: bar.update }, plan)
+      .finally(() => bar.close())
+      .catch((error: Error) => {
+        throw new Exit(ExitCode.Error, `${error.message}: a part may be written; the same command continues`, {
+          cause: error,
+        });
+      });
+    for (const key of conflicts) line(`changed meanwhile  ${shown(key)}`);
+    line(`${count - conflicts.length} of ${count} keys are as at revision ${point.revision} again`);
+    if (conflicts.length === 0) return;
+    const remedy = 'they are left as they are. A new dry run shows them';
+    throw new Exit(
+      ExitCode.Error,
+      `${conflicts.length} of the keys were changed after revision ${plan.revision}: ${remedy}`,
+    );
+  });
+}
+
+function describe(
+  { key, action, wanted, endedLease }: Difference,
+  choice: EndedLeases,
+  ttlOf: (id: bigint) => number,
+): string {
+  const details = action === 'skip' || wanted === undefined ? [] : [`${wanted.value.length} bytes`];
+  if (endedLease !== undefined) {
+    const outcome = {
+      skip: '',
+      grant: ` and is granted again for ${ttlOf(endedLease)} s`,
+      detach: ', and it gets none',
+    };
+    details.push(`its lease ${endedLease.toString(16)} has ended${outcome[choice]}`);
+  } else if (wanted !== undefined && wanted.lease !== 0n) details.push(`lease ${wanted.lease.toString(16)}`);
+  return `${action.padEnd(6)}  ${shown(key)}${details.length === 0 ? '' : `  (${details.join(', ')})`}`;
+}
+
+function summarize({ differences, unchanged, revision }: UndoPlan, backupRevision: number): string {
+  const counts = (['create', 'change', 'delete', 'skip'] as const).map(
+    (kind) => `${differences.filter(({ action }) => action === kind).length} to ${kind}`,
+  );
+  return `From revision ${revision} of the cluster to ${backupRevision} of the backup: ${counts.join(', ')}, ${unchanged} equal`;
+}
+
+function shown(key: string): string {
+  return forCell(toText(fromLatin1(key)));
+}

@@ -1,0 +1,93 @@
+import { readFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { dirname } from 'node:path';
+import { nodeFileSystem, systemClock } from '@kontiki/std/node';
+import { BackupError } from '../../../backup/errors.js';
+import type { ReaderOptions } from '../../../backup/read/backup-reader.js';
+import { type Point, parsePoint } from '../../../backup/read/point.js';
+import { DirectoryStorage } from '../../../backup/storage/directory-storage.js';
+import type { Decryptor, Encryptor } from '../../../backup/storage/encryption.js';
+import type { ScratchSpace } from '../../../backup/storage/scratch.js';
+import type { Storage } from '../../../backup/storage/storage.js';
+import type { Flags } from '../../../command-line/flag.js';
+import { badArguments } from '../../../exit.js';
+
+/* What the flags of backups name. The libraries for S3 and age are loaded only when they are needed. */
+
+/** Whether a place is meant as a URL, and not as a path. */
+export function isUrl(location: string): boolean {
+  return /^[a-z][a-z\d+.-]+:\/\//i.test(location);
+}
+
+/** @throws Exit, BackupError */
+export async function openStorage(flags: Flags, location: string): Promise<Storage> {
+  if (location === '') throw badArguments('the place of the backup is empty: name a directory, or s3://bucket/prefix');
+  if (!isUrl(location)) {
+    const unused = ['s3-endpoint', 's3-metadata-service'].find((name) => flags.isSet(name));
+    if (unused !== undefined) throw badArguments(`--${unused} is for s3://bucket/prefix, and ${location} is a path`);
+    return new DirectoryStorage(nodeFileSystem, location);
+  }
+  const [, bucket, path = ''] = /^s3:\/\/([\w.-]+)(?:\/(.*))?$/.exec(location) ?? [];
+  const folders = path.split('/').filter((folder) => folder !== '');
+  if (bucket === undefined || folders.some((folder) => /^\.\.?$/.test(folder))) {
+    throw badArguments(`${location} is neither a path nor s3://bucket/prefix; name another service with --s3-endpoint`);
+  }
+  const endpoint = flags.text('s3-endpoint');
+  if (endpoint !== '' && !(/^https?:\/\//.test(endpoint) && URL.canParse(endpoint))) {
+    throw badArguments(`--s3-endpoint must be a URL such as https://s3.example.com, not ${endpoint}`);
+  }
+  const { createS3Client } = await import('../../../backup/storage/s3-client.js');
+  const { S3Storage } = await import('../../../backup/storage/s3-storage.js');
+  const client = await createS3Client({ endpoint, usesMetadataService: flags.isOn('s3-metadata-service') });
+  return new S3Storage(client, { bucket, prefix: folders.map((folder) => `${folder}/`).join('') });
+}
+
+/** @throws BackupError `KEY` */
+export async function openEncryptor(flags: Flags): Promise<Encryptor | undefined> {
+  if (!flags.isSet('recipient')) return undefined;
+  // An empty variable in a script must not switch encryption off.
+  if (flags.list('recipient').length === 0)
+    throw new BackupError('KEY', '--recipient is empty: name a public key of age');
+  return (await import('../../../backup/storage/age.js')).ageEncryptor(flags.list('recipient'));
+}
+
+/** @throws BackupError `KEY` */
+export async function openDecryptor(flags: Flags): Promise<Decryptor | undefined> {
+  if (!flags.isSet('identity-file')) return undefined;
+  const path = flags.text('identity-file');
+  const text = await readFile(path, 'utf8').catch((cause: Error) => {
+    const reason = /AGE-SECRET-KEY-/i.test(path) ? 'it takes the name of a file, not the key' : cause.message;
+    throw new BackupError('KEY', `--identity-file cannot be read: ${reason}`);
+  });
+  return (await import('../../../backup/storage/age.js')).ageDecryptor(path, text);
+}
+
+/** @param preferred  directories that are tried before that of the system, unless `--temp-dir` names one */
+export function scratchOf(flags: Flags, preferred: readonly string[] = []): ScratchSpace {
+  const directories = flags.text('temp-dir') === '' ? [...preferred, tmpdir()] : [flags.text('temp-dir')];
+  return { fileSystem: nodeFileSystem, directories };
+}
+
+/** The disk of a data directory has room for a snapshot; the temporary directory of the system is often memory. */
+export function besideDataDirectory(flags: Flags): readonly string[] {
+  const directory = flags.text('data-dir');
+  return directory === '' ? ['.'] : [directory, dirname(directory)];
+}
+
+/** The backup that `--from` names. @throws Exit, BackupError */
+export async function openBackup(flags: Flags, preferred?: readonly string[]): Promise<ReaderOptions> {
+  const decryptor = await openDecryptor(flags);
+  return { storage: await openStorage(flags, flags.text('from')), scratch: scratchOf(flags, preferred), decryptor };
+}
+
+/** @throws Exit */
+export function pointOf(flags: Flags, name: string): Point {
+  const point = parsePoint(flags.text(name), systemClock.now());
+  if (point !== undefined) return point;
+  const kinds = 'a revision, one moment such as 2026-12-20T17:30:00Z, a time ago such as 10m, or latest';
+  throw badArguments(`--${name} must be ${kinds}, not ${flags.text(name)}`);
+}
+
+export function chainOf(flags: Flags): number | undefined {
+  return flags.isSet('chain') ? flags.number('chain') : undefined;
+}

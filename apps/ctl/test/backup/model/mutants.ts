@@ -1,0 +1,85 @@
+/*
+ * Puts faults into the code of backups, one at a time, and runs histories until one finds it: mutants.ts [PATTERN].
+ * Sources are changed in a bundle only. Ends with 1 if a fault is not found.
+ */
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { build } from 'tsup';
+
+const MAX_HISTORIES = 400;
+
+/** A file, a text in it, and what takes its place. */
+type Change = readonly [file: string, text: string, replacement: string];
+
+const MUTANTS: Readonly<Record<string, readonly Change[]>> = {
+  'users are those of the full snapshot': [['restore-point.ts', 'setUsers(tables, entry);', '']],
+  'switching authentication on is not noticed': [
+    ['follower.ts', 'status.isAuthEnabled !== known.isAuthEnabled', 'false'],
+  ],
+  'alarms are those of the full snapshot': [['restore-point.ts', "tables.set('alarm',", "new Map().set('alarm',"]],
+  'leases are those of the full snapshot': [['restore-point.ts', 'applyLeases(leases, entry);', '']],
+  'another history with the same revisions is continued': [
+    ['continuation.ts', '(await fingerprintAt(check.revision)) !== check.keys', 'false'],
+  ],
+  'a time at which the backup was away gives an older point': [
+    ['find-point.ts', 'found.push({ stretch, before, after })', 'found.push(position)'],
+  ],
+  'damage is taken for the end': [['find-point.ts', '(later.length > 0 && !isUnfinished)', 'false']],
+  'a damaged last index file is taken for the end': [['find-point.ts', '(isEndUnknown && isLastChain)', 'false']],
+  'a time is reduced to its revision': [
+    ['find-point.ts', 'lastCheck: before.number', 'lastCheck: stretch.last.number'],
+  ],
+  'keys are told apart by a weak hash': [
+    [
+      'latest-versions.ts',
+      'sha256Latin1(keyValue.subarray(start, end))',
+      `sha256Latin1(Buffer.from(String(keyValue.subarray(start, end).reduce(([a, b], byte) => {
+        const [high, low] = [Math.imul(a ^ byte, 0x9e3779b1), Math.imul(b ^ byte, 0x85ebca77)];
+        return [high ^ (high >>> 15), low ^ (low >>> 13)];
+      }, [0x9747b28c, 0x5bd1e995]))))`,
+    ],
+  ],
+  'prune trusts the names of files': [['backup/prune.ts', 'await reader.verify(full)', 'void 0']],
+  'restore does not try an older snapshot': [['backup-reader.ts', '!isDamage(error) || found.has(error.file)', 'true']],
+  'a second restore uses revisions again': [['restore-point.ts', 'Math.round((highest - revision) / BUMP_STEP)', '0']],
+  'a lease id that is granted again keeps its TTL': [
+    ['restore-point.ts', 'ttl ?? leases.get(id) ??', 'leases.get(id) ?? ttl ??'],
+  ],
+};
+
+// Below the package, whose dependencies the bundle imports.
+const outDir = join(import.meta.dirname, '../../../node_modules/.cache/mutants');
+mkdirSync(outDir, { recursive: true });
+for (const [name, changes] of Object.entries(MUTANTS).filter(([each]) => each.match(process.argv[2] ?? ''))) {
+  let made = 0;
+  const mutate = (path: string): string =>
+    changes.reduce(
+      (source, [file, text, replacement]) => {
+        if (!path.endsWith(`/${file}`) || !source.includes(text)) return source;
+        made++;
+        return source.replace(text, replacement);
+      },
+      readFileSync(path, 'utf8'),
+    );
+  await build({
+    ...{ config: false, silent: true, outDir, format: 'esm', target: 'node20', outExtension: () => ({ js: '.mjs' }) },
+    entry: [join(import.meta.dirname, 'main.ts')],
+    external: ['@aws-sdk/client-s3'],
+    noExternal: [/^@kontiki\//, /^kontiki\//],
+    esbuildOptions: (options) => Object.assign(options, { conditions: ['@kontiki/source'] }),
+    esbuildPlugins: [
+      {
+        name,
+        setup: ({ onLoad }) => onLoad({ filter: /\.ts$/ }, ({ path }) => ({ contents: mutate(path), loader: 'ts' })),
+      },
+    ],
+  });
+  if (made !== changes.length) throw new Error(`the code that "${name}" changes is not there any more`);
+  const args = [join(outDir, 'main.mjs'), 'directory', '1', String(MAX_HISTORIES)];
+  const { stdout } = spawnSync(process.execPath, args, { encoding: 'utf8' });
+  const [, seed, reason] = /^KONTIKI_SEED=(\d+) \S+ (.{0,80})/.exec(stdout) ?? [];
+  console.log(seed === undefined ? `NOT FOUND: ${name}` : `found by history ${seed}: ${name} (${reason})`);
+  if (seed === undefined) process.exitCode = 1;
+}
+rmSync(outDir, { recursive: true });

@@ -1,0 +1,26 @@
+# promtool test rules backup-rules.test.yml
+rule_files: [backup-rules.yml]
+evaluation_interval: 1m
+tests:
+  - name: one backup stands still, one has ended, one works
+    interval: 1m
+    input_series:
+      - { series: 'kontiki_backup_newest_point_timestamp_seconds{instance="stuck"}', values: 0+0x60 }
+      - { series: 'kontiki_backup_newest_point_timestamp_seconds{instance="ended"}', values: 0+60x5 }
+      - { series: 'kontiki_backup_newest_point_timestamp_seconds{instance="good"}', values: 0+60x60 }
+    promql_expr_test:
+      - expr: count(ALERTS{alertstate="firing"})
+        eval_time: 25m
+        exp_samples: []
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 50m
+        exp_samples:
+          - { labels: '{alertname="KontikiBackupOld", instance="stuck"}', value: 1 }
+          - { labels: '{alertname="KontikiBackupAbsent", instance="ended"}', value: 1 }
+  - name: no backup has ever reported
+    interval: 1m
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 35m
+        exp_samples:
+          - { labels: '{alertname="KontikiBackupAbsent"}', value: 1 }
