@@ -23,12 +23,28 @@ persistence:
   # Default: the storage class of the cluster. Every write waits for this disk: take a local SSD if you can.
   storageClass: ""
 
-# A job that adds all changes since the last one to a backup, in a volume of its own. `kontikictl backup` lists and restores it.
+# A job that adds all changes since the last one to a backup, verifies that, and prunes it. `kontikictl backup` lists and restores it.
 backup:
   # When it runs, such as "*/10 * * * *". Without it, there is no backup.
   schedule: ""
-  # The last period of which every moment can be restored.
+  # The last period whose points stay restorable.
   keep: 7d
+  # Public keys of age (age1…) for which the backup is encrypted. The secret key does not belong in this cluster.
+  recipients: []
+  # With monitoring.rules: the alert fires when the job has not succeeded for this long. It needs kube-state-metrics.
+  alertAfterSeconds: 3600
+  s3:
+    # Such as s3://backups/main. Without it, the backup is in a volume of its own.
+    url: ""
+    # Default: Amazon S3.
+    endpoint: ""
+    # A secret whose keys become variables: AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_REGION.
+    credentialsSecret: ""
+    # Instead of that secret: a service account with a web identity.
+    serviceAccount: ""
+    # Whether the metadata service of the node or the pod may be asked for credentials.
+    metadataService: false
+  # Of the volume.
   size: 20Gi
   # Default: the storage class of the cluster.
   storageClass: ""

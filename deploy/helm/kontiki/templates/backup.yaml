@@ -1,4 +1,10 @@
 {{- if .Values.backup.schedule }}
+{{- $s3 := .Values.backup.s3 }}
+{{- $place := default "/backup" $s3.url }}
+{{- if not $s3.url }}
+{{- if or $s3.endpoint $s3.credentialsSecret $s3.serviceAccount $s3.metadataService }}
+{{- fail "the values of backup.s3 need backup.s3.url" }}
+{{- end }}
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
@@ -16,6 +22,7 @@ spec:
     requests:
       storage: {{ .Values.backup.size }}
 ---
+{{- end }}
 apiVersion: batch/v1
 kind: CronJob
 metadata:
@@ -30,21 +37,55 @@ spec:
       template:
         spec:
           {{- include "kontiki.jobPod" . | nindent 10 }}
+          {{- with $s3.serviceAccount }}
+          serviceAccountName: {{ . }}
+          {{- end }}
+          # Each runs only if the one before it has succeeded.
           initContainers:
             - name: run
               {{- include "kontiki.backupContainer" . | nindent 14 }}
-              args: [kontikictl, backup, run, --to=/backup, --once]
+              args:
+                {{- include "kontiki.backupArguments" (list "run" (printf "--to=%s" $place) $s3) | nindent 16 }}
+                - --once
+                {{- range .Values.backup.recipients }}
+                - --recipient={{ . }}
+                {{- end }}
+            - name: verify
+              {{- include "kontiki.backupContainer" . | nindent 14 }}
+              args:
+                {{- include "kontiki.backupArguments" (list "verify" (printf "--from=%s" $place) $s3) | nindent 16 }}
           containers:
             - name: prune
               {{- include "kontiki.backupContainer" . | nindent 14 }}
-              args: [kontikictl, backup, prune, --from=/backup, {{ printf "--keep=%s" .Values.backup.keep | quote }}]
+              args:
+                {{- include "kontiki.backupArguments" (list "prune" (printf "--from=%s" $place) $s3) | nindent 16 }}
+                - {{ printf "--keep=%s" .Values.backup.keep | quote }}
           volumes:
+            - name: temporary
+              emptyDir: {}
+            {{- if not $s3.url }}
             - name: backup
               persistentVolumeClaim: { claimName: {{ include "kontiki.name" . }}-backup }
+            {{- end }}
             {{- if .Values.tls.client.secret }}
             {{- include "kontiki.clientTlsVolume" . | nindent 12 }}
             {{- end }}
 {{- end }}
+
+{{- define "kontiki.backupArguments" -}}
+{{- $s3 := index . 2 -}}
+- kontikictl
+- backup
+- {{ index . 0 }}
+- {{ index . 1 | quote }}
+- --temp-dir=/tmp
+{{- with $s3.endpoint }}
+- {{ printf "--s3-endpoint=%s" . | quote }}
+{{- end }}
+{{- if $s3.metadataService }}
+- --s3-metadata-service
+{{- end }}
+{{- end -}}
 
 {{- define "kontiki.backupContainer" -}}
 image: {{ include "kontiki.image" . }}
@@ -60,8 +101,15 @@ env:
     valueFrom: { secretKeyRef: { name: {{ .Values.auth.rootPasswordSecret }}, key: password } }
   {{- end }}
   {{- include "kontiki.clientEnvironment" . | nindent 2 }}
+{{- with .Values.backup.s3.credentialsSecret }}
+envFrom:
+  - secretRef: { name: {{ . }} }
+{{- end }}
 volumeMounts:
+  - { name: temporary, mountPath: /tmp }
+  {{- if not .Values.backup.s3.url }}
   - { name: backup, mountPath: /backup }
+  {{- end }}
   {{- if .Values.tls.client.secret }}
   {{- include "kontiki.clientTlsMount" . | nindent 2 }}
   {{- end }}

@@ -70,6 +70,23 @@ describe.skipIf(!canCheckManifests)('the chart', () => {
     expect(find(objects, 'PrometheusRule').spec.groups).toHaveLength(2);
   });
 
+  it('verifies a backup before it prunes, in a volume or encrypted in object storage', () => {
+    const s3 = { url: 's3://backups/main', endpoint: 'https://s3.example.com', credentialsSecret: 'keys' };
+    for (const backup of [{}, { s3, recipients: ['age1abc'] }]) {
+      const objects = renderChart({ backup: { schedule: '0 * * * *', ...backup } });
+      const { initContainers, containers } = find(objects, 'CronJob').spec.jobTemplate.spec.template.spec;
+      const steps: readonly string[][] = [...initContainers, ...containers].map(({ args }) => args);
+      const place = 's3' in backup ? s3.url : '/backup';
+      expect(steps.map((args) => args.slice(2, 4).join(' '))).toEqual([
+        `run --to=${place}`,
+        `verify --from=${place}`,
+        `prune --from=${place}`,
+      ]);
+      expect(steps[0]!.includes('--recipient=age1abc')).toBe('s3' in backup);
+      expect(find(objects, 'PersistentVolumeClaim') === undefined).toBe('s3' in backup);
+    }
+  });
+
   it('has kontikictl in a pod ask its own member, which works without a majority', () => {
     const [{ env }] = find(renderChart(), 'StatefulSet').spec.template.spec.containers;
     expect(env).toContainEqual({

@@ -24,6 +24,11 @@ it.skipIf(promtool === undefined)('promtool accepts the rules, and each alert fi
   expect(new Set(tested)).toEqual(new Set(alerts));
 });
 
+it.skipIf(promtool === undefined)('the alerts for backups fire when the newest point is old, or not known', () => {
+  const output = execFileSync(promtool!, ['test', 'rules', 'backup-rules.test.yml'], { cwd: ops, encoding: 'utf8' });
+  expect(output).toContain('SUCCESS');
+});
+
 describe.skipIf(prometheusProgram === undefined)('with a cluster that works', () => {
   let servers: readonly RunningServer[] = [];
   let prometheus: Prometheus;
