@@ -2,12 +2,13 @@ import { join } from 'node:path';
 import { Argument, Command, InvalidArgumentError, Option } from 'commander';
 import { findKubernetes, programOf, repositoryRoot, type ServerKind } from '../../harness/src/index.js';
 import { runGuide } from '../../runbooks/src/index.js';
+import { backUpAndRestore } from './control-plane/backup.js';
 import { runControlPlane } from './control-plane/run.js';
 import { missingGo, runGoTests } from './go-test.js';
 import { PACKAGE_NAMES, type PackageName } from './packages.js';
 
 /** The parts that need Kubernetes' programs. */
-const SCENARIOS = ['control-plane', 'proxy', 'guide'] as const;
+const SCENARIOS = ['control-plane', 'proxy', 'guide', 'backup'] as const;
 type Scenario = (typeof SCENARIOS)[number];
 
 const DEFAULT_KILLS = 5;
@@ -75,7 +76,8 @@ async function runScenario(name: Scenario): Promise<boolean> {
       await runGuide(join(repositoryRoot, 'docs', 'guides', 'kubernetes.md'), { timeoutMs: GUIDE_MS });
     } else {
       const size = { objects: OBJECTS, kills: kills ?? DEFAULT_KILLS };
-      await runControlPlane({ ...server, ...size, kind: against, hasProxy: name === 'proxy', programs, report });
+      const options = { ...server, ...size, kind: against, hasProxy: name === 'proxy', programs, report };
+      await runControlPlane(options, name === 'backup' ? backUpAndRestore : undefined);
     }
     report('passed');
     return true;

@@ -16,11 +16,20 @@ export interface RunOptions extends StoreOptions {
   report(line: string): void;
 }
 
+/** What is done with a control plane that runs. */
+export type Scenario = (
+  plane: ControlPlane,
+  store: Store,
+  options: RunOptions,
+  step: (name: string, action: () => Promise<unknown>) => Promise<void>,
+  workspace: Workspace,
+) => Promise<void>;
+
 /**
  * Runs a real control plane on three members, through a workload and faults.
  * @throws Error at the first step that fails. It names the directory with all logs, which is kept then
  */
-export async function runControlPlane(options: RunOptions): Promise<void> {
+export async function runControlPlane(options: RunOptions, scenario: Scenario = exercise): Promise<void> {
   const workspace = new Workspace();
   const cleanups: (() => unknown)[] = [];
   let current = 'start';
@@ -39,7 +48,7 @@ export async function runControlPlane(options: RunOptions): Promise<void> {
     await store.start();
     const plane = await ControlPlane.start(workspace, options.programs, store);
     cleanups.push(() => plane.api.close());
-    await exercise(plane, store, options, step);
+    await scenario(plane, store, options, step, workspace);
   } catch (error) {
     hasFailed = true;
     throw new Error(`${current}: ${(error as Error).message}\nlogs: ${workspace.directory}`, { cause: error });

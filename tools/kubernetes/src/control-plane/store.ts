@@ -131,9 +131,14 @@ export class Store {
 
   /** Runs `kontikictl` against all members. @returns its output */
   kontikictl(...args: readonly string[]): Promise<string> {
+    return this.#workspace.run(process.execPath, [...this.kontikictlArguments, ...args]);
+  }
+
+  /** For Node. */
+  get kontikictlArguments(): readonly string[] {
     const main = join(repositoryRoot, 'apps', 'ctl', 'dist', 'main.js');
     const patience = ['--dial-timeout=20s', '--command-timeout=120s'];
-    return this.#workspace.run(process.execPath, [main, ...this.#clientFlags, ...patience, ...args]);
+    return [main, ...this.#clientFlags, ...patience];
   }
 
   get #memberEndpoints(): readonly string[] {
