@@ -154,7 +154,7 @@ function createNodeServices(context: StartContext, inputs: NodeServiceInputs): N
       clock,
       timeoutMs,
       strict: options.clustering.strictReconfigCheck,
-      isHealthy: (id) => node.clusterTrouble.isHealthy(id),
+      troubleOf: (id) => node.clusterTrouble.of(id),
       maxLagMs: options.member.electionMs,
       metrics: metrics.members,
       forwardPromotion: (leader, id, ms) => remote.promote(leader.peerUrls, id, ms),

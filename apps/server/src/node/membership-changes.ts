@@ -39,8 +39,8 @@ export interface MembershipChangesOptions extends LeaderCallOptions {
   readonly maxLagMs: number;
   /** Requests the promotion of a learner from the leader. */
   forwardPromotion(leader: Member, id: bigint, timeoutMs: number): Promise<readonly Member[]>;
-  /** Whether a member responds and reports no trouble. */
-  isHealthy(id: bigint): Promise<boolean>;
+  /** The kinds of trouble that a member reports; `undefined` if it does not respond. */
+  troubleOf(id: bigint): Promise<readonly string[] | undefined>;
   /** Asks a learner whether it stays one. Rejects if it does not respond. */
   isReadReplica(learner: Member): Promise<boolean>;
   /** Resolves when all committed entries are applied on this member. */
@@ -73,7 +73,7 @@ export class MembershipChanges {
   ): Promise<{ member: Member; members: readonly Member[] }> {
     const { sha1, clock } = this.#options;
     const urls = checkedUrls(peerUrls);
-    this.#checkRisk(riskOfAdding(isLearner, this.#view()));
+    this.#checkRisk(riskOfAdding(isLearner, await this.#workingView()));
     const id = memberId(urls, String(Math.floor(clock.now() / MS)), sha1);
     const member: Member = {
       id,
@@ -87,8 +87,8 @@ export class MembershipChanges {
   }
 
   /** @throws ServerError MemberNotFound, MemberNotEnoughStarted, Unhealthy */
-  remove(id: bigint): Promise<readonly Member[]> {
-    this.#checkRisk(riskOfRemoving(id, this.#view()));
+  async remove(id: bigint): Promise<readonly Member[]> {
+    this.#checkRisk(riskOfRemoving(id, await this.#workingView()));
     return this.#change({ kind: 'remove', id });
   }
 
@@ -143,11 +143,11 @@ export class MembershipChanges {
 
   /** On the leader: whether a learner has started, keeps up, is not in trouble, and is no read replica. */
   async isReadyToPromote(id: bigint): Promise<boolean> {
-    const { membership, isReadReplica, isHealthy } = this.#options;
+    const { membership, isReadReplica, troubleOf } = this.#options;
     const member = membership.member(id);
     // A learner that has the whole log may still be restoring a snapshot. It publishes its name after that.
     if (member === undefined || !isStarted(member) || !(await this.#keepsUp(id))) return false;
-    return !(await isReadReplica(member).catch(() => true)) && isHealthy(id);
+    return !(await isReadReplica(member).catch(() => true)) && (await troubleOf(id))?.length === 0;
   }
 
   /**
@@ -228,6 +228,21 @@ export class MembershipChanges {
   /** @throws ServerError with that condition, if the check is enabled */
   #checkRisk(risk: Condition | undefined): void {
     if (this.#options.strict && risk !== undefined) throw new ServerError(risk);
+  }
+
+  /** Counts a voter as down that is connected but may take no entries, because its data is corrupt or its disk hangs. */
+  async #workingView(): Promise<ClusterView> {
+    const { strict, troubleOf } = this.#options;
+    const { voters, isConnected } = this.#view();
+    const asked = strict ? voters.filter(({ id }) => isConnected(id)) : [];
+    const reports = await Promise.all(asked.map(({ id }) => troubleOf(id)));
+    const stuck = new Set(asked.filter((_, i) => reports[i]?.some((kind) => kind !== 'low_space')).map(({ id }) => id));
+    const view = this.#view();
+    return {
+      ...view,
+      isConnected: (id) => !stuck.has(id) && view.isConnected(id),
+      isHealthy: (id) => !stuck.has(id) && view.isHealthy(id),
+    };
   }
 
   #view(): ClusterView {

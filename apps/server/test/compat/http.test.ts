@@ -72,8 +72,8 @@ describe.skipIf(missing)('HTTP on the client port', () => {
     expect(got).toEqual(wanted);
   });
 
-  it('OPTIONS is answered for browsers', async () => {
-    const [wanted, got] = await both('/version', { method: 'OPTIONS', headers: { Origin: 'http://somewhere' } });
+  it('OPTIONS is answered for pages of this machine', async () => {
+    const [wanted, got] = await both('/version', { method: 'OPTIONS', headers: { Origin: 'http://localhost:3000' } });
     expect(got).toEqual(wanted);
   });
 

@@ -198,3 +198,23 @@ it('a learner that is seconds behind is not promoted, however few entries that i
   writer.cancel();
   expect(cluster.roles).toEqual(['m1', 'm2']);
 });
+
+it('a voter with corrupt data counts as down when members are removed, and gets no leadership at a stop', async () => {
+  const [m1, m2, m3] = await grown();
+  m1.kill();
+  m1.flags = ['--strict-reconfig-check=true'];
+  m1.start();
+  await cluster.until('a leader', () => cluster.leader && m1.node?.hasLeader);
+  await cluster.wait(cluster.leader!.node!.members.moveLeader(m1.node!.memberId));
+  const [corrupt, sound] = [m2, m3].sort((a, b) => (a.node!.memberId < b.node!.memberId ? -1 : 1)) as [
+    Machine,
+    Machine,
+  ];
+  const id = corrupt.node!.memberId;
+  corrupt.node!.trouble.begin('corruption', 'a test');
+  await expect(cluster.wait(m1.node!.members.remove(sound.node!.memberId))).rejects.toThrow('Unhealthy');
+  await cluster.wait(m1.node!.members.transferLeadershipBeforeStop(2000, [id]));
+  expect(cluster.leader).toBe(sound);
+  await cluster.wait(m1.node!.members.remove(id));
+  expect(cluster.roles).toEqual(['m1', sound.name]);
+});
