@@ -94,8 +94,11 @@ function addProgram(file, path) {
   }
 }
 
-/** Copies the packages that are not part of the built files, in the versions of the lockfile. */
-function addDependencies(folder) {
+/**
+ * Copies the packages that are not part of the built files, in the versions of the lockfile.
+ * @param copy  where `folder` is in the image; a second version of a package is put below it
+ */
+function addDependencies(folder, copy) {
   const { dependencies = {} } = readManifest(folder);
   for (const name of Object.keys(dependencies)) {
     if (name.startsWith('@kontiki/')) continue;
@@ -105,14 +108,19 @@ function addDependencies(folder) {
     const source = realpathSync(found);
     const { version } = readManifest(source);
     const present = versions.get(name);
-    if (present === version) continue;
-    if (present !== undefined) throw new Error(`the programs need ${name} in two versions: ${present} and ${version}`);
-    versions.set(name, version);
-    cpSync(source, join(programs, 'node_modules', name), {
+    // Below a second version, Node would find its own neighbours first.
+    const isNested = copy !== undefined && copy.split('node_modules').length > 2;
+    if (present === version && !isNested) continue;
+    const isSecond = present !== undefined;
+    if (isSecond && copy === undefined)
+      throw new Error(`the programs need ${name} in two versions: ${present} and ${version}`);
+    if (!isSecond) versions.set(name, version);
+    const destination = join(isSecond ? copy : programs, 'node_modules', name);
+    cpSync(source, destination, {
       recursive: true,
-      filter: (file) => basename(file) !== 'node_modules',
+      filter: (file) => !/^node_modules$|\.(map|d\.ts)$/.test(basename(file)),
     });
-    addDependencies(source);
+    addDependencies(source, destination);
   }
 }
 
