@@ -123,11 +123,11 @@ export class Promises {
     this.#expectOneOf(restored, moments, new Date(timeMs).toISOString());
   }
 
-  #momentsOf({ firstTimeMs, lastTimeMs }: RevisionRange, revision: number): readonly Moment[] {
+  #momentsOf({ firstTimeMs }: RevisionRange, revision: number): readonly Moment[] {
     const { hasClockJumped, hasLagged } = this.#troubles;
-    // The same revision can be in two ranges, of which the later one counts.
-    const isInRange = (i: number): boolean =>
-      hasClockJumped || hasLagged || this.#wasAt(i, Math.min(firstTimeMs, lastTimeMs), Number.POSITIVE_INFINITY);
+    // A restored cluster brings revisions of earlier times. Of two ranges with the same revision the later one counts.
+    const isAnyTime = hasClockJumped || hasLagged || this.#world.cluster.replacedMs.length > 0;
+    const isInRange = (i: number): boolean => isAnyTime || this.#wasAt(i, firstTimeMs, Number.POSITIVE_INFINITY);
     return this.#world.cluster.moments.filter(({ state }, i) => state.revision === revision && isInRange(i));
   }
 
