@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { SeededRandom } from '@kontiki/std';
-import { BackupError, isBackupError } from '../../../src/backup/errors.js';
+import { isBackupError } from '../../../src/backup/errors.js';
 import type { Keep } from '../../../src/backup/prune.js';
 import { findStretches, type RevisionRange } from '../../../src/backup/restorable.js';
 import { emptyState } from './cluster-state.js';
@@ -199,7 +199,9 @@ class History {
       return;
     }
     const error = await this.#writer.stop();
-    if (error !== undefined && !(error instanceof BackupError && error.code === 'STORAGE')) throw error;
+    // A writer that has lost the response for an index file cannot recognize it once it is damaged.
+    if (isBackupError(error, 'IN_USE') && this.#troubles.damaged.size > 0) return;
+    if (error !== undefined && !isBackupError(error, 'STORAGE')) throw error;
   }
 
   /** A backup that follows is up to date after a while, whatever was before. */
@@ -254,6 +256,9 @@ class History {
     const needed = findStretches(before.catalog).flatMap(({ fulls, segments }) => [fulls[0]!, ...segments]);
     const isNeeded = needed.some(({ file }) => file.name === name) || kind === 'index';
     if (!isNeeded) assert.deepEqual(after.ranges, before.ranges);
+    await this.promises.checkLatest();
+    // An operator who has not noticed it.
+    if (kind === 'full' && this.#oneIn(2)) await this.#prune();
   }
 
   #pick<T>(choices: readonly T[]): T {

@@ -78,7 +78,7 @@ for (const [name, changes] of Object.entries(MUTANTS).filter(([each]) => each.ma
   if (made !== changes.length) throw new Error(`the code that "${name}" changes is not there any more`);
   const args = [join(outDir, 'main.mjs'), 'directory', '1', String(MAX_HISTORIES)];
   const { stdout } = spawnSync(process.execPath, args, { encoding: 'utf8' });
-  const [, seed, reason] = /^KONTIKI_SEED=(\d+) \S+ (.{0,80})/.exec(stdout) ?? [];
+  const [, seed, reason] = /^KONTIKI_SEED=(\d+) \S+ (.{0,80})/m.exec(stdout) ?? [];
   console.log(seed === undefined ? `NOT FOUND: ${name}` : `found by history ${seed}: ${name} (${reason})`);
   if (seed === undefined) process.exitCode = 1;
 }

@@ -87,10 +87,11 @@ export class Promises {
       );
     }
     for (const timeMs of sampleTimes) await this.#checkTime(timeMs);
-    await this.#checkLatest();
+    await this.checkLatest();
   }
 
-  async #checkLatest(): Promise<void> {
+  /** It is not older than what a writer has reported, or is refused because of damage. */
+  async checkLatest(): Promise<void> {
     const { newest } = this.#world.health;
     const restoring = this.#restore({ point: { kind: 'latest' } });
     const restored = await (newest === undefined || this.#troubles.damaged.size > 0
