@@ -112,16 +112,14 @@ export class Promises {
     const restored = await (chain === undefined || hasClockJumped ? restoring.catch(ifRefused) : restoring);
     if (restored === undefined) return;
     const isEarlier = hasLagged || restored.notes.some((note) => note.startsWith('Users or roles were changed'));
-    // Nobody can tell that another cluster has stood in between two checks that find the same.
+    const fromMs = timeMs - (isEarlier ? MAX_SILENCE_MS : 0);
+    // What a restore takes back between two checks that find the same is not seen.
     const { replacedMs, snapshots } = this.#world.cluster;
-    const [sinceMs, untilMs] = [replacedMs.findLast((ms) => ms <= timeMs), replacedMs.find((ms) => ms > timeMs)];
-    const isUnseen =
-      sinceMs !== undefined &&
-      untilMs !== undefined &&
-      !snapshots.some((each) => sinceMs <= each.timeMs && each.timeMs < untilMs);
-    const fromMs = isUnseen ? 0 : timeMs - (isEarlier ? MAX_SILENCE_MS : 0);
+    const undoneMs = replacedMs.find((ms) => ms > timeMs) ?? Number.POSITIVE_INFINITY;
+    const next = snapshots.find((each) => each.timeMs > timeMs);
+    const unseen = next !== undefined && next.timeMs >= undoneMs ? [next] : [];
     const moments = this.#world.cluster.moments.filter((_, i) => hasClockJumped || this.#wasAt(i, fromMs, timeMs));
-    this.#expectOneOf(restored, moments, new Date(timeMs).toISOString());
+    this.#expectOneOf(restored, [...unseen, ...moments], new Date(timeMs).toISOString());
   }
 
   #momentsOf({ firstTimeMs }: RevisionRange, revision: number): readonly Moment[] {
