@@ -1,4 +1,4 @@
-/** What got through the checks of others, tried here: docs/internals/security-history.md says what each test is about. */
+/** What got through the checks of others, tried here: docs/internals/known-vulnerabilities.md says what each test is about. */
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:http2';

@@ -95,11 +95,13 @@ export function apiReference(): string {
   const lines = [
     '# Methods of the API',
     '',
-    '<!-- Generated from packages/proto/proto and packages/proto/test/api-reference.ts: change them, then run `vitest -u`. -->',
+    '<!-- Generated from packages/proto/proto and api-reference.ts by `vitest -u`. -->',
     '',
     'The gRPC services are those of etcd 3.7. Requests and responses are described by the `.proto` files in',
-    '[packages/proto/proto](../../packages/proto/proto). Every method with a JSON path is also a `POST` request: see the',
-    '[JSON gateway](http.md#json-gateway). → is a stream of requests, ← one of responses. [Errors](errors.md) have a page of their own.',
+    '[packages/proto/proto](../../packages/proto/proto). Every method with a JSON path is also a `POST` request: see',
+    'the',
+    '[JSON gateway](http.md#json-gateway). → is a stream of requests, ← one of responses. [Errors](errors.md) have a',
+    'page of their own.',
   ];
   for (const { fullName, methods } of SERVICES) {
     lines.push('', `## ${fullName}`, '', '| Method | JSON path | What it does |', '|---|---|---|');

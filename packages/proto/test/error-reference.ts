@@ -125,7 +125,7 @@ export function errorReference(): string {
   const lines = [
     '# Errors of kontikid',
     '',
-    '<!-- Generated from packages/proto/src/errors.ts and packages/proto/test/error-reference.ts: change them, then run `vitest -u`. -->',
+    '<!-- Generated from packages/proto/src/errors.ts and error-reference.ts by `vitest -u`. -->',
     '',
     'Texts and codes are those of etcd, because client libraries distinguish errors by them. `@kontiki/client` has',
     '[codes of its own](../../packages/client/README.md#errors), which also say whether a call can be repeated.',

@@ -39,7 +39,7 @@ export function anchorOf(heading: string): string {
 }
 
 /** The lines outside of fenced code, with their numbers from 1. */
-function proseLines(markdown: string): [number, string][] {
+export function proseLines(markdown: string): [number, string][] {
   let fence: string | undefined;
   return markdown.split('\n').flatMap((text, i): [number, string][] => {
     const marker = /^ *(```+|~~~+)/.exec(text)?.[1];

@@ -15,7 +15,8 @@ export function commandReference(): string {
     '',
     '<!-- Generated from apps/ctl/src/commands: change the tables there, then run `vitest -u`. -->',
     '',
-    'Commands, flags and output are those of `etcdctl` and `etcdutl` 3.7; [what it has beyond them](../../apps/ctl/README.md#beyond-etcds-tools).',
+    'Commands, flags and output are those of `etcdctl` and `etcdutl` 3.7;',
+    '[what it has beyond them](../../apps/ctl/README.md#beyond-etcds-tools).',
     '',
     '## Global flags',
     '',
@@ -36,7 +37,7 @@ function describe(command: Command, parents: readonly string[]): readonly string
     '',
     `### ${path.join(' ')}`,
     '',
-    isPlain ? `${escapeMarkdown(text)}.` : `${escapeMarkdown(summary)}.`,
+    wrap(`${escapeMarkdown(isPlain ? text : summary)}.`),
     ...(command.load === undefined ? [] : ['', '```text', [...parents, use].join(' '), '```']),
     ...(isPlain ? [] : ['', '```text', text, '```']),
     ...(examples === undefined ? [] : ['', '```text', examples.replace(/^\n+|\s+$/g, ''), '```']),
@@ -52,6 +53,11 @@ function flagTable(flags: readonly Flag[]): readonly string[] {
     return `| \`--${flag.name}\`${short} | ${flag.type} | ${initial === undefined ? '' : `\`${initial}\``} | ${escapeMarkdown(flag.usage)} |`;
   });
   return ['| Flag | Type | Default | Meaning |', '|---|---|---|---|', ...rows];
+}
+
+/** Breaks a paragraph into lines of at most 120 columns. */
+function wrap(paragraph: string): string {
+  return paragraph.replace(/(.{1,120})(?: |$)/g, '$1\n').trimEnd();
 }
 
 /** Text in which nothing is markup. */
