@@ -560,6 +560,9 @@ importers:
 
   tools/build:
     dependencies:
+      '@cyclonedx/cyclonedx-library':
+        specifier: 10.5.1
+        version: 10.5.1(spdx-expression-parse@3.0.1)
       '@kontiki/auth':
         specifier: workspace:^
         version: link:../../packages/auth
@@ -593,6 +596,9 @@ importers:
       '@kontiki/wal':
         specifier: workspace:^
         version: link:../../packages/wal
+      commander:
+        specifier: 'catalog:'
+        version: 14.0.3
       kontiki:
         specifier: workspace:^
         version: link:../../apps/server
@@ -714,8 +720,6 @@ importers:
         specifier: workspace:^
         version: link:../../apps/server
 
-  tools/generate: {}
-
   tools/harness:
     dependencies:
       '@grpc/grpc-js':
@@ -746,11 +750,9 @@ importers:
         specifier: 'catalog:'
         version: 14.0.3
 
-  tools/reporter: {}
-
   tools/runbooks: {}
 
-  tools/runtimes:
+  tools/setup/runtimes:
     devDependencies:
       bun:
         specifier: 1.4.5
@@ -764,18 +766,6 @@ importers:
       typescript-oldest:
         specifier: npm:typescript@5.0.4
         version: typescript@5.0.4
-
-  tools/sbom:
-    dependencies:
-      '@cyclonedx/cyclonedx-library':
-        specifier: 10.5.1
-        version: 10.5.1(spdx-expression-parse@3.0.1)
-      commander:
-        specifier: 'catalog:'
-        version: 14.0.3
-      yaml:
-        specifier: 'catalog:'
-        version: 2.9.1
 
   tools/sim:
     dependencies:

@@ -2,6 +2,7 @@ packages:
   - packages/*
   - apps/*
   - tools/*
+  - tools/setup/runtimes
   - examples/*
 
 # Every version that more than one package uses, pinned once.

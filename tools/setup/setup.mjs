@@ -66,7 +66,7 @@ const commands = {
     build: false,
     run: ([name, ...rest]) => run('tsx', source(`examples/${name}/src/main.ts`, rest)),
   },
-  generate: { build: false, run: (args) => run('node', ['tools/generate/generate.mjs', ...args]) },
+  generate: { build: false, run: (args) => run('node', ['packages/proto/generator/generate.mjs', ...args]) },
   difftest: { build: true, run: (args) => run('tsx', source('tools/difftest/src/main.ts', args)) },
   bench: { build: true, run: (args) => run('tsx', source('tools/bench/src/main.ts', args)) },
   crash: { build: true, run: (args) => run('tsx', source('tools/crash/src/main.ts', args)) },
@@ -100,7 +100,7 @@ const commands = {
   // npm runs it to install the repository from git.
   prepare: { install: 'server', build: false, run: () => run('node', ['tools/build/git-package.mjs']) },
   record: { build: true, run: (args) => run('tsx', source('tools/releases/src/main.ts', args)) },
-  sbom: { build: false, run: (args) => run('tsx', source('tools/sbom/src/main.ts', args)) },
+  sbom: { build: false, run: (args) => run('tsx', source('tools/build/src/sbom/main.ts', args)) },
   docs: { build: false, run: (args) => run('tsx', source('tools/docs/src/main.ts', args)) },
   sim: { build: false, run: (args) => run('tsx', source('tools/sim/src/main.ts', args)) },
 };

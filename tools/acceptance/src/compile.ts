@@ -9,7 +9,7 @@ export type Compiler = 'oldest' | 'newest';
 const STRICT = ['--strict', '--exactOptionalPropertyTypes', '--target', 'es2022'];
 const NODE_TYPES = ['--types', 'node', '--typeRoots', join(repositoryRoot, 'node_modules/@types')];
 const folderOf = (compiler: Compiler): string =>
-  join(repositoryRoot, 'tools/runtimes/node_modules', `typescript-${compiler}`);
+  join(repositoryRoot, 'tools/setup/runtimes/node_modules', `typescript-${compiler}`);
 
 /** For example `5.0.4`. */
 export function compilerVersion(compiler: Compiler): string {

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { repositoryRoot } from './binaries.js';
 
-const runtimes = join(repositoryRoot, 'tools/runtimes/node_modules');
+const runtimes = join(repositoryRoot, 'tools/setup/runtimes/node_modules');
 /** The scope of each runtime's packages for one platform, and the program in them. */
 const PLATFORM_PACKAGES = { bun: ['@oven', 'bin/bun'], deno: ['@deno', 'deno'] } as const;
 

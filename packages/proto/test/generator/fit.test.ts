@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { fit } from '../fit.mjs';
+import { fit } from '../../generator/fit.mjs';
 
 /** A minimal file as ts-proto generates it, around the tested part. */
 function file(body: string): string {

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { startVitest } from 'vitest/node';
-import ClosingLine from '../src/reporter.js';
+import ClosingLine from '../src/vitest/reporter.js';
 
 let directory: string;
 beforeEach(() => {

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // Generates packages/proto/src/gen from packages/proto/proto.
 //
-//   node tools/generate/generate.mjs [--check] [--out <folder>]
+//   node packages/proto/generator/generate.mjs [--check] [--out <folder>]
 //
 // --check writes nothing, and fails if the folder differs from what would be generated.
 import { spawnSync } from 'node:child_process';
@@ -13,7 +13,7 @@ import { parseArgs } from 'node:util';
 import { fit } from './fit.mjs';
 import { schemaOf } from './schema.mjs';
 
-const proto = fileURLToPath(new URL('../../packages/proto', import.meta.url));
+const proto = fileURLToPath(new URL('..', import.meta.url));
 const { values } = parseArgs({ options: { check: { type: 'boolean' }, out: { type: 'string' } } });
 const out = values.out ?? join(proto, 'src', 'gen');
 

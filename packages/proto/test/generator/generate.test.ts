@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 
-const program = fileURLToPath(new URL('../generate.mjs', import.meta.url));
-const committed = fileURLToPath(new URL('../../../packages/proto/src/gen', import.meta.url));
+const program = fileURLToPath(new URL('../../generator/generate.mjs', import.meta.url));
+const committed = fileURLToPath(new URL('../../src/gen', import.meta.url));
 let folder: string;
 
 beforeEach(() => {

@@ -4,7 +4,7 @@ import { Command } from 'commander';
 import { billOfMaterials } from './bill.js';
 import { readLockfile } from './lockfile.js';
 
-const root = fileURLToPath(new URL('../../..', import.meta.url));
+const root = fileURLToPath(new URL('../../../..', import.meta.url));
 const program = new Command('sbom')
   .description('Writes down what runs with one of our packages, as CycloneDX in JSON. Needs no network.')
   .argument('[folder]', 'of the package', 'apps/server')

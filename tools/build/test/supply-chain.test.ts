@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { billOfMaterials } from '../src/bill.js';
-import { readLockfile, runtimeTree } from '../src/lockfile.js';
+import { billOfMaterials } from '../src/sbom/bill.js';
+import { readLockfile, runtimeTree } from '../src/sbom/lockfile.js';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 const lockfile = readLockfile(root);
