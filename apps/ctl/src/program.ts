@@ -33,7 +33,7 @@ export async function run(host: Host): Promise<number> {
 
 async function dispatch(root: Command, host: Host): Promise<number> {
   if (host.words[0] === '__complete') {
-    const { complete } = await import('./completion/complete.js');
+    const { complete } = await import('./commands/completion/complete.js');
     await complete(root, host.words.slice(1), host);
     return ExitCode.Success;
   }

@@ -1,6 +1,7 @@
 import type { kontiki, rpc } from '@kontiki/proto';
 import { formatTime } from '../backup/format-time.js';
 import { type BackupListing, itemsOf } from '../backup/listing.js';
+import { humanBytes } from '../human-bytes.js';
 import type { EndpointAnswer, EndpointHealth, FileHash, SnapshotStatus } from './results.js';
 
 /** What is listed in columns: as a table, or with commas between. */
@@ -136,20 +137,4 @@ export function backupRows(listing: BackupListing): Rows {
 
 function unusedPercent({ dbSize, dbSizeInUse }: rpc.StatusResponse): number {
   return dbSize === 0 ? 0 : 100 - Math.floor((dbSizeInUse * 100) / dbSize);
-}
-
-const UNITS = ['B', 'kB', 'MB', 'GB', 'TB', 'PB'];
-
-/** `25 kB`, `2.1 GB`: two digits at least, in steps of 1000. */
-export function humanBytes(bytes: number): string {
-  if (bytes < 10) return `${bytes} B`;
-  const step = Math.min(Math.floor(Math.log10(bytes) / 3), UNITS.length - 1);
-  const value = Math.floor((bytes / 1000 ** step) * 10 + 0.5) / 10;
-  return `${value < 10 ? value.toFixed(1) : roundToEven(value)} ${UNITS[step]}`;
-}
-
-/** Halves go to the even neighbour, as in Go's formats. */
-function roundToEven(value: number): number {
-  const floor = Math.floor(value);
-  return value - floor === 0.5 ? floor + (floor % 2) : Math.round(value);
 }

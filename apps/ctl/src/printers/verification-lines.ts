@@ -1,5 +1,5 @@
+import { humanBytes } from '../human-bytes.js';
 import type { Verification } from './results.js';
-import { humanBytes } from './rows.js';
 
 /** The findings, each remedy once behind those that it is for; or one line that says that all is sound. */
 export function verificationLines(verification: Verification): readonly string[] {

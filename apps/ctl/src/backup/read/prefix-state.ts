@@ -1,7 +1,7 @@
 import { kv } from '@kontiki/proto';
 import { toLatin1 } from '@kontiki/std';
 import { SnapshotReader } from 'kontiki/offline';
-import { humanBytes } from '../../printers/rows.js';
+import { humanBytes } from '../../human-bytes.js';
 import { BackupError } from '../errors.js';
 import type { RestorePoint } from './restore-point.js';
 

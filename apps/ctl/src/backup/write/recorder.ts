@@ -1,6 +1,6 @@
 import type { kv } from '@kontiki/proto';
 import type { Clock, Logger } from '@kontiki/std';
-import { humanBytes } from '../../printers/rows.js';
+import { humanBytes } from '../../human-bytes.js';
 import { encodeChanges, encodeCheck, type Findings, revisionAfter } from '../format/changes-file.js';
 import type { Check, IndexRecord } from '../format/index-record.js';
 import { Scratch, type ScratchSpace } from '../storage/scratch.js';

@@ -8,7 +8,7 @@
  * last step.
  */
 import { type Clock, type Logger, pause } from '@kontiki/std';
-import { humanBytes } from '../../printers/rows.js';
+import { humanBytes } from '../../human-bytes.js';
 import { BackupError, isBackupError } from '../errors.js';
 import { type IndexRecord, lastCheckOf } from '../format/index-record.js';
 import type { Encryptor } from '../storage/encryption.js';

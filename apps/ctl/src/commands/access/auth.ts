@@ -2,7 +2,7 @@ import { rpc } from '@kontiki/proto';
 import type { Run } from '../../command-line/command.js';
 import { badArguments } from '../../exit.js';
 import type { CallError } from '../../session/call-error.js';
-import { exitWith, withSession } from '../../session/open.js';
+import { exitWith, withSession } from '../with-session.js';
 
 const { methods } = rpc.AuthDefinition;
 const ROOT = 'root';

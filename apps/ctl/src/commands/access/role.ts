@@ -3,8 +3,8 @@ import type { Run } from '../../command-line/command.js';
 import type { Flags } from '../../command-line/flag.js';
 import { badArguments } from '../../exit.js';
 import { prefixEnd } from '../../prefix-end.js';
-import { exitWith, withSession } from '../../session/open.js';
 import { toBytes, toText } from '../../text.js';
+import { exitWith, withSession } from '../with-session.js';
 
 const { methods } = rpc.AuthDefinition;
 const TYPES: Readonly<Record<string, auth.Permission_Type>> = auth.Permission_Type;

@@ -1,7 +1,7 @@
 import type { Command } from '../../command-line/command.js';
 import type { Flag } from '../../command-line/flag.js';
+import { backupCommand } from '../backup/definition.js';
 import { GROUPS } from '../groups.js';
-import { backupCommand } from './backup/definition.js';
 
 /* What etcd's tools do not have. */
 

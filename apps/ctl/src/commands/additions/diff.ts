@@ -3,9 +3,9 @@ import type { Run } from '../../command-line/command.js';
 import { badArguments } from '../../exit.js';
 import { parseInt64, toCount } from '../../go/integer.js';
 import type { CallError } from '../../session/call-error.js';
-import { exitWith, withSession } from '../../session/open.js';
 import { type Page, pagesOf } from '../../session/pages.js';
 import { toBytes, toText } from '../../text.js';
+import { exitWith, withSession } from '../with-session.js';
 
 /** `+` a key that is new, `-` one that is gone, `~` one with another value; below it the value, with its lines marked alike. */
 export const diff: Run = async (invocation) => {

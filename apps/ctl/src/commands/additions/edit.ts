@@ -4,8 +4,8 @@ import { basename, join } from 'node:path';
 import { rpc } from '@kontiki/proto';
 import type { Invocation, Run } from '../../command-line/command.js';
 import { badArguments, Exit, ExitCode } from '../../exit.js';
-import { type Connected, exitWith, withSession } from '../../session/open.js';
 import { toBytes } from '../../text.js';
+import { type Connected, exitWith, withSession } from '../with-session.js';
 
 const { methods } = rpc.KVDefinition;
 const LINE_END = 0x0a;

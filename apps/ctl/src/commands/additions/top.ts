@@ -1,12 +1,12 @@
 import { rpc } from '@kontiki/proto';
 import type { Run } from '../../command-line/command.js';
 import type { Host } from '../../host.js';
+import { humanBytes } from '../../human-bytes.js';
 import { Log } from '../../log.js';
-import { humanBytes } from '../../printers/rows.js';
 import { tableOf } from '../../printers/table.js';
 import { fetchMetrics, type Metrics } from '../../session/metrics.js';
-import { type Prepared, prepare } from '../../session/open.js';
 import { askedEndpoints, openEndpoint } from '../cluster/endpoints.js';
+import { type Prepared, prepare } from '../with-session.js';
 
 const HEADER = [
   'endpoint',

@@ -1,8 +1,8 @@
 import type { Run } from '../../command-line/command.js';
 import { badArguments } from '../../exit.js';
-import { exitWith, withSession } from '../../session/open.js';
 import { pagesOf } from '../../session/pages.js';
 import { forCell, toBytes, toText } from '../../text.js';
+import { exitWith, withSession } from '../with-session.js';
 import { KeyTree } from './key-tree.js';
 
 export const tree: Run = async (invocation) => {

@@ -1,8 +1,8 @@
 import { rpc } from '@kontiki/proto';
 import type { Invocation, Run } from '../../command-line/command.js';
 import { badArguments } from '../../exit.js';
-import { exitWith, withSession } from '../../session/open.js';
 import type { Session } from '../../session/session.js';
+import { exitWith, withSession } from '../with-session.js';
 
 const { GET, DEACTIVATE } = rpc.AlarmRequest_AlarmAction;
 

@@ -2,7 +2,7 @@ import { rpc } from '@kontiki/proto';
 import type { Run } from '../../command-line/command.js';
 import { Exit, ExitCode } from '../../exit.js';
 import { formatDuration } from '../../go/duration.js';
-import { prepare } from '../../session/open.js';
+import { prepare } from '../with-session.js';
 import { askedEndpoints, openEndpoint } from './endpoints.js';
 
 export const defrag: Run = async (invocation) => {

@@ -1,7 +1,7 @@
 import { rpc } from '@kontiki/proto';
 import type { Run } from '../../command-line/command.js';
 import { badArguments } from '../../exit.js';
-import { exitWith, withSession } from '../../session/open.js';
+import { exitWith, withSession } from '../with-session.js';
 
 const { VALIDATE, ENABLE, CANCEL } = rpc.DowngradeRequest_DowngradeAction;
 

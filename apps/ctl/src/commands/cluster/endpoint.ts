@@ -4,9 +4,9 @@ import { Exit, ExitCode } from '../../exit.js';
 import { formatDuration } from '../../go/duration.js';
 import type { Host } from '../../host.js';
 import type { EndpointAnswer, EndpointHealth } from '../../printers/results.js';
-import { type Prepared, prepare } from '../../session/open.js';
 import type { Session } from '../../session/session.js';
 import { toBytes } from '../../text.js';
+import { type Prepared, prepare } from '../with-session.js';
 import { alarms } from './alarm.js';
 import { askedEndpoints, openEndpoint } from './endpoints.js';
 

@@ -1,8 +1,8 @@
 import { rpc } from '@kontiki/proto';
 import type { Invocation } from '../../command-line/command.js';
 import { ExitCode } from '../../exit.js';
-import { exitWith, type Prepared } from '../../session/open.js';
 import { Session } from '../../session/session.js';
+import { exitWith, type Prepared } from '../with-session.js';
 
 /** The endpoints of the flags, or with `--cluster` those of all members. @throws Exit when these cannot be asked for */
 export async function askedEndpoints(

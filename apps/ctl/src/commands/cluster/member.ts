@@ -4,7 +4,7 @@ import { badArguments, Exit, ExitCode } from '../../exit.js';
 import { parseUint64 } from '../../go/integer.js';
 import { quote } from '../../go/quote.js';
 import { isSerializable } from '../../session/consistency.js';
-import { exitWith, withSession } from '../../session/open.js';
+import { exitWith, withSession } from '../with-session.js';
 
 const { methods } = rpc.ClusterDefinition;
 const NO_URLS = 'member peer urls not provided';

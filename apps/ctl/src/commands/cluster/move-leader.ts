@@ -2,7 +2,7 @@ import { rpc } from '@kontiki/proto';
 import type { Run } from '../../command-line/command.js';
 import { badArguments } from '../../exit.js';
 import { parseUint64 } from '../../go/integer.js';
-import { exitWith, prepare } from '../../session/open.js';
+import { exitWith, prepare } from '../with-session.js';
 import { openEndpoint } from './endpoints.js';
 
 const { methods } = rpc.MaintenanceDefinition;

@@ -4,7 +4,7 @@ import { badArguments, Exit, ExitCode } from '../../exit.js';
 import type { Host } from '../../host.js';
 import { phaseText } from '../../printers/rows.js';
 import { CallError } from '../../session/call-error.js';
-import { type Connected, exitWith, withSession } from '../../session/open.js';
+import { type Connected, exitWith, withSession } from '../with-session.js';
 import { joinSettings, memberIdOf } from './member.js';
 
 const { methods } = kontiki.RebuildsDefinition;

@@ -4,14 +4,14 @@ import { Checksum } from '../../backup/hashes.js';
 import type { Run } from '../../command-line/command.js';
 import { badArguments, Exit, ExitCode } from '../../exit.js';
 import { formatDuration } from '../../go/duration.js';
+import { humanBytes } from '../../human-bytes.js';
 import type { Log } from '../../log.js';
-import { humanBytes } from '../../printers/rows.js';
 import { openProgress } from '../../progress.js';
 import { toCallError } from '../../session/call-error.js';
-import { prepare } from '../../session/open.js';
 import { Session } from '../../session/session.js';
 import { systemMessage } from '../../session/settings.js';
-import { openSnapshotTarget } from '../additions/backup/snapshot-object.js';
+import { openSnapshotTarget } from '../storage/snapshot-object.js';
+import { prepare } from '../with-session.js';
 
 const { path: SNAPSHOT, requestType, responseType } = rpc.MaintenanceDefinition.methods.snapshot;
 /** A database is whole pages; behind it comes its SHA-256. */

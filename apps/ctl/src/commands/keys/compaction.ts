@@ -2,7 +2,7 @@ import { rpc } from '@kontiki/proto';
 import type { Run } from '../../command-line/command.js';
 import { badArguments, Exit, ExitCode } from '../../exit.js';
 import { parseInt64, toCount } from '../../go/integer.js';
-import { exitWith, withSession } from '../../session/open.js';
+import { exitWith, withSession } from '../with-session.js';
 
 export const compaction: Run = async (invocation) => {
   const { args, flags, host } = invocation;

@@ -4,7 +4,7 @@ import type { Flags } from '../../command-line/flag.js';
 import { badArguments } from '../../exit.js';
 import { quote } from '../../go/quote.js';
 import type { Host } from '../../host.js';
-import { exitWith, withSession } from '../../session/open.js';
+import { exitWith, withSession } from '../with-session.js';
 import { checkRangeFlags, keyRange } from './range.js';
 
 /** In which a user may still end the program. */

@@ -4,8 +4,8 @@ import type { Flags } from '../../command-line/flag.js';
 import { badArguments, Exit, ExitCode } from '../../exit.js';
 import { toCallError } from '../../session/call-error.js';
 import { isSerializable } from '../../session/consistency.js';
-import { exitWith, withSession } from '../../session/open.js';
 import type { Session } from '../../session/session.js';
+import { exitWith, withSession } from '../with-session.js';
 import { checkRangeFlags, keyRange } from './range.js';
 
 const { SortOrder, SortTarget } = { SortOrder: rpc.RangeRequest_SortOrder, SortTarget: rpc.RangeRequest_SortTarget };

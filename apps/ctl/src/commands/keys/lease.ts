@@ -4,7 +4,7 @@ import { badArguments, ExitCode } from '../../exit.js';
 import { parseInt64, toCount } from '../../go/integer.js';
 import { leaseText } from '../../printers/simple.js';
 import { LeaseRenewals } from '../../session/lease-renewals.js';
-import { exitWith, withSession } from '../../session/open.js';
+import { exitWith, withSession } from '../with-session.js';
 import { parseLeaseId } from './lease-id.js';
 
 const { methods } = rpc.LeaseDefinition;

@@ -4,8 +4,8 @@ import type { Flags } from '../../command-line/flag.js';
 import { badArguments } from '../../exit.js';
 import { parseInt64 } from '../../go/integer.js';
 import { type Input, MAX_INPUT_BYTES } from '../../host.js';
-import { exitWith, withSession } from '../../session/open.js';
 import { toBytes } from '../../text.js';
+import { exitWith, withSession } from '../with-session.js';
 
 export const put: Run = async (invocation) => {
   const request = await putRequest(

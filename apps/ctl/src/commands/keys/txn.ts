@@ -5,7 +5,7 @@ import { usageText } from '../../command-line/help.js';
 import { parseArguments } from '../../command-line/parse.js';
 import { badArguments, Exit, ExitCode, inputTooLarge } from '../../exit.js';
 import { type Host, MAX_INPUT_BYTES } from '../../host.js';
-import { exitWith, withSession } from '../../session/open.js';
+import { exitWith, withSession } from '../with-session.js';
 import { parseCompare } from './compare.js';
 import { deleteRequest } from './delete.js';
 import { DELETE, GET, PUT } from './flags.js';

@@ -1,7 +1,7 @@
 import { defragment } from 'kontiki/offline';
 import type { Run } from '../../command-line/command.js';
 import { formatDuration } from '../../go/duration.js';
-import { humanBytes } from '../../printers/rows.js';
+import { humanBytes } from '../../human-bytes.js';
 import { memberOf, type OfflineOptions, runOffline } from './run-offline.js';
 
 export const defragDirectory: Run = async (invocation) => {

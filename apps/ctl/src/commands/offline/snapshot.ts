@@ -2,7 +2,7 @@ import { type RestoreOptions, restoreSnapshot, snapshotStatus } from 'kontiki/of
 import type { Run } from '../../command-line/command.js';
 import type { Flags } from '../../command-line/flag.js';
 import { badArguments } from '../../exit.js';
-import { fetchSnapshot } from '../additions/backup/snapshot-object.js';
+import { fetchSnapshot } from '../storage/snapshot-object.js';
 import { type OfflineOptions, offlinePrinter, runOffline } from './run-offline.js';
 
 export const status: Run = async (invocation) => {

@@ -3,8 +3,8 @@ import { Exit, ExitCode } from '../../exit.js';
 import type { Output } from '../../host.js';
 import { openProgress } from '../../progress.js';
 import { fetchMetrics } from '../../session/metrics.js';
-import { prepare } from '../../session/open.js';
 import type { Settings } from '../../session/settings.js';
+import { prepare } from '../with-session.js';
 import { loadOf, Writers } from './load.js';
 
 const LOADS = {

@@ -1,7 +1,7 @@
 import type { Run } from '../../command-line/command.js';
 import { Exit, ExitCode } from '../../exit.js';
 import { openProgress } from '../../progress.js';
-import { prepare } from '../../session/open.js';
+import { prepare } from '../with-session.js';
 import { interruption } from './interruption.js';
 import { loadOf, Writers } from './load.js';
 

@@ -3,8 +3,8 @@ import type { Run } from '../../command-line/command.js';
 import { badArguments, Exit, ExitCode } from '../../exit.js';
 import { prefixEnd } from '../../prefix-end.js';
 import { Candidacy } from '../../session/candidacy.js';
-import { type Connected, exitWith, withSession } from '../../session/open.js';
 import { toBytes, toText } from '../../text.js';
+import { type Connected, exitWith, withSession } from '../with-session.js';
 import { interruption } from './interruption.js';
 import { hold } from './lock.js';
 

@@ -6,9 +6,9 @@ import { quote } from '../../go/quote.js';
 import type { Host } from '../../host.js';
 import { prefixEnd } from '../../prefix-end.js';
 import type { CallError } from '../../session/call-error.js';
-import { exitWith, type Prepared } from '../../session/open.js';
 import { Session } from '../../session/session.js';
 import { toBytes } from '../../text.js';
+import { exitWith, type Prepared } from '../with-session.js';
 
 const { methods } = rpc.KVDefinition;
 const CLEANUP = { timeoutMs: 30_000 };

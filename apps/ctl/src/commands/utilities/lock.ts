@@ -2,8 +2,8 @@ import { rpc } from '@kontiki/proto';
 import type { Run } from '../../command-line/command.js';
 import { badArguments, Exit, ExitCode } from '../../exit.js';
 import { Candidacy } from '../../session/candidacy.js';
-import { type Connected, exitWith, withSession } from '../../session/open.js';
 import { toBytes } from '../../text.js';
+import { type Connected, exitWith, withSession } from '../with-session.js';
 import { interruption } from './interruption.js';
 
 export const lock: Run = async (invocation) => {

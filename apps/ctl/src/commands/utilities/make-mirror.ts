@@ -3,11 +3,11 @@ import { type DeepPartial, rpc } from '@kontiki/proto';
 import type { Invocation, Run } from '../../command-line/command.js';
 import { badArguments, Exit, ExitCode } from '../../exit.js';
 import type { Host } from '../../host.js';
-import { exitWith, withSession } from '../../session/open.js';
 import { pagesOf } from '../../session/pages.js';
 import { Session } from '../../session/session.js';
 import { limitsOf, readCredentials, readTls, type Settings } from '../../session/settings.js';
 import { toBytes } from '../../text.js';
+import { exitWith, withSession } from '../with-session.js';
 
 const { methods } = rpc.KVDefinition;
 const REPORT_MS = 30_000;

@@ -1,12 +1,12 @@
 import { rpc } from '@kontiki/proto';
-import { type Command, inheritedFlags, localFlags, nameOf, type ResolvedCommand } from '../command-line/command.js';
-import { findCommand } from '../command-line/find.js';
-import { type Flag, Flags } from '../command-line/flag.js';
-import { parseArguments } from '../command-line/parse.js';
-import type { Host } from '../host.js';
-import { prefixEnd } from '../prefix-end.js';
-import { withSession } from '../session/open.js';
-import { toBytes, toText } from '../text.js';
+import { type Command, inheritedFlags, localFlags, nameOf, type ResolvedCommand } from '../../command-line/command.js';
+import { findCommand } from '../../command-line/find.js';
+import { type Flag, Flags } from '../../command-line/flag.js';
+import { parseArguments } from '../../command-line/parse.js';
+import type { Host } from '../../host.js';
+import { prefixEnd } from '../../prefix-end.js';
+import { toBytes, toText } from '../../text.js';
+import { withSession } from '../with-session.js';
 
 /** What the shell should do with the candidates: bits that cobra's scripts know too. */
 const DIRECTIVE = { default: 0, noSpace: 2, noFiles: 4 } as const;

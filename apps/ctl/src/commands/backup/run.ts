@@ -1,18 +1,18 @@
 import type { Logger } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
-import { serveMetrics, writeMetrics } from '../../../backup/metrics.js';
-import { ClusterSource } from '../../../backup/write/cluster-source.js';
-import { type BackupHealth, runBackup } from '../../../backup/write/run.js';
-import type { Run } from '../../../command-line/command.js';
-import type { Flags } from '../../../command-line/flag.js';
-import { badArguments, Exit, ExitCode } from '../../../exit.js';
-import { Log } from '../../../log.js';
-import { prepare } from '../../../session/open.js';
-import { Session } from '../../../session/session.js';
-import { StatusLine } from '../../../status-line.js';
-import { interruption } from '../../utilities/interruption.js';
+import { serveMetrics, writeMetrics } from '../../backup/metrics.js';
+import { ClusterSource } from '../../backup/write/cluster-source.js';
+import { type BackupHealth, runBackup } from '../../backup/write/run.js';
+import type { Run } from '../../command-line/command.js';
+import type { Flags } from '../../command-line/flag.js';
+import { badArguments, Exit, ExitCode } from '../../exit.js';
+import { Log } from '../../log.js';
+import { Session } from '../../session/session.js';
+import { StatusLine } from '../../status-line.js';
+import { isUrl, openEncryptor, openStorage, scratchOf } from '../storage/open.js';
+import { interruption } from '../utilities/interruption.js';
+import { prepare } from '../with-session.js';
 import { withReasons } from './exit-with.js';
-import { isUrl, openEncryptor, openStorage, scratchOf } from './open.js';
 
 /** Longer than any timer of a backup. */
 const DAY_MS = 24 * 60 * 60_000;

@@ -1,12 +1,12 @@
 import { fromLatin1 } from '@kontiki/std';
-import { isRelativePoint } from '../../../backup/read/point.js';
-import { readPrefixes } from '../../../backup/read/prefix-state.js';
-import { applyUndo, type Difference, type EndedLeases, planUndo, type UndoPlan } from '../../../backup/undo.js';
-import type { Invocation } from '../../../command-line/command.js';
-import { badArguments, Exit, ExitCode } from '../../../exit.js';
-import { openProgress } from '../../../progress.js';
-import { withSession } from '../../../session/open.js';
-import { forCell, toBytes, toText } from '../../../text.js';
+import { isRelativePoint } from '../../backup/read/point.js';
+import { readPrefixes } from '../../backup/read/prefix-state.js';
+import { applyUndo, type Difference, type EndedLeases, planUndo, type UndoPlan } from '../../backup/undo.js';
+import type { Invocation } from '../../command-line/command.js';
+import { badArguments, Exit, ExitCode } from '../../exit.js';
+import { openProgress } from '../../progress.js';
+import { forCell, toBytes, toText } from '../../text.js';
+import { withSession } from '../with-session.js';
 import { fetchPoint } from './fetch-point.js';
 
 const ENDED_LEASES: readonly EndedLeases[] = ['skip', 'grant', 'detach'];

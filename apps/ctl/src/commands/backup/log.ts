@@ -1,13 +1,13 @@
 import { kv } from '@kontiki/proto';
-import { formatTime } from '../../../backup/format-time.js';
-import { BackupReader } from '../../../backup/read/backup-reader.js';
-import { type LoggedChange, readLog } from '../../../backup/read/change-log.js';
-import type { Run } from '../../../command-line/command.js';
-import { badArguments, Exit, ExitCode } from '../../../exit.js';
-import { forCell, toBytes, toText } from '../../../text.js';
-import { offlinePrinter } from '../../offline/run-offline.js';
+import { formatTime } from '../../backup/format-time.js';
+import { BackupReader } from '../../backup/read/backup-reader.js';
+import { type LoggedChange, readLog } from '../../backup/read/change-log.js';
+import type { Run } from '../../command-line/command.js';
+import { badArguments, Exit, ExitCode } from '../../exit.js';
+import { forCell, toBytes, toText } from '../../text.js';
+import { offlinePrinter } from '../offline/run-offline.js';
+import { chainOf, openBackup, pointOf } from '../storage/open.js';
 import { withReasons } from './exit-with.js';
-import { chainOf, openBackup, pointOf } from './open.js';
 
 export const log: Run = withReasons(async (invocation) => {
   const { flags, host } = invocation;

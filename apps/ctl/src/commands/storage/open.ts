@@ -2,15 +2,15 @@ import { readFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname } from 'node:path';
 import { nodeFileSystem, systemClock } from '@kontiki/std/node';
-import { BackupError } from '../../../backup/errors.js';
-import type { ReaderOptions } from '../../../backup/read/backup-reader.js';
-import { type Point, parsePoint } from '../../../backup/read/point.js';
-import { DirectoryStorage } from '../../../backup/storage/directory-storage.js';
-import type { Decryptor, Encryptor } from '../../../backup/storage/encryption.js';
-import type { ScratchSpace } from '../../../backup/storage/scratch.js';
-import type { Storage } from '../../../backup/storage/storage.js';
-import type { Flags } from '../../../command-line/flag.js';
-import { badArguments } from '../../../exit.js';
+import { BackupError } from '../../backup/errors.js';
+import type { ReaderOptions } from '../../backup/read/backup-reader.js';
+import { type Point, parsePoint } from '../../backup/read/point.js';
+import { DirectoryStorage } from '../../backup/storage/directory-storage.js';
+import type { Decryptor, Encryptor } from '../../backup/storage/encryption.js';
+import type { ScratchSpace } from '../../backup/storage/scratch.js';
+import type { Storage } from '../../backup/storage/storage.js';
+import type { Flags } from '../../command-line/flag.js';
+import { badArguments } from '../../exit.js';
 
 /* What the flags of backups name. The libraries for S3 and age are loaded only when they are needed. */
 
@@ -36,8 +36,8 @@ export async function openStorage(flags: Flags, location: string): Promise<Stora
   if (endpoint !== '' && !(/^https?:\/\//.test(endpoint) && URL.canParse(endpoint))) {
     throw badArguments(`--s3-endpoint must be a URL such as https://s3.example.com, not ${endpoint}`);
   }
-  const { createS3Client } = await import('../../../backup/storage/s3-client.js');
-  const { S3Storage } = await import('../../../backup/storage/s3-storage.js');
+  const { createS3Client } = await import('../../backup/storage/s3-client.js');
+  const { S3Storage } = await import('../../backup/storage/s3-storage.js');
   const client = await createS3Client({ endpoint, usesMetadataService: flags.isOn('s3-metadata-service') });
   return new S3Storage(client, { bucket, prefix: folders.map((folder) => `${folder}/`).join('') });
 }
@@ -48,7 +48,7 @@ export async function openEncryptor(flags: Flags): Promise<Encryptor | undefined
   // An empty variable in a script must not switch encryption off.
   if (flags.list('recipient').length === 0)
     throw new BackupError('KEY', '--recipient is empty: name a public key of age');
-  return (await import('../../../backup/storage/age.js')).ageEncryptor(flags.list('recipient'));
+  return (await import('../../backup/storage/age.js')).ageEncryptor(flags.list('recipient'));
 }
 
 /** @throws BackupError `KEY` */
@@ -59,7 +59,7 @@ export async function openDecryptor(flags: Flags): Promise<Decryptor | undefined
     const reason = /AGE-SECRET-KEY-/i.test(path) ? 'it takes the name of a file, not the key' : cause.message;
     throw new BackupError('KEY', `--identity-file cannot be read: ${reason}`);
   });
-  return (await import('../../../backup/storage/age.js')).ageDecryptor(path, text);
+  return (await import('../../backup/storage/age.js')).ageDecryptor(path, text);
 }
 
 /** @param preferred  directories that are tried before that of the system, unless `--temp-dir` names one */

@@ -1,13 +1,13 @@
 import { systemClock } from '@kontiki/std/node';
-import { type Keep, pruneBackup } from '../../../backup/prune.js';
-import { parseAge } from '../../../backup/read/point.js';
-import type { Run } from '../../../command-line/command.js';
-import type { Flags } from '../../../command-line/flag.js';
-import { badArguments } from '../../../exit.js';
-import { humanBytes } from '../../../printers/rows.js';
-import { StatusLine } from '../../../status-line.js';
+import { type Keep, pruneBackup } from '../../backup/prune.js';
+import { parseAge } from '../../backup/read/point.js';
+import type { Run } from '../../command-line/command.js';
+import type { Flags } from '../../command-line/flag.js';
+import { badArguments } from '../../exit.js';
+import { humanBytes } from '../../human-bytes.js';
+import { StatusLine } from '../../status-line.js';
+import { openBackup } from '../storage/open.js';
 import { withReasons } from './exit-with.js';
-import { openBackup } from './open.js';
 
 export const prune: Run = withReasons(async ({ flags, host }) => {
   const isDryRun = flags.isOn('dry-run');

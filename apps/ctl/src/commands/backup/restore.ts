@@ -1,16 +1,16 @@
 import { restoreSnapshot } from 'kontiki/offline';
-import { formatTime } from '../../../backup/format-time.js';
-import type { Position } from '../../../backup/read/find-point.js';
-import { isRelativePoint } from '../../../backup/read/point.js';
-import type { Invocation, Run } from '../../../command-line/command.js';
-import type { Flags } from '../../../command-line/flag.js';
-import { badArguments } from '../../../exit.js';
-import { newMemberFlags } from '../../offline/definition.js';
-import { runOffline } from '../../offline/run-offline.js';
-import { newMemberOptions } from '../../offline/snapshot.js';
+import { formatTime } from '../../backup/format-time.js';
+import type { Position } from '../../backup/read/find-point.js';
+import { isRelativePoint } from '../../backup/read/point.js';
+import type { Invocation, Run } from '../../command-line/command.js';
+import type { Flags } from '../../command-line/flag.js';
+import { badArguments } from '../../exit.js';
+import { newMemberFlags } from '../offline/definition.js';
+import { runOffline } from '../offline/run-offline.js';
+import { newMemberOptions } from '../offline/snapshot.js';
+import { besideDataDirectory, pointOf } from '../storage/open.js';
 import { withReasons } from './exit-with.js';
 import { fetchPoint } from './fetch-point.js';
-import { besideDataDirectory, pointOf } from './open.js';
 
 const DIRECTORY_FLAGS = [...newMemberFlags.map(({ name }) => name), 'bump-revision', 'mark-compacted', 'users-from'];
 const CLUSTER_FLAGS = ['prefix', 'apply', 'ended-leases'];

@@ -1,4 +1,4 @@
-import type { Flag } from '../../../command-line/flag.js';
+import type { Flag } from '../../command-line/flag.js';
 
 /** For a place that may be `s3://bucket/prefix`. */
 export const s3Flags: readonly Flag[] = [

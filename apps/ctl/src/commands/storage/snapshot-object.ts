@@ -3,13 +3,13 @@
  */
 import { basename, dirname } from 'node:path';
 import { nodeFileSystem } from '@kontiki/std/node';
-import { BackupError } from '../../../backup/errors.js';
-import { Scratch } from '../../../backup/storage/scratch.js';
-import { listAll, readUpTo, type Storage } from '../../../backup/storage/storage.js';
-import type { Invocation } from '../../../command-line/command.js';
-import type { Flags } from '../../../command-line/flag.js';
-import { badArguments, Exit, ExitCode } from '../../../exit.js';
-import { openProgress } from '../../../progress.js';
+import { BackupError } from '../../backup/errors.js';
+import { Scratch } from '../../backup/storage/scratch.js';
+import { listAll, readUpTo, type Storage } from '../../backup/storage/storage.js';
+import type { Invocation } from '../../command-line/command.js';
+import type { Flags } from '../../command-line/flag.js';
+import { badArguments, Exit, ExitCode } from '../../exit.js';
+import { openProgress } from '../../progress.js';
 import { besideDataDirectory, isUrl, openDecryptor, openEncryptor, openStorage, scratchOf } from './open.js';
 
 const AGE_MAGIC = 'age-encryption.org/';

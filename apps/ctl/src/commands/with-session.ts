@@ -3,10 +3,10 @@ import { applyEnvironment, variableOf } from '../command-line/environment.js';
 import { Exit, ExitCode } from '../exit.js';
 import { Log } from '../log.js';
 import { createPrinter, type Printer } from '../printers/printer.js';
-import { CallError } from './call-error.js';
-import { endpointsOf } from './discovery.js';
-import { type CallOptions, Session } from './session.js';
-import { credentialsOf, limitsOf, readTls, type Settings, tlsFlagsOf } from './settings.js';
+import { CallError } from '../session/call-error.js';
+import { endpointsOf } from '../session/discovery.js';
+import { type CallOptions, Session } from '../session/session.js';
+import { credentialsOf, limitsOf, readTls, type Settings, tlsFlagsOf } from '../session/settings.js';
 
 /** Variables of `watch` that stand for arguments. */
 const WATCH_VARIABLES = ['ETCDCTL_WATCH_KEY', 'ETCDCTL_WATCH_RANGE_END'];

@@ -1,7 +1,7 @@
-import { GLOBAL_FLAGS } from '../commands/global-flags.js';
-import { commandTree } from '../commands/tree.js';
-import { type Command, nameOf } from './command.js';
-import { type Flag, shownDefault } from './flag.js';
+import { type Command, nameOf } from '../command-line/command.js';
+import { type Flag, shownDefault } from '../command-line/flag.js';
+import { GLOBAL_FLAGS } from './global-flags.js';
+import { commandTree } from './tree.js';
 
 /** Generates docs/reference/kontikictl.md from the table of commands. */
 export function commandReference(): string {

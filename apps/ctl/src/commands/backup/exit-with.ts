@@ -1,8 +1,8 @@
 import { OfflineError } from 'kontiki/offline';
-import { BackupError } from '../../../backup/errors.js';
-import type { Run } from '../../../command-line/command.js';
-import { Exit, ExitCode } from '../../../exit.js';
-import { CallError } from '../../../session/call-error.js';
+import { BackupError } from '../../backup/errors.js';
+import type { Run } from '../../command-line/command.js';
+import { Exit, ExitCode } from '../../exit.js';
+import { CallError } from '../../session/call-error.js';
 
 /** Ends the program with the message of an error that a user can do something about. */
 export function withReasons(run: Run): Run {

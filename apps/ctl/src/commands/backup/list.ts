@@ -1,9 +1,9 @@
-import { readCatalog } from '../../../backup/catalog.js';
-import { listBackup } from '../../../backup/listing.js';
-import type { Run } from '../../../command-line/command.js';
-import { offlinePrinter } from '../../offline/run-offline.js';
+import { readCatalog } from '../../backup/catalog.js';
+import { listBackup } from '../../backup/listing.js';
+import type { Run } from '../../command-line/command.js';
+import { offlinePrinter } from '../offline/run-offline.js';
+import { openBackup } from '../storage/open.js';
 import { withReasons } from './exit-with.js';
-import { openBackup } from './open.js';
 
 export const list: Run = withReasons(async (invocation) => {
   const print = await offlinePrinter(invocation);

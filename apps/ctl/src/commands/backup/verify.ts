@@ -1,10 +1,10 @@
-import { describeRanges, hasSeveralChains } from '../../../backup/restorable.js';
-import { verifyBackup } from '../../../backup/verify.js';
-import type { Run } from '../../../command-line/command.js';
-import { Exit, ExitCode } from '../../../exit.js';
-import { openProgress } from '../../../progress.js';
+import { describeRanges, hasSeveralChains } from '../../backup/restorable.js';
+import { verifyBackup } from '../../backup/verify.js';
+import type { Run } from '../../command-line/command.js';
+import { Exit, ExitCode } from '../../exit.js';
+import { openProgress } from '../../progress.js';
+import { openBackup } from '../storage/open.js';
 import { withReasons } from './exit-with.js';
-import { openBackup } from './open.js';
 
 export const verify: Run = withReasons(async ({ flags, host }) => {
   const location = flags.text('from');
