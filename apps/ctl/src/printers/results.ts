@@ -2,59 +2,59 @@ import type { kontiki, rpc } from '@kontiki/proto';
 import type { VerifyResult } from 'kontiki/offline';
 import type { BackupListing } from '../backup/listing.js';
 
-interface Answer<Response> {
+interface WithResponse<Response> {
   readonly response: Response;
 }
 
-interface Named<Response> extends Answer<Response> {
-  /** Of the user or role the command was about. */
+interface Named<Response> extends WithResponse<Response> {
+  /** The user or role that the command was about. */
   readonly name: string;
 }
 
-interface Identified<Response> extends Answer<Response> {
+interface Identified<Response> extends WithResponse<Response> {
   readonly id: bigint;
 }
 
-interface Granted<Response> extends Answer<Response> {
+interface Granted<Response> extends WithResponse<Response> {
   readonly user: string;
   readonly role: string;
 }
 
 /** What commands print, by kind: the response of the server, and what of the request a line for people repeats. */
 export interface Results {
-  readonly put: Answer<rpc.PutResponse>;
-  readonly get: Answer<rpc.RangeResponse> & { readonly isValueOnly?: boolean };
-  readonly delete: Answer<rpc.DeleteRangeResponse>;
-  readonly txn: Answer<rpc.TxnResponse>;
-  readonly watch: Answer<rpc.WatchResponse>;
-  readonly leaseGrant: Answer<rpc.LeaseGrantResponse>;
+  readonly put: WithResponse<rpc.PutResponse>;
+  readonly get: WithResponse<rpc.RangeResponse> & { readonly isValueOnly?: boolean };
+  readonly delete: WithResponse<rpc.DeleteRangeResponse>;
+  readonly txn: WithResponse<rpc.TxnResponse>;
+  readonly watch: WithResponse<rpc.WatchResponse>;
+  readonly leaseGrant: WithResponse<rpc.LeaseGrantResponse>;
   readonly leaseRevoke: Identified<rpc.LeaseRevokeResponse>;
-  readonly leaseKeepAlive: Answer<rpc.LeaseKeepAliveResponse>;
-  readonly leaseTimeToLive: Answer<rpc.LeaseTimeToLiveResponse> & { readonly hasKeys: boolean };
-  readonly leases: Answer<rpc.LeaseLeasesResponse>;
-  readonly memberAdd: Answer<rpc.MemberAddResponse>;
+  readonly leaseKeepAlive: WithResponse<rpc.LeaseKeepAliveResponse>;
+  readonly leaseTimeToLive: WithResponse<rpc.LeaseTimeToLiveResponse> & { readonly hasKeys: boolean };
+  readonly leases: WithResponse<rpc.LeaseLeasesResponse>;
+  readonly memberAdd: WithResponse<rpc.MemberAddResponse>;
   readonly memberRemove: Identified<rpc.MemberRemoveResponse>;
   readonly memberUpdate: Identified<rpc.MemberUpdateResponse>;
   readonly memberPromote: Identified<rpc.MemberPromoteResponse>;
-  readonly memberList: Answer<rpc.MemberListResponse>;
-  readonly rebuilds: Answer<kontiki.ListRebuildsResponse>;
+  readonly memberList: WithResponse<rpc.MemberListResponse>;
+  readonly rebuilds: WithResponse<kontiki.ListRebuildsResponse>;
   readonly endpointHealth: readonly EndpointHealth[];
-  readonly endpointStatus: readonly EndpointAnswer<rpc.StatusResponse>[];
-  readonly endpointHashKv: readonly EndpointAnswer<rpc.HashKVResponse>[];
+  readonly endpointStatus: readonly EndpointResponse<rpc.StatusResponse>[];
+  readonly endpointHashKv: readonly EndpointResponse<rpc.HashKVResponse>[];
   readonly snapshotStatus: SnapshotStatus;
   readonly fileHash: FileHash;
   readonly verification: Verification;
   readonly backup: BackupListing;
-  readonly moveLeader: Answer<rpc.MoveLeaderResponse> & { readonly from: bigint; readonly to: bigint };
-  readonly downgradeValidate: Answer<rpc.DowngradeResponse>;
-  readonly downgradeEnable: Answer<rpc.DowngradeResponse>;
-  readonly downgradeCancel: Answer<rpc.DowngradeResponse>;
-  readonly alarm: Answer<rpc.AlarmResponse>;
-  readonly authStatus: Answer<rpc.AuthStatusResponse>;
+  readonly moveLeader: WithResponse<rpc.MoveLeaderResponse> & { readonly from: bigint; readonly to: bigint };
+  readonly downgradeValidate: WithResponse<rpc.DowngradeResponse>;
+  readonly downgradeEnable: WithResponse<rpc.DowngradeResponse>;
+  readonly downgradeCancel: WithResponse<rpc.DowngradeResponse>;
+  readonly alarm: WithResponse<rpc.AlarmResponse>;
+  readonly authStatus: WithResponse<rpc.AuthStatusResponse>;
   readonly roleAdd: Named<rpc.AuthRoleAddResponse>;
   readonly roleGet: Named<rpc.AuthRoleGetResponse>;
   readonly roleDelete: Named<rpc.AuthRoleDeleteResponse>;
-  readonly roleList: Answer<rpc.AuthRoleListResponse>;
+  readonly roleList: WithResponse<rpc.AuthRoleListResponse>;
   readonly roleGrantPermission: Named<rpc.AuthRoleGrantPermissionResponse>;
   readonly roleRevokePermission: Named<rpc.AuthRoleRevokePermissionResponse> & {
     readonly key: string;
@@ -62,8 +62,8 @@ export interface Results {
   };
   readonly userAdd: Named<rpc.AuthUserAddResponse>;
   readonly userGet: Named<rpc.AuthUserGetResponse>;
-  readonly userList: Answer<rpc.AuthUserListResponse>;
-  readonly userChangePassword: Answer<rpc.AuthUserChangePasswordResponse>;
+  readonly userList: WithResponse<rpc.AuthUserListResponse>;
+  readonly userChangePassword: WithResponse<rpc.AuthUserChangePasswordResponse>;
   readonly userGrantRole: Granted<rpc.AuthUserGrantRoleResponse>;
   readonly userRevokeRole: Granted<rpc.AuthUserRevokeRoleResponse>;
   readonly userDelete: Named<rpc.AuthUserDeleteResponse>;
@@ -86,18 +86,19 @@ export interface SnapshotStatus {
   readonly version: string;
 }
 
-/** Of the keys in a file. */
+/** The result of checking a data directory. */
 export interface Verification extends VerifyResult {
   readonly dataDirectory: string;
 }
 
+/** The hash of the keys in a file. */
 export interface FileHash {
   readonly hash: number;
   readonly hashRevision: number;
   readonly compactRevision: number;
 }
 
-export interface EndpointAnswer<Response> {
+export interface EndpointResponse<Response> {
   readonly endpoint: string;
   readonly response: Response;
 }

@@ -2,7 +2,7 @@ import type { kontiki, rpc } from '@kontiki/proto';
 import { formatTime } from '../backup/format-time.js';
 import { type BackupListing, itemsOf } from '../backup/listing.js';
 import { humanBytes } from '../human-bytes.js';
-import type { EndpointAnswer, EndpointHealth, FileHash, SnapshotStatus } from './results.js';
+import type { EndpointHealth, EndpointResponse, FileHash, SnapshotStatus } from './results.js';
 
 /** What is listed in columns: as a table, or with commas between. */
 export interface Rows {
@@ -75,7 +75,7 @@ const STATUS_HEADER = [
   'downgrade enabled',
 ];
 
-export function statusRows(list: readonly EndpointAnswer<rpc.StatusResponse>[]): Rows {
+export function statusRows(list: readonly EndpointResponse<rpc.StatusResponse>[]): Rows {
   return {
     header: STATUS_HEADER,
     rows: list.map(({ endpoint, response }) => [
@@ -99,7 +99,7 @@ export function statusRows(list: readonly EndpointAnswer<rpc.StatusResponse>[]):
   };
 }
 
-export function hashRows(list: readonly EndpointAnswer<rpc.HashKVResponse>[]): Rows {
+export function hashRows(list: readonly EndpointResponse<rpc.HashKVResponse>[]): Rows {
   return {
     header: ['endpoint', 'hash', 'hash_revision'],
     rows: list.map(({ endpoint, response }) => [endpoint, String(response.hash), String(response.hashRevision)]),

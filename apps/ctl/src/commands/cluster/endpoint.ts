@@ -3,7 +3,7 @@ import type { Invocation, Run } from '../../command-line/command.js';
 import { Exit, ExitCode } from '../../exit.js';
 import { formatDuration } from '../../go/duration.js';
 import type { Host } from '../../host.js';
-import type { EndpointAnswer, EndpointHealth } from '../../printers/results.js';
+import type { EndpointHealth, EndpointResponse } from '../../printers/results.js';
 import type { Session } from '../../session/session.js';
 import { toBytes } from '../../text.js';
 import { type Prepared, prepare } from '../with-session.js';
@@ -74,9 +74,11 @@ async function askEach<Response>(
   invocation: Invocation,
   what: string,
   ask: (session: Session, timeoutMs: number) => Promise<Response>,
-): Promise<Prepared & { readonly results: readonly EndpointAnswer<Response>[]; readonly failure: string | undefined }> {
+): Promise<
+  Prepared & { readonly results: readonly EndpointResponse<Response>[]; readonly failure: string | undefined }
+> {
   const prepared = await prepare(invocation);
-  const results: EndpointAnswer<Response>[] = [];
+  const results: EndpointResponse<Response>[] = [];
   let failure: string | undefined;
   for (const endpoint of await askedEndpoints(invocation, prepared)) {
     await using session = await openEndpoint(prepared, endpoint);
