@@ -26,7 +26,7 @@ const options = {
 };
 
 /** What is loaded later. It has its own copy of the little that it shares with the page, which otherwise would be two files more to wait for. */
-const LATER = { editor: 'src/keys/code-editor.ts', kubernetes: 'src/kubernetes/object.ts', yaml: 'yaml' };
+const LATER = { editor: 'src/pages/keys/code-editor.ts', kubernetes: 'src/kubernetes/object.ts', yaml: 'yaml' };
 
 /** The files of the page by path. The names of those in assets/ contain a hash of their content. */
 export async function buildPage() {

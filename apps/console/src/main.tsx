@@ -1,10 +1,10 @@
 import { render } from 'preact';
-import { drafts } from './keys/drafts.js';
+import { createFetch, requestPreloaded } from './session/preloaded.js';
+import { Session } from './session/session.js';
 import { App } from './shell/app.js';
-import { createFetch, requestPreloaded } from './shell/preloaded.js';
-import { Session } from './shell/session.js';
+import { drafts } from './values/drafts.js';
 import './styles.css';
-import './keys/keys.css';
+import './pages/keys/keys.css';
 import './page.css';
 
 const preloaded = requestPreloaded();

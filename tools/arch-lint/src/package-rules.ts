@@ -134,13 +134,13 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
     internal: [],
     // Built into the files of the page; nothing of it is installed with the server.
     external: {
-      '@codemirror/commands': ['keys/code-editor.ts'],
-      '@codemirror/lang-json': ['keys/code-editor.ts'],
-      '@codemirror/lang-yaml': ['keys/code-editor.ts'],
-      '@codemirror/language': ['keys/code-editor.ts'],
-      '@codemirror/state': ['keys/code-editor.ts'],
-      '@codemirror/view': ['keys/code-editor.ts'],
-      '@lezer/highlight': ['keys/code-editor.ts'],
+      '@codemirror/commands': ['pages/keys/code-editor.ts'],
+      '@codemirror/lang-json': ['pages/keys/code-editor.ts'],
+      '@codemirror/lang-yaml': ['pages/keys/code-editor.ts'],
+      '@codemirror/language': ['pages/keys/code-editor.ts'],
+      '@codemirror/state': ['pages/keys/code-editor.ts'],
+      '@codemirror/view': ['pages/keys/code-editor.ts'],
+      '@lezer/highlight': ['pages/keys/code-editor.ts'],
       '@preact/signals': [''],
       // For build.mjs.
       esbuild: [],

@@ -1,5 +1,5 @@
 import { effect, type Signal } from '@preact/signals';
-import { preference } from '../shell/preferences.js';
+import { preference } from '../preferences.js';
 import { en, type TextId } from './en.js';
 import { numberText } from './number-text.js';
 import { zh } from './zh.js';

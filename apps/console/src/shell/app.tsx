@@ -1,14 +1,14 @@
 import type { ComponentType, JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { AccessPage } from '../access/access-page.js';
-import { ClusterPage } from '../cluster/cluster-page.js';
 import type { TextId } from '../i18n/en.js';
 import { t } from '../i18n/index.js';
-import { KeysPage } from '../keys/keys-page.js';
-import { LivePage } from '../live/live-page.js';
+import { AccessPage } from '../pages/access/access-page.js';
+import { ClusterPage } from '../pages/cluster/cluster-page.js';
+import { KeysPage } from '../pages/keys/keys-page.js';
+import { LivePage } from '../pages/live/live-page.js';
+import { type Session, SessionContext } from '../session/session.js';
 import { Help } from './help.js';
 import { Login } from './login.js';
-import { type Session, SessionContext } from './session.js';
 import { SettingsMenu } from './settings-menu.js';
 import { handleShortcut } from './shortcuts.js';
 

@@ -1,8 +1,8 @@
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { t } from '../i18n/index.js';
+import { useSession } from '../session/session.js';
 import { Problem, useTask } from '../ui/task.js';
-import { useSession } from './session.js';
 
 /** Asks for a user of the cluster. */
 export function Login(): JSX.Element {

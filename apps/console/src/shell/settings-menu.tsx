@@ -1,8 +1,8 @@
 import { effect } from '@preact/signals';
 import type { JSX } from 'preact';
 import { type Language, language, t } from '../i18n/index.js';
+import { preference } from '../preferences.js';
 import { Menu, type MenuItem } from '../ui/menu.js';
-import { preference } from './preferences.js';
 
 const THEMES = ['system', 'light', 'dark'] as const;
 const LANGUAGES: Readonly<Record<Language, string>> = { en: 'English', zh: '中文' };

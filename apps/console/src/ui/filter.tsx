@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { useSession } from '../shell/session.js';
+import { useSession } from '../session/session.js';
 
 interface FilterProps {
   /** Of the parameter in the URL that it changes. */

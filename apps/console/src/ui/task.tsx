@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import { Code, GatewayError } from '../api/gateway.js';
 import { t } from '../i18n/index.js';
-import { useSession } from '../shell/session.js';
+import { useSession } from '../session/session.js';
 
 export interface Task {
   readonly isBusy: boolean;

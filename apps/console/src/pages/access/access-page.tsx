@@ -1,0 +1,87 @@
+import type { JSX } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import { parseKey } from '../../api/bytes.js';
+import { t } from '../../i18n/index.js';
+import { useSession } from '../../session/session.js';
+import { Confirm } from '../../ui/confirm.js';
+import { Loading } from '../../ui/loading.js';
+import { Problem, useTask } from '../../ui/task.js';
+import { type AccessState, readAccess } from './access-state.js';
+import { ExplainedAccess } from './access-to-key.js';
+import { Audit } from './audit.js';
+import { ROOT } from './permissions.js';
+import { Roles } from './roles.js';
+import { Users } from './users.js';
+
+/** Users, roles, and who may do what with a key. */
+export function AccessPage(): JSX.Element {
+  const session = useSession();
+  const { gateway, settings } = session;
+  const task = useTask();
+  const [state, setState] = useState<AccessState>();
+  const [isSwitching, setSwitching] = useState(false);
+  const reload = (): Promise<void> => task.run(async () => setState(await readAccess(gateway)));
+  useEffect(() => void reload(), []);
+  if (state === undefined) {
+    return <div class="page">{task.error === undefined ? <Loading /> : <Problem error={task.error} />}</div>;
+  }
+  const { isEnabled, users, roles } = state;
+  const hasRoot = users.some((user) => user.name === ROOT && user.roles.includes(ROOT));
+  const switchTo = async (): Promise<void> => {
+    await gateway.call(isEnabled ? 'auth/disable' : 'auth/enable', {});
+    if (isEnabled) await reload();
+    else session.logOut();
+  };
+  return (
+    <div class="page">
+      <Problem error={task.error} />
+      <section class="card">
+        <div class="bar">
+          <p>{t(isEnabled ? 'access.on' : 'access.off')}</p>
+          <span class="space" />
+          {!settings.isReadOnly && (
+            <button type="button" onClick={() => setSwitching(true)} disabled={!isEnabled && !hasRoot}>
+              {t(isEnabled ? 'access.disable' : 'access.enable')}
+            </button>
+          )}
+        </div>
+        {!hasRoot && <p class="muted">{t('access.needsRoot')}</p>}
+      </section>
+      <Explain state={state} />
+      <Users users={users} roles={roles} isReadOnly={settings.isReadOnly} onChanged={reload} />
+      <Roles roles={roles} isReadOnly={settings.isReadOnly} onChanged={reload} />
+      <Audit />
+      {isSwitching && (
+        <Confirm
+          title={t(isEnabled ? 'access.disable' : 'access.enable')}
+          action={t(isEnabled ? 'access.disable' : 'access.enable')}
+          isDangerous
+          run={switchTo}
+          onClose={() => setSwitching(false)}
+        >
+          <p>{t(isEnabled ? 'access.disableExplained' : 'access.enableExplained')}</p>
+        </Confirm>
+      )}
+    </div>
+  );
+}
+
+function Explain({ state }: { readonly state: AccessState }): JSX.Element {
+  const { router } = useSession();
+  const { key = '' } = router.route.value.params;
+  return (
+    <section class="card">
+      <h2>{t('explain')}</h2>
+      <input
+        type="search"
+        data-shortcut="/"
+        spellcheck={false}
+        aria-label={t('key.name')}
+        placeholder={t('explain.hint')}
+        value={key}
+        onInput={(event) => router.set({ key: event.currentTarget.value }, true)}
+      />
+      {key !== '' && <ExplainedAccess state={state} name={parseKey(key)} />}
+    </section>
+  );
+}

@@ -1,0 +1,58 @@
+import type { Gateway } from '../../api/gateway.js';
+import type { Permission, Role, User } from './permissions.js';
+
+export interface AccessState {
+  /** Whether users have to log in. */
+  readonly isEnabled: boolean;
+  readonly users: readonly User[];
+  readonly roles: readonly Role[];
+}
+
+/** Reads users and roles. Only `root` may if authentication is enabled. @throws GatewayError */
+export async function readAccess(gateway: Gateway): Promise<AccessState> {
+  const [{ enabled = false }, { users = [] }, { roles = [] }] = await Promise.all([
+    gateway.call<{ readonly enabled?: boolean }>('auth/status', {}),
+    gateway.call<{ readonly users?: readonly string[] }>('auth/user/list', {}),
+    gateway.call<{ readonly roles?: readonly string[] }>('auth/role/list', {}),
+  ]);
+  return {
+    isEnabled: enabled,
+    users: await Promise.all(
+      users.map(async (name): Promise<User> => {
+        const user = await gateway.call<{ readonly roles?: readonly string[] }>('auth/user/get', { name });
+        return { name, roles: user.roles ?? [] };
+      }),
+    ),
+    roles: await Promise.all(
+      roles.map(async (name): Promise<Role> => {
+        const { perm = [] } = await gateway.call<{ readonly perm?: readonly PermissionBody[] }>('auth/role/get', {
+          role: name,
+        });
+        return { name, permissions: perm.map(permissionOf) };
+      }),
+    ),
+  };
+}
+
+interface PermissionBody {
+  /** Absent: READ. */
+  readonly permType?: 'WRITE' | 'READWRITE';
+  readonly key?: string;
+  readonly range_end?: string;
+}
+
+function permissionOf({ permType, key = '', range_end: end = '' }: PermissionBody): Permission {
+  return { canRead: permType !== 'WRITE', canWrite: permType !== undefined, key: atob(key), end: atob(end) };
+}
+
+/** Grants a permission. */
+export async function grant(gateway: Gateway, role: string, permission: Permission): Promise<void> {
+  const { canRead, canWrite, key, end } = permission;
+  const permType = canRead && canWrite ? 'READWRITE' : canWrite ? 'WRITE' : 'READ';
+  const perm = { permType, key: btoa(key), range_end: btoa(end) };
+  await gateway.call('auth/role/grant', { name: role, perm });
+}
+
+export async function revoke(gateway: Gateway, role: string, { key, end }: Permission): Promise<void> {
+  await gateway.call('auth/role/revoke', { role, key: btoa(key), range_end: btoa(end) });
+}

@@ -1,0 +1,64 @@
+import { endOfPrefix, type Key } from '../../api/bytes.js';
+
+export interface Permission {
+  readonly canRead: boolean;
+  readonly canWrite: boolean;
+  readonly key: Key;
+  /** Exclusive. Empty: only the key; `\0`: all keys from it on. */
+  readonly end: Key;
+}
+
+export interface Role {
+  readonly name: string;
+  readonly permissions: readonly Permission[];
+}
+
+export interface User {
+  readonly name: string;
+  readonly roles: readonly string[];
+}
+
+/** Has all permissions, and those of administration. */
+export const ROOT = 'root';
+
+export function covers({ key, end }: Permission, wanted: Key): boolean {
+  if (end === '') return wanted === key;
+  return wanted >= key && (end === '\0' || wanted < end);
+}
+
+/** What a user may do with a key, and the roles that allow it. */
+export interface Explanation {
+  readonly user: string;
+  readonly readRoles: readonly string[];
+  readonly writeRoles: readonly string[];
+}
+
+/** Explains for each user which roles allow to read and to write a key. */
+export function explainAccess(users: readonly User[], roles: readonly Role[], key: Key): readonly Explanation[] {
+  const allowing = (allows: (permission: Permission) => boolean): ReadonlySet<string> =>
+    new Set([
+      ROOT,
+      ...roles
+        .filter(({ permissions }) => permissions.some((each) => allows(each) && covers(each, key)))
+        .map(({ name }) => name),
+    ]);
+  const reading = allowing(({ canRead }) => canRead);
+  const writing = allowing(({ canWrite }) => canWrite);
+  return users.map(({ name, roles: granted }) => ({
+    user: name,
+    readRoles: granted.filter((role) => reading.has(role)),
+    writeRoles: granted.filter((role) => writing.has(role)),
+  }));
+}
+
+/** The keys of a permission: one key, a prefix, or a range. */
+export type Scope =
+  | { readonly kind: 'key' | 'prefix'; readonly key: Key }
+  | { readonly kind: 'range'; readonly key: Key; readonly end: Key };
+
+export function scopeOf({ key, end }: Permission): Scope {
+  if (end === '') return { kind: 'key', key };
+  // All keys are also a range from the first possible one.
+  if (end === '\0' && (key === '\0' || key === '')) return { kind: 'prefix', key: '' };
+  return end === endOfPrefix(key) ? { kind: 'prefix', key } : { kind: 'range', key, end };
+}

@@ -1,0 +1,150 @@
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { t } from '../../i18n/index.js';
+import { useSession } from '../../session/session.js';
+import { Confirm } from '../../ui/confirm.js';
+import { Menu } from '../../ui/menu.js';
+import type { Role, User } from './permissions.js';
+
+interface UsersProps {
+  readonly users: readonly User[];
+  readonly roles: readonly Role[];
+  readonly isReadOnly: boolean;
+  readonly onChanged: () => Promise<void>;
+}
+
+type Asked = { readonly kind: 'add' } | { readonly kind: 'password' | 'delete' | 'roles'; readonly user: User };
+
+/** All users with their roles. */
+export function Users({ users, roles, isReadOnly, onChanged }: UsersProps): JSX.Element {
+  const { gateway } = useSession();
+  const [asked, setAsked] = useState<Asked>();
+  const close = (): void => setAsked(undefined);
+  const remove = (name: string) => async (): Promise<void> => {
+    await gateway.call('auth/user/delete', { name });
+    await onChanged();
+  };
+  return (
+    <section class="card">
+      <div class="bar">
+        <h2>{t('users')}</h2>
+        <span class="space" />
+        {!isReadOnly && (
+          <button type="button" onClick={() => setAsked({ kind: 'add' })}>
+            {t('user.add')}
+          </button>
+        )}
+      </div>
+      {users.length === 0 && <p class="muted">{t('users.none')}</p>}
+      {users.map((user) => (
+        <div key={user.name} class="bar item">
+          <div>
+            <strong>{user.name}</strong>
+            <div class="muted">
+              {user.roles.length === 0 ? t('user.noRoles') : t('user.hasRoles', { roles: user.roles.join(', ') })}
+            </div>
+          </div>
+          <span class="space" />
+          {!isReadOnly && (
+            <>
+              <button type="button" onClick={() => setAsked({ kind: 'roles', user })}>
+                {t('roles')}
+              </button>
+              <Menu
+                label={t('user.actions', { user: user.name })}
+                items={[
+                  { label: t('login.password'), onSelect: () => setAsked({ kind: 'password', user }) },
+                  { label: t('delete'), onSelect: () => setAsked({ kind: 'delete', user }), isDangerous: true },
+                ]}
+              />
+            </>
+          )}
+        </div>
+      ))}
+      {(asked?.kind === 'add' || asked?.kind === 'password') && (
+        <Credentials user={asked.kind === 'add' ? undefined : asked.user} onChanged={onChanged} onClose={close} />
+      )}
+      {asked?.kind === 'roles' && <UserRoles user={asked.user} roles={roles} onChanged={onChanged} onClose={close} />}
+      {asked?.kind === 'delete' && (
+        <Confirm title={t('delete')} action={t('delete')} isDangerous run={remove(asked.user.name)} onClose={close}>
+          <p>{t('user.deleteExplained', { user: asked.user.name })}</p>
+        </Confirm>
+      )}
+    </section>
+  );
+}
+
+interface DialogProps {
+  readonly onChanged: () => Promise<void>;
+  readonly onClose: () => void;
+}
+
+/** Adds a user, or changes the password of one. */
+function Credentials({ user, onChanged, onClose }: DialogProps & { readonly user: User | undefined }): JSX.Element {
+  const { gateway } = useSession();
+  const [name, setName] = useState(user?.name ?? '');
+  const [password, setPassword] = useState('');
+  const title = user === undefined ? t('user.add') : t('user.changePassword', { user: user.name });
+  const save = async (): Promise<void> => {
+    await gateway.call(user === undefined ? 'auth/user/add' : 'auth/user/changepw', { name, password });
+    await onChanged();
+  };
+  return (
+    <Confirm title={title} action={t('save')} run={save} onClose={onClose}>
+      {user === undefined && (
+        <label class="field">
+          {t('login.user')}
+          <input required autocomplete="off" value={name} onInput={(event) => setName(event.currentTarget.value)} />
+        </label>
+      )}
+      <label class="field">
+        {t('login.password')}
+        <input
+          type="password"
+          required
+          autocomplete="new-password"
+          value={password}
+          onInput={(event) => setPassword(event.currentTarget.value)}
+        />
+      </label>
+    </Confirm>
+  );
+}
+
+interface UserRolesProps extends DialogProps {
+  readonly user: User;
+  readonly roles: readonly Role[];
+}
+
+function UserRoles({ user, roles, onChanged, onClose }: UserRolesProps): JSX.Element {
+  const { gateway } = useSession();
+  const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set(user.roles));
+  const names = [...new Set([...roles.map(({ name }) => name), 'root'])];
+  const save = async (): Promise<void> => {
+    for (const role of names) {
+      if (chosen.has(role) === user.roles.includes(role)) continue;
+      if (chosen.has(role)) await gateway.call('auth/user/grant', { user: user.name, role });
+      else await gateway.call('auth/user/revoke', { name: user.name, role });
+    }
+    await onChanged();
+  };
+  return (
+    <Confirm title={t('user.changeRoles', { user: user.name })} action={t('save')} run={save} onClose={onClose}>
+      {names.map((role) => (
+        <label key={role} class="check">
+          <input
+            type="checkbox"
+            checked={chosen.has(role)}
+            onChange={({ currentTarget: { checked } }) => {
+              const next = new Set(chosen);
+              if (checked) next.add(role);
+              else next.delete(role);
+              setChosen(next);
+            }}
+          />
+          {role}
+        </label>
+      ))}
+    </Confirm>
+  );
+}

@@ -1,0 +1,115 @@
+import type { JSX } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import { t } from '../../i18n/index.js';
+import { numberText } from '../../i18n/number-text.js';
+import { useSession } from '../../session/session.js';
+import { Loading } from '../../ui/loading.js';
+import { sizeText } from '../../ui/size-text.js';
+import { Problem, useTask } from '../../ui/task.js';
+import { type ClusterState, type MemberState, readCluster } from './cluster-state.js';
+import { ConsoleLink } from './console-link.js';
+import { Health } from './health.js';
+import { Load } from './load.js';
+import { Maintenance } from './maintenance.js';
+import { Members } from './members.js';
+import { SlowRequests } from './slow-requests.js';
+
+const REFRESH_MS = 3000;
+
+/** The members of the cluster, the database of this one, its load, and their maintenance. */
+export function ClusterPage(): JSX.Element {
+  const { gateway, settings } = useSession();
+  const task = useTask();
+  const [state, setState] = useState<ClusterState>();
+  const [changes, setChanges] = useState(0);
+  useEffect(() => {
+    const closed = new AbortController();
+    const read = (): Promise<void> =>
+      task.run(async () => {
+        const next = await readCluster(gateway, closed.signal);
+        if (!closed.signal.aborted) setState(next);
+      });
+    void read();
+    const timer = setInterval(read, REFRESH_MS);
+    return () => {
+      clearInterval(timer);
+      closed.abort();
+    };
+  }, [gateway, changes]);
+  const onChanged = (): void => setChanges((count) => count + 1);
+  const { isReadOnly } = settings;
+  return (
+    <div class="page">
+      <Problem error={task.error} />
+      {task.error !== undefined && state !== undefined && <OtherConsoles members={state.members} />}
+      {state === undefined && task.error === undefined && <Loading />}
+      {state !== undefined && (
+        <>
+          {task.error === undefined && <Health state={state} />}
+          <Facts state={state} />
+          <Members state={state} isReadOnly={isReadOnly} onChanged={onChanged} />
+          {!isReadOnly && <Maintenance state={state} onChanged={onChanged} />}
+          <Load />
+          <SlowRequests />
+        </>
+      )}
+    </div>
+  );
+}
+
+/** Links to the consoles of the other members, for when this one does not respond. */
+function OtherConsoles({ members }: { readonly members: readonly MemberState[] }): JSX.Element {
+  return (
+    <p class="links">
+      {t('cluster.elsewhere')}{' '}
+      {members
+        .filter(({ isThis }) => !isThis)
+        .map((member) => (
+          <ConsoleLink key={member.id} member={member} />
+        ))}
+    </p>
+  );
+}
+
+function Facts({ state }: { readonly state: ClusterState }): JSX.Element {
+  const { members, sizeBytes, usedBytes, quotaBytes, term, revision, version } = state;
+  const leader = members.find(({ isLeader }) => isLeader);
+  const facts: readonly (readonly [string, string])[] = [
+    [t('cluster.leader'), leader === undefined ? t('cluster.noLeader') : leader.name || leader.id],
+    [t('cluster.term'), numberText(term)],
+    [t('fact.revision'), String(revision)],
+    [t('cluster.version'), version],
+  ];
+  return (
+    <section class="card overview">
+      <dl class="facts large">
+        {facts.map(([label, value]) => (
+          <div key={label}>
+            <dt>{label}</dt>
+            <dd>{value}</dd>
+          </div>
+        ))}
+      </dl>
+      <div class="quota">
+        <span>
+          {t('cluster.database')}{' '}
+          <strong>
+            {quotaBytes === 0
+              ? sizeText(sizeBytes)
+              : t('cluster.ofQuota', { size: sizeText(sizeBytes), quota: sizeText(quotaBytes) })}
+          </strong>{' '}
+          <span class="muted">· {t('cluster.used', { used: sizeText(usedBytes) })}</span>
+        </span>
+        {quotaBytes > 0 && (
+          <meter
+            aria-label={t('cluster.database')}
+            value={sizeBytes}
+            max={quotaBytes}
+            high={quotaBytes * 0.8}
+            optimum={0}
+          />
+        )}
+      </div>
+    </section>
+  );
+}

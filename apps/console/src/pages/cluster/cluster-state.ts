@@ -1,0 +1,145 @@
+import type { Gateway } from '../../api/gateway.js';
+
+const TROUBLE_KINDS = ['low_space', 'corruption', 'disk_stall'] as const;
+export type TroubleKind = (typeof TROUBLE_KINDS)[number];
+
+export interface MemberState {
+  /** Hexadecimal, as etcdctl shows it. */
+  readonly id: string;
+  /** Empty until it has started once. */
+  readonly name: string;
+  readonly peerUrls: readonly string[];
+  readonly clientUrls: readonly string[];
+  readonly isLearner: boolean;
+  readonly isLeader: boolean;
+  /** The member that serves the page. */
+  readonly isThis: boolean;
+  /** Whether the member that serves the page is connected to it. */
+  readonly isConnected: boolean;
+  /** Entries that it lacks; `undefined` if the leader does not respond. */
+  readonly lag: number | undefined;
+  /** Of its program; `undefined` if it does not respond, as all that follows. */
+  readonly version: string | undefined;
+  /** Of its database. */
+  readonly sizeBytes: number | undefined;
+  readonly usedBytes: number | undefined;
+  /** What it reports to be wrong with itself. */
+  readonly trouble: readonly TroubleKind[];
+}
+
+export interface Alarm {
+  readonly memberId: string;
+  readonly name: string;
+}
+
+export interface ClusterState {
+  readonly members: readonly MemberState[];
+  readonly alarms: readonly Alarm[];
+  readonly term: number;
+  readonly revision: number;
+  /** The version of etcd that this member is compatible with. */
+  readonly version: string;
+  readonly sizeBytes: number;
+  readonly usedBytes: number;
+  /** 0: none. */
+  readonly quotaBytes: number;
+}
+
+/** Reads the state of the cluster as the member sees it. @throws GatewayError */
+export async function readCluster(gateway: Gateway, signal: AbortSignal): Promise<ClusterState> {
+  const [list, status, states] = await Promise.all([
+    gateway.call<MemberListBody>('cluster/member/list', { linearizable: false }, signal),
+    gateway.call<StatusBody>('maintenance/status', {}, signal),
+    gateway.file<Readonly<Record<string, StateBody>>>('members.json', signal),
+  ]);
+  const members = (list.members ?? []).map((member): MemberState => {
+    const id = hexOf(member.ID);
+    const { isConnected = false, version, sizeBytes, usedBytes, lag, trouble = [] } = states[id] ?? {};
+    return {
+      id,
+      name: member.name ?? '',
+      peerUrls: member.peerURLs ?? [],
+      clientUrls: member.clientURLs ?? [],
+      isLearner: member.isLearner ?? false,
+      isLeader: member.ID === status.leader,
+      isThis: member.ID === status.header.member_id,
+      isConnected,
+      lag,
+      version,
+      sizeBytes,
+      usedBytes,
+      trouble: TROUBLE_KINDS.filter((kind) => trouble.includes(kind)),
+    };
+  });
+  return {
+    members: members.sort(byName),
+    alarms: (status.errors ?? []).flatMap(alarmOf),
+    term: Number(status.raftTerm ?? 0),
+    revision: Number(status.header.revision ?? 0),
+    version: status.version ?? '',
+    sizeBytes: Number(status.dbSize ?? 0),
+    usedBytes: Number(status.dbSizeInUse ?? 0),
+    quotaBytes: Number(status.dbSizeQuota ?? 0),
+  };
+}
+
+/** Members without a name, which have never started, are the last ones. */
+function byName(a: MemberState, b: MemberState): number {
+  if (a.name === '' || b.name === '') return Number(a.name === '') - Number(b.name === '');
+  return a.name.localeCompare(b.name, 'en', { numeric: true });
+}
+
+/** How many voting members can fail, and how many of them this member is connected to. */
+export interface Quorum {
+  readonly voters: number;
+  readonly connected: number;
+  readonly needed: number;
+}
+
+export function quorumOf(members: readonly MemberState[]): Quorum {
+  const voters = members.filter(({ isLearner }) => !isLearner);
+  const connected = voters.filter(({ isConnected }) => isConnected).length;
+  return { voters: voters.length, connected, needed: Math.floor(voters.length / 2) + 1 };
+}
+
+/** The id for requests of an id as it is shown. */
+export function idOf(hex: string): string {
+  return BigInt(`0x${hex}`).toString();
+}
+
+function hexOf(id: string): string {
+  return BigInt(id).toString(16);
+}
+
+/**
+ * Alarms are read from the status, because audit logs have a line for each call about alarms.
+ * @param error  `memberID:77 alarm:NOSPACE`; without the id if it concerns the whole cluster
+ */
+export function alarmOf(error: string): readonly Alarm[] {
+  const [, id = '0', name] = /^(?:memberID:(\d+) )?alarm:(\w+)/.exec(error) ?? [];
+  return name === undefined ? [] : [{ memberId: hexOf(id), name }];
+}
+
+interface MemberListBody {
+  readonly members?: readonly {
+    readonly ID: string;
+    readonly name?: string;
+    readonly peerURLs?: readonly string[];
+    readonly clientURLs?: readonly string[];
+    readonly isLearner?: boolean;
+  }[];
+}
+
+interface StatusBody {
+  readonly header: { readonly member_id: string; readonly revision?: string };
+  readonly version?: string;
+  readonly leader?: string;
+  readonly raftTerm?: string;
+  readonly dbSize?: string;
+  readonly dbSizeInUse?: string;
+  readonly dbSizeQuota?: string;
+  readonly errors?: readonly string[];
+}
+
+/** Of a member in `members.json`. */
+type StateBody = Partial<Pick<MemberState, 'isConnected' | 'version' | 'sizeBytes' | 'usedBytes' | 'lag' | 'trouble'>>;

@@ -1,0 +1,56 @@
+import type { JSX } from 'preact';
+import { t } from '../../i18n/index.js';
+import { type ClusterState, quorumOf } from './cluster-state.js';
+
+/** Whether the cluster works, and what to do if it does not. */
+export function Health({ state }: { readonly state: ClusterState }): JSX.Element {
+  const { members, alarms } = state;
+  const { voters, connected, needed } = quorumOf(members);
+  const silent = members.filter(({ isConnected }) => !isConnected).map(nameOf);
+  const hasLeader = members.some(({ isLeader }) => isLeader);
+  const troubles = members.flatMap((member) => member.trouble.map((kind) => ({ kind, member: nameOf(member) })));
+  const isGood = hasLeader && troubles.length === 0 && silent.length === 0 && alarms.length === 0;
+  return (
+    <div class={`health ${isGood ? 'good' : hasLeader && alarms.length === 0 ? 'warning' : 'bad'}`} role="status">
+      {!hasLeader && (
+        <p>
+          <strong>{t('health.noLeader')}</strong> {t('health.noLeaderExplained', { needed, voters, connected })}{' '}
+          {connected >= needed && t('health.electing')}
+        </p>
+      )}
+      {alarms.map(({ memberId, name }) => (
+        <p key={`${memberId} ${name}`}>
+          <strong>{name}</strong>{' '}
+          {t(name === 'NOSPACE' ? 'alarm.space' : memberId === '0' ? 'alarm.differ' : 'alarm.corrupt', {
+            member: nameOf(members.find(({ id }) => id === memberId) ?? { id: memberId, name: '' }),
+          })}
+        </p>
+      ))}
+      {troubles.map(({ kind, member }) => (
+        <p key={`${member} ${kind}`}>
+          <strong>
+            {member}: {t(`trouble.${kind}`)}.
+          </strong>{' '}
+          {t(`trouble.${kind}Remedy`)}
+        </p>
+      ))}
+      {silent.length > 0 && (
+        <p>
+          <strong>{t('health.silent', { members: silent.join(', ') })}</strong>{' '}
+          {hasLeader && t('health.silentExplained', { spare: Math.max(0, connected - needed) })}{' '}
+          {t(connected >= needed ? 'health.remedy' : 'health.quorumRemedy')}
+        </p>
+      )}
+      {isGood && (
+        <p>
+          <strong>{t('health.good')}</strong>{' '}
+          {t(voters === 1 ? 'health.single' : 'health.spare', { voters, spare: voters - needed })}
+        </p>
+      )}
+    </div>
+  );
+}
+
+function nameOf({ id, name }: { readonly id: string; readonly name: string }): string {
+  return name || id;
+}

@@ -1,0 +1,48 @@
+import type { JSX } from 'preact';
+import { encodeText } from '../../api/bytes.js';
+import { t } from '../../i18n/index.js';
+import { useSession } from '../../session/session.js';
+import { Command } from '../../ui/copy.js';
+import { Problem, useTask } from '../../ui/task.js';
+
+/** Greets on a server without keys: what it is, and three things to try. */
+export function FirstSteps({ onChanged }: { readonly onChanged: () => void }): JSX.Element {
+  const { keys, router, settings } = useSession();
+  const task = useTask();
+  const put = (): Promise<void> =>
+    task.run(async () => {
+      await keys.write([{ type: 'put', key: 'greeting', value: encodeText('hello'), expected: 0 }]);
+      router.set({ key: 'greeting' });
+      onChanged();
+    });
+  const control = `${settings.kontikictl} --endpoints=${location.origin}`;
+  return (
+    <article class="details welcome">
+      <h2>{t('welcome.title')}</h2>
+      <p>{t('welcome.what')}</p>
+      <ol>
+        <li>
+          <h3>{t('welcome.put')}</h3>
+          <Command text={`${control} put greeting hello`} />
+          {!settings.isReadOnly && (
+            <button type="button" class="primary" onClick={put} disabled={task.isBusy}>
+              {t('welcome.putHere')}
+            </button>
+          )}
+          <Problem error={task.error} />
+        </li>
+        <li>
+          <h3>{t('welcome.watch')}</h3>
+          <Command text={`${control} watch --prefix ""`} />
+          <a href="#/live">{t('welcome.watchHere')}</a>
+        </li>
+        <li>
+          <h3>{t('welcome.lock')}</h3>
+          <Command text={`${control} lock maintenance`} />
+          <a href="#/live?tab=leases">{t('welcome.lockHere')}</a>
+        </li>
+      </ol>
+      <p class="muted">{t('welcome.etcdctl')}</p>
+    </article>
+  );
+}

@@ -1,0 +1,195 @@
+import type { ComponentChildren, JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { type Key, showKey } from '../../api/bytes.js';
+import type { KeyValue } from '../../api/range-response.js';
+import { t } from '../../i18n/index.js';
+import { useSession } from '../../session/session.js';
+import { Choice } from '../../ui/choice.js';
+import { Confirm } from '../../ui/confirm.js';
+import { CopyButton } from '../../ui/copy.js';
+import { Loading } from '../../ui/loading.js';
+import { Problem } from '../../ui/task.js';
+import { Written } from '../../ui/written.js';
+import { drafts } from '../../values/drafts.js';
+import { detectFormat, FORMATS, formatsOf, type ShownFormat } from '../../values/formats.js';
+import { AccessToKey } from '../access/access-to-key.js';
+import { Highlighted } from './highlighted.js';
+import { HistoryView } from './history-view.js';
+import { useKey } from './use-key.js';
+import { useShownValue } from './use-shown-value.js';
+import { ValueEditor } from './value-editor.js';
+
+interface KeyDetailsProps {
+  readonly name: Key;
+  /** Default: the current one, which follows changes. */
+  readonly revision: number | undefined;
+  readonly isReadOnly: boolean;
+  /** Called when a key was created or deleted. */
+  readonly onChanged: () => void;
+}
+
+const TABS = ['value', 'history', 'access'] as const;
+
+/** One key: its value, its history, who may use it, and what can be done with it. */
+export function KeyDetails({ name, revision, isReadOnly, onChanged }: KeyDetailsProps): JSX.Element {
+  const { router } = useSession();
+  const { isLoaded, kv, error } = useKey(name, revision);
+  const draft = isReadOnly ? undefined : drafts.get(name);
+  const [chosen, setChosen] = useState<ShownFormat | undefined>(draft?.format);
+  const [isEditing, setEditing] = useState(draft !== undefined);
+  const [isDeleting, setDeleting] = useState(false);
+  const tab = TABS.find((each) => each === router.route.value.params['tab']) ?? 'value';
+  const formats = kv === undefined ? FORMATS : formatsOf(kv.value);
+  const detected = kv === undefined ? 'text' : detectFormat(name, kv.value);
+  const format = chosen !== undefined && formats.includes(chosen) ? chosen : detected;
+  // An object of Kubernetes can only be edited as bytes.
+  const edited = format === 'kubernetes' ? 'hex' : format;
+  return (
+    <article class="details">
+      <header>
+        <div class="title-bar">
+          <h2 class="key-name">{showKey(name)}</h2>
+          <CopyButton text={showKey(name)} />
+        </div>
+        {kv !== undefined && <Facts kv={kv} />}
+      </header>
+      <div class="bar">
+        <Choice
+          label={t('view')}
+          options={TABS.map((each) => [each, t(each)] as const)}
+          value={tab}
+          onChange={(next) => router.set({ tab: next === 'value' ? '' : next })}
+        />
+        <span class="space" />
+        {tab === 'value' && kv !== undefined && (
+          <Choice
+            label={t('format')}
+            options={formats.map((each) => [each, t(`format.${each}`)] as const)}
+            value={isEditing ? edited : format}
+            onChange={setChosen}
+          />
+        )}
+        {!isReadOnly && tab === 'value' && kv !== undefined && !isEditing && (
+          <>
+            <button type="button" data-shortcut="e" onClick={() => setEditing(true)}>
+              {t(edited === format ? 'edit' : 'edit.bytes')}
+            </button>
+            <button type="button" class="dangerous" onClick={() => setDeleting(true)}>
+              {t('delete')}
+            </button>
+          </>
+        )}
+      </div>
+      <Problem error={error} />
+      {!isLoaded && error === undefined && <Loading />}
+      {tab === 'history' ? (
+        <HistoryView name={name} current={kv} isReadOnly={isReadOnly} />
+      ) : tab === 'access' ? (
+        <AccessToKey name={name} />
+      ) : kv !== undefined && isEditing ? (
+        <ValueEditor
+          key={edited}
+          name={name}
+          kv={kv}
+          format={edited}
+          onSaved={() => setEditing(false)}
+          onCancel={() => setEditing(false)}
+        />
+      ) : kv !== undefined ? (
+        <>
+          {format === 'kubernetes' && <p class="muted">{t('kubernetes')}</p>}
+          <Value value={kv.value} format={format} />
+        </>
+      ) : (
+        isLoaded && <p class="muted">{t(revision === undefined ? 'key.missing' : 'key.missingThen')}</p>
+      )}
+      {isDeleting && kv !== undefined && (
+        <DeleteDialog kv={kv} onClose={() => setDeleting(false)} onDeleted={onChanged} />
+      )}
+    </article>
+  );
+}
+
+function Facts({ kv }: { readonly kv: KeyValue }): JSX.Element {
+  const { modRevision, createRevision, version, value, lease } = kv;
+  const facts: readonly (readonly [string, ComponentChildren])[] = [
+    // The first version is both.
+    ...(version > 1 ? [[t('fact.changed'), <Revision key="" revision={modRevision} />] as const] : []),
+    [t('fact.created'), <Revision key="" revision={createRevision} />],
+    [t('fact.version'), String(version)],
+    [t('fact.size'), t('bytes', { count: value.length })],
+    ...(lease === '' ? [] : [[t('fact.lease'), <code key="">{lease}</code>] as const]),
+  ];
+  return (
+    <dl class="facts">
+      {facts.map(([label, content]) => (
+        <div key={label}>
+          <dt>{label}</dt>
+          <dd>{content}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+function Revision({ revision }: { readonly revision: number }): JSX.Element {
+  return (
+    <>
+      {revision} <Written revision={revision} />
+    </>
+  );
+}
+
+interface ValueProps {
+  readonly value: Uint8Array<ArrayBuffer>;
+  readonly format: ShownFormat;
+}
+
+/** Longer values are shown in full only on request. */
+const MAX_SHOWN = 200_000;
+
+function Value({ value, format }: ValueProps): JSX.Element {
+  const { text, format: shown } = useShownValue(value, format);
+  const [isWhole, setWhole] = useState(false);
+  if (text === undefined) return <Loading />;
+  if (text === '') return <p class="muted">{t('value.empty')}</p>;
+  return (
+    <>
+      <div class="value-frame">
+        <CopyButton text={text} />
+        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard scrolls it */}
+        <pre class={shown === 'hex' ? 'value hex' : 'value'} tabIndex={0}>
+          <Highlighted text={isWhole ? text : text.slice(0, MAX_SHOWN)} format={shown} />
+        </pre>
+      </div>
+      {!isWhole && text.length > MAX_SHOWN && (
+        <button type="button" onClick={() => setWhole(true)}>
+          {t('value.showAll', { count: text.length })}
+        </button>
+      )}
+    </>
+  );
+}
+
+interface DeleteDialogProps {
+  readonly kv: KeyValue;
+  readonly onClose: () => void;
+  readonly onDeleted: () => void;
+}
+
+function DeleteDialog({ kv, onClose, onDeleted }: DeleteDialogProps): JSX.Element {
+  const { keys } = useSession();
+  const remove = async (): Promise<void> => {
+    const done = await keys.write([{ type: 'delete', key: kv.key, expected: kv.modRevision }]);
+    if (done === undefined) throw new Error(t('key.changedMeanwhile'));
+    onDeleted();
+  };
+  return (
+    <Confirm title={t('delete.title')} action={t('delete')} isDangerous run={remove} onClose={onClose}>
+      <p>
+        <strong class="key-name">{showKey(kv.key)}</strong>
+      </p>
+      <p>{t('delete.explained')}</p>
+    </Confirm>
+  );
+}

@@ -1,0 +1,55 @@
+import type { JSX } from 'preact';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { type Key, parseKey } from '../../api/bytes.js';
+import { t } from '../../i18n/index.js';
+import { Choice } from '../../ui/choice.js';
+import { drafts } from '../../values/drafts.js';
+import { FORMATS, type Format } from '../../values/formats.js';
+import { ValueEditor } from './value-editor.js';
+
+interface NewKeyProps {
+  /** The beginning of the name, as it is shown. */
+  readonly prefix: string;
+  readonly onSaved: (key: Key) => void;
+  readonly onCancel: () => void;
+}
+
+export function NewKey({ prefix, onSaved, onCancel }: NewKeyProps): JSX.Element {
+  const [name, setName] = useState(prefix);
+  const [format, setFormat] = useState<Format>('text');
+  const key = parseKey(name);
+  const input = useRef<HTMLInputElement>(null);
+  useEffect(() => {
+    input.current!.focus();
+    return () => void drafts.delete('');
+  }, []);
+  return (
+    <article class="details">
+      <header>
+        <h2>{t('key.new')}</h2>
+        <label class="field">
+          {t('key.name')}
+          <input ref={input} value={name} spellcheck={false} onInput={(event) => setName(event.currentTarget.value)} />
+        </label>
+      </header>
+      <div class="bar">
+        {t('value')}
+        <span class="space" />
+        <Choice
+          label={t('format')}
+          options={FORMATS.map((each) => [each, t(`format.${each}`)] as const)}
+          value={format}
+          onChange={setFormat}
+        />
+      </div>
+      <ValueEditor
+        key={format}
+        name={key}
+        kv={undefined}
+        format={format}
+        onSaved={() => onSaved(key)}
+        onCancel={onCancel}
+      />
+    </article>
+  );
+}

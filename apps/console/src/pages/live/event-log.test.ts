@@ -1,0 +1,48 @@
+import { expect, it } from 'vitest';
+import { encodeText } from '../../api/bytes.js';
+import type { KeyEvent } from '../../api/key-store.js';
+import { containsText, EventLog, exportEvents } from './event-log.js';
+
+const event = (modRevision: number, type: 'put' | 'delete' = 'put'): KeyEvent => ({
+  type,
+  kv: { key: 'a', value: encodeText(`V${modRevision}`), createRevision: 1, modRevision, version: 1, lease: '' },
+});
+const revisions = (events: readonly KeyEvent[]): readonly number[] => events.map(({ kv }) => kv.modRevision);
+
+it('holds events back during a pause, and has all of them afterwards', () => {
+  const log = new EventLog();
+  log.add([event(2), event(3)]);
+  log.pause();
+  log.add([event(4)]);
+  log.add([event(5)]);
+  expect([revisions(log.events.value), revisions(log.waiting.value)]).toEqual([
+    [3, 2],
+    [5, 4],
+  ]);
+  log.resume();
+  log.add([event(6)]);
+  expect([revisions(log.events.value), log.waiting.value]).toEqual([[6, 5, 4, 3, 2], []]);
+});
+
+it('keeps the newest events, and counts all', () => {
+  const log = new EventLog();
+  log.add(Array.from({ length: 5000 }, (_, i) => event(i)));
+  expect([log.events.value.length, log.events.value[0]!.kv.modRevision, log.count.value]).toEqual([2000, 4999, 5000]);
+});
+
+it('finds text in keys and values, and exports the oldest first', () => {
+  expect([containsText(event(7), 'v7'), containsText(event(7), 'A'), containsText(event(7), 'b')]).toEqual([
+    true,
+    true,
+    false,
+  ]);
+  const time = new Date(0);
+  const exported = exportEvents([
+    { ...event(3, 'delete'), time },
+    { ...event(2), time },
+  ]);
+  expect(exported.trim().split('\n')).toEqual([
+    '{"time":"1970-01-01T00:00:00.000Z","revision":2,"type":"put","key":"a","value":"V2"}',
+    '{"time":"1970-01-01T00:00:00.000Z","revision":3,"type":"delete","key":"a"}',
+  ]);
+});

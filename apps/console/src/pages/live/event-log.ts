@@ -1,0 +1,73 @@
+import { type ReadonlySignal, signal } from '@preact/signals';
+import { decodeText, showKey } from '../../api/bytes.js';
+import type { KeyEvent } from '../../api/key-store.js';
+
+/** Older events are left out. */
+const MAX_EVENTS = 2000;
+
+export interface LoggedEvent extends KeyEvent {
+  /** When the page received it. */
+  readonly time: Date;
+}
+
+/** The last events, newest first. While it is paused, events are counted and appear afterwards. */
+export class EventLog {
+  readonly #events = signal<readonly LoggedEvent[]>([]);
+  readonly #waiting = signal<readonly LoggedEvent[]>([]);
+  readonly #isPaused = signal(false);
+  readonly #count = signal(0);
+
+  get events(): ReadonlySignal<readonly LoggedEvent[]> {
+    return this.#events;
+  }
+
+  /** Events that wait for the end of the pause. */
+  get waiting(): ReadonlySignal<readonly LoggedEvent[]> {
+    return this.#waiting;
+  }
+
+  get isPaused(): ReadonlySignal<boolean> {
+    return this.#isPaused;
+  }
+
+  /** Of all events so far, also those that are left out. */
+  get count(): ReadonlySignal<number> {
+    return this.#count;
+  }
+
+  /** @param events  in the order of their revisions */
+  add(events: readonly KeyEvent[], time: Date = new Date()): void {
+    this.#count.value += events.length;
+    const target = this.#isPaused.value ? this.#waiting : this.#events;
+    const logged = events.map((event): LoggedEvent => ({ ...event, time }));
+    target.value = [...logged.reverse(), ...target.value].slice(0, MAX_EVENTS);
+  }
+
+  pause(): void {
+    this.#isPaused.value = true;
+  }
+
+  resume(): void {
+    this.#isPaused.value = false;
+    this.#events.value = [...this.#waiting.value, ...this.#events.value].slice(0, MAX_EVENTS);
+    this.#waiting.value = [];
+  }
+}
+
+/** Whether the key or the value contains a text. Upper and lower case are equal. */
+export function containsText({ kv: { key, value } }: KeyEvent, text: string): boolean {
+  const wanted = text.toLowerCase();
+  if (showKey(key).toLowerCase().includes(wanted)) return true;
+  return decodeText(value)?.toLowerCase().includes(wanted) === true;
+}
+
+/** One JSON object per event, oldest first. */
+export function exportEvents(events: readonly LoggedEvent[]): string {
+  return events
+    .toReversed()
+    .map(({ type, kv, time }) => {
+      const value = type === 'put' ? { value: decodeText(kv.value) ?? null } : {};
+      return `${JSON.stringify({ time, revision: kv.modRevision, type, key: showKey(kv.key), ...value })}\n`;
+    })
+    .join('');
+}

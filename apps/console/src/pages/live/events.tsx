@@ -1,0 +1,127 @@
+import type { JSX } from 'preact';
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import { decodeText, endOfPrefix, parseKey, showKey } from '../../api/bytes.js';
+import { Code, GatewayError } from '../../api/gateway.js';
+import { locale, t } from '../../i18n/index.js';
+import { formatRoute } from '../../session/route.js';
+import { useSession } from '../../session/session.js';
+import { Filter } from '../../ui/filter.js';
+import { Loading } from '../../ui/loading.js';
+import { saveFile } from '../../ui/save-file.js';
+import { Scroller } from '../../ui/scroller.js';
+import { Problem, useTask } from '../../ui/task.js';
+import { containsText, EventLog, exportEvents, type LoggedEvent } from './event-log.js';
+
+const MAX_SHOWN = 200;
+const MAX_VALUE = 120;
+/** Pause before a lost connection is opened again. */
+const RETRY_MS = 2000;
+
+/** Events as they come. */
+export function Events(): JSX.Element {
+  const { keys, router } = useSession();
+  const task = useTask();
+  const { prefix = '', find: text = '' } = router.route.value.params;
+  /** `undefined` until it is known from which revision on events are shown. */
+  const [isInterrupted, setInterrupted] = useState<boolean>();
+  const log = useMemo(() => new EventLog(), [prefix]);
+  useEffect(() => {
+    const closed = new AbortController();
+    const from = parseKey(prefix);
+    setInterrupted(undefined);
+    void task.run(async () => {
+      let next: number | undefined;
+      while (!closed.signal.aborted) {
+        try {
+          const { revision } = await keys.get(from || '\0');
+          next ??= revision + 1;
+          setInterrupted(false);
+          for await (const events of keys.watch(from, endOfPrefix(from), next, closed.signal)) {
+            log.add(events);
+            next = events.at(-1)!.kv.modRevision + 1;
+          }
+        } catch (error) {
+          if (!(error instanceof GatewayError) || error.code !== Code.Unavailable) throw error;
+        }
+        if (!closed.signal.aborted) setInterrupted(true);
+        await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
+      }
+    });
+    return () => closed.abort();
+  }, [keys, log]);
+  const events = text === '' ? log.events.value : log.events.value.filter((event) => containsText(event, text));
+  const isPaused = log.isPaused.value;
+  return (
+    <section class="card">
+      <div class="bar events">
+        <Filter name="prefix" label={t('filter.prefix')} hint={t('filter.prefixHint')} />
+        <Filter name="find" label={t('filter.text')} hint={t('events.search')} shortcut="/" />
+        <span class="space" />
+        <button type="button" data-shortcut="p" onClick={() => (isPaused ? log.resume() : log.pause())}>
+          {isPaused ? t('events.resume', { count: log.waiting.value.length }) : t('events.pause')}
+        </button>
+        <button
+          type="button"
+          onClick={() => saveFile('events.jsonl', exportEvents(events))}
+          disabled={events.length === 0}
+        >
+          {t('folder.export')}
+        </button>
+      </div>
+      <Problem error={task.error} />
+      {isInterrupted && (
+        <p class="problem" role="alert">
+          {t('events.interrupted')}
+        </p>
+      )}
+      {isInterrupted === undefined && task.error === undefined ? (
+        <Loading />
+      ) : (
+        <p class="muted">{t(log.count.value === 0 ? 'events.none' : 'events.count', { count: log.count.value })}</p>
+      )}
+      {events.length > 0 && (
+        <Scroller label={t('events')}>
+          <table class="log">
+            <thead>
+              <tr>
+                <th scope="col">{t('audit.time')}</th>
+                <th scope="col" class="if-wide">
+                  {t('fact.revision')}
+                </th>
+                <th scope="col">{t('event.type')}</th>
+                <th scope="col">{t('key')}</th>
+                <th scope="col">{t('value')}</th>
+              </tr>
+            </thead>
+            <tbody>
+              {events.slice(0, MAX_SHOWN).map((event) => (
+                <EventRow key={`${event.kv.modRevision} ${event.kv.key}`} event={event} />
+              ))}
+            </tbody>
+          </table>
+        </Scroller>
+      )}
+    </section>
+  );
+}
+
+function EventRow({ event: { type, kv, time } }: { readonly event: LoggedEvent }): JSX.Element {
+  const key = showKey(kv.key);
+  return (
+    <tr>
+      <td>{time.toLocaleTimeString(locale())}</td>
+      <td class="id if-wide">{kv.modRevision}</td>
+      <td class={type}>{t(`event.${type}`)}</td>
+      <td class="id">
+        <a href={formatRoute({ page: 'keys', params: { key } })}>{key}</a>
+      </td>
+      <td class="id">{type === 'put' && previewOf(kv.value)}</td>
+    </tr>
+  );
+}
+
+function previewOf(value: Uint8Array): string {
+  // A character has at most four bytes; one that is cut is shown as such.
+  const text = decodeText(value) ?? t('bytes', { count: value.length });
+  return text.length <= MAX_VALUE ? text : `${text.slice(0, MAX_VALUE)}…`;
+}

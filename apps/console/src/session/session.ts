@@ -1,0 +1,96 @@
+import { type ReadonlySignal, signal } from '@preact/signals';
+import { createContext } from 'preact';
+import { useContext } from 'preact/hooks';
+import { Code, Gateway, type GatewayError } from '../api/gateway.js';
+import { KeyStore } from '../api/key-store.js';
+import type { Revisions } from '../api/revisions.js';
+import { drafts } from '../values/drafts.js';
+import { Router } from './route.js';
+
+/** What the server tells the page. */
+interface Settings {
+  readonly version: string;
+  /** The name of the member that serves the page. */
+  readonly member: string;
+  /** Whether the page offers no changes. */
+  readonly isReadOnly: boolean;
+  /** How to call `kontikictl`. */
+  readonly kontikictl: string;
+}
+
+/** The connection to the member, and what all pages share. */
+export class Session {
+  readonly gateway: Gateway;
+  readonly keys: KeyStore;
+  readonly router: Router = new Router();
+  readonly settings: Settings;
+  readonly #revisions = signal<Revisions>({ oldest: 1, newest: 1, times: [] });
+  #reading: Promise<Revisions> | undefined;
+  readonly #user = signal('');
+  readonly #isLoginNeeded = signal(false);
+
+  private constructor(gateway: Gateway, settings: Settings) {
+    this.gateway = gateway;
+    this.keys = new KeyStore(gateway);
+    this.settings = settings;
+  }
+
+  /** @param fetcher  default: the browser's `fetch` */
+  static async open(fetcher?: typeof fetch): Promise<Session> {
+    const gateway = new Gateway(fetcher);
+    return new Session(gateway, await gateway.file<Settings>('settings.json'));
+  }
+
+  /** Empty if nobody is logged in. */
+  get user(): ReadonlySignal<string> {
+    return this.#user;
+  }
+
+  get isLoginNeeded(): ReadonlySignal<boolean> {
+    return this.#isLoginNeeded;
+  }
+
+  /** @throws GatewayError */
+  async logIn(name: string, password: string): Promise<void> {
+    await this.gateway.logIn(name, password);
+    this.#isLoginNeeded.value = false;
+    this.#user.value = name;
+  }
+
+  logOut(): void {
+    this.gateway.logOut();
+    drafts.clear();
+    this.#user.value = '';
+    this.#isLoginNeeded.value = true;
+  }
+
+  /** Asks for a login if that is what an error is about. */
+  report({ code, message }: GatewayError): void {
+    if (code === Code.Unauthenticated || /user name is empty/.test(message)) this.#isLoginNeeded.value = true;
+  }
+
+  /** As they were read last. */
+  get revisions(): ReadonlySignal<Revisions> {
+    return this.#revisions;
+  }
+
+  /** Concurrent calls share one request. @throws GatewayError */
+  readRevisions(): Promise<Revisions> {
+    this.#reading ??= this.gateway
+      .file<Revisions>('revisions.json')
+      .then((revisions) => {
+        this.#revisions.value = revisions;
+        return revisions;
+      })
+      .finally(() => {
+        this.#reading = undefined;
+      });
+    return this.#reading;
+  }
+}
+
+export const SessionContext = createContext<Session | undefined>(undefined);
+
+export function useSession(): Session {
+  return useContext(SessionContext)!;
+}

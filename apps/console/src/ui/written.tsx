@@ -1,0 +1,24 @@
+import type { JSX } from 'preact';
+import { useEffect } from 'preact/hooks';
+import { timeOf } from '../api/revisions.js';
+import { t, timeText } from '../i18n/index.js';
+import { useSession } from '../session/session.js';
+
+/** When a revision was written. Nothing if it is not known. */
+export function Written({ revision }: { readonly revision: number }): JSX.Element | null {
+  const session = useSession();
+  const revisions = session.revisions.value;
+  useEffect(() => {
+    // Without it the page says less, but is complete.
+    if (revision > revisions.newest) session.readRevisions().catch(() => {});
+  }, [session, revision]);
+  const time = timeOf(revisions, revision);
+  if (time === undefined) return null;
+  const { date, isUpperBound } = time;
+  const text = timeText(date);
+  return (
+    <time dateTime={date.toISOString()} class="muted">
+      {isUpperBound ? t('time.before', { time: text }) : text}
+    </time>
+  );
+}
