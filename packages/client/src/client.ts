@@ -23,8 +23,8 @@ import { CLIENT_OPTIONS, type ClientOptions, KEEPALIVE_OPTIONS, RETRY_OPTIONS } 
 import { CREDENTIALS } from './token.js';
 import type { MessageStream } from './transport.js';
 import { text } from './typed/codec.js';
-import { Format } from './typed/format.js';
 import { WatchStream } from './watch/stream.js';
+import { Format } from './wire/format.js';
 
 /** Options of {@link Client.compact}. */
 export interface CompactOptions extends RequestOptions {

@@ -5,26 +5,6 @@ export type {
   /** @deprecated Use `UpdateResult`. */
   UpdateResult as Updated,
 } from './kv/store.js';
-export {
-  /** @deprecated Use `BarrierParticipant`. */
-  BarrierParticipant as Party,
-} from './recipes/barrier.js';
-export {
-  /** @deprecated Use `HeldKey`. */
-  HeldKey as Hold,
-} from './recipes/held-key.js';
-export {
-  /** @deprecated Use `QueueItem`. */
-  QueueItem as Element,
-} from './recipes/queue.js';
-export type {
-  /** @deprecated Use `AcquireOptions`. */
-  AcquireOptions as HoldOptions,
-} from './recipes/queued-key.js';
-export type {
-  /** @deprecated Use `SessionOrTtl`. */
-  SessionOrTtl as HolderOptions,
-} from './recipes/session.js';
 export type {
   /** @deprecated Use `BuiltInCodecs`. */
   BuiltInCodecs as Named,

@@ -52,11 +52,11 @@ export {
   none,
   text,
 } from './typed/codec.js';
-export type { ValueAs } from './typed/format.js';
 export type { StandardIssue, StandardResult, StandardSchema } from './typed/standard-schema.js';
 export type { Indexes, IndexValue, RangeCache, ReplicaOptions } from './watch/range-cache.js';
 /** Watches. */
 export type { OnCompacted, ResetEvent, Watch, WatchOptions, WatchStatus } from './watch/watch.js';
+export type { ValueAs } from './wire/format.js';
 export type { FilterOptions, ReadOptions, Sort, SortBy, SortOrder } from './wire/range-request.js';
 export type { DeleteResult, OnInvalid, Page, PutResult, RangeResult } from './wire/reader.js';
 export type { DeleteEvent, KeyEvent, PutEvent, WatchBatch } from './wire/watch-response.js';

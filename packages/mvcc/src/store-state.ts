@@ -6,7 +6,7 @@ import type { MvccMetrics } from './metrics.js';
 import type { MvccOptions } from './options.js';
 import { PinnedRevisions } from './pinned-revisions.js';
 import type { Restored } from './restore.js';
-import { VersionReader } from './version-reader.js';
+import { VersionReader } from './txn/version-reader.js';
 
 /**
  * The state of a store on one backend. When a store switches to another backend, the old state is kept until all reads of it have ended.

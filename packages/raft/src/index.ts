@@ -6,7 +6,7 @@
 
 export { type Bootstrap, bootstrap } from './bootstrap.js';
 export type { ProposalRejection } from './core/leader.js';
-export type { ReadState, StateOptions as RawNodeOptions } from './core/state.js';
+export type { StateOptions as RawNodeOptions } from './core/state.js';
 export { NOBODY, type Proposed, type Refusal } from './deprecated.js';
 export { RaftDriver } from './driver/driver.js';
 export type { RaftDriverOptions } from './driver/options.js';
@@ -52,7 +52,7 @@ export type {
 } from './message.js';
 export type { RaftOptions } from './options.js';
 export { type ProposeResult, RawNode } from './raw-node.js';
-export type { Persist, Ready } from './ready.js';
+export type { Persist, ReadState, Ready } from './ready.js';
 export type { FollowerStatus, RaftStatus } from './status.js';
 export {
   type ConfState,

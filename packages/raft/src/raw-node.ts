@@ -4,7 +4,7 @@ import { PersistQueue } from './core/persist-queue.js';
 import { flushReads, ownReadIndex, requestRead } from './core/read-index.js';
 import { adoptSnapshot, applyChange, leaveJointWhenApplied } from './core/reconfigure.js';
 import { flushAppends, maybeCommit, sendSnapshots } from './core/replicate.js';
-import { type ReadState, State, type StateOptions } from './core/state.js';
+import { State, type StateOptions } from './core/state.js';
 import { step } from './core/step.js';
 import { tick } from './core/tick.js';
 import { transferLeadership } from './core/transfer.js';
@@ -13,7 +13,7 @@ import type { MembershipChange } from './membership/change.js';
 import { encodeChange } from './membership/codec.js';
 import { toConfState } from './membership/configuration.js';
 import type { Message, ProposedEntry } from './message.js';
-import type { Persist, Ready } from './ready.js';
+import type { Persist, ReadState, Ready } from './ready.js';
 import { type RaftStatus, statusOf } from './status.js';
 import {
   type ConfState,

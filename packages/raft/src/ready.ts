@@ -1,6 +1,5 @@
-import type { ReadState } from './core/state.js';
 import type { Message } from './message.js';
-import type { Entry, HardState, Snapshot, SnapshotMeta, SoftState, Term } from './types.js';
+import type { Entry, HardState, LogIndex, Snapshot, SnapshotMeta, SoftState, Term } from './types.js';
 
 /** One batch for the log on disk. Fields without a change are absent. */
 export interface Persist {
@@ -19,6 +18,12 @@ export interface Persist {
   readonly compacted?: SnapshotMeta;
   /** False if the batch may be lost in a crash, because it contains only a higher commit index. */
   readonly mustSync: boolean;
+}
+
+/** Result of `readIndex`: a state applied up to `index` includes everything acknowledged before the call. */
+export interface ReadState {
+  readonly context: Uint8Array;
+  readonly index: LogIndex;
 }
 
 /** All work that a node has for its driver. Each item is returned once. */

@@ -144,9 +144,9 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       '@preact/signals': [''],
       // For build.mjs.
       esbuild: [],
-      'node-diff3': ['keys/differences.ts'],
+      'node-diff3': ['values/differences.ts'],
       preact: [''],
-      yaml: ['keys/problems.ts', 'kubernetes/object.ts'],
+      yaml: ['pages/keys/problems.ts', 'kubernetes/object.ts'],
     },
     ioAllowed: [''],
   },

@@ -6,7 +6,7 @@ import type { Key, WireRange } from '../key.js';
 import type { KeyValue } from '../key-value.js';
 import { type ListQuery, Paging } from '../policy/paging.js';
 import { AS, type CodecOrName } from '../typed/codec.js';
-import type { Format, ValueAs } from '../typed/format.js';
+import type { Format, ValueAs } from '../wire/format.js';
 import {
   FILTER_OPTIONS,
   type RangeFields,

@@ -2,7 +2,7 @@ import { BYTES, check, checkOptions, type Kind, oneOf, required } from '../argum
 import type { Key, KeyPrefix } from '../key.js';
 import { grantLease, type Lease, type LeaseOptions } from '../lease/lease.js';
 import { CODEC, type Codec } from '../typed/codec.js';
-import { Format } from '../typed/format.js';
+import { Format } from '../wire/format.js';
 import type { OnInvalid } from '../wire/reader.js';
 import { Store } from './store.js';
 

@@ -18,9 +18,9 @@ import {
 } from '../txn/op.js';
 import { Txn } from '../txn/txn.js';
 import { AS, type CodecOrName } from '../typed/codec.js';
-import type { Format, ValueAs } from '../typed/format.js';
 import { RangeCache, REPLICA_OPTIONS, type ReplicaOptions } from '../watch/range-cache.js';
 import { type OnCompacted, type ResetEvent, WATCH_OPTIONS, Watch, type WatchOptions } from '../watch/watch.js';
+import type { Format, ValueAs } from '../wire/format.js';
 import { READ_OPTIONS, type ReadOptions, writeRange, writeRangeFields } from '../wire/range-request.js';
 import type { DeleteResult, Page, PutResult } from '../wire/reader.js';
 import type { KeyEvent } from '../wire/watch-response.js';

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type WatchHead, WatchSession } from './watch-session.js';
+import type { WatchHead } from '../wire/watch-response.js';
+import { WatchSession } from './watch-session.js';
 
 /** A response with the events of the revisions from `first` to `last`. */
 interface Response extends WatchHead {

@@ -1,20 +1,8 @@
 import { errors } from '@kontiki/proto';
 import { codeOf, EtcdError } from '../errors.js';
+import type { WatchHead } from '../wire/watch-response.js';
 import { ProgressRequests, type ProgressState } from './progress-requests.js';
 import { type Failure, outcomeOf } from './retry.js';
-
-/** The fields of a WatchResponse without its events. */
-export interface WatchHead {
-  /** The server's latest revision. Earlier events may follow, unless this response has none. */
-  readonly revision: number;
-  /** -1 if it concerns all watches, or one that was not created. */
-  readonly watchId: number;
-  readonly created: boolean;
-  readonly canceled: boolean;
-  readonly compactRevision: number;
-  readonly reason: string;
-  readonly hasEvents: boolean;
-}
 
 /** A request to send. `next` is the first revision wanted; 0: the one after the latest. */
 export type WatchRequest<W> =

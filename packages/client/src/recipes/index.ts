@@ -4,7 +4,6 @@
  * @packageDocumentation
  */
 
-export { Element, Hold, type HolderOptions, type HoldOptions, Party } from '../deprecated.js';
 export { type Barrier, type BarrierParticipant, barrier, type DoubleBarrierOptions, doubleBarrier } from './barrier.js';
 export {
   type Configuration,
@@ -15,6 +14,7 @@ export {
   type Values,
 } from './configuration.js';
 export { type Counter, counter } from './counter.js';
+export { Element, Hold, type HolderOptions, type HoldOptions, Party } from './deprecated.js';
 export { type Election, election, type Leadership } from './election.js';
 export {
   type GrpcResolver,

@@ -2,7 +2,7 @@ import { type BinaryWriter, rpc } from '@kontiki/proto';
 import { COUNT, check } from '../arguments.js';
 import { LEASE_ID } from '../ids.js';
 import { isRange, type Key, type Target } from '../key.js';
-import type { Format } from '../typed/format.js';
+import type { Format } from '../wire/format.js';
 
 /** A condition of a transaction. */
 export interface Condition {

@@ -4,7 +4,7 @@ import { idOf, LEASE, LEASE_OR_KEEP, type LeaseRef } from '../ids.js';
 import type { Key, Target } from '../key.js';
 import type { KeyValue } from '../key-value.js';
 import { AS, type CodecOrName } from '../typed/codec.js';
-import type { Format, ValueAs } from '../typed/format.js';
+import type { Format, ValueAs } from '../wire/format.js';
 import {
   FILTER_OPTIONS,
   type FilterOptions,

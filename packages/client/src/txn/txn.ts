@@ -3,7 +3,7 @@ import { CALLBACK, check, checkOptions, listOf, made } from '../arguments.js';
 import { type CallExecutor, type Method, REQUEST_OPTIONS, type RequestOptions } from '../call-executor.js';
 import { EtcdError } from '../errors.js';
 import type { Key } from '../key.js';
-import type { Format } from '../typed/format.js';
+import type { Format } from '../wire/format.js';
 import { HEADER, readRevision } from '../wire/header.js';
 import { type Condition, Conditions } from './condition.js';
 import { type Op, Ops } from './op.js';

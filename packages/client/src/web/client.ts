@@ -15,8 +15,8 @@ import { LeaseStream } from '../lease/stream.js';
 import { CLIENT_OPTIONS, RETRY_OPTIONS } from '../options.js';
 import { CREDENTIALS } from '../token.js';
 import { text } from '../typed/codec.js';
-import { Format } from '../typed/format.js';
 import { WatchStream } from '../watch/stream.js';
+import { Format } from '../wire/format.js';
 
 /** The options that apply without sockets. */
 export type WebClientOptions = CommonOptions;

@@ -1,7 +1,6 @@
 import { BinaryReader, type BinaryWriter } from '@kontiki/proto';
 import type { Key, WireRange } from '../key.js';
 import type { KeyValue } from '../key-value.js';
-import type { WatchHead } from '../policy/watch-session.js';
 import { HEADER, readRevision } from './header.js';
 import { isSkipped, type Reader } from './reader.js';
 
@@ -33,7 +32,20 @@ export interface WatchBatch<E = KeyEvent> {
   readonly events: readonly E[];
 }
 
-/** The fields of a WatchResponse without its events. `isFragment`: more fragments of the same revision follow. */
+/** The fields of a WatchResponse without its events. */
+export interface WatchHead {
+  /** The server's latest revision. Earlier events may follow, unless this response has none. */
+  readonly revision: number;
+  /** -1 if it concerns all watches, or one that was not created. */
+  readonly watchId: number;
+  readonly created: boolean;
+  readonly canceled: boolean;
+  readonly compactRevision: number;
+  readonly reason: string;
+  readonly hasEvents: boolean;
+}
+
+/** `isFragment`: more fragments of the same revision follow. */
 export interface ReadHead extends WatchHead {
   readonly isFragment: boolean;
 }

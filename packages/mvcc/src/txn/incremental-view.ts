@@ -16,8 +16,8 @@ import type {
   RangeResult,
   VisitKey,
 } from '../types.js';
-import type { VersionReader } from '../version-reader.js';
 import { limitEntries, type Plan, planRange } from './plan.js';
+import type { VersionReader } from './version-reader.js';
 import { type Entry, withoutKvValue } from './view.js';
 
 /** Entries processed between two checks of the time slice. */

@@ -7,15 +7,10 @@ import { type RaftOptions, type ResolvedOptions, resolveOptions } from '../optio
 import type { Progress } from '../progress/progress.js';
 import { Tracker } from '../progress/tracker.js';
 import { isVoter } from '../quorum/joint.js';
+import type { ReadState } from '../ready.js';
 import { type ConfState, type HardState, type LogIndex, NO_NODE, type NodeId, type Role, type Term } from '../types.js';
 import { Outbox } from './outbox.js';
 import { PendingReads } from './pending-reads.js';
-
-/** Result of `readIndex`: a state applied up to `index` includes everything acknowledged before the call. */
-export interface ReadState {
-  readonly context: Uint8Array;
-  readonly index: LogIndex;
-}
 
 export interface StateOptions {
   readonly raft: RaftOptions;

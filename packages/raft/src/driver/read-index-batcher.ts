@@ -1,6 +1,6 @@
 import { Deferred, type Random, toLatin1 } from '@kontiki/std';
-import type { ReadState } from '../core/state.js';
 import { RaftError } from '../errors.js';
+import type { ReadState } from '../ready.js';
 import type { LogIndex, NodeId } from '../types.js';
 
 /** Reads of the same tick that share a promise. A read with an abort signal is a group of its own. */

@@ -1,7 +1,7 @@
-import type { Backend, VersionLog } from './backend/backend.js';
-import { EncodedLeafCache } from './encoded-leaf-cache.js';
-import type { KeyIndex } from './index/key-index.js';
-import type { VersionSource } from './txn/view.js';
+import type { Backend, VersionLog } from '../backend/backend.js';
+import { EncodedLeafCache } from '../encoded-leaf-cache.js';
+import type { KeyIndex } from '../index/key-index.js';
+import type { VersionSource } from './view.js';
 
 /** Reads versions: their ordinals from the index, their bytes from the log. */
 export class VersionReader implements VersionSource {

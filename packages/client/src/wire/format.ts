@@ -1,8 +1,8 @@
 import { describe, isBytes } from '../arguments.js';
 import { EtcdError } from '../errors.js';
 import type { Key, KeyPrefix } from '../key.js';
-import { type OnInvalid, Reader } from '../wire/reader.js';
-import { type Codec, type CodecOrName, codecOf, type Decoded } from './codec.js';
+import { type Codec, type CodecOrName, codecOf, type Decoded } from '../typed/codec.js';
+import { type OnInvalid, Reader } from './reader.js';
 
 /** The type of values that are read with `as: A`, where `V` is the default. */
 export type ValueAs<A extends CodecOrName | undefined, V> = A extends CodecOrName ? Decoded<A> : V;
