@@ -121,6 +121,9 @@ importers:
       '@changesets/cli':
         specifier: 'catalog:'
         version: 2.31.1(@types/node@20.19.43)
+      '@kontiki-tools/harness':
+        specifier: workspace:^
+        version: link:tools/harness
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
@@ -530,7 +533,15 @@ importers:
         specifier: workspace:^
         version: link:../std
 
-  tools/acceptance: {}
+  tools/acceptance:
+    dependencies:
+      '@kontiki-tools/harness':
+        specifier: workspace:^
+        version: link:../harness
+    devDependencies:
+      '@kontiki-tools/docs':
+        specifier: workspace:^
+        version: link:../docs
 
   tools/arch-lint: {}
 
@@ -539,6 +550,9 @@ importers:
       '@grpc/grpc-js':
         specifier: 'catalog:'
         version: 1.14.7
+      '@kontiki-tools/harness':
+        specifier: workspace:^
+        version: link:../harness
       '@kontiki/client':
         specifier: workspace:^
         version: link:../../packages/client
@@ -612,56 +626,17 @@ importers:
         specifier: 'catalog:'
         version: 2.9.1
 
-  tools/cluster:
+  tools/compat:
     dependencies:
       '@grpc/grpc-js':
         specifier: 'catalog:'
         version: 1.14.7
-      '@kontiki/client':
+      '@kontiki-tools/acceptance':
         specifier: workspace:^
-        version: link:../../packages/client
-      '@kontiki/proto':
+        version: link:../acceptance
+      '@kontiki-tools/harness':
         specifier: workspace:^
-        version: link:../../packages/proto
-      '@kontiki/sim':
-        specifier: workspace:^
-        version: link:../../packages/sim
-      '@kontiki/std':
-        specifier: workspace:^
-        version: link:../../packages/std
-      commander:
-        specifier: 'catalog:'
-        version: 14.0.3
-
-  tools/connection-flood:
-    dependencies:
-      '@kontiki/proto':
-        specifier: workspace:^
-        version: link:../../packages/proto
-      commander:
-        specifier: 'catalog:'
-        version: 14.0.3
-
-  tools/crash:
-    dependencies:
-      '@grpc/grpc-js':
-        specifier: 'catalog:'
-        version: 1.14.7
-      '@kontiki/proto':
-        specifier: workspace:^
-        version: link:../../packages/proto
-      '@kontiki/std':
-        specifier: workspace:^
-        version: link:../../packages/std
-      commander:
-        specifier: 'catalog:'
-        version: 14.0.3
-
-  tools/difftest:
-    dependencies:
-      '@grpc/grpc-js':
-        specifier: 'catalog:'
-        version: 1.14.7
+        version: link:../harness
       '@kontiki/client':
         specifier: workspace:^
         version: link:../../packages/client
@@ -738,19 +713,29 @@ importers:
         specifier: 'catalog:'
         version: 0.2.2
 
-  tools/kubernetes:
+  tools/nemesis:
     dependencies:
+      '@grpc/grpc-js':
+        specifier: 'catalog:'
+        version: 1.14.7
+      '@kontiki-tools/harness':
+        specifier: workspace:^
+        version: link:../harness
+      '@kontiki/client':
+        specifier: workspace:^
+        version: link:../../packages/client
+      '@kontiki/proto':
+        specifier: workspace:^
+        version: link:../../packages/proto
+      '@kontiki/sim':
+        specifier: workspace:^
+        version: link:../../packages/sim
+      '@kontiki/std':
+        specifier: workspace:^
+        version: link:../../packages/std
       commander:
         specifier: 'catalog:'
         version: 14.0.3
-
-  tools/releases:
-    dependencies:
-      commander:
-        specifier: 'catalog:'
-        version: 14.0.3
-
-  tools/runbooks: {}
 
   tools/setup/runtimes:
     devDependencies:

@@ -1,6 +1,6 @@
 // Fills a server with keys and measures the console with them: `npm run console -- --keys 1000000 --rounds 5`
 import { parseArgs } from 'node:util';
-import { ServerProcess } from '../../../tools/harness/src/index.js';
+import { ServerProcess } from '@kontiki-tools/harness';
 import { browserPath, openBrowser } from './browser.js';
 import { ConsolePage } from './console-page.js';
 import { type Measured, measure } from './measure.js';

@@ -7,8 +7,8 @@
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { Cluster } from '@kontiki-tools/harness';
 import type { Page } from 'playwright-core';
-import { Cluster } from '../../../tools/cluster/src/index.js';
 import { browserPath, openBrowser } from './browser.js';
 import { ConsolePage, violationsOf } from './console-page.js';
 import { writeSample } from './sample.js';

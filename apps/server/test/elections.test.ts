@@ -1,9 +1,9 @@
 /** Locks and elections of the server: every response is true at the revision in its header, and nobody waits for a key that is no candidate's. */
 import { election, type kv } from '@kontiki/proto';
 import { toLatin1 } from '@kontiki/std';
+import { Client } from '@kontiki-tools/harness';
 import fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { Client } from '../../../tools/harness/src/index.js';
 import { InProcess } from './in-process.js';
 
 const bytes = (text: string): Uint8Array => Uint8Array.from(text, (character) => character.charCodeAt(0));

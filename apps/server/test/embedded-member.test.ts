@@ -1,8 +1,8 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { Client, freePorts, type Reply } from '@kontiki-tools/harness';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { Client, freePorts, type Reply } from '../../../tools/harness/src/index.js';
 import { type Member, type MemberOptions, startMember } from '../src/index.js';
 
 let folder: string;

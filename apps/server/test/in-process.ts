@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { LogFields, Logger } from '@kontiki/std';
-import { Client, freePorts, type Identity, type ServerTls } from '../../../tools/harness/src/index.js';
+import { Client, freePorts, type Identity, type ServerTls } from '@kontiki-tools/harness';
 import { parseCommandLine } from '../src/config/parse.js';
 import type { ServerLogger } from '../src/observability/logger.js';
 import { Server } from '../src/server.js';

@@ -1,6 +1,6 @@
 import { rpc } from '@kontiki/proto';
+import type { Client } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import type { Client } from '../../../tools/harness/src/index.js';
 import { InProcess } from './in-process.js';
 
 const KEYS = 1000;

@@ -4,8 +4,8 @@ import { connect as connectHttp2 } from 'node:http2';
 import { request as requestSecure } from 'node:https';
 import { connect as connectPlain } from 'node:net';
 import { connect as connectSecure } from 'node:tls';
+import { freePorts } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { freePorts } from '../../../tools/harness/src/index.js';
 import { InProcess } from './in-process.js';
 
 /** Each port is named by two URLs, with TLS and without, and answers every protocol that it offers there. */

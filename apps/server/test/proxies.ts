@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import type { LogFields, Logger } from '@kontiki/std';
+import { Client, type ClientTls, freePorts } from '@kontiki-tools/harness';
 import { onTestFinished } from 'vitest';
-import { Client, type ClientTls, freePorts } from '../../../tools/harness/src/index.js';
 import type { ServerLogger } from '../src/observability/logger.js';
 import { type ProxyFlags, parseArguments, type ValuesOf } from '../src/proxy/arguments.js';
 import { splitAddress } from '../src/proxy/endpoints.js';

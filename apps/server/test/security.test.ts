@@ -6,15 +6,8 @@ import { request } from 'node:https';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { election, health, lock, rpc } from '@kontiki/proto';
+import { Authority, Client, type ClientTls, freePorts, type Identity, type Reply } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import {
-  Authority,
-  Client,
-  type ClientTls,
-  freePorts,
-  type Identity,
-  type Reply,
-} from '../../../tools/harness/src/index.js';
 import { logIn, prepare, type Somebody } from './compat/auth-matrix.js';
 import { InProcess } from './in-process.js';
 

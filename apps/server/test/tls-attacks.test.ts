@@ -4,14 +4,8 @@ import { connect, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connect as connectTls, type TLSSocket } from 'node:tls';
+import { Authority, type CertificateOptions, Client, freePorts, type Identity } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import {
-  Authority,
-  type CertificateOptions,
-  Client,
-  freePorts,
-  type Identity,
-} from '../../../tools/harness/src/index.js';
 import { InProcess } from './in-process.js';
 
 const ADDRESSES = ['grpc', 'http', 'metrics', 'peers'] as const;

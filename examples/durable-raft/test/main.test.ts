@@ -4,8 +4,8 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { freePorts } from '@kontiki-tools/harness';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { freePorts } from '../../../tools/harness/src/index.js';
 import { run } from '../src/main.js';
 
 let folder: string;

@@ -1,8 +1,8 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { freePorts } from '@kontiki-tools/harness';
 import { expect, it } from 'vitest';
-import { freePorts } from '../../../tools/harness/src/index.js';
 import { run } from '../src/main.js';
 
 it('replicates the counter, also after a member has stopped', async () => {

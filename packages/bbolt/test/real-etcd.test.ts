@@ -7,8 +7,8 @@ import { cpSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { SeededRandom } from '@kontiki/std';
 import { nodeFileSystem } from '@kontiki/std/node';
+import { findEtcd, findEtcdctl, releaseOf, ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { findEtcd, findEtcdctl, releaseOf, ServerProcess } from '../../../tools/harness/src/index.js';
 import {
   DatabaseReader,
   DatabaseWriter,

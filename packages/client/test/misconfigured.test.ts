@@ -4,8 +4,8 @@ import { createServer as createHttpsServer } from 'node:https';
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { Authority, type Identity } from '@kontiki-tools/harness';
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { Authority, type Identity } from '../../../tools/harness/src/index.js';
 import { type Client, type ClientOptions, createClient, type EtcdError } from '../src/index.js';
 
 const HOST = '127.0.0.1';

@@ -2,8 +2,8 @@
 import type { AddressInfo } from 'node:net';
 import { createServer, type Server, type TLSSocket, type TlsOptions } from 'node:tls';
 import { systemClock } from '@kontiki/std/node';
+import { Authority, type Identity } from '@kontiki-tools/harness';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
-import { Authority, type Identity } from '../../../tools/harness/src/index.js';
 import { GrpcChannel, type GrpcChannelOptions } from '../src/client.js';
 import { outcome } from './client-raw.js';
 import { type Serving, serve, unary } from './support.js';

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { repositoryRoot } from '../../harness/src/index.js';
+import { repositoryRoot } from '@kontiki-tools/harness';
 
 /** The oldest and the newest TypeScript that the types of the packages support. */
 export type Compiler = 'oldest' | 'newest';

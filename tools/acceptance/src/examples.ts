@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { freePorts } from '../../harness/src/index.js';
+import { freePorts } from '@kontiki-tools/harness';
 import type { QuickStart } from './quick-start.js';
 
 /** How programs load packages: `type` in their package.json. */

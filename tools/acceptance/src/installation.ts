@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
-import { repositoryRoot } from '../../harness/src/index.js';
+import { repositoryRoot } from '@kontiki-tools/harness';
 
 /** The pnpm that `npm test` installed. */
 const PNPM = join(repositoryRoot, '.setup', 'node_modules', '.bin', 'pnpm');

@@ -1,4 +1,4 @@
-import { freePorts } from '../../harness/src/index.js';
+import { freePorts } from '@kontiki-tools/harness';
 import { RunningServer } from './running-server.js';
 
 /** A member as a deployment describes it, with addresses such as `http://m1:2380`. */

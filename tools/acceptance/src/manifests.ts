@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { repositoryRoot } from '../../harness/src/index.js';
+import { repositoryRoot } from '@kontiki-tools/harness';
 import { findProgram, MANIFEST_CHECKERS } from './programs.js';
 
 /** A Kubernetes object. */

@@ -2,8 +2,8 @@ import { readFileSync, realpathSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { repositoryRoot } from '@kontiki-tools/harness';
 import { publint } from 'publint';
-import { repositoryRoot } from '../../harness/src/index.js';
 
 /** The files of a tarball. */
 export interface Pack {

@@ -1,6 +1,6 @@
 import { accessSync, constants } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { repositoryRoot } from '../../harness/src/index.js';
+import { repositoryRoot } from '@kontiki-tools/harness';
 
 /** The folder into which `tools/setup/install-programs.sh` unpacks packages of Debian and PyPI. */
 const unpacked = join(repositoryRoot, '.setup', 'programs');

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { repositoryRoot } from '../../harness/src/index.js';
+import { repositoryRoot } from '@kontiki-tools/harness';
 
 /** The first example of a package's README. */
 export interface QuickStart {

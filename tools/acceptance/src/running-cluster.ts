@@ -1,4 +1,4 @@
-import { freePorts } from '../../harness/src/index.js';
+import { freePorts } from '@kontiki-tools/harness';
 import { RunningServer } from './running-server.js';
 
 /** Starts a cluster of three members from their command lines. */

@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type Exit, freePorts } from '../../harness/src/index.js';
+import { type Exit, freePorts } from '@kontiki-tools/harness';
 
 export interface StartOptions {
   /** The path of the server's program. */

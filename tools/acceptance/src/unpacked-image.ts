@@ -2,7 +2,7 @@ import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_pr
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { repositoryRoot } from '../../harness/src/index.js';
+import { repositoryRoot } from '@kontiki-tools/harness';
 
 /**
  * Starts a program as a container engine does: as process 1, with a read-only root and a writable data directory, and without the

@@ -14,9 +14,13 @@ const index = '/** @packageDocumentation */\n';
 const base = {
   'packages/x/package.json': manifest({ '.': entry('index') }),
   'packages/x/src/index.ts': `${index}export { a } from './a.js';`,
+  'tools/t/src/index.ts': index,
   'packages/x/tsup.config.ts': "export default preset('src/index.ts');",
   'packages/y/package.json': JSON.stringify({ name: '@kontiki/y' }),
-  'tools/t/package.json': JSON.stringify({ name: '@kontiki-tools/t' }),
+  'tools/t/package.json': JSON.stringify({
+    name: '@kontiki-tools/t',
+    exports: { '.': { '@kontiki/source': './src/index.ts' } },
+  }),
 };
 const problems = (files: Record<string, string>): string[] =>
   entryPoints(inMemoryRepository({ ...base, ...files })).map(format);
@@ -28,9 +32,6 @@ describe('entry points', () => {
         'packages/x/src/index.ts': `${index}export * as rpc from './gen/rpc.js'; export type { B } from './b.js';`,
         'packages/x/src/inner.ts': "export * from './index.js';",
         'packages/y/src/a.ts': "import '@kontiki/x'; import '../test/b.js'; import '@kontiki/xylophone';",
-        'packages/y/test/b.ts': "import '../../../tools/t/src/index.js'; import '../../../vitest.config.js';",
-        'tools/u/package.json': JSON.stringify({ name: 'u' }),
-        'tools/u/src/a.ts': "import '../../t/src/index.js';",
       }),
     ).toEqual([]);
   });
@@ -66,14 +67,7 @@ describe('entry points', () => {
     ["import '@kontiki/x/src/a.js';", 'is not an entry point of packages/x. Its entry points are @kontiki/x.'],
     ["import type { A } from '@kontiki/x/testing';", 'is not an entry point of packages/x'],
     ["import '@kontiki/y';", 'is not an entry point of packages/y. It has no entry points.'],
-    ["import '../../x/src/index.js';", 'is an internal file of packages/x. Import @kontiki/x'],
-    ["import '../../../tools/t/src/index.js';", 'is an internal file of tools/t'],
-    ["import '../../../tools/t/src/a.js';", 'is an internal file of tools/t'],
   ])('reports an import of an internal file: %s', (code, problem) => {
     expect(problems({ 'packages/z/src/a.ts': code }).join('\n')).toContain(problem);
-  });
-
-  it('reports tests that import internal files of a tool', () => {
-    expect(problems({ 'packages/z/test/a.test.ts': "import '../../../tools/t/src/a.js';" })).toHaveLength(1);
   });
 });

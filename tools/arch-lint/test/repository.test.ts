@@ -8,6 +8,7 @@ import { entryPoints } from '../src/rules/entry-points.js';
 import { expectations } from '../src/rules/expectations.js';
 import { ioBoundaries } from '../src/rules/io-boundaries.js';
 import { machinePaths } from '../src/rules/machine-paths.js';
+import { relativeImports } from '../src/rules/relative-imports.js';
 
 describe('the repository', () => {
   let repository: Repository;
@@ -22,6 +23,7 @@ describe('the repository', () => {
     'packages import only what their rules allow': dependencies,
     'files do not import each other in cycles': cycles,
     'packages are imported by their entry points only': entryPoints,
+    'no relative import leaves its package': relativeImports,
     'only drivers and adapters perform I/O': ioBoundaries,
     'no file contains a local path': machinePaths,
     'tests that are linked in documents exist': documentedTests,

@@ -1,4 +1,4 @@
-import type { ServerKind } from '../../harness/src/index.js';
+import type { ServerKind } from '@kontiki-tools/harness';
 
 /** `kine`: on SQLite, see `kine/`. */
 export type BenchKind = ServerKind | 'kine';

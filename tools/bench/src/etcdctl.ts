@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { findEtcdctl } from '../../harness/src/index.js';
+import { findEtcdctl } from '@kontiki-tools/harness';
 
 export interface EtcdctlOptions {
   /**

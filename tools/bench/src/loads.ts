@@ -6,9 +6,9 @@ import { fanOut } from './loads/fan-out.js';
 import { h2loadLoad } from './loads/h2load-load.js';
 import { largeStore } from './loads/large-store.js';
 import { noisyClients } from './loads/noisy-clients.js';
-import { get, getOne, list, page, put, putFew, putOne, type RequestLoad, serializableGet } from './loads/requests.js';
 import { saturatingLoad } from './loads/saturating-load.js';
 import { clusterKeepalive, keepalive, watch, watcherStreams, watchers, watchInStep } from './loads/streams.js';
+import { get, getOne, list, page, put, putFew, putOne, type RequestLoad, serializableGet } from './requests.js';
 
 const KINE = { canRunOnKine: true };
 

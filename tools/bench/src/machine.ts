@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, statfsSync, statSync } from 'node:fs';
 import { cpus, loadavg, release, tmpdir, totalmem } from 'node:os';
 import { join } from 'node:path';
-import { findEtcd, findEtcdctl, findKontiki, repositoryRoot } from '../../harness/src/index.js';
+import { findEtcd, findEtcdctl, findKontiki, repositoryRoot } from '@kontiki-tools/harness';
 import { h2loadVersion } from './h2load/h2load.js';
 import { findKine } from './kine/find-kine.js';
 

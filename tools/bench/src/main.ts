@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { nodeBinary, repositoryRoot } from '../../harness/src/index.js';
+import { nodeBinary, repositoryRoot } from '@kontiki-tools/harness';
 import type { BenchTarget } from './bench-target.js';
 import { compareClients } from './clients/clients.js';
 import { type Arguments, parseArguments } from './command-line.js';

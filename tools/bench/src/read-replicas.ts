@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { freePorts, ServerProcess } from '../../harness/src/index.js';
+import { freePorts, ServerProcess } from '@kontiki-tools/harness';
 import type { BenchServer } from './server.js';
 
 /** Read replicas of a server under load, on the same machine. */

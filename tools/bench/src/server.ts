@@ -8,7 +8,7 @@ import {
   type ServerOptions,
   ServerProcess,
   type ServerTls,
-} from '../../harness/src/index.js';
+} from '@kontiki-tools/harness';
 import type { BenchTarget } from './bench-target.js';
 import { findKine, KINE_LAUNCHER } from './kine/find-kine.js';
 import { sumOf, type Usage, usageOf } from './process-usage.js';

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { repositoryRoot } from '@kontiki-tools/harness';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { repositoryRoot } from '../../harness/src/index.js';
 
 interface Manifest {
   readonly name: string;

@@ -1,7 +1,7 @@
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
+import { repositoryRoot } from '@kontiki-tools/harness';
 import { expect, it } from 'vitest';
-import { repositoryRoot } from '../../harness/src/index.js';
 
 interface PublishedManifest {
   repositoryUrl(env: Readonly<Record<string, string>>, readOrigin: () => string): string | undefined;

@@ -1,6 +1,6 @@
+import { Cluster } from '@kontiki-tools/harness';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { Cluster } from '../../../../tools/cluster/src/index.js';
 import { browserPath, openBrowser } from '../browser.js';
 import { ConsolePage } from '../console-page.js';
 

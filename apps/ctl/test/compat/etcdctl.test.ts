@@ -1,14 +1,7 @@
 import { createClient } from '@kontiki/client';
 import { rpc } from '@kontiki/proto';
+import { findEtcd, findEtcdctl, findKontiki, releaseOf, type ServerKind, ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import {
-  findEtcd,
-  findEtcdctl,
-  findKontiki,
-  releaseOf,
-  type ServerKind,
-  ServerProcess,
-} from '../../../../tools/harness/src/index.js';
 import { type CommandLine, readCommandLines } from './command-lines.js';
 import { comparable } from './comparable.js';
 import { type Outcome, runEtcdctl, runKontikictl } from './outcome.js';

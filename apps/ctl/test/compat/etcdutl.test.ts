@@ -2,8 +2,8 @@ import { copyFileSync, cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync,
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createClient } from '@kontiki/client';
+import { findEtcd, releaseOf, ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { findEtcd, releaseOf, ServerProcess } from '../../../../tools/harness/src/index.js';
 import { type CommandLine, readCommandLines } from './command-lines.js';
 import { comparable, withoutUsage } from './comparable.js';
 import { type Outcome, runKontikictl, runProcess } from './outcome.js';

@@ -8,16 +8,9 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { S3Client } from '@aws-sdk/client-s3';
 import { type Client, createClient } from '@kontiki/client';
+import { findBackupProgram, findEtcd, findKontiki, freePorts, S3Server, ServerProcess } from '@kontiki-tools/harness';
 import { generateX25519Identity, identityToRecipient } from 'age-encryption';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import {
-  findBackupProgram,
-  findEtcd,
-  findKontiki,
-  freePorts,
-  S3Server,
-  ServerProcess,
-} from '../../../../tools/harness/src/index.js';
 import { S3Storage } from '../../src/backup/storage/s3-storage.js';
 import { itIsAStorage } from '../backup/storage-conformance.js';
 

@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { Client, ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { Client, ServerProcess } from '../../../../tools/harness/src/index.js';
 
 /** `kontikictl` as a process: signals, and what the command of `lock` gets. */
 const program = join(import.meta.dirname, '../../bin/kontikictl.js');

@@ -2,8 +2,8 @@ import { type SpawnSyncReturns, spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createClient } from '@kontiki/client';
+import { findKontiki, ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { findKontiki, ServerProcess } from '../../../../tools/harness/src/index.js';
 
 const program = join(import.meta.dirname, '../../bin/kontikictl.js');
 /** That of util-linux, which runs a command on a terminal. */

@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
+import { Authority, type CertificateOptions } from '@kontiki-tools/harness';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { Authority, type CertificateOptions } from '../../../../tools/harness/src/index.js';
 import { PeerCertificate } from './certificate.js';
 import { type CertificatePolicy, rejectionReason } from './certificate-policy.js';
 import { checkPeerAddress, type NameService } from './check-peer-address.js';

@@ -14,8 +14,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Clock, LogFields, Logger } from '@kontiki/std';
 import { noopLogger } from '@kontiki/std';
+import { Authority, type Identity } from '@kontiki-tools/harness';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { Authority, type Identity } from '../../../../tools/harness/src/index.js';
 import { CredentialReloader } from './credential-reloader.js';
 import { type CredentialFiles, readCredentials } from './credentials.js';
 

@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import { type ConnectionOptions, connect, createServer as createTlsServer, type TLSSocket } from 'node:tls';
 import type { Clock } from '@kontiki/std';
 import { noopLogger } from '@kontiki/std';
+import { Authority, type CertificateOptions, type Identity } from '@kontiki-tools/harness';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { Authority, type CertificateOptions, type Identity } from '../../../../tools/harness/src/index.js';
 import { CredentialReloader } from './credential-reloader.js';
 import { TlsHandshaker, type TlsHandshakerOptions } from './handshaker.js';
 

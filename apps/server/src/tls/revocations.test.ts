@@ -1,6 +1,6 @@
+import { Authority } from '@kontiki-tools/harness';
 import fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { Authority } from '../../../../tools/harness/src/index.js';
 import { revokedSerials, serialOf } from './revocations.js';
 
 const pem = (list: Uint8Array): string =>

@@ -1,6 +1,7 @@
 /** Every call by everybody: what a short authoriser of our own says is what the server does, and who is refused changes nothing. */
+
+import { Authority, freePorts } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { Authority, freePorts } from '../../../../tools/harness/src/index.js';
 import { readExposition } from '../exposition.js';
 import { InProcess } from '../in-process.js';
 import { refusalOf } from './authoriser.js';

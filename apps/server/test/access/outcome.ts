@@ -1,5 +1,5 @@
 import { type AnyMethodDefinition, errors, rpc } from '@kontiki/proto';
-import type { RawStream } from '../../../../tools/harness/src/index.js';
+import type { RawStream } from '@kontiki-tools/harness';
 import { ANONYMOUS, DENIED, MISSING, VOID } from './authoriser.js';
 import type { Caller } from './people.js';
 import { LEASES, type MethodSample } from './samples.js';

@@ -2,8 +2,8 @@
 import { SimpleTokens } from '@kontiki/auth/node';
 import { auth } from '@kontiki/proto';
 import { systemClock } from '@kontiki/std/node';
+import { Authority, type Client, type Identity } from '@kontiki-tools/harness';
 import { vi } from 'vitest';
-import { Authority, type Client, type Identity } from '../../../../tools/harness/src/index.js';
 import type { InProcess } from '../in-process.js';
 import type { Person } from './authoriser.js';
 import { LEASES } from './samples.js';

@@ -1,6 +1,6 @@
 /** Calls of every kind, each to be made by everybody: what auth lets through, and what not. */
 import { rpc } from '@kontiki/proto';
-import type { Client, Reply } from '../../../../tools/harness/src/index.js';
+import type { Client, Reply } from '@kontiki-tools/harness';
 
 const bytes = (text: string): Buffer => Buffer.from(text, 'latin1');
 

@@ -1,5 +1,5 @@
+import { Client, findEtcd, type ServerKind, ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { Client, findEtcd, type ServerKind, ServerProcess } from '../../../../tools/harness/src/index.js';
 import { EVERYBODY, play, playWatches, prepare, type Somebody } from './auth-matrix.js';
 
 type Row = Record<Somebody, string>;

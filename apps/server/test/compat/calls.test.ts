@@ -2,8 +2,8 @@ import { connect, type IncomingHttpHeaders, type OutgoingHttpHeaders } from 'nod
 import { setTimeout as sleep } from 'node:timers/promises';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { rpc } from '@kontiki/proto';
+import { findEtcd, ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { findEtcd, ServerProcess } from '../../../../tools/harness/src/index.js';
 import { InProcess } from '../in-process.js';
 
 /** Calls in shapes that are odd and legal, by Node's own HTTP/2, to a real etcd and to us: the same outcomes. */

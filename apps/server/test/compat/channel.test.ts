@@ -1,8 +1,8 @@
 import { GrpcChannel } from '@kontiki/grpc/client';
 import { rpc } from '@kontiki/proto';
 import { systemClock } from '@kontiki/std/node';
+import { findEtcd, type ServerKind, ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { findEtcd, type ServerKind, ServerProcess } from '../../../../tools/harness/src/index.js';
 
 /** Our gRPC client against the server of etcd, whose HTTP/2 is Go's, and against ours. */
 describe.each<ServerKind>(['kontiki', 'etcd'])('the channel of @kontiki/grpc calls %s', (kind) => {

@@ -1,6 +1,6 @@
 import { type Client, createClient } from '@kontiki/client';
+import { Authority, findEtcd, ServerProcess, type ServerTls } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { Authority, findEtcd, ServerProcess, type ServerTls } from '../../../../tools/harness/src/index.js';
 
 /** Servers that the client cannot use as it is set up: it says so at its first call, whichever server it is. */
 describe.each(['kontiki', 'etcd'] as const)('a client that is set up wrong, at %s', (kind) => {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { type Client, createClient, json, memberId } from '@kontiki/client';
+import { findEtcd, ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { findEtcd, ServerProcess } from '../../../../tools/harness/src/index.js';
 import { example, printed } from './examples.js';
 
 const readme = readFileSync(new URL('../../../../packages/client/README.md', import.meta.url), 'utf8');

@@ -1,6 +1,6 @@
 import { type DeepPartial, election, lock, type RequestOf, type ResponseOf } from '@kontiki/proto';
+import { Client, findEtcd, ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { Client, findEtcd, ServerProcess } from '../../../../tools/harness/src/index.js';
 import { InProcess } from '../in-process.js';
 
 /** The same locks and elections on a real etcd and on ours: the same answers. */

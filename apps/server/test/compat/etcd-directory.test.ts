@@ -6,15 +6,8 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { Client, findEtcd, findEtcdOf, freePorts, type MemberOptions, ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, describe, expect, it } from 'vitest';
-import {
-  Client,
-  findEtcd,
-  findEtcdOf,
-  freePorts,
-  type MemberOptions,
-  ServerProcess,
-} from '../../../../tools/harness/src/index.js';
 import { missingUtl, runEtcdutl, warnIfMissing } from './etcdctl.js';
 import { ok, readData, writeHistory } from './stored-data.js';
 

@@ -1,6 +1,6 @@
+import { ServerProcess } from '@kontiki-tools/harness';
 import { Etcd3, EtcdLockFailedError, type Watcher } from 'etcd3';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { ServerProcess } from '../../../../tools/harness/src/index.js';
 
 /** Someone else's client, `etcd3` from npm, as its users use it. */
 describe('the etcd3 client works against Kontiki', () => {

@@ -1,6 +1,6 @@
 import { setTimeout } from 'node:timers/promises';
+import { oncePreliminary, type ServerKind, ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { oncePreliminary, type ServerKind, ServerProcess } from '../../../../tools/harness/src/index.js';
 import { missing, normal as normalOf, type Printed, type RunOptions, runEtcdctl, warnIfMissing } from './etcdctl.js';
 
 /**

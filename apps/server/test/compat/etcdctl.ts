@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { accessSync, constants } from 'node:fs';
 import { join } from 'node:path';
-import { findEtcd, findEtcdctl, repositoryRoot } from '../../../../tools/harness/src/index.js';
+import { findEtcd, findEtcdctl, repositoryRoot } from '@kontiki-tools/harness';
 
 /** What etcd's own tools print, run unmodified, and what of it may differ between two servers. */
 

@@ -1,6 +1,6 @@
 import { type ExecFileSyncOptionsWithStringEncoding, execFileSync } from 'node:child_process';
+import { findEtcdOf } from '@kontiki-tools/harness';
 import { describe, expect, it } from 'vitest';
-import { findEtcdOf } from '../../../../tools/harness/src/index.js';
 import { FEATURE_GATES } from '../../src/config/feature-gates.js';
 import { findFlag } from '../../src/config/flags.js';
 import { parseCommandLine } from '../../src/config/parse.js';

@@ -4,9 +4,9 @@
 import { readFileSync } from 'node:fs';
 import { type Client, createClient, json } from '@kontiki/client';
 import * as recipes from '@kontiki/client/recipes';
+import { ServerProcess } from '@kontiki-tools/harness';
 import * as etcd3 from 'etcd3';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { ServerProcess } from '../../../../tools/harness/src/index.js';
 import { example, printed } from './examples.js';
 
 const guide = readFileSync(new URL('../../../../packages/client/docs/from-etcd3.md', import.meta.url), 'utf8');

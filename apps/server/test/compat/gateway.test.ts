@@ -1,6 +1,6 @@
 import { type IncomingMessage, request } from 'node:http';
+import { findEtcd, ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { findEtcd, ServerProcess } from '../../../../tools/harness/src/index.js';
 import { InProcess } from '../in-process.js';
 import { Talk } from '../talk.js';
 

@@ -1,5 +1,5 @@
+import { Client, findEtcd, type ServerKind, ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { Client, findEtcd, type ServerKind, ServerProcess } from '../../../../tools/harness/src/index.js';
 import { readExposition } from '../exposition.js';
 
 /** The HTTP endpoints beside gRPC answer as those of a real etcd do: status, headers that matter, body. */

@@ -1,8 +1,8 @@
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { findEtcdOf, ServerProcess } from '@kontiki-tools/harness';
 import { expect, it } from 'vitest';
-import { findEtcdOf, ServerProcess } from '../../../../tools/harness/src/index.js';
 import { missing, runEtcdctl, warnIfMissing } from './etcdctl.js';
 
 const etcd = missing ? undefined : findEtcdOf('3.7');

@@ -1,5 +1,5 @@
+import { Client, findEtcdOf, type ServerKind } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { Client, findEtcdOf, type ServerKind } from '../../../../tools/harness/src/index.js';
 import { missing, type Printed, warnIfMissing } from './etcdctl.js';
 import { TestCluster } from './test-cluster.js';
 import { ended, until } from './waiting.js';

@@ -1,8 +1,8 @@
 import { copyFileSync, cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { Client, findEtcdOf, ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { Client, findEtcdOf, ServerProcess } from '../../../../tools/harness/src/index.js';
 import {
   defragment,
   exportEtcdDirectory,

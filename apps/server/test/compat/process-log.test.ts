@@ -1,5 +1,5 @@
+import { Client, findEtcdOf, type ServerKind, ServerProcess } from '@kontiki-tools/harness';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { Client, findEtcdOf, type ServerKind, ServerProcess } from '../../../../tools/harness/src/index.js';
 
 /** What runbooks and alerts look for in the log, and which flags start a server: the same cases for etcd and Kontiki. */
 const etcd = findEtcdOf('3.7');

@@ -4,7 +4,6 @@
  */
 import { rpc } from '@kontiki/proto';
 import { type Random, SeededRandom } from '@kontiki/std';
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import {
   type Client,
   findEtcd,
@@ -12,7 +11,8 @@ import {
   type Reply,
   type ServerKind,
   ServerProcess,
-} from '../../../../tools/harness/src/index.js';
+} from '@kontiki-tools/harness';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { InProcess } from '../in-process.js';
 import { clientOf, Link, startProxy } from '../proxies.js';
 import { comparable, WatchLog } from './watch-log.js';

@@ -2,8 +2,8 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Client, createClient } from '@kontiki/client';
 import { doubleBarrier, election, lock, openSession, semaphore } from '@kontiki/client/recipes';
+import { ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { ServerProcess } from '../../../../tools/harness/src/index.js';
 import { missing, runEtcdctl, warnIfMissing } from './etcdctl.js';
 
 warnIfMissing(missing);

@@ -1,8 +1,8 @@
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { Client, findEtcdOf, freePorts, type ServerKind, ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, expect, it } from 'vitest';
-import { Client, findEtcdOf, freePorts, type ServerKind, ServerProcess } from '../../../../tools/harness/src/index.js';
 
 const etcd36 = findEtcdOf('3.6');
 const etcd37 = findEtcdOf('3.7');

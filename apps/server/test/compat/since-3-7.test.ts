@@ -1,6 +1,6 @@
 import { health, rpc } from '@kontiki/proto';
+import { Client, findEtcd, ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { Client, findEtcd, ServerProcess } from '../../../../tools/harness/src/index.js';
 import { InProcess } from '../in-process.js';
 
 /** What etcd 3.7 added for clients, asked of a real one and of ours. An older etcd does not have it. */

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { DeepPartial, rpc } from '@kontiki/proto';
+import { Client, findEtcd, type ServerKind, ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { Client, findEtcd, type ServerKind, ServerProcess } from '../../../../tools/harness/src/index.js';
 
 /** What is logged of a slow call is what a real etcd logs of it. etcd 3.5 says it of every call when it debugs. */
 const missing = findEtcd() === undefined;

@@ -11,8 +11,8 @@ import {
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { Client, freePorts, ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { Client, freePorts, ServerProcess } from '../../../../tools/harness/src/index.js';
 import { missingUtl, type Printed, runEtcdctl, runEtcdutl, warnIfMissing } from './etcdctl.js';
 import { exact, TestCluster } from './test-cluster.js';
 import { wait } from './waiting.js';

@@ -1,5 +1,5 @@
 import { toLatin1 } from '@kontiki/std';
-import type { Client, Reply } from '../../../../tools/harness/src/index.js';
+import type { Client, Reply } from '@kontiki-tools/harness';
 
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 const ALL_KEYS = { key: bytes('\0'), rangeEnd: bytes('\0') };

@@ -1,13 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import {
-  type Authority,
-  freePorts,
-  type Identity,
-  type ServerKind,
-  ServerProcess,
-} from '../../../../tools/harness/src/index.js';
+import { type Authority, freePorts, type Identity, type ServerKind, ServerProcess } from '@kontiki-tools/harness';
 import { normal, type Printed, type RunOptions, runEtcdctl } from './etcdctl.js';
 
 /** One who is, was or will be in the cluster. */

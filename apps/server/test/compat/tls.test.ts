@@ -6,7 +6,6 @@ import { connect as connectHttp2 } from 'node:http2';
 import { request } from 'node:https';
 import { join } from 'node:path';
 import { connect } from 'node:tls';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import {
   Authority,
   Client,
@@ -15,7 +14,8 @@ import {
   type Identity,
   type ServerKind,
   ServerProcess,
-} from '../../../../tools/harness/src/index.js';
+} from '@kontiki-tools/harness';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { TestCluster } from './test-cluster.js';
 
 /** What clients see of TLS, of both servers alike. */

@@ -1,4 +1,4 @@
-import type { Exit, ServerProcess } from '../../../../tools/harness/src/index.js';
+import type { Exit, ServerProcess } from '@kontiki-tools/harness';
 
 export function wait(ms: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, ms));

@@ -1,5 +1,5 @@
 import { rpc } from '@kontiki/proto';
-import type { Client, RawAnswer, RawCallOptions, RawStream } from '../../../../tools/harness/src/index.js';
+import type { Client, RawAnswer, RawCallOptions, RawStream } from '@kontiki-tools/harness';
 
 /** Without what differs between two clusters, or with the time. */
 export function comparable(value: unknown, ...ignored: readonly string[]): unknown {

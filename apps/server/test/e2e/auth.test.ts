@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { rpc } from '@kontiki/proto';
+import { Client, type RawStream, ServerProcess } from '@kontiki-tools/harness';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { Client, type RawStream, ServerProcess } from '../../../../tools/harness/src/index.js';
 import { CALLS, EVERYBODY, logIn, prepare } from '../compat/auth-matrix.js';
 
 const bytes = (text: string): Buffer => Buffer.from(text, 'latin1');

@@ -1,6 +1,6 @@
 import { rpc } from '@kontiki/proto';
+import { Client, findEtcdctl } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { Client, findEtcdctl } from '../../../../tools/harness/src/index.js';
 import { TestCluster } from '../compat/test-cluster.js';
 
 /** Three built servers as processes: what they do for clients because they are three. Names are learned by etcdctl. */

@@ -2,8 +2,8 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { Client, findKontiki, ServerProcess, SmallDisk } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { Client, findKontiki, ServerProcess, SmallDisk } from '../../../../tools/harness/src/index.js';
 
 const MEGABYTES = 200;
 const ctl = join(import.meta.dirname, '../../../ctl/bin/kontikictl.js');

@@ -15,8 +15,8 @@ import { connect, type Socket } from 'node:net';
 import { constants, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
+import { Client, findKontiki, freePorts, RawClient, ServerProcess } from '@kontiki-tools/harness';
 import { afterEach, describe, expect, it } from 'vitest';
-import { Client, findKontiki, freePorts, RawClient, ServerProcess } from '../../../../tools/harness/src/index.js';
 
 /** The built server as a process: how it starts, refuses, stops and comes back. */
 const servers: ServerProcess[] = [];

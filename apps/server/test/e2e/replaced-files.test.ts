@@ -15,8 +15,8 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join, relative, resolve } from 'node:path';
 import { connect } from 'node:tls';
+import { Authority, Client, freePorts, repositoryRoot, ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { Authority, Client, freePorts, repositoryRoot, ServerProcess } from '../../../../tools/harness/src/index.js';
 import { Talk } from '../talk.js';
 
 /**

@@ -3,8 +3,8 @@ import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmdirSync, rmSync } from 'node:fs';
 import { getPriority, tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { Client, findKontiki, freePorts, repositoryRoot } from '@kontiki-tools/harness';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { Client, findKontiki, freePorts, repositoryRoot } from '../../../../tools/harness/src/index.js';
 
 /** The programs of `kontikid` among the processes of a host: signals, terminals, containers, systemd. */
 const SOON = { timeout: 60_000 };

@@ -1,7 +1,7 @@
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { Client, findEtcdctl } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { Client, findEtcdctl } from '../../../../tools/harness/src/index.js';
 import { TestCluster } from '../compat/test-cluster.js';
 
 const VALUES = 20;

@@ -1,8 +1,8 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { Authority, freePorts, ServerProcess } from '@kontiki-tools/harness';
 import { afterEach, describe, expect, it } from 'vitest';
-import { Authority, freePorts, ServerProcess } from '../../../../tools/harness/src/index.js';
 import { startNameServer } from '../name-server.js';
 
 const DOMAIN = 'kontiki.test';

@@ -2,8 +2,8 @@ import { spawn, spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { freePorts, repositoryRoot } from '@kontiki-tools/harness';
 import { expect, it } from 'vitest';
-import { freePorts, repositoryRoot } from '../../../../tools/harness/src/index.js';
 
 /** util-linux: runs a command on a terminal of its own. */
 const hasScript = spawnSync('script', ['--version']).status === 0;

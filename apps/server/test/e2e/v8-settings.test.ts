@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import { ServerProcess } from '@kontiki-tools/harness';
 import { expect, it, onTestFinished } from 'vitest';
-import { ServerProcess } from '../../../../tools/harness/src/index.js';
 
 /** Prints each flag that the program sets, and each command that it gives to the inspector, such as a collection. */
 const OBSERVER = `

@@ -1,5 +1,5 @@
+import type { Client } from '@kontiki-tools/harness';
 import { afterEach, expect, it } from 'vitest';
-import type { Client } from '../../../../tools/harness/src/index.js';
 import { FEATURE_GATES } from '../../src/config/feature-gates.js';
 import { METRICS } from '../../src/observability/metric-table.js';
 import { readExposition, type Shown } from '../exposition.js';

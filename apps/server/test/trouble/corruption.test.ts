@@ -1,8 +1,8 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { rpc } from '@kontiki/proto';
+import type { Client } from '@kontiki-tools/harness';
 import { afterEach, describe, expect, it } from 'vitest';
-import type { Client } from '../../../../tools/harness/src/index.js';
 import { InProcess } from '../in-process.js';
 
 const KEY = Buffer.from('victim');

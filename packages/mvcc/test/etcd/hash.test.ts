@@ -1,7 +1,7 @@
 import { systemClock as clock } from '@kontiki/std/node';
+import { findEtcd } from '@kontiki-tools/harness';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { findEtcd } from '../../../../tools/harness/src/index.js';
 import { MvccError } from '../../src/errors.js';
 import { from } from '../../src/range.js';
 import { MvccStore } from '../../src/store.js';

@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { freePorts } from '../../../../tools/harness/src/index.js';
+import { freePorts } from '@kontiki-tools/harness';
 import { type RaftNode, type RaftNodeOptions, startRaftNode } from '../../src/node/index.js';
 import { WordList } from './word-list.js';
 

@@ -1,6 +1,6 @@
 import type { Logger } from '@kontiki/std';
+import { Authority } from '@kontiki-tools/harness';
 import { afterEach, expect, it } from 'vitest';
-import { Authority } from '../../../../tools/harness/src/index.js';
 import type { TransportTls } from '../../src/node/index.js';
 import { encode, TestCluster } from './test-cluster.js';
 

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
-import { repositoryRoot, runtimeBinary } from '../../../harness/src/index.js';
+import { repositoryRoot, runtimeBinary } from '@kontiki-tools/harness';
 import { type Compiler, compile } from '../compile.js';
 import { MODULE_TYPES, run } from '../examples.js';
 import type { QuickStart } from '../quick-start.js';

@@ -4,7 +4,7 @@
  */
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { nodeBinary, repositoryRoot, ServerProcess } from '../../../harness/src/index.js';
+import { nodeBinary, repositoryRoot, ServerProcess } from '@kontiki-tools/harness';
 import { compilerVersion } from '../compile.js';
 import { writeExamples } from '../examples.js';
 import { Installation } from '../installation.js';

@@ -1,5 +1,5 @@
+import { findEtcd, findEtcdctl, nodeBinary, repositoryRoot } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { findEtcd, findEtcdctl, nodeBinary, repositoryRoot } from '../../../harness/src/index.js';
 import { Installation } from '../../src/installation.js';
 import { findProgram, findPython } from '../../src/programs.js';
 import { startCluster } from '../../src/running-cluster.js';

@@ -3,8 +3,8 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
+import { Authority, repositoryRoot } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { Authority, repositoryRoot } from '../../../harness/src/index.js';
 import { type LocalMember, startMembers } from '../../src/local-members.js';
 import { canCheckManifests, type KubernetesObject, renderChart } from '../../src/manifests.js';
 

@@ -1,6 +1,7 @@
 /** The container image, from the commands of the Dockerfile. */
+
+import { freePorts } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { freePorts } from '../../../harness/src/index.js';
 import { UnpackedImage } from '../../src/unpacked-image.js';
 
 const isSupported = UnpackedImage.isSupported();

@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
+import { findEtcdctl } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { findEtcdctl } from '../../../harness/src/index.js';
 import { ALERTS, BETWEEN_MEMBERS, PANELS } from '../../src/monitoring.js';
 import { Prometheus } from '../../src/prometheus.js';
 import type { RunningServer } from '../../src/running-server.js';

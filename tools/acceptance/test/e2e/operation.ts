@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { freePorts } from '@kontiki-tools/harness';
 import { expect, it } from 'vitest';
-import { freePorts } from '../../../harness/src/index.js';
 import { RunningServer } from '../../src/running-server.js';
 
 /** With `Type=notify`, systemd is notified when the server is ready and when it stops. */

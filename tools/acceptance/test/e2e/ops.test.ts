@@ -2,9 +2,9 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { Client, repositoryRoot } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { Client, repositoryRoot } from '../../../harness/src/index.js';
-import { sectionOf } from '../../../runbooks/src/index.js';
+import { sectionOf } from '../../src/guides/index.js';
 import { findProgram } from '../../src/programs.js';
 import { Prometheus, type Rule } from '../../src/prometheus.js';
 import { startCluster } from '../../src/running-cluster.js';

@@ -5,8 +5,8 @@
  */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { repositoryRoot, ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { repositoryRoot, ServerProcess } from '../../../harness/src/index.js';
 import { compile } from '../../src/compile.js';
 import { MODULE_TYPES, run, writeExamples } from '../../src/examples.js';
 import { Installation } from '../../src/installation.js';

@@ -2,8 +2,8 @@ import { execFile } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { Authority, freePorts } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { Authority, freePorts } from '../../../harness/src/index.js';
 import { RunningServer } from '../../src/running-server.js';
 
 /** Every port, with and without TLS, responds to curl in each version of HTTP. */

@@ -2,8 +2,8 @@ import { execFile, spawn } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { freePorts } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { freePorts } from '../../../harness/src/index.js';
 import type { RunningServer } from '../../src/running-server.js';
 
 /** nginx in front of the server: gRPC on one port, HTTP on another. */

@@ -2,8 +2,8 @@
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, posix } from 'node:path';
+import { repositoryRoot } from '@kontiki-tools/harness';
 import { afterAll, describe, expect, it } from 'vitest';
-import { repositoryRoot } from '../../../harness/src/index.js';
 import { packPackages } from '../../src/installation.js';
 import { attwProblems, publintMessages, readTarball } from '../../src/package-checks.js';
 

@@ -10,7 +10,7 @@ const RULES_FILE = 'tools/arch-lint/src/package-rules.ts';
 /**
  * Packages may import only what their rules allow, type imports included, and external packages only in the listed files. All
  * imported packages must be declared, and all declared ones imported. Tools and examples may import any package, but no package or app
- * may import them.
+ * may import them, except that all tests may use the harness.
  */
 export function dependencies(repository: Repository): Finding[] {
   return [...packagesWithoutRules(repository), ...repository.sources.flatMap((source) => imports(source, repository))];
@@ -68,6 +68,7 @@ function imports(source: Source, repository: Repository): Finding[] {
     if (other !== undefined) {
       if (other === folder || rules === undefined) continue;
       if (rules === 'free' && other.startsWith('packages/')) continue;
+      if (test && other === 'tools/harness') continue;
       // Tools may start a server and use other tools.
       if (rules === 'free' && folder.startsWith('tools/') && (other.startsWith('apps/') || other.startsWith('tools/')))
         continue;

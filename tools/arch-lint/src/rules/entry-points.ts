@@ -1,8 +1,8 @@
 import { posix } from 'node:path';
 import ts from 'typescript';
 import type { Finding } from '../finding.js';
-import { type EntryPoint, locate, type Manifest, type Repository } from '../repository.js';
-import { isTest, lineOf, type Source } from '../source.js';
+import type { EntryPoint, Manifest, Repository } from '../repository.js';
+import { lineOf, type Source } from '../source.js';
 
 const RULE = 'entry points';
 
@@ -41,6 +41,8 @@ function exportsOf(folder: string, manifest: Manifest, repository: Repository): 
     if (!repository.files.includes(posix.join(folder, source))) {
       fail(`refers to ${source}, which does not exist`, 'Write that file or remove the entry point');
     }
+    // Tools run from their sources.
+    if (folder.startsWith('tools/')) continue;
     const expected = JSON.stringify(conditionsOf(source));
     if (JSON.stringify(entry) !== expected) {
       fail(`does not refer to the build output of ${source}`, `It must be ${expected}`);
@@ -71,19 +73,8 @@ function checkEntryPoint({ path, tree }: Source): Finding[] {
 /** Imports of other files of a package than its entry points. */
 function deepImports({ path, imports }: Source, repository: Repository): Finding[] {
   const findings: Finding[] = [];
-  const { folder } = locate(path);
   for (const { specifier, line } of imports) {
     const at = { file: path, line, rule: RULE };
-    if (specifier.startsWith('.')) {
-      const to = posix.join(posix.dirname(path), specifier);
-      const other = locate(to).folder;
-      if (other === folder || !repository.manifests.has(other)) continue;
-      // Tools are not published and not in node_modules, so their entry point is imported by path.
-      if (other.startsWith('tools/') && to === `${other}/src/index.js` && !isShipped(path)) continue;
-      const remedy = `Import ${repository.manifests.get(other)!.name}, and export missing symbols there`;
-      findings.push({ ...at, problem: `${specifier} is an internal file of ${other}`, remedy });
-      continue;
-    }
     for (const [other, manifest] of repository.manifests) {
       if (specifier !== manifest.name && !specifier.startsWith(`${manifest.name}/`)) continue;
       const name = `.${specifier.slice(manifest.name.length)}`;
@@ -95,10 +86,6 @@ function deepImports({ path, imports }: Source, repository: Repository): Finding
     }
   }
   return findings;
-}
-
-function isShipped(path: string): boolean {
-  return !path.startsWith('tools/') && !isTest(path);
 }
 
 function sourceOf(entry: EntryPoint): string {

@@ -1,5 +1,5 @@
 import { rpc } from '@kontiki/proto';
-import { keyOf, randomKey, randomValue } from '../loads/key-space.js';
+import { keyOf, randomKey, randomValue } from '../key-space.js';
 import { UnaryCalls } from './calls.js';
 import { Connection, type Receiver } from './connection.js';
 

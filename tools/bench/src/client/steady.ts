@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { rpc } from '@kontiki/proto';
-import { keyOf, randomKey, randomValue } from '../loads/key-space.js';
+import { keyOf, randomKey, randomValue } from '../key-space.js';
 import { UnaryCalls } from './calls.js';
 
 /**

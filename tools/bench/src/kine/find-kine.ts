@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { repositoryRoot } from '../../../harness/src/index.js';
+import { repositoryRoot } from '@kontiki-tools/harness';
 
 /** Accepts etcd's flags. Needs the path of Kine in `KONTIKI_KINE`. */
 export const KINE_LAUNCHER: string = fileURLToPath(new URL('./kine.sh', import.meta.url));

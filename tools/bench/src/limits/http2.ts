@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { h2load } from '../h2load/h2load.js';
-import { randomValue } from '../loads/key-space.js';
-import { page, put, type RequestLoad } from '../loads/requests.js';
+import { randomValue } from '../key-space.js';
 import { cpuSecondsOf } from '../process-usage.js';
+import { page, put, type RequestLoad } from '../requests.js';
 import { percentile } from '../spread.js';
 import { ChildServer } from './child-server.js';
 import type { Limit } from './limit.js';

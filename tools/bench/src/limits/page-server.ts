@@ -1,8 +1,8 @@
 import { type AddressInfo, createServer } from 'node:net';
 import { rpc } from '@kontiki/proto';
 import { grpcFrame } from '../grpc-frame.js';
-import { keyOf, randomValue } from '../loads/key-space.js';
-import { PAGE_KEYS, page } from '../loads/requests.js';
+import { keyOf, randomValue } from '../key-space.js';
+import { PAGE_KEYS, page } from '../requests.js';
 
 /*
  * Sends the same prepared page to every request, in one write: shows the cost of the system's sockets and of the load

@@ -2,8 +2,8 @@ import { join } from 'node:path';
 import { rpc } from '@kontiki/proto';
 import { UnaryCalls } from '../client/calls.js';
 import { runEtcdctl } from '../etcdctl.js';
+import { answered, randomValue } from '../key-space.js';
 import type { Load, LoadContext } from '../load.js';
-import { answered, randomValue } from './key-space.js';
 import { fillLarge, LARGE_PREFIX, PATIENCE, saveSnapshot } from './large-keys.js';
 import { type Phase, stallLoad } from './stalls.js';
 

@@ -1,10 +1,10 @@
 import { rpc } from '@kontiki/proto';
-import type { Client } from '../../../harness/src/index.js';
+import type { Client } from '@kontiki-tools/harness';
 import { UnaryCalls } from '../client/calls.js';
 import { type Lane, runLanes } from '../client/lanes.js';
+import { answered, fillKeySpace, KEY_SPACE, keyOf, randomValue, VALUE_BYTES } from '../key-space.js';
 import type { Load, LoadContext, PreparedLoad } from '../load.js';
 import { afterNumber, numberAt } from '../streams/fields.js';
-import { answered, fillKeySpace, KEY_SPACE, keyOf, randomValue, VALUE_BYTES } from './key-space.js';
 import { warmUp } from './warm-up.js';
 
 const PATH = '/etcdserverpb.KV/Txn';

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { ChangingFile } from '../changing-file.js';
 import { type H2loadOptions, type H2loadRun, h2load, h2loadWithoutLog } from '../h2load/h2load.js';
+import { fillKeySpace, randomKey, randomValue, VALUE_BYTES } from '../key-space.js';
 import type { Load, LoadContext, PreparedLoad } from '../load.js';
-import { fillKeySpace, randomKey, randomValue, VALUE_BYTES } from './key-space.js';
-import type { RequestLoad } from './requests.js';
+import type { RequestLoad } from '../requests.js';
 import { prepareCheck } from './response-checks.js';
 import { warmUp } from './warm-up.js';
 

@@ -1,9 +1,9 @@
 import { randomFillSync } from 'node:crypto';
 import { rpc } from '@kontiki/proto';
-import type { Client } from '../../../harness/src/index.js';
+import type { Client } from '@kontiki-tools/harness';
 import { type EtcdctlOptions, runEtcdctl } from '../etcdctl.js';
+import { VALUE_BYTES } from '../key-space.js';
 import type { BenchServer } from '../server.js';
-import { VALUE_BYTES } from './key-space.js';
 
 /** The timeout for long calls. */
 export const PATIENCE = { timeoutMs: 600_000 } as const;

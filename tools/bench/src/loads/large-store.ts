@@ -4,11 +4,11 @@ import { rpc } from '@kontiki/proto';
 import { UnaryCalls } from '../client/calls.js';
 import { runLanes } from '../client/lanes.js';
 import type { Figures } from '../figure.js';
+import { answered } from '../key-space.js';
 import { saveBareSnapshot } from '../limits/snapshot.js';
 import type { Load, LoadContext } from '../load.js';
 import type { RestartTimes } from '../server.js';
 import { percentile, spread } from '../spread.js';
-import { answered } from './key-space.js';
 import { fillLarge, largeKey, largeRange, PATIENCE, saveSnapshot } from './large-keys.js';
 
 const PAGE_KEYS = 500;

@@ -1,9 +1,9 @@
 import { type BackgroundClient, startBackgroundClient } from '../client/background-client.js';
 import type { Figures } from '../figure.js';
+import { fillKeySpace } from '../key-space.js';
 import type { Load, LoadContext, PreparedLoad } from '../load.js';
 import { BenchServer } from '../server.js';
 import { percentile } from '../spread.js';
-import { fillKeySpace } from './key-space.js';
 
 const NOISY_CLIENTS = 500;
 const QUIET_CLIENTS = 10;

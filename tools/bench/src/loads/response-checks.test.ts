@@ -1,7 +1,7 @@
 import { rpc } from '@kontiki/proto';
 import { describe, expect, it } from 'vitest';
 import { framedBytes } from '../grpc-frame.js';
-import { VALUE_BYTES } from './key-space.js';
+import { VALUE_BYTES } from '../key-space.js';
 import { rangeProblem, readsProblem, writesProblem } from './response-checks.js';
 
 describe('writes', () => {

@@ -1,6 +1,5 @@
 import { rpc } from '@kontiki/proto';
 import { framedBytes } from '../grpc-frame.js';
-import type { BenchServer } from '../server.js';
 import {
   KEY_SPACE,
   keysWrittenAfter,
@@ -9,8 +8,9 @@ import {
   revisionOf,
   settledRevisionOf,
   VALUE_BYTES,
-} from './key-space.js';
-import type { RequestLoad } from './requests.js';
+} from '../key-space.js';
+import type { RequestLoad } from '../requests.js';
+import type { BenchServer } from '../server.js';
 
 const ANSWERS_PROBED = 50;
 /** With fewer different keys, the requests did not vary. A run of a second writes hundreds. */

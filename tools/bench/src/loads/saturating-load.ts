@@ -1,9 +1,9 @@
 import { UnaryCalls } from '../client/calls.js';
 import { type Lane, runLanes } from '../client/lanes.js';
 import { framedBytes } from '../grpc-frame.js';
+import { fillKeySpace, KEY_SPACE, randomKey, randomValue } from '../key-space.js';
 import type { Load, LoadContext, PreparedLoad } from '../load.js';
-import { fillKeySpace, KEY_SPACE, randomKey, randomValue } from './key-space.js';
-import type { RequestLoad } from './requests.js';
+import type { RequestLoad } from '../requests.js';
 import { prepareCheck } from './response-checks.js';
 import { warmUp } from './warm-up.js';
 

@@ -1,9 +1,9 @@
 import type { Target } from '../client/connection.js';
 import type { Figure } from '../figure.js';
+import { fillKeySpace, VALUE_BYTES } from '../key-space.js';
 import type { Load, LoadContext, Outcome } from '../load.js';
 import { StreamClient } from '../streams/client.js';
 import type { Order } from '../streams/job.js';
-import { fillKeySpace, VALUE_BYTES } from './key-space.js';
 
 const WATCHERS = 1_000;
 const LEASES = 10_000;

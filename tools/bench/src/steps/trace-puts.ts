@@ -4,8 +4,8 @@ import { rpc } from '@kontiki/proto';
 import type { BenchTarget } from '../bench-target.js';
 import { UnaryCalls } from '../client/calls.js';
 import { runLanes } from '../client/lanes.js';
+import { keyOf, randomKey, randomValue } from '../key-space.js';
 import type { LoadSettings } from '../load.js';
-import { keyOf, randomKey, randomValue } from '../loads/key-space.js';
 import { BenchServer } from '../server.js';
 import { type Event, type Timeline, type TracedCall, type TracedMember, timelineOf } from './timeline.js';
 

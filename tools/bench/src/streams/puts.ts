@@ -1,7 +1,7 @@
 import { rpc } from '@kontiki/proto';
 import { UnaryCalls } from '../client/calls.js';
 import type { Target } from '../client/connection.js';
-import { randomValue } from '../loads/key-space.js';
+import { randomValue } from '../key-space.js';
 
 /** Concurrent puts on a separate connection. */
 export class Puts {

@@ -1,4 +1,4 @@
-import { KEY_SPACE, keyOf, randomKey } from '../loads/key-space.js';
+import { KEY_SPACE, keyOf, randomKey } from '../key-space.js';
 import type { Job, Ran, WatchOptions } from './job.js';
 import { Puts } from './puts.js';
 import { type Watched, Watchers } from './watchers.js';

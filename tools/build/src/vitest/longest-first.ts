@@ -5,14 +5,14 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
  * The reporter lists the slowest at the end of each run.
  */
 export const LONGEST = [
-  'tools/cluster/test/e2e/cluster.test.ts',
+  'tools/nemesis/test/e2e/cluster.test.ts',
   'apps/server/test/compat/mixed.test.ts',
   'tools/acceptance/test/e2e/acceptance.test.ts',
-  'tools/runbooks/test/e2e/guides.test.ts',
+  'tools/acceptance/test/e2e/guides.test.ts',
   'apps/ctl/test/compat/etcdctl.test.ts',
   'tools/sim/test/property/sim.test.ts',
-  'tools/difftest/test/compat/difftest.test.ts',
-  'tools/difftest/test/compat/planted.test.ts',
+  'tools/compat/test/compat/difftest.test.ts',
+  'tools/compat/test/compat/planted.test.ts',
 ];
 
 /** Begins with the files that take longest. Vitest only knows them if the same checkout has run them before. */

@@ -1,6 +1,0 @@
-/**
- * Starts clusters of real members on loopback.
- *
- * @packageDocumentation
- */
-export { Cluster } from './cluster.js';

@@ -1,0 +1,104 @@
+import { generateKeyPairSync, randomUUID } from 'node:crypto';
+import { join } from 'node:path';
+import { freePorts } from '@kontiki-tools/harness';
+import { ApiClient } from './api-client.js';
+import type { Store } from './store.js';
+import { until } from './until.js';
+import type { Daemon, Workspace } from './workspace.js';
+
+/** The API server's defaults of minutes, shortened so that a run sees compactions and leases that expire. */
+const HURRY = ['--etcd-compaction-interval=10s', '--event-ttl=5s', '--lease-reuse-duration-seconds=1'];
+
+/** Controller manager and scheduler open no port, and keep their lease on a machine that is busy. */
+const COMPONENT_FLAGS = [
+  ...['--bind-address=127.0.0.1', '--secure-port=0'],
+  ...['--leader-elect-lease-duration=70s', '--leader-elect-renew-deadline=60s'],
+];
+
+/** kube-apiserver, controller manager and scheduler on loopback. There is no kubelet: pods get a node, but never run. */
+export class ControlPlane {
+  readonly api: ApiClient;
+  readonly #workspace: Workspace;
+  readonly #programs: string;
+  readonly #kubeconfig: string;
+  readonly #daemons: Daemon[] = [];
+
+  private constructor(workspace: Workspace, programs: string, api: ApiClient, kubeconfig: string) {
+    this.#workspace = workspace;
+    this.#programs = programs;
+    this.api = api;
+    this.#kubeconfig = `--kubeconfig=${kubeconfig}`;
+  }
+
+  /** Resolves when the API server is ready. The workspace ends the processes. @param programs  their folder */
+  static async start(workspace: Workspace, programs: string, store: Store): Promise<ControlPlane> {
+    const [port] = await freePorts(1);
+    const url = `https://127.0.0.1:${port}`;
+    const token = randomUUID();
+    const { ca, cert, key } = store.files;
+    const kubeconfig = workspace.write('kubeconfig', kubeconfigOf(url, ca, token));
+    const plane = new ControlPlane(workspace, programs, new ApiClient(url, { ca: store.tls.ca, token }), kubeconfig);
+    const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
+    const accountsKey = workspace.write('accounts.key', privateKey.export({ type: 'sec1', format: 'pem' }).toString());
+    plane.#start('kube-apiserver', [
+      `--etcd-servers=${store.endpoints.map((endpoint) => `https://${endpoint}`).join()}`,
+      ...[`--etcd-cafile=${ca}`, `--etcd-certfile=${cert}`, `--etcd-keyfile=${key}`, ...HURRY],
+      // Without these it would look for the address of the machine. Loopback cannot be an endpoint of a service.
+      ...['--bind-address', '--advertise-address', '--external-hostname'].map((flag) => `${flag}=127.0.0.1`),
+      ...[`--secure-port=${port}`, '--endpoint-reconciler-type=none', '--service-cluster-ip-range=10.96.0.0/16'],
+      ...[`--tls-cert-file=${cert}`, `--tls-private-key-file=${key}`, '--authorization-mode=RBAC'],
+      `--token-auth-file=${workspace.write('tokens.csv', `${token},admin,1,system:masters\n`)}`,
+      ...[`--service-account-key-file=${accountsKey}`, `--service-account-signing-key-file=${accountsKey}`],
+      `--service-account-issuer=${url}`,
+      // Nodes without a kubelet would never be ready.
+      '--disable-admission-plugins=TaintNodesByCondition',
+    ]);
+    await plane.ready();
+    plane.#start('kube-controller-manager', [
+      ...[plane.#kubeconfig, ...COMPONENT_FLAGS, '--controllers=*,-node-lifecycle-controller'],
+      ...[`--root-ca-file=${ca}`, `--service-account-private-key-file=${accountsKey}`],
+      `--flex-volume-plugin-dir=${join(workspace.directory, 'volume-plugins')}`,
+    ]);
+    plane.#start('kube-scheduler', [plane.#kubeconfig, ...COMPONENT_FLAGS]);
+    return plane;
+  }
+
+  /** Waits until the API server's own checks pass. @throws Error if a program has ended */
+  async ready(): Promise<void> {
+    await until('the API server is ready', async () => {
+      for (const daemon of this.#daemons) daemon.checkRuns();
+      return (await this.api.text('GET', '/readyz')) === 'ok';
+    });
+  }
+
+  apiServerLog(): string {
+    return this.#daemons[0]!.log();
+  }
+
+  /** @returns its output */
+  kubectl(...args: readonly string[]): Promise<string> {
+    return this.#workspace.run(join(this.#programs, 'kubectl'), [this.#kubeconfig, ...args]);
+  }
+
+  /** Creates objects by kubectl. */
+  async create(...items: readonly object[]): Promise<void> {
+    const file = this.#workspace.write('objects.json', JSON.stringify({ apiVersion: 'v1', kind: 'List', items }));
+    // Validation on the side of the client would download the schemas of all kinds.
+    await this.kubectl('create', '--validate=false', `--filename=${file}`);
+  }
+
+  #start(name: string, flags: readonly string[]): void {
+    this.#daemons.push(this.#workspace.start(name, join(this.#programs, name), flags));
+  }
+}
+
+function kubeconfigOf(server: string, ca: string, token: string): string {
+  return JSON.stringify({
+    apiVersion: 'v1',
+    kind: 'Config',
+    clusters: [{ name: 'test', cluster: { server, 'certificate-authority': ca } }],
+    users: [{ name: 'admin', user: { token } }],
+    contexts: [{ name: 'test', context: { cluster: 'test', user: 'admin' } }],
+    'current-context': 'test',
+  });
+}

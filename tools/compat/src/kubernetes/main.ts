@@ -1,0 +1,114 @@
+import { join } from 'node:path';
+import { runGuide } from '@kontiki-tools/acceptance/guides';
+import { findKubernetes, programOf, repositoryRoot, type ServerKind } from '@kontiki-tools/harness';
+import { Argument, Command, InvalidArgumentError, Option } from 'commander';
+import { backUpAndRestore } from './control-plane/backup.js';
+import { runControlPlane } from './control-plane/run.js';
+import { missingGo, runGoTests } from './go-test.js';
+import { PACKAGE_NAMES, type PackageName } from './packages.js';
+
+/** The parts that need Kubernetes' programs. */
+const SCENARIOS = ['control-plane', 'proxy', 'guide', 'backup'] as const;
+type Scenario = (typeof SCENARIOS)[number];
+
+const DEFAULT_KILLS = 5;
+const OBJECTS = 300;
+const GUIDE_MS = 300_000;
+
+interface Arguments {
+  readonly against: ServerKind;
+  readonly etcd?: string;
+  readonly run?: string;
+  readonly minutes: number;
+  readonly kills?: number;
+}
+
+function whole(text: string): number {
+  const number = Number(text);
+  if (!Number.isInteger(number) || number < 1) throw new InvalidArgumentError('it must be an integer above 0');
+  return number;
+}
+
+const program = new Command('kubernetes')
+  .description("Runs a real control plane, and the tests of Kubernetes' storage layer, against the built server.")
+  .addArgument(new Argument('[parts...]', 'default: all').choices([...SCENARIOS, ...PACKAGE_NAMES]))
+  .addOption(
+    new Option('--against <server>', 'what stores the objects').choices(['kontiki', 'etcd']).default('kontiki'),
+  )
+  .option('--etcd <path>', 'the path of etcd')
+  .option('--run <pattern>', 'only tests whose name matches, as in `go test -run`')
+  .option('--minutes <n>', 'time limit for each package', whole, 60)
+  .option(
+    '--kills <n>',
+    `kills of the leader (default: ${DEFAULT_KILLS}); without parts, only control-plane runs`,
+    whole,
+  )
+  .parse();
+
+process.once('SIGINT', () => process.exit(130));
+process.once('SIGTERM', () => process.exit(143));
+
+const { against, etcd, run, minutes, kills } = program.opts<Arguments>();
+const server = etcd === undefined ? {} : { etcd };
+const asked = program.processedArgs[0] as readonly (Scenario | PackageName)[];
+
+/** Options that belong to some parts select them. The guide is about Kontiki only. */
+function defaultParts(): readonly (Scenario | PackageName)[] {
+  const selected = [
+    ...(kills === undefined ? [] : (['control-plane'] as const)),
+    ...(run === undefined ? [] : PACKAGE_NAMES),
+  ];
+  if (selected.length > 0) return selected;
+  return [...(against === 'kontiki' ? SCENARIOS : (['control-plane'] as const)), ...PACKAGE_NAMES];
+}
+
+/** @returns whether it has passed, or was skipped without having been asked for */
+async function runScenario(name: Scenario): Promise<boolean> {
+  const report = (line: string): void => console.log(`${name}: ${line}`);
+  const programs = findKubernetes();
+  if (programs === undefined) {
+    report('skipped, because there is no Kubernetes here: run tools/setup/install-kubernetes.sh');
+    return asked.length === 0 && kills === undefined;
+  }
+  try {
+    if (name === 'guide') {
+      if (against !== 'kontiki') throw new Error('the guide starts Kontiki: leave out --against');
+      await runGuide(join(repositoryRoot, 'docs', 'guides', 'kubernetes.md'), { timeoutMs: GUIDE_MS });
+    } else {
+      const size = { objects: OBJECTS, kills: kills ?? DEFAULT_KILLS };
+      const options = { ...server, ...size, kind: against, hasProxy: name === 'proxy', programs, report };
+      await runControlPlane(options, name === 'backup' ? backUpAndRestore : undefined);
+    }
+    report('passed');
+    return true;
+  } catch (error) {
+    console.log(`FAILED ${name}: ${(error as Error).message}`);
+    return false;
+  }
+}
+
+/** @returns whether all its tests have passed */
+async function runPackage(name: PackageName): Promise<boolean> {
+  const missing = missingGo();
+  if (missing !== undefined) {
+    console.error(`kubernetes: ${missing}; its modules need Go 1.26`);
+    process.exit(1);
+  }
+  const tally = await runGoTests({
+    packages: [name],
+    server: programOf(against, server),
+    ...(run !== undefined && { run }),
+    timeoutMinutes: minutes,
+    onFailure: (test, output) => console.log(`FAILED ${test}\n${output}`),
+  });
+  console.log(`${name}: ${tally.passed} passed, ${tally.failed.length} failed, ${tally.skipped} skipped`);
+  return tally.failed.length === 0;
+}
+
+const isScenario = (name: string): name is Scenario => (SCENARIOS as readonly string[]).includes(name);
+
+let hasFailed = false;
+for (const name of asked.length > 0 ? asked : defaultParts()) {
+  if (!(await (isScenario(name) ? runScenario(name) : runPackage(name)))) hasFailed = true;
+}
+process.exit(hasFailed ? 1 : 0);

@@ -1,0 +1,85 @@
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { Client, findKontiki, ServerProcess } from '@kontiki-tools/harness';
+import { type Content, contentOf } from './content.js';
+import { exportedNames } from './exported-names.js';
+import { fill, PAST_REVISION } from './fill.js';
+
+/** Has a folder for each release. */
+export const RELEASES: string = fileURLToPath(new URL('../../test/fixtures/', import.meta.url));
+
+/** How a member was ended before its directory was copied. */
+export const ENDS = ['stopped', 'killed'] as const;
+export type End = (typeof ENDS)[number];
+
+/**
+ * Records the data and the interfaces of a built server, with which later releases must be compatible.
+ * @param checkout the checkout of that release, built
+ */
+export async function record(release: string, checkout: string): Promise<void> {
+  process.env['KONTIKI_SERVER'] = join(checkout, 'apps', 'server', 'dist', 'main.js');
+  const folder = join(RELEASES, release);
+  rmSync(folder, { recursive: true, force: true });
+  mkdirSync(folder, { recursive: true });
+  for (const end of ENDS) {
+    const server = await ServerProcess.start({ kind: 'kontiki' });
+    try {
+      const content = await using(server, async (client) => {
+        await fill(client);
+        return contentOf(client, PAST_REVISION);
+      });
+      await (end === 'stopped' ? server.stop() : server.kill());
+      execFileSync('tar', ['-czf', join(folder, `${end}.tar.gz`), '-C', server.dataDirectory, '.']);
+      writeJson(join(folder, `${end}.json`), content);
+    } finally {
+      await server.dispose();
+    }
+  }
+  writeFileSync(join(folder, 'names.txt'), `${exportedNames(checkout).join('\n')}\n`);
+  writeFileSync(join(folder, 'flags.txt'), `${flags().join('\n')}\n`);
+}
+
+/** Returns what the built server reads from a data directory of a release. */
+export async function reopened(release: string, end: End): Promise<Content> {
+  const server = await ServerProcess.start({
+    kind: 'kontiki',
+    prepare: (directory) => {
+      mkdirSync(directory, { recursive: true });
+      execFileSync('tar', ['-xzf', join(RELEASES, release, `${end}.tar.gz`), '-C', directory]);
+    },
+  });
+  try {
+    return JSON.parse(json(await using(server, (client) => contentOf(client, PAST_REVISION)))) as Content;
+  } finally {
+    await server.dispose();
+  }
+}
+
+/** The flags in the output of `--help`. */
+export function flags(): readonly string[] {
+  const help = execFileSync(process.execPath, [findKontiki()!, '--help'], { encoding: 'utf8' });
+  return [...new Set(help.match(/^ +--[a-z0-9-]+/gm)?.map((flag) => flag.trim()))].sort();
+}
+
+export function kept(release: string, file: string): string {
+  return readFileSync(join(RELEASES, release, file), 'utf8');
+}
+
+async function using<T>(server: ServerProcess, work: (client: Client) => Promise<T>): Promise<T> {
+  const client = new Client(server.endpoint);
+  try {
+    return await work(client);
+  } finally {
+    client.close();
+  }
+}
+
+function writeJson(file: string, content: Content): void {
+  writeFileSync(file, `${json(content)}\n`);
+}
+
+function json(content: Content): string {
+  return JSON.stringify(content, (_key, value) => (typeof value === 'bigint' ? String(value) : value), 2);
+}
