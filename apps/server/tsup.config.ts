@@ -1,6 +1,6 @@
-import { cpSync, existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { join, resolve } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import type { Options } from 'tsup';
 import type { Block, Node } from 'typescript';
 import { preset } from '../../tsup.preset.ts';
@@ -45,8 +45,8 @@ const constantBindings: typeof ascii = {
 const onDemand: NonNullable<Options['esbuildPlugins']>[number] = {
   name: 'on-demand',
   setup: ({ onResolve }) =>
-    onResolve({ filter: /^\.\/(discovery|profiling|proxy|tracing)\/main\.js$/ }, ({ path }) => ({
-      path,
+    onResolve({ filter: /\/on-demand\/\w+\.js$/ }, ({ path }) => ({
+      path: `./on-demand/${basename(path)}`,
       external: true,
     })),
 };
@@ -97,7 +97,8 @@ const builds: Options[] = [
   },
   { ...preset('src/main.ts'), ...bundle },
   {
-    ...preset('src/kontikid.ts'),
+    ...preset(),
+    entry: { kontikid: 'src/kontikid.ts' },
     ...bundle,
     // `main.js` runs it as a script, because V8 keeps the compiled code of scripts, not that of modules.
     format: ['cjs'],
@@ -127,14 +128,8 @@ const builds: Options[] = [
     },
   },
   {
-    ...preset(),
+    ...preset(...readdirSync('src/on-demand').map((name) => `src/on-demand/${name}`)),
     ...bundle,
-    entry: {
-      'discovery/main': 'src/discovery/main.ts',
-      'profiling/main': 'src/profiling/main.ts',
-      'proxy/main': 'src/proxy/main.ts',
-      'tracing/main': 'src/tracing/main.ts',
-    },
     splitting: false,
   },
   {

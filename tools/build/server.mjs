@@ -13,7 +13,7 @@ const command = join(root, 'apps/ctl');
 const page = join(root, 'apps/console');
 
 /** One of each build of the server. They end at different times, so an interruption can leave some of them old. */
-const SERVER_FILES = ['index.js', 'main.js', 'kontikid.cjs', 'proxy/main.js', 'snapshot-worker-main.cjs'];
+const SERVER_FILES = ['index.js', 'main.js', 'kontikid.cjs', 'on-demand/proxy.js', 'snapshot-worker-main.cjs'];
 
 // The programs contain the sources of the packages, which need no build of their own, and the server also the web console.
 const sources = Math.max(...[...packages, server].map((folder) => changedMs(join(folder, 'src'))));

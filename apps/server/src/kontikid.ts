@@ -38,7 +38,7 @@ export async function kontikid(signals: ProcessSignals, saveCode: () => void): P
     return;
   }
   if (process.argv[2] === 'gateway' || process.argv[2] === 'grpc-proxy') {
-    const { proxyCommand } = await import('./proxy/main.js');
+    const { proxyCommand } = await import('./on-demand/proxy.js');
     configureV8();
     return proxyCommand(process.argv.slice(2), signals);
   }

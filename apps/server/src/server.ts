@@ -45,8 +45,8 @@ import { createServices, RPC_OVERHEAD_BYTES } from './rpc/services.js';
 import { SlowRequestLog } from './rpc/slow-request-log.js';
 import { SlowestRequests } from './rpc/slowest-requests.js';
 import { restrictDataDirectory } from './storage/file-permissions.js';
-import { warnOfReadableKeys } from './tls/key-permissions.js';
 import { openServerTls, type ServerTls } from './tls/server-tls.js';
+import { warnOfReadableKeys } from './tls/warn-of-keys.js';
 import type { Tracing } from './tracing/tracing.js';
 
 /** How long clients have to wait for a member that has not joined its cluster yet. */

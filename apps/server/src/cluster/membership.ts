@@ -1,5 +1,5 @@
+import type { Condition } from '@kontiki/rules';
 import { assert } from '@kontiki/std';
-import type { Condition } from '../errors.js';
 import type { Rebuild, RebuildPhase, RebuildPlan, RebuildState } from './rebuild.js';
 import { checkClusterVersion } from './version.js';
 

@@ -1,5 +1,4 @@
 import { canonicalHost, isHostName } from './host.js';
-import type { ServerOptions } from './options.js';
 import type { Parsed } from './parsed.js';
 import { type EndpointUrl, parseUrls } from './urls.js';
 
@@ -46,12 +45,15 @@ function urlProblem(urls: readonly EndpointUrl[]): string | undefined {
 
 /** The options that define the cluster of a member without data. */
 export interface BootstrapOptions {
-  readonly member: Pick<ServerOptions['member'], 'name'>;
-  readonly advertise: Pick<ServerOptions['advertise'], 'peerUrls'>;
-  readonly clustering: Pick<
-    ServerOptions['clustering'],
-    'initialCluster' | 'initialClusterState' | 'discovery' | 'isReadReplica'
-  >;
+  readonly member: { readonly name: string };
+  readonly advertise: { readonly peerUrls: readonly string[] };
+  readonly clustering: {
+    readonly initialCluster: string;
+    readonly initialClusterState: 'new' | 'existing';
+    /** Present if the members are discovered. */
+    readonly discovery?: object | undefined;
+    readonly isReadReplica?: boolean;
+  };
 }
 
 /**

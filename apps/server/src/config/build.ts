@@ -1,5 +1,6 @@
 import { isIP } from 'node:net';
 import { assert } from '@kontiki/std';
+import { tlsVersions } from '../tls/flags.js';
 import { authToken } from './auth-token.js';
 import { discoveryOptions } from './discovery.js';
 import { FEATURE_GATES, type FeatureGate, resolveFeatureGates } from './feature-gates.js';
@@ -7,7 +8,7 @@ import type { FlagName, FlagValues } from './flags.js';
 import type { ServerOptions } from './options.js';
 import type { Parsed } from './parsed.js';
 import { type Warning, withoutEffect } from './settings.js';
-import { tlsSides, tlsVersions, tlsWarnings } from './tls.js';
+import { tlsSides, tlsWarnings } from './tls.js';
 import { distinctListeners, type EndpointUrl, isReachable, isWildcard } from './urls.js';
 import { compactionPolicy, logOutputs, logRotation } from './validate.js';
 

@@ -152,3 +152,9 @@ export function resolveFeatureGates(
 function stageGateOf(spec: FeatureGateSpec): string {
   return [...STAGE_GATES].find(([, stage]) => stage === spec.stage)![0];
 }
+
+export const gates: ValueType<FeatureGateSettings> = {
+  label: 'gates',
+  parse: parseFeatureGates,
+  format: (value) => [...value].map(([gate, on]) => `${gate}=${on}`).join(','),
+};

@@ -1,4 +1,6 @@
 import type { JwtAlgorithm } from '@kontiki/auth/node';
+import type { LoggingOptions } from '../observability/log-options.js';
+import type { TlsOptions } from '../tls/options.js';
 import type { FeatureGate, StageGate } from './feature-gates.js';
 import type { EndpointUrl } from './urls.js';
 
@@ -77,16 +79,6 @@ export interface ListeningOptions {
   readonly console?: 'on' | 'read-only' | 'off';
 }
 
-export interface TlsOptions {
-  /** For accepted and dialled connections. */
-  readonly versions: TlsVersions;
-  readonly client: TlsSide;
-  readonly peer: TlsSide;
-  readonly selfSignedYears: number;
-  /** Whether keys may be in files that every user can read; `undefined` allows it with a warning. */
-  readonly readableKeys: boolean | undefined;
-}
-
 export interface AuthOptions {
   /** Logarithmic: one more doubles the time to hash a password. */
   readonly bcryptCost: number;
@@ -110,36 +102,6 @@ export interface AuditOptions {
   readonly keys: 'plain' | 'hashed' | 'off';
   readonly reads: boolean;
   readonly maxMegabytes: number;
-}
-
-export type TlsVersion = 'TLSv1.2' | 'TLSv1.3';
-
-export interface TlsVersions {
-  readonly min: TlsVersion;
-  readonly max: TlsVersion;
-  /** OpenSSL names, the preferred one first. */
-  readonly ciphers: string;
-}
-
-/** Certificates for connections with clients, or with other members. */
-export interface TlsSide {
-  /** Certificate of the listeners. `self-signed` ones are created at the start. Required for secure addresses. */
-  readonly certificate: KeyPairFiles | 'self-signed' | undefined;
-  /** Client certificate of dialled connections. Default: `certificate`. */
-  readonly dialCertificate: KeyPairFiles | undefined;
-  /** PEM. Clients must have a certificate of one of these CAs; `undefined` accepts clients without one. */
-  readonly trustedCaFile: string | undefined;
-  readonly crlFile: string | undefined;
-  /** The other side's certificate must have one of these names; `undefined` accepts any. */
-  readonly allowedNames: { readonly kind: 'common name' | 'hostname'; readonly names: readonly string[] } | undefined;
-  /** Whether the client's address must match the SANs of its certificate. */
-  readonly checkAddress: boolean;
-}
-
-/** Both PEM. */
-export interface KeyPairFiles {
-  readonly certFile: string;
-  readonly keyFile: string;
 }
 
 export interface AdvertiseOptions {
@@ -207,35 +169,6 @@ export interface RegistryOptions {
     readonly verify: boolean;
   };
   readonly user: { readonly name: string; readonly password: string } | undefined;
-}
-
-export type LogLevel = 'debug' | 'info' | 'warn' | 'error' | 'panic' | 'fatal';
-
-export type LogOutput =
-  | { readonly kind: 'stdout' }
-  | { readonly kind: 'stderr' }
-  | { readonly kind: 'file'; readonly path: string };
-
-export interface LoggingOptions {
-  readonly level: LogLevel;
-  /** `terminal` is not a value of the flag: used if nothing is configured and stderr is a terminal. */
-  readonly format: 'json' | 'console' | 'terminal';
-  /** At least one. */
-  readonly outputs: readonly LogOutput[];
-  /** Set only when `outputs` is one file. */
-  readonly rotation: LogRotationOptions | undefined;
-}
-
-export interface LogRotationOptions {
-  /** In MiB. The file is rotated before it exceeds this size. */
-  readonly maxMegabytes: number;
-  /** 0 keeps backups of any age. */
-  readonly maxAgeDays: number;
-  /** 0 keeps any number. */
-  readonly maxBackups: number;
-  /** Whether names of backups have local time instead of UTC. */
-  readonly localTime: boolean;
-  readonly compress: boolean;
 }
 
 export interface LimitOptions {

@@ -1,3 +1,5 @@
+import type { LogOutput, LogRotationOptions } from '../observability/log-options.js';
+import { tlsVersions } from '../tls/flags.js';
 import { authToken } from './auth-token.js';
 import { discoveryOptions } from './discovery.js';
 import { formatDuration, parseDuration } from './duration.js';
@@ -5,10 +7,10 @@ import { resolveFeatureGates } from './feature-gates.js';
 import type { FlagValues } from './flags.js';
 import { parseInteger } from './integer.js';
 import type { Merged } from './merge.js';
-import type { CompactionOptions, LogOutput, LogRotationOptions } from './options.js';
+import type { CompactionOptions } from './options.js';
 import type { Parsed } from './parsed.js';
 import type { Warning } from './settings.js';
-import { tlsSides, tlsVersions } from './tls.js';
+import { tlsSides } from './tls.js';
 import { bindProblem, isSameAddress } from './urls.js';
 
 /** An output that etcd supports. */

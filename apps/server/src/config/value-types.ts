@@ -1,8 +1,6 @@
 import { parseBoolean } from './boolean.js';
 import { formatDuration, parseDuration } from './duration.js';
-import { type FeatureGateSettings, parseFeatureGates } from './feature-gates.js';
 import { parseInteger } from './integer.js';
-import type { LogLevel } from './options.js';
 import type { Parsed } from './parsed.js';
 import { type EndpointUrl, parseUrls } from './urls.js';
 import { booleanFromYaml, durationFromYaml, integerFromYaml } from './yaml-forms.js';
@@ -103,12 +101,6 @@ export function choice<T extends string>(...values: readonly T[]): ValueType<T> 
 
 const levels = choice('debug', 'info', 'warn', 'error', 'panic', 'fatal');
 
-/** The levels of etcd's logger, including its aliases `warning` and `dpanic`. */
-export const logLevel: ValueType<LogLevel> = {
-  ...levels,
-  parse: (value) => levels.parse(value.replace(/^warning$/i, 'warn').replace(/^dpanic$/i, 'panic')),
-};
-
 /** Comma-separated texts. Surrounding spaces and empty texts are removed. */
 export const list: ValueType<readonly string[]> = {
   label: 'list',
@@ -139,10 +131,4 @@ export const origins: ValueType<readonly string[]> = {
       : { value: parsed.value.map((url) => url.text) };
   },
   format: (value) => value.join(','),
-};
-
-export const gates: ValueType<FeatureGateSettings> = {
-  label: 'gates',
-  parse: parseFeatureGates,
-  format: (value) => [...value].map(([gate, on]) => `${gate}=${on}`).join(','),
 };

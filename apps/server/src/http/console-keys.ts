@@ -3,9 +3,10 @@ import { prefix as below, fromEtcd, type Key, type MvccStore, type VisitKey } fr
 import { errors, rpc } from '@kontiki/proto';
 import { type Clock, fromLatin1, toLatin1 } from '@kontiki/std';
 import { metadataOf } from '../gateway/metadata.js';
-import { RpcError, toRpcError } from '../rpc/errors.js';
+import { toRpcError } from '../rpc/errors.js';
 import { InProcessUnaryCall } from '../rpc/in-process-call.js';
 import type { RangeScheduler } from '../rpc/range-scheduler.js';
+import { RpcError } from '../rpc/rpc-error.js';
 import { jsonResponse } from './console-response.js';
 import { createTextFilter } from './console-text-filter.js';
 import { type HttpHandler, type HttpRequest, onlyGet } from './response.js';

@@ -21,10 +21,10 @@ import type { PeerEvents } from '../peers/context.js';
 import type { MemberStatus } from '../peers/status.js';
 import type { DatabaseMetrics } from '../storage/database.js';
 import type { DiskWatchdog } from '../storage/disk-watchdog.js';
+import type { FoundDatabase } from '../storage/find-database.js';
 import type { Sha256, SnapshotStream } from '../storage/snapshot-stream.js';
 import type { MemberSnapshots, SnapshotMetrics } from '../storage/snapshots.js';
 import type { SpaceWaitingFiles } from '../storage/space-waiting-files.js';
-import type { MemberBackend } from '../storage/swappable-backend.js';
 import type { MemberTracing } from '../tracing/tracing.js';
 
 /** I/O, clock, randomness and metrics of a member. Simulations inject their own. */
@@ -72,14 +72,6 @@ export interface MemberDependencies {
   readonly tracing?: MemberTracing | undefined;
   readonly logger: (caller: string) => Logger;
   readonly metrics: MemberMetrics;
-}
-
-/** A database that is open for reading only. */
-export interface FoundDatabase {
-  get(table: string, key: Uint8Array): Uint8Array | undefined;
-  /** Opens it for writing and creates it if it does not exist. */
-  open(): Promise<MemberBackend>;
-  close(): Promise<void>;
 }
 
 export interface PeerOptions extends PeerEvents {

@@ -4,11 +4,12 @@ import { MemoryFileSystem } from '@kontiki/std/testing';
 import { expect, it } from 'vitest';
 import type { DataDir } from '../storage/data-dir.js';
 import { databaseDirOf, removeDatabaseDir } from '../storage/database-dirs.js';
+import { findDatabase } from '../storage/find-database.js';
 import type { RecoveredRaftLog } from '../storage/raft-log.js';
 import { appliedIn, MetaTable } from '../storage/tables/meta.js';
 import { ManualClock } from '../testing/manual-clock.js';
 import type { MemberDependencies } from './dependencies.js';
-import { findDatabase, openDatabase } from './recovery.js';
+import { openDatabase } from './recovery.js';
 
 const SNAP = '/data/member/snap';
 const OLD = `${SNAP}/db`;

@@ -2,7 +2,6 @@
  * Opens the log and the database of a data directory, or creates them for a new member.
  */
 
-import { MvccError } from '@kontiki/mvcc';
 import {
   ClusterBootstrapError,
   type InitialMembers,
@@ -13,35 +12,21 @@ import {
   resolveInitialMembers,
 } from '../cluster/bootstrap.js';
 import type { ServerOptions } from '../config/options.js';
-import { type Bootstrapped, bootstrap, checkApplied, isCovered } from '../storage/bootstrap.js';
+import { type Bootstrapped, bootstrap } from '../storage/bootstrap.js';
 import { type DataDir, DataDirError } from '../storage/data-dir.js';
-import { databasesUpTo, listDatabases } from '../storage/database-dirs.js';
+import { listDatabases } from '../storage/database-dirs.js';
+import type { MemberBackend } from '../storage/find-database.js';
+import { type FoundDatabases, findDatabase, findOne } from '../storage/find-database.js';
 import { foundOnDatabase } from '../storage/found-on-database.js';
 import { checkNoLeftover } from '../storage/leftovers.js';
 import type { RecoveredRaftLog } from '../storage/raft-log.js';
 import { endRejoin, findSetAside, resumeRejoin } from '../storage/rejoin.js';
 import { removeStaleSnapshots } from '../storage/snapshots.js';
-import type { MemberBackend } from '../storage/swappable-backend.js';
 import { appliedIn } from '../storage/tables/meta.js';
-import type { FoundDatabase, MemberDependencies } from './dependencies.js';
+import type { MemberDependencies } from './dependencies.js';
 
 /** Timeout of the request for the member list of an existing cluster. */
 const ASK_MEMBERS_MS = 2000;
-
-const REMEDY = 'restore the data directory from a backup, or remove the member and add it anew';
-
-interface Candidate {
-  readonly path: string;
-  readonly found: FoundDatabase;
-  readonly applied: number;
-}
-
-/** The databases of a member, opened for reading only. */
-interface FoundDatabases {
-  readonly inUse: Candidate;
-  /** Superseded, incomplete and corrupt databases. */
-  readonly others: readonly string[];
-}
 
 /** The storage from which a member starts. */
 export interface OpenedStorage extends OpenedLog {
@@ -99,54 +84,6 @@ export async function openStorage(
   }
 }
 
-/** What it takes to find a member's database. */
-type DatabaseDependencies = Pick<MemberDependencies, 'fileSystem' | 'findBackend' | 'logger'>;
-
-/**
- * Finds the database with the highest applied index that the log covers.
- *
- * A corrupt database is ignored if there is another one that the log covers: releases up to 0.1 removed databases file by file, and a crash could
- * leave some of the files. Replaying the log brings any covered database up to date.
- *
- * @throws DataDirError if there is none
- */
-export async function findDatabase(
-  world: DatabaseDependencies,
-  { snap, wal }: Pick<DataDir, 'snap' | 'wal'>,
-  log: RecoveredRaftLog,
-  fail: (error: unknown) => void,
-): Promise<FoundDatabases> {
-  const { candidates, unfinished } = await databasesUpTo(world.fileSystem, snap, log.snapshot?.index ?? 0);
-  const readable: Candidate[] = [];
-  const corrupt: unknown[] = [];
-  try {
-    for (const path of candidates) {
-      try {
-        const found = await findOne(world, path, fail);
-        readable.push({ path, found, applied: appliedIn(found).index });
-      } catch (error) {
-        if (!isCorruption(error)) throw error;
-        corrupt.push(error);
-      }
-    }
-    const inUse = readable.reduce<Candidate | undefined>((a, b) => (a && a.applied > b.applied ? a : b), undefined);
-    if (inUse === undefined || (corrupt.length > 0 && !isCovered(log, inUse.applied))) {
-      throw corrupt[0] ?? new DataDirError(`no database in ${snap} belongs to the log in ${wal}; ${REMEDY}`);
-    }
-    checkApplied(log, inUse.applied, wal);
-    for (const one of readable) if (one !== inUse) await one.found.close();
-    for (const error of corrupt) {
-      world
-        .logger('storage/database')
-        .warn('an unused database is corrupt and will be removed', { error: String(error) });
-    }
-    return { inUse, others: [...candidates, ...unfinished].filter((path) => path !== inUse.path) };
-  } catch (error) {
-    for (const { found } of readable) await found.close();
-    throw error;
-  }
-}
-
 /** Opens the database in use, then removes the others and stale snapshot files. */
 export async function openDatabase(
   world: MemberDependencies,
@@ -162,30 +99,6 @@ export async function openDatabase(
     await backend.close();
     throw error;
   }
-}
-
-function isCorruption(error: unknown): boolean {
-  const cause = (error as Error).cause;
-  return cause instanceof MvccError && cause.code === 'CORRUPT';
-}
-
-async function findOne(
-  world: Pick<DatabaseDependencies, 'findBackend'>,
-  path: string,
-  fail: (error: unknown) => void,
-): Promise<FoundDatabase> {
-  try {
-    return await world.findBackend(path, fail);
-  } catch (error) {
-    const reason = error instanceof Error ? rootMessage(error) : String(error);
-    throw new DataDirError(`the database in ${path} cannot be opened: ${reason}. Nothing was changed; ${REMEDY}`, {
-      cause: error,
-    });
-  }
-}
-
-function rootMessage(error: Error): string {
-  return error.cause instanceof Error ? rootMessage(error.cause) : error.message;
 }
 
 /** The log of an existing or new member. */

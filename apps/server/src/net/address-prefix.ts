@@ -13,3 +13,8 @@ export function addressPrefix(address: string): string {
   const zeros = tail === undefined ? 0 : 8 - before.length - after.length;
   return [...before, ...Array<string>(zeros).fill('0'), ...after].slice(0, 4).join(':');
 }
+
+/** Key by which failed logins are counted: without the port, and with IPv6 addresses reduced to their network. */
+export function addressOf(peer: string): string {
+  return addressPrefix(peer.replace(/:\d+$/, '').replace(/^\[|\]$/g, ''));
+}

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { LoggingOptions } from '../config/options.js';
+import type { LoggingOptions } from './log-options.js';
 import { openLogger } from './logger.js';
 import { WallTime } from './wall-time.js';
 

@@ -1,5 +1,5 @@
 import type { LogFields, Logger } from '@kontiki/std';
-import type { LoggingOptions, LogLevel, LogOutput } from '../config/options.js';
+import type { LoggingOptions, LogLevel, LogOutput } from './log-options.js';
 import { LogSink } from './log-sink.js';
 import { FdTarget, type LogTarget } from './log-target.js';
 import { printableFields } from './log-value.js';

@@ -14,7 +14,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { LogRotationOptions } from '../config/options.js';
+import type { LogRotationOptions } from './log-options.js';
 import { RotatingFile } from './rotating-file.js';
 
 const BASE: LogRotationOptions = { maxMegabytes: 1, maxAgeDays: 0, maxBackups: 0, localTime: false, compress: false };

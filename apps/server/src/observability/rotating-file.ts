@@ -15,7 +15,7 @@ import { readdir, rename, rm, stat } from 'node:fs/promises';
 import { basename, dirname, extname, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
-import type { LogRotationOptions } from '../config/options.js';
+import type { LogRotationOptions } from './log-options.js';
 import { FdTarget, type LogTarget } from './log-target.js';
 
 const BYTES_PER_MEGABYTE = 1024 * 1024;

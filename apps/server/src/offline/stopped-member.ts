@@ -6,7 +6,7 @@ import { findFileBackend } from '@kontiki/mvcc/files';
 import { type DirectoryLock, noopLogger } from '@kontiki/std';
 import { nodeFileSystem, systemClock } from '@kontiki/std/node';
 import { readWal, WalError, type WalRecord } from '@kontiki/wal';
-import { findDatabase } from '../member/recovery.js';
+import { findDatabase } from '../storage/find-database.js';
 import { levelDatabaseProblem } from '../storage/leveldb.js';
 import { type RecoveredRaftLog, recoverRaftLog } from '../storage/raft-log.js';
 import { checkRecord, decodeEntry, decodeSnapshotMark, ENTRY, SNAPSHOT } from '../storage/raft-records.js';

@@ -3,9 +3,7 @@ import { GrpcServer } from '@kontiki/grpc';
 import { GrpcChannel } from '@kontiki/grpc/client';
 import type { Logger } from '@kontiki/std';
 import { systemClock, systemRandom } from '@kontiki/std/node';
-import type { ServerOptions } from '../config/options.js';
-import { parseCommandLine } from '../config/parse.js';
-import { type EndpointUrl, isSecure, parseUrls } from '../config/urls.js';
+import { bindProblem, distinctListeners, type EndpointUrl, isSecure, parseUrls } from '../config/urls.js';
 import { createPageGuard } from '../http/page-guard.js';
 import { HttpServer } from '../http/server.js';
 import { ConnectionLimit } from '../net/connection-limit.js';
@@ -14,6 +12,8 @@ import type { ServerLogger } from '../observability/logger.js';
 import { openProfiles } from '../profiling/main.js';
 import { unknownPath } from '../rpc/unknown-path.js';
 import { createTlsHandshaker } from '../tls/create-handshaker.js';
+import { tlsSide, tlsVersions } from '../tls/flags.js';
+import type { TlsOptions } from '../tls/options.js';
 import type { ValuesOf } from './arguments.js';
 import { openDialTls } from './dial-tls.js';
 import { resolveEndpoints } from './endpoints.js';
@@ -53,7 +53,7 @@ export async function startGrpcProxy(values: Values, logger: ServerLogger): Prom
 
 async function start(values: Values, log: Logger, stopSteps: (() => unknown)[]): Promise<void> {
   checkFlags(values);
-  const tls = listenerOptions(values);
+  const { urls: clientUrls, tls } = listenerOptions(values);
   const metricsUrls = metricsUrlsOf(values);
   const dial = await openDialTls(values, { clock, logger: log });
   stopSteps.push(() => dial.close());
@@ -131,10 +131,10 @@ async function start(values: Values, log: Logger, stopSteps: (() => unknown)[]):
     http: (socket, connection) => http.accept(socket, connection),
   } satisfies Parameters<typeof listen>[1];
 
-  const { clientUrls } = tls.listening;
   const handshaker = await createTlsHandshaker({
-    side: 'client',
-    tls: tls.tls,
+    name: 'client',
+    side: tls.client,
+    tls,
     urls: clientUrls,
     dataDirectory: values['data-dir'],
     clock,
@@ -188,31 +188,36 @@ function metricsUrlsOf(values: Values): readonly EndpointUrl[] {
 }
 
 /** The same checks of certificates, versions and cipher suites as for a server. @throws Error */
-function listenerOptions(values: Values): ServerOptions {
+function listenerOptions(values: Values): {
+  readonly urls: readonly EndpointUrl[];
+  readonly tls: Omit<TlsOptions, 'peer'>;
+} {
   const address = values['listen-addr'].replace(/^:/, '[::]:');
-  const url = `${servesTls(values) ? 'https' : 'http'}://${address}`;
-  const shared = [
-    'cert-file',
-    'key-file',
-    'trusted-ca-file',
-    'client-crl-file',
-    'auto-tls',
-    'self-signed-cert-validity',
-    'tls-min-version',
-    'tls-max-version',
-  ] as const;
-  const parsed = parseCommandLine(
-    [
-      ...[`--listen-client-urls=${url}`, `--advertise-client-urls=${url}`],
-      `--cipher-suites=${values['listen-cipher-suites'].join()}`,
-      ...shared.map((name) => `--${name}=${values[name]}`),
-    ],
-    {},
-    () => '',
-  );
-  if (parsed.kind === 'fail') throw new Error(parsed.message);
-  if (parsed.kind === 'print') throw new Error('unreachable');
-  return parsed.options;
+  const parsed = parseUrls(`${servesTls(values) ? 'https' : 'http'}://${address}`);
+  if ('problem' in parsed) throw new Error(`--listen-addr: ${parsed.problem}`);
+  const problem = bindProblem(parsed.value);
+  if (problem !== undefined) throw new Error(problem);
+  const versions = tlsVersions({ ...values, 'cipher-suites': values['listen-cipher-suites'] });
+  if ('problem' in versions) throw new Error(versions.problem);
+  const client = tlsSide({
+    name: 'client',
+    listens: parsed.value,
+    own: [values['cert-file'], values['key-file']],
+    dial: ['', ''],
+    auto: values['auto-tls'],
+    auth: false,
+    ca: values['trusted-ca-file'],
+    crl: values['client-crl-file'],
+    commonNames: [],
+    hostnames: [],
+    checkAddress: false,
+  });
+  if ('problem' in client) throw new Error(client.problem);
+  const selfSignedYears = values['self-signed-cert-validity'];
+  return {
+    urls: distinctListeners(parsed.value),
+    tls: { versions: versions.value, client: client.value, selfSignedYears, readableKeys: undefined },
+  };
 }
 
 function createChannel(values: Values, address: string, secure: boolean, tls: ConnectionOptions): GrpcChannel {

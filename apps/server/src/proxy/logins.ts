@@ -2,7 +2,7 @@ import { Backoff } from '@kontiki/auth';
 import { GrpcCallError } from '@kontiki/grpc/client';
 import { errors } from '@kontiki/proto';
 import type { Clock } from '@kontiki/std';
-import { RpcError } from '../rpc/errors.js';
+import { RpcError } from '../rpc/rpc-error.js';
 
 const { AuthFailed, RequestTooManyRequests } = errors.etcdErrors;
 /** Eight times the delays of servers, which have therefore ended long before a client may fail again. */

@@ -1,7 +1,7 @@
 import { rpc } from '@kontiki/proto';
 import { header, type Reply, type Request } from '@kontiki/rules';
 import type { Logger } from '@kontiki/std';
-import { addressPrefix } from '../net/address-prefix.js';
+import { addressOf } from '../net/address-prefix.js';
 import type { Node } from '../node/node.js';
 import { logFailedLogin, logManagement } from './auth-log.js';
 import { type Service, service, type UnaryCall } from './service.js';
@@ -36,9 +36,4 @@ export function authService(node: Node, logger: Logger): Service {
     roleGrantPermission: (authRoleGrantPermission, call) => manage({ authRoleGrantPermission }, call),
     roleRevokePermission: (authRoleRevokePermission, call) => manage({ authRoleRevokePermission }, call),
   });
-}
-
-/** Key by which failed logins are counted: without the port, and with IPv6 addresses reduced to their network. */
-export function addressOf(peer: string): string {
-  return addressPrefix(peer.replace(/:\d+$/, '').replace(/^\[|\]$/g, ''));
 }

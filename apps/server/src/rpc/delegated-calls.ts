@@ -7,8 +7,8 @@ import {
   type ResponseOf,
   rpc,
 } from '@kontiki/proto';
-import { RpcError } from './errors.js';
 import { type CallMetadata, InProcessStreamCall, InProcessUnaryCall } from './in-process-call.js';
+import { RpcError } from './rpc-error.js';
 import type { Call } from './service.js';
 
 /** The method handlers by path. */

@@ -1,6 +1,6 @@
 import { type AnyMethodDefinition, errors } from '@kontiki/proto';
 import { concat } from '@kontiki/std';
-import { RpcError } from './errors.js';
+import { RpcError } from './rpc-error.js';
 
 const MAX_PARTS = 64;
 

@@ -4,7 +4,7 @@ import { isRunning, REBUILD_PHASES, type RebuildState } from '../cluster/rebuild
 import type { Node } from '../node/node.js';
 import { RebuildRefusedError } from '../node/rebuild-checks.js';
 import { fromMember } from './cluster.js';
-import { RpcError } from './errors.js';
+import { RpcError } from './rpc-error.js';
 import { type Service, service } from './service.js';
 
 export function rebuildsService(node: Node): Service {

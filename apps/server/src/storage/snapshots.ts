@@ -3,10 +3,11 @@ import type { SnapshotMessage, SnapshotMeta, SnapshotStore } from '@kontiki/raft
 import { type Clock, equals, type File, type FileSystem, type Gauge, type Histogram, type Logger } from '@kontiki/std';
 import { storageVersionOf } from '../cluster/version.js';
 import { databaseDirOf, listDatabases, unfinishedOf } from './database-dirs.js';
+import type { MemberBackend } from './find-database.js';
 import { OutgoingSnapshots, type PeerSnapshot } from './outgoing-snapshots.js';
 import { loadSnapshotFile, openSnapshotFile, sizeFromFront } from './snapshot-file.js';
 import type { Sha256, SnapshotStream } from './snapshot-stream.js';
-import type { MemberBackend, SwappableBackend } from './swappable-backend.js';
+import type { SwappableBackend } from './swappable-backend.js';
 import { MetaTable } from './tables/meta.js';
 
 export interface SnapshotMetrics {

@@ -1,8 +1,6 @@
 import type { Backend, Records, ScanOptions, VersionLog } from '@kontiki/mvcc';
 import type { FileBackend, HeldReadView } from '@kontiki/mvcc/files';
-
-/** A backend that other threads can read. */
-export type MemberBackend = Backend & Pick<FileBackend, 'readView' | 'saveIndexCache' | 'loadIndexCache'>;
+import type { MemberBackend } from './find-database.js';
 
 /**
  * Backend proxy whose target can be replaced at run time, when the leader sends a snapshot: other objects keep their reference to the proxy.

@@ -1,5 +1,5 @@
-import type { TlsSide } from '../config/options.js';
 import type { PeerCertificate } from './certificate.js';
+import type { TlsSide } from './options.js';
 
 /** Requirements for a certificate beyond a trusted CA. */
 export interface CertificatePolicy extends Pick<TlsSide, 'allowedNames'> {

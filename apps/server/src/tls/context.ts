@@ -1,6 +1,6 @@
 import { constants } from 'node:crypto';
 import type { SecureContextOptions } from 'node:tls';
-import type { TlsVersions } from '../config/options.js';
+import type { TlsVersions } from './options.js';
 
 /** A certificate with its intermediate certificates, and its private key. Both PEM. */
 export interface KeyPair {

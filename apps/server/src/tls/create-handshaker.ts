@@ -1,16 +1,17 @@
 import { lookup, reverse } from 'node:dns/promises';
 import { join } from 'node:path';
 import type { Clock, Logger } from '@kontiki/std';
-import type { TlsOptions } from '../config/options.js';
 import { type EndpointUrl, isSecure } from '../config/urls.js';
 import type { NameService } from './check-peer-address.js';
 import { CredentialReloader } from './credential-reloader.js';
 import { TlsHandshaker } from './handshaker.js';
+import type { TlsOptions, TlsSide } from './options.js';
 import { selfSignedFiles } from './self-signed.js';
 
 export interface CreateHandshakerOptions {
-  readonly side: 'client' | 'peer';
-  readonly tls: TlsOptions;
+  readonly name: 'client' | 'peer';
+  readonly side: TlsSide;
+  readonly tls: Omit<TlsOptions, 'client' | 'peer'>;
   readonly urls: readonly EndpointUrl[];
   /** Self-signed certificates are stored there. */
   readonly dataDirectory: string;
@@ -34,8 +35,7 @@ const DNS_TIMEOUT_MS = 2000;
  * @throws Error that names the invalid file
  */
 export async function createTlsHandshaker(options: CreateHandshakerOptions): Promise<OpenTlsHandshaker | undefined> {
-  const { side: name, tls, urls, clock, logger } = options;
-  const side = tls[name];
+  const { name, side, tls, urls, clock, logger } = options;
   const dials = name === 'peer' && (side.certificate !== undefined || side.trustedCaFile !== undefined);
   if (!dials && !urls.some(isSecure)) return undefined;
   const selfSigned = side.certificate === 'self-signed';
@@ -62,9 +62,9 @@ export async function createTlsHandshaker(options: CreateHandshakerOptions): Pro
   return { handshaker, close: () => credentials.stop() };
 }
 
-async function makeCertificate({ side, tls, urls, dataDirectory, clock, logger }: CreateHandshakerOptions) {
+async function makeCertificate({ name, tls, urls, dataDirectory, clock, logger }: CreateHandshakerOptions) {
   const hosts = urls.flatMap((url) => (url.kind === 'tcp' ? [url.host] : []));
-  const directory = join(dataDirectory, 'fixtures', side);
+  const directory = join(dataDirectory, 'fixtures', name);
   logger.warn('using a self-signed certificate: others can verify it only with a copy of its file', { directory });
   return selfSignedFiles(directory, { hosts: [...new Set(hosts)], years: tls.selfSignedYears, nowMs: clock.now() });
 }

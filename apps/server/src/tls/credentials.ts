@@ -1,9 +1,9 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { stat } from 'node:fs/promises';
 import { createSecureContext } from 'node:tls';
-import type { KeyPairFiles, TlsSide, TlsVersions } from '../config/options.js';
 import { contextOptions, type KeyPair } from './context.js';
 import { checkPermissions } from './key-permissions.js';
+import type { KeyPairFiles, TlsSide, TlsVersions } from './options.js';
 import { describeContent } from './pem.js';
 import { inFile, type PemFile, privateKeyOf, readBytes, readPemFile } from './pem-file.js';
 import { revokedSerials } from './revocations.js';

@@ -10,13 +10,13 @@ import {
   type TLSSocket,
 } from 'node:tls';
 import type { Clock, Logger } from '@kontiki/std';
-import type { TlsSide, TlsVersions } from '../config/options.js';
 import { remoteAddressOf, unmapped } from '../net/remote-address.js';
 import { PeerCertificate } from './certificate.js';
 import { findRevoked, rejectionReason } from './certificate-policy.js';
 import { checkPeerAddress, type NameService } from './check-peer-address.js';
 import { contextOptions } from './context.js';
 import type { CredentialReloader } from './credential-reloader.js';
+import type { TlsSide, TlsVersions } from './options.js';
 
 export interface TlsHandshakerOptions {
   readonly side: Pick<TlsSide, 'allowedNames' | 'checkAddress'>;

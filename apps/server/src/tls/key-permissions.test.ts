@@ -5,7 +5,8 @@ import { type LogFields, noopLogger } from '@kontiki/std';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { ServerOptions } from '../config/options.js';
 import { parseCommandLine } from '../config/parse.js';
-import { checkPermissions, warnOfReadableKeys } from './key-permissions.js';
+import { checkPermissions } from './key-permissions.js';
+import { warnOfReadableKeys } from './warn-of-keys.js';
 
 let folder: string;
 beforeEach(() => {

@@ -3,9 +3,9 @@ import { readFile, rename, writeFile } from 'node:fs/promises';
 import { isIP } from 'node:net';
 import { join } from 'node:path';
 import { nodeFileSystem } from '@kontiki/std/node';
-import type { KeyPairFiles } from '../config/options.js';
 import { PeerCertificate } from './certificate.js';
 import { der, derInteger, derObjectId, derTime, Tag } from './der.js';
+import type { KeyPairFiles } from './options.js';
 
 export interface SelfSignedOptions {
   /** Host names and IP addresses for the SANs. */

@@ -21,10 +21,11 @@ export async function openServerTls(
   const shared = { tls, dataDirectory, clock: systemClock, logger: logger.named('tls') };
   const client = await createTlsHandshaker({
     ...shared,
-    side: 'client',
+    name: 'client',
+    side: tls.client,
     urls: [...clientUrls, ...clientHttpUrls, ...metricsUrls],
   });
-  const peer = await createTlsHandshaker({ ...shared, side: 'peer', urls: peerUrls });
+  const peer = await createTlsHandshaker({ ...shared, name: 'peer', side: tls.peer, urls: peerUrls });
   return {
     client: client?.handshaker,
     peer: peer?.handshaker,

@@ -1,5 +1,5 @@
+import type { LogLevel } from '../../observability/log-options.js';
 import { type FlagTable, flag, flagOrDefault } from '../flag.js';
-import type { LogLevel } from '../options.js';
 import type { EndpointUrl } from '../urls.js';
 import * as type from '../value-types.js';
 

@@ -1,0 +1,1 @@
+export { discoverCluster } from '../discovery/main.js';

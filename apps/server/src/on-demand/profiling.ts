@@ -1,0 +1,1 @@
+export { openProfiles } from '../profiling/main.js';
