@@ -1,5 +1,4 @@
 import { createHash, hash as hashOnce } from 'node:crypto';
-import type { Sha256 } from './snapshot-stream.js';
 
 export function sha256(): Sha256 {
   const hash = createHash('sha256');
@@ -9,4 +8,10 @@ export function sha256(): Sha256 {
 /** The SHA-256 of a few bytes, with one character for each of its bytes: that allocates nothing outside of V8's heap. */
 export function sha256Latin1(bytes: Uint8Array): string {
   return hashOnce('sha256', bytes, 'binary');
+}
+
+/** An incremental SHA-256. */
+export interface Sha256 {
+  update(bytes: Uint8Array): void;
+  digest(): Uint8Array;
 }

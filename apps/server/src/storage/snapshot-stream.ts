@@ -1,15 +1,11 @@
 /**
  * Snapshots that are generated while they are read, without a temporary file.
  */
+import { type Sha256 } from './sha256.js';
 import { openReadView, type ReadView } from '@kontiki/mvcc/files';
 import type { FileSystem } from '@kontiki/std';
 import { streamDatabaseOf } from './snapshot-file.js';
 
-/** An incremental SHA-256. */
-export interface Sha256 {
-  update(bytes: Uint8Array): void;
-  digest(): Uint8Array;
-}
 
 export interface SnapshotStream {
   readonly sizeBytes: number;

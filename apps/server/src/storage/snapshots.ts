@@ -6,7 +6,8 @@ import { databaseDirOf, listDatabases, unfinishedOf } from './database-dirs.js';
 import type { MemberBackend } from './find-database.js';
 import { OutgoingSnapshots, type PeerSnapshot } from './outgoing-snapshots.js';
 import { loadSnapshotFile, openSnapshotFile, sizeFromFront } from './snapshot-file.js';
-import type { Sha256, SnapshotStream } from './snapshot-stream.js';
+import type { SnapshotStream } from './snapshot-stream.js';
+import type { Sha256 } from './sha256.js';
 import type { SwappableBackend } from './swappable-backend.js';
 import { MetaTable } from './tables/meta.js';
 
