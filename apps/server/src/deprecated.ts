@@ -6,8 +6,8 @@ export {
 export {
   /** @deprecated Use `LeaderTasks`. */
   LeaderTasks as LeaderDuties,
-} from './node/leader-tasks.js';
+} from './consensus/leader-tasks.js';
 export type {
   /** @deprecated Use `InitialClusterState`. */
   InitialClusterState as Founding,
-} from './storage/bootstrap.js';
+} from '../../../packages/datadir/src/log/open-log.js';

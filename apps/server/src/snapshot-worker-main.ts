@@ -4,7 +4,7 @@
 import { parentPort, workerData } from 'node:worker_threads';
 import { nodeFileSystem } from '@kontiki/std/node';
 import { withBlockingReads } from './storage/blocking-reads.js';
-import { sha256 } from './storage/sha256.js';
+import { sha256 } from '../../../packages/datadir/src/snapshot/sha256.js';
 import { streamSnapshot } from './storage/snapshot-stream.js';
 import { runSnapshotWorker } from './storage/snapshot-worker.js';
 

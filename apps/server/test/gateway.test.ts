@@ -4,8 +4,8 @@ import { noopLogger } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { gatewayRoutes } from '../src/gateway/gateway.js';
-import type { HttpRequest } from '../src/http/response.js';
-import { HttpServer } from '../src/http/server.js';
+import type { HttpRequest } from '../../../packages/daemon/src/http/response.js';
+import { HttpServer } from '../../../packages/daemon/src/http/server.js';
 import { InProcess } from './in-process.js';
 
 const KEY = Buffer.from('k').toString('base64');

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import type { LogFields, Logger } from '@kontiki/std';
 import { Client, freePorts, type Identity, type ServerTls } from '@kontiki-tools/harness';
 import { parseCommandLine } from '../src/config/parse.js';
-import type { ServerLogger } from '../src/observability/logger.js';
-import { Server } from '../src/server.js';
+import type { ServerLogger } from '../../../packages/daemon/src/log/logger.js';
+import { Server } from '../src/server/server.js';
 
 export interface LogLine {
   readonly level: string;

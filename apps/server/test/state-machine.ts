@@ -5,8 +5,8 @@ import { MemoryFileSystem } from '@kontiki/std/testing';
 import { Quota } from '../src/apply/quota.js';
 import { ServerStateMachine, type StateMachinePorts } from '../src/apply/state-machine.js';
 import { SwappableBackend } from '../src/storage/swappable-backend.js';
-import { openTables, type Tables } from '../src/storage/tables.js';
-import { ManualClock } from '../src/testing/manual-clock.js';
+import { openTables, type Tables } from '../src/storage/open-tables.js';
+import { ManualClock } from '../../../packages/std/src/testing/manual-clock.js';
 
 /** A member's state machine on tables in memory, without a log or anybody else. */
 export interface OpenedStateMachine {

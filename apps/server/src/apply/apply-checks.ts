@@ -1,6 +1,6 @@
 import { CallerPermissions, checkRequestPermission, type PermissionState, type Request } from '@kontiki/rules';
 import { ServerError } from '../errors.js';
-import { type Alarms, CORRUPT, NOSPACE } from './alarms.js';
+import { type Alarms, CORRUPT, NOSPACE } from '../../../../packages/cluster/src/alarms.js';
 import { costOfTxn } from './quota.js';
 
 /**

@@ -1,7 +1,7 @@
 import { toLatin1 } from '@kontiki/std';
-import { NO_FIELDS, type ResponseFields, type Waiter } from '../node/waiter.js';
+import { NO_FIELDS, type ResponseFields, type Waiter } from './waiter.js';
 import { ConditionalPutView } from './conditional-put-view.js';
-import { OperationEntry } from './operation.js';
+import { OperationEntry } from '../../../../packages/datadir/src/log/operation.js';
 import { PutRequestView } from './put-request-view.js';
 import { costOfKey, type Quota } from './quota.js';
 import type { State } from './state.js';

@@ -1,6 +1,6 @@
 import type { State as RuledState } from '@kontiki/rules';
-import type { Membership } from '../cluster/membership.js';
-import type { Alarms } from './alarms.js';
+import type { Membership } from '../../../../packages/cluster/src/membership.js';
+import type { Alarms } from '../../../../packages/cluster/src/alarms.js';
 
 /** The replicated state that requests can change. */
 export interface State extends RuledState {

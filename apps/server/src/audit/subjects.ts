@@ -13,7 +13,7 @@ import {
   type ServiceDefinition,
 } from '@kontiki/proto';
 import { toLatin1 } from '@kontiki/std';
-import { hexId } from '../cluster/member-id.js';
+import { hexId } from '../../../../packages/cluster/src/member-id.js';
 import type { KeyAccess } from './keys.js';
 
 /** Users, roles, members and leases, and what is done to them. `undefined` is left out. */

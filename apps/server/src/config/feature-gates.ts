@@ -1,5 +1,5 @@
-import { parseBoolean } from './boolean.js';
-import type { Parsed } from './parsed.js';
+import { parseBoolean } from '../../../../packages/daemon/src/flags/boolean.js';
+import type { Parsed } from '../../../../packages/daemon/src/flags/parsed.js';
 
 export type FeatureGate =
   | 'StopGRPCServiceOnDefrag'

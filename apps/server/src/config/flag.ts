@@ -1,4 +1,4 @@
-import type { ValueType } from './value-types.js';
+import type { ValueType } from '../../../../packages/daemon/src/flags/value-types.js';
 
 export type FlagGroup =
   | 'Member'

@@ -9,7 +9,7 @@ import { REMOVED_FLAGS, type RemovedFlag } from './flags/removed.js';
 import { type SecurityFlags, securityFlags } from './flags/security.js';
 import { type TuningFlags, tuningFlags } from './flags/tuning.js';
 import { flagsWithoutEffect } from './flags/without-effect.js';
-import * as type from './value-types.js';
+import * as type from '../../../../packages/daemon/src/flags/value-types.js';
 
 export interface ProcessFlags {
   readonly 'config-file': string;

@@ -1,4 +1,4 @@
-import { nodeRuntime } from '../observability/process-stats.js';
+import { nodeRuntime } from '../../../../packages/daemon/src/metrics/process-stats.js';
 import { buildOptions, configWarnings } from './build.js';
 import { readCommandLine } from './command-line.js';
 import { type Environment, readEnvironment } from './environment.js';
@@ -6,7 +6,7 @@ import { readConfigFile } from './file.js';
 import { FLAGS } from './flags.js';
 import { helpText, type Runtime, versionText } from './help.js';
 import { merge } from './merge.js';
-import { openProblem } from './open-problem.js';
+import { openProblem } from '../../../../packages/daemon/src/flags/open-problem.js';
 import type { ServerOptions } from './options.js';
 import type { Settings, Warning } from './settings.js';
 import { plaintextWarnings } from './tls.js';

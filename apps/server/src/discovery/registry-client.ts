@@ -3,7 +3,7 @@ import { GrpcCallError, GrpcChannel, StatusCode } from '@kontiki/grpc/client';
 import { type MethodDefinition, rpc } from '@kontiki/proto';
 import { type Clock, prefixEnd } from '@kontiki/std';
 import type { RegistryOptions } from '../config/options.js';
-import { readBytes } from '../tls/pem-file.js';
+import { readBytes } from '../../../../packages/daemon/src/tls/pem-file.js';
 import type { Registry } from './registry.js';
 
 const MIN_PING_INTERVAL_MS = 10_000;

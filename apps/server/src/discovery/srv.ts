@@ -1,6 +1,6 @@
-import { canonicalHost } from '../config/host.js';
+import { canonicalHost } from '../../../../packages/daemon/src/flags/host.js';
 import type { SrvDiscoveryOptions } from '../config/options.js';
-import { type EndpointUrl, parseUrls } from '../config/urls.js';
+import { type EndpointUrl, parseUrls } from '../../../../packages/daemon/src/flags/urls.js';
 
 /** The DNS queries of discovery. */
 export interface NameResolver {

@@ -1,9 +1,9 @@
 import { lookup } from 'node:dns/promises';
 import { existsSync } from 'node:fs';
 import { Deferred, noopLogger } from '@kontiki/std';
-import { checkBootstrap } from '../config/bootstrap.js';
-import { openLogger, type ServerLogger } from '../observability/logger.js';
-import { type ListenAddresses, Server } from '../server.js';
+import { checkBootstrap } from '../../../../packages/cluster/src/initial-cluster.js';
+import { openLogger, type ServerLogger } from '../../../../packages/daemon/src/log/logger.js';
+import { type ListenAddresses, Server } from '../server/server.js';
 import { EmbeddedLogger } from './embedded-logger.js';
 import { type MemberOptions, MemberOptionsError, parseMemberOptions } from './member-options.js';
 

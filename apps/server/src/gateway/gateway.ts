@@ -10,7 +10,7 @@ import {
   readingBody,
   type StreamedHttpResponse,
   textResponse,
-} from '../http/response.js';
+} from '../../../../packages/daemon/src/http/response.js';
 import { type CallMetadata, InProcessStreamCall, InProcessUnaryCall, type Outcome } from '../rpc/in-process-call.js';
 import { metadataOf, timeoutMsOf } from './metadata.js';
 import { parseRequests, readNextRequests } from './parse-requests.js';

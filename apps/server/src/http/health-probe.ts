@@ -1,6 +1,6 @@
 import { single } from '@kontiki/mvcc';
-import { CORRUPT, NOSPACE } from '../apply/alarms.js';
-import type { Node } from '../node/node.js';
+import { CORRUPT, NOSPACE } from '../../../../packages/cluster/src/alarms.js';
+import type { Node } from '../consensus/node.js';
 import { toRpcError } from '../rpc/errors.js';
 import type { HealthProbe } from './health.js';
 

@@ -1,7 +1,7 @@
 import type { Logger } from '@kontiki/std';
-import type { TroubleKind } from '../node/trouble.js';
+import type { TroubleKind } from '../observability/trouble.js';
 import type { HealthMetrics } from '../observability/metrics.js';
-import { type HttpHandler, type HttpRequest, type HttpResponse, onlyGet, TEXT, textResponse } from './response.js';
+import { type HttpHandler, type HttpRequest, type HttpResponse, onlyGet, TEXT, textResponse } from '../../../../packages/daemon/src/http/response.js';
 
 export type AlarmName = 'NOSPACE' | 'CORRUPT';
 

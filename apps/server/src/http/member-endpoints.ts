@@ -1,6 +1,6 @@
 import type { Logger } from '@kontiki/std';
-import { storageVersionOf } from '../cluster/version.js';
-import type { Node } from '../node/node.js';
+import { storageVersionOf } from '../../../../packages/cluster/src/version.js';
+import type { Node } from '../consensus/node.js';
 import type { ServerMetrics } from '../observability/metrics.js';
 import type { RaftStatus } from './debug-vars.js';
 import { createHealthProbe } from './health-probe.js';

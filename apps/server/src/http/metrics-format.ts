@@ -1,4 +1,4 @@
-import { EXPOSITION_CONTENT_TYPE } from '../observability/exposition.js';
+import { EXPOSITION_CONTENT_TYPE } from '../../../../packages/daemon/src/metrics/exposition.js';
 
 export interface MetricsFormat {
   readonly protobuf: boolean;

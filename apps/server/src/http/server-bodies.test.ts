@@ -4,9 +4,9 @@ import { type AddressInfo, connect, createServer } from 'node:net';
 import { noopLogger } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
 import { afterEach, describe, expect, it } from 'vitest';
-import { ManualClock } from '../testing/manual-clock.js';
-import { type HttpHandler, type Routes, readingBody } from './response.js';
-import { type HttpOptions, HttpServer } from './server.js';
+import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
+import { type HttpHandler, type Routes, readingBody } from '../../../../packages/daemon/src/http/response.js';
+import { type HttpOptions, HttpServer } from '../../../../packages/daemon/src/http/server.js';
 
 const cleanups: (() => Promise<unknown> | unknown)[] = [];
 afterEach(async () => {

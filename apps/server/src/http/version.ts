@@ -1,6 +1,6 @@
-import { hexId } from '../cluster/member-id.js';
-import { CLUSTER_VERSION_UNDECIDED, ETCD_VERSION, KONTIKI_VERSION } from '../cluster/version.js';
-import { type HttpHandler, onlyGet, textResponse } from './response.js';
+import { hexId } from '../../../../packages/cluster/src/member-id.js';
+import { CLUSTER_VERSION_UNDECIDED, ETCD_VERSION, KONTIKI_VERSION } from '../../../../packages/cluster/src/version.js';
+import { type HttpHandler, onlyGet, textResponse } from '../../../../packages/daemon/src/http/response.js';
 
 /** Versions that a member agrees on with others; `undefined` until they are decided. */
 export interface Versions {

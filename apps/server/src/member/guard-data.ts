@@ -1,10 +1,10 @@
-import { CORRUPT } from '../apply/alarms.js';
-import type { CorruptionCheck } from '../node/corruption-check.js';
-import { CorruptionGuard } from '../node/corruption-guard.js';
-import type { Node } from '../node/node.js';
-import { readCorruptionMark, setCorruptionMark } from '../storage/corruption-mark.js';
+import { CORRUPT } from '../../../../packages/cluster/src/alarms.js';
+import type { CorruptionCheck } from '../maintenance/corruption-check.js';
+import { CorruptionGuard } from '../maintenance/corruption-guard.js';
+import type { Node } from '../consensus/node.js';
+import { readCorruptionMark, setCorruptionMark } from '../../../../packages/datadir/src/layout/corruption-mark.js';
 import type { StartContext } from './start-context.js';
-import type { MemberStorage } from './storage.js';
+import type { MemberStorage } from './open-storage.js';
 
 const INTERVAL_MS = 1000;
 

@@ -1,7 +1,7 @@
-import { NOSPACE } from '../apply/alarms.js';
-import { SpaceGuard } from '../cluster/space-guard.js';
-import { SpaceMonitor } from '../cluster/space-monitor.js';
-import type { Node } from '../node/node.js';
+import { NOSPACE } from '../../../../packages/cluster/src/alarms.js';
+import { SpaceGuard } from '../maintenance/space-guard.js';
+import { SpaceMonitor } from '../maintenance/space-monitor.js';
+import type { Node } from '../consensus/node.js';
 import type { StartContext } from './start-context.js';
 
 const INTERVAL_MS = 1000;

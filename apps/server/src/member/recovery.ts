@@ -10,19 +10,19 @@ import {
   type Rejoin,
   rejoinCluster,
   resolveInitialMembers,
-} from '../cluster/bootstrap.js';
+} from '../../../../packages/cluster/src/bootstrap.js';
 import type { ServerOptions } from '../config/options.js';
-import { type Bootstrapped, bootstrap } from '../storage/bootstrap.js';
-import { type DataDir, DataDirError } from '../storage/data-dir.js';
-import { listDatabases } from '../storage/database-dirs.js';
-import type { MemberBackend } from '../storage/find-database.js';
-import { type FoundDatabases, findDatabase, findOne } from '../storage/find-database.js';
-import { foundOnDatabase } from '../storage/found-on-database.js';
-import { checkNoLeftover } from '../storage/leftovers.js';
-import type { RecoveredRaftLog } from '../storage/raft-log.js';
-import { endRejoin, findSetAside, resumeRejoin } from '../storage/rejoin.js';
+import { type Bootstrapped, bootstrap } from '../../../../packages/datadir/src/log/open-log.js';
+import { type DataDir, DataDirError } from '../../../../packages/datadir/src/layout/data-dir.js';
+import { listDatabases } from '../../../../packages/datadir/src/layout/database-dirs.js';
+import type { MemberBackend } from '../../../../packages/datadir/src/database/find-database.js';
+import { type FoundDatabases, findDatabase, findOne } from '../../../../packages/datadir/src/database/find-database.js';
+import { foundOnDatabase } from '../../../../packages/datadir/src/etcd/found-on-database.js';
+import { checkNoLeftover } from '../../../../packages/datadir/src/etcd/leftovers.js';
+import type { RecoveredRaftLog } from '../../../../packages/datadir/src/log/raft-log.js';
+import { endRejoin, findSetAside, resumeRejoin } from '../../../../packages/datadir/src/layout/rejoin.js';
 import { removeStaleSnapshots } from '../storage/snapshots.js';
-import { appliedIn } from '../storage/tables/meta.js';
+import { appliedIn } from '../../../../packages/datadir/src/tables/meta.js';
 import type { MemberDependencies } from './dependencies.js';
 
 /** Timeout of the request for the member list of an existing cluster. */

@@ -1,5 +1,5 @@
 import type { ServerOptions } from '../config/options.js';
-import type { Trouble } from '../node/trouble.js';
+import type { Trouble } from '../observability/trouble.js';
 import type { MemberDependencies } from './dependencies.js';
 
 /** What every phase of a member's start receives. */

@@ -3,11 +3,11 @@
  */
 import { rpc } from '@kontiki/proto';
 import type { Logger } from '@kontiki/std';
-import { hexId } from '../cluster/member-id.js';
-import { ETCD_VERSION, KONTIKI_VERSION } from '../cluster/version.js';
-import { formatDuration } from '../config/duration.js';
+import { hexId } from '../../../../packages/cluster/src/member-id.js';
+import { ETCD_VERSION, KONTIKI_VERSION } from '../../../../packages/cluster/src/version.js';
+import { formatDuration } from '../../../../packages/daemon/src/flags/duration.js';
 import type { ServerOptions } from '../config/options.js';
-import { type EndpointUrl, isSecure } from '../config/urls.js';
+import { type EndpointUrl, isSecure } from '../../../../packages/daemon/src/flags/urls.js';
 
 export interface RaftEvent {
   readonly role: 'follower' | 'preCandidate' | 'candidate' | 'leader';

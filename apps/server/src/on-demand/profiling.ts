@@ -1,1 +1,1 @@
-export { openProfiles } from '../profiling/main.js';
+export { openProfiles } from '../../../../packages/daemon/src/profiling/profiles.js';

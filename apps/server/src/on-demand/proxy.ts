@@ -1,1 +1,1 @@
-export { proxyCommand } from '../proxy/main.js';
+export { proxyCommand } from '../../../../packages/proxy/src/command.js';

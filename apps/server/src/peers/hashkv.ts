@@ -1,6 +1,6 @@
 import { MvccError } from '@kontiki/mvcc';
-import { hexId } from '../cluster/member-id.js';
-import { type HttpHandler, type HttpResponse, onlyGet, readingBody, textResponse } from '../http/response.js';
+import { hexId } from '../../../../packages/cluster/src/member-id.js';
+import { type HttpHandler, type HttpResponse, onlyGet, readingBody, textResponse } from '../../../../packages/daemon/src/http/response.js';
 import { peerErrorText } from './remote-text.js';
 
 export interface HashKvPorts {

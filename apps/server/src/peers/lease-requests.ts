@@ -8,7 +8,7 @@ import {
   type Routes,
   readingBody,
   textResponse,
-} from '../http/response.js';
+} from '../../../../packages/daemon/src/http/response.js';
 import { toRpcError } from '../rpc/errors.js';
 
 /** Lease requests that members forward to the leader, because only the leader knows the remaining time. */

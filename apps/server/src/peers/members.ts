@@ -1,7 +1,7 @@
-import { describeMember } from '../cluster/member-change.js';
-import { hexId } from '../cluster/member-id.js';
-import type { Member } from '../cluster/membership.js';
-import { type HttpHandler, onlyGet } from '../http/response.js';
+import { describeMember } from '../../../../packages/cluster/src/member-change.js';
+import { hexId } from '../../../../packages/cluster/src/member-id.js';
+import type { Member } from '../../../../packages/cluster/src/membership.js';
+import { type HttpHandler, onlyGet } from '../../../../packages/daemon/src/http/response.js';
 
 export interface MembersPorts {
   readonly clusterId: bigint;

@@ -1,8 +1,8 @@
 import { errors } from '@kontiki/proto';
-import { hexId } from '../cluster/member-id.js';
-import type { Member } from '../cluster/membership.js';
+import { hexId } from '../../../../packages/cluster/src/member-id.js';
+import type { Member } from '../../../../packages/cluster/src/membership.js';
 import { ServerError } from '../errors.js';
-import { type HttpHandler, type HttpResponse, textResponse } from '../http/response.js';
+import { type HttpHandler, type HttpResponse, textResponse } from '../../../../packages/daemon/src/http/response.js';
 import { toRpcError } from '../rpc/errors.js';
 import { membersJson } from './members.js';
 import { peerErrorText } from './remote-text.js';

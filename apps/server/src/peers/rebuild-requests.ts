@@ -1,9 +1,9 @@
-import { hexId } from '../cluster/member-id.js';
-import type { Membership } from '../cluster/membership.js';
-import { REBUILD_PHASES } from '../cluster/rebuild.js';
-import { type Removal, removalOf } from '../cluster/replacement.js';
-import { type HttpHandler, type HttpResponse, onlyGet, textResponse } from '../http/response.js';
-import type { RejoinReadiness } from '../node/rebuilds.js';
+import { hexId } from '../../../../packages/cluster/src/member-id.js';
+import type { Membership } from '../../../../packages/cluster/src/membership.js';
+import { REBUILD_PHASES } from '../../../../packages/cluster/src/rebuild.js';
+import { type Removal, removalOf } from '../../../../packages/cluster/src/replacement.js';
+import { type HttpHandler, type HttpResponse, onlyGet, textResponse } from '../../../../packages/daemon/src/http/response.js';
+import type { RejoinReadiness } from '../membership/rebuilds.js';
 
 /** Neither path is one of etcd, whose members respond with 404. */
 export const REMOVAL_PATH = '/members/removal';

@@ -1,7 +1,7 @@
-import { hexId } from '../cluster/member-id.js';
-import { KONTIKI_VERSION } from '../cluster/version.js';
-import { type HttpHandler, onlyGet } from '../http/response.js';
-import type { Node } from '../node/node.js';
+import { hexId } from '../../../../packages/cluster/src/member-id.js';
+import { KONTIKI_VERSION } from '../../../../packages/cluster/src/version.js';
+import { type HttpHandler, onlyGet } from '../../../../packages/daemon/src/http/response.js';
+import type { Node } from '../consensus/node.js';
 
 /** What only the member itself can tell about its state. */
 export interface MemberStatus {

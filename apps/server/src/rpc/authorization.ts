@@ -1,6 +1,6 @@
 import { AuthError, type Identity } from '@kontiki/auth';
 import { type AccessRule, CallerPermissions, checkRule } from '@kontiki/rules';
-import type { Node } from '../node/node.js';
+import type { Node } from '../consensus/node.js';
 
 /** Optional prefix of a token, as in HTTP. */
 const BEARER = 'Bearer ';

@@ -7,7 +7,7 @@
 import { errors, type kv, rpc } from '@kontiki/proto';
 import { fromLatin1, toLatin1 } from '@kontiki/std';
 import type { DelegatedCalls } from './delegated-calls.js';
-import { RpcError } from './rpc-error.js';
+import { RpcError } from '../../../../packages/daemon/src/grpc/rpc-error.js';
 
 const { range } = rpc.KVDefinition.methods;
 

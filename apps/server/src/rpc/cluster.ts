@@ -1,7 +1,7 @@
 import { rpc } from '@kontiki/proto';
 import { clusterHeader } from '@kontiki/rules';
-import type { Member } from '../cluster/membership.js';
-import type { Node } from '../node/node.js';
+import type { Member } from '../../../../packages/cluster/src/membership.js';
+import type { Node } from '../consensus/node.js';
 import { type Service, service } from './service.js';
 
 export function clusterService(node: Node): Service {

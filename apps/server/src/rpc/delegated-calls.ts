@@ -8,7 +8,7 @@ import {
   rpc,
 } from '@kontiki/proto';
 import { type CallMetadata, InProcessStreamCall, InProcessUnaryCall } from './in-process-call.js';
-import { RpcError } from './rpc-error.js';
+import { RpcError } from '../../../../packages/daemon/src/grpc/rpc-error.js';
 import type { Call } from './service.js';
 
 /** The method handlers by path. */

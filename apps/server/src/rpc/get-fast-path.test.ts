@@ -3,10 +3,10 @@ import { openMemoryBackend } from '@kontiki/mvcc/testing';
 import { rpc } from '@kontiki/proto';
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import type { Node } from '../node/node.js';
-import type { Reader } from '../node/read-barrier.js';
+import type { Node } from '../consensus/node.js';
+import type { Reader } from '../consensus/read-barrier.js';
 import { immediateScheduler } from '../testing/immediate-scheduler.js';
-import { ManualClock } from '../testing/manual-clock.js';
+import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
 import { kvService } from './kv.js';
 import type { OutgoingMessage, UnaryCall, UnaryHandler } from './service.js';
 

@@ -1,5 +1,5 @@
 import { idFieldBytes, numberFieldBytes, putIdField, putNumberField } from '@kontiki/proto';
-import type { ResponseFields } from '../node/waiter.js';
+import type { ResponseFields } from '../apply/waiter.js';
 
 const ID_TAG = 0x10;
 const TTL_TAG = 0x18;

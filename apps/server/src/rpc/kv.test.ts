@@ -5,10 +5,10 @@ import { header, toRangeOptions } from '@kontiki/rules';
 import { EMPTY, noopHistogram } from '@kontiki/std';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { Node } from '../node/node.js';
-import { fieldsOf, type Waiter } from '../node/waiter.js';
+import type { Node } from '../consensus/node.js';
+import { fieldsOf, type Waiter } from '../apply/waiter.js';
 import { immediateScheduler } from '../testing/immediate-scheduler.js';
-import { ManualClock } from '../testing/manual-clock.js';
+import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
 import { kvService } from './kv.js';
 import type { OutgoingMessage, UnaryCall, UnaryHandler } from './service.js';
 

@@ -14,9 +14,9 @@ import {
 import { type Clock, EMPTY, type Histogram } from '@kontiki/std';
 import { costOfPut, costOfTxn } from '../apply/quota.js';
 import { ServerError } from '../errors.js';
-import type { Node } from '../node/node.js';
-import type { Reader } from '../node/read-barrier.js';
-import type { ResponseFields, Waiter } from '../node/waiter.js';
+import type { Node } from '../consensus/node.js';
+import type { Reader } from '../consensus/read-barrier.js';
+import type { ResponseFields, Waiter } from '../apply/waiter.js';
 import { checkQuota } from './check-quota.js';
 import { getFastPath } from './get-fast-path.js';
 import type { Pause, RangeScheduler } from './range-scheduler.js';

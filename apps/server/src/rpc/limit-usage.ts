@@ -1,6 +1,6 @@
 import type { rpc } from '@kontiki/proto';
 import type { ClientLimit } from '../config/client-limits.js';
-import type { Node } from '../node/node.js';
+import type { Node } from '../consensus/node.js';
 
 /** The value of a limit that does not exist. */
 const NO_LIMIT = -1;

@@ -6,9 +6,9 @@ import { type EncodedParts, HeaderField, header, toRangeOptions } from '@kontiki
 import { concat, EMPTY } from '@kontiki/std';
 import fc from 'fast-check';
 import { beforeEach, expect, it } from 'vitest';
-import type { Node } from '../node/node.js';
+import type { Node } from '../consensus/node.js';
 import { immediateScheduler } from '../testing/immediate-scheduler.js';
-import { ManualClock } from '../testing/manual-clock.js';
+import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
 import { streamRange } from './range-stream.js';
 import type { StreamCall } from './service.js';
 

@@ -2,7 +2,7 @@ import { fromEtcd, type KeyRange, type PinnedRevision } from '@kontiki/mvcc';
 import { PreencodedRangeResponse, type rpc } from '@kontiki/proto';
 import { checkRangePermission, checkRangeStream, EncodedParts, type HeaderField } from '@kontiki/rules';
 import { type Clock, EMPTY } from '@kontiki/std';
-import type { Node } from '../node/node.js';
+import type { Node } from '../consensus/node.js';
 import type { RangeScheduler } from './range-scheduler.js';
 import type { StreamCall } from './service.js';
 

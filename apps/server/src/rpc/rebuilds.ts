@@ -1,10 +1,10 @@
 import { errors, kontiki } from '@kontiki/proto';
 import { clusterHeader } from '@kontiki/rules';
-import { isRunning, REBUILD_PHASES, type RebuildState } from '../cluster/rebuild.js';
-import type { Node } from '../node/node.js';
-import { RebuildRefusedError } from '../node/rebuild-checks.js';
+import { isRunning, REBUILD_PHASES, type RebuildState } from '../../../../packages/cluster/src/rebuild.js';
+import type { Node } from '../consensus/node.js';
+import { RebuildRefusedError } from '../membership/rebuild-checks.js';
 import { fromMember } from './cluster.js';
-import { RpcError } from './rpc-error.js';
+import { RpcError } from '../../../../packages/daemon/src/grpc/rpc-error.js';
 import { type Service, service } from './service.js';
 
 export function rebuildsService(node: Node): Service {

@@ -1,5 +1,5 @@
 import type { HeaderField } from '@kontiki/rules';
-import type { ResponseFields } from '../node/waiter.js';
+import type { ResponseFields } from '../apply/waiter.js';
 import type { OutgoingMessage } from './service.js';
 
 /** A response that is written as its header followed by its other fields. */

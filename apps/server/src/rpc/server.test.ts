@@ -5,7 +5,7 @@ import { rpc } from '@kontiki/proto';
 import { Deferred, noopCounter, noopHistogram, noopLogger } from '@kontiki/std';
 import { afterEach, expect, it } from 'vitest';
 import { ServerError } from '../errors.js';
-import { ManualClock } from '../testing/manual-clock.js';
+import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
 import { type Authorizer, type AuthorizerDependencies, createAuthorizer } from './authorization.js';
 import type { Interceptor } from './interceptors.js';
 import type { RpcMetrics } from './metrics.js';

@@ -9,11 +9,11 @@ import { MAX_OPEN_CALLS } from '../config/client-limits.js';
 import { ServerError } from '../errors.js';
 import type { Tracing } from '../tracing/tracing.js';
 import { toRpcError } from './errors.js';
-import { RpcError } from './rpc-error.js';
+import { RpcError } from '../../../../packages/daemon/src/grpc/rpc-error.js';
 import type { Service, StreamHandler, UnaryHandler } from './service.js';
 import { type StreamingOptions, streaming } from './streaming.js';
 import { type UnaryOptions, unary } from './unary.js';
-import { unknownPath } from './unknown-path.js';
+import { unknownPath } from '../../../../packages/daemon/src/grpc/unknown-path.js';
 
 export interface RpcServerOptions extends UnaryOptions, StreamingOptions {
   readonly services: readonly Service[];

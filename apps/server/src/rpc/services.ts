@@ -1,7 +1,7 @@
 import type { Clock, Logger, Random } from '@kontiki/std';
 import { clientLimitsOf } from '../config/client-limits.js';
 import type { ServerOptions } from '../config/options.js';
-import type { Node } from '../node/node.js';
+import type { Node } from '../consensus/node.js';
 import type { ServerMetrics } from '../observability/metrics.js';
 import { authService } from './auth.js';
 import { clusterService } from './cluster.js';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { ManualClock } from '../testing/manual-clock.js';
+import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
 import { SlowestRequests } from './slowest-requests.js';
 
 const MINUTE_MS = 60_000;

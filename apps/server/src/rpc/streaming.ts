@@ -8,7 +8,7 @@ import type { Authorizer, CallAuthorization } from './authorization.js';
 import { toRpcError } from './errors.js';
 import { GrpcCall } from './grpc-call.js';
 import { type Check, checksOf, type Interceptor, runChecks } from './interceptors.js';
-import { decode, encode, joinIfMany } from './message.js';
+import { decode, encode, joinIfMany } from '../../../../packages/daemon/src/grpc/message.js';
 import type { MethodMetrics, RpcMetrics } from './metrics.js';
 import type { OutgoingMessage, StreamCall, StreamControl, StreamHandler } from './service.js';
 

@@ -5,8 +5,8 @@ import { rpc } from '@kontiki/proto';
 import { EncodedParts } from '@kontiki/rules';
 import { concat, SeededRandom } from '@kontiki/std';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import type { Node } from '../node/node.js';
-import { ManualClock } from '../testing/manual-clock.js';
+import type { Node } from '../consensus/node.js';
+import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
 import type { StreamCall, StreamHandler } from './service.js';
 import { watchService } from './watch.js';
 

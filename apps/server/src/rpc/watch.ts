@@ -1,6 +1,6 @@
 import { rpc } from '@kontiki/proto';
 import { WatchStreams, type WatchStreamsOptions } from '@kontiki/rules';
-import type { Node } from '../node/node.js';
+import type { Node } from '../consensus/node.js';
 import { type Service, service } from './service.js';
 
 export function watchService(node: Node, options: WatchStreamsOptions): Service {

@@ -1,8 +1,8 @@
 import { Deferred, noopLogger } from '@kontiki/std';
 import { MemoryFileSystem } from '@kontiki/std/testing';
 import { expect, it } from 'vitest';
-import { Trouble } from '../node/trouble.js';
-import { ManualClock } from '../testing/manual-clock.js';
+import { Trouble } from '../observability/trouble.js';
+import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
 import { DiskWatchdog } from './disk-watchdog.js';
 
 /** Starts a sync of a file in that directory, which ends with `resume`. */

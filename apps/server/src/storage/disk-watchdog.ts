@@ -1,5 +1,5 @@
 import type { Clock, File, FileSystem, Timer } from '@kontiki/std';
-import type { Trouble } from '../node/trouble.js';
+import type { Trouble } from '../observability/trouble.js';
 
 export interface DiskWatchdogOptions {
   /** Of the raft log, for which every write of a client waits. */

@@ -3,9 +3,9 @@ import type { SnapshotMeta } from '@kontiki/raft';
 import { noopHistogram, noopLogger } from '@kontiki/std';
 import { MemoryFileSystem } from '@kontiki/std/testing';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { ManualClock } from '../testing/manual-clock.js';
+import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
 import { OutgoingSnapshots, type PeerSnapshot } from './outgoing-snapshots.js';
-import { sha256 } from './sha256.js';
+import { sha256 } from '../../../../packages/datadir/src/snapshot/sha256.js';
 import { streamSnapshot } from './snapshot-stream.js';
 import { SwappableBackend } from './swappable-backend.js';
 

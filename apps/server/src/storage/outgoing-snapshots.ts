@@ -3,8 +3,8 @@ import type { SnapshotMeta } from '@kontiki/raft';
 import type { Clock, FileSystem, Histogram, Logger } from '@kontiki/std';
 import type { SnapshotStream } from './snapshot-stream.js';
 import type { SwappableBackend } from './swappable-backend.js';
-import { MembersTable } from './tables/members.js';
-import { encodeV2Store } from './v2-store.js';
+import { MembersTable } from '../../../../packages/datadir/src/tables/members.js';
+import { encodeV2Store } from '../../../../packages/datadir/src/etcd/v2-store.js';
 
 export interface OutgoingSnapshotsOptions {
   readonly backend: SwappableBackend;

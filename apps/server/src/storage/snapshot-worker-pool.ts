@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import type { ReadView } from '@kontiki/mvcc/files';
 import type { Clock, Timer } from '@kontiki/std';
 import { nodeFileSystem } from '@kontiki/std/node';
-import { sha256 } from './sha256.js';
+import { sha256 } from '../../../../packages/datadir/src/snapshot/sha256.js';
 import { type SnapshotStream, streamSnapshot } from './snapshot-stream.js';
 import { SnapshotWorker } from './snapshot-worker.js';
 

@@ -9,14 +9,14 @@ import { type FileSystem, noopGauge, noopHistogram, noopLogger, SeededRandom } f
 import { nodeFileSystem } from '@kontiki/std/node';
 import fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
-import { ManualClock } from '../testing/manual-clock.js';
-import { databaseDirOf, databasesUpTo, unfinishedOf } from './database-dirs.js';
+import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
+import { databaseDirOf, databasesUpTo, unfinishedOf } from '../../../../packages/datadir/src/layout/database-dirs.js';
 import type { PeerSnapshot } from './outgoing-snapshots.js';
-import { sha256 } from './sha256.js';
+import { sha256 } from '../../../../packages/datadir/src/snapshot/sha256.js';
 import { streamSnapshot } from './snapshot-stream.js';
 import { MemberSnapshots } from './snapshots.js';
 import { SwappableBackend } from './swappable-backend.js';
-import { MetaTable } from './tables/meta.js';
+import { MetaTable } from '../../../../packages/datadir/src/tables/meta.js';
 
 const root = mkdtempSync(join(tmpdir(), 'kontiki-snapshots-'));
 afterAll(() => rmSync(root, { recursive: true }));

@@ -1,15 +1,15 @@
 import type { ReadView } from '@kontiki/mvcc/files';
 import type { SnapshotMessage, SnapshotMeta, SnapshotStore } from '@kontiki/raft';
 import { type Clock, equals, type File, type FileSystem, type Gauge, type Histogram, type Logger } from '@kontiki/std';
-import { storageVersionOf } from '../cluster/version.js';
-import { databaseDirOf, listDatabases, unfinishedOf } from './database-dirs.js';
-import type { MemberBackend } from './find-database.js';
+import { storageVersionOf } from '../../../../packages/cluster/src/version.js';
+import { databaseDirOf, listDatabases, unfinishedOf } from '../../../../packages/datadir/src/layout/database-dirs.js';
+import type { MemberBackend } from '../../../../packages/datadir/src/database/find-database.js';
 import { OutgoingSnapshots, type PeerSnapshot } from './outgoing-snapshots.js';
-import { loadSnapshotFile, openSnapshotFile, sizeFromFront } from './snapshot-file.js';
+import { loadSnapshotFile, openSnapshotFile, sizeFromFront } from '../../../../packages/datadir/src/snapshot/snapshot-file.js';
 import type { SnapshotStream } from './snapshot-stream.js';
-import type { Sha256 } from './sha256.js';
+import type { Sha256 } from '../../../../packages/datadir/src/snapshot/sha256.js';
 import type { SwappableBackend } from './swappable-backend.js';
-import { MetaTable } from './tables/meta.js';
+import { MetaTable } from '../../../../packages/datadir/src/tables/meta.js';
 
 export interface SnapshotMetrics {
   readonly saveSeconds: Histogram;

@@ -4,9 +4,9 @@ import { describe, expect, it } from 'vitest';
 import { FEATURE_GATES } from '../../src/config/feature-gates.js';
 import { findFlag } from '../../src/config/flags.js';
 import { parseCommandLine } from '../../src/config/parse.js';
-import { type ProxyFlags, parseArguments } from '../../src/proxy/arguments.js';
-import { gatewayFlags } from '../../src/proxy/gateway-flags.js';
-import { grpcProxyFlags } from '../../src/proxy/grpc-proxy-flags.js';
+import { type ProxyFlags, parseArguments } from '../../../../packages/proxy/src/arguments.js';
+import { gatewayFlags } from '../../../../packages/proxy/src/gateway-flags.js';
+import { grpcProxyFlags } from '../../../../packages/proxy/src/grpc-proxy-flags.js';
 
 const etcd = findEtcdOf('3.7');
 const OUTPUT: ExecFileSyncOptionsWithStringEncoding = { encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] };

@@ -11,7 +11,7 @@ import {
   migrate,
   restoreSnapshot,
   snapshotStatus,
-} from '../../src/offline/index.js';
+} from '../../../../packages/datadir/src/offline/index.js';
 import { missingUtl, runEtcdctl, runEtcdutl, warnIfMissing } from './etcdctl.js';
 
 /**

@@ -9,7 +9,7 @@ import { Client, findEtcd, type Reply, ServerProcess } from '@kontiki-tools/harn
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { NO_DOWNGRADE } from '../../src/cluster/membership.js';
 import { ServerError } from '../../src/errors.js';
-import { HttpServer } from '../../src/http/server.js';
+import { HttpServer } from '../../../../packages/daemon/src/http/server.js';
 import { downgradeHandler } from '../../src/http/version.js';
 import { hashKvHandler } from '../../src/peers/hashkv.js';
 import { leaseHandlers } from '../../src/peers/lease-requests.js';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { type FileBackend, openFileBackend } from '@kontiki/mvcc/files';
 import { nodeFileSystem, systemClock } from '@kontiki/std/node';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { sha256 } from '../../src/storage/sha256.js';
+import { sha256 } from '../../../../packages/datadir/src/snapshot/sha256.js';
 import { type SnapshotStream, streamSnapshot } from '../../src/storage/snapshot-stream.js';
 import { SnapshotWorker } from '../../src/storage/snapshot-worker.js';
 

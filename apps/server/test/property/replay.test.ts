@@ -6,9 +6,9 @@ import type { Request } from '@kontiki/rules';
 import { MemoryFileSystem } from '@kontiki/std/testing';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { encodeRequest } from '../../src/apply/request.js';
+import { encodeRequest } from '../../../../packages/datadir/src/log/request.js';
 import type { Outcome, ServerStateMachine } from '../../src/apply/state-machine.js';
-import type { Tables } from '../../src/storage/tables.js';
+import type { Tables } from '../../src/storage/open-tables.js';
 import { written } from '../../src/testing/written.js';
 import { openStateMachine } from '../state-machine.js';
 

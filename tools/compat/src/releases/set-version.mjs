@@ -5,7 +5,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 const root = new URL('../../../../', import.meta.url);
 const { version } = JSON.parse(readFileSync(new URL('apps/server/package.json', root), 'utf8'));
 const places = {
-  'apps/server/src/cluster/version.ts': /(?<=KONTIKI_VERSION = ')[^']+/,
+  'packages/cluster/src/version.ts': /(?<=KONTIKI_VERSION = ')[^']+/,
   'deploy/helm/kontiki/Chart.yaml': /(?<=^(?:appVersion|version): ).+/gm,
 };
 for (const [path, pattern] of Object.entries(places)) {

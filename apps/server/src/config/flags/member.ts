@@ -1,6 +1,6 @@
 import { type FlagTable, flag, flagOrDefault } from '../flag.js';
-import type { EndpointUrl } from '../urls.js';
-import * as type from '../value-types.js';
+import type { EndpointUrl } from '../../../../../packages/daemon/src/flags/urls.js';
+import * as type from '../../../../../packages/daemon/src/flags/value-types.js';
 
 export interface MemberFlags {
   readonly name: string;

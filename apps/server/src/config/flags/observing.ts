@@ -1,7 +1,7 @@
-import type { LogLevel } from '../../observability/log-options.js';
+import type { LogLevel } from '../../../../../packages/daemon/src/log/options.js';
 import { type FlagTable, flag, flagOrDefault } from '../flag.js';
-import type { EndpointUrl } from '../urls.js';
-import * as type from '../value-types.js';
+import type { EndpointUrl } from '../../../../../packages/daemon/src/flags/urls.js';
+import * as type from '../../../../../packages/daemon/src/flags/value-types.js';
 
 export interface ObservingFlags {
   readonly metrics: 'basic' | 'extensive';

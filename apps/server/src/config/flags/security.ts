@@ -1,5 +1,5 @@
 import { type FlagTable, flag } from '../flag.js';
-import * as type from '../value-types.js';
+import * as type from '../../../../../packages/daemon/src/flags/value-types.js';
 
 export interface SecurityFlags {
   readonly 'cert-file': string;

@@ -1,6 +1,6 @@
 import type { FeatureGateSettings } from '../feature-gates.js';
 import { type FlagTable, flag, flagOrDefault } from '../flag.js';
-import * as type from '../value-types.js';
+import * as type from '../../../../../packages/daemon/src/flags/value-types.js';
 
 export interface TuningFlags {
   readonly 'feature-gates': FeatureGateSettings;

@@ -3,9 +3,9 @@ import { createServer as createHttpServer, type RequestListener } from 'node:htt
 import { type AddressInfo, createServer } from 'node:net';
 import { noopLogger } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
-import type { Member } from '../../cluster/membership.js';
-import type { Routes } from '../../http/response.js';
-import { HttpServer } from '../../http/server.js';
+import type { Member } from '../../../../../packages/cluster/src/membership.js';
+import type { Routes } from '../../../../../packages/daemon/src/http/response.js';
+import { HttpServer } from '../../../../../packages/daemon/src/http/server.js';
 import { PeerClient } from '../peer-client.js';
 
 export const CLUSTER = 0xcdf818194e3a8c32n;

@@ -1,5 +1,5 @@
 import { rpc } from '@kontiki/proto';
-import type { Node } from '../../../src/node/node.js';
+import type { Node } from '../../../src/consensus/node.js';
 
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 

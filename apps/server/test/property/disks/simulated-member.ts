@@ -8,11 +8,11 @@ import { parseCommandLine } from '../../../src/config/parse.js';
 import type { PeerClientPort, PeerOptions, PeerTransportPort } from '../../../src/member/dependencies.js';
 import { LocalMember } from '../../../src/member/local-member.js';
 import { createMetrics } from '../../../src/observability/metrics.js';
-import { createMemberMetrics } from '../../../src/observability/metrics-wiring.js';
-import { isFile } from '../../../src/storage/data-dir.js';
-import { removeDatabaseDir } from '../../../src/storage/database-dirs.js';
+import { createMemberMetrics } from '../../../src/member/metrics-wiring.js';
+import { isFile } from '../../../../../packages/datadir/src/layout/data-dir.js';
+import { removeDatabaseDir } from '../../../../../packages/datadir/src/layout/database-dirs.js';
 import { DiskWatchdog } from '../../../src/storage/disk-watchdog.js';
-import { sha256 } from '../../../src/storage/sha256.js';
+import { sha256 } from '../../../../../packages/datadir/src/snapshot/sha256.js';
 import { streamSnapshot } from '../../../src/storage/snapshot-stream.js';
 import { SpaceWaitingFiles } from '../../../src/storage/space-waiting-files.js';
 

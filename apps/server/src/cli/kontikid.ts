@@ -1,0 +1,141 @@
+import { lookup } from 'node:dns/promises';
+import { existsSync } from 'node:fs';
+import { setTimeout as delay } from 'node:timers/promises';
+import { type ProcessSignals, readSmallFileSync } from '@kontiki/std/node';
+import { auditCommand } from '../audit/command.js';
+import { KONTIKI_VERSION } from '../../../../packages/cluster/src/version.js';
+import { checkBootstrap } from '../../../../packages/cluster/src/initial-cluster.js';
+import { MAX_CONFIG_BYTES } from '../config/file.js';
+import type { ServerOptions } from '../config/options.js';
+import { parseCommandLine } from '../config/parse.js';
+import { errorText } from '../../../../packages/daemon/src/process/error-text.js';
+import { kontikictlCommand } from '../observability/kontikictl-command.js';
+import { openLogger, type ServerLogger } from '../../../../packages/daemon/src/log/logger.js';
+import { welcomeText } from './welcome.js';
+import { closeDebugger } from './close-debugger.js';
+import { shutDownOnSignal } from '../../../../packages/daemon/src/process/shutdown.js';
+import { configureV8 } from './v8-settings.js';
+import { leaveWorkingDirectory } from './working-directory.js';
+import { Server } from '../server/server.js';
+import { MemberRemovedError } from '../../../../packages/datadir/src/layout/member-removed-error.js';
+import { SystemdNotifier } from '../../../../packages/daemon/src/process/systemd.js';
+
+/** Invalid command line, as in other Unix tools. */
+const EXIT_USAGE = 2;
+const EXIT_FAILED = 1;
+/** How long a signal waits for the end of a start. One that takes longer is cut off, which is as safe as a crash. */
+const START_GRACE_MS = 1000;
+
+/**
+ * The command line program.
+ *
+ * @param saveCode - called once, when a member serves clients
+ */
+export async function kontikid(signals: ProcessSignals, saveCode: () => void): Promise<void> {
+  await closeDebugger();
+  if (process.argv[2] === 'audit') {
+    process.exitCode = await auditCommand(process.argv.slice(3), (line) => process.stdout.write(`${line}\n`));
+    return;
+  }
+  if (process.argv[2] === 'gateway' || process.argv[2] === 'grpc-proxy') {
+    const { proxyCommand } = await import('../on-demand/proxy.js');
+    configureV8();
+    return proxyCommand(process.argv.slice(2), signals);
+  }
+  const parsed = parseCommandLine(process.argv.slice(2), process.env, (path) =>
+    readSmallFileSync(path, MAX_CONFIG_BYTES),
+  );
+  if (parsed.kind === 'print') {
+    process.stdout.write(parsed.text);
+    return;
+  }
+  if (parsed.kind === 'fail') return exitWithUsageError(parsed.message);
+  // A member with data ignores the bootstrap flags, so only a new one needs valid ones.
+  const { dataDirectory, walDirectory = `${dataDirectory}/member/wal` } = parsed.options.member;
+  const problem = existsSync(walDirectory) ? undefined : await checkBootstrap(parsed.options, lookup);
+  if (problem !== undefined) return exitWithUsageError(problem);
+
+  const isOnTerminal = parsed.hasDefaultLog && process.stderr.isTTY;
+  let logger: ServerLogger;
+  try {
+    logger = openLogger({ ...parsed.options.logging, ...(isOnTerminal && { format: 'terminal' }) });
+  } catch (error) {
+    return exitWithUsageError((error as Error).message);
+  }
+  // Files of the database must not be readable by other users.
+  process.umask(0o077);
+  for (const warning of parsed.warnings) logger.named('config').warn(warning.message, warning.fields);
+  const systemd = new SystemdNotifier(process.env, logger.named('systemd'));
+  const exitWithError = (message: string, error: unknown): never => {
+    logger.fatal(message, { error: errorText(error) });
+    logger.flushSync();
+    process.exit(EXIT_FAILED);
+  };
+
+  const stopping = new AbortController();
+  let server: Server | undefined;
+  const start = async (options: ServerOptions): Promise<Server | undefined> => {
+    try {
+      server = await Server.start(options, logger, { signal: stopping.signal });
+    } catch (error) {
+      if (error instanceof MemberRemovedError) return removed(error);
+      return exitWithError('cannot start', error);
+    }
+    systemd.started(server);
+    server.failed.catch((error: unknown) => {
+      if (error instanceof MemberRemovedError) {
+        removed(error).catch((failure: unknown) => exitWithError('cannot join the cluster again', failure));
+      } else exitWithError('the member has stopped', error);
+    });
+    return server;
+  };
+  const removed = async (error: MemberRemovedError): Promise<Server | undefined> => {
+    await server?.stop();
+    return error.rejoins ? start(parsed.options) : exitAfterRemoval(logger, error, dataDirectory);
+  };
+
+  shutDownOnSignal(signals, logger, async () => {
+    systemd.stopping();
+    stopping.abort();
+    await Promise.race([starting, delay(START_GRACE_MS)]);
+    if (server === undefined) return;
+    logger.named('main').info('closing etcd server');
+    await server.stop();
+    logger.named('main').info('closed etcd server');
+  });
+  const starting = start(parsed.options);
+  await starting;
+  if (stopping.signal.aborted) return;
+  leaveWorkingDirectory(parsed.options);
+  saveCode();
+  configureV8();
+  if (isOnTerminal) {
+    logger.flushSync();
+    // The terminal may have been closed during the start.
+    process.stderr.on('error', () => {});
+    const [clientUrl = ''] = parsed.options.advertise.clientUrls;
+    process.stderr.write(
+      welcomeText({
+        version: KONTIKI_VERSION,
+        clientUrl,
+        dataDirectory,
+        hasConsole: server?.hasConsole === true,
+        kontikictl: kontikictlCommand(),
+      }),
+    );
+  }
+}
+
+/** Exits with code 0, so that a supervisor does not restart a member that was removed on purpose. */
+async function exitAfterRemoval(logger: ServerLogger, error: Error, dataDirectory: string): Promise<never> {
+  logger.named('main').warn(`${error.message}; its data directory is kept but can no longer be used`, {
+    'data-dir': dataDirectory,
+  });
+  await logger.close();
+  process.exit(0);
+}
+
+function exitWithUsageError(message: string): void {
+  process.stderr.write(`kontikid: ${message}\n`);
+  process.exitCode = EXIT_USAGE;
+}

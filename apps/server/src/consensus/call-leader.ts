@@ -1,0 +1,85 @@
+import { LeaseError } from '@kontiki/lease';
+import { NO_NODE } from '@kontiki/raft';
+import type { Clock } from '@kontiki/std';
+import type { Member, Membership } from '../../../../packages/cluster/src/membership.js';
+import { ServerError } from '../errors.js';
+import type { Leadership } from './leadership.js';
+
+const RETRY_MS = 50;
+
+export interface LeaderCallOptions {
+  readonly leadership: Leadership;
+  readonly membership: Membership;
+  readonly clock: Clock;
+  readonly timeoutMs: number;
+}
+
+/** A request that only the leader can handle. */
+export interface LeaderCall<T> {
+  /** Handles the request, because this member leads. @throws LeaderUnavailableError to try again */
+  local(): Promise<T>;
+  /** Sends the request to the leader. Any error but a ServerError means that the leader did not respond. */
+  forward(leader: Member, timeoutMs: number): Promise<T>;
+  readonly signal?: AbortSignal;
+}
+
+/** The leader cannot handle requests yet, or was deposed: the request must be repeated. */
+export class LeaderUnavailableError extends Error {
+  override readonly name = 'LeaderUnavailableError';
+}
+
+/**
+ * Runs `work` on the leader.
+ * @throws LeaderUnavailableError if this member could not prove that it leads, or does not count lease time yet
+ */
+export async function asLeader<T>(work: () => Promise<T>): Promise<T> {
+  try {
+    return await work();
+  } catch (error) {
+    throw isDeposed(error) ? new LeaderUnavailableError('this member does not lead', { cause: error }) : error;
+  }
+}
+
+/** Whether the error means that this member is not the leader any more. */
+function isDeposed(error: unknown): boolean {
+  if (error instanceof ServerError) return error.condition === 'LeaderChanged' || error.condition === 'NotLeader';
+  return error instanceof LeaseError && error.code === 'NOT_PRIMARY';
+}
+
+/**
+ * Runs a request on the leader, locally or forwarded. Repeats it until there is a response or the request timeout
+ * expires.
+ * @throws ServerError as the leader returned it; NoLeader, Timeout after the timeout; the signal's reason
+ */
+export async function callLeader<T>(options: LeaderCallOptions, call: LeaderCall<T>): Promise<T> {
+  const { leadership, membership, clock, timeoutMs } = options;
+  const deadlineMs = clock.monotonic() + timeoutMs;
+  for (;;) {
+    call.signal?.throwIfAborted();
+    const { leader, isLeader } = leadership;
+    const member = membership.member(leader);
+    try {
+      if (isLeader) return await call.local();
+      if (member !== undefined) {
+        const remainingMs = Math.max(1, deadlineMs - clock.monotonic());
+        return await untilLeaderChanges(leadership, call.forward(member, remainingMs));
+      }
+    } catch (error) {
+      const isFinal = error instanceof ServerError || (isLeader && !(error instanceof LeaderUnavailableError));
+      if (isFinal || call.signal?.aborted === true) throw error;
+    }
+    if (clock.monotonic() >= deadlineMs) throw new ServerError(leader === NO_NODE ? 'NoLeader' : 'Timeout');
+    await new Promise<void>((resolve) => void clock.after(RETRY_MS, resolve));
+  }
+}
+
+/** Rejects when the leader changes, because a deposed leader may never respond. */
+async function untilLeaderChanges<T>(leadership: Leadership, response: Promise<T>): Promise<T> {
+  // It may reject after the leader has changed.
+  response.catch(() => {});
+  let stopListening!: () => void;
+  const changed = new Promise<never>((_, reject) => {
+    stopListening = leadership.onChange(() => reject(new LeaderUnavailableError('the leader changed')));
+  });
+  return Promise.race([response, changed]).finally(stopListening);
+}

@@ -1,0 +1,181 @@
+import { LeaseError, type LeaseTable, type Lessor } from '@kontiki/lease';
+import { fromLatin1 } from '@kontiki/std';
+import type { Member } from '../../../../packages/cluster/src/membership.js';
+import { asLeader, callLeader, type LeaderCallOptions } from './call-leader.js';
+
+/** TTL in the response to a keepalive of a lease that does not exist. */
+export const LEASE_NOT_FOUND_TTL = 0;
+
+/** Renewals of one batch that are requested separately at the same time. */
+export const MAX_SEPARATE_RENEWALS = 128;
+
+/** For each lease of a batch its TTL; `undefined` if it must be renewed separately, which waits or finds the error. */
+export type RenewedBatch = readonly (number | undefined)[];
+
+/** Remaining and granted time of a lease, in whole seconds. */
+export interface TimeToLive {
+  readonly ttlSeconds: number;
+  readonly grantedSeconds: number;
+  /** Attached keys; empty if they were not requested. */
+  readonly keys: readonly Uint8Array[];
+}
+
+/** Lease requests to another member. */
+export interface RemoteLeases {
+  /** @returns the TTL; {@link LEASE_NOT_FOUND_TTL} */
+  renew(leader: Member, id: bigint, timeoutMs: number, signal?: AbortSignal): Promise<number>;
+  /** @returns undefined if the leader takes no batches, as etcd does not */
+  renewBatch(
+    leader: Member,
+    ids: readonly bigint[],
+    timeoutMs: number,
+    signal?: AbortSignal,
+  ): Promise<RenewedBatch | undefined>;
+  /** @returns undefined if the lease does not exist */
+  timeToLive(leader: Member, id: bigint, keys: boolean, timeoutMs: number): Promise<TimeToLive | undefined>;
+}
+
+export interface LeaseForwarderOptions extends LeaderCallOptions {
+  readonly table: LeaseTable;
+  /** Its `confirmPrimary` must be the read barrier of this member. */
+  readonly lessor: Lessor;
+  readonly remote: RemoteLeases;
+  /** Whether this member leads, has applied all committed entries, and is the only voter. */
+  isCurrent(): boolean;
+  /**
+   * Resolves when a quorum has confirmed the leader after this call, and all entries committed before it are applied on
+   * this member.
+   */
+  readBarrier(): Promise<void>;
+}
+
+/**
+ * Lease renewals and queries, handled by the leader or forwarded to it: only the leader counts the remaining time of
+ * leases.
+ *
+ * Neither a timer nor the local raft state proves that this member still leads: a process that was suspended or
+ * partitioned believes it for longest. So the response to a renewal that arrived at t waits for a round of heartbeats
+ * that began after t. It proves that a quorum was in this leader's term after t. A later leader needs a vote of that
+ * quorum, so it was elected after t and counts full TTLs from then on. Therefore {@link Lessor} can promise that no
+ * lease expires before t + TTL. Renewals of one event-loop iteration share the round; a leader that is the only voter
+ * needs none.
+ */
+export class LeaseForwarder {
+  readonly #options: LeaseForwarderOptions;
+  /** The term of a leader that takes no batches. It cannot be upgraded without another election. */
+  #termWithoutBatches: number | undefined;
+
+  constructor(options: LeaseForwarderOptions) {
+    this.#options = options;
+  }
+
+  /**
+   * Renews a lease synchronously, which is possible on a leader that is the only voter.
+   * @returns the TTL; undefined if the caller must use {@link renew}
+   */
+  renewNow(id: bigint): number | undefined {
+    const { lessor, isCurrent } = this.#options;
+    return isCurrent() ? lessor.renewNow(id) : undefined;
+  }
+
+  /**
+   * Renews a lease, locally or on the leader.
+   * @returns the TTL; {@link LEASE_NOT_FOUND_TTL} if the lease does not exist
+   */
+  renew(id: bigint, signal?: AbortSignal): Promise<number> {
+    return callLeader(this.#options, {
+      local: () => this.renewAsLeader(id, signal),
+      forward: (leader, timeoutMs) => this.#options.remote.renew(leader, id, timeoutMs, signal),
+      ...(signal !== undefined && { signal }),
+    });
+  }
+
+  /**
+   * Renews leases with one request to the leader and one heartbeat round for all. Those that this leaves out are renewed
+   * separately, {@link MAX_SEPARATE_RENEWALS} at a time.
+   * @param respond  called with the result of {@link renew} for each lease, in order; the next call waits for the
+   *   returned promise
+   */
+  async renewAll(
+    ids: readonly bigint[],
+    respond: (id: bigint, ttlSeconds: number) => void | Promise<void>,
+    signal?: AbortSignal,
+  ): Promise<void> {
+    if (ids.length === 0) return;
+    const renewed = await callLeader(this.#options, {
+      local: () => this.renewBatchAsLeader(ids),
+      forward: (leader, timeoutMs) => this.#forwardBatch(leader, ids, timeoutMs, signal),
+      ...(signal !== undefined && { signal }),
+    });
+    // One request for each lease, because the results of two could contradict each other in the order of the responses.
+    const separate = new Map<bigint, Promise<number>>();
+    let requested = 0;
+    for (const [i, id] of ids.entries()) {
+      for (const end = Math.min(ids.length, i + MAX_SEPARATE_RENEWALS); requested < end; requested++) {
+        const next = ids[requested]!;
+        if (renewed[requested] !== undefined || separate.has(next)) continue;
+        const renewal = this.renew(next, signal);
+        // Its error is thrown in its turn, unless an earlier one has ended the batch.
+        renewal.catch(() => {});
+        separate.set(next, renewal);
+      }
+      const written = respond(id, renewed[i] ?? (await separate.get(id)!));
+      if (written !== undefined) await written;
+    }
+  }
+
+  async #forwardBatch(
+    leader: Member,
+    ids: readonly bigint[],
+    timeoutMs: number,
+    signal: AbortSignal | undefined,
+  ): Promise<RenewedBatch> {
+    const { leadership, remote } = this.#options;
+    const { term } = leadership;
+    if (ids.length === 1) return [await remote.renew(leader, ids[0]!, timeoutMs, signal)];
+    if (term === this.#termWithoutBatches) return [];
+    const renewed = await remote.renewBatch(leader, ids, timeoutMs, signal);
+    if (renewed === undefined) this.#termWithoutBatches = term;
+    return renewed ?? [];
+  }
+
+  /** @returns undefined if the lease does not exist */
+  timeToLive(id: bigint, keys: boolean): Promise<TimeToLive | undefined> {
+    return callLeader(this.#options, {
+      local: () => this.timeToLiveAsLeader(id, keys),
+      forward: (leader, timeoutMs) => this.#options.remote.timeToLive(leader, id, keys, timeoutMs),
+    });
+  }
+
+  /** Handles a renewal that another member may have forwarded. @throws LeaderUnavailableError, ServerError */
+  renewAsLeader(id: bigint, signal?: AbortSignal): Promise<number> {
+    return asLeader(async () => {
+      try {
+        return await this.#options.lessor.renew(id, signal);
+      } catch (error) {
+        if (error instanceof LeaseError && error.code === 'NOT_FOUND') return LEASE_NOT_FOUND_TTL;
+        throw error;
+      }
+    });
+  }
+
+  /** Handles a batch that another member may have forwarded. @throws LeaderUnavailableError, ServerError */
+  renewBatchAsLeader(ids: readonly bigint[]): Promise<RenewedBatch> {
+    return asLeader(() => this.#options.lessor.renewAll(ids));
+  }
+
+  /** Handles a query that another member may have forwarded. @throws LeaderUnavailableError, ServerError */
+  timeToLiveAsLeader(id: bigint, keys: boolean): Promise<TimeToLive | undefined> {
+    const { table, clock, readBarrier } = this.#options;
+    return asLeader(async () => {
+      await readBarrier();
+      const lease = table.get(id);
+      if (lease === undefined) return undefined;
+      return {
+        ttlSeconds: Math.max(0, table.remainingSeconds(id, clock.monotonic())),
+        grantedSeconds: lease.ttlSeconds,
+        keys: keys ? [...table.keys(id)].map(fromLatin1) : [],
+      };
+    });
+  }
+}

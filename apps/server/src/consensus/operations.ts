@@ -1,0 +1,195 @@
+import type { Identity } from '@kontiki/auth';
+import { internal } from '@kontiki/proto';
+import type { ProposalBatch, RaftError } from '@kontiki/raft';
+import { type EncodedOperation, encodeOperationWithHeader, maxEntryBytes, writeOperation } from '../../../../packages/datadir/src/log/operation.js';
+import { headerOf } from '../../../../packages/datadir/src/log/request.js';
+import { ServerError } from '../errors.js';
+import { lowOf, type RequestIds } from './request-ids.js';
+import type { Waiter } from '../apply/waiter.js';
+
+/**
+ * Entries are written one behind another into blocks of this size; an entry above `LARGE_BYTES` gets a buffer of its
+ * own.
+ */
+const BLOCK_BYTES = 64 * 1024;
+const LARGE_BYTES = BLOCK_BYTES / 8;
+
+export interface OperationsOptions {
+  readonly ids: RequestIds;
+  /** Passes a batch to raft. Entries are added to it until raft calls `take`, in the next event-loop iteration. */
+  propose(batch: ProposalBatch): void;
+  /** Monotonic milliseconds. */
+  nowMs(): number;
+  /** Limit for the size of the log entry. */
+  readonly maxRequestBytes: number;
+  /**
+   * Returns the error for the waiter of an operation that was proposed at `sinceMs` and has no outcome. Called once for
+   * each.
+   */
+  toServerError(error: RaftError, sinceMs: number): unknown;
+}
+
+/**
+ * Proposed operations and their waiters. Operations of one event-loop iteration form a batch: one call of raft, one
+ * timestamp, and consecutive ids, so that the waiter of an id is found by its offset in the batch.
+ */
+export class Operations {
+  readonly #options: OperationsOptions;
+  /** In the order of their ids. Settled batches are removed from the front. */
+  #batches: Batch[] = [];
+  /** The batch that raft has not taken yet. */
+  #open: Batch | undefined;
+  /** The batch of the last claimed operation, which usually has the next one, too. */
+  #lastClaimed: Batch | undefined;
+  #block: Uint8Array = new Uint8Array(0);
+  /** Bytes used of `#block`. */
+  #used = 0;
+  #pending = 0;
+
+  constructor(options: OperationsOptions) {
+    this.#options = options;
+  }
+
+  /** Number of operations without an outcome. */
+  get pending(): number {
+    return this.#pending;
+  }
+
+  /**
+   * @param body  is copied
+   * @param by    the authenticated caller
+   */
+  submit(operation: EncodedOperation, body: Uint8Array, waiter: Waiter, by?: Identity): void {
+    const { ids } = this.#options;
+    const sequence = ids.advance();
+    const [low, high] = [lowOf(sequence), ids.highOf(sequence)];
+    const entry =
+      by === undefined ? this.#write(operation, body, low, high) : withIdentity(operation, body, low, high, by);
+    if (entry.length > this.#options.maxRequestBytes) return waiter.failed(new ServerError('RequestTooLarge'));
+    this.#pending++;
+    if (this.#open?.next === sequence) {
+      this.#open.add(entry, waiter);
+      return;
+    }
+    const batch = new Batch(sequence, this.#options.nowMs(), this);
+    batch.add(entry, waiter);
+    this.#open = batch;
+    this.#batches.push(batch);
+    this.#options.propose(batch);
+  }
+
+  /**
+   * Removes the waiter of an applied operation, which the caller must call.
+   * @returns undefined if another member proposed the operation, or its waiter has been called already
+   */
+  claim(idLow: number, idHigh: number): Waiter | undefined {
+    const sequence = this.#options.ids.sequenceOf(idLow, idHigh);
+    if (sequence === undefined) return undefined;
+    if (this.#lastClaimed?.holds(sequence) !== true) {
+      while (this.#batches.length > 0 && this.#batches[0]!.settled) this.#batches.shift();
+      this.#lastClaimed = this.#batches.find((batch) => batch.holds(sequence));
+    }
+    const waiter = this.#lastClaimed?.claim(sequence);
+    if (waiter !== undefined) this.#pending--;
+    return waiter;
+  }
+
+  /** Called when raft has taken the batch. */
+  taken(batch: Batch): void {
+    if (this.#open === batch) this.#open = undefined;
+  }
+
+  /** Called for operations that will have no outcome. */
+  failed(error: RaftError, waiters: readonly Waiter[], sinceMs: number): void {
+    this.#pending -= waiters.length;
+    for (const waiter of waiters) waiter.failed(this.#options.toServerError(error, sinceMs));
+  }
+
+  #write(operation: EncodedOperation, body: Uint8Array, low: number, high: number): Uint8Array {
+    const maxBytes = maxEntryBytes(body.length);
+    if (maxBytes > LARGE_BYTES) {
+      const buffer = new Uint8Array(maxBytes);
+      return buffer.subarray(0, writeOperation(buffer, 0, operation, body, low, high));
+    }
+    if (this.#used + maxBytes > this.#block.length) {
+      this.#block = Buffer.allocUnsafeSlow(BLOCK_BYTES);
+      this.#used = 0;
+    }
+    const start = this.#used;
+    this.#used = writeOperation(this.#block, start, operation, body, low, high);
+    return new Uint8Array(this.#block.buffer, start, this.#used - start);
+  }
+}
+
+function withIdentity(
+  operation: EncodedOperation,
+  body: Uint8Array,
+  low: number,
+  high: number,
+  by: Identity,
+): Uint8Array {
+  const id = (BigInt(high) << 32n) | BigInt(low);
+  return encodeOperationWithHeader(operation, body, internal.RequestHeader.encode(headerOf(id, by)).finish());
+}
+
+/** Operations of one event-loop iteration. Invariant: `#entries[i]` and `#waiters[i]` belong to the id `first + i`. */
+class Batch implements ProposalBatch {
+  readonly #first: number;
+  readonly #sinceMs: number;
+  readonly #owner: Operations;
+  readonly #entries: Uint8Array[] = [];
+  readonly #waiters: (Waiter | undefined)[] = [];
+  #open = 0;
+
+  constructor(first: number, sinceMs: number, owner: Operations) {
+    this.#first = first;
+    this.#sinceMs = sinceMs;
+    this.#owner = owner;
+  }
+
+  /** Sequence number that the next operation must have to join this batch. */
+  get next(): number {
+    return this.#first + this.#waiters.length;
+  }
+
+  get settled(): boolean {
+    return this.#open === 0;
+  }
+
+  holds(sequence: number): boolean {
+    return sequence >= this.#first && sequence < this.next;
+  }
+
+  add(entry: Uint8Array, waiter: Waiter): void {
+    this.#entries.push(entry);
+    this.#waiters.push(waiter);
+    this.#open++;
+  }
+
+  claim(sequence: number): Waiter | undefined {
+    const at = sequence - this.#first;
+    const waiter = this.#waiters[at];
+    if (waiter === undefined) return undefined;
+    this.#waiters[at] = undefined;
+    this.#open--;
+    return waiter;
+  }
+
+  take(): readonly Uint8Array[] {
+    this.#owner.taken(this);
+    return this.#entries;
+  }
+
+  fail(error: RaftError, from: number, to: number): void {
+    this.#owner.taken(this);
+    const failed: Waiter[] = [];
+    for (let at = from; at < Math.min(to, this.#waiters.length); at++) {
+      const waiter = this.#waiters[at];
+      if (waiter === undefined) continue;
+      this.#waiters[at] = undefined;
+      failed.push(waiter);
+    }
+    this.#open -= failed.length;
+    if (failed.length > 0) this.#owner.failed(error, failed, this.#sinceMs);
+  }
+}

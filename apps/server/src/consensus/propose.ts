@@ -1,0 +1,171 @@
+import type { Identity } from '@kontiki/auth';
+import { type MembershipChange, type RaftDriver, RaftError, type RaftErrorCode } from '@kontiki/raft';
+import type { Reply, Request } from '@kontiki/rules';
+import type { Clock } from '@kontiki/std';
+import type { EncodedOperation } from '../../../../packages/datadir/src/log/operation.js';
+import { encodeRequest, headerOf } from '../../../../packages/datadir/src/log/request.js';
+import type { Outcome } from '../apply/state-machine.js';
+import { encodeMemberChange } from '../../../../packages/cluster/src/member-change.js';
+import type { MemberChange } from '../../../../packages/cluster/src/membership.js';
+import { MAX_OPEN_CALLS, MAX_UNAPPLIED_ENTRIES } from '../config/client-limits.js';
+import { type Condition, ServerError } from '../errors.js';
+import { Operations } from './operations.js';
+import type { RequestIds } from './request-ids.js';
+import type { Waiter } from '../apply/waiter.js';
+
+/** The cluster's own work continues when clients are told that there are too many requests: its limits are so much higher. */
+const OWN_WORK_FACTOR = 2;
+
+/** etcd's error for each failure of raft. */
+const CONDITIONS: Partial<Record<RaftErrorCode, Condition>> = {
+  // No leader was elected before the request timeout.
+  NO_LEADER: 'ContextDeadlineExceeded',
+  LEADER_CHANGED: 'TimeoutDueToLeaderFail',
+  PROPOSAL_TIMED_OUT: 'Timeout',
+  PROPOSAL_DROPPED: 'ProposalDropped',
+  TOO_MANY_WAITING: 'RequestTooManyRequests',
+  STOPPED: 'Stopped',
+  INVALID_CHANGE: 'MemberNotEnoughStarted',
+};
+
+/** Delay before a membership change is proposed again because another one is pending. */
+const CHANGE_RETRY_MS = 50;
+
+export interface ProposerOptions {
+  readonly driver: RaftDriver<Outcome>;
+  readonly ids: RequestIds;
+  readonly maxRequestBytes: number;
+  /** Whether leases that clients revoke are still revoked under overload, as expired ones are. Default: no. */
+  readonly prioritizesRevocation?: boolean;
+  readonly clock: Clock;
+  /** For membership changes; the driver has the timeout of other requests. */
+  readonly timeoutMs: number;
+  /** Returns the error for a request that was sent to the leader at `sinceMs` (monotonic) and timed out. */
+  timeoutCondition(sinceMs: number): Condition;
+}
+
+/** Proposes requests to raft: checks their size and the backlog, and assigns ids. */
+export class Proposer {
+  readonly #options: ProposerOptions;
+  readonly #operations: Operations;
+  /** Without those in `#operations`. */
+  #pending = 0;
+  #onFailed: () => void = () => {};
+  #onSettled: (request: Request, isApplied: boolean, tookMs: number) => void = () => {};
+
+  constructor(options: ProposerOptions) {
+    this.#options = options;
+    const { driver, ids, maxRequestBytes, clock } = options;
+    this.#operations = new Operations({
+      ids,
+      maxRequestBytes,
+      propose: (batch) => driver.proposeBatch(batch),
+      nowMs: () => clock.monotonic(),
+      toServerError: (error, sinceMs) => this.#toServerError(error, sinceMs),
+    });
+  }
+
+  /** Number of requests without an outcome. */
+  get pending(): number {
+    return this.#pending + this.#operations.pending;
+  }
+
+  /**
+   * Calls `listener` for every request that ends without an outcome, because it timed out, was dropped, or the node
+   * stopped.
+   */
+  onFailed(listener: () => void): void {
+    this.#onFailed = listener;
+  }
+
+  /** Calls `listener` for every request of {@link propose}. `isApplied` is true as well if the outcome is an error. */
+  onSettled(listener: (request: Request, isApplied: boolean, tookMs: number) => void): void {
+    this.#onSettled = listener;
+  }
+
+  /**
+   * Resolves with the reply when the request is applied on this member.
+   * @param by    the authenticated caller
+   * @param term  fails unless this member leads in this term; for decisions that a leader makes by its own clock
+   * @throws the error of the outcome, or ServerError if there is none. After a timeout the request may still be applied
+   *   later
+   */
+  propose(request: Omit<Request, EncodedOperation>, by?: Identity, term?: number): Promise<Reply> {
+    const { driver, ids, maxRequestBytes, clock } = this.#options;
+    const id = ids.next();
+    const data = encodeRequest({ ...request, header: headerOf(id, by) });
+    const isRevocation = this.#options.prioritizesRevocation === true && request.leaseRevoke !== undefined;
+    if (this.#isOverloaded(term !== undefined || isRevocation ? OWN_WORK_FACTOR : 1))
+      return Promise.reject(new ServerError('RequestTooManyRequests'));
+    if (data.length > maxRequestBytes) return Promise.reject(new ServerError('RequestTooLarge'));
+    const startedMs = clock.monotonic();
+    const outcome = term === undefined ? driver.propose(id, data) : driver.proposeInTerm(id, data, term);
+    const report = (isApplied: boolean): void => this.#onSettled(request, isApplied, clock.monotonic() - startedMs);
+    outcome.then(
+      () => report(true),
+      () => report(false),
+    );
+    return this.#replyOf(outcome);
+  }
+
+  /**
+   * Proposes an operation as the client encoded it. The bytes are copied. `waiter` gets the result of {@link propose}.
+   */
+  submit(operation: EncodedOperation, body: Uint8Array, waiter: Waiter, by: Identity | undefined): void {
+    if (this.#isOverloaded()) waiter.failed(new ServerError('RequestTooManyRequests'));
+    else this.#operations.submit(operation, body, waiter, by);
+  }
+
+  /** Called by the state machine: see {@link Operations.claim}. */
+  claim(idLow: number, idHigh: number): Waiter | undefined {
+    return this.#operations.claim(idLow, idHigh);
+  }
+
+  /** Proposes a membership change, and repeats that until no other one is pending; otherwise as {@link propose}. */
+  async proposeChange(change: MemberChange): Promise<Reply> {
+    const { driver, ids, clock, timeoutMs } = this.#options;
+    const deadlineMs = clock.monotonic() + timeoutMs;
+    for (;;) {
+      const id = ids.next();
+      const proposed: MembershipChange = encodeMemberChange(id, change);
+      try {
+        return await this.#replyOf(driver.proposeChange(id, proposed));
+      } catch (error) {
+        const pending = error instanceof RaftError && error.code === 'CHANGE_PENDING';
+        if (!pending) throw error;
+        if (clock.monotonic() >= deadlineMs) throw new ServerError('Timeout', { cause: error });
+        await new Promise<void>((resolve) => void clock.after(CHANGE_RETRY_MS, resolve));
+      }
+    }
+  }
+
+  #replyOf(outcome: Promise<Outcome>): Promise<Reply> {
+    const sinceMs = this.#options.clock.monotonic();
+    this.#pending++;
+    return outcome.then(
+      (settled) => {
+        this.#pending--;
+        if (!settled.ok) throw settled.error;
+        return settled.reply;
+      },
+      (error: unknown) => {
+        this.#pending--;
+        throw this.#toServerError(error, sinceMs);
+      },
+    );
+  }
+
+  /** Converts the error of a request that got no outcome, and counts it. */
+  #toServerError(error: unknown, sinceMs: number): unknown {
+    const condition = error instanceof RaftError ? CONDITIONS[error.code] : undefined;
+    if (condition === undefined) return error;
+    this.#onFailed();
+    const shown = condition === 'Timeout' ? this.#options.timeoutCondition(sinceMs) : condition;
+    return new ServerError(shown, { cause: error });
+  }
+
+  /** Whether too many requests are pending, or too many committed entries are not applied. */
+  #isOverloaded(factor = 1): boolean {
+    return this.pending >= factor * MAX_OPEN_CALLS || this.#options.driver.backlog > factor * MAX_UNAPPLIED_ENTRIES;
+  }
+}

@@ -1,0 +1,43 @@
+import { AuthState } from '@kontiki/auth';
+import { SimpleTokens } from '@kontiki/auth/node';
+import { PlainPasswords } from '@kontiki/auth/testing';
+import type { Condition } from '@kontiki/rules';
+import { expect, it } from 'vitest';
+import { ServerError } from '../errors.js';
+import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
+import { UserAuthentication } from './user-authentication.js';
+
+/** Logs in while the proposals of tokens fail one after the other. @returns the user of the token */
+async function loginDuring(...failures: Condition[]): Promise<string> {
+  const clock = new ManualClock();
+  const passwords = new PlainPasswords();
+  const auth = new AuthState();
+  const user = { name: 'ann', passwordHash: await passwords.hash('secret'), noPassword: false, roles: [] };
+  auth.restore({ enabled: true, revision: 2, users: [user], roles: [] });
+  const tokens = new SimpleTokens({ clock });
+  const applied = { value: 7 };
+  const users = new UserAuthentication({
+    auth,
+    passwords,
+    tokens,
+    jwt: undefined,
+    clock,
+    applied,
+    readBarrier: async () => {},
+    propose: async ({ authenticate }) => {
+      const failure = failures.shift();
+      if (failure !== undefined) throw new ServerError(failure);
+      tokens.issue(authenticate!.name, authenticate!.simpleToken, ++applied.value);
+      return { token: `${authenticate!.simpleToken}.${applied.value}` } as never;
+    },
+  });
+  const { token } = await users.login({ name: 'ann', password: 'secret' }, '127.0.0.1');
+  return (await users.identify({ token, commonName: undefined }))!.user;
+}
+
+it('a login succeeds although the leader changes', async () => {
+  expect(await loginDuring('TimeoutDueToLeaderFail')).toBe('ann');
+  await expect(loginDuring('ProposalDropped')).rejects.toMatchObject({ condition: 'ProposalDropped' });
+  const twice: Condition[] = ['TimeoutDueToLeaderFail', 'TimeoutDueToLeaderFail'];
+  await expect(loginDuring(...twice)).rejects.toMatchObject({ condition: 'TimeoutDueToLeaderFail' });
+});

@@ -1,0 +1,153 @@
+import type { Method, UnaryCall } from '@kontiki/grpc';
+import { type Key, MvccStore } from '@kontiki/mvcc';
+import { openMemoryBackend } from '@kontiki/mvcc/testing';
+import { errors, rpc } from '@kontiki/proto';
+import { fromLatin1, toLatin1 } from '@kontiki/std';
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
+import { consoleKeysHandler } from './keys.js';
+import type { HttpHandler, HttpRequest, HttpResponse } from '../../../../packages/daemon/src/http/response.js';
+
+interface Page {
+  /** Folders end with `…`. */
+  readonly entries: readonly string[];
+  readonly searched: number;
+  readonly next?: string;
+}
+
+const base64 = (key: Key): string => Buffer.from(key, 'latin1').toString('base64');
+const decoded = (text: string): Key => Buffer.from(text, 'base64').toString('latin1');
+
+/** @param msPerKey  so long takes each check of the time */
+async function handlerOf(
+  values: Readonly<Record<Key, string>>,
+  { msPerKey = 0, onRange = (call: UnaryCall) => call.respond(new Uint8Array(0)) } = {},
+): Promise<HttpHandler> {
+  const clock = new ManualClock();
+  const store = await MvccStore.open({ backend: await openMemoryBackend({ clock }), clock });
+  for (const [key, value] of Object.entries(values)) store.put(key, fromLatin1(value));
+  const range: Method = { kind: 'unary', handle: onRange };
+  let now = 0;
+  return consoleKeysHandler({
+    methods: new Map([[rpc.KVDefinition.methods.range.path, range]]),
+    store,
+    scheduler: { run: (_client, read) => read(async () => {}) },
+    clock: { monotonic: () => (now += msPerKey) },
+  });
+}
+
+async function get(handler: HttpHandler, query: Readonly<Record<string, string>>): Promise<HttpResponse> {
+  const request = { method: 'GET', query: new URLSearchParams(query), headers: {}, peer: '' };
+  return (await handler(request as unknown as HttpRequest)) as HttpResponse;
+}
+
+/** Reads pages until the end. @param keys  those of the parameters that are keys */
+async function pagesOf(
+  handler: HttpHandler,
+  keys: Readonly<Record<string, Key>>,
+  other: Readonly<Record<string, string>> = {},
+): Promise<readonly Page[]> {
+  const query = { ...Object.fromEntries(Object.entries(keys).map(([name, key]) => [name, base64(key)])), ...other };
+  const pages: Page[] = [];
+  for (let from: string | undefined = ''; from !== undefined; from = pages.at(-1)!.next) {
+    const { status, body } = await get(handler, { ...query, ...(from !== '' && { from }) });
+    expect(status).toBe(200);
+    const { entries, ...rest } = JSON.parse(String(body)) as {
+      readonly entries: readonly { readonly key?: string; readonly folder?: string }[];
+      readonly searched: number;
+      readonly next?: string;
+    };
+    const names = entries.map(({ key, folder }) => (key === undefined ? `${decoded(folder!)}…` : decoded(key)));
+    pages.push({ ...rest, entries: names });
+  }
+  return pages;
+}
+
+const entriesOf = (pages: readonly Page[]): readonly string[] => pages.flatMap(({ entries }) => entries);
+
+describe('the keys for the console', () => {
+  it('are in the folders that their names say', async () => {
+    const key = fc.string({ unit: fc.constantFrom('a', 'b', '/', '\xff'), minLength: 1, maxLength: 6 });
+    await fc.assert(
+      fc.asyncProperty(
+        fc.uniqueArray(key, { maxLength: 40 }),
+        fc.constantFrom('/', '//', ''),
+        fc.constantFrom('', 'a', 'a/', '\xff'),
+        async (keys, separator, prefix) => {
+          const handler = await handlerOf(Object.fromEntries(keys.map((each) => [each, ''])));
+          const entryOf = (each: Key): string => {
+            // A separator at the beginning belongs to the name.
+            const skipped = each.startsWith(separator, prefix.length) ? separator.length : 0;
+            const end = separator === '' ? -1 : each.indexOf(separator, prefix.length + skipped);
+            return end < 0 ? each : `${each.slice(0, end + separator.length)}…`;
+          };
+          const expected = keys.filter((each) => each.startsWith(prefix)).sort();
+          const pages = await pagesOf(handler, { prefix, separator });
+          expect(entriesOf(pages)).toEqual([...new Set(expected.map(entryOf))]);
+        },
+      ),
+    );
+  });
+
+  it('come in pages of which none is long', async () => {
+    const keys = Array.from({ length: 1200 }, (_, i) => `k${1000 + i}`);
+    const pages = await pagesOf(await handlerOf(Object.fromEntries(keys.map((key) => [key, '']))), {});
+    expect(pages.map(({ entries }) => entries.length)).toEqual([500, 500, 200]);
+    expect(entriesOf(pages)).toEqual(keys);
+    const large = ['a', 'b', 'c'].map((key) => key.repeat(700_000));
+    const few = await pagesOf(await handlerOf(Object.fromEntries(large.map((key) => [key, '']))), {});
+    expect(few.map(({ entries }) => entries.length)).toEqual([2, 1]);
+  });
+
+  it('are found by a part of their name, or of their value', async () => {
+    const handler = await handlerOf({ 'config/Cart': '1', 'config/other': 'uses the CART', 'data/cart': '', x: '' });
+    const prefix = 'config/';
+    expect(await pagesOf(handler, { prefix, find: 'cart' })).toEqual([{ entries: ['config/Cart'], searched: 2 }]);
+    const inValues = await pagesOf(handler, { prefix, find: 'cart' }, { values: 'true' });
+    expect(entriesOf(inValues)).toEqual(['config/Cart', 'config/other']);
+  });
+
+  it.each(['false', 'true'])('are searched in short steps, without a gap (values: %s)', async (values) => {
+    const keys = Array.from({ length: 1000 }, (_, i) => `k${1000 + i}`);
+    const handler = await handlerOf(Object.fromEntries(keys.map((key) => [key, ''])), { msPerKey: 60 });
+    const pages = await pagesOf(handler, { find: '99' }, { values });
+    expect(pages.length).toBeGreaterThan(2);
+    expect(pages.reduce((sum, { searched }) => sum + searched, 0)).toBe(1000);
+    expect(entriesOf(pages)).toEqual(keys.filter((key) => key.includes('99')));
+  });
+
+  it('are read as of a revision', async () => {
+    const handler = await handlerOf({ a: '', b: '', c: '' });
+    expect(entriesOf(await pagesOf(handler, {}, { revision: '3' }))).toEqual(['a', 'b']);
+  });
+
+  it('are only for clients that may read all of them', async () => {
+    const requests: rpc.RangeRequest[] = [];
+    const handler = await handlerOf(
+      { 'a/b': '' },
+      {
+        onRange(call) {
+          requests.push(rpc.RangeRequest.decode(call.message));
+          call.fail(errors.GrpcCode.PermissionDenied, 'etcdserver: permission denied');
+        },
+      },
+    );
+    const response = await get(handler, { prefix: base64('a/'), from: base64('a/b'), serializable: 'true' });
+    expect([response.status, JSON.parse(String(response.body))]).toEqual([
+      403,
+      { code: 7, message: 'etcdserver: permission denied' },
+    ]);
+    const [{ key, rangeEnd, countOnly, serializable } = rpc.RangeRequest.create()] = requests;
+    expect([toLatin1(key), toLatin1(rangeEnd), countOnly, serializable]).toEqual(['a/b', 'a0', true, true]);
+  });
+
+  it.each([
+    ['prefix', '?'],
+    ['revision', '-1'],
+    ['revision', 'a'],
+  ])('need a valid %s', async (name, value) => {
+    const { status, body } = await get(await handlerOf({}), { [name]: value });
+    expect([status, JSON.parse(String(body))]).toEqual([400, { code: 3, message: `invalid ${name}` }]);
+  });
+});

@@ -1,0 +1,169 @@
+import type { Method } from '@kontiki/grpc';
+import { prefix as below, fromEtcd, type Key, type MvccStore, type VisitKey } from '@kontiki/mvcc';
+import { errors, rpc } from '@kontiki/proto';
+import { type Clock, fromLatin1, toLatin1 } from '@kontiki/std';
+import { metadataOf } from '../gateway/metadata.js';
+import { toRpcError } from '../rpc/errors.js';
+import { InProcessUnaryCall } from '../rpc/in-process-call.js';
+import type { RangeScheduler } from '../rpc/range-scheduler.js';
+import { RpcError } from '../../../../packages/daemon/src/grpc/rpc-error.js';
+import { jsonResponse } from './response.js';
+import { createTextFilter } from './text-filter.js';
+import { type HttpHandler, type HttpRequest, onlyGet } from '../../../../packages/daemon/src/http/response.js';
+
+export interface ConsoleKeysPorts {
+  /** The methods of the gRPC server by path. */
+  readonly methods: ReadonlyMap<string, Method>;
+  readonly store: Pick<MvccStore, 'visitKeys'>;
+  /** Clients take turns with these reads and all others. */
+  readonly scheduler: Pick<RangeScheduler, 'run'>;
+  readonly clock: Pick<Clock, 'monotonic'>;
+}
+
+/** A response ends at the first of these limits, and says where the next one begins. */
+const MAX_ENTRIES = 500;
+const MAX_BYTES = 1024 * 1024;
+const MAX_MS = 200;
+/** Keys between two checks of the time. */
+const STRIDE = 64;
+
+interface KeysQuery {
+  readonly prefix: Key;
+  /** The first key to look at. */
+  readonly from: Key;
+  /** Ends the names of folders. Empty: there are none. */
+  readonly separator: string;
+  /** Only keys that contain this text. */
+  readonly find: string;
+  /** Also those whose value contains it. */
+  readonly inValues: boolean;
+  /** 0: the current one. */
+  readonly revision: number;
+  /** Whether the state of this member is enough. */
+  readonly serializable: boolean;
+}
+
+/** Keys and folders in base64. */
+interface KeyPage {
+  readonly entries: ({ readonly key: string } | { readonly folder: string })[];
+  /** The number of keys that were looked at. */
+  searched: number;
+  /** The first key that was not looked at. Absent at the end. */
+  next?: string;
+}
+
+/**
+ * `/console/keys.json`: the keys that begin with a prefix, as folders and keys, or those that contain a text. So a page
+ * that shows a few of a million keys does not have to read all of them.
+ */
+export function consoleKeysHandler(ports: ConsoleKeysPorts): HttpHandler {
+  return onlyGet(async (request) => {
+    try {
+      const query = parseQuery(request.query);
+      const range = { key: fromLatin1(query.from || '\0'), rangeEnd: fromLatin1(below(query.prefix).end ?? '\0') };
+      await countRange(ports.methods, request, { ...range, ...query });
+      return jsonResponse(200, JSON.stringify(await readPage(ports, request, query, range)));
+    } catch (error) {
+      const { code, message } = toRpcError(error);
+      return jsonResponse(errors.httpStatus(code), JSON.stringify({ code, message }));
+    }
+  });
+}
+
+/**
+ * Counts a range on behalf of the client. So it needs the same permission as any other read of these keys, waits for the
+ * same writes, and is in the same logs.
+ * @throws RpcError
+ */
+function countRange(
+  methods: ConsoleKeysPorts['methods'],
+  { headers, peer }: HttpRequest,
+  { key, rangeEnd, revision, serializable }: Pick<rpc.RangeRequest, 'key' | 'rangeEnd' | 'revision' | 'serializable'>,
+): Promise<void> {
+  const { path } = rpc.KVDefinition.methods.range;
+  const request = rpc.RangeRequest.fromPartial({ key, rangeEnd, revision, serializable, countOnly: true });
+  const metadata = new Map(metadataOf(headers));
+  // Otherwise the call would wait for one.
+  if (!serializable) metadata.set('hasleader', 'true');
+  const call = { path, peer, metadata, deadlineMs: Number.POSITIVE_INFINITY };
+  return new Promise((resolve, reject) => {
+    const method = methods.get(path) as Extract<Method, { kind: 'unary' }>;
+    method.handle(
+      new InProcessUnaryCall(call, rpc.RangeRequest.encode(request).finish(), (outcome) => {
+        if (outcome instanceof Uint8Array) resolve();
+        else reject(new RpcError(outcome.code, outcome.details));
+      }),
+    );
+  });
+}
+
+async function readPage(
+  { store, scheduler, clock }: ConsoleKeysPorts,
+  { peer, signal }: HttpRequest,
+  query: KeysQuery,
+  { key, rangeEnd }: Pick<rpc.RangeRequest, 'key' | 'rangeEnd'>,
+): Promise<KeyPage> {
+  const page: KeyPage = { entries: [], searched: 0 };
+  const { find, inValues } = query;
+  const contains = createTextFilter(find);
+  const accepts = (name: Key, value: () => Uint8Array): boolean =>
+    find === '' || contains(name) || (inValues && contains(toLatin1(value())));
+  let bytes = 0;
+  let endMs = 0;
+  const isFull = (): boolean => {
+    if (page.searched === 0) endMs = clock.monotonic() + MAX_MS;
+    if (page.entries.length >= MAX_ENTRIES || bytes >= MAX_BYTES) return true;
+    return (inValues || page.searched % STRIDE === 0) && clock.monotonic() >= endMs;
+  };
+  const visit: VisitKey = (name, value) => {
+    if (isFull()) {
+      page.next = base64(name);
+      return false;
+    }
+    page.searched++;
+    if (!accepts(name, value)) return true;
+    const folder = folderOf(name, query);
+    page.entries.push(folder === undefined ? { key: base64(name) } : { folder: base64(folder) });
+    bytes += (folder ?? name).length;
+    return folder === undefined || (below(folder).end ?? false);
+  };
+  const options = { revision: query.revision };
+  await scheduler.run(peer, (pause) => store.visitKeys(fromEtcd(key, rangeEnd), visit, options, signal, pause));
+  return page;
+}
+
+/** The folder directly below the prefix that contains a key; `undefined` if there is none between them. */
+function folderOf(key: Key, { prefix, separator }: KeysQuery): Key | undefined {
+  if (separator === '') return undefined;
+  // Names can begin with a separator: those of Kubernetes are all below `/registry/`.
+  const start = prefix.length + (key.startsWith(separator, prefix.length) ? separator.length : 0);
+  const end = key.indexOf(separator, start);
+  return end < 0 ? undefined : key.slice(0, end + separator.length);
+}
+
+/** @throws RpcError `InvalidArgument` */
+function parseQuery(query: URLSearchParams): KeysQuery {
+  const invalid = (name: string): RpcError => new RpcError(errors.GrpcCode.InvalidArgument, `invalid ${name}`);
+  const bytesOf = (name: string): string => {
+    const text = query.get(name) ?? '';
+    const bytes = Buffer.from(text, 'base64');
+    if (bytes.toString('base64').replace(/=+$/, '') !== text.replace(/=+$/, '')) throw invalid(name);
+    return toLatin1(bytes);
+  };
+  const revision = query.get('revision') ?? '0';
+  if (!/^\d{1,15}$/.test(revision)) throw invalid('revision');
+  const prefix = bytesOf('prefix');
+  return {
+    prefix,
+    from: bytesOf('from') || prefix,
+    separator: bytesOf('separator'),
+    find: bytesOf('find'),
+    inValues: query.get('values') === 'true',
+    revision: Number(revision),
+    serializable: query.get('serializable') === 'true',
+  };
+}
+
+function base64(key: Key): string {
+  return Buffer.from(key, 'latin1').toString('base64');
+}

@@ -1,0 +1,42 @@
+import { errors } from '@kontiki/proto';
+import { metadataOf } from '../gateway/metadata.js';
+import type { Authorizer } from '../rpc/authorization.js';
+import { toRpcError } from '../rpc/errors.js';
+import type { SlowRequest } from '../rpc/slowest-requests.js';
+import { jsonResponse } from './response.js';
+import { type HttpHandler, onlyGet, type Routes } from '../../../../packages/daemon/src/http/response.js';
+
+/** What a member remembers of calls. It contains names of keys. */
+export interface CallLogs {
+  readonly authorizer: Authorizer;
+  /** The last lines of the audit log, oldest first; `undefined` if there is none. */
+  readonly recent: (() => readonly string[]) | undefined;
+  /** The slowest calls of the last minutes, slowest first. */
+  readonly slowest: () => readonly SlowRequest[];
+}
+
+/** The audit log as `{"lines":[…]}`, or `{}` without one, and `{"requests":[…]}`: for users with the role root. */
+export function callLogRoutes({ authorizer, recent, slowest }: CallLogs): Routes {
+  return new Map([
+    [
+      '/console/audit.json',
+      onlyForRoot(authorizer, () => (recent === undefined ? '{}' : `{"lines":[${recent().join(',')}]}`)),
+    ],
+    ['/console/slow.json', onlyForRoot(authorizer, () => JSON.stringify({ requests: slowest() }))],
+  ]);
+}
+
+function onlyForRoot(authorizer: Authorizer, body: () => string): HttpHandler {
+  return onlyGet(async ({ headers }) => {
+    try {
+      const metadata = metadataOf(headers);
+      // As in the gateway, certificates do not authenticate users.
+      const authorization = authorizer.create({ metadata: (key) => metadata.get(key), identity: undefined });
+      await authorization.admit('root', undefined as never);
+    } catch (error) {
+      const { code, message } = toRpcError(error);
+      return jsonResponse(errors.httpStatus(code), JSON.stringify({ code, message }));
+    }
+    return jsonResponse(200, body());
+  });
+}

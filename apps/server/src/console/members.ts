@@ -1,0 +1,64 @@
+import type { Clock } from '@kontiki/std';
+import { hexId } from '../../../../packages/cluster/src/member-id.js';
+import type { Member } from '../../../../packages/cluster/src/membership.js';
+import type { MemberStatus } from '../peers/status.js';
+import { jsonResponse } from './response.js';
+import { type HttpHandler, onlyGet } from '../../../../packages/daemon/src/http/response.js';
+
+export interface ConsoleMembersPorts {
+  readonly memberId: bigint;
+  readonly clock: Pick<Clock, 'monotonic'>;
+  /** All members, this one included. */
+  members(): readonly Pick<Member, 'id' | 'peerUrls'>[];
+  isConnected(id: bigint): boolean;
+  /** Of this member. */
+  status(): MemberStatus;
+  /** Of another one. Must settle; rejects if it does not respond. */
+  statusOf(peerUrls: readonly string[]): Promise<MemberStatus>;
+}
+
+/** A member as this one sees it. What is `undefined` is not known. */
+interface ConsoleMember extends Omit<MemberStatus, 'lags' | 'version'> {
+  readonly isConnected: boolean;
+  readonly version?: string;
+  /** Committed entries that it lacks. */
+  readonly lag?: number;
+}
+
+/** Responses are shared for so long: a client cannot make this member send more requests to the others. */
+const MAX_AGE_MS = 1000;
+
+/** `/console/members.json`: the state of all members by their hexadecimal id, whichever of them the client asks. */
+export function consoleMembersHandler(ports: ConsoleMembersPorts): HttpHandler {
+  let latest: { readonly atMs: number; readonly members: Promise<string> } | undefined;
+  return onlyGet(async () => {
+    const now = ports.clock.monotonic();
+    if (latest === undefined || now - latest.atMs >= MAX_AGE_MS)
+      latest = { atMs: now, members: readMembers(ports).then((members) => JSON.stringify(members)) };
+    return jsonResponse(200, await latest.members);
+  });
+}
+
+async function readMembers(ports: ConsoleMembersPorts): Promise<Readonly<Record<string, ConsoleMember>>> {
+  const read = await Promise.all(
+    ports.members().map(async ({ id, peerUrls }) => {
+      const isThis = id === ports.memberId;
+      const isConnected = isThis || ports.isConnected(id);
+      const status = isThis
+        ? ports.status()
+        : isConnected
+          ? await ports.statusOf(peerUrls).catch(() => undefined)
+          : undefined;
+      return { id: hexId(id), isConnected, status };
+    }),
+  );
+  // Only one of them leads, except for a moment after an election.
+  const lags: MemberStatus['lags'] = Object.assign({}, ...read.map(({ status }) => status?.lags));
+  return Object.fromEntries(
+    read.map(({ id, isConnected, status }): [string, ConsoleMember] => {
+      const { lags: _, ...known } = status ?? { lags: {} };
+      const lag = lags[id];
+      return [id, { isConnected, ...known, ...(lag !== undefined && { lag }) }];
+    }),
+  );
+}

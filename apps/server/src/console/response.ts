@@ -1,0 +1,6 @@
+import type { HttpResponse } from '../../../../packages/daemon/src/http/response.js';
+
+/** A response for the page itself. @param body  JSON */
+export function jsonResponse(status: number, body: string): HttpResponse {
+  return { status, headers: { 'Content-Type': 'application/json', 'Cache-Control': 'no-store' }, body };
+}

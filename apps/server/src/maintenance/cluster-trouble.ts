@@ -1,0 +1,54 @@
+import type { Member, Membership } from '../../../../packages/cluster/src/membership.js';
+import type { Trouble, TroubleKind } from '../observability/trouble.js';
+
+export interface ClusterTroubleOptions {
+  readonly memberId: bigint;
+  readonly own: Pick<Trouble, 'kinds'>;
+  readonly membership: Pick<Membership, 'member' | 'voters'>;
+  /** Requests the trouble of another member. Must settle; rejects if it does not respond. */
+  request(member: Member): Promise<readonly string[]>;
+}
+
+/** Whether a majority of the voters is free of a trouble. `unknown`: that depends on some that do not respond. */
+export type Majority = 'healthy' | 'troubled' | 'unknown';
+
+/** Asks members for their own trouble. Those of etcd and of earlier releases report none. */
+export class ClusterTrouble {
+  readonly #options: ClusterTroubleOptions;
+
+  constructor(options: ClusterTroubleOptions) {
+    this.#options = options;
+  }
+
+  /**
+   * @returns the kinds of trouble of a member, to which later releases may add; empty if it is healthy, `undefined` if
+   *   it does not respond or is no member
+   */
+  async of(id: bigint): Promise<readonly string[] | undefined> {
+    const { memberId, own, membership, request } = this.#options;
+    if (id === memberId) return own.kinds;
+    const member = membership.member(id);
+    return member && request(member).catch(() => undefined);
+  }
+
+  /** Whether a member responds and reports no trouble. */
+  async isHealthy(id: bigint): Promise<boolean> {
+    return (await this.of(id))?.length === 0;
+  }
+
+  /** The voters that report a trouble or do not respond. */
+  async unhealthyVoters(): Promise<readonly bigint[]> {
+    const ids = this.#options.membership.voters().map(({ id }) => id);
+    const areHealthy = await Promise.all(ids.map((id) => this.isHealthy(id)));
+    return ids.filter((_, i) => !areHealthy[i]);
+  }
+
+  /** Asks all voters. Learners and read replicas do not count. */
+  async majority(kind: TroubleKind): Promise<Majority> {
+    const reports = await Promise.all(this.#options.membership.voters().map(({ id }) => this.of(id)));
+    const healthy = reports.filter((kinds) => kinds?.includes(kind) === false).length;
+    const silent = reports.filter((kinds) => kinds === undefined).length;
+    if (healthy > reports.length / 2) return 'healthy';
+    return healthy + silent > reports.length / 2 ? 'unknown' : 'troubled';
+  }
+}

@@ -1,0 +1,50 @@
+import type { rpc } from '@kontiki/proto';
+import type { Clock, Logger } from '@kontiki/std';
+import { NOSPACE } from '../../../../packages/cluster/src/alarms.js';
+import { hexId } from '../../../../packages/cluster/src/member-id.js';
+import { isClearlyBelowQuota } from './space-guard.js';
+import type { LeaderTask } from '../consensus/leader-tasks.js';
+import type { Node } from '../consensus/node.js';
+import { PeriodicLeaderTask } from '../consensus/periodic-leader-task.js';
+
+export interface OrphanedAlarmsOptions {
+  readonly node: Pick<Node, 'alarms' | 'membership' | 'clusterTrouble' | 'database' | 'quota' | 'endAlarm'>;
+  /** `--nospace-recovery`. */
+  readonly recoversFromNoSpace: boolean;
+  readonly clock: Clock;
+  readonly logger: Logger;
+}
+
+const INTERVAL_MS = 1000;
+
+/**
+ * Ends alarms that would stop the cluster for a member that is gone: all of a removed member, and NOSPACE of one that
+ * does not respond while a majority has space. If that one returns and still has a reason, it raises the alarm again.
+ */
+export function orphanedAlarms({ node, recoversFromNoSpace, clock, logger }: OrphanedAlarmsOptions): LeaderTask {
+  const { alarms, membership, clusterTrouble, database, quota } = node;
+  const reasonToEnd = async ({ memberID, alarm }: rpc.AlarmMember): Promise<string | undefined> => {
+    if (membership.isRemoved(memberID)) return 'the member was removed';
+    // An id that never was a member's is an operator's choice.
+    if (alarm !== NOSPACE || !recoversFromNoSpace || membership.member(memberID) === undefined) return undefined;
+    if (!isClearlyBelowQuota(database.sizeBytes(), quota.limitBytes)) return undefined;
+    if ((await clusterTrouble.of(memberID)) !== undefined) return undefined;
+    const hasSpace = (await clusterTrouble.majority('low_space')) === 'healthy';
+    return hasSpace ? 'the member does not respond, and a majority has space' : undefined;
+  };
+  return new PeriodicLeaderTask({
+    clock,
+    logger,
+    everyMs: INTERVAL_MS,
+    purpose: 'end the alarm of a member that is gone',
+    async run(stillLeads) {
+      for (const active of alarms.list(0)) {
+        const reason = await reasonToEnd(active);
+        if (!stillLeads()) return;
+        if (reason === undefined) continue;
+        logger.info('ending the alarm of a member that is gone', { 'member-id': hexId(active.memberID), reason });
+        await node.endAlarm(active.memberID, active.alarm);
+      }
+    },
+  });
+}

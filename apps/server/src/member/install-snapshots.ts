@@ -1,0 +1,110 @@
+import type { Gauge, Logger } from '@kontiki/std';
+import type { Trouble } from '../observability/trouble.js';
+import { corruptionIn } from '../storage/corruption.js';
+import type { SnapshotStream } from '../storage/snapshot-stream.js';
+import { MemberSnapshots } from '../storage/snapshots.js';
+import type { Tables } from '../storage/open-tables.js';
+import type { StartContext } from './start-context.js';
+import type { MemberStorage } from './open-storage.js';
+
+/** Creates the snapshots of the database in use. */
+export function createSnapshots(
+  { dependencies, trouble, fail }: StartContext,
+  { dataDir, backend, databasePath }: MemberStorage,
+): MemberSnapshots {
+  return new MemberSnapshots({
+    fileSystem: dependencies.fileSystem,
+    directory: dataDir.snap,
+    backend,
+    path: databasePath,
+    createBackend: async (directory) => (await dependencies.findBackend(directory)).open(),
+    openBackend: async (directory) => (await dependencies.findBackend(directory, fail)).open(),
+    removeDatabase: (directory) => dependencies.removeDatabase(directory),
+    stream: (view) => streamIfSound(trouble, () => dependencies.streamSnapshot(view)),
+    sha256: () => dependencies.sha256(),
+    clock: dependencies.clock,
+    logger: dependencies.logger('storage/snapshots'),
+    metrics: dependencies.metrics.snapshots,
+  });
+}
+
+/** Corrupt data must reach no other member and no backup. Damage that the snapshot finds becomes the member's trouble. */
+async function streamIfSound(trouble: Trouble, open: () => Promise<SnapshotStream>): Promise<SnapshotStream> {
+  const check = (): void => {
+    const reason = trouble.reasonOf('corruption');
+    if (reason !== undefined) throw new Error(`the data of this member is corrupt, so it sends no snapshot: ${reason}`);
+  };
+  const report = (error: unknown): never => {
+    const reason = corruptionIn(error);
+    if (reason !== undefined) trouble.begin('corruption', reason);
+    throw error;
+  };
+  check();
+  const stream = await open().catch(report);
+  async function* chunks(): AsyncGenerator<Uint8Array> {
+    try {
+      for await (const chunk of stream.chunks) {
+        check();
+        yield chunk;
+      }
+    } catch (error) {
+      report(error);
+    }
+  }
+  return { ...stream, chunks: chunks() };
+}
+
+export interface SnapshotInstallerOptions {
+  readonly snapshots: MemberSnapshots;
+  readonly tables: Tables;
+  /** 1 during an installation. */
+  readonly installing: Gauge;
+  readonly logger: Logger;
+  /** Called if a replaced database cannot be closed or removed. */
+  readonly onError: (error: unknown) => void;
+}
+
+/** Replaces the state of the member by a snapshot of the leader that raft has accepted. */
+export class SnapshotInstaller {
+  readonly #options: SnapshotInstallerOptions;
+  readonly #stopping = new AbortController();
+  /** Replaced databases that are still read, or being removed. */
+  readonly #removals = new Set<Promise<void>>();
+
+  constructor(options: SnapshotInstallerOptions) {
+    this.#options = options;
+  }
+
+  /**
+   * Resolves when the new state is in use. The previous database is removed later, after its last read.
+   * @param index  of the snapshot
+   */
+  async install(index: number): Promise<void> {
+    const { snapshots, tables, installing, logger, onError } = this.#options;
+    installing.set(1);
+    const { backend: next, removeBefore } = await snapshots.openReceived(index);
+    const { before, unused } = await tables.replace(next, this.#stopping.signal).catch(async (error: unknown) => {
+      await next.close();
+      throw error;
+    });
+    installing.set(0);
+    logger.info('applied snapshot of the leader', { 'snapshot-index': index });
+    const removal = (async (): Promise<void> => {
+      await unused;
+      await before.close();
+      await removeBefore();
+    })();
+    this.#removals.add(removal);
+    removal.then(() => this.#removals.delete(removal), onError);
+  }
+
+  /** Cancels an installation because the member stops. It can take minutes; the next start repeats it. */
+  cancel(): void {
+    this.#stopping.abort(new Error('the member stops'));
+  }
+
+  /** Resolves when all replaced databases are removed. */
+  async settled(): Promise<void> {
+    await Promise.all(this.#removals);
+  }
+}

@@ -1,0 +1,51 @@
+import { LeaseTable } from '@kontiki/lease';
+import { logAlarm } from '../observability/events.js';
+import { openTables, type Tables } from '../storage/open-tables.js';
+import { removalError } from './removal.js';
+import type { StartContext } from './start-context.js';
+import type { MemberStorage } from './open-storage.js';
+
+/** Time between two checkpoints of a lease, as in etcd. */
+const LEASE_CHECKPOINT_MS = 300_000;
+/** Compactions whose hashes are kept, to be compared with those of other members. */
+const COMPACTION_HASHES = 10;
+
+/** The replicated state of a member, and its leases in memory. */
+export interface MemberTables extends Tables {
+  readonly leases: LeaseTable;
+}
+
+/**
+ * Loads the replicated state from the database.
+ * @throws as {@link openTables}; MemberRemovedError
+ */
+export async function loadTables(context: StartContext, storage: MemberStorage): Promise<MemberTables> {
+  const { backend, memberId, clusterId } = storage;
+  const { options, dependencies, onStop } = context;
+  const { clock, logger, metrics } = dependencies;
+  const leases = new LeaseTable({
+    retryMs: options.limits.requestTimeoutMs,
+    ...(options.leases.checkpoint && { checkpointMs: LEASE_CHECKPOINT_MS }),
+  });
+  const tables = await openTables({
+    backend,
+    clusterId,
+    leases,
+    maxLearners: options.clustering.maxLearners,
+    mvcc: {
+      clock,
+      logger: logger('mvcc'),
+      compactionBatchLimit: options.compaction.batchLimit,
+      compactionPauseMs: options.compaction.pauseMs,
+      compactionHashes: options.tuning.compactHashCheck ? COMPACTION_HASHES : 0,
+      metrics: metrics.mvcc,
+    },
+    onAlarm(alarm, raised) {
+      metrics.alarm(alarm, raised);
+      logAlarm(alarm, raised, logger('cluster'));
+    },
+  });
+  onStop(() => tables.store.close());
+  if (tables.membership.isRemoved(memberId)) throw await removalError(context, storage, tables.membership);
+  return { ...tables, leases };
+}

@@ -1,0 +1,99 @@
+import type { ConfState } from '@kontiki/raft';
+import type { KnownMember } from '../../../../packages/cluster/src/bootstrap.js';
+import { hexId } from '../../../../packages/cluster/src/member-id.js';
+import { defragmentAtBoot } from '../storage/boot-defrag.js';
+import { type DataDir, dataDirPaths, explainRefusal, openDataDir } from '../../../../packages/datadir/src/layout/data-dir.js';
+import { type Database, databaseOf } from '../storage/database.js';
+import { restoreDatabaseName } from '../../../../packages/datadir/src/layout/database-dirs.js';
+import { checkNotRunning, type EtcdMigrationOptions, migrateFromEtcd } from '../../../../packages/datadir/src/etcd/migration.js';
+import { forceNewCluster } from '../../../../packages/datadir/src/log/force-new-cluster.js';
+import type { RaftLog, RecoveredRaftLog } from '../../../../packages/datadir/src/log/raft-log.js';
+import { SwappableBackend } from '../storage/swappable-backend.js';
+import { MetaTable } from '../../../../packages/datadir/src/tables/meta.js';
+import { openStorage } from './recovery.js';
+import type { StartContext } from './start-context.js';
+
+export const NO_MEMBERS: ConfState = { voters: [], learners: [] };
+
+/** The open data directory of a member. */
+export interface MemberStorage {
+  readonly memberId: bigint;
+  readonly clusterId: bigint;
+  readonly dataDir: DataDir;
+  readonly backend: SwappableBackend;
+  /** Of the database in use. */
+  readonly databasePath: string;
+  readonly database: Database;
+  /** Content of the log at the start. */
+  readonly log: RecoveredRaftLog;
+  /** Appends to the log. */
+  readonly raftLog: RaftLog;
+  /** Members of the cluster that a new member joins; empty otherwise. */
+  readonly knownMembers: readonly KnownMember[];
+}
+
+/**
+ * Locks the data directory, converts it if etcd wrote it, and opens its log and its database, or creates both for a new
+ * member.
+ * @throws DataDirError, DirectoryLockedError, WalError, MvccError, ClusterBootstrapError; MemberRemovedError
+ */
+export async function openMemberStorage({ options, dependencies, onStop, fail }: StartContext): Promise<MemberStorage> {
+  const { fileSystem, clock, logger, metrics } = dependencies;
+  const { dataDirectory, walDirectory } = options.member;
+  const migration: EtcdMigrationOptions = {
+    fileSystem,
+    clock,
+    logger: logger('storage/etcd-migration'),
+    openBackend: async (directory) => (await dependencies.findBackend(directory)).open(),
+    remove: (directory) => dependencies.removeDatabase(directory),
+    findEtcdLock: async (database, wal) => dependencies.findEtcdLock?.(database, wal),
+    allowMissingLog: options.clustering.forceNewCluster,
+  };
+  // Before anything is created in the directory, including locks.
+  const paths = dataDirPaths(dataDirectory, walDirectory);
+  await explainRefusal(dataDirectory, () => checkNotRunning(paths, migration));
+  const dataDir = await openDataDir(fileSystem, dataDirectory, walDirectory, () => migrateFromEtcd(paths, migration));
+  onStop(() => dataDir.release());
+  let isLockLost = false;
+  void dataDir.lost.then((error) => {
+    isLockLost = true;
+    fail(error);
+  });
+  const opened = await openStorage(options, dependencies, dataDir, fail);
+  // Runs when the database and the log are closed.
+  onStop(async () => {
+    if (!isLockLost) await restoreDatabaseName(fileSystem, dataDir.snap, logger('storage/database'));
+  });
+  onStop(() => opened.wal.close());
+  const backend = new SwappableBackend(opened.backend);
+  onStop(() => backend.close());
+  const database = databaseOf(backend, clock, metrics.database);
+  // Before the tables are loaded: nothing else uses the database yet.
+  await defragmentAtBoot(database, options.tuning.bootstrapDefragThresholdMegabytes, logger('storage/boot-defrag'));
+  const meta = new MetaTable(backend);
+  const applied = meta.applied().index;
+  // After a rejoin the flag is left over from an earlier start, and there is no data to go on with.
+  const log =
+    options.clustering.forceNewCluster && !opened.hasRejoined
+      ? await forceNewCluster(opened.log, opened.raftLog, meta.confState() ?? NO_MEMBERS, applied)
+      : opened.log;
+  const { nodeId: memberId, clusterId } = log.metadata;
+  logger('storage/bootstrap').info(opened.isNew ? 'created a new member' : 'recovered a member', {
+    'data-dir': dataDir.root,
+    'local-member-id': hexId(memberId),
+    'cluster-id': hexId(clusterId),
+    'applied-index': applied,
+    'last-index': log.entries.at(-1)?.index ?? log.snapshot?.index ?? 0,
+  });
+  return {
+    memberId,
+    clusterId,
+    dataDir,
+    backend,
+    databasePath: opened.path,
+    database,
+    log,
+    raftLog: opened.raftLog,
+    knownMembers: opened.known,
+  };
+}

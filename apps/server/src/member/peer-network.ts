@@ -1,0 +1,77 @@
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import { systemClock, systemRandom } from '@kontiki/std/node';
+import { hexId } from '../../../../packages/cluster/src/member-id.js';
+import { ETCD_VERSION } from '../../../../packages/cluster/src/version.js';
+import type { ServerOptions } from '../config/options.js';
+import type { PeerOptions, PeerTransportPort } from './dependencies.js';
+import { MIN_CLUSTER_VERSION } from '../membership/cluster-version-monitor.js';
+import type { ServerLogger } from '../../../../packages/daemon/src/log/logger.js';
+import type { ServerMetrics } from '../observability/metrics.js';
+import type { Dialer } from '../../../../packages/rafthttp/src/dial.js';
+import { PeerClient } from '../peers/peer-client.js';
+import { PeerTransport } from '../../../../packages/rafthttp/src/transport.js';
+
+/** Added to the election timeout for establishing a connection to a peer, as in etcd. */
+const DIAL_MS = 1000;
+
+/** Connections and HTTP requests to the other members, and the handler for their requests. */
+export class PeerNetwork {
+  readonly #options: ServerOptions;
+  readonly #logger: ServerLogger;
+  readonly #metrics: ServerMetrics;
+  readonly #dialer: Dialer;
+  readonly remote: PeerClient;
+  #transport: PeerTransport | undefined;
+  /** `undefined` until {@link connect}. Responses of other clusters are rejected from then on. */
+  #clusterId: bigint | undefined;
+  #isOpen = false;
+
+  constructor(options: ServerOptions, logger: ServerLogger, metrics: ServerMetrics, dialer: Dialer) {
+    this.#options = options;
+    this.#logger = logger;
+    this.#metrics = metrics;
+    this.#dialer = dialer;
+    this.remote = new PeerClient({
+      clock: systemClock,
+      logger: logger.named('peers/remote'),
+      clusterId: () => this.#clusterId,
+      dialer,
+    });
+  }
+
+  connect(options: PeerOptions): PeerTransportPort {
+    const { raftReadTimeoutMs, raftWriteTimeoutMs, electionMs } = this.#options.member;
+    const transport = new PeerTransport({
+      ...options,
+      serverVersion: ETCD_VERSION,
+      minClusterVersion: MIN_CLUSTER_VERSION,
+      clock: systemClock,
+      random: systemRandom,
+      logger: this.#logger.named('peers'),
+      dialer: this.#dialer,
+      metrics: this.#metrics.peers(hexId(options.memberId)),
+      limits: { dialMs: DIAL_MS + electionMs, readMs: raftReadTimeoutMs, writeMs: raftWriteTimeoutMs },
+    });
+    this.#transport = transport;
+    this.#clusterId = options.clusterId;
+    return transport;
+  }
+
+  /** @see Dialer.requireName */
+  requireName(name: string): void {
+    this.#dialer.requireName(name);
+  }
+
+  /** Called when the member is ready. Before, all requests except those of raft get status 503. */
+  open(): void {
+    this.#isOpen = true;
+  }
+
+  /** Handles a request to the peer address. @returns false if it is for another handler */
+  take(request: IncomingMessage, response: ServerResponse): boolean {
+    if (this.#transport?.handle(request, response) === true) return true;
+    if (this.#isOpen) return false;
+    response.writeHead(503, { Connection: 'close' }).end();
+    return true;
+  }
+}

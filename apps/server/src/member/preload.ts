@@ -1,0 +1,74 @@
+/*
+ * Loads optional modules at the start. Nothing may be imported later: the installed files may have been replaced by then, and
+ * Node before version 24 fails to resolve symlinked packages once the process has accessed a unix socket on the disk.
+ */
+import { JwtTokens } from '@kontiki/auth/node';
+import { systemClock } from '@kontiki/std/node';
+import type { ServerOptions } from '../config/options.js';
+import type { DiscoveredCluster } from '../discovery/main.js';
+import { type ConsoleFiles, readConsoleFiles } from '../console/files.js';
+import type { MemberDependencies } from './dependencies.js';
+import type { ServerLogger } from '../../../../packages/daemon/src/log/logger.js';
+import type { Profiles } from '../../../../packages/daemon/src/profiling/profiles.js';
+import { createSnapshotBuilder } from '../storage/snapshot-worker-pool.js';
+import { readTokenKeys } from './token-keys.js';
+import type { Tracing } from '../tracing/tracing.js';
+
+export interface PreloadedModules extends Pick<MemberDependencies, 'jwt' | 'streamSnapshot'> {
+  /** `undefined` if `--initial-cluster` names the members. */
+  readonly discover: (() => Promise<DiscoveredCluster>) | undefined;
+  /** `undefined` without `--enable-distributed-tracing`. */
+  readonly tracing: Tracing | undefined;
+  /** `undefined` without `--enable-pprof`. */
+  readonly profiles: Profiles | undefined;
+  /** Empty if the console is off or was not built. */
+  readonly consoleFiles: ConsoleFiles;
+}
+
+/** @throws Error that names a key file that cannot be used */
+export async function preloadModules(options: ServerOptions, logger: ServerLogger): Promise<PreloadedModules> {
+  return {
+    discover: await loadDiscovery(options, logger),
+    tracing: await loadTracing(options, logger),
+    profiles: options.profiles ? await (await import('../on-demand/profiling.js')).openProfiles() : undefined,
+    jwt: await openTokens(options),
+    streamSnapshot: createSnapshotBuilder(systemClock),
+    consoleFiles: options.listening.console === 'off' ? new Map() : await loadConsoleFiles(),
+  };
+}
+
+/** Kept for a member that starts again in this process, to rejoin its cluster. */
+let consoleFiles: ConsoleFiles | undefined;
+
+async function loadConsoleFiles(): Promise<ConsoleFiles> {
+  consoleFiles ??= await readConsoleFiles();
+  return consoleFiles;
+}
+
+async function loadTracing(options: ServerOptions, logger: ServerLogger): Promise<Tracing | undefined> {
+  if (options.tracing === undefined) return undefined;
+  const { openTracing } = await import('../on-demand/tracing.js');
+  return openTracing(options.tracing, options, logger.named('tracing'));
+}
+
+/** @returns `undefined` if `--initial-cluster` names the members */
+async function loadDiscovery(options: ServerOptions, logger: ServerLogger): Promise<PreloadedModules['discover']> {
+  const { discovery } = options.clustering;
+  if (discovery === undefined) return undefined;
+  const { discoverCluster } = await import('../on-demand/discovery.js');
+  return () => discoverCluster(discovery, options, logger.named('discovery'));
+}
+
+/** @returns `undefined` if tokens are not signed. @throws Error that names the file */
+async function openTokens({ auth: { jwt }, tls }: ServerOptions): Promise<JwtTokens | undefined> {
+  if (jwt === undefined) return undefined;
+  const { algorithm, ttlSeconds } = jwt;
+  const keys = await readTokenKeys(jwt, tls.readableKeys);
+  try {
+    const tokens = new JwtTokens({ clock: systemClock, algorithm, ttlSeconds, ...keys });
+    await tokens.loaded();
+    return tokens;
+  } catch (error) {
+    throw new Error(`the keys of --auth-token cannot be used: ${(error as Error).message}`, { cause: error });
+  }
+}

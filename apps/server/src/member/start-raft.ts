@@ -1,0 +1,241 @@
+import { SimpleTokens } from '@kontiki/auth/node';
+import { NO_NODE, RaftDriver, type RaftStatus } from '@kontiki/raft';
+import type { Timer } from '@kontiki/std';
+import { CORRUPT } from '../../../../packages/cluster/src/alarms.js';
+import { Quota } from '../apply/quota.js';
+import { type Outcome, ServerStateMachine, type StateMachinePorts } from '../apply/state-machine.js';
+import { PeerSynchronizer } from '../membership/peer-synchronizer.js';
+import { storageVersionOf } from '../../../../packages/cluster/src/version.js';
+import { Leadership } from '../consensus/leadership.js';
+import { raftLog } from '../observability/events.js';
+import { corruptionIn } from '../storage/corruption.js';
+import type { RecoveredRaftLog } from '../../../../packages/datadir/src/log/raft-log.js';
+import type { MemberSnapshots } from '../storage/snapshots.js';
+import type { PeerTransportPort } from './dependencies.js';
+import { removalError } from './removal.js';
+import { SnapshotInstaller } from './install-snapshots.js';
+import type { StartContext } from './start-context.js';
+import { type MemberStorage, NO_MEMBERS } from './open-storage.js';
+import type { MemberTables } from './load-tables.js';
+
+/** Time after which an unanswered request for a read index is repeated. */
+const READ_RETRY_MS = 500;
+/** Time between the removal of this member and its stop, in which the other members still receive its messages. */
+const REMOVED_GRACE_MS = 1000;
+/**
+ * Applied changes that may wait in memory for a database whose disk is full or hangs. It takes a log on another disk to
+ * get there.
+ */
+const MAX_UNWRITTEN_BYTES = 64 * 1024 ** 2;
+
+export interface RaftParts extends Required<Pick<StateMachinePorts, 'claim' | 'onOverQuota'>> {
+  readonly storage: MemberStorage;
+  readonly tables: MemberTables;
+  readonly snapshots: MemberSnapshots;
+}
+
+export interface StartedRaft {
+  readonly driver: RaftDriver<Outcome>;
+  readonly transport: PeerTransportPort;
+  readonly leadership: Leadership;
+  readonly quota: Quota;
+  /** Tokens of logged-in users; removed when a committed entry changes a user. */
+  readonly tokens: SimpleTokens;
+}
+
+/**
+ * Connects the member to its peers and starts raft. The first entries are applied, and `claim` and `onOverQuota`
+ * called, in a later event-loop iteration.
+ */
+export function startRaft(context: StartContext, parts: RaftParts): StartedRaft {
+  const { options, dependencies, trouble, onStop, fail } = context;
+  const { clock, logger, metrics } = dependencies;
+  const { storage, tables, snapshots } = parts;
+  const { memberId, clusterId, log, backend } = storage;
+  const { membership } = tables;
+  const { heartbeatMs, electionMs, preVote } = options.member;
+
+  const { waitingFiles } = dependencies;
+  const quota = new Quota(
+    options.limits.quotaBackendBytes,
+    () => backend.sizeBytes(),
+    () => waitingFiles?.isFull === true,
+  );
+  const leadership = new Leadership(memberId, log.hardState?.term ?? 0);
+  let isLeaving = false;
+  // Each of the other members says so, repeatedly.
+  const removed = (): void => {
+    if (isLeaving) return;
+    isLeaving = true;
+    removalError(context, storage, membership).then(fail, fail);
+  };
+  // Raft sends through the transport, so the transport comes first. It has no peers, and so nothing to report, until
+  // the driver exists.
+  const transport = dependencies.connect({
+    memberId,
+    clusterId,
+    ownPeerUrls: () => membership.member(memberId)?.peerUrls ?? options.advertise.peerUrls,
+    receive: (message) => {
+      // Raft sends the entries again.
+      if (message.type === 'append' && trouble.any && backend.pending.bytes > MAX_UNWRITTEN_BYTES) return;
+      driver.receive(message);
+    },
+    reportUnreachable: (id) => driver.reportUnreachable(id),
+    reportSnapshot: (id, delivered) => driver.reportSnapshot(id, delivered),
+    reportProcessExit: (id) => driver.reportProcessExit(id),
+    isRemoved: (id) => membership.isRemoved(id),
+    onRemoved: removed,
+    snapshots,
+  });
+  onStop(() => transport.stop());
+  // A follower ignores the snapshot of an earlier term, and the new leader sends another one.
+  leadership.onChange(({ isLeader }) => {
+    if (!isLeader) snapshots.abortTransfers('this member is not the leader any more');
+  });
+  const installer = new SnapshotInstaller({
+    snapshots,
+    tables,
+    installing: metrics.snapshots.installing,
+    logger: logger('storage/snapshots'),
+    onError: fail,
+  });
+  onStop(() => installer.settled());
+  const tokens = new SimpleTokens({ clock, ttlSeconds: options.auth.tokenTtlSeconds });
+  const logState = raftLog(memberId, logger('raft'));
+  const stateMachine = createStateMachine(context, { ...parts, quota, tokens, installer });
+  const { tracing } = dependencies;
+  const driver: RaftDriver<Outcome> = RaftDriver.start<Outcome>({
+    raft: { id: memberId, electionTicks: Math.round(electionMs / heartbeatMs), heartbeatTicks: 1, preVote },
+    confState: tables.meta.confState() ?? NO_MEMBERS,
+    log,
+    applied: tables.meta.applied().index,
+    tickMs: heartbeatMs,
+    writer: tracing?.logWriter(storage.raftLog) ?? storage.raftLog,
+    transport,
+    stateMachine: tracing?.stateMachine(stateMachine) ?? stateMachine,
+    snapshots,
+    snapshotEveryEntries: options.member.snapshotEveryEntries,
+    catchUpEntries: options.member.snapshotCatchUpEntries,
+    waitTicks: Math.ceil(options.limits.requestTimeoutMs / heartbeatMs),
+    readRetryTicks: Math.max(1, Math.ceil(READ_RETRY_MS / heartbeatMs)),
+    clock,
+    ...(dependencies.scheduler && { scheduler: dependencies.scheduler }),
+    random: dependencies.random,
+    logger: logger('raft'),
+    onState: (state) => {
+      leadership.update(state);
+      logState(state);
+    },
+    onFatal: (error) => {
+      // The process goes on without raft, to say what is wrong and to notice its removal.
+      if (corruptionIn(error) !== undefined) leaveRaft(driver.status(), transport, leadership);
+      fail(error);
+    },
+  });
+  if (options.member.initialElectionTickAdvance) campaignIfSingleVoter(driver, log);
+  onStop(() => {
+    const stopped = driver.stop();
+    // The driver ignores failed writes from here on, and waits for those in progress.
+    waitingFiles?.stop();
+    return stopped;
+  });
+  // Runs before `driver.stop`, which waits for an installation.
+  onStop(async () => installer.cancel());
+  new PeerSynchronizer(memberId, membership, transport, storage.knownMembers);
+  followOwnMembership(context, parts, removed);
+  return { driver, transport, leadership, quota, tokens };
+}
+
+/** Raft has stopped. If this member led, the most complete voter need not wait for an election timeout. */
+function leaveRaft({ id, term, followers }: RaftStatus, transport: PeerTransportPort, leadership: Leadership): void {
+  const [next] = followers.filter((other) => other.id !== id && !other.learner).sort((a, b) => b.match - a.match);
+  if (next !== undefined) transport.send([{ type: 'timeoutNow', from: id, to: next.id, term }]);
+  leadership.update({ leader: NO_NODE, role: 'follower', term });
+}
+
+interface StateMachineParts extends RaftParts {
+  readonly quota: Quota;
+  readonly tokens: SimpleTokens;
+  readonly installer: SnapshotInstaller;
+}
+
+function createStateMachine(
+  { options, dependencies: { clock, metrics } }: StartContext,
+  { storage, tables, quota, tokens, installer, claim, onOverQuota }: StateMachineParts,
+): ServerStateMachine {
+  const { store, leases, leaseStore, alarms, auth, membership, meta } = tables;
+  const lastRecovered = storage.log.entries.at(-1)?.index ?? 0;
+  return new ServerStateMachine({
+    state: {
+      store,
+      leases,
+      leaseStore,
+      alarms,
+      auth,
+      tokens,
+      membership,
+      keepCheckpoints: options.leases.checkpointPersist,
+      nowMs: () => clock.monotonic(),
+    },
+    quota,
+    saveApplied: (index, term) => meta.saveApplied({ index, term }),
+    saveConfState: (state) => {
+      meta.saveConfState(state);
+      if (meta.storageVersion() === undefined) meta.saveStorageVersion(storageVersionOf(membership.clusterVersion));
+    },
+    restore: (snapshot) => installer.install(snapshot.meta.index),
+    onOverQuota,
+    rejectsOnDamage(index) {
+      // Other members would apply the entry, and this one may have applied and acknowledged it before it was restarted.
+      if (membership.list().length > 1 || index <= lastRecovered) return false;
+      alarms.activate(storage.memberId, CORRUPT);
+      return true;
+    },
+    claim,
+    observe: (request, outcome, startedMs) => metrics.applied(request, outcome, clock.monotonic() - startedMs),
+    observePuts: (operation, count, startedMs) => metrics.appliedPuts(operation, count, clock.monotonic() - startedMs),
+  });
+}
+
+/**
+ * Starts an election without waiting for the election timeout if this member is the only voter, so no other member can
+ * be the leader.
+ */
+function campaignIfSingleVoter(driver: RaftDriver<Outcome>, log: RecoveredRaftLog): void {
+  // The configuration is known once all committed entries are applied.
+  driver.applied.reached(log.hardState?.commit ?? 0).then(
+    () => {
+      const { voters } = driver.status().confState;
+      if (voters.length === 1 && voters[0] === log.metadata.nodeId) driver.campaign();
+    },
+    // The driver has stopped.
+    () => {},
+  );
+}
+
+/** Stops the member some time after its removal, and tells if it votes although it was started as a read replica. */
+function followOwnMembership(
+  { options, dependencies: { clock, logger }, onStop }: StartContext,
+  { storage, tables }: RaftParts,
+  removed: () => void,
+): void {
+  const { membership } = tables;
+  let warnsOfVote = options.clustering.isReadReplica === true;
+  // It goes on, because the others count on its vote.
+  const checkRole = (): void => {
+    if (!warnsOfVote || membership.member(storage.memberId)?.isLearner !== false) return;
+    warnsOfVote = false;
+    logger('cluster').error(
+      '--read-replica has no effect: this member is a voter, and counts for the quorum. ' +
+        'To make it a replica, remove it, add it with "member add --learner", and start it with empty data',
+    );
+  };
+  checkRole();
+  membership.onChange(checkRole);
+  let removedTimer: Timer | undefined;
+  membership.onChange(() => {
+    if (removedTimer !== undefined || !membership.isRemoved(storage.memberId)) return;
+    removedTimer = clock.after(REMOVED_GRACE_MS, removed);
+  });
+  onStop(async () => removedTimer?.cancel());
+}

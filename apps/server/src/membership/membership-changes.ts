@@ -1,0 +1,264 @@
+import type { RaftDriver } from '@kontiki/raft';
+import { type Clock, type Counter, pause } from '@kontiki/std';
+import type { MembersReply } from '../apply/cluster.js';
+import type { Outcome } from '../apply/state-machine.js';
+import { memberId, type Sha1 } from '../../../../packages/cluster/src/member-id.js';
+import { isStarted, type Member, type MemberChange, type Membership } from '../../../../packages/cluster/src/membership.js';
+import { parseUrls } from '../../../../packages/daemon/src/flags/urls.js';
+import { type Condition, ServerError } from '../errors.js';
+import { asLeader, callLeader, type LeaderCallOptions } from '../consensus/call-leader.js';
+import type { Leadership } from '../consensus/leadership.js';
+import type { Proposer } from '../consensus/propose.js';
+import { type ClusterView, HEALTHY_MS, riskOfAdding, riskOfPromoting, riskOfRemoving } from './reconfiguration.js';
+
+/** Connections to other members. */
+export interface Links {
+  /** Monotonic time since when messages have reached the member without interruption; `undefined` if they do not. */
+  activeSince(id: bigint): number | undefined;
+}
+
+export interface MembershipMetrics {
+  readonly promoted: Counter;
+  /** @param reason  the condition of the error */
+  notPromoted(reason: string): Counter;
+}
+
+export interface MembershipChangesOptions extends LeaderCallOptions {
+  readonly memberId: bigint;
+  readonly membership: Membership;
+  readonly leadership: Leadership;
+  readonly driver: RaftDriver<Outcome>;
+  readonly proposer: Proposer;
+  readonly links: Links;
+  readonly sha1: Sha1;
+  readonly metrics: MembershipMetrics;
+  readonly clock: Clock;
+  /** `--strict-reconfig-check`: reject changes that could cost the cluster its quorum. */
+  readonly strict: boolean;
+  /** Time within which a learner must have received what is committed, to count as keeping up. */
+  readonly maxLagMs: number;
+  /** Requests the promotion of a learner from the leader. */
+  forwardPromotion(leader: Member, id: bigint, timeoutMs: number): Promise<readonly Member[]>;
+  /** The kinds of trouble that a member reports; `undefined` if it does not respond. */
+  troubleOf(id: bigint): Promise<readonly string[] | undefined>;
+  /** Asks a learner whether it stays one. Rejects if it does not respond. */
+  isReadReplica(learner: Member): Promise<boolean>;
+  /** Resolves when all committed entries are applied on this member. */
+  caughtUp(): Promise<void>;
+  /** {@link caughtUp}, after a quorum has confirmed the leader. */
+  readBarrier(): Promise<void>;
+}
+
+const MS = 1000;
+/** Interval in which the progress of a learner is looked at while its lag is measured. */
+const LAG_POLL_MS = 20;
+
+/** Requests that change the membership or the leader. */
+export class MembershipChanges {
+  readonly #options: MembershipChangesOptions;
+
+  constructor(options: MembershipChangesOptions) {
+    this.#options = options;
+  }
+
+  /**
+   * Adds a member that has not started yet. Its id is derived from its URLs and the time.
+   * @param autoPromote  whether a learner is meant to become a voter
+   * @throws ServerError MemberBadURLs, MemberNotEnoughStarted, Unhealthy, PeerURLExist, TooManyLearners
+   */
+  async add(
+    peerUrls: readonly string[],
+    isLearner: boolean,
+    autoPromote = false,
+  ): Promise<{ member: Member; members: readonly Member[] }> {
+    const { sha1, clock } = this.#options;
+    const urls = checkedUrls(peerUrls);
+    this.#checkRisk(riskOfAdding(isLearner, await this.#workingView()));
+    const id = memberId(urls, String(Math.floor(clock.now() / MS)), sha1);
+    const member: Member = {
+      id,
+      peerUrls: urls,
+      isLearner,
+      name: '',
+      clientUrls: [],
+      ...(isLearner && autoPromote && { autoPromote: true }),
+    };
+    return { member, members: await this.#change({ kind: 'add', member }) };
+  }
+
+  /** @throws ServerError MemberNotFound, MemberNotEnoughStarted, Unhealthy */
+  async remove(id: bigint): Promise<readonly Member[]> {
+    this.#checkRisk(riskOfRemoving(id, await this.#workingView()));
+    return this.#change({ kind: 'remove', id });
+  }
+
+  /** @throws ServerError MemberNotFound, PeerURLExist */
+  update(id: bigint, peerUrls: readonly string[]): Promise<readonly Member[]> {
+    return this.#change({ kind: 'update', id, peerUrls });
+  }
+
+  /**
+   * Makes a learner a voter. The leader decides whether it is ready.
+   * @throws ServerError MemberNotFound, MemberNotLearner, LearnerNotReady, MemberNotEnoughStarted
+   */
+  async promote(id: bigint): Promise<readonly Member[]> {
+    const { metrics, forwardPromotion, membership, caughtUp } = this.#options;
+    const wasLearner = membership.member(id)?.isLearner === true;
+    let forwarded = 0;
+    try {
+      const members = await callLeader(this.#options, {
+        local: () => asLeader(() => this.promoteAsLeader(id)),
+        forward(leader, timeoutMs) {
+          forwarded++;
+          return forwardPromotion(leader, id, timeoutMs);
+        },
+      });
+      metrics.promoted.add();
+      return members;
+    } catch (error) {
+      const condition = error instanceof ServerError ? error.condition : 'other';
+      // An earlier attempt succeeded, but its response was lost.
+      if (condition === 'MemberNotLearner' && wasLearner && forwarded > 1) {
+        await caughtUp();
+        return membership.list();
+      }
+      metrics.notPromoted(condition).add();
+      throw error;
+    }
+  }
+
+  /** Handles a promotion that another member may have forwarded. @throws as {@link promote}; ServerError NotLeader */
+  async promoteAsLeader(id: bigint): Promise<readonly Member[]> {
+    const { membership, leadership, strict, readBarrier } = this.#options;
+    if (!leadership.isLeader) throw new ServerError('NotLeader');
+    // Only the current leader knows the progress of the learner.
+    await readBarrier();
+    if (!leadership.isLeader) throw new ServerError('NotLeader');
+    const rejection = membership.rejectionOf({ kind: 'promote', id });
+    if (rejection !== undefined) throw new ServerError(rejection);
+    if (!(await this.isReadyToPromote(id))) throw new ServerError('LearnerNotReady');
+    if (strict) this.#checkRisk(riskOfPromoting({ voters: membership.voters() }));
+    return this.#change({ kind: 'promote', id });
+  }
+
+  /** On the leader: whether a learner has started, keeps up, is not in trouble, and is no read replica. */
+  async isReadyToPromote(id: bigint): Promise<boolean> {
+    const { membership, isReadReplica, troubleOf } = this.#options;
+    const member = membership.member(id);
+    // A learner that has the whole log may still be restoring a snapshot. It publishes its name after that.
+    if (member === undefined || !isStarted(member) || !(await this.#keepsUp(id))) return false;
+    return !(await isReadReplica(member).catch(() => true)) && (await troubleOf(id))?.length === 0;
+  }
+
+  /**
+   * Whether a learner has what is committed now within `maxLagMs`. A number of entries says nothing: behind a slow link
+   * ten of them can take minutes.
+   */
+  async #keepsUp(id: bigint): Promise<boolean> {
+    const { driver, clock, maxLagMs } = this.#options;
+    const { commit } = driver.status();
+    const deadlineMs = clock.monotonic() + maxLagMs;
+    for (;;) {
+      const learner = driver.status().followers.find((follower) => follower.id === id);
+      if (learner === undefined) return false;
+      if (learner.match >= commit) return true;
+      if (clock.monotonic() >= deadlineMs) return false;
+      await pause(clock, LAG_POLL_MS);
+    }
+  }
+
+  /**
+   * Transfers leadership to another voter.
+   * @throws ServerError NotLeader, BadLeaderTransferee, LeaderTransferTimeout
+   */
+  async moveLeader(target: bigint): Promise<void> {
+    const { leadership, membership, timeoutMs } = this.#options;
+    if (!leadership.isLeader) throw new ServerError('NotLeader');
+    const member = membership.member(target);
+    if (member === undefined || member.isLearner || !isStarted(member)) throw new ServerError('BadLeaderTransferee');
+    if (!(await this.#transferLeadership(target, timeoutMs))) throw new ServerError('LeaderTransferTimeout');
+  }
+
+  /** Transfers leadership to the voter without trouble that has been connected for longest, before this member stops. */
+  async transferLeadershipBeforeStop(
+    timeoutMs: number,
+    inTrouble: readonly bigint[] = [],
+  ): Promise<'transferred' | 'not needed' | 'no target' | 'timed out'> {
+    const { leadership, membership, memberId: self, links } = this.#options;
+    if (!leadership.isLeader || membership.voters().length < 2) return 'not needed';
+    const [best] = membership
+      .voters()
+      .filter(({ id }) => id !== self)
+      .map(({ id }) => ({ id, since: links.activeSince(id) ?? Number.POSITIVE_INFINITY }))
+      .filter(({ since }) => since !== Number.POSITIVE_INFINITY)
+      .sort((a, b) => Number(inTrouble.includes(a.id)) - Number(inTrouble.includes(b.id)) || a.since - b.since);
+    if (best === undefined) return 'no target';
+    return (await this.#transferLeadership(best.id, timeoutMs)) ? 'transferred' : 'timed out';
+  }
+
+  /** @returns whether `target` became the leader in time */
+  #transferLeadership(target: bigint, timeoutMs: number): Promise<boolean> {
+    const { leadership, driver, clock } = this.#options;
+    if (leadership.leader === target) return Promise.resolve(true);
+    return new Promise((resolve) => {
+      const timer = clock.after(timeoutMs, () => end(false));
+      const stopListening = leadership.onChange(({ leader }) => {
+        if (leader === target) end(true);
+      });
+      const end = (done: boolean): void => {
+        timer.cancel();
+        stopListening();
+        resolve(done);
+      };
+      driver.transferLeadership(target);
+    });
+  }
+
+  /** Whether it is this member, or has been connected to it for some seconds. */
+  isConnectedSteadily(id: bigint): boolean {
+    const { self, isHealthy } = this.#view();
+    return id === self || isHealthy(id);
+  }
+
+  async #change(change: MemberChange): Promise<readonly Member[]> {
+    const { members } = (await this.#options.proposer.proposeChange(change)) as MembersReply;
+    return members;
+  }
+
+  /** @throws ServerError with that condition, if the check is enabled */
+  #checkRisk(risk: Condition | undefined): void {
+    if (this.#options.strict && risk !== undefined) throw new ServerError(risk);
+  }
+
+  /** Counts a voter as down that is connected but may take no entries, because its data is corrupt or its disk hangs. */
+  async #workingView(): Promise<ClusterView> {
+    const { strict, troubleOf } = this.#options;
+    const { voters, isConnected } = this.#view();
+    const asked = strict ? voters.filter(({ id }) => isConnected(id)) : [];
+    const reports = await Promise.all(asked.map(({ id }) => troubleOf(id)));
+    const stuck = new Set(asked.filter((_, i) => reports[i]?.some((kind) => kind !== 'low_space')).map(({ id }) => id));
+    const view = this.#view();
+    return {
+      ...view,
+      isConnected: (id) => !stuck.has(id) && view.isConnected(id),
+      isHealthy: (id) => !stuck.has(id) && view.isHealthy(id),
+    };
+  }
+
+  #view(): ClusterView {
+    const { memberId: self, membership, links, clock } = this.#options;
+    return {
+      self,
+      voters: membership.voters(),
+      isConnected: (id) => links.activeSince(id) !== undefined,
+      isHealthy: (id) => clock.monotonic() - (links.activeSince(id) ?? Number.POSITIVE_INFINITY) >= HEALTHY_MS,
+    };
+  }
+}
+
+/** @returns the URLs as they are stored: normalized and sorted. @throws ServerError MemberBadURLs */
+function checkedUrls(peerUrls: readonly string[]): readonly string[] {
+  const parsed = parseUrls(peerUrls.join(','));
+  if ('problem' in parsed || parsed.value.length === 0) throw new ServerError('MemberBadURLs');
+  return parsed.value.map(({ text }) => text);
+}

@@ -1,0 +1,49 @@
+import type { Clock, Logger } from '@kontiki/std';
+import type { ServerListeners } from './server-listeners.js';
+import { Http2Server } from '../../../../packages/daemon/src/http/http2-handler.js';
+import { type HttpOptions, HttpServer } from '../../../../packages/daemon/src/http/server.js';
+
+/** How long `close` waits for requests in progress. */
+const GRACE_MS = 1000;
+
+type CloseServer = (graceMs: number) => Promise<void>;
+
+/** The listeners of a process and the servers that take over their connections: all of them are closed together. */
+export class Frontends {
+  readonly #listeners: ServerListeners;
+  readonly #shared: { readonly clock: Clock; readonly logger: Logger };
+  readonly #servers: CloseServer[] = [];
+
+  constructor(listeners: ServerListeners, clock: Clock, logger: Logger) {
+    this.#listeners = listeners;
+    this.#shared = { clock, logger };
+    this.add(() => listeners.close());
+  }
+
+  /** Adds a server to those that `close` closes. */
+  add(close: CloseServer): void {
+    this.#servers.push(close);
+  }
+
+  /** Opens an HTTP/1.1 server. It gets connections by `accept`, or by {@link serveHttp}. */
+  openHttp(options: Pick<HttpOptions, 'routes' | 'access' | 'guard' | 'intercept'>): HttpServer {
+    const server = new HttpServer({ ...options, ...this.#shared });
+    this.add((graceMs) => server.close(graceMs));
+    return server;
+  }
+
+  /** Serves addresses that have no gRPC, over HTTP/1.1 and HTTP/2. */
+  serveHttp(kind: 'http' | 'metrics', http1: HttpServer, maxBodyBytes?: number): void {
+    const http2 = new Http2Server(http1, { maxBodyBytes, ...this.#shared });
+    this.add((graceMs) => http2.close(graceMs));
+    this.#listeners.serve(kind, (socket, connection) => {
+      if (connection.protocol === 'http2') http2.accept(socket, connection);
+      else http1.accept(socket, connection);
+    });
+  }
+
+  /** Accepts no more connections, completes the requests in progress, and closes all connections, after 1 s by force. */
+  async close(): Promise<void> {
+    await Promise.all(this.#servers.splice(0).map((close) => close(GRACE_MS)));
+  }
+}

@@ -1,0 +1,91 @@
+import { systemClock } from '@kontiki/std/node';
+import type { ServerOptions } from '../config/options.js';
+import type { EndpointUrl } from '../../../../packages/daemon/src/flags/urls.js';
+import type { ServerLogger } from '../../../../packages/daemon/src/log/logger.js';
+import type { TlsHandshaker } from '../../../../packages/daemon/src/tls/handshaker.js';
+import type { ServerTls } from './server-tls.js';
+import type { BoundUrls } from './bound-ports.js';
+import { ConnectionLimit } from '../../../../packages/daemon/src/net/connection-limit.js';
+import { type ConnectionHandler, type ConnectionMux, listen, type ProtocolHandlers } from '../../../../packages/daemon/src/net/connection-mux.js';
+
+/** How long `close` waits for calls in progress. */
+const GRACE_MS = 1000;
+
+type Kind = 'grpc' | 'http' | 'peer' | 'metrics';
+
+/**
+ * All listen addresses of the server, bound together. Connections wait until their address has its handlers, and so do
+ * their TLS handshakes: an API server of Kubernetes alone opens hundreds, which would delay the recovery of the member.
+ */
+export interface ServerListeners {
+  /** As bound: with the port that the system chose for port 0. */
+  readonly urls: readonly string[];
+  readonly bound: BoundUrls;
+  serve(kind: Kind, handler: ConnectionHandler): void;
+  close(): Promise<void>;
+}
+
+/**
+ * Binds every address of a server.
+ *
+ * @param tls  must have a side for each secure address
+ * @throws Error with a human-readable message if an address cannot be bound; none stays bound then
+ */
+export async function openListeners(
+  { listening }: ServerOptions,
+  tls: Pick<ServerTls, 'client' | 'peer'>,
+  logger: ServerLogger,
+): Promise<ServerListeners> {
+  const handlers: Partial<Record<Kind, ConnectionHandler>> = {};
+  const options = {
+    isHeld: true,
+    clock: systemClock,
+    logger: logger.named('listen'),
+    connectionLimit: ConnectionLimit.ofProcess(),
+    reusePort: listening.reusePort ?? false,
+    beside: [...listening.clientUrls, ...listening.clientHttpUrls, ...listening.peerUrls, ...listening.metricsUrls],
+  };
+  const opened = new Map<ConnectionMux, readonly Kind[]>();
+  const open = async (
+    urls: readonly EndpointUrl[],
+    kinds: Partial<Record<keyof ProtocolHandlers, Kind>>,
+    handshaker?: TlsHandshaker,
+    side: 'client' | 'peer' = 'client',
+  ): Promise<ReadonlyMap<string, string>> => {
+    if (urls.length === 0) return new Map();
+    const protocols = Object.fromEntries(
+      Object.entries(kinds).map(([protocol, kind]): [string, ConnectionHandler] => [
+        protocol,
+        (socket, connection) => handlers[kind]!(socket, connection),
+      ]),
+    );
+    const mux = await listen(urls, protocols, { ...options, tls: handshaker, side });
+    opened.set(mux, Object.values(kinds));
+    return mux.boundUrls;
+  };
+  const close = async (): Promise<void> => {
+    await Promise.all([...opened.keys()].map((mux) => mux.close(GRACE_MS)));
+  };
+  const [grpc, http, peer, metrics] = ['grpc', 'http', 'peer', 'metrics'] as const;
+  let bound: BoundUrls;
+  try {
+    // With `--listen-client-http-urls` the other client addresses serve gRPC only.
+    const isShared = listening.clientHttpUrls.length === 0;
+    const client = await open(listening.clientUrls, isShared ? { grpc, http } : { grpc }, tls.client);
+    await open(listening.clientHttpUrls, { grpc: http, http }, tls.client);
+    bound = { client, peer: await open(listening.peerUrls, { http: peer }, tls.peer, 'peer') };
+    await open(listening.metricsUrls, { grpc: metrics, http: metrics }, tls.client);
+  } catch (error) {
+    await close();
+    throw error;
+  }
+  return {
+    urls: [...opened.keys()].flatMap((mux) => mux.urls),
+    bound,
+    serve(kind, handler) {
+      handlers[kind] = handler;
+      for (const [mux, kinds] of opened) if (kinds.every((each) => handlers[each] !== undefined)) mux.release();
+    },
+    close,
+  };
+}

@@ -1,0 +1,37 @@
+import { systemClock } from '@kontiki/std/node';
+import type { ServerOptions } from '../config/options.js';
+import type { ServerLogger } from '../../../../packages/daemon/src/log/logger.js';
+import { createTlsHandshaker } from '../../../../packages/daemon/src/tls/create-handshaker.js';
+import type { TlsHandshaker } from '../../../../packages/daemon/src/tls/handshaker.js';
+
+/** TLS of a server; `undefined` on a side that uses none. */
+export interface ServerTls {
+  readonly client: TlsHandshaker | undefined;
+  readonly peer: TlsHandshaker | undefined;
+  /** Stops reloading certificate files. */
+  close(): void;
+}
+
+/** @throws Error that names the certificate or key file that cannot be used */
+export async function openServerTls(
+  { tls, listening, member: { dataDirectory } }: ServerOptions,
+  logger: ServerLogger,
+): Promise<ServerTls> {
+  const { clientUrls, clientHttpUrls, metricsUrls, peerUrls } = listening;
+  const shared = { tls, dataDirectory, clock: systemClock, logger: logger.named('tls') };
+  const client = await createTlsHandshaker({
+    ...shared,
+    name: 'client',
+    side: tls.client,
+    urls: [...clientUrls, ...clientHttpUrls, ...metricsUrls],
+  });
+  const peer = await createTlsHandshaker({ ...shared, name: 'peer', side: tls.peer, urls: peerUrls });
+  return {
+    client: client?.handshaker,
+    peer: peer?.handshaker,
+    close() {
+      client?.close();
+      peer?.close();
+    },
+  };
+}

@@ -1,0 +1,131 @@
+import type { ProxyFlags } from '../../../packages/proxy/src/arguments.js';
+import { GATEWAY_PURPOSE, gatewayFlags } from '../../../packages/proxy/src/gateway-flags.js';
+import { GRPC_PROXY_PURPOSE, grpcProxyFlags } from '../../../packages/proxy/src/grpc-proxy-flags.js';
+import { FEATURE_GATES } from '../src/config/feature-gates.js';
+import type { Flag } from '../src/config/flag.js';
+import { REMOVED_FLAGS } from '../src/config/flags/removed.js';
+import { flagsWithoutEffect } from '../src/config/flags/without-effect.js';
+import { IGNORED_FLAGS, OLD_GATE_FLAGS, OLD_NAMES } from '../src/config/flags.js';
+import { flagsByGroup } from '../src/config/help.js';
+
+/** Generates docs/reference/flags.md from the tables of flags. */
+export function flagsReference(): string {
+  return `${[
+    '# Flags of kontikid',
+    '',
+    '<!-- Generated from apps/server/src/config: change the table there, then run `vitest -u`. -->',
+    '',
+    'Kontiki accepts the flags of etcd 3.3 to 3.7. Each flag of `etcd --help` does here what it says there, or is',
+    'listed below under those without effect or removed, with the reason.',
+    '',
+    '## Sources',
+    '',
+    '- Command line, with the rules of Go programs: `-x` equals `--x`; values as `--x=v` or `--x v`; a boolean without',
+    '  a value is true and accepts one only with `=`; the last occurrence wins; other arguments are an error.',
+    '- Environment: `ETCD_DATA_DIR` or `KONTIKI_DATA_DIR` for `--data-dir`. Setting a flag and its variable is an',
+    '  error, and so are two variables with different values. Empty variables are ignored. Unknown variables are',
+    '  logged.',
+    '- Quotes, comments, `~` and `$NAME` belong to the value: only a shell replaces them. A data directory with such a',
+    '  name is used if it exists, but not created.',
+    '- YAML file, named by `--config-file` (or `ETCD_CONFIG_FILE`, `KONTIKI_CONFIG_FILE`). It replaces all other flags',
+    '  and variables. Keys are flag names. Durations are integers in nanoseconds or have a unit, lists may be YAML',
+    '  lists. TLS options are in `client-transport-security:` and `peer-transport-security:`, socket options in',
+    '  `socket-options:`. Booleans and numbers may have any syntax of YAML 1.1, such as `yes` and `8e9`. Keys without',
+    '  a value are ignored. Limits: 1 MiB, and with aliases written out 10,000 keys and values in 64 levels.',
+    '',
+    'The file may be UTF-8 or UTF-16 with any line ends. Keys in another spelling (`data_dir`, `dataDir`) are accepted',
+    'with a warning. Keys that look like typing errors are rejected. As in etcd, other unknown keys are ignored; a',
+    'warning is logged. Duplicate keys with different values are rejected. Of several documents, the first one is',
+    'used.',
+    '',
+    'An invalid configuration ends the program with one line on stderr and exit code 2.',
+    '',
+    'Durations are Go durations: `300ms`, `1.5s`, `1h30m`. Integers may have the form `0x10` or `1_000`. Lists and',
+    'URLs are comma-separated. URLs are `http://host:port` or `unix://path`, with `https` and `unixs` for TLS. Listen',
+    'addresses need an IP address or `localhost`.',
+    ...flagsByGroup().flatMap(([group, flags]) => ['', `## ${group}`, '', ...table(flags)]),
+    '',
+    '## Feature gates',
+    '',
+    'Set by `--feature-gates=Name=true,Other=false`. `AllAlpha` and `AllBeta` set all gates of a stage.',
+    '',
+    '| Gate | Stage | Default | Meaning |',
+    '|---|---|---|---|',
+    ...[...FEATURE_GATES].map(
+      ([gate, { stage, defaultValue, meaning, withoutEffect }]) =>
+        `| ${gate} | ${stage.toLowerCase()} | ${defaultValue} | ${meaning}${withoutEffect === undefined ? '' : ` (without effect: ${withoutEffect})`} |`,
+    ),
+    '',
+    '## Flags without effect',
+    '',
+    'These are accepted with any value. A warning is logged for each that differs from its default.',
+    '',
+    '| Flag | Default | Since etcd | Reason |',
+    '|---|---|---|---|',
+    ...[...flagsWithoutEffect].map(
+      ([name, { defaultValue, since, help }]) => `| \`--${name}\` | ${code(defaultValue)} | ${since} | ${help} |`,
+    ),
+    '',
+    '## Flags removed from etcd',
+    '',
+    'Old command lines and samples still contain them. They are accepted if they request nothing, such as',
+    '`--enable-v2=false`. Other values are rejected on the command line. In a file and in the environment they are',
+    'ignored with a warning, as in etcd, except for those marked ■, which are rejected there, too.',
+    '',
+    '| Flag | Removed in etcd | Instead |',
+    '|---|---|---|',
+    ...[...REMOVED_FLAGS].map(
+      ([name, { since, reason, isEssential }]) => `| \`--${name}\`${isEssential ? ' ■' : ''} | ${since} | ${reason} |`,
+    ),
+    '',
+    '## Old names',
+    '',
+    'Accepted with a warning. Setting a flag by its old and its current name is an error.',
+    '',
+    '| Old | Current |',
+    '|---|---|',
+    ...[...OLD_NAMES].map(([old, today]) => `| \`--${old}\` | \`--${today}\` |`),
+    ...[...OLD_GATE_FLAGS].map(([old, gate]) => `| \`--${old}\` | \`--feature-gates=${gate}=true\` |`),
+    '',
+    'As in etcd, these are ignored with a warning:',
+    '',
+    ...[...IGNORED_FLAGS].map((name) => `- \`--${name}\``),
+    '',
+    '## Proxies',
+    '',
+    'Flags as those of `etcd gateway start` and `etcd grpc-proxy start`. They have no environment variables and no',
+    'configuration file.',
+    ...proxyTable('gateway', GATEWAY_PURPOSE, gatewayFlags),
+    ...proxyTable('grpc-proxy', GRPC_PROXY_PURPOSE, grpcProxyFlags),
+  ].join('\n')}\n`;
+}
+
+function proxyTable(name: string, purpose: string, flags: ProxyFlags): readonly string[] {
+  return [
+    '',
+    `### kontikid ${name} start`,
+    '',
+    purpose,
+    '',
+    '| Flag | Type | Default | Meaning |',
+    '|---|---|---|---|',
+    ...Object.entries(flags).map(
+      ([flag, { type, defaultValue, help }]) => `| \`--${flag}\` | ${type.label} | ${code(defaultValue)} | ${help} |`,
+    ),
+  ];
+}
+
+function table(flags: readonly (readonly [string, Flag<unknown>])[]): readonly string[] {
+  return [
+    '| Flag | Type | Default | Since etcd | Meaning |',
+    '|---|---|---|---|---|',
+    ...flags.map(
+      ([name, { type, defaultValue, since, help }]) =>
+        `| \`--${name}\` | ${type.label} | ${code(defaultValue)} | ${since} | ${help} |`,
+    ),
+  ];
+}
+
+function code(text: string): string {
+  return text === '' ? '(empty)' : `\`${text}\``;
+}

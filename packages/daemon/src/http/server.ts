@@ -1,0 +1,351 @@
+import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+import type { Socket } from 'node:net';
+import type { Duplex } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
+import { type Clock, Deferred, type Logger } from '@kontiki/std';
+import type { ConnectionInfo } from '../net/connection-mux.js';
+import { remoteAddressOf } from '../address/remote-address.js';
+import { type AccessRequest, type AccessRules, checkAccess } from './access.js';
+import { BodyBudget, BodyBuffer } from './body-buffer.js';
+import type { PageGuard } from './page-guard.js';
+import {
+  type HttpRequest,
+  type HttpResponse,
+  type Routes,
+  type StreamedHttpResponse,
+  textResponse,
+} from './response.js';
+import { acceptsWebSocket, findRoute, type Route } from './router.js';
+import { WebSocketGateway } from './websocket-gateway.js';
+
+export interface HttpOptions {
+  readonly routes: Routes;
+  /** Host and CORS rules of a client address; `undefined` on other addresses. */
+  readonly access: AccessRules | undefined;
+  /** Asked before everything else. */
+  readonly guard?: PageGuard | undefined;
+  /**
+   * Called with every request that the guard admits. If it returns true, it has taken the request over: it reads the body and responds,
+   * and only the limits on headers apply, so that it can serve endless streams and uploads of minutes.
+   */
+  readonly intercept?: (request: IncomingMessage, response: ServerResponse) => boolean;
+  readonly clock: Clock;
+  readonly logger: Logger;
+  readonly limits?: Partial<HttpLimits>;
+}
+
+export interface HttpLimits {
+  /** Of all header lines of a request. Response beyond it: 431. */
+  readonly maxHeaderBytes: number;
+  /** Of a request body, for handlers without a limit of their own. Response beyond it: 413. */
+  readonly maxBodyBytes: number;
+  /** Of the bodies of all requests in progress. Response beyond it: 503. */
+  readonly maxTotalBodyBytes: number;
+  /** From the first byte of a request to the end of its headers. Response after it: 408. */
+  readonly headersTimeoutMs: number;
+  /** From the end of a request's headers to its last byte. Response after it: 408. */
+  readonly bodyTimeoutMs: number;
+  /** A request that was rejected before its end closes its connection after this time without further bytes. */
+  readonly lingerTimeoutMs: number;
+  /** Time without a request after which a connection is closed. */
+  readonly idleTimeoutMs: number;
+  /** Interval in which `headersTimeoutMs` is checked. */
+  readonly checkIntervalMs: number;
+}
+
+const DEFAULT_LIMITS: HttpLimits = {
+  maxHeaderBytes: 256 * 1024,
+  maxBodyBytes: 64 * 1024,
+  maxTotalBodyBytes: 256 * 1024 * 1024,
+  headersTimeoutMs: 10_000,
+  bodyTimeoutMs: 120_000,
+  lingerTimeoutMs: 5000,
+  idleTimeoutMs: 120_000,
+  checkIntervalMs: 1000,
+};
+
+/** What is known of an accepted connection. `onFirstRequest` is called with each request. */
+export type HttpConnectionInfo = Partial<Pick<ConnectionInfo, 'identity' | 'onFirstRequest'>>;
+
+/** A complete request that did not arrive over HTTP/1.1: over HTTP/2, or as a WebSocket. */
+export interface Http2Request
+  extends Pick<HttpRequest, 'method' | 'headers' | 'body' | 'more' | 'signal' | 'peer' | 'identity'> {
+  /** Path and query as sent. */
+  readonly url: string;
+  readonly secure: boolean;
+}
+
+const TOO_LARGE = textResponse(413, 'Request Entity Too Large');
+const TOO_MANY = textResponse(503, 'Service Unavailable');
+
+interface MatchedRoute extends Route {
+  /** CORS headers, which every response gets. */
+  readonly headers: Readonly<Record<string, string>>;
+}
+
+/** The HTTP/1.1 server for health, metrics and the JSON gateway. It does not listen: it takes over accepted connections. */
+export class HttpServer {
+  readonly #options: HttpOptions;
+  readonly #limits: HttpLimits;
+  readonly #server: Server;
+  readonly #bodyBudget: BodyBudget;
+  readonly #sockets = new Map<Socket, HttpConnectionInfo>();
+  /** Sockets with a request in progress. */
+  readonly #busy = new WeakSet<Socket>();
+  #closing: Deferred<void> | undefined;
+
+  constructor(options: HttpOptions) {
+    this.#options = options;
+    this.#limits = { ...DEFAULT_LIMITS, ...options.limits };
+    this.#bodyBudget = new BodyBudget(this.#limits.maxTotalBodyBytes);
+    this.#server = createServer(
+      {
+        maxHeaderSize: this.#limits.maxHeaderBytes,
+        headersTimeout: this.#limits.headersTimeoutMs,
+        // Node's own limit would also apply to requests taken over by `intercept`, which may be endless.
+        requestTimeout: 0,
+        keepAliveTimeout: this.#limits.idleTimeoutMs,
+        connectionsCheckingInterval: this.#limits.checkIntervalMs,
+      },
+      (request, response) => this.#serve(request, response),
+    );
+    const webSocketHandlers = [...options.routes.values()].filter((handler) => handler.supportsWebSocket === true);
+    if (webSocketHandlers.length > 0) {
+      const maxBytes = Math.max(
+        ...webSocketHandlers.map(({ maxBodyBytes = this.#limits.maxBodyBytes }) => maxBodyBytes),
+      );
+      const webSockets = new WebSocketGateway(maxBytes);
+      this.#server.on('upgrade', (request, socket, head) => this.#upgrade(request, socket, head, webSockets));
+    }
+    // Node checks the timeouts of connections only after this event, and this server never listens itself.
+    this.#server.emit('listening');
+  }
+
+  /** Takes a connection over. Bytes that were read from it must be back in the socket. */
+  accept(socket: Socket, connection: HttpConnectionInfo = {}): void {
+    if (this.#closing !== undefined) {
+      socket.destroy();
+      return;
+    }
+    this.#sockets.set(socket, connection);
+    socket.once('close', () => {
+      this.#sockets.delete(socket);
+      if (this.#sockets.size === 0) this.#closing?.resolve();
+    });
+    this.#server.emit('connection', socket);
+  }
+
+  /** Handles a request with the same rules and handlers as those over HTTP/1.1. Never rejects. */
+  async handle({ url, ...request }: Http2Request): Promise<HttpResponse | StreamedHttpResponse> {
+    const route = this.#match(url, request);
+    if (!('handler' in route)) return route;
+    const { maxBodyBytes = this.#limits.maxBodyBytes } = route.handler;
+    return request.body.length > maxBodyBytes ? tooLarge(route) : this.#callHandler(route, request);
+  }
+
+  /** The response to a request whose body exceeds the limits of all handlers. */
+  rejectTooLarge({ url, ...request }: AccessRequest & { readonly url: string }): HttpResponse {
+    const route = this.#match(url, request);
+    return 'handler' in route ? tooLarge(route) : route;
+  }
+
+  /** Completes the requests in progress and closes every connection, after `graceMs` by force. */
+  async close(graceMs: number): Promise<void> {
+    if (this.#closing === undefined) {
+      this.#closing = new Deferred();
+      // Closes the connections that are between two requests, too.
+      this.#server.close();
+      if (this.#sockets.size === 0) this.#closing.resolve();
+    }
+    const timer = this.#options.clock.after(graceMs, () => {
+      for (const socket of this.#sockets.keys()) socket.destroy();
+    });
+    await this.#closing.promise;
+    timer.cancel();
+  }
+
+  #serve(request: IncomingMessage, response: ServerResponse): void {
+    const { socket } = request;
+    this.#sockets.get(socket)?.onFirstRequest?.();
+    this.#busy.add(socket);
+    response.once('close', () => this.#busy.delete(socket));
+    try {
+      const { intercept } = this.#options;
+      if (intercept !== undefined && this.#isAdmitted(request) && intercept(request, response)) return;
+    } catch (error) {
+      this.#options.logger.error('failed to serve an HTTP request', { path: request.url, error });
+      request.socket.destroy();
+      return;
+    }
+    const { method = '', url = '', headers } = request;
+    const route = this.#match(url, { method, headers, secure: 'encrypted' in socket });
+    const { maxBodyBytes = this.#limits.maxBodyBytes } = 'handler' in route ? route.handler : {};
+    this.#limitTime(request, response);
+    if (Number(request.headers['content-length'] ?? 0) > maxBodyBytes) {
+      this.#rejectEarly(request, response, 'handler' in route ? tooLarge(route) : route);
+      return;
+    }
+    if ('handler' in route) this.#run(route, request, response);
+    else {
+      this.#discardBody(request);
+      this.#send(response, route);
+    }
+  }
+
+  /** Handles a request with an `Upgrade` header. Protocols other than WebSocket are ignored, as HTTP allows. */
+  #upgrade(request: IncomingMessage, socket: Duplex, head: Buffer, webSockets: WebSocketGateway): void {
+    // The response of the earlier request would be written into the new protocol.
+    if (this.#busy.has(request.socket)) {
+      socket.destroy();
+      return;
+    }
+    const isWebSocket = request.headers.upgrade?.toLowerCase() === 'websocket';
+    if (!isWebSocket || !acceptsWebSocket(this.#options.routes, request.url ?? '') || !this.#isAdmitted(request)) {
+      // Node has detached the connection: it gets the request again, without the header.
+      socket.unshift(Buffer.concat([withoutUpgrade(request), head]));
+      this.#server.emit('connection', socket);
+      return;
+    }
+    const { identity, onFirstRequest } = this.#sockets.get(request.socket) ?? {};
+    onFirstRequest?.();
+    const caller = { peer: remoteAddressOf(request.socket), identity, secure: 'encrypted' in request.socket };
+    webSockets.open(request, socket, head, (message) => this.handle({ ...message, ...caller }));
+  }
+
+  #isAdmitted({ method = '', url = '', headers, socket }: IncomingMessage): boolean {
+    return this.#options.guard?.(url, { method, headers, secure: 'encrypted' in socket }) === undefined;
+  }
+
+  /** @returns a response if no handler is needed: a redirect, an error, or a CORS preflight */
+  #match(url: string, request: AccessRequest): MatchedRoute | HttpResponse {
+    const { guard, access, routes } = this.#options;
+    const rejection = guard?.(url, request);
+    if (rejection !== undefined) return rejection;
+    const decision = access === undefined ? { headers: {} } : checkAccess(access, request);
+    if ('response' in decision) return decision.response;
+    const route = findRoute(routes, request.method, url);
+    if (!('handler' in route)) return { ...route, headers: { ...decision.headers, ...route.headers } };
+    return { ...route, headers: decision.headers };
+  }
+
+  async #callHandler(
+    { handler, path, query, headers }: MatchedRoute,
+    request: Omit<HttpRequest, 'path' | 'query'>,
+  ): Promise<HttpResponse | StreamedHttpResponse> {
+    try {
+      const response = await handler({ ...request, path, query });
+      return { ...response, headers: { ...headers, ...response.headers } };
+    } catch (error) {
+      this.#options.logger.error('failed to answer an HTTP request', { path, error });
+      return textResponse(500, 'Internal Server Error', headers);
+    }
+  }
+
+  #run(route: MatchedRoute, request: IncomingMessage, response: ServerResponse): void {
+    const { handler, headers } = route;
+    const disconnected = new AbortController();
+    response.once('close', () => {
+      if (!response.writableFinished) disconnected.abort();
+    });
+    const respond = async (body: Uint8Array): Promise<void> => {
+      const { method = '', headers, socket } = request;
+      const caller = { peer: remoteAddressOf(socket), identity: this.#sockets.get(socket)?.identity };
+      const { signal } = disconnected;
+      this.#send(response, await this.#callHandler(route, { method, headers, body, signal, ...caller }));
+    };
+    if (handler.readsBody !== true) {
+      this.#discardBody(request);
+      void respond(new Uint8Array(0));
+      return;
+    }
+    const body = new BodyBuffer(this.#bodyBudget);
+    response.once('close', () => body.free());
+    let isRejected = false;
+    const reject = (rejection: HttpResponse): void => {
+      isRejected = true;
+      body.free();
+      this.#rejectEarly(request, response, rejection);
+    };
+    request.on('data', (chunk: Uint8Array) => {
+      if (isRejected) return;
+      if (body.length + chunk.length > (handler.maxBodyBytes ?? this.#limits.maxBodyBytes)) reject(tooLarge(route));
+      else if (!body.append(chunk)) reject(withHeaders(TOO_MANY, headers));
+    });
+    request.once('end', () => {
+      if (!isRejected) void respond(body.bytes);
+    });
+  }
+
+  /** Discards a body, so that the next request can follow. One beyond the limit ends the connection. */
+  #discardBody(request: IncomingMessage): void {
+    let bytes = 0;
+    request.on('data', (chunk: Uint8Array) => {
+      bytes += chunk.length;
+      if (bytes > this.#limits.maxBodyBytes) request.socket.destroy();
+    });
+  }
+
+  #limitTime(request: IncomingMessage, response: ServerResponse): void {
+    const { 'content-length': length = '0', 'transfer-encoding': coding } = request.headers;
+    if (coding === undefined && Number(length) === 0) return;
+    const timer = this.#options.clock.after(this.#limits.bodyTimeoutMs, () => {
+      if (response.headersSent) request.socket.destroy();
+      else {
+        response.once('finish', () => request.socket.destroySoon());
+        this.#send(response, textResponse(408, 'Request Timeout', { Connection: 'close' }));
+      }
+    });
+    request.once('end', () => timer.cancel());
+    request.once('close', () => timer.cancel());
+  }
+
+  /**
+   * Responds before the end of a request and closes the connection after it. Until then the rest of the body is discarded:
+   * many clients read the response only when they have sent everything, and would otherwise see a connection error.
+   */
+  #rejectEarly(request: IncomingMessage, response: ServerResponse, { status, headers, body }: HttpResponse): void {
+    if (response.headersSent || response.destroyed) return;
+    response.writeHead(status, { ...headers, 'Content-Length': Buffer.byteLength(body), Connection: 'close' });
+    response.flushHeaders();
+    response.write(body);
+    request.once('end', () => response.end());
+    request.socket.setTimeout(this.#limits.lingerTimeoutMs, () => response.end());
+    request.resume();
+  }
+
+  #send(response: ServerResponse, { status, headers, body }: HttpResponse | StreamedHttpResponse): void {
+    // The request has timed out, or the client has disconnected.
+    if (response.headersSent || response.destroyed) return;
+    if (this.#closing !== undefined) response.setHeader('Connection', 'close');
+    if (typeof body === 'string' || body instanceof Uint8Array) {
+      const length = typeof body === 'string' ? Buffer.byteLength(body) : body.length;
+      response.writeHead(status, { ...headers, 'Content-Length': length });
+      response.end(body);
+      return;
+    }
+    response.writeHead(status, headers);
+    // An interrupted response must not look complete: the connection is closed.
+    pipeline(body, response).catch(() => response.destroy());
+  }
+}
+
+function tooLarge({ handler, headers }: MatchedRoute): HttpResponse {
+  return withHeaders(handler.tooLarge ?? TOO_LARGE, headers);
+}
+
+function withHeaders(response: HttpResponse, headers: Readonly<Record<string, string>>): HttpResponse {
+  return { ...response, headers: { ...headers, ...response.headers } };
+}
+
+/** The request line and headers without `Upgrade`. */
+function withoutUpgrade({ method, url, httpVersion, rawHeaders }: IncomingMessage): Buffer {
+  const lines = [`${method} ${url} HTTP/${httpVersion}`];
+  for (let i = 0; i < rawHeaders.length; i += 2) {
+    const [name, value] = [rawHeaders[i]!, rawHeaders[i + 1]!];
+    if (!/^(connection|upgrade|http2-settings)$/i.test(name)) lines.push(`${name}: ${value}`);
+    else if (/^connection$/i.test(name) && /\bclose\b/i.test(value)) lines.push('Connection: close');
+  }
+  return Buffer.from(`${lines.join('\r\n')}\r\n\r\n`, 'latin1');
+}
+
+/** The client's address in the form that gRPC calls have. */

@@ -1,0 +1,50 @@
+import { decodeAsciiText } from '../flags/text-file.js';
+import { readDer, Tag } from './der.js';
+import { pemBlocks } from './pem.js';
+
+/**
+ * Reads the serial numbers of certificate revocation lists: one list in DER, or any number in PEM. Like etcd, it ignores
+ * issuers and signatures: the file itself is trusted.
+ *
+ * @returns in the form of {@link serialOf}
+ * @throws Error if the file is not a revocation list
+ * @see RFC 5280 §5.1
+ */
+export function revokedSerials(file: Uint8Array): ReadonlySet<string> {
+  const lists = file[0] === Tag.Sequence ? [file] : listsOf(decodeAsciiText(file));
+  if (lists.length === 0) throw new Error('contains no certificate revocation list');
+  const serials = new Set<string>();
+  for (const list of lists) {
+    for (const entry of entriesOf(list)) {
+      const [serial] = readDer(entry);
+      if (serial?.tag !== Tag.Integer) throw new Error('malformed certificate revocation list');
+      serials.add(serialOf(Buffer.from(serial.contents).toString('hex')));
+    }
+  }
+  return serials;
+}
+
+function listsOf(pem: string): readonly Uint8Array[] {
+  return pemBlocks(pem)
+    .filter(({ label }) => label === 'X509 CRL')
+    .map(({ text }) => Buffer.from(text.replace(/-----.*-----/g, ''), 'base64'));
+}
+
+/** Normalizes a serial number: upper-case hex without leading zeros. */
+export function serialOf(hex: string): string {
+  return hex.toUpperCase().replace(/^0+(?=.)/, '');
+}
+
+function entriesOf(list: Uint8Array): readonly Uint8Array[] {
+  const [whole, ...more] = readDer(list);
+  const [signed] = whole?.tag === Tag.Sequence ? readDer(whole.contents) : [];
+  if (signed?.tag !== Tag.Sequence || more.length > 0) throw new Error('is not a certificate revocation list');
+  const fields = readDer(signed.contents);
+  // Version (optional), algorithm, issuer, this update, next update (optional), then the entries.
+  let at = fields[0]?.tag === Tag.Integer ? 3 : 2;
+  const isTime = (): boolean => fields[at]?.tag === Tag.UtcTime || fields[at]?.tag === Tag.GeneralizedTime;
+  if (!isTime()) throw new Error('is not a certificate revocation list');
+  while (isTime()) at++;
+  const entries = fields[at];
+  return entries?.tag === Tag.Sequence ? readDer(entries.contents).map(({ contents }) => contents) : [];
+}

@@ -1,0 +1,112 @@
+import type { Backend } from '@kontiki/mvcc';
+import { MvccError } from '@kontiki/mvcc';
+import type { FileBackend } from '@kontiki/mvcc/files';
+import type { FileSystem, Logger } from '@kontiki/std';
+import { checkApplied, isCovered } from '../log/open-log.js';
+import { type DataDir, DataDirError } from '../layout/data-dir.js';
+import { databasesUpTo } from '../layout/database-dirs.js';
+import type { RecoveredRaftLog } from '../log/raft-log.js';
+import { appliedIn } from '../tables/meta.js';
+
+/** A backend that other threads can read. */
+export type MemberBackend = Backend & Pick<FileBackend, 'readView' | 'saveIndexCache' | 'loadIndexCache'>;
+
+/** A database that is open for reading only. */
+export interface FoundDatabase {
+  get(table: string, key: Uint8Array): Uint8Array | undefined;
+  /** Opens it for writing and creates it if it does not exist. */
+  open(): Promise<MemberBackend>;
+  close(): Promise<void>;
+}
+
+export const REMEDY = 'restore the data directory from a backup, or remove the member and add it anew';
+
+export interface Candidate {
+  readonly path: string;
+  readonly found: FoundDatabase;
+  readonly applied: number;
+}
+
+/** The databases of a member, opened for reading only. */
+export interface FoundDatabases {
+  readonly inUse: Candidate;
+  /** Superseded, incomplete and corrupt databases. */
+  readonly others: readonly string[];
+}
+
+/** What it takes to find a member's database. */
+export interface DatabaseDependencies {
+  readonly fileSystem: FileSystem;
+  /** Must read and check the database in `directory` without changing a file. */
+  findBackend(directory: string, onError?: (error: unknown) => void): Promise<FoundDatabase>;
+  logger(name: string): Logger;
+}
+
+/**
+ * Finds the database with the highest applied index that the log covers.
+ *
+ * A corrupt database is ignored if there is another one that the log covers: releases up to 0.1 removed databases file by file, and a crash could
+ * leave some of the files. Replaying the log brings any covered database up to date.
+ *
+ * @throws DataDirError if there is none
+ */
+export async function findDatabase(
+  world: DatabaseDependencies,
+  { snap, wal }: Pick<DataDir, 'snap' | 'wal'>,
+  log: RecoveredRaftLog,
+  fail: (error: unknown) => void,
+): Promise<FoundDatabases> {
+  const { candidates, unfinished } = await databasesUpTo(world.fileSystem, snap, log.snapshot?.index ?? 0);
+  const readable: Candidate[] = [];
+  const corrupt: unknown[] = [];
+  try {
+    for (const path of candidates) {
+      try {
+        const found = await findOne(world, path, fail);
+        readable.push({ path, found, applied: appliedIn(found).index });
+      } catch (error) {
+        if (!isCorruption(error)) throw error;
+        corrupt.push(error);
+      }
+    }
+    const inUse = readable.reduce<Candidate | undefined>((a, b) => (a && a.applied > b.applied ? a : b), undefined);
+    if (inUse === undefined || (corrupt.length > 0 && !isCovered(log, inUse.applied))) {
+      throw corrupt[0] ?? new DataDirError(`no database in ${snap} belongs to the log in ${wal}; ${REMEDY}`);
+    }
+    checkApplied(log, inUse.applied, wal);
+    for (const one of readable) if (one !== inUse) await one.found.close();
+    for (const error of corrupt) {
+      world
+        .logger('storage/database')
+        .warn('an unused database is corrupt and will be removed', { error: String(error) });
+    }
+    return { inUse, others: [...candidates, ...unfinished].filter((path) => path !== inUse.path) };
+  } catch (error) {
+    for (const { found } of readable) await found.close();
+    throw error;
+  }
+}
+
+function isCorruption(error: unknown): boolean {
+  const cause = (error as Error).cause;
+  return cause instanceof MvccError && cause.code === 'CORRUPT';
+}
+
+export async function findOne(
+  world: Pick<DatabaseDependencies, 'findBackend'>,
+  path: string,
+  fail: (error: unknown) => void,
+): Promise<FoundDatabase> {
+  try {
+    return await world.findBackend(path, fail);
+  } catch (error) {
+    const reason = error instanceof Error ? rootMessage(error) : String(error);
+    throw new DataDirError(`the database in ${path} cannot be opened: ${reason}. Nothing was changed; ${REMEDY}`, {
+      cause: error,
+    });
+  }
+}
+
+function rootMessage(error: Error): string {
+  return error.cause instanceof Error ? rootMessage(error.cause) : error.message;
+}

@@ -1,0 +1,46 @@
+/*
+ * What an interrupted restore or conversion leaves. It shows that a directory is meant to have data, so it must not serve an empty store.
+ */
+import type { FileSystem } from '@kontiki/std';
+import { isRestoreLeftover, UNFINISHED_LOG_MARK } from './write-directory.js';
+import { DataDirError, type DataDirPaths, listIfExists } from '../layout/data-dir.js';
+
+/** What a conversion writes and keeps in `member/snap` and beside the log. */
+const OF_CONVERSION = /^etcd(-db\.tmp|\.tmp|-\d+)?$/;
+/** What the conversion of earlier releases wrote and kept beside `member`. */
+const OF_EARLIER_CONVERSION = /^member\.(tmp|new(\.removed\.tmp)?|etcd(-\d+)?)$/;
+
+/**
+ * Checks that a directory without a log may found a new cluster.
+ * @throws DataDirError if it has the leftover of a restore or conversion
+ */
+export async function checkNoLeftover(fileSystem: FileSystem, { root, snap, wal }: DataDirPaths): Promise<void> {
+  const restore = (await listIfExists(fileSystem, root)).find(isRestoreLeftover);
+  if (restore !== undefined) {
+    throw new DataDirError(
+      `${root}/${restore} is left from a restore that did not finish, so no empty cluster is founded here. Run the ` +
+        'restore again; or remove that directory, if the cluster is to begin without data',
+    );
+  }
+  for (const [directory, pattern] of [
+    [root, OF_EARLIER_CONVERSION],
+    [snap, OF_CONVERSION],
+    [wal, OF_CONVERSION],
+  ] as const) {
+    const name = (await listIfExists(fileSystem, directory)).find((one) => pattern.test(one));
+    if (name === undefined) continue;
+    throw new DataDirError(
+      `${directory}/${name} is left from the conversion of a member whose data is missing now, so no empty cluster is ` +
+        'founded here. Put the data back or restore a backup; or remove that directory, if the cluster is to begin without data',
+    );
+  }
+}
+
+/** @throws DataDirError if a restore has begun to write this log, and did not finish */
+export async function checkRestoreFinished(fileSystem: FileSystem, { root, wal }: DataDirPaths): Promise<void> {
+  if (!(await fileSystem.exists(`${wal}/${UNFINISHED_LOG_MARK}`))) return;
+  throw new DataDirError(
+    `${wal}/${UNFINISHED_LOG_MARK} is left from a restore that did not finish. Empty ${wal} and ${root}, and run the ` +
+      'restore again',
+  );
+}

@@ -1,0 +1,179 @@
+import type { Backend } from '@kontiki/mvcc';
+import { decodeChange, stepsOf } from '@kontiki/raft';
+import type { Clock, FileSystem, Logger } from '@kontiki/std';
+import type { Member } from '../../../cluster/src/membership.js';
+import { storageVersionOf } from '../../../cluster/src/version.js';
+import type { EtcdDatabase } from './read-database.js';
+import { isRemovedMember, openEtcdDirectory, openLoneDatabase } from './read-directory.js';
+import { hasLog } from '../log/open-log.js';
+import { setCorruptionMark } from '../layout/corruption-mark.js';
+import { DataDirError, type DataDirPaths, isFile } from '../layout/data-dir.js';
+import { completeSwitch, migrationPaths, removeCopies, switchDirectories } from './migration-switch.js';
+import { commandsToGoBack, commandsToReplace, quoted } from './way-back.js';
+import { checkRestoreFinished } from './leftovers.js';
+import { MemberRemovedError } from '../layout/member-removed-error.js';
+import { createRaftLog, type RecoveredRaftLog } from '../log/raft-log.js';
+import { loadSnapshotFile } from '../snapshot/snapshot-file.js';
+import { MembersTable } from '../tables/members.js';
+import { appliedIn, MetaTable } from '../tables/meta.js';
+
+export interface EtcdMigrationOptions {
+  readonly fileSystem: FileSystem;
+  readonly clock: Clock;
+  readonly logger: Logger;
+  /** Creates a database. */
+  openBackend(directory: string): Promise<Backend>;
+  /** Removes a directory with its contents; does nothing if it does not exist. */
+  remove(directory: string): Promise<void>;
+  /** A file that a running etcd has locked; undefined if there is none. */
+  findEtcdLock(database: string, walDirectory: string): Promise<string | undefined>;
+  /** A database without a log is converted too, for `--force-new-cluster`. Default false. */
+  readonly allowMissingLog?: boolean;
+}
+
+/** What is converted. */
+interface Source {
+  readonly database: EtcdDatabase;
+  readonly log: RecoveredRaftLog | undefined;
+}
+
+/**
+ * Converts the data directory of a stopped etcd member, which then continues as the same member. etcd's files are read and checked, converted beside
+ * the originals, and then moved aside unchanged: see `etcd-migration-switch.ts`. Does nothing for other directories.
+ *
+ * Call {@link checkNotRunning} before.
+ *
+ * @throws DataDirError, ClusterTooNewError, MemberRemovedError; the directory is unchanged then
+ */
+export async function migrateFromEtcd(dataDir: DataDirPaths, options: EtcdMigrationOptions): Promise<void> {
+  const { fileSystem, logger } = options;
+  const paths = migrationPaths(dataDir);
+  await checkRestoreFinished(fileSystem, dataDir);
+  if (await completeSwitch(paths, options)) {
+    logger.info("completed an interrupted conversion of etcd's data directory; etcd's files are kept unchanged", {
+      'data-dir': dataDir.root,
+    });
+  }
+  if (!(await isFile(fileSystem, `${dataDir.snap}/db`))) return;
+  logger.info('converting the data directory of etcd', { 'data-dir': dataDir.root });
+  const source: Source =
+    options.allowMissingLog === true && !(await hasLog(fileSystem, dataDir.wal))
+      ? { database: await openLoneDatabase(fileSystem, `${dataDir.snap}/db`), log: undefined }
+      : await openEtcdDirectory(fileSystem, dataDir);
+  const { database, log } = source;
+  logger.info('checked the files of etcd; writing the converted ones', {
+    'applied-index': appliedIn(database.tables).index,
+    'database-size-bytes': database.reader.sizeBytes,
+  });
+  let members: readonly Member[];
+  try {
+    if (log !== undefined && isRemovedMember({ log, database })) throw new MemberRemovedError();
+    members = await convert(source, dataDir, options);
+  } finally {
+    await database.close();
+  }
+  // A mark is about the database that this file has replaced.
+  await setCorruptionMark(fileSystem, dataDir.snap, undefined);
+  const kept = await switchDirectories(paths, options);
+  const keptDirectories = [kept.snap, ...(kept.wal === undefined ? [] : [kept.wal])];
+  const self = members.find(({ id }) => id === log?.metadata.nodeId);
+  logger.info("converted the data directory of etcd; etcd's files are kept unchanged", {
+    'kept-in': keptDirectories,
+    'to-go-back':
+      self !== undefined && isOneOfSeveral(log!, members)
+        ? `stop this server, then: ${commandsToReplace(paths, kept, self)}; start etcd with --initial-cluster-state=existing`
+        : `stop this server, then: ${await commandsToGoBack(fileSystem, paths, kept)}`,
+    'to-remove-them': `when you will not go back: rm -r ${keptDirectories.map(quoted).join(' ')}`,
+  });
+}
+
+/** Whether there are other members, or have been since the last snapshot. */
+function isOneOfSeveral(log: RecoveredRaftLog, members: readonly Member[]): boolean {
+  const changes = log.entries.flatMap((entry) => (entry.kind === 'normal' ? [] : stepsOf(decodeChange(entry))));
+  return [...members.map(({ id }) => id), ...changes.map(({ node }) => node)].some((id) => id !== log.metadata.nodeId);
+}
+
+/**
+ * Checks that no etcd runs on the files of an etcd member. Does nothing for other directories.
+ * @throws DataDirError if one does
+ */
+export async function checkNotRunning(
+  { root, snap, wal }: DataDirPaths,
+  { fileSystem, findEtcdLock }: Pick<EtcdMigrationOptions, 'fileSystem' | 'findEtcdLock'>,
+): Promise<void> {
+  if (!(await isFile(fileSystem, `${snap}/db`))) return;
+  const locked = await findEtcdLock(`${snap}/db`, wal);
+  if (locked === undefined) return;
+  throw new DataDirError(`${root} is in use: a running etcd has locked ${locked}. Nothing was changed. Stop it first`);
+}
+
+/** Writes the converted files, or none if it fails. @returns the members in the database */
+async function convert(
+  { database, log }: Source,
+  dataDir: DataDirPaths,
+  options: EtcdMigrationOptions,
+): Promise<readonly Member[]> {
+  const { fileSystem, clock } = options;
+  const paths = migrationPaths(dataDir);
+  const { snap, wal } = paths;
+  try {
+    await fileSystem.makeDirectory(snap.converted);
+    const { members, applied } = await convertDatabase(database, `${snap.converted}/db`, options);
+    if (log !== undefined) {
+      // etcd may have applied entries whose commit index it had not stored yet.
+      const hardState = log.hardState && { ...log.hardState, commit: Math.max(log.hardState.commit, applied) };
+      await createRaftLog({ fileSystem, clock, directory: wal.converted }, { ...log, ...(hardState && { hardState }) });
+    }
+    for (const parent of [snap.converted, snap.staging, snap.path]) await fileSystem.syncDirectory(parent);
+    // It may have been started meanwhile.
+    await checkNotRunning(dataDir, options);
+    return members;
+  } catch (error) {
+    await removeCopies(paths, options);
+    if (!isDiskFull(error)) throw error;
+    throw new DataDirError(
+      `there is no space to convert the data directory of etcd: it takes about ${megabytes(database)} MB beside etcd's own ` +
+        `files, which are kept. Nothing was changed`,
+      { cause: error },
+    );
+  }
+}
+
+async function convertDatabase(
+  database: EtcdDatabase,
+  path: string,
+  { openBackend }: EtcdMigrationOptions,
+): Promise<{ readonly members: readonly Member[]; readonly applied: number }> {
+  const backend = await openBackend(path);
+  try {
+    await loadSnapshotFile(database.reader, backend);
+    const meta = new MetaTable(backend);
+    const membersTable = new MembersTable(backend);
+    const { members, clusterVersion } = await membersTable.load();
+    // etcd 3.5 may not have stored that a learner was promoted; the configuration of raft has it.
+    const voters = new Set(meta.confState()?.voters);
+    const current = members.map((member) => ({ ...member, isLearner: member.isLearner && !voters.has(member.id) }));
+    for (const [i, member] of current.entries()) {
+      if (member.isLearner !== members[i]!.isLearner) membersTable.saveMember(member);
+    }
+    // After `etcdutl snapshot restore`, the stored configuration is that of the old cluster.
+    const idsOf = (isLearner: boolean): bigint[] =>
+      current.filter((member) => member.isLearner === isLearner).map(({ id }) => id);
+    if (current.length > 0) meta.saveConfState({ voters: idsOf(false), learners: idsOf(true) });
+    if (meta.storageVersion() === undefined) meta.saveStorageVersion(storageVersionOf(clusterVersion));
+    await backend.commit({ sync: true });
+    return { members: current, applied: meta.applied().index };
+  } finally {
+    await backend.close();
+  }
+}
+
+function megabytes(database: EtcdDatabase): number {
+  return Math.ceil(database.reader.sizeBytes / 1_000_000);
+}
+
+function isDiskFull(error: unknown): boolean {
+  if (!(error instanceof Error)) return false;
+  const { code } = error as NodeJS.ErrnoException;
+  return code === 'ENOSPC' || code === 'EDQUOT' || isDiskFull(error.cause);
+}

@@ -1,0 +1,101 @@
+import { DatabaseWriter, fileSink } from '@kontiki/bbolt';
+import { type Entry, encodeChange } from '@kontiki/raft';
+import { MemoryFileSystem } from '@kontiki/std/testing';
+import { beforeEach, expect, it } from 'vitest';
+import { encodeMemberChange } from '../../../cluster/src/member-change.js';
+import { createRaftLog, type RecoveredRaftLog } from '../log/raft-log.js';
+import { ManualClock } from '../../../std/src/testing/manual-clock.js';
+import { isRemovedMember, openEtcdDirectory } from './read-directory.js';
+
+const DIRECTORIES = { wal: '/etcd/member/wal', snap: '/etcd/member/snap' };
+const encoder = new TextEncoder();
+const SELF = 0xabcn;
+
+let disk: MemoryFileSystem;
+beforeEach(() => {
+  disk = new MemoryFileSystem();
+});
+
+/** @param rows  of the tables `meta`, `cluster` and `members_removed`, by `table/key` */
+async function writeDatabase(
+  name: string,
+  applied: number,
+  rows: Readonly<Record<string, string>> = {},
+): Promise<void> {
+  await disk.makeDirectory(DIRECTORIES.snap);
+  const file = await disk.open(`${DIRECTORIES.snap}/${name}`, 'create');
+  const writer = new DatabaseWriter(fileSink(file));
+  const number = (value: number): string => String.fromCharCode(0, 0, 0, 0, 0, 0, value >> 8, value & 0xff);
+  const all = { 'meta/consistent_index': number(applied), 'meta/term': number(2), ...rows };
+  for (const table of ['cluster', 'members_removed', 'meta']) {
+    const records = Object.entries(all)
+      .filter(([path, value]) => path.startsWith(`${table}/`) && value !== '')
+      .sort(([a], [b]) => (a < b ? -1 : 1))
+      .map(([path, value]) => [encoder.encode(path.slice(table.length + 1)), encoder.encode(value)] as const);
+    await writer.bucket(encoder.encode(table), [records]);
+  }
+  await writer.finish();
+  await file.close();
+}
+
+async function writeLog(content: Partial<RecoveredRaftLog> = {}): Promise<void> {
+  const entries = Array.from({ length: 10 }, (_, i): Entry => {
+    return { index: 21 + i, term: 2, kind: 'normal', data: new Uint8Array(3) };
+  });
+  await createRaftLog(
+    { fileSystem: disk, clock: new ManualClock(), directory: DIRECTORIES.wal },
+    {
+      metadata: { nodeId: SELF, clusterId: 5n },
+      snapshot: { index: 20, term: 2, confState: { voters: [SELF], learners: [] } },
+      entries,
+      hardState: { term: 2, vote: SELF, commit: 30 },
+      ...content,
+    },
+  );
+}
+
+it('a snapshot that etcd had received, but not installed, is the database', async () => {
+  await writeLog();
+  await writeDatabase('db', 7);
+  await expect(openEtcdDirectory(disk, DIRECTORIES)).rejects.toThrow('the database has applied entry 7');
+  await writeDatabase('0000000000000014.snap.db', 20);
+  const { database } = await openEtcdDirectory(disk, DIRECTORIES);
+  expect(database.path).toBe(`${DIRECTORIES.snap}/0000000000000014.snap.db`);
+});
+
+it('a database that belongs to the log is used, though there is a received one', async () => {
+  await writeLog();
+  await writeDatabase('db', 25);
+  await writeDatabase('0000000000000014.snap.db', 20);
+  expect((await openEtcdDirectory(disk, DIRECTORIES)).database.path).toBe(`${DIRECTORIES.snap}/db`);
+});
+
+it.each([
+  ['newer than this program', { 'meta/storageVersion': '3.8.0' }],
+  ['lower than determined cluster version', { 'cluster/clusterVersion': '3.8.0' }],
+  ['etcd 3.4 or older', { 'meta/term': '' }],
+])('an etcd that is too old or too new is named: %s', async (text, rows) => {
+  await writeLog();
+  await writeDatabase('db', 25, rows);
+  await expect(openEtcdDirectory(disk, DIRECTORIES)).rejects.toThrow(text);
+});
+
+it('a log that is elsewhere is asked for', async () => {
+  await writeDatabase('db', 25);
+  await expect(openEtcdDirectory(disk, DIRECTORIES)).rejects.toThrow('--wal-dir');
+});
+
+it('a removed member is told by its database, or by an entry that was committed and not applied', async () => {
+  const removal = { kind: 'change', data: encodeChange(encodeMemberChange(1n, { kind: 'remove', id: SELF })) } as const;
+  const isRemoved = async (applied: number, commit: number, rows = {}): Promise<boolean> => {
+    disk = new MemoryFileSystem();
+    const entries = [21, 22, 23].map((index): Entry => ({ index, term: 2, ...removal }));
+    await writeLog({ entries, hardState: { term: 2, vote: 0n, commit } });
+    await writeDatabase('db', applied, rows);
+    return isRemovedMember(await openEtcdDirectory(disk, DIRECTORIES));
+  };
+  expect(await isRemoved(22, 23)).toBe(true);
+  expect(await isRemoved(22, 22)).toBe(false);
+  expect(await isRemoved(22, 22, { 'members_removed/abc': 'removed' })).toBe(true);
+  expect(await isRemoved(22, 22, { 'members_removed/abd': 'removed' })).toBe(false);
+});

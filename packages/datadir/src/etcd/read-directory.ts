@@ -1,0 +1,166 @@
+import { decodeChange, stepsOf } from '@kontiki/raft';
+import type { FileSystem } from '@kontiki/std';
+import { WalError } from '@kontiki/wal';
+import { hexId } from '../../../cluster/src/member-id.js';
+import { checkClusterVersion, ETCD_VERSION, isReadableStorageVersion } from '../../../cluster/src/version.js';
+import { DatabaseFile } from '../snapshot/database-file.js';
+import { checkApplied } from '../log/open-log.js';
+import { DataDirError } from '../layout/data-dir.js';
+import type { RecoveredRaftLog } from '../log/raft-log.js';
+import { appliedIn } from '../tables/meta.js';
+import { type EtcdDatabase, openEtcdDatabase } from './read-database.js';
+import { readEtcdLog } from './read-log.js';
+
+/** The log and the database of a stopped etcd member. */
+export interface EtcdDirectory {
+  readonly log: RecoveredRaftLog;
+  readonly database: EtcdDatabase;
+}
+
+const encoder = new TextEncoder();
+
+/**
+ * Opens the directory of a stopped etcd member for reading, and checks it: the whole log, every page of the database, and that the two belong
+ * together. Changes no file. The caller must close the database.
+ *
+ * @param directories  `wal` with the log, `snap` with the database
+ * @throws DataDirError with the file and the remedy
+ */
+export async function openEtcdDirectory(
+  fileSystem: FileSystem,
+  { wal, snap }: { readonly wal: string; readonly snap: string },
+): Promise<EtcdDirectory> {
+  const log = await readLog(fileSystem, wal);
+  const database = await openDatabaseFor(fileSystem, snap, log);
+  try {
+    checkVersion(database);
+    checkHasTerm(database);
+    checkTogether(log, database, wal);
+    await explained(unreadable(database.path), () => database.reader.check());
+    return { log, database };
+  } catch (error) {
+    await database.close();
+    throw error;
+  }
+}
+
+/**
+ * Opens a snapshot or a database that has no log, and checks it: its checksum if it has one, and every page. The caller must close it.
+ * @throws DataDirError with the file and the remedy
+ */
+export async function openLoneDatabase(fileSystem: FileSystem, path: string): Promise<EtcdDatabase> {
+  const database = await explained(`cannot read ${path}; nothing was changed. Use another snapshot`, async () => {
+    const file = await DatabaseFile.open(fileSystem, path);
+    try {
+      if (file.hasChecksum) await file.verifyChecksum({});
+      await file.check({});
+    } finally {
+      await file.close();
+    }
+    return openEtcdDatabase(fileSystem, path);
+  });
+  try {
+    checkVersion(database);
+    return database;
+  } catch (error) {
+    await database.close();
+    throw error;
+  }
+}
+
+/** Whether the member was removed from its cluster: by what its database has, or by a committed entry that etcd had not applied yet. */
+export function isRemovedMember({ log, database: { tables } }: EtcdDirectory): boolean {
+  const self = log.metadata.nodeId;
+  if (tables.get('members_removed', encoder.encode(hexId(self))) !== undefined) return true;
+  const applied = appliedIn(tables).index;
+  const committed = log.hardState?.commit ?? 0;
+  return log.entries.some(
+    (entry) =>
+      entry.kind !== 'normal' &&
+      entry.index > applied &&
+      entry.index <= committed &&
+      stepsOf(decodeChange(entry)).some(({ action, node }) => action === 'remove' && node === self),
+  );
+}
+
+/**
+ * The database that belongs to the log. It is `db`, unless the member stopped between receiving a snapshot from its leader and replacing `db` by
+ * it; etcd completes that when it starts.
+ */
+async function openDatabaseFor(fileSystem: FileSystem, snap: string, log: RecoveredRaftLog): Promise<EtcdDatabase> {
+  const open = (path: string): Promise<EtcdDatabase> =>
+    explained(unreadable(path), () => openEtcdDatabase(fileSystem, path));
+  const database = await open(`${snap}/db`);
+  const { index = 0 } = log.snapshot ?? {};
+  if (appliedIn(database.tables).index >= index) return database;
+  const received = `${snap}/${index.toString(16).padStart(16, '0')}.snap.db`;
+  if (!(await fileSystem.exists(received))) return database;
+  await database.close();
+  return open(received);
+}
+
+/** @throws DataDirError, ClusterTooNewError */
+function checkVersion(database: EtcdDatabase): void {
+  const text = (table: string, key: string): string | undefined => {
+    const value = database.tables.get(table, encoder.encode(key));
+    return value && new TextDecoder().decode(value);
+  };
+  const storageVersion = text('meta', 'storageVersion');
+  if (storageVersion !== undefined && !isReadableStorageVersion(storageVersion)) {
+    throw new DataDirError(
+      `${database.path} was written by etcd ${storageVersion}, which is newer than this program (${ETCD_VERSION}). ` +
+        'Nothing was changed. Start that version of etcd, or a newer version of this program',
+    );
+  }
+  const clusterVersion = text('cluster', 'clusterVersion');
+  if (clusterVersion !== undefined) checkClusterVersion(clusterVersion);
+}
+
+/** A snapshot may have been put in the place of the database. @throws DataDirError */
+function checkTogether(log: RecoveredRaftLog, database: EtcdDatabase, wal: string): void {
+  try {
+    checkApplied(log, appliedIn(database.tables).index, wal);
+  } catch (error) {
+    const remedy = 'To found a new cluster on the database alone, move the log away and start with --force-new-cluster';
+    throw new DataDirError(`${(error as Error).message}. ${remedy}`);
+  }
+}
+
+/** etcd 3.5 was the first to store the term beside the applied index. @throws DataDirError */
+function checkHasTerm(database: EtcdDatabase): void {
+  const { index, term } = appliedIn(database.tables);
+  if (index > 0 && term === 0) {
+    throw new DataDirError(
+      `${database.path} was written by etcd 3.4 or older. Nothing was changed. ` +
+        'Upgrade the cluster to etcd 3.5 first, one minor version at a time',
+    );
+  }
+}
+
+async function readLog(fileSystem: FileSystem, wal: string): Promise<RecoveredRaftLog> {
+  try {
+    return await readEtcdLog(fileSystem, wal);
+  } catch (error) {
+    const isMissing = error instanceof WalError && error.code === 'WAL_MISSING';
+    const hint = isMissing
+      ? '. If etcd had a --wal-dir, start with the same. To found a new cluster on the database alone, start with --force-new-cluster'
+      : '';
+    throw new DataDirError(`cannot read the log of etcd in ${wal}; nothing was changed${hint}`, { cause: error });
+  }
+}
+
+function unreadable(path: string): string {
+  return (
+    `cannot read the database of etcd in ${path}; nothing was changed. Restore the data directory from a backup, ` +
+    'or remove the member and add it anew with an empty one'
+  );
+}
+
+/** Wraps an error: the cause says what is wrong and where. */
+async function explained<T>(message: string, work: () => Promise<T>): Promise<T> {
+  try {
+    return await work();
+  } catch (error) {
+    throw new DataDirError(message, { cause: error });
+  }
+}

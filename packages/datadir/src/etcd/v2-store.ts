@@ -1,0 +1,69 @@
+/**
+ * The store of etcd's v2 API, as JSON. Members of etcd up to 3.5 also store the membership there and prefer it to the tables. A snapshot for
+ * another member carries it beside the database; an etcd that receives a snapshot without it stops.
+ *
+ * ```
+ * /0/members/<id>/raftAttributes   {"peerURLs":[…],"isLearner":true}
+ * /0/members/<id>/attributes       {"name":…,"clientURLs":[…]}; once the member has published itself
+ * /0/removed_members/<id>          removed
+ * /0/version                       the cluster version
+ * /1                               keys of clients: none
+ * ```
+ */
+import { hexId } from '../../../cluster/src/member-id.js';
+import { isStarted, type Member, type PersistedMembership } from '../../../cluster/src/membership.js';
+
+/** Layout of the JSON. */
+const VERSION = 2;
+
+interface Node {
+  readonly Path: string;
+  readonly CreatedIndex: number;
+  readonly ModifiedIndex: number;
+  /** The zero time: the node does not expire. */
+  readonly ExpireTime: '0001-01-01T00:00:00Z';
+  readonly Value: string;
+  /** `null` for a file; empty for a directory without files. */
+  readonly Children: Readonly<Record<string, Node>> | null;
+}
+
+/** Contents of a directory by name: the text of a file, or another directory. */
+interface Folder {
+  readonly [name: string]: string | Folder;
+}
+
+/** Encodes the store of a cluster with these members, as UTF-8 JSON. */
+export function encodeV2Store({ members, removed, clusterVersion }: PersistedMembership): Uint8Array {
+  const about: Folder = {
+    members: Object.fromEntries(members.map((member) => [hexId(member.id), attributesOf(member)])),
+    ...(removed.length > 0 && { removed_members: Object.fromEntries(removed.map((id) => [hexId(id), 'removed'])) }),
+    ...(clusterVersion !== undefined && { version: clusterVersion }),
+  };
+  const store = { Root: nodeOf('/', { 0: about, 1: {} }), CurrentIndex: 0, CurrentVersion: VERSION };
+  return new TextEncoder().encode(JSON.stringify(store));
+}
+
+function attributesOf(member: Member): Folder {
+  const { peerUrls, isLearner, name, clientUrls } = member;
+  return {
+    raftAttributes: JSON.stringify({ peerURLs: peerUrls, ...(isLearner && { isLearner }) }),
+    ...(isStarted(member) && {
+      attributes: JSON.stringify({ name, ...(clientUrls.length > 0 && { clientURLs: clientUrls }) }),
+    }),
+  };
+}
+
+function nodeOf(path: string, contents: string | Folder): Node {
+  const isFile = typeof contents === 'string';
+  const below = (name: string): string => (path === '/' ? `/${name}` : `${path}/${name}`);
+  return {
+    Path: path,
+    CreatedIndex: 0,
+    ModifiedIndex: 0,
+    ExpireTime: '0001-01-01T00:00:00Z',
+    Value: isFile ? contents : '',
+    Children: isFile
+      ? null
+      : Object.fromEntries(Object.entries(contents).map(([name, inner]) => [name, nodeOf(below(name), inner)])),
+  };
+}

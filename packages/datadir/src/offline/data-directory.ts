@@ -1,0 +1,93 @@
+/*
+ * Data directories of etcd and Kontiki. Both keep their data in `member`; `member/snap/db` is a file of etcd, or a directory of Kontiki.
+ */
+import { type DirectoryLock, DirectoryLockedError } from '@kontiki/std';
+import { findLockHolder, nodeFileSystem } from '@kontiki/std/node';
+import { findEtcdLock } from '../etcd/etcd-lock.js';
+import { OccupiedError } from '../etcd/write-directory.js';
+import { isDirectory as isDirectoryOn, isFile } from '../layout/data-dir.js';
+import { isDatabaseName, listDatabases } from '../layout/database-dirs.js';
+import { OfflineError } from '../errors.js';
+import { nodeHost } from './host.js';
+
+export type DataDirectory =
+  | { readonly kind: 'kontiki' }
+  /** `database` is `member/snap/db`. */
+  | { readonly kind: 'etcd'; readonly database: string };
+
+/** @throws OfflineError `OFFLINE_NOT_FOUND` */
+export async function findDataDirectory(path: string): Promise<DataDirectory> {
+  const snap = `${path}/member/snap`;
+  const database = `${snap}/db`;
+  if (await isFile(nodeFileSystem, database)) return { kind: 'etcd', database };
+  if (await isDirectory(snap)) {
+    for (const one of await listDatabases(nodeFileSystem, snap))
+      if (await isDirectory(one.path)) return { kind: 'kontiki' };
+  }
+  throw new OfflineError('OFFLINE_NOT_FOUND', `stat ${database}: no such file or directory`);
+}
+
+/**
+ * Finds the data directory of a Kontiki member by the path of its database, `member/snap/db`. That may be missing: after a snapshot of the
+ * leader the database has another name.
+ */
+export async function findOwner(database: string): Promise<string | undefined> {
+  const path = nodeHost.resolvePath(database);
+  const [, parent = '', name = ''] = /^(.*)[\\/]member[\\/]snap[\\/]([^\\/]+)$/.exec(path) ?? [];
+  if (!isDatabaseName(name)) return undefined;
+  const dataDirectory = parent || '/';
+  const found = await findDataDirectory(dataDirectory).catch(() => undefined);
+  return found?.kind === 'kontiki' ? dataDirectory : undefined;
+}
+
+export function isDirectory(path: string): Promise<boolean> {
+  return isDirectoryOn(nodeFileSystem, path);
+}
+
+/** Keeps Kontiki from starting on a directory. @throws OfflineError `OFFLINE_NOT_FOUND`, `OFFLINE_IN_USE` */
+export async function lockDirectory(path: string): Promise<DirectoryLock> {
+  if (!(await isDirectory(path))) {
+    throw new OfflineError('OFFLINE_NOT_FOUND', `open ${path}: no such file or directory`);
+  }
+  return nodeFileSystem.lock(path).catch((error: unknown) => Promise.reject(explainLock(error)));
+}
+
+/** Takes no lock, so Kontiki may start right after this. @throws OfflineError `OFFLINE_IN_USE` */
+export async function refuseRunningMember(directory: string): Promise<void> {
+  const holder = await findLockHolder(directory);
+  if (holder !== undefined) throw explainLock(new DirectoryLockedError(directory, holder));
+}
+
+/**
+ * Gives the errors of `writeDirectory` their codes; other errors stay as they are.
+ * @param occupied  the message for each directory that has data
+ */
+export function explainWriting(error: unknown, occupied: Readonly<Record<'data' | 'wal', string>>): unknown {
+  return error instanceof OccupiedError
+    ? new OfflineError('OFFLINE_EXISTS', occupied[error.directory])
+    : explainLock(error);
+}
+
+function explainLock(error: unknown): unknown {
+  if (!(error instanceof DirectoryLockedError)) return error;
+  return new OfflineError('OFFLINE_IN_USE', `${error.message}: stop the server first`, { cause: error });
+}
+
+/** Refuses the database file of a running etcd: it changes while it is read. @throws OfflineError `OFFLINE_IN_USE` */
+export async function refuseLockedFile(path: string): Promise<void> {
+  if ((await findEtcdLock(path, undefined)) === undefined) return;
+  throw new OfflineError('OFFLINE_IN_USE', `${path} is in use by a running process: stop it, or take a snapshot`);
+}
+
+/** etcd may start right after this. Call it again before a file is replaced. @throws OfflineError `OFFLINE_IN_USE` */
+export async function refuseRunningEtcd(
+  dataDirectory: string,
+  walDirectory: string = `${dataDirectory}/member/wal`,
+): Promise<void> {
+  const locked = await findEtcdLock(`${dataDirectory}/member/snap/db`, walDirectory);
+  if (locked === undefined) return;
+  throw new OfflineError(
+    'OFFLINE_IN_USE',
+    `${dataDirectory} is in use by a running etcd, which holds ${locked}: stop it first`,
+  );
+}

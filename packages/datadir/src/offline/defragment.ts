@@ -1,0 +1,48 @@
+import { findDataDirectory } from './data-directory.js';
+import { nodeHost } from './host.js';
+import { type CommandOptions, Meter } from '../progress.js';
+import { rewriteDatabase } from './rewrite-database.js';
+import { openStoppedMember } from './stopped-member.js';
+
+export interface DefragmentOptions extends CommandOptions {
+  /** Of a stopped etcd or Kontiki. */
+  readonly dataDirectory: string;
+  /** Where the log is, when it is not in the data directory. */
+  readonly walDirectory?: string;
+  /** Called with the path and the size of the database, before it is changed. */
+  readonly onStart?: (database: { readonly path: string; readonly sizeBytes: number }) => void;
+}
+
+/** Of the database on the disk. */
+export interface DefragmentResult {
+  readonly sizeBytesBefore: number;
+  readonly sizeBytesAfter: number;
+}
+
+/**
+ * Gives the space of deleted data back to the disk. A crash leaves the database as it was, or defragmented.
+ * @throws OfflineError `OFFLINE_NOT_FOUND`, `OFFLINE_IN_USE`, `OFFLINE_CORRUPT`
+ */
+export async function defragment(options: DefragmentOptions): Promise<DefragmentResult> {
+  const { dataDirectory, walDirectory } = options;
+  const onStart = (sizeBytes: number): void =>
+    options.onStart?.({ path: `${dataDirectory}/member/snap/db`, sizeBytes });
+  if ((await findDataDirectory(dataDirectory)).kind === 'etcd') {
+    const sizes = (await rewriteDatabase(nodeHost, options, (_, sizeBytes) => {
+      onStart(sizeBytes);
+      return true;
+    }))!;
+    return { sizeBytesBefore: sizes.before, sizeBytesAfter: sizes.after };
+  }
+  const { backend, close } = await openStoppedMember(dataDirectory, walDirectory);
+  try {
+    const sizeBytesBefore = backend.sizeBytes();
+    onStart(sizeBytesBefore);
+    const meter = new Meter(options, 'write', backend.sizeInUseBytes());
+    await backend.defragment();
+    meter.finish();
+    return { sizeBytesBefore, sizeBytesAfter: backend.sizeBytes() };
+  } finally {
+    await close();
+  }
+}

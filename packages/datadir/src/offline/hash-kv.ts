@@ -1,0 +1,74 @@
+import { HISTORY_TABLE, readMarks, rowsOf } from '@kontiki/mvcc';
+import { nodeFileSystem } from '@kontiki/std/node';
+import { SmallTables } from '../etcd/small-tables.js';
+import { findDataDirectory, findOwner, isDirectory, refuseLockedFile, refuseRunningEtcd } from './data-directory.js';
+import { hasDatabaseFiles } from './database-directory.js';
+import { type HashKvResult, hashHistory } from './hash-history.js';
+import { type CommandOptions, Meter } from '../progress.js';
+import { openStoppedMember } from './stopped-member.js';
+import { openStoredDatabase } from './stored-database.js';
+
+export type { HashKvResult };
+
+export interface HashKvOptions extends CommandOptions {
+  /** A snapshot, the data directory of a stopped etcd or Kontiki, `member/snap/db` in it, or a copy of that. */
+  readonly path: string;
+  /** Where the log of that server is, when it was started with `--wal-dir`. */
+  readonly walDirectory?: string;
+  /** Up to which history is hashed. Default, and 0: the latest. */
+  readonly revision?: number;
+}
+
+/**
+ * The checksum that HashKV of a server with this data gives. After a crash the log may have later revisions than the database, which is
+ * hashed as it is.
+ * @throws OfflineError `OFFLINE_NOT_FOUND`, `OFFLINE_IN_USE`, `OFFLINE_CORRUPT`, `OFFLINE_REVISION`
+ */
+export async function hashKv(options: HashKvOptions): Promise<HashKvResult> {
+  const { path, walDirectory } = options;
+  // The database of Kontiki is a directory. It is hashed together with the rest of its member.
+  const owner = await findOwner(path);
+  if (owner !== undefined) return hashMember(owner, options);
+  if (!(await isDirectory(path)) || (await hasDatabaseFiles(nodeFileSystem, path))) return hashFile(path, options);
+  const directory = await findDataDirectory(path);
+  if (directory.kind === 'kontiki') return hashMember(path, options);
+  await refuseRunningEtcd(path, walDirectory);
+  return hashFile(directory.database, options);
+}
+
+async function hashFile(path: string, options: HashKvOptions): Promise<HashKvResult> {
+  await refuseLockedFile(path);
+  const database = await openStoredDatabase(nodeFileSystem, path);
+  try {
+    const { scheduled = -1, finished = -1 } = readMarks(await database.read({}, 'check', SmallTables.read));
+    const compactedRevision = Math.max(scheduled, finished);
+    const scan = (phase: 'check' | 'hash') => database.history(options, phase);
+    return await hashHistory({ compactedRevision, scan }, options.revision ?? 0);
+  } finally {
+    await database.close();
+  }
+}
+
+async function hashMember(path: string, options: HashKvOptions): Promise<HashKvResult> {
+  const member = await openStoppedMember(path, options.walDirectory);
+  try {
+    const { backend } = member;
+    const { scheduled = -1, finished = -1 } = readMarks(backend);
+    return await hashHistory(
+      {
+        compactedRevision: Math.max(scheduled, finished),
+        async *scan(phase) {
+          const meter = new Meter(options, phase, backend.sizeInUseBytes());
+          for await (const records of rowsOf(backend, HISTORY_TABLE)) {
+            yield records;
+            meter.add(records.reduce((sum, [, value]) => sum + value.length, 0));
+          }
+          meter.finish();
+        },
+      },
+      options.revision ?? 0,
+    );
+  } finally {
+    await member.close();
+  }
+}

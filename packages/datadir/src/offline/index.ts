@@ -1,0 +1,26 @@
+/**
+ * What an operator does with snapshots and data directories of etcd and Kontiki while no server runs on them: the work of etcdutl.
+ * Memory stays flat, however large the data is.
+ *
+ * @packageDocumentation
+ */
+
+export { checkSnapshot, type SnapshotPosition, snapshotAuthRevision } from './check-snapshot.js';
+export { type DefragmentOptions, type DefragmentResult, defragment } from './defragment.js';
+export { OfflineError, type OfflineErrorCode } from '../errors.js';
+export { type ExportOptions, type ExportResult, exportEtcdDirectory } from './export-etcd-directory.js';
+export type { Finding } from './findings.js';
+export { type HashKvOptions, type HashKvResult, hashKv } from './hash-kv.js';
+export { type Host as OfflineHost, nodeHost as nodeOfflineHost } from './host.js';
+export { type MigrateOptions, type MigrateResult, migrate } from './migrate.js';
+export type { CommandOptions, Phase, Progress } from '../progress.js';
+export type { ChangeSource, RecordedChanges, RecordedLease } from './recorded-changes.js';
+export {
+  type RestoreOptions,
+  type RestoreResult,
+  restoreOn as restoreSnapshotOn,
+  restoreSnapshot,
+} from './restore-snapshot.js';
+export { SnapshotReader } from './snapshot-reader.js';
+export { type SnapshotStatus, snapshotStatus } from './snapshot-status.js';
+export { type VerifyOptions, type VerifyResult, verifyDirectory } from './verify-directory.js';

@@ -1,0 +1,135 @@
+/*
+ * Finds the newest version of each key in bounded memory.
+ *
+ * A hash table holds 128 bits of the SHA-256 of each key instead of the key. If it is full, it drops the keys whose
+ * hash begins with 1 and continues with the others; the dropped ones need another pass over the history:
+ *
+ *   pass 1:  all keys -> full -> half of them -> full -> a quarter of them
+ *   pass 2:  the other quarter      pass 3:  the other half
+ */
+
+import { sha256Latin1 } from '../snapshot/sha256.js';
+import { OfflineError } from '../errors.js';
+
+/** Protobuf tag of the key, the first field of a KeyValue. */
+const KEY_TAG = 0x0a;
+
+/** Of 32 bits, for the hash of a key. */
+const WORDS = 4;
+/** Maximum size of the table: 42 MB. */
+const MAX_SLOTS = 1 << 21;
+const FIRST_SLOTS = 1 << 6;
+/** Maximum share of used slots; above it lookups become slow. */
+const MAX_LOAD = 0.8;
+
+/** The keys whose hash begins with these bits. */
+interface Share {
+  readonly prefix: number;
+  readonly bits: number;
+}
+
+/**
+ * Usage: call `set` for every version in order, read `numbers` at the end of the history, and repeat both while `next` returns true.
+ *
+ * The hash is a cryptographic one, because two keys with the same hash would count as one.
+ */
+export class LatestVersions {
+  readonly #maxSlots: number;
+  #share: Share = { prefix: 0, bits: 0 };
+  readonly #others: Share[] = [];
+  readonly #hash = new Uint32Array(WORDS);
+  #hashes = new Uint32Array(0);
+  /** 0 for a free slot, otherwise the number plus 1. */
+  #numbers = new Uint32Array(0);
+  #used = 0;
+
+  /** @param maxSlots  a power of two; memory is 20 bytes for each */
+  constructor(maxSlots: number = MAX_SLOTS) {
+    this.#maxSlots = maxSlots;
+    this.#allocate(Math.min(FIRST_SLOTS, maxSlots));
+  }
+
+  /**
+   * @param keyValue  the version as it is stored: a protobuf `mvccpb.KeyValue`
+   * @param number  returned by `numbers` if this is the newest version; below 2^32 - 1
+   * @throws OfflineError `OFFLINE_CORRUPT`
+   */
+  set(keyValue: Uint8Array, number: number): void {
+    let start = 0;
+    let end = 0;
+    // Fields are in the order of their numbers; an empty key is omitted.
+    if (keyValue[0] === KEY_TAG) {
+      let length = 0;
+      for (let shift = 0; ; shift += 7) {
+        const byte = keyValue[++start]!;
+        length += (byte & 0x7f) * 2 ** shift;
+        if (!(byte >= 0x80)) break;
+      }
+      end = ++start + length;
+      if (!(end <= keyValue.length))
+        throw new OfflineError('OFFLINE_CORRUPT', 'cannot unmarshal value: its key is cut short');
+    }
+    const hash = sha256Latin1(keyValue.subarray(start, end));
+    for (let i = 0; i < 4 * WORDS; i++) this.#hash[i >> 2] = (this.#hash[i >> 2]! << 8) | hash.charCodeAt(i);
+    this.#set(this.#hash, 0, number);
+  }
+
+  /** The numbers of the newest versions found in this pass, unordered. */
+  *numbers(): Generator<number, void, undefined> {
+    for (const number of this.#numbers) if (number > 0) yield number - 1;
+  }
+
+  /** Starts the next pass. @returns false if no keys are left */
+  next(): boolean {
+    const share = this.#others.pop();
+    if (share === undefined) return false;
+    this.#share = share;
+    this.#numbers.fill(0);
+    this.#used = 0;
+    return true;
+  }
+
+  /** @param at  where the hash is in `words` */
+  #set(words: Uint32Array, at: number, number: number): void {
+    if (!isIn(words[at]!, this.#share)) return;
+    const mask = this.#numbers.length - 1;
+    let slot = words[at + 1]! & mask;
+    while (this.#numbers[slot] !== 0 && !this.#has(slot, words, at)) slot = (slot + 1) & mask;
+    if (this.#numbers[slot] === 0) {
+      if (this.#used >= this.#numbers.length * MAX_LOAD) {
+        this.#makeRoom();
+        this.#set(words, at, number);
+        return;
+      }
+      this.#used++;
+      for (let i = 0; i < WORDS; i++) this.#hashes[slot * WORDS + i] = words[at + i]!;
+    }
+    this.#numbers[slot] = number + 1;
+  }
+
+  #has(slot: number, words: Uint32Array, at: number): boolean {
+    for (let i = 0; i < WORDS; i++) if (this.#hashes[slot * WORDS + i] !== words[at + i]) return false;
+    return true;
+  }
+
+  #makeRoom(): void {
+    const [hashes, numbers] = [this.#hashes, this.#numbers];
+    if (numbers.length === this.#maxSlots) {
+      const { prefix, bits } = this.#share;
+      this.#others.push({ prefix: prefix * 2 + 1, bits: bits + 1 });
+      this.#share = { prefix: prefix * 2, bits: bits + 1 };
+    }
+    this.#allocate(Math.min(numbers.length * 2, this.#maxSlots));
+    for (let i = 0; i < numbers.length; i++) if (numbers[i]! > 0) this.#set(hashes, i * WORDS, numbers[i]! - 1);
+  }
+
+  #allocate(slots: number): void {
+    this.#hashes = new Uint32Array(slots * WORDS);
+    this.#numbers = new Uint32Array(slots);
+    this.#used = 0;
+  }
+}
+
+function isIn(high: number, { prefix, bits }: Share): boolean {
+  return bits === 0 || high >>> (32 - bits) === prefix;
+}

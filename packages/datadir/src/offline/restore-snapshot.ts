@@ -1,0 +1,256 @@
+import type { RecordChunks, RecordCursor } from '@kontiki/bbolt';
+import { decodeRevision, encodeRevision, HISTORY_TABLE, markScheduled, type Records, readMarks } from '@kontiki/mvcc';
+import { encodeChange } from '@kontiki/raft';
+import { EMPTY, type File, fromLatin1, type Logger, noopLogger } from '@kontiki/std';
+import { encodeMemberChange } from '../../../cluster/src/member-change.js';
+import { clusterId, hexId, memberId } from '../../../cluster/src/member-id.js';
+import type { Member, PersistedMembership } from '../../../cluster/src/membership.js';
+import { checkBootstrap, parseInitialCluster } from '../../../cluster/src/initial-cluster.js';
+import type { Parsed } from '../../../daemon/src/flags/parsed.js';
+import { parseUrls } from '../../../daemon/src/flags/urls.js';
+import { type DatabaseContent, SmallTables } from '../etcd/small-tables.js';
+import { bucketsOf, writeDatabase } from '../etcd/write-database.js';
+import { checkVacant, writeDirectory } from '../etcd/write-directory.js';
+import { type LogContent, writeLog } from '../etcd/write-log.js';
+import { writeSnapshotFile } from '../etcd/write-snapshot-file.js';
+import { LEASE_TABLE } from '../tables/leases.js';
+import { MembersTable } from '../tables/members.js';
+import { MetaTable } from '../tables/meta.js';
+import { currentVersions } from './current-versions.js';
+import { explainWriting } from './data-directory.js';
+import { DatabaseFile } from '../snapshot/database-file.js';
+import { OfflineError } from '../errors.js';
+import { type Host, nodeHost } from './host.js';
+import type { CommandOptions } from '../progress.js';
+import { addLeases, appendChanges, type ChangeSource } from './recorded-changes.js';
+import { openStoredDatabase } from './stored-database.js';
+
+/** Term of the entries that add the first members. The first election has the next one. */
+const FIRST_TERM = 1;
+
+/** The flags of `etcdutl snapshot restore`, with its defaults. */
+export interface RestoreOptions extends CommandOptions {
+  /** A snapshot of etcd or Kontiki; with `skipHashCheck` also the `member/snap/db` of either, or a copy of it. */
+  readonly file: string;
+  /** The snapshot, if it is open already; `file` only names it in messages then. It stays open. */
+  readonly opened?: File;
+  /** Must be empty or missing. Default: `<name>.etcd`. */
+  readonly dataDirectory?: string;
+  /** Must be empty or missing. Default: `member/wal` in the data directory. */
+  readonly walDirectory?: string;
+  /** Default: `default`. */
+  readonly name?: string;
+  /** `name=url` pairs, separated by commas. Default: `default=http://localhost:2380`. */
+  readonly initialCluster?: string;
+  /** Default: `etcd-cluster`. */
+  readonly initialClusterToken?: string;
+  /** Separated by commas. Default: `http://localhost:2380`. */
+  readonly initialAdvertisePeerUrls?: string;
+  /** The file need not have a checksum, and a wrong one is ignored. */
+  readonly skipHashCheck?: boolean;
+  /** Changes after the snapshot: the new cluster has the state after the last of them. Default: none. */
+  readonly changes?: ChangeSource;
+  /** Added to the latest revision, so that revisions clients saw after the snapshot do not come again. Needs `markCompacted`. */
+  readonly bumpRevision?: number;
+  /** Everything up to the new latest revision counts as compacted, so that watches and caches start anew. Needs `bumpRevision`. */
+  readonly markCompacted?: boolean;
+  /** Gets the log lines of etcdutl. */
+  readonly logger?: Logger;
+}
+
+/** What a restored member starts with. */
+export interface RestoreResult {
+  readonly dataDirectory: string;
+  readonly walDirectory: string;
+  readonly memberId: bigint;
+  readonly clusterId: bigint;
+}
+
+/**
+ * Writes the data directory of a member of a new cluster with the keys, leases and users of a snapshot. It has etcd's own layout, which
+ * etcd and Kontiki both start from. It appears complete or not at all.
+ * @throws OfflineError with etcdutl's texts
+ */
+export function restoreSnapshot(options: RestoreOptions): Promise<RestoreResult> {
+  return restoreOn(nodeHost, options);
+}
+
+/** The same with the I/O of the caller, for tests. */
+export async function restoreOn(host: Host, options: RestoreOptions): Promise<RestoreResult> {
+  const { file, name = 'default', bumpRevision = 0, markCompacted = false, logger = noopLogger } = options;
+  if (bumpRevision > 0 !== markCompacted) {
+    throw new OfflineError('OFFLINE_OPTION', '--mark-compacted required if --revision-bump > 0');
+  }
+  const cluster = await newClusterOf(host, name, options);
+  const { dataDirectory = `${name}.etcd`, walDirectory = `${dataDirectory}/member/wal` } = options;
+  const paths = { dataDirectory: host.resolvePath(dataDirectory), walDirectory: host.resolvePath(walDirectory) };
+  const explain = (error: unknown): never => {
+    throw explainWriting(error, {
+      data: `data-dir "${dataDirectory}" not empty or could not be read`,
+      wal: `wal-dir "${walDirectory}" exists`,
+    });
+  };
+  await checkVacant(host, paths).catch(explain);
+  const about = {
+    path: file,
+    'wal-dir': walDirectory,
+    'data-dir': dataDirectory,
+    'snap-dir': `${dataDirectory}/member/snap`,
+  };
+  logger.info('restoring snapshot', about);
+  const { opened } = options;
+  const database = await (opened === undefined ? openStoredDatabase(host.fileSystem, file) : DatabaseFile.of(opened));
+  try {
+    const mustVerify = options.skipHashCheck !== true;
+    if (mustVerify && !database.hasChecksum) {
+      throw new OfflineError('OFFLINE_CORRUPT', 'snapshot missing hash but --skip-hash-check=false');
+    }
+    await writeDirectory(host, paths, async ({ snap, wal }) => {
+      // Here, because it takes long: if the process is killed meanwhile, the directory shows that a restore has begun.
+      if (mustVerify) await database.verifyChecksum(options);
+      await database.read(options, 'write', (reader) =>
+        writeRestoredDatabase(host, `${snap}/db`, reader, cluster, { changes: options.changes, bumpRevision, logger }),
+      );
+      await writeSnapshotFile(host.fileSystem, snap, cluster.log.snapshot, cluster.membership);
+      await writeLog(host.fileSystem, wal, cluster.log);
+    }).catch(explain);
+  } finally {
+    if (opened === undefined) await database.close();
+  }
+  logger.info('restored snapshot', about);
+  return { dataDirectory, walDirectory, ...cluster.ids };
+}
+
+/** The first state of the new cluster, and which of its members this is. */
+interface NewCluster {
+  readonly ids: Pick<RestoreResult, 'memberId' | 'clusterId'>;
+  readonly membership: PersistedMembership;
+  readonly log: LogContent;
+}
+
+/** @throws OfflineError `OFFLINE_OPTION` */
+async function newClusterOf(
+  host: Host,
+  name: string,
+  {
+    initialCluster = 'default=http://localhost:2380',
+    initialClusterToken = 'etcd-cluster',
+    initialAdvertisePeerUrls = 'http://localhost:2380',
+  }: RestoreOptions,
+): Promise<NewCluster> {
+  const advertised = unwrap(parseUrls(initialAdvertisePeerUrls));
+  const named = unwrap(parseInitialCluster(initialCluster));
+  const problem = await checkBootstrap(
+    {
+      member: { name },
+      advertise: { peerUrls: advertised.map(({ text }) => text) },
+      clustering: { initialCluster, initialClusterState: 'new' },
+    },
+    host.lookup,
+  );
+  if (problem !== undefined) throw new OfflineError('OFFLINE_OPTION', problem);
+  const members = [...named]
+    .map(([name, urls]): Member => {
+      const peerUrls = urls.map(({ text }) => text);
+      const id = memberId(peerUrls, initialClusterToken, host.sha1);
+      return { id, name, peerUrls, isLearner: false, clientUrls: [] };
+    })
+    .sort((a, b) => (a.id < b.id ? -1 : 1));
+  const voters = members.map(({ id }) => id);
+  const ids = { memberId: members.find((member) => member.name === name)!.id, clusterId: clusterId(voters, host.sha1) };
+  const commit = members.length;
+  return {
+    ids,
+    membership: { members, removed: [], clusterVersion: undefined },
+    log: {
+      metadata: { nodeId: ids.memberId, clusterId: ids.clusterId },
+      entries: members.map((member, i) => ({
+        index: i + 1,
+        term: FIRST_TERM,
+        kind: 'change',
+        data: encodeChange(encodeMemberChange(0n, { kind: 'add', member })),
+      })),
+      hardState: { term: FIRST_TERM, vote: voters[0]!, commit },
+      snapshot: { index: commit, term: FIRST_TERM, confState: { voters, learners: [] } },
+    },
+  };
+}
+
+function unwrap<T>(parsed: Parsed<T>): T {
+  if ('problem' in parsed) throw new OfflineError('OFFLINE_OPTION', parsed.problem);
+  return parsed.value;
+}
+
+/** How the restored database differs from the snapshot, apart from its cluster. */
+interface DatabaseChanges {
+  readonly changes: ChangeSource | undefined;
+  readonly bumpRevision: number;
+  readonly logger: Logger;
+}
+
+/** Copies all tables, and replaces the membership and the applied index by those of the new cluster. */
+async function writeRestoredDatabase(
+  { fileSystem }: Host,
+  path: string,
+  reader: DatabaseContent,
+  { ids, membership, log }: NewCluster,
+  { changes, bumpRevision, logger }: DatabaseChanges,
+): Promise<void> {
+  const tables = await SmallTables.read(reader);
+  logger.info('Trimming membership information from the backend...');
+  tables.clear('members');
+  tables.clear('members_removed');
+  const members = new MembersTable(tables);
+  for (const member of membership.members) {
+    members.saveMember(member);
+    logger.info('added member', {
+      'cluster-id': hexId(ids.clusterId),
+      'local-member-id': '0',
+      'added-peer-id': hexId(member.id),
+      'added-peer-peer-urls': member.peerUrls,
+      'added-peer-is-learner': false,
+    });
+  }
+  const meta = new MetaTable(tables);
+  meta.saveApplied(log.snapshot);
+  meta.saveConfState(log.snapshot.confState);
+  const { scheduled = -1, finished = -1 } = readMarks(tables);
+  const compactedRevision = Math.max(scheduled, finished);
+  const replace = (table: string, records: RecordChunks): RecordChunks => {
+    const recorded = changes?.tables?.get(table);
+    if (recorded !== undefined) return [recorded];
+    if (table === LEASE_TABLE) return changes === undefined ? records : addLeases(records, changes);
+    if (table !== HISTORY_TABLE) return records;
+    if (changes === undefined) return bumpRevision > 0 ? bumped(records, bumpRevision, tables, logger) : records;
+    if (bumpRevision === 0) return appendChanges(records, changes, compactedRevision);
+    // The changes of a day can be many times larger than the keys. Left to the server, their compaction would leave a file above its quota.
+    const scan = () => appendChanges(reader.records(fromLatin1(HISTORY_TABLE)), changes, compactedRevision);
+    return bumped(currentVersions(scan), bumpRevision, tables, logger, Math.max(1, compactedRevision));
+  };
+  await writeDatabase(fileSystem, path, bucketsOf(reader, { tables, replace }));
+}
+
+/** Appends an empty version with the new latest revision, and schedules the compaction of that revision. */
+async function* bumped(
+  history: RecordChunks,
+  amount: number,
+  tables: SmallTables,
+  logger: Logger,
+  /** The revision of the store if it has no later row. etcdutl takes 0. */
+  atLeast = 0,
+): AsyncGenerator<Records | RecordCursor, void, undefined> {
+  let latest = atLeast;
+  for await (const records of history as AsyncIterable<Records>) {
+    latest = Math.max(latest, decodeRevision(records.at(-1)![0]).main);
+    yield records;
+  }
+  const revision = latest + amount;
+  logger.info('bumping latest revision', {
+    'latest-revision': latest,
+    'bump-amount': amount,
+    'new-latest-revision': revision,
+  });
+  yield [[encodeRevision(revision, 0, false), EMPTY]];
+  logger.info('marking revision compacted', { revision });
+  markScheduled(tables, revision);
+}

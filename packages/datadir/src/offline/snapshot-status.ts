@@ -1,0 +1,88 @@
+import { decodeRevision, HISTORY_TABLE, isTombstone, type Records } from '@kontiki/mvcc';
+import { crc32c } from '@kontiki/std';
+import { nodeFileSystem } from '@kontiki/std/node';
+import { parseMinorVersion } from '../../../cluster/src/version.js';
+import { type DatabaseContent, SmallTables } from '../etcd/small-tables.js';
+import { MetaTable } from '../tables/meta.js';
+import { refuseLockedFile } from './data-directory.js';
+import { LatestVersions } from './latest-versions.js';
+import type { CommandOptions } from '../progress.js';
+import { openStoredDatabase } from './stored-database.js';
+
+/** The numbers of `etcdutl snapshot status`. */
+export interface SnapshotStatus {
+  /** CRC-32C over all buckets, keys and values. */
+  readonly hash: number;
+  /** The last one in the file. */
+  readonly revision: number;
+  /** Keys that exist at that revision. */
+  readonly totalKeys: number;
+  /** Of the database in bytes, without the checksum behind it. */
+  readonly totalSize: number;
+  /** Storage version, as `3.7.0`; empty before etcd 3.6. */
+  readonly version: string;
+}
+
+const DELETED = 0;
+const EXISTS = 1;
+
+/**
+ * Reads a snapshot, or the database of a stopped etcd or Kontiki, and verifies all of it. A SHA-256 behind the database must be right, which etcdutl does not look at.
+ * @throws OfflineError `OFFLINE_NOT_FOUND`, `OFFLINE_IN_USE`, `OFFLINE_CORRUPT`
+ */
+export async function snapshotStatus(file: string, options: CommandOptions = {}): Promise<SnapshotStatus> {
+  await refuseLockedFile(file);
+  const database = await openStoredDatabase(nodeFileSystem, file);
+  try {
+    await database.check(options);
+    if (database.hasChecksum) await database.verifyChecksum(options);
+    const keys = new LatestVersions();
+    const contents = await database.read(options, 'hash', async (reader) => ({
+      ...(await hashBuckets(reader, keys)),
+      totalSize: reader.sizeBytes,
+      version: await storageVersion(reader),
+    }));
+    let totalKeys = countExisting(keys);
+    while (keys.next()) {
+      for await (const records of database.history(options, 'check')) addAll(records, keys);
+      totalKeys += countExisting(keys);
+    }
+    return { ...contents, totalKeys };
+  } finally {
+    await database.close();
+  }
+}
+
+async function hashBuckets(
+  reader: DatabaseContent,
+  keys: LatestVersions,
+): Promise<{ readonly hash: number; readonly revision: number }> {
+  let hash = 0;
+  let revision = 0;
+  for (const bucket of await reader.buckets()) {
+    hash = crc32c(bucket, hash);
+    const isHistory = new TextDecoder().decode(bucket) === HISTORY_TABLE;
+    for await (const records of reader.records(bucket)) {
+      for (const [key, value] of records) hash = crc32c(value, crc32c(key, hash));
+      if (!isHistory) continue;
+      addAll(records, keys);
+      revision = decodeRevision(records.at(-1)![0]).main;
+    }
+  }
+  return { hash, revision };
+}
+
+function addAll(records: Records, keys: LatestVersions): void {
+  for (const [key, value] of records) keys.set(value, isTombstone(key) ? DELETED : EXISTS);
+}
+
+function countExisting(keys: LatestVersions): number {
+  let count = 0;
+  for (const state of keys.numbers()) count += state;
+  return count;
+}
+
+async function storageVersion(reader: DatabaseContent): Promise<string> {
+  const text = new MetaTable(await SmallTables.read(reader)).storageVersion() ?? '';
+  return parseMinorVersion(text) === undefined ? '' : text;
+}

@@ -1,0 +1,42 @@
+/*
+ * A database that commands read without its log: a file of etcd, or the directory of a Kontiki member, in its place or copied.
+ */
+import type { Records } from '@kontiki/mvcc';
+import type { FileSystem } from '@kontiki/std';
+import type { DatabaseContent } from '../etcd/small-tables.js';
+import { isDirectory } from '../layout/data-dir.js';
+import { listDatabases } from '../layout/database-dirs.js';
+import { findOwner, refuseRunningMember } from './data-directory.js';
+import { DatabaseDirectory } from './database-directory.js';
+import { DatabaseFile } from '../snapshot/database-file.js';
+import type { CommandOptions, Phase } from '../progress.js';
+
+/** All methods throw OfflineError `OFFLINE_CORRUPT`. */
+export interface StoredDatabase {
+  /** Whether a SHA-256 follows the database. */
+  readonly hasChecksum: boolean;
+  verifyChecksum(options: CommandOptions): Promise<void>;
+  /** Verifies the structure of the whole database. */
+  check(options: CommandOptions): Promise<void>;
+  /** Runs `work` on the database and reports its reads as one phase. */
+  read<T>(options: CommandOptions, phase: Phase, work: (content: DatabaseContent) => Promise<T>): Promise<T>;
+  /** Rows of the `key` bucket, reported as one phase. */
+  history(options: CommandOptions, phase: Phase): AsyncIterable<Records>;
+  close(): Promise<void>;
+}
+
+/** @throws OfflineError `OFFLINE_NOT_FOUND`, `OFFLINE_IN_USE`, `OFFLINE_CORRUPT` */
+export async function openStoredDatabase(fileSystem: FileSystem, path: string): Promise<StoredDatabase> {
+  const owner = await findOwner(path);
+  if (owner !== undefined) await refuseRunningMember(owner);
+  const newest = await newestFor(fileSystem, path);
+  if (await isDirectory(fileSystem, newest)) return DatabaseDirectory.open(fileSystem, newest);
+  return DatabaseFile.open(fileSystem, path);
+}
+
+/** `snap/db` stands for the database of a member, which has another name from a snapshot of the leader until the member stops cleanly. */
+async function newestFor(fileSystem: FileSystem, path: string): Promise<string> {
+  const [, snap] = /^((?:.*[\\/])?snap)[\\/]+db[\\/]*$/.exec(path) ?? [];
+  if (snap === undefined || !(await isDirectory(fileSystem, snap))) return path;
+  return (await listDatabases(fileSystem, snap)).at(-1)!.path;
+}

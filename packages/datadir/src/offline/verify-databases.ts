@@ -1,0 +1,128 @@
+import { verifyFileBackend } from '@kontiki/mvcc/files';
+import { snap as snapshots } from '@kontiki/proto';
+import { crc32c, type FileSystem } from '@kontiki/std';
+import { SmallTables } from '../etcd/small-tables.js';
+import { listDatabases } from '../layout/database-dirs.js';
+import { appliedIn } from '../tables/meta.js';
+import { DatabaseFile } from '../snapshot/database-file.js';
+import { OfflineError } from '../errors.js';
+import { AFTER_CRASH, type Findings, REPLACE_LOG } from './findings.js';
+import type { VerifiedLog } from './verify-log.js';
+
+/** The database that a start would use. */
+export interface VerifiedDatabase {
+  readonly path: string;
+  readonly applied: number;
+}
+
+const UNUSED = 'It is not in use. The next start removes it';
+const CACHE = 'It is only a cache, which the next start builds again. Look at the health of the disk';
+
+/**
+ * Checks every file of the databases of a Kontiki member.
+ * @param log  undefined if it cannot be used
+ * @returns undefined if the database in use cannot be opened, or there is none
+ */
+export async function verifyKontikiDatabases(
+  fileSystem: FileSystem,
+  snap: string,
+  log: VerifiedLog | undefined,
+  findings: Findings,
+): Promise<VerifiedDatabase | undefined> {
+  const databases = [];
+  for (const { path, index } of await listDatabases(fileSystem, snap)) {
+    if (!(await fileSystem.exists(path))) continue;
+    const { problems, tables } = await verifyFileBackend({ fileSystem, directory: path });
+    // The log has no mark of a snapshot that was being received.
+    const isCandidate = log === undefined || index <= log.base;
+    databases.push({ path, problems, isCandidate, applied: tables === undefined ? -1 : appliedIn(tables).index });
+  }
+  const candidates = databases.filter(({ isCandidate }) => isCandidate).sort((a, b) => a.applied - b.applied);
+  const inUse = candidates.at(-1);
+  const isUsable = log !== undefined && inUse !== undefined && inUse.applied >= log.base;
+  for (const database of databases) {
+    for (const { kind, file, message } of database.problems) {
+      if (isUsable && database !== inUse) findings.repairable(file, message, UNUSED);
+      else if (kind === 'corrupt') findings.damaged(file, message.replace(/[.:] (Put|[Rr]estore) .*$/, ''));
+      else findings.repairable(file, message, kind === 'torn' ? AFTER_CRASH : CACHE);
+    }
+  }
+  if (inUse === undefined) {
+    const problem = `${snap}/db is missing`;
+    if (log?.base === 0) findings.repairable(`${snap}/db`, problem, 'The next start builds it again from the log');
+    else findings.damaged(`${snap}/db`, problem);
+  }
+  // One that cannot be opened may be the later one.
+  return isUsable || candidates.every(({ applied }) => applied >= 0) ? inUse : undefined;
+}
+
+/** The same for an etcd member. Its database has no checksums, so only its structure is checked. */
+export async function verifyEtcdDatabase(
+  fileSystem: FileSystem,
+  snap: string,
+  log: VerifiedLog | undefined,
+  findings: Findings,
+): Promise<VerifiedDatabase | undefined> {
+  for (const name of await fileSystem.list(snap)) {
+    const path = `${snap}/${name}`;
+    if (!name.endsWith('.snap') || (await isSnapshotWhole(fileSystem, path))) continue;
+    findings.damaged(path, `${path} is damaged: its checksum does not match`, REPLACE_LOG);
+  }
+  const database = await verifyFile(fileSystem, `${snap}/db`, findings);
+  if (database === undefined || log === undefined || database.applied >= log.base) return database;
+  // etcd stopped before it had put a snapshot of its leader in place.
+  const received = `${snap}/${log.base.toString(16).padStart(16, '0')}.snap.db`;
+  return (await fileSystem.exists(received)) ? verifyFile(fileSystem, received, findings) : database;
+}
+
+/** Checks that the log has the entries that the database needs. */
+export function verifyTogether(
+  { base, last, lastSegment }: VerifiedLog,
+  { path, applied }: VerifiedDatabase,
+  findings: Findings,
+): void {
+  if (applied > last) {
+    const problem = `${lastSegment} ends at entry ${last}, but the database has applied ${applied}`;
+    findings.damaged(lastSegment, `${problem}: it is cut short or older, or a later file is missing`, REPLACE_LOG);
+  } else if (applied < base) {
+    const problem = `${path} has applied entry ${applied}, but the log begins behind ${base}`;
+    findings.damaged(path, `${problem}: its last file is cut short, older or missing`);
+  }
+}
+
+async function verifyFile(
+  fileSystem: FileSystem,
+  path: string,
+  findings: Findings,
+): Promise<VerifiedDatabase | undefined> {
+  const file = await DatabaseFile.open(fileSystem, path);
+  try {
+    await file.check({});
+    return { path, applied: appliedIn(await file.read({}, 'check', SmallTables.read)).index };
+  } catch (error) {
+    if (!(error instanceof OfflineError)) throw error;
+    findings.damaged(path, `${path} is damaged: ${((error.cause ?? error) as Error).message}`);
+    return undefined;
+  } finally {
+    await file.close();
+  }
+}
+
+/** A `.snap` file has the members, and is small. */
+async function isSnapshotWhole(fileSystem: FileSystem, path: string): Promise<boolean> {
+  const file = await fileSystem.open(path, 'read');
+  let bytes: Uint8Array;
+  try {
+    bytes = new Uint8Array(await file.size());
+    await file.read(bytes, 0);
+  } finally {
+    await file.close();
+  }
+  try {
+    const { crc, data } = snapshots.snapshot.decode(bytes);
+    return data !== undefined && data.length > 0 && crc32c(data) === crc;
+  } catch {
+    // It is no message.
+    return false;
+  }
+}

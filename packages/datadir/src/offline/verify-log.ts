@@ -1,0 +1,63 @@
+import { EMPTY, type FileSystem } from '@kontiki/std';
+import { readWal, verifyWal, type WalRecord } from '@kontiki/wal';
+import { recoverEtcdLog } from '../etcd/read-log.js';
+import { RaftLogError, type RecoveredRaftLog, recoverRaftLog } from '../log/raft-log.js';
+import { checkRecord, decodeEntry, ENTRY, encodeEntry } from '../log/raft-records.js';
+import { AFTER_CRASH, type Findings, REPLACE_LOG } from './findings.js';
+
+/** A log whose files are readable. */
+export interface VerifiedLog {
+  /** Its entries have no data. */
+  readonly log: RecoveredRaftLog;
+  /** It has the entries behind `base`, up to `last`. */
+  readonly base: number;
+  readonly last: number;
+  readonly lastSegment: string;
+}
+
+/**
+ * Checks every segment of a log, then that its records make sense together.
+ * @returns undefined if the log cannot be used
+ */
+export async function verifyLog(
+  fileSystem: FileSystem,
+  directory: string,
+  writer: 'etcd' | 'kontiki',
+  findings: Findings,
+): Promise<VerifiedLog | undefined> {
+  const options = { fileSystem, directory, check: checkRecord };
+  const problems = await verifyWal(options);
+  for (const { kind, file, message } of problems) {
+    if (kind === 'torn') findings.repairable(file, message, AFTER_CRASH);
+    else findings.damaged(file, message, REPLACE_LOG);
+  }
+  if (problems.some(({ kind }) => kind === 'corrupt')) return undefined;
+  const lastSegment = `${directory}/${(await fileSystem.list(directory)).findLast((name) => name.endsWith('.wal'))}`;
+  const records = withoutData(await readWal(options));
+  let log: RecoveredRaftLog;
+  try {
+    log = await (writer === 'etcd' ? recoverEtcdLog(records) : recoverRaftLog(records));
+  } catch (error) {
+    if (!(error instanceof RaftLogError)) throw error;
+    findings.damaged(directory, `${directory} is incomplete: ${error.message.split('. ')[0]}`, REPLACE_LOG);
+    return undefined;
+  }
+  const base = log.snapshot?.index ?? 0;
+  const last = log.entries.at(-1)?.index ?? base;
+  const commit = log.hardState?.commit ?? 0;
+  if (commit > last) {
+    findings.damaged(lastSegment, `${lastSegment} ends at entry ${last}, but ${commit} are committed`, REPLACE_LOG);
+  }
+  return { log, base, last, lastSegment };
+}
+
+/** The entries since the last snapshot are kept in memory, and may be large. Can be iterated again, like `records`. */
+function withoutData(records: AsyncIterable<WalRecord>): AsyncIterable<WalRecord> {
+  return {
+    async *[Symbol.asyncIterator]() {
+      for await (const record of records) {
+        yield record.type === ENTRY ? encodeEntry({ ...decodeEntry(record.data), data: EMPTY }) : record;
+      }
+    },
+  };
+}

@@ -1,0 +1,236 @@
+import type { ConnectionOptions } from 'node:tls';
+import { GrpcServer } from '@kontiki/grpc';
+import { GrpcChannel } from '@kontiki/grpc/client';
+import type { Logger } from '@kontiki/std';
+import { systemClock, systemRandom } from '@kontiki/std/node';
+import { bindProblem, distinctListeners, type EndpointUrl, isSecure, parseUrls } from '../../daemon/src/flags/urls.js';
+import { createPageGuard } from '../../daemon/src/http/page-guard.js';
+import { HttpServer } from '../../daemon/src/http/server.js';
+import { ConnectionLimit } from '../../daemon/src/net/connection-limit.js';
+import { listen } from '../../daemon/src/net/connection-mux.js';
+import type { ServerLogger } from '../../daemon/src/log/logger.js';
+import { openProfiles } from '../../daemon/src/profiling/profiles.js';
+import { unknownPath } from '../../daemon/src/grpc/unknown-path.js';
+import { createTlsHandshaker } from '../../daemon/src/tls/create-handshaker.js';
+import { tlsSide, tlsVersions } from '../../daemon/src/tls/flags.js';
+import type { TlsOptions } from '../../daemon/src/tls/options.js';
+import type { ValuesOf } from './arguments.js';
+import { openDialTls } from './dial-tls.js';
+import { resolveEndpoints } from './endpoints.js';
+import { forwardingMethods } from './forward.js';
+import { DEFAULT_MAX_SEND_BYTES, type grpcProxyFlags } from './grpc-proxy-flags.js';
+import { namespaceOf } from './namespace.js';
+import { OwnAddress } from './own-address.js';
+import { proxyRoutes } from './proxy-routes.js';
+import { RangeCache } from './range-cache.js';
+import { Registration } from './registration.js';
+import { syncEndpoints } from './sync-endpoints.js';
+import { Upstream } from './upstream.js';
+import { Watches } from './watch/watches.js';
+
+type Values = ValuesOf<typeof grpcProxyFlags>;
+
+const clock = systemClock;
+const GRACE_MS = 1000;
+/** What servers accept beyond their limit for requests, in order to answer with their own error. */
+const OVERHEAD_BYTES = 512 * 1024;
+const MAX_STREAMS = 2 ** 31 - 1;
+
+/** @returns the function that stops it. @throws Error that names the flag that cannot be used */
+export async function startGrpcProxy(values: Values, logger: ServerLogger): Promise<() => Promise<void>> {
+  const stopSteps: (() => unknown)[] = [];
+  const stop = async (): Promise<void> => {
+    for (const step of stopSteps.splice(0).reverse()) await step();
+  };
+  try {
+    await start(values, logger.named('grpc-proxy'), stopSteps);
+    return stop;
+  } catch (error) {
+    await stop();
+    throw error;
+  }
+}
+
+async function start(values: Values, log: Logger, stopSteps: (() => unknown)[]): Promise<void> {
+  checkFlags(values);
+  const { urls: clientUrls, tls } = listenerOptions(values);
+  const metricsUrls = metricsUrlsOf(values);
+  const dial = await openDialTls(values, { clock, logger: log });
+  stopSteps.push(() => dial.close());
+  const endpoints = await resolveEndpoints(values, dial.options, log, dial.isConfigured);
+  const own = await OwnAddress.of(values['listen-addr']);
+  await own.checkEndpoints(endpoints, log);
+  const upstream = new Upstream({
+    endpoints,
+    createChannel: ({ address, secure }) => createChannel(values, address, secure, dial.options),
+    clock,
+    logger: log,
+  });
+  stopSteps.push(() => upstream.close());
+  const syncMs = values['endpoints-auto-sync-interval'];
+  if (syncMs > 0) {
+    const needsTls = endpoints.every(({ secure }) => secure);
+    const timer = clock.every(syncMs, () => void syncEndpoints({ upstream, own, needsTls, logger: log }));
+    stopSteps.push(() => timer.cancel());
+  }
+
+  const dependencies = { upstream, clock, random: systemRandom };
+  const watches = new Watches(dependencies);
+  const ordered = values['experimental-serializable-ordering'];
+  const cache =
+    values['cache-max-age'] > 0 && !ordered
+      ? new RangeCache({ ...dependencies, maxAgeMs: values['cache-max-age'], maxBytes: values['cache-max-bytes'] })
+      : undefined;
+  const registration = new Registration({
+    upstream,
+    address: values['advertise-client-url'],
+    prefix: values['resolver-prefix'],
+    ttlSeconds: values['resolver-ttl'],
+    clock,
+    logger: log,
+  });
+  stopSteps.push(() => {
+    registration.stop();
+    cache?.close();
+  });
+
+  const maxSendBytes = values['max-send-bytes'];
+  const intervalMs = values['grpc-keepalive-interval'];
+  const methods = forwardingMethods({
+    ...dependencies,
+    watches,
+    cache,
+    namespace: namespaceOf(values.namespace),
+    members: () => registration.members,
+    readsInOrder: ordered,
+    log: values['experimental-enable-grpc-logging'] ? log : undefined,
+  });
+  const grpc = new GrpcServer({
+    methods,
+    unknownPath: (path) => unknownPath(path, methods),
+    clock,
+    logger: log,
+    limits: {
+      maxReceiveBytes: maxSendBytes + (maxSendBytes === DEFAULT_MAX_SEND_BYTES ? OVERHEAD_BYTES : 0),
+      maxConcurrentStreams: Math.min(values['max-concurrent-streams'], MAX_STREAMS),
+      keepaliveIntervalMs: intervalMs > 0 ? intervalMs : Number.POSITIVE_INFINITY,
+      ...(values['grpc-keepalive-timeout'] > 0 && { keepaliveTimeoutMs: values['grpc-keepalive-timeout'] }),
+      minPingIntervalMs: values['grpc-keepalive-min-time'],
+    },
+  });
+  const profiles = values['enable-pprof'] ? await openProfiles() : undefined;
+  stopSteps.push(() => profiles?.close());
+  const routes = proxyRoutes({ upstream, tls: dial.options, watches, cache });
+  const guard = createPageGuard({ urls: [`http://${values['advertise-client-url'].replace(/^\w+:\/\//, '')}`] });
+  const httpOptions = { access: undefined, guard, clock, logger: log };
+  const http = new HttpServer({ ...httpOptions, routes: new Map([...routes, ...(profiles?.routes ?? [])]) });
+  // Others than clients may reach that address, so it has no profiles.
+  const metrics = new HttpServer({ ...httpOptions, routes });
+  const handlers = {
+    grpc: (socket, { identity, onFirstRequest }) => grpc.accept(socket, { identity, onGreeted: onFirstRequest }),
+    http: (socket, connection) => http.accept(socket, connection),
+  } satisfies Parameters<typeof listen>[1];
+
+  const handshaker = await createTlsHandshaker({
+    name: 'client',
+    side: tls.client,
+    tls,
+    urls: clientUrls,
+    dataDirectory: values['data-dir'],
+    clock,
+    logger: log,
+  });
+  stopSteps.push(() => handshaker?.close());
+  const options = { clock, logger: log, tls: handshaker?.handshaker, connectionLimit: ConnectionLimit.ofProcess() };
+  const listeners = [await listen(clientUrls, handlers, options)];
+  stopSteps.push(async () => {
+    await Promise.all([grpc.drain(GRACE_MS), ...[http, metrics, ...listeners].map((each) => each.close(GRACE_MS))]);
+  });
+  log.info('listening for gRPC proxy client requests', { address: values['listen-addr'] });
+  listeners.push(await listen(metricsUrls, { http: (socket, info) => metrics.accept(socket, info) }, options));
+  log.info('started gRPC proxy', {
+    address: listeners[0]!.urls.join(),
+    endpoints: endpoints.map(({ address }) => address),
+  });
+}
+
+/** @throws Error if flags contradict each other, or one would have no effect */
+function checkFlags(values: Values): void {
+  if (values['experimental-leasing-prefix'] !== '') {
+    throw new Error(
+      '--experimental-leasing-prefix is not supported: every writer would have to use it; see --cache-max-age',
+    );
+  }
+  const { 'resolver-prefix': prefix, 'resolver-ttl': ttlSeconds } = values;
+  if (prefix !== '' && ttlSeconds === 0) throw new Error('invalid resolver-ttl 0: --resolver-prefix needs one');
+  if (prefix === '' && ttlSeconds > 0) throw new Error('invalid resolver-prefix "": --resolver-ttl needs one');
+  if (prefix !== '' && values['advertise-client-url'] === '') {
+    throw new Error('invalid advertise-client-url "": --resolver-prefix needs an address to register');
+  }
+  for (const name of ['key-file', 'trusted-ca-file', 'client-crl-file'] as const) {
+    if (values[name] === '' || servesTls(values)) continue;
+    throw new Error(`--${name} needs --cert-file: without it the proxy would let in every client, without TLS`);
+  }
+}
+
+function servesTls(values: Values): boolean {
+  return values['cert-file'] !== '' || values['auto-tls'];
+}
+
+function metricsUrlsOf(values: Values): readonly EndpointUrl[] {
+  if (values['metrics-addr'] === '') return [];
+  const parsed = parseUrls(values['metrics-addr']);
+  if ('problem' in parsed) throw new Error(`--metrics-addr: ${parsed.problem}`);
+  if (parsed.value.some(isSecure) && !servesTls(values)) {
+    throw new Error('--metrics-addr: an address with TLS needs --cert-file and --key-file, or --auto-tls');
+  }
+  return parsed.value;
+}
+
+/** The same checks of certificates, versions and cipher suites as for a server. @throws Error */
+function listenerOptions(values: Values): {
+  readonly urls: readonly EndpointUrl[];
+  readonly tls: Omit<TlsOptions, 'peer'>;
+} {
+  const address = values['listen-addr'].replace(/^:/, '[::]:');
+  const parsed = parseUrls(`${servesTls(values) ? 'https' : 'http'}://${address}`);
+  if ('problem' in parsed) throw new Error(`--listen-addr: ${parsed.problem}`);
+  const problem = bindProblem(parsed.value);
+  if (problem !== undefined) throw new Error(problem);
+  const versions = tlsVersions({ ...values, 'cipher-suites': values['listen-cipher-suites'] });
+  if ('problem' in versions) throw new Error(versions.problem);
+  const client = tlsSide({
+    name: 'client',
+    listens: parsed.value,
+    own: [values['cert-file'], values['key-file']],
+    dial: ['', ''],
+    auto: values['auto-tls'],
+    auth: false,
+    ca: values['trusted-ca-file'],
+    crl: values['client-crl-file'],
+    commonNames: [],
+    hostnames: [],
+    checkAddress: false,
+  });
+  if ('problem' in client) throw new Error(client.problem);
+  const selfSignedYears = values['self-signed-cert-validity'];
+  return {
+    urls: distinctListeners(parsed.value),
+    tls: { versions: versions.value, client: client.value, selfSignedYears, readableKeys: undefined },
+  };
+}
+
+function createChannel(values: Values, address: string, secure: boolean, tls: ConnectionOptions): GrpcChannel {
+  const timeMs = values['dial-keepalive-time'];
+  return new GrpcChannel({
+    address,
+    clock,
+    ...(secure && { tls }),
+    maxMessageBytes: values['max-recv-bytes'],
+    keepalive: {
+      timeMs: timeMs > 0 ? timeMs : Number.POSITIVE_INFINITY,
+      timeoutMs: Math.max(1, values['dial-keepalive-timeout']),
+      withoutCalls: values['permit-without-stream'],
+    },
+  });
+}

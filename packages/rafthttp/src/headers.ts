@@ -1,0 +1,100 @@
+import type { IncomingHttpHeaders } from 'node:http';
+import { hexId } from '../../cluster/src/member-id.js';
+
+/** Identity and versions of this member, sent with every request to a peer. */
+export interface LocalPeerInfo {
+  readonly memberId: bigint;
+  readonly clusterId: bigint;
+  /** The compatible etcd version, for example `3.6.14`. */
+  readonly serverVersion: string;
+  /** The oldest supported version of a peer, for example `3.0.0`. */
+  readonly minClusterVersion: string;
+}
+
+/** Reason why a request is rejected. The texts are etcd's, because the sender recognizes them. */
+export type Mismatch = 'incompatible version' | 'cluster ID mismatch';
+
+/** The sender of a request, as its headers describe it. */
+export interface SenderInfo {
+  readonly id: bigint;
+  readonly urls: readonly string[];
+}
+
+/** Error response of a peer: this member was removed, or another reason. */
+export type PeerRejection = 'removed' | { readonly reason: string };
+
+/** Version of a member that sends no version header. */
+const OLDEST = '2.0.0';
+
+/** Headers of every request to a peer. */
+export function requestHeaders(identity: LocalPeerInfo, ownPeerUrls: readonly string[]): Record<string, string> {
+  return {
+    'X-Server-From': hexId(identity.memberId),
+    'X-Server-Version': identity.serverVersion,
+    'X-Min-Cluster-Version': identity.minClusterVersion,
+    'X-Etcd-Cluster-ID': hexId(identity.clusterId),
+    'X-PeerURLs': ownPeerUrls.join(','),
+  };
+}
+
+/**
+ * Checks that a request comes from the same cluster, and that each side has at least the minimum version of the other,
+ * by major and minor version.
+ * @returns the reason to reject the request; `undefined` if there is none
+ */
+export function mismatchOf(headers: IncomingHttpHeaders, identity: LocalPeerInfo): Mismatch | undefined {
+  const server = versionOf(headers['x-server-version']);
+  const minCluster = versionOf(headers['x-min-cluster-version']);
+  if (server === undefined || minCluster === undefined) return 'incompatible version';
+  if (server < versionOf(identity.minClusterVersion)!) return 'incompatible version';
+  if (minCluster > versionOf(identity.serverVersion)!) return 'incompatible version';
+  return isOurCluster(headers, identity) ? undefined : 'cluster ID mismatch';
+}
+
+/** Whether a response comes from a member of this cluster. Another process may have taken over the address. */
+export function isOurCluster(headers: IncomingHttpHeaders, identity: LocalPeerInfo): boolean {
+  return headers['x-etcd-cluster-id'] === hexId(identity.clusterId);
+}
+
+/** Returns `undefined` if the id or the URLs are missing. */
+export function parseSenderInfo(headers: IncomingHttpHeaders): SenderInfo | undefined {
+  const id = parseId(single(headers['x-server-from']));
+  const urls = single(headers['x-peerurls']);
+  return id === undefined || urls === '' ? undefined : { id, urls: urls.split(',') };
+}
+
+/** Parses a hexadecimal id; `undefined` if it is 0 or invalid. */
+export function parseId(text: string): bigint | undefined {
+  if (!/^[0-9a-fA-F]{1,16}$/.test(text)) return undefined;
+  const id = BigInt(`0x${text}`);
+  return id === 0n ? undefined : id;
+}
+
+/**
+ * Parses an error response. `removed` stops this member, so it is only accepted from a member of the same cluster:
+ * status 410 on a stream, 403 with this text on other requests.
+ */
+export function parseRejection(
+  status: number,
+  headers: IncomingHttpHeaders,
+  body: string,
+  identity: LocalPeerInfo,
+): PeerRejection {
+  const removed = status === 410 || (status === 403 && body.includes('removed member'));
+  if (removed && isOurCluster(headers, identity)) return 'removed';
+  const text = body.trim().slice(0, 200);
+  if (text === 'cluster ID mismatch') {
+    return { reason: `${text}: the peer is in cluster ${headers['x-etcd-cluster-id'] ?? 'unknown'}` };
+  }
+  return { reason: text === '' ? `status ${status}` : `status ${status}, ${text}` };
+}
+
+function single(header: string | readonly string[] | undefined): string {
+  return typeof header === 'string' ? header : (header?.[0] ?? '');
+}
+
+/** Combines major and minor version into one comparable number; `undefined` if the header is invalid. */
+function versionOf(header: string | readonly string[] | undefined): number | undefined {
+  const match = /^v?(\d{1,6})\.(\d{1,6})(?:[.+-]|$)/.exec(single(header) || OLDEST);
+  return match === null ? undefined : Number(match[1]) * 1_000_000 + Number(match[2]);
+}

@@ -1,0 +1,129 @@
+import type { IncomingMessage } from 'node:http';
+import { hexId } from '../../cluster/src/member-id.js';
+import { type HttpResponse, textResponse } from '../../daemon/src/http/response.js';
+import type { PeerContext } from './context.js';
+import { PeerError, reasonOf } from './errors.js';
+import { HASH_HEADER, parseHash, type ReceivedSnapshot, readHead } from './wire/snapshot-stream.js';
+import { validateSender } from './validate-sender.js';
+import { Watchdog } from './watchdog.js';
+
+/** Response to a raft message. */
+export const NO_CONTENT: HttpResponse = { status: 204, headers: {}, body: '' };
+
+/** Receives snapshots of the leader. */
+export class SnapshotReceiver {
+  readonly #context: PeerContext;
+  readonly #incoming = new Set<IncomingMessage>();
+
+  constructor(context: PeerContext) {
+    this.#context = context;
+  }
+
+  /**
+   * Handles a request whose headers are valid. Responds with 204 when the snapshot is durable and passed to raft.
+   * @param remote  label of the sender in metrics
+   */
+  async receive(request: IncomingMessage, remote: string): Promise<HttpResponse> {
+    const { limits, metrics, clock } = this.#context;
+    if (this.#incoming.size >= limits.maxIncomingSnapshots) return textResponse(503, 'too many snapshots at once');
+    this.#incoming.add(request);
+    const watchdog = new Watchdog(clock, limits.snapshotIdleMs, () => {
+      request.destroy(new PeerError('PEER_SILENT', 'no byte of the snapshot arrived in time'));
+    });
+    const inflight = metrics.snapshotsReceiving(remote);
+    const startedMs = clock.monotonic();
+    inflight.set(1);
+    watchdog.start();
+    try {
+      const response = await this.#store(request, watchdog, remote);
+      if (response.status === 204) {
+        metrics.snapshotReceived(remote).add();
+        metrics.snapshotReceiveSeconds(remote).observe((clock.monotonic() - startedMs) / 1000);
+      } else metrics.snapshotReceiveFailures(remote).add();
+      return response;
+    } finally {
+      watchdog.stop();
+      inflight.set(0);
+      this.#incoming.delete(request);
+    }
+  }
+
+  /** Aborts all incoming snapshots. */
+  stop(): void {
+    for (const request of this.#incoming) request.destroy(new PeerError('PEER_CLOSED', 'stopped'));
+  }
+
+  async #store(request: IncomingMessage, watchdog: Watchdog, remote: string): Promise<HttpResponse> {
+    const { limits, events, logger, metrics } = this.#context;
+    let received: ReceivedSnapshot;
+    let header: Uint8Array | undefined;
+    try {
+      header = parseHash(request.headers[HASH_HEADER.toLowerCase()]);
+      received = await readHead(request, limits.snapshotHeadBytes);
+    } catch (error) {
+      return this.#fail(400, `failed to decode raft message (${reasonOf(error)})`, remote);
+    }
+    const { message, contents } = received;
+    const rejection = validateSender(message, undefined, this.#context);
+    if (rejection !== undefined) return rejectionResponse(rejection);
+    const about = {
+      'remote-snapshot-sender-id': hexId(message.from),
+      'incoming-snapshot-index': message.snapshot.meta.index,
+    };
+    logger.info('receiving database snapshot', about);
+    const counted = countBytes(contents, watchdog);
+    const sha256 = (): Uint8Array | undefined => header ?? parseHash(request.trailers[HASH_HEADER.toLowerCase()]);
+    let data: Uint8Array;
+    try {
+      data = await this.#context.snapshots.receive(message, counted.chunks, sha256);
+    } catch (error) {
+      return this.#fail(500, `failed to save KV snapshot (${reasonOf(error)})`, remote);
+    }
+    metrics.receivedBytes(remote).add(received.headBytes + counted.bytes());
+    logger.info('received and saved database snapshot', { ...about, 'incoming-snapshot-size-bytes': counted.bytes() });
+    events.receive({ ...message, snapshot: { meta: message.snapshot.meta, data } });
+    return NO_CONTENT;
+  }
+
+  #fail(status: number, reason: string, remote: string): HttpResponse {
+    this.#context.logger.warn('failed to receive a database snapshot', {
+      'remote-snapshot-sender-id': remote,
+      error: reason,
+    });
+    return textResponse(status, reason.replaceAll('\n', ' '));
+  }
+}
+
+/**
+ * The text is etcd's, because a removed member recognizes by it that it was removed. A member of etcd ends at every 403,
+ * whatever the text: it must not get one from a process that only has the address of its successor.
+ */
+export function rejectionResponse(rejection: 'removed' | 'mismatch' | 'forged'): HttpResponse {
+  const reason = { removed: 'from removed member', mismatch: 'to mismatch member', forged: 'with a forged sender' }[
+    rejection
+  ];
+  return {
+    status: rejection === 'removed' ? 403 : 412,
+    headers: { 'Content-Type': 'application/json' },
+    body: JSON.stringify({ message: `cannot process message ${reason}` }),
+  };
+}
+
+/** Counts the bytes, and feeds the watchdog while the source is read. */
+function countBytes(
+  source: AsyncIterable<Uint8Array>,
+  watchdog: Watchdog,
+): { readonly chunks: AsyncIterable<Uint8Array>; bytes(): number } {
+  let bytes = 0;
+  async function* chunks(): AsyncGenerator<Uint8Array> {
+    for await (const chunk of source) {
+      bytes += chunk.length;
+      // The consumer may be slower than the network, which is not a timeout of the peer.
+      watchdog.stop();
+      yield chunk;
+      watchdog.start();
+    }
+    watchdog.stop();
+  }
+  return { chunks: chunks(), bytes: () => bytes };
+}

@@ -1,0 +1,237 @@
+import type { SnapshotMessage } from '@kontiki/raft';
+import { hexId } from '../../cluster/src/member-id.js';
+import type { OutgoingSnapshot, PeerContext } from './context.js';
+import { requestTarget, type UrlPicker } from './dial.js';
+import { PeerError, reasonOf } from './errors.js';
+import { parseRejection, requestHeaders } from './headers.js';
+import { type InFlightRequest, type PeerResponse, startRequest } from './in-flight-request.js';
+import type { Traffic } from './metrics.js';
+import { encodeHead, HASH_HEADER } from './wire/snapshot-stream.js';
+import { Watchdog } from './watchdog.js';
+
+export interface SnapshotSenderOptions {
+  readonly peer: bigint;
+  readonly picker: UrlPicker;
+  readonly traffic: Traffic;
+}
+
+interface Transfer {
+  aborted: PeerError | undefined;
+  request: InFlightRequest | undefined;
+  /** Ends the pause after a failure. */
+  endPause: () => void;
+}
+
+/**
+ * A new snapshot can be sent while an earlier one hangs. A third one aborts the oldest, which raft does not need any
+ * more.
+ */
+const MAX_TRANSFERS = 2;
+
+/** Sends snapshots to one peer, each on a separate connection, and reports the result to raft. */
+export class SnapshotSender {
+  readonly #options: SnapshotSenderOptions;
+  readonly #context: PeerContext;
+  /** The oldest first. */
+  readonly #transfers = new Map<Transfer, Promise<void>>();
+  #latest: Transfer | undefined;
+  /** Since the last delivered snapshot. */
+  #failures = 0;
+  #stopped = false;
+
+  constructor(options: SnapshotSenderOptions, context: PeerContext) {
+    this.#options = options;
+    this.#context = context;
+  }
+
+  /** Starts sending. The result is reported to raft. */
+  send(message: SnapshotMessage): void {
+    if (this.#stopped) return;
+    const [oldest] = this.#transfers.keys();
+    if (this.#transfers.size >= MAX_TRANSFERS) abort(oldest!, 'replaced by a newer snapshot');
+    const transfer: Transfer = { aborted: undefined, request: undefined, endPause: () => {} };
+    const running = this.#run(message, transfer).finally(() => this.#transfers.delete(transfer));
+    this.#transfers.set(transfer, running);
+    this.#latest = transfer;
+  }
+
+  /** Aborts all transfers, which count as failed. Resolves when they have ended. */
+  async stop(): Promise<void> {
+    this.#stopped = true;
+    for (const transfer of this.#transfers.keys()) abort(transfer, 'stopped');
+    await Promise.all(this.#transfers.values());
+  }
+
+  async #run(message: SnapshotMessage, transfer: Transfer): Promise<void> {
+    const { peer, traffic } = this.#options;
+    const { clock, logger, metrics, events } = this.#context;
+    const remote = hexId(peer);
+    const about = { 'remote-peer-id': remote, 'snapshot-index': message.snapshot.meta.index };
+    const startedMs = clock.monotonic();
+    let sent = 0;
+    let failure: unknown;
+    try {
+      sent = await this.#transfer(message, transfer, about);
+    } catch (error) {
+      failure = transfer.aborted ?? error;
+    }
+    this.#failures = failure === undefined ? 0 : this.#failures + 1;
+    if (failure === undefined) {
+      logger.info('sent database snapshot', { ...about, bytes: sent });
+      traffic.sentBytes.add(sent);
+      metrics.snapshotSent(remote).add();
+      metrics.snapshotSendSeconds(remote).observe((clock.monotonic() - startedMs) / 1000);
+    } else {
+      logger.warn('failed to send database snapshot', { ...about, error: reasonOf(failure) });
+      traffic.sentFailures.add();
+      metrics.snapshotSendFailures(remote).add();
+    }
+    if (failure !== undefined) {
+      events.reportUnreachable(peer);
+      await this.#pause(transfer);
+      // Raft waits for the result of a newer one.
+      if (transfer !== this.#latest) return;
+    }
+    events.reportSnapshot(peer, failure === undefined);
+  }
+
+  /**
+   * Delays the report of a repeated failure: raft captures the next snapshot after it, and each reads the whole database, even for a peer whose
+   * disk is full.
+   */
+  async #pause(transfer: Transfer): Promise<void> {
+    const { clock, limits } = this.#context;
+    if (this.#failures === 1 || transfer.aborted !== undefined) return;
+    const delayMs = Math.min(limits.snapshotRetryMs * 2 ** (this.#failures - 2), limits.snapshotRetryMaxMs);
+    await new Promise<void>((resolve) => {
+      const timer = clock.after(delayMs, resolve);
+      transfer.endPause = () => {
+        timer.cancel();
+        resolve();
+      };
+    });
+  }
+
+  async #transfer(message: SnapshotMessage, transfer: Transfer, about: Record<string, unknown>): Promise<number> {
+    const { snapshots, logger, metrics } = this.#context;
+    const inflight = metrics.snapshotsSending(hexId(this.#options.peer));
+    const snapshot = await snapshots.open(message.snapshot.data);
+    inflight.set(1);
+    try {
+      if (transfer.aborted !== undefined) throw transfer.aborted;
+      logger.info('sending database snapshot', { ...about, bytes: snapshot.sizeBytes });
+      return await this.#post(encodeHead(message, snapshot.messageData), snapshot, transfer);
+    } finally {
+      inflight.set(0);
+      await snapshot.release();
+    }
+  }
+
+  async #post(head: Uint8Array, snapshot: OutgoingSnapshot, transfer: Transfer): Promise<number> {
+    const { picker } = this.#options;
+    const { identity, ownPeerUrls, events } = this.#context;
+    const url = picker.pick();
+    if (url === undefined) throw new PeerError('PEER_REFUSED', 'the peer has no valid URL');
+    const total = head.length + snapshot.sizeBytes;
+    const posted = startRequest(
+      {
+        ...requestTarget(url, '/raft/snapshot'),
+        method: 'POST',
+        headers: {
+          ...requestHeaders(identity, ownPeerUrls()),
+          'Content-Type': 'application/octet-stream',
+          // In chunks, like etcd: the receiver recognizes an incomplete body, and a trailer can follow.
+          'Transfer-Encoding': 'chunked',
+          Trailer: HASH_HEADER,
+        },
+        agent: false,
+      },
+      undefined,
+      this.#context,
+    );
+    transfer.request = posted;
+    try {
+      await this.#write(posted, head, snapshot);
+      const { status, headers, body } = await this.#response(posted);
+      if (status === 204) return total;
+      const rejection = parseRejection(status, headers, body, identity);
+      if (rejection === 'removed') events.onRemoved();
+      throw new PeerError('PEER_REFUSED', rejection === 'removed' ? 'this member was removed' : rejection.reason);
+    } catch (error) {
+      picker.failed(url);
+      posted.abort(error instanceof PeerError ? error : new PeerError('PEER_CLOSED', reasonOf(error)));
+      throw error;
+    }
+  }
+
+  /** Writes the body as fast as the peer reads it. Ends early if the peer responds before the end. */
+  async #write(posted: InFlightRequest, head: Uint8Array, snapshot: OutgoingSnapshot): Promise<void> {
+    const { chunks, sizeBytes } = snapshot;
+    const { clock, limits } = this.#context;
+    const { request, response } = posted;
+    const watchdog = new Watchdog(clock, limits.dialMs + limits.writeMs, () => {
+      posted.abort(new PeerError('PEER_SILENT', 'the peer accepted no byte in time'));
+    });
+    request.once('socket', (socket) => {
+      socket.setNoDelay(true);
+      // The response may take minutes. TCP keepalive detects a host that is down.
+      socket.setKeepAlive(true, limits.readMs);
+    });
+    let hasResponded = false;
+    const onResponse = (): undefined => {
+      hasResponded = true;
+      return undefined;
+    };
+    const responded = response.then(onResponse, onResponse);
+    // Waits until the kernel has the bytes, even if more fit into Node's buffer: the source reuses their memory.
+    const write = async (bytes: Uint8Array): Promise<void> => {
+      watchdog.start();
+      await Promise.race([new Promise<void>((resolve) => request.write(bytes, () => resolve())), responded]);
+      watchdog.stop();
+    };
+    await write(head);
+    const source = chunks[Symbol.asyncIterator]();
+    try {
+      let bytes = 0;
+      while (!hasResponded) {
+        const read = await Promise.race([source.next(), responded]);
+        if (read === undefined || hasResponded) break;
+        if (read.done !== true) bytes += read.value.length;
+        if (bytes > sizeBytes || (read.done === true && bytes < sizeBytes)) {
+          throw new PeerError('SNAPSHOT_LENGTH', `the snapshot does not have the announced size of ${sizeBytes} bytes`);
+        }
+        if (read.done === true) {
+          request.addTrailers({ [HASH_HEADER]: Buffer.from(snapshot.sha256()).toString('hex') });
+          request.end();
+          return;
+        }
+        await write(read.value);
+      }
+    } finally {
+      watchdog.stop();
+      // Not awaited: a read that hangs must not delay the end of an aborted transfer.
+      source.return?.()?.catch(() => {});
+    }
+    const { status } = await response;
+    if (status === 204) throw new PeerError('PEER_REFUSED', 'the peer accepted an incomplete snapshot');
+  }
+
+  /** Waits for the response to a complete snapshot. */
+  async #response(posted: InFlightRequest): Promise<PeerResponse> {
+    const { clock, limits } = this.#context;
+    const deadline = clock.after(limits.snapshotResponseMs, () => {
+      posted.abort(new PeerError('PEER_SILENT', 'no response to a complete snapshot'));
+    });
+    try {
+      return await posted.response;
+    } finally {
+      deadline.cancel();
+    }
+  }
+}
+
+function abort(transfer: Transfer, reason: string): void {
+  transfer.aborted ??= new PeerError('PEER_CLOSED', reason);
+  transfer.request?.abort(transfer.aborted);
+  transfer.endPause();
+}
