@@ -222,6 +222,9 @@ importers:
       '@kontiki/client':
         specifier: workspace:^
         version: link:../../packages/client
+      '@kontiki/datadir':
+        specifier: workspace:^
+        version: link:../../packages/datadir
       '@kontiki/proto':
         specifier: workspace:^
         version: link:../../packages/proto
@@ -231,9 +234,6 @@ importers:
       '@types/cli-progress':
         specifier: 'catalog:'
         version: 3.11.6
-      kontiki:
-        specifier: workspace:^
-        version: link:../server
 
   apps/server:
     dependencies:
@@ -262,9 +262,18 @@ importers:
       '@kontiki/client':
         specifier: workspace:^
         version: link:../../packages/client
+      '@kontiki/cluster':
+        specifier: workspace:^
+        version: link:../../packages/cluster
       '@kontiki/console':
         specifier: workspace:^
         version: link:../console
+      '@kontiki/daemon':
+        specifier: workspace:^
+        version: link:../../packages/daemon
+      '@kontiki/datadir':
+        specifier: workspace:^
+        version: link:../../packages/datadir
       '@kontiki/grpc':
         specifier: workspace:^
         version: link:../../packages/grpc
@@ -277,9 +286,15 @@ importers:
       '@kontiki/proto':
         specifier: workspace:^
         version: link:../../packages/proto
+      '@kontiki/proxy':
+        specifier: workspace:^
+        version: link:../../packages/proxy
       '@kontiki/raft':
         specifier: workspace:^
         version: link:../../packages/raft
+      '@kontiki/rafthttp':
+        specifier: workspace:^
+        version: link:../../packages/rafthttp
       '@kontiki/rules':
         specifier: workspace:^
         version: link:../../packages/rules
@@ -444,6 +459,79 @@ importers:
         specifier: workspace:^
         version: link:../std
 
+  packages/cluster:
+    dependencies:
+      '@kontiki/daemon':
+        specifier: workspace:^
+        version: link:../daemon
+      '@kontiki/proto':
+        specifier: workspace:^
+        version: link:../proto
+      '@kontiki/raft':
+        specifier: workspace:^
+        version: link:../raft
+      '@kontiki/rules':
+        specifier: workspace:^
+        version: link:../rules
+      '@kontiki/std':
+        specifier: workspace:^
+        version: link:../std
+
+  packages/daemon:
+    dependencies:
+      '@kontiki/grpc':
+        specifier: workspace:^
+        version: link:../grpc
+      '@kontiki/proto':
+        specifier: workspace:^
+        version: link:../proto
+      '@kontiki/std':
+        specifier: workspace:^
+        version: link:../std
+      ws:
+        specifier: 'catalog:'
+        version: 8.23.3
+    devDependencies:
+      '@grpc/grpc-js':
+        specifier: 'catalog:'
+        version: 1.14.7
+      '@types/ws':
+        specifier: 'catalog:'
+        version: 8.18.2
+
+  packages/datadir:
+    dependencies:
+      '@kontiki/auth':
+        specifier: workspace:^
+        version: link:../auth
+      '@kontiki/bbolt':
+        specifier: workspace:^
+        version: link:../bbolt
+      '@kontiki/cluster':
+        specifier: workspace:^
+        version: link:../cluster
+      '@kontiki/daemon':
+        specifier: workspace:^
+        version: link:../daemon
+      '@kontiki/mvcc':
+        specifier: workspace:^
+        version: link:../mvcc
+      '@kontiki/proto':
+        specifier: workspace:^
+        version: link:../proto
+      '@kontiki/raft':
+        specifier: workspace:^
+        version: link:../raft
+      '@kontiki/rules':
+        specifier: workspace:^
+        version: link:../rules
+      '@kontiki/std':
+        specifier: workspace:^
+        version: link:../std
+      '@kontiki/wal':
+        specifier: workspace:^
+        version: link:../wal
+
   packages/grpc:
     dependencies:
       '@kontiki/std':
@@ -491,6 +579,24 @@ importers:
         specifier: 'catalog:'
         version: 2.18.0
 
+  packages/proxy:
+    dependencies:
+      '@kontiki/auth':
+        specifier: workspace:^
+        version: link:../auth
+      '@kontiki/daemon':
+        specifier: workspace:^
+        version: link:../daemon
+      '@kontiki/grpc':
+        specifier: workspace:^
+        version: link:../grpc
+      '@kontiki/proto':
+        specifier: workspace:^
+        version: link:../proto
+      '@kontiki/std':
+        specifier: workspace:^
+        version: link:../std
+
   packages/raft:
     dependencies:
       '@kontiki/std':
@@ -500,6 +606,24 @@ importers:
       '@kontiki/wal':
         specifier: workspace:^
         version: link:../wal
+
+  packages/rafthttp:
+    dependencies:
+      '@kontiki/cluster':
+        specifier: workspace:^
+        version: link:../cluster
+      '@kontiki/daemon':
+        specifier: workspace:^
+        version: link:../daemon
+      '@kontiki/proto':
+        specifier: workspace:^
+        version: link:../proto
+      '@kontiki/raft':
+        specifier: workspace:^
+        version: link:../raft
+      '@kontiki/std':
+        specifier: workspace:^
+        version: link:../std
 
   packages/rules:
     dependencies:
@@ -586,6 +710,15 @@ importers:
       '@kontiki/client':
         specifier: workspace:^
         version: link:../../packages/client
+      '@kontiki/cluster':
+        specifier: workspace:^
+        version: link:../../packages/cluster
+      '@kontiki/daemon':
+        specifier: workspace:^
+        version: link:../../packages/daemon
+      '@kontiki/datadir':
+        specifier: workspace:^
+        version: link:../../packages/datadir
       '@kontiki/grpc':
         specifier: workspace:^
         version: link:../../packages/grpc
@@ -598,9 +731,15 @@ importers:
       '@kontiki/proto':
         specifier: workspace:^
         version: link:../../packages/proto
+      '@kontiki/proxy':
+        specifier: workspace:^
+        version: link:../../packages/proxy
       '@kontiki/raft':
         specifier: workspace:^
         version: link:../../packages/raft
+      '@kontiki/rafthttp':
+        specifier: workspace:^
+        version: link:../../packages/rafthttp
       '@kontiki/rules':
         specifier: workspace:^
         version: link:../../packages/rules

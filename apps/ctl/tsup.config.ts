@@ -5,7 +5,7 @@ export default {
   ...preset('src/main.ts'),
   // Its own packages are part of it, each once: that is what makes it start quickly.
   skipNodeModulesBundle: false,
-  noExternal: [/^@kontiki\//, /^kontiki\//],
+  noExternal: [/^@kontiki\//],
   external: ['@aws-sdk/client-s3', '@smithy/core', 'age-encryption', 'cli-progress', 'cli-table3'],
   esbuildOptions(options) {
     options.conditions = ['@kontiki/source'];

@@ -1,4 +1,4 @@
-import { cpSync, existsSync, readdirSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { basename, join, resolve } from 'node:path';
 import type { Options } from 'tsup';
@@ -86,7 +86,7 @@ const bundle: Options = {
 
 const builds: Options[] = [
   {
-    ...preset('src/index.ts', 'src/offline/index.ts', 'src/testing/index.ts'),
+    ...preset('src/index.ts', 'src/offline.ts', 'src/testing/index.ts'),
     ...bundle,
     esbuildPlugins: [onDemand],
     // There is no console yet if only this folder is built.
@@ -98,7 +98,7 @@ const builds: Options[] = [
   { ...preset('src/main.ts'), ...bundle },
   {
     ...preset(),
-    entry: { kontikid: 'src/kontikid.ts' },
+    entry: { kontikid: 'src/cli/kontikid.ts' },
     ...bundle,
     // `main.js` runs it as a script, because V8 keeps the compiled code of scripts, not that of modules.
     format: ['cjs'],

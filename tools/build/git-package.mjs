@@ -10,13 +10,14 @@ import { buildJavaScript, run } from './javascript.mjs';
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const target = join(root, 'dist', 'git');
 const programs = ['apps/server', 'apps/ctl'].map((folder) => join(root, folder));
-const packages = readdirSync(join(root, 'packages')).map((name) => join(root, 'packages', name));
+const all = readdirSync(join(root, 'packages')).map((name) => join(root, 'packages', name));
+const packages = all.filter((folder) => !JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')).private);
 
 await run(join(root, 'apps/console'), ['build.mjs']);
 await buildJavaScript([...programs, ...packages]);
 
 const libraries = [programs[0], ...packages];
-writeDeclarations(libraries);
+writeDeclarations([programs[0], ...all]);
 await Promise.all(libraries.map((folder) => run(folder, [join(root, 'tools/build/finish.mjs')])));
 
 rmSync(target, { recursive: true, force: true });

@@ -1,6 +1,5 @@
-import type { ProxyFlags } from '../../../packages/proxy/src/arguments.js';
-import { GATEWAY_PURPOSE, gatewayFlags } from '../../../packages/proxy/src/gateway-flags.js';
-import { GRPC_PROXY_PURPOSE, grpcProxyFlags } from '../../../packages/proxy/src/grpc-proxy-flags.js';
+import type { ProxyFlags } from '@kontiki/proxy';
+import { GATEWAY_PURPOSE, GRPC_PROXY_PURPOSE, gatewayFlags, grpcProxyFlags } from '@kontiki/proxy';
 import { FEATURE_GATES } from '../src/config/feature-gates.js';
 import type { Flag } from '../src/config/flag.js';
 import { REMOVED_FLAGS } from '../src/config/flags/removed.js';

@@ -1,9 +1,9 @@
+import { ClusterTooNewError } from '@kontiki/cluster';
+import { encodeRequest } from '@kontiki/datadir';
 import { internal } from '@kontiki/proto';
 import type { Entry } from '@kontiki/raft';
 import { MemoryFileSystem } from '@kontiki/std/testing';
 import { describe, expect, it } from 'vitest';
-import { encodeRequest } from '../../../packages/datadir/src/log/request.js';
-import { ClusterTooNewError } from '../../../packages/cluster/src/version.js';
 import { openStateMachine } from './state-machine.js';
 
 /** What members of etcd 3.5 to 3.7 may put into the log, applied here. */

@@ -1,11 +1,11 @@
 import { createClient, type WebClient } from '@kontiki/client/web';
+import type { HttpRequest } from '@kontiki/daemon/http';
+import { HttpServer } from '@kontiki/daemon/http';
 import { rpc } from '@kontiki/proto';
 import { noopLogger } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { gatewayRoutes } from '../src/gateway/gateway.js';
-import type { HttpRequest } from '../../../packages/daemon/src/http/response.js';
-import { HttpServer } from '../../../packages/daemon/src/http/server.js';
 import { InProcess } from './in-process.js';
 
 const KEY = Buffer.from('k').toString('base64');

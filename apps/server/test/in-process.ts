@@ -1,10 +1,10 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { ServerLogger } from '@kontiki/daemon/log';
 import type { LogFields, Logger } from '@kontiki/std';
 import { Client, freePorts, type Identity, type ServerTls } from '@kontiki-tools/harness';
 import { parseCommandLine } from '../src/config/parse.js';
-import type { ServerLogger } from '../../../packages/daemon/src/log/logger.js';
 import { Server } from '../src/server/server.js';
 
 export interface LogLine {

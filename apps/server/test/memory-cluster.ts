@@ -1,13 +1,13 @@
+import { ETCD_VERSION } from '@kontiki/cluster';
 import { rpc } from '@kontiki/proto';
 import type { Message } from '@kontiki/raft';
 import { noopLogger, SeededRandom } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
 import { MemoryFileSystem } from '@kontiki/std/testing';
-import { publishMember } from '../src/membership/publish-member.js';
-import { ETCD_VERSION } from '../../../packages/cluster/src/version.js';
 import { parseCommandLine } from '../src/config/parse.js';
 import type { PeerOptions, PeerTransportPort } from '../src/member/dependencies.js';
 import type { LocalMember } from '../src/member/local-member.js';
+import { publishMember } from '../src/membership/publish-member.js';
 import { memberStatusOf } from '../src/peers/status.js';
 import { openMember } from './property/disks/simulated-member.js';
 

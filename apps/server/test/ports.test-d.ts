@@ -2,6 +2,9 @@
  * Where two packages meet, one declares a port and the other fits it by structure: each fit, in one line. Nothing runs
  * here; `npm run check` compiles it.
  */
+
+import type { AlarmStore, MemberStore } from '@kontiki/cluster';
+import type { AlarmsTable, LeasesTable, MembersTable, RaftLog } from '@kontiki/datadir';
 import type * as mvcc from '@kontiki/mvcc';
 import type { FileBackend } from '@kontiki/mvcc/files';
 import type { kv } from '@kontiki/proto';
@@ -9,17 +12,10 @@ import type * as raft from '@kontiki/raft';
 import type { LeaseStore } from '@kontiki/rules';
 import type { Clock, FileSystem, Random } from '@kontiki/std';
 import type { nodeFileSystem, systemClock, systemRandom } from '@kontiki/std/node';
-import type { MemoryFileSystem } from '@kontiki/std/testing';
+import type { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
 import { expectTypeOf } from 'vitest';
-import type { AlarmStore } from '../../../packages/cluster/src/alarms.js';
 import type { Outcome, ServerStateMachine } from '../src/apply/state-machine.js';
-import type { MemberStore } from '../../../packages/cluster/src/membership.js';
-import type { RaftLog } from '../../../packages/datadir/src/log/raft-log.js';
 import type { MemberSnapshots } from '../src/storage/snapshots.js';
-import type { AlarmsTable } from '../../../packages/datadir/src/tables/alarms.js';
-import type { LeasesTable } from '../../../packages/datadir/src/tables/leases.js';
-import type { MembersTable } from '../../../packages/datadir/src/tables/members.js';
-import type { ManualClock } from '../../../packages/std/src/testing/manual-clock.js';
 
 expectTypeOf<typeof systemClock>().toExtend<Clock>();
 expectTypeOf<ManualClock>().toExtend<Clock>();

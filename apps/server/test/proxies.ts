@@ -1,15 +1,19 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
+import type { ServerLogger } from '@kontiki/daemon/log';
+import {
+  gatewayFlags,
+  grpcProxyFlags,
+  type ProxyFlags,
+  parseArguments,
+  splitAddress,
+  startGateway,
+  startGrpcProxy,
+  type ValuesOf,
+} from '@kontiki/proxy';
 import type { LogFields, Logger } from '@kontiki/std';
 import { Client, type ClientTls, freePorts } from '@kontiki-tools/harness';
 import { onTestFinished } from 'vitest';
-import type { ServerLogger } from '../src/observability/logger.js';
-import { type ProxyFlags, parseArguments, type ValuesOf } from '../src/proxy/arguments.js';
-import { splitAddress } from '../src/proxy/endpoints.js';
-import { gatewayFlags } from '../src/proxy/gateway-flags.js';
-import { startGateway } from '../src/proxy/gateway-program.js';
-import { startGrpcProxy } from '../src/proxy/grpc-proxy.js';
-import { grpcProxyFlags } from '../src/proxy/grpc-proxy-flags.js';
 
 export interface StartedProxy {
   readonly address: string;

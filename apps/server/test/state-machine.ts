@@ -1,12 +1,11 @@
 import { LeaseTable } from '@kontiki/lease';
 import { openMemoryBackend } from '@kontiki/mvcc/testing';
 import { noopLogger } from '@kontiki/std';
-import { MemoryFileSystem } from '@kontiki/std/testing';
+import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
 import { Quota } from '../src/apply/quota.js';
 import { ServerStateMachine, type StateMachinePorts } from '../src/apply/state-machine.js';
-import { SwappableBackend } from '../src/storage/swappable-backend.js';
 import { openTables, type Tables } from '../src/storage/open-tables.js';
-import { ManualClock } from '../../../packages/std/src/testing/manual-clock.js';
+import { SwappableBackend } from '../src/storage/swappable-backend.js';
 
 /** A member's state machine on tables in memory, without a log or anybody else. */
 export interface OpenedStateMachine {

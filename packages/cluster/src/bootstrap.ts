@@ -1,6 +1,6 @@
 import { type Clock, type Logger, pause } from '@kontiki/std';
-import { type InitialCluster, localNameProblem, parseInitialCluster } from './initial-cluster.js';
 import { incompatibilityOf } from './compatibility.js';
+import { type InitialCluster, localNameProblem, parseInitialCluster } from './initial-cluster.js';
 import { clusterId, hexId, memberId, type Sha1 } from './member-id.js';
 
 /** Member of a running cluster, as another member describes it. */

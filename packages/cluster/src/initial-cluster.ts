@@ -1,6 +1,5 @@
-import { canonicalHost, isHostName } from '../../daemon/src/flags/host.js';
-import type { Parsed } from '../../daemon/src/flags/parsed.js';
-import { type EndpointUrl, parseUrls } from '../../daemon/src/flags/urls.js';
+import type { Parsed } from '@kontiki/daemon/flags';
+import { canonicalHost, type EndpointUrl, isHostName, parseUrls } from '@kontiki/daemon/flags';
 
 /** The initial members: name to peer URLs, sorted. */
 export type InitialCluster = ReadonlyMap<string, readonly EndpointUrl[]>;

@@ -1,6 +1,6 @@
 import { noopLogger } from '@kontiki/std';
+import { ManualClock } from '@kontiki/std/testing';
 import { expect, it } from 'vitest';
-import { ManualClock } from '../../std/src/testing/manual-clock.js';
 import type { KnownMember } from './bootstrap.js';
 import { awaitRebuild, isAddedAnew, type Removal, type ReplacementPorts } from './replacement.js';
 

@@ -1,4 +1,4 @@
-import { list, type ValueType } from '../../daemon/src/flags/value-types.js';
+import { list, type ValueType } from '@kontiki/daemon/flags';
 
 /** A flag of a proxy program. */
 export interface ProxyFlag<T> {

@@ -1,10 +1,10 @@
 /*
  * Entry point of the proxies, `kontikid gateway` and `kontikid grpc-proxy`: loaded only by these commands.
  */
+
+import { openLogger, type ServerLogger } from '@kontiki/daemon/log';
+import { SystemdNotifier, shutDownOnSignal } from '@kontiki/daemon/process';
 import type { ProcessSignals } from '@kontiki/std/node';
-import { openLogger, type ServerLogger } from '../../daemon/src/log/logger.js';
-import { shutDownOnSignal } from '../../daemon/src/process/shutdown.js';
-import { SystemdNotifier } from '../../daemon/src/process/systemd.js';
 import { type ProxyFlags, parseArguments, usageOf, type ValuesOf } from './arguments.js';
 import { GATEWAY_PURPOSE, gatewayFlags } from './gateway-flags.js';
 import { startGateway } from './gateway-program.js';

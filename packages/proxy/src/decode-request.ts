@@ -1,5 +1,5 @@
+import { decode } from '@kontiki/daemon/grpc';
 import type { AnyMethodDefinition } from '@kontiki/proto';
-import { decode } from '../../daemon/src/grpc/message.js';
 
 /** @throws RpcError with the code and the text of a server, if the bytes are not a valid message */
 export function decodeRequest<Request>(

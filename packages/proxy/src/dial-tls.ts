@@ -1,7 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import { type ConnectionOptions, DEFAULT_CIPHERS } from 'node:tls';
-import { PeerCertificate } from '../../daemon/src/tls/certificate.js';
-import { CredentialReloader, type CredentialReloaderOptions } from '../../daemon/src/tls/credential-reloader.js';
+import { CredentialReloader, type CredentialReloaderOptions, PeerCertificate } from '@kontiki/daemon/tls';
 
 export interface DialFlags {
   readonly cert: string;

@@ -1,9 +1,9 @@
+import { addressOf } from '@kontiki/daemon/address';
+import { RpcError } from '@kontiki/daemon/grpc';
 import type { Method, StreamCall, UnaryCall } from '@kontiki/grpc';
 import { GrpcCallError, StatusCode } from '@kontiki/grpc/client';
 import { type AnyMethodDefinition, election, health, kontiki, lock, rpc } from '@kontiki/proto';
 import type { Clock, Logger, Random } from '@kontiki/std';
-import { addressOf } from '../../daemon/src/address/address-prefix.js';
-import { RpcError } from '../../daemon/src/grpc/rpc-error.js';
 import { decodeRequest } from './decode-request.js';
 import { serveKeepAlives } from './keep-alives.js';
 import { Logins } from './logins.js';

@@ -1,9 +1,8 @@
+import type { EndpointUrl } from '@kontiki/daemon/flags';
+import type { ServerLogger } from '@kontiki/daemon/log';
+import { bindTo, ConnectionLimit } from '@kontiki/daemon/net';
+import { readBytes } from '@kontiki/daemon/tls';
 import { systemClock } from '@kontiki/std/node';
-import type { EndpointUrl } from '../../daemon/src/flags/urls.js';
-import { bindTo } from '../../daemon/src/net/bind.js';
-import { ConnectionLimit } from '../../daemon/src/net/connection-limit.js';
-import type { ServerLogger } from '../../daemon/src/log/logger.js';
-import { readBytes } from '../../daemon/src/tls/pem-file.js';
 import type { ValuesOf } from './arguments.js';
 import { resolveEndpoints, splitAddress } from './endpoints.js';
 import type { gatewayFlags } from './gateway-flags.js';

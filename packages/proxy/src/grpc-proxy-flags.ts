@@ -1,4 +1,4 @@
-import * as type from '../../daemon/src/flags/value-types.js';
+import { valueTypes as type } from '@kontiki/daemon/flags';
 import { type ProxyFlag, proxyFlag } from './arguments.js';
 
 export const GRPC_PROXY_PURPOSE =

@@ -1,7 +1,7 @@
 import { AuthError, Authenticator, type Passwords } from '@kontiki/auth';
 import { errors } from '@kontiki/proto';
+import { ManualClock } from '@kontiki/std/testing';
 import { expect, it } from 'vitest';
-import { ManualClock } from '../../std/src/testing/manual-clock.js';
 import { Logins } from './logins.js';
 import { callError } from './testing/fake-servers.js';
 

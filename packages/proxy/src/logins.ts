@@ -1,8 +1,8 @@
 import { Backoff } from '@kontiki/auth';
+import { RpcError } from '@kontiki/daemon/grpc';
 import { GrpcCallError } from '@kontiki/grpc/client';
 import { errors } from '@kontiki/proto';
 import type { Clock } from '@kontiki/std';
-import { RpcError } from '../../daemon/src/grpc/rpc-error.js';
 
 const { AuthFailed, RequestTooManyRequests } = errors.etcdErrors;
 /** Eight times the delays of servers, which have therefore ended long before a client may fail again. */

@@ -1,8 +1,8 @@
 import { request as requestPlain } from 'node:http';
 import { request as requestSecure } from 'node:https';
 import type { ConnectionOptions } from 'node:tls';
-import { type HttpHandler, type HttpResponse, onlyGet, type Routes, textResponse } from '../../daemon/src/http/response.js';
-import { EXPOSITION_CONTENT_TYPE } from '../../daemon/src/metrics/exposition.js';
+import { type HttpHandler, type HttpResponse, onlyGet, type Routes, textResponse } from '@kontiki/daemon/http';
+import { EXPOSITION_CONTENT_TYPE } from '@kontiki/daemon/metrics';
 import { type ProxiedEndpoint, splitAddress } from './endpoints.js';
 import type { RangeCache } from './range-cache.js';
 import type { Upstream } from './upstream.js';

@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Server } from 'node:net';
 import { noopLogger } from '@kontiki/std';
+import { ManualClock } from '@kontiki/std/testing';
 import { afterEach, expect, it } from 'vitest';
-import { ManualClock } from '../../std/src/testing/manual-clock.js';
 import { OwnAddress } from './own-address.js';
 import { TcpGateway } from './tcp-gateway.js';
 

@@ -1,7 +1,7 @@
 import { Agent, type AgentOptions, type ClientRequest, type RequestOptions, request } from 'node:http';
 import { connect, isIP, type NetConnectOpts, type OnReadOpts, type Socket } from 'node:net';
 import type { ConnectionOptions, TLSSocket } from 'node:tls';
-import { type EndpointUrl, isSecure, parseUrls } from '../../daemon/src/flags/urls.js';
+import { type EndpointUrl, isSecure, parseUrls } from '@kontiki/daemon/flags';
 
 /** Target of a request. */
 export interface DialOptions extends RequestOptions {

@@ -1,5 +1,5 @@
 import type { IncomingHttpHeaders } from 'node:http';
-import { hexId } from '../../cluster/src/member-id.js';
+import { hexId } from '@kontiki/cluster';
 
 /** Identity and versions of this member, sent with every request to a peer. */
 export interface LocalPeerInfo {

@@ -2,9 +2,9 @@ import { once } from 'node:events';
 import { createServer, request } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterEach, expect, it } from 'vitest';
-import { MessageEncoder } from './wire/message-stream.js';
 import { connected, until } from './testing/loopback.js';
 import { append, commits, heartbeat, propose, WiredMembers } from './testing/wired-members.js';
+import { MessageEncoder } from './wire/message-stream.js';
 
 const members = new WiredMembers();
 afterEach(() => members.stop());

@@ -1,18 +1,18 @@
 import type { Agent } from 'node:http';
+import { hexId } from '@kontiki/cluster';
 import type { AppendMessage, Message } from '@kontiki/raft';
-import { hexId } from '../../cluster/src/member-id.js';
 import type { PeerContext } from './context.js';
 import { peerUrls, UrlPicker } from './dial.js';
 import type { EndlessResponse } from './endless-response.js';
 import { LinkStatus } from './link-status.js';
-import { MessageDecoder, MessageEncoder } from './wire/message-stream.js';
 import { type Traffic, trafficOf } from './metrics.js';
-import { AppendDecoder, AppendEncoder } from './wire/msgappv2.js';
 import { Pipeline } from './pipeline.js';
 import { Prober } from './prober.js';
 import { SnapshotSender } from './snapshot-sender.js';
 import { type StreamKind, StreamReader } from './stream-reader.js';
 import { StreamWriter } from './stream-writer.js';
+import { MessageDecoder, MessageEncoder } from './wire/message-stream.js';
+import { AppendDecoder, AppendEncoder } from './wire/msgappv2.js';
 
 /** Idle connections are closed after this time, because the peer may be about to close them. */
 const IDLE_CONNECTION_MS = 3000;

@@ -1,12 +1,12 @@
 import type { Agent } from 'node:http';
 import type { Message } from '@kontiki/raft';
-import { encodeMessage, estimateBytes } from './wire/codec.js';
 import type { PeerContext } from './context.js';
 import { requestTarget, type UrlPicker } from './dial.js';
 import { PeerError, reasonOf } from './errors.js';
 import { parseRejection, requestHeaders } from './headers.js';
 import { type InFlightRequest, startRequest } from './in-flight-request.js';
 import type { Traffic } from './metrics.js';
+import { encodeMessage, estimateBytes } from './wire/codec.js';
 
 export interface PipelineOptions {
   readonly peer: bigint;

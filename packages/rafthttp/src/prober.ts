@@ -1,6 +1,6 @@
 import type { Agent } from 'node:http';
+import { hexId } from '@kontiki/cluster';
 import type { Histogram, Timer } from '@kontiki/std';
-import { hexId } from '../../cluster/src/member-id.js';
 import type { PeerContext } from './context.js';
 import { onceConnected, requestTarget, type UrlPicker } from './dial.js';
 import { PeerError, reasonOf } from './errors.js';

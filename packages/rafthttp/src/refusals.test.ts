@@ -2,10 +2,10 @@ import { once } from 'node:events';
 import { type IncomingHttpHeaders, type RequestOptions, request } from 'node:http';
 import { raft } from '@kontiki/proto';
 import { afterEach, describe, expect, it } from 'vitest';
-import { encodeMessage } from './wire/codec.js';
-import { withLength } from './wire/message-stream.js';
 import { introduce, LoopbackMember, until } from './testing/loopback.js';
 import type { PeerTransportOptions } from './transport.js';
+import { encodeMessage } from './wire/codec.js';
+import { withLength } from './wire/message-stream.js';
 
 const running: LoopbackMember[] = [];
 afterEach(async () => {

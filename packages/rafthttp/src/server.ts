@@ -1,7 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { hexId } from '../../cluster/src/member-id.js';
-import { type HttpResponse, NOT_FOUND, textResponse } from '../../daemon/src/http/response.js';
-import { decodeMessage } from './wire/codec.js';
+import { hexId } from '@kontiki/cluster';
+import { type HttpResponse, NOT_FOUND, textResponse } from '@kontiki/daemon/http';
 import type { PeerContext } from './context.js';
 import { type EndlessResponse, endlessResponse } from './endless-response.js';
 import { PeerError } from './errors.js';
@@ -11,6 +10,7 @@ import { NO_CONTENT, rejectionResponse, SnapshotReceiver } from './snapshot-rece
 import type { StreamKind } from './stream-reader.js';
 import { validateSender } from './validate-sender.js';
 import { Watchdog } from './watchdog.js';
+import { decodeMessage } from './wire/codec.js';
 
 /** The members that the transport is connected to. */
 export interface PeerRegistry {

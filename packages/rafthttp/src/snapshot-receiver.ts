@@ -1,11 +1,11 @@
 import type { IncomingMessage } from 'node:http';
-import { hexId } from '../../cluster/src/member-id.js';
-import { type HttpResponse, textResponse } from '../../daemon/src/http/response.js';
+import { hexId } from '@kontiki/cluster';
+import { type HttpResponse, textResponse } from '@kontiki/daemon/http';
 import type { PeerContext } from './context.js';
 import { PeerError, reasonOf } from './errors.js';
-import { HASH_HEADER, parseHash, type ReceivedSnapshot, readHead } from './wire/snapshot-stream.js';
 import { validateSender } from './validate-sender.js';
 import { Watchdog } from './watchdog.js';
+import { HASH_HEADER, parseHash, type ReceivedSnapshot, readHead } from './wire/snapshot-stream.js';
 
 /** Response to a raft message. */
 export const NO_CONTENT: HttpResponse = { status: 204, headers: {}, body: '' };

@@ -1,13 +1,13 @@
+import { hexId } from '@kontiki/cluster';
 import type { SnapshotMessage } from '@kontiki/raft';
-import { hexId } from '../../cluster/src/member-id.js';
 import type { OutgoingSnapshot, PeerContext } from './context.js';
 import { requestTarget, type UrlPicker } from './dial.js';
 import { PeerError, reasonOf } from './errors.js';
 import { parseRejection, requestHeaders } from './headers.js';
 import { type InFlightRequest, type PeerResponse, startRequest } from './in-flight-request.js';
 import type { Traffic } from './metrics.js';
-import { encodeHead, HASH_HEADER } from './wire/snapshot-stream.js';
 import { Watchdog } from './watchdog.js';
+import { encodeHead, HASH_HEADER } from './wire/snapshot-stream.js';
 
 export interface SnapshotSenderOptions {
   readonly peer: bigint;

@@ -7,10 +7,10 @@ import { type Clock, type LogFields, noopLogger } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
 import { afterEach, expect, it } from 'vitest';
 import type { OutgoingSnapshot, SnapshotPort } from './context.js';
-import { encodeHead, HASH_HEADER } from './wire/snapshot-stream.js';
 import { connected, introduce, LoopbackMember, until } from './testing/loopback.js';
 import { Wire } from './testing/wire.js';
 import type { PeerTransportOptions } from './transport.js';
+import { encodeHead, HASH_HEADER } from './wire/snapshot-stream.js';
 
 const running: { stop(): Promise<void> }[] = [];
 afterEach(async () => {

@@ -1,12 +1,12 @@
 import { EventEmitter } from 'node:events';
 import type { Socket } from 'node:net';
+import type { EndpointUrl } from '@kontiki/daemon/flags';
 import { noopCounter } from '@kontiki/std';
 import { expect, it } from 'vitest';
-import type { EndpointUrl } from '../../daemon/src/flags/urls.js';
 import { type Dialer, type OnRead, peerUrls, plainDialer, UrlPicker } from './dial.js';
-import { MessageDecoder, MessageEncoder } from './wire/message-stream.js';
 import { StreamReader } from './stream-reader.js';
 import { type TestContext, testContext } from './testing/context.js';
+import { MessageDecoder, MessageEncoder } from './wire/message-stream.js';
 
 /** A connection that the test controls. */
 class FakeSocket extends EventEmitter {

@@ -1,17 +1,17 @@
+import { hexId } from '@kontiki/cluster';
+import type { EndpointUrl } from '@kontiki/daemon/flags';
 import type { Message } from '@kontiki/raft';
 import { backoffMs, type Timer } from '@kontiki/std';
-import { hexId } from '../../cluster/src/member-id.js';
-import type { EndpointUrl } from '../../daemon/src/flags/urls.js';
 import type { PeerContext } from './context.js';
 import { hostHeader, type UrlPicker } from './dial.js';
 import { reasonOf } from './errors.js';
-import type { FrameDecoder } from './wire/frames.js';
 import { isOurCluster, parseRejection, requestHeaders } from './headers.js';
 import type { Traffic } from './metrics.js';
 import type { ResponseHead } from './response-parser.js';
 import { requestStream, type StreamRequest } from './stream-request.js';
 import { validateSender } from './validate-sender.js';
 import { Watchdog } from './watchdog.js';
+import type { FrameDecoder } from './wire/frames.js';
 
 /** `msgapp` is the stream for appends, `message` that for all other messages except snapshots. */
 export type StreamKind = 'message' | 'msgapp';

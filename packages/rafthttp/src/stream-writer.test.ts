@@ -1,9 +1,9 @@
 import type { Message } from '@kontiki/raft';
 import { concat, noopCounter } from '@kontiki/std';
 import { expect, it } from 'vitest';
-import { MessageDecoder, MessageEncoder } from './wire/message-stream.js';
 import { StreamWriter } from './stream-writer.js';
 import { FakeResponse, type TestContext, testContext } from './testing/context.js';
+import { MessageDecoder, MessageEncoder } from './wire/message-stream.js';
 
 const heartbeat = (commit: number): Message => ({
   type: 'heartbeat',

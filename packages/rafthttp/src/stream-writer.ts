@@ -1,13 +1,13 @@
+import { hexId } from '@kontiki/cluster';
 import type { Message } from '@kontiki/raft';
 import { concat, type Timer } from '@kontiki/std';
-import { hexId } from '../../cluster/src/member-id.js';
-import { estimateBytes } from './wire/codec.js';
 import type { PeerContext } from './context.js';
 import type { EndlessResponse } from './endless-response.js';
-import type { FrameEncoder } from './wire/frames.js';
 import type { Traffic } from './metrics.js';
 import type { StreamKind } from './stream-reader.js';
 import { Watchdog } from './watchdog.js';
+import { estimateBytes } from './wire/codec.js';
+import type { FrameEncoder } from './wire/frames.js';
 
 export interface StreamWriterOptions<M extends Message> {
   readonly kind: StreamKind;

@@ -3,10 +3,10 @@ import type { AppendMessage, Message } from '@kontiki/raft';
 import { concat } from '@kontiki/std';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { append, message } from './testing/arbitrary.js';
 import type { FrameDecoder } from './wire/frames.js';
 import { MessageDecoder, MessageEncoder } from './wire/message-stream.js';
 import { AppendDecoder, AppendEncoder, AppendFrameCache } from './wire/msgappv2.js';
-import { append, message } from './testing/arbitrary.js';
 
 const MAX = 10_000;
 

@@ -1,15 +1,15 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { hexId } from '@kontiki/cluster';
 import type { Message, Transport } from '@kontiki/raft';
 import type { Clock, Logger, Random } from '@kontiki/std';
-import { hexId } from '../../cluster/src/member-id.js';
 import type { PeerContext, PeerEvents, SnapshotPort } from './context.js';
 import { type Dialer, plainDialer } from './dial.js';
 import type { LocalPeerInfo, SenderInfo } from './headers.js';
 import { DEFAULT_LIMITS, type PeerLimits } from './limits.js';
 import { type PeerMetrics, SILENT_METRICS } from './metrics.js';
-import { AppendFrameCache } from './wire/msgappv2.js';
 import { Peer } from './peer.js';
 import { PeerServer } from './server.js';
+import { AppendFrameCache } from './wire/msgappv2.js';
 
 export interface PeerTransportOptions extends LocalPeerInfo, PeerEvents {
   /** URLs at which other members reach this one. */

@@ -1,6 +1,6 @@
 import type { Clock, Timer } from '@kontiki/std';
+import { ManualClock } from '@kontiki/std/testing';
 import { expect, it } from 'vitest';
-import { ManualClock } from '../../std/src/testing/manual-clock.js';
 import { Watchdog } from './watchdog.js';
 
 it('calls back once, after the timeout', async () => {

@@ -12,8 +12,8 @@ export interface PackageRules {
   readonly optional?: Readonly<Record<string, readonly string[]>>;
   /** Further packages of this repository for its tests. */
   readonly internalInTests?: readonly string[];
-  /** Entry points of apps that its sources may import. */
-  readonly appEntryPoints?: readonly string[];
+  /** The folders (`…/`) and files of `src`, from the bottom up. Each may import only from the layers below its own. */
+  readonly layers?: readonly (readonly string[])[];
   /**
    * External packages that its sources may import, each with the files or folders (`…/`) that may do so. The list is empty for those that only
    * the packages in its build load.
@@ -55,55 +55,69 @@ export const PACKAGES: Readonly<Record<string, PackageRules>> = {
     bundled: true,
     ioAllowed: LIBRARY_IO,
   },
+  // The private packages: parts of the programs, which bundle them.
+  daemon: { internal: ['std', 'proto', 'grpc'], external: { ws: ['http/websocket-gateway.ts'] }, ioAllowed: [''] },
+  cluster: { internal: ['std', 'proto', 'raft', 'rules', 'daemon'], external: {}, ioAllowed: [] },
+  datadir: {
+    internal: ['std', 'proto', 'raft', 'wal', 'mvcc', 'auth', 'rules', 'bbolt', 'daemon', 'cluster'],
+    external: {},
+    ioAllowed: ['layout/file-permissions.ts', 'snapshot/sha256.ts', 'etcd/etcd-lock.ts', 'offline/host.ts'],
+  },
+  rafthttp: { internal: ['std', 'proto', 'raft', 'daemon', 'cluster'], external: {}, ioAllowed: [''] },
+  proxy: { internal: ['std', 'proto', 'grpc', 'auth', 'daemon'], external: {}, ioAllowed: [''] },
 };
 
 export const APPS: Readonly<Record<string, PackageRules>> = {
   server: {
-    internal: ['std', 'proto', 'raft', 'wal', 'mvcc', 'lease', 'auth', 'rules', 'grpc', 'bbolt'],
+    internal: [
+      ...['std', 'proto', 'raft', 'wal', 'mvcc', 'lease', 'auth', 'rules', 'grpc', 'bbolt'],
+      ...['daemon', 'cluster', 'datadir', 'rafthttp', 'proxy'],
+    ],
     internalInTests: ['sim', 'client'],
-    external: {
-      bcryptjs: [],
-      jose: [],
-      ws: ['http/'],
-      yaml: ['config/'],
-    },
+    external: { bcryptjs: [], jose: [], ws: [], yaml: ['config/'] },
     bundled: true,
+    layers: [
+      ['config/', 'errors.ts'],
+      ['observability/', 'audit/', 'tracing/', 'discovery/'],
+      ['storage/', 'apply/'],
+      ['consensus/'],
+      ['membership/', 'maintenance/'],
+      ['rpc/'],
+      ['gateway/', 'http/'],
+      ['peers/'],
+      ['console/', 'on-demand/'],
+      ['member/'],
+      ['server/'],
+      ['cli/', 'embed/', 'deprecated.ts'],
+      ['main.ts', 'snapshot-worker-main.ts', 'index.ts', 'offline.ts', 'testing/'],
+    ],
     ioAllowed: [
-      'main.ts',
-      'server.ts',
-      'systemd.ts',
-      'runtime/',
-      'embed/',
-      'preload.ts',
-      'kontikid.ts',
-      'snapshot-worker-main.ts',
+      'config/file.ts',
+      'observability/',
+      'audit/',
+      'tracing/main.ts',
       'discovery/main.ts',
       'discovery/registry-client.ts',
-      'profiling/',
-      'proxy/',
-      'tracing/main.ts',
-      'net/',
-      'tls/',
-      'http/',
-      'peers/',
-      'rpc/server.ts',
-      'audit/',
-      'etcd-directory/etcd-lock.ts',
-      'member/system-dependencies.ts',
-      'offline/host.ts',
-      'storage/file-permissions.ts',
       'storage/gradual-removal.ts',
-      'storage/sha256.ts',
       'storage/snapshot-worker-pool.ts',
       'storage/snapshot-worker.ts',
-      'observability/',
-      'config/file.ts',
+      'rpc/server.ts',
+      'http/',
+      'peers/',
+      'console/',
+      'member/peer-network.ts',
+      'member/preload.ts',
+      'member/system-dependencies.ts',
+      'server/',
+      'cli/',
+      'embed/',
+      'main.ts',
+      'snapshot-worker-main.ts',
     ],
   },
   ctl: {
-    internal: ['std', 'proto', 'client'],
+    internal: ['std', 'proto', 'client', 'datadir'],
     internalInTests: ['bbolt'],
-    appEntryPoints: ['kontiki/offline'],
     external: {
       '@aws-sdk/client-s3': ['backup/storage/s3-client.ts', 'backup/storage/s3-storage.ts'],
       '@smithy/core': ['backup/storage/s3-client.ts'],

@@ -17,6 +17,7 @@ export interface EntryPoint {
 /** The fields of a package.json that the rules use. */
 export interface Manifest {
   readonly name: string;
+  readonly private?: boolean;
   readonly exports?: Readonly<Record<string, EntryPoint>>;
   readonly dependencies?: Readonly<Record<string, string>>;
   readonly peerDependencies?: Readonly<Record<string, string>>;

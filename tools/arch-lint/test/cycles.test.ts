@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { format } from '../src/finding.js';
 import { inMemoryRepository } from '../src/repository.js';
-import { cycles } from '../src/rules/cycles.js';
+import { cycles, folderCycles } from '../src/rules/cycles.js';
 
 const problems = (files: Record<string, string>): string[] => cycles(inMemoryRepository(files)).map(format);
 
@@ -40,5 +40,27 @@ describe('cycles', () => {
         'packages/y/src/b.ts': "import './a.js';",
       }),
     ).toEqual([expect.stringContaining('src/b.ts → src/c.ts → src/b.ts'), expect.stringContaining('packages/y')]);
+  });
+});
+
+describe('cycles of folders', () => {
+  const problems = (files: Record<string, string>) =>
+    folderCycles(inMemoryRepository(files)).map(({ problem }) => problem);
+
+  it.each(['src', 'src/deep'])('reports folders of %s that import each other through different files', (base) => {
+    expect(
+      problems({
+        [`packages/x/${base}/a/one.ts`]: "import '../b/one.js';",
+        [`packages/x/${base}/a/two.ts`]: '',
+        [`packages/x/${base}/b/one.ts`]: '',
+        [`packages/x/${base}/b/inner/two.ts`]: "import type { A } from '../../a/two.js';",
+      }),
+    ).toEqual([`these import each other: ${base}/a → ${base}/b → ${base}/a`]);
+  });
+
+  it('counts a file beside a folder, and no test', () => {
+    const files = { 'packages/x/src/a.ts': "import './b/one.js';", 'packages/x/src/b/one.ts': '' };
+    expect(problems({ ...files, 'packages/x/src/b/two.ts': "import '../a.js';" })).toHaveLength(1);
+    expect(problems({ ...files, 'packages/x/src/b/two.test.ts': "import '../a.js';" })).toEqual([]);
   });
 });

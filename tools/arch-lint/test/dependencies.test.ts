@@ -63,10 +63,9 @@ describe('package dependencies', () => {
     ]);
   });
 
-  it('accepts only the listed entry points of another app', () => {
+  it('reports an import of one app by another', () => {
     const ctl = { 'apps/ctl/package.json': manifest('kontikictl') };
-    expect(problems({ ...ctl, 'apps/ctl/src/a.ts': "import 'kontiki/offline';" })).toEqual([]);
-    expect(problems({ ...ctl, 'apps/ctl/src/a.ts': "import 'kontiki/offline'; import 'kontiki';" })).toContainEqual(
+    expect(problems({ ...ctl, 'apps/ctl/src/a.ts': "import 'kontiki/offline';" })).toContainEqual(
       expect.stringContaining('apps/ctl may not import kontiki'),
     );
   });

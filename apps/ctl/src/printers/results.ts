@@ -1,5 +1,5 @@
+import type { VerifyResult } from '@kontiki/datadir/offline';
 import type { kontiki, rpc } from '@kontiki/proto';
-import type { VerifyResult } from 'kontiki/offline';
 import type { BackupListing } from '../backup/listing.js';
 
 interface WithResponse<Response> {

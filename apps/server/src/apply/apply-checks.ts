@@ -1,6 +1,6 @@
+import { type Alarms, CORRUPT, NOSPACE } from '@kontiki/cluster';
 import { CallerPermissions, checkRequestPermission, type PermissionState, type Request } from '@kontiki/rules';
 import { ServerError } from '../errors.js';
-import { type Alarms, CORRUPT, NOSPACE } from '../../../../packages/cluster/src/alarms.js';
 import { costOfTxn } from './quota.js';
 
 /**

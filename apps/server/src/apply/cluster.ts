@@ -1,8 +1,7 @@
+import { decodeMemberChange, type Member, type Membership, NO_DOWNGRADE } from '@kontiki/cluster';
 import type { membership } from '@kontiki/proto';
 import type { MembershipChange } from '@kontiki/raft';
 import { type Reply, revisionHeader } from '@kontiki/rules';
-import { decodeMemberChange } from '../../../../packages/cluster/src/member-change.js';
-import { type Member, type Membership, NO_DOWNGRADE } from '../../../../packages/cluster/src/membership.js';
 import { type Condition, ServerError } from '../errors.js';
 import type { State } from './state.js';
 

@@ -1,10 +1,10 @@
+import { OperationEntry } from '@kontiki/datadir';
 import { toLatin1 } from '@kontiki/std';
-import { NO_FIELDS, type ResponseFields, type Waiter } from './waiter.js';
 import { ConditionalPutView } from './conditional-put-view.js';
-import { OperationEntry } from '../../../../packages/datadir/src/log/operation.js';
 import { PutRequestView } from './put-request-view.js';
 import { costOfKey, type Quota } from './quota.js';
 import type { State } from './state.js';
+import { NO_FIELDS, type ResponseFields, type Waiter } from './waiter.js';
 
 /** Operation of the fast path, as the metrics name it. A `Txn` is a conditional put. */
 export type FastPathOperation = 'Put' | 'Txn';

@@ -1,20 +1,20 @@
 import { AuthError } from '@kontiki/auth';
+import { ETCD_VERSION } from '@kontiki/cluster';
+import type { EncodedOperation } from '@kontiki/datadir';
+import { decodeRequest } from '@kontiki/datadir';
 import { LeaseError } from '@kontiki/lease';
 import { MvccError } from '@kontiki/mvcc';
 import type { Applied, ConfState, Entry, MembershipChange, Snapshot, StateMachine } from '@kontiki/raft';
 import { applyRequest, type Reply, type Request, RequestError, revisionHeader } from '@kontiki/rules';
-import { ETCD_VERSION } from '../../../../packages/cluster/src/version.js';
 import { ServerError } from '../errors.js';
-import { fieldsOf, type Waiter } from './waiter.js';
 import { applyAlarm } from './alarm.js';
 import { applyChecks } from './apply-checks.js';
 import { applyClusterVersion, applyDowngrade, applyMemberChange, applyPublish, rejectionOf } from './cluster.js';
 import { applyLeaseCheckpoint } from './lease-checkpoint.js';
-import type { EncodedOperation } from '../../../../packages/datadir/src/log/operation.js';
 import { type FastPathOperation, PutFastPath } from './put-fast-path.js';
 import { costOfLease, costOfPut, costOfTxn, type Quota } from './quota.js';
-import { decodeRequest } from '../../../../packages/datadir/src/log/request.js';
 import type { State } from './state.js';
+import { fieldsOf, type Waiter } from './waiter.js';
 
 /** Result of an applied request, for its proposer. */
 export type Outcome =

@@ -1,6 +1,5 @@
+import type { Alarms, Membership } from '@kontiki/cluster';
 import type { State as RuledState } from '@kontiki/rules';
-import type { Membership } from '../../../../packages/cluster/src/membership.js';
-import type { Alarms } from '../../../../packages/cluster/src/alarms.js';
 
 /** The replicated state that requests can change. */
 export interface State extends RuledState {

@@ -1,6 +1,6 @@
+import type { EncodedOperation } from '@kontiki/datadir';
 import { rpc } from '@kontiki/proto';
 import type { Reply } from '@kontiki/rules';
-import type { EncodedOperation } from '../../../../packages/datadir/src/log/operation.js';
 
 /** The encoded fields of a response without its header. Stays valid after the callback. */
 export interface ResponseFields {

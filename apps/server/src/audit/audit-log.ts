@@ -10,9 +10,8 @@ import {
   truncateSync,
 } from 'node:fs';
 import { basename, dirname, extname, join } from 'node:path';
+import { LogSink, RotatingFile } from '@kontiki/daemon/log';
 import type { Clock, Logger } from '@kontiki/std';
-import { LogSink } from '../../../../packages/daemon/src/log/log-sink.js';
-import { RotatingFile } from '../../../../packages/daemon/src/log/rotating-file.js';
 import { ChainedTarget } from './chained-target.js';
 import { CHAIN_START, type ChainPosition, positionOf } from './hash-chain.js';
 import { describeKeys, type KeyAccess, type KeyPolicy, MAX_LISTED, MAX_TEXT_LENGTH } from './keys.js';

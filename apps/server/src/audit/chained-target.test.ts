@@ -1,7 +1,7 @@
+import type { LogTarget } from '@kontiki/daemon/log';
+import { LogSink } from '@kontiki/daemon/log';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { LogSink } from '../../../../packages/daemon/src/log/log-sink.js';
-import type { LogTarget } from '../../../../packages/daemon/src/log/log-target.js';
 import { ChainedTarget } from './chained-target.js';
 import { CHAIN_START, isValidSuccessor, positionOf } from './hash-chain.js';
 

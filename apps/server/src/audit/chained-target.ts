@@ -1,4 +1,4 @@
-import type { LogTarget } from '../../../../packages/daemon/src/log/log-target.js';
+import type { LogTarget } from '@kontiki/daemon/log';
 import { appendHash, type ChainPosition } from './hash-chain.js';
 
 /**

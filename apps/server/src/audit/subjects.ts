@@ -1,6 +1,8 @@
 /*
  * What each call is about, for the audit log. Fields are picked one by one, so that no password or value can get in.
  */
+
+import { hexId } from '@kontiki/cluster';
 import { fromEtcd, single } from '@kontiki/mvcc';
 import {
   election,
@@ -13,7 +15,6 @@ import {
   type ServiceDefinition,
 } from '@kontiki/proto';
 import { toLatin1 } from '@kontiki/std';
-import { hexId } from '../../../../packages/cluster/src/member-id.js';
 import type { KeyAccess } from './keys.js';
 
 /** Users, roles, members and leases, and what is done to them. `undefined` is left out. */

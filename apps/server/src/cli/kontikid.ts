@@ -1,24 +1,21 @@
 import { lookup } from 'node:dns/promises';
 import { existsSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
+import { checkBootstrap, KONTIKI_VERSION } from '@kontiki/cluster';
+import { openLogger, type ServerLogger } from '@kontiki/daemon/log';
+import { errorText, SystemdNotifier, shutDownOnSignal } from '@kontiki/daemon/process';
+import { MemberRemovedError } from '@kontiki/datadir';
 import { type ProcessSignals, readSmallFileSync } from '@kontiki/std/node';
 import { auditCommand } from '../audit/command.js';
-import { KONTIKI_VERSION } from '../../../../packages/cluster/src/version.js';
-import { checkBootstrap } from '../../../../packages/cluster/src/initial-cluster.js';
 import { MAX_CONFIG_BYTES } from '../config/file.js';
 import type { ServerOptions } from '../config/options.js';
 import { parseCommandLine } from '../config/parse.js';
-import { errorText } from '../../../../packages/daemon/src/process/error-text.js';
 import { kontikictlCommand } from '../observability/kontikictl-command.js';
-import { openLogger, type ServerLogger } from '../../../../packages/daemon/src/log/logger.js';
-import { welcomeText } from './welcome.js';
-import { closeDebugger } from './close-debugger.js';
-import { shutDownOnSignal } from '../../../../packages/daemon/src/process/shutdown.js';
-import { configureV8 } from './v8-settings.js';
-import { leaveWorkingDirectory } from './working-directory.js';
 import { Server } from '../server/server.js';
-import { MemberRemovedError } from '../../../../packages/datadir/src/layout/member-removed-error.js';
-import { SystemdNotifier } from '../../../../packages/daemon/src/process/systemd.js';
+import { closeDebugger } from './close-debugger.js';
+import { configureV8 } from './v8-settings.js';
+import { welcomeText } from './welcome.js';
+import { leaveWorkingDirectory } from './working-directory.js';
 
 /** Invalid command line, as in other Unix tools. */
 const EXIT_USAGE = 2;

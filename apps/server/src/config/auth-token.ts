@@ -1,7 +1,7 @@
 import { JWT_ALGORITHMS } from '@kontiki/auth/node';
-import { parseDuration } from '../../../../packages/daemon/src/flags/duration.js';
+import type { Parsed } from '@kontiki/daemon/flags';
+import { parseDuration } from '@kontiki/daemon/flags';
 import type { JwtOptions } from './options.js';
-import type { Parsed } from '../../../../packages/daemon/src/flags/parsed.js';
 
 const DEFAULT_TTL_MS = 300_000;
 const MS = 1000;

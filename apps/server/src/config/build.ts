@@ -1,15 +1,15 @@
 import { isIP } from 'node:net';
+import type { Parsed } from '@kontiki/daemon/flags';
+import { distinctListeners, type EndpointUrl, isReachable, isWildcard } from '@kontiki/daemon/flags';
+import { tlsVersions } from '@kontiki/daemon/tls';
 import { assert } from '@kontiki/std';
-import { tlsVersions } from '../../../../packages/daemon/src/tls/flags.js';
 import { authToken } from './auth-token.js';
 import { discoveryOptions } from './discovery.js';
 import { FEATURE_GATES, type FeatureGate, resolveFeatureGates } from './feature-gates.js';
 import type { FlagName, FlagValues } from './flags.js';
 import type { ServerOptions } from './options.js';
-import type { Parsed } from '../../../../packages/daemon/src/flags/parsed.js';
 import { type Warning, withoutEffect } from './settings.js';
 import { tlsSides, tlsWarnings } from './tls.js';
-import { distinctListeners, type EndpointUrl, isReachable, isWildcard } from '../../../../packages/daemon/src/flags/urls.js';
 import { compactionPolicy, logOutputs, logRotation } from './validate.js';
 
 const DEFAULT_QUOTA_BYTES = 2 * 1024 ** 3;

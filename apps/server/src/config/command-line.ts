@@ -1,4 +1,4 @@
-import { closestMatch } from '../../../../packages/daemon/src/flags/closest-match.js';
+import { closestMatch } from '@kontiki/daemon/flags';
 import { kebabCase } from './file-keys.js';
 import { findFlag, flagNames, impliedValue } from './flags.js';
 import { addSetting, printable, type Settings, type Warning } from './settings.js';

@@ -1,6 +1,6 @@
+import type { Parsed } from '@kontiki/daemon/flags';
 import type { FlagValues } from './flags.js';
 import type { DiscoveryOptions, RegistryOptions } from './options.js';
-import type { Parsed } from '../../../../packages/daemon/src/flags/parsed.js';
 
 /** The options of `--discovery-…`; `undefined` if discovery is not used. Messages are those of etcd where it has one. */
 export function discoveryOptions(flags: FlagValues): Parsed<DiscoveryOptions | undefined> {

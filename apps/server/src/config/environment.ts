@@ -1,4 +1,4 @@
-import { closestMatch } from '../../../../packages/daemon/src/flags/closest-match.js';
+import { closestMatch } from '@kontiki/daemon/flags';
 import { envName, flagNames } from './flags.js';
 import { addSetting, type Settings, type Warning } from './settings.js';
 

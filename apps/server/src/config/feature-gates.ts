@@ -1,5 +1,5 @@
-import { parseBoolean } from '../../../../packages/daemon/src/flags/boolean.js';
-import type { Parsed } from '../../../../packages/daemon/src/flags/parsed.js';
+import type { Parsed, ValueType } from '@kontiki/daemon/flags';
+import { parseBoolean } from '@kontiki/daemon/flags';
 
 export type FeatureGate =
   | 'StopGRPCServiceOnDefrag'

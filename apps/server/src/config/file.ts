@@ -1,11 +1,9 @@
 import { createRequire } from 'node:module';
+import { booleanFromYaml, closestMatch, decodeText } from '@kontiki/daemon/flags';
 import type { LineCounter, Node, Pair, YAMLMap } from 'yaml';
-import { closestMatch } from '../../../../packages/daemon/src/flags/closest-match.js';
 import { BLOCKS, DISCOVERY_BLOCK, flagOfKey, kebabCase } from './file-keys.js';
 import { findFlag, flagNames } from './flags.js';
 import { addSetting, type Origin, printable, type Settings, type Warning } from './settings.js';
-import { decodeText } from '../../../../packages/daemon/src/flags/text-file.js';
-import { booleanFromYaml } from '../../../../packages/daemon/src/flags/yaml-forms.js';
 import { resolveAliases, sizeProblem } from './yaml-limits.js';
 import { syntaxProblem } from './yaml-syntax.js';
 

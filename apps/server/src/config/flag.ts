@@ -1,4 +1,4 @@
-import type { ValueType } from '../../../../packages/daemon/src/flags/value-types.js';
+import type { ValueType } from '@kontiki/daemon/flags';
 
 export type FlagGroup =
   | 'Member'

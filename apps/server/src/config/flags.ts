@@ -1,3 +1,4 @@
+import { valueTypes as type } from '@kontiki/daemon/flags';
 import type { FeatureGate } from './feature-gates.js';
 import { type Flag, type FlagTable, flag } from './flag.js';
 import { type AuthFlags, authFlags } from './flags/auth.js';
@@ -9,7 +10,6 @@ import { REMOVED_FLAGS, type RemovedFlag } from './flags/removed.js';
 import { type SecurityFlags, securityFlags } from './flags/security.js';
 import { type TuningFlags, tuningFlags } from './flags/tuning.js';
 import { flagsWithoutEffect } from './flags/without-effect.js';
-import * as type from '../../../../packages/daemon/src/flags/value-types.js';
 
 export interface ProcessFlags {
   readonly 'config-file': string;

@@ -1,4 +1,4 @@
-import { ETCD_VERSION, KONTIKI_VERSION } from '../../../../packages/cluster/src/version.js';
+import { ETCD_VERSION, KONTIKI_VERSION } from '@kontiki/cluster';
 import type { Flag, FlagGroup } from './flag.js';
 import { flagsWithoutEffect } from './flags/without-effect.js';
 import { FLAGS } from './flags.js';

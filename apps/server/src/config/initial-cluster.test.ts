@@ -1,5 +1,5 @@
+import { checkBootstrap, parseInitialCluster } from '@kontiki/cluster';
 import { describe, expect, it } from 'vitest';
-import { checkBootstrap, parseInitialCluster } from '../../../../packages/cluster/src/initial-cluster.js';
 import { parseCommandLine } from './parse.js';
 
 const HOSTS: Readonly<Record<string, string>> = {

@@ -1,7 +1,7 @@
+import type { Parsed } from '@kontiki/daemon/flags';
 import { assert } from '@kontiki/std';
 import type { FeatureGateSettings } from './feature-gates.js';
 import { FLAGS, type FlagName, type FlagValues } from './flags.js';
-import type { Parsed } from '../../../../packages/daemon/src/flags/parsed.js';
 import { type Setting, type Settings, type Warning, withoutEffect } from './settings.js';
 
 /** The values of all flags, and which of them were set explicitly. */

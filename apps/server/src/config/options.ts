@@ -1,8 +1,8 @@
 import type { JwtAlgorithm } from '@kontiki/auth/node';
-import type { LoggingOptions } from '../../../../packages/daemon/src/log/options.js';
-import type { TlsOptions } from '../../../../packages/daemon/src/tls/options.js';
+import type { EndpointUrl } from '@kontiki/daemon/flags';
+import type { LoggingOptions } from '@kontiki/daemon/log';
+import type { TlsOptions } from '@kontiki/daemon/tls';
 import type { FeatureGate, StageGate } from './feature-gates.js';
-import type { EndpointUrl } from '../../../../packages/daemon/src/flags/urls.js';
 
 /** All server options, validated and converted to their units. Code that uses them does not read flags. */
 export interface ServerOptions {

@@ -1,4 +1,5 @@
-import { nodeRuntime } from '../../../../packages/daemon/src/metrics/process-stats.js';
+import { openProblem } from '@kontiki/daemon/flags';
+import { nodeRuntime } from '@kontiki/daemon/metrics';
 import { buildOptions, configWarnings } from './build.js';
 import { readCommandLine } from './command-line.js';
 import { type Environment, readEnvironment } from './environment.js';
@@ -6,7 +7,6 @@ import { readConfigFile } from './file.js';
 import { FLAGS } from './flags.js';
 import { helpText, type Runtime, versionText } from './help.js';
 import { merge } from './merge.js';
-import { openProblem } from '../../../../packages/daemon/src/flags/open-problem.js';
 import type { ServerOptions } from './options.js';
 import type { Settings, Warning } from './settings.js';
 import { plaintextWarnings } from './tls.js';

@@ -1,6 +1,6 @@
+import type { Parsed } from '@kontiki/daemon/flags';
 import type { RemovedFlag } from './flags/removed.js';
 import { findFlag, type KnownFlag } from './flags.js';
-import type { Parsed } from '../../../../packages/daemon/src/flags/parsed.js';
 
 /** The source of a value, for error messages: `flag -name`, `ETCD_NAME`, `"name" in kontiki.yml`. */
 export type Origin = string;

@@ -1,10 +1,10 @@
-import { asksForCertificates, type SideFlags, tlsSide } from '../../../../packages/daemon/src/tls/flags.js';
-import type { TlsOptions, TlsSide } from '../../../../packages/daemon/src/tls/options.js';
+import type { Parsed } from '@kontiki/daemon/flags';
+import { type EndpointUrl, isReachable, isSecure } from '@kontiki/daemon/flags';
+import type { TlsOptions, TlsSide } from '@kontiki/daemon/tls';
+import { asksForCertificates, type SideFlags, tlsSide } from '@kontiki/daemon/tls';
 import type { FlagValues } from './flags.js';
 import type { ServerOptions } from './options.js';
-import type { Parsed } from '../../../../packages/daemon/src/flags/parsed.js';
 import type { Warning } from './settings.js';
-import { type EndpointUrl, isReachable, isSecure } from '../../../../packages/daemon/src/flags/urls.js';
 
 /** Validates the certificate flags of both sides. Those for peers have the prefix `peer-`. */
 export function tlsSides(values: FlagValues): Parsed<Pick<TlsOptions, 'client' | 'peer'>> {

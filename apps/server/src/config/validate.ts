@@ -1,17 +1,15 @@
-import type { LogOutput, LogRotationOptions } from '../../../../packages/daemon/src/log/options.js';
-import { tlsVersions } from '../../../../packages/daemon/src/tls/flags.js';
+import type { Parsed } from '@kontiki/daemon/flags';
+import { bindProblem, formatDuration, isSameAddress, parseDuration, parseInteger } from '@kontiki/daemon/flags';
+import type { LogOutput, LogRotationOptions } from '@kontiki/daemon/log';
+import { tlsVersions } from '@kontiki/daemon/tls';
 import { authToken } from './auth-token.js';
 import { discoveryOptions } from './discovery.js';
-import { formatDuration, parseDuration } from '../../../../packages/daemon/src/flags/duration.js';
 import { resolveFeatureGates } from './feature-gates.js';
 import type { FlagValues } from './flags.js';
-import { parseInteger } from '../../../../packages/daemon/src/flags/integer.js';
 import type { Merged } from './merge.js';
 import type { CompactionOptions } from './options.js';
-import type { Parsed } from '../../../../packages/daemon/src/flags/parsed.js';
 import type { Warning } from './settings.js';
 import { tlsSides } from './tls.js';
-import { bindProblem, isSameAddress } from '../../../../packages/daemon/src/flags/urls.js';
 
 /** An output that etcd supports. */
 export const JOURNAL = 'systemd/journal';

@@ -1,8 +1,8 @@
+import { type Member, Membership } from '@kontiki/cluster';
 import { NO_NODE } from '@kontiki/raft';
+import { ManualClock } from '@kontiki/std/testing';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { type Member, Membership } from '../../../../packages/cluster/src/membership.js';
 import { ServerError } from '../errors.js';
-import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
 import { callLeader, type LeaderCallOptions, LeaderUnavailableError } from './call-leader.js';
 import { Leadership } from './leadership.js';
 

@@ -1,7 +1,7 @@
+import type { Member, Membership } from '@kontiki/cluster';
 import { LeaseError } from '@kontiki/lease';
 import { NO_NODE } from '@kontiki/raft';
 import type { Clock } from '@kontiki/std';
-import type { Member, Membership } from '../../../../packages/cluster/src/membership.js';
 import { ServerError } from '../errors.js';
 import type { Leadership } from './leadership.js';
 

@@ -2,9 +2,9 @@ import { MvccStore, single } from '@kontiki/mvcc';
 import { openMemoryBackend } from '@kontiki/mvcc/testing';
 import { noopLogger } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
+import { ManualClock } from '@kontiki/std/testing';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
 import { CorruptionCheck } from '../maintenance/corruption-check.js';
 
 type Change =

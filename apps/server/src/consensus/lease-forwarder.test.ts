@@ -1,9 +1,9 @@
+import { type Member, Membership } from '@kontiki/cluster';
 import { LeaseTable, Lessor } from '@kontiki/lease';
 import { ManualClock } from '@kontiki/lease/testing';
 import { Deferred } from '@kontiki/std';
 import fc from 'fast-check';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { type Member, Membership } from '../../../../packages/cluster/src/membership.js';
 import { ServerError } from '../errors.js';
 import { Leadership } from './leadership.js';
 import { LeaseForwarder, MAX_SEPARATE_RENEWALS, type RemoteLeases } from './lease-forwarder.js';

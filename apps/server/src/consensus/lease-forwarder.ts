@@ -1,6 +1,6 @@
+import type { Member } from '@kontiki/cluster';
 import { LeaseError, type LeaseTable, type Lessor } from '@kontiki/lease';
 import { fromLatin1 } from '@kontiki/std';
-import type { Member } from '../../../../packages/cluster/src/membership.js';
 import { asLeader, callLeader, type LeaderCallOptions } from './call-leader.js';
 
 /** TTL in the response to a keepalive of a lease that does not exist. */

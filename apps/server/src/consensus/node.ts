@@ -1,30 +1,30 @@
 import type { AuthState, Identity } from '@kontiki/auth';
+import type { Downgrade, Membership } from '@kontiki/cluster';
+import { type Alarms, NOSPACE } from '@kontiki/cluster';
+import type { EncodedOperation } from '@kontiki/datadir';
 import type { LeaseTable, Lessor } from '@kontiki/lease';
 import type { MvccStore } from '@kontiki/mvcc';
 import { rpc } from '@kontiki/proto';
 import { NO_NODE, type RaftDriver, type RaftStatus } from '@kontiki/raft';
 import type { CompactionReply, Reply, Request } from '@kontiki/rules';
 import type { Clock } from '@kontiki/std';
-import { type Alarms, NOSPACE } from '../../../../packages/cluster/src/alarms.js';
-import type { EncodedOperation } from '../../../../packages/datadir/src/log/operation.js';
 import type { Quota } from '../apply/quota.js';
 import type { Outcome } from '../apply/state-machine.js';
-import type { Downgrade, Membership } from '../../../../packages/cluster/src/membership.js';
+import type { Waiter } from '../apply/waiter.js';
 import { ServerError } from '../errors.js';
+import type { ClusterTrouble } from '../maintenance/cluster-trouble.js';
+import type { MembershipChanges } from '../membership/membership-changes.js';
+import type { Rebuilds, RejoinReadiness } from '../membership/rebuilds.js';
+import type { Trouble } from '../observability/trouble.js';
 import type { Database } from '../storage/database.js';
 import type { MemberSnapshots } from '../storage/snapshots.js';
-import type { ClusterTrouble } from '../maintenance/cluster-trouble.js';
 import type { Leadership } from './leadership.js';
 import type { LeaseForwarder } from './lease-forwarder.js';
-import type { MembershipChanges } from '../membership/membership-changes.js';
 import type { Proposer } from './propose.js';
 import { ReadBarrier, type ReadBarrierMetrics, type Reader } from './read-barrier.js';
-import type { Rebuilds, RejoinReadiness } from '../membership/rebuilds.js';
 import type { RequestIds } from './request-ids.js';
-import type { Trouble } from '../observability/trouble.js';
 import type { UniformTimeout } from './uniform-timeout.js';
 import type { UserAuthentication } from './user-authentication.js';
-import type { Waiter } from '../apply/waiter.js';
 
 export interface NodeParts {
   readonly memberId: bigint;

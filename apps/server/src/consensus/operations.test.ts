@@ -1,9 +1,9 @@
+import { OperationEntry } from '@kontiki/datadir';
 import { type ProposalBatch, RaftError } from '@kontiki/raft';
 import { describe, expect, it } from 'vitest';
-import { OperationEntry } from '../../../../packages/datadir/src/log/operation.js';
+import { NO_FIELDS, type Waiter } from '../apply/waiter.js';
 import { Operations } from './operations.js';
 import { RequestIds } from './request-ids.js';
-import { NO_FIELDS, type Waiter } from '../apply/waiter.js';
 
 /** Operations with a raft that the test controls. */
 function start(maxRequestBytes = 100_000) {

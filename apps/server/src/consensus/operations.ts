@@ -1,11 +1,16 @@
 import type { Identity } from '@kontiki/auth';
+import {
+  type EncodedOperation,
+  encodeOperationWithHeader,
+  headerOf,
+  maxEntryBytes,
+  writeOperation,
+} from '@kontiki/datadir';
 import { internal } from '@kontiki/proto';
 import type { ProposalBatch, RaftError } from '@kontiki/raft';
-import { type EncodedOperation, encodeOperationWithHeader, maxEntryBytes, writeOperation } from '../../../../packages/datadir/src/log/operation.js';
-import { headerOf } from '../../../../packages/datadir/src/log/request.js';
+import type { Waiter } from '../apply/waiter.js';
 import { ServerError } from '../errors.js';
 import { lowOf, type RequestIds } from './request-ids.js';
-import type { Waiter } from '../apply/waiter.js';
 
 /**
  * Entries are written one behind another into blocks of this size; an entry above `LARGE_BYTES` gets a buffer of its

@@ -1,17 +1,17 @@
 import type { Identity } from '@kontiki/auth';
+import type { MemberChange } from '@kontiki/cluster';
+import { encodeMemberChange } from '@kontiki/cluster';
+import type { EncodedOperation } from '@kontiki/datadir';
+import { encodeRequest, headerOf } from '@kontiki/datadir';
 import { type MembershipChange, type RaftDriver, RaftError, type RaftErrorCode } from '@kontiki/raft';
 import type { Reply, Request } from '@kontiki/rules';
 import type { Clock } from '@kontiki/std';
-import type { EncodedOperation } from '../../../../packages/datadir/src/log/operation.js';
-import { encodeRequest, headerOf } from '../../../../packages/datadir/src/log/request.js';
 import type { Outcome } from '../apply/state-machine.js';
-import { encodeMemberChange } from '../../../../packages/cluster/src/member-change.js';
-import type { MemberChange } from '../../../../packages/cluster/src/membership.js';
+import type { Waiter } from '../apply/waiter.js';
 import { MAX_OPEN_CALLS, MAX_UNAPPLIED_ENTRIES } from '../config/client-limits.js';
 import { type Condition, ServerError } from '../errors.js';
 import { Operations } from './operations.js';
 import type { RequestIds } from './request-ids.js';
-import type { Waiter } from '../apply/waiter.js';
 
 /** The cluster's own work continues when clients are told that there are too many requests: its limits are so much higher. */
 const OWN_WORK_FACTOR = 2;

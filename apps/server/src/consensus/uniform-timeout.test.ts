@@ -1,6 +1,6 @@
 import { Deferred } from '@kontiki/std';
+import { ManualClock } from '@kontiki/std/testing';
 import { describe, expect, it } from 'vitest';
-import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
 import { UniformTimeout } from './uniform-timeout.js';
 
 describe('UniformTimeout', () => {

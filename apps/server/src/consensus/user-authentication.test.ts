@@ -2,9 +2,9 @@ import { AuthState } from '@kontiki/auth';
 import { SimpleTokens } from '@kontiki/auth/node';
 import { PlainPasswords } from '@kontiki/auth/testing';
 import type { Condition } from '@kontiki/rules';
+import { ManualClock } from '@kontiki/std/testing';
 import { expect, it } from 'vitest';
 import { ServerError } from '../errors.js';
-import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
 import { UserAuthentication } from './user-authentication.js';
 
 /** Logs in while the proposals of tokens fail one after the other. @returns the user of the token */

@@ -1,11 +1,11 @@
+import { hexId } from '@kontiki/cluster';
+import { onlyGet, type Routes } from '@kontiki/daemon/http';
+import { HistogramData, type MetricValue } from '@kontiki/daemon/metrics';
 import type { Clock } from '@kontiki/std';
-import { hexId } from '../../../../packages/cluster/src/member-id.js';
-import { HistogramData, type MetricValue } from '../../../../packages/daemon/src/metrics/metric-family.js';
 import type { ServerMetrics } from '../observability/metrics.js';
 import { type Distribution, type LoadCounters, LoadHistory } from './load.js';
 import { jsonResponse } from './response.js';
 import { RevisionTimes } from './revisions.js';
-import { onlyGet, type Routes } from '../../../../packages/daemon/src/http/response.js';
 
 const INTERVAL_MS = 5000;
 /** The last 15 minutes. */

@@ -1,13 +1,13 @@
+import type { HttpHandler, HttpRequest, HttpResponse } from '@kontiki/daemon/http';
 import type { Method, UnaryCall } from '@kontiki/grpc';
 import { type Key, MvccStore } from '@kontiki/mvcc';
 import { openMemoryBackend } from '@kontiki/mvcc/testing';
 import { errors, rpc } from '@kontiki/proto';
 import { fromLatin1, toLatin1 } from '@kontiki/std';
+import { ManualClock } from '@kontiki/std/testing';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
 import { consoleKeysHandler } from './keys.js';
-import type { HttpHandler, HttpRequest, HttpResponse } from '../../../../packages/daemon/src/http/response.js';
 
 interface Page {
   /** Folders end with `…`. */

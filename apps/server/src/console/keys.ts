@@ -1,3 +1,5 @@
+import { RpcError } from '@kontiki/daemon/grpc';
+import { type HttpHandler, type HttpRequest, onlyGet } from '@kontiki/daemon/http';
 import type { Method } from '@kontiki/grpc';
 import { prefix as below, fromEtcd, type Key, type MvccStore, type VisitKey } from '@kontiki/mvcc';
 import { errors, rpc } from '@kontiki/proto';
@@ -6,10 +8,8 @@ import { metadataOf } from '../gateway/metadata.js';
 import { toRpcError } from '../rpc/errors.js';
 import { InProcessUnaryCall } from '../rpc/in-process-call.js';
 import type { RangeScheduler } from '../rpc/range-scheduler.js';
-import { RpcError } from '../../../../packages/daemon/src/grpc/rpc-error.js';
 import { jsonResponse } from './response.js';
 import { createTextFilter } from './text-filter.js';
-import { type HttpHandler, type HttpRequest, onlyGet } from '../../../../packages/daemon/src/http/response.js';
 
 export interface ConsoleKeysPorts {
   /** The methods of the gRPC server by path. */

@@ -1,10 +1,10 @@
+import { type HttpHandler, onlyGet, type Routes } from '@kontiki/daemon/http';
 import { errors } from '@kontiki/proto';
 import { metadataOf } from '../gateway/metadata.js';
 import type { Authorizer } from '../rpc/authorization.js';
 import { toRpcError } from '../rpc/errors.js';
 import type { SlowRequest } from '../rpc/slowest-requests.js';
 import { jsonResponse } from './response.js';
-import { type HttpHandler, onlyGet, type Routes } from '../../../../packages/daemon/src/http/response.js';
 
 /** What a member remembers of calls. It contains names of keys. */
 export interface CallLogs {

@@ -1,8 +1,8 @@
+import type { HttpRequest, HttpResponse } from '@kontiki/daemon/http';
+import { ManualClock } from '@kontiki/std/testing';
 import { expect, it } from 'vitest';
 import type { MemberStatus } from '../peers/status.js';
-import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
 import { type ConsoleMembersPorts, consoleMembersHandler } from './members.js';
-import type { HttpRequest, HttpResponse } from '../../../../packages/daemon/src/http/response.js';
 
 const status: MemberStatus = { version: '0.1.0', sizeBytes: 2048, usedBytes: 1024, lags: {} };
 

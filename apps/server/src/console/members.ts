@@ -1,9 +1,9 @@
+import type { Member } from '@kontiki/cluster';
+import { hexId } from '@kontiki/cluster';
+import { type HttpHandler, onlyGet } from '@kontiki/daemon/http';
 import type { Clock } from '@kontiki/std';
-import { hexId } from '../../../../packages/cluster/src/member-id.js';
-import type { Member } from '../../../../packages/cluster/src/membership.js';
 import type { MemberStatus } from '../peers/status.js';
 import { jsonResponse } from './response.js';
-import { type HttpHandler, onlyGet } from '../../../../packages/daemon/src/http/response.js';
 
 export interface ConsoleMembersPorts {
   readonly memberId: bigint;

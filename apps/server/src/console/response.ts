@@ -1,4 +1,4 @@
-import type { HttpResponse } from '../../../../packages/daemon/src/http/response.js';
+import type { HttpResponse } from '@kontiki/daemon/http';
 
 /** A response for the page itself. @param body  JSON */
 export function jsonResponse(status: number, body: string): HttpResponse {

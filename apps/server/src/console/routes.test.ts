@@ -3,18 +3,18 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { AuthError } from '@kontiki/auth';
+import type { HttpRequest, HttpResponse } from '@kontiki/daemon/http';
+import { findRoute } from '@kontiki/daemon/http';
+import { MetricValue } from '@kontiki/daemon/metrics';
+import { ManualClock } from '@kontiki/std/testing';
 import { expect, it } from 'vitest';
-import { MetricValue } from '../../../../packages/daemon/src/metrics/metric-family.js';
 import type { CallAuthorization } from '../rpc/authorization.js';
-import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
-import { consoleRoutes } from './routes.js';
 import { ActivityRecorder } from './activity.js';
 import { readConsoleFiles } from './files.js';
 import type { ConsoleKeysPorts } from './keys.js';
 import type { CallLogs } from './logs.js';
 import type { ConsoleMembersPorts } from './members.js';
-import type { HttpRequest, HttpResponse } from '../../../../packages/daemon/src/http/response.js';
-import { findRoute } from '../../../../packages/daemon/src/http/router.js';
+import { consoleRoutes } from './routes.js';
 
 const files = new Map([
   ['index.html', gzipSync('<!doctype html>')],

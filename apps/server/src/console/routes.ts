@@ -1,12 +1,12 @@
 import { gunzipSync } from 'node:zlib';
-import { KONTIKI_VERSION } from '../../../../packages/cluster/src/version.js';
+import { KONTIKI_VERSION } from '@kontiki/cluster';
+import { type HttpHandler, NOT_FOUND, onlyGet, type Routes } from '@kontiki/daemon/http';
 import type { ActivityRecorder } from './activity.js';
 import type { ConsoleFiles } from './files.js';
 import { type ConsoleKeysPorts, consoleKeysHandler } from './keys.js';
 import { type CallLogs, callLogRoutes } from './logs.js';
 import { type ConsoleMembersPorts, consoleMembersHandler } from './members.js';
 import { jsonResponse } from './response.js';
-import { type HttpHandler, NOT_FOUND, onlyGet, type Routes } from '../../../../packages/daemon/src/http/response.js';
 
 /** What the page has to know before its first call. */
 interface ConsoleSettings {

@@ -3,10 +3,9 @@
  */
 import { createHash } from 'node:crypto';
 import dns from 'node:dns/promises';
+import { checkBootstrap, hexId, memberId } from '@kontiki/cluster';
 import type { Logger } from '@kontiki/std';
 import { lookUpSrv, systemClock, systemRandom } from '@kontiki/std/node';
-import { hexId, memberId } from '../../../../packages/cluster/src/member-id.js';
-import { checkBootstrap } from '../../../../packages/cluster/src/initial-cluster.js';
 import type { DiscoveryOptions, ServerOptions } from '../config/options.js';
 import { joinByRegistry } from './registry.js';
 import { RegistryClient } from './registry-client.js';

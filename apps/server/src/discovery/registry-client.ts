@@ -1,9 +1,9 @@
 import type { ConnectionOptions } from 'node:tls';
+import { readBytes } from '@kontiki/daemon/tls';
 import { GrpcCallError, GrpcChannel, StatusCode } from '@kontiki/grpc/client';
 import { type MethodDefinition, rpc } from '@kontiki/proto';
 import { type Clock, prefixEnd } from '@kontiki/std';
 import type { RegistryOptions } from '../config/options.js';
-import { readBytes } from '../../../../packages/daemon/src/tls/pem-file.js';
 import type { Registry } from './registry.js';
 
 const MIN_PING_INTERVAL_MS = 10_000;

@@ -1,6 +1,6 @@
 import { type Logger, noopLogger, SeededRandom } from '@kontiki/std';
+import { ManualClock } from '@kontiki/std/testing';
 import { describe, expect, it } from 'vitest';
-import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
 import { joinByRegistry, type Registry } from './registry.js';
 
 /** Keys in the order of their creation, as a map keeps them. */

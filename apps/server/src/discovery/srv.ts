@@ -1,6 +1,5 @@
-import { canonicalHost } from '../../../../packages/daemon/src/flags/host.js';
+import { canonicalHost, type EndpointUrl, parseUrls } from '@kontiki/daemon/flags';
 import type { SrvDiscoveryOptions } from '../config/options.js';
-import { type EndpointUrl, parseUrls } from '../../../../packages/daemon/src/flags/urls.js';
 
 /** The DNS queries of discovery. */
 export interface NameResolver {

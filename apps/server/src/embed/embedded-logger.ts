@@ -1,5 +1,5 @@
+import type { ServerLogger } from '@kontiki/daemon/log';
 import type { LogFields, Logger } from '@kontiki/std';
-import type { ServerLogger } from '../../../../packages/daemon/src/log/logger.js';
 
 /** The log of a member, as the program that runs it receives it. */
 export class EmbeddedLogger implements ServerLogger {

@@ -1,6 +1,7 @@
+import type { EndpointUrl } from '@kontiki/daemon/flags';
+import { closestMatch } from '@kontiki/daemon/flags';
 import type { Logger } from '@kontiki/std';
 import { buildOptions, configWarnings } from '../config/build.js';
-import { closestMatch } from '../../../../packages/daemon/src/flags/closest-match.js';
 import type { FeatureGateSettings } from '../config/feature-gates.js';
 import { kebabCase } from '../config/file-keys.js';
 import { FLAGS, type FlagName, type FlagValues } from '../config/flags.js';
@@ -8,7 +9,6 @@ import { merge } from '../config/merge.js';
 import type { ServerOptions } from '../config/options.js';
 import { addSetting, type Settings, type Warning } from '../config/settings.js';
 import { plaintextWarnings } from '../config/tls.js';
-import type { EndpointUrl } from '../../../../packages/daemon/src/flags/urls.js';
 import { retentionWarnings, validate } from '../config/validate.js';
 
 type CamelCase<Name extends string> = Name extends `${infer First}-${infer Rest}`

@@ -1,8 +1,8 @@
 import { lookup } from 'node:dns/promises';
 import { existsSync } from 'node:fs';
+import { checkBootstrap } from '@kontiki/cluster';
+import { openLogger, type ServerLogger } from '@kontiki/daemon/log';
 import { Deferred, noopLogger } from '@kontiki/std';
-import { checkBootstrap } from '../../../../packages/cluster/src/initial-cluster.js';
-import { openLogger, type ServerLogger } from '../../../../packages/daemon/src/log/logger.js';
 import { type ListenAddresses, Server } from '../server/server.js';
 import { EmbeddedLogger } from './embedded-logger.js';
 import { type MemberOptions, MemberOptionsError, parseMemberOptions } from './member-options.js';

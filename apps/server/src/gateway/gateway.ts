@@ -1,7 +1,3 @@
-import type { Method, Status } from '@kontiki/grpc';
-import { errors } from '@kontiki/proto';
-import { messagesOf, methodsByHttpPath, toJson } from '@kontiki/proto/json';
-import type { Clock } from '@kontiki/std';
 import {
   type HttpHandler,
   type HttpRequest,
@@ -10,7 +6,11 @@ import {
   readingBody,
   type StreamedHttpResponse,
   textResponse,
-} from '../../../../packages/daemon/src/http/response.js';
+} from '@kontiki/daemon/http';
+import type { Method, Status } from '@kontiki/grpc';
+import { errors } from '@kontiki/proto';
+import { messagesOf, methodsByHttpPath, toJson } from '@kontiki/proto/json';
+import type { Clock } from '@kontiki/std';
 import { type CallMetadata, InProcessStreamCall, InProcessUnaryCall, type Outcome } from '../rpc/in-process-call.js';
 import { metadataOf, timeoutMsOf } from './metadata.js';
 import { parseRequests, readNextRequests } from './parse-requests.js';

@@ -1,4 +1,4 @@
-import type { HttpRequest } from '../../../../packages/daemon/src/http/response.js';
+import type { HttpRequest } from '@kontiki/daemon/http';
 
 const FORWARDED = 'grpc-metadata-';
 

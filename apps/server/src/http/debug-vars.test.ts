@@ -1,6 +1,6 @@
+import type { HttpRequest } from '@kontiki/daemon/http';
 import { expect, it } from 'vitest';
 import { debugVarsHandler, type RaftStatus } from './debug-vars.js';
-import type { HttpRequest } from '../../../../packages/daemon/src/http/response.js';
 
 const STATUS: RaftStatus = {
   id: 1n,

@@ -1,7 +1,7 @@
+import { type HttpHandler, onlyGet } from '@kontiki/daemon/http';
+import { readProcessStats } from '@kontiki/daemon/metrics';
+import { shownCommandLine } from '@kontiki/daemon/process';
 import type { FollowerStatus } from '@kontiki/raft';
-import { readProcessStats } from '../../../../packages/daemon/src/metrics/process-stats.js';
-import { shownCommandLine } from '../../../../packages/daemon/src/process/shown-command-line.js';
-import { type HttpHandler, onlyGet } from '../../../../packages/daemon/src/http/response.js';
 
 export interface RaftStatus {
   readonly id: bigint;

@@ -1,5 +1,5 @@
+import { CORRUPT, NOSPACE } from '@kontiki/cluster';
 import { single } from '@kontiki/mvcc';
-import { CORRUPT, NOSPACE } from '../../../../packages/cluster/src/alarms.js';
 import type { Node } from '../consensus/node.js';
 import { toRpcError } from '../rpc/errors.js';
 import type { HealthProbe } from './health.js';

@@ -1,9 +1,9 @@
+import type { HttpResponse } from '@kontiki/daemon/http';
 import { type LogFields, type Logger, noopLogger } from '@kontiki/std';
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { TroubleKind } from '../observability/trouble.js';
 import type { HealthMetrics } from '../observability/metrics.js';
+import type { TroubleKind } from '../observability/trouble.js';
 import { type AlarmName, type HealthProbe, healthRoutes } from './health.js';
-import type { HttpResponse } from '../../../../packages/daemon/src/http/response.js';
 
 /** A member whose state a test sets. */
 class FakeMember implements HealthProbe {

@@ -1,7 +1,14 @@
+import {
+  type HttpHandler,
+  type HttpRequest,
+  type HttpResponse,
+  onlyGet,
+  TEXT,
+  textResponse,
+} from '@kontiki/daemon/http';
 import type { Logger } from '@kontiki/std';
-import type { TroubleKind } from '../observability/trouble.js';
 import type { HealthMetrics } from '../observability/metrics.js';
-import { type HttpHandler, type HttpRequest, type HttpResponse, onlyGet, TEXT, textResponse } from '../../../../packages/daemon/src/http/response.js';
+import type { TroubleKind } from '../observability/trouble.js';
 
 export type AlarmName = 'NOSPACE' | 'CORRUPT';
 

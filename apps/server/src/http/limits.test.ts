@@ -1,8 +1,8 @@
+import type { HttpRequest } from '@kontiki/daemon/http';
 import { expect, it } from 'vitest';
 import { clientLimitsOf } from '../config/client-limits.js';
 import { options } from '../testing/parse-options.js';
 import { limitsHandler } from './limits.js';
-import type { HttpRequest } from '../../../../packages/daemon/src/http/response.js';
 
 it('shows each limit with its flag, its value and its error', async () => {
   const limits = clientLimitsOf(options(['--max-txn-ops=7', '--quota-backend-bytes=-1']));

@@ -1,5 +1,5 @@
+import { type HttpHandler, onlyGet } from '@kontiki/daemon/http';
 import type { ClientLimit } from '../config/client-limits.js';
-import { type HttpHandler, onlyGet } from '../../../../packages/daemon/src/http/response.js';
 
 /** `/limits`: the limits that clients can reach, as JSON, by the names of the flags that raise them. */
 export function limitsHandler(limits: readonly ClientLimit[]): HttpHandler {

@@ -1,5 +1,5 @@
+import { storageVersionOf } from '@kontiki/cluster';
 import type { Logger } from '@kontiki/std';
-import { storageVersionOf } from '../../../../packages/cluster/src/version.js';
 import type { Node } from '../consensus/node.js';
 import type { ServerMetrics } from '../observability/metrics.js';
 import type { RaftStatus } from './debug-vars.js';

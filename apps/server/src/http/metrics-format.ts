@@ -1,4 +1,4 @@
-import { EXPOSITION_CONTENT_TYPE } from '../../../../packages/daemon/src/metrics/exposition.js';
+import { EXPOSITION_CONTENT_TYPE } from '@kontiki/daemon/metrics';
 
 export interface MetricsFormat {
   readonly protobuf: boolean;

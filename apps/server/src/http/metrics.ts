@@ -1,8 +1,8 @@
 import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
+import { type HttpHandler, textResponse } from '@kontiki/daemon/http';
 import type { ServerMetrics } from '../observability/metrics.js';
 import { negotiateMetricsFormat } from './metrics-format.js';
-import { type HttpHandler, textResponse } from '../../../../packages/daemon/src/http/response.js';
 
 const compress = promisify(gzip);
 

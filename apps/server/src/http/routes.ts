@@ -1,9 +1,9 @@
+import type { HttpHandler, Routes } from '@kontiki/daemon/http';
 import type { Logger } from '@kontiki/std';
 import type { ServerMetrics } from '../observability/metrics.js';
 import { debugVarsHandler, type RaftStatus } from './debug-vars.js';
 import { type HealthProbe, healthRoutes } from './health.js';
 import { metricsHandler } from './metrics.js';
-import type { HttpHandler, Routes } from '../../../../packages/daemon/src/http/response.js';
 import { type Versions, versionHandler } from './version.js';
 
 export interface EndpointDependencies {

@@ -1,17 +1,16 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { gunzipSync } from 'node:zlib';
+import { ETCD_VERSION, KONTIKI_VERSION } from '@kontiki/cluster';
+import { parseUrls } from '@kontiki/daemon/flags';
+import type { AccessRules, HttpHandler, Routes } from '@kontiki/daemon/http';
+import { type HttpLimits, HttpServer } from '@kontiki/daemon/http';
+import { type ConnectionMux, listen } from '@kontiki/daemon/net';
 import { noopLogger } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
 import { afterEach, describe, expect, it } from 'vitest';
-import { ETCD_VERSION, KONTIKI_VERSION } from '../../../../packages/cluster/src/version.js';
-import { parseUrls } from '../../../../packages/daemon/src/flags/urls.js';
-import { type ConnectionMux, listen } from '../../../../packages/daemon/src/net/connection-mux.js';
 import { createMetrics } from '../observability/metrics.js';
-import type { AccessRules } from '../../../../packages/daemon/src/http/access.js';
-import type { HttpHandler, Routes } from '../../../../packages/daemon/src/http/response.js';
 import { clientRoutes, type EndpointDependencies, metricsRoutes, peerRoutes } from './routes.js';
-import { type HttpLimits, HttpServer } from '../../../../packages/daemon/src/http/server.js';
 
 const cleanups: (() => Promise<unknown> | unknown)[] = [];
 afterEach(async () => {

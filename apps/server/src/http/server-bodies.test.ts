@@ -1,12 +1,11 @@
 import { once } from 'node:events';
 import { request as httpRequest, type IncomingMessage, type ServerResponse } from 'node:http';
 import { type AddressInfo, connect, createServer } from 'node:net';
+import { type HttpHandler, type HttpOptions, HttpServer, type Routes, readingBody } from '@kontiki/daemon/http';
 import { noopLogger } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
+import { ManualClock } from '@kontiki/std/testing';
 import { afterEach, describe, expect, it } from 'vitest';
-import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
-import { type HttpHandler, type Routes, readingBody } from '../../../../packages/daemon/src/http/response.js';
-import { type HttpOptions, HttpServer } from '../../../../packages/daemon/src/http/server.js';
 
 const cleanups: (() => Promise<unknown> | unknown)[] = [];
 afterEach(async () => {

@@ -1,6 +1,5 @@
-import { hexId } from '../../../../packages/cluster/src/member-id.js';
-import { CLUSTER_VERSION_UNDECIDED, ETCD_VERSION, KONTIKI_VERSION } from '../../../../packages/cluster/src/version.js';
-import { type HttpHandler, onlyGet, textResponse } from '../../../../packages/daemon/src/http/response.js';
+import { CLUSTER_VERSION_UNDECIDED, ETCD_VERSION, hexId, KONTIKI_VERSION } from '@kontiki/cluster';
+import { type HttpHandler, onlyGet, textResponse } from '@kontiki/daemon/http';
 
 /** Versions that a member agrees on with others; `undefined` until they are decided. */
 export interface Versions {

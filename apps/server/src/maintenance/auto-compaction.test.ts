@@ -1,6 +1,6 @@
 import { noopLogger } from '@kontiki/std';
+import { ManualClock } from '@kontiki/std/testing';
 import { describe, expect, it } from 'vitest';
-import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
 import { AutoCompaction, type AutoCompactionPolicy } from './auto-compaction.js';
 
 const MINUTE = 60_000;

@@ -1,4 +1,4 @@
-import type { Member, Membership } from '../../../../packages/cluster/src/membership.js';
+import type { Member, Membership } from '@kontiki/cluster';
 import type { Trouble, TroubleKind } from '../observability/trouble.js';
 
 export interface ClusterTroubleOptions {

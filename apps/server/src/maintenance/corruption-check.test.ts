@@ -1,6 +1,6 @@
 import { noopLogger, pause } from '@kontiki/std';
+import { ManualClock } from '@kontiki/std/testing';
 import { describe, expect, it } from 'vitest';
-import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
 import { CorruptDataError, CorruptionCheck } from './corruption-check.js';
 import type { LocalHash, PeerHash } from './data-comparer.js';
 

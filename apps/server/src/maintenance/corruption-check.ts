@@ -1,5 +1,5 @@
+import { hexId } from '@kontiki/cluster';
 import type { Timer } from '@kontiki/std';
-import { hexId } from '../../../../packages/cluster/src/member-id.js';
 import { WHOLE_CLUSTER } from './compare-hashes.js';
 import { type Comparison, DataComparer, type DataComparerPorts, type LocalHash } from './data-comparer.js';
 

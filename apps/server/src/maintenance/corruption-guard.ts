@@ -1,6 +1,6 @@
 import type { Clock, Logger } from '@kontiki/std';
-import type { Majority } from './cluster-trouble.js';
 import type { Trouble } from '../observability/trouble.js';
+import type { Majority } from './cluster-trouble.js';
 
 export interface CorruptionGuardPorts {
   readonly trouble: Pick<Trouble, 'has' | 'end'>;

@@ -1,5 +1,5 @@
+import { hexId } from '@kontiki/cluster';
 import type { Clock, Logger } from '@kontiki/std';
-import { hexId } from '../../../../packages/cluster/src/member-id.js';
 import { compareHashes, type HashComparison, type MemberHash } from './compare-hashes.js';
 
 /** Hash of the key history of this member. */

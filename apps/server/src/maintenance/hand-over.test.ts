@@ -1,9 +1,9 @@
 import type { RaftStatus } from '@kontiki/raft';
 import { noopLogger } from '@kontiki/std';
+import { ManualClock } from '@kontiki/std/testing';
 import { expect, it } from 'vitest';
-import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
-import { HandOver } from './hand-over.js';
 import { Trouble, type TroubleKind } from '../observability/trouble.js';
+import { HandOver } from './hand-over.js';
 
 type Follower = Partial<RaftStatus['followers'][number]> & { readonly reports: readonly string[] | undefined };
 

@@ -1,8 +1,8 @@
+import { hexId } from '@kontiki/cluster';
 import type { RaftStatus } from '@kontiki/raft';
 import type { Clock, Logger } from '@kontiki/std';
-import { hexId } from '../../../../packages/cluster/src/member-id.js';
-import type { ClusterTrouble } from './cluster-trouble.js';
 import type { Trouble } from '../observability/trouble.js';
+import type { ClusterTrouble } from './cluster-trouble.js';
 
 export interface HandOverOptions {
   readonly trouble: Pick<Trouble, 'any' | 'kinds' | 'has'>;

@@ -1,11 +1,10 @@
+import { hexId, NOSPACE } from '@kontiki/cluster';
 import type { rpc } from '@kontiki/proto';
 import type { Clock, Logger } from '@kontiki/std';
-import { NOSPACE } from '../../../../packages/cluster/src/alarms.js';
-import { hexId } from '../../../../packages/cluster/src/member-id.js';
-import { isClearlyBelowQuota } from './space-guard.js';
 import type { LeaderTask } from '../consensus/leader-tasks.js';
 import type { Node } from '../consensus/node.js';
 import { PeriodicLeaderTask } from '../consensus/periodic-leader-task.js';
+import { isClearlyBelowQuota } from './space-guard.js';
 
 export interface OrphanedAlarmsOptions {
   readonly node: Pick<Node, 'alarms' | 'membership' | 'clusterTrouble' | 'database' | 'quota' | 'endAlarm'>;

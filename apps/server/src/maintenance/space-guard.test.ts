@@ -1,7 +1,7 @@
 import { noopLogger } from '@kontiki/std';
 import { describe, expect, it } from 'vitest';
-import type { Majority } from './cluster-trouble.js';
 import { Trouble } from '../observability/trouble.js';
+import type { Majority } from './cluster-trouble.js';
 import { SpaceGuard } from './space-guard.js';
 import { SpaceMonitor } from './space-monitor.js';
 

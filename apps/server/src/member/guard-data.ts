@@ -1,10 +1,10 @@
-import { CORRUPT } from '../../../../packages/cluster/src/alarms.js';
+import { CORRUPT } from '@kontiki/cluster';
+import { readCorruptionMark, setCorruptionMark } from '@kontiki/datadir';
+import type { Node } from '../consensus/node.js';
 import type { CorruptionCheck } from '../maintenance/corruption-check.js';
 import { CorruptionGuard } from '../maintenance/corruption-guard.js';
-import type { Node } from '../consensus/node.js';
-import { readCorruptionMark, setCorruptionMark } from '../../../../packages/datadir/src/layout/corruption-mark.js';
-import type { StartContext } from './start-context.js';
 import type { MemberStorage } from './open-storage.js';
+import type { StartContext } from './start-context.js';
 
 const INTERVAL_MS = 1000;
 

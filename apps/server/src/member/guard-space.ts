@@ -1,7 +1,7 @@
-import { NOSPACE } from '../../../../packages/cluster/src/alarms.js';
+import { NOSPACE } from '@kontiki/cluster';
+import type { Node } from '../consensus/node.js';
 import { SpaceGuard } from '../maintenance/space-guard.js';
 import { SpaceMonitor } from '../maintenance/space-monitor.js';
-import type { Node } from '../consensus/node.js';
 import type { StartContext } from './start-context.js';
 
 const INTERVAL_MS = 1000;

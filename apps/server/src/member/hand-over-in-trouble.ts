@@ -1,7 +1,7 @@
-import { HandOver } from '../maintenance/hand-over.js';
 import type { Node } from '../consensus/node.js';
-import type { StartedRaft } from './start-raft.js';
+import { HandOver } from '../maintenance/hand-over.js';
 import type { StartContext } from './start-context.js';
+import type { StartedRaft } from './start-raft.js';
 
 /** Makes this member give up leadership whenever it is in trouble. No leader task: those wait for the disk to start. */
 export function handOverInTrouble(context: StartContext, node: Node, { driver }: StartedRaft): void {

@@ -1,11 +1,11 @@
 import type { Gauge, Logger } from '@kontiki/std';
 import type { Trouble } from '../observability/trouble.js';
 import { corruptionIn } from '../storage/corruption.js';
+import type { Tables } from '../storage/open-tables.js';
 import type { SnapshotStream } from '../storage/snapshot-stream.js';
 import { MemberSnapshots } from '../storage/snapshots.js';
-import type { Tables } from '../storage/open-tables.js';
-import type { StartContext } from './start-context.js';
 import type { MemberStorage } from './open-storage.js';
+import type { StartContext } from './start-context.js';
 
 /** Creates the snapshots of the database in use. */
 export function createSnapshots(

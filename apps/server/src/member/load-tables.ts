@@ -1,9 +1,9 @@
 import { LeaseTable } from '@kontiki/lease';
 import { logAlarm } from '../observability/events.js';
 import { openTables, type Tables } from '../storage/open-tables.js';
+import type { MemberStorage } from './open-storage.js';
 import { removalError } from './removal.js';
 import type { StartContext } from './start-context.js';
-import type { MemberStorage } from './open-storage.js';
 
 /** Time between two checkpoints of a lease, as in etcd. */
 const LEASE_CHECKPOINT_MS = 300_000;

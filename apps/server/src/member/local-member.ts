@@ -2,23 +2,23 @@ import type { RaftDriver } from '@kontiki/raft';
 import { Deferred } from '@kontiki/std';
 import type { Outcome } from '../apply/state-machine.js';
 import type { ServerOptions } from '../config/options.js';
-import type { CorruptionCheck } from '../maintenance/corruption-check.js';
 import type { Leadership } from '../consensus/leadership.js';
 import type { Node } from '../consensus/node.js';
 import type { Proposer } from '../consensus/propose.js';
+import type { CorruptionCheck } from '../maintenance/corruption-check.js';
 import { Trouble } from '../observability/trouble.js';
 import { corruptionIn } from '../storage/corruption.js';
 import type { MemberDependencies } from './dependencies.js';
 import { guardData, keepCorruptionMark } from './guard-data.js';
 import { guardSpace } from './guard-space.js';
 import { handOverInTrouble } from './hand-over-in-trouble.js';
+import { createSnapshots } from './install-snapshots.js';
+import { loadTables } from './load-tables.js';
+import { openMemberStorage } from './open-storage.js';
+import type { StartContext } from './start-context.js';
 import { startLeaderTasks } from './start-leader-tasks.js';
 import { startNode } from './start-node.js';
 import { startRaft } from './start-raft.js';
-import { createSnapshots } from './install-snapshots.js';
-import type { StartContext } from './start-context.js';
-import { openMemberStorage } from './open-storage.js';
-import { loadTables } from './load-tables.js';
 
 interface LocalMemberParts {
   readonly node: Node;

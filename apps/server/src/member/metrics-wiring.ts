@@ -2,23 +2,20 @@
  * Connects metrics to the running server: counters that its components update, and gauges that are read at each scrape.
  */
 
+import { CORRUPT, ETCD_VERSION, hexId, isRunning } from '@kontiki/cluster';
+import { formatDuration } from '@kontiki/daemon/flags';
+import { once } from '@kontiki/daemon/metrics';
 import { MvccError, type WatchStatus } from '@kontiki/mvcc';
 import { errors, rpc } from '@kontiki/proto';
 import { type Logger, noopCounter } from '@kontiki/std';
-import { CORRUPT } from '../../../../packages/cluster/src/alarms.js';
 import { type Outcome, operationName } from '../apply/state-machine.js';
-import { hexId } from '../../../../packages/cluster/src/member-id.js';
-import { isRunning } from '../../../../packages/cluster/src/rebuild.js';
-import { ETCD_VERSION } from '../../../../packages/cluster/src/version.js';
-import { formatDuration } from '../../../../packages/daemon/src/flags/duration.js';
 import { stageOf } from '../config/feature-gates.js';
 import type { ServerOptions } from '../config/options.js';
-import type { MemberMetrics } from './dependencies.js';
-import type { LocalMember } from './local-member.js';
+import type { ServerMetrics } from '../observability/metrics.js';
 import { TROUBLE_KINDS } from '../observability/trouble.js';
 import type { RpcMetrics } from '../rpc/metrics.js';
-import { once } from '../../../../packages/daemon/src/metrics/metric-family.js';
-import type { ServerMetrics } from '../observability/metrics.js';
+import type { MemberMetrics } from './dependencies.js';
+import type { LocalMember } from './local-member.js';
 
 const MS = 1000;
 /** Slower ones are logged, because they delay every write. */

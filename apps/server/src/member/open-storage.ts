@@ -1,15 +1,22 @@
+import type { KnownMember } from '@kontiki/cluster';
+import { hexId } from '@kontiki/cluster';
+import type { RaftLog, RecoveredRaftLog } from '@kontiki/datadir';
+import {
+  checkNotRunning,
+  type DataDir,
+  dataDirPaths,
+  type EtcdMigrationOptions,
+  explainRefusal,
+  forceNewCluster,
+  MetaTable,
+  migrateFromEtcd,
+  openDataDir,
+  restoreDatabaseName,
+} from '@kontiki/datadir';
 import type { ConfState } from '@kontiki/raft';
-import type { KnownMember } from '../../../../packages/cluster/src/bootstrap.js';
-import { hexId } from '../../../../packages/cluster/src/member-id.js';
 import { defragmentAtBoot } from '../storage/boot-defrag.js';
-import { type DataDir, dataDirPaths, explainRefusal, openDataDir } from '../../../../packages/datadir/src/layout/data-dir.js';
 import { type Database, databaseOf } from '../storage/database.js';
-import { restoreDatabaseName } from '../../../../packages/datadir/src/layout/database-dirs.js';
-import { checkNotRunning, type EtcdMigrationOptions, migrateFromEtcd } from '../../../../packages/datadir/src/etcd/migration.js';
-import { forceNewCluster } from '../../../../packages/datadir/src/log/force-new-cluster.js';
-import type { RaftLog, RecoveredRaftLog } from '../../../../packages/datadir/src/log/raft-log.js';
 import { SwappableBackend } from '../storage/swappable-backend.js';
-import { MetaTable } from '../../../../packages/datadir/src/tables/meta.js';
 import { openStorage } from './recovery.js';
 import type { StartContext } from './start-context.js';
 

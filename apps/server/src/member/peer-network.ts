@@ -1,15 +1,14 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { ETCD_VERSION, hexId } from '@kontiki/cluster';
+import type { ServerLogger } from '@kontiki/daemon/log';
+import type { Dialer } from '@kontiki/rafthttp';
+import { PeerTransport } from '@kontiki/rafthttp';
 import { systemClock, systemRandom } from '@kontiki/std/node';
-import { hexId } from '../../../../packages/cluster/src/member-id.js';
-import { ETCD_VERSION } from '../../../../packages/cluster/src/version.js';
 import type { ServerOptions } from '../config/options.js';
-import type { PeerOptions, PeerTransportPort } from './dependencies.js';
 import { MIN_CLUSTER_VERSION } from '../membership/cluster-version-monitor.js';
-import type { ServerLogger } from '../../../../packages/daemon/src/log/logger.js';
 import type { ServerMetrics } from '../observability/metrics.js';
-import type { Dialer } from '../../../../packages/rafthttp/src/dial.js';
 import { PeerClient } from '../peers/peer-client.js';
-import { PeerTransport } from '../../../../packages/rafthttp/src/transport.js';
+import type { PeerOptions, PeerTransportPort } from './dependencies.js';
 
 /** Added to the election timeout for establishing a connection to a peer, as in etcd. */
 const DIAL_MS = 1000;

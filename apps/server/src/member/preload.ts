@@ -3,16 +3,16 @@
  * Node before version 24 fails to resolve symlinked packages once the process has accessed a unix socket on the disk.
  */
 import { JwtTokens } from '@kontiki/auth/node';
+import type { ServerLogger } from '@kontiki/daemon/log';
+import type { Profiles } from '@kontiki/daemon/profiling';
 import { systemClock } from '@kontiki/std/node';
 import type { ServerOptions } from '../config/options.js';
-import type { DiscoveredCluster } from '../discovery/main.js';
 import { type ConsoleFiles, readConsoleFiles } from '../console/files.js';
-import type { MemberDependencies } from './dependencies.js';
-import type { ServerLogger } from '../../../../packages/daemon/src/log/logger.js';
-import type { Profiles } from '../../../../packages/daemon/src/profiling/profiles.js';
+import type { DiscoveredCluster } from '../discovery/main.js';
 import { createSnapshotBuilder } from '../storage/snapshot-worker-pool.js';
-import { readTokenKeys } from './token-keys.js';
 import type { Tracing } from '../tracing/tracing.js';
+import type { MemberDependencies } from './dependencies.js';
+import { readTokenKeys } from './token-keys.js';
 
 export interface PreloadedModules extends Pick<MemberDependencies, 'jwt' | 'streamSnapshot'> {
   /** `undefined` if `--initial-cluster` names the members. */

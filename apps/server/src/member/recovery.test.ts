@@ -1,13 +1,9 @@
+import type { DataDir, RecoveredRaftLog } from '@kontiki/datadir';
+import { appliedIn, databaseDirOf, findDatabase, MetaTable, removeDatabaseDir } from '@kontiki/datadir';
 import { findFileBackend } from '@kontiki/mvcc/files';
 import { noopLogger, toLatin1 } from '@kontiki/std';
-import { MemoryFileSystem } from '@kontiki/std/testing';
+import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
 import { expect, it } from 'vitest';
-import type { DataDir } from '../../../../packages/datadir/src/layout/data-dir.js';
-import { databaseDirOf, removeDatabaseDir } from '../../../../packages/datadir/src/layout/database-dirs.js';
-import { findDatabase } from '../../../../packages/datadir/src/database/find-database.js';
-import type { RecoveredRaftLog } from '../../../../packages/datadir/src/log/raft-log.js';
-import { appliedIn, MetaTable } from '../../../../packages/datadir/src/tables/meta.js';
-import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
 import type { MemberDependencies } from './dependencies.js';
 import { openDatabase } from './recovery.js';
 

@@ -10,19 +10,26 @@ import {
   type Rejoin,
   rejoinCluster,
   resolveInitialMembers,
-} from '../../../../packages/cluster/src/bootstrap.js';
+} from '@kontiki/cluster';
+import type { MemberBackend, RecoveredRaftLog } from '@kontiki/datadir';
+import {
+  appliedIn,
+  type Bootstrapped,
+  bootstrap,
+  checkNoLeftover,
+  type DataDir,
+  DataDirError,
+  endRejoin,
+  type FoundDatabases,
+  findDatabase,
+  findOne,
+  findSetAside,
+  foundOnDatabase,
+  listDatabases,
+  resumeRejoin,
+} from '@kontiki/datadir';
 import type { ServerOptions } from '../config/options.js';
-import { type Bootstrapped, bootstrap } from '../../../../packages/datadir/src/log/open-log.js';
-import { type DataDir, DataDirError } from '../../../../packages/datadir/src/layout/data-dir.js';
-import { listDatabases } from '../../../../packages/datadir/src/layout/database-dirs.js';
-import type { MemberBackend } from '../../../../packages/datadir/src/database/find-database.js';
-import { type FoundDatabases, findDatabase, findOne } from '../../../../packages/datadir/src/database/find-database.js';
-import { foundOnDatabase } from '../../../../packages/datadir/src/etcd/found-on-database.js';
-import { checkNoLeftover } from '../../../../packages/datadir/src/etcd/leftovers.js';
-import type { RecoveredRaftLog } from '../../../../packages/datadir/src/log/raft-log.js';
-import { endRejoin, findSetAside, resumeRejoin } from '../../../../packages/datadir/src/layout/rejoin.js';
 import { removeStaleSnapshots } from '../storage/snapshots.js';
-import { appliedIn } from '../../../../packages/datadir/src/tables/meta.js';
 import type { MemberDependencies } from './dependencies.js';
 
 /** Timeout of the request for the member list of an existing cluster. */

@@ -1,11 +1,10 @@
-import type { Membership } from '../../../../packages/cluster/src/membership.js';
-import { awaitRebuild, isAddedAnew, type ReplacementPorts, removalOf } from '../../../../packages/cluster/src/replacement.js';
+import type { Membership } from '@kontiki/cluster';
+import { awaitRebuild, isAddedAnew, type ReplacementPorts, removalOf } from '@kontiki/cluster';
+import type { DataDirPaths } from '@kontiki/datadir';
+import { MemberRemovedError, recordRejoin } from '@kontiki/datadir';
 import type { RejoinReadiness } from '../membership/rebuilds.js';
-import type { DataDirPaths } from '../../../../packages/datadir/src/layout/data-dir.js';
-import { MemberRemovedError } from '../../../../packages/datadir/src/layout/member-removed-error.js';
-import { recordRejoin } from '../../../../packages/datadir/src/layout/rejoin.js';
-import type { StartContext } from './start-context.js';
 import type { MemberStorage } from './open-storage.js';
+import type { StartContext } from './start-context.js';
 
 const REQUEST_MS = 2000;
 /** Space beyond the data: a segment of the log. */

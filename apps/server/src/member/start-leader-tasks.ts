@@ -1,20 +1,19 @@
-import { CORRUPT } from '../../../../packages/cluster/src/alarms.js';
-import { ETCD_VERSION } from '../../../../packages/cluster/src/version.js';
+import { CORRUPT, ETCD_VERSION } from '@kontiki/cluster';
+import { HeartbeatMonitor } from '../consensus/heartbeat-monitor.js';
+import { LeaderTasks } from '../consensus/leader-tasks.js';
+import type { Leadership } from '../consensus/leadership.js';
+import type { Node } from '../consensus/node.js';
 import { AutoCompaction } from '../maintenance/auto-compaction.js';
+import { WHOLE_CLUSTER } from '../maintenance/compare-hashes.js';
+import { CorruptionCheck } from '../maintenance/corruption-check.js';
+import { orphanedAlarms } from '../maintenance/orphaned-alarms.js';
 import {
   clusterVersionMonitor,
   downgradeMonitor,
   type VersionMonitorOptions,
 } from '../membership/cluster-version-monitor.js';
-import { WHOLE_CLUSTER } from '../maintenance/compare-hashes.js';
-import { CorruptionCheck } from '../maintenance/corruption-check.js';
-import { HeartbeatMonitor } from '../consensus/heartbeat-monitor.js';
-import { LeaderTasks } from '../consensus/leader-tasks.js';
-import type { Leadership } from '../consensus/leadership.js';
 import { learnerPromotion } from '../membership/learner-promotion.js';
 import { MemberVersions } from '../membership/member-versions.js';
-import type { Node } from '../consensus/node.js';
-import { orphanedAlarms } from '../maintenance/orphaned-alarms.js';
 import type { StartContext } from './start-context.js';
 
 /** Timeouts of requests for the version of another member, and for the hash of its data. */

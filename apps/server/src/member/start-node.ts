@@ -1,21 +1,21 @@
 import { BcryptPasswords } from '@kontiki/auth/node';
 import { Lessor } from '@kontiki/lease';
 import { rpc } from '@kontiki/proto';
-import { ClusterTrouble } from '../maintenance/cluster-trouble.js';
 import { LeaseForwarder } from '../consensus/lease-forwarder.js';
-import { MembershipChanges } from '../membership/membership-changes.js';
 import { Node, type NodeServices } from '../consensus/node.js';
 import { Proposer } from '../consensus/propose.js';
-import { Rebuilds } from '../membership/rebuilds.js';
 import { RequestIds } from '../consensus/request-ids.js';
 import { UniformTimeout } from '../consensus/uniform-timeout.js';
 import { UserAuthentication } from '../consensus/user-authentication.js';
+import { ClusterTrouble } from '../maintenance/cluster-trouble.js';
+import { MembershipChanges } from '../membership/membership-changes.js';
+import { Rebuilds } from '../membership/rebuilds.js';
 import type { MemberSnapshots } from '../storage/snapshots.js';
-import type { StartedRaft } from './start-raft.js';
+import type { MemberTables } from './load-tables.js';
+import type { MemberStorage } from './open-storage.js';
 import { rejoinReadiness } from './removal.js';
 import type { StartContext } from './start-context.js';
-import type { MemberStorage } from './open-storage.js';
-import type { MemberTables } from './load-tables.js';
+import type { StartedRaft } from './start-raft.js';
 
 /** How long a response about a lease waits until all committed entries are applied. */
 const APPLY_TIMEOUT_MS = 1000;

@@ -1,22 +1,21 @@
 import { SimpleTokens } from '@kontiki/auth/node';
+import { CORRUPT, storageVersionOf } from '@kontiki/cluster';
+import type { RecoveredRaftLog } from '@kontiki/datadir';
 import { NO_NODE, RaftDriver, type RaftStatus } from '@kontiki/raft';
 import type { Timer } from '@kontiki/std';
-import { CORRUPT } from '../../../../packages/cluster/src/alarms.js';
 import { Quota } from '../apply/quota.js';
 import { type Outcome, ServerStateMachine, type StateMachinePorts } from '../apply/state-machine.js';
-import { PeerSynchronizer } from '../membership/peer-synchronizer.js';
-import { storageVersionOf } from '../../../../packages/cluster/src/version.js';
 import { Leadership } from '../consensus/leadership.js';
+import { PeerSynchronizer } from '../membership/peer-synchronizer.js';
 import { raftLog } from '../observability/events.js';
 import { corruptionIn } from '../storage/corruption.js';
-import type { RecoveredRaftLog } from '../../../../packages/datadir/src/log/raft-log.js';
 import type { MemberSnapshots } from '../storage/snapshots.js';
 import type { PeerTransportPort } from './dependencies.js';
-import { removalError } from './removal.js';
 import { SnapshotInstaller } from './install-snapshots.js';
-import type { StartContext } from './start-context.js';
-import { type MemberStorage, NO_MEMBERS } from './open-storage.js';
 import type { MemberTables } from './load-tables.js';
+import { type MemberStorage, NO_MEMBERS } from './open-storage.js';
+import { removalError } from './removal.js';
+import type { StartContext } from './start-context.js';
 
 /** Time after which an unanswered request for a read index is repeated. */
 const READ_RETRY_MS = 500;

@@ -1,24 +1,21 @@
 import { createHash } from 'node:crypto';
 import { lookup } from 'node:dns/promises';
 import { rm } from 'node:fs/promises';
+import { resolveAll } from '@kontiki/cluster';
+import type { ServerLogger } from '@kontiki/daemon/log';
+import { dataDirPaths, findEtcdLock, removeDatabaseDir, sha256 } from '@kontiki/datadir';
 import { type FoundBackend, findFileBackend } from '@kontiki/mvcc/files';
 import { nodeFileSystem, nonBlockingFileSystem, systemClock, systemRandom } from '@kontiki/std/node';
-import { resolveAll } from '../../../../packages/cluster/src/initial-cluster.js';
 import type { ServerOptions } from '../config/options.js';
-import { findEtcdLock } from '../../../../packages/datadir/src/etcd/etcd-lock.js';
 import type { EventLoop } from '../consensus/event-loop.js';
-import type { ServerLogger } from '../../../../packages/daemon/src/log/logger.js';
 import type { ServerMetrics } from '../observability/metrics.js';
+import { DiskWatchdog } from '../storage/disk-watchdog.js';
+import { withGradualRemoval } from '../storage/gradual-removal.js';
+import { SpaceWaitingFiles } from '../storage/space-waiting-files.js';
+import type { MemberDependencies } from './dependencies.js';
 import { createMemberMetrics } from './metrics-wiring.js';
 import type { PeerNetwork } from './peer-network.js';
 import type { PreloadedModules } from './preload.js';
-import { dataDirPaths } from '../../../../packages/datadir/src/layout/data-dir.js';
-import { removeDatabaseDir } from '../../../../packages/datadir/src/layout/database-dirs.js';
-import { DiskWatchdog } from '../storage/disk-watchdog.js';
-import { withGradualRemoval } from '../storage/gradual-removal.js';
-import { sha256 } from '../../../../packages/datadir/src/snapshot/sha256.js';
-import { SpaceWaitingFiles } from '../storage/space-waiting-files.js';
-import type { MemberDependencies } from './dependencies.js';
 
 export interface SystemDependencies {
   readonly logger: ServerLogger;

@@ -1,6 +1,5 @@
+import { checkPermissions, privateKeyOf, publicKeyOf, readBytes, readPemFile } from '@kontiki/daemon/tls';
 import type { JwtOptions } from '../config/options.js';
-import { checkPermissions } from '../../../../packages/daemon/src/tls/key-permissions.js';
-import { privateKeyOf, publicKeyOf, readBytes, readPemFile } from '../../../../packages/daemon/src/tls/pem-file.js';
 
 /**
  * Reads the keys that sign and verify JWTs.

@@ -1,9 +1,8 @@
+import { type Downgrade, NO_DOWNGRADE, parseMinorVersion } from '@kontiki/cluster';
 import { noopLogger } from '@kontiki/std';
+import { ManualClock } from '@kontiki/std/testing';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type Downgrade, NO_DOWNGRADE } from '../../../../packages/cluster/src/membership.js';
-import { parseMinorVersion } from '../../../../packages/cluster/src/version.js';
-import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
 import {
   clusterVersionMonitor,
   downgradeMonitor,

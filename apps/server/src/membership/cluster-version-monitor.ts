@@ -1,13 +1,14 @@
-import type { Clock, Logger } from '@kontiki/std';
-import { type Downgrade, NO_DOWNGRADE } from '../../../../packages/cluster/src/membership.js';
 import {
   compareMinorVersions,
+  type Downgrade,
   formatClusterVersion,
   type MinorVersion,
+  NO_DOWNGRADE,
   parseMinorVersion,
-} from '../../../../packages/cluster/src/version.js';
-import { isOneMinorBelow } from './downgrades.js';
+} from '@kontiki/cluster';
+import type { Clock, Logger } from '@kontiki/std';
 import { PeriodicLeaderTask } from '../consensus/periodic-leader-task.js';
+import { isOneMinorBelow } from './downgrades.js';
 
 /** Cluster version until all members have reported theirs. Members of every version support it. */
 export const MIN_CLUSTER_VERSION = '3.0.0';

@@ -1,5 +1,5 @@
+import { type Downgrade, NO_DOWNGRADE } from '@kontiki/cluster';
 import { expect, it } from 'vitest';
-import { type Downgrade, NO_DOWNGRADE } from '../../../../packages/cluster/src/membership.js';
 import { Downgrades } from './downgrades.js';
 
 function at(clusterVersion: string | undefined, downgrade: Downgrade = NO_DOWNGRADE) {

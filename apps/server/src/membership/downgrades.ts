@@ -1,5 +1,5 @@
-import type { Downgrade, Membership } from '../../../../packages/cluster/src/membership.js';
-import { formatClusterVersion, type MinorVersion, parseMinorVersion, shortVersion } from '../../../../packages/cluster/src/version.js';
+import type { Downgrade, Membership } from '@kontiki/cluster';
+import { formatClusterVersion, type MinorVersion, parseMinorVersion, shortVersion } from '@kontiki/cluster';
 import { ServerError } from '../errors.js';
 
 export interface DowngradingMember {

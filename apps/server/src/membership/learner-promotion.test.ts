@@ -1,8 +1,8 @@
+import type { Member } from '@kontiki/cluster';
 import { noopLogger } from '@kontiki/std';
+import { ManualClock } from '@kontiki/std/testing';
 import { expect, it } from 'vitest';
-import type { Member } from '../../../../packages/cluster/src/membership.js';
 import { ServerError } from '../errors.js';
-import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
 import { learnerPromotion } from './learner-promotion.js';
 
 const member = (id: bigint, isLearner: boolean): Member => ({

@@ -1,9 +1,9 @@
+import type { Member, Membership } from '@kontiki/cluster';
+import { hexId } from '@kontiki/cluster';
 import type { Clock, Logger } from '@kontiki/std';
-import { hexId } from '../../../../packages/cluster/src/member-id.js';
-import type { Member, Membership } from '../../../../packages/cluster/src/membership.js';
-import { ServerError } from '../errors.js';
 import type { LeaderTask } from '../consensus/leader-tasks.js';
 import { PeriodicLeaderTask } from '../consensus/periodic-leader-task.js';
+import { ServerError } from '../errors.js';
 
 export interface LearnerPromotionOptions {
   /** Time for which a learner must have kept up; 0 disables the task. */

@@ -1,6 +1,5 @@
+import { hexId, type MinorVersion, parseMinorVersion } from '@kontiki/cluster';
 import type { Logger } from '@kontiki/std';
-import { hexId } from '../../../../packages/cluster/src/member-id.js';
-import { type MinorVersion, parseMinorVersion } from '../../../../packages/cluster/src/version.js';
 
 export interface MemberVersionsOptions {
   readonly logger: Logger;

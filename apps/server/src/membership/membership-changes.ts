@@ -1,14 +1,13 @@
+import { isStarted, type Member, type MemberChange, type Membership, memberId, type Sha1 } from '@kontiki/cluster';
+import { parseUrls } from '@kontiki/daemon/flags';
 import type { RaftDriver } from '@kontiki/raft';
 import { type Clock, type Counter, pause } from '@kontiki/std';
 import type { MembersReply } from '../apply/cluster.js';
 import type { Outcome } from '../apply/state-machine.js';
-import { memberId, type Sha1 } from '../../../../packages/cluster/src/member-id.js';
-import { isStarted, type Member, type MemberChange, type Membership } from '../../../../packages/cluster/src/membership.js';
-import { parseUrls } from '../../../../packages/daemon/src/flags/urls.js';
-import { type Condition, ServerError } from '../errors.js';
 import { asLeader, callLeader, type LeaderCallOptions } from '../consensus/call-leader.js';
 import type { Leadership } from '../consensus/leadership.js';
 import type { Proposer } from '../consensus/propose.js';
+import { type Condition, ServerError } from '../errors.js';
 import { type ClusterView, HEALTHY_MS, riskOfAdding, riskOfPromoting, riskOfRemoving } from './reconfiguration.js';
 
 /** Connections to other members. */

@@ -1,4 +1,4 @@
-import type { Membership } from '../../../../packages/cluster/src/membership.js';
+import type { Membership } from '@kontiki/cluster';
 
 /** The connections to other members. */
 export interface PeerLinks {

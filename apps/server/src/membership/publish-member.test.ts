@@ -1,7 +1,7 @@
+import { type Member, Membership } from '@kontiki/cluster';
 import { noopLogger, SeededRandom } from '@kontiki/std';
+import { ManualClock } from '@kontiki/std/testing';
 import { expect, it } from 'vitest';
-import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
-import { type Member, Membership } from '../../../../packages/cluster/src/membership.js';
 import { publishMember } from './publish-member.js';
 
 const noStore = { saveMember() {}, removeMember() {}, saveClusterVersion() {}, saveDowngrade() {} };

@@ -1,5 +1,5 @@
+import type { Membership } from '@kontiki/cluster';
 import { type Backoff, type Clock, type Logger, type Random, retry } from '@kontiki/std';
-import type { Membership } from '../../../../packages/cluster/src/membership.js';
 
 export interface MemberAttributes {
   readonly name: string;

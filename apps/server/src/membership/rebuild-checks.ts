@@ -1,6 +1,4 @@
-import { hexId } from '../../../../packages/cluster/src/member-id.js';
-import { isStarted, type Member, type Membership } from '../../../../packages/cluster/src/membership.js';
-import { isRunning } from '../../../../packages/cluster/src/rebuild.js';
+import { hexId, isRunning, isStarted, type Member, type Membership } from '@kontiki/cluster';
 import { quorum } from './reconfiguration.js';
 
 /** A rebuild was not begun. The message names the cause and the remedy. */

@@ -1,7 +1,6 @@
+import type { Member, MemberChange, Membership, Rebuild, RebuildPlan, RebuildState } from '@kontiki/cluster';
+import { hexId, memberId, type Sha1 } from '@kontiki/cluster';
 import { type Clock, type Logger, pause } from '@kontiki/std';
-import { hexId, memberId, type Sha1 } from '../../../../packages/cluster/src/member-id.js';
-import type { Member, MemberChange, Membership } from '../../../../packages/cluster/src/membership.js';
-import type { Rebuild, RebuildPlan, RebuildState } from '../../../../packages/cluster/src/rebuild.js';
 import { ServerError } from '../errors.js';
 import { checkRebuild, type IsHealthy, missingForNewVoter, RebuildRefusedError } from './rebuild-checks.js';
 

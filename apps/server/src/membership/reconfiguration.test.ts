@@ -1,5 +1,5 @@
+import type { Member } from '@kontiki/cluster';
 import { describe, expect, it } from 'vitest';
-import type { Member } from '../../../../packages/cluster/src/membership.js';
 import { type ClusterView, riskOfAdding, riskOfPromoting, riskOfRemoving } from './reconfiguration.js';
 
 /** One letter per voter, this member first: `h` healthy, `c` connected recently, `d` down, `u` never started. */

@@ -1,4 +1,4 @@
-import { isStarted, type Member } from '../../../../packages/cluster/src/membership.js';
+import { isStarted, type Member } from '@kontiki/cluster';
 import type { Condition } from '../errors.js';
 
 /** Minimum time without an interruption after which a connection counts as healthy. */

@@ -1,7 +1,7 @@
+import { parseUrls } from '@kontiki/daemon/flags';
 import { rpc } from '@kontiki/proto';
 import { type LogFields, type Logger, noopLogger } from '@kontiki/std';
 import { describe, expect, it } from 'vitest';
-import { parseUrls } from '../../../../packages/daemon/src/flags/urls.js';
 import { logAlarm, logAuthentication, logMembers, logServing, raftLog } from './events.js';
 
 /** Lines as `message`, and with their fields where a test looks at these. */

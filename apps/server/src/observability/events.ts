@@ -1,13 +1,12 @@
 /*
  * Log lines about the member with etcd's messages, levels and field names, because runbooks and tools search for them.
  */
+
+import { ETCD_VERSION, hexId, KONTIKI_VERSION } from '@kontiki/cluster';
+import { type EndpointUrl, formatDuration, isSecure } from '@kontiki/daemon/flags';
 import { rpc } from '@kontiki/proto';
 import type { Logger } from '@kontiki/std';
-import { hexId } from '../../../../packages/cluster/src/member-id.js';
-import { ETCD_VERSION, KONTIKI_VERSION } from '../../../../packages/cluster/src/version.js';
-import { formatDuration } from '../../../../packages/daemon/src/flags/duration.js';
 import type { ServerOptions } from '../config/options.js';
-import { type EndpointUrl, isSecure } from '../../../../packages/daemon/src/flags/urls.js';
 
 export interface RaftEvent {
   readonly role: 'follower' | 'preCandidate' | 'candidate' | 'leader';

@@ -1,5 +1,5 @@
+import type { MetricFamily } from '@kontiki/daemon/metrics';
 import { assert, type Counter, type Histogram, noopHistogram } from '@kontiki/std';
-import type { MetricFamily } from '../../../../packages/daemon/src/metrics/metric-family.js';
 
 /** Label values by status code. */
 export const GRPC_CODES: readonly string[] = [

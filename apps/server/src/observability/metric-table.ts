@@ -1,4 +1,4 @@
-import { exponential, type MetricSpec } from '../../../../packages/daemon/src/metrics/metric-family.js';
+import { exponential, type MetricSpec } from '@kontiki/daemon/metrics';
 
 type Row = readonly [name: string, help: string, labels?: readonly string[]];
 

@@ -1,14 +1,21 @@
 import { type IntervalHistogram, monitorEventLoopDelay } from 'node:perf_hooks';
+import {
+  expose,
+  exposeProtobuf,
+  MetricFamily,
+  MetricValue,
+  memoize,
+  once,
+  type ProcessStats,
+  readProcessStats,
+  type Series,
+} from '@kontiki/daemon/metrics';
 import type { MvccMetrics } from '@kontiki/mvcc';
+import type { PeerMetrics } from '@kontiki/rafthttp';
 import type { WatchSendSeconds } from '@kontiki/rules';
 import { assert, type Counter, type Gauge, type Histogram } from '@kontiki/std';
-import type { PeerMetrics } from '../../../../packages/rafthttp/src/metrics.js';
-import { expose } from '../../../../packages/daemon/src/metrics/exposition.js';
 import { GrpcMetrics } from './grpc-metrics.js';
-import { MetricFamily, MetricValue, memoize, once, type Series } from '../../../../packages/daemon/src/metrics/metric-family.js';
 import { METRICS, PROCESS_METRICS } from './metric-table.js';
-import { type ProcessStats, readProcessStats } from '../../../../packages/daemon/src/metrics/process-stats.js';
-import { exposeProtobuf } from '../../../../packages/daemon/src/metrics/protobuf-exposition.js';
 
 /** A gauge that can also be incremented, or read from a callback at each scrape. */
 export interface LiveGauge extends Gauge, Counter {

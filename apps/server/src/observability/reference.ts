@@ -1,4 +1,4 @@
-import type { MetricSpec } from '../../../../packages/daemon/src/metrics/metric-family.js';
+import type { MetricSpec } from '@kontiki/daemon/metrics';
 import { METRICS, PROCESS_METRICS } from './metric-table.js';
 
 /** Generates docs/reference/metrics.md from the table of metrics. */

@@ -1,1 +1,1 @@
-export { openProfiles } from '../../../../packages/daemon/src/profiling/profiles.js';
+export { openProfiles } from '@kontiki/daemon/profiling';

@@ -1,1 +1,1 @@
-export { proxyCommand } from '../../../../packages/proxy/src/command.js';
+export { proxyCommand } from '@kontiki/proxy';

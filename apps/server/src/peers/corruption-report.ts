@@ -1,5 +1,5 @@
-import { hexId } from '../../../../packages/cluster/src/member-id.js';
-import { type HttpHandler, textResponse } from '../../../../packages/daemon/src/http/response.js';
+import { hexId } from '@kontiki/cluster';
+import { type HttpHandler, textResponse } from '@kontiki/daemon/http';
 
 /**
  * Followed by `<member>/<revision>`: the hexadecimal id of the corrupt member, and the revision at which that was found.

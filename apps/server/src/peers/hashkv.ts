@@ -1,6 +1,6 @@
+import { hexId } from '@kontiki/cluster';
+import { type HttpHandler, type HttpResponse, onlyGet, readingBody, textResponse } from '@kontiki/daemon/http';
 import { MvccError } from '@kontiki/mvcc';
-import { hexId } from '../../../../packages/cluster/src/member-id.js';
-import { type HttpHandler, type HttpResponse, onlyGet, readingBody, textResponse } from '../../../../packages/daemon/src/http/response.js';
 import { peerErrorText } from './remote-text.js';
 
 export interface HashKvPorts {

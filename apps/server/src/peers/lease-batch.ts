@@ -2,7 +2,7 @@
  * Renewals of many leases in one request to the leader, which etcd does not have. The request has a lease id in each 8
  * bytes, big-endian, and the response the TTL of each in seconds: 0 if the lease must be renewed by `/leases`.
  */
-import { type HttpHandler, type HttpResponse, readingBody, textResponse } from '../../../../packages/daemon/src/http/response.js';
+import { type HttpHandler, type HttpResponse, readingBody, textResponse } from '@kontiki/daemon/http';
 import { toRpcError } from '../rpc/errors.js';
 
 export const LEASE_BATCH_PATH = '/leases/batch';

@@ -1,6 +1,3 @@
-import { LeaseError } from '@kontiki/lease';
-import { lease, rpc } from '@kontiki/proto';
-import { ServerError } from '../errors.js';
 import {
   type HttpHandler,
   type HttpRequest,
@@ -8,7 +5,10 @@ import {
   type Routes,
   readingBody,
   textResponse,
-} from '../../../../packages/daemon/src/http/response.js';
+} from '@kontiki/daemon/http';
+import { LeaseError } from '@kontiki/lease';
+import { lease, rpc } from '@kontiki/proto';
+import { ServerError } from '../errors.js';
 import { toRpcError } from '../rpc/errors.js';
 
 /** Lease requests that members forward to the leader, because only the leader knows the remaining time. */

@@ -1,7 +1,6 @@
-import { describeMember } from '../../../../packages/cluster/src/member-change.js';
-import { hexId } from '../../../../packages/cluster/src/member-id.js';
-import type { Member } from '../../../../packages/cluster/src/membership.js';
-import { type HttpHandler, onlyGet } from '../../../../packages/daemon/src/http/response.js';
+import type { Member } from '@kontiki/cluster';
+import { describeMember, hexId } from '@kontiki/cluster';
+import { type HttpHandler, onlyGet } from '@kontiki/daemon/http';
 
 export interface MembersPorts {
   readonly clusterId: bigint;

@@ -1,11 +1,11 @@
+import type { Removal } from '@kontiki/cluster';
+import { hexId } from '@kontiki/cluster';
 import { lease, rpc } from '@kontiki/proto';
+import type { Dialer } from '@kontiki/rafthttp';
 import type { Clock, Logger } from '@kontiki/std';
-import { hexId } from '../../../../packages/cluster/src/member-id.js';
-import type { Removal } from '../../../../packages/cluster/src/replacement.js';
 import { type Condition, ServerError } from '../errors.js';
 import type { RejoinReadiness } from '../membership/rebuilds.js';
 import { CORRUPT_PATH } from './corruption-report.js';
-import type { Dialer } from '../../../../packages/rafthttp/src/dial.js';
 import { decodeTtls, encodeIds, LEASE_BATCH_PATH } from './lease-batch.js';
 import { PeerHttpClient, type PeerHttpRequest, type PeerHttpResponse } from './peer-http-client.js';
 import { PeerRequestError } from './peer-request-error.js';

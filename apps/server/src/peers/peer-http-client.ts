@@ -1,7 +1,7 @@
 import { setMaxListeners } from 'node:events';
 import type { Agent, IncomingMessage } from 'node:http';
+import { type Dialer, type DialOptions, peerUrls, plainDialer, requestTarget } from '@kontiki/rafthttp';
 import { type Clock, Deferred } from '@kontiki/std';
-import { type Dialer, type DialOptions, peerUrls, plainDialer, requestTarget } from '../../../../packages/rafthttp/src/dial.js';
 import { PeerRequestError } from './peer-request-error.js';
 
 export interface PeerHttpRequest {

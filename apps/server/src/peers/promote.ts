@@ -1,8 +1,8 @@
+import type { Member } from '@kontiki/cluster';
+import { hexId } from '@kontiki/cluster';
+import { type HttpHandler, type HttpResponse, textResponse } from '@kontiki/daemon/http';
 import { errors } from '@kontiki/proto';
-import { hexId } from '../../../../packages/cluster/src/member-id.js';
-import type { Member } from '../../../../packages/cluster/src/membership.js';
 import { ServerError } from '../errors.js';
-import { type HttpHandler, type HttpResponse, textResponse } from '../../../../packages/daemon/src/http/response.js';
 import { toRpcError } from '../rpc/errors.js';
 import { membersJson } from './members.js';
 import { peerErrorText } from './remote-text.js';

@@ -1,8 +1,6 @@
-import { hexId } from '../../../../packages/cluster/src/member-id.js';
-import type { Membership } from '../../../../packages/cluster/src/membership.js';
-import { REBUILD_PHASES } from '../../../../packages/cluster/src/rebuild.js';
-import { type Removal, removalOf } from '../../../../packages/cluster/src/replacement.js';
-import { type HttpHandler, type HttpResponse, onlyGet, textResponse } from '../../../../packages/daemon/src/http/response.js';
+import type { Membership } from '@kontiki/cluster';
+import { hexId, REBUILD_PHASES, type Removal, removalOf } from '@kontiki/cluster';
+import { type HttpHandler, type HttpResponse, onlyGet, textResponse } from '@kontiki/daemon/http';
 import type { RejoinReadiness } from '../membership/rebuilds.js';
 
 /** Neither path is one of etcd, whose members respond with 404. */

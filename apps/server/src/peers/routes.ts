@@ -1,4 +1,6 @@
+import type { HttpHandler, Routes } from '@kontiki/daemon/http';
 import type { Node } from '../consensus/node.js';
+import { downgradeHandler } from '../http/version.js';
 import { CORRUPT_PATH, corruptionReportHandler } from './corruption-report.js';
 import { hashKvHandler } from './hashkv.js';
 import { LEASE_BATCH_PATH, leaseBatchHandler } from './lease-batch.js';
@@ -7,8 +9,6 @@ import { membersHandler } from './members.js';
 import { PROMOTE_PATH, promoteHandler } from './promote.js';
 import { rebuildHandlers } from './rebuild-requests.js';
 import { memberStatusOf, STATUS_PATH, statusHandler } from './status.js';
-import type { HttpHandler, Routes } from '../../../../packages/daemon/src/http/response.js';
-import { downgradeHandler } from '../http/version.js';
 
 /** What other members request of this one beside raft messages and `/version`. */
 export function peerApiRoutes(node: Node): Routes {

@@ -1,6 +1,5 @@
-import { hexId } from '../../../../packages/cluster/src/member-id.js';
-import { KONTIKI_VERSION } from '../../../../packages/cluster/src/version.js';
-import { type HttpHandler, onlyGet } from '../../../../packages/daemon/src/http/response.js';
+import { hexId, KONTIKI_VERSION } from '@kontiki/cluster';
+import { type HttpHandler, onlyGet } from '@kontiki/daemon/http';
 import type { Node } from '../consensus/node.js';
 
 /** What only the member itself can tell about its state. */

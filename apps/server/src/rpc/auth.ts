@@ -1,7 +1,7 @@
+import { addressOf } from '@kontiki/daemon/address';
 import { rpc } from '@kontiki/proto';
 import { header, type Reply, type Request } from '@kontiki/rules';
 import type { Logger } from '@kontiki/std';
-import { addressOf } from '../../../../packages/daemon/src/address/address-prefix.js';
 import type { Node } from '../consensus/node.js';
 import { logFailedLogin, logManagement } from './auth-log.js';
 import { type Service, service, type UnaryCall } from './service.js';

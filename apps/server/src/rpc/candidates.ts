@@ -4,10 +4,11 @@
  * holds the lock or leads. New candidates have higher create revisions, so the oldest candidate stays the oldest until
  * its key is deleted.
  */
+
+import { RpcError } from '@kontiki/daemon/grpc';
 import { errors, type kv, rpc } from '@kontiki/proto';
 import { fromLatin1, toLatin1 } from '@kontiki/std';
 import type { DelegatedCalls } from './delegated-calls.js';
-import { RpcError } from '../../../../packages/daemon/src/grpc/rpc-error.js';
 
 const { range } = rpc.KVDefinition.methods;
 

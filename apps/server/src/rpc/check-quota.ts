@@ -1,5 +1,5 @@
-import { ServerError } from '../errors.js';
 import type { Node } from '../consensus/node.js';
+import { ServerError } from '../errors.js';
 
 /**
  * Rejects a write before it is proposed if the disk of this member is full, or its database exceeds its quota.

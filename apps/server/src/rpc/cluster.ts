@@ -1,6 +1,6 @@
+import type { Member } from '@kontiki/cluster';
 import { rpc } from '@kontiki/proto';
 import { clusterHeader } from '@kontiki/rules';
-import type { Member } from '../../../../packages/cluster/src/membership.js';
 import type { Node } from '../consensus/node.js';
 import { type Service, service } from './service.js';
 

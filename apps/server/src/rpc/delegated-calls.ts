@@ -1,3 +1,4 @@
+import { RpcError } from '@kontiki/daemon/grpc';
 import type { Method, Status } from '@kontiki/grpc';
 import {
   type AnyMethodDefinition,
@@ -8,7 +9,6 @@ import {
   rpc,
 } from '@kontiki/proto';
 import { type CallMetadata, InProcessStreamCall, InProcessUnaryCall } from './in-process-call.js';
-import { RpcError } from '../../../../packages/daemon/src/grpc/rpc-error.js';
 import type { Call } from './service.js';
 
 /** The method handlers by path. */

@@ -1,5 +1,5 @@
+import { RpcError } from '@kontiki/daemon/grpc';
 import { statusOf } from '@kontiki/rules';
-import { RpcError } from '../../../../packages/daemon/src/grpc/rpc-error.js';
 
 /** Converts any error to the status that the client gets. */
 export function toRpcError(error: unknown): RpcError {

@@ -1,12 +1,12 @@
 import { MvccStore, single } from '@kontiki/mvcc';
 import { openMemoryBackend } from '@kontiki/mvcc/testing';
 import { rpc } from '@kontiki/proto';
+import { ManualClock } from '@kontiki/std/testing';
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Node } from '../consensus/node.js';
 import type { Reader } from '../consensus/read-barrier.js';
 import { immediateScheduler } from '../testing/immediate-scheduler.js';
-import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
 import { kvService } from './kv.js';
 import type { OutgoingMessage, UnaryCall, UnaryHandler } from './service.js';
 

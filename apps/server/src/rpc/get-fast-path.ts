@@ -2,9 +2,9 @@ import { type Key, single } from '@kontiki/mvcc';
 import { numberFieldBytes, putNumberField } from '@kontiki/proto';
 import type { HeaderField } from '@kontiki/rules';
 import { type Histogram, toLatin1 } from '@kontiki/std';
-import { ServerError } from '../errors.js';
 import type { Node } from '../consensus/node.js';
 import type { Reader } from '../consensus/read-barrier.js';
+import { ServerError } from '../errors.js';
 import { GetRequestView } from './get-request-view.js';
 import type { FastPath, OutgoingMessage, UnaryCall } from './service.js';
 

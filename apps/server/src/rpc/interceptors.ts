@@ -1,7 +1,7 @@
 import { type AnyMethodDefinition, rpc, type ServiceDefinition } from '@kontiki/proto';
 import type { Counter } from '@kontiki/std';
-import { ServerError } from '../errors.js';
 import type { Node } from '../consensus/node.js';
+import { ServerError } from '../errors.js';
 import type { RpcMetrics } from './metrics.js';
 import type { Call } from './service.js';
 

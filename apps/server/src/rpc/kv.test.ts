@@ -3,12 +3,12 @@ import { openMemoryBackend } from '@kontiki/mvcc/testing';
 import { rpc } from '@kontiki/proto';
 import { header, toRangeOptions } from '@kontiki/rules';
 import { EMPTY, noopHistogram } from '@kontiki/std';
+import { ManualClock } from '@kontiki/std/testing';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { Node } from '../consensus/node.js';
 import { fieldsOf, type Waiter } from '../apply/waiter.js';
+import type { Node } from '../consensus/node.js';
 import { immediateScheduler } from '../testing/immediate-scheduler.js';
-import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
 import { kvService } from './kv.js';
 import type { OutgoingMessage, UnaryCall, UnaryHandler } from './service.js';
 

@@ -13,10 +13,10 @@ import {
 } from '@kontiki/rules';
 import { type Clock, EMPTY, type Histogram } from '@kontiki/std';
 import { costOfPut, costOfTxn } from '../apply/quota.js';
-import { ServerError } from '../errors.js';
+import type { ResponseFields, Waiter } from '../apply/waiter.js';
 import type { Node } from '../consensus/node.js';
 import type { Reader } from '../consensus/read-barrier.js';
-import type { ResponseFields, Waiter } from '../apply/waiter.js';
+import { ServerError } from '../errors.js';
 import { checkQuota } from './check-quota.js';
 import { getFastPath } from './get-fast-path.js';
 import type { Pause, RangeScheduler } from './range-scheduler.js';

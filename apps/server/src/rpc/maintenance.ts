@@ -1,11 +1,11 @@
+import { ETCD_VERSION, storageVersionOf } from '@kontiki/cluster';
+import { formatDuration } from '@kontiki/daemon/flags';
 import { BinaryWriter, rpc } from '@kontiki/proto';
 import { header } from '@kontiki/rules';
 import { type Clock, EMPTY, type Logger } from '@kontiki/std';
-import { ETCD_VERSION, storageVersionOf } from '../../../../packages/cluster/src/version.js';
-import { formatDuration } from '../../../../packages/daemon/src/flags/duration.js';
+import type { Node } from '../consensus/node.js';
 import { ServerError } from '../errors.js';
 import { Downgrades } from '../membership/downgrades.js';
-import type { Node } from '../consensus/node.js';
 import { copyShared } from '../storage/copy-shared.js';
 import type { ServingStatus } from './health.js';
 import { type OutgoingMessage, type Service, service } from './service.js';

@@ -1,7 +1,7 @@
+import { RpcError } from '@kontiki/daemon/grpc';
 import { errors, health, kontiki, rpc } from '@kontiki/proto';
 import type { Node } from '../consensus/node.js';
 import type { Check, Interceptor } from './interceptors.js';
-import { RpcError } from '../../../../packages/daemon/src/grpc/rpc-error.js';
 import type { StreamControl } from './service.js';
 
 /** What it takes to find and to rebuild the member. None of it returns keys. */

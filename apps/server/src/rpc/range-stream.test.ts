@@ -4,11 +4,11 @@ import { openMemoryBackend } from '@kontiki/mvcc/testing';
 import { rpc } from '@kontiki/proto';
 import { type EncodedParts, HeaderField, header, toRangeOptions } from '@kontiki/rules';
 import { concat, EMPTY } from '@kontiki/std';
+import { ManualClock } from '@kontiki/std/testing';
 import fc from 'fast-check';
 import { beforeEach, expect, it } from 'vitest';
 import type { Node } from '../consensus/node.js';
 import { immediateScheduler } from '../testing/immediate-scheduler.js';
-import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
 import { streamRange } from './range-stream.js';
 import type { StreamCall } from './service.js';
 

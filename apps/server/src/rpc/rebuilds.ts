@@ -1,10 +1,10 @@
+import { isRunning, REBUILD_PHASES, type RebuildState } from '@kontiki/cluster';
+import { RpcError } from '@kontiki/daemon/grpc';
 import { errors, kontiki } from '@kontiki/proto';
 import { clusterHeader } from '@kontiki/rules';
-import { isRunning, REBUILD_PHASES, type RebuildState } from '../../../../packages/cluster/src/rebuild.js';
 import type { Node } from '../consensus/node.js';
 import { RebuildRefusedError } from '../membership/rebuild-checks.js';
 import { fromMember } from './cluster.js';
-import { RpcError } from '../../../../packages/daemon/src/grpc/rpc-error.js';
 import { type Service, service } from './service.js';
 
 export function rebuildsService(node: Node): Service {

@@ -1,7 +1,7 @@
 import { rpc } from '@kontiki/proto';
+import { ManualClock } from '@kontiki/std/testing';
 import { beforeEach, expect, it } from 'vitest';
 import type { ServerError } from '../errors.js';
-import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
 import type { Check } from './interceptors.js';
 import { requireLeader } from './require-leader.js';
 import type { Call } from './service.js';

@@ -1,6 +1,6 @@
 import { type Clock, Deferred, type Timer } from '@kontiki/std';
-import { ServerError } from '../errors.js';
 import type { Node } from '../consensus/node.js';
+import { ServerError } from '../errors.js';
 import type { Check, Interceptor } from './interceptors.js';
 import type { Call, StreamControl } from './service.js';
 

@@ -2,6 +2,7 @@
  * Serves the services over gRPC with `@kontiki/grpc`.
  */
 import type { Socket } from 'node:net';
+import { RpcError, unknownPath } from '@kontiki/daemon/grpc';
 import { type AcceptOptions, GrpcServer, type Method, type Status } from '@kontiki/grpc';
 import { type AnyMethodDefinition, errors, health, rpc } from '@kontiki/proto';
 import type { Clock, Logger } from '@kontiki/std';
@@ -9,11 +10,9 @@ import { MAX_OPEN_CALLS } from '../config/client-limits.js';
 import { ServerError } from '../errors.js';
 import type { Tracing } from '../tracing/tracing.js';
 import { toRpcError } from './errors.js';
-import { RpcError } from '../../../../packages/daemon/src/grpc/rpc-error.js';
 import type { Service, StreamHandler, UnaryHandler } from './service.js';
 import { type StreamingOptions, streaming } from './streaming.js';
 import { type UnaryOptions, unary } from './unary.js';
-import { unknownPath } from '../../../../packages/daemon/src/grpc/unknown-path.js';
 
 export interface RpcServerOptions extends UnaryOptions, StreamingOptions {
   readonly services: readonly Service[];

@@ -1,8 +1,8 @@
 import { rpc } from '@kontiki/proto';
 import { type LogFields, noopLogger } from '@kontiki/std';
+import { ManualClock } from '@kontiki/std/testing';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
 import { deleteText, putText, rangeText, txnText } from './request-text.js';
 import { type CompletedCall, SlowRequestLog } from './slow-request-log.js';
 

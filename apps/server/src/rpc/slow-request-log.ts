@@ -1,6 +1,6 @@
+import { formatDuration } from '@kontiki/daemon/flags';
 import { type AnyMethodDefinition, rpc } from '@kontiki/proto';
 import type { Clock, Logger } from '@kontiki/std';
-import { formatDuration } from '../../../../packages/daemon/src/flags/duration.js';
 import { deleteText, putText, rangeText, txnText } from './request-text.js';
 import type { SlowestRequests } from './slowest-requests.js';
 

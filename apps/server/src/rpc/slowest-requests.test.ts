@@ -1,5 +1,5 @@
+import { ManualClock } from '@kontiki/std/testing';
 import { expect, it } from 'vitest';
-import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
 import { SlowestRequests } from './slowest-requests.js';
 
 const MINUTE_MS = 60_000;

@@ -1,4 +1,5 @@
 import type { Identity } from '@kontiki/auth';
+import { decode, encode } from '@kontiki/daemon/grpc';
 import type { Method, UnaryCall as RawCall } from '@kontiki/grpc';
 import { type AnyMethodDefinition, errors, type ServiceDefinition } from '@kontiki/proto';
 import { type AccessRule, type Reply, ruleOf } from '@kontiki/rules';
@@ -8,7 +9,6 @@ import type { Authorizer, CallAuthorization } from './authorization.js';
 import { toRpcError } from './errors.js';
 import { GrpcCall } from './grpc-call.js';
 import { type Check, checksOf, type Interceptor, runChecks } from './interceptors.js';
-import { decode, encode } from '../../../../packages/daemon/src/grpc/message.js';
 import type { MethodMetrics, RpcMetrics } from './metrics.js';
 import type { FastPath, OutgoingMessage, UnaryCall, UnaryHandler } from './service.js';
 import type { SlowRequestLog } from './slow-request-log.js';

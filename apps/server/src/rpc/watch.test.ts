@@ -4,9 +4,9 @@ import { openMemoryBackend } from '@kontiki/mvcc/testing';
 import { rpc } from '@kontiki/proto';
 import { EncodedParts } from '@kontiki/rules';
 import { concat, SeededRandom } from '@kontiki/std';
+import { ManualClock } from '@kontiki/std/testing';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { Node } from '../consensus/node.js';
-import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
 import type { StreamCall, StreamHandler } from './service.js';
 import { watchService } from './watch.js';
 

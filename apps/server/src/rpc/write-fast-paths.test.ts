@@ -1,10 +1,10 @@
 import { rpc } from '@kontiki/proto';
 import { EMPTY, noopHistogram } from '@kontiki/std';
+import { ManualClock } from '@kontiki/std/testing';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Node } from '../consensus/node.js';
 import { immediateScheduler } from '../testing/immediate-scheduler.js';
-import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
 import { kvService } from './kv.js';
 import type { UnaryCall, UnaryHandler } from './service.js';
 

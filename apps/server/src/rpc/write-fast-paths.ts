@@ -1,8 +1,8 @@
 import { ConditionalPutView } from '../apply/conditional-put-view.js';
 import { PutRequestView } from '../apply/put-request-view.js';
 import { costOfKey } from '../apply/quota.js';
-import type { Node } from '../consensus/node.js';
 import type { Waiter } from '../apply/waiter.js';
+import type { Node } from '../consensus/node.js';
 import { checkQuota } from './check-quota.js';
 import type { FastPath, UnaryCall } from './service.js';
 

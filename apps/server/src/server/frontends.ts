@@ -1,7 +1,6 @@
+import { Http2Server, type HttpOptions, HttpServer } from '@kontiki/daemon/http';
 import type { Clock, Logger } from '@kontiki/std';
 import type { ServerListeners } from './server-listeners.js';
-import { Http2Server } from '../../../../packages/daemon/src/http/http2-handler.js';
-import { type HttpOptions, HttpServer } from '../../../../packages/daemon/src/http/server.js';
 
 /** How long `close` waits for requests in progress. */
 const GRACE_MS = 1000;

@@ -1,11 +1,11 @@
 import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { checkPermissions } from '@kontiki/daemon/tls';
 import { type LogFields, noopLogger } from '@kontiki/std';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { ServerOptions } from '../config/options.js';
 import { parseCommandLine } from '../config/parse.js';
-import { checkPermissions } from '../../../../packages/daemon/src/tls/key-permissions.js';
 import { warnOfReadableKeys } from './readable-keys.js';
 
 let folder: string;

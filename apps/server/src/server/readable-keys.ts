@@ -1,6 +1,6 @@
+import { isReadableByAll } from '@kontiki/daemon/tls';
 import type { Logger } from '@kontiki/std';
 import type { ServerOptions } from '../config/options.js';
-import { isReadableByAll } from '../../../../packages/daemon/src/tls/key-permissions.js';
 
 /** Logs one warning with all private keys that every user of the machine can read, unless a flag decides about them. */
 export async function warnOfReadableKeys(

@@ -1,10 +1,10 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
+import type { ServerLogger } from '@kontiki/daemon/log';
+import type { TlsHandshaker } from '@kontiki/daemon/tls';
 import { noopLogger } from '@kontiki/std';
 import { expect, it, onTestFinished } from 'vitest';
 import { parseCommandLine } from '../config/parse.js';
-import type { ServerLogger } from '../../../../packages/daemon/src/log/logger.js';
-import type { TlsHandshaker } from '../../../../packages/daemon/src/tls/handshaker.js';
 import { openListeners } from './server-listeners.js';
 
 /** A complete TLS record of one byte, at which a handshake would start. */

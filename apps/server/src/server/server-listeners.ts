@@ -1,12 +1,17 @@
+import type { EndpointUrl } from '@kontiki/daemon/flags';
+import type { ServerLogger } from '@kontiki/daemon/log';
+import {
+  type ConnectionHandler,
+  ConnectionLimit,
+  type ConnectionMux,
+  listen,
+  type ProtocolHandlers,
+} from '@kontiki/daemon/net';
+import type { TlsHandshaker } from '@kontiki/daemon/tls';
 import { systemClock } from '@kontiki/std/node';
 import type { ServerOptions } from '../config/options.js';
-import type { EndpointUrl } from '../../../../packages/daemon/src/flags/urls.js';
-import type { ServerLogger } from '../../../../packages/daemon/src/log/logger.js';
-import type { TlsHandshaker } from '../../../../packages/daemon/src/tls/handshaker.js';
-import type { ServerTls } from './server-tls.js';
 import type { BoundUrls } from './bound-ports.js';
-import { ConnectionLimit } from '../../../../packages/daemon/src/net/connection-limit.js';
-import { type ConnectionHandler, type ConnectionMux, listen, type ProtocolHandlers } from '../../../../packages/daemon/src/net/connection-mux.js';
+import type { ServerTls } from './server-tls.js';
 
 /** How long `close` waits for calls in progress. */
 const GRACE_MS = 1000;

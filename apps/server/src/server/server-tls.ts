@@ -1,8 +1,8 @@
+import type { ServerLogger } from '@kontiki/daemon/log';
+import type { TlsHandshaker } from '@kontiki/daemon/tls';
+import { createTlsHandshaker } from '@kontiki/daemon/tls';
 import { systemClock } from '@kontiki/std/node';
 import type { ServerOptions } from '../config/options.js';
-import type { ServerLogger } from '../../../../packages/daemon/src/log/logger.js';
-import { createTlsHandshaker } from '../../../../packages/daemon/src/tls/create-handshaker.js';
-import type { TlsHandshaker } from '../../../../packages/daemon/src/tls/handshaker.js';
 
 /** TLS of a server; `undefined` on a side that uses none. */
 export interface ServerTls {

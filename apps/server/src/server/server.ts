@@ -1,40 +1,38 @@
 /**
  * The composition root. `Server.start` is the wiring diagram: one function per phase, in the order in which they must run.
  */
+
+import type { HttpHandler, Routes } from '@kontiki/daemon/http';
+import { createHttp2Handler, createPageGuard } from '@kontiki/daemon/http';
+import type { ServerLogger } from '@kontiki/daemon/log';
+import { restrictDataDirectory } from '@kontiki/datadir';
+import { createDialer } from '@kontiki/rafthttp';
 import { Deferred } from '@kontiki/std';
 import { systemClock, systemRandom } from '@kontiki/std/node';
 import { AuditLog } from '../audit/audit-log.js';
 import { Auditor } from '../audit/auditor.js';
-import { publishMember } from '../membership/publish-member.js';
 import { clientLimitsOf, limitTrailersOf } from '../config/client-limits.js';
 import type { ServerOptions } from '../config/options.js';
-import { gatewayRoutes, maxJsonBytes } from '../gateway/gateway.js';
-import { consoleRoutes } from '../console/routes.js';
-import { ActivityRecorder } from '../console/activity.js';
-import type { CallLogs } from '../console/logs.js';
-import { Frontends } from './frontends.js';
-import { createHttp2Handler } from '../../../../packages/daemon/src/http/http2-handler.js';
-import { limitsHandler } from '../http/limits.js';
-import { createEndpointDependencies } from '../http/member-endpoints.js';
-import { createPageGuard } from '../../../../packages/daemon/src/http/page-guard.js';
-import { peerApiRoutes } from '../peers/routes.js';
-import type { HttpHandler, Routes } from '../../../../packages/daemon/src/http/response.js';
-import { clientRoutes, type EndpointDependencies, metricsRoutes, peerRoutes } from '../http/routes.js';
-import { LocalMember } from '../member/local-member.js';
-import { createMemberDependencies } from '../member/system-dependencies.js';
-import { advertiseBoundPorts } from './bound-ports.js';
-import { openListeners, type ServerListeners } from './server-listeners.js';
 import { EventLoop } from '../consensus/event-loop.js';
 import type { Node } from '../consensus/node.js';
+import { ActivityRecorder } from '../console/activity.js';
+import type { CallLogs } from '../console/logs.js';
+import { consoleRoutes } from '../console/routes.js';
+import { gatewayRoutes, maxJsonBytes } from '../gateway/gateway.js';
+import { limitsHandler } from '../http/limits.js';
+import { createEndpointDependencies } from '../http/member-endpoints.js';
+import { clientRoutes, type EndpointDependencies, metricsRoutes, peerRoutes } from '../http/routes.js';
+import { LocalMember } from '../member/local-member.js';
+import { recordOptionMetrics, registerMemberGauges, rpcMetrics } from '../member/metrics-wiring.js';
+import { PeerNetwork } from '../member/peer-network.js';
+import { type PreloadedModules, preloadModules } from '../member/preload.js';
+import { createMemberDependencies } from '../member/system-dependencies.js';
+import { publishMember } from '../membership/publish-member.js';
 import { logAuthentication, logMembers, logServing, logStart } from '../observability/events.js';
 import { kontikictlCommand } from '../observability/kontikictl-command.js';
-import type { ServerLogger } from '../../../../packages/daemon/src/log/logger.js';
 import { createMetrics, type ServerMetrics } from '../observability/metrics.js';
-import { recordOptionMetrics, registerMemberGauges, rpcMetrics } from '../member/metrics-wiring.js';
-import { createDialer } from '../../../../packages/rafthttp/src/dial.js';
-import { PeerNetwork } from '../member/peer-network.js';
+import { peerApiRoutes } from '../peers/routes.js';
 import { memberStatusOf } from '../peers/status.js';
-import { type PreloadedModules, preloadModules } from '../member/preload.js';
 import { createAuthorizer } from '../rpc/authorization.js';
 import { countClient, refuseOnLearner } from '../rpc/interceptors.js';
 import { refuseOutOfService } from '../rpc/out-of-service.js';
@@ -44,10 +42,12 @@ import { createRpcServer, type RpcServer } from '../rpc/server.js';
 import { createServices, RPC_OVERHEAD_BYTES } from '../rpc/services.js';
 import { SlowRequestLog } from '../rpc/slow-request-log.js';
 import { SlowestRequests } from '../rpc/slowest-requests.js';
-import { restrictDataDirectory } from '../../../../packages/datadir/src/layout/file-permissions.js';
-import { openServerTls, type ServerTls } from './server-tls.js';
-import { warnOfReadableKeys } from './readable-keys.js';
 import type { Tracing } from '../tracing/tracing.js';
+import { advertiseBoundPorts } from './bound-ports.js';
+import { Frontends } from './frontends.js';
+import { warnOfReadableKeys } from './readable-keys.js';
+import { openListeners, type ServerListeners } from './server-listeners.js';
+import { openServerTls, type ServerTls } from './server-tls.js';
 
 /** How long clients have to wait for a member that has not joined its cluster yet. */
 const CLUSTER_READY_MS = 5000;

@@ -1,11 +1,10 @@
+import { snapshotBuckets } from '@kontiki/datadir';
 import { decodeRevision, HISTORY_TABLE, MvccStore, rowsOf, single } from '@kontiki/mvcc';
 import { openMemoryBackend } from '@kontiki/mvcc/testing';
 import { noopGauge, noopHistogram, toLatin1 } from '@kontiki/std';
-import { MemoryFileSystem } from '@kontiki/std/testing';
+import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
 import { expect, it } from 'vitest';
-import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
 import { databaseOf } from './database.js';
-import { snapshotBuckets } from '../../../../packages/datadir/src/snapshot/snapshot-file.js';
 
 /** All keys are deleted and compacted. @param isIndexSaved  then the store keeps the tombstones that its saved index needs */
 async function emptied(isIndexSaved: boolean) {

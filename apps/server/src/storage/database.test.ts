@@ -1,6 +1,6 @@
 import { openMemoryBackend } from '@kontiki/mvcc/testing';
+import { ManualClock } from '@kontiki/std/testing';
 import { expect, it } from 'vitest';
-import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
 import { databaseOf } from './database.js';
 
 function recorded(): { readonly seen: string[]; readonly metrics: Parameters<typeof databaseOf>[2] } {

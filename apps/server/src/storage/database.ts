@@ -1,6 +1,6 @@
+import { compactedHistory } from '@kontiki/datadir';
 import { type Backend, HISTORY_TABLE, rowsOf, tablesOf } from '@kontiki/mvcc';
 import { type Clock, crc32c, type Gauge, type Histogram, toLatin1 } from '@kontiki/std';
-import { compactedHistory } from '../../../../packages/datadir/src/snapshot/snapshot-file.js';
 
 /** Size, defragmentation and hash of the database of this member. */
 export interface Database {

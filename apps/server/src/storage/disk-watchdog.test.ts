@@ -1,8 +1,7 @@
 import { Deferred, noopLogger } from '@kontiki/std';
-import { MemoryFileSystem } from '@kontiki/std/testing';
+import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
 import { expect, it } from 'vitest';
 import { Trouble } from '../observability/trouble.js';
-import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
 import { DiskWatchdog } from './disk-watchdog.js';
 
 /** Starts a sync of a file in that directory, which ends with `resume`. */

@@ -1,19 +1,12 @@
 import { type AuthContent, AuthState } from '@kontiki/auth';
+import { Alarms, checkClusterVersion, ETCD_VERSION, isReadableStorageVersion, Membership } from '@kontiki/cluster';
+import type { MemberBackend } from '@kontiki/datadir';
+import { AlarmsTable, AuthTable, DataDirError, LeasesTable, MembersTable, MetaTable } from '@kontiki/datadir';
 import type { LeaseTable } from '@kontiki/lease';
 import { type Backend, type MvccOptions, MvccStore } from '@kontiki/mvcc';
 import type { rpc } from '@kontiki/proto';
 import { Deferred, fromLatin1, printable } from '@kontiki/std';
-import { Alarms } from '../../../../packages/cluster/src/alarms.js';
-import { Membership } from '../../../../packages/cluster/src/membership.js';
-import { checkClusterVersion, ETCD_VERSION, isReadableStorageVersion } from '../../../../packages/cluster/src/version.js';
-import { DataDirError } from '../../../../packages/datadir/src/layout/data-dir.js';
-import type { MemberBackend } from '../../../../packages/datadir/src/database/find-database.js';
 import type { SwappableBackend } from './swappable-backend.js';
-import { AlarmsTable } from '../../../../packages/datadir/src/tables/alarms.js';
-import { AuthTable } from '../../../../packages/datadir/src/tables/auth.js';
-import { LeasesTable } from '../../../../packages/datadir/src/tables/leases.js';
-import { MembersTable } from '../../../../packages/datadir/src/tables/members.js';
-import { MetaTable } from '../../../../packages/datadir/src/tables/meta.js';
 
 /** The state of the member, loaded from the tables of the database. */
 export interface Tables {

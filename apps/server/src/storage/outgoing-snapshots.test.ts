@@ -1,11 +1,10 @@
+import { sha256 } from '@kontiki/datadir';
 import { openFileBackend } from '@kontiki/mvcc/files';
 import type { SnapshotMeta } from '@kontiki/raft';
 import { noopHistogram, noopLogger } from '@kontiki/std';
-import { MemoryFileSystem } from '@kontiki/std/testing';
+import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
 import { OutgoingSnapshots, type PeerSnapshot } from './outgoing-snapshots.js';
-import { sha256 } from '../../../../packages/datadir/src/snapshot/sha256.js';
 import { streamSnapshot } from './snapshot-stream.js';
 import { SwappableBackend } from './swappable-backend.js';
 

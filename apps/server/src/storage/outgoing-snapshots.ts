@@ -1,10 +1,9 @@
+import { encodeV2Store, MembersTable } from '@kontiki/datadir';
 import type { HeldReadView, ReadView } from '@kontiki/mvcc/files';
 import type { SnapshotMeta } from '@kontiki/raft';
 import type { Clock, FileSystem, Histogram, Logger } from '@kontiki/std';
 import type { SnapshotStream } from './snapshot-stream.js';
 import type { SwappableBackend } from './swappable-backend.js';
-import { MembersTable } from '../../../../packages/datadir/src/tables/members.js';
-import { encodeV2Store } from '../../../../packages/datadir/src/etcd/v2-store.js';
 
 export interface OutgoingSnapshotsOptions {
   readonly backend: SwappableBackend;

@@ -1,11 +1,9 @@
 /**
  * Snapshots that are generated while they are read, without a temporary file.
  */
-import { type Sha256 } from '../../../../packages/datadir/src/snapshot/sha256.js';
+import { type Sha256, streamDatabaseOf } from '@kontiki/datadir';
 import { openReadView, type ReadView } from '@kontiki/mvcc/files';
 import type { FileSystem } from '@kontiki/std';
-import { streamDatabaseOf } from '../../../../packages/datadir/src/snapshot/snapshot-file.js';
-
 
 export interface SnapshotStream {
   readonly sizeBytes: number;

@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
+import { sha256 } from '@kontiki/datadir';
 import type { ReadView } from '@kontiki/mvcc/files';
 import type { Clock, Timer } from '@kontiki/std';
 import { nodeFileSystem } from '@kontiki/std/node';
-import { sha256 } from '../../../../packages/datadir/src/snapshot/sha256.js';
 import { type SnapshotStream, streamSnapshot } from './snapshot-stream.js';
 import { SnapshotWorker } from './snapshot-worker.js';
 

@@ -1,15 +1,20 @@
+import { storageVersionOf } from '@kontiki/cluster';
+import type { MemberBackend, Sha256 } from '@kontiki/datadir';
+import {
+  databaseDirOf,
+  listDatabases,
+  loadSnapshotFile,
+  MetaTable,
+  openSnapshotFile,
+  sizeFromFront,
+  unfinishedOf,
+} from '@kontiki/datadir';
 import type { ReadView } from '@kontiki/mvcc/files';
 import type { SnapshotMessage, SnapshotMeta, SnapshotStore } from '@kontiki/raft';
 import { type Clock, equals, type File, type FileSystem, type Gauge, type Histogram, type Logger } from '@kontiki/std';
-import { storageVersionOf } from '../../../../packages/cluster/src/version.js';
-import { databaseDirOf, listDatabases, unfinishedOf } from '../../../../packages/datadir/src/layout/database-dirs.js';
-import type { MemberBackend } from '../../../../packages/datadir/src/database/find-database.js';
 import { OutgoingSnapshots, type PeerSnapshot } from './outgoing-snapshots.js';
-import { loadSnapshotFile, openSnapshotFile, sizeFromFront } from '../../../../packages/datadir/src/snapshot/snapshot-file.js';
 import type { SnapshotStream } from './snapshot-stream.js';
-import type { Sha256 } from '../../../../packages/datadir/src/snapshot/sha256.js';
 import type { SwappableBackend } from './swappable-backend.js';
-import { MetaTable } from '../../../../packages/datadir/src/tables/meta.js';
 
 export interface SnapshotMetrics {
   readonly saveSeconds: Histogram;

@@ -1,8 +1,7 @@
 import { noopLogger } from '@kontiki/std';
-import { MemoryFileSystem } from '@kontiki/std/testing';
+import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
 import { SpaceWaitingFiles } from './space-waiting-files.js';
 
 function filesOn(disk: MemoryFileSystem): { files: SpaceWaitingFiles; clock: ManualClock } {

@@ -1,6 +1,6 @@
+import type { MemberBackend } from '@kontiki/datadir';
 import type { Backend, Records, ScanOptions, VersionLog } from '@kontiki/mvcc';
 import type { FileBackend, HeldReadView } from '@kontiki/mvcc/files';
-import type { MemberBackend } from '../../../../packages/datadir/src/database/find-database.js';
 
 /**
  * Backend proxy whose target can be replaced at run time, when the leader sends a snapshot: other objects keep their reference to the proxy.

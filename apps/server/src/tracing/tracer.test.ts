@@ -1,11 +1,11 @@
+import { encodeOperationWithHeader, maxEntryBytes, writeOperation } from '@kontiki/datadir';
 import type { UnaryCall } from '@kontiki/grpc';
 import { rpc } from '@kontiki/proto';
 import type { Entry } from '@kontiki/raft';
 import { SeededRandom } from '@kontiki/std';
+import { ManualClock } from '@kontiki/std/testing';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { encodeOperationWithHeader, maxEntryBytes, writeOperation } from '../../../../packages/datadir/src/log/operation.js';
-import { ManualClock } from '../../../../packages/std/src/testing/manual-clock.js';
 import { fieldsOf } from '../testing/protobuf-fields.js';
 import { contextOf, withContext } from './entry-context.js';
 import { encodeSpans } from './otlp.js';

@@ -1,12 +1,10 @@
 import { type ExecFileSyncOptionsWithStringEncoding, execFileSync } from 'node:child_process';
+import { gatewayFlags, grpcProxyFlags, type ProxyFlags, parseArguments } from '@kontiki/proxy';
 import { findEtcdOf } from '@kontiki-tools/harness';
 import { describe, expect, it } from 'vitest';
 import { FEATURE_GATES } from '../../src/config/feature-gates.js';
 import { findFlag } from '../../src/config/flags.js';
 import { parseCommandLine } from '../../src/config/parse.js';
-import { type ProxyFlags, parseArguments } from '../../../../packages/proxy/src/arguments.js';
-import { gatewayFlags } from '../../../../packages/proxy/src/gateway-flags.js';
-import { grpcProxyFlags } from '../../../../packages/proxy/src/grpc-proxy-flags.js';
 
 const etcd = findEtcdOf('3.7');
 const OUTPUT: ExecFileSyncOptionsWithStringEncoding = { encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] };

@@ -1,8 +1,6 @@
 import { copyFileSync, cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Client, findEtcdOf, ServerProcess } from '@kontiki-tools/harness';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import {
   defragment,
   exportEtcdDirectory,
@@ -11,7 +9,9 @@ import {
   migrate,
   restoreSnapshot,
   snapshotStatus,
-} from '../../../../packages/datadir/src/offline/index.js';
+} from '@kontiki/datadir/offline';
+import { Client, findEtcdOf, ServerProcess } from '@kontiki-tools/harness';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { missingUtl, runEtcdctl, runEtcdutl, warnIfMissing } from './etcdctl.js';
 
 /**

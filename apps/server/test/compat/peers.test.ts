@@ -5,15 +5,15 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { clusterId, hexId, memberId } from '@kontiki/cluster';
 import { bootstrap, type Entry, type Message, RaftDriver } from '@kontiki/raft';
 import { MemoryDisk } from '@kontiki/raft/testing';
+import type { SnapshotPort } from '@kontiki/rafthttp';
+import { PeerTransport } from '@kontiki/rafthttp';
 import { noopLogger } from '@kontiki/std';
 import { systemClock, systemRandom } from '@kontiki/std/node';
 import { findEtcd, findEtcdctl, freePorts, oncePreliminary } from '@kontiki-tools/harness';
 import { afterAll, afterEach, describe, expect, it } from 'vitest';
-import { clusterId, hexId, memberId } from '../../src/cluster/member-id.js';
-import type { SnapshotPort } from '../../src/peers/context.js';
-import { PeerTransport } from '../../src/peers/transport.js';
 
 /**
  * A cluster of two unmodified etcd and one raft of ours behind the peer protocol: they elect, replicate and commit

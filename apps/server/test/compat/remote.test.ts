@@ -1,15 +1,15 @@
 import { once } from 'node:events';
 import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { type AddressInfo, createServer } from 'node:net';
+import { NO_DOWNGRADE } from '@kontiki/cluster';
+import { HttpServer } from '@kontiki/daemon/http';
 import { MvccError } from '@kontiki/mvcc';
 import { lease, rpc } from '@kontiki/proto';
 import { noopLogger } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
 import { Client, findEtcd, type Reply, ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { NO_DOWNGRADE } from '../../src/cluster/membership.js';
 import { ServerError } from '../../src/errors.js';
-import { HttpServer } from '../../../../packages/daemon/src/http/server.js';
 import { downgradeHandler } from '../../src/http/version.js';
 import { hashKvHandler } from '../../src/peers/hashkv.js';
 import { leaseHandlers } from '../../src/peers/lease-requests.js';

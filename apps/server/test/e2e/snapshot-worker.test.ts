@@ -2,10 +2,10 @@ import { createHash } from 'node:crypto';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { sha256 } from '@kontiki/datadir';
 import { type FileBackend, openFileBackend } from '@kontiki/mvcc/files';
 import { nodeFileSystem, systemClock } from '@kontiki/std/node';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { sha256 } from '../../../../packages/datadir/src/snapshot/sha256.js';
 import { type SnapshotStream, streamSnapshot } from '../../src/storage/snapshot-stream.js';
 import { SnapshotWorker } from '../../src/storage/snapshot-worker.js';
 

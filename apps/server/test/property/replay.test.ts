@@ -1,3 +1,4 @@
+import { encodeRequest } from '@kontiki/datadir';
 import type { LeaseTable } from '@kontiki/lease';
 import { all } from '@kontiki/mvcc';
 import { kv, rpc } from '@kontiki/proto';
@@ -6,7 +7,6 @@ import type { Request } from '@kontiki/rules';
 import { MemoryFileSystem } from '@kontiki/std/testing';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { encodeRequest } from '../../../../packages/datadir/src/log/request.js';
 import type { Outcome, ServerStateMachine } from '../../src/apply/state-machine.js';
 import type { Tables } from '../../src/storage/open-tables.js';
 import { written } from '../../src/testing/written.js';

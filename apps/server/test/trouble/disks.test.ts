@@ -1,6 +1,6 @@
+import { CORRUPT, NOSPACE } from '@kontiki/cluster';
 import { Deferred } from '@kontiki/std';
 import { afterEach, describe, expect, it } from 'vitest';
-import { CORRUPT, NOSPACE } from '../../../../packages/cluster/src/alarms.js';
 import { createHealthProbe } from '../../src/http/health-probe.js';
 import { MemoryCluster, type MemoryMember } from '../memory-cluster.js';
 

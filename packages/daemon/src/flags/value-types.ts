@@ -99,8 +99,6 @@ export function choice<T extends string>(...values: readonly T[]): ValueType<T> 
   };
 }
 
-const levels = choice('debug', 'info', 'warn', 'error', 'panic', 'fatal');
-
 /** Comma-separated texts. Surrounding spaces and empty texts are removed. */
 export const list: ValueType<readonly string[]> = {
   label: 'list',

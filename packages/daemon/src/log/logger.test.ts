@@ -2,8 +2,8 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { LoggingOptions } from './options.js';
 import { openLogger } from './logger.js';
+import type { LoggingOptions } from './options.js';
 import { WallTime } from './wall-time.js';
 
 let directory: string;

@@ -1,8 +1,8 @@
 import type { LogFields, Logger } from '@kontiki/std';
-import type { LoggingOptions, LogLevel, LogOutput } from './options.js';
 import { LogSink } from './log-sink.js';
 import { FdTarget, type LogTarget } from './log-target.js';
 import { printableFields } from './log-value.js';
+import type { LoggingOptions, LogLevel, LogOutput } from './options.js';
 import { RotatingFile } from './rotating-file.js';
 import { WallTime } from './wall-time.js';
 

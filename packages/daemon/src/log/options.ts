@@ -1,3 +1,5 @@
+import { choice, type ValueType } from '../flags/value-types.js';
+
 export type LogLevel = 'debug' | 'info' | 'warn' | 'error' | 'panic' | 'fatal';
 
 export type LogOutput =
@@ -26,6 +28,8 @@ export interface LogRotationOptions {
   readonly localTime: boolean;
   readonly compress: boolean;
 }
+
+const levels = choice('debug', 'info', 'warn', 'error', 'panic', 'fatal');
 
 /** The levels of etcd's logger, including its aliases `warning` and `dpanic`. */
 export const logLevel: ValueType<LogLevel> = {

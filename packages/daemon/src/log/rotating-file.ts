@@ -15,8 +15,8 @@ import { readdir, rename, rm, stat } from 'node:fs/promises';
 import { basename, dirname, extname, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
-import type { LogRotationOptions } from './options.js';
 import { FdTarget, type LogTarget } from './log-target.js';
+import type { LogRotationOptions } from './options.js';
 
 const BYTES_PER_MEGABYTE = 1024 * 1024;
 const DAY_MS = 86_400_000;

@@ -1,14 +1,14 @@
 import { createServer, type Server, type Socket } from 'node:net';
 import { assert, type Clock, type Logger } from '@kontiki/std';
+import { addressPrefix } from '../address/address-prefix.js';
+import { remoteAddressOf } from '../address/remote-address.js';
 import { type EndpointUrl, isSecure } from '../flags/urls.js';
 import { HandshakeScheduler } from '../tls/handshake-scheduler.js';
 import type { HandshakeHandler, TlsHandshaker } from '../tls/handshaker.js';
-import { addressPrefix } from '../address/address-prefix.js';
 import { type BindOptions, bindTo, boundUrl } from './bind.js';
 import { ConnectionLimit } from './connection-limit.js';
 import { detectProtocol, type Protocol } from './detect-protocol.js';
 import { DEFAULT_PENDING_LIMITS, type PendingConnectionLimits, PendingConnections } from './pending-connections.js';
-import { remoteAddressOf } from '../address/remote-address.js';
 
 /** What is known of a connection when its handler takes it over. */
 export interface ConnectionInfo {

@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import type { Socket } from 'node:net';
+import { ManualClock } from '@kontiki/std/testing';
 import { describe, expect, it } from 'vitest';
-import { ManualClock } from '../../../std/src/testing/manual-clock.js';
 import { PendingConnections } from './pending-connections.js';
 
 const LIMITS = { firstRequestTimeoutMs: 100, maxPendingPerAddress: 3, minPendingMs: 10, maxPending: 12 };

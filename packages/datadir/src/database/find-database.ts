@@ -2,9 +2,9 @@ import type { Backend } from '@kontiki/mvcc';
 import { MvccError } from '@kontiki/mvcc';
 import type { FileBackend } from '@kontiki/mvcc/files';
 import type { FileSystem, Logger } from '@kontiki/std';
-import { checkApplied, isCovered } from '../log/open-log.js';
 import { type DataDir, DataDirError } from '../layout/data-dir.js';
 import { databasesUpTo } from '../layout/database-dirs.js';
+import { checkApplied, isCovered } from '../log/open-log.js';
 import type { RecoveredRaftLog } from '../log/raft-log.js';
 import { appliedIn } from '../tables/meta.js';
 

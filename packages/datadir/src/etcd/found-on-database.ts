@@ -1,15 +1,16 @@
 /*
  * `--force-new-cluster` on a database without a log: a snapshot or a copied database that was put in the place of `member/snap/db`.
  */
+
+import type { Member } from '@kontiki/cluster';
+import { clusterId, hexId, memberId, type Sha1 } from '@kontiki/cluster';
 import type { Backend } from '@kontiki/mvcc';
 import { readFileBackend } from '@kontiki/mvcc/files';
 import { NO_NODE } from '@kontiki/raft';
 import type { Clock, FileSystem, Logger } from '@kontiki/std';
-import { clusterId, hexId, memberId, type Sha1 } from '../../../cluster/src/member-id.js';
-import type { Member } from '../../../cluster/src/membership.js';
-import { hasLog } from '../log/open-log.js';
 import { DataDirError, type DataDirPaths, listIfExists } from '../layout/data-dir.js';
 import { listDatabases } from '../layout/database-dirs.js';
+import { hasLog } from '../log/open-log.js';
 import { createRaftLog } from '../log/raft-log.js';
 import { MembersTable } from '../tables/members.js';
 import { MetaTable } from '../tables/meta.js';

@@ -2,8 +2,8 @@
  * What an interrupted restore or conversion leaves. It shows that a directory is meant to have data, so it must not serve an empty store.
  */
 import type { FileSystem } from '@kontiki/std';
-import { isRestoreLeftover, UNFINISHED_LOG_MARK } from './write-directory.js';
 import { DataDirError, type DataDirPaths, listIfExists } from '../layout/data-dir.js';
+import { isRestoreLeftover, UNFINISHED_LOG_MARK } from './write-directory.js';
 
 /** What a conversion writes and keeps in `member/snap` and beside the log. */
 const OF_CONVERSION = /^etcd(-db\.tmp|\.tmp|-\d+)?$/;

@@ -1,21 +1,21 @@
+import type { Member } from '@kontiki/cluster';
+import { storageVersionOf } from '@kontiki/cluster';
 import type { Backend } from '@kontiki/mvcc';
 import { decodeChange, stepsOf } from '@kontiki/raft';
 import type { Clock, FileSystem, Logger } from '@kontiki/std';
-import type { Member } from '../../../cluster/src/membership.js';
-import { storageVersionOf } from '../../../cluster/src/version.js';
-import type { EtcdDatabase } from './read-database.js';
-import { isRemovedMember, openEtcdDirectory, openLoneDatabase } from './read-directory.js';
-import { hasLog } from '../log/open-log.js';
 import { setCorruptionMark } from '../layout/corruption-mark.js';
 import { DataDirError, type DataDirPaths, isFile } from '../layout/data-dir.js';
-import { completeSwitch, migrationPaths, removeCopies, switchDirectories } from './migration-switch.js';
-import { commandsToGoBack, commandsToReplace, quoted } from './way-back.js';
-import { checkRestoreFinished } from './leftovers.js';
 import { MemberRemovedError } from '../layout/member-removed-error.js';
+import { hasLog } from '../log/open-log.js';
 import { createRaftLog, type RecoveredRaftLog } from '../log/raft-log.js';
 import { loadSnapshotFile } from '../snapshot/snapshot-file.js';
 import { MembersTable } from '../tables/members.js';
 import { appliedIn, MetaTable } from '../tables/meta.js';
+import { checkRestoreFinished } from './leftovers.js';
+import { completeSwitch, migrationPaths, removeCopies, switchDirectories } from './migration-switch.js';
+import type { EtcdDatabase } from './read-database.js';
+import { isRemovedMember, openEtcdDirectory, openLoneDatabase } from './read-directory.js';
+import { commandsToGoBack, commandsToReplace, quoted } from './way-back.js';
 
 export interface EtcdMigrationOptions {
   readonly fileSystem: FileSystem;

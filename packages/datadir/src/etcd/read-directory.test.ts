@@ -1,10 +1,9 @@
 import { DatabaseWriter, fileSink } from '@kontiki/bbolt';
+import { encodeMemberChange } from '@kontiki/cluster';
 import { type Entry, encodeChange } from '@kontiki/raft';
-import { MemoryFileSystem } from '@kontiki/std/testing';
+import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
 import { beforeEach, expect, it } from 'vitest';
-import { encodeMemberChange } from '../../../cluster/src/member-change.js';
 import { createRaftLog, type RecoveredRaftLog } from '../log/raft-log.js';
-import { ManualClock } from '../../../std/src/testing/manual-clock.js';
 import { isRemovedMember, openEtcdDirectory } from './read-directory.js';
 
 const DIRECTORIES = { wal: '/etcd/member/wal', snap: '/etcd/member/snap' };

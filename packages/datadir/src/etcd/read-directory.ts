@@ -1,12 +1,11 @@
+import { checkClusterVersion, ETCD_VERSION, hexId, isReadableStorageVersion } from '@kontiki/cluster';
 import { decodeChange, stepsOf } from '@kontiki/raft';
 import type { FileSystem } from '@kontiki/std';
 import { WalError } from '@kontiki/wal';
-import { hexId } from '../../../cluster/src/member-id.js';
-import { checkClusterVersion, ETCD_VERSION, isReadableStorageVersion } from '../../../cluster/src/version.js';
-import { DatabaseFile } from '../snapshot/database-file.js';
-import { checkApplied } from '../log/open-log.js';
 import { DataDirError } from '../layout/data-dir.js';
+import { checkApplied } from '../log/open-log.js';
 import type { RecoveredRaftLog } from '../log/raft-log.js';
+import { DatabaseFile } from '../snapshot/database-file.js';
 import { appliedIn } from '../tables/meta.js';
 import { type EtcdDatabase, openEtcdDatabase } from './read-database.js';
 import { readEtcdLog } from './read-log.js';

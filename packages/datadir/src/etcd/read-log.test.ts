@@ -1,6 +1,6 @@
 import type { Entry, HardState } from '@kontiki/raft';
 import { SeededRandom } from '@kontiki/std';
-import { MemoryFileSystem } from '@kontiki/std/testing';
+import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
 import { Wal, type WalRecord } from '@kontiki/wal';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
@@ -12,7 +12,6 @@ import {
   encodeSnapshotMark,
   type SnapshotMark,
 } from '../log/raft-records.js';
-import { ManualClock } from '../../../std/src/testing/manual-clock.js';
 import { readEtcdLog } from './read-log.js';
 
 const DIRECTORY = '/etcd/wal';

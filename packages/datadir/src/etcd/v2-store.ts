@@ -10,8 +10,7 @@
  * /1                               keys of clients: none
  * ```
  */
-import { hexId } from '../../../cluster/src/member-id.js';
-import { isStarted, type Member, type PersistedMembership } from '../../../cluster/src/membership.js';
+import { hexId, isStarted, type Member, type PersistedMembership } from '@kontiki/cluster';
 
 /** Layout of the JSON. */
 const VERSION = 2;

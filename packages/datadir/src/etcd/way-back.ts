@@ -1,6 +1,6 @@
+import type { Member } from '@kontiki/cluster';
+import { hexId } from '@kontiki/cluster';
 import type { FileSystem } from '@kontiki/std';
-import { hexId } from '../../../cluster/src/member-id.js';
-import type { Member } from '../../../cluster/src/membership.js';
 import { freeName, type KeptFiles, type MigrationPaths } from './migration-switch.js';
 
 /** Shell commands with which a member that has no others returns to etcd's own files. What was written since is not in them. */

@@ -1,6 +1,6 @@
+import type { PersistedMembership } from '@kontiki/cluster';
 import { raft, snap } from '@kontiki/proto';
 import { crc32c, type FileSystem } from '@kontiki/std';
-import type { PersistedMembership } from '../../../cluster/src/membership.js';
 import { type SnapshotMark, toConfState } from '../log/raft-records.js';
 import { encodeV2Store } from './v2-store.js';
 

@@ -3,9 +3,10 @@
  * `member`, written before the first change and removed when the new log exists. A start that finds it continues from
  * there, whatever the flags say.
  */
+
+import type { Rejoin } from '@kontiki/cluster';
+import { hexId } from '@kontiki/cluster';
 import type { FileSystem } from '@kontiki/std';
-import type { Rejoin } from '../../../cluster/src/bootstrap.js';
-import { hexId } from '../../../cluster/src/member-id.js';
 import { DataDirError, type DataDirPaths } from './data-dir.js';
 
 interface Intent extends Rejoin {

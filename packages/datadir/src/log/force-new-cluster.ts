@@ -1,6 +1,6 @@
+import type { MemberChange } from '@kontiki/cluster';
+import { encodeMemberChange } from '@kontiki/cluster';
 import { type ConfState, decodeChange, type Entry, encodeChange, NO_NODE, stepsOf } from '@kontiki/raft';
-import { encodeMemberChange } from '../../../cluster/src/member-change.js';
-import type { MemberChange } from '../../../cluster/src/membership.js';
 import { DataDirError } from '../layout/data-dir.js';
 import type { RaftLog, RecoveredRaftLog } from './raft-log.js';
 

@@ -1,7 +1,7 @@
+import { encodeMemberChange } from '@kontiki/cluster';
 import { type Entry, encodeChange, type HardState, NO_NODE } from '@kontiki/raft';
 import type { FileSystem } from '@kontiki/std';
 import { Wal, type WalOptions, type WalRecord } from '@kontiki/wal';
-import { encodeMemberChange } from '../../../cluster/src/member-change.js';
 import { DataDirError } from '../layout/data-dir.js';
 import { RaftLog, type RecoveredRaftLog, recoverRaftLog } from './raft-log.js';
 import {

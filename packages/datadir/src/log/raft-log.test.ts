@@ -1,10 +1,9 @@
 import type { Entry, Persist } from '@kontiki/raft';
 import { SeededRandom } from '@kontiki/std';
-import { MemoryFileSystem } from '@kontiki/std/testing';
+import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
 import { Wal, type WalRecord } from '@kontiki/wal';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { ManualClock } from '../../../std/src/testing/manual-clock.js';
 import {
   type BootstrapOptions,
   type Bootstrapped,

@@ -1,10 +1,10 @@
 import { decodeRevision, readMarks } from '@kontiki/mvcc';
 import { fromLatin1 } from '@kontiki/std';
 import { nodeFileSystem } from '@kontiki/std/node';
-import { SmallTables } from '../etcd/small-tables.js';
-import { DatabaseFile } from '../snapshot/database-file.js';
 import { OfflineError } from '../errors.js';
+import { SmallTables } from '../etcd/small-tables.js';
 import type { CommandOptions } from '../progress.js';
+import { DatabaseFile } from '../snapshot/database-file.js';
 
 /** The state of a cluster that a snapshot has. */
 export interface SnapshotPosition {

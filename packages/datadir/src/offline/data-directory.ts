@@ -3,11 +3,11 @@
  */
 import { type DirectoryLock, DirectoryLockedError } from '@kontiki/std';
 import { findLockHolder, nodeFileSystem } from '@kontiki/std/node';
+import { OfflineError } from '../errors.js';
 import { findEtcdLock } from '../etcd/etcd-lock.js';
 import { OccupiedError } from '../etcd/write-directory.js';
 import { isDirectory as isDirectoryOn, isFile } from '../layout/data-dir.js';
 import { isDatabaseName, listDatabases } from '../layout/database-dirs.js';
-import { OfflineError } from '../errors.js';
 import { nodeHost } from './host.js';
 
 export type DataDirectory =

@@ -4,10 +4,10 @@
 import { HISTORY_TABLE, MvccError, type Records } from '@kontiki/mvcc';
 import { readFileBackend, type StoredContent, verifyFileBackend } from '@kontiki/mvcc/files';
 import { type FileSystem, fromLatin1, toLatin1 } from '@kontiki/std';
-import type { DatabaseContent } from '../etcd/small-tables.js';
-import { compactedHistory, snapshotTables } from '../snapshot/snapshot-file.js';
 import { OfflineError } from '../errors.js';
+import type { DatabaseContent } from '../etcd/small-tables.js';
 import { type CommandOptions, Meter, meteredFiles, type Phase } from '../progress.js';
+import { compactedHistory, snapshotTables } from '../snapshot/snapshot-file.js';
 
 /** The methods are those of `StoredDatabase`. */
 export class DatabaseDirectory {

@@ -1,6 +1,6 @@
+import { type CommandOptions, Meter } from '../progress.js';
 import { findDataDirectory } from './data-directory.js';
 import { nodeHost } from './host.js';
-import { type CommandOptions, Meter } from '../progress.js';
 import { rewriteDatabase } from './rewrite-database.js';
 import { openStoppedMember } from './stopped-member.js';
 

@@ -1,5 +1,12 @@
 import type { Bucket, RecordChunks, RecordCursor } from '@kontiki/bbolt';
 import {
+  compareMinorVersions,
+  formatClusterVersion,
+  type MinorVersion,
+  NO_DOWNGRADE,
+  parseMinorVersion,
+} from '@kontiki/cluster';
+import {
   type Backend,
   type BackendContent,
   decodeRevision,
@@ -9,26 +16,19 @@ import {
 } from '@kontiki/mvcc';
 import { type Entry, NO_NODE } from '@kontiki/raft';
 import { toLatin1 } from '@kontiki/std';
-import { decodeRequest } from '../log/request.js';
-import { NO_DOWNGRADE } from '../../../cluster/src/membership.js';
-import {
-  compareMinorVersions,
-  formatClusterVersion,
-  type MinorVersion,
-  parseMinorVersion,
-} from '../../../cluster/src/version.js';
+import { OfflineError } from '../errors.js';
 import { SMALL_TABLES, SmallTables } from '../etcd/small-tables.js';
 import { writeDatabase } from '../etcd/write-database.js';
 import { checkVacant, writeDirectory } from '../etcd/write-directory.js';
 import { writeLog } from '../etcd/write-log.js';
 import { writeSnapshotFile } from '../etcd/write-snapshot-file.js';
+import { decodeRequest } from '../log/request.js';
+import { type CommandOptions, Meter } from '../progress.js';
 import { snapshotBuckets } from '../snapshot/snapshot-file.js';
 import { MembersTable } from '../tables/members.js';
 import { MetaTable } from '../tables/meta.js';
 import { explainWriting, findDataDirectory } from './data-directory.js';
-import { OfflineError } from '../errors.js';
 import { nodeHost } from './host.js';
-import { type CommandOptions, Meter } from '../progress.js';
 import { openStoppedMember, type StoppedMember } from './stopped-member.js';
 import { readStorageVersion, writeStorageVersion } from './storage-version.js';
 

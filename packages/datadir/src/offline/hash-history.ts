@@ -8,9 +8,9 @@
 import { decodeRevision, HISTORY_TABLE, isTombstone, type Records } from '@kontiki/mvcc';
 import { crc32c, fromLatin1 } from '@kontiki/std';
 import { OfflineError } from '../errors.js';
+import type { Phase } from '../progress.js';
 import { LatestVersions } from './latest-versions.js';
 import { OrdinalSet } from './ordinal-set.js';
-import type { Phase } from '../progress.js';
 
 /** The fields of the server's HashKV response. */
 export interface HashKvResult {

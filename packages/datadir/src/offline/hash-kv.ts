@@ -1,10 +1,10 @@
 import { HISTORY_TABLE, readMarks, rowsOf } from '@kontiki/mvcc';
 import { nodeFileSystem } from '@kontiki/std/node';
 import { SmallTables } from '../etcd/small-tables.js';
+import { type CommandOptions, Meter } from '../progress.js';
 import { findDataDirectory, findOwner, isDirectory, refuseLockedFile, refuseRunningEtcd } from './data-directory.js';
 import { hasDatabaseFiles } from './database-directory.js';
 import { type HashKvResult, hashHistory } from './hash-history.js';
-import { type CommandOptions, Meter } from '../progress.js';
 import { openStoppedMember } from './stopped-member.js';
 import { openStoredDatabase } from './stored-database.js';
 

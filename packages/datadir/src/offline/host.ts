@@ -2,8 +2,8 @@ import { createHash, randomUUID } from 'node:crypto';
 import { lookup } from 'node:dns/promises';
 import { lchown, lstat, readdir, realpath, rm, stat } from 'node:fs/promises';
 import { basename, dirname, join, resolve, sep } from 'node:path';
+import type { Sha1 } from '@kontiki/cluster';
 import { nodeFileSystem } from '@kontiki/std/node';
-import type { Sha1 } from '../../../cluster/src/member-id.js';
 import type { DirectoryHost } from '../etcd/write-directory.js';
 
 /** What commands need of the machine. */

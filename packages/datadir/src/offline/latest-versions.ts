@@ -8,8 +8,8 @@
  *   pass 2:  the other quarter      pass 3:  the other half
  */
 
-import { sha256Latin1 } from '../snapshot/sha256.js';
 import { OfflineError } from '../errors.js';
+import { sha256Latin1 } from '../snapshot/sha256.js';
 
 /** Protobuf tag of the key, the first field of a KeyValue. */
 const KEY_TAG = 0x0a;

@@ -1,12 +1,12 @@
+import { compareMinorVersions, formatClusterVersion, type MinorVersion } from '@kontiki/cluster';
 import type { Backend } from '@kontiki/mvcc';
 import type { Entry } from '@kontiki/raft';
 import { type Logger, noopLogger } from '@kontiki/std';
 import { nodeFileSystem } from '@kontiki/std/node';
-import { compareMinorVersions, formatClusterVersion, type MinorVersion } from '../../../cluster/src/version.js';
 import { readEtcdLog } from '../etcd/read-log.js';
+import type { CommandOptions } from '../progress.js';
 import { findDataDirectory } from './data-directory.js';
 import { nodeHost } from './host.js';
-import type { CommandOptions } from '../progress.js';
 import { rewriteDatabase } from './rewrite-database.js';
 import { openStoppedMember } from './stopped-member.js';
 import {

@@ -6,8 +6,8 @@ import type { RecordChunks } from '@kontiki/bbolt';
 import { decodeRevision, encodeRevision, type Records } from '@kontiki/mvcc';
 import { kv } from '@kontiki/proto';
 import { compare } from '@kontiki/std';
-import { encodeLeaseRow } from '../tables/leases.js';
 import { OfflineError } from '../errors.js';
+import { encodeLeaseRow } from '../tables/leases.js';
 import { LatestVersions } from './latest-versions.js';
 import { OrdinalSet } from './ordinal-set.js';
 

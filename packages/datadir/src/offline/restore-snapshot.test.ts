@@ -15,10 +15,10 @@ import {
 import { openMemoryBackend } from '@kontiki/mvcc/testing';
 import { kv } from '@kontiki/proto';
 import { nodeFileSystem } from '@kontiki/std/node';
+import { ManualClock } from '@kontiki/std/testing';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { loadSnapshotFile, openSnapshotFile } from '../snapshot/snapshot-file.js';
-import { ManualClock } from '../../../std/src/testing/manual-clock.js';
 import { hashKv, type RecordedChanges, restoreSnapshot, snapshotStatus, verifyDirectory } from './index.js';
 import { makeRandomStore, steps, writeSnapshot } from './testing/random-store.js';
 

@@ -1,10 +1,10 @@
+import { OfflineError } from '../errors.js';
 import { SmallTables } from '../etcd/small-tables.js';
 import { bucketsOf, writeDatabase } from '../etcd/write-database.js';
-import { refuseRunningEtcd } from './data-directory.js';
-import { DatabaseFile } from '../snapshot/database-file.js';
-import { OfflineError } from '../errors.js';
-import type { Host } from './host.js';
 import type { CommandOptions } from '../progress.js';
+import { DatabaseFile } from '../snapshot/database-file.js';
+import { refuseRunningEtcd } from './data-directory.js';
+import type { Host } from './host.js';
 
 /** etcd removes files with this prefix when it starts. */
 const UNFINISHED = 'tmp-db-';

@@ -1,11 +1,11 @@
 import { decodeRevision, isTombstone, type Records, readMarks } from '@kontiki/mvcc';
 import { kv } from '@kontiki/proto';
 import { type File, fromLatin1, toLatin1 } from '@kontiki/std';
-import { SmallTables } from '../etcd/small-tables.js';
-import { currentVersions } from './current-versions.js';
-import { DatabaseFile } from '../snapshot/database-file.js';
 import { OfflineError } from '../errors.js';
+import { SmallTables } from '../etcd/small-tables.js';
 import type { CommandOptions } from '../progress.js';
+import { DatabaseFile } from '../snapshot/database-file.js';
+import { currentVersions } from './current-versions.js';
 
 /** Reads the keys, the history and the tables of a snapshot, in bounded memory. Methods throw OfflineError `OFFLINE_CORRUPT`. */
 export class SnapshotReader {

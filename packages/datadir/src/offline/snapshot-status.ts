@@ -1,12 +1,12 @@
+import { parseMinorVersion } from '@kontiki/cluster';
 import { decodeRevision, HISTORY_TABLE, isTombstone, type Records } from '@kontiki/mvcc';
 import { crc32c } from '@kontiki/std';
 import { nodeFileSystem } from '@kontiki/std/node';
-import { parseMinorVersion } from '../../../cluster/src/version.js';
 import { type DatabaseContent, SmallTables } from '../etcd/small-tables.js';
+import type { CommandOptions } from '../progress.js';
 import { MetaTable } from '../tables/meta.js';
 import { refuseLockedFile } from './data-directory.js';
 import { LatestVersions } from './latest-versions.js';
-import type { CommandOptions } from '../progress.js';
 import { openStoredDatabase } from './stored-database.js';
 
 /** The numbers of `etcdutl snapshot status`. */

@@ -7,11 +7,11 @@ import { type DirectoryLock, noopLogger } from '@kontiki/std';
 import { nodeFileSystem, systemClock } from '@kontiki/std/node';
 import { readWal, WalError, type WalRecord } from '@kontiki/wal';
 import { findDatabase } from '../database/find-database.js';
+import { OfflineError } from '../errors.js';
 import { levelDatabaseProblem } from '../layout/leveldb.js';
 import { type RecoveredRaftLog, recoverRaftLog } from '../log/raft-log.js';
 import { checkRecord, decodeEntry, decodeSnapshotMark, ENTRY, SNAPSHOT } from '../log/raft-records.js';
 import { isDirectory, lockDirectory } from './data-directory.js';
-import { OfflineError } from '../errors.js';
 import { nodeHost, stayAlive } from './host.js';
 
 export interface StoppedMember {

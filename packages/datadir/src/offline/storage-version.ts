@@ -1,19 +1,15 @@
 /*
  * Storage versions as etcdutl changes them: one minor version after another, from 3.5, which does not write its version down.
  */
+
+import { compareMinorVersions, formatClusterVersion, type MinorVersion, parseMinorVersion } from '@kontiki/cluster';
 import { type Backend, META_TABLE } from '@kontiki/mvcc';
 import { internal } from '@kontiki/proto';
 import type { Entry } from '@kontiki/raft';
 import { fromLatin1 } from '@kontiki/std';
-import { isV2Request } from '../log/v2-request.js';
-import {
-  compareMinorVersions,
-  formatClusterVersion,
-  type MinorVersion,
-  parseMinorVersion,
-} from '../../../cluster/src/version.js';
-import { MetaTable } from '../tables/meta.js';
 import { OfflineError } from '../errors.js';
+import { isV2Request } from '../log/v2-request.js';
+import { MetaTable } from '../tables/meta.js';
 
 type MetaRows = Pick<Backend, 'get' | 'put' | 'delete'>;
 

@@ -6,10 +6,10 @@ import type { FileSystem } from '@kontiki/std';
 import type { DatabaseContent } from '../etcd/small-tables.js';
 import { isDirectory } from '../layout/data-dir.js';
 import { listDatabases } from '../layout/database-dirs.js';
+import type { CommandOptions, Phase } from '../progress.js';
+import { DatabaseFile } from '../snapshot/database-file.js';
 import { findOwner, refuseRunningMember } from './data-directory.js';
 import { DatabaseDirectory } from './database-directory.js';
-import { DatabaseFile } from '../snapshot/database-file.js';
-import type { CommandOptions, Phase } from '../progress.js';
 
 /** All methods throw OfflineError `OFFLINE_CORRUPT`. */
 export interface StoredDatabase {

@@ -1,11 +1,11 @@
 import { verifyFileBackend } from '@kontiki/mvcc/files';
 import { snap as snapshots } from '@kontiki/proto';
 import { crc32c, type FileSystem } from '@kontiki/std';
+import { OfflineError } from '../errors.js';
 import { SmallTables } from '../etcd/small-tables.js';
 import { listDatabases } from '../layout/database-dirs.js';
-import { appliedIn } from '../tables/meta.js';
 import { DatabaseFile } from '../snapshot/database-file.js';
-import { OfflineError } from '../errors.js';
+import { appliedIn } from '../tables/meta.js';
 import { AFTER_CRASH, type Findings, REPLACE_LOG } from './findings.js';
 import type { VerifiedLog } from './verify-log.js';
 

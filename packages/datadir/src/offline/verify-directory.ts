@@ -1,7 +1,8 @@
 import type { FileSystem } from '@kontiki/std';
 import { nodeFileSystem } from '@kontiki/std/node';
+import { OfflineError } from '../errors.js';
+import { migrationPaths } from '../etcd/migration-switch.js';
 import { isRestoreLeftover, UNFINISHED_LOG_MARK } from '../etcd/write-directory.js';
-import { hasLog } from '../log/open-log.js';
 import { readCorruptionMark } from '../layout/corruption-mark.js';
 import {
   type DataDirPaths,
@@ -12,15 +13,14 @@ import {
   withoutEndSlash,
 } from '../layout/data-dir.js';
 import { isDatabaseName } from '../layout/database-dirs.js';
-import { migrationPaths } from '../etcd/migration-switch.js';
 import { levelDatabaseProblem } from '../layout/leveldb.js';
 import { intentPath } from '../layout/rejoin.js';
-import { refuseRunningEtcd, refuseRunningMember } from './data-directory.js';
-import { OfflineError } from '../errors.js';
-import { type Finding, Findings, REPLACE_LOG } from './findings.js';
-import { stayAlive } from './host.js';
+import { hasLog } from '../log/open-log.js';
 import { type CommandOptions, Meter, meteredFiles } from '../progress.js';
 import { withReads } from '../read-only-files.js';
+import { refuseRunningEtcd, refuseRunningMember } from './data-directory.js';
+import { type Finding, Findings, REPLACE_LOG } from './findings.js';
+import { stayAlive } from './host.js';
 import { verifyEtcdDatabase, verifyKontikiDatabases, verifyTogether } from './verify-databases.js';
 import { verifyLog } from './verify-log.js';
 

@@ -4,10 +4,10 @@
 import { BboltError, DatabaseReader, fileSource, type PageSource } from '@kontiki/bbolt';
 import { HISTORY_TABLE, type Records } from '@kontiki/mvcc';
 import { type File, type FileSystem, fromLatin1 } from '@kontiki/std';
-import { isFile } from '../layout/data-dir.js';
-import { sha256 } from './sha256.js';
 import { OfflineError } from '../errors.js';
+import { isFile } from '../layout/data-dir.js';
 import { type CommandOptions, Meter, metered, type Phase } from '../progress.js';
+import { sha256 } from './sha256.js';
 
 const CHECKSUM_BYTES = 32;
 /** The size of a database is a multiple of this; etcd detects a checksum the same way. */

@@ -1,7 +1,7 @@
+import type { AlarmStore } from '@kontiki/cluster';
 import type { Backend } from '@kontiki/mvcc';
 import { rpc } from '@kontiki/proto';
 import { EMPTY } from '@kontiki/std';
-import type { AlarmStore } from '../../../cluster/src/alarms.js';
 
 const TABLE = 'alarm';
 

@@ -1,9 +1,6 @@
+import type { Downgrade, Member, MemberStore, PersistedMembership } from '@kontiki/cluster';
+import { decodeRebuild, describeMember, encodeRebuild, hexId, type Rebuild, storageVersionOf } from '@kontiki/cluster';
 import type { Backend } from '@kontiki/mvcc';
-import { describeMember } from '../../../cluster/src/member-change.js';
-import { hexId } from '../../../cluster/src/member-id.js';
-import type { Downgrade, Member, MemberStore, PersistedMembership } from '../../../cluster/src/membership.js';
-import { decodeRebuild, encodeRebuild, type Rebuild } from '../../../cluster/src/rebuild.js';
-import { storageVersionOf } from '../../../cluster/src/version.js';
 import { MetaTable } from './meta.js';
 
 const MEMBERS = 'members';

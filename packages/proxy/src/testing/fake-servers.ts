@@ -1,7 +1,7 @@
 import type { StreamCall } from '@kontiki/grpc';
 import { type CallOptions, type ClientStream, GrpcCallError, StatusCode } from '@kontiki/grpc/client';
 import { EMPTY, type LogFields, noopLogger, SeededRandom } from '@kontiki/std';
-import { ManualClock } from '../../../std/src/testing/manual-clock.js';
+import { ManualClock } from '@kontiki/std/testing';
 import { Upstream } from '../upstream.js';
 import type { Channel } from '../upstream-server.js';
 

@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import type { Message } from '@kontiki/raft';
 import { noopLogger, SeededRandom } from '@kontiki/std';
-import { ManualClock } from '../../../std/src/testing/manual-clock.js';
+import { ManualClock } from '@kontiki/std/testing';
 import type { PeerContext } from '../context.js';
 import { plainDialer } from '../dial.js';
 import type { EndlessResponse } from '../endless-response.js';

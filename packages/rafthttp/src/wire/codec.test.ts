@@ -4,9 +4,9 @@ import { everyMessage } from '@kontiki/raft/testing';
 import { EMPTY } from '@kontiki/std';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { decodeMessage, encodeMessage, estimateBytes } from './codec.js';
 import { PeerError } from '../errors.js';
 import { message } from '../testing/arbitrary.js';
+import { decodeMessage, encodeMessage, estimateBytes } from './codec.js';
 
 it('decodes every message as it was encoded', () => {
   for (const one of everyMessage) expect(decodeMessage(encodeMessage(one))).toEqual(one);

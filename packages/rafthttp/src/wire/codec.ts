@@ -1,8 +1,8 @@
 import { raft } from '@kontiki/proto';
 import type { ConfState, Entry, EntryKind, Message, ProposedEntry, Snapshot } from '@kontiki/raft';
 import { EMPTY } from '@kontiki/std';
-import { ENTRY_KINDS, readEntry } from './entry-bytes.js';
 import { PeerError } from '../errors.js';
+import { ENTRY_KINDS, readEntry } from './entry-bytes.js';
 import { encodeShortMessage } from './short-messages.js';
 
 const TYPES = raft.MessageType;

@@ -1,8 +1,8 @@
 import { raft } from '@kontiki/proto';
 import type { Message } from '@kontiki/raft';
+import { PeerError } from '../errors.js';
 import { ByteQueue, writeUint64 } from './byte-queue.js';
 import { encodeLinkHeartbeat, encodeMessage, fromWire, isLinkHeartbeat } from './codec.js';
-import { PeerError } from '../errors.js';
 import type { Emit, FrameDecoder, FrameEncoder } from './frames.js';
 import { decodeShortMessage, encodeShortMessage } from './short-messages.js';
 

@@ -12,10 +12,10 @@
  * index and the same term.
  */
 import type { AppendMessage, Entry } from '@kontiki/raft';
+import { PeerError } from '../errors.js';
 import { allocate, ByteQueue, writeUint64 } from './byte-queue.js';
 import { checkNext, decodeEntry, decodeMessage, encodeMessage } from './codec.js';
 import { entrySize, writeEntry } from './entry-bytes.js';
-import { PeerError } from '../errors.js';
 import type { Emit, FrameDecoder, FrameEncoder } from './frames.js';
 import { checkedLength, LENGTH_BYTES } from './message-stream.js';
 

@@ -1,9 +1,9 @@
 import { raft } from '@kontiki/proto';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { message } from '../testing/arbitrary.js';
 import { decodeMessage, toWire } from './codec.js';
 import { decodeShortMessage, encodeShortMessage } from './short-messages.js';
-import { message } from '../testing/arbitrary.js';
 
 const SHORT = ['appendReply', 'heartbeat', 'heartbeatReply'];
 

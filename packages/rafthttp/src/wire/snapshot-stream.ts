@@ -9,9 +9,9 @@
  * 0.1 sent it in a header. An etcd ignores both.
  */
 import type { SnapshotMessage } from '@kontiki/raft';
+import { PeerError } from '../errors.js';
 import { ByteQueue, readUint64 } from './byte-queue.js';
 import { encodeMessage, fromWire } from './codec.js';
-import { PeerError } from '../errors.js';
 import { checkedLength, decodeWire, LENGTH_BYTES, withLength } from './message-stream.js';
 
 /** SHA-256 of the contents, hexadecimal. */

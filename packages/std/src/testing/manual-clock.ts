@@ -1,4 +1,4 @@
-import type { Clock, Timer } from '@kontiki/std';
+import type { Clock, Timer } from '../clock.js';
 
 /** A clock that only `advance` moves. Callbacks run in the order of their time. */
 export class ManualClock implements Clock {

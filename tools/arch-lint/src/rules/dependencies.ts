@@ -40,7 +40,6 @@ function packagesWithoutRules(repository: Repository): Finding[] {
       }
       const other = internalFolder(name, repository);
       if (other === undefined || rules.internal.includes(nameOf(other))) continue;
-      if (rules.appEntryPoints?.some((entryPoint) => packageName(entryPoint) === name)) continue;
       findings.push({ file, rule: RULE, ...notAllowed(folder, name, rules) });
     }
   }
@@ -81,7 +80,6 @@ function imports(source: Source, repository: Repository): Finding[] {
         }
         continue;
       }
-      if (rules !== 'free' && rules.appEntryPoints?.includes(specifier)) continue;
       if (rules !== 'free' && test && rules.internalInTests?.includes(nameOf(other))) continue;
       findings.push({ ...at, ...notAllowed(folder, name, rules) });
     } else if (rules !== 'free' && rules !== undefined && !test) {

@@ -13,13 +13,14 @@ const RULE = 'entry points';
 export function entryPoints(repository: Repository): Finding[] {
   const findings: Finding[] = [];
   for (const [folder, manifest] of repository.manifests) findings.push(...exportsOf(folder, manifest, repository));
-  const entryPointPaths = new Set(
+  const owners = new Map(
     [...repository.manifests].flatMap(([folder, manifest]) =>
-      Object.values(manifest.exports ?? {}).map((entry) => posix.join(folder, sourceOf(entry))),
+      Object.values(manifest.exports ?? {}).map((entry) => [posix.join(folder, sourceOf(entry)), manifest] as const),
     ),
   );
   for (const source of repository.sources) {
-    if (entryPointPaths.has(source.path)) findings.push(...checkEntryPoint(source));
+    const owner = owners.get(source.path);
+    if (owner !== undefined) findings.push(...checkEntryPoint(source, owner));
     findings.push(...deepImports(source, repository));
   }
   return findings;
@@ -54,7 +55,7 @@ function exportsOf(folder: string, manifest: Manifest, repository: Repository): 
   return findings;
 }
 
-function checkEntryPoint({ path, tree }: Source): Finding[] {
+function checkEntryPoint({ path, tree }: Source, owner: Manifest): Finding[] {
   const findings: Finding[] = [];
   for (const statement of tree.statements) {
     if (ts.isExportDeclaration(statement) && statement.exportClause === undefined) {
@@ -63,7 +64,7 @@ function checkEntryPoint({ path, tree }: Source): Finding[] {
       findings.push({ file: path, line, rule: RULE, problem: 'an entry point contains "export *"', remedy });
     }
   }
-  if (!tree.text.includes('@packageDocumentation')) {
+  if (!owner.private && !tree.text.includes('@packageDocumentation')) {
     const remedy = 'Add a comment with a description of the package and that tag';
     findings.push({ file: path, rule: RULE, problem: 'an entry point has no @packageDocumentation', remedy });
   }

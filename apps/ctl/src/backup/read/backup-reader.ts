@@ -1,4 +1,4 @@
-import { OfflineError, SnapshotReader } from 'kontiki/offline';
+import { OfflineError, SnapshotReader } from '@kontiki/datadir/offline';
 import { type Catalog, type CatalogOptions, readCatalog } from '../catalog.js';
 import { BackupError, damaged, isBackupError, isDamage } from '../errors.js';
 import { type Entry, readSegment } from '../format/changes-file.js';

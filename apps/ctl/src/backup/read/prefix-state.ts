@@ -1,6 +1,6 @@
+import { SnapshotReader } from '@kontiki/datadir/offline';
 import { kv } from '@kontiki/proto';
 import { toLatin1 } from '@kontiki/std';
-import { SnapshotReader } from 'kontiki/offline';
 import { humanBytes } from '../../human-bytes.js';
 import { BackupError } from '../errors.js';
 import type { RestorePoint } from './restore-point.js';

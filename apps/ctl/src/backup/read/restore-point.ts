@@ -1,6 +1,6 @@
+import { type ChangeSource, type RecordedChanges, SnapshotReader } from '@kontiki/datadir/offline';
 import { type kv, lease } from '@kontiki/proto';
 import { compare, EMPTY, toLatin1 } from '@kontiki/std';
-import { type ChangeSource, type RecordedChanges, SnapshotReader } from 'kontiki/offline';
 import type { Catalog } from '../catalog.js';
 import { BackupError } from '../errors.js';
 import { type CheckEntry, type Entry, readSegment } from '../format/changes-file.js';

@@ -1,6 +1,6 @@
+import { type CommandOptions, SnapshotReader } from '@kontiki/datadir/offline';
 import { lease } from '@kontiki/proto';
 import type { Clock } from '@kontiki/std';
-import { type CommandOptions, SnapshotReader } from 'kontiki/offline';
 import { type Findings, type Row, USER_TABLES } from '../format/changes-file.js';
 import { KeyDigest, sha256Hex } from '../hashes.js';
 import type { Scratch } from '../storage/scratch.js';

@@ -1,4 +1,4 @@
-import { OfflineError } from 'kontiki/offline';
+import { OfflineError } from '@kontiki/datadir/offline';
 import { BackupError } from '../../backup/errors.js';
 import type { Run } from '../../command-line/command.js';
 import { Exit, ExitCode } from '../../exit.js';

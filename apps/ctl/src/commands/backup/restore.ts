@@ -1,4 +1,4 @@
-import { restoreSnapshot } from 'kontiki/offline';
+import { restoreSnapshot } from '@kontiki/datadir/offline';
 import { formatTime } from '../../backup/format-time.js';
 import type { Position } from '../../backup/read/find-point.js';
 import { isRelativePoint } from '../../backup/read/point.js';

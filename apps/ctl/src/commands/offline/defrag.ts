@@ -1,4 +1,4 @@
-import { defragment } from 'kontiki/offline';
+import { defragment } from '@kontiki/datadir/offline';
 import type { Run } from '../../command-line/command.js';
 import { formatDuration } from '../../go/duration.js';
 import { humanBytes } from '../../human-bytes.js';

@@ -1,4 +1,4 @@
-import { exportEtcdDirectory } from 'kontiki/offline';
+import { exportEtcdDirectory } from '@kontiki/datadir/offline';
 import type { Run } from '../../command-line/command.js';
 import { runOffline, separateLogOf } from './run-offline.js';
 

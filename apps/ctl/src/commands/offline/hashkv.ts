@@ -1,4 +1,4 @@
-import { hashKv as hashFile } from 'kontiki/offline';
+import { hashKv as hashFile } from '@kontiki/datadir/offline';
 import type { Run } from '../../command-line/command.js';
 import { offlinePrinter, runOffline, separateLogOf } from './run-offline.js';
 

@@ -1,4 +1,4 @@
-import { migrate as migrateDirectory, type OfflineError } from 'kontiki/offline';
+import { migrate as migrateDirectory, type OfflineError } from '@kontiki/datadir/offline';
 import type { Run } from '../../command-line/command.js';
 import { badArguments, Exit } from '../../exit.js';
 import { memberOf, runOffline } from './run-offline.js';

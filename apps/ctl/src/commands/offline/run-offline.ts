@@ -1,4 +1,4 @@
-import { type CommandOptions, OfflineError } from 'kontiki/offline';
+import { type CommandOptions, OfflineError } from '@kontiki/datadir/offline';
 import { type Invocation, inheritedFlags } from '../../command-line/command.js';
 import { applyEnvironment } from '../../command-line/environment.js';
 import type { Flags } from '../../command-line/flag.js';

@@ -1,4 +1,4 @@
-import { type RestoreOptions, restoreSnapshot, snapshotStatus } from 'kontiki/offline';
+import { type RestoreOptions, restoreSnapshot, snapshotStatus } from '@kontiki/datadir/offline';
 import type { Run } from '../../command-line/command.js';
 import type { Flags } from '../../command-line/flag.js';
 import { badArguments } from '../../exit.js';

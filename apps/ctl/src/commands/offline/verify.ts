@@ -1,4 +1,4 @@
-import { verifyDirectory } from 'kontiki/offline';
+import { verifyDirectory } from '@kontiki/datadir/offline';
 import type { Run } from '../../command-line/command.js';
 import { Exit, ExitCode } from '../../exit.js';
 import { offlinePrinter, runOffline, separateLogOf } from './run-offline.js';

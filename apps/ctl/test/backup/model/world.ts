@@ -1,6 +1,6 @@
+import { nodeOfflineHost, restoreSnapshotOn } from '@kontiki/datadir/offline';
 import { noopLogger } from '@kontiki/std';
 import { MemoryFileSystem } from '@kontiki/std/testing';
-import { nodeOfflineHost, restoreSnapshotOn } from 'kontiki/offline';
 import { type Keep, type Pruned, pruneBackup } from '../../../src/backup/prune.js';
 import { BackupReader, type ReaderOptions } from '../../../src/backup/read/backup-reader.js';
 import { openPoint, type PointOptions, type RestorePoint } from '../../../src/backup/read/restore-point.js';

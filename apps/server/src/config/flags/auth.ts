@@ -1,5 +1,5 @@
+import { valueTypes as type } from '@kontiki/daemon/flags';
 import { type FlagTable, flag, flagOrDefault } from '../flag.js';
-import * as type from '../../../../../packages/daemon/src/flags/value-types.js';
 
 export interface AuthFlags {
   readonly 'auth-token': string;

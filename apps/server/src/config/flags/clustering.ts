@@ -1,6 +1,6 @@
+import type { EndpointUrl } from '@kontiki/daemon/flags';
+import { valueTypes as type } from '@kontiki/daemon/flags';
 import { type FlagTable, flag } from '../flag.js';
-import type { EndpointUrl } from '../../../../../packages/daemon/src/flags/urls.js';
-import * as type from '../../../../../packages/daemon/src/flags/value-types.js';
 
 export interface ClusteringFlags {
   readonly 'initial-advertise-peer-urls': readonly EndpointUrl[];

@@ -1,6 +1,6 @@
+import type { EndpointUrl } from '@kontiki/daemon/flags';
+import { valueTypes as type } from '@kontiki/daemon/flags';
 import { type FlagTable, flag, flagOrDefault } from '../flag.js';
-import type { EndpointUrl } from '../../../../../packages/daemon/src/flags/urls.js';
-import * as type from '../../../../../packages/daemon/src/flags/value-types.js';
 
 export interface MemberFlags {
   readonly name: string;

@@ -1,7 +1,8 @@
-import type { LogLevel } from '../../../../../packages/daemon/src/log/options.js';
+import type { EndpointUrl } from '@kontiki/daemon/flags';
+import { valueTypes as type } from '@kontiki/daemon/flags';
+import type { LogLevel } from '@kontiki/daemon/log';
+import { logLevel } from '@kontiki/daemon/log';
 import { type FlagTable, flag, flagOrDefault } from '../flag.js';
-import type { EndpointUrl } from '../../../../../packages/daemon/src/flags/urls.js';
-import * as type from '../../../../../packages/daemon/src/flags/value-types.js';
 
 export interface ObservingFlags {
   readonly metrics: 'basic' | 'extensive';
@@ -112,7 +113,7 @@ export const observingFlags: FlagTable<ObservingFlags> = {
   ),
   'log-level': flag(
     'Logging',
-    type.logLevel,
+    logLevel,
     'info',
     '3.4',
     'Minimum level of logged lines; debug includes one for each request',

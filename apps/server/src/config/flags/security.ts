@@ -1,5 +1,5 @@
+import { valueTypes as type } from '@kontiki/daemon/flags';
 import { type FlagTable, flag } from '../flag.js';
-import * as type from '../../../../../packages/daemon/src/flags/value-types.js';
 
 export interface SecurityFlags {
   readonly 'cert-file': string;

@@ -1,6 +1,7 @@
+import { valueTypes as type } from '@kontiki/daemon/flags';
 import type { FeatureGateSettings } from '../feature-gates.js';
+import { gates } from '../feature-gates.js';
 import { type FlagTable, flag, flagOrDefault } from '../flag.js';
-import * as type from '../../../../../packages/daemon/src/flags/value-types.js';
 
 export interface TuningFlags {
   readonly 'feature-gates': FeatureGateSettings;
@@ -19,7 +20,7 @@ export interface TuningFlags {
 }
 
 export const tuningFlags: FlagTable<TuningFlags> = {
-  'feature-gates': flag('Tuning', type.gates, '', '3.6', 'Features to enable or disable: Name=true,Other=false'),
+  'feature-gates': flag('Tuning', gates, '', '3.6', 'Features to enable or disable: Name=true,Other=false'),
   'snapshot-catchup-entries': flag(
     'Tuning',
     type.integer(0),

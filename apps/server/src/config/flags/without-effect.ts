@@ -1,5 +1,5 @@
+import { valueTypes as type } from '@kontiki/daemon/flags';
 import { type Flag, flag } from '../flag.js';
-import * as type from '../../../../../packages/daemon/src/flags/value-types.js';
 
 function withoutEffect<T>(defaultValue: string, since: Flag<T>['since'], kind: Flag<T>['type'], reason: string) {
   return { ...flag('Member', kind, defaultValue, since, reason), withoutEffect: reason } as Flag<unknown>;

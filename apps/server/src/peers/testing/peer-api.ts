@@ -1,11 +1,11 @@
 import { once } from 'node:events';
 import { createServer as createHttpServer, type RequestListener } from 'node:http';
 import { type AddressInfo, createServer } from 'node:net';
+import type { Member } from '@kontiki/cluster';
+import type { Routes } from '@kontiki/daemon/http';
+import { HttpServer } from '@kontiki/daemon/http';
 import { noopLogger } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
-import type { Member } from '../../../../../packages/cluster/src/membership.js';
-import type { Routes } from '../../../../../packages/daemon/src/http/response.js';
-import { HttpServer } from '../../../../../packages/daemon/src/http/server.js';
 import { PeerClient } from '../peer-client.js';
 
 export const CLUSTER = 0xcdf818194e3a8c32n;

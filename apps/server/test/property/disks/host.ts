@@ -1,9 +1,9 @@
 import { type Logger, noopLogger, type Random } from '@kontiki/std';
+import type { ManualClock } from '@kontiki/std/testing';
 import { MemoryFileSystem } from '@kontiki/std/testing';
 import type { ServerOptions } from '../../../src/config/options.js';
 import type { PeerOptions, PeerTransportPort } from '../../../src/member/dependencies.js';
 import type { LocalMember } from '../../../src/member/local-member.js';
-import type { ManualClock } from '../../../../../packages/std/src/testing/manual-clock.js';
 import { DiskFaults, type Fault } from './faults.js';
 import { openMember } from './simulated-member.js';
 

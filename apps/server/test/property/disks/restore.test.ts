@@ -1,11 +1,11 @@
 /** A restore, interrupted at every change of its disk: a member that is started then has all data, or refuses and says why. */
+
+import { isFile } from '@kontiki/datadir';
+import { type Host, nodeHost, restoreOn } from '@kontiki/datadir/testing';
 import { SeededRandom } from '@kontiki/std';
 import { MemoryFileSystem } from '@kontiki/std/testing';
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { PeerOptions } from '../../../src/member/dependencies.js';
-import { type Host, nodeHost } from '../../../../../packages/datadir/src/offline/host.js';
-import { restoreOn } from '../../../../../packages/datadir/src/offline/restore-snapshot.js';
-import { isFile } from '../../../../../packages/datadir/src/layout/data-dir.js';
 import { exportSnapshot, INTERRUPTIONS, interrupt, OPTIONS, start, time, withWal } from './lone-member.js';
 import { put } from './requests.js';
 import { removeTree } from './simulated-member.js';

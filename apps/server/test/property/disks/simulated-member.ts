@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { isFile, removeDatabaseDir, sha256 } from '@kontiki/datadir';
 import { findFileBackend } from '@kontiki/mvcc/files';
 import type { Clock, Logger, Random } from '@kontiki/std';
 import { noopLogger } from '@kontiki/std';
@@ -7,12 +8,9 @@ import type { ServerOptions } from '../../../src/config/options.js';
 import { parseCommandLine } from '../../../src/config/parse.js';
 import type { PeerClientPort, PeerOptions, PeerTransportPort } from '../../../src/member/dependencies.js';
 import { LocalMember } from '../../../src/member/local-member.js';
-import { createMetrics } from '../../../src/observability/metrics.js';
 import { createMemberMetrics } from '../../../src/member/metrics-wiring.js';
-import { isFile } from '../../../../../packages/datadir/src/layout/data-dir.js';
-import { removeDatabaseDir } from '../../../../../packages/datadir/src/layout/database-dirs.js';
+import { createMetrics } from '../../../src/observability/metrics.js';
 import { DiskWatchdog } from '../../../src/storage/disk-watchdog.js';
-import { sha256 } from '../../../../../packages/datadir/src/snapshot/sha256.js';
 import { streamSnapshot } from '../../../src/storage/snapshot-stream.js';
 import { SpaceWaitingFiles } from '../../../src/storage/space-waiting-files.js';
 

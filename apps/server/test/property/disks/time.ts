@@ -1,4 +1,4 @@
-import { ManualClock } from '../../../../../packages/std/src/testing/manual-clock.js';
+import { ManualClock } from '@kontiki/std/testing';
 
 /** Nothing may take longer than this: it hangs. */
 const PATIENCE_MS = 60_000;

@@ -1,12 +1,14 @@
 /** The offline check of a data directory finds every flipped bit, and every cut that loses something, and names the file. */
+
+import type { Progress } from '@kontiki/datadir';
+import { dataDirPaths } from '@kontiki/datadir';
+import type { VerifyResult } from '@kontiki/datadir/offline';
+import { verifyFiles } from '@kontiki/datadir/testing';
 import { SeededRandom } from '@kontiki/std';
 import { MemoryFileSystem } from '@kontiki/std/testing';
 import fc from 'fast-check';
 import { beforeAll, expect, it } from 'vitest';
 import type { PeerOptions } from '../../../src/member/dependencies.js';
-import type { Progress } from '../../../../../packages/datadir/src/progress.js';
-import { type VerifyResult, verifyFiles } from '../../../../../packages/datadir/src/offline/verify-directory.js';
-import { dataDirPaths } from '../../../../../packages/datadir/src/layout/data-dir.js';
 import { exportSnapshot, OPTIONS, photograph, start, time, withWal } from './lone-member.js';
 import { Promises } from './promises.js';
 import { put } from './requests.js';

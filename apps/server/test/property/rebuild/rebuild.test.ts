@@ -1,6 +1,6 @@
+import { MemberRemovedError } from '@kontiki/datadir';
 import { rpc } from '@kontiki/proto';
 import { afterEach, expect, it } from 'vitest';
-import { MemberRemovedError } from '../../../../../packages/datadir/src/layout/member-removed-error.js';
 import { put } from '../disks/requests.js';
 import { type Machine, SimulatedCluster } from './cluster.js';
 

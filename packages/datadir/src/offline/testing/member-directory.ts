@@ -1,11 +1,11 @@
+import type { Member } from '@kontiki/cluster';
 import { MvccStore } from '@kontiki/mvcc';
 import { openFileBackend } from '@kontiki/mvcc/files';
 import { nodeFileSystem } from '@kontiki/std/node';
-import type { Member } from '../../../../cluster/src/membership.js';
+import { ManualClock } from '@kontiki/std/testing';
 import { bootstrap } from '../../log/open-log.js';
 import { MembersTable } from '../../tables/members.js';
 import { MetaTable } from '../../tables/meta.js';
-import { ManualClock } from '../../../../std/src/testing/manual-clock.js';
 
 const member: Member = {
   id: 0x8e9e05c52164694dn,

@@ -3,9 +3,9 @@ import { writeFileSync } from 'node:fs';
 import { MvccStore, markScheduled, single } from '@kontiki/mvcc';
 import type { FileBackend } from '@kontiki/mvcc/files';
 import { NaiveStore, openMemoryBackend } from '@kontiki/mvcc/testing';
+import { ManualClock } from '@kontiki/std/testing';
 import fc from 'fast-check';
 import { streamDatabaseOf } from '../../snapshot/snapshot-file.js';
-import { ManualClock } from '../../../../std/src/testing/manual-clock.js';
 
 /** What is done to a store; a compaction may end with the process. */
 export type Step =

@@ -1,0 +1,2 @@
+/** The addresses of clients. */
+export { addressOf } from './address-prefix.js';

@@ -1,0 +1,4 @@
+/** Listen sockets, which serve gRPC and HTTP on one address. */
+export { bindTo } from './bind.js';
+export { ConnectionLimit } from './connection-limit.js';
+export { type ConnectionHandler, ConnectionMux, listen, type ProtocolHandlers } from './connection-mux.js';

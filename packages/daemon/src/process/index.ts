@@ -1,0 +1,5 @@
+/** Signals, systemd and the last words of a process. */
+export { errorText } from './error-text.js';
+export { shownCommandLine } from './shown-command-line.js';
+export { shutDownOnSignal } from './shutdown.js';
+export { SystemdNotifier } from './systemd.js';

@@ -1,0 +1,2 @@
+/** The routes below `/debug/pprof/`. */
+export { openProfiles, type Profiles } from './profiles.js';

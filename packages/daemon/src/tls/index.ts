@@ -1,0 +1,9 @@
+/** Certificates, their reloading, and handshakes. */
+export { PeerCertificate } from './certificate.js';
+export { createTlsHandshaker } from './create-handshaker.js';
+export { CredentialReloader, type CredentialReloaderOptions } from './credential-reloader.js';
+export { asksForCertificates, type SideFlags, tlsSide, tlsVersions } from './flags.js';
+export { TlsHandshaker } from './handshaker.js';
+export { checkPermissions, isReadableByAll } from './key-permissions.js';
+export type { TlsOptions, TlsSide } from './options.js';
+export { privateKeyOf, publicKeyOf, readBytes, readPemFile } from './pem-file.js';

@@ -1,0 +1,61 @@
+/** The files of a member: its directory, log, tables and snapshots, and the conversion of etcd's. */
+export {
+  type FoundDatabase,
+  type FoundDatabases,
+  findDatabase,
+  findOne,
+  type MemberBackend,
+} from './database/find-database.js';
+export { findEtcdLock } from './etcd/etcd-lock.js';
+export { foundOnDatabase } from './etcd/found-on-database.js';
+export { checkNoLeftover } from './etcd/leftovers.js';
+export { checkNotRunning, type EtcdMigrationOptions, migrateFromEtcd } from './etcd/migration.js';
+export { encodeV2Store } from './etcd/v2-store.js';
+export { readCorruptionMark, setCorruptionMark } from './layout/corruption-mark.js';
+export {
+  type DataDir,
+  DataDirError,
+  type DataDirPaths,
+  dataDirPaths,
+  explainRefusal,
+  isFile,
+  openDataDir,
+} from './layout/data-dir.js';
+export {
+  databaseDirOf,
+  databasesUpTo,
+  listDatabases,
+  removeDatabaseDir,
+  restoreDatabaseName,
+  unfinishedOf,
+} from './layout/database-dirs.js';
+export { restrictDataDirectory } from './layout/file-permissions.js';
+export { MemberRemovedError } from './layout/member-removed-error.js';
+export { endRejoin, findSetAside, recordRejoin, resumeRejoin } from './layout/rejoin.js';
+export { forceNewCluster } from './log/force-new-cluster.js';
+export { type BootstrapOptions, type Bootstrapped, bootstrap, type InitialClusterState } from './log/open-log.js';
+export {
+  type EncodedOperation,
+  encodeOperationWithHeader,
+  maxEntryBytes,
+  OperationEntry,
+  writeOperation,
+} from './log/operation.js';
+export { RaftLog, RaftLogError, type RecoveredRaftLog, recoverRaftLog } from './log/raft-log.js';
+export { checkRecord, type Metadata, type SnapshotMark } from './log/raft-records.js';
+export { decodeRequest, encodeRequest, headerOf } from './log/request.js';
+export type { Progress } from './progress.js';
+export { type Sha256, sha256 } from './snapshot/sha256.js';
+export {
+  compactedHistory,
+  loadSnapshotFile,
+  openSnapshotFile,
+  sizeFromFront,
+  snapshotBuckets,
+  streamDatabaseOf,
+} from './snapshot/snapshot-file.js';
+export { AlarmsTable } from './tables/alarms.js';
+export { AuthTable } from './tables/auth.js';
+export { LeasesTable } from './tables/leases.js';
+export { MembersTable } from './tables/members.js';
+export { appliedIn, MetaTable } from './tables/meta.js';

@@ -1,0 +1,8 @@
+/** etcd's protocol for raft messages and snapshots between members. */
+export type { PeerEvents, SnapshotPort } from './context.js';
+export { createDialer, type Dialer, type DialOptions, peerUrls, plainDialer, requestTarget } from './dial.js';
+export { PeerError } from './errors.js';
+export type { PeerMetrics } from './metrics.js';
+export { PeerTransport } from './transport.js';
+export { MessageDecoder, MessageEncoder } from './wire/message-stream.js';
+export { AppendDecoder, AppendEncoder } from './wire/msgappv2.js';
