@@ -17,7 +17,7 @@ beforeAll(async () => {
 });
 afterAll(() => server.dispose());
 
-/** What a server answers to bytes, up to the end of the connection. */
+/** Sends raw bytes, and returns all that the server sends until it closes the connection. */
 async function answerTo(text: string): Promise<string> {
   const [host, port] = server.endpoint.split(':');
   const socket = connect({ host: host!, port: Number(port) });
@@ -28,7 +28,7 @@ async function answerTo(text: string): Promise<string> {
   return heard;
 }
 
-it('whoever leaves takes his watches with him', async () => {
+it('closing a WebSocket cancels its watchers', async () => {
   const watchers = async (): Promise<string | undefined> =>
     /^etcd_debugging_mvcc_watcher_total (\d+)$/m.exec((await server.get('/metrics')).body)?.[1];
   const talk = await Talk.begin(url, 'watch');
@@ -39,7 +39,7 @@ it('whoever leaves takes his watches with him', async () => {
   await expect.poll(watchers).toBe('0');
 });
 
-it('pages of other origins are told nothing, and change nothing', async () => {
+it('a WebSocket of a foreign origin is rejected and changes nothing', async () => {
   const talk = await Talk.begin(url, 'kv/put', { headers: { Origin: 'http://evil.example' } });
   talk.say({ key: KEY });
   await expect.poll(() => talk.heard).toEqual([{ code: 7, message: expect.any(String) }, 1000]);
@@ -51,23 +51,23 @@ it('pages of other origins are told nothing, and change nothing', async () => {
   welcome.leave();
 });
 
-it('who says too much at once is sent away', async () => {
+it('a message that is too large closes the WebSocket with 1009', async () => {
   const talk = await Talk.begin(url, 'kv/put');
   talk.say({ key: KEY, value: 'A'.repeat(5_000_000) });
   await expect.poll(() => talk.heard).toEqual([1009]);
 });
 
-it('a request that would rather go on in HTTP/2 is answered as any other, body and all', async () => {
+it('a request with Upgrade: h2c is served over HTTP/1.1, including its body', async () => {
   const body = JSON.stringify({ key: KEY });
   const wish = 'Upgrade: h2c\r\nHTTP2-Settings: AAMAAABkAAQCAAAAAAIAAAAA\r\nConnection: Upgrade, HTTP2-Settings';
   const post = (more: string): string =>
     `POST /v3/kv/range HTTP/1.1\r\nHost: localhost\r\n${wish}${more}\r\nContent-Length: ${body.length}\r\n\r\n${body}`;
   expect(await answerTo(post(', close'))).toMatch(/^HTTP\/1\.1 200 OK.*"revision":"1"/s);
-  // Whoever cannot wait for the answer is not waited for.
+  // A request that is pipelined behind it closes the connection.
   expect(await answerTo(post('') + post(', close'))).toBe('');
 });
 
-it('a WebSocket for what is no call is answered as if it were none', async () => {
+it('an upgrade to a WebSocket is ignored on a path that is no method', async () => {
   const wish =
     'Connection: Upgrade, close\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\nSec-WebSocket-Key: AA==\r\n';
   expect(await answerTo(`GET /health HTTP/1.1\r\nHost: localhost\r\n${wish}\r\n`)).toMatch(
@@ -75,7 +75,7 @@ it('a WebSocket for what is no call is answered as if it were none', async () =>
   );
 });
 
-it('a token comes as a protocol, and without one nobody is let in', async () => {
+it('a token is passed as a subprotocol, and a watch without one is cancelled', async () => {
   const post = async (path: string, body: object): Promise<{ readonly token?: string }> => {
     const response = await fetch(`${url}/v3/${path}`, { method: 'POST', body: JSON.stringify(body) });
     return (await response.json()) as { readonly token?: string };

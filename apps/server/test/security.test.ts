@@ -1,4 +1,4 @@
-/** What got through the checks of others, tried here: docs/internals/known-vulnerabilities.md says what each test is about. */
+/** Vulnerabilities of similar software, tried on Kontiki. docs/internals/known-vulnerabilities.md explains each. */
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:http2';
@@ -16,15 +16,15 @@ const [ANONYMOUS, DENIED] = ['etcdserver: user name is empty', 'etcdserver: perm
 const [UNIMPLEMENTED, UNAVAILABLE] = [12, 14];
 
 /**
- * One server that asks for certificates on every address it has, and for a user behind them. `reader`, `writer` and `both` may touch
- * the keys from `a` to `b`; `z1` is a secret.
+ * One server that requires a certificate on every listener, and has authentication enabled. `reader`, `writer` and
+ * `both` have permissions for the keys from `a` to `b`; `z1` is a secret.
  */
 let server: InProcess;
 let folder: string;
 let ports: readonly number[];
 let authority: Authority;
 let revoked: Identity;
-/** Its certificate names nobody. */
+/** A client whose certificate has no Common Name. */
 let client: Client;
 let shown: Awaited<ReturnType<typeof logIn>>;
 const showing = ({ cert, key }: Identity): ClientTls => ({ ca: authority.certificate, cert, key });
@@ -71,7 +71,7 @@ afterAll(async () => {
 const answer = (reply: Reply<unknown>): string => (reply.ok ? 'ok' : reply.details);
 
 describe('a certificate', () => {
-  it('that was revoked opens no address of the server', async () => {
+  it('that was revoked is rejected by every listener', async () => {
     const [grpc, ...web] = ports as [number, number, number, number];
     const calls = async (identity: Identity): Promise<boolean> => {
       const caller = new Client(`127.0.0.1:${grpc}`, showing(identity));
@@ -89,7 +89,7 @@ describe('a certificate', () => {
           servername: '',
           ...showing(identity),
         });
-        // Any answer at all says that the door was open.
+        // Any response shows that the certificate was accepted.
         asked.once('response', (response) => resolve(response.resume() === response));
         asked.once('error', () => resolve(false));
         asked.end();
@@ -100,7 +100,7 @@ describe('a certificate', () => {
       expect([port, await asks(port, good), await asks(port, revoked)]).toEqual([port, true, false]);
   });
 
-  it('says who holds it, not for whom a gateway speaks that holds it', async () => {
+  it('does not authenticate a call that a gateway has forwarded', async () => {
     const holder = new Client(`127.0.0.1:${ports[0]}`, showing(await authority.issue({ commonName: 'root' })));
     const list = async (metadata: Readonly<Record<string, string>>): Promise<string> =>
       answer(await holder.auth.userList({}, { metadata }));
@@ -110,14 +110,14 @@ describe('a certificate', () => {
   });
 });
 
-it('a page that makes the browser of a visitor send forms changes nothing with his certificate', async () => {
+it('a form of another site cannot write with the client certificate of the browser', async () => {
   const { cert, key, ca } = showing(await authority.issue({ commonName: 'root' }));
   const message = rpc.PutRequest.encode(
     rpc.PutRequest.fromPartial({ key: bytes('z1'), value: bytes('forged') }),
   ).finish();
   const framed = Buffer.concat([Buffer.from([0, 0, 0, 0, message.length]), message]);
   const json = JSON.stringify({ key: btoa('z1'), value: btoa('forged') });
-  // What a form can say of itself; anything else a browser would have to ask for first.
+  // The content types of forms. For any other, a browser sends a preflight request first.
   for (const type of ['text/plain', 'application/x-www-form-urlencoded', 'multipart/form-data']) {
     for (const [path, body] of [
       ['/etcdserverpb.KV/Put', framed],
@@ -135,7 +135,7 @@ it('a page that makes the browser of a visitor send forms changes nothing with h
   expect(secret.ok && Buffer.from(secret.response.kvs[0]!.value).toString()).toBe('x');
 });
 
-it('who does not log in is refused by every method there is, but for these', async () => {
+it('every method rejects anonymous callers, except for the listed ones', async () => {
   const definitions = [rpc, lock, election, health].flatMap((each) => Object.values(each));
   const services = definitions.filter((each): each is typeof rpc.KVDefinition => 'methods' in each);
   const paths = services.flatMap(({ fullName, methods }) =>
@@ -143,7 +143,7 @@ it('who does not log in is refused by every method there is, but for these', asy
   );
   expect(paths.length).toBeGreaterThan(40);
   const open: string[] = [];
-  // That stream is open to everybody, and never ends by itself; each watch on it is refused: see below.
+  // Anyone may open a watch stream, and it never ends by itself. Its watchers are checked, which is tested below.
   for (const path of paths.filter((each) => each !== '/etcdserverpb.Watch/Watch')) {
     const stream = client.raw.duplex(path, () => stream.cancel());
     // An empty message, which every method can read.
@@ -155,7 +155,7 @@ it('who does not log in is refused by every method there is, but for these', asy
   expect(open).toEqual([
     '/etcdserverpb.Auth/AuthStatus',
     '/etcdserverpb.Auth/Authenticate',
-    // Nobody is asked who he is to be told that he says nothing.
+    // These reject an empty request before they authenticate the caller.
     '/v3electionpb.Election/Proclaim',
     '/v3electionpb.Election/Resign',
     '/grpc.health.v1.Health/Check',
@@ -172,7 +172,7 @@ describe('a transaction', () => {
   const within = (txn: Operation, depth: number): Operation =>
     depth === 0 ? txn : { failure: [{ request: { $case: 'requestTxn', value: within(txn, depth - 1) } }] };
 
-  it.each([0, 1, 2, 5])('in %i others does what its user may do, and nothing else', async (depth) => {
+  it.each([0, 1, 2, 5])('at depth %i is limited to the permissions of its user', async (depth) => {
     const forbidden: readonly Operation[] = [
       { success: [{ request: { $case: 'requestRange', value: { key: secret } } }] },
       { success: [{ request: { $case: 'requestPut', value: { key: secret, value } } }] },
@@ -187,27 +187,30 @@ describe('a transaction', () => {
     expect(await run('both', within(allowed, depth))).toBe('ok');
   });
 
-  it.each([0, 1])('in %i others needs a right for whatever its options read or bind', async (depth) => {
-    const put = (more: object): Operation => ({
-      success: [{ request: { $case: 'requestPut', value: { key: bytes('a1'), value, ...more } } }],
-    });
-    const remove = (more: object): Operation => ({
-      success: [{ request: { $case: 'requestDeleteRange', value: { key: bytes('a9'), ...more } } }],
-    });
-    const told = { prevKv: true };
-    expect(await run('writer', within(put({}), depth))).toBe('ok');
-    expect(await run('writer', within(put(told), depth))).toBe(DENIED);
-    expect(await run('writer', within(remove({}), depth))).toBe('ok');
-    expect(await run('writer', within(remove(told), depth))).toBe(DENIED);
-    expect(await run('both', within(put(told), depth))).toBe('ok');
-    // The lease has a key he may not write: who binds another to it decides when that ends.
-    expect(await run('both', within(put({ lease: 77n }), depth))).toBe(DENIED);
-    expect(await run('both', within(put({ lease: 78n }), depth))).toBe('ok');
-  });
+  it.each([0, 1])(
+    'at depth %i needs permission for the keys that prev_kv reads and that its lease has',
+    async (depth) => {
+      const put = (more: object): Operation => ({
+        success: [{ request: { $case: 'requestPut', value: { key: bytes('a1'), value, ...more } } }],
+      });
+      const remove = (more: object): Operation => ({
+        success: [{ request: { $case: 'requestDeleteRange', value: { key: bytes('a9'), ...more } } }],
+      });
+      const told = { prevKv: true };
+      expect(await run('writer', within(put({}), depth))).toBe('ok');
+      expect(await run('writer', within(put(told), depth))).toBe(DENIED);
+      expect(await run('writer', within(remove({}), depth))).toBe('ok');
+      expect(await run('writer', within(remove(told), depth))).toBe(DENIED);
+      expect(await run('both', within(put(told), depth))).toBe('ok');
+      // The lease has a key that the user may not write, so the user may not attach another one to it.
+      expect(await run('both', within(put({ lease: 77n }), depth))).toBe(DENIED);
+      expect(await run('both', within(put({ lease: 78n }), depth))).toBe('ok');
+    },
+  );
 });
 
 describe('a lease', () => {
-  it('names its keys only to who may read every one of them', async () => {
+  it('lists its keys only for a user who may read all of them', async () => {
     const ask = async (who: Somebody, ID: bigint): Promise<string> => {
       const reply = await client.lease.leaseTimeToLive({ ID, keys: true }, shown[who]);
       return reply.ok ? reply.response.keys.map((key) => Buffer.from(key).toString()).join() : reply.details;
@@ -222,7 +225,7 @@ describe('a lease', () => {
 });
 
 describe('a watch', () => {
-  it('tells no key outside of what its user may read, however its range is written', async () => {
+  it('sends only keys that its user may read, for every form of range', async () => {
     const ranges = ['', '\0', 'a', 'a1', 'az', 'b', 'bb', 'z'].flatMap((key) =>
       ['', '\0', 'a', 'a5', 'b', 'bb', 'zz'].map((rangeEnd) => ({ key: bytes(key), rangeEnd: bytes(rangeEnd) })),
     );

@@ -1,4 +1,4 @@
-/** Who may not come in, tried over real sockets on every address that a server has; and who comes in and never gets on. */
+/** Invalid certificates and slow clients, over real sockets on every listener of a server. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -62,18 +62,18 @@ function secure(port: number, identity?: Identity): TLSSocket {
 }
 
 function ignoring<S extends Socket>(socket: S): S {
-  // A closed connection is what is waited for, however it is closed.
+  // The tests wait for the connection to close, with or without an error.
   return socket.on('error', () => {}).resume();
 }
 
-/** Whether anything at all is answered to who shows this. */
+/** Whether a client with this certificate gets any response. */
 async function isLetIn(port: number, identity?: Identity): Promise<boolean> {
   const socket = secure(port, identity);
   const answered = new Promise<boolean>((resolve) => {
     socket.once('data', () => resolve(true));
     socket.once('close', () => resolve(false));
   });
-  // Who speaks gRPC alone has nothing to say to the other.
+  // The first listener serves only gRPC, and would not respond to HTTP/1.1.
   socket.write(port === ports[0] ? PREFACE + SETTINGS : 'GET /health HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n', 'latin1');
   const letIn = await answered;
   socket.destroy();
@@ -81,23 +81,26 @@ async function isLetIn(port: number, identity?: Identity): Promise<boolean> {
 }
 
 const strangers: readonly (readonly [string, () => Promise<Identity | undefined>])[] = [
-  ['nothing', async () => undefined],
+  ['no certificate', async () => undefined],
   ['a certificate of another authority', async () => (await Authority.create('elsewhere')).issue(HERE)],
-  ['one of another authority by the same name', async () => (await Authority.create('attacks')).issue(HERE)],
-  ['one that has ended', () => authority.issue({ ...HERE, untilMs: -1000 })],
-  ['one that begins tomorrow', () => authority.issue({ ...HERE, fromMs: 80_000_000, untilMs: 90_000_000 })],
-  ['one that is for servers only', () => authority.issue({ ...HERE, usages: ['server'] })],
-  ['one it signed itself', async () => (await Authority.create('attacks')).own()],
+  [
+    'a certificate of another authority with the same name',
+    async () => (await Authority.create('attacks')).issue(HERE),
+  ],
+  ['an expired certificate', () => authority.issue({ ...HERE, untilMs: -1000 })],
+  ['a certificate that is not valid yet', () => authority.issue({ ...HERE, fromMs: 80_000_000, untilMs: 90_000_000 })],
+  ['a certificate for servers only', () => authority.issue({ ...HERE, usages: ['server'] })],
+  ['a self-signed certificate', async () => (await Authority.create('attacks')).own()],
 ];
 
-it.each(strangers)('who shows %s is let in by no address', async (_, make) => {
+it.each(strangers)('every listener rejects a client with %s', async (_, make) => {
   const identity = await make();
   for (const [i, name] of ADDRESSES.entries()) {
     expect([name, await isLetIn(ports[i]!, good), await isLetIn(ports[i]!, identity)]).toEqual([name, true, false]);
   }
 });
 
-it('a certificate that is revoked ends the watch that is open with it, and no other', async () => {
+it('revoking a certificate ends the open watch of its client, and no other', async () => {
   const watchers = [good, await authority.issue(HERE)].map((identity) => {
     const { cert, key } = identity;
     const client = new Client(`127.0.0.1:${ports[0]}`, { ca: authority.certificate, cert, key });
@@ -122,7 +125,7 @@ it('a certificate that is revoked ends the watch that is open with it, and no ot
   for (const { client } of watchers) client.close();
 });
 
-/** How far each gets at once, and what it sends from there, a byte at a time. */
+/** Slow clients by stage: what each sends at once, and what it then sends one byte at a time. */
 const dawdlers: readonly (readonly [string, open: () => Socket, said: string, slowly: string])[] = [
   [
     'the handshake',
@@ -142,7 +145,7 @@ const dawdlers: readonly (readonly [string, open: () => Socket, said: string, sl
   ],
 ];
 
-it('who dawdles is sent away, wherever he does', async () => {
+it('a client that sends too slowly is disconnected, at every stage of a connection', async () => {
   const closed = dawdlers.map(async ([, open, said, slowly]) => {
     const socket = open();
     const gone = new Promise((resolve) => socket.once('close', resolve));

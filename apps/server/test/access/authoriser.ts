@@ -1,17 +1,17 @@
 /**
- * Who may call what, as etcd documents it, in the shortest form: keys are looked at by their beginnings, and nothing is shared with the
- * server's own rules. What it says must be what the server does.
+ * A reference model of etcd's documented permission rules. It compares keys by prefix, and shares no code with the
+ * server's own rules.
  */
 
 /** `read a/` is every key that begins with `a/`; `read ` is every key. */
 export type Need = 'no void token' | 'to be known' | 'to manage' | `read ${string}` | `write ${string}`;
 
 export interface Person {
-  /** What he shows: nothing, something that proves nothing (any more), or who he is. */
+  /** The caller's credentials: none, an invalid token, or valid ones. */
   readonly shows: 'nothing' | 'a void token' | 'himself';
-  /** There is no such user: a certificate can name one. */
+  /** The user does not exist. A certificate can name such a user. */
   readonly isMissing?: boolean;
-  /** Rights on whole prefixes, or everything. */
+  /** Permissions for whole prefixes, or the role `root`. */
   readonly rights: 'root' | readonly (`read ${string}` | `write ${string}`)[];
 }
 
@@ -20,7 +20,7 @@ export const VOID = '16 etcdserver: invalid auth token';
 export const DENIED = '7 etcdserver: permission denied';
 export const MISSING = '9 etcdserver: user name not found';
 
-/** Status and text he is refused with; undefined: he is let through. */
+/** The status code and text of the rejection, or `undefined` if the call is authorized. */
 export function refusalOf({ shows, isMissing = false, rights }: Person, needs: readonly Need[]): string | undefined {
   if (needs.length === 0) return undefined;
   if (shows === 'a void token') return VOID;

@@ -1,4 +1,4 @@
-/** Every call by everybody: what a short authoriser of our own says is what the server does, and who is refused changes nothing. */
+/** Calls every method as every kind of caller, and compares the server's decisions with a reference model. */
 
 import { Authority, freePorts } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
@@ -13,7 +13,7 @@ let server: InProcess;
 let people: People;
 let callers: readonly Caller[];
 let metricsUrl: string;
-/** Opened by those to whom something happened then. */
+/** Streams that were opened before their callers' credentials or permissions changed. */
 const open: OpenStreams[] = [];
 
 beforeAll(async () => {
@@ -49,7 +49,7 @@ it('there is a sample of every method that is served', async () => {
   expect(served.sort()).toEqual([...new Set(SAMPLES.map(({ method }) => method.path))].sort());
 });
 
-it('who lost a right has lost it on his open streams, and nobody else has', async () => {
+it('a lost permission applies to the open streams of its user, and to no others', async () => {
   const { client, by } = people.root;
   await ok(client.kv.put({ key: Buffer.from('p/new') }, by));
   const told: Record<string, unknown> = {};
@@ -64,13 +64,13 @@ it('who lost a right has lost it on his open streams, and nobody else has', asyn
   expect(told).toEqual(expected);
 });
 
-it('certificates of others, and of yesterday, lead nowhere', async () => {
+it('rejects expired certificates and those of another CA', async () => {
   for (const client of await people.strangers()) {
     expect(await client.auth.authStatus({})).toMatchObject({ ok: false, code: 14 });
   }
 });
 
-it('everybody may do what the authoriser says and nothing else, and who is refused changes nothing', async () => {
+it('authorizes exactly the calls that the model does, and a rejected call changes nothing', async () => {
   const cells = SAMPLES.map((sample) =>
     callers.map((caller) => ({ caller, sample, expected: refusalOf(caller, sample.needs) ?? THROUGH })),
   );
@@ -83,12 +83,12 @@ it('everybody may do what the authoriser says and nothing else, and who is refus
   await Promise.all(cells.flat().map((cell) => cell.expected !== THROUGH && play(cell)));
   expect(wrong).toEqual([]);
   expect(await stateHash()).toBe(before);
-  // These do something, and the last ones disable auth.
+  // Authorized calls have effects, so they run in order. The last ones disable authentication.
   for (const row of cells) await Promise.all(row.map((cell) => cell.expected === THROUGH && play(cell)));
   expect(wrong).toEqual([]);
 });
 
-/** Of everything that is stored: keys, leases, users, roles, alarms. */
+/** The hash of everything that is stored: keys, leases, users, roles, alarms. */
 async function stateHash(): Promise<number> {
   const { client, by } = people.root;
   return (await ok(client.maintenance.hash({}, by))).hash;

@@ -4,11 +4,11 @@ import { ANONYMOUS, DENIED, MISSING, VOID } from './authoriser.js';
 import type { Caller } from './people.js';
 import { LEASES, type MethodSample } from './samples.js';
 
-/** What a call came to when it was not refused for who made it: done, or failed for another reason. */
+/** The outcome of an authorized call, whether it succeeded or failed for another reason. */
 export const THROUGH = 'let through';
 const REFUSALS = [ANONYMOUS, VOID, DENIED, MISSING];
 
-/** A call whose answers are waited for one by one. */
+/** A call whose responses are awaited one by one. */
 class OpenCall {
   readonly #method: AnyMethodDefinition;
   readonly #stream: RawStream;
@@ -31,7 +31,7 @@ class OpenCall {
     if (!requestStream) this.#stream.end();
   }
 
-  /** The next answer, or the end. */
+  /** The outcome of the next response, or of the final status. */
   async next(): Promise<string> {
     while (this.#outcomes.length === 0) await new Promise<void>((resolve) => void (this.#wake = resolve));
     return this.#outcomes.shift()!;
@@ -42,7 +42,7 @@ class OpenCall {
   }
 }
 
-/** The first answer to a call, as far as it is about who makes it. */
+/** Makes a call, and returns its rejection for lack of permission, or {@link THROUGH}. */
 export async function outcomeOf(caller: Caller, { method, request }: MethodSample): Promise<string> {
   const call = new OpenCall(caller, method);
   call.send(request as object);
@@ -51,7 +51,7 @@ export async function outcomeOf(caller: Caller, { method, request }: MethodSampl
   return outcome;
 }
 
-/** A watch of `p/` and renewals of a lease with a key there, begun while he might. */
+/** A watch of `p/` and renewals of a lease with a key there, opened while the caller had the permission. */
 export class OpenStreams {
   readonly caller: Caller;
   readonly #watch: OpenCall;
@@ -72,24 +72,24 @@ export class OpenStreams {
     return opened;
   }
 
-  /** The next he hears of his watch: an event, or why it has ended. */
+  /** The outcome of the watch's next response: an event, or the reason why it was cancelled. */
   heard(): Promise<string> {
     return this.#watch.next();
   }
 
-  /** What one more renewal comes to. */
+  /** Renews the lease once more, and returns the outcome. */
   renewal(): Promise<string> {
     this.#renewals.send({ ID: LEASES.p });
     return this.#renewals.next();
   }
 }
 
-/** Locks and elections tell what was refused within, but not as what. */
+/** Lock and Election return the text of an inner rejection, but with the code `Unknown`. */
 function refusalWithin(code: number, details: string): string | undefined {
   return code === errors.GrpcCode.Unknown ? REFUSALS.find((refusal) => refusal.endsWith(` ${details}`)) : undefined;
 }
 
-/** A watch is refused in an answer, with the status as Go prints it. */
+/** A watch is rejected by a response, whose reason is the status as Go prints it. */
 function refusalOfWatch(method: AnyMethodDefinition, answer: Uint8Array): string | undefined {
   if (method !== rpc.WatchDefinition.methods.watch) return undefined;
   const { cancelReason } = rpc.WatchResponse.decode(answer);

@@ -1,4 +1,4 @@
-/** Everybody who calls, with what became of him since he showed who he is. */
+/** The callers of the matrix, including those whose user was changed after they had authenticated. */
 import { SimpleTokens } from '@kontiki/auth/node';
 import { auth } from '@kontiki/proto';
 import { systemClock } from '@kontiki/std/node';
@@ -8,7 +8,7 @@ import type { InProcess } from '../in-process.js';
 import type { Person } from './authoriser.js';
 import { LEASES } from './samples.js';
 
-/** A person with a connection and what he shows on it. */
+/** A person with a connection, and the metadata that authenticates its calls. */
 export interface Caller extends Person {
   readonly name: string;
   readonly client: Client;
@@ -21,7 +21,7 @@ const PREFIX = { key: bytes('p/'), rangeEnd: bytes('p0') };
 const { READ, WRITE, READWRITE } = auth.Permission_Type;
 const TOKEN_TTL_MS = 300_000;
 
-/** Roles have the names of those who have them. */
+/** Each role has the name of the user who holds it. */
 const ROLES = {
   reader: { permType: READ, ...EVERYTHING },
   writer: { permType: WRITE, ...EVERYTHING },
@@ -34,17 +34,17 @@ const RIGHTS = {
   root: 'root',
 } as const satisfies Readonly<Record<string, Person['rights']>>;
 
-/** They may read and write `p/`, until something happens to them. */
+/** Users who may read and write `p/` until the change that they are named after. */
 const FATED = ['revoked', 'deleted', 'changed', 'toggled'] as const;
 export type Fated = (typeof FATED)[number];
 
-/** The people of one server, from when auth is enabled until everything has happened to them. */
+/** Creates the users of one server, changes them, and provides a caller for each. */
 export class People {
   readonly #server: InProcess;
   readonly #authority: Authority;
   readonly #clients: Client[] = [];
   readonly #tokens = new Map<string, string>();
-  /** On whose connection tokens are shown: its certificate names nobody. */
+  /** The client for calls with a token. Its certificate has no Common Name. */
   readonly #nameless: Client;
 
   private constructor(server: InProcess, authority: Authority, nameless: Identity) {
@@ -64,13 +64,13 @@ export class People {
     return this.#withToken('root', { shows: 'himself', rights: 'root' });
   }
 
-  /** By token and by certificate, before anything happens to him. */
+  /** A user before the change, as two callers: with a token and with a certificate. */
   async fated(name: Fated): Promise<readonly Caller[]> {
     const person: Person = { shows: 'himself', rights: RIGHTS.prefix };
     return [this.#withToken(name, person), await this.#withCertificate(name, person)];
   }
 
-  /** Auth is disabled and enabled: only who logs in after that has a token that is good for anything. */
+  /** Disables and enables authentication, which invalidates all tokens. All users but `toggled` log in again. */
   async toggle(): Promise<void> {
     await ok(this.#nameless.auth.authDisable({}, this.root.by));
     await ok(this.#nameless.auth.authEnable({}));
@@ -78,7 +78,7 @@ export class People {
       await this.#logIn(name);
   }
 
-  /** What becomes of the others. */
+  /** Revokes the role of one user, deletes another, and changes the password of a third. */
   async strike(): Promise<void> {
     const { auth } = this.#nameless;
     const { by } = this.root;
@@ -87,7 +87,7 @@ export class People {
     await ok(auth.userChangePassword({ name: 'changed', password: 'another' }, by));
   }
 
-  /** Everybody, as he stands after that. */
+  /** All callers, with their permissions after these changes. */
   async all(): Promise<readonly Caller[]> {
     const himself = { shows: 'himself' } as const;
     const [none, isVoid] = [{ shows: 'nothing', rights: [] } as const, { shows: 'a void token', rights: [] } as const];
@@ -103,7 +103,7 @@ export class People {
       ...same,
       stranger,
       deleted: stranger,
-      // A certificate has nothing to do with passwords, nor with tokens.
+      // A certificate stays valid when a password changes or tokens are invalidated.
       changed: { ...himself, rights: RIGHTS.prefix },
       toggled: { ...himself, rights: RIGHTS.prefix },
     };
@@ -116,7 +116,7 @@ export class People {
     ];
   }
 
-  /** With certificates that are not let in at all. */
+  /** Clients whose certificates the TLS handshake rejects. */
   async strangers(): Promise<readonly Client[]> {
     const other = await Authority.create('another cluster');
     const identities = [

@@ -1,4 +1,4 @@
-/** One call or more of every method there is, and what each needs. */
+/** At least one request for every method, with the permissions that it needs. */
 import {
   type AnyMethodDefinition,
   type DeepPartial,
@@ -85,7 +85,7 @@ const watch: Samples<typeof rpc.WatchDefinition> = {
   ],
 };
 
-/** All who may take it have it at once: they come with the same lease. */
+/** All authorized callers acquire the lock at once, because they use the same lease. */
 const locks: Samples<typeof lock.LockDefinition> = {
   lock: one({ name: bytes('p/lock'), lease: LEASES.p }, 'read p/lock/', 'write p/lock/'),
   unlock: one({ key: bytes('p/lock/47') }, 'write p/lock/'),
@@ -155,13 +155,13 @@ const auth: Samples<typeof rpc.AuthDefinition> = {
   roleDelete: one({ role: 'root' }, 'to manage'),
   roleGrantPermission: one({ name: 'spare', perm: prefix }, 'to manage'),
   roleRevokePermission: one({ role: 'spare', ...everything }, 'to manage'),
-  // The last one: it voids all tokens.
+  // This must be last, because it invalidates all tokens.
   authDisable: one({}, 'to manage'),
 };
 
 const healthChecks: Samples<typeof health.HealthDefinition> = { check: one({}), list: one({}), watch: one({}) };
 
-/** In the order in which they may be made. */
+/** All samples, in an order in which no call prevents a later one. */
 export const SAMPLES: readonly MethodSample[] = (
   [
     [health.HealthDefinition, healthChecks],

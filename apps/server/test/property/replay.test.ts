@@ -14,10 +14,10 @@ import { openStateMachine } from '../state-machine.js';
 
 /**
  * The state machine is a function of the log: wherever a crash cuts off the tables, replaying the entries behind the
- * last commit leaves the same state and gave the same answers.
+ * last commit leaves the same state and gives the same results.
  */
 class Replica {
-  /** What the waiters of operations were told, by id. */
+  /** The result of each operation, by request id. */
   readonly #told: Map<bigint, string>;
 
   private constructor(
@@ -46,14 +46,14 @@ class Replica {
     return this.tables.meta.applied().index;
   }
 
-  /** @returns the answers, in order of the entries, whose index is their id */
+  /** @returns the results in the order of the entries. The request id of an entry is its index */
   apply(entries: readonly Entry[]): string[] {
     this.#told.clear();
     const others = new Map(this.machine.apply(entries).map(({ id, outcome }) => [id, describeOutcome(outcome)]));
     return entries.map(({ index }) => this.#told.get(BigInt(index)) ?? others.get(BigInt(index))!);
   }
 
-  /** Everything a client could learn, in one value. */
+  /** All state that a client can observe, as one value. */
   async contents(): Promise<unknown> {
     const { store, alarms, membership } = this.tables;
     return {
@@ -103,7 +103,7 @@ const txn = fc.record({
   success: fc.array(op, { maxLength: 3 }),
   failure: fc.array(op, { maxLength: 3 }),
 });
-/** What a client does that read the key at some revision, or found none. */
+/** A conditional put, as sent by a client that has read the key at some revision or found none. */
 const update = fc
   .record({ key, revision: fc.oneof(fc.constant(0), fc.nat(12)), put })
   .map(({ key, revision, put }) => ({
@@ -134,7 +134,7 @@ const operation = fc.oneof(
 
 const operations = fc.array(operation, { minLength: 1, maxLength: 40 });
 
-/** @param username makes of each an entry that is read in the general way */
+/** @param username  if not empty, the entries take the general path instead of a fast path */
 function entriesOf(requests: readonly Request[], username = ''): Entry[] {
   return requests.map((one, i) => {
     const data = encodeRequest({ ...one, header: { ID: BigInt(i + 1), username, authRevision: 0 } });
@@ -145,7 +145,7 @@ function entriesOf(requests: readonly Request[], username = ''): Entry[] {
 const history = operations.map((requests) => entriesOf(requests));
 
 describe('the state machine', () => {
-  it('leaves the same state and gives the same answers wherever crashes and commits fall', async () => {
+  it('has the same state and results for any sequence of commits and crashes', async () => {
     await fc.assert(
       fc.asyncProperty(
         history,
@@ -179,7 +179,7 @@ describe('the state machine', () => {
     );
   });
 
-  it('makes the same of operations where they lie as of those that are decoded', () =>
+  it('has the same state and results on the fast paths as on the general path', () =>
     fc.assert(
       fc.asyncProperty(operations, async (requests) => {
         const [plain, general] = [await Replica.open(), await Replica.open()];
@@ -189,7 +189,7 @@ describe('the state machine', () => {
       { numRuns: 300 },
     ));
 
-  it('stores key-values as the bytes of the message', async () => {
+  it('stores a version as an encoded KeyValue message', async () => {
     const replica = await Replica.open();
     const one = rpc.PutRequest.fromPartial({ key: Buffer.from('k'), value: Buffer.from('v'), lease: 0n });
     replica.apply([{ index: 1, term: 1, kind: 'normal', data: encodeRequest({ put: one, header: undefined }) }]);
