@@ -74,7 +74,7 @@ function command(): Command {
     .option('--quick', 'few short runs, to check that everything works; the figures are meaningless', false)
     .option('--no-limits', 'do not measure the limits of disk, sockets and HTTP/2 on this machine')
     .option('--keys <n>', 'keys of the large store (default: 1,000,000, quick 20,000)', count)
-    .option('--save', 'replace docs/benchmarks, or with --steps the picture in docs/pictures', false)
+    .option('--save', 'replace the figures of docs/benchmarks and the README; with --steps, the picture', false)
     .option('--etcd <path>', 'the path of etcd')
     .option('--node <options>', "NODE_OPTIONS for Kontiki, as '--max-semi-space-size=64'")
     .option('--node-version <version>', 'also run Kontiki on another Node: a version from npm, such as 24, or a path')

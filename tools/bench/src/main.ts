@@ -14,7 +14,9 @@ import type { LoadSettings } from './load.js';
 import { describeMachine, missing, openScratch } from './machine.js';
 import { profileLoad } from './profile/profile-load.js';
 import { profileText } from './profile/text.js';
+import { headline, saveHeadline } from './report/headline.js';
 import { type Report, reportText, saveReport } from './report/report.js';
+import { summarize } from './report/summary.js';
 import { plain } from './report/table.js';
 import { stepsPicture } from './steps/picture.js';
 import { stepsText } from './steps/text.js';
@@ -74,6 +76,7 @@ async function main(options: Arguments): Promise<number> {
   console.log(reportText(report));
   if (options.save) {
     for (const file of saveReport(report, BENCHMARKS)) console.log(`wrote ${file}`);
+    saveHeadline(headline(compared.map(summarize), { ...machine, ...shape }), join(repositoryRoot, 'README.md'));
   }
   return failures.length === 0 ? 0 : 1;
 }

@@ -16,7 +16,10 @@ export interface Summary {
 export interface Row {
   readonly contestant: string;
   readonly figures: Spreads;
-  /** The ratio of each run to the adjacent run of etcd; absent for etcd itself, and without it. */
+  /**
+   * The ratio of the median to etcd's, with the smallest and the largest ratio of two adjacent runs. Absent for etcd
+   * itself, and without it.
+   */
   readonly ratios?: Spreads;
 }
 
@@ -33,16 +36,20 @@ export function summarize({ load, runs }: Compared): Summary {
   const work = workFigures.filter(has);
   const own = load.figures ?? [];
   const all = [...work, ...own];
+  const ofReference = spreadsOf(all, reference, ({ figures }, { name }) => figures[name]);
   const rows = [...runs]
     .filter(([, measured]) => measured.length > 0)
     .map(([contestant, measured]) => {
       const figures = spreadsOf(all, measured, ({ figures }, { name }) => figures[name]);
       if (contestant === REFERENCE || reference.length === 0) return { contestant, figures };
-      const ratios = spreadsOf(all, measured, ({ run, figures }, { name }) => {
+      const ofPairs = spreadsOf(all, measured, ({ run, figures }, { name }) => {
         const theirs = reference.find((other) => other.run === run)?.figures[name];
         return theirs === undefined ? undefined : figures[name]! / theirs;
       });
-      return { contestant, figures, ratios };
+      const ratios = Object.entries(ofPairs).map(([name, range]) => {
+        return [name, { ...range, median: figures[name]!.median / ofReference[name]!.median }] as const;
+      });
+      return { contestant, figures, ratios: Object.fromEntries(ratios) };
     });
   return { load: load.name, title: load.title, work, own, rows };
 }

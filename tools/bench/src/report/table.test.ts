@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -59,19 +59,19 @@ const report: Report = {
 };
 
 describe('the summary', () => {
-  it('compares adjacent runs instead of medians', () => {
+  it('has the ratio of the medians, and the range of the ratios of adjacent runs', () => {
     const [ours, theirs] = summarize(compared).rows;
     expect(ours?.figures['perSecond']).toEqual({ median: 10_000, min: 9_000, max: 12_000 });
-    expect(ours?.ratios?.['perSecond']).toEqual({ median: 0.45, min: 0.25, max: 1 });
+    expect(ours?.ratios?.['perSecond']).toEqual({ median: 0.5, min: 0.25, max: 1 });
     expect(theirs).not.toHaveProperty('ratios');
     expect(summarize(alone).rows[0]).not.toHaveProperty('ratios');
   });
 
-  it('omits a run without an adjacent one', () => {
+  it('takes no range from a run without an adjacent one', () => {
     const [first, , third] = compared.runs.get('etcd')!;
     const gap = new Map([...compared.runs, ['etcd', [first!, third!]]]);
     expect(summarize({ ...compared, runs: gap }).rows[0]?.ratios?.['perSecond']).toEqual({
-      median: 0.725,
+      median: 0.625,
       min: 0.45,
       max: 1,
     });
@@ -90,7 +90,7 @@ describe('the table', () => {
     ]);
     expect(new Set(rows.map((row) => row.length))).toEqual(new Set([workFigures.length + 3]));
     expect(rows[1]?.slice(2, 4)).toEqual(['10,000', '9,000-12,000']);
-    expect(rows[3]?.slice(2, 4)).toEqual(['0.45x', '0.25x-1.00x']);
+    expect(rows[3]?.slice(2, 4)).toEqual(['0.50x', '0.25x-1.00x']);
     expect(rows[4]?.slice(2, 4)).toEqual(['5.00', '']);
   });
 
@@ -123,7 +123,7 @@ describe('the table', () => {
 describe('the report', () => {
   it('contains the machine, the figures and the limits', () => {
     for (const text of [reportText(report), reportMarkdown(report, ['chart.svg'])]) {
-      for (const part of ['abacus', 'Kontiki abc', 'etcd 3.5.30', '100 connections', 'put 256 B', '0.45x', 'restart']) {
+      for (const part of ['abacus', 'Kontiki abc', 'etcd 3.5.30', '100 connections', 'put 256 B', '0.50x', 'restart']) {
         expect(text).toContain(part);
       }
       expect(text).toContain('fsync');
@@ -131,14 +131,15 @@ describe('the report', () => {
     expect(reportMarkdown(report, ['chart.svg'])).toContain('](chart.svg)');
   });
 
-  it('replaces the page of an earlier run, with charts only for several servers', () => {
+  it('replaces the page and charts of an earlier run, and keeps other pages', () => {
     const folder = mkdtempSync(join(tmpdir(), 'kontiki-report-'));
     try {
       const names = (kept: Report): string[] => saveReport(kept, folder).map((file) => basename(file));
       expect(names(report)).toEqual(['README.md', 'requests.svg', 'others.svg']);
       expect(readFileSync(join(folder, 'README.md'), 'utf8')).toContain('(others.svg)');
+      writeFileSync(join(folder, 'other.md'), '');
       expect(names({ ...report, compared: [alone] })).toEqual(['README.md']);
-      expect(readdirSync(folder)).toEqual(['README.md']);
+      expect(readdirSync(folder).sort()).toEqual(['README.md', 'other.md']);
     } finally {
       rmSync(folder, { recursive: true });
     }
