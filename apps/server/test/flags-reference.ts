@@ -1,5 +1,4 @@
-import type { ProxyFlags } from '@kontiki/proxy';
-import { GATEWAY_PURPOSE, GRPC_PROXY_PURPOSE, gatewayFlags, grpcProxyFlags } from '@kontiki/proxy';
+import { GATEWAY_PURPOSE, GRPC_PROXY_PURPOSE, gatewayFlags, grpcProxyFlags, type ProxyFlags } from '@kontiki/proxy';
 import { FEATURE_GATES } from '../src/config/feature-gates.js';
 import type { Flag } from '../src/config/flag.js';
 import { REMOVED_FLAGS } from '../src/config/flags/removed.js';

@@ -1,6 +1,5 @@
 import { createClient, type WebClient } from '@kontiki/client/web';
-import type { HttpRequest } from '@kontiki/daemon/http';
-import { HttpServer } from '@kontiki/daemon/http';
+import { type HttpRequest, HttpServer } from '@kontiki/daemon/http';
 import { rpc } from '@kontiki/proto';
 import { noopLogger } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';

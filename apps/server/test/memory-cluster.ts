@@ -81,29 +81,29 @@ export class MemoryMember {
       connect: (links) => this.#connect(links),
       remote: {
         members: async () => {
-          const { clusterId, membership } = this.#founder().running.node;
+          const { membership } = this.#founder().running;
+          const { clusterId } = membership;
           return { clusterId, members: membership.list() };
         },
         version: async (urls) => ({
           server: ETCD_VERSION,
-          cluster: this.#founder().running.node.membership.clusterVersion ?? '',
+          cluster: this.#founder().running.membership.clusterVersion ?? '',
           isReadReplica: [...this.#byId.values()].some(
-            (member) => urls.includes(member.peerUrl) && member.running.node.isReadReplica,
+            (member) => urls.includes(member.peerUrl) && member.running.consensus.isReadReplica,
           ),
         }),
         status: async (urls) =>
-          memberStatusOf([...this.#byId.values()].findLast(({ peerUrl }) => urls.includes(peerUrl))!.running.node),
+          memberStatusOf([...this.#byId.values()].findLast(({ peerUrl }) => urls.includes(peerUrl))!.running),
         isDowngrading: async () => false,
       },
     });
     this.#running = member;
-    const { node } = member;
     void publishMember({
-      memberId: node.memberId,
-      membership: node.membership,
+      memberId: member.consensus.memberId,
+      membership: member.membership,
       name: this.name,
       clientUrls: [`${this.peerUrl}1`],
-      propose: (name, urls) => node.publish(name, urls),
+      propose: (name, urls) => member.consensus.publish(name, urls),
       clock: systemClock,
       random,
       logger: noopLogger,
@@ -123,7 +123,7 @@ export class MemoryMember {
     const request = rpc.PutRequest.fromPartial({ key: new TextEncoder().encode(key), value });
     return new Promise((resolve, reject) => {
       const waiter = { applied: () => resolve(), failed: reject };
-      this.running.node.submit('put', rpc.PutRequest.encode(request).finish(), waiter, undefined);
+      this.running.consensus.submit('put', rpc.PutRequest.encode(request).finish(), waiter, undefined);
     });
   }
 

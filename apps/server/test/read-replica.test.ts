@@ -21,10 +21,10 @@ async function until(holds: () => boolean | Promise<boolean>): Promise<void> {
 /** Adds a member and waits until it serves. */
 async function join(name: string, isLearner: boolean, flags: readonly string[] = []): Promise<MemoryMember> {
   const member = cluster.member(name, [...FLAGS, '--initial-cluster-state=existing', ...flags]);
-  await voter.running.node.members.add([member.peerUrl], isLearner);
-  const others = voter.running.node.membership.list().filter(({ peerUrls }) => !peerUrls.includes(member.peerUrl));
+  await voter.running.members.add([member.peerUrl], isLearner);
+  const others = voter.running.membership.list().filter(({ peerUrls }) => !peerUrls.includes(member.peerUrl));
   await member.start([...others.map((other) => `${other.name}=${other.peerUrls}`), `${name}=${member.peerUrl}`].join());
-  await until(() => member.running.node.servesClients && member.running.node.hasLeader);
+  await until(() => member.running.consensus.servesClients && member.running.consensus.hasLeader);
   return member;
 }
 
@@ -32,25 +32,25 @@ beforeEach(async () => {
   cluster = new MemoryCluster();
   voter = cluster.member('m1', FLAGS);
   await voter.start();
-  await until(() => voter.running.node.isLeader && voter.running.node.membership.clusterVersion !== undefined);
+  await until(() => voter.running.consensus.isLeader && voter.running.membership.clusterVersion !== undefined);
   replica = await join('r1', true, ['--read-replica']);
 });
 afterEach(() => cluster.stop());
 
 it('a read replica is never promoted, and does not replace a voter', async () => {
   await replica.put('forwarded', value);
-  await replica.running.node.readBarrier();
-  const promotion = voter.running.node.members.promoteAsLeader(replica.running.node.memberId);
+  await replica.running.consensus.readBarrier();
+  const promotion = voter.running.members.promoteAsLeader(replica.running.consensus.memberId);
   await expect(promotion).rejects.toMatchObject({ condition: 'LearnerNotReady' });
   await sleep(1500);
-  expect(replica.running.node.isLearner).toBe(true);
+  expect(replica.running.consensus.isLearner).toBe(true);
 
   const second = await join('m2', false);
   await second.stop();
   // Without a majority of the voters a leader steps down, however many replicas follow it.
-  await until(() => !voter.running.node.isLeader);
+  await until(() => !voter.running.consensus.isLeader);
   await sleep(5 * ELECTION_MS);
-  expect([voter.running.node.isLeader, replica.running.node.raft().role]).toEqual([false, 'follower']);
+  expect([voter.running.consensus.isLeader, replica.running.consensus.raft().role]).toEqual([false, 'follower']);
   await second.start();
   // An election may still be in progress.
   await until(() =>
@@ -67,7 +67,7 @@ it('a watch on a read replica has every event once, over restarts and snapshots'
   let next = 1;
   /** Watches until the replica stops, from where the last watch ended. */
   const watch = async (): Promise<void> => {
-    const watcher = replica.running.node.store.watch({ range: all(), startRevision: next });
+    const watcher = replica.running.store.watch({ range: all(), startRevision: next });
     try {
       for await (const batch of watcher) {
         if (batch.kind === 'compacted') throw new Error('events are missing');
@@ -91,7 +91,7 @@ it('a watch on a read replica has every event once, over restarts and snapshots'
     for (let writes = random.int(60); writes >= 0; writes--) {
       const key = `k${random.int(10)}`;
       await voter.put(key, value);
-      expected.push(`${voter.running.node.revision()} ${key}`);
+      expected.push(`${voter.running.consensus.revision()} ${key}`);
     }
     if (isAway) {
       await replica.start();

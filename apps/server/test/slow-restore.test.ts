@@ -16,14 +16,14 @@ async function until(holds: () => boolean | Promise<boolean>): Promise<void> {
   while (!(await holds())) await new Promise((resolve) => setTimeout(resolve, 10));
 }
 
-const promote = (): Promise<unknown> => leader.running.node.members.promoteAsLeader(learner.running.node.memberId);
+const promote = (): Promise<unknown> => leader.running.members.promoteAsLeader(learner.running.consensus.memberId);
 
 beforeEach(async () => {
   cluster = new MemoryCluster();
   const flags = ['--snapshot-count=20', '--snapshot-catchup-entries=5'];
   leader = cluster.member('m1', flags);
   await leader.start();
-  await until(() => leader.running.node.isLeader && leader.running.node.membership.clusterVersion === '3.7.0');
+  await until(() => leader.running.consensus.isLeader && leader.running.membership.clusterVersion === '3.7.0');
   for (let i = 0; i < 50; i++) await leader.put(`before/${i}`, value);
 
   learner = cluster.member('m2', [...flags, '--initial-cluster-state=existing']);
@@ -34,7 +34,7 @@ beforeEach(async () => {
     restoring.resolve();
     return released.promise;
   };
-  await leader.running.node.members.add([learner.peerUrl], true);
+  await leader.running.members.add([learner.peerUrl], true);
   await learner.start(`m1=${leader.peerUrl},m2=${learner.peerUrl}`);
   await restoring.promise;
 });
@@ -48,7 +48,8 @@ describe('while a member restores a snapshot', () => {
   it('it is not promoted, the others go on, and it is one of them afterwards', async () => {
     // Its log follows meanwhile, beyond all that the leader would ask for.
     for (let i = 0; i < 100; i++) await leader.put(`meanwhile/${i}`, value);
-    const { node, driver } = leader.running;
+    const member = leader.running;
+    const { driver } = member;
     await until(() => driver.status().followers.every(({ match }) => match >= driver.status().commit));
     await expect(promote()).rejects.toMatchObject({ condition: 'LearnerNotReady' });
 
@@ -59,14 +60,14 @@ describe('while a member restores a snapshot', () => {
         () => false,
       ),
     );
-    expect(node.membership.voters()).toHaveLength(2);
+    expect(member.membership.voters()).toHaveLength(2);
     await learner.put('after', value);
-    const [mine, theirs] = await Promise.all([node.store.hash(), learner.running.node.store.hash()]);
+    const [mine, theirs] = await Promise.all([member.store.hash(), learner.running.store.hash()]);
     expect(theirs.hash).toBe(mine.hash);
   });
 
   it('it answers health checks: alive, and not ready', async () => {
-    const probe = createHealthProbe(learner.running.node);
+    const probe = createHealthProbe(learner.running);
     await probe.serializableRead();
     expect(probe.hasLeader()).toBe(true);
     const read = probe.linearizableRead().then(() => 'answered');

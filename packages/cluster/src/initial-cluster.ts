@@ -1,5 +1,4 @@
-import type { Parsed } from '@kontiki/daemon/flags';
-import { canonicalHost, type EndpointUrl, isHostName, parseUrls } from '@kontiki/daemon/flags';
+import { canonicalHost, type EndpointUrl, isHostName, type Parsed, parseUrls } from '@kontiki/daemon/flags';
 
 /** The initial members: name to peer URLs, sorted. */
 export type InitialCluster = ReadonlyMap<string, readonly EndpointUrl[]>;

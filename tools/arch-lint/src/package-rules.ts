@@ -82,6 +82,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       ['storage/', 'apply/'],
       ['consensus/'],
       ['membership/', 'maintenance/'],
+      ['member-parts.ts'],
       ['rpc/'],
       ['gateway/', 'http/'],
       ['peers/'],

@@ -95,7 +95,7 @@ describe('package dependencies', () => {
     ['apps/server/src/a.ts', '@kontiki-tools/bench', 'apps/server may not import @kontiki-tools/bench'],
     ['examples/counter/src/a.ts', 'kontiki', 'examples/counter may not import kontiki'],
     ['packages/mvcc/src/store.ts', 'abstract-level', 'only in src/adapters/'],
-    ['apps/server/src/consensus/node.ts', 'ws', 'only in src/http/'],
+    ['apps/server/src/consensus/consensus.ts', 'ws', 'only in src/http/'],
     ['packages/raft/src/a.ts', 'lodash', 'lodash may be imported in packages/raft nowhere'],
     ['packages/raft/src/a.ts', '@scope/thing/deep', '@scope/thing may be imported in packages/raft nowhere'],
     ['packages/mvcc/src/adapters/a.ts', 'level', 'level is imported but not declared'],

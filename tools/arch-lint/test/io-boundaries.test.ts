@@ -87,7 +87,7 @@ describe('I/O boundaries', () => {
     ['apps/server/src/config/file.ts', false],
     ['apps/server/src/config/flags.ts', true],
     ['apps/server/src/apply/kv.ts', true],
-    ['apps/server/src/consensus/node.ts', true],
+    ['apps/server/src/consensus/consensus.ts', true],
     ['packages/datadir/src/layout/data-dir.ts', true],
     ['apps/server/src/rpc/kv.ts', true],
     ['apps/server/src/consensus/main.ts', true],

@@ -1,12 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { format } from '../src/finding.js';
 import { type Repository, readRepository } from '../src/repository.js';
-import { cycles } from '../src/rules/cycles.js';
+import { cycles, folderCycles } from '../src/rules/cycles.js';
 import { dependencies } from '../src/rules/dependencies.js';
 import { documentedTests } from '../src/rules/documented-tests.js';
 import { entryPoints } from '../src/rules/entry-points.js';
 import { expectations } from '../src/rules/expectations.js';
 import { ioBoundaries } from '../src/rules/io-boundaries.js';
+import { layers } from '../src/rules/layers.js';
 import { machinePaths } from '../src/rules/machine-paths.js';
 import { relativeImports } from '../src/rules/relative-imports.js';
 
@@ -22,6 +23,8 @@ describe('the repository', () => {
   const rules = {
     'packages import only what their rules allow': dependencies,
     'files do not import each other in cycles': cycles,
+    'folders do not import each other in cycles': folderCycles,
+    'the server imports only from lower layers': layers,
     'packages are imported by their entry points only': entryPoints,
     'no relative import leaves its package': relativeImports,
     'only drivers and adapters perform I/O': ioBoundaries,

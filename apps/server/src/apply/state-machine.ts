@@ -1,7 +1,6 @@
 import { AuthError } from '@kontiki/auth';
 import { ETCD_VERSION } from '@kontiki/cluster';
-import type { EncodedOperation } from '@kontiki/datadir';
-import { decodeRequest } from '@kontiki/datadir';
+import { decodeRequest, type EncodedOperation } from '@kontiki/datadir';
 import { LeaseError } from '@kontiki/lease';
 import { MvccError } from '@kontiki/mvcc';
 import type { Applied, ConfState, Entry, MembershipChange, Snapshot, StateMachine } from '@kontiki/raft';

@@ -1,5 +1,4 @@
-import type { LogTarget } from '@kontiki/daemon/log';
-import { LogSink } from '@kontiki/daemon/log';
+import { LogSink, type LogTarget } from '@kontiki/daemon/log';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { ChainedTarget } from './chained-target.js';

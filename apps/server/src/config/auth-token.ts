@@ -1,6 +1,5 @@
 import { JWT_ALGORITHMS } from '@kontiki/auth/node';
-import type { Parsed } from '@kontiki/daemon/flags';
-import { parseDuration } from '@kontiki/daemon/flags';
+import { type Parsed, parseDuration } from '@kontiki/daemon/flags';
 import type { JwtOptions } from './options.js';
 
 const DEFAULT_TTL_MS = 300_000;

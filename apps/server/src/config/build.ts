@@ -1,6 +1,5 @@
 import { isIP } from 'node:net';
-import type { Parsed } from '@kontiki/daemon/flags';
-import { distinctListeners, type EndpointUrl, isReachable, isWildcard } from '@kontiki/daemon/flags';
+import { distinctListeners, type EndpointUrl, isReachable, isWildcard, type Parsed } from '@kontiki/daemon/flags';
 import { tlsVersions } from '@kontiki/daemon/tls';
 import { assert } from '@kontiki/std';
 import { authToken } from './auth-token.js';

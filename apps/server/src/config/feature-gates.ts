@@ -1,5 +1,4 @@
-import type { Parsed, ValueType } from '@kontiki/daemon/flags';
-import { parseBoolean } from '@kontiki/daemon/flags';
+import { type Parsed, parseBoolean, type ValueType } from '@kontiki/daemon/flags';
 
 export type FeatureGate =
   | 'StopGRPCServiceOnDefrag'

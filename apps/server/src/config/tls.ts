@@ -1,7 +1,5 @@
-import type { Parsed } from '@kontiki/daemon/flags';
-import { type EndpointUrl, isReachable, isSecure } from '@kontiki/daemon/flags';
-import type { TlsOptions, TlsSide } from '@kontiki/daemon/tls';
-import { asksForCertificates, type SideFlags, tlsSide } from '@kontiki/daemon/tls';
+import { type EndpointUrl, isReachable, isSecure, type Parsed } from '@kontiki/daemon/flags';
+import { asksForCertificates, type SideFlags, type TlsOptions, type TlsSide, tlsSide } from '@kontiki/daemon/tls';
 import type { FlagValues } from './flags.js';
 import type { ServerOptions } from './options.js';
 import type { Warning } from './settings.js';

@@ -1,5 +1,11 @@
-import type { Parsed } from '@kontiki/daemon/flags';
-import { bindProblem, formatDuration, isSameAddress, parseDuration, parseInteger } from '@kontiki/daemon/flags';
+import {
+  bindProblem,
+  formatDuration,
+  isSameAddress,
+  type Parsed,
+  parseDuration,
+  parseInteger,
+} from '@kontiki/daemon/flags';
 import type { LogOutput, LogRotationOptions } from '@kontiki/daemon/log';
 import { tlsVersions } from '@kontiki/daemon/tls';
 import { authToken } from './auth-token.js';

@@ -1,6 +1,6 @@
+import type { Lessor } from '@kontiki/lease';
 import type { Clock, Logger } from '@kontiki/std';
 import type { Leadership } from './leadership.js';
-import type { Node } from './node.js';
 
 /** Work that only the leader does. */
 export interface LeaderTask {
@@ -9,7 +9,7 @@ export interface LeaderTask {
 }
 
 export interface LeaderTasksOptions {
-  readonly node: Pick<Node, 'lessor' | 'readBarrier'>;
+  readonly node: { readonly lessor: Lessor; readBarrier(): Promise<void> };
   readonly leadership: Leadership;
   readonly duties: readonly LeaderTask[];
   /**

@@ -1,8 +1,6 @@
 import type { Identity } from '@kontiki/auth';
-import type { MemberChange } from '@kontiki/cluster';
-import { encodeMemberChange } from '@kontiki/cluster';
-import type { EncodedOperation } from '@kontiki/datadir';
-import { encodeRequest, headerOf } from '@kontiki/datadir';
+import { encodeMemberChange, type MemberChange } from '@kontiki/cluster';
+import { type EncodedOperation, encodeRequest, headerOf } from '@kontiki/datadir';
 import { type MembershipChange, type RaftDriver, RaftError, type RaftErrorCode } from '@kontiki/raft';
 import type { Reply, Request } from '@kontiki/rules';
 import type { Clock } from '@kontiki/std';

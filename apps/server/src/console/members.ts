@@ -1,5 +1,4 @@
-import type { Member } from '@kontiki/cluster';
-import { hexId } from '@kontiki/cluster';
+import { hexId, type Member } from '@kontiki/cluster';
 import { type HttpHandler, onlyGet } from '@kontiki/daemon/http';
 import type { Clock } from '@kontiki/std';
 import type { MemberStatus } from '../peers/status.js';

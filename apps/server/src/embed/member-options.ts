@@ -1,5 +1,4 @@
-import type { EndpointUrl } from '@kontiki/daemon/flags';
-import { closestMatch } from '@kontiki/daemon/flags';
+import { closestMatch, type EndpointUrl } from '@kontiki/daemon/flags';
 import type { Logger } from '@kontiki/std';
 import { buildOptions, configWarnings } from '../config/build.js';
 import type { FeatureGateSettings } from '../config/feature-gates.js';

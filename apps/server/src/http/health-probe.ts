@@ -1,30 +1,30 @@
 import { CORRUPT, NOSPACE } from '@kontiki/cluster';
 import { single } from '@kontiki/mvcc';
-import type { Node } from '../consensus/node.js';
+import type { Parts } from '../member-parts.js';
 import { toRpcError } from '../rpc/errors.js';
 import type { HealthProbe } from './health.js';
 
 /** Checks the health of a member by reading one key, as a client would. */
-export function createHealthProbe(node: Node): HealthProbe {
+export function createHealthProbe(member: Parts<'consensus' | 'store' | 'alarms' | 'trouble'>): HealthProbe {
   const readOne = async (): Promise<void> => {
     // From the index alone: a liveness probe must not depend on the disk.
-    node.store.range(single('\0'), { countOnly: true });
+    member.store.range(single('\0'), { countOnly: true });
   };
   return {
     serializableRead: () => toClientError(readOne),
     linearizableRead: () =>
       toClientError(async () => {
         // A member in trouble may not apply anything, and must still say why.
-        await (node.trouble.any ? node.promptReadBarrier() : node.readBarrier());
+        await (member.trouble.any ? member.consensus.promptReadBarrier() : member.consensus.readBarrier());
         await readOne();
       }),
     alarms: () => [
-      ...(node.alarms.has(NOSPACE) ? (['NOSPACE'] as const) : []),
-      ...(node.alarms.has(CORRUPT) ? (['CORRUPT'] as const) : []),
+      ...(member.alarms.has(NOSPACE) ? (['NOSPACE'] as const) : []),
+      ...(member.alarms.has(CORRUPT) ? (['CORRUPT'] as const) : []),
     ],
-    trouble: (kind) => node.trouble.reasonOf(kind),
-    hasLeader: () => node.hasLeader,
-    isLearner: () => !node.servesClients,
+    trouble: (kind) => member.trouble.reasonOf(kind),
+    hasLeader: () => member.consensus.hasLeader,
+    isLearner: () => !member.consensus.servesClients,
   };
 }
 

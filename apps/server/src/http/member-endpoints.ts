@@ -1,28 +1,32 @@
 import { storageVersionOf } from '@kontiki/cluster';
 import type { Logger } from '@kontiki/std';
-import type { Node } from '../consensus/node.js';
+import type { Parts } from '../member-parts.js';
 import type { ServerMetrics } from '../observability/metrics.js';
 import type { RaftStatus } from './debug-vars.js';
 import { createHealthProbe } from './health-probe.js';
 import type { EndpointDependencies } from './routes.js';
 
 /** Connects the operational endpoints to a running member. */
-export function createEndpointDependencies(node: Node, metrics: ServerMetrics, logger: Logger): EndpointDependencies {
+export function createEndpointDependencies(
+  member: Parts<'consensus' | 'store' | 'membership' | 'alarms' | 'trouble'>,
+  metrics: ServerMetrics,
+  logger: Logger,
+): EndpointDependencies {
   return {
-    probe: createHealthProbe(node),
+    probe: createHealthProbe(member),
     metrics,
     versions: {
-      clusterVersion: () => node.membership.clusterVersion,
-      storageVersion: () => storageVersionOf(node.membership.clusterVersion),
-      isReadReplica: node.isReadReplica,
+      clusterVersion: () => member.membership.clusterVersion,
+      storageVersion: () => storageVersionOf(member.membership.clusterVersion),
+      isReadReplica: member.consensus.isReadReplica,
     },
-    raftStatus: () => raftStatusOf(node),
+    raftStatus: () => raftStatusOf(member),
     logger,
   };
 }
 
-function raftStatusOf(node: Node): RaftStatus {
-  const { id, term, vote, leader, commit, applied, role, followers } = node.raft();
+function raftStatusOf(member: Parts<'consensus' | 'store' | 'membership' | 'alarms' | 'trouble'>): RaftStatus {
+  const { id, term, vote, leader, commit, applied, role, followers } = member.consensus.raft();
   const raftState = `State${role[0]!.toUpperCase()}${role.slice(1)}` as 'StateLeader';
   return { id, term, vote, commit, applied, lead: leader, raftState, followers };
 }

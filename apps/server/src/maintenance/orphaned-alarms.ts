@@ -1,13 +1,21 @@
-import { hexId, NOSPACE } from '@kontiki/cluster';
+import { type Alarms, hexId, type Membership, NOSPACE } from '@kontiki/cluster';
 import type { rpc } from '@kontiki/proto';
 import type { Clock, Logger } from '@kontiki/std';
+import type { Quota } from '../apply/quota.js';
+import type { Consensus } from '../consensus/consensus.js';
 import type { LeaderTask } from '../consensus/leader-tasks.js';
-import type { Node } from '../consensus/node.js';
 import { PeriodicLeaderTask } from '../consensus/periodic-leader-task.js';
+import type { Database } from '../storage/database.js';
+import type { ClusterTrouble } from './cluster-trouble.js';
 import { isClearlyBelowQuota } from './space-guard.js';
 
 export interface OrphanedAlarmsOptions {
-  readonly node: Pick<Node, 'alarms' | 'membership' | 'clusterTrouble' | 'database' | 'quota' | 'endAlarm'>;
+  readonly consensus: Pick<Consensus, 'endAlarm'>;
+  readonly alarms: Alarms;
+  readonly membership: Membership;
+  readonly clusterTrouble: ClusterTrouble;
+  readonly database: Database;
+  readonly quota: Quota;
   /** `--nospace-recovery`. */
   readonly recoversFromNoSpace: boolean;
   readonly clock: Clock;
@@ -20,8 +28,9 @@ const INTERVAL_MS = 1000;
  * Ends alarms that would stop the cluster for a member that is gone: all of a removed member, and NOSPACE of one that
  * does not respond while a majority has space. If that one returns and still has a reason, it raises the alarm again.
  */
-export function orphanedAlarms({ node, recoversFromNoSpace, clock, logger }: OrphanedAlarmsOptions): LeaderTask {
-  const { alarms, membership, clusterTrouble, database, quota } = node;
+export function orphanedAlarms(options: OrphanedAlarmsOptions): LeaderTask {
+  const { consensus, alarms, membership, clusterTrouble, database, quota, recoversFromNoSpace, clock, logger } =
+    options;
   const reasonToEnd = async ({ memberID, alarm }: rpc.AlarmMember): Promise<string | undefined> => {
     if (membership.isRemoved(memberID)) return 'the member was removed';
     // An id that never was a member's is an operator's choice.
@@ -42,7 +51,7 @@ export function orphanedAlarms({ node, recoversFromNoSpace, clock, logger }: Orp
         if (!stillLeads()) return;
         if (reason === undefined) continue;
         logger.info('ending the alarm of a member that is gone', { 'member-id': hexId(active.memberID), reason });
-        await node.endAlarm(active.memberID, active.alarm);
+        await consensus.endAlarm(active.memberID, active.alarm);
       }
     },
   });

@@ -1,8 +1,8 @@
 import { CORRUPT } from '@kontiki/cluster';
 import { readCorruptionMark, setCorruptionMark } from '@kontiki/datadir';
-import type { Node } from '../consensus/node.js';
 import type { CorruptionCheck } from '../maintenance/corruption-check.js';
 import { CorruptionGuard } from '../maintenance/corruption-guard.js';
+import type { Parts } from '../member-parts.js';
 import type { MemberStorage } from './open-storage.js';
 import type { StartContext } from './start-context.js';
 
@@ -33,17 +33,23 @@ export async function keepCorruptionMark(context: StartContext, { dataDir }: Mem
 }
 
 /** Acts on corrupt data of this member until it stops. */
-export function guardData(context: StartContext, node: Node, checks: CorruptionCheck): void {
+export function guardData(
+  context: StartContext,
+  member: Parts<'consensus' | 'alarms' | 'clusterTrouble'>,
+  checks: CorruptionCheck,
+): void {
   const { options, dependencies, trouble, onStop } = context;
   const { clock, logger } = dependencies;
-  const { memberId, alarms } = node;
+  const { consensus, alarms } = member;
+  const { memberId } = consensus;
   const guard = new CorruptionGuard({
     trouble,
-    isVoter: () => node.isVoter,
-    majority: () => node.clusterTrouble.majority('corruption'),
+    isVoter: () => consensus.isVoter,
+    majority: () => member.clusterTrouble.majority('corruption'),
     isSound: () => checks.isSound(),
     hasAlarm: () => alarms.hasOf(memberId, CORRUPT),
-    setAlarm: (isActive) => (isActive ? node.raiseAlarm(memberId, CORRUPT) : node.endAlarm(memberId, CORRUPT)),
+    setAlarm: (isActive) =>
+      isActive ? consensus.raiseAlarm(memberId, CORRUPT) : consensus.endAlarm(memberId, CORRUPT),
     keepsAlarm: options.tuning.corruptCheckIntervalMs > 0 || options.tuning.compactHashCheck,
     clock,
     logger: logger('node/corruption-check'),

@@ -1,15 +1,19 @@
 import { NOSPACE } from '@kontiki/cluster';
-import type { Node } from '../consensus/node.js';
 import { SpaceGuard } from '../maintenance/space-guard.js';
 import { SpaceMonitor } from '../maintenance/space-monitor.js';
+import type { Parts } from '../member-parts.js';
 import type { StartContext } from './start-context.js';
 
 const INTERVAL_MS = 1000;
 
 /** Watches the space of this member until it stops. */
-export function guardSpace({ options, dependencies, trouble, onStop }: StartContext, node: Node): void {
+export function guardSpace(
+  { options, dependencies, trouble, onStop }: StartContext,
+  member: Parts<'consensus' | 'alarms' | 'database' | 'quota' | 'clusterTrouble'>,
+): void {
   const { clock, logger, fileSystem, waitingFiles } = dependencies;
-  const { memberId, alarms, database, quota } = node;
+  const { consensus, alarms, database, quota } = member;
+  const { memberId } = consensus;
   const { dataDirectory, walDirectory = dataDirectory } = options.member;
   const availableIn = async (directory: string): Promise<number> =>
     (await fileSystem.availableBytes?.(directory)) ?? Number.POSITIVE_INFINITY;
@@ -19,7 +23,8 @@ export function guardSpace({ options, dependencies, trouble, onStop }: StartCont
       // The log may have a disk of its own.
       availableBytes: async () => Math.min(await availableIn(dataDirectory), await availableIn(walDirectory)),
       isWaiting: () => waitingFiles?.isFull === true,
-      isOverOwnQuota: () => node.isLearner && database.sizeBytes() >= (quota.limitBytes ?? Number.POSITIVE_INFINITY),
+      isOverOwnQuota: () =>
+        consensus.isLearner && database.sizeBytes() >= (quota.limitBytes ?? Number.POSITIVE_INFINITY),
       trouble,
     },
     hasAlarm(),
@@ -29,10 +34,11 @@ export function guardSpace({ options, dependencies, trouble, onStop }: StartCont
     sizeBytes: () => database.sizeBytes(),
     sizeInUseBytes: () => database.sizeInUseBytes(),
     disk,
-    isVoter: () => node.isVoter,
-    majority: () => node.clusterTrouble.majority('low_space'),
+    isVoter: () => consensus.isVoter,
+    majority: () => member.clusterTrouble.majority('low_space'),
     hasAlarm,
-    setAlarm: (isActive) => (isActive ? node.raiseAlarm(memberId, NOSPACE) : node.endAlarm(memberId, NOSPACE)),
+    setAlarm: (isActive) =>
+      isActive ? consensus.raiseAlarm(memberId, NOSPACE) : consensus.endAlarm(memberId, NOSPACE),
     defragment: () => database.defragment(),
     logger: logger('cluster/space'),
   });

@@ -3,11 +3,12 @@ import { Deferred } from '@kontiki/std';
 import type { Outcome } from '../apply/state-machine.js';
 import type { ServerOptions } from '../config/options.js';
 import type { Leadership } from '../consensus/leadership.js';
-import type { Node } from '../consensus/node.js';
 import type { Proposer } from '../consensus/propose.js';
 import type { CorruptionCheck } from '../maintenance/corruption-check.js';
+import type { MemberParts } from '../member-parts.js';
 import { Trouble } from '../observability/trouble.js';
 import { corruptionIn } from '../storage/corruption.js';
+import { createParts } from './create-parts.js';
 import type { MemberDependencies } from './dependencies.js';
 import { guardData, keepCorruptionMark } from './guard-data.js';
 import { guardSpace } from './guard-space.js';
@@ -17,94 +18,72 @@ import { loadTables } from './load-tables.js';
 import { openMemberStorage } from './open-storage.js';
 import type { StartContext } from './start-context.js';
 import { startLeaderTasks } from './start-leader-tasks.js';
-import { startNode } from './start-node.js';
 import { startRaft } from './start-raft.js';
 
-interface LocalMemberParts {
-  readonly node: Node;
-  readonly driver: RaftDriver<Outcome>;
-  readonly proposer: Proposer;
-  readonly leadership: Leadership;
-  readonly checks: CorruptionCheck;
-  readonly failed: Promise<never>;
-  readonly stop: () => Promise<void>;
-}
-
 /** The running member of this process, without its listeners and services. */
-export class LocalMember {
-  readonly node: Node;
+export interface LocalMember extends MemberParts {
   readonly driver: RaftDriver<Outcome>;
   readonly proposer: Proposer;
   readonly leadership: Leadership;
   readonly checks: CorruptionCheck;
   /** Rejects with the error that made the member stop by itself. */
   readonly failed: Promise<never>;
-  /** Undoes {@link open}, in reverse order. */
+  /** Undoes {@link openLocalMember}, in reverse order. */
   readonly stop: () => Promise<void>;
+}
 
-  private constructor(parts: LocalMemberParts) {
-    this.node = parts.node;
-    this.driver = parts.driver;
-    this.proposer = parts.proposer;
-    this.leadership = parts.leadership;
-    this.checks = parts.checks;
-    this.failed = parts.failed;
-    this.stop = parts.stop;
-  }
-
-  /**
-   * Recovers the member from its data directory, or bootstraps or joins a cluster, and starts raft.
-   * @throws DataDirError, DirectoryLockedError, WalError, MvccError, ClusterBootstrapError; MemberRemovedError
-   */
-  static async open(options: ServerOptions, dependencies: MemberDependencies): Promise<LocalMember> {
-    const stopSteps: (() => Promise<void>)[] = [];
-    let isStopping = false;
-    const stop = async (): Promise<void> => {
-      isStopping = true;
-      for (const step of stopSteps.splice(0).reverse()) await step();
-    };
-    const failure = new Deferred<never>();
-    // The caller handles it once the member is open. Until then, errors are thrown from here.
-    failure.promise.catch(() => {});
-    const trouble = new Trouble(dependencies.logger('node/trouble'));
-    const context: StartContext = {
-      options,
-      dependencies,
-      trouble,
-      onStop: (step) => stopSteps.push(step),
-      fail: (error) => {
-        const corruption = corruptionIn(error);
-        if (corruption !== undefined) return trouble.begin('corruption', corruption);
-        // `stop` itself rejects if the database cannot be closed, for example on a full disk.
-        if (!isStopping) failure.reject(error);
-      },
-    };
-    try {
-      const storage = await openMemberStorage(context);
-      await keepCorruptionMark(context, storage);
-      const tables = await loadTables(context, storage);
-      const snapshots = createSnapshots(context, storage);
-      // Raft applies its first entry in the next event-loop iteration and then needs `proposer` and `node`: no `await`
-      // from here on.
-      const raft = startRaft(context, {
-        storage,
-        tables,
-        snapshots,
-        claim: (idLow, idHigh) => proposer.claim(idLow, idHigh),
-        onOverQuota: () => node.onOverQuota(),
-      });
-      const { node, proposer } = startNode(context, { storage, tables, snapshots, raft });
-      const { driver, leadership } = raft;
-      const checks = startLeaderTasks(context, node, leadership);
-      handOverInTrouble(context, node, raft);
-      guardSpace(context, node);
-      guardData(context, node, checks);
-      const watching = dependencies.diskWatchdog?.start(dependencies.clock, trouble);
-      context.onStop(async () => watching?.cancel());
-      return new LocalMember({ node, driver, proposer, leadership, checks, failed: failure.promise, stop });
-    } catch (error) {
-      await stop();
-      throw error;
-    }
+/**
+ * Recovers the member from its data directory, or bootstraps or joins a cluster, and starts raft.
+ * @throws DataDirError, DirectoryLockedError, WalError, MvccError, ClusterBootstrapError; MemberRemovedError
+ */
+export async function openLocalMember(options: ServerOptions, dependencies: MemberDependencies): Promise<LocalMember> {
+  const stopSteps: (() => Promise<void>)[] = [];
+  let isStopping = false;
+  const stop = async (): Promise<void> => {
+    isStopping = true;
+    for (const step of stopSteps.splice(0).reverse()) await step();
+  };
+  const failure = new Deferred<never>();
+  // The caller handles it once the member is open. Until then, errors are thrown from here.
+  failure.promise.catch(() => {});
+  const trouble = new Trouble(dependencies.logger('node/trouble'));
+  const context: StartContext = {
+    options,
+    dependencies,
+    trouble,
+    onStop: (step) => stopSteps.push(step),
+    fail: (error) => {
+      const corruption = corruptionIn(error);
+      if (corruption !== undefined) return trouble.begin('corruption', corruption);
+      // `stop` itself rejects if the database cannot be closed, for example on a full disk.
+      if (!isStopping) failure.reject(error);
+    },
+  };
+  try {
+    const storage = await openMemberStorage(context);
+    await keepCorruptionMark(context, storage);
+    const tables = await loadTables(context, storage);
+    const snapshots = createSnapshots(context, storage);
+    // Raft applies its first entry in the next event-loop iteration and then needs `proposer` and `member`: no `await`
+    // from here on.
+    const raft = startRaft(context, {
+      storage,
+      tables,
+      snapshots,
+      claim: (idLow, idHigh) => proposer.claim(idLow, idHigh),
+      onOverQuota: () => member.consensus.onOverQuota(),
+    });
+    const { member, proposer } = createParts(context, { storage, tables, snapshots, raft });
+    const { driver, leadership } = raft;
+    const checks = startLeaderTasks(context, member, leadership);
+    handOverInTrouble(context, member, raft);
+    guardSpace(context, member);
+    guardData(context, member, checks);
+    const watching = dependencies.diskWatchdog?.start(dependencies.clock, trouble);
+    context.onStop(async () => watching?.cancel());
+    return { ...member, driver, proposer, leadership, checks, failed: failure.promise, stop };
+  } catch (error) {
+    await stop();
+    throw error;
   }
 }

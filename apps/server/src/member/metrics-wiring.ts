@@ -84,11 +84,11 @@ function isCompacted(outcome: Outcome): boolean {
 
 /** Registers the gauges that are read from the member at each scrape, and counts its events. */
 export function registerMemberGauges(metrics: ServerMetrics, member: LocalMember): void {
-  const { node, driver, leadership, proposer } = member;
+  const { driver, leadership, proposer } = member;
   const { raft, backend, service, watch, identity } = metrics;
-  raft.hasLeader.readFrom(() => (node.hasLeader ? 1 : 0));
-  raft.isLeader.readFrom(() => (node.isLeader ? 1 : 0));
-  raft.isLearner.readFrom(() => (node.isLearner ? 1 : 0));
+  raft.hasLeader.readFrom(() => (member.consensus.hasLeader ? 1 : 0));
+  raft.isLeader.readFrom(() => (member.consensus.isLeader ? 1 : 0));
+  raft.isLearner.readFrom(() => (member.consensus.isLearner ? 1 : 0));
   raft.proposalsCommitted.readFrom(() => driver.status().commit);
   raft.proposalsApplied.readFrom(() => driver.applied.value);
   raft.proposalsPending.readFrom(() => proposer.pending);
@@ -100,22 +100,22 @@ export function registerMemberGauges(metrics: ServerMetrics, member: LocalMember
   proposer.onSettled((request, isApplied, tookMs) => {
     service.requestSeconds(operationName(request), isApplied).observe(tookMs / MS);
   });
-  backend.sizeBytes.readFrom(() => node.database.sizeBytes());
-  backend.sizeInUseBytes.readFrom(() => node.database.sizeInUseBytes());
-  service.quotaBytes.readFrom(() => node.quota.limitBytes ?? 0);
-  for (const kind of TROUBLE_KINDS) service.trouble(kind).readFrom(() => (node.trouble.has(kind) ? 1 : 0));
-  service.rebuilds.readFrom(() => node.membership.rebuilds().filter(isRunning).length);
-  service.authRevision.readFrom(() => node.auth.revision);
-  const watchStatus = (): WatchStatus => node.store.watchStatus;
+  backend.sizeBytes.readFrom(() => member.database.sizeBytes());
+  backend.sizeInUseBytes.readFrom(() => member.database.sizeInUseBytes());
+  service.quotaBytes.readFrom(() => member.quota.limitBytes ?? 0);
+  for (const kind of TROUBLE_KINDS) service.trouble(kind).readFrom(() => (member.trouble.has(kind) ? 1 : 0));
+  service.rebuilds.readFrom(() => member.membership.rebuilds().filter(isRunning).length);
+  service.authRevision.readFrom(() => member.auth.revision);
+  const watchStatus = (): WatchStatus => member.store.watchStatus;
   watch.watchers.readFrom(() => watchStatus().watchers);
   watch.slowWatchers.readFrom(() => watchStatus().lagging);
   watch.pendingEvents.readFrom(() => watchStatus().pendingEvents);
   identity.serverVersion(ETCD_VERSION);
-  identity.memberId(hexId(node.memberId));
+  identity.memberId(hexId(member.consensus.memberId));
   // As in etcd, a member is among its own known peers.
-  metrics.peers(hexId(node.memberId)).known(hexId(node.memberId)).set(1);
+  metrics.peers(hexId(member.consensus.memberId)).known(hexId(member.consensus.memberId)).set(1);
   // The label has no patch level: "3.6" of "3.6.0".
-  node.membership.onClusterVersion((version) => identity.clusterVersion(version.split('.').slice(0, 2).join('.')));
+  member.membership.onClusterVersion((version) => identity.clusterVersion(version.split('.').slice(0, 2).join('.')));
 }
 
 /** The label of streams whose failures are counted. */

@@ -1,6 +1,4 @@
-import type { KnownMember } from '@kontiki/cluster';
-import { hexId } from '@kontiki/cluster';
-import type { RaftLog, RecoveredRaftLog } from '@kontiki/datadir';
+import { hexId, type KnownMember } from '@kontiki/cluster';
 import {
   checkNotRunning,
   type DataDir,
@@ -11,6 +9,8 @@ import {
   MetaTable,
   migrateFromEtcd,
   openDataDir,
+  type RaftLog,
+  type RecoveredRaftLog,
   restoreDatabaseName,
 } from '@kontiki/datadir';
 import type { ConfState } from '@kontiki/raft';

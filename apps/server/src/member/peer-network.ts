@@ -1,8 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { ETCD_VERSION, hexId } from '@kontiki/cluster';
 import type { ServerLogger } from '@kontiki/daemon/log';
-import type { Dialer } from '@kontiki/rafthttp';
-import { PeerTransport } from '@kontiki/rafthttp';
+import { type Dialer, PeerTransport } from '@kontiki/rafthttp';
 import { systemClock, systemRandom } from '@kontiki/std/node';
 import type { ServerOptions } from '../config/options.js';
 import { MIN_CLUSTER_VERSION } from '../membership/cluster-version-monitor.js';

@@ -1,5 +1,12 @@
-import type { DataDir, RecoveredRaftLog } from '@kontiki/datadir';
-import { appliedIn, databaseDirOf, findDatabase, MetaTable, removeDatabaseDir } from '@kontiki/datadir';
+import {
+  appliedIn,
+  type DataDir,
+  databaseDirOf,
+  findDatabase,
+  MetaTable,
+  type RecoveredRaftLog,
+  removeDatabaseDir,
+} from '@kontiki/datadir';
 import { findFileBackend } from '@kontiki/mvcc/files';
 import { noopLogger, toLatin1 } from '@kontiki/std';
 import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';

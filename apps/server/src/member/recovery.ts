@@ -11,7 +11,6 @@ import {
   rejoinCluster,
   resolveInitialMembers,
 } from '@kontiki/cluster';
-import type { MemberBackend, RecoveredRaftLog } from '@kontiki/datadir';
 import {
   appliedIn,
   type Bootstrapped,
@@ -26,6 +25,8 @@ import {
   findSetAside,
   foundOnDatabase,
   listDatabases,
+  type MemberBackend,
+  type RecoveredRaftLog,
   resumeRejoin,
 } from '@kontiki/datadir';
 import type { ServerOptions } from '../config/options.js';

@@ -1,7 +1,5 @@
-import type { Membership } from '@kontiki/cluster';
-import { awaitRebuild, isAddedAnew, type ReplacementPorts, removalOf } from '@kontiki/cluster';
-import type { DataDirPaths } from '@kontiki/datadir';
-import { MemberRemovedError, recordRejoin } from '@kontiki/datadir';
+import { awaitRebuild, isAddedAnew, type Membership, type ReplacementPorts, removalOf } from '@kontiki/cluster';
+import { type DataDirPaths, MemberRemovedError, recordRejoin } from '@kontiki/datadir';
 import type { RejoinReadiness } from '../membership/rebuilds.js';
 import type { MemberStorage } from './open-storage.js';
 import type { StartContext } from './start-context.js';

@@ -2,11 +2,11 @@ import { CORRUPT, ETCD_VERSION } from '@kontiki/cluster';
 import { HeartbeatMonitor } from '../consensus/heartbeat-monitor.js';
 import { LeaderTasks } from '../consensus/leader-tasks.js';
 import type { Leadership } from '../consensus/leadership.js';
-import type { Node } from '../consensus/node.js';
 import { AutoCompaction } from '../maintenance/auto-compaction.js';
 import { WHOLE_CLUSTER } from '../maintenance/compare-hashes.js';
 import { CorruptionCheck } from '../maintenance/corruption-check.js';
 import { orphanedAlarms } from '../maintenance/orphaned-alarms.js';
+import type { MemberParts } from '../member-parts.js';
 import {
   clusterVersionMonitor,
   downgradeMonitor,
@@ -26,21 +26,21 @@ const MAX_DATA_CHECK_SHARE = 0.01;
  * Starts what the leader does by itself: lease expiry, compaction, cluster version, comparison of data.
  * @returns the comparison of data, which a member also runs once before it serves clients
  */
-export function startLeaderTasks(context: StartContext, node: Node, leadership: Leadership): CorruptionCheck {
+export function startLeaderTasks(context: StartContext, member: MemberParts, leadership: Leadership): CorruptionCheck {
   const { options, dependencies, onStop } = context;
   const { clock, logger, metrics } = dependencies;
   const compaction = new AutoCompaction(options.compaction.policy, {
     clock,
     logger: logger('auto-compaction'),
-    revision: () => node.revision(),
+    revision: () => member.consensus.revision(),
     compact: async (revision) => {
-      await node.compact({ revision, physical: false });
+      await member.consensus.compact({ revision, physical: false });
     },
   });
-  const versions = versionOptions(context, node, leadership);
-  const corruptionCheck = createCorruptionCheck(context, node);
+  const versions = versionOptions(context, member, leadership);
+  const corruptionCheck = createCorruptionCheck(context, member);
   const tasks = new LeaderTasks({
-    node,
+    node: { lessor: member.lessor, readBarrier: () => member.consensus.readBarrier() },
     leadership,
     duties: [
       compaction,
@@ -48,7 +48,7 @@ export function startLeaderTasks(context: StartContext, node: Node, leadership: 
       downgradeMonitor(versions, options.clustering.downgradeCheckIntervalMs),
       corruptionCheck,
       orphanedAlarms({
-        node,
+        ...member,
         recoversFromNoSpace: options.clustering.recoversFromNoSpace === true,
         clock,
         logger: logger('cluster/alarms'),
@@ -56,9 +56,9 @@ export function startLeaderTasks(context: StartContext, node: Node, leadership: 
       learnerPromotion({
         afterMs: options.clustering.promoteLearnersAfterMs ?? 0,
         isExplicit: options.clustering.promotesAllLearners === true,
-        membership: node.membership,
-        isReady: (id) => node.members.isReadyToPromote(id),
-        promote: (id) => node.members.promoteAsLeader(id),
+        membership: member.membership,
+        isReady: (id) => member.members.isReadyToPromote(id),
+        promote: (id) => member.members.promoteAsLeader(id),
         clock,
         logger: logger('cluster/learners'),
       }),
@@ -75,34 +75,40 @@ export function startLeaderTasks(context: StartContext, node: Node, leadership: 
   });
   onStop(async () => {
     tasks.stop();
-    await node.lessor.stop();
+    await member.lessor.stop();
   });
   return corruptionCheck;
 }
 
-function versionOptions({ dependencies }: StartContext, node: Node, leadership: Leadership): VersionMonitorOptions {
+function versionOptions(
+  { dependencies }: StartContext,
+  member: MemberParts,
+  leadership: Leadership,
+): VersionMonitorOptions {
   const { clock, remote } = dependencies;
-  const { membership, memberId } = node;
+  const { consensus, membership } = member;
+  const { memberId } = consensus;
   const logger = dependencies.logger('node/cluster-version');
   const memberVersions = new MemberVersions({
     logger,
     members: () => membership.list(),
     versionOf: async (id) =>
-      id === memberId ? ETCD_VERSION : (await remote.version(peerUrls(node, id), VERSION_TIMEOUT_MS)).server,
+      id === memberId ? ETCD_VERSION : (await remote.version(peerUrls(member, id), VERSION_TIMEOUT_MS)).server,
   });
   return {
     clock,
     logger,
     versions: () => memberVersions.query(),
     agreed: () => membership,
-    setClusterVersion: (version) => node.setClusterVersion(version, leadership.term),
-    setDowngrade: (downgrade) => node.setDowngrade(downgrade, leadership.term),
+    setClusterVersion: (version) => member.consensus.setClusterVersion(version, leadership.term),
+    setDowngrade: (downgrade) => member.consensus.setDowngrade(downgrade, leadership.term),
   };
 }
 
-function createCorruptionCheck({ options, dependencies }: StartContext, node: Node): CorruptionCheck {
+function createCorruptionCheck({ options, dependencies }: StartContext, member: MemberParts): CorruptionCheck {
   const { clock, remote, logger } = dependencies;
-  const { membership, memberId, store } = node;
+  const { consensus, membership, store, trouble } = member;
+  const { memberId } = consensus;
   const {
     corruptCheckIntervalMs,
     dataCheckIntervalMs = 0,
@@ -117,18 +123,18 @@ function createCorruptionCheck({ options, dependencies }: StartContext, node: No
       peers: () => membership.list().flatMap(({ id }) => (id === memberId ? [] : [id])),
       voters: () => membership.voters().map(({ id }) => id),
       hash: (revision) => store.hash(revision),
-      peerHash: (id, revision) => remote.hashKv(peerUrls(node, id), revision, HASH_TIMEOUT_MS),
-      isKnownCorrupt: async (id) => (await node.clusterTrouble.of(id))?.includes('corruption') === true,
+      peerHash: (id, revision) => remote.hashKv(peerUrls(member, id), revision, HASH_TIMEOUT_MS),
+      isKnownCorrupt: async (id) => (await member.clusterTrouble.of(id))?.includes('corruption') === true,
       async reportCorrupt(id, revision) {
-        if (id === memberId) node.onContradicted(revision);
-        else await remote.reportCorrupt(peerUrls(node, id), id, revision, HASH_TIMEOUT_MS);
+        if (id === memberId) trouble.onContradicted(revision);
+        else await remote.reportCorrupt(peerUrls(member, id), id, revision, HASH_TIMEOUT_MS);
       },
       compactionHashes: () => store.compactionHashes,
-      barrier: () => node.readBarrier(),
-      revision: () => node.revision(),
-      raiseAlarm: (id) => node.raiseAlarm(id, CORRUPT),
-      hasClusterAlarm: () => node.alarms.hasOf(WHOLE_CLUSTER, CORRUPT),
-      endClusterAlarm: () => node.endAlarm(WHOLE_CLUSTER, CORRUPT),
+      barrier: () => member.consensus.readBarrier(),
+      revision: () => member.consensus.revision(),
+      raiseAlarm: (id) => member.consensus.raiseAlarm(id, CORRUPT),
+      hasClusterAlarm: () => member.alarms.hasOf(WHOLE_CLUSTER, CORRUPT),
+      endClusterAlarm: () => member.consensus.endAlarm(WHOLE_CLUSTER, CORRUPT),
     },
     {
       ...(corruptCheckIntervalMs > 0
@@ -140,6 +146,6 @@ function createCorruptionCheck({ options, dependencies }: StartContext, node: No
 }
 
 /** Empty if the member has been removed; a request then fails. */
-function peerUrls({ membership }: Node, id: bigint): readonly string[] {
+function peerUrls({ membership }: MemberParts, id: bigint): readonly string[] {
   return membership.member(id)?.peerUrls ?? [];
 }

@@ -1,5 +1,11 @@
-import type { Downgrade, Membership } from '@kontiki/cluster';
-import { formatClusterVersion, type MinorVersion, parseMinorVersion, shortVersion } from '@kontiki/cluster';
+import {
+  type Downgrade,
+  formatClusterVersion,
+  type Membership,
+  type MinorVersion,
+  parseMinorVersion,
+  shortVersion,
+} from '@kontiki/cluster';
 import { ServerError } from '../errors.js';
 
 export interface DowngradingMember {

@@ -1,5 +1,4 @@
-import type { Member, Membership } from '@kontiki/cluster';
-import { hexId } from '@kontiki/cluster';
+import { hexId, type Member, type Membership } from '@kontiki/cluster';
 import type { Clock, Logger } from '@kontiki/std';
 import type { LeaderTask } from '../consensus/leader-tasks.js';
 import { PeriodicLeaderTask } from '../consensus/periodic-leader-task.js';

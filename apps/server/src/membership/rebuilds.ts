@@ -1,5 +1,14 @@
-import type { Member, MemberChange, Membership, Rebuild, RebuildPlan, RebuildState } from '@kontiki/cluster';
-import { hexId, memberId, type Sha1 } from '@kontiki/cluster';
+import {
+  hexId,
+  type Member,
+  type MemberChange,
+  type Membership,
+  memberId,
+  type Rebuild,
+  type RebuildPlan,
+  type RebuildState,
+  type Sha1,
+} from '@kontiki/cluster';
 import { type Clock, type Logger, pause } from '@kontiki/std';
 import { ServerError } from '../errors.js';
 import { checkRebuild, type IsHealthy, missingForNewVoter, RebuildRefusedError } from './rebuild-checks.js';

@@ -48,6 +48,11 @@ export class Trouble {
     for (const listener of [...this.#listeners]) listener(kind, true);
   }
 
+  /** A majority of the voters has other data than this member. */
+  onContradicted(revision: number): void {
+    this.begin('corruption', `a majority of the voters has other data at revision ${revision}`);
+  }
+
   /** Has no effect unless the member has this trouble. */
   end(kind: TroubleKind): void {
     if (!this.#reasons.delete(kind)) return;

@@ -1,5 +1,4 @@
-import type { Member } from '@kontiki/cluster';
-import { describeMember, hexId } from '@kontiki/cluster';
+import { describeMember, hexId, type Member } from '@kontiki/cluster';
 import { type HttpHandler, onlyGet } from '@kontiki/daemon/http';
 
 export interface MembersPorts {

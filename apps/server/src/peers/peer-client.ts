@@ -1,5 +1,4 @@
-import type { Removal } from '@kontiki/cluster';
-import { hexId } from '@kontiki/cluster';
+import { hexId, type Removal } from '@kontiki/cluster';
 import { lease, rpc } from '@kontiki/proto';
 import type { Dialer } from '@kontiki/rafthttp';
 import type { Clock, Logger } from '@kontiki/std';

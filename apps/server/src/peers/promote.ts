@@ -1,5 +1,4 @@
-import type { Member } from '@kontiki/cluster';
-import { hexId } from '@kontiki/cluster';
+import { hexId, type Member } from '@kontiki/cluster';
 import { type HttpHandler, type HttpResponse, textResponse } from '@kontiki/daemon/http';
 import { errors } from '@kontiki/proto';
 import { ServerError } from '../errors.js';

@@ -1,5 +1,4 @@
-import type { Membership } from '@kontiki/cluster';
-import { hexId, REBUILD_PHASES, type Removal, removalOf } from '@kontiki/cluster';
+import { hexId, type Membership, REBUILD_PHASES, type Removal, removalOf } from '@kontiki/cluster';
 import { type HttpHandler, type HttpResponse, onlyGet, textResponse } from '@kontiki/daemon/http';
 import type { RejoinReadiness } from '../membership/rebuilds.js';
 

@@ -1,6 +1,6 @@
 import type { HttpHandler, Routes } from '@kontiki/daemon/http';
-import type { Node } from '../consensus/node.js';
 import { downgradeHandler } from '../http/version.js';
+import type { Parts } from '../member-parts.js';
 import { CORRUPT_PATH, corruptionReportHandler } from './corruption-report.js';
 import { hashKvHandler } from './hashkv.js';
 import { LEASE_BATCH_PATH, leaseBatchHandler } from './lease-batch.js';
@@ -11,29 +11,37 @@ import { rebuildHandlers } from './rebuild-requests.js';
 import { memberStatusOf, STATUS_PATH, statusHandler } from './status.js';
 
 /** What other members request of this one beside raft messages and `/version`. */
-export function peerApiRoutes(node: Node): Routes {
-  const { clusterId, memberId } = node;
+export function peerApiRoutes(
+  member: Parts<
+    'consensus' | 'store' | 'membership' | 'database' | 'trouble' | 'rejoinReadiness' | 'renewals' | 'members'
+  >,
+): Routes {
+  const { consensus, membership } = member;
+  const { clusterId, memberId } = consensus;
   return new Map<string, HttpHandler>([
-    ['/members', membersHandler(node)],
-    [STATUS_PATH, statusHandler(clusterId, () => memberStatusOf(node))],
-    ['/downgrade/enabled', downgradeHandler(node)],
-    [PROMOTE_PATH, promoteHandler({ clusterId, promote: (id) => node.members.promoteAsLeader(id) })],
-    [CORRUPT_PATH, corruptionReportHandler({ clusterId, memberId, onContradicted: (at) => node.onContradicted(at) })],
+    ['/members', membersHandler({ clusterId, membership })],
+    [STATUS_PATH, statusHandler(clusterId, () => memberStatusOf(member))],
+    ['/downgrade/enabled', downgradeHandler({ clusterId, membership, readBarrier: () => consensus.readBarrier() })],
+    [PROMOTE_PATH, promoteHandler({ clusterId, promote: (id) => member.members.promoteAsLeader(id) })],
+    [
+      CORRUPT_PATH,
+      corruptionReportHandler({ clusterId, memberId, onContradicted: (at) => member.trouble.onContradicted(at) }),
+    ],
     [
       '/members/hashkv',
       hashKvHandler({
         clusterId,
         memberId,
-        hash: (revision) => node.store.hash(revision),
-        revision: () => node.revision(),
+        hash: (revision) => member.store.hash(revision),
+        revision: () => consensus.revision(),
       }),
     ],
-    [LEASE_BATCH_PATH, leaseBatchHandler((ids) => node.renewals.renewBatchAsLeader(ids))],
-    ...rebuildHandlers({ clusterId, membership: node.membership, rejoinReadiness: node.rejoinReadiness }),
+    [LEASE_BATCH_PATH, leaseBatchHandler((ids) => member.renewals.renewBatchAsLeader(ids))],
+    ...rebuildHandlers({ clusterId, membership, rejoinReadiness: member.rejoinReadiness }),
     ...leaseHandlers({
-      renew: (id, signal) => node.renewals.renewAsLeader(id, signal),
+      renew: (id, signal) => member.renewals.renewAsLeader(id, signal),
       async timeToLive(id, keys) {
-        const lease = await node.renewals.timeToLiveAsLeader(id, keys);
+        const lease = await member.renewals.timeToLiveAsLeader(id, keys);
         return lease && { TTL: lease.ttlSeconds, grantedTTL: lease.grantedSeconds, keys: [...lease.keys] };
       },
     }),

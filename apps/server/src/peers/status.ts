@@ -1,6 +1,6 @@
 import { hexId, KONTIKI_VERSION } from '@kontiki/cluster';
 import { type HttpHandler, onlyGet } from '@kontiki/daemon/http';
-import type { Node } from '../consensus/node.js';
+import type { Parts } from '../member-parts.js';
 
 /** What only the member itself can tell about its state. */
 export interface MemberStatus {
@@ -18,14 +18,14 @@ export interface MemberStatus {
 /** The path is not one of etcd, whose members respond with 404. */
 export const STATUS_PATH = '/members/status';
 
-export function memberStatusOf(node: Pick<Node, 'raft' | 'database' | 'trouble'>): MemberStatus {
-  const { commit, followers } = node.raft();
+export function memberStatusOf(member: Parts<'consensus' | 'database' | 'trouble'>): MemberStatus {
+  const { commit, followers } = member.consensus.raft();
   return {
     version: KONTIKI_VERSION,
-    sizeBytes: node.database.sizeBytes(),
-    usedBytes: node.database.sizeInUseBytes(),
+    sizeBytes: member.database.sizeBytes(),
+    usedBytes: member.database.sizeInUseBytes(),
     lags: Object.fromEntries(followers.map(({ id, match }) => [hexId(id), Math.max(0, commit - match)])),
-    ...(node.trouble.any && { trouble: node.trouble.kinds }),
+    ...(member.trouble.any && { trouble: member.trouble.kinds }),
   };
 }
 

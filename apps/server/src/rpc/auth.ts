@@ -2,22 +2,22 @@ import { addressOf } from '@kontiki/daemon/address';
 import { rpc } from '@kontiki/proto';
 import { header, type Reply, type Request } from '@kontiki/rules';
 import type { Logger } from '@kontiki/std';
-import type { Node } from '../consensus/node.js';
+import type { Parts } from '../member-parts.js';
 import { logFailedLogin, logManagement } from './auth-log.js';
 import { type Service, service, type UnaryCall } from './service.js';
 
-export function authService(node: Node, logger: Logger): Service {
+export function authService(member: Parts<'consensus' | 'users'>, logger: Logger): Service {
   const manage = async <R extends Reply>(request: Request, { by }: UnaryCall): Promise<R> => {
-    const reply = (await node.users.manage(request, by)) as R;
+    const reply = (await member.users.manage(request, by)) as R;
     logManagement(request, by, logger);
-    return { ...reply, header: header(node, reply.header?.revision) };
+    return { ...reply, header: header(member.consensus, reply.header?.revision) };
   };
   return service(rpc.AuthDefinition, {
     async authenticate(request, call) {
-      const login = node.users.login(request, addressOf(call.peer));
+      const login = member.users.login(request, addressOf(call.peer));
       login.catch((error: unknown) => logFailedLogin(request, call.peer, error, logger));
       const { token, reply } = await login;
-      return { token, header: header(node, reply.header?.revision) };
+      return { token, header: header(member.consensus, reply.header?.revision) };
     },
     authEnable: (authEnable, call) => manage({ authEnable }, call),
     authDisable: (authDisable, call) => manage({ authDisable }, call),

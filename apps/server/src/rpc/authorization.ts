@@ -1,6 +1,6 @@
 import { AuthError, type Identity } from '@kontiki/auth';
 import { type AccessRule, CallerPermissions, checkRule } from '@kontiki/rules';
-import type { Node } from '../consensus/node.js';
+import type { Parts } from '../member-parts.js';
 
 /** Optional prefix of a token, as in HTTP. */
 const BEARER = 'Bearer ';
@@ -13,7 +13,7 @@ export interface CallCredentials {
   readonly identity: string | undefined;
 }
 
-export type AuthorizerDependencies = Pick<Node, 'auth' | 'leases' | 'users' | 'readBarrier'>;
+export type AuthorizerDependencies = Parts<'consensus' | 'leases' | 'auth' | 'users'>;
 
 /** Creates the authorization of each call. */
 export interface Authorizer {
@@ -22,23 +22,23 @@ export interface Authorizer {
   create(credentials: CallCredentials): CallAuthorization;
 }
 
-export function createAuthorizer(node: AuthorizerDependencies): Authorizer {
+export function createAuthorizer(member: AuthorizerDependencies): Authorizer {
   return {
     get isOpen() {
-      return !node.auth.enabled;
+      return !member.auth.enabled;
     },
-    create: (credentials) => new CallAuthorization(node, credentials),
+    create: (credentials) => new CallAuthorization(member, credentials),
   };
 }
 
 /** Authenticates and authorizes one call: before it is handled, and again before results are sent. */
 export class CallAuthorization {
-  readonly #node: AuthorizerDependencies;
+  readonly #member: AuthorizerDependencies;
   readonly #credentials: CallCredentials;
   #by: Identity | undefined;
 
-  constructor(node: AuthorizerDependencies, credentials: CallCredentials) {
-    this.#node = node;
+  constructor(member: AuthorizerDependencies, credentials: CallCredentials) {
+    this.#member = member;
     this.#credentials = credentials;
   }
 
@@ -54,15 +54,15 @@ export class CallAuthorization {
     } catch (error) {
       if (!(error instanceof AuthError)) throw error;
       // Another member may have issued the token or granted the permission, and the entry is not applied here yet.
-      await this.#node.readBarrier();
+      await this.#member.consensus.readBarrier();
       await this.#authorize(rule, request);
     }
   }
 
   /** Checks the permissions again, synchronously before results are sent. @throws AuthError */
   mustStill<Request>(rule: AccessRule<Request>, request: Request): void {
-    if (this.#node.auth.enabled)
-      checkRule(rule, new CallerPermissions(this.#node, this.#currentIdentity, true), request);
+    if (this.#member.auth.enabled)
+      checkRule(rule, new CallerPermissions(this.#member, this.#currentIdentity, true), request);
   }
 
   /**
@@ -71,14 +71,14 @@ export class CallAuthorization {
    */
   get #currentIdentity(): Identity | undefined {
     const by = this.#by;
-    return by === undefined || this.#token !== undefined ? by : { ...by, revision: this.#node.auth.revision };
+    return by === undefined || this.#token !== undefined ? by : { ...by, revision: this.#member.auth.revision };
   }
 
   async #authorize<Request>(rule: AccessRule<Request>, request: Request): Promise<void> {
-    const { auth, users } = this.#node;
+    const { auth, users } = this.#member;
     if (!auth.enabled || rule === 'anyone') return;
     this.#by = await users.identify({ token: this.#token, commonName: this.#commonName });
-    checkRule(rule, new CallerPermissions(this.#node, this.#by), request);
+    checkRule(rule, new CallerPermissions(this.#member, this.#by), request);
   }
 
   get #token(): string | undefined {

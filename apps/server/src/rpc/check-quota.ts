@@ -1,15 +1,15 @@
-import type { Node } from '../consensus/node.js';
 import { ServerError } from '../errors.js';
+import type { Parts } from '../member-parts.js';
 
 /**
  * Rejects a write before it is proposed if the disk of this member is full, or its database exceeds its quota.
  * @param cost  estimated bytes that the request adds
  * @throws ServerError NoSpace
  */
-export function checkQuota(node: Node, cost: number): void {
+export function checkQuota(member: Parts<'consensus' | 'quota'>, cost: number): void {
   if (cost === 0) return;
-  if (node.quota.isDiskFull()) throw new ServerError('NoSpace');
-  if (node.quota.admits(cost)) return;
-  node.onOverQuota();
+  if (member.quota.isDiskFull()) throw new ServerError('NoSpace');
+  if (member.quota.admits(cost)) return;
+  member.consensus.onOverQuota();
   throw new ServerError('NoSpace');
 }

@@ -1,34 +1,34 @@
 import type { Member } from '@kontiki/cluster';
 import { rpc } from '@kontiki/proto';
 import { clusterHeader } from '@kontiki/rules';
-import type { Node } from '../consensus/node.js';
+import type { Parts } from '../member-parts.js';
 import { type Service, service } from './service.js';
 
-export function clusterService(node: Node): Service {
+export function clusterService(local: Parts<'consensus' | 'membership' | 'members'>): Service {
   return service(rpc.ClusterDefinition, {
     async memberList(request) {
-      if (request.linearizable) await node.readBarrier();
-      return { header: clusterHeader(node), members: node.membership.list().map(fromMember) };
+      if (request.linearizable) await local.consensus.readBarrier();
+      return { header: clusterHeader(local.consensus), members: local.membership.list().map(fromMember) };
     },
 
     async memberAdd(request) {
-      const { member, members } = await node.members.add(request.peerURLs, request.isLearner, request.autoPromote);
-      return { header: clusterHeader(node), member: fromMember(member), members: members.map(fromMember) };
+      const { member, members } = await local.members.add(request.peerURLs, request.isLearner, request.autoPromote);
+      return { header: clusterHeader(local.consensus), member: fromMember(member), members: members.map(fromMember) };
     },
 
     async memberRemove(request) {
-      const members = await node.members.remove(request.ID);
-      return { header: clusterHeader(node), members: members.map(fromMember) };
+      const members = await local.members.remove(request.ID);
+      return { header: clusterHeader(local.consensus), members: members.map(fromMember) };
     },
 
     async memberUpdate(request) {
-      const members = await node.members.update(request.ID, request.peerURLs);
-      return { header: clusterHeader(node), members: members.map(fromMember) };
+      const members = await local.members.update(request.ID, request.peerURLs);
+      return { header: clusterHeader(local.consensus), members: members.map(fromMember) };
     },
 
     async memberPromote(request) {
-      const members = await node.members.promote(request.ID);
-      return { header: clusterHeader(node), members: members.map(fromMember) };
+      const members = await local.members.promote(request.ID);
+      return { header: clusterHeader(local.consensus), members: members.map(fromMember) };
     },
   });
 }

@@ -4,8 +4,8 @@ import { rpc } from '@kontiki/proto';
 import { ManualClock } from '@kontiki/std/testing';
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import type { Node } from '../consensus/node.js';
 import type { Reader } from '../consensus/read-barrier.js';
+import type { MemberParts } from '../member-parts.js';
 import { immediateScheduler } from '../testing/immediate-scheduler.js';
 import { kvService } from './kv.js';
 import type { OutgoingMessage, UnaryCall, UnaryHandler } from './service.js';
@@ -27,20 +27,22 @@ const situations = fc.constantFrom('usual', 'usual', 'learner', 'no leader', 'pe
 /** Records all that a request causes, which must be equal for both handlers. */
 function world(situation: string, message: Uint8Array) {
   const done: unknown[] = [];
-  const node = {
-    clusterId: 5n,
-    memberId: 2n ** 63n,
-    term: () => 3,
-    revision: () => store.revision,
-    nowMs: () => 0,
-    store,
-    servesClients: situation !== 'learner',
-    admit(reader: Reader) {
-      done.push('read barrier');
-      if (situation === 'no leader') reader.failed(new Error('no leader'));
-      else reader.read();
+  const member = {
+    consensus: {
+      clusterId: 5n,
+      memberId: 2n ** 63n,
+      term: () => 3,
+      revision: () => store.revision,
+      nowMs: () => 0,
+      servesClients: situation !== 'learner',
+      admit(reader: Reader) {
+        done.push('read barrier');
+        if (situation === 'no leader') reader.failed(new Error('no leader'));
+        else reader.read();
+      },
     },
-  } as unknown as Node;
+    store,
+  } as unknown as MemberParts;
   const call = {
     message,
     reauthorize() {
@@ -53,7 +55,7 @@ function world(situation: string, message: Uint8Array) {
     },
     fail: (error: unknown) => void done.push(String(error)),
   } as Partial<UnaryCall> as UnaryCall;
-  const { fastPaths, handlers } = kvService(node, {
+  const { fastPaths, handlers } = kvService(member, {
     maxTxnOps: 128,
     clock: new ManualClock(),
     scheduler: immediateScheduler(),

@@ -2,9 +2,9 @@ import { type Key, single } from '@kontiki/mvcc';
 import { numberFieldBytes, putNumberField } from '@kontiki/proto';
 import type { HeaderField } from '@kontiki/rules';
 import { type Histogram, toLatin1 } from '@kontiki/std';
-import type { Node } from '../consensus/node.js';
 import type { Reader } from '../consensus/read-barrier.js';
 import { ServerError } from '../errors.js';
+import type { Parts } from '../member-parts.js';
 import { GetRequestView } from './get-request-view.js';
 import type { FastPath, OutgoingMessage, UnaryCall } from './service.js';
 
@@ -14,7 +14,7 @@ const COUNT = 0x20;
 const COUNT_BYTES = 2;
 
 export interface GetDependencies {
-  readonly node: Node;
+  readonly member: Parts<'consensus' | 'store'>;
   readonly headers: HeaderField;
   /** Duration of range reads, without the read barrier. */
   seconds(success: boolean): Histogram;
@@ -22,15 +22,15 @@ export interface GetDependencies {
 
 /** Fast path for reads of the current entry of one key: the request is not decoded, and the stored bytes are copied into the response. */
 export function getFastPath(dependencies: GetDependencies): FastPath {
-  const { node } = dependencies;
+  const { member } = dependencies;
   const request = new GetRequestView();
   return {
     matches: (message) => request.read(message),
     handle(call) {
       const get = new Get(dependencies, toLatin1(call.message, request.keyStart, request.keyEnd), call);
       if (request.isSerializable) return get.read();
-      if (!node.servesClients) throw new ServerError('NotSupportedForLearner');
-      node.admit(get);
+      if (!member.consensus.servesClients) throw new ServerError('NotSupportedForLearner');
+      member.consensus.admit(get);
     },
   };
 }
@@ -47,36 +47,36 @@ class Get implements Reader {
   }
 
   read(): void {
-    const { node, seconds } = this.#dependencies;
-    const startedMs = node.nowMs();
+    const { member, seconds } = this.#dependencies;
+    const startedMs = member.consensus.nowMs();
     let entry: Uint8Array | undefined | null;
     try {
       // Authentication may have been enabled while the read waited.
       this.#call.reauthorize();
-      entry = node.store.cached.getEncoded(this.#key);
+      entry = member.store.cached.getEncoded(this.#key);
     } catch (error) {
-      seconds(false).observe((node.nowMs() - startedMs) / 1000);
+      seconds(false).observe((member.consensus.nowMs() - startedMs) / 1000);
       return this.failed(error);
     }
     if (entry === null) void this.#readFromDisk(startedMs);
-    else this.#respond(entry, node.revision(), startedMs);
+    else this.#respond(entry, member.consensus.revision(), startedMs);
   }
 
   async #readFromDisk(startedMs: number): Promise<void> {
-    const { node, seconds } = this.#dependencies;
+    const { member, seconds } = this.#dependencies;
     try {
-      const { kvs, revision } = await node.store.cached.rangeEncoded(single(this.#key));
+      const { kvs, revision } = await member.store.cached.rangeEncoded(single(this.#key));
       this.#call.reauthorize();
       this.#respond(kvs[0], revision, startedMs);
     } catch (error) {
-      seconds(false).observe((node.nowMs() - startedMs) / 1000);
+      seconds(false).observe((member.consensus.nowMs() - startedMs) / 1000);
       this.failed(error);
     }
   }
 
   #respond(entry: Uint8Array | undefined, revision: number, startedMs: number): void {
-    const { node, headers, seconds } = this.#dependencies;
-    seconds(true).observe((node.nowMs() - startedMs) / 1000);
+    const { member, headers, seconds } = this.#dependencies;
+    seconds(true).observe((member.consensus.nowMs() - startedMs) / 1000);
     this.#call.respond(new GetResponse(headers.encode(revision), entry), revision);
   }
 

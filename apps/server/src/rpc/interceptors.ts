@@ -1,6 +1,6 @@
 import { type AnyMethodDefinition, rpc, type ServiceDefinition } from '@kontiki/proto';
 import type { Counter } from '@kontiki/std';
-import type { Node } from '../consensus/node.js';
+import type { Consensus } from '../consensus/consensus.js';
 import { ServerError } from '../errors.js';
 import type { RpcMetrics } from './metrics.js';
 import type { Call } from './service.js';
@@ -58,11 +58,11 @@ const SERVED_BY_LEARNERS: ReadonlySet<string> = new Set([
 ]);
 
 /** Rejects the other calls on a learner, because its state may be outdated. A read replica serves all of them. */
-export function refuseOnLearner(node: Node): Interceptor {
+export function refuseOnLearner(consensus: Pick<Consensus, 'servesClients'>): Interceptor {
   return (service, method) => {
     if (!isEtcdService(service) || SERVED_BY_LEARNERS.has(method.path)) return undefined;
     return () => {
-      if (!node.servesClients) throw new ServerError('NotSupportedForLearner');
+      if (!consensus.servesClients) throw new ServerError('NotSupportedForLearner');
     };
   };
 }

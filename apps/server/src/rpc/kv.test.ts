@@ -7,7 +7,7 @@ import { ManualClock } from '@kontiki/std/testing';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { fieldsOf, type Waiter } from '../apply/waiter.js';
-import type { Node } from '../consensus/node.js';
+import type { MemberParts } from '../member-parts.js';
 import { immediateScheduler } from '../testing/immediate-scheduler.js';
 import { kvService } from './kv.js';
 import type { OutgoingMessage, UnaryCall, UnaryHandler } from './service.js';
@@ -17,7 +17,7 @@ const bytes = (text: string): Uint8Array => Buffer.from(text, 'latin1');
 const hex = (message: Uint8Array): string => Buffer.from(message).toString('hex');
 
 let store: MvccStore;
-let node: Node;
+let member: MemberParts;
 /** The waiter of the last proposal. */
 let waiter: Waiter | undefined;
 
@@ -30,26 +30,28 @@ beforeAll(async () => {
     else store.put(key, new Uint8Array(i * i), { lease: BigInt(i % 3) });
   }
   store.compact(5);
-  node = {
-    clusterId: 5n,
-    memberId: 2n ** 63n,
-    term: () => 3,
-    revision: () => store.revision,
-    nowMs: () => 0,
-    store,
-    servesClients: true,
-    quota: { isDiskFull: () => false, admits: () => true },
-    admit: (reader: { read(): void }) => reader.read(),
-    submit: (_operation: string, _body: Uint8Array, waits: Waiter) => {
-      waiter = waits;
+  member = {
+    consensus: {
+      clusterId: 5n,
+      memberId: 2n ** 63n,
+      term: () => 3,
+      revision: () => store.revision,
+      nowMs: () => 0,
+      servesClients: true,
+      admit: (reader: { read(): void }) => reader.read(),
+      submit: (_operation: string, _body: Uint8Array, waits: Waiter) => {
+        waiter = waits;
+      },
     },
-  } as unknown as Node;
+    store,
+    quota: { isDiskFull: () => false, admits: () => true },
+  } as unknown as MemberParts;
 });
 afterAll(() => store.close());
 
 /** The encoded response of a handler, or the name of its error. */
 async function answer(method: 'range' | 'put', request: unknown): Promise<Uint8Array> {
-  const { handlers } = kvService(node, {
+  const { handlers } = kvService(member, {
     maxTxnOps: 128,
     clock: new ManualClock(),
     scheduler: immediateScheduler(),
@@ -101,7 +103,7 @@ describe('a response from stored bytes is equal to an encoded one', () => {
             fromEtcd(request.key, request.rangeEnd),
             toRangeOptions(request),
           );
-          const response = { header: header(node, revision), kvs: [...kvs], more, count };
+          const response = { header: header(member.consensus, revision), kvs: [...kvs], more, count };
           return hex(rpc.RangeResponse.encode(response).finish());
         };
         let expected: string;
@@ -121,7 +123,7 @@ describe('a response from stored bytes is equal to an encoded one', () => {
         const prevKv = { key: bytes('k'), value, createRevision: 1, modRevision: 2, version: 3, lease: 4n };
         const answered = answer('put', rpc.PutRequest.create({ key: bytes('k') }));
         waiter!.applied(revision, fieldsOf('put', rpc.PutResponse.create({ prevKv })));
-        const response = { header: header(node, revision), prevKv };
+        const response = { header: header(member.consensus, revision), prevKv };
         expect(hex(await answered)).toBe(hex(rpc.PutResponse.encode(response).finish()));
       }),
     ));
@@ -132,10 +134,14 @@ it('the quota applies to puts in nested transactions', () => {
   const get = { request: { $case: 'requestRange', value: { key: bytes('k') } } } as const;
   const within = (op: typeof put | typeof get, depth: number): object =>
     depth === 0 ? { failure: [op] } : { success: [{ request: { $case: 'requestTxn', value: within(op, depth - 1) } }] };
-  const full = { ...node, submit() {}, quota: { isDiskFull: () => false, admits: () => false }, onOverQuota() {} };
+  const full = {
+    ...member,
+    consensus: { ...member.consensus, submit() {}, onOverQuota() {} },
+    quota: { isDiskFull: () => false, admits: () => false },
+  };
   const scheduler = immediateScheduler();
   const options = { maxTxnOps: 128, clock: new ManualClock(), scheduler, rangeSeconds: () => noopHistogram };
-  const { handlers } = kvService(full as unknown as Node, options);
+  const { handlers } = kvService(full as unknown as MemberParts, options);
   const txn = (op: typeof put | typeof get, depth: number): unknown =>
     (handlers['txn'] as UnaryHandler<unknown, unknown>)(rpc.TxnRequest.fromPartial(within(op, depth)), {} as UnaryCall);
   for (const depth of [1, 2, 5]) {

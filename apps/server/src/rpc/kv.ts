@@ -14,9 +14,9 @@ import {
 import { type Clock, EMPTY, type Histogram } from '@kontiki/std';
 import { costOfPut, costOfTxn } from '../apply/quota.js';
 import type { ResponseFields, Waiter } from '../apply/waiter.js';
-import type { Node } from '../consensus/node.js';
 import type { Reader } from '../consensus/read-barrier.js';
 import { ServerError } from '../errors.js';
+import type { Parts } from '../member-parts.js';
 import { checkQuota } from './check-quota.js';
 import { getFastPath } from './get-fast-path.js';
 import type { Pause, RangeScheduler } from './range-scheduler.js';
@@ -35,18 +35,18 @@ export interface KvOptions {
   rangeSeconds(success: boolean): Histogram;
 }
 
-export function kvService(node: Node, options: KvOptions): Service {
-  const headers = new HeaderField(node);
+export function kvService(member: Parts<'consensus' | 'store' | 'auth' | 'quota'>, options: KvOptions): Service {
+  const headers = new HeaderField(member.consensus);
   const { clock, scheduler, rangeSeconds: seconds } = options;
-  const ranges: RangeDependencies = { node, headers, scheduler, clock, seconds };
-  const { put, txn } = writeFastPaths(node, (call) => new Operation(headers, call));
+  const ranges: RangeDependencies = { member, headers, scheduler, clock, seconds };
+  const { put, txn } = writeFastPaths(member, (call) => new Operation(headers, call));
   const handlers: Handlers<rpc.KVDefinition> = {
     range(request, call) {
-      if (!request.serializable && !node.servesClients) throw new ServerError('NotSupportedForLearner');
+      if (!request.serializable && !member.consensus.servesClients) throw new ServerError('NotSupportedForLearner');
       checkRange(request);
       const range = new Range(ranges, request, call);
       if (request.serializable) range.read();
-      else node.admit(range);
+      else member.consensus.admit(range);
       return undefined;
     },
 
@@ -55,35 +55,36 @@ export function kvService(node: Node, options: KvOptions): Service {
     },
 
     put(request, call) {
-      checkQuota(node, costOfPut(request));
+      checkQuota(member, costOfPut(request));
       checkPut(request);
-      node.submit('put', call.message, new Operation(headers, call), call.by);
+      member.consensus.submit('put', call.message, new Operation(headers, call), call.by);
       return undefined;
     },
 
     deleteRange(request, call) {
       checkDelete(request);
-      node.submit('deleteRange', call.message, new Operation(headers, call), call.by);
+      member.consensus.submit('deleteRange', call.message, new Operation(headers, call), call.by);
       return undefined;
     },
 
     txn(request, call) {
-      checkQuota(node, costOfTxn(request));
+      checkQuota(member, costOfTxn(request));
       checkTxn(request, options.maxTxnOps);
-      if (isReadOnly(request)) return readTxn(node, request, call);
-      node.submit('txn', call.message, new Operation(headers, call), call.by);
+      if (isReadOnly(request)) return readTxn(member, request, call);
+      member.consensus.submit('txn', call.message, new Operation(headers, call), call.by);
       return undefined;
     },
 
     async compact(request) {
       try {
-        const reply = await node.compact(request);
+        const reply = await member.consensus.compact(request);
         if (request.physical) await reply.deleted;
-        return { header: header(node, reply.header?.revision) };
+        return { header: header(member.consensus, reply.header?.revision) };
       } catch (error) {
         // Another client has compacted the revision. With `physical` the response still waits until the data is
         // deleted.
-        if (request.physical && error instanceof MvccError && error.code === 'COMPACTED') await node.store.compacted();
+        if (request.physical && error instanceof MvccError && error.code === 'COMPACTED')
+          await member.store.compacted();
         throw error;
       }
     },
@@ -124,14 +125,17 @@ class Range implements Reader {
   }
 
   read(): void {
-    const { node, scheduler } = this.#ranges;
+    const { member, scheduler } = this.#ranges;
     if (this.#request.rangeEnd.length > 0) {
       return void scheduler.run(this.#call.client, (pause) => this.#readInSlices(pause));
     }
-    this.#startedMs = node.nowMs();
+    this.#startedMs = member.consensus.nowMs();
     try {
       this.#call.reauthorize();
-      const result = node.store.cached.rangeEncoded(fromEtcd(this.#request.key, EMPTY), toRangeOptions(this.#request));
+      const result = member.store.cached.rangeEncoded(
+        fromEtcd(this.#request.key, EMPTY),
+        toRangeOptions(this.#request),
+      );
       if (result instanceof Promise) void this.#respondLater(() => result);
       else this.#respond(result);
     } catch (error) {
@@ -141,12 +145,12 @@ class Range implements Reader {
 
   async #readInSlices(pause: Pause): Promise<void> {
     if (this.#call.cancelled) return;
-    this.#startedMs = this.#ranges.node.nowMs();
+    this.#startedMs = this.#ranges.member.consensus.nowMs();
     const { key, rangeEnd } = this.#request;
     await this.#respondLater(() => {
       this.#call.reauthorize();
       const options = toRangeOptions(this.#request);
-      return this.#ranges.node.store.rangeEncodedInSlices(fromEtcd(key, rangeEnd), options, undefined, pause);
+      return this.#ranges.member.store.rangeEncodedInSlices(fromEtcd(key, rangeEnd), options, undefined, pause);
     });
   }
 
@@ -180,8 +184,8 @@ class Range implements Reader {
   }
 
   #measure(success: boolean): void {
-    const { node, seconds } = this.#ranges;
-    seconds(success).observe((node.nowMs() - this.#startedMs) / 1000);
+    const { member, seconds } = this.#ranges;
+    seconds(success).observe((member.consensus.nowMs() - this.#startedMs) / 1000);
   }
 }
 
@@ -204,13 +208,17 @@ class Operation implements Waiter {
   }
 }
 
-async function readTxn(node: Node, request: rpc.TxnRequest, call: UnaryCall): Promise<rpc.TxnResponse> {
-  if (!isSerializable(request)) await node.readBarrier();
+async function readTxn(
+  member: Parts<'consensus' | 'store' | 'auth' | 'quota'>,
+  request: rpc.TxnRequest,
+  call: UnaryCall,
+): Promise<rpc.TxnResponse> {
+  if (!isSerializable(request)) await member.consensus.readBarrier();
   call.reauthorize();
-  const response = toProtoTxnResponse(await node.store.cached.read(fromProtoTxn(request)));
+  const response = toProtoTxnResponse(await member.store.cached.read(fromProtoTxn(request)));
   // The read may have waited for the disk.
   call.reauthorize();
-  return { ...response, header: header(node, response.header?.revision) };
+  return { ...response, header: header(member.consensus, response.header?.revision) };
 }
 
 /** As in etcd, a nested transaction is proposed even if it only reads. */

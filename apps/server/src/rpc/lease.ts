@@ -4,8 +4,8 @@ import { CallerPermissions, checkKeepAlivePermission, HeaderField, header } from
 import { type Counter, toLatin1 } from '@kontiki/std';
 import { costOfLease } from '../apply/quota.js';
 import { LEASE_NOT_FOUND_TTL } from '../consensus/lease-forwarder.js';
-import type { Node } from '../consensus/node.js';
 import { RenewalStream } from '../consensus/renewal-stream.js';
+import type { Parts } from '../member-parts.js';
 import { checkQuota } from './check-quota.js';
 import { KeepAliveResponseFields } from './keep-alive-response.js';
 import { ResponseWithHeader } from './response-with-header.js';
@@ -19,18 +19,23 @@ export interface LeaseServiceOptions {
   readonly renewed: Counter;
 }
 
-export function leaseService(node: Node, options: LeaseServiceOptions): Service {
-  const headers = new HeaderField(node);
+export function leaseService(
+  member: Parts<'consensus' | 'leases' | 'auth' | 'quota' | 'renewals'>,
+  options: LeaseServiceOptions,
+): Service {
+  const headers = new HeaderField(member.consensus);
   return service(rpc.LeaseDefinition, {
     async leaseGrant(request) {
-      checkQuota(node, costOfLease());
-      const reply = await node.leaseGrant(request.ID === 0n ? { ...request, ID: unusedId(node) } : request);
-      return { ...reply, header: header(node, reply.header?.revision) };
+      checkQuota(member, costOfLease());
+      const reply = await member.consensus.leaseGrant(
+        request.ID === 0n ? { ...request, ID: unusedId(member) } : request,
+      );
+      return { ...reply, header: header(member.consensus, reply.header?.revision) };
     },
 
     async leaseRevoke(request, { by }) {
-      const reply = await node.leaseRevoke(request, by);
-      return { header: header(node, reply.header?.revision) };
+      const reply = await member.consensus.leaseRevoke(request, by);
+      return { header: header(member.consensus, reply.header?.revision) };
     },
 
     leaseKeepAlive(stream) {
@@ -38,7 +43,7 @@ export function leaseService(node: Node, options: LeaseServiceOptions): Service 
       stream.onCancel(() => cancelled.abort());
       return new Promise((resolve, reject) => {
         const renewals = new RenewalStream({
-          leases: node.renewals,
+          leases: member.renewals,
           revision: () => headers.shown(),
           respond(revision, id, ttlSeconds) {
             if (ttlSeconds !== LEASE_NOT_FOUND_TTL) options.renewed.add();
@@ -47,7 +52,7 @@ export function leaseService(node: Node, options: LeaseServiceOptions): Service 
             )
               return stream.drained();
           },
-          isOpen: () => !node.auth.enabled,
+          isOpen: () => !member.auth.enabled,
           admit: (ID) => stream.admission.admit(checkKeepAlivePermission, { ID }),
           fail(error) {
             if (!cancelled.signal.aborted) reject(error);
@@ -62,11 +67,11 @@ export function leaseService(node: Node, options: LeaseServiceOptions): Service 
     },
 
     async leaseTimeToLive({ ID, keys }, { by }) {
-      const lease = await node.renewals.timeToLive(ID, keys);
-      for (const key of lease?.keys ?? []) node.auth.checkSessionPermission(by, 'read', single(toLatin1(key)));
-      if (lease === undefined) return { header: header(node), ID, TTL: NOT_FOUND, grantedTTL: 0, keys: [] };
+      const lease = await member.renewals.timeToLive(ID, keys);
+      for (const key of lease?.keys ?? []) member.auth.checkSessionPermission(by, 'read', single(toLatin1(key)));
+      if (lease === undefined) return { header: header(member.consensus), ID, TTL: NOT_FOUND, grantedTTL: 0, keys: [] };
       return {
-        header: header(node),
+        header: header(member.consensus),
         ID,
         TTL: lease.ttlSeconds,
         grantedTTL: lease.grantedSeconds,
@@ -76,16 +81,20 @@ export function leaseService(node: Node, options: LeaseServiceOptions): Service 
 
     /** Requires read permission for the keys of all leases. */
     leaseLeases(_request, { by }) {
-      const caller = new CallerPermissions(node, by, true);
-      if (node.auth.enabled) for (const { id } of node.leases.list(node.nowMs())) caller.mustMayWithLease('read', id);
-      return { header: header(node), leases: node.leases.list(node.nowMs()).map(({ id }) => ({ ID: id })) };
+      const caller = new CallerPermissions(member, by, true);
+      if (member.auth.enabled)
+        for (const { id } of member.leases.list(member.consensus.nowMs())) caller.mustMayWithLease('read', id);
+      return {
+        header: header(member.consensus),
+        leases: member.leases.list(member.consensus.nowMs()).map(({ id }) => ({ ID: id })),
+      };
     },
   });
 }
 
-function unusedId(node: Node): bigint {
+function unusedId(member: Parts<'consensus' | 'leases' | 'auth' | 'quota' | 'renewals'>): bigint {
   for (;;) {
-    const id = node.nextLeaseId();
-    if (id !== 0n && !node.leases.has(id)) return id;
+    const id = member.consensus.nextLeaseId();
+    if (id !== 0n && !member.leases.has(id)) return id;
   }
 }

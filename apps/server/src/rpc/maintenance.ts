@@ -3,8 +3,8 @@ import { formatDuration } from '@kontiki/daemon/flags';
 import { BinaryWriter, rpc } from '@kontiki/proto';
 import { header } from '@kontiki/rules';
 import { type Clock, EMPTY, type Logger } from '@kontiki/std';
-import type { Node } from '../consensus/node.js';
 import { ServerError } from '../errors.js';
+import type { Parts } from '../member-parts.js';
 import { Downgrades } from '../membership/downgrades.js';
 import { copyShared } from '../storage/copy-shared.js';
 import type { ServingStatus } from './health.js';
@@ -24,40 +24,58 @@ const CHUNK_BYTES = 256 * 1024;
 /** Field number and wire type of SnapshotResponse's `blob`. */
 const BLOB = 26;
 
-export function maintenanceService(node: Node, { clock, logger, status, limits }: MaintenanceOptions): Service {
-  const downgrades = new Downgrades(node);
+export function maintenanceService(
+  member: Parts<
+    | 'consensus'
+    | 'store'
+    | 'auth'
+    | 'membership'
+    | 'alarms'
+    | 'database'
+    | 'snapshots'
+    | 'quota'
+    | 'trouble'
+    | 'members'
+  >,
+  { clock, logger, status, limits }: MaintenanceOptions,
+): Service {
+  const downgrades = new Downgrades({
+    membership: member.membership,
+    readBarrier: () => member.consensus.readBarrier(),
+    setDowngrade: (downgrade) => member.consensus.setDowngrade(downgrade),
+  });
   return service(rpc.MaintenanceDefinition, {
     async alarm(request) {
-      const reply = await node.alarm(request);
-      return { ...reply, header: header(node, reply.header?.revision) };
+      const reply = await member.consensus.alarm(request);
+      return { ...reply, header: header(member.consensus, reply.header?.revision) };
     },
 
     status() {
-      const raft = node.raft();
+      const raft = member.consensus.raft();
       return {
-        header: header(node),
+        header: header(member.consensus),
         version: ETCD_VERSION,
-        dbSize: node.database.sizeBytes(),
+        dbSize: member.database.sizeBytes(),
         leader: raft.leader,
         raftIndex: raft.commit,
         raftTerm: raft.term,
         raftAppliedIndex: raft.applied,
-        errors: statusErrors(node),
-        dbSizeInUse: node.database.sizeInUseBytes(),
-        isLearner: node.isLearner,
-        storageVersion: storageVersionOf(node.membership.clusterVersion),
-        dbSizeQuota: node.quota.limitBytes ?? 0,
-        downgradeInfo: node.membership.downgrade,
+        errors: statusErrors(member),
+        dbSizeInUse: member.database.sizeInUseBytes(),
+        isLearner: member.consensus.isLearner,
+        storageVersion: storageVersionOf(member.membership.clusterVersion),
+        dbSizeQuota: member.quota.limitBytes ?? 0,
+        downgradeInfo: member.membership.downgrade,
         limits: limits(),
       };
     },
 
     async defragment() {
       const startedMs = clock.monotonic();
-      logger.info('starting defragment', { 'current-db-size-bytes': node.database.sizeBytes() });
+      logger.info('starting defragment', { 'current-db-size-bytes': member.database.sizeBytes() });
       if (status !== undefined) status.isServing = false;
       try {
-        await node.database.defragment();
+        await member.database.defragment();
       } catch (error) {
         logger.warn('failed to defragment', { error });
         throw error;
@@ -65,31 +83,31 @@ export function maintenanceService(node: Node, { clock, logger, status, limits }
         if (status !== undefined) status.isServing = true;
       }
       const took = formatDuration(clock.monotonic() - startedMs);
-      logger.info('finished defragment', { 'current-db-size-bytes': node.database.sizeBytes(), took });
+      logger.info('finished defragment', { 'current-db-size-bytes': member.database.sizeBytes(), took });
       return { header: undefined };
     },
 
     async downgrade({ action, version: target }) {
       const version = await downgradeStep(downgrades, action, target);
-      return { header: header(node), version };
+      return { header: header(member.consensus), version };
     },
 
     async moveLeader({ targetID }) {
-      await node.members.moveLeader(targetID);
+      await member.members.moveLeader(targetID);
       return { header: undefined };
     },
 
     /** Sends a bbolt file in chunks and then its SHA-256, as etcd's tools expect. */
     async snapshot(stream) {
       const startedMs = clock.monotonic();
-      const snapshot = await node.snapshots.export();
-      const storageVersion = storageVersionOf(node.membership.clusterVersion);
+      const snapshot = await member.snapshots.export();
+      const storageVersion = storageVersionOf(member.membership.clusterVersion);
       const fields = { 'total-bytes': snapshot.sizeBytes, 'storage-version': storageVersion };
       logger.info('sending database snapshot to client', fields);
       try {
         let remainingBytes = snapshot.sizeBytes;
         const send = async (blob: Uint8Array): Promise<void> => {
-          if (node.auth.enabled) stream.admission.mustStill('root', undefined);
+          if (member.auth.enabled) stream.admission.mustStill('root', undefined);
           if (!stream.writeWith(new SnapshotChunk(remainingBytes, blob, storageVersion))) await stream.drained();
         };
         for await (const bytes of snapshot.chunks) {
@@ -109,12 +127,12 @@ export function maintenanceService(node: Node, { clock, logger, status, limits }
     },
 
     async hash() {
-      return { header: header(node), hash: await node.database.hash() };
+      return { header: header(member.consensus), hash: await member.database.hash() };
     },
 
     async hashKV(request) {
-      const { hash, compactRevision, hashRevision } = await node.store.hash(request.revision);
-      return { header: header(node), hash, compactRevision, hashRevision };
+      const { hash, compactRevision, hashRevision } = await member.store.hash(request.revision);
+      return { header: header(member.consensus), hash, compactRevision, hashRevision };
     },
   });
 }
@@ -151,12 +169,25 @@ class SnapshotChunk implements OutgoingMessage {
 }
 
 /** As etcd writes them: its error's text, then each alarm in protobuf's text form. Then the member's own trouble. */
-function statusErrors(node: Node): string[] {
-  const errors = node.hasLeader ? [] : ['etcdserver: no leader'];
-  for (const { memberID, alarm } of node.alarms.list(0)) {
+function statusErrors(
+  member: Parts<
+    | 'consensus'
+    | 'store'
+    | 'auth'
+    | 'membership'
+    | 'alarms'
+    | 'database'
+    | 'snapshots'
+    | 'quota'
+    | 'trouble'
+    | 'members'
+  >,
+): string[] {
+  const errors = member.consensus.hasLeader ? [] : ['etcdserver: no leader'];
+  for (const { memberID, alarm } of member.alarms.list(0)) {
     const kind = Object.entries(rpc.AlarmType).find(([, value]) => value === alarm)?.[0] ?? String(alarm);
     // A member of id 0 is left out, as zero fields are in that form.
     errors.push(`${memberID === 0n ? '' : `memberID:${memberID} `}alarm:${kind}`);
   }
-  return [...errors, ...node.trouble.kinds.map((kind) => `trouble:${kind}`)];
+  return [...errors, ...member.trouble.kinds.map((kind) => `trouble:${kind}`)];
 }

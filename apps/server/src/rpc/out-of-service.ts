@@ -1,6 +1,6 @@
 import { RpcError } from '@kontiki/daemon/grpc';
 import { errors, health, kontiki, rpc } from '@kontiki/proto';
-import type { Node } from '../consensus/node.js';
+import type { Parts } from '../member-parts.js';
 import type { Check, Interceptor } from './interceptors.js';
 import type { StreamControl } from './service.js';
 
@@ -25,16 +25,16 @@ function outOfService(): RpcError {
 }
 
 /** Rejects calls while the member is out of service, and ends its streams when that begins. */
-export function refuseOutOfService(node: Pick<Node, 'isOutOfService' | 'trouble'>): Interceptor {
+export function refuseOutOfService(member: Parts<'consensus' | 'trouble'>): Interceptor {
   const streams = new Set<StreamControl>();
-  node.trouble.onChange(() => {
+  member.trouble.onChange(() => {
     // Not at once: the read that has found the damage may be that of one of them.
     queueMicrotask(() => {
-      if (node.isOutOfService) for (const stream of [...streams]) stream.end(outOfService());
+      if (member.consensus.isOutOfService) for (const stream of [...streams]) stream.end(outOfService());
     });
   });
   const check: Check = ({ stream }) => {
-    if (node.isOutOfService) throw outOfService();
+    if (member.consensus.isOutOfService) throw outOfService();
     if (stream === undefined) return;
     streams.add(stream);
     stream.onEnd(() => streams.delete(stream));

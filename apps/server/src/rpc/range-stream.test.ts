@@ -7,7 +7,7 @@ import { concat, EMPTY } from '@kontiki/std';
 import { ManualClock } from '@kontiki/std/testing';
 import fc from 'fast-check';
 import { beforeEach, expect, it } from 'vitest';
-import type { Node } from '../consensus/node.js';
+import type { MemberParts } from '../member-parts.js';
 import { immediateScheduler } from '../testing/immediate-scheduler.js';
 import { streamRange } from './range-stream.js';
 import type { StreamCall } from './service.js';
@@ -19,7 +19,7 @@ const name = (n: number): Uint8Array => bytes(`k${String(n).padStart(2, '0')}`);
 /** Of the streams alone. */
 let clock: ManualClock;
 let store: MvccStore;
-let node: Node;
+let member: MemberParts;
 
 beforeEach(async () => {
   clock = new ManualClock();
@@ -27,16 +27,18 @@ beforeEach(async () => {
   store = await MvccStore.open({ backend: await openMemoryBackend({ clock: storeClock }), clock: storeClock });
   for (let i = 0; i < 2 * KEYS; i++) store.put(`k${String((i * 7) % KEYS).padStart(2, '0')}`, new Uint8Array(i));
   store.deleteRange(fromEtcd(name(3), name(5)));
-  node = {
-    clusterId: 5n,
-    memberId: 6n,
-    term: () => 3,
-    revision: () => store.revision,
-    readBarrier: () => Promise.resolve(),
+  member = {
+    consensus: {
+      clusterId: 5n,
+      memberId: 6n,
+      term: () => 3,
+      revision: () => store.revision,
+      readBarrier: () => Promise.resolve(),
+      servesClients: true,
+    },
     store,
     auth: new AuthState(),
-    servesClients: true,
-  } as unknown as Node;
+  } as unknown as MemberParts;
 });
 
 /** A client that reads one response at a time. `onPart` is called before it reads the next. */
@@ -56,7 +58,7 @@ async function ask(
     admission: { mustStill() {} },
   } as unknown as StreamCall<rpc.RangeRequest, rpc.RangeStreamResponse>;
   const scheduler = immediateScheduler();
-  const options = { node, headers: new HeaderField(node), scheduler, clock };
+  const options = { member, headers: new HeaderField(member.consensus), scheduler, clock };
   await streamRange(options, rpc.RangeRequest.fromPartial(request), stream, maxBytes);
   expect(clock.pending).toBe(0);
   return parts;
@@ -70,7 +72,7 @@ function merged(parts: readonly rpc.RangeResponse[]): rpc.RangeResponse {
 
 function whole(request: rpc.RangeRequest): rpc.RangeResponse {
   const { kvs, more, count, revision } = store.range(fromEtcd(request.key, request.rangeEnd), toRangeOptions(request));
-  return { header: header(node, revision), kvs: [...kvs], more, count };
+  return { header: header(member.consensus, revision), kvs: [...kvs], more, count };
 }
 
 const key = fc.nat(KEYS).map(name);

@@ -2,7 +2,7 @@ import { fromEtcd, type KeyRange, type PinnedRevision } from '@kontiki/mvcc';
 import { PreencodedRangeResponse, type rpc } from '@kontiki/proto';
 import { checkRangePermission, checkRangeStream, EncodedParts, type HeaderField } from '@kontiki/rules';
 import { type Clock, EMPTY } from '@kontiki/std';
-import type { Node } from '../consensus/node.js';
+import type { Parts } from '../member-parts.js';
 import type { RangeScheduler } from './range-scheduler.js';
 import type { StreamCall } from './service.js';
 
@@ -16,7 +16,7 @@ const PIN_MS = 30_000;
 const RANGE_RESPONSE_TAG = 0x0a;
 
 export interface RangeStreamOptions {
-  readonly node: Node;
+  readonly member: Parts<'consensus' | 'store' | 'auth'>;
   readonly headers: HeaderField;
   readonly scheduler: RangeScheduler;
   readonly clock: Clock;
@@ -34,12 +34,12 @@ export async function streamRange(
   stream: RangeStream,
   maxBytes: number = CHUNK_BYTES,
 ): Promise<void> {
-  const { node, clock } = options;
+  const { member, clock } = options;
   checkRangeStream(request);
-  if (!request.serializable) await node.readBarrier();
-  if (node.auth.enabled) await stream.admission.admit(checkRangePermission, request);
-  const header = options.headers.encode(node.revision());
-  const pinned = node.store.pin(request.revision);
+  if (!request.serializable) await member.consensus.readBarrier();
+  if (member.auth.enabled) await stream.admission.admit(checkRangePermission, request);
+  const header = options.headers.encode(member.consensus.revision());
+  const pinned = member.store.pin(request.revision);
   const timer = clock.after(PIN_MS, () => pinned.release());
   try {
     await sendChunks(options.scheduler, pinned, request, stream, { header, maxBytes });

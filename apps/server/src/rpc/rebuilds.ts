@@ -2,26 +2,29 @@ import { isRunning, REBUILD_PHASES, type RebuildState } from '@kontiki/cluster';
 import { RpcError } from '@kontiki/daemon/grpc';
 import { errors, kontiki } from '@kontiki/proto';
 import { clusterHeader } from '@kontiki/rules';
-import type { Node } from '../consensus/node.js';
+import type { Parts } from '../member-parts.js';
 import { RebuildRefusedError } from '../membership/rebuild-checks.js';
 import { fromMember } from './cluster.js';
 import { type Service, service } from './service.js';
 
-export function rebuildsService(node: Node): Service {
+export function rebuildsService(member: Parts<'consensus' | 'membership' | 'rebuilds'>): Service {
   return service(kontiki.RebuildsDefinition, {
     async start({ ID }) {
-      const { rebuild, rejoins } = await node.rebuilds.start(ID).catch((error: unknown) => {
+      const { rebuild, rejoins } = await member.rebuilds.start(ID).catch((error: unknown) => {
         if (!(error instanceof RebuildRefusedError)) throw error;
         const { Unavailable, FailedPrecondition } = errors.GrpcCode;
         throw new RpcError(error.isTransient ? Unavailable : FailedPrecondition, error.message);
       });
-      const members = node.membership.list().map(fromMember);
-      return { header: clusterHeader(node), rebuild: fromRebuild(rebuild), members, rejoins };
+      const members = member.membership.list().map(fromMember);
+      return { header: clusterHeader(member.consensus), rebuild: fromRebuild(rebuild), members, rejoins };
     },
 
     async list() {
-      await node.readBarrier();
-      return { header: clusterHeader(node), rebuilds: node.membership.rebuilds().filter(isRunning).map(fromRebuild) };
+      await member.consensus.readBarrier();
+      return {
+        header: clusterHeader(member.consensus),
+        rebuilds: member.membership.rebuilds().filter(isRunning).map(fromRebuild),
+      };
     },
   });
 }

@@ -13,14 +13,14 @@ let check: Check;
 let setLeader: (hasLeader: boolean) => void;
 
 function startMember(hasLeader: boolean): void {
-  const node = {
+  const consensus = {
     hasLeader,
     onLeader(listener: (hasLeader: boolean) => void) {
-      setLeader = (now) => listener((node.hasLeader = now));
+      setLeader = (now) => listener((consensus.hasLeader = now));
     },
   };
   clock = new ManualClock();
-  check = requireLeader(node, { clock, electionMs: ELECTION_MS })(rpc.KVDefinition, rpc.KVDefinition.methods.put)!;
+  check = requireLeader(consensus, { clock, electionMs: ELECTION_MS })(rpc.KVDefinition, rpc.KVDefinition.methods.put)!;
 }
 
 beforeEach(() => startMember(true));

@@ -1,5 +1,5 @@
 import { type Clock, Deferred, type Timer } from '@kontiki/std';
-import type { Node } from '../consensus/node.js';
+import type { Consensus } from '../consensus/consensus.js';
 import { ServerError } from '../errors.js';
 import type { Check, Interceptor } from './interceptors.js';
 import type { Call, StreamControl } from './service.js';
@@ -19,7 +19,7 @@ const STREAM_ELECTIONS = 3;
  * its outcome. Only a member that has been without a leader for too long rejects calls and ends streams.
  */
 export function requireLeader(
-  node: Pick<Node, 'hasLeader' | 'onLeader'>,
+  consensus: Pick<Consensus, 'hasLeader' | 'onLeader'>,
   { clock, electionMs }: { readonly clock: Clock; readonly electionMs: number },
 ): Interceptor {
   const streams = new Set<StreamControl>();
@@ -33,12 +33,12 @@ export function requireLeader(
       else grace.start();
     }
   };
-  update(node.hasLeader);
-  node.onLeader(update);
+  update(consensus.hasLeader);
+  consensus.onLeader(update);
   const check: Check = (call) => {
     if (call.metadata('hasleader') !== 'true') return;
     const { stream } = call;
-    const elected = node.hasLeader ? undefined : (stream === undefined ? unaryGrace : streamGrace).hold(call);
+    const elected = consensus.hasLeader ? undefined : (stream === undefined ? unaryGrace : streamGrace).hold(call);
     if (stream !== undefined) {
       streams.add(stream);
       stream.onEnd(() => streams.delete(stream));

@@ -1,7 +1,7 @@
 import type { Clock, Logger, Random } from '@kontiki/std';
 import { clientLimitsOf } from '../config/client-limits.js';
 import type { ServerOptions } from '../config/options.js';
-import type { Node } from '../consensus/node.js';
+import type { MemberParts } from '../member-parts.js';
 import type { ServerMetrics } from '../observability/metrics.js';
 import { authService } from './auth.js';
 import { clusterService } from './cluster.js';
@@ -35,26 +35,26 @@ export interface ServiceDependencies {
 
 /** Creates all gRPC services. */
 export function createServices(
-  node: Node,
+  member: MemberParts,
   options: ServerOptions,
   { clock, scheduler, random, logger, metrics, methods, openCalls }: ServiceDependencies,
 ): Service[] {
   const status = new ServingStatus();
   const followTrouble = (): void => {
-    status.isOutOfService = node.isOutOfService;
+    status.isOutOfService = member.consensus.isOutOfService;
   };
   followTrouble();
-  node.trouble.onChange(followTrouble);
+  member.trouble.onChange(followTrouble);
   const limits = clientLimitsOf(options);
   const pausesForDefrag = options.featureGates.get('StopGRPCServiceOnDefrag') === true;
   return [
-    kvService(node, {
+    kvService(member, {
       maxTxnOps: options.limits.maxTxnOps,
       clock,
       scheduler,
       rangeSeconds: metrics.service.rangeSeconds,
     }),
-    watchService(node, {
+    watchService(member, {
       progressNotifyMs: options.tuning.watchProgressNotifyIntervalMs,
       fragmentBytes: options.limits.maxRequestBytes + RPC_OVERHEAD_BYTES,
       clock,
@@ -63,16 +63,16 @@ export function createServices(
       events: metrics.watch.events,
       sendSeconds: metrics.watch.sendSeconds,
     }),
-    leaseService(node, { renewed: metrics.lease.renewed }),
-    clusterService(node),
-    rebuildsService(node),
-    maintenanceService(node, {
+    leaseService(member, { renewed: metrics.lease.renewed }),
+    clusterService(member),
+    rebuildsService(member),
+    maintenanceService(member, {
       clock,
       logger,
       status: pausesForDefrag ? status : undefined,
-      limits: () => limitUsage(limits, node, openCalls),
+      limits: () => limitUsage(limits, member, openCalls),
     }),
-    authService(node, logger),
+    authService(member, logger),
     lockService(methods),
     electionService(methods),
     healthService(status),

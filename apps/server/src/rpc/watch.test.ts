@@ -6,7 +6,7 @@ import { EncodedParts } from '@kontiki/rules';
 import { concat, SeededRandom } from '@kontiki/std';
 import { ManualClock } from '@kontiki/std/testing';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import type { Node } from '../consensus/node.js';
+import type { MemberParts } from '../member-parts.js';
 import type { StreamCall, StreamHandler } from './service.js';
 import { watchService } from './watch.js';
 
@@ -72,15 +72,17 @@ let open: (reads: boolean) => Watching;
 beforeEach(async () => {
   clock = new ManualClock();
   store = await MvccStore.open({ backend: await openMemoryBackend({ clock }), clock });
-  const node = {
-    clusterId: 5n,
-    memberId: 6n,
-    term: () => 3,
-    revision: () => store.revision,
+  const member = {
+    consensus: {
+      clusterId: 5n,
+      memberId: 6n,
+      term: () => 3,
+      revision: () => store.revision,
+    },
     store,
     auth: new AuthState(),
-  } as unknown as Node;
-  const { handlers } = watchService(node, {
+  } as unknown as MemberParts;
+  const { handlers } = watchService(member, {
     progressNotifyMs: PROGRESS_MS,
     fragmentBytes: 1_500_000,
     clock,

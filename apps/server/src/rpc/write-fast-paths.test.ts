@@ -3,24 +3,26 @@ import { EMPTY, noopHistogram } from '@kontiki/std';
 import { ManualClock } from '@kontiki/std/testing';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Node } from '../consensus/node.js';
+import type { MemberParts } from '../member-parts.js';
 import { immediateScheduler } from '../testing/immediate-scheduler.js';
 import { kvService } from './kv.js';
 import type { UnaryCall, UnaryHandler } from './service.js';
 
-/** Records the calls of the node and the result, which must be equal for both handlers. */
+/** Records the calls of the member and the result, which must be equal for both handlers. */
 function world(room: number) {
   const done: unknown[] = [];
-  const node = {
-    clusterId: 5n,
-    memberId: 7n,
+  const member = {
+    consensus: {
+      clusterId: 5n,
+      memberId: 7n,
+      onOverQuota: () => done.push('alarm'),
+      submit: (operation: string, body: Uint8Array) => done.push([operation, [...body]]),
+    },
     quota: { isDiskFull: () => false, admits: (cost: number) => done.push(`${cost} bytes`) > 0 && cost < room },
-    onOverQuota: () => done.push('alarm'),
-    submit: (operation: string, body: Uint8Array) => done.push([operation, [...body]]),
-  } as unknown as Node;
+  } as unknown as MemberParts;
   return {
     done,
-    service: kvService(node, {
+    service: kvService(member, {
       maxTxnOps: 128,
       clock: new ManualClock(),
       scheduler: immediateScheduler(),

@@ -2,7 +2,7 @@ import { ConditionalPutView } from '../apply/conditional-put-view.js';
 import { PutRequestView } from '../apply/put-request-view.js';
 import { costOfKey } from '../apply/quota.js';
 import type { Waiter } from '../apply/waiter.js';
-import type { Node } from '../consensus/node.js';
+import type { Parts } from '../member-parts.js';
 import { checkQuota } from './check-quota.js';
 import type { FastPath, UnaryCall } from './service.js';
 
@@ -11,7 +11,7 @@ import type { FastPath, UnaryCall } from './service.js';
  * is checked and proposed without decoding it. The regular handler handles all other requests.
  */
 export function writeFastPaths(
-  node: Node,
+  member: Parts<'consensus' | 'quota'>,
   waiterOf: (call: UnaryCall) => Waiter,
 ): { readonly put: FastPath; readonly txn: FastPath } {
   const put = new PutRequestView();
@@ -20,15 +20,15 @@ export function writeFastPaths(
     put: {
       matches: (message) => put.read(message, 0, message.length) && hasKey(put),
       handle(call) {
-        checkQuota(node, costOf(put));
-        node.submit('put', call.message, waiterOf(call), undefined);
+        checkQuota(member, costOf(put));
+        member.consensus.submit('put', call.message, waiterOf(call), undefined);
       },
     },
     txn: {
       matches: (message) => txn.read(message, 0, message.length) && hasKey(txn) && hasKey(txn.put),
       handle(call) {
-        checkQuota(node, costOf(txn.put));
-        node.submit('txn', call.message, waiterOf(call), undefined);
+        checkQuota(member, costOf(txn.put));
+        member.consensus.submit('txn', call.message, waiterOf(call), undefined);
       },
     },
   };

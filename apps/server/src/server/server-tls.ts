@@ -1,6 +1,5 @@
 import type { ServerLogger } from '@kontiki/daemon/log';
-import type { TlsHandshaker } from '@kontiki/daemon/tls';
-import { createTlsHandshaker } from '@kontiki/daemon/tls';
+import { createTlsHandshaker, type TlsHandshaker } from '@kontiki/daemon/tls';
 import { systemClock } from '@kontiki/std/node';
 import type { ServerOptions } from '../config/options.js';
 

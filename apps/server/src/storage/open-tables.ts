@@ -1,7 +1,14 @@
 import { type AuthContent, AuthState } from '@kontiki/auth';
 import { Alarms, checkClusterVersion, ETCD_VERSION, isReadableStorageVersion, Membership } from '@kontiki/cluster';
-import type { MemberBackend } from '@kontiki/datadir';
-import { AlarmsTable, AuthTable, DataDirError, LeasesTable, MembersTable, MetaTable } from '@kontiki/datadir';
+import {
+  AlarmsTable,
+  AuthTable,
+  DataDirError,
+  LeasesTable,
+  type MemberBackend,
+  MembersTable,
+  MetaTable,
+} from '@kontiki/datadir';
 import type { LeaseTable } from '@kontiki/lease';
 import { type Backend, type MvccOptions, MvccStore } from '@kontiki/mvcc';
 import type { rpc } from '@kontiki/proto';

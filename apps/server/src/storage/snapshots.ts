@@ -1,11 +1,12 @@
 import { storageVersionOf } from '@kontiki/cluster';
-import type { MemberBackend, Sha256 } from '@kontiki/datadir';
 import {
   databaseDirOf,
   listDatabases,
   loadSnapshotFile,
+  type MemberBackend,
   MetaTable,
   openSnapshotFile,
+  type Sha256,
   sizeFromFront,
   unfinishedOf,
 } from '@kontiki/datadir';

@@ -27,15 +27,15 @@ async function startVoters(count: number): Promise<readonly [MemoryMember, Memor
 
 async function addReplica(leader: MemoryMember, flags: readonly string[] = []): Promise<MemoryMember> {
   const replica = cluster.member('replica', ['--read-replica', '--initial-cluster-state=existing', ...flags]);
-  await leader.running.node.members.add([replica.peerUrl], true);
+  await leader.running.members.add([replica.peerUrl], true);
   await replica.start(`${leader.name}=${leader.peerUrl},replica=${replica.peerUrl}`);
-  await expect.poll(() => replica.running.node.isLearner, PATIENCE).toBe(true);
+  await expect.poll(() => replica.running.consensus.isLearner, PATIENCE).toBe(true);
   return replica;
 }
 
-const leads = (member: MemoryMember): boolean => member.running.node.isLeader;
-const troubleOf = (member: MemoryMember): readonly string[] => member.running.node.trouble.kinds;
-const hasAlarm = (member: MemoryMember): boolean => member.running.node.alarms.any;
+const leads = (member: MemoryMember): boolean => member.running.consensus.isLeader;
+const troubleOf = (member: MemoryMember): readonly string[] => member.running.trouble.kinds;
+const hasAlarm = (member: MemoryMember): boolean => member.running.alarms.any;
 
 function acceptsWrites(member: MemoryMember): Promise<void> {
   return expect.poll(() => member.put('k', VALUE).catch(String), PATIENCE).toBeUndefined();
@@ -58,7 +58,7 @@ describe('a disk that is nearly full', () => {
     await leave(replica, 50 * MIB);
     await settle(replica);
     expect(hasAlarm(leader)).toBe(false);
-    expect(await leader.running.node.clusterTrouble.isHealthy(replica.running.node.memberId)).toBe(false);
+    expect(await leader.running.clusterTrouble.isHealthy(replica.running.consensus.memberId)).toBe(false);
   });
 
   it('makes a leader hand over, and stops writes only while no majority has space', async () => {
@@ -73,7 +73,7 @@ describe('a disk that is nearly full', () => {
     await expect.poll(() => leads(third), PATIENCE).toBe(true);
 
     // The alarm of the second member must not outlast its process.
-    await expect.poll(() => third.running.node.alarms.list(NOSPACE).length, PATIENCE).toBe(2);
+    await expect.poll(() => third.running.alarms.list(NOSPACE).length, PATIENCE).toBe(2);
     await second.stop();
     await leave(first, 500 * MIB);
     await acceptsWrites(third);
@@ -101,11 +101,11 @@ it('a read replica with a smaller quota than the voters raises no alarm', async 
 
 it('the alarms of a removed member end, and no others', async () => {
   const [leader] = await startVoters(1);
-  const { node } = leader.running;
-  const { member } = await node.members.add(['http://127.0.0.1:1'], true);
-  for (const id of [member.id, 77n]) await node.raiseAlarm(id, CORRUPT);
-  await node.members.remove(member.id);
-  await expect.poll(() => node.alarms.list(0), PATIENCE).toEqual([{ memberID: 77n, alarm: CORRUPT }]);
+  const member = leader.running;
+  const { member: added } = await member.members.add(['http://127.0.0.1:1'], true);
+  for (const id of [added.id, 77n]) await member.consensus.raiseAlarm(id, CORRUPT);
+  await member.members.remove(added.id);
+  await expect.poll(() => member.alarms.list(0), PATIENCE).toEqual([{ memberID: 77n, alarm: CORRUPT }]);
 });
 
 it('a leader whose disk hangs hands over, answers its probes, and catches up afterwards', async () => {
@@ -118,7 +118,7 @@ it('a leader whose disk hangs hands over, answers its probes, and catches up aft
   expect(troubleOf(leader)).toEqual(['disk_stall']);
   await acceptsWrites(others[0]);
 
-  const probe = createHealthProbe(leader.running.node);
+  const probe = createHealthProbe(leader.running);
   await probe.serializableRead();
   await expect(probe.linearizableRead()).rejects.toThrow('timed out');
   hanging.resolve();
@@ -134,7 +134,7 @@ it('a member whose database hangs while its log does not keeps a limited amount 
   await leader.put('k', VALUE);
   await expect.poll(() => troubleOf(replica), PATIENCE).toEqual(['disk_stall']);
   for (let i = 0; i < 80; i++) await leader.put('big', new Uint8Array(MIB));
-  expect(replica.running.node.database.sizeBytes()).toBeLessThan(70 * MIB);
+  expect(replica.running.database.sizeBytes()).toBeLessThan(70 * MIB);
   hanging.resolve();
-  await expect.poll(() => replica.running.node.revision(), PATIENCE).toBe(leader.running.node.revision());
+  await expect.poll(() => replica.running.consensus.revision(), PATIENCE).toBe(leader.running.consensus.revision());
 });

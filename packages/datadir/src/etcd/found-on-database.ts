@@ -2,8 +2,7 @@
  * `--force-new-cluster` on a database without a log: a snapshot or a copied database that was put in the place of `member/snap/db`.
  */
 
-import type { Member } from '@kontiki/cluster';
-import { clusterId, hexId, memberId, type Sha1 } from '@kontiki/cluster';
+import { clusterId, hexId, type Member, memberId, type Sha1 } from '@kontiki/cluster';
 import type { Backend } from '@kontiki/mvcc';
 import { readFileBackend } from '@kontiki/mvcc/files';
 import { NO_NODE } from '@kontiki/raft';

@@ -1,5 +1,4 @@
-import type { Member } from '@kontiki/cluster';
-import { storageVersionOf } from '@kontiki/cluster';
+import { type Member, storageVersionOf } from '@kontiki/cluster';
 import type { Backend } from '@kontiki/mvcc';
 import { decodeChange, stepsOf } from '@kontiki/raft';
 import type { Clock, FileSystem, Logger } from '@kontiki/std';

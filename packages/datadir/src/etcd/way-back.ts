@@ -1,5 +1,4 @@
-import type { Member } from '@kontiki/cluster';
-import { hexId } from '@kontiki/cluster';
+import { hexId, type Member } from '@kontiki/cluster';
 import type { FileSystem } from '@kontiki/std';
 import { freeName, type KeptFiles, type MigrationPaths } from './migration-switch.js';
 

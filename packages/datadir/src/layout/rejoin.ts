@@ -4,8 +4,7 @@
  * there, whatever the flags say.
  */
 
-import type { Rejoin } from '@kontiki/cluster';
-import { hexId } from '@kontiki/cluster';
+import { hexId, type Rejoin } from '@kontiki/cluster';
 import type { FileSystem } from '@kontiki/std';
 import { DataDirError, type DataDirPaths } from './data-dir.js';
 

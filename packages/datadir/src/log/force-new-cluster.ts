@@ -1,5 +1,4 @@
-import type { MemberChange } from '@kontiki/cluster';
-import { encodeMemberChange } from '@kontiki/cluster';
+import { encodeMemberChange, type MemberChange } from '@kontiki/cluster';
 import { type ConfState, decodeChange, type Entry, encodeChange, NO_NODE, stepsOf } from '@kontiki/raft';
 import { DataDirError } from '../layout/data-dir.js';
 import type { RaftLog, RecoveredRaftLog } from './raft-log.js';

@@ -1,8 +1,15 @@
 import type { RecordChunks, RecordCursor } from '@kontiki/bbolt';
-import type { Member, PersistedMembership } from '@kontiki/cluster';
-import { checkBootstrap, clusterId, encodeMemberChange, hexId, memberId, parseInitialCluster } from '@kontiki/cluster';
-import type { Parsed } from '@kontiki/daemon/flags';
-import { parseUrls } from '@kontiki/daemon/flags';
+import {
+  checkBootstrap,
+  clusterId,
+  encodeMemberChange,
+  hexId,
+  type Member,
+  memberId,
+  type PersistedMembership,
+  parseInitialCluster,
+} from '@kontiki/cluster';
+import { type Parsed, parseUrls } from '@kontiki/daemon/flags';
 import { decodeRevision, encodeRevision, HISTORY_TABLE, markScheduled, type Records, readMarks } from '@kontiki/mvcc';
 import { encodeChange } from '@kontiki/raft';
 import { EMPTY, type File, fromLatin1, type Logger, noopLogger } from '@kontiki/std';

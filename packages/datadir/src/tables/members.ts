@@ -1,5 +1,15 @@
-import type { Downgrade, Member, MemberStore, PersistedMembership } from '@kontiki/cluster';
-import { decodeRebuild, describeMember, encodeRebuild, hexId, type Rebuild, storageVersionOf } from '@kontiki/cluster';
+import {
+  type Downgrade,
+  decodeRebuild,
+  describeMember,
+  encodeRebuild,
+  hexId,
+  type Member,
+  type MemberStore,
+  type PersistedMembership,
+  type Rebuild,
+  storageVersionOf,
+} from '@kontiki/cluster';
 import type { Backend } from '@kontiki/mvcc';
 import { MetaTable } from './meta.js';
 

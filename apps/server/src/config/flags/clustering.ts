@@ -1,5 +1,4 @@
-import type { EndpointUrl } from '@kontiki/daemon/flags';
-import { valueTypes as type } from '@kontiki/daemon/flags';
+import { type EndpointUrl, valueTypes as type } from '@kontiki/daemon/flags';
 import { type FlagTable, flag } from '../flag.js';
 
 export interface ClusteringFlags {

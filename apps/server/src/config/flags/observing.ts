@@ -1,7 +1,5 @@
-import type { EndpointUrl } from '@kontiki/daemon/flags';
-import { valueTypes as type } from '@kontiki/daemon/flags';
-import type { LogLevel } from '@kontiki/daemon/log';
-import { logLevel } from '@kontiki/daemon/log';
+import { type EndpointUrl, valueTypes as type } from '@kontiki/daemon/flags';
+import { type LogLevel, logLevel } from '@kontiki/daemon/log';
 import { type FlagTable, flag, flagOrDefault } from '../flag.js';
 
 export interface ObservingFlags {

@@ -93,15 +93,15 @@ export class ClusterHistory {
         await this.#time.sleep(5);
         continue;
       }
-      const { store } = member.node;
+      const { store } = member;
       if (this.#random.int(60) === 0 && store.revision > store.compactedRevision + 5) {
         const revision = store.revision - this.#random.int(5);
-        member.node.compact(rpc.CompactionRequest.fromPartial({ revision })).catch(() => {});
+        member.consensus.compact(rpc.CompactionRequest.fromPartial({ revision })).catch(() => {});
       }
       const key = `w${writer}-${this.#random.int(6)}`;
       const value = `v${++this.#values}`;
       const filler = 'x'.repeat(this.#random.int(8) === 0 ? this.#random.int(4000) : 20);
-      const writing = put(member.node, key, `${value} ${filler}`).catch(() => undefined);
+      const writing = put(member, key, `${value} ${filler}`).catch(() => undefined);
       const revision = await Promise.race([writing, this.#time.sleep(ANSWER_MS)]);
       if (revision !== undefined && process.isAlive) this.#promises.acknowledged(key, value, revision);
     }
@@ -111,9 +111,9 @@ export class ClusterHistory {
   async #settle(): Promise<void> {
     for (let equalMs = 0; equalMs < 200; equalMs += 10) {
       await this.#time.sleep(10);
-      const nodes = this.#hosts.map(({ member }) => member?.node);
-      const applied = new Set(nodes.map((node) => node?.raft().applied));
-      if (applied.size > 1 || !nodes.every((node) => node?.hasLeader === true)) equalMs = 0;
+      const members = this.#hosts.map(({ member }) => member);
+      const applied = new Set(members.map((member) => member?.consensus.raft().applied));
+      if (applied.size > 1 || !members.every((member) => member?.consensus.hasLeader === true)) equalMs = 0;
     }
   }
 
@@ -121,7 +121,7 @@ export class ClusterHistory {
     const hashes = new Set<string>();
     for (const { member, unexpected } of this.#hosts) {
       if (unexpected !== undefined) throw new Error(`a member ended without a fault: ${unexpected}`);
-      const { store } = member!.node;
+      const { store } = member!;
       const wrong = this.#promises.checkHistory(store);
       if (wrong !== undefined) throw new Error(`a promise was broken: ${wrong}`);
       await this.#time.until(store.compacted(), 'a compaction');

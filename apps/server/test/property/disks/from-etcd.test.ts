@@ -38,7 +38,7 @@ beforeAll(async () => {
   });
   for (let i = 0; i < 60; i++) {
     const [key, value] = [`k${i % 20}`, `v${i}`];
-    promises.acknowledged(key, value, await time.until(put(member.node, key, `${value} ${'x'.repeat(60)}`), 'a write'));
+    promises.acknowledged(key, value, await time.until(put(member, key, `${value} ${'x'.repeat(60)}`), 'a write'));
     if (i !== 40) continue;
     etcdFiles.set('/snap/db', await exportSnapshot(peers));
   }
@@ -72,7 +72,7 @@ const LAYOUTS: Readonly<Record<string, { options: ServerOptions; wal: string }>>
 
 async function expectAllData(disk: MemoryFileSystem, options: ServerOptions): Promise<void> {
   const member = await start(disk, options);
-  expect([promises.checkHistory(member.node.store), member.node.store.revision]).toEqual([undefined, 61]);
+  expect([promises.checkHistory(member.store), member.store.revision]).toEqual([undefined, 61]);
   await time.until(member.stop(), 'a stop');
 }
 
@@ -182,9 +182,9 @@ describe('a database without a log', () => {
         expect(error.message).toContain('--force-new-cluster');
       });
       const member = unforced ?? (await start(left ?? disk, forced));
-      expect(member.node.store.revision).toBe(42);
-      expect(member.node.membership.list().map(({ id }) => id)).toEqual([member.node.memberId]);
-      await time.until(put(member.node, 'k', 'v'), 'a write');
+      expect(member.store.revision).toBe(42);
+      expect(member.membership.list().map(({ id }) => id)).toEqual([member.consensus.memberId]);
+      await time.until(put(member, 'k', 'v'), 'a write');
       await time.until(member.stop(), 'a stop');
     }
   });

@@ -1,6 +1,5 @@
 import { type Logger, noopLogger, type Random } from '@kontiki/std';
-import type { ManualClock } from '@kontiki/std/testing';
-import { MemoryFileSystem } from '@kontiki/std/testing';
+import { type ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
 import type { ServerOptions } from '../../../src/config/options.js';
 import type { PeerOptions, PeerTransportPort } from '../../../src/member/dependencies.js';
 import type { LocalMember } from '../../../src/member/local-member.js';

@@ -33,7 +33,7 @@ export async function start(
   onConnect?: (peers: PeerOptions) => void,
 ): Promise<LocalMember> {
   const member = await open(disk, options, onConnect);
-  await time.until(member.node.readBarrier(), 'a leader');
+  await time.until(member.consensus.readBarrier(), 'a leader');
   return member;
 }
 

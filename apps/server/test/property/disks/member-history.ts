@@ -68,14 +68,14 @@ export class MemberHistory {
       await this.#time.until(this.#host.start(), 'a start');
       const { member, process } = this.#host;
       if (member === undefined) continue;
-      const ready = member.node.readBarrier().then(
+      const ready = member.consensus.readBarrier().then(
         () => true,
         () => false,
       );
       const isReady = await this.#time.until(Promise.race([ready, this.#ended(process)]), 'a leader');
       if (isReady && process.isAlive) break;
     }
-    const { store } = this.#host.member!.node;
+    const { store } = this.#host.member!;
     const wrong = this.#promises.checkPresent(store) ?? this.#promises.checkHistory(store);
     if (wrong !== undefined) throw new Error(`a promise was broken: ${wrong}`);
     const { count } = store.range(all());
@@ -85,15 +85,16 @@ export class MemberHistory {
   async #step(): Promise<void> {
     const { member, process } = this.#host;
     if (member === undefined) return;
-    const { node } = member;
     const dice = this.#random.int(100);
     let work: Promise<unknown>;
     if (dice < 60) work = Promise.all(Array.from({ length: 1 + this.#random.int(12) }, () => this.#write()));
     else if (dice < 72) {
-      const revision = node.store.compactedRevision + 1 + this.#random.int(20);
+      const revision = member.store.compactedRevision + 1 + this.#random.int(20);
       work =
-        revision < node.revision() ? node.compact(rpc.CompactionRequest.fromPartial({ revision })) : Promise.resolve();
-    } else if (dice < 77) work = node.database.defragment();
+        revision < member.consensus.revision()
+          ? member.consensus.compact(rpc.CompactionRequest.fromPartial({ revision }))
+          : Promise.resolve();
+    } else if (dice < 77) work = member.database.defragment();
     else if (dice < 87) {
       await this.#host.stop();
       return;
@@ -112,7 +113,7 @@ export class MemberHistory {
     const filler = 'x'.repeat(this.#random.int(this.#random.int(10) === 0 ? 5000 : 100));
     this.#promises.sent(key, value);
     try {
-      const writing = isDelete ? remove(member.node, key) : put(member.node, key, `${value} ${filler}`);
+      const writing = isDelete ? remove(member, key) : put(member, key, `${value} ${filler}`);
       const revision = await Promise.race([writing, this.#ended(process)]);
       if (revision !== false && process.isAlive) this.#promises.acknowledged(key, value, revision);
     } catch {

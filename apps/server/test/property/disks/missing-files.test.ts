@@ -26,7 +26,7 @@ async function start(disk: MemoryFileSystem): Promise<LocalMember> {
   const random = new SeededRandom(1);
   const surroundings = { disk, clock: time.clock, random, logger: noopLogger, connect: () => ALONE };
   const member = await time.until(openMember(OPTIONS, surroundings), 'a start');
-  await time.until(member.node.readBarrier(), 'a leader');
+  await time.until(member.consensus.readBarrier(), 'a leader');
   return member;
 }
 
@@ -50,7 +50,7 @@ it.each(['stopped', 'killed'])('a member that was %s notices every file that it 
   const member = await start(disk);
   for (let i = 0; i < 150; i++) {
     const [key, value] = [`k${i % 40}`, `v${i}`];
-    const revision = await time.until(put(member.node, key, `${value} ${'x'.repeat(100)}`), 'a write');
+    const revision = await time.until(put(member, key, `${value} ${'x'.repeat(100)}`), 'a write');
     promises.acknowledged(key, value, revision);
   }
   if (how === 'stopped') await time.until(member.stop(), 'a stop');
@@ -72,7 +72,7 @@ it.each(['stopped', 'killed'])('a member that was %s notices every file that it 
         refused++;
         continue;
       }
-      const { store } = again.node;
+      const { store } = again;
       expect([what, path, promises.checkHistory(store)]).toEqual([what, path, undefined]);
       await time.until(again.stop(), 'a stop');
     }

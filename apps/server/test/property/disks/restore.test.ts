@@ -17,7 +17,7 @@ beforeAll(async () => {
   const member = await start(new MemoryFileSystem(), OPTIONS, (connected) => {
     peers = connected;
   });
-  for (let i = 0; i < 5; i++) await time.until(put(member.node, `k${i}`, 'v'), 'a write');
+  for (let i = 0; i < 5; i++) await time.until(put(member, `k${i}`, 'v'), 'a write');
   snapshot = await exportSnapshot(peers);
   await time.until(member.stop(), 'a stop');
 });
@@ -47,7 +47,7 @@ function restore(disk: MemoryFileSystem, walDirectory: string, file = '/snapshot
 async function outcomeOfStart(disk: MemoryFileSystem, wal: string): Promise<number | string> {
   try {
     const member = await start(disk, withWal(wal));
-    const { revision } = member.node.store;
+    const { revision } = member.store;
     await time.until(member.stop(), 'a stop');
     return revision;
   } catch (error) {

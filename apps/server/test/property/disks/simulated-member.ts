@@ -7,7 +7,7 @@ import type { MemoryFileSystem } from '@kontiki/std/testing';
 import type { ServerOptions } from '../../../src/config/options.js';
 import { parseCommandLine } from '../../../src/config/parse.js';
 import type { PeerClientPort, PeerOptions, PeerTransportPort } from '../../../src/member/dependencies.js';
-import { LocalMember } from '../../../src/member/local-member.js';
+import { type LocalMember, openLocalMember } from '../../../src/member/local-member.js';
 import { createMemberMetrics } from '../../../src/member/metrics-wiring.js';
 import { createMetrics } from '../../../src/observability/metrics.js';
 import { DiskWatchdog } from '../../../src/storage/disk-watchdog.js';
@@ -76,7 +76,7 @@ export function openMember(options: ServerOptions, surroundings: Surroundings): 
     reportCorrupt: unreachable,
     ...surroundings.remote,
   };
-  return LocalMember.open(options, {
+  return openLocalMember(options, {
     clock,
     random,
     fileSystem: disk,

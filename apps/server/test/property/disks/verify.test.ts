@@ -1,7 +1,6 @@
 /** The offline check of a data directory finds every flipped bit, and every cut that loses something, and names the file. */
 
-import type { Progress } from '@kontiki/datadir';
-import { dataDirPaths } from '@kontiki/datadir';
+import { dataDirPaths, type Progress } from '@kontiki/datadir';
 import type { VerifyResult } from '@kontiki/datadir/offline';
 import { verifyFiles } from '@kontiki/datadir/testing';
 import { SeededRandom } from '@kontiki/std';
@@ -28,11 +27,7 @@ beforeAll(async () => {
   });
   for (let i = 0; i < 90; i++) {
     const [key, value] = [`k${i % 20}`, `v${i}`];
-    promises.acknowledged(
-      key,
-      value,
-      await time.until(put(member.node, key, `${value} ${'x'.repeat(150)}`), 'a write'),
-    );
+    promises.acknowledged(key, value, await time.until(put(member, key, `${value} ${'x'.repeat(150)}`), 'a write'));
   }
   snapshot = await exportSnapshot(peers);
   await time.until(member.stop(), 'a stop');
@@ -62,7 +57,7 @@ async function verify(disk: MemoryFileSystem): Promise<VerifyResult> {
 
 async function expectAllData(disk: MemoryFileSystem): Promise<void> {
   const member = await start(disk, options);
-  expect([promises.checkHistory(member.node.store), member.node.store.revision]).toEqual([undefined, 91]);
+  expect([promises.checkHistory(member.store), member.store.revision]).toEqual([undefined, 91]);
   await time.until(member.stop(), 'a stop');
 }
 
@@ -160,7 +155,7 @@ it('what a crash leaves is never called damage', async () => {
     };
     member.failed.catch(() => {});
     while (left === undefined) {
-      const written = put(member.node, 'k', 'x'.repeat(700)).catch(() => {});
+      const written = put(member, 'k', 'x'.repeat(700)).catch(() => {});
       await time.until(Promise.race([written, member.failed.catch(() => {})]), 'a write');
     }
     void member.stop().catch(() => {});

@@ -4,9 +4,9 @@ import type { Message } from '@kontiki/raft';
 import { noopLogger, SeededRandom } from '@kontiki/std';
 import { MemoryFileSystem } from '@kontiki/std/testing';
 import { parseCommandLine } from '../../../src/config/parse.js';
-import type { Node } from '../../../src/consensus/node.js';
 import type { PeerClientPort, PeerOptions, PeerTransportPort } from '../../../src/member/dependencies.js';
 import type { LocalMember } from '../../../src/member/local-member.js';
+import type { MemberParts } from '../../../src/member-parts.js';
 import { publishMember } from '../../../src/membership/publish-member.js';
 import { memberStatusOf } from '../../../src/peers/status.js';
 import { put } from '../disks/requests.js';
@@ -30,26 +30,28 @@ export class SimulatedCluster {
     first.start();
     await cluster.until('a leader', () => cluster.leader);
     for (let i = 1; i < voters; i++) await cluster.add({ flags });
-    for (let i = 0; i < 30; i++) await cluster.wait(put(cluster.leader!.node!, `key${i}`, 'value'));
+    for (let i = 0; i < 30; i++) await cluster.wait(put(cluster.leader!.member!, `key${i}`, 'value'));
     return cluster;
   }
 
   async add({ isLearner = false, autoPromote = false, flags = [] as readonly string[] } = {}): Promise<Machine> {
     const machine = new Machine(this, flags);
     machine.joins = this.machines.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join();
-    await this.wait(this.leader!.node!.members.add([machine.peerUrl], isLearner, autoPromote));
+    await this.wait(this.leader!.member!.members.add([machine.peerUrl], isLearner, autoPromote));
     machine.start();
-    await this.until('a join', () => this.leader?.node?.membership.list().every(({ name }) => name !== ''));
+    await this.until('a join', () => this.leader?.member?.membership.list().every(({ name }) => name !== ''));
     return machine;
   }
 
   get leader(): Machine | undefined {
-    return this.machines.find(({ node }) => node?.isLeader === true && node.membership.member(node.memberId));
+    return this.machines.find(
+      ({ member }) => member?.consensus.isLeader === true && member.membership.member(member.consensus.memberId),
+    );
   }
 
   /** Name and role of each member, as the leader has them. */
   get roles(): readonly string[] {
-    const members = this.leader?.node?.membership.list() ?? [];
+    const members = this.leader?.member?.membership.list() ?? [];
     return members.map(({ name, isLearner }) => `${name}${isLearner ? ' learner' : ''}`).sort();
   }
 
@@ -68,10 +70,12 @@ export class SimulatedCluster {
   }
 
   async hashes(): Promise<ReadonlySet<number>> {
-    await this.wait(put(this.leader!.node!, 'last', 'value'));
-    const revision = this.leader!.node!.revision();
-    await this.until('equal revisions', () => this.machines.every(({ node }) => node?.revision() === revision));
-    const hashes = await this.wait(Promise.all(this.machines.map(({ node }) => node!.store.hash())));
+    await this.wait(put(this.leader!.member!, 'last', 'value'));
+    const revision = this.leader!.member!.consensus.revision();
+    await this.until('equal revisions', () =>
+      this.machines.every(({ member }) => member?.consensus.revision() === revision),
+    );
+    const hashes = await this.wait(Promise.all(this.machines.map(({ member }) => member!.store.hash())));
     return new Set(hashes.map(({ hash }) => hash));
   }
 
@@ -106,8 +110,8 @@ export class Machine {
     this.peerUrl = `http://127.0.0.1:${1000 + cluster.machines.length}`;
   }
 
-  get node(): Node | undefined {
-    return this.#process?.member?.node;
+  get member(): MemberParts | undefined {
+    return this.#process?.member;
   }
 
   get isRunning(): boolean {
@@ -171,13 +175,12 @@ export class Machine {
     process.member = member;
     const { signal } = process.ended;
     if (signal.aborted) await member.stop();
-    const { node } = member;
     void publishMember({
-      memberId: node.memberId,
-      membership: node.membership,
+      memberId: member.consensus.memberId,
+      membership: member.membership,
       name: this.name,
       clientUrls: [`${this.peerUrl}1`],
-      propose: (name, urls) => node.publish(name, urls),
+      propose: (name, urls) => member.consensus.publish(name, urls),
       clock: time.clock,
       random,
       logger: noopLogger,
@@ -187,19 +190,20 @@ export class Machine {
   }
 
   #remote(): Partial<PeerClientPort> {
-    const at = async (urls: readonly string[]): Promise<Node> => {
+    const at = async (urls: readonly string[]): Promise<MemberParts> => {
       await this.#cluster.time.sleep(1);
-      const node = this.#cluster.machines.find(({ peerUrl }) => urls.includes(peerUrl))?.node;
-      if (node === undefined) throw new Error('connection refused');
-      return node;
+      const member = this.#cluster.machines.find(({ peerUrl }) => urls.includes(peerUrl))?.member;
+      if (member === undefined) throw new Error('connection refused');
+      return member;
     };
     return {
       members: async (urls) => {
-        const { clusterId, membership } = await at(urls);
-        return { clusterId, members: membership.list() };
+        const { membership } = await at(urls);
+        return { clusterId: membership.clusterId, members: membership.list() };
       },
       version: async (urls) => {
-        const { membership, isReadReplica } = await at(urls);
+        const { membership, consensus } = await at(urls);
+        const { isReadReplica } = consensus;
         return { server: ETCD_VERSION, cluster: membership.clusterVersion ?? '3.7.0', isReadReplica };
       },
       isDowngrading: async (urls) => (await at(urls)).membership.downgrade.enabled,

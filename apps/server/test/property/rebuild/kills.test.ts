@@ -33,9 +33,12 @@ async function rebuild(
     if (hasReplica) await cluster.add({ isLearner: true, flags: ['--read-replica'] });
     const [target, second, third] = cluster.machines as [Machine, Machine, Machine];
     // Half of the histories rebuild the leader.
-    if (seed % 2 === 0) await cluster.wait(target.node!.members.moveLeader(third.node!.memberId));
+    if (seed % 2 === 0) await cluster.wait(target.member!.members.moveLeader(third.member!.consensus.memberId));
     const { roles } = cluster;
-    const { memberId: id, revision } = { memberId: target.node!.memberId, revision: target.node!.revision() };
+    const { memberId: id, revision } = {
+      memberId: target.member!.consensus.memberId,
+      revision: target.member!.consensus.revision(),
+    };
     const oldLog = target.disk.paths().filter((path) => path.endsWith('.wal'));
     disturb(cluster, target);
     if (isOtherDisk) separateDisks(target);
@@ -43,26 +46,26 @@ async function rebuild(
       for (const machine of cluster.machines) if (!machine.isRunning) machine.start();
     });
     // The caller does not wait: it may have been killed.
-    second.node!.rebuilds.start(id).catch(() => {});
+    second.member!.rebuilds.start(id).catch(() => {});
     const startedMs = cluster.time.clock.monotonic();
-    const phase = () => cluster.leader?.node?.membership.rebuildOf(id)?.phase;
+    const phase = () => cluster.leader?.member?.membership.rebuildOf(id)?.phase;
     await cluster.until('the end of the rebuild', () => {
-      for (const { node } of cluster.machines)
-        if (node?.isLeader) expect(node.raft().confState.voters).not.toHaveLength(1);
+      for (const { member } of cluster.machines)
+        if (member?.consensus.isLeader) expect(member.consensus.raft().confState.voters).not.toHaveLength(1);
       const isOver = phase() === undefined ? cluster.time.clock.monotonic() - startedMs > 4000 : phase() === 'done';
-      return isOver && cluster.leader && cluster.machines.every(({ node }) => node?.hasLeader);
+      return isOver && cluster.leader && cluster.machines.every(({ member }) => member?.consensus.hasLeader);
     });
     supervisor.cancel();
     target.onDisk = () => {};
     expect(cluster.roles).toEqual(roles);
     expect(await cluster.hashes()).toHaveLength(1);
-    expect(target.node!.revision()).toBe(revision + 1);
+    expect(target.member!.consensus.revision()).toBe(revision + 1);
     const kept = target.disk.paths().filter((path) => /member\.removed-\d+.*\.wal$/.test(path));
     if (phase() === undefined) {
-      expect([target.node!.memberId, kept]).toEqual([id, []]);
+      expect([target.member!.consensus.memberId, kept]).toEqual([id, []]);
       return 'unchanged';
     }
-    expect(target.node!.memberId).not.toBe(id);
+    expect(target.member!.consensus.memberId).not.toBe(id);
     expect(kept.map(nameOf)).toEqual(expect.arrayContaining(oldLog.map(nameOf).slice(-1)));
     expect(target.disk.paths().filter((path) => path.includes('rejoin.json'))).toEqual([]);
     return 'rebuilt';

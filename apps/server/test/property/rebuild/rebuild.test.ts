@@ -12,8 +12,8 @@ async function grown(voters = 3, flags: readonly string[] = []): Promise<readonl
   return cluster.machines as [Machine, Machine, Machine];
 }
 
-const start = (via: Machine, id: bigint) => cluster.wait(via.node!.rebuilds.start(id));
-const phaseOf = (id: bigint) => cluster.leader?.node?.membership.rebuildOf(id)?.phase;
+const start = (via: Machine, id: bigint) => cluster.wait(via.member!.rebuilds.start(id));
+const phaseOf = (id: bigint) => cluster.leader?.member?.membership.rebuildOf(id)?.phase;
 const pass = (ms: number) => cluster.time.clock.advance(ms);
 
 async function expectRefusal(via: Machine, id: bigint, message: RegExp): Promise<void> {
@@ -25,52 +25,52 @@ async function expectRefusal(via: Machine, id: bigint, message: RegExp): Promise
 
 it('is refused, with nothing changed, whenever a later step could not succeed', async () => {
   const [m1, m2, m3] = await grown();
-  const id = m3.node!.memberId;
+  const id = m3.member!.consensus.memberId;
   await expectRefusal(m1, 5n, /MemberNotFound/);
 
   m3.disk.capacityBytes = 10 * 2 ** 20;
   await expectRefusal(m1, id, /needs 65 MiB beside its old data.*Nothing was changed/);
   m3.disk.capacityBytes = Number.POSITIVE_INFINITY;
 
-  m2.node!.trouble.begin('corruption', 'a test');
+  m2.member!.trouble.begin('corruption', 'a test');
   await expectRefusal(m1, id, /unhealthy cluster/);
   m2.kill();
   await expectRefusal(m1, id, /unhealthy cluster/);
   m2.start();
   await pass(1000);
 
-  await cluster.wait(m1.node!.setDowngrade({ enabled: true, targetVersion: '3.6.0' }));
+  await cluster.wait(m1.member!.consensus.setDowngrade({ enabled: true, targetVersion: '3.6.0' }));
   await expectRefusal(m1, id, /a downgrade is enabled/);
 });
 
 it('is refused for one of two voters, and while another voter is being rebuilt', async () => {
   const [m1, m2] = await grown(2);
-  await expectRefusal(m1, m2.node!.memberId, /two other voters/);
+  await expectRefusal(m1, m2.member!.consensus.memberId, /two other voters/);
   const [m3] = [await cluster.add(), await cluster.add(), await cluster.add()];
-  const id = m3.node!.memberId;
+  const id = m3.member!.consensus.memberId;
   m3.kill();
   await start(m1, id);
   await cluster.until('the addition', () => phaseOf(id) === 'joining');
-  await expectRefusal(m1, m2.node!.memberId, /the rebuild of "m3" has not ended/);
+  await expectRefusal(m1, m2.member!.consensus.memberId, /the rebuild of "m3" has not ended/);
 });
 
 it('can be asked for again, and ends the alarms of the member', async () => {
   const [m1, m2, m3] = await grown();
-  const id = m3.node!.memberId;
-  await cluster.wait(m1.node!.raiseAlarm(id, rpc.AlarmType.CORRUPT));
+  const id = m3.member!.consensus.memberId;
+  await cluster.wait(m1.member!.consensus.raiseAlarm(id, rpc.AlarmType.CORRUPT));
   const first = await start(m1, id);
   expect(first).toMatchObject({ rejoins: true, rebuild: { phase: 'adding', name: 'm3' } });
   await cluster.until('the addition', () => phaseOf(id) === 'joining');
-  expect(m1.node!.alarms.list(0)).toEqual([]);
+  expect(m1.member!.alarms.list(0)).toEqual([]);
   await cluster.until('the end', () => phaseOf(id) === 'done');
   expect((await start(m2, id)).rebuild).toEqual({ ...first.rebuild, phase: 'done' });
-  expect(m3.node!.memberId).toBe(first.rebuild.replacementId);
+  expect(m3.member!.consensus.memberId).toBe(first.rebuild.replacementId);
 });
 
 it('waits for a member that is down, also if it is rebuilt twice meanwhile', async () => {
   const [m1, m2, m3] = await grown();
-  await cluster.wait(m1.node!.members.moveLeader(m2.node!.memberId));
-  const id = m1.node!.memberId;
+  await cluster.wait(m1.member!.members.moveLeader(m2.member!.consensus.memberId));
+  const id = m1.member!.consensus.memberId;
   m1.kill();
   const { rejoins, rebuild } = await start(m3, id);
   expect(rejoins).toBe(false);
@@ -87,7 +87,7 @@ it('keeps the role of a read replica and of a standby learner', async () => {
   const [m1] = await grown(3, ['--max-learners=2']);
   const replica = await cluster.add({ isLearner: true, flags: ['--max-learners=2', '--read-replica'] });
   const standby = await cluster.add({ isLearner: true, flags: ['--max-learners=2'] });
-  for (const id of [replica.node!.memberId, standby.node!.memberId]) {
+  for (const id of [replica.member!.consensus.memberId, standby.member!.consensus.memberId]) {
     await start(m1, id);
     await cluster.until('the end', () => phaseOf(id) === 'done');
   }
@@ -97,7 +97,7 @@ it('keeps the role of a read replica and of a standby learner', async () => {
 
 it('is abandoned by --force-new-cluster, which a rebuilt member does not apply to its empty data', async () => {
   const [m1, m2, m3] = await grown();
-  const id = m3.node!.memberId;
+  const id = m3.member!.consensus.memberId;
   await start(m1, id);
   cluster.stop();
   m1.flags = ['--force-new-cluster'];
@@ -108,7 +108,7 @@ it('is abandoned by --force-new-cluster, which a rebuilt member does not apply t
   cluster.machines.splice(1);
   await cluster.add();
   await cluster.add();
-  const own = m1.node!.memberId;
+  const own = m1.member!.consensus.memberId;
   await start(cluster.machines[1]!, own);
   await cluster.until('the end', () => phaseOf(own) === 'done');
   expect(cluster.roles).toEqual(['m1', m2.name, m3.name]);
@@ -124,8 +124,8 @@ it.each([
     const [m1, , m3] = await grown(3, flags);
     // Ids are made of address and second.
     await pass(1000);
-    await cluster.wait(m1.node!.members.remove(m3.node!.memberId));
-    await cluster.wait(m1.node!.members.add([m3.peerUrl], false));
+    await cluster.wait(m1.member!.members.remove(m3.member!.consensus.memberId));
+    await cluster.wait(m1.member!.members.add([m3.peerUrl], false));
     await pass(10_000);
     expect(cluster.roles).toEqual(rejoins ? ['m1', 'm2', 'm3'] : ['', 'm1', 'm2']);
     expect(m3.exit instanceof MemberRemovedError).toBe(!rejoins);
@@ -135,7 +135,7 @@ it.each([
 
 it('a copy of the old directory does not take the identity of a replacement that has run', async () => {
   const [m1, , m3] = await grown();
-  const id = m3.node!.memberId;
+  const id = m3.member!.consensus.memberId;
   await pass(100);
   const copy = m3.disk.paths().map((path) => [path, m3.disk.contents(path).slice()] as const);
   await start(m1, id);
@@ -182,18 +182,20 @@ it.each([
 
 it('a learner that is seconds behind is not promoted, however few entries that is', async () => {
   const [m1] = await grown(1, ['--promote-learners-after=5s']);
-  for (let i = 0; i < 300; i++) await cluster.wait(put(m1.node!, 'history', 'value'));
+  for (let i = 0; i < 300; i++) await cluster.wait(put(m1.member!, 'history', 'value'));
   const learner = await cluster.add({ isLearner: true });
   learner.delayMs = 3000;
-  const writer = cluster.time.clock.every(1000, () => void put(m1.node!, 'key', 'value'));
+  const writer = cluster.time.clock.every(1000, () => void put(m1.member!, 'key', 'value'));
   await pass(30_000);
-  await expect(cluster.wait(m1.node!.members.promote(learner.node!.memberId))).rejects.toThrow(/LearnerNotReady/);
+  await expect(cluster.wait(m1.member!.members.promote(learner.member!.consensus.memberId))).rejects.toThrow(
+    /LearnerNotReady/,
+  );
   expect(cluster.roles).toEqual(['m1', 'm2 learner']);
   learner.delayMs = 1;
-  learner.node!.trouble.begin('corruption', 'a test');
+  learner.member!.trouble.begin('corruption', 'a test');
   await pass(12_000);
   expect(cluster.roles).toEqual(['m1', 'm2 learner']);
-  learner.node!.trouble.end('corruption');
+  learner.member!.trouble.end('corruption');
   await pass(12_000);
   writer.cancel();
   expect(cluster.roles).toEqual(['m1', 'm2']);
@@ -204,17 +206,16 @@ it('a voter with corrupt data counts as down when members are removed, and gets 
   m1.kill();
   m1.flags = ['--strict-reconfig-check=true'];
   m1.start();
-  await cluster.until('a leader', () => cluster.leader && m1.node?.hasLeader);
-  await cluster.wait(cluster.leader!.node!.members.moveLeader(m1.node!.memberId));
-  const [corrupt, sound] = [m2, m3].sort((a, b) => (a.node!.memberId < b.node!.memberId ? -1 : 1)) as [
-    Machine,
-    Machine,
-  ];
-  const id = corrupt.node!.memberId;
-  corrupt.node!.trouble.begin('corruption', 'a test');
-  await expect(cluster.wait(m1.node!.members.remove(sound.node!.memberId))).rejects.toThrow('Unhealthy');
-  await cluster.wait(m1.node!.members.transferLeadershipBeforeStop(2000, [id]));
+  await cluster.until('a leader', () => cluster.leader && m1.member?.consensus.hasLeader);
+  await cluster.wait(cluster.leader!.member!.members.moveLeader(m1.member!.consensus.memberId));
+  const [corrupt, sound] = [m2, m3].sort((a, b) =>
+    a.member!.consensus.memberId < b.member!.consensus.memberId ? -1 : 1,
+  ) as [Machine, Machine];
+  const id = corrupt.member!.consensus.memberId;
+  corrupt.member!.trouble.begin('corruption', 'a test');
+  await expect(cluster.wait(m1.member!.members.remove(sound.member!.consensus.memberId))).rejects.toThrow('Unhealthy');
+  await cluster.wait(m1.member!.members.transferLeadershipBeforeStop(2000, [id]));
   expect(cluster.leader).toBe(sound);
-  await cluster.wait(m1.node!.members.remove(id));
+  await cluster.wait(m1.member!.members.remove(id));
   expect(cluster.roles).toEqual(['m1', sound.name]);
 });

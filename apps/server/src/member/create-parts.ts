@@ -1,13 +1,14 @@
 import { BcryptPasswords } from '@kontiki/auth/node';
 import { Lessor } from '@kontiki/lease';
 import { rpc } from '@kontiki/proto';
+import { Consensus } from '../consensus/consensus.js';
 import { LeaseForwarder } from '../consensus/lease-forwarder.js';
-import { Node, type NodeServices } from '../consensus/node.js';
 import { Proposer } from '../consensus/propose.js';
 import { RequestIds } from '../consensus/request-ids.js';
 import { UniformTimeout } from '../consensus/uniform-timeout.js';
 import { UserAuthentication } from '../consensus/user-authentication.js';
 import { ClusterTrouble } from '../maintenance/cluster-trouble.js';
+import type { MemberParts, Parts } from '../member-parts.js';
 import { MembershipChanges } from '../membership/membership-changes.js';
 import { Rebuilds } from '../membership/rebuilds.js';
 import type { MemberSnapshots } from '../storage/snapshots.js';
@@ -21,20 +22,20 @@ import type { StartedRaft } from './start-raft.js';
 const APPLY_TIMEOUT_MS = 1000;
 const VERSION_TIMEOUT_MS = 2000;
 
-export interface NodeInputs {
+interface Inputs {
   readonly storage: MemberStorage;
   readonly tables: MemberTables;
   readonly snapshots: MemberSnapshots;
   readonly raft: StartedRaft;
 }
 
-export interface StartedNode {
-  readonly node: Node;
+interface CreatedParts {
+  readonly member: MemberParts;
   readonly proposer: Proposer;
 }
 
-/** Creates the node, through which the services use raft and the tables. */
-export function startNode(context: StartContext, inputs: NodeInputs): StartedNode {
+/** Creates the parts through which the services use raft and the tables. */
+export function createParts(context: StartContext, inputs: Inputs): CreatedParts {
   const { options, dependencies, trouble, onStop } = context;
   const { clock, metrics, remote } = dependencies;
   const { storage, tables, snapshots, raft } = inputs;
@@ -54,72 +55,101 @@ export function startNode(context: StartContext, inputs: NodeInputs): StartedNod
     timeoutMs: options.limits.requestTimeoutMs,
     timeoutCondition: (sinceMs) => (isConnectedSince(sinceMs, inputs) ? 'Timeout' : 'TimeoutDueToConnectionLost'),
   });
-  const node = new Node(
-    {
-      memberId,
-      driver,
-      proposer,
-      leadership,
-      ids,
-      store,
-      leases,
-      membership,
-      alarms,
-      trouble,
-      clusterTrouble: new ClusterTrouble({
-        memberId,
-        own: trouble,
-        membership,
-        request: async ({ peerUrls }) => (await remote.status(peerUrls, options.member.electionMs)).trouble ?? [],
-      }),
-      auth,
-      quota,
-      minLeaseTtlSeconds: options.limits.minLeaseTtlSeconds,
-      isReadReplica: options.clustering.isReadReplica === true,
-      database,
-      snapshots,
-      clock,
-      applyTimeout: new UniformTimeout(clock, APPLY_TIMEOUT_MS),
-      readMetrics: metrics.reads,
-    },
-    (node) => createNodeServices(context, { ...inputs, node, proposer, passwords }),
-  );
-  return { node, proposer };
+  const consensus = new Consensus({
+    memberId,
+    driver,
+    proposer,
+    leadership,
+    ids,
+    store,
+    membership,
+    trouble,
+    minLeaseTtlSeconds: options.limits.minLeaseTtlSeconds,
+    isReadReplica: options.clustering.isReadReplica === true,
+    clock,
+    applyTimeout: new UniformTimeout(clock, APPLY_TIMEOUT_MS),
+    readMetrics: metrics.reads,
+  });
+  const clusterTrouble = new ClusterTrouble({
+    memberId,
+    own: trouble,
+    membership,
+    request: async ({ peerUrls }) => (await remote.status(peerUrls, options.member.electionMs)).trouble ?? [],
+  });
+  const member: MemberParts = {
+    ...{ consensus, store, leases, auth, membership, alarms, database, snapshots, quota, trouble, clusterTrouble },
+    ...createProcedures(context, { ...inputs, consensus, clusterTrouble, proposer, passwords }),
+    rejoinReadiness: (sizeBytes) => rejoinReadiness(context, storage.dataDir, sizeBytes),
+  };
+  return { member, proposer };
 }
 
 /**
  * Whether the leader, or for the leader a quorum, has been connected without interruption since `sinceMs` (monotonic).
  */
-function isConnectedSince(sinceMs: number, { storage, tables, raft: { leadership, transport } }: NodeInputs): boolean {
+function isConnectedSince(sinceMs: number, { storage, tables, raft: { leadership, transport } }: Inputs): boolean {
   const isConnected = (id: bigint): boolean => (transport.activeSince(id) ?? Number.POSITIVE_INFINITY) <= sinceMs;
   if (!leadership.isLeader) return isConnected(leadership.leader);
   const voters = tables.membership.voters();
   return voters.filter(({ id }) => id === storage.memberId || isConnected(id)).length > voters.length / 2;
 }
 
-interface NodeServiceInputs extends NodeInputs, StartedNode {
+interface ProcedureInputs extends Inputs, Parts<'consensus' | 'clusterTrouble'> {
+  readonly proposer: Proposer;
   readonly passwords: BcryptPasswords;
 }
 
-function createNodeServices(context: StartContext, inputs: NodeServiceInputs): NodeServices {
+function createProcedures(
+  context: StartContext,
+  inputs: ProcedureInputs,
+): Parts<'lessor' | 'renewals' | 'users' | 'members' | 'rebuilds'> {
   const { options, dependencies } = context;
   const { clock, remote, sha1, jwt, metrics, logger } = dependencies;
-  const { node, proposer, passwords, storage, tables, raft } = inputs;
+  const { consensus, clusterTrouble, proposer, passwords, storage, tables, raft } = inputs;
   const { driver, leadership, transport, tokens } = raft;
   const { leases, membership, auth } = tables;
   const timeoutMs = options.limits.requestTimeoutMs;
-  const readBarrier = (): Promise<void> => node.readBarrier();
+  const readBarrier = (): Promise<void> => consensus.readBarrier();
+  const users = new UserAuthentication({
+    auth,
+    passwords,
+    tokens,
+    jwt,
+    clock,
+    applied: driver.applied,
+    readBarrier,
+    propose: (request, by) => proposer.propose(request, by),
+  });
+  const members = new MembershipChanges({
+    memberId: storage.memberId,
+    membership,
+    leadership,
+    driver,
+    proposer,
+    links: transport,
+    sha1,
+    clock,
+    timeoutMs,
+    strict: options.clustering.strictReconfigCheck,
+    troubleOf: (id) => clusterTrouble.of(id),
+    maxLagMs: options.member.electionMs,
+    metrics: metrics.members,
+    forwardPromotion: (leader, id, ms) => remote.promote(leader.peerUrls, id, ms),
+    isReadReplica: async ({ peerUrls }) => (await remote.version(peerUrls, VERSION_TIMEOUT_MS)).isReadReplica === true,
+    caughtUp: () => consensus.caughtUp(),
+    readBarrier,
+  });
   const lessor = new Lessor({
     table: leases,
     clock,
     logger: logger('lease'),
     onExpired: async (id) => {
-      await node.leaseExpire(id, leadership.term);
+      await consensus.leaseExpire(id, users.itself, leadership.term);
       metrics.leaseExpired.add();
     },
     onCheckpoint: async (checkpoints) => {
       const listed = checkpoints.map(({ id, remainingSeconds }) => ({ ID: id, remainingTTL: remainingSeconds }));
-      await node.leaseCheckpoint({ checkpoints: listed }, leadership.term);
+      await consensus.leaseCheckpoint({ checkpoints: listed }, leadership.term);
     },
     confirmPrimary: readBarrier,
   });
@@ -143,54 +173,29 @@ function createNodeServices(context: StartContext, inputs: NodeServiceInputs): N
         },
       },
     }),
-    members: new MembershipChanges({
-      memberId: storage.memberId,
-      membership,
-      leadership,
-      driver,
-      proposer,
-      links: transport,
-      sha1,
-      clock,
-      timeoutMs,
-      strict: options.clustering.strictReconfigCheck,
-      troubleOf: (id) => node.clusterTrouble.of(id),
-      maxLagMs: options.member.electionMs,
-      metrics: metrics.members,
-      forwardPromotion: (leader, id, ms) => remote.promote(leader.peerUrls, id, ms),
-      isReadReplica: async ({ peerUrls }) =>
-        (await remote.version(peerUrls, VERSION_TIMEOUT_MS)).isReadReplica === true,
-      caughtUp: () => node.caughtUp(),
-      readBarrier,
-    }),
-    rebuilds: startRebuilds(context, inputs),
-    rejoinReadiness: (sizeBytes) => rejoinReadiness(context, storage.dataDir, sizeBytes),
-    users: new UserAuthentication({
-      auth,
-      passwords,
-      tokens,
-      jwt,
-      clock,
-      applied: driver.applied,
-      readBarrier,
-      propose: (request, by) => proposer.propose(request, by),
-    }),
+    members,
+    rebuilds: startRebuilds(context, inputs, members),
+    users,
   };
 }
 
-function startRebuilds({ dependencies, onStop }: StartContext, inputs: NodeServiceInputs): Rebuilds {
+function startRebuilds(
+  { dependencies, onStop }: StartContext,
+  inputs: ProcedureInputs,
+  members: MembershipChanges,
+): Rebuilds {
   const { clock, remote, sha1, logger } = dependencies;
-  const { node, proposer, storage, tables, raft } = inputs;
+  const { consensus, clusterTrouble, proposer, storage, tables, raft } = inputs;
   const rebuilds = new Rebuilds({
     memberId: storage.memberId,
     membership: tables.membership,
-    isHealthy: async (id) => node.members.isConnectedSteadily(id) && node.clusterTrouble.isHealthy(id),
+    isHealthy: async (id) => members.isConnectedSteadily(id) && clusterTrouble.isHealthy(id),
     isLeader: () => raft.leadership.isLeader,
-    readBarrier: () => node.readBarrier(),
+    readBarrier: () => consensus.readBarrier(),
     change: (change) => proposer.proposeChange(change),
     async endAlarmsOf(id) {
       for (const { memberID, alarm } of tables.alarms.list(rpc.AlarmType.NONE)) {
-        if (memberID === id) await node.endAlarm(memberID, alarm);
+        if (memberID === id) await consensus.endAlarm(memberID, alarm);
       }
     },
     readinessOf: ({ peerUrls }) =>

@@ -1,162 +1,87 @@
-import type { AuthState, Identity } from '@kontiki/auth';
-import type { Downgrade, Membership } from '@kontiki/cluster';
-import { type Alarms, NOSPACE } from '@kontiki/cluster';
+import type { Identity } from '@kontiki/auth';
+import { type Downgrade, type Membership, NOSPACE } from '@kontiki/cluster';
 import type { EncodedOperation } from '@kontiki/datadir';
-import type { LeaseTable, Lessor } from '@kontiki/lease';
-import type { MvccStore } from '@kontiki/mvcc';
 import { rpc } from '@kontiki/proto';
 import { NO_NODE, type RaftDriver, type RaftStatus } from '@kontiki/raft';
 import type { CompactionReply, Reply, Request } from '@kontiki/rules';
 import type { Clock } from '@kontiki/std';
-import type { Quota } from '../apply/quota.js';
 import type { Outcome } from '../apply/state-machine.js';
 import type { Waiter } from '../apply/waiter.js';
 import { ServerError } from '../errors.js';
-import type { ClusterTrouble } from '../maintenance/cluster-trouble.js';
-import type { MembershipChanges } from '../membership/membership-changes.js';
-import type { Rebuilds, RejoinReadiness } from '../membership/rebuilds.js';
 import type { Trouble } from '../observability/trouble.js';
-import type { Database } from '../storage/database.js';
-import type { MemberSnapshots } from '../storage/snapshots.js';
 import type { Leadership } from './leadership.js';
-import type { LeaseForwarder } from './lease-forwarder.js';
 import type { Proposer } from './propose.js';
 import { ReadBarrier, type ReadBarrierMetrics, type Reader } from './read-barrier.js';
 import type { RequestIds } from './request-ids.js';
 import type { UniformTimeout } from './uniform-timeout.js';
-import type { UserAuthentication } from './user-authentication.js';
 
-export interface NodeParts {
+export interface ConsensusDependencies {
   readonly memberId: bigint;
   readonly driver: RaftDriver<Outcome>;
   readonly proposer: Proposer;
   readonly leadership: Leadership;
   readonly ids: RequestIds;
-  readonly store: MvccStore;
-  readonly leases: LeaseTable;
+  readonly store: { readonly revision: number };
   readonly membership: Membership;
-  readonly alarms: Alarms;
   readonly trouble: Trouble;
-  readonly clusterTrouble: ClusterTrouble;
-  readonly auth: AuthState;
-  readonly quota: Quota;
   readonly minLeaseTtlSeconds: number;
   readonly isReadReplica: boolean;
-  readonly database: Database;
-  readonly snapshots: MemberSnapshots;
   readonly clock: Clock;
-  /** Timeout of {@link Node.caughtUp}. */
+  /** Timeout of {@link Consensus.caughtUp}. */
   readonly applyTimeout: UniformTimeout;
   readonly readMetrics: ReadBarrierMetrics;
 }
 
-/** Components of a node that call it. */
-export interface NodeServices {
-  readonly lessor: Lessor;
-  readonly renewals: LeaseForwarder;
-  readonly members: MembershipChanges;
-  readonly rebuilds: Rebuilds;
-  /** Whether this member could join again, and receive a database of that size. */
-  readonly rejoinReadiness: (sizeBytes: number) => Promise<RejoinReadiness>;
-  readonly users: UserAuthentication;
-}
-
-/**
- * The local member as the gRPC services use it: proposes requests, delays reads until they are linearizable, and gives
- * access to the state.
- */
-export class Node {
-  readonly #parts: NodeParts;
+/** The place of this member in its cluster: it proposes requests, and delays reads until they are linearizable. */
+export class Consensus {
+  readonly #dependencies: ConsensusDependencies;
   readonly #barrier: ReadBarrier;
-  readonly lessor: Lessor;
-  readonly renewals: LeaseForwarder;
-  readonly members: MembershipChanges;
-  readonly rebuilds: Rebuilds;
-  readonly rejoinReadiness: NodeServices['rejoinReadiness'];
-  readonly users: UserAuthentication;
 
-  /** @param createServices  must not call the node before the constructor returns */
-  constructor(parts: NodeParts, createServices: (node: Node) => NodeServices) {
-    this.#parts = parts;
-    this.#barrier = new ReadBarrier(parts.driver, parts.readMetrics);
-    const { lessor, renewals, members, rebuilds, rejoinReadiness, users } = createServices(this);
-    this.lessor = lessor;
-    this.renewals = renewals;
-    this.members = members;
-    this.rebuilds = rebuilds;
-    this.rejoinReadiness = rejoinReadiness;
-    this.users = users;
+  constructor(dependencies: ConsensusDependencies) {
+    this.#dependencies = dependencies;
+    this.#barrier = new ReadBarrier(dependencies.driver, dependencies.readMetrics);
   }
 
   get memberId(): bigint {
-    return this.#parts.memberId;
+    return this.#dependencies.memberId;
   }
+
   get clusterId(): bigint {
-    return this.#parts.membership.clusterId;
-  }
-  get store(): MvccStore {
-    return this.#parts.store;
-  }
-  get leases(): LeaseTable {
-    return this.#parts.leases;
-  }
-  get membership(): Membership {
-    return this.#parts.membership;
-  }
-  get alarms(): Alarms {
-    return this.#parts.alarms;
-  }
-  get trouble(): Trouble {
-    return this.#parts.trouble;
-  }
-  get clusterTrouble(): ClusterTrouble {
-    return this.#parts.clusterTrouble;
-  }
-  get auth(): AuthState {
-    return this.#parts.auth;
-  }
-  get quota(): Quota {
-    return this.#parts.quota;
-  }
-  get snapshots(): MemberSnapshots {
-    return this.#parts.snapshots;
-  }
-  get database(): Database {
-    return this.#parts.database;
+    return this.#dependencies.membership.clusterId;
   }
 
   term(): number {
-    return this.#parts.leadership.term;
+    return this.#dependencies.leadership.term;
   }
 
   revision(): number {
-    return this.#parts.store.revision;
+    return this.#dependencies.store.revision;
   }
 
   raft(): RaftStatus {
-    const status = this.#parts.driver.status();
+    const status = this.#dependencies.driver.status();
     // Raft keeps its last state when it has stopped for corrupt data.
-    const isOutdated = !this.hasLeader && this.trouble.has('corruption');
+    const isOutdated = !this.hasLeader && this.#dependencies.trouble.has('corruption');
     return isOutdated ? { ...status, leader: NO_NODE, role: 'follower', followers: [] } : status;
   }
 
   get hasLeader(): boolean {
-    return this.#parts.leadership.leader !== NO_NODE;
+    return this.#dependencies.leadership.leader !== NO_NODE;
   }
 
   get isLeader(): boolean {
-    return this.#parts.leadership.isLeader;
+    return this.#dependencies.leadership.isLeader;
   }
 
   get isLearner(): boolean {
-    const { membership } = this;
+    const { membership } = this.#dependencies;
     // Every request asks, and finding a bigint in a map takes long.
     return membership.hasLearners && membership.member(this.memberId)?.isLearner === true;
   }
 
   /** False also for a member that joins, until it has applied its own addition. */
   get isVoter(): boolean {
-    return this.membership.member(this.memberId)?.isLearner === false;
+    return this.#dependencies.membership.member(this.memberId)?.isLearner === false;
   }
 
   /**
@@ -164,32 +89,35 @@ export class Node {
    * send them to, and none that could contradict it: it goes on serving what passes its checksums.
    */
   get isOutOfService(): boolean {
-    return this.trouble.has('corruption') && !(this.isVoter && this.membership.voters().length === 1);
+    return (
+      this.#dependencies.trouble.has('corruption') &&
+      !(this.isVoter && this.#dependencies.membership.voters().length === 1)
+    );
   }
 
   get isReadReplica(): boolean {
-    return this.#parts.isReadReplica;
+    return this.#dependencies.isReadReplica;
   }
 
   /** Whether clients may send all requests. A learner serves few, because it may still be receiving its state. */
   get servesClients(): boolean {
     // A read replica has the state of the cluster once it has applied its own addition.
-    return this.isReadReplica ? this.membership.member(this.memberId) !== undefined : !this.isLearner;
+    return this.isReadReplica ? this.#dependencies.membership.member(this.memberId) !== undefined : !this.isLearner;
   }
 
   /** Calls `listener` when a leader is elected or lost. */
   onLeader(listener: (hasLeader: boolean) => void): void {
-    this.#parts.leadership.onChange(({ leader }) => listener(leader !== NO_NODE));
+    this.#dependencies.leadership.onChange(({ leader }) => listener(leader !== NO_NODE));
   }
 
   /** Generates an unused lease id. */
   nextLeaseId(): bigint {
-    return this.#parts.ids.nextLease();
+    return this.#dependencies.ids.nextLease();
   }
 
   /** Monotonic time, the basis of lease deadlines. */
   nowMs(): number {
-    return this.#parts.clock.monotonic();
+    return this.#dependencies.clock.monotonic();
   }
 
   /**
@@ -197,10 +125,10 @@ export class Node {
    * @throws ServerError TimeoutWaitAppliedIndex after a timeout
    */
   async caughtUp(): Promise<void> {
-    if (this.#parts.driver.backlog === 0) return;
+    if (this.#dependencies.driver.backlog === 0) return;
     const { commit } = this.raft();
-    await this.#parts.applyTimeout.guard(
-      this.#parts.driver.applied.reached(commit),
+    await this.#dependencies.applyTimeout.guard(
+      this.#dependencies.driver.applied.reached(commit),
       () => new ServerError('TimeoutWaitAppliedIndex'),
     );
   }
@@ -212,7 +140,7 @@ export class Node {
 
   /** {@link readBarrier} with the timeout of {@link caughtUp}. @throws ServerError Timeout */
   promptReadBarrier(): Promise<void> {
-    return this.#parts.applyTimeout.guard(this.readBarrier(), () => new ServerError('Timeout'));
+    return this.#dependencies.applyTimeout.guard(this.readBarrier(), () => new ServerError('Timeout'));
   }
 
   /** {@link readBarrier} with callbacks, which are called synchronously if possible. */
@@ -226,7 +154,7 @@ export class Node {
    * @param by    the authenticated caller
    */
   submit(operation: EncodedOperation, body: Uint8Array, waiter: Waiter, by: Identity | undefined): void {
-    this.#parts.proposer.submit(operation, body, waiter, by);
+    this.#dependencies.proposer.submit(operation, body, waiter, by);
   }
 
   compact(compaction: rpc.CompactionRequest): Promise<CompactionReply> {
@@ -237,15 +165,15 @@ export class Node {
    * their minimums differ.
    */
   leaseGrant(request: rpc.LeaseGrantRequest): Promise<rpc.LeaseGrantResponse> {
-    const TTL = Math.max(request.TTL, this.#parts.minLeaseTtlSeconds);
+    const TTL = Math.max(request.TTL, this.#dependencies.minLeaseTtlSeconds);
     return this.#propose({ leaseGrant: { ...request, TTL } });
   }
   leaseRevoke(leaseRevoke: rpc.LeaseRevokeRequest, by: Identity | undefined): Promise<rpc.LeaseRevokeResponse> {
     return this.#propose({ leaseRevoke }, by);
   }
   /** Proposed only while this member leads in `term`, because lease expiry depends on the leader's clock. */
-  leaseExpire(id: bigint, term: number): Promise<rpc.LeaseRevokeResponse> {
-    return this.#propose({ leaseRevoke: { ID: id } }, this.users.itself, term);
+  leaseExpire(id: bigint, by: Identity | undefined, term: number): Promise<rpc.LeaseRevokeResponse> {
+    return this.#propose({ leaseRevoke: { ID: id } }, by, term);
   }
   /** Proposed only while this member leads in `term`. */
   leaseCheckpoint(leaseCheckpoint: rpc.LeaseCheckpointRequest, term: number): Promise<rpc.LeaseCheckpointResponse> {
@@ -266,10 +194,6 @@ export class Node {
     // If this fails, the next write raises the alarm.
     if (this.isVoter) this.raiseAlarm(this.memberId, NOSPACE).catch(() => {});
   }
-  /** A majority of the voters has other data than this member. */
-  onContradicted(revision: number): void {
-    this.trouble.begin('corruption', `a majority of the voters has other data at revision ${revision}`);
-  }
   publish(name: string, clientUrls: readonly string[]): Promise<Reply> {
     return this.#propose({
       clusterMemberAttrSet: { memberID: this.memberId, memberAttributes: { name, clientUrls: [...clientUrls] } },
@@ -286,6 +210,6 @@ export class Node {
 
   /** The cast is valid because the state machine returns the matching reply for each kind of request. */
   #propose<R extends Reply>(operation: Omit<Request, EncodedOperation>, by?: Identity, term?: number): Promise<R> {
-    return this.#parts.proposer.propose(operation, by, term) as Promise<R>;
+    return this.#dependencies.proposer.propose(operation, by, term) as Promise<R>;
   }
 }

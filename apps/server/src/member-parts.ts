@@ -1,0 +1,44 @@
+import type { AuthState } from '@kontiki/auth';
+import type { Alarms, Membership } from '@kontiki/cluster';
+import type { LeaseTable, Lessor } from '@kontiki/lease';
+import type { MvccStore } from '@kontiki/mvcc';
+import type { Quota } from './apply/quota.js';
+import type { Consensus } from './consensus/consensus.js';
+import type { LeaseForwarder } from './consensus/lease-forwarder.js';
+import type { UserAuthentication } from './consensus/user-authentication.js';
+import type { ClusterTrouble } from './maintenance/cluster-trouble.js';
+import type { MembershipChanges } from './membership/membership-changes.js';
+import type { Rebuilds, RejoinReadiness } from './membership/rebuilds.js';
+import type { Trouble } from './observability/trouble.js';
+import type { Database } from './storage/database.js';
+import type { MemberSnapshots } from './storage/snapshots.js';
+
+/** What a running member offers to its services. Each of them names the parts that it needs, with {@link Parts}. */
+export interface MemberParts {
+  readonly consensus: Consensus;
+
+  // The replicated state, to be read. Only entries of the log change it.
+  readonly store: MvccStore;
+  readonly leases: LeaseTable;
+  readonly auth: AuthState;
+  readonly membership: Membership;
+  readonly alarms: Alarms;
+
+  // The files and the condition of this member.
+  readonly database: Database;
+  readonly snapshots: MemberSnapshots;
+  readonly quota: Quota;
+  readonly trouble: Trouble;
+  /** Whether this member could join again, and receive a database of that size. */
+  readonly rejoinReadiness: (sizeBytes: number) => Promise<RejoinReadiness>;
+
+  // Procedures that may involve other members.
+  readonly lessor: Lessor;
+  readonly renewals: LeaseForwarder;
+  readonly users: UserAuthentication;
+  readonly members: MembershipChanges;
+  readonly rebuilds: Rebuilds;
+  readonly clusterTrouble: ClusterTrouble;
+}
+
+export type Parts<Name extends keyof MemberParts> = Pick<MemberParts, Name>;

@@ -1,0 +1,103 @@
+import { systemClock, systemRandom } from '@kontiki/std/node';
+import { AuditLog } from '../audit/audit-log.js';
+import { Auditor } from '../audit/auditor.js';
+import { clientLimitsOf, limitTrailersOf } from '../config/client-limits.js';
+import type { ServerOptions } from '../config/options.js';
+import type { EventLoop } from '../consensus/event-loop.js';
+import type { CallLogs } from '../console/logs.js';
+import type { LocalMember } from '../member/local-member.js';
+import { rpcMetrics } from '../member/metrics-wiring.js';
+import { createAuthorizer } from '../rpc/authorization.js';
+import { countClient, refuseOnLearner } from '../rpc/interceptors.js';
+import { refuseOutOfService } from '../rpc/out-of-service.js';
+import { RangeScheduler } from '../rpc/range-scheduler.js';
+import { requireLeader } from '../rpc/require-leader.js';
+import { createRpcServer, type RpcServer } from '../rpc/server.js';
+import { createServices, RPC_OVERHEAD_BYTES } from '../rpc/services.js';
+import { SlowRequestLog } from '../rpc/slow-request-log.js';
+import { SlowestRequests } from '../rpc/slowest-requests.js';
+import type { Tracing } from '../tracing/tracing.js';
+import type { Network } from './open-network.js';
+import type { StartContext } from './start-context.js';
+
+/** The gRPC services, and who may call them. */
+export interface Rpc {
+  readonly server: RpcServer;
+  readonly scheduler: RangeScheduler;
+  readonly logs: CallLogs;
+}
+
+/** Creates the gRPC services. They get no connections before {@link serveClients}. */
+export function openRpc(
+  { options, logger, metrics, onStopped }: StartContext,
+  { frontends }: Network,
+  member: LocalMember,
+  eventLoop: EventLoop,
+  tracing: Tracing | undefined,
+): Rpc {
+  const clock = systemClock;
+  const scheduler = new RangeScheduler({
+    clock,
+    nextIteration: (callback) => void setImmediate(callback),
+    isPacing: () => server.isPacing,
+    isBusy: () => server.isBusy,
+    keepsArrivalOrder: options.limits.keepsArrivalOrder === true,
+  });
+  const services = createServices(member, options, {
+    clock,
+    scheduler,
+    random: systemRandom,
+    metrics,
+    logger: logger.named('rpc'),
+    methods: () => server.methods,
+    openCalls: () => server.openCalls,
+  });
+  for (const { definition } of services) metrics.grpc.register(definition);
+  const callMetrics = rpcMetrics(metrics);
+  const audit = options.audit && new AuditLog({ ...options.audit, clock, logger: logger.named('audit') });
+  // Calls that end during the stop are recorded, too.
+  onStopped(async () => audit?.close());
+  const authorizer = createAuthorizer(member);
+  const slowest = new SlowestRequests(clock);
+  const server = createRpcServer({
+    services,
+    authorizer,
+    tracing,
+    audit: audit && new Auditor(audit, options.audit!.reads),
+    interceptors: [
+      refuseOnLearner(member.consensus),
+      refuseOutOfService(member),
+      countClient(callMetrics),
+      requireLeader(member.consensus, { clock, electionMs: options.member.electionMs }),
+    ],
+    metrics: callMetrics,
+    slowRequests: new SlowRequestLog({
+      thresholdMs: options.tuning.warningUnaryRequestDurationMs,
+      logsAll: options.logging.level === 'debug',
+      clock,
+      logger: logger.named('rpc/slow-calls'),
+      slowest,
+    }),
+    errorTrailers: limitTrailersOf(clientLimitsOf(options)),
+    maxReceiveBytes: maxReceiveBytes(options),
+    maxConcurrentStreams: options.limits.maxConcurrentStreams,
+    floodPauseMs: options.limits.floodPauseMs,
+    keepsArrivalOrder: options.limits.keepsArrivalOrder === true,
+    keepalive: options.limits.grpcKeepAlive,
+    minPingIntervalMs: options.limits.grpcMinPingIntervalMs,
+    clock,
+    logger: logger.named('rpc'),
+    nextIteration: (callback) => eventLoop.nextIteration(callback),
+  });
+  metrics.service.floodPaced.readFrom(() => (server.isPacing ? 1 : 0));
+  frontends.add((graceMs) => server.drain(graceMs));
+  return {
+    server,
+    scheduler,
+    logs: { authorizer, recent: audit && (() => audit.recent), slowest: () => slowest.recent },
+  };
+}
+
+export function maxReceiveBytes({ limits }: ServerOptions): number {
+  return limits.maxRequestBytes + RPC_OVERHEAD_BYTES;
+}

@@ -1,0 +1,106 @@
+import { createHttp2Handler, createPageGuard, type Routes } from '@kontiki/daemon/http';
+import { systemClock } from '@kontiki/std/node';
+import { clientLimitsOf } from '../config/client-limits.js';
+import { ActivityRecorder } from '../console/activity.js';
+import { consoleRoutes } from '../console/routes.js';
+import { gatewayRoutes, maxJsonBytes } from '../gateway/gateway.js';
+import { limitsHandler } from '../http/limits.js';
+import { clientRoutes, type EndpointDependencies, metricsRoutes, peerRoutes } from '../http/routes.js';
+import type { LocalMember } from '../member/local-member.js';
+import type { PreloadedModules } from '../member/preload.js';
+import { logServing } from '../observability/events.js';
+import { kontikictlCommand } from '../observability/kontikictl-command.js';
+import { peerApiRoutes } from '../peers/routes.js';
+import { memberStatusOf } from '../peers/status.js';
+import type { Network, PeerSide } from './open-network.js';
+import { maxReceiveBytes, type Rpc } from './open-rpc.js';
+import type { StartContext } from './start-context.js';
+
+/** How long the console waits for the state of another member. */
+const STATUS_TIMEOUT_MS = 1000;
+
+export function servePeers(
+  { peerNetwork, routes }: PeerSide,
+  member: LocalMember,
+  endpoints: EndpointDependencies,
+): void {
+  for (const [path, handler] of [...peerApiRoutes(member), ...peerRoutes(endpoints)]) routes.set(path, handler);
+  peerNetwork.open();
+}
+
+export function serveMetrics({ frontends }: Network, endpoints: EndpointDependencies): void {
+  frontends.serveHttp('metrics', frontends.openHttp({ routes: metricsRoutes(endpoints), access: undefined }));
+}
+
+/** Serves gRPC and, on the same addresses or on their own, HTTP with the JSON gateway. @param optional  routes of parts that are not always on */
+export function serveClients(
+  { options, logger }: StartContext,
+  { listeners, frontends }: Network,
+  member: LocalMember,
+  { server: rpc }: Rpc,
+  endpoints: EndpointDependencies,
+  optional: Routes,
+): void {
+  const { corsOrigins, hostWhitelist, pageGuard, jsonGateway, clientHttpUrls } = options.listening;
+  const gateway = (): Routes =>
+    gatewayRoutes({
+      methods: rpc.methods,
+      maxReceiveBytes: maxReceiveBytes(options),
+      corsOrigins,
+      authenticatesByCertificate: () => member.auth.enabled,
+      clock: systemClock,
+    });
+  const http = frontends.openHttp({
+    routes: new Map([
+      ...clientRoutes(endpoints),
+      ['/limits', limitsHandler(clientLimitsOf(options))],
+      ...(jsonGateway ? gateway() : []),
+      ...optional,
+    ]),
+    access: { corsOrigins, hostWhitelist },
+    guard:
+      pageGuard &&
+      createPageGuard({ ...pageGuard, urls: options.advertise.clientUrls, isActive: () => !member.auth.enabled }),
+  });
+  const maxBodyBytes = maxJsonBytes(maxReceiveBytes(options));
+  // On a shared TLS address, HTTP clients may negotiate HTTP/2 as gRPC clients do.
+  const web = clientHttpUrls.length === 0 ? createHttp2Handler(http, true, maxBodyBytes) : undefined;
+  listeners.serve('grpc', (socket, { secure, identity, onFirstRequest }) =>
+    rpc.accept(socket, { identity, onGreeted: onFirstRequest, ...(secure && web && { web }) }),
+  );
+  frontends.serveHttp('http', http, maxBodyBytes);
+  logger.named('server').info('ready to serve client requests', { urls: listeners.urls });
+  logServing(options.listening, logger.named('server'));
+}
+
+/** The web console. Nothing is recorded for it if it is off. */
+export function openConsole(
+  { options, metrics, onStop }: StartContext,
+  member: LocalMember,
+  { peerNetwork }: PeerSide,
+  { server: { methods }, scheduler, logs }: Rpc,
+  { consoleFiles: files }: PreloadedModules,
+): Routes {
+  if (files.size === 0) return new Map();
+  const activity = new ActivityRecorder(metrics, systemClock);
+  onStop(async () => activity.close());
+  return consoleRoutes({
+    files,
+    settings: {
+      member: options.member.name,
+      isReadOnly: options.listening.console === 'read-only',
+      kontikictl: kontikictlCommand(),
+    },
+    activity,
+    logs,
+    members: {
+      memberId: member.consensus.memberId,
+      clock: systemClock,
+      members: () => member.membership.list(),
+      isConnected: (id) => activity.isConnected(id),
+      status: () => memberStatusOf(member),
+      statusOf: (peerUrls) => peerNetwork.remote.status(peerUrls, STATUS_TIMEOUT_MS),
+    },
+    keys: { methods, store: member.store, scheduler, clock: systemClock },
+  });
+}

@@ -1,0 +1,14 @@
+import type { ServerLogger } from '@kontiki/daemon/log';
+import type { ServerOptions } from '../config/options.js';
+import type { ServerMetrics } from '../observability/metrics.js';
+
+/** What every phase of a start works with. */
+export interface StartContext {
+  readonly options: ServerOptions;
+  readonly logger: ServerLogger;
+  readonly metrics: ServerMetrics;
+  /** Adds a step to `Server.stop`, which runs them in reverse order, also after a start that failed. */
+  onStop(step: () => Promise<unknown>): void;
+  /** Adds a step that runs after all others. */
+  onStopped(step: () => Promise<unknown>): void;
+}
