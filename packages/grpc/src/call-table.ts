@@ -173,8 +173,8 @@ export class CallTable implements CallConnection {
     if (method.kind !== 'unary') {
       try {
         call.handleRejection(method.open((call as DuplexStream).call));
-      } catch (resetForError) {
-        this.handlerFailed(call, resetForError);
+      } catch (error) {
+        this.handlerFailed(call, error);
       }
     }
     if (endStream) this.#endRemote(call);
@@ -355,15 +355,13 @@ export class CallTable implements CallConnection {
     return true;
   }
 
-  handlerFailed(call: ServerStream, resetForError: unknown): void {
-    this.#shared.onHandlerError(call.path, resetForError);
+  handlerFailed(call: ServerStream, error: unknown): void {
+    this.#shared.onHandlerError(call.path, error);
     if (call.canRespond) this.abort(call, { code: StatusCode.Internal, details: 'internal error' });
   }
 
   #endRemote(call: ServerStream): void {
-    if (call.closed) return;
-    call.remoteEnded = true;
-    call.end();
+    if (!call.closed) call.endRemote();
   }
 
   #onCallSent(call: ServerStream): void {

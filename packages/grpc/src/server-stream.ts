@@ -1,3 +1,4 @@
+import { assert } from '@kontiki/std';
 import type { OutgoingStream } from './data-sender.js';
 import type { Expiring } from './deadlines.js';
 import { ReceiveWindow, SendWindow } from './flow-control.js';
@@ -182,7 +183,14 @@ export abstract class ServerStream implements CallInfo, OutgoingStream, Expiring
   /** Processes the payload of a DATA frame. */
   abstract data(bytes: Buffer, start: number, end: number, nowMs: number): void;
   /** The request is complete. Called once. */
-  abstract end(): void;
+  protected abstract end(): void;
+
+  /** Called by the connection when it has processed the frame with END_STREAM. */
+  endRemote(): void {
+    assert(this.endStreamReceived && !this.remoteEnded, 'a request ends once, after END_STREAM');
+    this.remoteEnded = true;
+    this.end();
+  }
 
   expire(): void {
     this.connection.expire(this);
@@ -195,6 +203,7 @@ export abstract class ServerStream implements CallInfo, OutgoingStream, Expiring
 
   /** Called once by the connection when the call has ended. */
   close(): void {
+    assert(!this.closed && !this.canRespond, 'a call closes once, with a status or cancelled');
     this.closed = true;
     this.queue = undefined;
     this.detach();
