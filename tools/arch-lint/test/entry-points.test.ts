@@ -19,6 +19,7 @@ const base = {
   'packages/y/package.json': JSON.stringify({ name: '@kontiki/y' }),
   'tools/t/package.json': JSON.stringify({
     name: '@kontiki-tools/t',
+    private: true,
     exports: { '.': { '@kontiki/source': './src/index.ts' } },
   }),
 };
