@@ -24,10 +24,12 @@ catalog:
   cli-progress: 3.12.0
   cli-table3: 0.6.5
   commander: 14.0.3
+  esbuild: 0.27.7
   etcd3: 1.1.2
   fast-check: 4.10.2
   jose: 6.3.1
   level: 10.0.0
+  playwright-core: 1.66.1
   protobufjs: 8.8.1
   publint: 0.3.25
   reflect-metadata: 0.2.2
@@ -40,6 +42,31 @@ catalog:
   vitest: 4.1.12
   ws: 8.23.3
   yaml: 2.9.1
+
+# What every package may use without declaring it: the tools of tools/build/package.json, and the harness. The root
+# cannot have devDependencies; docs/internals/build.md says why.
+publicHoistPattern:
+  - "@kontiki-tools/build"
+  - "@kontiki-tools/harness"
+  - "@arethetypeswrong/cli"
+  - "@biomejs/biome"
+  - "@changesets/cli"
+  - "@types/node"
+  - esbuild
+  - fast-check
+  - knip
+  - publint
+  - tsup
+  - tsx
+  - turbo
+  - typedoc
+  - typescript
+  - typescript-native
+  - vitest
+  # Bundles find them here if development dependencies are not installed.
+  - "@kontiki/*"
+
+pnpmfile: tools/build/pnpmfile.cjs
 
 # Prebuilt binaries arrive as ordinary npm packages; no install script of a dependency needs to run.
 onlyBuiltDependencies: []

@@ -1,5 +1,5 @@
+import LongestFirst from '@kontiki-tools/build/sequencer';
 import { defineConfig } from 'vitest/config';
-import LongestFirst from './tools/build/src/vitest/longest-first.js';
 
 /** Packages resolve to each other's sources, so a test never runs against a stale build. */
 const conditions = ['@kontiki/source', 'node'];
@@ -8,7 +8,7 @@ const shared = {
   // No `import` among them: Node would apply it to `require` too and hand modules of the wrong kind to CommonJS.
   ssr: { resolve: { conditions, externalConditions: conditions } },
 } as const;
-const setupFiles = ['./tools/build/src/vitest/seed.ts'];
+const setupFiles = ['@kontiki-tools/build/seed'];
 /**
  * Test files share the modules of their worker thread. Loading them anew for each file took half of the CPU time. So a
  * test must restore what it changes outside of itself.
@@ -25,7 +25,7 @@ export default defineConfig({
   test: {
     // All of them: on a machine with two, the default leaves one idle.
     maxWorkers: '100%',
-    reporters: ['default', './tools/build/src/vitest/reporter.ts'],
+    reporters: ['default', '@kontiki-tools/build/reporter'],
     sequence: { sequencer: LongestFirst },
     projects: [
       {

@@ -1,9 +1,9 @@
-import { cpSync, existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { basename, join, resolve } from 'node:path';
+import { basename } from 'node:path';
+import { bundled, preset, writeEntryPoints } from '@kontiki-tools/build/tsup';
 import type { Options } from 'tsup';
 import type { Block, Node } from 'typescript';
-import { preset } from '../../tsup.preset.ts';
 
 /**
  * Replaces other characters, which only comments contain: esbuild escapes those of the code. With one of them V8 stores the whole text with two
@@ -27,8 +27,8 @@ const importByMain: typeof ascii = {
 const constantBindings: typeof ascii = {
   name: 'constant-bindings',
   renderChunk(code, { map }) {
-    // `npm start` installs it only there.
-    const ts: typeof import('typescript') = createRequire(resolve('../../tools/build/package.json'))('typescript');
+    // tsup has loaded it. An import would first scan its text for exports.
+    const ts: typeof import('typescript') = createRequire(import.meta.url)('typescript');
     const script = ts.createSourceFile('script.js', code, ts.ScriptTarget.Latest);
     const outermostBlock = (node: Node): Block | undefined =>
       ts.isBlock(node) ? node : node.forEachChild(outermostBlock);
@@ -71,17 +71,12 @@ const atFirstUse: typeof onDemand = {
 
 /** The packages of this repository are part of each build: users install one package, and loading few files takes less time than many. */
 const bundle: Options = {
+  ...bundled,
   clean: false,
+  sourcemap: true,
   // esbuild leaves little for a second pass, which would take a minute.
   treeshake: false,
-  skipNodeModulesBundle: false,
-  noExternal: [/^@kontiki\//],
   plugins: [ascii],
-  esbuildOptions(options) {
-    options.conditions = ['@kontiki/source'];
-    // Has these packages where development dependencies are not installed: `npm start`.
-    options.nodePaths = ['../../tools/build/node_modules'];
-  },
 };
 
 const builds: Options[] = [
@@ -89,9 +84,9 @@ const builds: Options[] = [
     ...preset('src/index.ts', 'src/offline.ts', 'src/testing/index.ts'),
     ...bundle,
     esbuildPlugins: [onDemand],
-    // There is no console yet if only this folder is built.
     async onSuccess() {
-      rmSync('dist/console', { recursive: true, force: true });
+      writeEntryPoints();
+      // There is no console yet if only this folder is built.
       if (existsSync('../console/dist')) cpSync('../console/dist', 'dist/console', { recursive: true });
     },
   },
@@ -151,15 +146,18 @@ const builds: Options[] = [
   },
 ];
 
-export default (flags: Options): Options[] => {
-  // Not by one of the builds: they run at the same time, and it could remove what another one has written.
-  if (flags.clean !== false) removeEarlierBuild();
-  return builds;
+/** Removes the references to source maps, which are built for profiles but not published. */
+const withoutMapReferences: typeof ascii = {
+  name: 'without-map-references',
+  buildEnd({ writtenFiles }) {
+    for (const { name } of writtenFiles.filter((file) => !file.name.endsWith('.map'))) {
+      writeFileSync(name, readFileSync(name, 'utf8').replace(/(?:\n\/\/# sourceMappingURL=\S+)+\s*$/, '\n'));
+    }
+  },
 };
 
-/** The declarations in dist/.types stay. */
-function removeEarlierBuild(): void {
-  for (const name of existsSync('dist') ? readdirSync('dist') : []) {
-    if (!name.startsWith('.')) rmSync(join('dist', name), { recursive: true });
-  }
-}
+export default (): Options[] => {
+  // Not by one of the builds: they run at the same time, and it could remove what another one has written.
+  rmSync('dist', { recursive: true, force: true });
+  return builds.map((build) => ({ ...build, plugins: [...build.plugins!, withoutMapReferences] }));
+};

@@ -1,3 +1,3 @@
-import { preset } from '../../tsup.preset.ts';
+import { library } from '@kontiki-tools/build/tsup';
 
-export default preset('src/index.ts', 'src/node.ts', 'src/testing/index.ts');
+export default library('src/index.ts', 'src/node.ts', 'src/testing/index.ts');

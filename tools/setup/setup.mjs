@@ -1,136 +1,64 @@
 #!/usr/bin/env node
-// Installs and builds everything that a new clone needs, then runs a command. It only uses Node's modules, because it
-// runs before dependencies are installed.
+// Installs pnpm and the dependencies, has turbo build what the stage needs, and hands over to a command. It only uses
+// Node's modules, because it runs in a new clone. See docs/internals/build.md.
 //
-//   node tools/setup/setup.mjs COMMAND [-- arguments]
+//   node tools/setup/setup.mjs STAGE [COMMAND...]
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { delimiter, dirname, join } from 'node:path';
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 
-const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
-const home = join(root, '.setup');
-const pnpmVersion = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).packageManager.split('@')[1];
+/** The options of `pnpm install`, from the fewest dependencies to all. */
+const INSTALLS = {
+  product: ['--prod', '--filter=./packages/*', '--filter=./apps/*', '--filter=@kontiki-tools/build'],
+  tools: ['--filter=!@kontiki-tools/runtimes'],
+  all: [],
+};
+
+/** What each stage installs, and the options of `turbo run build` if it builds. */
+const STAGES = {
+  server: { install: 'product', build: ['--filter=kontiki', '--filter=kontikictl'] },
+  packages: { install: 'product', build: [] },
+  installed: { install: 'tools' },
+  built: { install: 'tools', build: [] },
+  all: { install: 'all', build: [] },
+};
 
 const [major, minor] = process.versions.node.split('.').map(Number);
 if (major < 20 || major === 21 || (major === 20 && minor < 19) || (major === 22 && minor < 12)) {
   fail(`Kontiki needs Node 20.19, 22.12 or newer; this is ${process.version}`);
 }
+const [stage, program, ...args] = process.argv.slice(2);
+const { install, build } = STAGES[stage] ?? fail(`unknown stage ${stage}; known: ${Object.keys(STAGES).join(', ')}`);
 
-const pnpmBin = join(home, 'node_modules', '.bin');
-process.env.PATH = [pnpmBin, join(root, 'node_modules', '.bin'), process.env.PATH].join(delimiter);
+if (process.env.npm_lifecycle_event === 'prepare') {
+  // Set if npm installs this folder from git. An installation of the repository's own dependencies runs `prepare` too.
+  if (process.env.npm_package_resolved === undefined) process.exit();
+  forgetCallingNpm();
+}
+process.chdir(fileURLToPath(new URL('../..', import.meta.url)));
+const programs = ['.setup', '.'].map((folder) => join(process.cwd(), folder, 'node_modules', '.bin'));
+process.env.PATH = [...programs, process.env.PATH].join(delimiter);
 process.env.TURBO_TELEMETRY_DISABLED = '1';
 process.env.DO_NOT_TRACK = '1';
 process.env.npm_config_update_notifier = 'false';
 
-const typedoc = ['--options', 'tools/docs/typedoc.json'];
-
-/**
- * The dependencies that a command installs: those with which the server is built and runs (70 MB), all except the runtimes and
- * compilers that only tests need (270 MB), or all.
- */
-const INSTALLS = {
-  server: ['--prod', '--filter=@kontiki-tools/build...', '--filter=kontikictl', '--filter=@kontiki/console'],
-  tools: ['--filter=!@kontiki-tools/runtimes'],
-  all: [],
-};
-
-/** The commands: what they install, whether everything must be built first, without files of earlier builds, and what is run. */
-const commands = {
-  start: {
-    install: 'server',
-    build: false,
-    run: (args) => run('node', ['tools/build/server.mjs']) || becomeServer(args),
-  },
-  server: { install: 'server', build: false, run: () => run('node', ['tools/build/server.mjs']) },
-  build: { build: true, run: () => 0 },
-  test: { install: 'all', build: true, run: (args) => run('vitest', ['run', ...args]) },
-  lint: {
-    build: false,
-    run: () =>
-      run('biome', ['check', '.']) || run('tsc', ['-p', 'tsconfig.sources.json']) || run('tsc', ['-p', 'apps/console']),
-  },
-  check: {
-    install: 'all',
-    build: true,
-    run: () =>
-      run('biome', ['check', '.']) ||
-      run('tsc', ['-p', 'tsconfig.json']) ||
-      run('tsc', ['-p', 'apps/console']) ||
-      run('typedoc', [...typedoc, '--emit', 'none']) ||
-      run('vitest', ['run']),
-  },
-  fix: { build: false, run: () => run('biome', ['check', '--write', '.']) },
-  example: {
-    build: false,
-    run: ([name, ...rest]) => run('tsx', source(`examples/${name}/src/main.ts`, rest)),
-  },
-  generate: { build: false, run: (args) => run('node', ['packages/proto/generator/generate.mjs', ...args]) },
-  difftest: { build: true, run: (args) => run('tsx', source('tools/compat/src/difftest/main.ts', args)) },
-  bench: { build: true, run: (args) => run('tsx', source('tools/bench/src/main.ts', args)) },
-  crash: { build: true, run: (args) => run('tsx', source('tools/nemesis/src/crash/main.ts', args)) },
-  cluster: { build: true, run: (args) => run('tsx', source('tools/nemesis/src/main.ts', ['start', ...args])) },
-  console: { build: true, run: (args) => run('tsx', source('apps/console/test/large.ts', args)) },
-  nemesis: { build: true, run: (args) => run('tsx', source('tools/nemesis/src/main.ts', ['nemesis', ...args])) },
-  fuzz: { build: false, run: (args) => run('tsx', source('tools/fuzz/src/main.ts', args)) },
-  flood: { build: true, run: (args) => run('tsx', source('tools/nemesis/src/connection-flood/main.ts', args)) },
-  kubernetes: { build: true, run: (args) => run('tsx', source('tools/compat/src/kubernetes/main.ts', args)) },
-  'acceptance:matrix': {
-    install: 'all',
-    build: true,
-    run: (args) => run('tsx', source('tools/acceptance/src/matrix/main.ts', args)),
-  },
-  pack: {
-    clean: true,
-    build: true,
-    run: () =>
-      run('pnpm', [
-        '--filter=./packages/*',
-        '--filter=./apps/*',
-        '--filter=!@kontiki/console',
-        'pack',
-        `--pack-destination=${join(root, 'dist', 'packages')}`,
-      ]),
-  },
-  version: {
-    build: false,
-    run: () => run('changeset', ['version']) || run('node', ['tools/compat/src/releases/set-version.mjs']),
-  },
-  // npm runs it to install the repository from git.
-  prepare: { install: 'server', build: false, run: () => run('node', ['tools/build/git-package.mjs']) },
-  record: { build: true, run: (args) => run('tsx', source('tools/compat/src/releases/main.ts', args)) },
-  sbom: { build: false, run: (args) => run('tsx', source('tools/build/src/sbom/main.ts', args)) },
-  docs: { build: false, run: (args) => run('tsx', source('tools/docs/src/main.ts', args)) },
-  sim: { build: false, run: (args) => run('tsx', source('tools/sim/src/main.ts', args)) },
-};
-
-const [name, ...rest] = process.argv.slice(2);
-const args = rest[0] === '--' ? rest.slice(1) : rest;
-const command = commands[name];
-if (command === undefined) fail(`unknown command ${name}; known: ${Object.keys(commands).join(', ')}`);
-
-if (name === 'prepare') {
-  // Set if npm packs this folder. An installation of the repository's own dependencies runs `prepare` too.
-  if (process.env.npm_package_resolved === undefined) process.exit();
-  forgetCallingNpm();
+installPnpm();
+installDependencies(install);
+if (build !== undefined) {
+  console.log('Building ...');
+  run('turbo', ['run', 'build', '--output-logs=errors-only', ...build], 'pipe');
 }
-ensurePnpm();
-ensureInstalled(command.install ?? 'tools');
-if (command.clean) removeBuilds();
-if (command.build) build();
-const status = await command.run(args);
-if (status !== undefined) process.exit(status);
-
-/** Runs the server in this process, which is the one that npm passes signals on to. */
-async function becomeServer(args) {
-  const main = join(root, 'apps/server/dist/main.js');
-  process.chdir(root);
-  process.argv = [process.execPath, main, ...args];
-  await import(pathToFileURL(main).href);
+if (program?.startsWith('bin/')) {
+  // In this process, which is the one that npm passes signals on to.
+  process.argv = [process.execPath, program, ...args];
+  await import(pathToFileURL(program).href);
+} else if (program !== undefined) {
+  run(program, args);
 }
 
-/** Options such as --global are for the npm that runs this, not for the installations here; how to reach the registry is for both. */
+/** Options such as --global are for the npm that runs this. Only how to reach the registry also applies here. */
 function forgetCallingNpm() {
   const shared = /^npm_config_(.*registry|.*proxy|cafile|strict_ssl|cache|userconfig|.*offline|store_dir)$/i;
   for (const variable of Object.keys(process.env)) {
@@ -138,26 +66,27 @@ function forgetCallingNpm() {
   }
 }
 
-/** Installs the pinned version of pnpm into a folder of the repository, through npm. */
-function ensurePnpm() {
-  const manifest = join(home, 'node_modules', 'pnpm', 'package.json');
-  if (existsSync(manifest) && JSON.parse(readFileSync(manifest, 'utf8')).version === pnpmVersion) return;
+/** Installs the pinned version of pnpm into `.setup`, through npm. */
+function installPnpm() {
+  const wanted = JSON.parse(read('package.json')).packageManager;
+  if (wanted === `pnpm@${JSON.parse(read('.setup/node_modules/pnpm/package.json') || '{}').version}`) return;
   console.log('Installing pnpm into .setup ...');
-  mkdirSync(home, { recursive: true });
-  writeFileSync(join(home, 'package.json'), '{ "private": true }\n');
-  must('npm', ['install', '--prefix', home, '--no-audit', '--no-fund', '--loglevel=error', `pnpm@${pnpmVersion}`]);
+  mkdirSync('.setup', { recursive: true });
+  writeFileSync('.setup/package.json', '{ "private": true }\n');
+  run('npm', ['install', '--prefix', '.setup', '--no-audit', '--no-fund', '--loglevel=error', wanted]);
 }
 
-/** Installs dependencies if the lockfile or a manifest has changed, or if fewer are there than the command needs. */
-function ensureInstalled(needed) {
-  const stampFile = join(root, 'node_modules', '.kontiki-installed');
-  const [hash, present] = existsSync(stampFile) ? readFileSync(stampFile, 'utf8').split(' ') : [];
+/** Installs dependencies if the lockfile or a manifest has changed, or if fewer are there than are needed. */
+function installDependencies(needed) {
+  const stampFile = 'node_modules/.kontiki-installed';
+  // Without a stamp, someone may have run pnpm directly.
+  const [hash, present = existsSync('node_modules/.modules.yaml') ? 'tools' : needed] = read(stampFile).split(' ');
   const levels = Object.keys(INSTALLS);
   // What was there before stays there.
   const level = levels[Math.max(levels.indexOf(needed), levels.indexOf(present))];
   if (hash === manifestsHash() && present === level) return;
   console.log('Installing dependencies ...');
-  must('pnpm', [
+  run('pnpm', [
     'install',
     process.env.CI ? '--frozen-lockfile' : '--prefer-frozen-lockfile',
     // Replaces what npm has installed there, without a question.
@@ -168,65 +97,41 @@ function ensureInstalled(needed) {
   writeFileSync(stampFile, `${manifestsHash()} ${level}`);
 }
 
-/** Prints only what failed: the build tool begins with a list of all packages. */
-function build() {
-  console.log('Building ...');
-  const { status, stdout, stderr } = spawnProgram('turbo', ['run', 'build', '--output-logs=errors-only'], 'pipe');
-  if (status === 0) return;
-  process.stdout.write(stdout);
-  process.stderr.write(stderr);
-  process.exit(status ?? 1);
-}
-
-/** A build that comes from the cache of turbo does not replace files that another one has left there. */
-function removeBuilds() {
-  const folders = ['packages', 'apps'].flatMap((kind) => readdirSync(join(root, kind)).map((each) => join(kind, each)));
-  for (const folder of [...folders.map((each) => join(each, 'dist')), join('dist', 'packages')]) {
-    rmSync(join(root, folder), { recursive: true, force: true });
-  }
-}
-
 function manifestsHash() {
+  const manifests = ['packages', 'apps', 'tools', 'examples'].flatMap((kind) =>
+    readdirSync(kind).map((name) => join(kind, name, 'package.json')),
+  );
   const hash = createHash('sha256');
-  const files = ['package.json', 'pnpm-workspace.yaml', 'pnpm-lock.yaml'];
-  for (const folder of ['packages', 'apps', 'tools', 'examples']) {
-    if (!existsSync(join(root, folder))) continue;
-    for (const entry of readdirSync(join(root, folder)).sort()) files.push(join(folder, entry, 'package.json'));
-  }
-  for (const file of files) {
-    if (existsSync(join(root, file))) hash.update(file).update(readFileSync(join(root, file)));
-  }
+  for (const file of ['package.json', 'pnpm-workspace.yaml', 'pnpm-lock.yaml', ...manifests]) hash.update(read(file));
   return hash.digest('hex');
 }
 
-/** Tools that run from TypeScript also read the sources of the packages. */
-function source(file, args) {
-  return ['--conditions=@kontiki/source', file, ...args];
+/** @returns '' if there is no such file */
+function read(file) {
+  return existsSync(file) ? readFileSync(file, 'utf8') : '';
 }
 
-function run(program, args) {
-  return spawnProgram(program, args, 'inherit').status ?? 1;
-}
-
-/** @param output - `pipe` returns what the program prints */
-function spawnProgram(program, args, output) {
+/**
+ * Runs a program, and exits if it fails.
+ *
+ * @param output  with `pipe`, what the program prints is shown only if it fails
+ */
+function run(program, args, output = 'inherit') {
   // On Windows the programs of packages are scripts, which only a shell starts.
   const [command, rest, shell] =
     process.platform === 'win32' ? [[program, ...args].map(quote).join(' '), [], true] : [program, args, false];
   const stdio = ['inherit', output, output];
-  const done = spawnSync(command, rest, { cwd: root, stdio, shell, maxBuffer: Number.POSITIVE_INFINITY });
-  if (done.error) fail(`${program}: ${done.error.message}`);
-  return done;
+  const { error, status, stdout, stderr } = spawnSync(command, rest, { stdio, shell, maxBuffer: 2 ** 30 });
+  if (error) fail(`${program}: ${error.message}`);
+  if (status === 0) return;
+  process.stdout.write(stdout ?? '');
+  process.stderr.write(stderr ?? '');
+  process.exit(status ?? 1);
 }
 
 /** For cmd.exe. */
 function quote(word) {
   return /^[\w.:/\\=@+-]+$/.test(word) ? word : `"${word.replaceAll('"', '""')}"`;
-}
-
-function must(program, args) {
-  const status = run(program, args);
-  if (status !== 0) process.exit(status);
 }
 
 function fail(message) {

@@ -23,8 +23,6 @@ export interface Manifest {
   readonly peerDependencies?: Readonly<Record<string, string>>;
   readonly peerDependenciesMeta?: Readonly<Record<string, { readonly optional?: boolean }>>;
   readonly devDependencies?: Readonly<Record<string, string>>;
-  /** What pnpm installs at the root. */
-  readonly toolDependencies?: Readonly<Record<string, string>>;
 }
 
 /** The input of the rules. Paths are relative to the root, with `/` between parts. */
@@ -33,7 +31,7 @@ export interface Repository {
   readonly sources: readonly Source[];
   /** By the folder of the package: `packages/raft`. */
   readonly manifests: ReadonlyMap<string, Manifest>;
-  /** The tools that are installed at the root, which tools and tests may use. */
+  /** The dependencies of `tools/build`, which tools and tests may use. */
   readonly shared: ReadonlySet<string>;
   text(path: string): string;
 }
@@ -62,8 +60,8 @@ function createRepository(files: readonly string[], text: (path: string) => stri
       .filter((path) => /^[^/]+\/[^/]+\/package\.json$/.test(path))
       .map((path) => [path.slice(0, -'/package.json'.length), JSON.parse(text(path)) as Manifest]),
   );
-  const root = files.includes('package.json') ? (JSON.parse(text('package.json')) as Manifest) : undefined;
-  const shared = new Set(Object.keys(root?.toolDependencies ?? {}));
+  const { dependencies, devDependencies } = manifests.get('tools/build') ?? {};
+  const shared = new Set(Object.keys({ ...dependencies, ...devDependencies }));
   return { files, sources, manifests, shared, text };
 }
 

@@ -7,7 +7,7 @@ const manifest = (name: string, ...dependencies: string[]): string =>
   JSON.stringify({ name, dependencies: Object.fromEntries(dependencies.map((each) => [each, '*'])) });
 
 const base = {
-  'package.json': JSON.stringify({ name: 'root', toolDependencies: { vitest: '1' } }),
+  'tools/build/package.json': JSON.stringify({ name: 'build', devDependencies: { vitest: '1' } }),
   'packages/std/package.json': manifest('@kontiki/std'),
   'packages/raft/package.json': manifest('@kontiki/raft', '@kontiki/std'),
   'packages/wal/package.json': manifest('@kontiki/wal', '@kontiki/std'),

@@ -7,9 +7,7 @@ interface PublishedManifest {
   repositoryUrl(env: Readonly<Record<string, string>>, readOrigin: () => string): string | undefined;
   publishedManifest(manifest: object, folder: string, url?: string): object;
 }
-const { repositoryUrl, publishedManifest } = createRequire(import.meta.url)(
-  '../published-manifest.cjs',
-) as PublishedManifest;
+const { repositoryUrl, publishedManifest } = createRequire(import.meta.url)('../pnpmfile.cjs') as PublishedManifest;
 
 it.each([
   ['https://forge.example/group/kontiki.git', 'https://forge.example/group/kontiki'],

@@ -47,6 +47,11 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
   'packages/auth': ['bcryptjs', 'jose'],
   // Dependencies of auth.
   'packages/rules': ['bcryptjs', 'jose'],
+  // Parts of the server, with its dependencies.
+  'packages/daemon': ['ws'],
+  ...Object.fromEntries(
+    ['cluster', 'datadir', 'proxy', 'rafthttp'].map((name) => [`packages/${name}`, ['bcryptjs', 'jose', 'ws']]),
+  ),
 };
 
 describe('at run time', () => {

@@ -78,7 +78,7 @@ const key = fc.constantFrom(...KEYS, 'unknown', '').map((text) => Buffer.from(te
 const other = fc.constantFrom(
   { rangeEnd: Uint8Array.of(0) },
   { revision: 3 },
-  { sortOrder: 9 },
+  { sortOrder: 9 as rpc.RangeRequest_SortOrder },
   { keysOnly: true },
   { countOnly: true },
   { minModRevision: 100 },

@@ -26,11 +26,15 @@ export const CIPHER_SUITES: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** In Go's order of preference: AES-128 costs less than AES-256 and is as secure in practice. */
-export const TLS13_SUITES = ['TLS_AES_128_GCM_SHA256', 'TLS_AES_256_GCM_SHA384', 'TLS_CHACHA20_POLY1305_SHA256'];
+export const TLS13_SUITES: readonly string[] = [
+  'TLS_AES_128_GCM_SHA256',
+  'TLS_AES_256_GCM_SHA384',
+  'TLS_CHACHA20_POLY1305_SHA256',
+];
 
-export const INSECURE = /_(?:RC4|3DES)_/;
+export const INSECURE: RegExp = /_(?:RC4|3DES)_/;
 
-export const FORWARD_SECRET = /^TLS_ECDHE_.*_(?:GCM_SHA\d+|POLY1305_SHA256)$/;
+export const FORWARD_SECRET: RegExp = /^TLS_ECDHE_.*_(?:GCM_SHA\d+|POLY1305_SHA256)$/;
 
 export interface VersionFlags {
   readonly 'tls-min-version': string;

@@ -89,11 +89,11 @@ function deepImports({ path, imports }: Source, repository: Repository): Finding
   return findings;
 }
 
-function sourceOf(entry: EntryPoint): string {
-  return entry['@kontiki/source'] ?? '';
+function sourceOf(entry: EntryPoint | string): string {
+  return typeof entry === 'string' ? entry : (entry['@kontiki/source'] ?? '');
 }
 
-/** The conditions of an entry point, in their order. `tools/build/finish.mjs` makes the files for CommonJS. */
+/** The conditions of an entry point, in their order. `tools/build/src/entry-points.mjs` makes the files for CommonJS. */
 function conditionsOf(source: string): EntryPoint {
   const files = (folder: string): { types: string; default: string } => {
     const stem = source.replace(/^\.\/src\//, folder).replace(/\.ts$/, '');

@@ -1,3 +1,4 @@
+// How pnpm reads the manifest of the root, and writes those of the packages that it packs.
 const { execFileSync } = require('node:child_process');
 const { join, relative } = require('node:path');
 
@@ -46,4 +47,11 @@ function publishedManifest({ scripts, devDependencies, dependencies, ...manifest
   };
 }
 
-module.exports = { repositoryUrl, publishedManifest };
+/** The dependencies of the root are for npm, which installs Kontiki from git with them. A clone does not have them. */
+function readPackage(manifest) {
+  return manifest.name === 'kontiki-workspace' ? { ...manifest, dependencies: {} } : manifest;
+}
+
+const hooks = { readPackage, beforePacking: (manifest, folder) => publishedManifest(manifest, folder) };
+
+module.exports = { hooks, repositoryUrl, publishedManifest };

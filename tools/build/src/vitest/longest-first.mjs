@@ -1,4 +1,7 @@
-import { BaseSequencer, type TestSpecification } from 'vitest/node';
+// @ts-check
+import { BaseSequencer } from 'vitest/node';
+
+/** @import { TestSpecification } from 'vitest/node' */
 
 /**
  * The files that take longest, in this order. Begun last, one of them would keep a single core busy while the others idle.
@@ -17,9 +20,14 @@ export const LONGEST = [
 
 /** Begins with the files that take longest. Vitest only knows them if the same checkout has run them before. */
 export default class LongestFirst extends BaseSequencer {
-  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+  /**
+   * @override
+   * @param {TestSpecification[]} files
+   */
+  async sort(files) {
     const sorted = await super.sort(files);
-    const placeOf = ({ moduleId }: TestSpecification): number => {
+    /** @param {TestSpecification} file */
+    const placeOf = ({ moduleId }) => {
       const place = LONGEST.findIndex((name) => moduleId.endsWith(name));
       return place === -1 ? LONGEST.length : place;
     };
