@@ -1,13 +1,12 @@
 import { crc32 } from 'node:zlib';
 import { concat, fromLatin1 } from '@kontiki/std';
-import { MemoryFileSystem } from '@kontiki/std/testing';
+import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
 import { expect, it } from 'vitest';
 import type { FileBackend } from './adapters/file-backend.js';
 import { createFrame, FRAME_HEADER_BYTES, INDEX_END } from './files/frame.js';
 import { UINT64_BYTES } from './files/varint.js';
 import { all } from './range.js';
 import { MvccStore } from './store.js';
-import { ManualClock } from './testing/manual-clock.js';
 import { openMemoryBackend } from './testing/memory-backend.js';
 
 const clock = new ManualClock();

@@ -1,12 +1,11 @@
 import { deepStrictEqual } from 'node:assert';
 import { Deferred, type FileSystem } from '@kontiki/std';
-import { flipBit, MemoryFileSystem } from '@kontiki/std/testing';
+import { flipBit, ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { openFileBackend } from './adapters/file-backend.js';
 import { all, between, single } from './range.js';
 import { MvccStore } from './store.js';
-import { ManualClock } from './testing/manual-clock.js';
 import type { Txn } from './txn/txn.js';
 import type { PackedRangeResult } from './types.js';
 

@@ -1,5 +1,5 @@
 import { fromLatin1 } from '@kontiki/std';
-import { MemoryFileSystem } from '@kontiki/std/testing';
+import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
 import { describe, expect, it } from 'vitest';
 import type { FileBackend } from './adapters/file-backend.js';
 import { readMarks } from './backend/layout.js';
@@ -7,7 +7,6 @@ import { rowsOf } from './backend/rows.js';
 import { all, single } from './range.js';
 import { decodeRevision } from './revision.js';
 import { MvccStore } from './store.js';
-import { ManualClock } from './testing/manual-clock.js';
 import { openMemoryBackend } from './testing/memory-backend.js';
 
 const eventLoop = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
@@ -48,10 +47,10 @@ describe('a compaction', () => {
     for (let i = 0; i < 6; i++) {
       for (let i = 0; i < 5; i++) await eventLoop();
       left.push((await stored(backend)).length);
-      clock.advance(49);
+      clock.advanceSync(49);
       await eventLoop();
       expect((await stored(backend)).length).toBe(left.at(-1));
-      clock.advance(1);
+      clock.advanceSync(1);
     }
     await done;
     expect(left.at(-1)).toBe(10);

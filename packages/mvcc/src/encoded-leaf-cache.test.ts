@@ -1,11 +1,11 @@
 import { fromLatin1, SeededRandom, toLatin1 } from '@kontiki/std';
+import { ManualClock } from '@kontiki/std/testing';
 import { describe, expect, it } from 'vitest';
 import { EncodedLeafCache } from './encoded-leaf-cache.js';
 import type { Leaf } from './index/btree-node.js';
 import { KeyIndex } from './index/key-index.js';
 import { all, between, single } from './range.js';
 import { MvccStore } from './store.js';
-import { ManualClock } from './testing/manual-clock.js';
 import { openMemoryBackend } from './testing/memory-backend.js';
 import { singleEntries } from './testing/single-entries.js';
 import type { EncodedRangeResult, KeyRange, RangeOptions } from './types.js';

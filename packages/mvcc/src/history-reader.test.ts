@@ -1,10 +1,10 @@
+import { ManualClock } from '@kontiki/std/testing';
 import { describe, expect, it } from 'vitest';
 import { HistoryReader } from './history-reader.js';
 import { withDefaults } from './metrics.js';
 import { restore } from './restore.js';
 import { MvccStore } from './store.js';
 import { createStoreState } from './store-state.js';
-import { ManualClock } from './testing/manual-clock.js';
 import { openMemoryBackend } from './testing/memory-backend.js';
 import type { Op } from './txn/txn.js';
 

@@ -1,4 +1,5 @@
 import { fromLatin1, SeededRandom } from '@kontiki/std';
+import { ManualClock } from '@kontiki/std/testing';
 import { describe, expect, it } from 'vitest';
 import type { Backend } from './backend/backend.js';
 import { markFinished, markScheduled } from './backend/layout.js';
@@ -8,7 +9,6 @@ import { single } from './range.js';
 import { restore } from './restore.js';
 import { encodeRevision } from './revision.js';
 import { MvccStore } from './store.js';
-import { ManualClock } from './testing/manual-clock.js';
 import { openMemoryBackend } from './testing/memory-backend.js';
 
 const clock = new ManualClock();

@@ -1,4 +1,5 @@
 import { equals, fromLatin1, toLatin1 } from '@kontiki/std';
+import { ManualClock } from '@kontiki/std/testing';
 import { describe, expect, it, vi } from 'vitest';
 import type { Backend } from './backend/backend.js';
 import { putRow, rowsOf } from './backend/rows.js';
@@ -9,7 +10,6 @@ import type { MvccMetrics } from './metrics.js';
 import { all, between, prefix, single } from './range.js';
 import { encodeRevision } from './revision.js';
 import { MvccStore } from './store.js';
-import { ManualClock } from './testing/manual-clock.js';
 import { openMemoryBackend } from './testing/memory-backend.js';
 import type { Op } from './txn/txn.js';
 import type { KeyRange } from './types.js';

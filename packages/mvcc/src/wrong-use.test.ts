@@ -1,7 +1,7 @@
+import { ManualClock } from '@kontiki/std/testing';
 import { describe, expect, it } from 'vitest';
 import { all, prefix, single } from './range.js';
 import { MvccStore } from './store.js';
-import { ManualClock } from './testing/manual-clock.js';
 import { openMemoryBackend } from './testing/memory-backend.js';
 import type { Key } from './types.js';
 

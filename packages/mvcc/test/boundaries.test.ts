@@ -1,9 +1,8 @@
 import { fromLatin1, toLatin1 } from '@kontiki/std';
-import { MemoryFileSystem } from '@kontiki/std/testing';
+import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
 import { describe, expect, it } from 'vitest';
 import { all, single } from '../src/range.js';
 import { MvccStore } from '../src/store.js';
-import { ManualClock } from '../src/testing/manual-clock.js';
 import { openMemoryBackend } from '../src/testing/memory-backend.js';
 import { NaiveStore } from '../src/testing/model.js';
 import type { Op } from '../src/txn/txn.js';
@@ -105,7 +104,7 @@ async function play(history: readonly Change[], compacted: number): Promise<void
   while (!over) {
     await backend.commit();
     snapshots.push(copyDisk(disk));
-    clock.advance(10);
+    clock.advanceSync(10);
     await new Promise<void>((resolve) => setImmediate(resolve));
   }
   snapshots.push(copyDisk(disk));

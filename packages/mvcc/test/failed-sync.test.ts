@@ -3,10 +3,9 @@
  * durable after a restart of the process must survive that.
  */
 import { fromLatin1, SeededRandom } from '@kontiki/std';
-import { MemoryFileSystem, type PowerCutMode } from '@kontiki/std/testing';
+import { ManualClock, MemoryFileSystem, type PowerCutMode } from '@kontiki/std/testing';
 import { expect, it } from 'vitest';
 import type { FileBackend } from '../src/adapters/file-backend.js';
-import { ManualClock } from '../src/testing/manual-clock.js';
 import { openMemoryBackend } from '../src/testing/memory-backend.js';
 import { contentOf } from './content-of.js';
 

@@ -3,11 +3,10 @@
  * state that was there at one moment, or it is refused and left as it is.
  */
 import { fromLatin1, SeededRandom, toLatin1 } from '@kontiki/std';
-import { MemoryFileSystem } from '@kontiki/std/testing';
+import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { FileBackend } from '../src/adapters/file-backend.js';
-import { ManualClock } from '../src/testing/manual-clock.js';
 import { openMemoryBackend } from '../src/testing/memory-backend.js';
 import { contentOf } from './content-of.js';
 import { copyDisk } from './copy-disk.js';

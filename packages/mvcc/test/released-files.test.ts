@@ -2,10 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { fromLatin1 } from '@kontiki/std';
-import { MemoryFileSystem } from '@kontiki/std/testing';
+import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
 import { expect, it } from 'vitest';
 import type { FileBackend } from '../src/adapters/file-backend.js';
-import { ManualClock } from '../src/testing/manual-clock.js';
 import { openMemoryBackend } from '../src/testing/memory-backend.js';
 import { contentOf } from './content-of.js';
 

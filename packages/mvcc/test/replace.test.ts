@@ -1,4 +1,5 @@
 import { Deferred, fromLatin1, toLatin1 } from '@kontiki/std';
+import { ManualClock } from '@kontiki/std/testing';
 import { describe, expect, it, vi } from 'vitest';
 import type { FileBackend } from '../src/adapters/file-backend.js';
 import { markScheduled, readMarks } from '../src/backend/layout.js';
@@ -8,7 +9,6 @@ import type { MvccOptions } from '../src/options.js';
 import { all, single } from '../src/range.js';
 import { encodeRevision } from '../src/revision.js';
 import { MvccStore } from '../src/store.js';
-import { ManualClock } from '../src/testing/manual-clock.js';
 import { openMemoryBackend } from '../src/testing/memory-backend.js';
 import { singleEntries } from '../src/testing/single-entries.js';
 import type { Event } from '../src/types.js';
@@ -267,7 +267,7 @@ describe('replacing the state', () => {
     const { replaced } = await caught(clock, () => ({ replaced: store.replace(next, { signal: end.signal }) }));
     end.abort(new Error('called off'));
     const refused = expect(replaced).rejects.toThrow('called off');
-    await clock.advance(1);
+    await clock.advanceSync(1);
     await refused;
     expect([store.size, store.revision]).toEqual([3, 4]);
     await switchTo(store, next);

@@ -1,9 +1,8 @@
 /** A saved index is used only by the history that saved it, and damage is told with the right file. */
 import { fromLatin1, type LogFields, type Logger, toLatin1 } from '@kontiki/std';
-import { MemoryFileSystem } from '@kontiki/std/testing';
+import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
 import { expect, it } from 'vitest';
 import type { FileBackend } from '../src/adapters/file-backend.js';
-import { ManualClock } from '../src/testing/manual-clock.js';
 import { openMemoryBackend } from '../src/testing/memory-backend.js';
 import { copyDisk } from './copy-disk.js';
 

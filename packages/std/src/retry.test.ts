@@ -1,39 +1,8 @@
+import { getEventListeners } from 'node:events';
 import { describe, expect, it } from 'vitest';
-import type { Clock, Timer } from './clock.js';
 import { SeededRandom } from './random.js';
 import { backoffMs, pause, retry } from './retry.js';
-
-/** A clock that advances to the next timer when everything else is done. */
-class SteppedClock implements Clock {
-  readonly pauses: number[] = [];
-  #timers: { readonly atMs: number; readonly callback: () => void }[] = [];
-  #nowMs = 0;
-
-  now(): number {
-    return this.#nowMs;
-  }
-  monotonic(): number {
-    return this.#nowMs;
-  }
-  after(delayMs: number, callback: () => void): Timer {
-    const timer = { atMs: this.#nowMs + delayMs, callback };
-    this.pauses.push(delayMs);
-    this.#timers.push(timer);
-    return { cancel: () => void (this.#timers = this.#timers.filter((other) => other !== timer)) };
-  }
-  every(): Timer {
-    throw new Error('not needed here');
-  }
-  get waiting(): number {
-    return this.#timers.length;
-  }
-  step(): void {
-    const next = this.#timers.sort((a, b) => a.atMs - b.atMs).shift();
-    if (next === undefined) return;
-    this.#nowMs = next.atMs;
-    next.callback();
-  }
-}
+import { ManualClock } from './testing/manual-clock.js';
 
 const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 const backoff = { firstMs: 100, maxMs: 1000 };
@@ -59,7 +28,7 @@ describe('backoffMs', () => {
 
 describe('retry', () => {
   it('yields to the event loop between attempts that fail immediately', async () => {
-    const clock = new SteppedClock();
+    const clock = new ManualClock();
     let attempts = 0;
     const failures: number[] = [];
     const done = retry(
@@ -73,14 +42,14 @@ describe('retry', () => {
       // There is no further attempt before time has passed, however often the event loop runs.
       for (let i = 0; i < 5; i++) await turn();
       expect(attempts).toBe(expected);
-      clock.step();
+      clock.advanceSync(backoff.maxMs);
     }
     expect(await done).toBe('there');
     expect(failures).toEqual([1, 2, 3]);
   });
 
   it('rejects with the reason of its signal, also during a delay, and cancels the timer', async () => {
-    const clock = new SteppedClock();
+    const clock = new ManualClock();
     const end = new AbortController();
     let attempts = 0;
     const attempt = async (): Promise<void> => {
@@ -90,17 +59,17 @@ describe('retry', () => {
     const options = { clock, random: new SeededRandom(1), backoff, signal: end.signal };
     const ended = expect(retry(attempt, options)).rejects.toThrow('stopped');
     await turn();
-    expect(clock.waiting).toBe(1);
+    expect(clock.pending).toBe(1);
     end.abort(new Error('stopped'));
     await ended;
-    expect(clock.waiting).toBe(0);
+    expect(clock.pending).toBe(0);
     await expect(retry(attempt, options)).rejects.toThrow('stopped');
     expect(attempts).toBe(1);
   });
 
   it('rejects with an error thrown by onFailure', async () => {
     const options = {
-      clock: new SteppedClock(),
+      clock: new ManualClock(),
       random: new SeededRandom(1),
       backoff,
       onFailure: (error: unknown) => {
@@ -112,16 +81,15 @@ describe('retry', () => {
 });
 
 it('waits for the delay, and removes its listener from the signal', async () => {
-  const clock = new SteppedClock();
+  const clock = new ManualClock();
   const end = new AbortController();
   let over = false;
   const paused = pause(clock, 5, end.signal).then(() => {
     over = true;
   });
-  await turn();
+  await clock.advance(4);
   expect(over).toBe(false);
-  clock.step();
+  clock.advanceSync(1);
   await paused;
-  end.abort();
-  expect(clock.pauses).toEqual([5]);
+  expect(getEventListeners(end.signal, 'abort')).toEqual([]);
 });

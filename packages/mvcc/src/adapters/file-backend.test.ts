@@ -3,11 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { DirectoryLockedError } from '@kontiki/std';
 import { nodeFileSystem, systemClock } from '@kontiki/std/node';
-import { MemoryFileSystem } from '@kontiki/std/testing';
+import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
 import { describe, expect, it, vi } from 'vitest';
 import type { BackendPlace } from '../testing/backend-suite.js';
 import { backendSuite } from '../testing/backend-suite.js';
-import { ManualClock } from '../testing/manual-clock.js';
 import { openMemoryBackend } from '../testing/memory-backend.js';
 import { openFileBackend } from './file-backend.js';
 

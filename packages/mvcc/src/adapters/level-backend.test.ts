@@ -2,13 +2,13 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { SeededRandom, toLatin1 } from '@kontiki/std';
+import { ManualClock } from '@kontiki/std/testing';
 import { Level } from 'level';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { rowsOf } from '../backend/rows.js';
 import { prefix } from '../range.js';
 import { MvccStore } from '../store.js';
 import { type BackendPlace, backendSuite } from '../testing/backend-suite.js';
-import { ManualClock } from '../testing/manual-clock.js';
 import { openMemoryBackend } from '../testing/memory-backend.js';
 import { type LevelBackend, openLevelBackend } from './level.js';
 

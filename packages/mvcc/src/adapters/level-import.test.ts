@@ -2,12 +2,12 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fromLatin1, toLatin1 } from '@kontiki/std';
+import { ManualClock } from '@kontiki/std/testing';
 import { Level } from 'level';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Backend } from '../backend/backend.js';
 import { rowsOf, tablesOf } from '../backend/rows.js';
 import { encodeRevision } from '../revision.js';
-import { ManualClock } from '../testing/manual-clock.js';
 import { openMemoryBackend } from '../testing/memory-backend.js';
 import { importLevel } from './level-import.js';
 

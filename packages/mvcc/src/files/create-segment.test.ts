@@ -1,8 +1,7 @@
 import { fromLatin1, toLatin1 } from '@kontiki/std';
-import { MemoryFileSystem } from '@kontiki/std/testing';
+import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
 import { expect, it } from 'vitest';
 import type { FileBackend } from '../adapters/file-backend.js';
-import { ManualClock } from '../testing/manual-clock.js';
 import { openMemoryBackend } from '../testing/memory-backend.js';
 
 const ROWS = 3500;

@@ -1,11 +1,10 @@
 import { toLatin1 } from '@kontiki/std';
-import { MemoryFileSystem } from '@kontiki/std/testing';
+import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { openReadView } from '../adapters/file-backend.js';
 import type { Backend, BackendContent } from '../backend/backend.js';
 import { rowsOf, tablesOf } from '../backend/rows.js';
-import { ManualClock } from '../testing/manual-clock.js';
 import { openMemoryBackend } from '../testing/memory-backend.js';
 
 async function listed(content: BackendContent): Promise<string[]> {

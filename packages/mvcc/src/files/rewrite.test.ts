@@ -1,8 +1,7 @@
 import { Deferred } from '@kontiki/std';
-import { MemoryFileSystem } from '@kontiki/std/testing';
+import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
 import { expect, it } from 'vitest';
 import type { Backend } from '../backend/backend.js';
-import { ManualClock } from '../testing/manual-clock.js';
 import { openMemoryBackend } from '../testing/memory-backend.js';
 
 const VERSIONS = 1_000;

@@ -1,9 +1,9 @@
 import { fromLatin1, SeededRandom, toLatin1 } from '@kontiki/std';
+import { ManualClock } from '@kontiki/std/testing';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { encodeKeyValue } from '../codec.js';
 import { all, between, from } from '../range.js';
 import { MvccStore } from '../store.js';
-import { ManualClock } from '../testing/manual-clock.js';
 import { openMemoryBackend } from '../testing/memory-backend.js';
 import { singleEntries } from '../testing/single-entries.js';
 import type { EncodedRangeResult, KeyRange, RangeOptions, RangePart, RangeResult } from '../types.js';
@@ -78,7 +78,7 @@ describe('an asynchronous range read', () => {
           const key = name(random.int(KEYS));
           if (random.int(3) === 0) store.deleteRange({ start: key, end: `${key}\0`, single: true });
           else store.put(key, fromLatin1('while it was read'));
-          clock.advance(1);
+          clock.advanceSync(1);
         }
       };
       const disturbed = disturb();

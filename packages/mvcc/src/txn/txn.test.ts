@@ -1,8 +1,8 @@
 import { fromLatin1, toLatin1 } from '@kontiki/std';
+import { ManualClock } from '@kontiki/std/testing';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { all, between, from, single } from '../range.js';
 import { MvccStore } from '../store.js';
-import { ManualClock } from '../testing/manual-clock.js';
 import { openMemoryBackend } from '../testing/memory-backend.js';
 import type { RangeOptions } from '../types.js';
 import type { Compare } from './compare.js';

@@ -3,11 +3,10 @@
  * one of them, at least the last durable one, and can be written to.
  */
 import { fromLatin1, SeededRandom, toLatin1 } from '@kontiki/std';
-import { MemoryFileSystem, type PowerCutMode } from '@kontiki/std/testing';
+import { ManualClock, MemoryFileSystem, type PowerCutMode } from '@kontiki/std/testing';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { FileBackend } from '../../src/adapters/file-backend.js';
-import { ManualClock } from '../../src/testing/manual-clock.js';
 import { openMemoryBackend } from '../../src/testing/memory-backend.js';
 
 type Step =
@@ -190,7 +189,7 @@ class StoreScenario {
       }
       case 'pass':
         for (let i = 0; i < 10; i++) {
-          this.clock.advance(10);
+          this.clock.advanceSync(10);
           await new Promise<void>((resolve) => setImmediate(resolve));
         }
         return;

@@ -1,11 +1,10 @@
-import type { MemoryFileSystem } from '@kontiki/std/testing';
+import { ManualClock, type MemoryFileSystem } from '@kontiki/std/testing';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { FileBackend } from '../../src/adapters/file-backend.js';
 import { putRow, rowsOf } from '../../src/backend/rows.js';
 import { all } from '../../src/range.js';
 import { MvccStore } from '../../src/store.js';
-import { ManualClock } from '../../src/testing/manual-clock.js';
 import { openMemoryBackend } from '../../src/testing/memory-backend.js';
 import { NaiveStore } from '../../src/testing/model.js';
 import type { Txn } from '../../src/txn/txn.js';
@@ -51,7 +50,7 @@ async function openMember(backend?: FileBackend): Promise<Member> {
 
 async function pass(ms: number): Promise<void> {
   for (let rest = ms; rest > 0; rest -= 10) {
-    clock.advance(Math.min(10, rest));
+    clock.advanceSync(Math.min(10, rest));
     await new Promise<void>((resolve) => setImmediate(resolve));
   }
 }

@@ -1,5 +1,5 @@
 import { fromLatin1, SeededRandom, toLatin1 } from '@kontiki/std';
-import { MemoryFileSystem, type PowerCutMode } from '@kontiki/std/testing';
+import { ManualClock, MemoryFileSystem, type PowerCutMode } from '@kontiki/std/testing';
 import { expect } from 'vitest';
 import type { FileBackend } from '../../src/adapters/file-backend.js';
 import { rowsOf } from '../../src/backend/rows.js';
@@ -7,7 +7,6 @@ import { MvccError } from '../../src/errors.js';
 import { all } from '../../src/range.js';
 import { decodeRevision, isTombstone } from '../../src/revision.js';
 import { MvccStore } from '../../src/store.js';
-import { ManualClock } from '../../src/testing/manual-clock.js';
 import { openMemoryBackend } from '../../src/testing/memory-backend.js';
 import { NaiveStore } from '../../src/testing/model.js';
 import type { Txn, TxnCheck, TxnResult } from '../../src/txn/txn.js';
@@ -166,7 +165,7 @@ export class StoreScenario {
 
   async pass(ms: number): Promise<void> {
     for (let rest = ms; rest > 0; rest -= 10) {
-      this.clock.advance(Math.min(10, rest));
+      this.clock.advanceSync(Math.min(10, rest));
       await new Promise<void>((resolve) => setImmediate(resolve));
     }
   }

@@ -1,4 +1,5 @@
-import { type Clock, SeededRandom, type Timer } from '@kontiki/std';
+import { SeededRandom } from '@kontiki/std';
+import { ManualClock } from '@kontiki/std/testing';
 import type {
   Applied,
   Bootstrap,
@@ -12,25 +13,8 @@ import type {
 import { RaftDriver } from '../../src/index.js';
 import { MemoryDisk } from '../../src/testing/index.js';
 
-/** A clock that only advances with `tick()`. */
-export class ManualClock implements Clock {
-  readonly #callbacks: Set<() => void> = new Set();
-  now = (): number => 0;
-  monotonic = (): number => 0;
-  after(): Timer {
-    throw new Error('a driver needs no single timers');
-  }
-  every(_: number, callback: () => void): Timer {
-    this.#callbacks.add(callback);
-    return { cancel: () => this.#callbacks.delete(callback) };
-  }
-  tick(): void {
-    for (const callback of [...this.#callbacks]) callback();
-  }
-  get timers(): number {
-    return this.#callbacks.size;
-  }
-}
+/** The driver's default. */
+export const TICK_MS = 100;
 
 /** Waits until all promises that can settle have done so. */
 export async function drain(): Promise<void> {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Message, ProposalBatch, RaftError } from '../../src/index.js';
-import { command, DriverCluster, drain, stateOf } from './driver-cluster.js';
+import { command, DriverCluster, drain, stateOf, TICK_MS } from './driver-cluster.js';
 
 describe('one voter', () => {
   it('wins as soon as its vote is durable, and accepts proposals', async () => {
@@ -97,7 +97,7 @@ describe('three voters', () => {
     await cluster.elect(1n);
     const outcomes = [cluster.propose(1n, 'a'), cluster.propose(2n, 'b'), cluster.propose(3n, 'c')];
     await cluster.settle();
-    cluster.host(1n).clock.tick();
+    cluster.host(1n).clock.advanceSync(TICK_MS);
     await cluster.settle();
     expect([...(await Promise.all(outcomes))].sort()).toEqual([2, 3, 4]);
     for (const { list } of cluster.hosts) expect(list).toEqual(cluster.host(1n).list);
@@ -152,7 +152,7 @@ describe('three voters', () => {
     expect(await stateOf(outcome)).toBe('pending');
     await cluster.elect(1n);
     for (let i = 0; i < 3; i++) {
-      cluster.host(1n).clock.tick();
+      cluster.host(1n).clock.advanceSync(TICK_MS);
       await cluster.settle();
     }
     expect(await outcome).toBe(2);
@@ -163,7 +163,7 @@ describe('three voters', () => {
     const cluster = new DriverCluster(3, { waitTicks: 5, raft: { id: 9n, electionTicks: 50 } });
     const outcome = cluster.propose(2n, 'a');
     const read = cluster.read(2n);
-    for (let i = 0; i < 6; i++) cluster.host(2n).clock.tick();
+    for (let i = 0; i < 6; i++) cluster.host(2n).clock.advanceSync(TICK_MS);
     expect(await stateOf(outcome)).toBe('NO_LEADER');
     expect(await stateOf(read)).toBe('NO_LEADER');
   });
@@ -174,7 +174,7 @@ describe('three voters', () => {
     const outcome = cluster.propose(1n, 'a');
     cluster.host(1n).turn();
     cluster.net = [];
-    for (let i = 0; i < 6; i++) cluster.host(1n).clock.tick();
+    for (let i = 0; i < 6; i++) cluster.host(1n).clock.advanceSync(TICK_MS);
     expect(await stateOf(outcome)).toBe('PROPOSAL_TIMED_OUT');
     await cluster.settle();
     expect(cluster.host(1n).list).toEqual(['a']);
@@ -206,7 +206,7 @@ describe('three voters', () => {
     expect(alone).not.toBe(first);
     const third = driver.readIndex();
     expect(third).not.toBe(alone);
-    clock.tick();
+    clock.advanceSync(TICK_MS);
     const later = driver.readIndex();
     expect(later).not.toBe(third);
     await cluster.settle();
@@ -221,7 +221,7 @@ describe('three voters', () => {
     cluster.host(2n).turn();
     expect(cluster.net.map(({ type }) => type)).toEqual(['readIndex']);
     const [lost] = cluster.net.splice(0);
-    for (let i = 0; i < 4; i++) cluster.host(2n).clock.tick();
+    for (let i = 0; i < 4; i++) cluster.host(2n).clock.advanceSync(TICK_MS);
     cluster.host(2n).turn();
     const [asked] = cluster.net;
     expect(asked).toMatchObject({ type: 'readIndex', to: 1n });
@@ -237,7 +237,7 @@ describe('three voters', () => {
     const outcome = cluster.propose(1n, 'a');
     await cluster.settle();
     for (let i = 0; i < 2; i++) {
-      cluster.host(2n).clock.tick();
+      cluster.host(2n).clock.advanceSync(TICK_MS);
       await cluster.settle();
     }
     expect(cluster.host(2n).driver.status().role).toBe('leader');
@@ -264,7 +264,7 @@ describe('three voters', () => {
     waiting.catch(() => {});
     await cluster.settle();
     for (let i = 0; i < 2; i++) {
-      cluster.host(2n).clock.tick();
+      cluster.host(2n).clock.advanceSync(TICK_MS);
       await cluster.settle();
     }
     expect(cluster.host(2n).driver.status().role).toBe('leader');
@@ -342,7 +342,7 @@ describe('snapshots', () => {
     await cluster.settle();
     await joined;
     for (let i = 0; i < 3; i++) {
-      cluster.host(1n).clock.tick();
+      cluster.host(1n).clock.advanceSync(TICK_MS);
       await cluster.settle();
     }
     expect(cluster.host(2n).list).toEqual(cluster.host(1n).list);
@@ -358,7 +358,7 @@ describe('snapshots', () => {
     }
     cluster.host(3n).restart();
     for (let i = 0; i < 3; i++) {
-      cluster.host(1n).clock.tick();
+      cluster.host(1n).clock.advanceSync(TICK_MS);
       await cluster.settle();
     }
     expect(cluster.host(3n).list).toEqual(cluster.host(1n).list);
@@ -385,7 +385,7 @@ describe('snapshots', () => {
       else deliver(at);
     };
     const tick = async (): Promise<void> => {
-      cluster.host(1n).clock.tick();
+      cluster.host(1n).clock.advanceSync(TICK_MS);
       await cluster.settle();
     };
     cluster.host(3n).restart();
@@ -411,7 +411,7 @@ describe('snapshots', () => {
     slow.slow = () => new Promise((resolve) => (release = resolve));
     for (let i = 0; i < 6; i++) cluster.propose(1n, `${i}`);
     await cluster.settle();
-    cluster.host(1n).clock.tick();
+    cluster.host(1n).clock.advanceSync(TICK_MS);
     await cluster.settle();
     const firstSave = release;
     // It misses many entries, and receives a snapshot while its own, older one is still being saved.
@@ -430,7 +430,7 @@ describe('snapshots', () => {
     }
     slow.slow = undefined;
     for (let i = 0; i < 3; i++) {
-      cluster.host(1n).clock.tick();
+      cluster.host(1n).clock.advanceSync(TICK_MS);
       await cluster.settle();
     }
     expect(slow.batches.some(({ snapshot }) => snapshot !== undefined)).toBe(true);
@@ -452,7 +452,7 @@ describe('stop and failures', () => {
     const stopped = host.driver.stop();
     for (const promise of waiting) expect(await stateOf(promise)).toBe('STOPPED');
     await stopped;
-    expect(host.clock.timers).toBe(0);
+    expect(host.clock.pending).toBe(0);
     expect(await stateOf(cluster.propose(1n, 'b'))).toBe('STOPPED');
     expect(await stateOf(cluster.read(1n))).toBe('STOPPED');
     cluster.net = [];
@@ -589,7 +589,7 @@ describe('a batch of proposals', () => {
     batch.fail = ({ code }, from, to) => void batch.failed.push(`${code} ${from}-${to}`);
     for (let i = 0; i < 4; i++) {
       await cluster.settle();
-      cluster.host(2n).clock.tick();
+      cluster.host(2n).clock.advanceSync(TICK_MS);
     }
     expect(batch.failed).toEqual(['LEADER_CHANGED 0-2']);
     expect(cluster.host(3n).list).toEqual(['c']);
@@ -690,7 +690,7 @@ describe('limits and signals', () => {
     expect(cluster.host(1n).driver.status().last).toBe(4);
     for (let i = 0; i < 3; i++) {
       await cluster.settle();
-      cluster.host(1n).clock.tick();
+      cluster.host(1n).clock.advanceSync(TICK_MS);
     }
     await cluster.settle();
     expect(await Promise.all(outcomes)).toEqual([2, 3, 4, 5, 6, 7, 8]);

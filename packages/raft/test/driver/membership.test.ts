@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ChangeStep, MembershipChange } from '../../src/index.js';
 import { bootstrap } from '../../src/index.js';
-import { DriverCluster, Host, stateOf } from './driver-cluster.js';
+import { DriverCluster, Host, stateOf, TICK_MS } from './driver-cluster.js';
 
 const single = (id: bigint, action: ChangeStep['action'], node: bigint): MembershipChange => ({
   kind: 'change',
@@ -20,7 +20,7 @@ function change(cluster: DriverCluster, at: bigint, action: ChangeStep['action']
 
 async function ticks(cluster: DriverCluster, id: bigint, count: number): Promise<void> {
   for (let i = 0; i < count; i++) {
-    cluster.host(id).clock.tick();
+    cluster.host(id).clock.advanceSync(TICK_MS);
     await cluster.settle();
   }
 }

@@ -1,6 +1,6 @@
 import { SeededRandom } from '@kontiki/std';
 import { expect } from 'vitest';
-import { DriverCluster, drain, type Host } from './driver-cluster.js';
+import { DriverCluster, drain, type Host, TICK_MS } from './driver-cluster.js';
 
 /** The reference model of what callers observe: a single list, of which every member's list must be a first part. */
 class History {
@@ -65,7 +65,7 @@ class Run {
     else if (!host.up) return;
     else if (dice < 62) host.turn();
     else if (dice < 75) host.write();
-    else if (dice < 85) host.clock.tick();
+    else if (dice < 85) host.clock.advanceSync(TICK_MS);
     else if (dice < 94) this.propose(host);
     else this.read(host);
     await drain();
@@ -118,7 +118,7 @@ class Run {
     for (const host of cluster.hosts) if (!host.up) host.restart();
     for (let round = 0; round < 200; round++) {
       for (const host of cluster.hosts) {
-        host.clock.tick();
+        host.clock.advanceSync(TICK_MS);
         if (round < 30) this.propose(host);
         host.turn();
         this.readAtOnce(host);
@@ -131,7 +131,7 @@ class Run {
     const last = this.cluster.propose(1n, 'last');
     history.proposed.add('last');
     for (let round = 0; round < 5; round++) {
-      for (const { clock } of cluster.hosts) clock.tick();
+      for (const { clock } of cluster.hosts) clock.advanceSync(TICK_MS);
       await cluster.settle();
     }
     await last;

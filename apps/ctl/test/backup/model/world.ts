@@ -1,6 +1,6 @@
 import { nodeOfflineHost, restoreSnapshotOn } from '@kontiki/datadir/offline';
 import { noopLogger } from '@kontiki/std';
-import { MemoryFileSystem } from '@kontiki/std/testing';
+import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
 import { type Keep, type Pruned, pruneBackup } from '../../../src/backup/prune.js';
 import { BackupReader, type ReaderOptions } from '../../../src/backup/read/backup-reader.js';
 import { openPoint, type PointOptions, type RestorePoint } from '../../../src/backup/read/restore-point.js';
@@ -9,7 +9,6 @@ import type { ScratchSpace } from '../../../src/backup/storage/scratch.js';
 import { type Verification, verifyBackup } from '../../../src/backup/verify.js';
 import { type BackupHealth, type BackupOptions, runBackup } from '../../../src/backup/write/run.js';
 import { type Contents, readContents } from './cluster-state.js';
-import { ModelClock } from './model-clock.js';
 import { ModelCluster } from './model-cluster.js';
 import type { Place } from './places.js';
 
@@ -46,7 +45,7 @@ export interface Restored
 
 /** A cluster, its backup, and the commands of an operator, all in memory. */
 export class World {
-  readonly clock = new ModelClock();
+  readonly clock = new ManualClock(Date.UTC(2026, 11, 20));
   readonly cluster: ModelCluster = new ModelCluster(this.clock);
   readonly place: Place;
   readonly #cipher: typeof CIPHER | undefined;
