@@ -806,6 +806,9 @@ importers:
       '@peculiar/x509':
         specifier: 'catalog:'
         version: 3.1.0(@peculiar/asn1-schema@3.1.0(asn1js@4.1.0))(asn1js@4.1.0)
+      commander:
+        specifier: 'catalog:'
+        version: 14.0.3
       reflect-metadata:
         specifier: 'catalog:'
         version: 0.2.2

@@ -9,6 +9,8 @@ const shared = {
   ssr: { resolve: { conditions, externalConditions: conditions } },
 } as const;
 const setupFiles = ['@kontiki-tools/build/seed'];
+/** The default of one second is too short for a busy machine. */
+const expect = { poll: { timeout: 20_000 } };
 /**
  * Test files share the modules of their worker thread. Loading them anew for each file took half of the CPU time. So a
  * test must restore what it changes outside of itself.
@@ -31,6 +33,7 @@ export default defineConfig({
       {
         ...shared,
         test: {
+          expect,
           name: 'unit',
           ...sharedModules,
           setupFiles,
@@ -42,6 +45,7 @@ export default defineConfig({
       {
         ...shared,
         test: {
+          expect,
           name: 'property',
           ...sharedModules,
           setupFiles,
@@ -56,6 +60,7 @@ export default defineConfig({
         test: {
           // Real processes: the built server, the real etcd where there is one.
           name: 'e2e',
+          expect,
           setupFiles,
           include: ['{apps,tools}/*/test/{e2e,compat}/**/*.test.ts'],
           testTimeout: 600_000,

@@ -1,5 +1,7 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { all } from '@kontiki/mvcc';
 import { SeededRandom, toLatin1 } from '@kontiki/std';
+import { until } from '@kontiki-tools/harness';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { MemoryCluster, type MemoryMember } from './memory-cluster.js';
 
@@ -12,11 +14,6 @@ let voter: MemoryMember;
 let replica: MemoryMember;
 
 const value = new Uint8Array(10);
-const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
-
-async function until(holds: () => boolean | Promise<boolean>): Promise<void> {
-  while (!(await holds())) await sleep(10);
-}
 
 /** Adds a member and waits until it serves. */
 async function join(name: string, isLearner: boolean, flags: readonly string[] = []): Promise<MemoryMember> {

@@ -1,4 +1,5 @@
 import { Deferred } from '@kontiki/std';
+import { until } from '@kontiki-tools/harness';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createHealthProbe } from '../src/http/health-probe.js';
 import { MemoryCluster, type MemoryMember } from './memory-cluster.js';
@@ -11,10 +12,6 @@ let restoring: Deferred<void>;
 let released: Deferred<void>;
 
 const value = new Uint8Array(100);
-
-async function until(holds: () => boolean | Promise<boolean>): Promise<void> {
-  while (!(await holds())) await new Promise((resolve) => setTimeout(resolve, 10));
-}
 
 const promote = (): Promise<unknown> => leader.running.members.promoteAsLeader(learner.running.consensus.memberId);
 

@@ -4,7 +4,8 @@ import { createServer as createHttpsServer } from 'node:https';
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Authority, type Identity } from '@kontiki-tools/harness';
+import { ManualClock } from '@kontiki/std/testing';
+import { Authority, freePorts, type Identity, until } from '@kontiki-tools/harness';
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { type Client, type ClientOptions, createClient, type EtcdError } from '../src/index.js';
 
@@ -152,8 +153,7 @@ describe('the first call fails immediately with the cause:', () => {
 
 describe('a call waits', () => {
   it('for a server that is not running yet', async () => {
-    const port = await listen(createServer());
-    await new Promise((resolve) => servers.pop()!.close(resolve));
+    const [port] = await freePorts(1);
     const call = failureOf(connect({ endpoints: `${HOST}:${port}`, retry: { max: 20 } }));
     await new Promise((resolve) => setTimeout(resolve, 200));
     await listen(plain(), port);
@@ -168,20 +168,19 @@ describe('a call waits', () => {
         closed++;
       }),
     );
-    const client = connect({ endpoints: `${HOST}:${port}`, timeout: 1_000, retry: { max: 20 } });
+    const client = connect({ endpoints: `${HOST}:${port}`, retry: { attempts: 3, max: 20 } });
     expect(await failureOf(client)).toMatchObject({ code: 'UNAVAILABLE', retryable: true });
     expect(closed).toBeGreaterThan(1);
   });
 
   it('and reports why earlier attempts failed if there is no time for the last one', async () => {
-    const closed = new Set<Socket>();
-    const port = await listen(
-      createServer((socket) => {
-        if (closed.size < 2) closed.add(socket.destroy());
-      }),
-    );
-    const client = connect({ endpoints: `${HOST}:${port}`, timeout: 1_000, retry: { max: 20 } });
-    const error = await failureOf(client);
+    // The first attempt and the search for its cause are turned away; the second attempt gets no response.
+    let accepted = 0;
+    const port = await listen(createServer((socket) => void (++accepted <= 2 && socket.destroy())));
+    const clock = new ManualClock();
+    const call = failureOf(connect({ endpoints: `${HOST}:${port}`, timeout: 1_000, retry: { base: 2 }, clock }));
+    await until(() => clock.advance(1).then(() => accepted > 2));
+    const error = await clock.until(call, 100);
     expect(error).toMatchObject({ code: 'UNAVAILABLE', retryable: true });
     expect(error.message).not.toContain('has never answered');
   });
@@ -195,8 +194,7 @@ describe('a call waits', () => {
 
   it('for the usable one of several servers', async () => {
     const wrong = await listen(secure(server));
-    const absent = await listen(createServer());
-    await new Promise((resolve) => servers.pop()!.close(resolve));
+    const [absent] = await freePorts(1);
     const endpoints = [wrong, absent].map((port) => `http://${HOST}:${port}`);
     const call = failureOf(connect({ endpoints, retry: { max: 20 } }));
     await new Promise((resolve) => setTimeout(resolve, 200));
@@ -209,13 +207,13 @@ describe('a call waits', () => {
     const each = secure(server) as ReturnType<typeof createSecureServer>;
     each.on('session', (session) => sessions.push(session));
     const port = await listen(each);
-    const client = connect({ endpoints: `https://${HOST}:${port}`, tls: { ca: authority.certificate } });
+    // The error is that of the last attempt, which a time limit could cut short.
+    const retry = { attempts: 4 };
+    const client = connect({ endpoints: `https://${HOST}:${port}`, tls: { ca: authority.certificate }, retry });
     expect(await failureOf(client)).toMatchObject({ code: 'UNIMPLEMENTED' });
     each.setSecureContext(expired);
     for (const session of sessions) session.destroy();
-    // It ends with the reason of the last attempt: one must fit in.
-    const call = client.get('a', { timeout: 8_000 });
-    await expect(call).rejects.toMatchObject({
+    await expect(client.get('a')).rejects.toMatchObject({
       code: 'UNAVAILABLE',
       message: expect.stringContaining('certificate has expired'),
     });

@@ -1,5 +1,7 @@
 /** An unmodified gRPC client with this server. */
+
 import * as grpc from '@grpc/grpc-js';
+import { until } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { StreamCall, UnaryCall } from '../src/index.js';
 import { type Serving, serve, stream, unary } from './support.js';
@@ -247,16 +249,21 @@ describe('a stream', () => {
 });
 
 it('drains: open calls end, new ones fail', async () => {
-  const other = await serve({ '/t.T/Later': unary((call) => setTimeout(() => call.respond(call.message), 100)) });
+  let respond: (() => void) | undefined;
+  const other = await serve({
+    '/t.T/Later': unary((call) => {
+      respond = () => call.respond(call.message);
+    }),
+  });
   const asking = new grpc.Client(`127.0.0.1:${other.port}`, grpc.credentials.createInsecure());
   const answer = new Promise<Buffer>((resolve, reject) => {
     asking.makeUnaryRequest('/t.T/Later', same, same, Buffer.from('x'), (error, value) =>
       error === null ? resolve(value!) : reject(error),
     );
   });
-  while (other.server.connections === 0) await new Promise((resolve) => setTimeout(resolve, 5));
-  await new Promise((resolve) => setTimeout(resolve, 30));
+  await until(() => respond);
   const drained = other.server.drain(5000);
+  respond!();
   expect((await answer).toString()).toBe('x');
   await drained;
   expect(other.server.connections).toBe(0);

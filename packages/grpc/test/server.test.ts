@@ -9,6 +9,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import * as tls from 'node:tls';
 import { gzipSync } from 'node:zlib';
 import { systemClock } from '@kontiki/std/node';
+import { poll, until } from '@kontiki-tools/harness';
 import { afterEach, describe, expect, it } from 'vitest';
 import { Flag, FrameType, PREFACE, Setting } from '../src/frame.js';
 import { GrpcError, GrpcServer, type Method, type UnaryCall } from '../src/index.js';
@@ -60,12 +61,8 @@ class Raw {
   }
 
   async until(done: (frames: Frame[]) => boolean): Promise<Frame[]> {
-    const endMs = performance.now() + 20_000;
-    while (!done(this.frames)) {
-      if (performance.now() > endMs) {
-        throw new Error(`not in time, after ${this.frames.length} frames: ${lines(this.frames.slice(-20)).join(', ')}`);
-      }
-      await wait(5);
+    if (!(await poll(() => done(this.frames)))) {
+      throw new Error(`not in time, after ${this.frames.length} frames: ${lines(this.frames.slice(-20)).join(', ')}`);
     }
     return this.frames;
   }
@@ -262,11 +259,12 @@ describe('a client that never reads', () => {
     );
     const before = process.memoryUsage();
     for (let id = 1; id < 1999; id += 2) greedy.write(call(id, '/t.T/Big'));
+    await until(() => requested > 3);
+    // Time in which a server without a limit would go on.
     await wait(300);
     const after = process.memoryUsage();
     const grown = after.arrayBuffers + after.heapUsed - before.arrayBuffers - before.heapUsed;
     // Of 1000 responses with one megabyte each.
-    expect(requested).toBeGreaterThan(3);
     expect(requested).toBeLessThan(50);
     expect(grown).toBeLessThan(100_000_000);
     const other = new Raw(one.port);
@@ -276,10 +274,14 @@ describe('a client that never reads', () => {
 
   it('is closed if all connections together use too much memory and it uses the most', async () => {
     const dropped: string[] = [];
+    let responses = 0;
     const one = await serving(
       {
         ...echo,
-        '/t.T/Big': unary((each) => each.respond(Buffer.alloc(Number(Buffer.from(each.message).toString())))),
+        '/t.T/Big': unary((each) => {
+          each.respond(Buffer.alloc(Number(Buffer.from(each.message).toString())));
+          responses++;
+        }),
       },
       {
         limits: { maxQueuedBytesOfAll: 30_000_000 },
@@ -291,8 +293,9 @@ describe('a client that never reads', () => {
       socket.on('error', () => {});
       open.push(() => socket.destroy());
       socket.pause();
+      const before = responses;
       socket.write(Buffer.concat([HELLO, call(1, '/t.T/Big', String(bytes))]));
-      await wait(100);
+      await until(() => responses > before);
       return socket;
     };
     await ask(20_000_000);
@@ -300,8 +303,7 @@ describe('a client that never reads', () => {
     expect([dropped, one.server.connections]).toEqual([[], 2]);
     await ask(9_000_000);
     await expect.poll(() => dropped).toEqual(['maxQueuedBytesOfAll']);
-    for (let i = 0; i < 100 && one.server.connections > 2; i++) await wait(10);
-    expect(one.server.connections).toBe(2);
+    await expect.poll(() => one.server.connections).toBe(2);
     const other = new Raw(one.port);
     other.socket.write(Buffer.concat([HELLO, call(1, ECHO)]));
     await other.until(ended(1));
@@ -320,14 +322,21 @@ describe('a client that never reads', () => {
     const pings = Buffer.concat(Array.from({ length: 40_000 }, () => frame(FrameType.Ping, 0, 0, Buffer.alloc(8))));
     // Far more than the buffers of two sockets.
     for (let i = 0; i < 60; i++) flood.write(pings);
-    while (sockets[0] === undefined || !sockets[0].isPaused()) await wait(5);
-    await wait(100);
-    expect(sockets[0].isPaused()).toBe(true);
-    expect(sockets[0].writableLength).toBeLessThan(3_000_000);
+    // A socket also pauses while its input waits for a turn, and resumes while the kernel still takes responses.
+    // Only when no more is read for a while is the pause that for unsent output.
+    const socket = await until(() => sockets[0]);
+    let bytesRead = -1;
+    const isStopped = (): boolean => {
+      const before = bytesRead;
+      bytesRead = socket.bytesRead;
+      return socket.isPaused() && socket.writableNeedDrain && bytesRead === before;
+    };
+    await until(isStopped, 'the end of reading', { intervalMs: 100 });
+    expect(bytesRead).toBeLessThan(30 * pings.length);
+    expect(socket.writableLength).toBeLessThan(3_000_000);
     // The rest is processed once the client reads.
-    flood.on('data', () => {});
     flood.resume();
-    while (sockets[0].isPaused()) await wait(5);
+    await until(() => socket.bytesRead > bytesRead);
   });
 });
 
@@ -337,8 +346,7 @@ describe('the end of a connection', () => {
     const client = new Raw(port);
     client.socket.write(Buffer.concat([HELLO, frame(FrameType.Ping, 0, 1, Buffer.alloc(8))]));
     await client.until(goneAway);
-    for (let i = 0; i < 200 && server.connections > 0; i++) await wait(10);
-    expect(server.connections).toBe(0);
+    await expect.poll(() => server.connections).toBe(0);
   });
 
   it('follows the handshake timeout if the client sends nothing or only a part of it', async () => {
@@ -350,7 +358,7 @@ describe('the end of a connection', () => {
     const silent = new Raw(port);
     const half = new Raw(port);
     half.socket.write(PREFACE.subarray(0, 10));
-    for (let i = 0; i < 300 && (server.connections > 0 || closed.length < 2); i++) await wait(10);
+    await until(() => server.connections === 0 && closed.length >= 2);
     expect(closed).toEqual(['limit handshakeMs', 'limit handshakeMs']);
     expect(server.connections).toBe(0);
     expect([silent, half].length).toBe(2);
@@ -368,8 +376,7 @@ describe('the end of a connection', () => {
     while (held === undefined) await wait(5);
     client.socket.resetAndDestroy();
     await new Promise<void>((resolve) => held!.onCancel(resolve));
-    for (let i = 0; i < 100 && server.connections > 0; i++) await wait(10);
-    expect(server.connections).toBe(0);
+    await expect.poll(() => server.connections).toBe(0);
     held.respond(Buffer.from('after the end'));
   });
 
@@ -397,7 +404,7 @@ describe('drain', () => {
     expect(first.payload.readUInt32BE(0)).toBe(2 ** 31 - 1);
     client.socket.write(call(3, ECHO));
     while (held.length < 2) await wait(5);
-    const ping = client.frames.find(({ type, flags }) => type === FrameType.Ping && flags === 0)!;
+    const ping = await until(() => client.frames.find(({ type, flags }) => type === FrameType.Ping && flags === 0));
     client.socket.write(frame(FrameType.Ping, Flag.Ack, 0, ping.payload));
     const goAways = (
       await client.until((frames) => frames.filter(({ type }) => type === FrameType.GoAway).length === 2)
@@ -407,7 +414,7 @@ describe('drain', () => {
     for (const each of held) each.respond(each.message);
     await drained;
     expect(held.length).toBe(2);
-    expect(ended(1)(client.frames) && ended(3)(client.frames)).toBe(true);
+    await client.until((frames) => ended(1)(frames) && ended(3)(frames));
     expect(ended(5)(client.frames)).toBe(false);
   });
 

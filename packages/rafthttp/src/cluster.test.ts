@@ -2,9 +2,10 @@ import { RaftDriver } from '@kontiki/raft';
 import { MemoryDisk } from '@kontiki/raft/testing';
 import { SeededRandom } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
+import { until } from '@kontiki-tools/harness';
 import { afterEach, expect, it } from 'vitest';
 import type { SnapshotPort } from './context.js';
-import { connected, introduce, LoopbackMember, until } from './testing/loopback.js';
+import { connected, introduce, LoopbackMember } from './testing/loopback.js';
 
 const running: { stop(): Promise<void> }[] = [];
 afterEach(async () => {

@@ -4,8 +4,9 @@ import { type AddressInfo, connect } from 'node:net';
 import type { Clock, Timer } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
 import { ManualClock } from '@kontiki/std/testing';
+import { until } from '@kontiki-tools/harness';
 import { afterEach, describe, expect, it } from 'vitest';
-import { connected, introduce, LoopbackMember, until } from './testing/loopback.js';
+import { connected, introduce, LoopbackMember } from './testing/loopback.js';
 import { Wire } from './testing/wire.js';
 import { append, commits, heartbeat, propose, WiredMembers } from './testing/wired-members.js';
 
@@ -144,9 +145,7 @@ describe('a peer that does not read', () => {
     const one = await members.start(1n, { limits: { writeMs: 200, streamMessages: 50, streamBytes: 2 ** 20 } });
     one.transport.addPeer(2n, ['http://127.0.0.1:1']);
     const gone = await deaf(one, 'msgapp');
-    await until(() => one.sockets.size > 0);
-    // The stream is open when appends do not use the pipeline any more, whose requests fail.
-    await new Promise((resolve) => setTimeout(resolve, 50));
+    await until(() => [...one.sockets].some(({ bytesWritten }) => bytesWritten > 0), 'the head of the stream');
     const before = process.memoryUsage().arrayBuffers;
     const data = append(0, 512 * 1024);
     for (let i = 0; i < 400; i++) {

@@ -1,8 +1,9 @@
 import { once } from 'node:events';
 import { createServer, request } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { until } from '@kontiki-tools/harness';
 import { afterEach, expect, it } from 'vitest';
-import { connected, until } from './testing/loopback.js';
+import { connected } from './testing/loopback.js';
 import { append, commits, heartbeat, propose, WiredMembers } from './testing/wired-members.js';
 import { MessageEncoder } from './wire/message-stream.js';
 

@@ -2,11 +2,11 @@ import { once } from 'node:events';
 import { Agent, createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { type LogFields, noopLogger } from '@kontiki/std';
+import { until } from '@kontiki-tools/harness';
 import { afterEach, expect, it } from 'vitest';
 import { peerUrls, UrlPicker } from './dial.js';
 import { Prober, probeResponse, timeOf } from './prober.js';
 import { testContext } from './testing/context.js';
-import { until } from './testing/loopback.js';
 
 let server: Server | undefined;
 afterEach(() => {
@@ -58,8 +58,7 @@ async function probing(
       const before = requests;
       await base.clock.advance(4000);
       await until(() => requests > before);
-      // The response is processed.
-      await new Promise((resolve) => setTimeout(resolve, 20));
+      await until(() => Object.keys(agent.sockets).length === 0, 'the end of the response');
     },
     stop() {
       prober.stop();

@@ -1,8 +1,9 @@
 import { once } from 'node:events';
 import { type IncomingHttpHeaders, type RequestOptions, request } from 'node:http';
 import { raft } from '@kontiki/proto';
+import { until } from '@kontiki-tools/harness';
 import { afterEach, describe, expect, it } from 'vitest';
-import { introduce, LoopbackMember, until } from './testing/loopback.js';
+import { introduce, LoopbackMember } from './testing/loopback.js';
 import type { PeerTransportOptions } from './transport.js';
 import { encodeMessage } from './wire/codec.js';
 import { withLength } from './wire/message-stream.js';

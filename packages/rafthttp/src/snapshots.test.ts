@@ -5,9 +5,10 @@ import type { AddressInfo } from 'node:net';
 import type { SnapshotMessage } from '@kontiki/raft';
 import { type Clock, type LogFields, noopLogger } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
+import { until } from '@kontiki-tools/harness';
 import { afterEach, expect, it } from 'vitest';
 import type { OutgoingSnapshot, SnapshotPort } from './context.js';
-import { connected, introduce, LoopbackMember, until } from './testing/loopback.js';
+import { connected, introduce, LoopbackMember } from './testing/loopback.js';
 import { Wire } from './testing/wire.js';
 import type { PeerTransportOptions } from './transport.js';
 import { encodeHead, HASH_HEADER } from './wire/snapshot-stream.js';
@@ -336,12 +337,11 @@ it('fails if the peer accepts it before it is complete', async () => {
       hasty.closeAllConnections();
     },
   });
-  let read = false;
+  const end = new AbortController();
   const chunks = (async function* (): AsyncGenerator<Uint8Array> {
     yield new Uint8Array(1000);
     // The response arrives before the end of the body.
-    await new Promise((resolve) => setTimeout(resolve, 200));
-    read = true;
+    await once(end.signal, 'abort');
     yield new Uint8Array(1000);
   })();
   const source = new Source(new Uint8Array(2000), { chunks });
@@ -349,7 +349,8 @@ it('fails if the peer accepts it before it is complete', async () => {
   one.transport.addPeer(2n, [`http://127.0.0.1:${(hasty.address() as AddressInfo).port}`]);
   one.transport.send([message]);
   await until(() => one.snapshots.length > 0);
-  expect([one.snapshots, read]).toEqual([[[2n, false]], false]);
+  expect(one.snapshots).toEqual([[2n, false]]);
+  end.abort();
 });
 
 it('to an unknown member is reported as failed', async () => {

@@ -1,6 +1,7 @@
 import { transportSuite } from '@kontiki/raft/testing';
+import { until } from '@kontiki-tools/harness';
 import { afterEach, describe, expect, it } from 'vitest';
-import { connected, introduce, LoopbackMember, until } from './testing/loopback.js';
+import { connected, introduce, LoopbackMember } from './testing/loopback.js';
 import type { PeerTransportOptions } from './transport.js';
 
 const running: LoopbackMember[] = [];
@@ -37,7 +38,7 @@ function suite(pair: () => Promise<readonly [LoopbackMember, LoopbackMember]>): 
           },
         },
         received: two.received,
-        settle: () => until(() => two.received.length >= sent, 'every message'),
+        settle: async () => void (await until(() => two.received.length >= sent, 'every message')),
         close: async () => {},
       };
     },

@@ -2,80 +2,28 @@
  * Tests with etcd, if it is installed: we can read its log after SIGKILL during writes, and it starts from a log that
  * we wrote, with sync markers and several segments.
  */
-import { type ChildProcess, spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { cpSync, existsSync, mkdtempSync, rmSync } from 'node:fs';
-import { createServer } from 'node:net';
-import { tmpdir } from 'node:os';
+
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { SeededRandom } from '@kontiki/std';
 import { nodeFileSystem } from '@kontiki/std/node';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { findEtcd, ServerProcess } from '@kontiki-tools/harness';
+import { afterEach, describe, expect, it } from 'vitest';
 import { Wal, type WalRecord } from '../src/index.js';
 import { collect, options } from './support.js';
 
-const ETCD = ['bin', 'usr/bin']
-  .map((folder) => fileURLToPath(new URL(`../../../.setup/etcd/${folder}/etcd`, import.meta.url)))
-  .find((path) => existsSync(path));
 const METADATA = 1;
 const ENTRY = 2;
 const STATE = 3;
 
-let directory: string;
-let child: ChildProcess | undefined;
-let client: string;
-
-beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'wal-etcd-'));
-});
-
-afterEach(async () => {
-  await kill();
-  rmSync(directory, { recursive: true, force: true });
-});
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address() as { port: number };
-  server.close();
-  await once(server, 'close');
-  return port;
-}
-
-async function start(data: string, peer: string): Promise<void> {
-  client = `http://127.0.0.1:${await freePort()}`;
-  child = spawn(
-    ETCD!,
-    ['--data-dir', data, '--log-level', 'error', '--listen-client-urls', client, '--advertise-client-urls', client]
-      .concat('--listen-peer-urls', peer, '--initial-advertise-peer-urls', peer)
-      .concat('--initial-cluster', `default=${peer}`),
-    { stdio: 'ignore' },
-  );
-  for (;;) {
-    const health = await fetch(`${client}/health`).then(
-      (answer) => answer.text(),
-      () => '',
-    );
-    if (health.includes('true')) return;
-    if (child.exitCode !== null) throw new Error(`etcd ended with ${child.exitCode}`);
-    await new Promise((resolve) => setTimeout(resolve, 50));
-  }
-}
-
-async function kill(): Promise<void> {
-  if (child === undefined || child.exitCode !== null || child.signalCode !== null) return;
-  const gone = once(child, 'exit');
-  child.kill('SIGKILL');
-  await gone;
-}
+let etcd: ServerProcess;
+afterEach(() => etcd?.dispose());
 
 async function call(path: string, body: Record<string, string>): Promise<{ count?: string }> {
   const encoded = Object.fromEntries(
     Object.entries(body).map(([key, text]) => [key, Buffer.from(text).toString('base64')]),
   );
-  const answer = await fetch(`${client}/v3/kv/${path}`, { method: 'POST', body: JSON.stringify(encoded) });
+  const answer = await fetch(`${etcd.clientUrl}/v3/kv/${path}`, { method: 'POST', body: JSON.stringify(encoded) });
   if (!answer.ok) throw new Error(await answer.text());
   return (await answer.json()) as { count?: string };
 }
@@ -83,7 +31,7 @@ async function call(path: string, body: Record<string, string>): Promise<{ count
 /** Makes concurrent puts and kills etcd meanwhile; returns at least `count` acknowledged keys. */
 async function putAndKill(count: number, name: string): Promise<string[]> {
   const acknowledged: string[] = [];
-  let killed: Promise<void> | undefined;
+  let killed: Promise<unknown> | undefined;
   const callers = Array.from({ length: 24 }, async (_, caller) => {
     for (let i = 0; ; i++) {
       const key = `${name}-${caller}-${i}`;
@@ -94,7 +42,7 @@ async function putAndKill(count: number, name: string): Promise<string[]> {
         return;
       }
       acknowledged.push(key);
-      if (acknowledged.length >= count) killed ??= kill();
+      if (acknowledged.length >= count) killed ??= etcd.kill();
     }
   });
   await Promise.all(callers);
@@ -109,17 +57,12 @@ function keysIn(records: readonly WalRecord[]): string {
     .join('\n');
 }
 
-describe.skipIf(ETCD === undefined)('a real etcd', () => {
+describe.skipIf(findEtcd() === undefined)('a real etcd', () => {
   it('killed under load, leaves a log that is read up to the last acknowledged write; it starts from ours', async () => {
-    const data = join(directory, 'theirs');
-    const peer = `http://127.0.0.1:${await freePort()}`;
-    await start(data, peer);
+    etcd = await ServerProcess.start({ kind: 'etcd' });
     const acknowledged = await putAndKill(300, 'first');
 
-    // A copy: opening may repair the log and adds a sync marker.
-    const ours = join(directory, 'ours');
-    cpSync(data, ours, { recursive: true });
-    const place = { directory: join(ours, 'member/wal') };
+    const place = { directory: join(etcd.dataDirectory, 'member/wal') };
     const { wal, records } = await Wal.open(options(nodeFileSystem, place));
     const all = await collect(records);
     await wal.verify();
@@ -150,8 +93,8 @@ describe.skipIf(ETCD === undefined)('a real etcd', () => {
     await copy.close();
 
     // Without its database, etcd can only restore the keys from the log.
-    rmSync(join(ours, 'member/snap/db'));
-    await start(ours, peer);
+    rmSync(join(etcd.dataDirectory, 'member/snap/db'));
+    await etcd.startAgain();
     for (const key of acknowledged) expect(await call('range', { key }), key).toMatchObject({ count: '1' });
     // It continues the log; after another kill we can read it again.
     const more = await putAndKill(100, 'second');

@@ -1,5 +1,5 @@
-import { freePorts } from '@kontiki-tools/harness';
-import { RunningServer } from './running-server.js';
+import { freePorts, type ServerProcess } from '@kontiki-tools/harness';
+import { startInstalled } from './installed-server.js';
 
 /** A member as a deployment describes it, with addresses such as `http://m1:2380`. */
 export interface DeployedMember {
@@ -10,7 +10,7 @@ export interface DeployedMember {
 }
 
 export interface LocalMember extends DeployedMember {
-  readonly server: RunningServer;
+  readonly server: ServerProcess;
 }
 
 /** Ports that a member has on its machine. */
@@ -44,7 +44,7 @@ export async function startMembers(
       };
       const [client, peer, metrics] = portsOf.get(host)! as [number, number, number];
       const hasMetrics = [...flags, ...Object.values(env)].some((text) => text.includes(':2381'));
-      const server = await RunningServer.start({
+      const server = await startInstalled({
         kontikid,
         ...local,
         ports: { client, peer },

@@ -2,6 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { freePorts } from '@kontiki-tools/harness';
 
 interface Answer {
@@ -75,7 +76,7 @@ export class Prometheus {
         return targets.map(({ health, lastError }) => (health === 'up' ? health : lastError));
       }
       this.#mustRun();
-      await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+      await sleep(POLL_MS);
     }
   }
 

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Client, Reply } from '@kontiki-tools/harness';
 import type { BenchServer } from './server.js';
 
@@ -56,7 +57,7 @@ export async function revisionOf(client: Client): Promise<number> {
 export async function settledRevisionOf(client: Client): Promise<number> {
   let seen = await revisionOf(client);
   for (let still = 0; still < 3; ) {
-    await new Promise((resolve) => setTimeout(resolve, SETTLE_MS));
+    await sleep(SETTLE_MS);
     const now = await revisionOf(client);
     still = now === seen ? still + 1 : 0;
     seen = now;

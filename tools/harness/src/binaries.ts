@@ -115,11 +115,13 @@ export function findKubernetes(env: NodeJS.ProcessEnv = process.env): string | u
 
 export interface ProgramOptions {
   /** The path of etcd; default: see {@link findEtcd}. */
-  readonly etcd?: string;
+  readonly etcd?: string | undefined;
   /** The path of Kontiki's `main.js`; default: see {@link findKontiki}. */
   readonly kontiki?: string;
   /** The Node binary that runs Kontiki; default: that of this process. */
   readonly node?: string;
+  /** Executes `kontiki` itself, an installed command, with the Node on PATH. */
+  readonly isExecutable?: boolean;
 }
 
 /** The command that starts a server. @throws Error with instructions if the program is missing */
@@ -133,6 +135,7 @@ export function programOf(kind: ServerKind, options: ProgramOptions = {}): Progr
   }
   const main = options.kontiki ?? findKontiki();
   if (main === undefined) throw new Error('Kontiki is not built: run npm run build');
+  if (options.isExecutable) return { kind, command: main, leading: [] };
   return { kind, command: options.node ?? process.execPath, leading: [main] };
 }
 

@@ -3,6 +3,7 @@
  *
  * @packageDocumentation
  */
+export { integerArgument, serverKindArgument } from './arguments.js';
 export { Authority, type CertificateOptions, type Identity } from './authority.js';
 export {
   type EtcdRelease,
@@ -31,3 +32,4 @@ export { runtimeBinary } from './runtime-binary.js';
 export { findBackupProgram, type S3Fault, S3Server } from './s3-server.js';
 export { type Exit, type MemberOptions, type ServerOptions, ServerProcess, type ServerTls } from './server-process.js';
 export { SmallDisk, type SmallDiskKind } from './small-disk.js';
+export { poll, until } from './wait.js';

@@ -5,12 +5,20 @@ import { join } from 'node:path';
 import { type Program, type ProgramOptions, programOf, type ServerKind } from './binaries.js';
 import { freePorts } from './free-ports.js';
 import { type ClientTls, RawClient } from './raw-client.js';
+import { poll } from './wait.js';
 
 export interface ServerOptions extends ProgramOptions {
   readonly kind: ServerKind;
   /** Further flags, as etcd accepts them. The harness sets name, directory and listeners. */
   readonly flags?: readonly string[];
-  readonly env?: Readonly<Record<string, string>>;
+  /** Changes of the environment; `undefined` removes a variable. */
+  readonly env?: Readonly<Record<string, string | undefined>>;
+  /** The ports that the caller's own flags, variables or files configure. The harness then sets no flag. */
+  readonly ports?: { readonly client: number; readonly peer: number };
+  /** Files to write into the working directory before the first start, by name. */
+  readonly files?: Readonly<Record<string, string | Uint8Array>>;
+  /** The readiness check. Default: a linearizable read. */
+  readonly isReady?: (server: ServerProcess) => Promise<boolean>;
   /** Called with the data directory before the first start, to create files there. */
   readonly prepare?: (dataDirectory: string) => void;
   /** The time limit for a start, until the first response. Default 60,000. */
@@ -66,9 +74,8 @@ interface Written extends Revoking {
   readonly ca: string | undefined;
 }
 
-/** The time limit of a single readiness check, and the pause after it. */
-const LOOK_MS = 2_000;
-const PAUSE_MS = 20;
+const PROBE_TIMEOUT_MS = 2_000;
+const PROBE_INTERVAL_MS = 20;
 
 const running = new Set<ChildProcess>();
 const directories = new Set<string>();
@@ -114,8 +121,9 @@ export class ServerProcess {
   static async start(options: ServerOptions): Promise<ServerProcess> {
     const program = programOf(options.kind, options);
     for (let attempt = 1; ; attempt++) {
-      const [clientPort, peerPort] = await freePorts(2);
+      const [clientPort, peerPort] = options.ports ? [options.ports.client, options.ports.peer] : await freePorts(2);
       const server = new ServerProcess(options, program, [clientPort!, peerPort!]);
+      for (const [name, data] of Object.entries(options.files ?? {})) writeFileSync(join(server.directory, name), data);
       options.prepare?.(server.dataDirectory);
       try {
         await server.startAgain();
@@ -258,7 +266,8 @@ export class ServerProcess {
   }
 
   #flags(): readonly string[] {
-    const { member } = this.#options;
+    const { member, ports, flags = [] } = this.#options;
+    if (ports !== undefined) return flags;
     return [
       `--name=${member?.name ?? 'default'}`,
       `--data-dir=${this.dataDirectory}`,
@@ -269,7 +278,7 @@ export class ServerProcess {
       `--initial-cluster=${member?.initialCluster() ?? `default=${this.peerUrl}`}`,
       ...(member === undefined ? [] : [`--initial-cluster-state=${member.initialClusterState()}`]),
       ...this.#tlsFlags(),
-      ...(this.#options.flags ?? []),
+      ...flags,
     ];
   }
 
@@ -301,26 +310,21 @@ export class ServerProcess {
     const client = new RawClient(this.endpoint, this.clientTls);
     // RangeRequest { key: 0x00 }: any linearizable read serves the purpose.
     const probe = Uint8Array.of(0x0a, 1, 0);
-    // If the machine was suspended meanwhile, a check counts with its time limit at most.
-    let waitedMs = 0;
-    let lookedMs = performance.now();
-    try {
-      for (;;) {
-        if (this.#child !== child) {
-          const { code, signal } = await this.#exited;
-          throw new Error(`${this.kind} ended before it served (code ${code}, signal ${signal}):\n${this.log()}`);
-        }
-        const answer = await client.unary('/etcdserverpb.KV/Range', probe, { timeoutMs: LOOK_MS });
-        // With auth enabled, this is the response to a client without a token.
-        if (answer.code === 0 || answer.details === 'etcdserver: user name is empty') return;
-        const nowMs = performance.now();
-        waitedMs += Math.min(nowMs - lookedMs, LOOK_MS + PAUSE_MS);
-        lookedMs = nowMs;
-        if (waitedMs > timeoutMs) {
-          throw new Error(`${this.kind} did not serve in time (last: ${answer.details}):\n${this.log()}`);
-        }
-        await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
+    let details = 'not ready';
+    const serves = async (): Promise<boolean> => {
+      if (this.#child !== child) {
+        const { code, signal } = await this.#exited;
+        throw new Error(`${this.kind} ended before it served (code ${code}, signal ${signal}):\n${this.log()}`);
       }
+      if (this.#options.isReady !== undefined) return this.#options.isReady(this);
+      const response = await client.unary('/etcdserverpb.KV/Range', probe, { timeoutMs: PROBE_TIMEOUT_MS });
+      details = response.details;
+      // With auth enabled, this is the response to a client without a token.
+      return response.code === 0 || details === 'etcdserver: user name is empty';
+    };
+    try {
+      if (await poll(serves, { timeoutMs, intervalMs: PROBE_INTERVAL_MS })) return;
+      throw new Error(`${this.kind} did not serve in time (last: ${details}):\n${this.log()}`);
     } finally {
       client.close();
     }

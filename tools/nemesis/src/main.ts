@@ -1,8 +1,8 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Cluster, findEtcdctl, type ServerKind } from '@kontiki-tools/harness';
-import { Command, InvalidArgumentError } from 'commander';
+import { Cluster, findEtcdctl, integerArgument, type ServerKind, serverKindArgument } from '@kontiki-tools/harness';
+import { Command } from 'commander';
 import { runBackups } from './backups/run.js';
 import { runClients } from './clients/run.js';
 import { runLocks } from './locks/run.js';
@@ -71,9 +71,9 @@ const program = new Command('cluster').description(
 program
   .command('start')
   .description('start a cluster and keep it until Ctrl-C')
-  .option('--size <n>', 'members', atLeastOne, 3)
+  .option('--size <n>', 'members', integerArgument(1), 3)
   .option('--dir <path>', 'the directory for their data, which is kept; default: a temporary one')
-  .option('--server <kind>', 'kontiki or etcd', kindOf, 'kontiki')
+  .option('--server <kind>', 'kontiki or etcd', serverKindArgument, 'kontiki')
   .option('--etcd <path>', 'the path of etcd')
   .action(start);
 const nemesis = program
@@ -83,17 +83,27 @@ for (const one of KINDS) {
   nemesis
     .command(one.name)
     .description(one.description)
-    .option('--members <n>', 'number of members', atLeastOne, one.name === 'chaos' || one.name === 'resize' ? 5 : 3)
+    .option(
+      '--members <n>',
+      'number of members',
+      integerArgument(1),
+      one.name === 'chaos' || one.name === 'resize' ? 5 : 3,
+    )
     .option(
       '--rounds <n>',
       'number of rounds',
-      atLeastOne,
+      integerArgument(1),
       ['leader-kills', 'locks', 'backups', 'rebuilds'].includes(one.name) ? 100 : 3,
     )
     .option('--minutes <n>', 'duration', Number, 5)
-    .option('--clients <n>', 'clients of the load', atLeastOne, one.name === 'clients' || one.name === 'locks' ? 4 : 8)
+    .option(
+      '--clients <n>',
+      'clients of the load',
+      integerArgument(1),
+      one.name === 'clients' || one.name === 'locks' ? 4 : 8,
+    )
     .option('--seed <n>', 'seed of load and faults; the timing is not repeatable', Number, Date.now() % 2_147_483_647)
-    .option('--server <kind>', 'kontiki or etcd', kindOf, 'kontiki')
+    .option('--server <kind>', 'kontiki or etcd', serverKindArgument, 'kontiki')
     .option('--etcd <path>', 'the path of etcd')
     .option('--keep', 'keep the data directories after a violation', false)
     .action((options: NemesisArguments) => runScenario(one, options));
@@ -109,7 +119,7 @@ async function start({ size, dir, server, etcd }: StartArguments): Promise<void>
   const cluster = await Cluster.start({
     size,
     kind: server,
-    ...(etcd === undefined ? {} : { etcd }),
+    etcd,
     ...(dir === undefined ? {} : { directory: dir }),
   });
   const endpoints = cluster.members.map(({ endpoint }) => `http://${endpoint}`);
@@ -131,7 +141,7 @@ async function runScenario(one: Kind, options: NemesisArguments): Promise<void> 
   const startedAt = performance.now();
   const report = await one.run({
     kind: server,
-    ...(etcd === undefined ? {} : { etcd }),
+    etcd,
     seed,
     members,
     rounds,
@@ -160,15 +170,4 @@ function save(evidence: NonNullable<NemesisReport['evidence']>): string {
   };
   writeFileSync(file, JSON.stringify(evidence, plain, 1));
   return file;
-}
-
-function atLeastOne(text: string): number {
-  const number = Number(text);
-  if (!Number.isInteger(number) || number < 1) throw new InvalidArgumentError('it must be an integer of at least 1');
-  return number;
-}
-
-function kindOf(text: string): ServerKind {
-  if (text !== 'etcd' && text !== 'kontiki') throw new InvalidArgumentError('it must be etcd or kontiki');
-  return text;
 }

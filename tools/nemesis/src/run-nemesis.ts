@@ -44,7 +44,7 @@ export async function runNemesis(nemesis: Nemesis, options: RunOptions): Promise
   const cluster = await Cluster.start({
     size: nemesis.size(options),
     kind: options.kind,
-    ...(options.etcd === undefined ? {} : { etcd: options.etcd }),
+    etcd: options.etcd,
     ...(nemesis.prepare === undefined ? {} : { certificates: await Certificates.create() }),
     flags: [...nemesis.flags(options.kind), ...(options.flags ?? [])],
     chance: () => links.int(0x1_0000_0000) / 0x1_0000_0000,

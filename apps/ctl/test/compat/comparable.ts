@@ -32,6 +32,8 @@ export function comparable({ code, stdout, stderr }: Outcome): Outcome {
 
 function withoutTimes(text: string): string {
   const masked = text
+    // The id of a new member is a hash of its URLs and of the second in which it was added.
+    .replace(/(?<=^Member )[ 0-9a-f]{16}(?= added )/gm, '<member>')
     .replace(/(?<=^lease )[0-9a-f]{16}(?= granted with TTL\(\d+s\)$)/gm, '<lease>')
     .replace(/(?<=^\w+\/)[0-9a-f]{16}$/gm, '<lease>')
     .replace(/(?<="ID" ?: ?)\d{16,}(?=,"TTL"|\n"TTL")/g, '<lease>')

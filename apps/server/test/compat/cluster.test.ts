@@ -2,11 +2,12 @@ import { execFile } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { programOf, type ServerKind } from '@kontiki-tools/harness';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { programOf, type ServerKind, until } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { missing, type Printed, warnIfMissing } from './etcdctl.js';
 import { exact, TestCluster, unordered } from './test-cluster.js';
-import { ended, until, wait } from './waiting.js';
+import { ended } from './waiting.js';
 
 /**
  * The unmodified etcdctl plays the same steps against three members of a real etcd and three of Kontiki: what it
@@ -174,7 +175,7 @@ describe.skipIf(missing)('etcdctl prints against three Kontiki members what it p
   });
 
   describe('what cannot be changed', () => {
-    beforeAll(() => wait(foundMs + HEALTHY_MS - performance.now()));
+    beforeAll(() => sleep(foundMs + HEALTHY_MS - performance.now()));
 
     alike('add without URLs', (c) => c.ctl('m1', 'member', 'add', 'm9'), failed);
     alike(
@@ -291,7 +292,7 @@ describe.skipIf(missing)('etcdctl prints against three Kontiki members what it p
     alike('is promoted by a follower, once, when it has caught up', async (c) => {
       let printed = await c.ctl('m3', 'member', 'promote', c.id('m4'));
       for (let attempt = 0; printed.code !== 0 && attempt < 50; attempt++) {
-        await wait(200);
+        await sleep(200);
         printed = await c.ctl('m3', 'member', 'promote', c.id('m4'));
       }
       return [
@@ -365,7 +366,7 @@ describe.skipIf(missing)('etcdctl prints against three Kontiki members what it p
       async (c) => {
         await c.lead('m2');
         await c.server('m3').kill();
-        await wait(100);
+        await sleep(100);
         return [
           await c.ctl('m2', 'member', 'add', 'm9', '--peer-urls=http://127.0.0.1:1'),
           await c.ctl('m2', 'member', 'add', 'm9', '--learner', '--peer-urls=http://127.0.0.1:1'),
@@ -389,7 +390,7 @@ describe.skipIf(missing)('etcdctl prints against three Kontiki members what it p
       succeeded,
     );
     alike('a voter is added, but no second before it has started', async (c) => {
-      await wait(HEALTHY_MS);
+      await sleep(HEALTHY_MS);
       const { peerUrl } = await c.member('m5', kindOf(c), 'existing', () => c.initialCluster('m2', 'm3', 'm5'));
       const added = await c.ctl('m2', 'member', 'add', 'm5', `--peer-urls=${peerUrl}`);
       await c.learnIds('m2');

@@ -1,8 +1,8 @@
-import { Client, findEtcdOf, type ServerKind } from '@kontiki-tools/harness';
+import { Client, findEtcdOf, type ServerKind, until } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { missing, type Printed, warnIfMissing } from './etcdctl.js';
 import { TestCluster } from './test-cluster.js';
-import { ended, until } from './waiting.js';
+import { ended } from './waiting.js';
 
 /**
  * Members of Kontiki and of a real etcd in one cluster, and a cluster that changes from one to the other; with an etcd of

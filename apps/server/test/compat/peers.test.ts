@@ -1,4 +1,4 @@
-import { type ChildProcess, execFile, spawn } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
@@ -11,8 +11,8 @@ import { MemoryDisk } from '@kontiki/raft/testing';
 import { PeerTransport, type SnapshotPort } from '@kontiki/rafthttp';
 import { noopLogger } from '@kontiki/std';
 import { systemClock, systemRandom } from '@kontiki/std/node';
-import { findEtcd, findEtcdctl, freePorts, oncePreliminary } from '@kontiki-tools/harness';
-import { afterAll, afterEach, describe, expect, it } from 'vitest';
+import { findEtcd, findEtcdctl, freePorts, oncePreliminary, ServerProcess } from '@kontiki-tools/harness';
+import { afterAll, afterEach, describe, expect, it, vi } from 'vitest';
 
 /**
  * A cluster of two unmodified etcd and one raft of ours behind the peer protocol: they elect, replicate and commit
@@ -28,24 +28,16 @@ const NAMES = ['a', 'b'] as const;
 type Name = (typeof NAMES)[number];
 
 const directory = mkdtempSync(join(tmpdir(), 'kontiki-peers-'));
-const processes = new Map<string, ChildProcess>();
+const processes: ServerProcess[] = [];
 let ours: OurMember | undefined;
 
 async function stopAll(): Promise<void> {
-  for (const child of processes.values()) {
-    if (child.exitCode !== null || child.signalCode !== null) continue;
-    child.kill('SIGKILL');
-    await once(child, 'exit');
-  }
-  processes.clear();
+  await Promise.all(processes.splice(0).map((each) => each.dispose()));
   await ours?.stop();
   ours = undefined;
 }
 afterEach(stopAll);
 afterAll(() => rmSync(directory, { recursive: true, force: true, maxRetries: 3 }));
-process.once('exit', () => {
-  for (const child of processes.values()) child.kill('SIGKILL');
-});
 
 /** Raft with its log in memory and no state machine to speak of: what a member must be for its peers. */
 class OurMember {
@@ -182,7 +174,7 @@ interface Cluster {
   readonly peerPort: number;
   readonly endpoints: Readonly<Record<Name, string>>;
   start(name: Name): void;
-  kill(name: Name): Promise<void>;
+  kill(name: Name): Promise<unknown>;
   /** What etcdctl printed; rejects when it failed. */
   ctl(name: Name, ...args: readonly string[]): Promise<string>;
 }
@@ -194,28 +186,29 @@ async function plan(label: string, flags: readonly string[] = []): Promise<Clust
   const endpoints = { a: url(3), b: url(4) };
   const idOf = (peer: string): bigint => memberId([peer], TOKEN, sha1);
   const initial = Object.entries(peerUrls).map(([name, peer]) => `${name}=${peer}`);
+  const member = (name: Name, i: number): ServerProcess =>
+    ServerProcess.ofMember({
+      kind: 'etcd',
+      flags: [`--initial-cluster-token=${TOKEN}`, '--unsafe-no-fsync', ...flags],
+      member: {
+        name,
+        peerPort: ports[i]!,
+        clientPort: ports[3 + i]!,
+        advertisedPeerUrl: peerUrls[name],
+        initialCluster: () => initial.join(','),
+        initialClusterState: () => 'new',
+        directory: mkdtempSync(join(directory, label)),
+      },
+    });
+  const members = { a: member('a', 0), b: member('b', 1) };
+  processes.push(members.a, members.b);
   return {
     ids: { a: idOf(peerUrls.a), b: idOf(peerUrls.b), c: idOf(peerUrls.c) },
     peerUrls,
     peerPort: ports[2]!,
     endpoints,
-    start(name) {
-      const args = [
-        ...['--name', name, '--data-dir', join(directory, label, name)],
-        ...['--initial-cluster', initial.join(','), '--initial-cluster-token', TOKEN],
-        ...['--listen-peer-urls', peerUrls[name], '--initial-advertise-peer-urls', peerUrls[name]],
-        ...['--listen-client-urls', endpoints[name], '--advertise-client-urls', endpoints[name]],
-        ...['--unsafe-no-fsync', '--log-level', 'error', ...flags],
-      ];
-      processes.set(name, spawn(etcd!, args, { stdio: 'ignore', env: { PATH: process.env['PATH'] } }));
-    },
-    async kill(name) {
-      const child = processes.get(name)!;
-      if (child.exitCode !== null || child.signalCode !== null) return;
-      const gone = once(child, 'exit');
-      child.kill('SIGKILL');
-      await gone;
-    },
+    start: (name) => members[name].launch(),
+    kill: (name) => members[name].kill(),
     ctl: (name, ...args) =>
       new Promise((resolve, reject) => {
         execFile(
@@ -233,16 +226,10 @@ function sha1(bytes: Uint8Array): Uint8Array {
 }
 
 /** Tries until it works: elections take the time they take. */
-async function eventually<T>(what: string, attempt: () => Promise<T> | T): Promise<T> {
-  const deadline = performance.now() + 40_000;
-  for (;;) {
-    try {
-      return await attempt();
-    } catch (error) {
-      if (performance.now() > deadline) throw new Error(`never came: ${what}`, { cause: error });
-      await new Promise((resolve) => setTimeout(resolve, 100));
-    }
-  }
+function eventually<T>(what: string, attempt: () => Promise<T> | T): Promise<T> {
+  return vi.waitFor(attempt, { timeout: 40_000, interval: 100 }).catch((cause: unknown) => {
+    throw new Error(`timed out waiting for: ${what}`, { cause });
+  });
 }
 
 async function join3(cluster: Cluster): Promise<OurMember> {

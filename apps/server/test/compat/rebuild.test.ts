@@ -1,7 +1,8 @@
+import { until } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { missing, type Printed, runKontikictl, warnIfMissing } from './etcdctl.js';
 import { TestCluster } from './test-cluster.js';
-import { ended, until } from './waiting.js';
+import { ended } from './waiting.js';
 
 warnIfMissing(missing);
 

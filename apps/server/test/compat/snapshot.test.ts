@@ -11,11 +11,11 @@ import {
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { Client, freePorts, ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { missingUtl, type Printed, runEtcdctl, runEtcdutl, warnIfMissing } from './etcdctl.js';
 import { exact, TestCluster } from './test-cluster.js';
-import { wait } from './waiting.js';
 
 /**
  * What `etcdctl snapshot save` gets from Kontiki, `etcdutl` accepts and restores, and a real etcd serves: the same keys
@@ -205,7 +205,7 @@ describe.skipIf(missingUtl)('a snapshot of Kontiki is one to etcd', () => {
         if (!reply.ok) throw new Error(reply.details);
       }
     })();
-    while (written < 10) await wait(5);
+    while (written < 10) await sleep(5);
     const path = await save('m1');
     writing = false;
     await writer;
@@ -267,7 +267,7 @@ describe.skipIf(missingUtl)('a snapshot of Kontiki is one to etcd', () => {
     proxy.close();
     expect(printed.code).not.toBe(0);
     expect(existsSync(path)).toBe(false);
-    for (let attempt = 0; leftBehind('m2').length > 0 && attempt < 50; attempt++) await wait(100);
+    for (let attempt = 0; leftBehind('m2').length > 0 && attempt < 50; attempt++) await sleep(100);
     expect(leftBehind('m2')).toEqual([]);
   });
 
@@ -282,7 +282,7 @@ describe.skipIf(missingUtl)('a snapshot of Kontiki is one to etcd', () => {
     await stream.ended;
     client.close();
     expect(pieces).toBeGreaterThan(0);
-    for (let attempt = 0; leftBehind('m2').length > 0 && attempt < 50; attempt++) await wait(100);
+    for (let attempt = 0; leftBehind('m2').length > 0 && attempt < 50; attempt++) await sleep(100);
     expect(leftBehind('m2')).toEqual([]);
   });
 
@@ -291,7 +291,7 @@ describe.skipIf(missingUtl)('a snapshot of Kontiki is one to etcd', () => {
     const deadline = Date.now() + 15_000;
     let added = await cluster.ctl('m1', 'member', 'add', 'm4', '--learner', `--peer-urls=${peerUrl}`);
     while (added.code !== 0 && Date.now() < deadline) {
-      await wait(200);
+      await sleep(200);
       added = await cluster.ctl('m1', 'member', 'add', 'm4', '--learner', `--peer-urls=${peerUrl}`);
     }
     expect(added).toMatchObject({ code: 0 });
@@ -302,7 +302,7 @@ describe.skipIf(missingUtl)('a snapshot of Kontiki is one to etcd', () => {
       const { stdout } = await cluster.ctl('m4', 'get', '', '--prefix', '--keys-only', '--consistency=s');
       if (stdout === all.stdout) break;
       expect(Date.now()).toBeLessThan(deadline);
-      await wait(100);
+      await sleep(100);
     }
     const [learners, leaders] = [await save('m4'), await save('m1')];
     const [a, b] = [await statusOf(learners), await statusOf(leaders)];

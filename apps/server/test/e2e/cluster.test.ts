@@ -1,5 +1,5 @@
 import { rpc } from '@kontiki/proto';
-import { Client, findEtcdctl } from '@kontiki-tools/harness';
+import { Client, findEtcdctl, until } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { TestCluster } from '../compat/test-cluster.js';
 
@@ -14,13 +14,6 @@ async function ok<T>(
   const settled = await reply;
   if (!settled.ok) throw new Error(`${settled.code}: ${settled.details}`);
   return settled.response;
-}
-
-async function until(holds: () => boolean | Promise<boolean>): Promise<void> {
-  for (let i = 0; !(await holds()); i++) {
-    if (i > 200) throw new Error('it did not come to hold');
-    await new Promise((resolve) => setTimeout(resolve, 50));
-  }
 }
 
 describe.skipIf(findEtcdctl() === undefined)('three members', () => {

@@ -7,6 +7,8 @@ import { join } from 'node:path';
 import * as grpc from '@grpc/grpc-js';
 import { type Clock, type LogFields, type Logger, noopLogger } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
+import { ManualClock } from '@kontiki/std/testing';
+import { until } from '@kontiki-tools/harness';
 import fc from 'fast-check';
 import { afterEach, describe, expect, it } from 'vitest';
 import { type EndpointUrl, parseUrls } from '../flags/urls.js';
@@ -14,33 +16,6 @@ import { HttpServer } from '../http/server.js';
 import { ConnectionLimit } from './connection-limit.js';
 import { type ConnectionMux, listen, type ProtocolHandlers } from './connection-mux.js';
 import type { PendingConnectionLimits } from './pending-connections.js';
-
-/** A clock that a test advances by hand. */
-class HandClock implements Clock {
-  #nowMs = 0;
-  readonly #timers = new Set<{ readonly atMs: number; readonly callback: () => void }>();
-  now = (): number => this.#nowMs;
-  monotonic = (): number => this.#nowMs;
-  after(delayMs: number, callback: () => void): { cancel(): void } {
-    const timer = { atMs: this.#nowMs + delayMs, callback };
-    this.#timers.add(timer);
-    return { cancel: () => void this.#timers.delete(timer) };
-  }
-  every(): never {
-    throw new Error('not used');
-  }
-  advance(ms: number): void {
-    this.#nowMs += ms;
-    for (const timer of [...this.#timers]) {
-      if (timer.atMs > this.#nowMs) continue;
-      this.#timers.delete(timer);
-      timer.callback();
-    }
-  }
-  get waiting(): number {
-    return this.#timers.size;
-  }
-}
 
 const PREFACE = 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n';
 const cleanups: (() => Promise<unknown> | unknown)[] = [];
@@ -140,10 +115,6 @@ async function dial(port: number): Promise<Socket> {
 /** Resolves when the socket is closed, also by a reset. */
 function closed(socket: Socket): Promise<void> {
   return new Promise((resolve) => socket.once('close', () => resolve()));
-}
-
-async function until(condition: () => boolean): Promise<void> {
-  while (!condition()) await new Promise((resolve) => setTimeout(resolve, 2));
 }
 
 /** A proxy that forwards every byte in a write of its own. @returns its port */
@@ -250,7 +221,7 @@ describe('one port', () => {
   });
 
   it('closes a connection at once, without a response, if its first bytes are neither', async () => {
-    const { port } = await start(backends().protocols, {}, undefined, { clock: new HandClock() });
+    const { port } = await start(backends().protocols, {}, undefined, { clock: new ManualClock() });
     const socket = await dial(port);
     const seen: Buffer[] = [];
     socket.on('data', (chunk) => seen.push(chunk));
@@ -262,30 +233,30 @@ describe('one port', () => {
 
 describe('pending connections', () => {
   it('are closed at the deadline, with half a preface or none', async () => {
-    const clock = new HandClock();
+    const clock = new ManualClock();
     const { port, mux } = await start(backends().protocols, { firstRequestTimeoutMs: 50 }, undefined, { clock });
     const silent = await dial(port);
     const half = await dial(port);
     half.write(PREFACE.slice(0, 10));
     await until(() => mux.connections.pending === 2);
-    clock.advance(49);
+    clock.advanceSync(49);
     expect(mux.connections.pending).toBe(2);
-    clock.advance(1);
+    clock.advanceSync(1);
     await Promise.all([closed(silent), closed(half)]);
     await until(() => mux.connections.all === 0);
     expect(mux.connections).toEqual({ all: 0, pending: 0 });
-    expect(clock.waiting).toBe(0);
+    expect(clock.pending).toBe(0);
   });
 
   it('include those whose first request is incomplete', async () => {
-    const clock = new HandClock();
+    const clock = new ManualClock();
     const { port, mux } = await start(backends().protocols, { firstRequestTimeoutMs: 50 }, undefined, { clock });
     const [slow, quick] = [await dial(port), await dial(port)];
     slow.write('GET /hello HTTP/1.1\r\nHost: ');
     quick.write('GET /hello HTTP/1.1\r\nHost: k\r\n\r\n');
     await once(quick, 'data');
     expect(mux.connections).toEqual({ all: 2, pending: 1 });
-    clock.advance(50);
+    clock.advanceSync(50);
     await closed(slow);
     await until(() => mux.connections.all === 1);
     quick.write('GET /hello HTTP/1.1\r\nHost: k\r\n\r\n');
@@ -320,13 +291,13 @@ describe('pending connections', () => {
   });
 
   it('are no longer pending after their first request', async () => {
-    const clock = new HandClock();
+    const clock = new ManualClock();
     const { port, mux } = await start(backends().protocols, {}, undefined, { clock });
     const caller = client(`127.0.0.1:${port}`);
     await say(caller, 'a');
     expect(mux.connections).toEqual({ all: 1, pending: 0 });
-    expect(clock.waiting).toBe(0);
-    clock.advance(1e9);
+    expect(clock.pending).toBe(0);
+    clock.advanceSync(1e9);
     expect(await say(caller, 'b')).toBe('b!');
   });
 });
@@ -362,7 +333,7 @@ describe('closing', () => {
   });
 
   it('does not wait longer than the grace period for handlers', async () => {
-    const clock = new HandClock();
+    const clock = new ManualClock();
     const { port, mux } = await start({ http: (_, { onFirstRequest }) => onFirstRequest() }, {}, undefined, {
       clock,
     });
@@ -370,12 +341,12 @@ describe('closing', () => {
     socket.write('GET / HTTP/1.1\r\n');
     await until(() => mux.connections.all === 1 && mux.connections.pending === 0);
     const all = Promise.all([mux.close(20), closed(socket), mux.close(30)]);
-    clock.advance(19);
+    clock.advanceSync(19);
     expect(mux.connections.all).toBe(1);
-    clock.advance(1);
+    clock.advanceSync(1);
     await all;
     expect(mux.connections.all).toBe(0);
-    expect(clock.waiting).toBe(0);
+    expect(clock.pending).toBe(0);
   });
 
   it('survives a handler that throws', async () => {

@@ -1,5 +1,5 @@
 import { systemClock as clock } from '@kontiki/std/node';
-import { findEtcd } from '@kontiki-tools/harness';
+import { findEtcd, ServerProcess } from '@kontiki-tools/harness';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MvccError } from '../../src/errors.js';
@@ -8,12 +8,19 @@ import { MvccStore } from '../../src/store.js';
 import { openMemoryBackend } from '../../src/testing/memory-backend.js';
 import type { Op, Txn, TxnResult } from '../../src/txn/txn.js';
 import { NO_LEASE, txns } from '../property/arbitraries.js';
-import { Etcd, type Reply } from './etcd.js';
 import { comparisons, operations, txnRequest } from './requests.js';
 
 const binary = findEtcd();
 if (binary === undefined) {
   console.log('hash.test.ts is skipped: there is no etcd at KONTIKI_ETCD, beside the checkout or on the PATH');
+}
+
+/** A response of the JSON gateway, or the message of an error. */
+type Reply = Readonly<Record<string, unknown>> & { readonly message?: string };
+
+async function call({ clientUrl }: ServerProcess, method: string, request: object): Promise<Reply> {
+  const response = await fetch(`${clientUrl}/v3/${method}`, { method: 'POST', body: JSON.stringify(request) });
+  return (await response.json()) as Reply;
 }
 
 /** Removes what etcd's API cannot express, and what breaks etcd. */
@@ -68,10 +75,10 @@ function translated(reply: Reply): string | undefined {
 }
 
 /** Hashes of the last revisions: compacted revision and checksum. */
-async function compareHashes(etcd: Etcd, store: MvccStore): Promise<void> {
+async function compareHashes(etcd: ServerProcess, store: MvccStore): Promise<void> {
   const oldest = Math.max(store.compactedRevision - 1, store.revision - 6, 1);
   for (const revision of [0, ...Array.from({ length: store.revision + 2 - oldest }, (_, i) => oldest + i)]) {
-    const reply = await etcd.call('maintenance/hashkv', { revision });
+    const reply = await call(etcd, 'maintenance/hashkv', { revision });
     const theirs =
       reply.message === undefined ? `${reply['compact_revision'] ?? 0} ${reply['hash']}` : OURS.get(reply.message);
     const ours = await store.hash(revision).then(
@@ -82,12 +89,12 @@ async function compareHashes(etcd: Etcd, store: MvccStore): Promise<void> {
   }
 }
 
-async function play(history: readonly Step[], etcd: Etcd, store: MvccStore): Promise<void> {
+async function play(history: readonly Step[], etcd: ServerProcess, store: MvccStore): Promise<void> {
   for (const step of history) {
     if (step.kind === 'compact') {
       const revision = store.revision - step.back;
       await compareHashes(etcd, store);
-      const reply = await etcd.call('kv/compaction', { revision, physical: true });
+      const reply = await call(etcd, 'kv/compaction', { revision, physical: true });
       const theirs = reply.message === undefined ? 'done' : OURS.get(reply.message);
       expect(attempt(() => void store.compact(revision))).toBe(theirs);
       // The first time during the compaction.
@@ -95,7 +102,7 @@ async function play(history: readonly Step[], etcd: Etcd, store: MvccStore): Pro
       await store.compacted();
       await compareHashes(etcd, store);
     } else {
-      const theirs = translated(await etcd.call('kv/txn', txnRequest(step.txn)));
+      const theirs = translated(await call(etcd, 'kv/txn', txnRequest(step.txn)));
       if (theirs === undefined) continue;
       const ours = attempt(() => store.txn(step.txn, { leaseExists: (id) => id !== NO_LEASE }));
       expect(withoutReason(ours)).toBe(withoutReason(theirs));
@@ -108,14 +115,14 @@ const put = (key: string): Op => ({ kind: 'put', key, value: Uint8Array.of(1) })
 
 /** Applies the history to a new etcd and a new store. */
 async function playBeside(history: readonly Step[]): Promise<void> {
-  const etcd = await Etcd.start(binary!);
+  const etcd = await ServerProcess.start({ kind: 'etcd', flags: ['--unsafe-no-fsync'] });
   const backend = await openMemoryBackend({ clock });
   const store = await MvccStore.open({ backend, clock, compactionBatchLimit: 2, compactionHashes: 10 });
   try {
-    for (const ID of ['1', '2', '-5']) await etcd.call('lease/grant', { ID, TTL: '10000' });
+    for (const ID of ['1', '2', '-5']) await call(etcd, 'lease/grant', { ID, TTL: '10000' });
     await play(history, etcd, store);
   } finally {
-    await etcd.stop();
+    await etcd.dispose();
     await store.close();
     await backend.close();
   }

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import type { Logger } from '@kontiki/std';
+import { until } from '@kontiki-tools/harness';
 import { afterEach, describe, expect, it } from 'vitest';
 import type { Message } from '../message.js';
 import { everyMessage, transportSuite } from '../testing/transport-suite.js';
@@ -54,10 +55,6 @@ async function listen(
   const receiver = new Receiver();
   transport.attach(receiver);
   return { transport, receiver };
-}
-
-async function until(condition: () => boolean): Promise<void> {
-  while (!condition()) await new Promise((resolve) => setTimeout(resolve, 2));
 }
 
 const heartbeat: Message = { type: 'timeoutNow', from: 1n, to: 2n, term: 4 };

@@ -4,6 +4,7 @@ import type { AddressInfo, Socket } from 'node:net';
 import type { Message } from '@kontiki/raft';
 import { noopLogger, SeededRandom } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
+import { vi } from 'vitest';
 import type { SnapshotPort } from '../context.js';
 import { PeerTransport, type PeerTransportOptions } from '../transport.js';
 
@@ -107,22 +108,13 @@ export function introduce(members: readonly LoopbackMember[]): void {
   }
 }
 
-/** Resolves when the condition is true. */
-export async function until(holds: () => boolean, what = 'what was waited for'): Promise<void> {
-  const deadline = performance.now() + 20_000;
-  while (!holds()) {
-    if (performance.now() > deadline) throw new Error(`never came: ${what}`);
-    await new Promise((resolve) => setTimeout(resolve, 2));
-  }
-}
-
 /** Resolves when all members are connected in both directions. */
 export async function connected(members: readonly LoopbackMember[]): Promise<void> {
-  await until(
+  await vi.waitUntil(
     () =>
       members.every((one) =>
         members.every((other) => one === other || one.transport.activeSince(other.id) !== undefined),
       ),
-    'streams between all members',
+    { timeout: 20_000, interval: 2 },
   );
 }

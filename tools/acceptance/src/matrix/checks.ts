@@ -4,8 +4,8 @@ import { delimiter, dirname, join } from 'node:path';
 import { repositoryRoot, runtimeBinary } from '@kontiki-tools/harness';
 import { type Compiler, compile } from '../compile.js';
 import { MODULE_TYPES, run } from '../examples.js';
+import { startInstalled } from '../installed-server.js';
 import type { QuickStart } from '../quick-start.js';
-import { RunningServer } from '../running-server.js';
 
 // Each check returns what is wrong, or an empty text. `folder` is that of an installation, with its examples.
 
@@ -54,7 +54,7 @@ export async function checkRuntime(
 /** Starts the server from its command line. */
 export async function checkServer(folder: string, node: string): Promise<string> {
   try {
-    const server = await RunningServer.start({ kontikid: join(programsIn(folder), 'kontikid'), node });
+    const server = await startInstalled({ kontikid: join(programsIn(folder), 'kontikid'), node });
     await server.dispose();
     return '';
   } catch (error) {

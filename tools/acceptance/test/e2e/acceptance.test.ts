@@ -1,9 +1,8 @@
-import { findEtcd, findEtcdctl, nodeBinary, repositoryRoot } from '@kontiki-tools/harness';
+import { findEtcd, findEtcdctl, nodeBinary, repositoryRoot, type ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Installation } from '../../src/installation.js';
+import { startCluster, startInstalled } from '../../src/installed-server.js';
 import { findProgram, findPython } from '../../src/programs.js';
-import { startCluster } from '../../src/running-cluster.js';
-import { RunningServer } from '../../src/running-server.js';
 import { etcdTools } from './etcd-tools.js';
 import { monitoring } from './monitoring.js';
 import { configurationFiles, serviceManager } from './operation.js';
@@ -30,14 +29,14 @@ beforeAll(() => {
 afterAll(() => installed?.dispose());
 
 describe.each(['20', '22', '24'])('on Node %s', (version) => {
-  let server: RunningServer;
+  let server: ServerProcess;
   beforeAll(async () => {
-    server = await RunningServer.start({ kontikid: kontikid(), node: nodeBinary(version).path });
+    server = await startInstalled({ kontikid: kontikid(), node: nodeBinary(version).path });
   }, 300_000);
   afterAll(() => server?.dispose());
 
   it.each(['health', 'readyz', 'livez', 'version', 'metrics'])('/%s answers', async (path) => {
-    expect((await fetch(`${server.url}/${path}`)).status).toBe(200);
+    expect((await fetch(`${server.clientUrl}/${path}`)).status).toBe(200);
   });
   describe.skipIf(prometheus === undefined)("etcd's alert rules and dashboard", () =>
     monitoring(prometheus!, () => [server]),
@@ -49,9 +48,9 @@ describe.each(['20', '22', '24'])('on Node %s', (version) => {
 });
 
 describe('in use', () => {
-  let server: RunningServer;
+  let server: ServerProcess;
   beforeAll(async () => {
-    server = await RunningServer.start({ kontikid: kontikid() });
+    server = await startInstalled({ kontikid: kontikid() });
   }, 60_000);
   afterAll(() => server?.dispose());
 
@@ -63,7 +62,7 @@ describe('in use', () => {
 });
 
 describe.skipIf(prometheus === undefined)('three members', () => {
-  let servers: readonly RunningServer[] = [];
+  let servers: readonly ServerProcess[] = [];
   beforeAll(async () => {
     servers = await startCluster(kontikid());
   }, 60_000);
@@ -76,7 +75,7 @@ describe.skipIf(python === undefined)('as a service', () => serviceManager(pytho
 describe('it starts from a configuration file', () => configurationFiles(kontikid));
 
 it('it starts from a checkout without a package manager', async () => {
-  const server = await RunningServer.start({ kontikid: `${repositoryRoot}bin/kontikid` });
-  expect((await fetch(`${server.url}/metrics`)).status).toBe(200);
+  const server = await startInstalled({ kontikid: `${repositoryRoot}bin/kontikid` });
+  expect((await fetch(`${server.clientUrl}/metrics`)).status).toBe(200);
   await server.dispose();
 });

@@ -23,7 +23,10 @@ describe.skipIf(!canCheckManifests)('with the code of Docker', () => {
       Object.entries(services).map(([host, { environment }]) => ({ host, env: environment })),
     );
     try {
-      const response = await fetch(`${members[0]!.server.url}/v3/cluster/member/list`, { method: 'POST', body: '{}' });
+      const response = await fetch(`${members[0]!.server.clientUrl}/v3/cluster/member/list`, {
+        method: 'POST',
+        body: '{}',
+      });
       const { members: listed } = (await response.json()) as { readonly members: readonly { readonly name: string }[] };
       expect(listed.map(({ name }) => name).sort()).toEqual(['m1', 'm2', 'm3']);
     } finally {

@@ -1,11 +1,11 @@
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import type { ServerProcess } from '@kontiki-tools/harness';
 import { expect, it } from 'vitest';
-import type { RunningServer } from '../../src/running-server.js';
 
 /** The first commands of an operator, with etcd's own tools. */
-export function etcdTools(etcdctl: string, etcdutl: string | undefined, server: () => RunningServer): void {
+export function etcdTools(etcdctl: string, etcdutl: string | undefined, server: () => ServerProcess): void {
   const ctl = async (...args: string[]): Promise<string> =>
     (await promisify(execFile)(etcdctl, ['--endpoints', server().endpoint, ...args])).stdout;
 

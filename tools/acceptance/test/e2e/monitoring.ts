@@ -1,10 +1,10 @@
 import { execFile } from 'node:child_process';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { findEtcdctl } from '@kontiki-tools/harness';
+import { findEtcdctl, type ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { ALERTS, BETWEEN_MEMBERS, PANELS } from '../../src/monitoring.js';
 import { Prometheus } from '../../src/prometheus.js';
-import type { RunningServer } from '../../src/running-server.js';
 
 const etcdctl = findEtcdctl();
 
@@ -12,13 +12,13 @@ const etcdctl = findEtcdctl();
 async function hasData(prometheus: Prometheus, expression: string): Promise<boolean> {
   for (let attempt = 0; attempt < 50; attempt++) {
     if ((await prometheus.values(expression)).some((value) => !Number.isNaN(value))) return true;
-    await new Promise((resolve) => setTimeout(resolve, 200));
+    await sleep(200);
   }
   return false;
 }
 
 /** The queries of alert rules and dashboard return data for these servers, which may be one member or a cluster. */
-export function monitoring(program: string, servers: () => readonly RunningServer[], isCluster = false): void {
+export function monitoring(program: string, servers: () => readonly ServerProcess[], isCluster = false): void {
   let prometheus: Prometheus;
   let traffic: NodeJS.Timeout | undefined;
 
@@ -26,7 +26,8 @@ export function monitoring(program: string, servers: () => readonly RunningServe
     const [first] = servers();
     // Rates need continuous requests.
     traffic = setInterval(() => {
-      if (etcdctl === undefined) void fetch(`${first!.url}/v3/kv/put`, { method: 'POST', body: '{"key":"YQ=="}' });
+      if (etcdctl === undefined)
+        void fetch(`${first!.clientUrl}/v3/kv/put`, { method: 'POST', body: '{"key":"YQ=="}' });
       else void promisify(execFile)(etcdctl, ['--endpoints', first!.endpoint, 'put', 'a', 'b']).catch(() => {});
     }, 500);
     prometheus = await Prometheus.start(

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { freePorts } from '@kontiki-tools/harness';
 import { expect, it } from 'vitest';
-import { RunningServer } from '../../src/running-server.js';
+import { startInstalled } from '../../src/installed-server.js';
 
 /** With `Type=notify`, systemd is notified when the server is ready and when it stops. */
 export function serviceManager(python: string, kontikid: () => string): void {
@@ -21,8 +21,9 @@ export function serviceManager(python: string, kontikid: () => string): void {
     const heard = new Promise((resolve) => manager.once('close', resolve));
     try {
       await expect.poll(() => said, { timeout: 10_000 }).toContain('listening');
-      const server = await RunningServer.start({ kontikid: kontikid(), env: { NOTIFY_SOCKET: path } });
+      const server = await startInstalled({ kontikid: kontikid(), env: { NOTIFY_SOCKET: path } });
       await expect.poll(() => said, { timeout: 20_000 }).toContain('READY=1');
+      await server.stop();
       await server.dispose();
       await heard;
       expect(said).toContain('STOPPING=1');
@@ -62,14 +63,14 @@ listen-peer-urls: http://127.0.0.1:${peer}
 initial-advertise-peer-urls: http://127.0.0.1:${peer}
 initial-cluster: filed=http://127.0.0.1:${peer}
 `;
-    const server = await RunningServer.start({
+    const server = await startInstalled({
       kontikid: kontikid(),
       ports: { client, peer },
       files: { 'server.yml': save(text) },
       flags: ['--config-file=server.yml'],
     });
     try {
-      const answer = await fetch(`${server.url}/v3/cluster/member/list`, { method: 'POST', body: '{}' });
+      const answer = await fetch(`${server.clientUrl}/v3/cluster/member/list`, { method: 'POST', body: '{}' });
       expect(await answer.json()).toMatchObject({ members: [{ name: 'filed' }] });
     } finally {
       await server.dispose();

@@ -1,14 +1,14 @@
 /** The files in `ops`, used by a real Prometheus that watches a cluster. */
+
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Client, repositoryRoot } from '@kontiki-tools/harness';
+import { Client, repositoryRoot, type ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { sectionOf } from '../../src/guides/index.js';
+import { startCluster } from '../../src/installed-server.js';
 import { findProgram } from '../../src/programs.js';
 import { Prometheus, type Rule } from '../../src/prometheus.js';
-import { startCluster } from '../../src/running-cluster.js';
-import type { RunningServer } from '../../src/running-server.js';
 
 const ops = join(repositoryRoot, 'ops');
 const read = (name: string): string => readFileSync(join(ops, name), 'utf8');
@@ -30,7 +30,7 @@ it.skipIf(promtool === undefined)('the alerts for backups fire when the newest p
 });
 
 describe.skipIf(prometheusProgram === undefined)('with a cluster that works', () => {
-  let servers: readonly RunningServer[] = [];
+  let servers: readonly ServerProcess[] = [];
   let prometheus: Prometheus;
   let client: Client;
   let traffic: NodeJS.Timeout;

@@ -2,13 +2,13 @@ import { execFile } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { Authority, freePorts } from '@kontiki-tools/harness';
+import { Authority, freePorts, type ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { RunningServer } from '../../src/running-server.js';
+import { startInstalled } from '../../src/installed-server.js';
 
 /** Every port, with and without TLS, responds to curl in each version of HTTP. */
 export function ports(curl: string, kontikid: () => string): void {
-  let server: RunningServer;
+  let server: ServerProcess;
   let urls: { readonly client: string; readonly secure: string; readonly metrics: string };
   const ca = (): string => join(server.directory, 'ca.pem');
 
@@ -16,7 +16,7 @@ export function ports(curl: string, kontikid: () => string): void {
     const authority = await Authority.create('acceptance');
     const { cert, key } = await authority.issue({ addresses: ['127.0.0.1'] });
     const [client, peer, metrics] = (await freePorts(3)) as [number, number, number];
-    server = await RunningServer.start({
+    server = await startInstalled({
       kontikid: kontikid(),
       ports: { client, peer },
       files: { 'ca.pem': authority.certificate, 'server.pem': cert, 'server.key': key },
@@ -31,7 +31,7 @@ export function ports(curl: string, kontikid: () => string): void {
       ],
     });
     urls = {
-      client: server.url,
+      client: server.clientUrl,
       secure: `https://${server.endpoint}`,
       metrics: `https://127.0.0.1:${metrics}`,
     };

@@ -2,12 +2,11 @@ import { execFile, spawn } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { freePorts } from '@kontiki-tools/harness';
+import { freePorts, type ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import type { RunningServer } from '../../src/running-server.js';
 
 /** nginx in front of the server: gRPC on one port, HTTP on another. */
-export function proxy(nginx: string, etcdctl: string, server: () => RunningServer): void {
+export function proxy(nginx: string, etcdctl: string, server: () => ServerProcess): void {
   let grpc: number;
   let http: number;
   let end: (() => Promise<unknown>) | undefined;
@@ -24,7 +23,7 @@ export function proxy(nginx: string, etcdctl: string, server: () => RunningServe
        http {
          access_log off; ${temporary.join(' ')}
          server { listen 127.0.0.1:${grpc} http2; location / { grpc_pass grpc://${server().endpoint}; } }
-         server { listen 127.0.0.1:${http}; location / { proxy_pass ${server().url}; } }
+         server { listen 127.0.0.1:${http}; location / { proxy_pass ${server().clientUrl}; } }
        }`,
     );
     const child = spawn(nginx, ['-p', folder, '-c', 'nginx.conf', '-e', 'error.log'], { stdio: 'ignore' });

@@ -1,11 +1,11 @@
 import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
+import type { ServerProcess } from '@kontiki-tools/harness';
 import { expect, it } from 'vitest';
-import type { RunningServer } from '../../src/running-server.js';
 
 /** Python programs that were written for etcd. */
-export function pythonClients(python: string, server: () => RunningServer): void {
+export function pythonClients(python: string, server: () => ServerProcess): void {
   const run = async (script: string, ...args: string[]): Promise<unknown> => {
     const file = fileURLToPath(new URL(`../../python/${script}`, import.meta.url));
     const { stdout } = await promisify(execFile)(python, [file, ...args], { timeout: 120_000 });

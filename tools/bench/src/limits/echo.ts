@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { cpuSecondsOf } from '../process-usage.js';
 import { percentile } from '../spread.js';
 import { ChildServer } from './child-server.js';
@@ -19,7 +20,7 @@ export async function echoLimit(connections: number, streams: number, seconds: n
     const cpuBefore = cpuSecondsOf(server.pid) ?? 0;
     const startedAt = performance.now();
     for (const client of clients) client.start();
-    await new Promise((resolve) => setTimeout(resolve, seconds * 1e3));
+    await sleep(seconds * 1e3);
     const elapsed = (performance.now() - startedAt) / 1e3;
     const cpuSeconds = (cpuSecondsOf(server.pid) ?? 0) - cpuBefore;
     const took = clients.flatMap((client) => client.stop()).sort((a, b) => a - b);

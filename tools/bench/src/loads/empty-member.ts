@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Figures } from '../figure.js';
 import type { Load, LoadContext } from '../load.js';
 import type { RestartTimes } from '../server.js';
@@ -26,9 +27,9 @@ async function run({ server }: LoadContext): Promise<Figures> {
     const times = await server.restart();
     starts.push({ ...times, cpuMs: server.usage().cpuSeconds * 1e3 });
   }
-  await settle();
+  await sleep(SETTLE_MS);
   const before = server.usage().cpuSeconds;
-  await settle();
+  await sleep(SETTLE_MS);
   const { cpuSeconds, rssBytes } = server.usage();
   return {
     startMs: spread(starts.map(({ startMs }) => startMs)).median,
@@ -36,8 +37,4 @@ async function run({ server }: LoadContext): Promise<Figures> {
     emptyMegabytes: rssBytes / 1e6,
     idleCpuMs: ((cpuSeconds - before) * 1e6) / SETTLE_MS,
   };
-}
-
-function settle(): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, SETTLE_MS));
 }

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Load } from '../load.js';
 import { sumOf, usageOf } from '../process-usage.js';
 import { ReadReplicas } from '../read-replicas.js';
@@ -48,7 +49,7 @@ export const fanOut: Load = {
       return (performance.now() - startedAt) / 1e3;
     };
     try {
-      await settle();
+      await sleep(SETTLE_MS);
       const before = usage();
       for (const url of replicas.urls) {
         const options = {
@@ -60,7 +61,7 @@ export const fanOut: Load = {
         };
         clients.push(await StreamClient.open({ kind: 'fan-out', options }));
       }
-      await settle();
+      await sleep(SETTLE_MS);
       const watchers = each * REPLICAS;
       const bytesPerWatcher = (usage().rssBytes - before.rssBytes) / watchers;
       return {
@@ -82,7 +83,3 @@ export const fanOut: Load = {
     }
   },
 };
-
-function settle(): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, SETTLE_MS));
-}

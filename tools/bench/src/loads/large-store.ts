@@ -1,5 +1,6 @@
 import { rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { rpc } from '@kontiki/proto';
 import { UnaryCalls } from '../client/calls.js';
 import { runLanes } from '../client/lanes.js';
@@ -81,7 +82,7 @@ async function run(stage: LoadContext): Promise<Figures> {
 /** Overwrites keys in the same way as they were loaded, until the server is killed. */
 async function crashWhileWriting({ server, shape }: LoadContext): Promise<RestartTimes> {
   const writing = fillLarge(server.client, shape.keys).catch(() => undefined);
-  await Promise.race([writing, new Promise((resolve) => setTimeout(resolve, BEFORE_CRASH_MS))]);
+  await Promise.race([writing, sleep(BEFORE_CRASH_MS)]);
   const times = await server.crash();
   await writing;
   return times;

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { type BackgroundClient, startBackgroundClient } from '../client/background-client.js';
 import type { Figures } from '../figure.js';
 import { fillKeySpace } from '../key-space.js';
@@ -89,8 +90,4 @@ async function prepare({ server, shape }: LoadContext): Promise<PreparedLoad> {
       return { figures: Object.assign({ noisyPerSecond: beside.perSecond }, ...figures) };
     },
   };
-}
-
-function sleep(ms: number): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, ms));
 }

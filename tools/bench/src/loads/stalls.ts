@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { longestTurnMs } from '../client/longest-turn.js';
 import { startSteadyPuts } from '../client/steady-puts.js';
 import type { Figure, Figures } from '../figure.js';
@@ -101,8 +102,4 @@ async function prepare(stage: LoadContext, { phases, last, probesTurns }: StallO
       return { figures: Object.assign(turns, ...figures) };
     },
   };
-}
-
-function sleep(ms: number): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, ms));
 }

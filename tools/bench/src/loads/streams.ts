@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Target } from '../client/connection.js';
 import type { Figure } from '../figure.js';
 import { fillKeySpace, VALUE_BYTES } from '../key-space.js';
@@ -80,11 +81,11 @@ function idleLoad(name: string, title: string, half: number, watchersPerStream: 
       };
       const clients = [await open(0)];
       return closing(clients, async () => {
-        await settle();
+        await sleep(SETTLE_MS);
         const before = server.usage().rssBytes;
         const client = await open(half);
         clients.push(client);
-        await settle();
+        await sleep(SETTLE_MS);
         const bytesPerWatcher = (server.usage().rssBytes - before) / half;
         return async () => {
           const { cores, ...work } = await client.run(0);
@@ -114,8 +115,4 @@ async function closing(
 /** As plain data, since it is sent to another process. */
 function targetOf({ url, ca }: LoadContext['server']): Target {
   return { url, ca };
-}
-
-function settle(): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, SETTLE_MS));
 }

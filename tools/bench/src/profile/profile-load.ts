@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { until } from '@kontiki-tools/harness';
 import type { BenchTarget } from '../bench-target.js';
 import type { Load, LoadSettings } from '../load.js';
 import { type Measured, measure } from '../measure.js';
@@ -59,7 +59,7 @@ export async function profileLoad(
       {
         before: async () => {
           process.kill(pid, 'SIGUSR2');
-          await appearance(`${file}.started`);
+          await until(() => existsSync(`${file}.started`), 'a file of the profiler', { timeoutMs: PATIENCE_MS });
           before = threads();
           seconds = -performance.now() / 1e3;
         },
@@ -67,7 +67,7 @@ export async function profileLoad(
           seconds += performance.now() / 1e3;
           after = threads();
           process.kill(pid, 'SIGUSR2');
-          await appearance(file);
+          await until(() => existsSync(file), 'a file of the profiler', { timeoutMs: PATIENCE_MS });
         },
       },
     );
@@ -83,14 +83,5 @@ export async function profileLoad(
     };
   } finally {
     await server.dispose();
-  }
-}
-
-async function appearance(file: string): Promise<void> {
-  const deadline = performance.now() + PATIENCE_MS;
-  while (!existsSync(file)) {
-    if (performance.now() > deadline)
-      throw new Error(`${fileURLToPath(new URL('./preload.mjs', import.meta.url))} wrote nothing`);
-    await new Promise((resolve) => setTimeout(resolve, 20));
   }
 }

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { rpc } from '@kontiki/proto';
+import { until } from '@kontiki-tools/harness';
 import type { BenchTarget } from '../bench-target.js';
 import { UnaryCalls } from '../client/calls.js';
 import { runLanes } from '../client/lanes.js';
@@ -66,11 +67,7 @@ async function callFor(calls: UnaryCalls, seconds: number): Promise<readonly Tra
 
 async function signal({ members }: BenchServer, files: readonly string[], suffix: string): Promise<void> {
   for (const { pid } of members) process.kill(pid!, 'SIGUSR2');
-  const deadline = performance.now() + PATIENCE_MS;
-  while (!files.every((file) => existsSync(file + suffix))) {
-    if (performance.now() > deadline) throw new Error('a member wrote no trace');
-    await new Promise((resolve) => setTimeout(resolve, 20));
-  }
+  await until(() => files.every((file) => existsSync(file + suffix)), 'the traces', { timeoutMs: PATIENCE_MS });
 }
 
 function randomPut(): Uint8Array {

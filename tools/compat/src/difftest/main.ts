@@ -1,4 +1,4 @@
-import type { ServerKind } from '@kontiki-tools/harness';
+import { integerArgument, type ServerKind } from '@kontiki-tools/harness';
 import { Command, InvalidArgumentError } from 'commander';
 import { type Progress, runDifftest, type Summary } from './difftest.js';
 import { knownDifferences } from './known-differences.js';
@@ -16,12 +16,6 @@ interface Arguments {
   readonly outcomes: boolean;
 }
 
-function whole(text: string): number {
-  const number = Number(text);
-  if (!Number.isInteger(number)) throw new InvalidArgumentError('must be an integer');
-  return number;
-}
-
 function kind(text: string): ServerKind {
   if (text !== 'etcd' && text !== 'kontiki') throw new InvalidArgumentError('it must be etcd or kontiki');
   return text;
@@ -29,15 +23,20 @@ function kind(text: string): ServerKind {
 
 const program = new Command('difftest')
   .description('Runs random histories on a real etcd and on Kontiki and compares all responses.')
-  .option('--runs <n>', 'number of histories', whole, 1_000)
-  .option('--seed <n>', 'seed of the random histories', whole, Date.now() % 2_147_483_647)
+  .option('--runs <n>', 'number of histories', integerArgument(0), 1_000)
+  .option(
+    '--seed <n>',
+    'seed of the random histories',
+    integerArgument(Number.MIN_SAFE_INTEGER),
+    Date.now() % 2_147_483_647,
+  )
   .option('--path <path>', 'replay one counterexample, as given in a report')
   .option('--against <server>', 'the server under test: kontiki or etcd', kind, 'kontiki')
   .option('--auth', 'with authentication: users, roles and tokens', false)
   .option('--etcd <path>', 'path of the reference etcd')
-  .option('--length <n>', 'maximum number of operations in a history', whole, 30)
-  .option('--time <seconds>', 'time after which no new history starts', whole)
-  .option('--differences <n>', 'number of different differences after which to stop', whole, 1)
+  .option('--length <n>', 'maximum number of operations in a history', integerArgument(0), 30)
+  .option('--time <seconds>', 'time after which no new history starts', integerArgument(0))
+  .option('--differences <n>', 'number of different differences after which to stop', integerArgument(0), 1)
   .option('--outcomes', 'list the results of the operations', false);
 
 process.once('SIGINT', () => process.exit(130));

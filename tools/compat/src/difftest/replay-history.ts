@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { type Answer, isRecord, mismatches, type Tree } from './answer.js';
 import { changesRights } from './auth-operation.js';
 import { compareAnswers, type Difference, type Outcomes, treeOf, type Uses } from './compare.js';
@@ -159,18 +160,18 @@ class Run {
       right.perform(operation, this.standing),
     ]);
     for (let asked = 1; asked < refusedOnce.asks && refusedOnce.mayBe(lefts, rights); asked++) {
-      await until(() => false, refusedOnce.pauseMs);
+      await sleep(refusedOnce.pauseMs);
       lefts = await left.perform(operation, this.standing);
       if (!refusedOnce.mayBe(lefts, rights)) this.#count(refusedOnce.name);
     }
     // Failed logins of earlier runs delay this one, which etcd accepts.
     for (let waits = 0; waits < 120 && operation.kind === 'login' && lefts[0]?.status === 0; waits++) {
       if (rights[0]?.details !== 'etcdserver: too many requests') break;
-      await until(() => false, 500);
+      await sleep(500);
       rights = await right.perform(operation, this.standing);
     }
     this.#operations += Math.max(1, lefts.length);
-    if ([...lefts, ...rights].some((answer) => answer.status === unavailable)) await until(() => false, 200);
+    if ([...lefts, ...rights].some((answer) => answer.status === unavailable)) await sleep(200);
     const died = this.#pair.sides.find((side) => !side.alive);
     if (died !== undefined) {
       if (died === left && referenceEnds.excuses(operation, died.server.log(64_000), rights[0]!)) {

@@ -1,5 +1,6 @@
+import { setImmediate, setTimeout as sleep } from 'node:timers/promises';
 import { rpc } from '@kontiki/proto';
-import { type RawAnswer, type RawCallOptions, RawClient, type ServerKind } from '@kontiki-tools/harness';
+import { poll, type RawAnswer, type RawCallOptions, RawClient, type ServerKind } from '@kontiki-tools/harness';
 import { type Answer, anonymous, decodeResponse, type Identity, normalise, type Tree } from './answer.js';
 import type { LeaseName, Operation, Revision } from './operation.js';
 import {
@@ -42,8 +43,6 @@ const keepAlivePath = '/etcdserverpb.Lease/LeaseKeepAlive';
 
 /** Timeout after which a missing response is the result. */
 const patienceMs = 5_000;
-/** Interval of checks, independent of the load of the machine. */
-const longestLookMs = 250;
 
 /** One of the two servers of a run, with all open streams. */
 export class ServerSession {
@@ -272,7 +271,7 @@ export class ServerSession {
       const left = await this.#unary({ kind: 'timeToLive', id, keys: true, ...by }, names);
       const message = left.message as { TTL?: Tree } | undefined;
       if (message?.TTL === -1 || performance.now() > deadline) return [granted, put, left];
-      await new Promise((resolve) => setTimeout(resolve, 50));
+      await sleep(50);
     }
   }
 
@@ -300,16 +299,9 @@ const silence: Answer = { status: -1, details: 'no answer' };
  * @returns whether it was met
  */
 export async function until(condition: () => boolean, timeoutMs: number = patienceMs): Promise<boolean> {
-  let waitedMs = 0;
-  let lookedMs = performance.now();
-  for (let turn = 0; !condition(); turn++) {
-    if (waitedMs > timeoutMs) return false;
-    await new Promise((resolve) => (turn < 3 ? setImmediate(resolve) : setTimeout(resolve, 2)));
-    const nowMs = performance.now();
-    waitedMs += Math.min(nowMs - lookedMs, longestLookMs);
-    lookedMs = nowMs;
-  }
-  return true;
+  // Most responses are there after a few event-loop iterations, sooner than any timer.
+  for (let turn = 0; turn < 3 && !condition(); turn++) await setImmediate();
+  return (await poll(condition, { timeoutMs, intervalMs: 2 })) ?? false;
 }
 
 function connect(server: Server): Caller {

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { RunState, ServerSession } from './server-session.js';
 import { until } from './server-session.js';
 import type { WatcherLog } from './watch-log.js';
@@ -15,7 +16,7 @@ export async function settle(sides: readonly ServerSession[], standing: RunState
   await until(() => sides.every((side) => missing(side, standing).length === 0));
   const unproven = sides.flatMap((side) => watchersOf(side).filter(mayStillCatchUp));
   if (unproven.length > 0) {
-    await new Promise((resolve) => setTimeout(resolve, 250));
+    await sleep(250);
     for (const watcher of unproven) watcher.provenSynced = true;
   }
   return sides.flatMap((side) => missing(side, standing).map((what) => `${side.server.kind}: ${what}`));

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { runGuide } from '@kontiki-tools/acceptance/guides';
-import { findKubernetes, programOf, repositoryRoot, type ServerKind } from '@kontiki-tools/harness';
-import { Argument, Command, InvalidArgumentError, Option } from 'commander';
+import { findKubernetes, integerArgument, programOf, repositoryRoot, type ServerKind } from '@kontiki-tools/harness';
+import { Argument, Command, Option } from 'commander';
 import { backUpAndRestore } from './control-plane/backup.js';
 import { runControlPlane } from './control-plane/run.js';
 import { missingGo, runGoTests } from './go-test.js';
@@ -23,12 +23,6 @@ interface Arguments {
   readonly kills?: number;
 }
 
-function whole(text: string): number {
-  const number = Number(text);
-  if (!Number.isInteger(number) || number < 1) throw new InvalidArgumentError('it must be an integer above 0');
-  return number;
-}
-
 const program = new Command('kubernetes')
   .description("Runs a real control plane, and the tests of Kubernetes' storage layer, against the built server.")
   .addArgument(new Argument('[parts...]', 'default: all').choices([...SCENARIOS, ...PACKAGE_NAMES]))
@@ -37,11 +31,11 @@ const program = new Command('kubernetes')
   )
   .option('--etcd <path>', 'the path of etcd')
   .option('--run <pattern>', 'only tests whose name matches, as in `go test -run`')
-  .option('--minutes <n>', 'time limit for each package', whole, 60)
+  .option('--minutes <n>', 'time limit for each package', integerArgument(1), 60)
   .option(
     '--kills <n>',
     `kills of the leader (default: ${DEFAULT_KILLS}); without parts, only control-plane runs`,
-    whole,
+    integerArgument(1),
   )
   .parse();
 

@@ -5,6 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { ServerKind } from '../binaries.js';
 import type { Reply } from '../client.js';
 import { freePorts } from '../free-ports.js';
+import { poll } from '../wait.js';
 import type { Certificates } from './certificates.js';
 import { Links } from './link.js';
 import { ClusterMember, type MemberPorts } from './member.js';
@@ -13,7 +14,7 @@ export interface ClusterOptions {
   readonly size: number;
   readonly kind: ServerKind;
   /** The path of etcd; default: see `findEtcd`. */
-  readonly etcd?: string;
+  readonly etcd?: string | undefined;
   /** Flags of every member, as etcd accepts them. */
   readonly flags?: readonly string[];
   /** Additional environment variables of a member, by its name: m1, m2, … */
@@ -64,7 +65,7 @@ export class Cluster {
   readonly #members = new Map<string, ClusterMember>();
   readonly #temporary: boolean;
   /** The bootstrap settings of a member, which are used again if it is recreated. */
-  readonly #foundings = new Map<string, { initialCluster: string; state: 'new' | 'existing' }>();
+  readonly #bootstraps = new Map<string, { initialCluster: string; state: 'new' | 'existing' }>();
   #named = 0;
 
   private constructor(options: ClusterOptions) {
@@ -81,7 +82,7 @@ export class Cluster {
     for (let attempt = 1; ; attempt++) {
       const cluster = new Cluster(options);
       try {
-        await cluster.#found(options.size);
+        await cluster.#bootstrap(options.size);
         return cluster;
       } catch (error) {
         const logs = cluster.members.map((member) => member.process.log()).join('\n');
@@ -189,7 +190,7 @@ export class Cluster {
     options: { readonly learner?: boolean; readonly timeoutMs?: number; readonly flags?: readonly string[] } = {},
   ): Promise<ClusterMember> {
     const member = await this.#prepare(undefined, options.flags);
-    const founding = this.#foundings.get(member.name)!;
+    const founding = this.#bootstraps.get(member.name)!;
     const { cluster } = via.client;
     const request = { peerURLs: [member.peerUrl], isLearner: options.learner ?? false };
     await this.#retried(
@@ -240,7 +241,7 @@ export class Cluster {
     rmSync(this.directory, { recursive: true, force: true, maxRetries: 5 });
   }
 
-  async #found(size: number): Promise<void> {
+  async #bootstrap(size: number): Promise<void> {
     const known = this.#temporary ? undefined : readPorts(this.directory);
     const members: ClusterMember[] = [];
     for (let i = 0; i < (known?.length ?? size); i++) members.push(await this.#prepare(known?.[i]));
@@ -251,7 +252,7 @@ export class Cluster {
       );
     const initialCluster = members.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join(',');
     for (const member of members) {
-      this.#foundings.get(member.name)!.initialCluster = initialCluster;
+      this.#bootstraps.get(member.name)!.initialCluster = initialCluster;
       member.launch();
     }
     await Promise.all(members.map((member) => member.process.ready()));
@@ -270,7 +271,7 @@ export class Cluster {
     const directory = join(this.directory, name);
     mkdirSync(directory, { recursive: true });
     const founding: { initialCluster: string; state: 'new' | 'existing' } = { initialCluster: '', state: 'new' };
-    this.#foundings.set(name, founding);
+    this.#bootstraps.set(name, founding);
     const { kind, etcd, flags, readyMs } = this.#options;
     const member = await ClusterMember.prepare({
       server: {
@@ -316,20 +317,14 @@ export class Cluster {
     }
   }
 
-  async #until<T>(what: string, timeoutMs: number, look: () => Promise<T | undefined>): Promise<T> {
-    const deadline = performance.now() + timeoutMs;
-    for (;;) {
-      const found = await look();
-      if (found !== undefined) return found;
-      if (performance.now() > deadline) {
-        const views = (await this.status()).map(
-          ({ name, leader, term, appliedIndex, revision }) =>
-            `${name}: term ${term}, leader ${leader.toString(16)}, applied ${appliedIndex}, revision ${revision}`,
-        );
-        throw new Error(`no sign of ${what} after ${timeoutMs.toFixed(0)} ms; ${views.join('; ')}`);
-      }
-      await sleep(50);
-    }
+  async #until<T>(what: string, timeoutMs: number, check: () => Promise<T | undefined>): Promise<T> {
+    const found = await poll(check, { timeoutMs, intervalMs: 50 });
+    if (found !== undefined) return found;
+    const views = (await this.status()).map(
+      ({ name, leader, term, appliedIndex, revision }) =>
+        `${name}: term ${term}, leader ${leader.toString(16)}, applied ${appliedIndex}, revision ${revision}`,
+    );
+    throw new Error(`no sign of ${what} after ${timeoutMs.toFixed(0)} ms; ${views.join('; ')}`);
   }
 }
 

@@ -1,6 +1,7 @@
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { freePorts } from '../index.js';
+import { until } from '../wait.js';
 import { Links } from './link.js';
 import { PeerProxy } from './proxy.js';
 
@@ -71,10 +72,6 @@ async function dial(head: string): Promise<Dialled> {
 
 const from = (id: string): string => `GET /raft HTTP/1.1\r\nHost: x\r\nX-Server-From: ${id}\r\n\r\n`;
 
-/** Waits for a condition; limited by the timeout of the test. */
-async function until(holds: () => boolean): Promise<void> {
-  while (!holds()) await new Promise((resolve) => setTimeout(resolve, 2));
-}
 /** Long enough on loopback for an unexpected event to happen. */
 const settle = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 60));
 

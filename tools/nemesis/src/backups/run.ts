@@ -27,7 +27,7 @@ interface Listing {
 export async function runBackups(options: RunOptions): Promise<NemesisReport> {
   const { kind, etcd, members, rounds, minutes, seed, say = () => undefined } = options;
   const random = new SeededRandom(seed);
-  const cluster = await Cluster.start({ size: members, kind, ...(etcd === undefined ? {} : { etcd }) });
+  const cluster = await Cluster.start({ size: members, kind, etcd });
   const directory = join(cluster.directory, 'backup');
   const endpoints = cluster.members.map(({ endpoint }) => endpoint);
   const backup = new BackupProcess(endpoints, directory, '15s');

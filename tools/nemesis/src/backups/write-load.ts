@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { SeededRandom } from '@kontiki/std';
 import type { ClusterMember } from '@kontiki-tools/harness';
 
@@ -37,7 +38,7 @@ export class WriteLoad {
       const member = members[this.#random.int(Math.max(members.length, 1))];
       // Answers do not matter here, only what the history has in the end.
       if (member !== undefined) lease = await this.#write(member, lease).catch(() => 0n);
-      await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
+      await sleep(PAUSE_MS);
     }
   }
 

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Client } from '@kontiki-tools/harness';
 import { bytes, changeOf, entryOf } from './convert.js';
 import type { Commit, Snapshot } from './evidence.js';
@@ -27,7 +28,7 @@ export async function readLog(client: Client, from: number, to: number): Promise
   stream.send({ requestUnion: { $case: 'createRequest', value } });
   const deadline = performance.now() + 30_000;
   while (last < to && compacted === undefined && performance.now() < deadline) {
-    await new Promise((resolve) => setTimeout(resolve, 2));
+    await sleep(2);
   }
   stream.cancel();
   if (compacted !== undefined && compacted > from) return readLog(client, compacted, to);

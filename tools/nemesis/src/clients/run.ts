@@ -55,7 +55,7 @@ export async function runClients(options: RunOptions): Promise<NemesisReport> {
   const cluster = await Cluster.start({
     size: options.members,
     kind: options.kind,
-    ...(options.etcd === undefined ? {} : { etcd: options.etcd }),
+    etcd: options.etcd,
     certificates: await Certificates.create(),
     readyMs: PATIENCE_MS,
     flags: [...FLAGS, ...tokens(random, secrets), ...(options.flags ?? [])],

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { ServerProcess } from '@kontiki-tools/harness';
 import { LegitimateClient } from './legitimate-client.js';
 
@@ -44,7 +45,7 @@ export async function runUnderAttack(
     callsMs.push(await client.putAgain());
     arrivalsMs.push(await client.connectAndPut());
     mostMegabytes = Math.max(mostMegabytes, megabytesOf(server));
-    await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
+    await sleep(PAUSE_MS);
   } while (!isOver());
   client.close();
   const { open, dials } = attack.counts();

@@ -1,8 +1,8 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { ServerKind } from '@kontiki-tools/harness';
-import { Command, InvalidArgumentError } from 'commander';
+import { integerArgument, type ServerKind, serverKindArgument } from '@kontiki-tools/harness';
+import { Command } from 'commander';
 import type { Evidence } from '../check/evidence.js';
 import { type CrashSummary, crashRun, type Round } from './run.js';
 
@@ -15,24 +15,18 @@ interface Arguments {
   readonly compact: boolean;
 }
 
-function whole(text: string): number {
-  const number = Number(text);
-  if (!Number.isInteger(number) || number < 0) throw new InvalidArgumentError('it must be an integer');
-  return number;
-}
-
-function kind(text: string): ServerKind {
-  if (text !== 'etcd' && text !== 'kontiki') throw new InvalidArgumentError('it must be etcd or kontiki');
-  return text;
-}
-
 const program = new Command('crash')
   .description('Kills a server under load repeatedly, and checks that no acknowledged data is lost.')
-  .option('--rounds <n>', 'number of kills', whole, 20)
-  .option('--seed <n>', 'seed of the load; the timing is not repeatable', whole, Date.now() % 2_147_483_647)
-  .option('--against <server>', 'kontiki or etcd', kind, 'kontiki')
+  .option('--rounds <n>', 'number of kills', integerArgument(0), 20)
+  .option(
+    '--seed <n>',
+    'seed of the load; the timing is not repeatable',
+    integerArgument(0),
+    Date.now() % 2_147_483_647,
+  )
+  .option('--against <server>', 'kontiki or etcd', serverKindArgument, 'kontiki')
   .option('--etcd <path>', 'the path of etcd')
-  .option('--writers <n>', 'number of writing clients', whole, 6)
+  .option('--writers <n>', 'number of writing clients', integerArgument(0), 6)
   .option('--no-compact', 'do not compact while writing');
 
 process.once('SIGINT', () => process.exit(130));

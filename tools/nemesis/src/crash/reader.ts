@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Random } from '@kontiki/std';
 import type { Client } from '@kontiki-tools/harness';
 import { bytes, endOf, entryOf } from '../check/convert.js';
@@ -22,6 +23,6 @@ export async function readAlong(
     const entries = new Map(reply.response.kvs.map(entryOf));
     recorder.see(revision);
     recorder.reads.push({ calledAt, returnedAt: recorder.now(), revision, prefix, single, entries });
-    await new Promise((resolve) => setTimeout(resolve, random.int(5)));
+    await sleep(random.int(5));
   }
 }

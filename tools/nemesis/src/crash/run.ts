@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { type Random, SeededRandom } from '@kontiki/std';
 import { Client, type ServerKind, ServerProcess } from '@kontiki-tools/harness';
 import { check } from '../check/check.js';
@@ -49,7 +50,7 @@ export async function crashRun(options: CrashOptions): Promise<CrashSummary> {
   const server = await ServerProcess.start({
     kind: options.against,
     flags: ['--log-level=warn', ...(options.flags ?? [])],
-    ...(options.etcd === undefined ? {} : { etcd: options.etcd }),
+    etcd: options.etcd,
   });
   const run = new CrashRun(options, server);
   try {
@@ -311,8 +312,4 @@ class CrashRun {
       crashes: this.#crashes,
     };
   }
-}
-
-function sleep(ms: number): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, ms));
 }

@@ -17,7 +17,7 @@ export interface NemesisContext {
 /** The options of all nemeses; each documents which it uses. */
 export interface NemesisOptions {
   readonly kind: ServerKind;
-  readonly etcd?: string;
+  readonly etcd?: string | undefined;
   readonly seed: number;
   readonly members: number;
   readonly rounds: number;

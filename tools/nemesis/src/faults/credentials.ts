@@ -1,5 +1,4 @@
-import { setTimeout as sleep } from 'node:timers/promises';
-import type { Cluster } from '@kontiki-tools/harness';
+import { type Cluster, until } from '@kontiki-tools/harness';
 import type { Nemesis } from './context.js';
 import { lag, shortLogs, snapshotsTaken } from './lagging.js';
 import { enableAuth, PermissionChanges } from './permission-changes.js';
@@ -60,15 +59,12 @@ async function renewCertificates(cluster: Cluster): Promise<void> {
   const write = (): void => {
     for (const { process } of cluster.members) process.writeCertificates();
   };
-  const revokeThoseBefore = await certificates.renew();
+  const revokePrevious = await certificates.renew();
   write();
-  const deadline = performance.now() + PATIENCE_MS;
   for (const member of cluster.awake) {
-    while ((await member.metrics()).serial !== certificates.serverSerial) {
-      if (performance.now() > deadline) throw new Error(`${member.name} does not take its new certificate`);
-      await sleep(100);
-    }
+    const isRenewed = async (): Promise<boolean> => (await member.metrics()).serial === certificates.serverSerial;
+    await until(isRenewed, `the new certificate of ${member.name}`, { timeoutMs: PATIENCE_MS });
   }
-  await revokeThoseBefore();
+  await revokePrevious();
   write();
 }

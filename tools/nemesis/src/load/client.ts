@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { RegisterInput, RegisterOutput } from '@kontiki/sim';
 import type { Random } from '@kontiki/std';
 import type { Client, Cluster, ClusterMember } from '@kontiki-tools/harness';
@@ -42,9 +43,9 @@ export class LoadClient {
       const outcome = client === undefined ? 'refused' : await this.#one(client);
       if (outcome !== 'fine') {
         this.#leave();
-        await pause(20 + this.#random.int(80));
+        await sleep(20 + this.#random.int(80));
       }
-      await pause(this.#random.int(this.#pauseMs + 1));
+      await sleep(this.#random.int(this.#pauseMs + 1));
     }
   }
 
@@ -210,8 +211,4 @@ type Outcome = 'fine' | 'refused' | 'unknown';
 interface OpenWrite {
   done(revision: number, changed: boolean, output?: RegisterOutput): Outcome;
   failed(what: string, code: number, details: string): Outcome;
-}
-
-function pause(ms: number): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, ms));
 }

@@ -110,7 +110,7 @@ async function runSite({ timing, i, random }: Site, options: SiteOptions): Promi
     size: members,
     kind,
     readyMs: READY_MS,
-    ...(etcd === undefined ? {} : { etcd }),
+    etcd,
     flags: [`--heartbeat-interval=${heartbeatMs}`, `--election-timeout=${electionMs}`, ...(options.flags ?? [])],
     // The first member is suspended together with its clock, the others are only paused.
     env: (name) => (kind === 'kontiki' && name === 'm1' ? { NODE_OPTIONS: `--import=${STANDING_CLOCK}` } : {}),

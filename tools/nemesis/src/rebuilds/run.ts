@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { rpc } from '@kontiki/proto';
 import { SeededRandom } from '@kontiki/std';
-import { Cluster, type ClusterMember, repositoryRoot } from '@kontiki-tools/harness';
+import { Cluster, type ClusterMember, repositoryRoot, until } from '@kontiki-tools/harness';
 import { sample } from '../faults/context.js';
 import type { NemesisReport, RunOptions } from '../run-nemesis.js';
 
@@ -112,7 +112,7 @@ class Round {
     const tool = this.#startTool();
     const exit = once(tool, 'exit') as Promise<[number | null]>;
     try {
-      await this.#until(step, () => this.#hasReached(step), 2);
+      await until(() => this.#hasReached(step), step, { timeoutMs: PATIENCE_MS, intervalMs: 2 });
       if (party === 'tool') tool.kill('SIGKILL');
       else {
         const victim = party === 'member' ? this.#target : await cluster.waitForLeader();
@@ -127,9 +127,9 @@ class Round {
     }
     // A request of the killed tool may still be on its way.
     if (party === 'tool') await sleep(1000);
-    await this.#until('the same members', async () => rolesOf(await this.#members(true)) === roles, 100);
+    await this.#until('the same members', async () => rolesOf(await this.#members(true)) === roles);
     this.#target.id = (await this.#members(true)).find(({ name }) => name === 'm1')!.ID;
-    await this.#until('equal hashes', () => this.#haveEqualHashes(), 100);
+    await this.#until('equal hashes', () => this.#haveEqualHashes());
     const isRebuilt = this.#target.id !== this.#id;
     if (this.#setAside() !== this.#setAsideBefore + Number(isRebuilt))
       throw new Error('the old data was not kept once');
@@ -160,14 +160,12 @@ class Round {
     return readdirSync(this.#target.process.dataDirectory).filter((name) => name.startsWith('member.removed-')).length;
   }
 
-  async #members(linearizable: boolean): Promise<readonly rpc.Member[]> {
-    const deadlineMs = performance.now() + PATIENCE_MS;
-    for (;;) {
+  #members(linearizable: boolean): Promise<readonly rpc.Member[]> {
+    const list = async (): Promise<rpc.Member[] | false> => {
       const reply = await this.#cluster.member('m2').client.cluster.memberList({ linearizable }, CALL);
-      if (reply.ok) return reply.response.members;
-      if (performance.now() > deadlineMs) throw new Error(`no list of members: ${reply.details}`);
-      await sleep(100);
-    }
+      return reply.ok && reply.response.members;
+    };
+    return until(list, 'a list of members', { timeoutMs: PATIENCE_MS });
   }
 
   async #haveEqualHashes(): Promise<boolean> {
@@ -177,16 +175,14 @@ class Round {
   }
 
   /** @throws Error also if the member confirms a read without the data of the cluster: it has bootstrapped another one */
-  async #until(what: string, holds: () => Promise<boolean>, pauseMs: number): Promise<void> {
-    const deadlineMs = performance.now() + PATIENCE_MS;
-    while (!(await holds())) {
-      if (performance.now() > deadlineMs) throw new Error(`no sign of ${what}`);
-      await sleep(pauseMs);
-      // It would delay the kill.
-      if (pauseMs < 100) continue;
+  async #until(what: string, holds: () => Promise<boolean>): Promise<void> {
+    const check = async (): Promise<boolean> => {
+      if (await holds()) return true;
       const read = await this.#target.client.kv.range({ key: FIRST_KEY }, { timeoutMs: 500 });
       if (read.ok && read.response.count === 0) throw new Error('there are two clusters');
-    }
+      return false;
+    };
+    await until(check, what, { timeoutMs: PATIENCE_MS, intervalMs: 100 });
   }
 }
 

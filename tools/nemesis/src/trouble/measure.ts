@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Cluster, type ClusterMember, type ServerKind, type SmallDisk, statusOf } from '@kontiki-tools/harness';
+import { Cluster, type ClusterMember, type ServerKind, type SmallDisk, statusOf, until } from '@kontiki-tools/harness';
 import { moveToSmallDisk } from '../faults/full-disk.js';
 import { TROUBLE_FAULTS, type TroubleFault, type TroubleName, VICTIM_VALUE } from './faults.js';
 import { SteadyWriter } from './steady-writer.js';
@@ -102,13 +102,11 @@ async function addReplica(cluster: Cluster): Promise<ClusterMember> {
 
 /** A learner of etcd rejects the request that tells whether other members are ready. */
 async function untilLearner(member: ClusterMember): Promise<void> {
-  const deadline = performance.now() + START_MS;
-  for (;;) {
+  const follows = async (): Promise<boolean> => {
     const status = await statusOf(member);
-    if (status?.isLearner === true && status.leader !== 0n) return;
-    if (performance.now() > deadline) throw new Error(`${member.name} does not follow the cluster as a learner`);
-    await sleep(100);
-  }
+    return status?.isLearner === true && status.leader !== 0n;
+  };
+  await until(follows, `${member.name} as a learner with a leader`, { timeoutMs: START_MS });
 }
 
 async function makeLeader(cluster: Cluster, wanted: ClusterMember): Promise<void> {

@@ -1,4 +1,4 @@
-import { setTimeout as sleep } from 'node:timers/promises';
+import { poll } from '@kontiki-tools/harness';
 
 /** Long, because a control plane takes all of a small machine. */
 export const PATIENCE_MS = 120_000;
@@ -11,17 +11,17 @@ export class FinalError extends Error {}
  * @throws Error with the last error of the check if that does not happen in time; a FinalError at once
  */
 export async function until<T>(what: string, check: () => Promise<T | false | undefined> | T | false): Promise<T> {
-  const deadlineMs = performance.now() + PATIENCE_MS;
   let last = '';
-  for (;;) {
+  const attempt = async (): Promise<T | false | undefined> => {
     try {
-      const result = await check();
-      if (result !== false && result !== undefined) return result;
+      return await check();
     } catch (error) {
       if (error instanceof FinalError) throw error;
       last = `: ${(error as Error).message}`;
+      return false;
     }
-    if (performance.now() > deadlineMs) throw new Error(`waited in vain until ${what}${last}`);
-    await sleep(200);
-  }
+  };
+  const result = await poll(attempt, { timeoutMs: PATIENCE_MS, intervalMs: 200 });
+  if (result === undefined) throw new Error(`waited in vain until ${what}${last}`);
+  return result;
 }
