@@ -15,7 +15,7 @@ let server: InProcess;
 let client: Client;
 let names = 0;
 let name: Uint8Array;
-/** Of the name of this test. */
+/** A key below the name of this test. */
 const below = (key: string): Uint8Array => bytes(`${toLatin1(name)}/${key}`);
 
 beforeAll(async () => {

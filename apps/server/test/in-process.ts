@@ -60,7 +60,7 @@ export class InProcess {
     return new Client(this.endpoint, this.#tls && { ...(identity ?? this.#tls.clients), ca: this.#tls.ca });
   }
 
-  /** Of the stopped server, on the same directory. */
+  /** Starts a new server in place of the stopped server, on the same directory. */
   async startAgain(flags: readonly string[] = []): Promise<void> {
     const [clientPort, peerPort] = this.#ports;
     const client = `${this.#tls === undefined ? 'http' : 'https'}://127.0.0.1:${clientPort}`;

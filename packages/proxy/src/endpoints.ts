@@ -9,9 +9,9 @@ export interface ProxiedEndpoint {
   /** `host:port`. */
   readonly address: string;
   readonly secure: boolean;
-  /** Of its SRV record: the lowest is used first. */
+  /** The priority of its SRV record: the lowest is used first. */
   readonly priority: number;
-  /** Of its SRV record: its share of the connections of a gateway. */
+  /** The weight of its SRV record: its share of the connections of a gateway. */
   readonly weight?: number;
 }
 

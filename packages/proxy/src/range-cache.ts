@@ -4,7 +4,7 @@ import type { StreamDependencies } from './resuming-stream.js';
 import { type Watcher, WatchStream } from './watch/watch-stream.js';
 
 export interface RangeCacheOptions extends StreamDependencies {
-  /** Of requests and responses together. */
+  /** The limit of requests and responses together. */
   readonly maxBytes: number;
   /** Age up to which a response is served. */
   readonly maxAgeMs: number;

@@ -24,9 +24,9 @@ export interface SnapshotPort {
 }
 
 export interface OutgoingSnapshot {
-  /** Of all `chunks` together. */
+  /** The size of all `chunks` together. */
   readonly sizeBytes: number;
-  /** Of all `chunks` together; called after the last one. */
+  /** The hash of all `chunks` together; called after the last one. */
   sha256(): Uint8Array;
   /** The `data` of the transmitted raftpb.Snapshot. */
   readonly messageData: Uint8Array;

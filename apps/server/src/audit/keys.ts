@@ -7,7 +7,7 @@ export type KeyPolicy = 'plain' | 'hashed' | 'off';
 
 /** Further entries of a list are only counted. */
 export const MAX_LISTED = 20;
-/** Of a key or a name. Lines of megabytes would make the log drop those of other calls. */
+/** The limit of a key or a name. Lines of megabytes would make the log drop those of other calls. */
 export const MAX_TEXT_LENGTH = 1024;
 const HASH_CHARACTERS = 16;
 

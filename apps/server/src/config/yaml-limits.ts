@@ -42,7 +42,7 @@ interface Size {
  */
 export function resolveAliases(yaml: typeof import('yaml'), top: Node): Aliases {
   const anchors = new Map<string, unknown>();
-  /** Of the anchored nodes that are complete. */
+  /** The sizes of the anchored nodes that are complete. */
   const sizes = new Map<unknown, Size>();
   const targets = new Map<unknown, unknown>();
   let offset = 0;

@@ -10,9 +10,9 @@ export interface ConsoleMembersPorts {
   /** All members, this one included. */
   members(): readonly Pick<Member, 'id' | 'peerUrls'>[];
   isConnected(id: bigint): boolean;
-  /** Of this member. */
+  /** The status of this member. */
   status(): MemberStatus;
-  /** Of another one. Must settle; rejects if it does not respond. */
+  /** The status of another one. Must settle; rejects if it does not respond. */
   statusOf(peerUrls: readonly string[]): Promise<MemberStatus>;
 }
 

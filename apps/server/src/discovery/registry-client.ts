@@ -16,7 +16,7 @@ export class RegistryClient implements Registry {
   readonly #options: RegistryOptions;
   readonly #channels: readonly GrpcChannel[];
   #current = 0;
-  /** Of the current endpoint, if there is a user. */
+  /** The token of the current endpoint, if there is a user. */
   #token: string | undefined;
 
   private constructor(options: RegistryOptions, channels: readonly GrpcChannel[]) {

@@ -11,7 +11,7 @@ export interface MemberHash {
 export interface HashComparison {
   /** The members whose hash could be compared, this one included. Nothing is known about the others. */
   readonly compared: readonly bigint[];
-  /** Those of them that have the data of a majority of all voters; empty if no such majority is known. */
+  /** The members that have the data of a majority of all voters; empty if no such majority is known. */
   readonly sound: readonly bigint[];
   /** Those that have other data than that majority. */
   readonly corrupt: readonly bigint[];

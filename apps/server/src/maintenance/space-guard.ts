@@ -5,7 +5,7 @@ import { DISK_RESUME_BYTES, type SpaceMonitor } from './space-monitor.js';
 export interface SpaceGuardPorts {
   /** `undefined` if there is no quota. */
   readonly quotaBytes: number | undefined;
-  /** Of the database. */
+  /** The size of the database. */
   sizeBytes(): number;
   /** The part of it that a defragmentation would leave. */
   sizeInUseBytes(): number;

@@ -28,7 +28,7 @@ export interface MemberStorage {
   readonly clusterId: bigint;
   readonly dataDir: DataDir;
   readonly backend: SwappableBackend;
-  /** Of the database in use. */
+  /** The directory of the database in use. */
   readonly databasePath: string;
   readonly database: Database;
   /** Content of the log at the start. */

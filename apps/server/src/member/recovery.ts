@@ -39,7 +39,7 @@ const ASK_MEMBERS_MS = 2000;
 /** The storage from which a member starts. */
 export interface OpenedStorage extends OpenedLog {
   readonly backend: MemberBackend;
-  /** Of the database. */
+  /** The directory of the database. */
   readonly path: string;
   /** Whether this start has completed the join of a removed member. */
   readonly hasRejoined: boolean;

@@ -19,7 +19,7 @@ import type { StartContext } from './start-context.js';
 /** Timeouts of requests for the version of another member, and for the hash of its data. */
 const VERSION_TIMEOUT_MS = 2000;
 const HASH_TIMEOUT_MS = 30_000;
-/** Of the time, for comparisons that were not configured. */
+/** The largest share of the time, for comparisons that were not configured. */
 const MAX_DATA_CHECK_SHARE = 0.01;
 
 /**

@@ -6,7 +6,7 @@ import type { Parts } from '../member-parts.js';
 export interface MemberStatus {
   /** `0.1.0`; for a member of etcd `etcd 3.6.1`. */
   readonly version: string;
-  /** Of the database; `undefined` for a member of etcd. */
+  /** The size of the database; `undefined` for a member of etcd. */
   readonly sizeBytes?: number;
   readonly usedBytes?: number;
   /** How many committed entries each member lacks, by its hexadecimal id. Only the leader knows them: empty on others. */

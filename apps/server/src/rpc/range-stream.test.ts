@@ -16,7 +16,7 @@ const KEYS = 30;
 const bytes = (text: string): Uint8Array => Buffer.from(text, 'latin1');
 const name = (n: number): Uint8Array => bytes(`k${String(n).padStart(2, '0')}`);
 
-/** Of the streams alone. */
+/** The clock of the streams alone. */
 let clock: ManualClock;
 let store: MvccStore;
 let member: MemberParts;

@@ -2,7 +2,7 @@ import type { Clock, File, FileSystem, Timer } from '@kontiki/std';
 import type { Trouble } from '../observability/trouble.js';
 
 export interface DiskWatchdogOptions {
-  /** Of the raft log, for which every write of a client waits. */
+  /** The directory of the raft log, for which every write of a client waits. */
   readonly logDirectory: string;
   readonly electionMs: number;
 }

@@ -9,7 +9,7 @@ export interface SnapshotStream {
   readonly sizeBytes: number;
   /** Can be iterated once. A chunk is valid until the next one is requested, and may be in shared memory: see `copyShared`. */
   readonly chunks: AsyncIterable<Uint8Array>;
-  /** Of all chunks; available after the last one. */
+  /** The hash of all chunks; available after the last one. */
   sha256(): Uint8Array;
   /** Must be called when reading has ended. */
   release(): Promise<void>;

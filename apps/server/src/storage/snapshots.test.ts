@@ -97,7 +97,7 @@ const record = fc.record({
   key: fc.uint8Array({ minLength: 1, maxLength: 20 }),
   value: fc.uint8Array({ maxLength: 6000 }),
 });
-/** Those of the history have revisions for their keys. */
+/** The records of the history have revisions for their keys. */
 function write(backend: Backend, records: readonly { table: string; key: Uint8Array; value: Uint8Array }[]): void {
   for (const { table, key, value } of records) {
     const main = backend.history.next + 1;

@@ -19,7 +19,7 @@ const etcds = (['3.7', '3.6', '3.5'] as const).flatMap((release) => {
 // Without an etcd the suites below are empty, and a file without tests fails.
 if (etcds.length === 0) it.skip('mixed clusters need an etcd');
 
-/** Of Kontiki's contract. */
+/** The minor version of Kontiki's contract. */
 const OWN_MINOR = 7;
 
 /**

@@ -13,7 +13,7 @@ export interface TestMember {
 }
 
 export interface TestClusterOptions {
-  /** Of the founders; their names are m1, m2, … */
+  /** The kinds of the founders; their names are m1, m2, … */
   readonly kinds: readonly ServerKind[];
   /** Beyond what every member needs. */
   readonly flags?: (kind: ServerKind) => readonly string[];

@@ -35,11 +35,11 @@ export interface HttpOptions {
 }
 
 export interface HttpLimits {
-  /** Of all header lines of a request. Response beyond it: 431. */
+  /** The limit of all header lines of a request. Response beyond it: 431. */
   readonly maxHeaderBytes: number;
-  /** Of a request body, for handlers without a limit of their own. Response beyond it: 413. */
+  /** The limit of a request body, for handlers without a limit of their own. Response beyond it: 413. */
   readonly maxBodyBytes: number;
-  /** Of the bodies of all requests in progress. Response beyond it: 503. */
+  /** The limit of the bodies of all requests in progress. Response beyond it: 503. */
   readonly maxTotalBodyBytes: number;
   /** From the first byte of a request to the end of its headers. Response after it: 408. */
   readonly headersTimeoutMs: number;

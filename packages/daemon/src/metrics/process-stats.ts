@@ -6,7 +6,7 @@ export interface ProcessStats {
   readonly openFds: number | undefined;
   readonly virtualBytes: number | undefined;
   readonly maxVirtualBytes: number | undefined;
-  /** Of all processes in the network namespace, as in Go's collector. */
+  /** The traffic of all processes in the network namespace, as in Go's collector. */
   readonly networkReceivedBytes: number | undefined;
   readonly networkSentBytes: number | undefined;
 }

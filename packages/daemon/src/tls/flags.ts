@@ -80,7 +80,7 @@ function version(name: string): Parsed<TlsVersion> {
 export interface SideFlags {
   readonly name: 'client' | 'peer';
   readonly listens: readonly EndpointUrl[];
-  /** Those of `listens` that serve only metrics. */
+  /** The addresses in `listens` that serve only metrics. */
   readonly metrics?: readonly EndpointUrl[];
   readonly own: readonly [cert: string, key: string];
   readonly dial: readonly [cert: string, key: string];

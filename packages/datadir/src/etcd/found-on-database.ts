@@ -20,7 +20,7 @@ export interface FoundingOptions {
   readonly logger: Logger;
   readonly sha1: Sha1;
   openBackend(directory: string): Promise<Backend>;
-  /** Of the only member. */
+  /** The name of the only member. */
   readonly name: string;
   readonly peerUrls: readonly string[];
   /** `--initial-cluster-token`. */

@@ -31,7 +31,7 @@ export class SmallTables implements Pick<Backend, 'get' | 'put' | 'delete' | 'sc
     return tables;
   }
 
-  /** Those of a member's own database. */
+  /** Copies the tables of a member's own database. */
   static async copy(backend: Pick<Backend, 'scan'>): Promise<SmallTables> {
     const tables = new SmallTables();
     for (const table of SMALL_TABLES) {

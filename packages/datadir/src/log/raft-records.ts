@@ -52,7 +52,7 @@ const TYPE_TAG = 0x08;
 const TERM_TAG = 0x10;
 const INDEX_TAG = 0x18;
 const DATA_TAG = 0x22;
-/** Of the last group of seven bits in a safe integer. */
+/** The scale of the last group of seven bits in a safe integer. */
 const MAX_VARINT_SCALE = 2 ** 49;
 
 /** The record of a normal entry, with the same bytes as {@link encodeEntry}. It is written without an intermediate buffer, as most records are normal entries. */

@@ -8,9 +8,9 @@ import { DatabaseFile } from '../snapshot/database-file.js';
 
 /** The state of a cluster that a snapshot has. */
 export interface SnapshotPosition {
-  /** Of the store. Later than the last one in the file if its rows were compacted. */
+  /** The revision of the store. Later than the last one in the file if its rows were compacted. */
   readonly revision: number;
-  /** Of users and roles, as `AuthStatus` reports it. */
+  /** The revision of users and roles, as `AuthStatus` reports it. */
   readonly authRevision: number;
 }
 

@@ -5,7 +5,7 @@ import { rewriteDatabase } from './rewrite-database.js';
 import { openStoppedMember } from './stopped-member.js';
 
 export interface DefragmentOptions extends CommandOptions {
-  /** Of a stopped etcd or Kontiki. */
+  /** The directory of a stopped etcd or Kontiki. */
   readonly dataDirectory: string;
   /** Where the log is, when it is not in the data directory. */
   readonly walDirectory?: string;
@@ -13,7 +13,7 @@ export interface DefragmentOptions extends CommandOptions {
   readonly onStart?: (database: { readonly path: string; readonly sizeBytes: number }) => void;
 }
 
-/** Of the database on the disk. */
+/** The sizes of the database on the disk. */
 export interface DefragmentResult {
   readonly sizeBytesBefore: number;
   readonly sizeBytesAfter: number;

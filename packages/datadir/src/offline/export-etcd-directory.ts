@@ -47,7 +47,7 @@ export interface ExportOptions extends CommandOptions {
 export interface ExportResult {
   readonly memberId: bigint;
   readonly clusterId: bigint;
-  /** Of the keys in the database. The log may have later ones, which etcd applies when it starts. */
+  /** The revision of the keys in the database. The log may have later ones, which etcd applies when it starts. */
   readonly revision: number;
 }
 

@@ -14,7 +14,7 @@ import { sha256Latin1 } from '../snapshot/sha256.js';
 /** Protobuf tag of the key, the first field of a KeyValue. */
 const KEY_TAG = 0x0a;
 
-/** Of 32 bits, for the hash of a key. */
+/** The number of words of 32 bits, for the hash of a key. */
 const WORDS = 4;
 /** Maximum size of the table: 42 MB. */
 const MAX_SLOTS = 1 << 21;

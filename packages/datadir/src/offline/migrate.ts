@@ -19,7 +19,7 @@ import {
 } from './storage-version.js';
 
 export interface MigrateOptions extends CommandOptions {
-  /** Of a stopped etcd or Kontiki. */
+  /** The directory of a stopped etcd or Kontiki. */
   readonly dataDirectory: string;
   /** Where the log is, when it is not in the data directory. */
   readonly walDirectory?: string;

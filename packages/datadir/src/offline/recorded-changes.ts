@@ -13,7 +13,7 @@ import { OrdinalSet } from './ordinal-set.js';
 
 /** Some changes, as a watch of all keys reports them. */
 export interface RecordedChanges {
-  /** Of whole revisions, in the server's order: the position within a revision is the sub-revision. */
+  /** The events of whole revisions, in the server's order: the position within a revision is the sub-revision. */
   readonly events: readonly kv.Event[];
   /** Leases that events name, with their granted TTL. */
   readonly leases: readonly RecordedLease[];

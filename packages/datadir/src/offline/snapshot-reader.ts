@@ -11,7 +11,7 @@ import { currentVersions } from './current-versions.js';
 export class SnapshotReader {
   readonly #database: DatabaseFile;
   readonly #options: CommandOptions;
-  /** Of the store. Later than the last one in the file if its rows were compacted. */
+  /** The revision of the store. Later than the last one in the file if its rows were compacted. */
   readonly revision: number;
   /** The oldest revision that can be read; -1 if nothing was compacted. */
   readonly compactedRevision: number;

@@ -17,7 +17,7 @@ export interface SnapshotStatus {
   readonly revision: number;
   /** Keys that exist at that revision. */
   readonly totalKeys: number;
-  /** Of the database in bytes, without the checksum behind it. */
+  /** The size of the database in bytes, without the checksum behind it. */
   readonly totalSize: number;
   /** Storage version, as `3.7.0`; empty before etcd 3.6. */
   readonly version: string;

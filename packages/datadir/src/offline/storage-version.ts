@@ -16,7 +16,7 @@ type MetaRows = Pick<Backend, 'get' | 'put' | 'delete'>;
 const UNNAMED: MinorVersion = { major: 3, minor: 5 };
 const NEWEST: MinorVersion = { major: 3, minor: 7 };
 
-/** Of `3.6`. @throws OfflineError `OFFLINE_OPTION` */
+/** Parses a text such as `3.6`. @throws OfflineError `OFFLINE_OPTION` */
 export function parseTargetVersion(text: string): MinorVersion {
   const parts = text.split('.');
   if (parts.length !== 2) {

@@ -25,7 +25,7 @@ import { verifyEtcdDatabase, verifyKontikiDatabases, verifyTogether } from './ve
 import { verifyLog } from './verify-log.js';
 
 export interface VerifyOptions extends CommandOptions {
-  /** Of a stopped Kontiki or etcd. */
+  /** The directory of a stopped Kontiki or etcd. */
   readonly dataDirectory: string;
   /** Where the log is, when it is not in the data directory. */
   readonly walDirectory?: string;
@@ -36,7 +36,7 @@ export interface VerifyResult {
   readonly findings: readonly Finding[];
   /** Whose format it has. The database of etcd has no checksums, so a changed key or value in it is not found. */
   readonly format: 'etcd' | 'kontiki';
-  /** Of the log and the databases. */
+  /** The number of files of the log and the databases. */
   readonly files: number;
   readonly sizeBytes: number;
   /** Undefined if the log or the database cannot be read. */

@@ -43,7 +43,7 @@ export class DatabaseFile {
     }
   }
 
-  /** Of a file that is open already. */
+  /** Reads from a file that is open already. */
   static async of(file: File): Promise<DatabaseFile> {
     return new DatabaseFile(file, await fileSource(file));
   }

@@ -6,7 +6,7 @@ export type WatchOptions = Partial<rpc.WatchCreateRequest>;
 
 interface Watched {
   readonly request: rpc.WatchCreateRequest;
-  /** Of its first event. */
+  /** The revision of its first event. */
   readonly from: number;
   readonly events: { key: string; revision: number }[];
   /** The client knows that it has every event before. */

@@ -96,7 +96,7 @@ export class Machine {
   disk = new MemoryFileSystem();
   /** Called before each operation of the disk. */
   onDisk: MemoryFileSystem['before'] = () => {};
-  /** Of each message to this machine. */
+  /** The delay of each message to this machine. */
   delayMs = 1;
   /** Why the process has ended by itself. */
   exit: unknown;
