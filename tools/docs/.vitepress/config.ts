@@ -20,7 +20,7 @@ export default defineConfig({
   outDir: `${root}/dist/docs`,
   cacheDir: `${root}/node_modules/.cache/vitepress`,
   base,
-  srcExclude: ['**/dist/**', '**/test/**', '**/corpus/**', 'tmp/**', 'coverage/**'],
+  srcExclude: ['**/dist/**', '**/test/**', 'tmp/**', 'coverage/**'],
   rewrites: Object.fromEntries(sitePaths),
   title: 'Kontiki',
   head: [

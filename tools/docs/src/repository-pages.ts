@@ -11,7 +11,7 @@ export interface RepositoryPage {
 }
 
 /** Folders without documentation for users: what is installed or built, and test data. */
-const SKIPPED_FOLDERS = new Set(['node_modules', 'dist', 'coverage', 'tmp', 'test', 'corpus']);
+const SKIPPED_FOLDERS = new Set(['node_modules', 'dist', 'coverage', 'tmp', 'test']);
 
 /** Reads all Markdown files of the repository, hidden folders excepted, in the order of their paths. */
 export function readRepositoryPages(root: string): readonly RepositoryPage[] {

@@ -1,30 +1,32 @@
-import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-const root = fileURLToPath(new URL('../corpus', import.meta.url));
+const COMMITTED = fileURLToPath(new URL('../corpus', import.meta.url));
 
-/** The inputs worth keeping, one file each, named by their hash. */
+/** The inputs worth keeping, in one text file: each is a line of base64, and the lines are sorted. */
 export class Corpus {
-  readonly #directory: string;
+  readonly #path: string;
 
-  constructor(target: string) {
-    this.#directory = join(root, target);
+  constructor(target: string, folder: string = COMMITTED) {
+    this.#path = join(folder, `${target}.txt`);
   }
 
   load(): readonly Uint8Array[] {
-    if (!existsSync(this.#directory)) return [];
-    return readdirSync(this.#directory)
-      .sort()
-      .map((name) => readFileSync(join(this.#directory, name)));
+    return this.#lines().map((line) => Buffer.from(line, 'base64'));
   }
 
-  /** @returns the path of the file */
+  /** @returns the place of the input, as `path:line` */
   save(bytes: Uint8Array): string {
-    mkdirSync(this.#directory, { recursive: true });
-    const path = join(this.#directory, createHash('sha256').update(bytes).digest('hex').slice(0, 16));
-    writeFileSync(path, bytes);
-    return path;
+    const line = Buffer.from(bytes).toString('base64');
+    const lines = [...new Set([...this.#lines(), line])].sort();
+    // Fuzzers are ended with Ctrl-C, which must not leave half a corpus.
+    writeFileSync(`${this.#path}.tmp`, `${lines.join('\n')}\n`);
+    renameSync(`${this.#path}.tmp`, this.#path);
+    return `${this.#path}:${lines.indexOf(line) + 1}`;
+  }
+
+  #lines(): readonly string[] {
+    return existsSync(this.#path) ? readFileSync(this.#path, 'utf8').split('\n').slice(0, -1) : [];
   }
 }

@@ -1,6 +1,6 @@
 /** A function that reads untrusted bytes. */
 export interface Target {
-  /** The name on the command line, and of its folder in the corpus. */
+  /** The name on the command line, and of its file in the corpus. */
   readonly name: string;
   /** Initial inputs: valid ones and almost valid ones. */
   seeds(): Promise<readonly Uint8Array[]>;
