@@ -18,10 +18,10 @@ const expect = { poll: { timeout: 20_000 } };
 const sharedModules = { pool: 'threads', isolate: false } as const;
 
 /**
- * With a given seed, a random history that fails does so again, and only what depends on a busy machine can pass. The last lines of a run
- * name each test that needed a second attempt.
+ * The only reasons for a second attempt. An end-to-end test names one as a tag: `it('…', { tags: ['name'] }, …)`. The
+ * description says what fails at times, and why that is not a fault of Kontiki.
  */
-const retry = process.env['KONTIKI_SEED'] === undefined ? 0 : 1;
+const secondAttempts: readonly { readonly name: string; readonly description: string }[] = [];
 
 export default defineConfig({
   test: {
@@ -39,7 +39,6 @@ export default defineConfig({
           setupFiles,
           include: ['{packages,apps,tools}/*/src/**/*.test.ts'],
           testTimeout: 60_000,
-          retry,
         },
       },
       {
@@ -52,7 +51,6 @@ export default defineConfig({
           include: ['{packages,apps,tools,examples}/*/test/**/*.test.ts'],
           exclude: ['**/test/{e2e,compat}/**', '**/node_modules/**'],
           testTimeout: 300_000,
-          retry,
         },
       },
       {
@@ -65,8 +63,7 @@ export default defineConfig({
           include: ['{apps,tools}/*/test/{e2e,compat}/**/*.test.ts'],
           testTimeout: 600_000,
           hookTimeout: 60_000,
-          // Processes meet in ways that no seed repeats.
-          retry: 1,
+          tags: secondAttempts.map((reason) => ({ ...reason, retry: 1 })),
           // After everything else, which takes all of the machine; these mostly wait.
           sequence: { groupOrder: 1 },
         },

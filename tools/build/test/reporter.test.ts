@@ -11,8 +11,8 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(directory, { recursive: true }));
 
-/** Returns the last line of a run with these test files. */
-async function closingLine(files: Record<string, string>): Promise<string | undefined> {
+/** Returns the lines of a run with these test files that follow the slowest files, and whether it failed. */
+async function run(files: Record<string, string>): Promise<{ readonly lines: string[]; readonly failed: boolean }> {
   for (const [name, text] of Object.entries(files)) {
     writeFileSync(join(directory, name), `const { describe, it, beforeAll } = globalThis;\n${text}`);
   }
@@ -24,19 +24,24 @@ async function closingLine(files: Record<string, string>): Promise<string | unde
     config: false,
     globals: true,
     watch: false,
+    tags: [{ name: 'slow-start', description: 'the browser starts slowly', retry: 1 }],
     reporters: [new ClosingLine()],
   });
   await vitest.close();
   log.mockRestore();
+  const failed = process.exitCode === 1;
   process.exitCode = exitCode;
-  return lines.at(-1);
+  return { lines: lines.slice(1), failed };
 }
+
+const closingLine = async (files: Record<string, string>) => (await run(files)).lines.at(-1);
 
 const good = "it('a', () => {}); describe('s', () => { it('b', () => {}); });";
 
 it('counts what passed, failed and was skipped', async () => {
   const mixed = "it('a', () => {}); it('b', () => { throw new Error('b'); }); it.skip('c', () => {}); it.todo('d');";
-  expect(await closingLine({ 'mixed.test.js': mixed, 'good.test.js': good })).toBe('3 passed, 1 failed, 2 skipped');
+  const { lines } = await run({ 'mixed.test.js': mixed, 'good.test.js': good });
+  expect(lines).toEqual(['2 skipped in mixed.test.js', '3 passed, 1 failed, 2 skipped']);
 });
 
 it('says so shortly when all is well', async () => {
@@ -47,6 +52,17 @@ it('counts a file that does not load, and a hook that fails, as failures', async
   const hook = "describe('s', () => { beforeAll(() => { throw new Error('hook'); }); it('a', () => {}); });";
   const broken = { 'hook.test.js': hook, 'broken.test.js': 'import "./nowhere.js";', 'good.test.js': good };
   expect(await closingLine(broken)).toBe('2 passed, 2 failed, 1 skipped');
+});
+
+it.each([
+  ["{ tags: ['slow-start'] }", 'the browser starts slowly', '1 passed, 0 failed', false],
+  ['{ retry: 1 }', 'no listed reason, so it failed', '0 passed, 1 failed', true],
+])('names a test that passes at the second attempt with %s', async (options, reason, last, failed) => {
+  const unsteady = `let attempts = 0; it('a', ${options}, () => { if (attempts++ === 0) throw new Error('first'); });`;
+  expect(await run({ 'unsteady.test.js': unsteady })).toEqual({
+    lines: [`passed only at the second attempt: unsteady.test.js > a (${reason})`, last],
+    failed,
+  });
 });
 
 it('counts an error nobody caught', async () => {

@@ -1,21 +1,30 @@
-import type { Reporter, TestModule } from 'vitest/node';
+import type { Reporter, TestCase, TestModule } from 'vitest/node';
 
-/** A reporter for Vitest: lists the slowest files and the unsteady tests, and ends with the line `N passed, N failed`. */
+/**
+ * A reporter for Vitest: lists the slowest files, those with skipped tests and the tests that needed a second attempt,
+ * and ends with the line `N passed, N failed`. A second attempt without a listed reason fails the run.
+ */
 export default class ClosingLine implements Reporter {
   onTestRunEnd(modules: readonly TestModule[], unhandled: readonly unknown[]): void {
     const count = { passed: 0, failed: unhandled.length, skipped: 0 };
-    const unsteady: string[] = [];
+    const notes: string[] = [];
     for (const module of modules) {
       // A file that cannot be loaded has no tests: it counts as one failure.
       if (module.errors().length > 0) count.failed += 1;
       // Tests are not run if a hook fails: it counts as one failure.
       for (const suite of module.children.allSuites()) if (suite.errors().length > 0) count.failed += 1;
+      const skippedBefore = count.skipped;
       for (const test of module.children.allTests()) {
-        const state = test.result().state;
-        if (state === 'passed') count.passed += 1;
-        else if (state === 'failed') count.failed += 1;
-        else count.skipped += 1;
-        if (test.diagnostic()?.flaky) unsteady.push(`${module.relativeModuleId} > ${test.fullName}`);
+        const { state } = test.result();
+        if (test.diagnostic()?.flaky) {
+          const reason = reasonOf(test);
+          const name = `${module.relativeModuleId} > ${test.fullName}`;
+          notes.push(`passed only at the second attempt: ${name} (${reason ?? 'no listed reason, so it failed'})`);
+          count[reason === undefined ? 'failed' : 'passed'] += 1;
+        } else count[state === 'passed' || state === 'failed' ? state : 'skipped'] += 1;
+      }
+      if (count.skipped > skippedBefore) {
+        notes.push(`${count.skipped - skippedBefore} skipped in ${module.relativeModuleId}`);
       }
     }
     const slowest = modules
@@ -23,8 +32,14 @@ export default class ClosingLine implements Reporter {
       .sort((a, b) => b.ms - a.ms)
       .slice(0, 5);
     console.log(`\nslowest: ${slowest.map(({ id, ms }) => `${id} ${(ms / 1000).toFixed(1)}s`).join(', ')}`);
-    for (const name of unsteady) console.log(`passed only at the second attempt: ${name}`);
+    for (const note of notes) console.log(note);
     const skipped = count.skipped > 0 ? `, ${count.skipped} skipped` : '';
     console.log(`${count.passed} passed, ${count.failed} failed${skipped}`);
+    if (count.failed > 0) process.exitCode = 1;
   }
+}
+
+/** The description of the tag that gives a test its second attempt. */
+function reasonOf({ project, tags }: TestCase): string | undefined {
+  return project.config.tags.find(({ name, retry }) => retry && tags.includes(name))?.description;
 }
