@@ -528,6 +528,10 @@ importers:
         version: 10.0.0
 
   packages/proto:
+    dependencies:
+      '@kontiki/std':
+        specifier: workspace:^
+        version: link:../std
     devDependencies:
       '@bufbuild/buf':
         specifier: 'catalog:'

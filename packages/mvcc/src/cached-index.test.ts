@@ -4,7 +4,7 @@ import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
 import { expect, it } from 'vitest';
 import type { FileBackend } from './adapters/file-backend.js';
 import { createFrame, FRAME_HEADER_BYTES, INDEX_END } from './files/frame.js';
-import { UINT64_BYTES } from './files/varint.js';
+import { UINT64_BYTES } from './files/numbers.js';
 import { all } from './range.js';
 import { MvccStore } from './store.js';
 import { openMemoryBackend } from './testing/memory-backend.js';

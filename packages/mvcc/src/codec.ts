@@ -3,14 +3,25 @@
  *
  *   key = 1 | create_revision = 2 | mod_revision = 3 | version = 4 | value = 5 | lease = 6     fields that are 0 or empty are omitted
  */
-import { assert, checkBytes, EMPTY, toLatin1 } from '@kontiki/std';
+import {
+  assert,
+  bigVarintSize,
+  checkBytes,
+  EMPTY,
+  int64Of,
+  toLatin1,
+  VARINT_TRUNCATED,
+  VarintReader,
+  varintSize,
+  writeBigVarint,
+  writeVarint,
+} from '@kontiki/std';
 import { MvccError } from './errors.js';
 import type { Key, KeyValue } from './types.js';
 
 /** @returns `length` bytes to fill, which may be part of a larger block */
 export type Allocate = (length: number) => Uint8Array;
 
-const WORD = 2 ** 32;
 const KEY = 0x0a;
 const CREATE_REVISION = 0x10;
 const MOD_REVISION = 0x18;
@@ -40,12 +51,12 @@ export function encodePut(
   checkBytes(value, 'a value');
   assert(typeof lease === 'bigint', 'the id of a lease must be a bigint, such as 7n');
   let length = 0;
-  if (key.length > 0) length += 1 + varintLength(key.length) + key.length;
-  if (createRevision > 0) length += 1 + varintLength(createRevision);
-  if (modRevision > 0) length += 1 + varintLength(modRevision);
-  if (version > 0) length += 1 + varintLength(version);
-  if (value.length > 0) length += 1 + varintLength(value.length) + value.length;
-  if (lease !== 0n) length += 1 + leaseLength(lease);
+  if (key.length > 0) length += 1 + varintSize(key.length) + key.length;
+  if (createRevision > 0) length += 1 + varintSize(createRevision);
+  if (modRevision > 0) length += 1 + varintSize(modRevision);
+  if (version > 0) length += 1 + varintSize(version);
+  if (value.length > 0) length += 1 + varintSize(value.length) + value.length;
+  if (lease !== 0n) length += 1 + bigVarintSize(lease);
 
   const bytes = allocate(length);
   let at = 0;
@@ -58,7 +69,10 @@ export function encodePut(
     bytes.set(value, at);
     at += value.length;
   }
-  if (lease !== 0n) writeLease(bytes, at, lease);
+  if (lease !== 0n) {
+    bytes[at] = LEASE;
+    writeBigVarint(bytes, at + 1, lease);
+  }
   return bytes;
 }
 
@@ -91,7 +105,7 @@ export function decodeKeyValue(bytes: Uint8Array): KeyValue {
 
 /** @returns the length of a stored KeyValue as a field of a RangeResponse */
 export function kvFieldLength({ length }: Uint8Array): number {
-  return 1 + varintLength(length) + length;
+  return 1 + varintSize(length) + length;
 }
 
 /** Writes a stored KeyValue as a field of a RangeResponse. @returns the end of the field */
@@ -141,16 +155,12 @@ export class Fields {
   }
 
   lease(): bigint {
-    if (!this.hasLease) return 0n;
-    return BigInt.asIntN(64, (BigInt(this.leaseHigh) << 32n) | BigInt(this.leaseLow));
+    return this.hasLease ? int64Of(this.leaseLow, this.leaseHigh) : 0n;
   }
 }
 
 const fields = new Fields();
-let low = 0;
-let high = 0;
-/** The offset behind the number that {@link readCount} has read. */
-let next = 0;
+const varint = new VarintReader();
 
 /**
  * Reads the fields of a stored KeyValue without copying them.
@@ -162,44 +172,43 @@ export function readFields(bytes: Uint8Array, start = 0, end: number = bytes.len
   let at = start;
   while (at < end) {
     const field = at;
-    const tag = readCount(bytes, at);
-    at = next;
+    const tag = readCount(bytes, at, end);
+    at = varint.end;
     switch (tag) {
       case KEY: {
-        const length = readCount(bytes, at);
-        fields.keyStart = next;
-        fields.keyEnd = at = skip(end, next, length);
+        const length = readCount(bytes, at, end);
+        fields.keyStart = varint.end;
+        fields.keyEnd = at = skip(end, varint.end, length);
         break;
       }
       case VALUE: {
-        const length = readCount(bytes, at);
+        const length = readCount(bytes, at, end);
         fields.valueField = field;
-        fields.valueStart = next;
-        fields.valueEnd = at = skip(end, next, length);
+        fields.valueStart = varint.end;
+        fields.valueEnd = at = skip(end, varint.end, length);
         break;
       }
       case CREATE_REVISION:
-        fields.createRevision = readCount(bytes, at);
-        at = next;
+        fields.createRevision = readCount(bytes, at, end);
+        at = varint.end;
         break;
       case MOD_REVISION:
-        fields.modRevision = readCount(bytes, at);
-        at = next;
+        fields.modRevision = readCount(bytes, at, end);
+        at = varint.end;
         break;
       case VERSION:
-        fields.version = readCount(bytes, at);
-        at = next;
+        fields.version = readCount(bytes, at, end);
+        at = varint.end;
         break;
       case LEASE:
-        at = readVarint(bytes, at);
-        fields.leaseLow = low;
-        fields.leaseHigh = high;
+        at = readWords(bytes, at, end);
+        fields.leaseLow = varint.low;
+        fields.leaseHigh = varint.high;
         break;
       default:
         at = skipUnknown(bytes, end, at, tag);
     }
   }
-  if (at > end) throw corrupt('it ends inside a number');
   return fields;
 }
 
@@ -207,12 +216,12 @@ export function readFields(bytes: Uint8Array, start = 0, end: number = bytes.len
 function skipUnknown(bytes: Uint8Array, end: number, at: number, tag: number): number {
   switch (tag & 7) {
     case 0:
-      return readVarint(bytes, at);
+      return readWords(bytes, at, end);
     case 1:
       return skip(end, at, 8);
     case 2: {
-      const start = readVarint(bytes, at);
-      return skip(end, start, lastVarint());
+      const length = readCount(bytes, at, end);
+      return skip(end, varint.end, length);
     }
     case 5:
       return skip(end, at, 4);
@@ -226,49 +235,22 @@ function skip(end: number, at: number, length: number): number {
   return at + length;
 }
 
-/** Reads a varint into `low` and `high`. @returns the offset behind it */
-function readVarint(bytes: Uint8Array, start: number): number {
-  let at = start;
-  low = 0;
-  high = 0;
-  for (let shift = 0; shift < 70; shift += 7) {
-    const byte = bytes[at++];
-    if (byte === undefined) throw corrupt('it ends inside a number');
-    const bits = byte & 0x7f;
-    if (shift < 28) low |= bits << shift;
-    else if (shift === 28) {
-      low |= bits << 28;
-      high = bits >>> 4;
-    } else high |= bits << (shift - 32);
-    if (byte < 0x80) {
-      low >>>= 0;
-      high >>>= 0;
-      return at;
-    }
-  }
-  throw corrupt('a number is longer than ten bytes');
+/** Reads any varint into `varint`. @returns the offset behind it */
+function readWords(bytes: Uint8Array, at: number, end: number): number {
+  const next = varint.read64(bytes, at, end);
+  if (next < 0) throw invalidNumber(next);
+  return next;
 }
 
-/** @returns the varint at `at`. Most have one or two bytes. */
-function readCount(bytes: Uint8Array, at: number): number {
-  const first = bytes[at]!;
-  if (first < 0x80) {
-    next = at + 1;
-    return first;
-  }
-  const second = bytes[at + 1]!;
-  if (second < 0x80) {
-    next = at + 2;
-    return (second << 7) | (first & 0x7f);
-  }
-  next = readVarint(bytes, at);
-  return lastVarint();
+/** @returns the tag, length or revision at `at`, which ends at `varint.end` */
+function readCount(bytes: Uint8Array, at: number, end: number): number {
+  const count = varint.read(bytes, at, end);
+  if (count < 0) throw invalidNumber(count);
+  return count;
 }
 
-/** @returns the number that {@link readVarint} has read last */
-function lastVarint(): number {
-  if (high >= 1 << 21) throw corrupt('a count is above 2^53');
-  return high * WORD + low;
+function invalidNumber(failure: number): MvccError {
+  return corrupt(failure === VARINT_TRUNCATED ? 'it ends inside a number' : 'a number is too large');
 }
 
 function corrupt(why: string): MvccError {
@@ -277,31 +259,6 @@ function corrupt(why: string): MvccError {
 
 function view(bytes: Uint8Array, start: number, end: number): Uint8Array {
   return start === end ? EMPTY : new Uint8Array(bytes.buffer, bytes.byteOffset + start, end - start);
-}
-
-function varintLength(value: number): number {
-  if (value < 0x80) return 1;
-  if (value < 0x4000) return 2;
-  if (value < 0x20_0000) return 3;
-  if (value < 0x1000_0000) return 4;
-  let length = 4;
-  for (let rest = Math.floor(value / 0x1000_0000); rest > 0; rest = Math.floor(rest / 0x80)) length++;
-  return length;
-}
-
-function writeVarint(bytes: Uint8Array, start: number, value: number): number {
-  let at = start;
-  let rest = value;
-  while (rest >= 0x8000_0000) {
-    bytes[at++] = (rest % 0x80) | 0x80;
-    rest = Math.floor(rest / 0x80);
-  }
-  while (rest >= 0x80) {
-    bytes[at++] = (rest & 0x7f) | 0x80;
-    rest >>>= 7;
-  }
-  bytes[at++] = rest;
-  return at;
 }
 
 function writeNumber(bytes: Uint8Array, at: number, tag: number, value: number): number {
@@ -320,19 +277,4 @@ function writeKey(bytes: Uint8Array, start: number, key: Key): number {
   const at = writeNumber(bytes, start, KEY, key.length);
   for (let i = 0; i < key.length; i++) bytes[at + i] = key.charCodeAt(i);
   return at + key.length;
-}
-
-function leaseLength(lease: bigint): number {
-  const value = BigInt.asUintN(64, lease);
-  let length = 1;
-  for (let rest = value >> 7n; rest > 0n; rest >>= 7n) length++;
-  return length;
-}
-
-function writeLease(bytes: Uint8Array, start: number, lease: bigint): void {
-  let at = start;
-  bytes[at++] = LEASE;
-  let rest = BigInt.asUintN(64, lease);
-  for (; rest >= 0x80n; rest >>= 7n) bytes[at++] = Number(rest & 0x7fn) | 0x80;
-  bytes[at] = Number(rest);
 }

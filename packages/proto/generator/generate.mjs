@@ -12,6 +12,7 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { fit } from './fit.mjs';
 import { schemaOf } from './schema.mjs';
+import { tagsOf } from './tags.mjs';
 
 const proto = fileURLToPath(new URL('..', import.meta.url));
 const { values } = parseArgs({ options: { check: { type: 'boolean' }, out: { type: 'string' } } });
@@ -39,10 +40,12 @@ function generate() {
     buf(folder, 'generate', '--output', messages);
     const image = join(folder, 'image.json');
     buf(folder, 'build', '--output', image);
+    const descriptors = JSON.parse(readFileSync(image, 'utf8'));
     const files = readdirSync(messages).filter((file) => file.endsWith('.ts'));
     return new Map([
       ...files.sort().map((file) => [file, fit(file, readFileSync(join(messages, file), 'utf8'))]),
-      ['schema.ts', schemaOf(JSON.parse(readFileSync(image, 'utf8')))],
+      ['schema.ts', schemaOf(descriptors)],
+      ['tags.ts', tagsOf(descriptors)],
     ]);
   } finally {
     rmSync(folder, { recursive: true, force: true });

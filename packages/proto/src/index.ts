@@ -37,9 +37,19 @@ export * as snap from './gen/snap.js';
 export * as wal from './gen/wal.js';
 
 export type { DeepPartial, MessageFns } from './message.js';
-export { idFieldBytes, numberFieldBytes, putIdField, putNumberField } from './preencoded/number-field.js';
-export { PreencodedRangeResponse, type RangeResponseChunks, type StoredRange } from './preencoded/range-response.js';
-export { type EncodedWatchResponse, encodeEvent, encodeWatchResponse } from './preencoded/watch-response.js';
+export { idFieldBytes, numberFieldBytes, putIdField, putNumberField } from './preencoded/fields.js';
+export {
+  PreencodedGetResponse,
+  PreencodedRangeResponse,
+  type RangeResponseChunks,
+  type StoredRange,
+} from './preencoded/range-response.js';
+export {
+  type EncodedWatchResponse,
+  encodeEvent,
+  encodeEventField,
+  encodeWatchResponse,
+} from './preencoded/watch-response.js';
 export type { AnyMethodDefinition, MethodDefinition, RequestOf, ResponseOf, ServiceDefinition } from './service.js';
 export { BinaryReader } from './wire/reader.js';
 export { BinaryWriter } from './wire/writer.js';

@@ -1,4 +1,5 @@
 import { numberFieldBytes, putNumberField, rpc } from '@kontiki/proto';
+import { RangeResponseTag, ResponseHeaderTag } from '@kontiki/proto/tags';
 import { EMPTY } from '@kontiki/std';
 
 /** The member that sends a response. */
@@ -55,11 +56,12 @@ export class HeaderField {
   write(revision: number, into: Uint8Array, start: number): number {
     const term = this.#source.term();
     const identity = this.#identity;
-    into[start] = HEADER_TAG;
+    // The header has the same tag in all responses.
+    into[start] = RangeResponseTag.header;
     into[start + 1] = identity.length + numberFieldBytes(revision) + numberFieldBytes(term);
     into.set(identity, start + 2);
-    const at = putNumberField(into, start + 2 + identity.length, REVISION_TAG, revision);
-    return putNumberField(into, at, TERM_TAG, term);
+    const at = putNumberField(into, start + 2 + identity.length, ResponseHeaderTag.revision, revision);
+    return putNumberField(into, at, ResponseHeaderTag.raftTerm, term);
   }
 
   /** Returns tag, length and header as a shared, immutable array. */
@@ -76,7 +78,3 @@ export class HeaderField {
     return this.#latest;
   }
 }
-
-const HEADER_TAG = 0x0a;
-const REVISION_TAG = 0x18;
-const TERM_TAG = 0x20;

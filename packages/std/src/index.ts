@@ -37,5 +37,19 @@ export { PagedArray } from './paged-array.js';
 export { PagedColumn } from './paged-column.js';
 export { type Random, SeededRandom } from './random.js';
 export { type Backoff, backoffMs, pause, type RetryOptions, retry } from './retry.js';
+export {
+  bigVarintSize,
+  int64Of,
+  MAX_VARINT_BYTES,
+  uint64Of,
+  VARINT_OVERFLOW,
+  VARINT_TRUNCATED,
+  VarintReader,
+  varint64Size,
+  varintSize,
+  writeBigVarint,
+  writeVarint,
+  writeVarint64,
+} from './varint.js';
 export { Watermark } from './watermark.js';
 export { withDefaults } from './with-defaults.js';

@@ -12,6 +12,7 @@
  * The length is stored twice, so a corrupt one is detected; a corrupt type can only be detected by the caller
  * (`WalOptions.check`).
  */
+import { VARINT_TRUNCATED, VarintReader, varintSize, writeVarint } from '@kontiki/std';
 
 /** One record. Types other than {@link CRC_TYPE} are defined by the caller. */
 export interface WalRecord {
@@ -67,22 +68,7 @@ const CRC_BYTES_MAX = 5;
 
 /** Offset at which the data of a record can be written before its crc is known. It may have to move to a lower offset. */
 export function dataOffset(at: number, type: number, dataLength: number): number {
-  return at + LENGTH_BYTES + 1 + varintBytes(type) + 1 + CRC_BYTES_MAX + 1 + varintBytes(dataLength);
-}
-
-function varintBytes(value: number): number {
-  let bytes = 1;
-  for (let rest = value; rest >= 0x80; rest = Math.floor(rest / 0x80)) bytes++;
-  return bytes;
-}
-
-function writeVarint(target: Uint8Array, at: number, value: number): number {
-  let rest = value;
-  let end = at;
-  // Division, not shifts: a crc has 32 bits and a length may have more.
-  for (; rest >= 0x80; rest = Math.floor(rest / 0x80)) target[end++] = (rest % 0x80) | 0x80;
-  target[end++] = rest;
-  return end;
+  return at + LENGTH_BYTES + 1 + varintSize(type) + 1 + CRC_BYTES_MAX + 1 + varintSize(dataLength);
 }
 
 /**
@@ -98,8 +84,8 @@ export function writeFrameHeader(
   crc: number,
   dataLength: number | undefined,
 ): number {
-  const data = dataLength === undefined ? 0 : 1 + varintBytes(dataLength) + dataLength;
-  const length = 2 + varintBytes(type) + varintBytes(crc) + data;
+  const data = dataLength === undefined ? 0 : 1 + varintSize(dataLength) + dataLength;
+  const length = 2 + varintSize(type) + varintSize(crc) + data;
   const padding = aligned(length) - length;
   let rest = length;
   for (let i = 0; i < 7; i++) {
@@ -128,6 +114,9 @@ export function writeSyncMarker(target: Uint8Array, at: number, crc: number): nu
 
 const INCOMPLETE = -1;
 const INVALID = -2;
+/** A longer varint is invalid, however it continues. */
+const NUMBER_BYTES_MAX = 8;
+const varint = new VarintReader();
 
 export type FrameHeadState =
   /** Complete and consistent; the fields are set. */
@@ -203,18 +192,11 @@ export class FrameHead {
       this.#invalid(`the tag of a field is ${bytes[this.#at]}, not ${tag}`);
       return INVALID;
     }
-    this.#at++;
-    let value = 0;
-    let scale = 1;
-    for (let i = 0; i < 8; i++, scale *= 0x80) {
-      if (this.#at >= this.#limit) return INCOMPLETE;
-      const byte = bytes[this.#at++]!;
-      value += (byte & 0x7f) * scale;
-      if (byte < 0x80) {
-        if (value < bound && (byte !== 0 || i === 0)) return value;
-        break;
-      }
-    }
+    const start = this.#at + 1;
+    const value = varint.read(bytes, start, Math.min(this.#limit, start + NUMBER_BYTES_MAX));
+    if (value === VARINT_TRUNCATED && this.#limit < start + NUMBER_BYTES_MAX) return INCOMPLETE;
+    this.#at = varint.end;
+    if (value >= 0 && value < bound && this.#at - start === varintSize(value)) return value;
     this.#invalid('a number is malformed');
     return INVALID;
   }

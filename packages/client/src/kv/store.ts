@@ -1,4 +1,5 @@
 import { BinaryReader, BinaryWriter } from '@kontiki/proto';
+import { RangeRequestTag } from '@kontiki/proto/tags';
 import { COUNT, checkOptions, type KindsOf, required } from '../arguments.js';
 import { type CallExecutor, type Method, REQUEST_OPTIONS, type RequestOptions } from '../call-executor.js';
 import { isEtcdError } from '../errors.js';
@@ -105,7 +106,7 @@ export class Store<V, In = V, K extends Key = string> {
     // Most calls have no options to check.
     if (options !== NO_OPTIONS) checkOptions(options, GET);
     const writer = new BinaryWriter();
-    this.format.scope.write(writer, 10, key);
+    this.format.scope.write(writer, RangeRequestTag.key, key);
     if (options !== NO_OPTIONS) writeRangeFields(writer, options);
     const method = options.serializable ? LOCAL_RANGE : RANGE;
     const message = await this.connection.calls.unary(method, writer.finish(), options);

@@ -1,4 +1,5 @@
 import { BinaryWriter, rpc } from '@kontiki/proto';
+import { LeaseKeepAliveRequestTag } from '@kontiki/proto/tags';
 import type { Clock, Timer } from '@kontiki/std';
 import type { CallExecutor } from '../call-executor.js';
 import { EtcdError } from '../errors.js';
@@ -113,7 +114,7 @@ export class LeaseStream {
   /** Sends due renewals and ends expired leases. */
   #tick(): void {
     const { renew, lost, isStuck } = this.#schedule.due(this.#clock.monotonic());
-    for (const id of renew) this.#stream.send(new BinaryWriter().tag(8).int64(id).finish());
+    for (const id of renew) this.#stream.send(new BinaryWriter().tag(LeaseKeepAliveRequestTag.ID).int64(id).finish());
     for (const id of lost) {
       this.end(id, new EtcdError('LEASE_LOST', 'the lease was not renewed in time', { cause: this.#failure }));
     }

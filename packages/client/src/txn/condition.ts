@@ -1,4 +1,5 @@
 import { type BinaryWriter, rpc } from '@kontiki/proto';
+import { CompareTag } from '@kontiki/proto/tags';
 import { COUNT, check } from '../arguments.js';
 import { LEASE_ID } from '../ids.js';
 import { isRange, type Key, type Target } from '../key.js';
@@ -49,7 +50,7 @@ export class Conditions<In, K extends Key> {
   mod(target: Target): Comparable<number> {
     return this.#compare(target, Targets.MOD, (revision) => {
       check('revision', revision, COUNT);
-      return (writer) => writer.tag(48).int64Number(revision);
+      return (writer) => writer.tag(CompareTag.modRevision).int64Number(revision);
     });
   }
 
@@ -57,7 +58,7 @@ export class Conditions<In, K extends Key> {
   create(target: Target): Comparable<number> {
     return this.#compare(target, Targets.CREATE, (revision) => {
       check('revision', revision, COUNT);
-      return (writer) => writer.tag(40).int64Number(revision);
+      return (writer) => writer.tag(CompareTag.createRevision).int64Number(revision);
     });
   }
 
@@ -65,7 +66,7 @@ export class Conditions<In, K extends Key> {
   version(target: Target): Comparable<number> {
     return this.#compare(target, Targets.VERSION, (version) => {
       check('version', version, COUNT);
-      return (writer) => writer.tag(32).int64Number(version);
+      return (writer) => writer.tag(CompareTag.version).int64Number(version);
     });
   }
 
@@ -73,7 +74,7 @@ export class Conditions<In, K extends Key> {
   lease(target: Target): Comparable<bigint> {
     return this.#compare(target, Targets.LEASE, (id) => {
       check('lease', id, LEASE_ID);
-      return (writer) => writer.tag(64).int64(id);
+      return (writer) => writer.tag(CompareTag.lease).int64(id);
     });
   }
 
@@ -81,7 +82,10 @@ export class Conditions<In, K extends Key> {
   value(target: Target): Comparable<In> {
     return this.#compare(target, Targets.VALUE, (value) => {
       const encoded = this.#format.encode(isRange(target) ? '' : target, value);
-      return (writer) => (typeof encoded === 'string' ? writer.tag(58).string(encoded) : writer.tag(58).bytes(encoded));
+      return (writer) =>
+        typeof encoded === 'string'
+          ? writer.tag(CompareTag.value).string(encoded)
+          : writer.tag(CompareTag.value).bytes(encoded);
     });
   }
 
@@ -98,9 +102,15 @@ export class Conditions<In, K extends Key> {
         const writeOperand = operandOf(value);
         return {
           write: (writer) => {
-            writer.tag(8).int32(result).tag(16).int32(field).tag(26).bytes(key);
+            writer
+              .tag(CompareTag.result)
+              .int32(result)
+              .tag(CompareTag.target)
+              .int32(field)
+              .tag(CompareTag.key)
+              .bytes(key);
             writeOperand(writer);
-            if (end !== undefined) writer.tag(514).bytes(end);
+            if (end !== undefined) writer.tag(CompareTag.rangeEnd).bytes(end);
           },
         };
       };

@@ -1,4 +1,5 @@
 import type { BinaryReader, BinaryWriter } from '@kontiki/proto';
+import { RequestOpTag } from '@kontiki/proto/tags';
 import { COUNT, check, checkOptions, FLAG, type KindsOf, made } from '../arguments.js';
 import { idOf, LEASE, LEASE_OR_KEEP, type LeaseRef } from '../ids.js';
 import type { Key, Target } from '../key.js';
@@ -94,7 +95,7 @@ export class Ops<V, In, K extends Key> {
     return {
       isRead: true,
       write: (writer) => {
-        writeRange(writer.tag(10).fork(), span, options);
+        writeRange(writer.tag(RequestOpTag.requestRange).fork(), span, options);
         writer.join();
       },
       read: (wire, length) => {
@@ -126,7 +127,7 @@ export class Ops<V, In, K extends Key> {
     return {
       isRead: false,
       write: (writer) => {
-        writeDelete(writer.tag(26).fork(), span, options.prevKv ?? false);
+        writeDelete(writer.tag(RequestOpTag.requestDeleteRange).fork(), span, options.prevKv ?? false);
         writer.join();
       },
       read: (wire, length) => reader.deleted(wire, length),
@@ -144,7 +145,7 @@ export class Ops<V, In, K extends Key> {
     return {
       isRead: false,
       write: (writer) => {
-        writePut(writer.tag(18).fork(), scope, key, fields);
+        writePut(writer.tag(RequestOpTag.requestPut).fork(), scope, key, fields);
         writer.join();
       },
       read: (wire, length) => reader.put(wire, length),

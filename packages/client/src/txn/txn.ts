@@ -1,10 +1,11 @@
 import { BinaryReader, BinaryWriter } from '@kontiki/proto';
+import { RequestOpTag, TxnRequestTag, TxnResponseTag } from '@kontiki/proto/tags';
 import { CALLBACK, check, checkOptions, listOf, made } from '../arguments.js';
 import { type CallExecutor, type Method, REQUEST_OPTIONS, type RequestOptions } from '../call-executor.js';
 import { EtcdError } from '../errors.js';
 import type { Key } from '../key.js';
 import type { Format } from '../wire/format.js';
-import { HEADER, readRevision } from '../wire/header.js';
+import { readRevision } from '../wire/header.js';
 import { type Condition, Conditions } from './condition.js';
 import { type Op, Ops } from './op.js';
 
@@ -112,7 +113,7 @@ export class Txn<
       // Servers treat a nested transaction as a write.
       isRead: false,
       write: (writer) => {
-        this.#write(writer.tag(34).fork());
+        this.#write(writer.tag(RequestOpTag.requestTxn).fork());
         writer.join();
       },
       read: (reader, length) => this.#read(reader, length),
@@ -134,15 +135,15 @@ export class Txn<
 
   #write(writer: BinaryWriter): void {
     for (const condition of this.#conditions) {
-      condition.write(writer.tag(10).fork());
+      condition.write(writer.tag(TxnRequestTag.compare).fork());
       writer.join();
     }
     for (const op of this.#then) {
-      op.write(writer.tag(18).fork());
+      op.write(writer.tag(TxnRequestTag.success).fork());
       writer.join();
     }
     for (const op of this.#else) {
-      op.write(writer.tag(26).fork());
+      op.write(writer.tag(TxnRequestTag.failure).fork());
       writer.join();
     }
   }
@@ -154,9 +155,9 @@ export class Txn<
     const results: unknown[] = [];
     while (reader.pos < reader.end) {
       const tag = reader.tag();
-      if (tag === HEADER) revision = readRevision(reader);
-      else if (tag === SUCCEEDED) succeeded = reader.bool();
-      else if (tag === RESPONSES) {
+      if (tag === TxnResponseTag.header) revision = readRevision(reader);
+      else if (tag === TxnResponseTag.succeeded) succeeded = reader.bool();
+      else if (tag === TxnResponseTag.responses) {
         const op = (succeeded ? this.#then : this.#else)[results.length];
         if (op === undefined) throw new EtcdError('INTERNAL', 'the server answered more steps than it was sent');
         const around = reader.enter(reader.length());
@@ -170,6 +171,3 @@ export class Txn<
     return { succeeded, revision, results } as unknown as TxnResult<Then, Else, HasIf>;
   }
 }
-
-const SUCCEEDED = 16;
-const RESPONSES = 26;

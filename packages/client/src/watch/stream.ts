@@ -1,4 +1,5 @@
 import { BinaryWriter } from '@kontiki/proto';
+import { WatchCancelRequestTag, WatchRequestTag } from '@kontiki/proto/tags';
 import type { CallExecutor } from '../call-executor.js';
 import type { EtcdError } from '../errors.js';
 import type { WireRange } from '../key.js';
@@ -111,8 +112,14 @@ export class WatchStream {
       if (request.kind === 'create') {
         const { span, fields } = request.watch;
         writeCreate(writer, span, { ...fields, id: request.id, next: request.next });
-      } else if (request.kind === 'cancel') writer.tag(18).fork().tag(8).int64Number(request.id).join();
-      else writer.tag(26).fork().join();
+      } else if (request.kind === 'cancel')
+        writer
+          .tag(WatchRequestTag.cancelRequest)
+          .fork()
+          .tag(WatchCancelRequestTag.watchId)
+          .int64Number(request.id)
+          .join();
+      else writer.tag(WatchRequestTag.progressRequest).fork().join();
       this.#stream.send(writer.finish());
     }
   }

@@ -1,8 +1,5 @@
 import { BinaryReader } from '@kontiki/proto';
-
-/** Tag of the header, the first field of every response. */
-export const HEADER = 10;
-const REVISION = 24;
+import { RangeResponseTag, ResponseHeaderTag } from '@kontiki/proto/tags';
 
 /** Reads a ResponseHeader. @returns its revision */
 export function readRevision(reader: BinaryReader): number {
@@ -10,15 +7,15 @@ export function readRevision(reader: BinaryReader): number {
   let revision = 0;
   while (reader.pos < reader.end) {
     const tag = reader.tag();
-    if (tag === REVISION) revision = reader.int64Number();
+    if (tag === ResponseHeaderTag.revision) revision = reader.int64Number();
     else reader.skip(tag);
   }
   reader.leave(outer);
   return revision;
 }
 
-/** The revision of an encoded response; 0 without a header. */
+/** The revision of an encoded response; 0 without a header, which is the same first field in all. */
 export function revisionOf(message: Uint8Array): number {
   const reader = new BinaryReader(message);
-  return reader.pos < reader.end && reader.tag() === HEADER ? readRevision(reader) : 0;
+  return reader.pos < reader.end && reader.tag() === RangeResponseTag.header ? readRevision(reader) : 0;
 }

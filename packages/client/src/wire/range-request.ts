@@ -1,4 +1,5 @@
 import { type BinaryWriter, rpc } from '@kontiki/proto';
+import { RangeRequestTag } from '@kontiki/proto/tags';
 import { COUNT, FLAG, type Kind, type KindsOf } from '../arguments.js';
 import type { WireRange } from '../key.js';
 import { none } from '../typed/codec.js';
@@ -45,30 +46,30 @@ export interface RangeFields extends ReadOptions, FilterOptions {
 }
 
 export function writeRange(writer: BinaryWriter, { key, end }: WireRange, fields: RangeFields): void {
-  writer.tag(10).bytes(key);
-  if (end !== undefined) writer.tag(18).bytes(end);
+  writer.tag(RangeRequestTag.key).bytes(key);
+  if (end !== undefined) writer.tag(RangeRequestTag.rangeEnd).bytes(end);
   writeRangeFields(writer, fields);
 }
 
 /** Writes the fields of a RangeRequest except the keys. */
 export function writeRangeFields(writer: BinaryWriter, fields: RangeFields): void {
-  if (fields.limit) writer.tag(24).int64Number(fields.limit);
-  if (fields.revision) writer.tag(32).int64Number(fields.revision);
+  if (fields.limit) writer.tag(RangeRequestTag.limit).int64Number(fields.limit);
+  if (fields.revision) writer.tag(RangeRequestTag.revision).int64Number(fields.revision);
   if (fields.sort !== undefined) {
     const [by, order] = fields.sort;
     writer
-      .tag(40)
+      .tag(RangeRequestTag.sortOrder)
       .int32(order === 'asc' ? SortOrders.ASCEND : SortOrders.DESCEND)
-      .tag(48)
+      .tag(RangeRequestTag.sortTarget)
       .int32(TARGETS[by]);
   }
-  if (fields.serializable) writer.tag(56).bool(true);
-  if (fields.as === 'none' || fields.as === none) writer.tag(64).bool(true);
-  if (fields.countOnly) writer.tag(72).bool(true);
-  if (fields.minModRevision) writer.tag(80).int64Number(fields.minModRevision);
-  if (fields.maxModRevision) writer.tag(88).int64Number(fields.maxModRevision);
-  if (fields.minCreateRevision) writer.tag(96).int64Number(fields.minCreateRevision);
-  if (fields.maxCreateRevision) writer.tag(104).int64Number(fields.maxCreateRevision);
+  if (fields.serializable) writer.tag(RangeRequestTag.serializable).bool(true);
+  if (fields.as === 'none' || fields.as === none) writer.tag(RangeRequestTag.keysOnly).bool(true);
+  if (fields.countOnly) writer.tag(RangeRequestTag.countOnly).bool(true);
+  if (fields.minModRevision) writer.tag(RangeRequestTag.minModRevision).int64Number(fields.minModRevision);
+  if (fields.maxModRevision) writer.tag(RangeRequestTag.maxModRevision).int64Number(fields.maxModRevision);
+  if (fields.minCreateRevision) writer.tag(RangeRequestTag.minCreateRevision).int64Number(fields.minCreateRevision);
+  if (fields.maxCreateRevision) writer.tag(RangeRequestTag.maxCreateRevision).int64Number(fields.maxCreateRevision);
 }
 
 const SortOrders = rpc.RangeRequest_SortOrder;

@@ -1,10 +1,11 @@
 import { BinaryReader } from '@kontiki/proto';
+import { DeleteRangeResponseTag, KeyValueTag, PutResponseTag, RangeResponseTag } from '@kontiki/proto/tags';
 import { EtcdError } from '../errors.js';
 import type { LeaseId } from '../ids.js';
 import type { Key, KeyPrefix } from '../key.js';
 import { Entry, type KeyValue } from '../key-value.js';
 import { type Codec, text } from '../typed/codec.js';
-import { HEADER, readRevision } from './header.js';
+import { readRevision } from './header.js';
 
 /** What to do with an invalid value: `throw` an `INVALID_VALUE`, `skip` the key like a missing one, or replace it. */
 export type OnInvalid<V> = 'throw' | 'skip' | ((raw: Uint8Array, error: EtcdError) => V);
@@ -67,7 +68,7 @@ export class Reader<V, K extends Key> {
     const reader = new BinaryReader(message);
     while (reader.pos < reader.end) {
       const tag = reader.tag();
-      if (tag === RANGE_KVS) return present(this.keyValue(reader, reader.length()));
+      if (tag === RangeResponseTag.kvs) return present(this.keyValue(reader, reader.length()));
       reader.skip(tag);
     }
     return undefined;
@@ -88,11 +89,11 @@ export class Reader<V, K extends Key> {
     let more = false;
     while (reader.pos < reader.end) {
       const tag = reader.tag();
-      if (tag === RANGE_KVS) {
+      if (tag === RangeResponseTag.kvs) {
         kvs.push(this.keyValue(reader, reader.length()));
-      } else if (tag === HEADER) revision = readRevision(reader);
-      else if (tag === RANGE_MORE) more = reader.bool();
-      else if (tag === RANGE_COUNT) count = reader.int64Number();
+      } else if (tag === RangeResponseTag.header) revision = readRevision(reader);
+      else if (tag === RangeResponseTag.more) more = reader.bool();
+      else if (tag === RangeResponseTag.count) count = reader.int64Number();
       else reader.skip(tag);
     }
     reader.leave(outer);
@@ -106,8 +107,8 @@ export class Reader<V, K extends Key> {
     let prev: KeyValue<V, K> | undefined;
     while (reader.pos < reader.end) {
       const tag = reader.tag();
-      if (tag === HEADER) revision = readRevision(reader);
-      else if (tag === PUT_PREV) prev = present(this.keyValue(reader, reader.length()));
+      if (tag === PutResponseTag.header) revision = readRevision(reader);
+      else if (tag === PutResponseTag.prevKv) prev = present(this.keyValue(reader, reader.length()));
       else reader.skip(tag);
     }
     reader.leave(outer);
@@ -122,9 +123,9 @@ export class Reader<V, K extends Key> {
     let deleted = 0;
     while (reader.pos < reader.end) {
       const tag = reader.tag();
-      if (tag === HEADER) revision = readRevision(reader);
-      else if (tag === DELETE_COUNT) deleted = reader.int64Number();
-      else if (tag === DELETE_PREV) {
+      if (tag === DeleteRangeResponseTag.header) revision = readRevision(reader);
+      else if (tag === DeleteRangeResponseTag.deleted) deleted = reader.int64Number();
+      else if (tag === DeleteRangeResponseTag.prevKvs) {
         const kv = present(this.keyValue(reader, reader.length()));
         if (kv !== undefined) prev.push(kv);
       } else reader.skip(tag);
@@ -146,23 +147,23 @@ export class Reader<V, K extends Key> {
     while (reader.pos < reader.end) {
       const tag = reader.tag();
       switch (tag) {
-        case KV_KEY:
+        case KeyValueTag.key:
           key = this.key(reader);
           break;
-        case KV_CREATE:
+        case KeyValueTag.createRevision:
           createRevision = reader.int64Number();
           break;
-        case KV_MOD:
+        case KeyValueTag.modRevision:
           modRevision = reader.int64Number();
           break;
-        case KV_VERSION:
+        case KeyValueTag.version:
           version = reader.int64Number();
           break;
-        case KV_VALUE:
+        case KeyValueTag.value:
           value = this.#value(reader, key, modRevision);
           hasValue = true;
           break;
-        case KV_LEASE:
+        case KeyValueTag.lease:
           lease = reader.int64() as LeaseId;
           break;
         default:
@@ -182,8 +183,8 @@ export class Reader<V, K extends Key> {
     let modRevision = 0;
     while (reader.pos < reader.end) {
       const tag = reader.tag();
-      if (tag === KV_KEY) key = this.key(reader);
-      else if (tag === KV_MOD) modRevision = reader.int64Number();
+      if (tag === KeyValueTag.key) key = this.key(reader);
+      else if (tag === KeyValueTag.modRevision) modRevision = reader.int64Number();
       else reader.skip(tag);
     }
     reader.leave(outer);
@@ -234,16 +235,4 @@ function present<V, K extends Key>(kv: KeyValue<V, K>): KeyValue<V, K> | undefin
   return isSkipped(kv) ? undefined : kv;
 }
 
-const RANGE_KVS = 18;
-const RANGE_MORE = 24;
-const RANGE_COUNT = 32;
-const PUT_PREV = 18;
-const DELETE_COUNT = 16;
-const DELETE_PREV = 26;
-const KV_KEY = 10;
-const KV_CREATE = 16;
-const KV_MOD = 24;
-const KV_VERSION = 32;
-const KV_VALUE = 42;
-const KV_LEASE = 48;
 const NOTHING: Uint8Array = new Uint8Array(0);

@@ -1,7 +1,8 @@
 import { BinaryReader, type BinaryWriter } from '@kontiki/proto';
+import { EventTag, WatchCreateRequestTag, WatchRequestTag, WatchResponseTag } from '@kontiki/proto/tags';
 import type { Key, WireRange } from '../key.js';
 import type { KeyValue } from '../key-value.js';
-import { HEADER, readRevision } from './header.js';
+import { readRevision } from './header.js';
 import { isSkipped, type Reader } from './reader.js';
 
 /** A put. */
@@ -62,16 +63,16 @@ export function readWatchHead(message: Uint8Array): ReadHead {
   let hasEvents = false;
   while (reader.pos < reader.end) {
     const tag = reader.tag();
-    if (tag === EVENTS) {
+    if (tag === WatchResponseTag.events) {
       hasEvents = true;
       reader.skip(tag);
-    } else if (tag === HEADER) revision = readRevision(reader);
-    else if (tag === 16) watchId = reader.int64Number();
-    else if (tag === 24) created = reader.bool();
-    else if (tag === 32) canceled = reader.bool();
-    else if (tag === 40) compactRevision = reader.int64Number();
-    else if (tag === 50) reason = reader.string();
-    else if (tag === 56) isFragment = reader.bool();
+    } else if (tag === WatchResponseTag.header) revision = readRevision(reader);
+    else if (tag === WatchResponseTag.watchId) watchId = reader.int64Number();
+    else if (tag === WatchResponseTag.created) created = reader.bool();
+    else if (tag === WatchResponseTag.canceled) canceled = reader.bool();
+    else if (tag === WatchResponseTag.compactRevision) compactRevision = reader.int64Number();
+    else if (tag === WatchResponseTag.cancelReason) reason = reader.string();
+    else if (tag === WatchResponseTag.fragment) isFragment = reader.bool();
     else reader.skip(tag);
   }
   return { revision, watchId, created, canceled, compactRevision, reason, isFragment, hasEvents };
@@ -82,7 +83,7 @@ export function readEvents<V, K extends Key>(message: Uint8Array, values: Reader
   const reader = new BinaryReader(message);
   while (reader.pos < reader.end) {
     const tag = reader.tag();
-    if (tag === EVENTS) into.push(readEvent(reader, reader.length(), values));
+    if (tag === WatchResponseTag.events) into.push(readEvent(reader, reader.length(), values));
     else reader.skip(tag);
   }
 }
@@ -94,10 +95,10 @@ function readEvent<V, K extends Key>(reader: BinaryReader, length: number, value
   let prev: KeyValue<V, K> | undefined;
   while (reader.pos < reader.end) {
     const tag = reader.tag();
-    if (tag === EVENT_TYPE) isDelete = reader.int32() === 1;
-    else if (tag === EVENT_KV)
+    if (tag === EventTag.type) isDelete = reader.int32() === 1;
+    else if (tag === EventTag.kv)
       kv = isDelete ? values.deletedKey(reader, reader.length()) : values.keyValue(reader, reader.length());
-    else if (tag === EVENT_PREV) prev = values.keyValue(reader, reader.length());
+    else if (tag === EventTag.prevKv) prev = values.keyValue(reader, reader.length());
     else reader.skip(tag);
   }
   reader.leave(outer);
@@ -134,19 +135,21 @@ export interface WatchFields {
 
 /** Writes a WatchRequest that creates a watch, with fragmentation enabled. */
 export function writeCreate(writer: BinaryWriter, { key, end }: WireRange, fields: WatchFields): void {
-  writer.tag(10).fork().tag(10).bytes(key);
-  if (end !== undefined) writer.tag(18).bytes(end);
-  if (fields.next > 0) writer.tag(24).int64Number(fields.next);
-  if (fields.progressNotify) writer.tag(32).bool(true);
-  if (fields.only !== undefined) writer.tag(42).bytes(fields.only === 'put' ? NO_DELETE : NO_PUT);
-  if (fields.prevKv) writer.tag(48).bool(true);
-  writer.tag(56).int64Number(fields.id).tag(64).bool(true).join();
+  writer.tag(WatchRequestTag.createRequest).fork().tag(WatchCreateRequestTag.key).bytes(key);
+  if (end !== undefined) writer.tag(WatchCreateRequestTag.rangeEnd).bytes(end);
+  if (fields.next > 0) writer.tag(WatchCreateRequestTag.startRevision).int64Number(fields.next);
+  if (fields.progressNotify) writer.tag(WatchCreateRequestTag.progressNotify).bool(true);
+  if (fields.only !== undefined)
+    writer.tag(WatchCreateRequestTag.filters).bytes(fields.only === 'put' ? NO_DELETE : NO_PUT);
+  if (fields.prevKv) writer.tag(WatchCreateRequestTag.prevKv).bool(true);
+  writer
+    .tag(WatchCreateRequestTag.watchId)
+    .int64Number(fields.id)
+    .tag(WatchCreateRequestTag.fragment)
+    .bool(true)
+    .join();
 }
 
-const EVENTS = 90;
-const EVENT_TYPE = 8;
-const EVENT_KV = 18;
-const EVENT_PREV = 26;
 /** Encoded lists of one filter. */
 const NO_PUT: Uint8Array = Uint8Array.of(0);
 const NO_DELETE: Uint8Array = Uint8Array.of(1);

@@ -1,4 +1,5 @@
 import type { BinaryWriter } from '@kontiki/proto';
+import { DeleteRangeRequestTag, PutRequestTag } from '@kontiki/proto/tags';
 import type { Key, KeyPrefix, WireRange } from '../key.js';
 
 /** The fields of a PutRequest except the key. */
@@ -11,17 +12,17 @@ export interface PutFields {
 }
 
 export function writePut(writer: BinaryWriter, scope: KeyPrefix, key: Key, { value, lease, prevKv }: PutFields): void {
-  scope.write(writer, 10, key);
-  if (typeof value === 'string') writer.tag(18).string(value);
-  else if (value !== undefined) writer.tag(18).bytes(value);
-  if (typeof lease === 'bigint' && lease !== 0n) writer.tag(24).int64(lease);
-  if (prevKv) writer.tag(32).bool(true);
-  if (value === undefined) writer.tag(40).bool(true);
-  if (lease === 'keep') writer.tag(48).bool(true);
+  scope.write(writer, PutRequestTag.key, key);
+  if (typeof value === 'string') writer.tag(PutRequestTag.value).string(value);
+  else if (value !== undefined) writer.tag(PutRequestTag.value).bytes(value);
+  if (typeof lease === 'bigint' && lease !== 0n) writer.tag(PutRequestTag.lease).int64(lease);
+  if (prevKv) writer.tag(PutRequestTag.prevKv).bool(true);
+  if (value === undefined) writer.tag(PutRequestTag.ignoreValue).bool(true);
+  if (lease === 'keep') writer.tag(PutRequestTag.ignoreLease).bool(true);
 }
 
 export function writeDelete(writer: BinaryWriter, { key, end }: WireRange, prevKv: boolean): void {
-  writer.tag(10).bytes(key);
-  if (end !== undefined) writer.tag(18).bytes(end);
-  if (prevKv) writer.tag(24).bool(true);
+  writer.tag(DeleteRangeRequestTag.key).bytes(key);
+  if (end !== undefined) writer.tag(DeleteRangeRequestTag.rangeEnd).bytes(end);
+  if (prevKv) writer.tag(DeleteRangeRequestTag.prevKv).bool(true);
 }

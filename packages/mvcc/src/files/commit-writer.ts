@@ -8,12 +8,12 @@ import { createFrame, SUCCESSOR } from './frame.js';
 import { encodeIndexChecksums } from './index-checksum.js';
 import type { BackendLocation } from './location.js';
 import { encodeManifest } from './manifest.js';
+import { uint32At } from './numbers.js';
 import type { PendingCommit } from './pending-commit.js';
 import { latestEpoch, type Recovered } from './recovery.js';
 import type { Segment } from './segment.js';
 import { encodeFooter } from './segment-footer.js';
 import type { Tables } from './tables.js';
-import { uint32At } from './varint.js';
 
 export interface CommitWriterOptions {
   readonly clock: Clock;

@@ -5,10 +5,10 @@
  *   durable size of the file, 8 bytes
  *   for each write: length of the table's name, 1 | name | length of the key | key | 1 + length of the value, or 0 for a delete | value
  */
-import { putLatin1, toLatin1 } from '@kontiki/std';
+import { putLatin1, toLatin1, varintSize, writeVarint } from '@kontiki/std';
 import type { TimeSlicer } from '../time-slicer.js';
 import { type Checksum, COMMIT, FRAME_HEADER_BYTES, type Frame, finishFrame } from './frame.js';
-import { putUint64, putVarint, UINT64_BYTES, uint64At, VarintReader, varintBytes } from './varint.js';
+import { putUint64, UINT64_BYTES, uint64At, VarintCursor } from './numbers.js';
 
 /** A write to a table. */
 export interface RowWrite {
@@ -63,15 +63,15 @@ export function allocateCommit(
 
 /** The size of a write in a commit. */
 export function bytesOfWrite(table: string, key: string, value: Uint8Array | null): number {
-  const valueBytes = value === null ? 1 : varintBytes(value.length + 1) + value.length;
-  return 1 + table.length + varintBytes(key.length) + key.length + valueBytes;
+  const valueBytes = value === null ? 1 : varintSize(value.length + 1) + value.length;
+  return 1 + table.length + varintSize(key.length) + key.length + valueBytes;
 }
 
 function putWrite(bytes: Uint8Array, start: number, { table, key, value }: RowWrite): number {
   bytes[start] = table.length;
   let at = putLatin1(bytes, start + 1, table);
-  at = putLatin1(bytes, putVarint(bytes, at, key.length), key);
-  at = putVarint(bytes, at, value === null ? 0 : value.length + 1);
+  at = putLatin1(bytes, writeVarint(bytes, at, key.length), key);
+  at = writeVarint(bytes, at, value === null ? 0 : value.length + 1);
   if (value === null) return at;
   bytes.set(value, at);
   return at + value.length;
@@ -88,7 +88,7 @@ export function durableBytesOf(bytes: Uint8Array, { start }: Frame): number {
 }
 
 export function* writesIn(bytes: Uint8Array, { start, end }: Frame): Generator<RowWrite> {
-  const reader = new VarintReader(bytes, start + UINT64_BYTES);
+  const reader = new VarintCursor(bytes, start + UINT64_BYTES);
   const take = (length: number): Uint8Array => bytes.slice(reader.at, (reader.at += length));
   while (reader.at < end) {
     const table = toLatin1(take(take(1)[0]!));

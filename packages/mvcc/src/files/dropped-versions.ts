@@ -8,8 +8,9 @@
  * A commit with drops also has the index epoch, 8 bytes: cached indexes of earlier epochs are not valid. Earlier releases write none. Then it
  * is the epoch of the drops, since such a release drops versions that an index needs.
  */
+import { writeVarint } from '@kontiki/std';
 import { type Checksum, createFrame, DROPS, type Frame, INDEX_EPOCH } from './frame.js';
-import { putUint64, putVarint, UINT64_BYTES, uint64At, VARINT_MAX_BYTES, VarintReader } from './varint.js';
+import { putUint64, UINT64_BYTES, uint64At, VARINT_MAX_BYTES, VarintCursor } from './numbers.js';
 
 export interface DroppedVersions {
   readonly epoch: number;
@@ -22,7 +23,7 @@ export function encodeDrops({ epoch, ordinals }: DroppedVersions, checksum: Chec
   let at = UINT64_BYTES;
   let before = 0;
   for (const ordinal of Float64Array.from(ordinals).sort()) {
-    at = putVarint(body, at, ordinal - before);
+    at = writeVarint(body, at, ordinal - before);
     before = ordinal;
   }
   return createFrame(DROPS, body.subarray(0, at), checksum);
@@ -39,7 +40,7 @@ export function decodeIndexEpoch(bytes: Uint8Array, { start }: Frame): number {
 }
 
 export function decodeDrops(bytes: Uint8Array, { start, end }: Frame): DroppedVersions {
-  const reader = new VarintReader(bytes, start + UINT64_BYTES);
+  const reader = new VarintCursor(bytes, start + UINT64_BYTES);
   const ordinals: number[] = [];
   let ordinal = 0;
   while (reader.at < end) {

@@ -5,7 +5,7 @@
  */
 import { corruptFile } from '../errors.js';
 import { type Checksum, createFrame, FRAME_HEADER_BYTES, type Frame, HEADER } from './frame.js';
-import { putUint32, putUint64, UINT64_BYTES, uint32At, uint64At } from './varint.js';
+import { putUint32, putUint64, UINT64_BYTES, uint32At, uint64At } from './numbers.js';
 
 const FORMAT_VERSION = 1;
 

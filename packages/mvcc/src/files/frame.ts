@@ -5,7 +5,7 @@
  *
  * The checksum is the CRC-32 of all bytes behind it.
  */
-import { putUint32, uint32At } from './varint.js';
+import { putUint32, uint32At } from './numbers.js';
 
 /** CRC-32 as zlib computes it. */
 export type Checksum = (bytes: Uint8Array) => number;

@@ -14,9 +14,9 @@ import { BACKGROUND_SYNC_BYTES } from './create-segment.js';
 import { createFrame, FRAME_HEADER_BYTES, frameAt, INDEX_END, INDEX_PART } from './frame.js';
 import { extendIndexChecksum } from './index-checksum.js';
 import { type BackendLocation, pathIn } from './location.js';
+import { putUint64, UINT64_BYTES, uint64At } from './numbers.js';
 import { readFrames } from './read-frames.js';
 import { temporaryName } from './segment-name.js';
-import { putUint64, UINT64_BYTES, uint64At } from './varint.js';
 
 const INDEX_CACHE_FILE = 'index';
 const RELEASED_INDEX_CACHE_FILE = 'kept';

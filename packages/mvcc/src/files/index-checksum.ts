@@ -8,7 +8,7 @@
  * Earlier releases skip this frame, and write none. An index of theirs is built again once.
  */
 import { type Checksum, createFrame, type Frame, INDEX_CHECKSUMS } from './frame.js';
-import { putUint32, uint32At } from './varint.js';
+import { putUint32, uint32At } from './numbers.js';
 
 const CHECKSUM_BYTES = 4;
 

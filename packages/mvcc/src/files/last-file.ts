@@ -20,9 +20,9 @@ import {
 } from './frame.js';
 import { decodeIndexChecksums } from './index-checksum.js';
 import { decodeManifest, type ManifestEntry } from './manifest.js';
+import { uint32At } from './numbers.js';
 import { Tables } from './tables.js';
 import { EXTENT_BYTES, MAX_GAP_BYTES } from './tail-writer.js';
-import { uint32At } from './varint.js';
 import { FileVersionCursor } from './version-frames.js';
 
 /** The content of the last file: everything except for the versions in the files before it. */

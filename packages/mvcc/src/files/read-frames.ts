@@ -1,7 +1,7 @@
 import type { File } from '@kontiki/std';
 import { uncountedMemory } from '../uncounted-memory.js';
 import { FRAME_HEADER_BYTES } from './frame.js';
-import { UINT64_BYTES, uint32At } from './varint.js';
+import { UINT64_BYTES, uint32At } from './numbers.js';
 
 /** Frames that are kept share blocks of this size. Smaller ones are zeroed by the main thread, which then has their page faults. */
 const BLOCK_BYTES = 4 << 20;

@@ -16,6 +16,7 @@ import { INDEX_CACHE_FILES, readIndexCacheVersion, UNFINISHED_INDEX_CACHE_FILE }
 import { type LastFile, readLastFile } from './last-file.js';
 import { type BackendLocation, pathIn } from './location.js';
 import type { ManifestEntry } from './manifest.js';
+import { uint32At, uint64At } from './numbers.js';
 import { Segment } from './segment.js';
 import { decodeFooter, FOOTER_POINTER_BYTES } from './segment-footer.js';
 import {
@@ -27,7 +28,6 @@ import {
   temporaryName,
 } from './segment-name.js';
 import type { Tables } from './tables.js';
-import { uint32At, uint64At } from './varint.js';
 
 /** The content of a backend, ready for new commits. */
 export interface Recovered {

@@ -2,12 +2,12 @@ import type { File } from '@kontiki/std';
 import { BACKGROUND_SYNC_BYTES } from './create-segment.js';
 import { encodeFileHeader } from './file-header.js';
 import type { Checksum } from './frame.js';
+import { uint32At } from './numbers.js';
 import { HistoryScan } from './scan.js';
 import { Segment } from './segment.js';
 import { encodeFooter } from './segment-footer.js';
 import type { SegmentName } from './segment-name.js';
 import { TailWriter } from './tail-writer.js';
-import { uint32At } from './varint.js';
 
 const CHUNK_BYTES = 1 << 20;
 /** This many consecutive small segments are merged, even without garbage. */

@@ -6,7 +6,7 @@
  */
 import { Extent } from './extent.js';
 import { type Checksum, createFrame, FOOTER, FRAME_HEADER_BYTES, frameAt } from './frame.js';
-import { putUint64, UINT64_BYTES, uint64At } from './varint.js';
+import { putUint64, UINT64_BYTES, uint64At } from './numbers.js';
 
 const ENTRY_BYTES = 6 * UINT64_BYTES;
 

@@ -7,18 +7,10 @@
  *   record:  step, 1 byte | length, 4 | KeyValue
  *            FAR, 1 byte | skipped ordinals | difference of the main revisions | sub revision, as varints | length, 4 | KeyValue
  */
+import { writeVarint } from '@kontiki/std';
 import { MvccError } from '../errors.js';
 import { FRAME_HEADER_BYTES, VERSIONS } from './frame.js';
-import {
-  putUint32,
-  putUint64,
-  putVarint,
-  UINT64_BYTES,
-  uint32At,
-  uint64At,
-  VARINT_MAX_BYTES,
-  VarintReader,
-} from './varint.js';
+import { putUint32, putUint64, UINT64_BYTES, uint32At, uint64At, VARINT_MAX_BYTES, VarintCursor } from './numbers.js';
 
 /** The next change of the same write. Also used for the first version of a frame. */
 const SAME = 0;
@@ -84,9 +76,9 @@ export function putRecordHead(
     else if (main === previous.main + 1 && sub === 0) step = NEXT;
   }
   if (step === FAR) {
-    at = putVarint(bytes, at, ordinal - previous.ordinal - 1);
-    at = putVarint(bytes, at, main - previous.main);
-    at = putVarint(bytes, at, sub);
+    at = writeVarint(bytes, at, ordinal - previous.ordinal - 1);
+    at = writeVarint(bytes, at, main - previous.main);
+    at = writeVarint(bytes, at, sub);
   }
   bytes[start] = tombstone ? step | TOMBSTONE : step;
   putUint32(bytes, at, length);
@@ -168,7 +160,7 @@ export class FileVersionCursor {
         this.sub = 0;
         break;
       case FAR: {
-        const numbers = new VarintReader(bytes, at);
+        const numbers = new VarintCursor(bytes, at);
         this.ordinal += numbers.next() + 1;
         this.main += numbers.next();
         this.sub = numbers.next();

@@ -1,3 +1,4 @@
+import { VarintReader } from '@kontiki/std';
 import type { EncodedRangeResult, PackedRangeResult } from '../types.js';
 
 /** Unpacks the entries of a result. */
@@ -7,14 +8,12 @@ export function singleEntries(result: PackedRangeResult): EncodedRangeResult {
 }
 
 function* entriesOf(fields: Uint8Array): Generator<Uint8Array> {
+  const varint = new VarintReader();
   for (let at = 0; at < fields.length; ) {
     if (fields[at++] !== 0x12) throw new Error(`not field 2 of a message, at byte ${at - 1}`);
-    let length = 0;
-    for (let factor = 1; ; factor *= 0x80) {
-      const byte = fields[at++]!;
-      length += (byte & 0x7f) * factor;
-      if (byte < 0x80) break;
-    }
+    const length = varint.read(fields, at, fields.length);
+    if (length < 0) throw new Error(`no length at byte ${at}`);
+    at = varint.end;
     yield fields.subarray(at, at + length);
     at += length;
   }

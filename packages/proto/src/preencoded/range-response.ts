@@ -1,5 +1,7 @@
+import { varintSize } from '@kontiki/std';
 import type { RangeResponse } from '../gen/rpc.js';
-import { varintSize } from '../wire/writer.js';
+import { RangeResponseTag, RangeStreamResponseTag } from '../gen/tags.js';
+import { bytesFieldBytes, numberFieldBytes, putBytesField, putFieldHead, putNumberField } from './fields.js';
 
 /** A RangeResponse without header, with encoded keys. */
 export interface StoredRange extends Omit<RangeResponse, 'header' | 'kvs'> {
@@ -20,10 +22,10 @@ export class PreencodedRangeResponse {
     this.#header = header;
     this.#range = range;
     const { kvs, more, count } = range;
-    let size = header.length + (more ? 2 : 0) + (count === 0 ? 0 : 1 + varintSize(count));
+    let size = header.length + numberFieldBytes(more ? 1 : 0) + numberFieldBytes(count);
     for (let i = 0; i < kvs.length; i++) {
       const kv = kvs[i]!;
-      if (kv instanceof Uint8Array) size += 1 + varintSize(kv.length) + kv.length;
+      if (kv instanceof Uint8Array) size += bytesFieldBytes(kv.length);
       else size += kv.fields.length;
     }
     this.byteLength = size;
@@ -36,27 +38,57 @@ export class PreencodedRangeResponse {
     let at = start + this.#header.length;
     for (let i = 0; i < kvs.length; i++) {
       const kv = kvs[i]!;
-      const isEntry = kv instanceof Uint8Array;
-      const bytes = isEntry ? kv : kv.fields;
-      if (isEntry) {
-        into[at] = KVS;
-        at = writeVarint(into, at + 1, kv.length);
+      if (kv instanceof Uint8Array) at = putBytesField(into, at, RangeResponseTag.kvs, kv);
+      else {
+        into.set(kv.fields, at);
+        at += kv.fields.length;
       }
-      into.set(bytes, at);
-      at += bytes.length;
     }
-    if (more) {
-      into[at++] = MORE;
-      into[at++] = 1;
-    }
-    if (count === 0) return;
-    into[at] = COUNT;
-    writeVarint(into, at + 1, count);
+    at = putNumberField(into, at, RangeResponseTag.more, more ? 1 : 0);
+    putNumberField(into, at, RangeResponseTag.count, count);
+  }
+
+  /** Encodes an etcdserverpb.RangeStreamResponse with this response as its only field. */
+  toStreamResponse(): Uint8Array {
+    const bytes = new Uint8Array(bytesFieldBytes(this.byteLength));
+    this.writeTo(bytes, putFieldHead(bytes, 0, RangeStreamResponseTag.rangeResponse, this.byteLength));
+    return bytes;
   }
 
   /** Returns the same bytes in chunks. */
   pieces(): RangeResponseChunks {
     return new RangeResponseChunks(this.#header, this.#range);
+  }
+}
+
+/** A RangeResponse with one stored entry or none. It needs no list, as {@link PreencodedRangeResponse} does. */
+export class PreencodedGetResponse {
+  readonly byteLength: number;
+  readonly #header: Uint8Array;
+  readonly #kv: Uint8Array | undefined;
+
+  /** @param header the encoded field with tag and length */
+  constructor(header: Uint8Array, kv: Uint8Array | undefined) {
+    this.#header = header;
+    this.#kv = kv;
+    this.byteLength = header.length + (kv === undefined ? 0 : bytesFieldBytes(kv.length) + numberFieldBytes(1));
+  }
+
+  /** What a log may say about the response. */
+  get summary(): { readonly count: number } {
+    return { count: this.#kv === undefined ? 0 : 1 };
+  }
+
+  /** Writes `byteLength` bytes from `start` on. */
+  writeTo(into: Uint8Array, start: number): void {
+    into.set(this.#header, start);
+    if (this.#kv === undefined) return;
+    putNumberField(
+      into,
+      putBytesField(into, start + this.#header.length, RangeResponseTag.kvs, this.#kv),
+      RangeResponseTag.count,
+      1,
+    );
   }
 }
 
@@ -122,13 +154,10 @@ export class RangeResponseChunks {
       const kv = kvs[this.#kv++];
       if (kv === undefined) this.#pending = [this.#tail()];
       else if (!(kv instanceof Uint8Array)) this.#pending = [kv.fields];
-      else if (1 + varintSize(kv.length) + kv.length <= end - at) {
-        into[at] = KVS;
-        at = writeVarint(into, at + 1, kv.length);
-        into.set(kv, at);
-        at += kv.length;
+      else if (bytesFieldBytes(kv.length) <= end - at) {
+        at = putBytesField(into, at, RangeResponseTag.kvs, kv);
         continue;
-      } else this.#pending = [fieldOf(KVS, kv.length), kv];
+      } else this.#pending = [fieldOf(RangeResponseTag.kvs, kv.length), kv];
       at = this.#writePending(into, at, end);
     }
   }
@@ -152,30 +181,19 @@ export class RangeResponseChunks {
 
   #tail(): Uint8Array {
     const { more, count } = this.#range;
-    return Uint8Array.of(...(more ? [MORE, 1] : []), ...(count === 0 ? [] : fieldOf(COUNT, count)));
+    return Uint8Array.of(
+      ...(more ? [RangeResponseTag.more, 1] : []),
+      ...(count === 0 ? [] : fieldOf(RangeResponseTag.count, count)),
+    );
   }
 }
 
 /** Encodes a one-byte tag and a number. */
 function fieldOf(tag: number, value: number): Uint8Array {
   const field = new Uint8Array(1 + varintSize(value));
-  field[0] = tag;
-  writeVarint(field, 1, value);
+  putFieldHead(field, 0, tag, value);
   return field;
-}
-
-function writeVarint(into: Uint8Array, start: number, value: number): number {
-  let at = start;
-  let rest = value;
-  for (; rest > 0x7f; rest = Math.floor(rest / 0x80)) into[at++] = (rest & 0x7f) | 0x80;
-  into[at++] = rest;
-  return at;
 }
 
 /** Minimum size for sending stored bytes without copying. Smaller ones are copied, so that slow clients do not retain their memory. */
 const MIN_UNCOPIED_BYTES: number = 16 * 1024;
-
-// Field number and wire type of RangeResponse's fields.
-const KVS = 18;
-const MORE = 24;
-const COUNT = 32;

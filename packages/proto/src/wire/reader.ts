@@ -1,3 +1,4 @@
+import { int64Of, uint64Of, VARINT_TRUNCATED, VarintReader } from '@kontiki/std';
 import { readUtf8 } from './utf8.js';
 
 /**
@@ -16,9 +17,6 @@ export class BinaryReader {
   end: number;
   readonly #bytes: Uint8Array;
   #depth = 0;
-  /** The two words of the last varint, unsigned. */
-  #low = 0;
-  #high = 0;
 
   constructor(bytes: Uint8Array) {
     this.#bytes = bytes;
@@ -55,8 +53,8 @@ export class BinaryReader {
       }
     }
     this.#varint();
-    const tag = this.#low;
-    if (this.#high !== 0 || tag < 8) throw new Error(`no field has tag ${this.#high * TWO_32 + tag}`);
+    const tag = varint.low;
+    if (varint.high !== 0 || tag < 8) throw new Error(`no field has tag ${varint.high * TWO_32 + tag}`);
     return tag;
   }
 
@@ -71,7 +69,7 @@ export class BinaryReader {
       }
     }
     this.#varint();
-    return this.#high * TWO_32 + this.#low;
+    return varint.high * TWO_32 + varint.low;
   }
 
   /** The error for a known field with a wrong wire type, if it is not skipped like an unknown field. */
@@ -107,7 +105,7 @@ export class BinaryReader {
   /** Higher bits of a longer varint are ignored, as in all protobuf implementations. */
   uint32(): number {
     this.#varint();
-    return this.#low;
+    return varint.low;
   }
 
   /** Also for enums. */
@@ -121,35 +119,29 @@ export class BinaryReader {
       }
     }
     this.#varint();
-    return this.#low | 0;
+    return varint.low | 0;
   }
 
   int64(): bigint {
     this.#varint();
-    if (this.#high === 0) return BigInt(this.#low);
-    SCRATCH.setUint32(0, this.#low, true);
-    SCRATCH.setUint32(4, this.#high, true);
-    return SCRATCH.getBigInt64(0, true);
+    return int64Of(varint.low, varint.high);
   }
 
   uint64(): bigint {
     this.#varint();
-    if (this.#high === 0) return BigInt(this.#low);
-    SCRATCH.setUint32(0, this.#low, true);
-    SCRATCH.setUint32(4, this.#high, true);
-    return SCRATCH.getBigUint64(0, true);
+    return uint64Of(varint.low, varint.high);
   }
 
   /** Reads an int64 as a number. Throws `RangeError` if it is not a safe integer. */
   int64Number(): number {
     this.#varint();
-    return exact((this.#high | 0) * TWO_32 + this.#low);
+    return exact((varint.high | 0) * TWO_32 + varint.low);
   }
 
   /** Reads a uint64 as a number. Throws `RangeError` if it is not a safe integer. */
   uint64Number(): number {
     this.#varint();
-    return exact(this.#high * TWO_32 + this.#low);
+    return exact(varint.high * TWO_32 + varint.low);
   }
 
   /**
@@ -158,13 +150,13 @@ export class BinaryReader {
    */
   int64Clamped(): number {
     this.#varint();
-    const value = (this.#high | 0) * TWO_32 + this.#low;
+    const value = (varint.high | 0) * TWO_32 + varint.low;
     return Math.max(Number.MIN_SAFE_INTEGER, Math.min(value, Number.MAX_SAFE_INTEGER));
   }
 
   bool(): boolean {
     this.#varint();
-    return this.#low !== 0 || this.#high !== 0;
+    return varint.low !== 0 || varint.high !== 0;
   }
 
   /** Returns a view of the input. Copy data that is kept for longer than the input. */
@@ -187,33 +179,11 @@ export class BinaryReader {
     this.pos += length;
   }
 
-  /** Reads one to ten bytes with seven bits each, lowest first. */
+  /** Leaves the value in `varint`. */
   #varint(): void {
-    const bytes = this.#bytes;
-    const available = this.end - this.pos;
-    let pos = this.pos;
-    let low = 0;
-    let high = 0;
-    for (let count = 0; count < available; count++) {
-      const byte = bytes[pos++] as number;
-      const bits = byte & 0x7f;
-      if (count < 4) low |= bits << (7 * count);
-      else if (count === 4) {
-        low |= bits << 28;
-        high = bits >>> 4;
-      } else if (count < 9) high |= bits << (7 * count - 32);
-      else {
-        if (byte > 1) throw new Error('varint of more than 64 bits');
-        high |= bits << 31;
-      }
-      if (byte < 0x80) {
-        this.pos = pos;
-        this.#low = low >>> 0;
-        this.#high = high >>> 0;
-        return;
-      }
-    }
-    throw truncated();
+    const end = varint.read64(this.#bytes, this.pos, this.end);
+    if (end < 0) throw end === VARINT_TRUNCATED ? truncated() : new Error('varint of more than 64 bits');
+    this.pos = end;
   }
 
   /** Skips a group, an obsolete feature of protobuf that decoders must still accept. */
@@ -235,7 +205,7 @@ export class BinaryReader {
 export const MAX_DEPTH = 500;
 
 const TWO_32 = 0x1_0000_0000;
-const SCRATCH: DataView = new DataView(new ArrayBuffer(8));
+const varint = new VarintReader();
 
 function exact(value: number): number {
   if (!Number.isSafeInteger(value)) throw new RangeError(`a number cannot hold ${value} exactly`);

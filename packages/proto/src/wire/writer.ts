@@ -1,3 +1,4 @@
+import { MAX_VARINT_BYTES, varintSize, writeBigVarint, writeVarint } from '@kontiki/std';
 import { writeUtf8 } from './utf8.js';
 
 /**
@@ -67,10 +68,8 @@ export class BinaryWriter {
     const more = varintSize(length) - 1;
     this.#reserve(more);
     this.#buffer.copyWithin(start + 1 + more, start + 1, this.#position);
-    const end = this.#position + more;
-    this.#position = start;
-    this.#varint32(length);
-    this.#position = end;
+    writeVarint(this.#buffer, start, length);
+    this.#position += more;
     return this;
   }
 
@@ -86,56 +85,39 @@ export class BinaryWriter {
   tag(tag: number): this {
     this.#reserve(5);
     if (tag < 0x80) this.#buffer[this.#position++] = tag;
-    else this.#varint32(tag);
+    else this.#varint(tag);
     return this;
   }
 
   uint32(value: number): this {
     if (value >>> 0 !== value) throw new RangeError(`not a uint32: ${value}`);
     this.#reserve(5);
-    this.#varint32(value);
+    this.#varint(value);
     return this;
   }
 
   /** Also for enums. */
   int32(value: number): this {
     if ((value | 0) !== value) throw new RangeError(`not an int32: ${value}`);
-    if (value >= 0) {
-      this.#reserve(5);
-      this.#varint32(value);
-    } else {
-      this.#reserve(10);
-      this.#varint64(value >>> 0, 0xffffffff);
-    }
-    return this;
+    return this.int64Number(value);
   }
 
   int64(value: bigint): this {
     if (value > MAX_INT64 || value < MIN_INT64) throw new RangeError(`not an int64: ${value}`);
-    SCRATCH.setBigInt64(0, value, true);
-    this.#reserve(10);
-    this.#varint64(SCRATCH.getUint32(0, true), SCRATCH.getUint32(4, true));
-    return this;
+    return this.#bigVarint(value);
   }
 
   uint64(value: bigint): this {
     if (value > MAX_UINT64 || value < 0n) throw new RangeError(`not a uint64: ${value}`);
-    SCRATCH.setBigUint64(0, value, true);
-    this.#reserve(10);
-    this.#varint64(SCRATCH.getUint32(0, true), SCRATCH.getUint32(4, true));
-    return this;
+    return this.#bigVarint(value);
   }
 
   /** Writes a safe integer as int64. */
   int64Number(value: number): this {
-    this.#reserve(10);
-    if (value >= 0 && value < 0x80000000 && (value | 0) === value) {
-      this.#varint32(value);
-      return this;
-    }
     if (!Number.isSafeInteger(value)) throw new RangeError(`not a safe integer: ${value}`);
-    // For negative numbers the floor of the quotient and the low word of >>> form the two's complement.
-    this.#varint64(value >>> 0, Math.floor(value / TWO_32) >>> 0);
+    if (value < 0) return this.#bigVarint(BigInt(value));
+    this.#reserve(MAX_VARINT_BYTES);
+    this.#varint(value);
     return this;
   }
 
@@ -155,7 +137,7 @@ export class BinaryWriter {
     if (!(value instanceof Uint8Array)) checkBytes(value);
     const length = value.length;
     this.#reserve(length + 5);
-    this.#varint32(length);
+    this.#varint(length);
     this.#buffer.set(value, this.#position);
     this.#position += length;
     return this;
@@ -175,7 +157,7 @@ export class BinaryWriter {
       const from = start + lengthSize;
       this.#buffer.copyWithin(from + more, from, from + written);
     }
-    this.#varint32(written);
+    this.#varint(written);
     this.#position += written;
     return this;
   }
@@ -202,40 +184,21 @@ export class BinaryWriter {
     giveBack(slab, this.#start);
   }
 
-  /** Requires five reserved bytes. */
-  #varint32(value: number): void {
-    const buffer = this.#buffer;
-    let position = this.#position;
-    let rest = value;
-    while (rest > 0x7f) {
-      buffer[position++] = (rest & 0x7f) | 0x80;
-      rest >>>= 7;
-    }
-    buffer[position++] = rest;
-    this.#position = position;
+  /** Requires room for the bytes. */
+  #varint(value: number): void {
+    this.#position = writeVarint(this.#buffer, this.#position, value);
   }
 
-  /** Requires ten reserved bytes. Both words are unsigned. */
-  #varint64(low: number, high: number): void {
-    const buffer = this.#buffer;
-    let position = this.#position;
-    let lowRest = low;
-    let highRest = high;
-    while (highRest !== 0) {
-      buffer[position++] = (lowRest & 0x7f) | 0x80;
-      lowRest = ((lowRest >>> 7) | (highRest << 25)) >>> 0;
-      highRest >>>= 7;
-    }
-    this.#position = position;
-    this.#varint32(lowRest);
+  #bigVarint(value: bigint): this {
+    this.#reserve(MAX_VARINT_BYTES);
+    this.#position = writeBigVarint(this.#buffer, this.#position, value);
+    return this;
   }
 }
 
-const TWO_32 = 0x1_0000_0000;
 const MAX_INT64 = 0x7fff_ffff_ffff_ffffn;
 const MIN_INT64 = -0x8000_0000_0000_0000n;
 const MAX_UINT64 = 0xffff_ffff_ffff_ffffn;
-const SCRATCH: DataView = new DataView(new ArrayBuffer(8));
 
 /** Small, because a message that is kept for long keeps its whole slab in memory. */
 const SLAB_BYTES = 16 * 1024;
@@ -258,15 +221,6 @@ let scratch: Uint8Array = NOTHING;
 function giveBack(slab: Slab, used: number): void {
   slab.used = used;
   if (SLAB_BYTES - used >= SLAB_REST_BYTES) slabs.push(slab);
-}
-
-/** The encoded length of a non-negative number. */
-export function varintSize(value: number): number {
-  if (value < 0x80) return 1;
-  if (value < 0x4000) return 2;
-  if (value < 0x20_0000) return 3;
-  if (value < 0x1000_0000) return 4;
-  return 4 + varintSize(Math.floor(value / 0x1000_0000));
 }
 
 /** Accepts arrays of other realms, such as those of Jest. Text would be written as zeros. */

@@ -21,7 +21,7 @@ function generate(...args: string[]): { status: number | null; text: string } {
 }
 
 it('finds the committed code up to date', () => {
-  expect(generate('--check')).toEqual({ status: 0, text: '15 files are up to date\n' });
+  expect(generate('--check')).toEqual({ status: 0, text: '16 files are up to date\n' });
 });
 
 it('sees what was changed, added or taken away, and says how to mend it', () => {
@@ -37,7 +37,7 @@ it('sees what was changed, added or taken away, and says how to mend it', () => 
 it('writes what it would check', () => {
   writeFileSync(join(folder, 'extra.ts'), '');
   rmSync(join(folder, 'wal.ts'));
-  expect(generate('--out', folder)).toEqual({ status: 0, text: '15 files generated\n' });
+  expect(generate('--out', folder)).toEqual({ status: 0, text: '16 files generated\n' });
   expect(readdirSync(folder)).toEqual(readdirSync(committed));
   for (const file of readdirSync(committed)) {
     expect(readFileSync(join(folder, file), 'utf8'), file).toBe(readFileSync(join(committed, file), 'utf8'));

@@ -3,6 +3,7 @@
  * Default values are omitted, unknown fields are skipped, and empty data is a ConfChangeV2 without steps, which leaves the
  * joint configuration.
  */
+import { bigVarintSize, uint64Of, VARINT_TRUNCATED, VarintReader, writeBigVarint } from '@kontiki/std';
 import { RaftError } from '../errors.js';
 import type { Entry } from '../types.js';
 import type { ChangeStep, MembershipChange, MultiChange } from './change.js';
@@ -76,12 +77,9 @@ function decodeStep(data: Uint8Array): ChangeStep {
 }
 
 function varint(out: number[], value: bigint): void {
-  let rest = value;
-  while (rest > 0x7fn) {
-    out.push(Number(rest & 0x7fn) | 0x80);
-    rest >>= 7n;
-  }
-  out.push(Number(rest));
+  const bytes = new Uint8Array(bigVarintSize(value));
+  writeBigVarint(bytes, 0, value);
+  out.push(...bytes);
 }
 
 function varintField(out: number[], field: number, value: bigint): void {
@@ -100,16 +98,13 @@ function bytesField(out: number[], field: number, value: Uint8Array): void {
 type FieldValue = bigint | Uint8Array;
 
 function* fields(data: Uint8Array): Generator<{ field: number; value: FieldValue }> {
+  const reader = new VarintReader();
   let at = 0;
   const read = (): bigint => {
-    let value = 0n;
-    for (let shift = 0n; shift < 70n; shift += 7n) {
-      const byte = data[at++];
-      if (byte === undefined) throw truncated();
-      value |= BigInt(byte & 0x7f) << shift;
-      if (byte < 0x80) return BigInt.asUintN(64, value);
-    }
-    throw new RaftError('INVALID_CHANGE', 'a number in the change has more than 10 bytes');
+    at = reader.read64(data, at, data.length);
+    if (at === VARINT_TRUNCATED) throw truncated();
+    if (at < 0) throw new RaftError('INVALID_CHANGE', 'a number in the change has more than 10 bytes or 64 bits');
+    return uint64Of(reader.low, reader.high);
   };
   const take = (length: number): Uint8Array => {
     if (length > data.length - at) throw truncated();

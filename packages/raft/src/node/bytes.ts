@@ -1,6 +1,9 @@
+import { VARINT_TRUNCATED, VarintReader, writeVarint } from '@kontiki/std';
 import { RaftError } from '../errors.js';
 
-/** Builds a byte string. Numbers have 7 bits per byte, lowest first, like protobuf's varints. */
+const varint = new VarintReader();
+
+/** Builds a byte string. Numbers are varints. */
 export class ByteWriter {
   #bytes: Uint8Array<ArrayBuffer>;
   #length = 0;
@@ -16,10 +19,7 @@ export class ByteWriter {
 
   /** An integer from 0 to 2^53 - 1. */
   number(value: number): this {
-    const bytes = this.#reserve(8);
-    let rest = value;
-    for (; rest >= 0x80; rest = Math.floor(rest / 0x80)) bytes[this.#length++] = (rest % 0x80) | 0x80;
-    bytes[this.#length++] = rest;
+    this.#length = writeVarint(this.#reserve(8), this.#length, value);
     return this;
   }
 
@@ -82,16 +82,10 @@ export class ByteReader {
   }
 
   number(): number {
-    let value = 0;
-    for (let scale = 1; scale < 2 ** 56; scale *= 0x80) {
-      const byte = this.byte();
-      value += (byte & 0x7f) * scale;
-      if (byte < 0x80) {
-        if (!Number.isSafeInteger(value)) break;
-        return value;
-      }
-    }
-    throw invalid('has a number above 2^53');
+    const value = varint.read(this.#bytes, this.#at, this.#bytes.length);
+    if (value < 0) throw invalid(value === VARINT_TRUNCATED ? 'ends too early' : 'has a number above 2^53');
+    this.#at = varint.end;
+    return value;
   }
 
   id(): bigint {

@@ -1,16 +1,16 @@
 /**
  * Encoding of watch responses. An event is encoded once for all its watchers, and a header once per revision.
  */
+
 import type { Event } from '@kontiki/mvcc';
-import { encodeEvent } from '@kontiki/proto';
+import { BinaryWriter, encodeEventField } from '@kontiki/proto';
+import { WatchResponseTag } from '@kontiki/proto/tags';
 import { concat, EMPTY } from '@kontiki/std';
 import { EncodedParts } from '../encoded-parts.js';
 import type { HeaderField } from '../header.js';
 import type { WatchId } from './watch-id-table.js';
 
-const WATCH_ID_TAG = 0x10;
-const FRAGMENT: Uint8Array = Uint8Array.of(0x38, 1);
-const EVENTS_TAG = 0x5a;
+const FRAGMENT: Uint8Array = Uint8Array.of(WatchResponseTag.fragment, 1);
 const PUT = 0;
 const DELETE = 1;
 
@@ -19,8 +19,7 @@ const eventFields = new WeakMap<Event, Uint8Array>();
 function eventField(event: Event): Uint8Array {
   const cached = eventFields.get(event);
   if (cached !== undefined) return cached;
-  const body = encodeEvent(event.type === 'put' ? PUT : DELETE, event.encodedKv, event.encodedPrevKv);
-  const field = fieldOf(EVENTS_TAG, body);
+  const field = encodeEventField(event.type === 'put' ? PUT : DELETE, event.encodedKv, event.encodedPrevKv);
   eventFields.set(event, field);
   return field;
 }
@@ -36,15 +35,8 @@ export function watchIdField(id: WatchId): Uint8Array {
 }
 
 function encodeId(id: bigint): Uint8Array {
-  if (id === 0n) return EMPTY;
-  const bytes = [WATCH_ID_TAG];
-  let rest = BigInt.asUintN(64, id);
-  while (rest > 0x7fn) {
-    bytes.push(Number(rest & 0x7fn) | 0x80);
-    rest >>= 7n;
-  }
-  bytes.push(Number(rest));
-  return Uint8Array.from(bytes);
+  // A copy, which does not keep the buffer of the writer in memory.
+  return id === 0n ? EMPTY : new BinaryWriter().tag(WatchResponseTag.watchId).int64(id).finish().slice();
 }
 
 /** Concatenated events by batch; undefined if the batch was encoded only once. */
@@ -110,19 +102,4 @@ export class WatchResponseEncoder {
     }
     yield { response: new EncodedParts([header, watchId].concat(part)), events: part.length };
   }
-}
-
-function fieldOf(tag: number, body: Uint8Array): Uint8Array {
-  const length: number[] = [];
-  let rest = body.length;
-  while (rest > 0x7f) {
-    length.push((rest & 0x7f) | 0x80);
-    rest >>>= 7;
-  }
-  length.push(rest);
-  const field = new Uint8Array(1 + length.length + body.length);
-  field[0] = tag;
-  field.set(length, 1);
-  field.set(body, 1 + length.length);
-  return field;
 }

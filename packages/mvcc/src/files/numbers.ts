@@ -1,13 +1,14 @@
 /*
  * Numbers in the files: little-endian, or variable-length integers where there are many of them. None is above 2^53.
  */
+import { VarintReader } from '@kontiki/std';
 import { MvccError } from '../errors.js';
 
 const WORD = 2 ** 32;
 
 export const UINT64_BYTES = 8;
 
-/** Maximum length of a variable-length integer. */
+/** Maximum length of a varint below 2^53. */
 export const VARINT_MAX_BYTES = 8;
 
 export function putUint32(bytes: Uint8Array, at: number, value: number): void {
@@ -31,27 +32,10 @@ export function uint64At(bytes: Uint8Array, at: number): number {
   return uint32At(bytes, at + 4) * WORD + uint32At(bytes, at);
 }
 
-/** The number of bytes that {@link putVarint} writes. */
-export function varintBytes(value: number): number {
-  let length = 1;
-  for (let rest = value; rest >= 0x80; rest = Math.floor(rest / 0x80)) length++;
-  return length;
-}
-
-/** Writes a protobuf varint. @returns the offset behind it */
-export function putVarint(bytes: Uint8Array, start: number, value: number): number {
-  let at = start;
-  let rest = value;
-  while (rest >= 0x80) {
-    bytes[at++] = (rest % 0x80) | 0x80;
-    rest = Math.floor(rest / 0x80);
-  }
-  bytes[at++] = rest;
-  return at;
-}
+const varint = new VarintReader();
 
 /** Reads consecutive varints. */
-export class VarintReader {
+export class VarintCursor {
   readonly #bytes: Uint8Array;
   at: number;
 
@@ -60,15 +44,11 @@ export class VarintReader {
     this.at = at;
   }
 
-  /** Throws `CORRUPT` on what {@link putVarint} does not write. */
+  /** Throws `CORRUPT`. */
   next(): number {
-    let value = 0;
-    for (let factor = 1, length = 0; length < VARINT_MAX_BYTES; factor *= 0x80, length++) {
-      const byte = this.#bytes[this.at++];
-      if (byte === undefined) break;
-      value += (byte & 0x7f) * factor;
-      if (byte < 0x80) return value;
-    }
-    throw new MvccError('CORRUPT', 'a stored number does not end');
+    const value = varint.read(this.#bytes, this.at, this.#bytes.length);
+    if (value < 0) throw new MvccError('CORRUPT', 'a stored number is cut off or too large');
+    this.at = varint.end;
+    return value;
   }
 }
