@@ -34,13 +34,6 @@ export { MemberRemovedError } from './layout/member-removed-error.js';
 export { endRejoin, findSetAside, recordRejoin, resumeRejoin } from './layout/rejoin.js';
 export { forceNewCluster } from './log/force-new-cluster.js';
 export { type BootstrapOptions, type Bootstrapped, bootstrap, type InitialClusterState } from './log/open-log.js';
-export {
-  type EncodedOperation,
-  encodeOperationWithHeader,
-  maxEntryBytes,
-  OperationEntry,
-  writeOperation,
-} from './log/operation.js';
 export { RaftLog, RaftLogError, type RecoveredRaftLog, recoverRaftLog } from './log/raft-log.js';
 export { checkRecord, type Metadata, type SnapshotMark } from './log/raft-records.js';
 export { decodeRequest, encodeRequest, headerOf } from './log/request.js';

@@ -37,13 +37,22 @@ export * as snap from './gen/snap.js';
 export * as wal from './gen/wal.js';
 
 export type { DeepPartial, MessageFns } from './message.js';
-export { idFieldBytes, numberFieldBytes, putIdField, putNumberField } from './preencoded/fields.js';
+export { type EntryContent, entrySize, writeEntry } from './preencoded/entry.js';
+export { idFieldBytes, numberFieldBytes, putFieldHead, putIdField, putNumberField } from './preencoded/fields.js';
+export { KeepAliveResponseFields } from './preencoded/keep-alive-response.js';
+export {
+  type EncodedOperation,
+  encodeOperationWithHeader,
+  maxEntryBytes,
+  writeOperation,
+} from './preencoded/operation.js';
 export {
   PreencodedGetResponse,
   PreencodedRangeResponse,
   type RangeResponseChunks,
   type StoredRange,
 } from './preencoded/range-response.js';
+export { SucceededPutFields } from './preencoded/txn-response.js';
 export {
   type EncodedWatchResponse,
   encodeEvent,
@@ -51,5 +60,10 @@ export {
   encodeWatchResponse,
 } from './preencoded/watch-response.js';
 export type { AnyMethodDefinition, MethodDefinition, RequestOf, ResponseOf, ServiceDefinition } from './service.js';
+export { ConditionalPutView } from './views/conditional-put-view.js';
+export { EntryView } from './views/entry-view.js';
+export { GetRequestView } from './views/get-request-view.js';
+export { OperationView } from './views/operation-view.js';
+export { PutRequestView } from './views/put-request-view.js';
 export { BinaryReader } from './wire/reader.js';
 export { BinaryWriter } from './wire/writer.js';

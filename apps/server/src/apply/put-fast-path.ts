@@ -1,10 +1,8 @@
-import { OperationEntry } from '@kontiki/datadir';
+import { ConditionalPutView, OperationView, PutRequestView, SucceededPutFields } from '@kontiki/proto';
 import { toLatin1 } from '@kontiki/std';
-import { ConditionalPutView } from './conditional-put-view.js';
-import { PutRequestView } from './put-request-view.js';
 import { costOfKey, type Quota } from './quota.js';
 import type { State } from './state.js';
-import { NO_FIELDS, type ResponseFields, type Waiter } from './waiter.js';
+import { NO_FIELDS, type Waiter } from './waiter.js';
 
 /** Operation of the fast path, as the metrics name it. A `Txn` is a conditional put. */
 export type FastPathOperation = 'Put' | 'Txn';
@@ -26,7 +24,7 @@ export interface PutFastPathPorts {
  */
 export class PutFastPath {
   readonly #ports: PutFastPathPorts;
-  readonly #entry = new OperationEntry();
+  readonly #entry = new OperationView();
   readonly #putView = new PutRequestView();
   readonly #conditionalPutView = new ConditionalPutView();
   /** The operations since {@link flushMetrics}: their kind, number, and the start of the first one. */
@@ -75,44 +73,7 @@ export class PutFastPath {
     if (lease === 0n) leases.detach(key);
     else leases.attach(lease, key);
     const waiter = this.#ports.claim(this.#entry.idLow, this.#entry.idHigh);
-    waiter?.applied(revision, operation === 'Put' ? NO_FIELDS : new SucceededPut(revision));
+    waiter?.applied(revision, operation === 'Put' ? NO_FIELDS : new SucceededPutFields(revision));
     return true;
   }
 }
-
-/** Encoded fields of a TxnResponse: `succeeded`, and the response of one put, whose header has the revision. */
-class SucceededPut implements ResponseFields {
-  readonly byteLength: number;
-  readonly #revision: number;
-
-  constructor(revision: number) {
-    this.#revision = revision;
-    let bytes = 10;
-    for (let rest = revision; rest >= 0x80; rest = Math.floor(rest / 0x80)) bytes++;
-    this.byteLength = bytes;
-  }
-
-  writeTo(into: Uint8Array, start: number): void {
-    // Each length covers all following bytes.
-    const { byteLength } = this;
-    into[start] = SUCCEEDED;
-    into[start + 1] = 1;
-    into[start + 2] = RESPONSES;
-    into[start + 3] = byteLength - 4;
-    into[start + 4] = RESPONSE_PUT;
-    into[start + 5] = byteLength - 6;
-    into[start + 6] = HEADER;
-    into[start + 7] = byteLength - 8;
-    into[start + 8] = REVISION;
-    let at = start + 9;
-    let rest = this.#revision;
-    for (; rest >= 0x80; rest = Math.floor(rest / 0x80)) into[at++] = (rest % 0x80) | 0x80;
-    into[at] = rest;
-  }
-}
-
-const SUCCEEDED = 0x10;
-const RESPONSES = 0x1a;
-const RESPONSE_PUT = 0x12;
-const HEADER = 0x0a;
-const REVISION = 0x18;

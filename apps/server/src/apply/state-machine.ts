@@ -1,8 +1,9 @@
 import { AuthError } from '@kontiki/auth';
 import { ETCD_VERSION } from '@kontiki/cluster';
-import { decodeRequest, type EncodedOperation } from '@kontiki/datadir';
+import { decodeRequest } from '@kontiki/datadir';
 import { LeaseError } from '@kontiki/lease';
 import { MvccError } from '@kontiki/mvcc';
+import type { EncodedOperation } from '@kontiki/proto';
 import type { Applied, ConfState, Entry, MembershipChange, Snapshot, StateMachine } from '@kontiki/raft';
 import { applyRequest, type Reply, type Request, RequestError, revisionHeader } from '@kontiki/rules';
 import { ServerError } from '../errors.js';

@@ -1,5 +1,4 @@
-import type { EncodedOperation } from '@kontiki/datadir';
-import { rpc } from '@kontiki/proto';
+import { type EncodedOperation, rpc } from '@kontiki/proto';
 import type { Reply } from '@kontiki/rules';
 
 /** The encoded fields of a response without its header. Stays valid after the callback. */

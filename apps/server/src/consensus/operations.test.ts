@@ -1,4 +1,4 @@
-import { OperationEntry } from '@kontiki/datadir';
+import { OperationView } from '@kontiki/proto';
 import { type ProposalBatch, RaftError } from '@kontiki/raft';
 import { describe, expect, it } from 'vitest';
 import { NO_FIELDS, type Waiter } from '../apply/waiter.js';
@@ -24,7 +24,7 @@ function start(maxRequestBytes = 100_000) {
   const submit = (name: string, body = Buffer.from(name)): void => operations.submit('put', body, waiter(name));
   /** Applies entries and calls their waiters. */
   const apply = (entries: readonly Uint8Array[]): void => {
-    const entry = new OperationEntry();
+    const entry = new OperationView();
     for (const [i, data] of entries.entries()) {
       expect(entry.read(data)).toBe(true);
       operations.claim(entry.idLow, entry.idHigh)?.applied(i, NO_FIELDS);
@@ -79,7 +79,7 @@ describe('operations', () => {
       Buffer.alloc(size, i),
     );
     for (const [i, body] of bodies.entries()) submit(`${i}`, body);
-    const entry = new OperationEntry();
+    const entry = new OperationView();
     const entries = batches.flatMap((batch) => batch.take());
     for (const [i, data] of entries.entries()) {
       expect(entry.read(data)).toBe(true);

@@ -1,12 +1,12 @@
 import type { Identity } from '@kontiki/auth';
+import { headerOf } from '@kontiki/datadir';
 import {
   type EncodedOperation,
   encodeOperationWithHeader,
-  headerOf,
+  internal,
   maxEntryBytes,
   writeOperation,
-} from '@kontiki/datadir';
-import { internal } from '@kontiki/proto';
+} from '@kontiki/proto';
 import type { ProposalBatch, RaftError } from '@kontiki/raft';
 import type { Waiter } from '../apply/waiter.js';
 import { ServerError } from '../errors.js';

@@ -1,6 +1,7 @@
 import type { Identity } from '@kontiki/auth';
 import { encodeMemberChange, type MemberChange } from '@kontiki/cluster';
-import { type EncodedOperation, encodeRequest, headerOf } from '@kontiki/datadir';
+import { encodeRequest, headerOf } from '@kontiki/datadir';
+import type { EncodedOperation } from '@kontiki/proto';
 import { type MembershipChange, type RaftDriver, RaftError, type RaftErrorCode } from '@kontiki/raft';
 import type { Reply, Request } from '@kontiki/rules';
 import type { Clock } from '@kontiki/std';

@@ -1,17 +1,11 @@
 import { type Key, single } from '@kontiki/mvcc';
-import { numberFieldBytes, putNumberField } from '@kontiki/proto';
+import { GetRequestView, PreencodedGetResponse } from '@kontiki/proto';
 import type { HeaderField } from '@kontiki/rules';
 import { type Histogram, toLatin1 } from '@kontiki/std';
 import type { Reader } from '../consensus/read-barrier.js';
 import { ServerError } from '../errors.js';
 import type { Parts } from '../member-parts.js';
-import { GetRequestView } from './get-request-view.js';
-import type { FastPath, OutgoingMessage, UnaryCall } from './service.js';
-
-/** Tags of the fields of a RangeResponse. */
-const KVS = 0x12;
-const COUNT = 0x20;
-const COUNT_BYTES = 2;
+import type { FastPath, UnaryCall } from './service.js';
 
 export interface GetDependencies {
   readonly member: Parts<'consensus' | 'store'>;
@@ -77,37 +71,10 @@ class Get implements Reader {
   #respond(entry: Uint8Array | undefined, revision: number, startedMs: number): void {
     const { member, headers, seconds } = this.#dependencies;
     seconds(true).observe((member.consensus.nowMs() - startedMs) / 1000);
-    this.#call.respond(new GetResponse(headers.encode(revision), entry), revision);
+    this.#call.respond(new PreencodedGetResponse(headers.encode(revision), entry), revision);
   }
 
   failed(error: unknown): void {
     this.#call.fail(error);
-  }
-}
-
-/** A RangeResponse with one entry or none. */
-class GetResponse implements OutgoingMessage {
-  readonly byteLength: number;
-  readonly #header: Uint8Array;
-  readonly #entry: Uint8Array | undefined;
-
-  constructor(header: Uint8Array, entry: Uint8Array | undefined) {
-    this.#header = header;
-    this.#entry = entry;
-    this.byteLength =
-      header.length + (entry === undefined ? 0 : numberFieldBytes(entry.length) + entry.length + COUNT_BYTES);
-  }
-
-  get summary(): { readonly count: number } {
-    return { count: this.#entry === undefined ? 0 : 1 };
-  }
-
-  writeTo(into: Uint8Array, start: number): void {
-    const entry = this.#entry;
-    into.set(this.#header, start);
-    if (entry === undefined) return;
-    const at = putNumberField(into, start + this.#header.length, KVS, entry.length);
-    into.set(entry, at);
-    putNumberField(into, at + entry.length, COUNT, 1);
   }
 }

@@ -1,5 +1,5 @@
 import { single } from '@kontiki/mvcc';
-import { rpc } from '@kontiki/proto';
+import { KeepAliveResponseFields, rpc } from '@kontiki/proto';
 import { CallerPermissions, checkKeepAlivePermission, HeaderField, header } from '@kontiki/rules';
 import { type Counter, toLatin1 } from '@kontiki/std';
 import { costOfLease } from '../apply/quota.js';
@@ -7,7 +7,6 @@ import { LEASE_NOT_FOUND_TTL } from '../consensus/lease-forwarder.js';
 import { RenewalStream } from '../consensus/renewal-stream.js';
 import type { Parts } from '../member-parts.js';
 import { checkQuota } from './check-quota.js';
-import { KeepAliveResponseFields } from './keep-alive-response.js';
 import { ResponseWithHeader } from './response-with-header.js';
 import { type Service, service } from './service.js';
 

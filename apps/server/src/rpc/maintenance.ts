@@ -1,6 +1,7 @@
 import { ETCD_VERSION, storageVersionOf } from '@kontiki/cluster';
 import { formatDuration } from '@kontiki/daemon/flags';
 import { BinaryWriter, rpc } from '@kontiki/proto';
+import { SnapshotResponseTag } from '@kontiki/proto/tags';
 import { header } from '@kontiki/rules';
 import { type Clock, EMPTY, type Logger } from '@kontiki/std';
 import { ServerError } from '../errors.js';
@@ -21,8 +22,6 @@ export interface MaintenanceOptions {
 
 /** Size of one message of a snapshot. Most clients accept up to 4 MB, and larger messages are not faster. */
 const CHUNK_BYTES = 256 * 1024;
-/** Field number and wire type of SnapshotResponse's `blob`. */
-const BLOB = 26;
 
 export function maintenanceService(
   member: Parts<
@@ -157,7 +156,7 @@ class SnapshotChunk implements OutgoingMessage {
   constructor(remainingBytes: number, blob: Uint8Array, storageVersion: string) {
     const rest = { header: undefined, remainingBytes, blob: EMPTY, version: storageVersion };
     const writer = rpc.SnapshotResponse.encode(rest, new BinaryWriter());
-    this.#head = writer.uint32(BLOB).uint32(blob.length).finish();
+    this.#head = writer.tag(SnapshotResponseTag.blob).uint32(blob.length).finish();
     this.#blob = blob;
     this.byteLength = this.#head.length + blob.length;
   }

@@ -13,7 +13,6 @@ const CHUNK_BYTES = 1024 * 1024;
  * compacted: then it gets the same error as from etcd.
  */
 const PIN_MS = 30_000;
-const RANGE_RESPONSE_TAG = 0x0a;
 
 export interface RangeStreamOptions {
   readonly member: Parts<'consensus' | 'store' | 'auth'>;
@@ -84,15 +83,6 @@ async function sendChunks(
   );
 }
 
-/** Encodes a RangeStreamResponse with that response as its only field. */
 function toStreamResponse(response: PreencodedRangeResponse): EncodedParts {
-  const { byteLength } = response;
-  const head = [RANGE_RESPONSE_TAG];
-  let length = byteLength;
-  for (; length > 0x7f; length >>>= 7) head.push((length & 0x7f) | 0x80);
-  head.push(length);
-  const bytes = new Uint8Array(head.length + byteLength);
-  bytes.set(head);
-  response.writeTo(bytes, head.length);
-  return new EncodedParts([bytes]);
+  return new EncodedParts([response.toStreamResponse()]);
 }

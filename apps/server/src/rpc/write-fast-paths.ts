@@ -1,5 +1,4 @@
-import { ConditionalPutView } from '../apply/conditional-put-view.js';
-import { PutRequestView } from '../apply/put-request-view.js';
+import { ConditionalPutView, PutRequestView } from '@kontiki/proto';
 import { costOfKey } from '../apply/quota.js';
 import type { Waiter } from '../apply/waiter.js';
 import type { Parts } from '../member-parts.js';

@@ -1,6 +1,5 @@
-import { encodeOperationWithHeader, maxEntryBytes, writeOperation } from '@kontiki/datadir';
 import type { UnaryCall } from '@kontiki/grpc';
-import { rpc } from '@kontiki/proto';
+import { encodeOperationWithHeader, maxEntryBytes, rpc, writeOperation } from '@kontiki/proto';
 import type { Entry } from '@kontiki/raft';
 import { SeededRandom } from '@kontiki/std';
 import { ManualClock } from '@kontiki/std/testing';

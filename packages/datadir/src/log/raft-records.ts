@@ -1,9 +1,11 @@
 /**
  * Encodes and decodes the record types of etcd's write-ahead log.
  */
-import { etcdserver, raft, wal as walpb } from '@kontiki/proto';
+
+import { EntryView, entrySize, etcdserver, raft, wal as walpb, writeEntry } from '@kontiki/proto';
+import { EntryTag } from '@kontiki/proto/tags';
 import type { ConfState, Entry, HardState } from '@kontiki/raft';
-import { concat, EMPTY, equals } from '@kontiki/std';
+import { concat, equals } from '@kontiki/std';
 import type { WalRecord, WalRecordWriter } from '@kontiki/wal';
 
 export const METADATA = 1;
@@ -34,7 +36,7 @@ const ENTRY_TYPES = {
 const ENTRY_KINDS = ['normal', 'change', 'changeV2'] as const;
 
 /** The field `Data`, present but empty. */
-const EMPTY_CONTENT = Uint8Array.of(0x22, 0);
+const EMPTY_CONTENT = Uint8Array.of(EntryTag.Data, 0);
 
 export function encodeEntry(entry: Entry): WalRecord {
   const data = raft.Entry.encode({
@@ -48,107 +50,38 @@ export function encodeEntry(entry: Entry): WalRecord {
   return { type: ENTRY, data: bare ? concat([data, EMPTY_CONTENT]) : data };
 }
 
-const TYPE_TAG = 0x08;
-const TERM_TAG = 0x10;
-const INDEX_TAG = 0x18;
-const DATA_TAG = 0x22;
-/** The scale of the last group of seven bits in a safe integer. */
-const MAX_VARINT_SCALE = 2 ** 49;
-
-/** The record of a normal entry, with the same bytes as {@link encodeEntry}. It is written without an intermediate buffer, as most records are normal entries. */
+/**
+ * The record of a normal entry, with the same bytes as {@link encodeEntry}. It is written without an intermediate
+ * buffer, as most records are normal entries.
+ */
 export class EntryRecord implements WalRecordWriter {
   readonly type: number = ENTRY;
   readonly byteLength: number;
   readonly #entry: Entry;
 
   constructor(entry: Entry) {
-    const { length } = entry.data;
     this.#entry = entry;
-    const data = length === 0 ? 0 : 1 + varintBytes(length) + length;
-    this.byteLength = 4 + varintBytes(entry.term) + varintBytes(entry.index) + data;
+    this.byteLength = entrySize(entry);
   }
 
   writeTo(into: Uint8Array, start: number): void {
-    const { term, index, data } = this.#entry;
-    into[start] = TYPE_TAG;
-    into[start + 1] = ENTRY_TYPES.normal;
-    let at = putNumber(into, start + 2, TERM_TAG, term);
-    at = putNumber(into, at, INDEX_TAG, index);
-    if (data.length === 0) return;
-    into.set(data, putNumber(into, at, DATA_TAG, data.length));
+    writeEntry(into, start, ENTRY_TYPES.normal, this.#entry);
   }
 }
 
-function varintBytes(value: number): number {
-  let bytes = 1;
-  for (let rest = value; rest >= 0x80; rest = Math.floor(rest / 0x80)) bytes++;
-  return bytes;
-}
-
-/** Writes a tag and a varint. @returns the offset after them */
-function putNumber(into: Uint8Array, start: number, tag: number, value: number): number {
-  let at = start;
-  into[at++] = tag;
-  let rest = value;
-  for (; rest >= 0x80; rest = Math.floor(rest / 0x80)) into[at++] = (rest % 0x80) | 0x80;
-  into[at++] = rest;
-  return at;
-}
+const usualEntry = new EntryView();
 
 /** @returns an entry whose data is a part of the record. @throws Error for an unknown entry type */
 export function decodeEntry(data: Uint8Array): Entry {
-  if (!usualEntry.read(data)) return decodeAnyEntry(data);
-  const { type, term, index, contentAt } = usualEntry;
-  return { kind: ENTRY_KINDS[type]!, term, index, data: contentAt === data.length ? EMPTY : data.subarray(contentAt) };
+  if (!usualEntry.read(data, 0, data.length)) return decodeAnyEntry(data);
+  const { type, term, index } = usualEntry;
+  return { kind: ENTRY_KINDS[type], term, index, data: usualEntry.data(data, data.length) };
 }
 
 /** The index of an entry, without decoding it. @throws as {@link decodeEntry} */
 export function indexOfEntry(data: Uint8Array): number {
-  return usualEntry.read(data) ? usualEntry.index : decodeAnyEntry(data).index;
+  return usualEntry.read(data, 0, data.length) ? usualEntry.index : decodeAnyEntry(data).index;
 }
-
-/**
- * Reads an entry whose fields have the order in which etcd and {@link EntryRecord} write them, without creating objects: a start reads up to
- * a million.
- */
-class UsualEntry {
-  type = 0;
-  term = 0;
-  index = 0;
-  /** Offset of the content in the record, which ends with it. */
-  contentAt = 0;
-  #at = 0;
-
-  /** @returns false for any other record; the fields have no meaning then */
-  read(data: Uint8Array): boolean {
-    this.type = data[1]!;
-    if (data[0] !== TYPE_TAG || ENTRY_KINDS[this.type] === undefined || data[2] !== TERM_TAG) return false;
-    this.#at = 3;
-    this.term = this.#number(data);
-    if (data[this.#at++] !== INDEX_TAG) return false;
-    this.index = this.#number(data);
-    if (!Number.isSafeInteger(this.term) || !Number.isSafeInteger(this.index)) return false;
-    let length = 0;
-    if (this.#at < data.length) {
-      if (data[this.#at++] !== DATA_TAG) return false;
-      length = this.#number(data);
-    }
-    this.contentAt = this.#at;
-    return this.#at + length === data.length;
-  }
-
-  #number(data: Uint8Array): number {
-    let value = 0;
-    for (let scale = 1; scale <= MAX_VARINT_SCALE; scale *= 0x80) {
-      const byte = data[this.#at++]!;
-      value += (byte & 0x7f) * scale;
-      if (!(byte >= 0x80)) return this.#at > data.length ? Number.NaN : value;
-    }
-    return Number.NaN;
-  }
-}
-
-const usualEntry = new UsualEntry();
 
 function decodeAnyEntry(data: Uint8Array): Entry {
   const { Type, Term, Index, Data } = raft.Entry.decode(data);
@@ -225,12 +158,12 @@ export function checkRecord({ type, data }: WalRecord): string | undefined {
 
 /** @throws Error if it is not an entry at all */
 function isPlausibleEntry(data: Uint8Array): boolean {
-  if (!usualEntry.read(data)) {
+  if (!usualEntry.read(data, 0, data.length)) {
     const entry = decodeAnyEntry(data);
     return isPlausible(entry.kind, entry.term, entry.index, entry.data.length > 0);
   }
-  const { type, term, index, contentAt } = usualEntry;
-  return isPlausible(ENTRY_KINDS[type]!, term, index, contentAt < data.length);
+  const { type, term, index, dataStart } = usualEntry;
+  return isPlausible(ENTRY_KINDS[type], term, index, dataStart < data.length);
 }
 
 /** The first entry of a leader's term is empty; so is the change that leaves a joint configuration. */

@@ -1,7 +1,6 @@
-import { etcdserver, internal, rpc } from '@kontiki/proto';
+import { type EncodedOperation, etcdserver, internal, maxEntryBytes, rpc, writeOperation } from '@kontiki/proto';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type EncodedOperation, maxEntryBytes, writeOperation } from './operation.js';
 import { decodeRequest, encodeRequest } from './request.js';
 import { isV2Request } from './v2-request.js';
 

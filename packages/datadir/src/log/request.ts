@@ -1,7 +1,6 @@
 import type { Identity } from '@kontiki/auth';
-import { internal, rpc } from '@kontiki/proto';
+import { internal, OperationView, rpc } from '@kontiki/proto';
 import type { Request } from '@kontiki/rules';
-import { OperationEntry } from './operation.js';
 import { decodeV2Request, isV2Request, translateV2Request } from './v2-request.js';
 
 const EMPTY = internal.InternalRaftRequest.create();
@@ -35,7 +34,7 @@ function decodeAny(data: Uint8Array): Request {
 }
 
 /** Reused by every call. */
-const entry = new OperationEntry();
+const entry = new OperationView();
 
 function decodeOperation(data: Uint8Array): Request | undefined {
   if (!entry.read(data)) return undefined;

@@ -1,12 +1,13 @@
 import { etcdserver, type internal } from '@kontiki/proto';
+import { RequestTag } from '@kontiki/proto/tags';
+import { VarintReader } from '@kontiki/std';
 
 /** The v3 request that a v2 request is translated to. */
 type Translated = Pick<internal.InternalRaftRequest, 'clusterMemberAttrSet' | 'clusterVersionSet'>;
 
 const ATTRIBUTES = /^\/0\/members\/([0-9a-f]{1,16})\/attributes$/;
 const CLUSTER_VERSION = '/0/version';
-const ID_TAG = 0x08;
-const SECOND_FIELD_TAG = 0x12;
+const varint = new VarintReader();
 
 /**
  * Whether an entry is a request of etcd's v2 API, with which members up to 3.5 publish their attributes and set the
@@ -14,14 +15,10 @@ const SECOND_FIELD_TAG = 0x12;
  * entries have a message, which never starts with one.
  */
 export function isV2Request(data: Uint8Array): boolean {
-  let at = 0;
-  if (data[at] === ID_TAG) {
-    at++;
-    while ((data[at] ?? 0) >= 0x80) at++;
-    at++;
-  }
+  const at = data[0] === RequestTag.ID ? varint.read64(data, 1, data.length) : 0;
+  if (at < 0) return false;
   const first = data[at + 2];
-  return data[at] === SECOND_FIELD_TAG && first !== undefined && first >= 0x41 && first <= 0x5a;
+  return data[at] === RequestTag.Method && first !== undefined && first >= 0x41 && first <= 0x5a;
 }
 
 /** @throws Error if the bytes are not a v2 request */

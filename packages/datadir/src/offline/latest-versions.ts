@@ -8,11 +8,12 @@
  *   pass 2:  the other quarter      pass 3:  the other half
  */
 
+import { KeyValueTag } from '@kontiki/proto/tags';
+import { VarintReader } from '@kontiki/std';
 import { OfflineError } from '../errors.js';
 import { sha256Latin1 } from '../snapshot/sha256.js';
 
-/** Protobuf tag of the key, the first field of a KeyValue. */
-const KEY_TAG = 0x0a;
+const varint = new VarintReader();
 
 /** The number of words of 32 bits, for the hash of a key. */
 const WORDS = 4;
@@ -58,15 +59,11 @@ export class LatestVersions {
     let start = 0;
     let end = 0;
     // Fields are in the order of their numbers; an empty key is omitted.
-    if (keyValue[0] === KEY_TAG) {
-      let length = 0;
-      for (let shift = 0; ; shift += 7) {
-        const byte = keyValue[++start]!;
-        length += (byte & 0x7f) * 2 ** shift;
-        if (!(byte >= 0x80)) break;
-      }
-      end = ++start + length;
-      if (!(end <= keyValue.length))
+    if (keyValue[0] === KeyValueTag.key) {
+      const length = varint.read(keyValue, 1, keyValue.length);
+      start = varint.end;
+      end = start + length;
+      if (length < 0 || end > keyValue.length)
         throw new OfflineError('OFFLINE_CORRUPT', 'cannot unmarshal value: its key is cut short');
     }
     const hash = sha256Latin1(keyValue.subarray(start, end));

@@ -1,11 +1,13 @@
-import { raft } from '@kontiki/proto';
+import { EntryView, raft } from '@kontiki/proto';
 import type { ConfState, Entry, EntryKind, Message, ProposedEntry, Snapshot } from '@kontiki/raft';
 import { EMPTY } from '@kontiki/std';
 import { PeerError } from '../errors.js';
-import { ENTRY_KINDS, readEntry } from './entry-bytes.js';
 import { encodeShortMessage } from './short-messages.js';
 
 const TYPES = raft.MessageType;
+/** Indexed by the value of raftpb.EntryType. */
+const ENTRY_KINDS: readonly EntryKind[] = ['normal', 'change', 'changeV2'];
+const usualEntry = new EntryView();
 const TRANSFER: Uint8Array = new TextEncoder().encode('CampaignTransfer');
 
 /** Encodes a message as raftpb.Message. The table in `message.ts` of `@kontiki/raft` shows the mapping. */
@@ -24,7 +26,10 @@ export function decodeMessage(bytes: Uint8Array): Message | undefined {
 
 /** Decodes the raftpb.Entry in `[start, end)`. Its data is a view. @throws PeerError MALFORMED_FRAME */
 export function decodeEntry(bytes: Uint8Array, start: number, end: number): Entry {
-  return readEntry(bytes, start, end) ?? entryFromWire(decoded(() => raft.Entry.decode(bytes.subarray(start, end))));
+  if (!usualEntry.read(bytes, start, end))
+    return entryFromWire(decoded(() => raft.Entry.decode(bytes.subarray(start, end))));
+  const { index, term, type } = usualEntry;
+  return { index, term, kind: kindOf(type), data: usualEntry.data(bytes, end) };
 }
 
 /** Whether a message only keeps the connection alive: a raft heartbeat with the ids 0. */
@@ -201,7 +206,7 @@ function proposedFromWire({ Type, Data }: raft.Entry): ProposedEntry {
   return { kind: kindOf(Type), data: Data };
 }
 
-function typeOf(kind: EntryKind): raft.EntryType {
+export function typeOf(kind: EntryKind): raft.EntryType {
   return ENTRY_KINDS.indexOf(kind) as raft.EntryType;
 }
 

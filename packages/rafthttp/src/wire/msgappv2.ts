@@ -11,11 +11,11 @@
  * Numbers are big-endian. A frame of type 1 is an append in the remembered term whose previous entry has the remembered
  * index and the same term.
  */
+import { entrySize, writeEntry } from '@kontiki/proto';
 import type { AppendMessage, Entry } from '@kontiki/raft';
 import { PeerError } from '../errors.js';
 import { allocate, ByteQueue, writeUint64 } from './byte-queue.js';
-import { checkNext, decodeEntry, decodeMessage, encodeMessage } from './codec.js';
-import { entrySize, writeEntry } from './entry-bytes.js';
+import { checkNext, decodeEntry, decodeMessage, encodeMessage, typeOf } from './codec.js';
 import type { Emit, FrameDecoder, FrameEncoder } from './frames.js';
 import { checkedLength, LENGTH_BYTES } from './message-stream.js';
 
@@ -207,7 +207,7 @@ function encodeContinuation(entries: readonly Entry[], commit: number): Uint8Arr
   let at = 1 + LENGTH_BYTES;
   for (const entry of entries) {
     const start = at + LENGTH_BYTES;
-    const end = writeEntry(frame, start, entry);
+    const end = writeEntry(frame, start, typeOf(entry.kind), entry);
     writeUint64(frame, at, end - start);
     at = end;
   }

@@ -2,24 +2,15 @@
  * A hand-written codec for the messages without entries that members exchange for every commit and every linearizable
  * read. A caller waits for each of them, and the generated code takes several times as long.
  */
-import { raft } from '@kontiki/proto';
+
+import { putFieldHead, raft } from '@kontiki/proto';
+import { MessageTag } from '@kontiki/proto/tags';
 import type { Message } from '@kontiki/raft';
-import { EMPTY } from '@kontiki/std';
-import { readVarint, varintSize, writeVarint } from './entry-bytes.js';
+import { bigVarintSize, EMPTY, VarintReader, varintSize, writeBigVarint } from '@kontiki/std';
 
 const TYPES = raft.MessageType;
 
-const TYPE_TAG = 0x08;
-const TO_TAG = 0x10;
-const FROM_TAG = 0x18;
-const TERM_TAG = 0x20;
-const LOG_TERM_TAG = 0x28;
-const INDEX_TAG = 0x30;
-const COMMIT_TAG = 0x40;
-const REJECT_TAG = 0x50;
-const REJECT_HINT_TAG = 0x58;
-const CONTEXT_TAG = 0x62;
-const VOTE_TAG = 0x68;
+const varint = new VarintReader();
 
 /** Maximum size without the context: eleven tags, three ids, five numbers, a type and a boolean. */
 const MAX_BYTES = 11 + 3 * 10 + 5 * 8 + 2;
@@ -55,19 +46,19 @@ export function encodeShortMessage(message: Message, start: number): Uint8Array 
  */
 export function decodeShortMessage(bytes: Uint8Array): Message | undefined {
   const type = bytes[1];
-  if (bytes[0] !== TYPE_TAG) return undefined;
+  if (bytes[0] !== MessageTag.type) return undefined;
   if (type !== TYPES.MsgAppResp && type !== TYPES.MsgHeartbeat && type !== TYPES.MsgHeartbeatResp) return undefined;
   const fields = new FieldReader(bytes, 2);
-  const to = fields.id(TO_TAG);
-  const from = fields.id(FROM_TAG);
-  const term = fields.number(TERM_TAG);
-  const hintTerm = fields.number(LOG_TERM_TAG);
-  const index = fields.number(INDEX_TAG);
-  const commit = fields.number(COMMIT_TAG);
-  const reject = fields.number(REJECT_TAG);
-  const hintIndex = fields.number(REJECT_HINT_TAG);
-  const context = fields.bytes(CONTEXT_TAG);
-  fields.number(VOTE_TAG);
+  const to = fields.id(MessageTag.to);
+  const from = fields.id(MessageTag.from);
+  const term = fields.number(MessageTag.term);
+  const hintTerm = fields.number(MessageTag.logTerm);
+  const index = fields.number(MessageTag.index);
+  const commit = fields.number(MessageTag.commit);
+  const reject = fields.number(MessageTag.reject);
+  const hintIndex = fields.number(MessageTag.rejectHint);
+  const context = fields.bytes(MessageTag.context);
+  fields.number(MessageTag.vote);
   if (!fields.isComplete || term === 0 || reject > 1) return undefined;
   if (type === TYPES.MsgHeartbeat) return { type: 'heartbeat', from, to, term, commit, context };
   if (type === TYPES.MsgHeartbeatResp) return { type: 'heartbeatReply', from, to, term, context };
@@ -89,18 +80,18 @@ class FieldReader {
   }
 
   number(tag: number): number {
-    const value = this.#bytes[this.#at] === tag ? readVarint(this.#bytes, this.#at + 1) : -1;
+    const value = this.#bytes[this.#at] === tag ? varint.read(this.#bytes, this.#at + 1, this.#bytes.length) : -1;
     if (value < 0) return this.#fail();
-    this.#at += 1 + varintSize(value);
+    this.#at = varint.end;
     return value;
   }
 
   /** An id that this process has encoded before, as those of the sender and the receiver. */
   id(tag: number): bigint {
     if (this.#bytes[this.#at] === tag) {
-      for (const [id, varint] of idBytes) {
-        if (!startsWith(this.#bytes, this.#at + 1, varint)) continue;
-        this.#at += 1 + varint.length;
+      for (const [id, encoded] of idBytes) {
+        if (!startsWith(this.#bytes, this.#at + 1, encoded)) continue;
+        this.#at += 1 + encoded.length;
         return id;
       }
     }
@@ -141,45 +132,34 @@ function encode(
 ): Uint8Array {
   const bytes = Buffer.allocUnsafe(start + MAX_BYTES + context.length + varintSize(context.length));
   let at = start;
-  bytes[at++] = TYPE_TAG;
+  bytes[at++] = MessageTag.type;
   bytes[at++] = type;
-  at = writeId(bytes, at, TO_TAG, to);
-  at = writeId(bytes, at, FROM_TAG, from);
-  at = writeNumber(bytes, at, TERM_TAG, term);
-  at = writeNumber(bytes, at, LOG_TERM_TAG, logTerm);
-  at = writeNumber(bytes, at, INDEX_TAG, index);
-  at = writeNumber(bytes, at, COMMIT_TAG, commit);
-  at = writeNumber(bytes, at, REJECT_TAG, reject ? 1 : 0);
-  at = writeNumber(bytes, at, REJECT_HINT_TAG, rejectHint);
+  at = writeId(bytes, at, MessageTag.to, to);
+  at = writeId(bytes, at, MessageTag.from, from);
+  at = putFieldHead(bytes, at, MessageTag.term, term);
+  at = putFieldHead(bytes, at, MessageTag.logTerm, logTerm);
+  at = putFieldHead(bytes, at, MessageTag.index, index);
+  at = putFieldHead(bytes, at, MessageTag.commit, commit);
+  at = putFieldHead(bytes, at, MessageTag.reject, reject ? 1 : 0);
+  at = putFieldHead(bytes, at, MessageTag.rejectHint, rejectHint);
   if (context.length > 0) {
-    at = writeNumber(bytes, at, CONTEXT_TAG, context.length);
+    at = putFieldHead(bytes, at, MessageTag.context, context.length);
     bytes.set(context, at);
     at += context.length;
   }
-  at = writeNumber(bytes, at, VOTE_TAG, 0);
+  at = putFieldHead(bytes, at, MessageTag.vote, 0);
   return bytes.subarray(0, at);
 }
 
-function writeNumber(target: Uint8Array, at: number, tag: number, value: number): number {
-  target[at] = tag;
-  return writeVarint(target, at + 1, value);
-}
-
 function writeId(target: Uint8Array, at: number, tag: number, id: bigint): number {
-  let varint = idBytes.get(id);
-  if (varint === undefined) {
-    varint = varintOf(id);
+  let encoded = idBytes.get(id);
+  if (encoded === undefined) {
+    encoded = new Uint8Array(bigVarintSize(id));
+    writeBigVarint(encoded, 0, id);
     if (idBytes.size >= MAX_IDS) idBytes.clear();
-    idBytes.set(id, varint);
+    idBytes.set(id, encoded);
   }
   target[at] = tag;
-  target.set(varint, at + 1);
-  return at + 1 + varint.length;
-}
-
-function varintOf(id: bigint): Uint8Array {
-  const bytes: number[] = [];
-  let rest = id;
-  for (; rest >= 0x80n; rest >>= 7n) bytes.push(Number(rest & 0x7fn) | 0x80);
-  return Uint8Array.of(...bytes, Number(rest));
+  target.set(encoded, at + 1);
+  return at + 1 + encoded.length;
 }

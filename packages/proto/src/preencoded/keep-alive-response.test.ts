@@ -1,6 +1,6 @@
-import { rpc } from '@kontiki/proto';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import * as rpc from '../gen/rpc.js';
 import { KeepAliveResponseFields } from './keep-alive-response.js';
 
 const id = fc.oneof(fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }), fc.bigInt({ min: 0n, max: 2n ** 35n }));

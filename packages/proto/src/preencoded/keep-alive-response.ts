@@ -1,12 +1,10 @@
-import { idFieldBytes, numberFieldBytes, putIdField, putNumberField } from '@kontiki/proto';
-import type { ResponseFields } from '../apply/waiter.js';
+import { LeaseKeepAliveResponseTag } from '../gen/tags.js';
+import { idFieldBytes, numberFieldBytes, putIdField, putNumberField } from './fields.js';
 
-const ID_TAG = 0x10;
-const TTL_TAG = 0x18;
 const WORDS: DataView = new DataView(new ArrayBuffer(8));
 
 /** The fields of a LeaseKeepAliveResponse without its header. */
-export class KeepAliveResponseFields implements ResponseFields {
+export class KeepAliveResponseFields {
   readonly byteLength: number;
   readonly #high: number;
   readonly #low: number;
@@ -21,7 +19,7 @@ export class KeepAliveResponseFields implements ResponseFields {
   }
 
   writeTo(into: Uint8Array, start: number): void {
-    const at = putIdField(into, start, ID_TAG, this.#high, this.#low);
-    putNumberField(into, at, TTL_TAG, this.#ttlSeconds);
+    const at = putIdField(into, start, LeaseKeepAliveResponseTag.ID, this.#high, this.#low);
+    putNumberField(into, at, LeaseKeepAliveResponseTag.TTL, this.#ttlSeconds);
   }
 }

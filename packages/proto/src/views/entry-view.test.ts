@@ -1,8 +1,14 @@
-import { raft } from '@kontiki/proto';
-import type { Entry, EntryKind } from '@kontiki/raft';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { ENTRY_KINDS, entrySize, readEntry, writeEntry } from './entry-bytes.js';
+import * as raft from '../gen/raft.js';
+import { entrySize, writeEntry } from '../preencoded/entry.js';
+import { EntryView } from './entry-view.js';
+
+function readEntry(bytes: Uint8Array, start: number, end: number): raft.Entry | undefined {
+  const view = new EntryView();
+  if (!view.read(bytes, start, end)) return undefined;
+  return { Type: view.type, Term: view.term, Index: view.index, Data: view.data(bytes, end) };
+}
 
 const number = fc.oneof(
   fc.nat({ max: 300 }),
@@ -10,25 +16,23 @@ const number = fc.oneof(
   fc.nat({ max: 53 }).map((n) => 2 ** n - 1),
 );
 
-it('writes the same bytes as the generated code', () =>
+it('writes the same bytes as the generated code, and reads them', () =>
   fc.assert(
     fc.property(
-      fc.constantFrom<EntryKind>('normal', 'change', 'changeV2'),
+      fc.constantFrom(...Object.values(raft.EntryType)),
       number,
       number,
       fc.uint8Array({ maxLength: 300 }),
       fc.nat({ max: 3 }),
-      (kind, term, index, data, start) => {
-        const entry: Entry = { index, term, kind, data };
-        const Type = ENTRY_KINDS.indexOf(kind) as raft.EntryType;
-        const expected = raft.Entry.encode({ Type, Term: term, Index: index, Data: data }).finish();
-        expect(entrySize(entry)).toBe(expected.length);
+      (Type, term, index, data, start) => {
+        const entry = { Type, Term: term, Index: index, Data: data };
+        const expected = raft.Entry.encode(entry).finish();
+        expect(entrySize({ term, index, data })).toBe(expected.length);
         const target = new Uint8Array(start + expected.length + 1).fill(0xee);
-        expect(writeEntry(target, start, entry)).toBe(start + expected.length);
+        expect(writeEntry(target, start, Type, { term, index, data })).toBe(start + expected.length);
         expect(Buffer.compare(target.subarray(start, -1), expected)).toBe(0);
         expect(target.at(-1)).toBe(0xee);
-        const long = Math.max(term, index) >= 2 ** 49;
-        expect(readEntry(target, start, target.length - 1)).toEqual(long ? undefined : entry);
+        expect(readEntry(target, start, target.length - 1)).toEqual(entry);
       },
     ),
   ));
@@ -48,8 +52,7 @@ it('reads the same entry as the generated code, or returns undefined', () =>
         const end = Math.max(0, bytes.length - missing);
         const entry = readEntry(Uint8Array.from([...bytes.subarray(0, end), ...behind]), 0, end);
         if (entry === undefined) return;
-        const { Type, Term, Index, Data } = raft.Entry.decode(bytes.subarray(0, end));
-        expect(entry).toEqual({ kind: ENTRY_KINDS[Type], term: Term, index: Index, data: Data });
+        expect(entry).toEqual(raft.Entry.decode(bytes.subarray(0, end)));
       },
     ),
     { numRuns: 2000 },

@@ -1,6 +1,6 @@
-import { rpc } from '@kontiki/proto';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import * as rpc from '../gen/rpc.js';
 import { ConditionalPutView } from './conditional-put-view.js';
 
 const bytes = fc.uint8Array({ maxLength: 200 });
@@ -8,7 +8,12 @@ const put = fc.record({ key: bytes, value: bytes, lease: fc.bigInt({ min: 0n, ma
 const read = fc
   .uint8Array({ minLength: 1, maxLength: 200 })
   .map((key) => ({ request: { $case: 'requestRange' as const, value: { key } } }));
-const update = fc.record({ key: bytes, revision: fc.nat(2 ** 40), put, failure: fc.array(read, { maxLength: 1 }) });
+const update = fc.record({
+  key: bytes,
+  revision: fc.oneof(fc.nat(), fc.maxSafeNat()),
+  put,
+  failure: fc.array(read, { maxLength: 1 }),
+});
 
 /** A transaction: if the key has the mod revision, put; else read. */
 function encode({ key, revision, put: value, failure }: typeof update extends fc.Arbitrary<infer T> ? T : never) {

@@ -1,6 +1,6 @@
-import { rpc } from '@kontiki/proto';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import * as rpc from '../gen/rpc.js';
 import { PutRequestView } from './put-request-view.js';
 
 const put = fc
