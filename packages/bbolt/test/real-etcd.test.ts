@@ -5,7 +5,7 @@
 import { type ExecFileSyncOptionsWithStringEncoding, execFileSync } from 'node:child_process';
 import { cpSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { SeededRandom } from '@kontiki/std';
+import { assert, MAX_VARINT_BYTES, SeededRandom, uint64Of, VarintReader, writeVarint } from '@kontiki/std';
 import { nodeFileSystem } from '@kontiki/std/node';
 import { findEtcd, findEtcdctl, releaseOf, ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -224,14 +224,12 @@ async function stateIn(path: string): Promise<{ buckets: string[]; kvs: Kv[] }> 
 /** mvccpb.KeyValue: key 1, create_revision 2, mod_revision 3, version 4, value 5, lease 6. */
 function keyValue(bytes: Buffer): Kv {
   const fields: (Buffer | bigint | undefined)[] = [];
+  const reader = new VarintReader();
   let at = 0;
   const varint = (): bigint => {
-    let value = 0n;
-    for (let shift = 0n; ; shift += 7n) {
-      const byte = bytes[at++]!;
-      value |= BigInt(byte & 0x7f) << shift;
-      if (byte < 0x80) return value;
-    }
+    at = reader.read64(bytes, at, bytes.length);
+    assert(at > 0, 'a KeyValue has valid varints');
+    return uint64Of(reader.low, reader.high);
   };
   while (at < bytes.length) {
     const tag = Number(varint());
@@ -270,7 +268,10 @@ const meta: Records = [
 
 /** `count` keys, each put once, from revision 2 on. */
 function* revisions(count: number): Generator<Records> {
-  const varint = (value: number): number[] => (value < 128 ? [value] : [(value & 127) | 128, ...varint(value >>> 7)]);
+  const varint = (value: number): Uint8Array => {
+    const bytes = new Uint8Array(MAX_VARINT_BYTES);
+    return bytes.subarray(0, writeVarint(bytes, 0, value));
+  };
   for (let i = 0; i < count; i++) {
     const revision = Buffer.alloc(17);
     revision.writeBigUInt64BE(BigInt(i + 2));

@@ -1,5 +1,7 @@
 /** The format is etcd's: we read its files, and write the same bytes. */
+
 import { readFileSync } from 'node:fs';
+import { assert, uint64Of, VarintReader } from '@kontiki/std';
 import { MemoryFileSystem, zero } from '@kontiki/std/testing';
 import { describe, expect, it } from 'vitest';
 import { Wal, type WalRecord } from '../src/index.js';
@@ -24,14 +26,12 @@ function etcdDisk(): MemoryFileSystem {
 /** The numeric fields of a message; sufficient for raft's entries and hard states. */
 function fields(data: Uint8Array): Map<number, number> {
   const numbers = new Map<number, number>();
+  const varint = new VarintReader();
   for (let at = 0; at < data.length; ) {
     const tag = data[at++]!;
-    let value = 0;
-    for (let scale = 1; ; scale *= 0x80) {
-      const byte = data[at++]!;
-      value += (byte & 0x7f) * scale;
-      if (byte < 0x80) break;
-    }
+    at = varint.read64(data, at, data.length);
+    assert(at > 0, 'a record has valid varints');
+    const value = Number(uint64Of(varint.low, varint.high));
     numbers.set(tag >> 3, value);
     if ((tag & 7) === 2) at += value;
   }

@@ -15,6 +15,8 @@ import { connect, type Socket } from 'node:net';
 import { constants, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
+import { BinaryWriter } from '@kontiki/proto';
+import { PutRequestTag, RequestOpTag, TxnRequestTag } from '@kontiki/proto/tags';
 import { Client, findKontiki, freePorts, RawClient, ServerProcess } from '@kontiki-tools/harness';
 import { afterEach, describe, expect, it } from 'vitest';
 
@@ -406,23 +408,17 @@ describe('bad input gets an answer and harms nobody', () => {
 
 /** A PutRequest { key: "k", value } by hand. */
 function put(value: Uint8Array): Uint8Array {
-  const length: number[] = [];
-  for (let rest = value.length; ; rest >>>= 7) {
-    length.push(rest > 0x7f ? (rest & 0x7f) | 0x80 : rest);
-    if (rest <= 0x7f) break;
-  }
-  return Buffer.concat([Buffer.from([0x0a, 1, 0x6b, 0x12, ...length]), value]);
+  return new BinaryWriter().tag(PutRequestTag.key).string('k').tag(PutRequestTag.value).bytes(value).finish();
 }
 
 /** TxnRequest { success: [RequestOp { txn: TxnRequest { … } }] }, so many levels deep. */
 function nestedTxn(levels: number): Uint8Array {
-  const varint = (value: number): number[] =>
-    value > 0x7f ? [(value & 0x7f) | 0x80, ...varint(value >>> 7)] : [value];
-  const parts: Buffer[] = [];
+  const head = (tag: number, length: number): Uint8Array => new BinaryWriter().tag(tag).uint32(length).finish();
+  const parts: Uint8Array[] = [];
   let size = 0;
   for (let i = 0; i < levels; i++) {
-    const op = Buffer.from([0x22, ...varint(size)]);
-    const success = Buffer.from([0x12, ...varint(op.length + size)]);
+    const op = head(RequestOpTag.requestTxn, size);
+    const success = head(TxnRequestTag.success, op.length + size);
     parts.push(op, success);
     size += op.length + success.length;
   }

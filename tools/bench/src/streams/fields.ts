@@ -1,22 +1,15 @@
 /** Reads the Protocol Buffers fields that are needed to check a message, without creating objects. */
+import { VarintReader } from '@kontiki/std';
 
-/** Reads the varint at `at`; imprecise above 53 bits. */
+const varint = new VarintReader();
+
+/** Reads the varint at `at`; negative if it is invalid or above 53 bits. */
 export function numberAt(bytes: Uint8Array, at: number): number {
-  let value = bytes[at]!;
-  if (value < 0x80) return value;
-  value &= 0x7f;
-  let scale = 0x80;
-  for (let next = at + 1; ; next++) {
-    const byte = bytes[next]!;
-    value += (byte & 0x7f) * scale;
-    if (byte < 0x80) return value;
-    scale *= 0x80;
-  }
+  return varint.read(bytes, at, bytes.length);
 }
 
-/** Returns the end of the varint at `at`. */
+/** Returns the end of the varint at `at`; the end of the bytes if it is invalid. */
 export function afterNumber(bytes: Uint8Array, at: number): number {
-  let next = at;
-  while (bytes[next]! >= 0x80) next++;
-  return next + 1;
+  const end = varint.read64(bytes, at, bytes.length);
+  return end < 0 ? bytes.length : end;
 }
