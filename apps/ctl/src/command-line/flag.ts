@@ -1,4 +1,5 @@
-import { formatDuration, parseDuration } from '../go/duration.js';
+import { quote } from '../go/quote.js';
+import { formatDuration, parseDuration, durationProblem } from '@kontiki/std';
 import { type Parsed, parseBool, parseInt64, parseUint64, toCount } from '../go/integer.js';
 
 interface FlagOf<Type extends string, Value> {
@@ -116,8 +117,10 @@ function parseValue({ type }: Flag, text: string): Parsed<FlagValue> {
       return counted(parseInt64(text, 0));
     case 'uint':
       return counted(parseUint64(text, 0));
-    case 'duration':
-      return parseDuration(text);
+    case 'duration': {
+      const value = parseDuration(text);
+      return value === undefined ? { problem: durationProblem(text, quote) } : { value };
+    }
     case 'strings':
       return { value: splitList(text) };
     default:

@@ -2,7 +2,6 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { anyText } from '../../test/any-text.js';
 import { toText } from '../text.js';
-import { formatDuration, parseDuration } from './duration.js';
 import { parseInt64, parseUint64 } from './integer.js';
 import { goJson, omitEmpty } from './json.js';
 import { quote, unquote } from './quote.js';
@@ -17,23 +16,6 @@ describe('quoted text', () => {
     fc.assert(
       fc.property(anyText, fc.string(), (value, rest) => {
         expect(unquote(quote(value) + rest)).toEqual({ value, rest });
-      }),
-    );
-  });
-});
-
-describe('durations', () => {
-  it('are written as Go writes them', () => {
-    const written = { 0: '0s', 0.0005: '500ns', 0.0015: '1.5µs', 11.94642: '11.94642ms', 2000: '2s', 90000: '1m30s' };
-    for (const [ms, text] of Object.entries(written)) expect(formatDuration(Number(ms))).toBe(text);
-    expect(formatDuration(3_600_000)).toBe('1h0m0s');
-  });
-
-  it('mean the same when they are read again', () => {
-    fc.assert(
-      fc.property(fc.integer({ min: -1e12, max: 1e12 }), (microseconds) => {
-        const parsed = parseDuration(formatDuration(microseconds / 1000));
-        expect('value' in parsed && Math.round(parsed.value * 1000)).toBeCloseTo(microseconds, 0);
       }),
     );
   });

@@ -1,9 +1,8 @@
+import { formatDuration, parseDuration } from '@kontiki/std';
 import {
   bindProblem,
-  formatDuration,
   isSameAddress,
   type Parsed,
-  parseDuration,
   parseInteger,
 } from '@kontiki/daemon/flags';
 import type { LogOutput, LogRotationOptions } from '@kontiki/daemon/log';

@@ -3,9 +3,9 @@
  */
 
 import { ETCD_VERSION, hexId, KONTIKI_VERSION } from '@kontiki/cluster';
-import { type EndpointUrl, formatDuration, isSecure } from '@kontiki/daemon/flags';
+import { type EndpointUrl, isSecure } from '@kontiki/daemon/flags';
 import { rpc } from '@kontiki/proto';
-import type { Logger } from '@kontiki/std';
+import { type Logger, formatDuration } from '@kontiki/std';
 import type { ServerOptions } from '../config/options.js';
 
 export interface RaftEvent {

@@ -1,6 +1,5 @@
-import { formatDuration } from '@kontiki/daemon/flags';
 import { type AnyMethodDefinition, rpc } from '@kontiki/proto';
-import type { Clock, Logger } from '@kontiki/std';
+import { type Clock, type Logger, formatDuration } from '@kontiki/std';
 import { deleteText, putText, rangeText, txnText } from './request-text.js';
 import type { SlowestRequests } from './slowest-requests.js';
 

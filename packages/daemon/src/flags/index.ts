@@ -1,7 +1,6 @@
 /** The values of flags and configuration files, parsed as Go programs do. */
 export { parseBoolean } from './boolean.js';
 export { closestMatch } from './closest-match.js';
-export { formatDuration, parseDuration } from './duration.js';
 export { canonicalHost, isHostName } from './host.js';
 export { parseInteger } from './integer.js';
 export { openProblem } from './open-problem.js';

@@ -1,5 +1,5 @@
+import { formatDuration, parseDuration } from '@kontiki/std';
 import { parseBoolean } from './boolean.js';
-import { formatDuration, parseDuration } from './duration.js';
 import { parseInteger } from './integer.js';
 import type { Parsed } from './parsed.js';
 import { type EndpointUrl, parseUrls } from './urls.js';

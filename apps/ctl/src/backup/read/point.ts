@@ -1,4 +1,5 @@
-import { parseDuration } from '../../go/duration.js';
+import { parseDuration } from '@kontiki/std';
+
 
 const DAY_MS = 86_400_000;
 
@@ -45,6 +46,6 @@ export function isRelativePoint(text: string): boolean {
 export function parseAge(text: string): number | undefined {
   const [, days = '0', rest = ''] = /^(?:(\d+)d)?(.*)$/.exec(text) ?? [];
   if (text === '') return undefined;
-  const parsed = parseDuration(rest === '' ? '0' : rest);
-  return 'problem' in parsed || parsed.value < 0 ? undefined : Number(days) * DAY_MS + parsed.value;
+  const ms = parseDuration(rest === '' ? '0' : rest);
+  return ms === undefined || ms < 0 ? undefined : Number(days) * DAY_MS + ms;
 }

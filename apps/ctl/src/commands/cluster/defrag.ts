@@ -1,7 +1,7 @@
+import { formatDuration } from '@kontiki/std';
 import { rpc } from '@kontiki/proto';
 import type { Run } from '../../command-line/command.js';
 import { Exit, ExitCode } from '../../exit.js';
-import { formatDuration } from '../../go/duration.js';
 import { prepare } from '../with-session.js';
 import { askedEndpoints, openEndpoint } from './endpoints.js';
 

@@ -1,7 +1,7 @@
+import { formatDuration } from '@kontiki/std';
 import { rpc } from '@kontiki/proto';
 import type { Invocation, Run } from '../../command-line/command.js';
 import { Exit, ExitCode } from '../../exit.js';
-import { formatDuration } from '../../go/duration.js';
 import type { Host } from '../../host.js';
 import type { EndpointHealth, EndpointResponse } from '../../printers/results.js';
 import type { Session } from '../../session/session.js';

@@ -1,9 +1,9 @@
+import { formatDuration } from '@kontiki/std';
 import { open, rename, rm } from 'node:fs/promises';
 import { rpc } from '@kontiki/proto';
 import { Checksum } from '../../backup/hashes.js';
 import type { Run } from '../../command-line/command.js';
 import { badArguments, Exit, ExitCode } from '../../exit.js';
-import { formatDuration } from '../../go/duration.js';
 import { humanBytes } from '../../human-bytes.js';
 import type { Log } from '../../log.js';
 import { openProgress } from '../../progress.js';

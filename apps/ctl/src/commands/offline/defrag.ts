@@ -1,6 +1,6 @@
+import { formatDuration } from '@kontiki/std';
 import { defragment } from '@kontiki/datadir/offline';
 import type { Run } from '../../command-line/command.js';
-import { formatDuration } from '../../go/duration.js';
 import { humanBytes } from '../../human-bytes.js';
 import { memberOf, type OfflineOptions, runOffline } from './run-offline.js';
 

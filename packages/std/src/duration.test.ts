@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { formatDuration, parseDuration } from './duration.js';
+import { durationProblem, formatDuration, parseDuration } from './duration.js';
 
 describe('durations', () => {
   it.each([
@@ -28,7 +28,22 @@ describe('durations', () => {
   );
 
   it.each([
+    ['5', 'time: missing unit in duration "5"'],
+    ['1h5d', 'time: unknown unit "d" in duration "1h5d"'],
+    ['1constructor', 'time: unknown unit "constructor" in duration "1constructor"'],
+    ['.s', 'time: invalid duration ".s"'],
+    ['9999999999h', 'time: invalid duration "9999999999h"'],
+  ])('the problem of %j is named as Go names it', (text, problem) => {
+    expect(durationProblem(text, JSON.stringify)).toBe(problem);
+  });
+
+  it.each([
     [0, '0s'],
+    [0.0005, '500ns'],
+    [0.0015, '1.5\u00b5s'],
+    [90_000, '1m30s'],
+    [11.94642, '11.94642ms'],
+    [10_000, '10s'],
     [0.000001, '1ns'],
     [0.1, '100\u00b5s'],
     [1.5, '1.5ms'],
