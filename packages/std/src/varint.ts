@@ -93,42 +93,26 @@ function wordsOf(low: number, high: number): DataView {
  * negative result, {@link VARINT_TRUNCATED} or {@link VARINT_OVERFLOW}.
  */
 export class VarintReader {
-  #end = 0;
-  #low = 0;
-  #high = 0;
-
   /** The offset behind the varint that was read last. */
-  get end(): number {
-    return this.#end;
-  }
-
-  /** The lower 32 bits of the varint that {@link read64} has read last, unsigned. */
-  get low(): number {
-    return this.#low >>> 0;
-  }
-
-  /** Its upper 32 bits, unsigned. */
-  get high(): number {
-    return this.#high >>> 0;
-  }
+  end = 0;
+  /** The lower and upper 32 bits of the varint that {@link read64} has read last, unsigned. */
+  low = 0;
+  high = 0;
 
   /** @returns a value from 0 to 2^53 - 1 */
   read(bytes: Uint8Array, start: number, limit: number): number {
-    // Small enough to be inlined everywhere: most tags and lengths have one byte.
-    if (start < limit) {
-      const byte = bytes[start]!;
+    // Up to four bytes stay a small integer. That covers tags, lengths, and nearly all revisions.
+    let value = 0;
+    for (let at = start, shift = 0; at < limit && shift < 28; shift += 7) {
+      const byte = bytes[at++]!;
+      value |= (byte & 0x7f) << shift;
       if (byte < 0x80) {
-        this.#end = start + 1;
-        return byte;
+        this.end = at;
+        return value;
       }
     }
-    return this.#readLonger(bytes, start, limit);
-  }
-
-  #readLonger(bytes: Uint8Array, start: number, limit: number): number {
     const end = this.read64(bytes, start, limit);
     if (end < 0) return end;
-    if (this.#high === 0) return this.low;
     return this.high > MAX_SAFE_HIGH ? VARINT_OVERFLOW : this.high * WORD + this.low;
   }
 
@@ -146,9 +130,9 @@ export class VarintReader {
       } else if (shift < 63 || byte <= 1) high |= bits << (shift - 32);
       else return VARINT_OVERFLOW;
       if (byte < 0x80) {
-        this.#low = low;
-        this.#high = high;
-        this.#end = at;
+        this.low = low >>> 0;
+        this.high = high >>> 0;
+        this.end = at;
         return at;
       }
     }

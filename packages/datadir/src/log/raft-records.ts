@@ -5,7 +5,7 @@
 import { EntryView, entrySize, etcdserver, raft, wal as walpb, writeEntry } from '@kontiki/proto';
 import { EntryTag } from '@kontiki/proto/tags';
 import type { ConfState, Entry, HardState } from '@kontiki/raft';
-import { concat, equals } from '@kontiki/std';
+import { concat, equals, EMPTY } from '@kontiki/std';
 import type { WalRecord, WalRecordWriter } from '@kontiki/wal';
 
 export const METADATA = 1;
@@ -74,8 +74,8 @@ const usualEntry = new EntryView();
 /** @returns an entry whose data is a part of the record. @throws Error for an unknown entry type */
 export function decodeEntry(data: Uint8Array): Entry {
   if (!usualEntry.read(data, 0, data.length)) return decodeAnyEntry(data);
-  const { type, term, index } = usualEntry;
-  return { kind: ENTRY_KINDS[type], term, index, data: usualEntry.data(data, data.length) };
+  const { type, term, index, dataStart } = usualEntry;
+  return { kind: ENTRY_KINDS[type], term, index, data: dataStart === data.length ? EMPTY : data.subarray(dataStart) };
 }
 
 /** The index of an entry, without decoding it. @throws as {@link decodeEntry} */

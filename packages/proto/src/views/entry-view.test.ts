@@ -7,7 +7,7 @@ import { EntryView } from './entry-view.js';
 function readEntry(bytes: Uint8Array, start: number, end: number): raft.Entry | undefined {
   const view = new EntryView();
   if (!view.read(bytes, start, end)) return undefined;
-  return { Type: view.type, Term: view.term, Index: view.index, Data: view.data(bytes, end) };
+  return { Type: view.type, Term: view.term, Index: view.index, Data: bytes.subarray(view.dataStart, end) };
 }
 
 const number = fc.oneof(

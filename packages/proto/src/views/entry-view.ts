@@ -1,4 +1,3 @@
-import { EMPTY } from '@kontiki/std';
 import { EntryType } from '../gen/raft.js';
 import { EntryTag } from '../gen/tags.js';
 import { contentEnd, varint } from './view.js';
@@ -27,12 +26,6 @@ export class EntryView {
     if (at < end && (bytes[at] !== EntryTag.Data || contentEnd(bytes, at + 1, end) !== end)) return false;
     this.dataStart = varint.end;
     return true;
-  }
-
-  /** The data of the entry that was read last, as a view of the same `bytes` up to the same `end`. */
-  data(bytes: Uint8Array, end: number): Uint8Array {
-    const start = this.dataStart;
-    return start === end ? EMPTY : new Uint8Array(bytes.buffer, bytes.byteOffset + start, end - start);
   }
 }
 

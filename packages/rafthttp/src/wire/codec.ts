@@ -28,8 +28,9 @@ export function decodeMessage(bytes: Uint8Array): Message | undefined {
 export function decodeEntry(bytes: Uint8Array, start: number, end: number): Entry {
   if (!usualEntry.read(bytes, start, end))
     return entryFromWire(decoded(() => raft.Entry.decode(bytes.subarray(start, end))));
-  const { index, term, type } = usualEntry;
-  return { index, term, kind: kindOf(type), data: usualEntry.data(bytes, end) };
+  const { index, term, type, dataStart } = usualEntry;
+  const data = dataStart === end ? EMPTY : new Uint8Array(bytes.buffer, bytes.byteOffset + dataStart, end - dataStart);
+  return { index, term, kind: kindOf(type), data };
 }
 
 /** Whether a message only keeps the connection alive: a raft heartbeat with the ids 0. */
