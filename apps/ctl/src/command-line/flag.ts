@@ -1,6 +1,6 @@
-import { quote } from '../go/quote.js';
-import { formatDuration, parseDuration, durationProblem } from '@kontiki/std';
+import { durationProblem, formatDuration, parseDuration } from '@kontiki/std';
 import { type Parsed, parseBool, parseInt64, parseUint64, toCount } from '../go/integer.js';
+import { quote } from '../go/quote.js';
 
 interface FlagOf<Type extends string, Value> {
   readonly name: string;

@@ -1,6 +1,6 @@
-import { parseDuration } from '@kontiki/std';
 import { JWT_ALGORITHMS } from '@kontiki/auth/node';
-import { type Parsed } from '@kontiki/daemon/flags';
+import type { Parsed } from '@kontiki/daemon/flags';
+import { parseDuration } from '@kontiki/std';
 import type { JwtOptions } from './options.js';
 
 const DEFAULT_TTL_MS = 300_000;

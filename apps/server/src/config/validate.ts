@@ -1,12 +1,7 @@
-import { formatDuration, parseDuration } from '@kontiki/std';
-import {
-  bindProblem,
-  isSameAddress,
-  type Parsed,
-  parseInteger,
-} from '@kontiki/daemon/flags';
+import { bindProblem, isSameAddress, type Parsed, parseInteger } from '@kontiki/daemon/flags';
 import type { LogOutput, LogRotationOptions } from '@kontiki/daemon/log';
 import { tlsVersions } from '@kontiki/daemon/tls';
+import { formatDuration, parseDuration } from '@kontiki/std';
 import { authToken } from './auth-token.js';
 import { discoveryOptions } from './discovery.js';
 import { resolveFeatureGates } from './feature-gates.js';

@@ -1,6 +1,6 @@
 import type { Identity } from '@kontiki/auth';
 import { type Downgrade, type Membership, NOSPACE } from '@kontiki/cluster';
-import { rpc, type EncodedOperation } from '@kontiki/proto';
+import { type EncodedOperation, rpc } from '@kontiki/proto';
 import { NO_NODE, type RaftDriver, type RaftStatus } from '@kontiki/raft';
 import type { CompactionReply, Reply, Request } from '@kontiki/rules';
 import type { Clock } from '@kontiki/std';

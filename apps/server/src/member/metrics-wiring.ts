@@ -6,7 +6,7 @@ import { CORRUPT, ETCD_VERSION, hexId, isRunning } from '@kontiki/cluster';
 import { once } from '@kontiki/daemon/metrics';
 import { MvccError, type WatchStatus } from '@kontiki/mvcc';
 import { errors, rpc } from '@kontiki/proto';
-import { type Logger, noopCounter, formatDuration } from '@kontiki/std';
+import { formatDuration, type Logger, noopCounter } from '@kontiki/std';
 import { type Outcome, operationName } from '../apply/state-machine.js';
 import { stageOf } from '../config/feature-gates.js';
 import type { ServerOptions } from '../config/options.js';

@@ -5,7 +5,7 @@
 import { ETCD_VERSION, hexId, KONTIKI_VERSION } from '@kontiki/cluster';
 import { type EndpointUrl, isSecure } from '@kontiki/daemon/flags';
 import { rpc } from '@kontiki/proto';
-import { type Logger, formatDuration } from '@kontiki/std';
+import { formatDuration, type Logger } from '@kontiki/std';
 import type { ServerOptions } from '../config/options.js';
 
 export interface RaftEvent {

@@ -2,7 +2,7 @@ import { ETCD_VERSION, storageVersionOf } from '@kontiki/cluster';
 import { BinaryWriter, rpc } from '@kontiki/proto';
 import { SnapshotResponseTag } from '@kontiki/proto/tags';
 import { header } from '@kontiki/rules';
-import { type Clock, EMPTY, type Logger, formatDuration } from '@kontiki/std';
+import { type Clock, EMPTY, formatDuration, type Logger } from '@kontiki/std';
 import { ServerError } from '../errors.js';
 import type { Parts } from '../member-parts.js';
 import { Downgrades } from '../membership/downgrades.js';

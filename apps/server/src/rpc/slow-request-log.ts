@@ -1,5 +1,5 @@
 import { type AnyMethodDefinition, rpc } from '@kontiki/proto';
-import { type Clock, type Logger, formatDuration } from '@kontiki/std';
+import { type Clock, formatDuration, type Logger } from '@kontiki/std';
 import { deleteText, putText, rangeText, txnText } from './request-text.js';
 import type { SlowestRequests } from './slowest-requests.js';
 

@@ -1,6 +1,5 @@
 import { parseDuration } from '@kontiki/std';
 
-
 const DAY_MS = 86_400_000;
 
 /** What `--at` names. */

@@ -1,5 +1,5 @@
-import { formatDuration } from '@kontiki/std';
 import { rpc } from '@kontiki/proto';
+import { formatDuration } from '@kontiki/std';
 import type { Invocation, Run } from '../../command-line/command.js';
 import { Exit, ExitCode } from '../../exit.js';
 import type { Host } from '../../host.js';

@@ -1,6 +1,6 @@
-import { formatDuration } from '@kontiki/std';
 import { open, rename, rm } from 'node:fs/promises';
 import { rpc } from '@kontiki/proto';
+import { formatDuration } from '@kontiki/std';
 import { Checksum } from '../../backup/hashes.js';
 import type { Run } from '../../command-line/command.js';
 import { badArguments, Exit, ExitCode } from '../../exit.js';

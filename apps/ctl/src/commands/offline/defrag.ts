@@ -1,5 +1,5 @@
-import { formatDuration } from '@kontiki/std';
 import { defragment } from '@kontiki/datadir/offline';
+import { formatDuration } from '@kontiki/std';
 import type { Run } from '../../command-line/command.js';
 import { humanBytes } from '../../human-bytes.js';
 import { memberOf, type OfflineOptions, runOffline } from './run-offline.js';
