@@ -1,7 +1,7 @@
 // Fills a server with keys and measures the console with them: `npm run console -- --keys 1000000 --rounds 5`
 import { parseArgs } from 'node:util';
-import { ServerProcess } from '@kontiki-tools/harness';
-import { browserPath, openBrowser } from './browser.js';
+import { findChromium, ServerProcess } from '@kontiki-tools/harness';
+import { chromium } from 'playwright-core';
 import { ConsolePage } from './console-page.js';
 import { type Measured, measure } from './measure.js';
 
@@ -16,9 +16,9 @@ const CONCURRENT = 4;
 /** The only key that the search finds. */
 const NEEDLE = 'needle';
 
-if (browserPath === undefined) throw new Error('no browser here (Debian: apt-get install chromium)');
+const launchOptions = findChromium() ?? process.exit(1);
 const server = await ServerProcess.start({ kind: 'kontiki', flags: [`--max-txn-ops=${BATCH}`] });
-const browser = await openBrowser(browserPath);
+const browser = await chromium.launch(launchOptions);
 try {
   console.log(`writing ${count.toLocaleString('en')} keys ...`);
   await fill(await ConsolePage.create(browser, server.clientUrl));

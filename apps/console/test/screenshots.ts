@@ -7,14 +7,14 @@
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Cluster } from '@kontiki-tools/harness';
-import type { Page } from 'playwright-core';
-import { browserPath, openBrowser } from './browser.js';
+import { Cluster, findChromium } from '@kontiki-tools/harness';
+import { chromium, type Page } from 'playwright-core';
 import { ConsolePage, violationsOf } from './console-page.js';
 import { writeSample } from './sample.js';
 
 const [folder = '', wanted = ''] = process.argv.slice(2);
-if (browserPath === undefined || folder === '') throw new Error('usage: screenshots.ts FOLDER, with Chromium');
+const launchOptions = findChromium();
+if (launchOptions === undefined || folder === '') throw new Error('usage: screenshots.ts FOLDER, with Chromium');
 
 /** Pages by the name of their file. */
 const PAGES: Readonly<Record<string, string>> = {
@@ -64,7 +64,7 @@ const logs = mkdtempSync(join(tmpdir(), 'kontiki-audit-'));
 const env = (name: string): Record<string, string> => ({ ETCD_AUDIT_LOG: join(logs, name) });
 const [cluster, browser] = await Promise.all([
   Cluster.start({ size: 3, kind: 'kontiki', env }),
-  openBrowser(browserPath),
+  chromium.launch(launchOptions),
 ]);
 try {
   const { process } = await cluster.waitForLeader();

@@ -1,10 +1,10 @@
-import { existsSync } from 'node:fs';
 import type { Server } from 'node:http';
+import { findChromium } from '@kontiki-tools/harness';
 import { type Browser, chromium } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { run } from '../src/main.js';
 
-const CHROMIUM = '/usr/bin/chromium';
+const launchOptions = findChromium();
 
 let line: string;
 let url: string;
@@ -27,10 +27,10 @@ it('is bundled for browsers, without any module of Node', async () => {
   expect(script).not.toMatch(/["']node:/);
 });
 
-describe.skipIf(!existsSync(CHROMIUM))('in a browser', () => {
+describe.skipIf(launchOptions === undefined)('in a browser', () => {
   let browser: Browser;
   beforeAll(async () => {
-    browser = await chromium.launch({ executablePath: CHROMIUM, args: ['--no-sandbox'] });
+    browser = await chromium.launch(launchOptions);
   }, 60_000);
   afterAll(() => browser?.close(), 60_000);
 

@@ -20,6 +20,7 @@ export {
   repositoryRoot,
   type ServerKind,
 } from './binaries.js';
+export { type Chromium, findChromium } from './chromium.js';
 export { type Calls, Client, type Reply, type TypedStream } from './client.js';
 export { ADMINISTRATOR, Certificates, USER } from './cluster/certificates.js';
 export { Cluster, statusOf } from './cluster/cluster.js';

@@ -1,16 +1,15 @@
-import { Cluster } from '@kontiki-tools/harness';
-import type { Browser } from 'playwright-core';
+import { Cluster, findChromium } from '@kontiki-tools/harness';
+import { type Browser, chromium } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { browserPath, openBrowser } from '../browser.js';
 import { ConsolePage } from '../console-page.js';
 
-if (browserPath === undefined) console.warn('skipped: no browser here (Debian: apt-get install chromium)');
+const launchOptions = findChromium();
 
 /** Would run if a page rendered it as HTML. */
 const MARKUP = '</pre><script>window.ran = 1</script><img src=x onerror="window.ran = 1">';
 
 /** The steps build on each other. */
-describe.skipIf(browserPath === undefined)('the console of a cluster of three', () => {
+describe.skipIf(launchOptions === undefined)('the console of a cluster of three', () => {
   let cluster: Cluster;
   let browser: Browser;
   let web: ConsolePage;
@@ -18,7 +17,7 @@ describe.skipIf(browserPath === undefined)('the console of a cluster of three', 
   beforeAll(async () => {
     // Passwords are not what is tested here.
     const options = { size: 3, kind: 'kontiki', flags: ['--bcrypt-cost=4'] } as const;
-    [cluster, browser] = await Promise.all([Cluster.start(options), openBrowser(browserPath!)]);
+    [cluster, browser] = await Promise.all([Cluster.start(options), chromium.launch(launchOptions)]);
     const leader = await cluster.waitForLeader();
     web = await ConsolePage.create(browser, leader.process.clientUrl);
   }, 180_000);

@@ -1,16 +1,15 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { ServerProcess } from '@kontiki-tools/harness';
+import { findChromium, ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
 /** `@kontiki/client/web` as it is published, in a page of another origin than the server's. */
-const browser = ['/usr/bin/chromium', '/usr/bin/chromium-browser', '/usr/bin/google-chrome'].find(existsSync);
-if (browser === undefined) console.warn('skipped: no browser here (Debian: apt-get install chromium)');
+const browser = findChromium();
 
 const client = fileURLToPath(new URL('../../../../packages/client/dist/', import.meta.url));
 
@@ -95,9 +94,8 @@ describe.skipIf(browser === undefined)('the client in a browser', () => {
     const result = new Promise<string>((resolve) => {
       told = resolve;
     });
-    const flags = ['--headless=new', '--no-sandbox', '--disable-gpu', '--disable-dev-shm-usage', '--no-first-run'];
-    const args = [...flags, `--user-data-dir=${directory}`, `http://127.0.0.1:${port}/`];
-    running = spawn(browser!, args, { detached: true, stdio: 'ignore' });
+    const args = [...browser!.args, '--headless=new', `--user-data-dir=${directory}`, `http://127.0.0.1:${port}/`];
+    running = spawn(browser!.executablePath, args, { detached: true, stdio: 'ignore' });
     expect(JSON.parse(await result)).toEqual([
       'ü',
       true,
