@@ -141,14 +141,14 @@ export class CallTable implements CallConnection {
     if (httpHandler !== undefined && !head.isGrpc) {
       const request = new PlainHttpStream(this, id, head, nowMs, windowBytes, httpHandler);
       this.#open.add(request);
-      request.endStreamReceived = endStream;
+      request.receiveFrame(endStream);
       if (head.listBytes > UNCOUNTED_HEADER_BYTES && !request.reserveHeaders()) return;
       if (endStream) this.#endRemote(request);
       return;
     }
     if (method === undefined) {
       const call = new DuplexStream(this, id, head, nowMs, windowBytes);
-      call.endStreamReceived = endStream;
+      call.receiveFrame(endStream);
       const status = head.rejection ?? this.#shared.unknownPath(head.path);
       return this.sender.reject(call, status, head.rejection?.httpStatus ?? 200);
     }
@@ -159,7 +159,7 @@ export class CallTable implements CallConnection {
     if (call instanceof UnaryStream) {
       const { unaryCalls, overloaded } = this.#shared;
       if (this.#unaryCalls.used >= this.#limits.maxUnaryCallsOfAll - unaryCalls.used) {
-        call.endStreamReceived = endStream;
+        call.receiveFrame(endStream);
         return this.sender.reject(call, overloaded, 200);
       }
       this.#unaryCalls.reserve(1);
@@ -167,7 +167,7 @@ export class CallTable implements CallConnection {
     }
     this.#open.add(call);
     if (call.deadlineMs !== Number.POSITIVE_INFINITY) this.#shared.deadlines.add(call, nowMs);
-    call.endStreamReceived = endStream;
+    call.receiveFrame(endStream);
     if (head.listBytes > UNCOUNTED_HEADER_BYTES && !call.reserveHeaders()) return;
     if (endStream && (head.contentLength ?? 0) !== 0) return this.resetForError(id, ErrorCode.ProtocolError, call);
     if (method.kind !== 'unary') {
@@ -196,7 +196,7 @@ export class CallTable implements CallConnection {
     if (call.endStreamReceived) return this.resetForError(call.id, ErrorCode.StreamClosed, call);
     if (!call.takeWindow(flowBytes, endStream)) return this.resetForError(call.id, ErrorCode.FlowControlError, call);
     call.payloadBytes += end - start;
-    call.endStreamReceived = endStream;
+    call.receiveFrame(endStream);
     const contentLength = call.head.contentLength;
     if (
       contentLength !== undefined &&
@@ -212,7 +212,7 @@ export class CallTable implements CallConnection {
   trailers(call: ServerStream, endStream: boolean): void {
     if (call.endStreamReceived) return this.resetForError(call.id, ErrorCode.StreamClosed, call);
     if (!endStream) return this.resetForError(call.id, ErrorCode.ProtocolError, call);
-    call.endStreamReceived = true;
+    call.receiveFrame(true);
     const contentLength = call.head.contentLength;
     if (contentLength !== undefined && call.payloadBytes !== contentLength) {
       return this.resetForError(call.id, ErrorCode.ProtocolError, call);

@@ -80,7 +80,7 @@ export class ResponseSender {
   respond(call: ServerStream, parts: readonly Uint8Array[]): void {
     const length = lengthOf(parts);
     if (!this.data.canWrite(call, length)) {
-      call.status = OK;
+      call.setStatus(OK);
       return this.data.queueParts(call, parts, length);
     }
     let at = this.#beginResponse(call, length);
@@ -101,15 +101,15 @@ export class ResponseSender {
     }
     const pieces = message.pieces?.();
     if (pieces !== undefined && this.data.canStream(call)) {
-      call.status = OK;
+      call.setStatus(OK);
       return this.data.streamPieces(call, pieces, length);
     }
     if (pieces !== undefined) {
-      call.status = OK;
+      call.setStatus(OK);
       return this.data.queuePieces(call, pieces, length);
     }
     const written = this.data.encode(message);
-    call.status = OK;
+    call.setStatus(OK);
     this.data.queueParts(call, [written], length);
   }
 
@@ -136,7 +136,7 @@ export class ResponseSender {
     this.#writeFields(call.id, [{ name: ':status', value: String(status) }, ...fields], false);
     call.headersSent = true;
     if (!(body instanceof Uint8Array)) return;
-    call.status = OK;
+    call.setStatus(OK);
     this.sendBody(call, body);
   }
 
@@ -151,13 +151,15 @@ export class ResponseSender {
 
   /** Ends the call after its queued messages. */
   finish(call: ServerStream, status: Status): void {
-    call.status = status;
+    call.setStatus(status);
     this.data.finish(call);
   }
 
   /** Responds to an invalid request, which may not be gRPC. The text is truncated, since it may repeat the request. */
   reject(call: ServerStream, { code, details, trailers }: Status, httpStatus: number): void {
-    this.#writeTrailers(call, { code, details: details.slice(0, MAX_REJECTION_CHARS), trailers }, httpStatus);
+    const status = { code, details: details.slice(0, MAX_REJECTION_CHARS), trailers };
+    call.setStatus(status);
+    this.#writeTrailers(call, status, httpStatus);
   }
 
   /** Writes everything before a short message. @returns the offset of the message in the output block */
@@ -181,7 +183,7 @@ export class ResponseSender {
     const last = Flag.EndHeaders | Flag.EndStream;
     writeFrameHeader(block, at, end - at - FRAME_HEADER_BYTES, FrameType.Headers, last, call.id);
     output.at = end;
-    call.status = OK;
+    call.setStatus(OK);
     this.data.chargeWindows(call, length);
     this.#options.onDataSent();
     this.#options.onCallSent(call);
@@ -222,7 +224,6 @@ export class ResponseSender {
         ...Object.entries(status.trailers ?? {}).map(([name, value]) => ({ name, value })),
       ]);
     }
-    call.status = status;
     call.headersSent = true;
     this.#options.onDataSent();
     this.#options.onCallSent(call);

@@ -55,7 +55,8 @@ export interface CallConnection {
  *       │                                           ├──▶ closed: both ended, or either side reset
  *       └──(trailers queued)──▶ status set ─────────┘
  *
- * `cancelled` is set if it closes before the handler has set a status.
+ * `cancelled` is set if it closes before the handler has set a status. Only its methods change this state, and each
+ * asserts its transition.
  */
 export abstract class ServerStream implements CallInfo, OutgoingStream, Expiring {
   readonly id: number;
@@ -69,15 +70,14 @@ export abstract class ServerStream implements CallInfo, OutgoingStream, Expiring
   previous: Expiring | undefined = undefined;
   next: Expiring | undefined = undefined;
 
-  /** END_STREAM was received; the frame may still be processed. */
-  endStreamReceived = false;
-  /** The whole request was processed. */
-  remoteEnded = false;
-  /** Set once the handler has ended the call. */
-  status: Status | undefined = undefined;
+  #endStreamReceived = false;
+  #remoteEnded = false;
+  #status: Status | undefined = undefined;
+  #closed = false;
+  #cancelled = false;
+
+  /** Written by the `ResponseSender` only, as is the queue below. */
   headersSent = false;
-  closed = false;
-  cancelled = false;
 
   queue: Uint8Array[] | undefined = undefined;
   queueOffset = 0;
@@ -102,6 +102,29 @@ export abstract class ServerStream implements CallInfo, OutgoingStream, Expiring
     this.messageSinceMs = nowMs;
     this.deadlineMs = nowMs + head.timeoutMs;
     this.window = new SendWindow(sendWindowBytes);
+  }
+
+  /** END_STREAM was received; the frame may still be processed. */
+  get endStreamReceived(): boolean {
+    return this.#endStreamReceived;
+  }
+
+  /** The whole request was processed. */
+  get remoteEnded(): boolean {
+    return this.#remoteEnded;
+  }
+
+  /** Set once the response has ended, which may still be queued. */
+  get status(): Status | undefined {
+    return this.#status;
+  }
+
+  get closed(): boolean {
+    return this.#closed;
+  }
+
+  get cancelled(): boolean {
+    return this.#cancelled;
   }
 
   get path(): string {
@@ -130,14 +153,14 @@ export abstract class ServerStream implements CallInfo, OutgoingStream, Expiring
   }
 
   onCancel(callback: () => void): void {
-    if (this.cancelled) callback();
+    if (this.#cancelled) callback();
     else if (this.#cancelCallbacks === undefined) this.#cancelCallbacks = [callback];
     else this.#cancelCallbacks.push(callback);
   }
 
   /** Whether the handler has not ended the call yet and it is not cancelled. */
   get canRespond(): boolean {
-    return !this.cancelled && this.status === undefined;
+    return !this.#cancelled && this.#status === undefined;
   }
 
   /** @returns false if the client has sent more than allowed */
@@ -152,7 +175,7 @@ export abstract class ServerStream implements CallInfo, OutgoingStream, Expiring
 
   /** Allows the client to send more, except for `kept` bytes. */
   protected releaseWindow(kept = 0): void {
-    if (this.endStreamReceived || this.closed || this.#receiveWindow === undefined) return;
+    if (this.#endStreamReceived || this.#closed || this.#receiveWindow === undefined) return;
     const increment = this.#receiveWindow.releaseAllBut(kept);
     if (increment > 0) this.connection.sendWindowUpdate(this, increment);
   }
@@ -185,10 +208,22 @@ export abstract class ServerStream implements CallInfo, OutgoingStream, Expiring
   /** The request is complete. Called once. */
   protected abstract end(): void;
 
+  /** Called by the connection for each frame of the request, before it is processed. */
+  receiveFrame(endStream: boolean): void {
+    assert(!this.#endStreamReceived, 'no frame of a request is processed after END_STREAM');
+    this.#endStreamReceived = endStream;
+  }
+
+  /** Called by the sender when nothing follows the messages that it has. */
+  setStatus(status: Status): void {
+    assert(this.#status === undefined && !this.#closed, 'a call gets one status, before it closes');
+    this.#status = status;
+  }
+
   /** Called by the connection when it has processed the frame with END_STREAM. */
   endRemote(): void {
-    assert(this.endStreamReceived && !this.remoteEnded, 'a request ends once, after END_STREAM');
-    this.remoteEnded = true;
+    assert(this.#endStreamReceived && !this.#remoteEnded, 'a request ends once, after END_STREAM');
+    this.#remoteEnded = true;
     this.end();
   }
 
@@ -198,13 +233,13 @@ export abstract class ServerStream implements CallInfo, OutgoingStream, Expiring
 
   /** The response is no longer needed. The handler is notified by {@link close}. */
   cancel(): void {
-    if (this.status === undefined) this.cancelled = true;
+    if (this.#status === undefined) this.#cancelled = true;
   }
 
   /** Called once by the connection when the call has ended. */
   close(): void {
-    assert(!this.closed && !this.canRespond, 'a call closes once, with a status or cancelled');
-    this.closed = true;
+    assert(!this.#closed && !this.canRespond, 'a call closes once, with a status or cancelled');
+    this.#closed = true;
     this.queue = undefined;
     this.detach();
     this.onDrain();
@@ -217,7 +252,7 @@ export abstract class ServerStream implements CallInfo, OutgoingStream, Expiring
     this.heldBytes = this.#headerBytes = 0;
     const callbacks = this.#cancelCallbacks;
     this.#cancelCallbacks = undefined;
-    if (this.cancelled && callbacks !== undefined) for (const each of callbacks) this.runCallback(each);
+    if (this.#cancelled && callbacks !== undefined) for (const each of callbacks) this.runCallback(each);
   }
 
   /** There may be room in the send queue, or the call is closed. */
