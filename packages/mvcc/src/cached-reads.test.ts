@@ -65,15 +65,15 @@ it('reads of values that are not in memory give what blocking reads give, and bl
           success: [{ kind: 'range', range, options }],
           failure: [],
         };
-        const wanted = twin.rangeEncoded(range, options);
+        const wanted = twin.encoded.range(range, options);
         if (how === 0) deepStrictEqual(await store.cached.rangeEncoded(range, options), wanted);
         else if (how === 1) deepStrictEqual(await store.cached.read(txn), twin.read(txn));
         else if (how === 2) deepStrictEqual(await store.rangeInSlices(range, options), twin.range(range, options));
         else if (how === 3) {
-          deepStrictEqual((await store.rangePart(range, { ...options, maxBytes: 2 ** 30 })).kvs, wanted.kvs);
+          deepStrictEqual((await store.scan.part(range, { ...options, maxBytes: 2 ** 30 })).kvs, wanted.kvs);
         } else {
-          const packed = await store.rangeEncodedInSlices(range, { limit: options.limit });
-          expect(bytesOf(packed).equals(bytesOf(twin.rangeEncoded(range, { limit: options.limit })))).toBe(true);
+          const packed = await store.encoded.rangeInSlices(range, { limit: options.limit });
+          expect(bytesOf(packed).equals(bytesOf(twin.encoded.range(range, { limit: options.limit })))).toBe(true);
         }
       }
       if (!isSmall) expect(seen.blockingReads).toBe(0);
@@ -87,7 +87,7 @@ it('what is in memory is read while other reads wait for the disk', async () => 
   store.put('new', storedIn(1));
   const resumed = new Deferred<void>();
   disk.before = () => resumed.promise;
-  const waiting = [store.cached.rangeEncoded(single(keyOf(0))), store.rangeEncodedInSlices(all())];
+  const waiting = [store.cached.rangeEncoded(single(keyOf(0))), store.encoded.rangeInSlices(all())];
   expect(store.cached.getEncoded(keyOf(0))).toBeNull();
   expect(store.cached.getEncoded('new')).toBeInstanceOf(Uint8Array);
   expect(store.cached.rangeEncoded(single('new'))).toMatchObject({ count: 1 });

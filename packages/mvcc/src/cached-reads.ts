@@ -26,7 +26,7 @@ export class CachedReads {
     this.#options = options;
   }
 
-  /** Like `MvccStore.getEncoded`. @returns `null` if the entry is not in memory: use {@link rangeEncoded} then */
+  /** Like `MvccStore.encoded.get`. @returns `null` if the entry is not in memory: use {@link rangeEncoded} then */
   getEncoded(key: Key): Uint8Array | undefined | null {
     const { versions } = this.#options.state();
     const head = versions.index.head(key);
@@ -35,7 +35,7 @@ export class CachedReads {
     return entry;
   }
 
-  /** Like `MvccStore.rangeEncoded`. */
+  /** Like `MvccStore.encoded.range`. */
   rangeEncoded(range: KeyRange, options: RangeOptions = {}): EncodedRangeResult | Promise<EncodedRangeResult> {
     this.#options.metrics.ranges.add();
     return this.#run((source, revision) => new View(source, revision).rangeEncoded(range, options), MAX_FETCHES);

@@ -26,7 +26,7 @@ const text = ({ kvs, ...rest }: EncodedRangeResult): string =>
 describe('entries that are read often', () => {
   it('are packed from the second read on, until one of them changes', async () => {
     const { store, clock } = await filled();
-    const read = () => clock.until(store.rangeEncodedInSlices(all()));
+    const read = () => clock.until(store.encoded.rangeInSlices(all()));
     expect((await read()).kvs).toHaveLength(KEYS);
     const second = await read();
     expect(second.kvs.length).toBeLessThan(KEYS / 40);
@@ -73,9 +73,9 @@ describe('entries that are read often', () => {
           const range: KeyRange = random.int(2) === 0 ? all() : between(key, name(random.int(KEYS * 2)));
           const back = random.int(2) * random.int(Math.min(50, kept) + 1);
           const options: RangeOptions = { revision: store.revision - back, limit: random.int(2) * random.int(200) };
-          const result = await clock.until(store.rangeEncodedInSlices(range, options));
+          const result = await clock.until(store.encoded.rangeInSlices(range, options));
           if (result.kvs.some((one) => !(one instanceof Uint8Array))) together++;
-          const expected = text(store.rangeEncoded(range, options));
+          const expected = text(store.encoded.range(range, options));
           if (text(singleEntries(result)) !== expected) expect(text(singleEntries(result))).toBe(expected);
         }
       }
@@ -93,11 +93,11 @@ describe('entries that are read often', () => {
     await compact();
     // Leaves are half full. The last one is reduced until it is merged with the previous one, which has not changed.
     for (let i = KEYS - 10; i >= 0; i -= 10) {
-      for (let times = 0; times < 2; times++) await clock.until(store.rangeEncodedInSlices(all()));
+      for (let times = 0; times < 2; times++) await clock.until(store.encoded.rangeInSlices(all()));
       store.deleteRange(between(name(i), name(i + 10)));
       await compact();
-      const result = await clock.until(store.rangeEncodedInSlices(all()));
-      expect(text(singleEntries(result))).toBe(text(store.rangeEncoded(all())));
+      const result = await clock.until(store.encoded.rangeInSlices(all()));
+      expect(text(singleEntries(result))).toBe(text(store.encoded.range(all())));
     }
   });
 
@@ -133,17 +133,17 @@ describe('entries that are read often', () => {
       [few, 0],
       [all(), 10],
     ] as const) {
-      const read = () => clock.until(store.rangeEncodedInSlices(range, { limit }));
+      const read = () => clock.until(store.encoded.rangeInSlices(range, { limit }));
       for (let times = 0; times < 3; times++) expect((await read()).kvs).toHaveLength(10);
     }
-    for (let times = 0; times < 2; times++) await clock.until(store.rangeEncodedInSlices(all()));
-    expect((await clock.until(store.rangeEncodedInSlices(few))).kvs.length).toBeLessThan(3);
+    for (let times = 0; times < 2; times++) await clock.until(store.encoded.rangeInSlices(all()));
+    expect((await clock.until(store.encoded.rangeInSlices(few))).kvs.length).toBeLessThan(3);
   });
 
   it('are not packed if they are large', async () => {
     const { store, clock } = await filled(8000);
     for (let times = 0; times < 3; times++) {
-      expect((await clock.until(store.rangeEncodedInSlices(all()))).kvs).toHaveLength(KEYS);
+      expect((await clock.until(store.encoded.rangeInSlices(all()))).kvs).toHaveLength(KEYS);
     }
   });
 });

@@ -27,13 +27,15 @@ export type { CachedReads } from './cached-reads.js';
 export { decodeKeyValue, encodeKeyValue, withoutValue } from './codec.js';
 // for implementations of a backend, and programs that read or write stored data
 export type { BundledRangeResult, History, HubOptions, RowRun, Versions } from './deprecated.js';
+// the store
+export type { EncodedReads } from './encoded-reads.js';
 export { MvccError, type MvccErrorCode } from './errors.js';
 export type { HistoryHash } from './hash.js';
 export type { MvccMetrics } from './metrics.js';
 export type { MvccOptions, ReplaceOptions } from './options.js';
 export { all, between, contains, from, fromEtcd, isEmpty, prefix, single } from './range.js';
 export { decodeRevision, encodeRevision, isTombstone } from './revision.js';
-// the store
+export type { Scans } from './scans.js';
 export { MvccStore } from './store.js';
 export type { Compare } from './txn/compare.js';
 export {

@@ -216,7 +216,7 @@ describe('a store', () => {
     await store.close();
     const uses: (() => unknown)[] = [
       () => store.range(all()),
-      () => store.rangeEncoded(all()),
+      () => store.encoded.range(all()),
       () => store.read({ compares: [], success: [], failure: [] }),
       () => store.put('a', bytes('')),
       () => store.deleteRange(all()),
@@ -300,4 +300,18 @@ describe('a store', () => {
       ['delete', 'b', 3, '1'],
     ]);
   });
+});
+
+it('the deprecated ways to read return what their successors do', async () => {
+  const clock = new ManualClock();
+  await using store = await MvccStore.open({ backend: await openMemoryBackend({ clock }), clock });
+  for (const key of ['a', 'b', 'c']) store.put(key, Uint8Array.of(1));
+  const options = { revision: 3, maxBytes: 1 };
+  expect(store.getEncoded('b')).toEqual(store.encoded.get('b'));
+  expect(store.rangeEncoded(all(), options)).toEqual(store.encoded.range(all(), options));
+  expect(await store.rangeEncodedInSlices(all(), options)).toEqual(await store.encoded.rangeInSlices(all(), options));
+  expect(await store.rangePart(all(), options)).toEqual(await store.scan.part(all(), options));
+  const visited: string[] = [];
+  await store.visitKeys(all(), (key) => visited.push(key) > 0, options);
+  expect(visited).toEqual(['a', 'b']);
 });

@@ -1,17 +1,18 @@
 import { type AsyncClosable, assert, type Clock, checkOptions } from '@kontiki/std';
 import { assertBackend } from './backend/assert-backend.js';
 import type { Backend } from './backend/backend.js';
-import { markScheduled, readMarks } from './backend/layout.js';
 import { CachedReads } from './cached-reads.js';
 import { encodePut } from './codec.js';
-import { compactedError, futureRevisionError, MvccError, replacedError } from './errors.js';
+import { Compactions } from './compactions.js';
+import { EncodedReads } from './encoded-reads.js';
+import { MvccError } from './errors.js';
 import type { HistoryHash } from './hash.js';
 import { HistoryHashes } from './history-hashes.js';
 import { HistoryReader } from './history-reader.js';
 import { countChanges, countOperations, type MvccMetrics, withDefaults } from './metrics.js';
 import type { MvccOptions, ReplaceOptions } from './options.js';
 import { type Restored, restore } from './restore.js';
-import { checkRevision } from './revision.js';
+import { Scans } from './scans.js';
 import { SlicedReads } from './sliced-reads.js';
 import { createStoreState, type StoreState } from './store-state.js';
 import { TimeSlicer } from './time-slicer.js';
@@ -23,14 +24,11 @@ import type {
   Key,
   KeyRange,
   PackedRangeResult,
-  PauseRead,
   PinnedRevision,
   RangeOptions,
   RangePart,
-  RangePartOptions,
   RangeResult,
   StoredChange,
-  VisitKey,
 } from './types.js';
 import { WatchHub, type WatchStatus } from './watch/watch-hub.js';
 import type { NumberedWatchers, Watcher, WatchOptions } from './watch/watcher.js';
@@ -41,9 +39,14 @@ const NO_CHECK: TxnCheck = {};
 /**
  * A multi-version key-value store: every write creates a revision, which can be read until it is compacted.
  *
- * Reads and writes are synchronous, unless they return a promise. A method that throws has changed nothing. An empty store has revision 1.
+ * Most programs read with {@link range}, {@link rangeInSlices} and {@link read}. Reads and writes are synchronous,
+ * unless they return a promise. A method that throws has changed nothing. An empty store has revision 1.
  */
 export class MvccStore implements AsyncClosable {
+  /** Reads that return the stored bytes. */
+  readonly encoded: EncodedReads;
+  /** Reads of ranges that are too large for one result. */
+  readonly scan: Scans;
   /** Reads that do not block on the disk. */
   readonly cached: CachedReads;
   readonly #options: Omit<MvccOptions, 'backend'>;
@@ -52,6 +55,7 @@ export class MvccStore implements AsyncClosable {
   readonly #metrics: MvccMetrics;
   readonly #reads: SlicedReads;
   readonly #hashes: HistoryHashes;
+  readonly #compactions: Compactions;
   #state: StoreState;
   #replacing = false;
   #closed = false;
@@ -64,7 +68,7 @@ export class MvccStore implements AsyncClosable {
     const restored = await restore(backend, { useCachedIndex: options.attached !== undefined });
     if (onAttached !== undefined) for (const [key, lease] of restored.leases) onAttached(key, lease);
     const store = new MvccStore(options, restored);
-    store.#resumeCompaction(restored);
+    store.#compactions.resume(restored);
     return store;
   }
 
@@ -74,19 +78,20 @@ export class MvccStore implements AsyncClosable {
     this.#clock = options.clock;
     this.#metrics = withDefaults(options.metrics, options.logger);
     this.#state = createStoreState(backend, restored, options, this.#metrics);
-    this.#reads = new SlicedReads({
-      state: () => this.#state,
-      assertOpen: () => this.#assertOpen(),
-      clock: options.clock,
-      ranges: this.#metrics.ranges,
-    });
-    this.cached = new CachedReads({ state: () => this.#openState(), metrics: this.#metrics });
-    this.#hashes = new HistoryHashes({
-      state: () => this.#state,
-      assertOpen: () => this.#assertOpen(),
-      clock: options.clock,
-      hashSeconds: this.#metrics.hashSeconds,
-      maxStored: options.compactionHashes ?? 0,
+    const { clock, compactionHashes: maxStored = 0 } = options;
+    const { ranges, hashSeconds, compactRevision } = this.#metrics;
+    const access = { state: () => this.#state, assertOpen: () => this.#assertOpen() };
+    const openState = (): StoreState => this.#openState();
+    this.#reads = new SlicedReads({ ...access, clock, ranges });
+    this.encoded = new EncodedReads({ state: openState, sliced: this.#reads, ranges });
+    this.scan = new Scans(this.#reads);
+    this.cached = new CachedReads({ state: openState, metrics: this.#metrics });
+    this.#hashes = new HistoryHashes({ ...access, clock, hashSeconds, maxStored });
+    this.#compactions = new Compactions({
+      ...access,
+      isClosed: () => this.#closed,
+      hashes: this.#hashes,
+      compactRevision,
     });
     this.#hub = new WatchHub(new HistoryReader(() => this.#state), options.watch);
     this.#updateGauges();
@@ -119,69 +124,12 @@ export class MvccStore implements AsyncClosable {
     return new View(this.#state.versions, this.revision).range(range, options);
   }
 
-  /** Like {@link range}, with encoded entries. */
-  rangeEncoded(range: KeyRange, options: RangeOptions = NO_OPTIONS): EncodedRangeResult {
-    this.#assertOpen();
-    this.#metrics.ranges.add();
-    return new View(this.#state.versions, this.revision).rangeEncoded(range, options);
-  }
-
-  /** The current entry of one key, encoded; undefined if it does not exist. Faster than {@link rangeEncoded}. */
-  getEncoded(key: Key): Uint8Array | undefined {
-    this.#assertOpen();
-    this.#metrics.ranges.add();
-    const { versions } = this.#state;
-    const head = versions.index.head(key);
-    return head === undefined ? undefined : versions.load(head.ordinal);
-  }
-
   /**
    * Like {@link range}, but yields to the event loop every few milliseconds. The result is the state as of the call, even if the store is
    * compacted meanwhile. Rejects with the signal's reason.
    */
   rangeInSlices(range: KeyRange, options: RangeOptions = NO_OPTIONS, signal?: AbortSignal): Promise<RangeResult> {
     return this.#reads.read(options, signal, (view) => view.range(range, options));
-  }
-
-  /** Like {@link rangeInSlices}, with encoded entries. Consecutive ones may be packed together. */
-  rangeEncodedInSlices(
-    range: KeyRange,
-    options: RangeOptions = NO_OPTIONS,
-    signal?: AbortSignal,
-    pause?: PauseRead,
-  ): Promise<PackedRangeResult> {
-    return this.#reads.read(options, signal, (view) => view.rangeEncoded(range, options), pause);
-  }
-
-  /**
-   * Reads the first entries of a range, for results that do not fit into memory. Yields to the event loop. If the rest is read at the same
-   * revision, the parts are one consistent state. A compaction above that revision makes later reads fail with `COMPACTED`, unless it is
-   * pinned.
-   */
-  rangePart(range: KeyRange, options: RangePartOptions, signal?: AbortSignal): Promise<RangePart> {
-    return this.#reads.read(options, signal, (view) => view.part(range, options));
-  }
-
-  /**
-   * Calls `visit` with the keys of a range, in order, until it returns false. Yields to the event loop. Values are only read if `visit` asks for
-   * them, which makes it much faster than `range`: entries of `range` also have revisions and leases, which are stored with the values.
-   */
-  visitKeys(
-    range: KeyRange,
-    visit: VisitKey,
-    options: Pick<RangeOptions, 'revision'> = NO_OPTIONS,
-    signal?: AbortSignal,
-    pause?: PauseRead,
-  ): Promise<void> {
-    return this.#reads.read(options, signal, (view) => view.visitKeys(range, visit, options), pause);
-  }
-
-  /**
-   * Keeps a revision readable for several calls. Later compactions wait until it is released, so that must happen soon.
-   * @param revision  0: the current one. Throws `COMPACTED`, `FUTURE_REVISION`.
-   */
-  pin(revision = 0): PinnedRevision {
-    return this.#reads.pin(revision);
   }
 
   /** Runs a read-only transaction, which creates no revision. Throws `COMPACTED`, `FUTURE_REVISION`. */
@@ -191,6 +139,14 @@ export class MvccStore implements AsyncClosable {
     const result = runTxn(txn, this.#state.versions, this.revision, undefined, NO_CHECK);
     countOperations(this.#metrics, result.results);
     return result;
+  }
+
+  /**
+   * Keeps a revision readable for several calls. Later compactions wait until it is released, so that must happen soon.
+   * @param revision  0: the current one. Throws `COMPACTED`, `FUTURE_REVISION`.
+   */
+  pin(revision = 0): PinnedRevision {
+    return this.#reads.pin(revision);
   }
 
   /**
@@ -246,24 +202,12 @@ export class MvccStore implements AsyncClosable {
    */
   compact(revision: number): { readonly done: Promise<void> } {
     this.#assertOpen();
-    checkRevision(revision);
-    if (revision <= this.compactedRevision) throw compactedError(revision, this.compactedRevision);
-    if (revision > this.revision) throw futureRevisionError(revision, this.revision);
-    const { backend, versions } = this.#state;
-    const { scheduled, finished } = readMarks(backend);
-    const before = scheduled === finished ? this.#hashes.prepareCompaction(revision) : undefined;
-    markScheduled(backend, revision);
-    versions.compactedRevision = revision;
-    return { done: this.#startCompaction(revision, before) };
+    return { done: this.#compactions.request(revision) };
   }
 
   /** Resolves when no compaction is running. */
-  async compacted(): Promise<void> {
-    let state: StoreState;
-    do {
-      state = this.#state;
-      await state.compactor.idle();
-    } while (state !== this.#state);
+  compacted(): Promise<void> {
+    return this.#compactions.idle();
   }
 
   /**
@@ -355,13 +299,8 @@ export class MvccStore implements AsyncClosable {
     this.#hashes.clear();
     this.#hub.replaced(before);
     this.#updateGauges();
-    this.#resumeCompaction(restored);
+    this.#compactions.resume(restored);
     onSwitch?.();
-  }
-
-  #resumeCompaction({ interrupted }: Restored): void {
-    if (this.compactedRevision >= 0) this.#metrics.compactRevision.set(this.compactedRevision);
-    if (interrupted !== undefined) this.#startCompaction(interrupted, undefined);
   }
 
   /** Ends watchers, asynchronous reads, hashes and the running compaction, which continues after the next open. The backend stays open. */
@@ -375,6 +314,31 @@ export class MvccStore implements AsyncClosable {
   /** Like {@link close}. */
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
+  }
+
+  /** @deprecated Use `encoded.get`. */
+  getEncoded(...args: Parameters<EncodedReads['get']>): Uint8Array | undefined {
+    return this.encoded.get(...args);
+  }
+
+  /** @deprecated Use `encoded.range`. */
+  rangeEncoded(...args: Parameters<EncodedReads['range']>): EncodedRangeResult {
+    return this.encoded.range(...args);
+  }
+
+  /** @deprecated Use `encoded.rangeInSlices`. */
+  rangeEncodedInSlices(...args: Parameters<EncodedReads['rangeInSlices']>): Promise<PackedRangeResult> {
+    return this.encoded.rangeInSlices(...args);
+  }
+
+  /** @deprecated Use `scan.part`. */
+  rangePart(...args: Parameters<Scans['part']>): Promise<RangePart> {
+    return this.scan.part(...args);
+  }
+
+  /** @deprecated Use `scan.keys`. */
+  visitKeys(...args: Parameters<Scans['keys']>): Promise<void> {
+    return this.scan.keys(...args);
   }
 
   #begin(): Write {
@@ -396,26 +360,6 @@ export class MvccStore implements AsyncClosable {
   #updateGauges(): void {
     this.#metrics.keys.set(this.size);
     this.#metrics.currentRevision.set(this.revision);
-  }
-
-  #startCompaction(revision: number, before: (() => Promise<void>) | undefined): Promise<void> {
-    this.#metrics.compactRevision.set(revision);
-    const state = this.#state;
-    const done = state.compactor.compact(revision, before).catch((error: unknown) => {
-      if (this.#closed || state === this.#state) throw error;
-      return this.#compactedAfterSwitch(revision);
-    });
-    // The backend also reports its failures itself, so the caller need not handle them here.
-    done.catch(() => {});
-    return done;
-  }
-
-  /** The state was replaced during its compaction. Waits for the same compaction of the new state. */
-  async #compactedAfterSwitch(revision: number): Promise<void> {
-    await this.compacted();
-    this.#assertOpen();
-    const { finished = -1 } = readMarks(this.#state.backend);
-    if (finished < revision) throw replacedError(revision);
   }
 
   #openState(): StoreState {

@@ -120,7 +120,7 @@ export type PinnedPartOptions = Omit<RangePartOptions, 'revision'>;
 /** A revision that can be read until it is released, even if it is compacted meanwhile. */
 export interface PinnedRevision {
   readonly revision: number;
-  /** See `MvccStore.rangePart`. */
+  /** See `MvccStore.scan.part`. */
   rangePart(range: KeyRange, options: PinnedPartOptions, signal?: AbortSignal, pause?: PauseRead): Promise<RangePart>;
   /** @returns the number of keys in the range at this revision */
   count(range: KeyRange, signal?: AbortSignal, pause?: PauseRead): Promise<number>;

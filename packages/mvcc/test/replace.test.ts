@@ -175,12 +175,12 @@ describe('replacing the state', () => {
   it('resolves after all asynchronous reads and hashes of the old state', async () => {
     const { clock, backend, store } = await open(5000, 2);
     const state = store.range(all());
-    const encoded = store.rangeEncoded(all());
+    const encoded = store.encoded.range(all());
     const hash = await clock.until(store.hash());
     const next = await oneRecord(clock, 10_011);
     const reads = await caught(
       clock,
-      () => [store.rangeInSlices(all()), store.rangeEncodedInSlices(all()), store.hash()] as const,
+      () => [store.rangeInSlices(all()), store.encoded.rangeInSlices(all()), store.hash()] as const,
     );
     let over = 0;
     for (const read of reads) void read.then(() => over++);

@@ -14,7 +14,7 @@ import { createTextFilter } from './text-filter.js';
 export interface ConsoleKeysPorts {
   /** The methods of the gRPC server by path. */
   readonly methods: ReadonlyMap<string, Method>;
-  readonly store: Pick<MvccStore, 'visitKeys'>;
+  readonly store: Pick<MvccStore, 'scan'>;
   /** Clients take turns with these reads and all others. */
   readonly scheduler: Pick<RangeScheduler, 'run'>;
   readonly clock: Pick<Clock, 'monotonic'>;
@@ -128,7 +128,7 @@ async function readPage(
     return folder === undefined || (below(folder).end ?? false);
   };
   const options = { revision: query.revision };
-  await scheduler.run(peer, (pause) => store.visitKeys(fromEtcd(key, rangeEnd), visit, options, signal, pause));
+  await scheduler.run(peer, (pause) => store.scan.keys(fromEtcd(key, rangeEnd), visit, options, signal, pause));
   return page;
 }
 

@@ -150,7 +150,7 @@ class Range implements Reader {
     await this.#respondLater(() => {
       this.#call.reauthorize();
       const options = toRangeOptions(this.#request);
-      return this.#ranges.member.store.rangeEncodedInSlices(fromEtcd(key, rangeEnd), options, undefined, pause);
+      return this.#ranges.member.store.encoded.rangeInSlices(fromEtcd(key, rangeEnd), options, undefined, pause);
     });
   }
 

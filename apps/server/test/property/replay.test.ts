@@ -194,7 +194,7 @@ describe('the state machine', () => {
     const one = rpc.PutRequest.fromPartial({ key: Buffer.from('k'), value: Buffer.from('v'), lease: 0n });
     replica.apply([{ index: 1, term: 1, kind: 'normal', data: encodeRequest({ put: one, header: undefined }) }]);
     const { store } = replica.tables;
-    const [encoded] = store.rangeEncoded(all()).kvs;
+    const [encoded] = store.encoded.range(all()).kvs;
     expect(kv.KeyValue.decode(encoded!)).toEqual(store.range(all()).kvs[0]);
     expect(Buffer.from(kv.KeyValue.encode(store.range(all()).kvs[0]!).finish())).toEqual(Buffer.from(encoded!));
   });

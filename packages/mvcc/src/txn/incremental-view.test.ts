@@ -68,8 +68,8 @@ describe('an asynchronous range read', () => {
     let pauses = 0;
     for (const [range, options] of requests) {
       const expected = digest(store.range(range, options));
-      const encoded = digest(store.rangeEncoded(range, options));
-      const both = Promise.all([store.rangeInSlices(range, options), store.rangeEncodedInSlices(range, options)]);
+      const encoded = digest(store.encoded.range(range, options));
+      const both = Promise.all([store.rangeInSlices(range, options), store.encoded.rangeInSlices(range, options)]);
       let over = false;
       const disturb = async (): Promise<void> => {
         while (!over) {
@@ -96,8 +96,8 @@ describe('an asynchronous range read', () => {
     const revision = store.revision - 50;
     // Compacts in the middle of the read.
     const requests: RangeOptions[] = [{ sortOrder: 'descend' }, { revision, sortOrder: 'descend' }];
-    const expected = requests.map((options) => digest(store.rangeEncoded(all(), options)));
-    const reads = requests.map((options) => store.rangeEncodedInSlices(all(), options));
+    const expected = requests.map((options) => digest(store.encoded.range(all(), options)));
+    const reads = requests.map((options) => store.encoded.rangeInSlices(all(), options));
     store.deleteRange(all());
     const { done } = store.compact(store.revision);
     await expect(store.rangeInSlices(all(), { revision })).rejects.toMatchObject({ code: 'COMPACTED' });
@@ -129,7 +129,7 @@ describe('an asynchronous range read', () => {
 
   it('returns parts of one state, whatever is compacted while its revision is pinned', async () => {
     const { store, clock } = await filled(1000);
-    const expected = store.rangeEncoded(all());
+    const expected = store.encoded.range(all());
     const pinned = store.pin();
     store.deleteRange(all());
     const { done } = store.compact(store.revision);
@@ -173,7 +173,7 @@ describe('an asynchronous range read', () => {
     const aborted = store.rangeInSlices(all(), {}, controller.signal).catch((error: unknown) => error);
     controller.abort(reason);
     expect(await clock.until(aborted)).toBe(reason);
-    await expect(store.rangeEncodedInSlices(all(), {}, controller.signal)).rejects.toBe(reason);
+    await expect(store.encoded.rangeInSlices(all(), {}, controller.signal)).rejects.toBe(reason);
     const late = store.rangeInSlices(all()).catch((error: unknown) => error);
     await clock.until(store.close());
     expect(await clock.until(late)).toMatchObject({ code: 'CLOSED' });
@@ -186,8 +186,8 @@ describe('an asynchronous range read', () => {
       const keys: string[] = [];
       const entries: string[] = [];
       const visits = Promise.all([
-        store.visitKeys(all(), (key) => keys.push(key) > 0, { revision }),
-        store.visitKeys(all(), (key, value) => entries.push(`${key} ${toLatin1(value())}`) > 0, { revision }),
+        store.scan.keys(all(), (key) => keys.push(key) > 0, { revision }),
+        store.scan.keys(all(), (key, value) => entries.push(`${key} ${toLatin1(value())}`) > 0, { revision }),
       ]);
       store.put(`${name(KEYS - 1)}, written later`, fromLatin1('1'));
       store.deleteRange(between(name(KEYS - 100), name(KEYS - 50)));
@@ -204,7 +204,7 @@ describe('an asynchronous range read', () => {
     const hundred = (key: string): string => key.slice(0, 4);
     const visit = async (next: (key: string, count: number) => string | boolean): Promise<readonly string[]> => {
       const visited: string[] = [];
-      await clock.until(store.visitKeys(range, (key) => next(key, visited.push(key))));
+      await clock.until(store.scan.keys(range, (key) => next(key, visited.push(key))));
       return visited;
     };
     const firstOfHundreds = keys.filter((key, i) => i === 0 || hundred(key) !== hundred(keys[i - 1]!));

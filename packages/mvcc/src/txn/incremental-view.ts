@@ -166,7 +166,7 @@ export class IncrementalView {
     return { revision: this.#revision, kvs, rest };
   }
 
-  /** See `MvccStore.visitKeys`. */
+  /** See `MvccStore.scan.keys`. */
   async visitKeys(range: KeyRange, visit: VisitKey, options: Pick<RangeOptions, 'revision'>): Promise<void> {
     checkRange(range);
     const { revision } = planRange(options, this.#revision, this.#oldest);

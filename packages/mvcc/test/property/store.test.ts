@@ -53,11 +53,11 @@ const range = (range: KeyRange, options: RangeOptions): Command =>
       const result = model.range(range, options);
       return { ...result, kvs: result.kvs.map(encodeKeyValue) };
     });
-    expect(outcome(() => store.rangeEncoded(range, options))).toBe(encoded);
-    expect(store.getEncoded(range.start)).toEqual(store.rangeEncoded(single(range.start)).kvs[0]);
+    expect(outcome(() => store.encoded.range(range, options))).toBe(encoded);
+    expect(store.encoded.get(range.start)).toEqual(store.encoded.range(single(range.start)).kvs[0]);
     // What is asked for again is put together, and then found so.
     for (let times = 0; times < 3; times++) {
-      const sliced = async () => singleEntries(await clock.until(store.rangeEncodedInSlices(range, options)));
+      const sliced = async () => singleEntries(await clock.until(store.encoded.rangeInSlices(range, options)));
       expect(await outcomeOf(sliced)).toBe(encoded);
     }
   });
