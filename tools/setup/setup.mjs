@@ -5,7 +5,7 @@
 //   node tools/setup/setup.mjs STAGE [COMMAND...]
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 
@@ -79,6 +79,8 @@ function installPnpm() {
 /** Installs dependencies if the lockfile or a manifest has changed, or if fewer are there than are needed. */
 function installDependencies(needed) {
   const stampFile = 'node_modules/.kontiki-installed';
+  // `npm install` leaves links to dist/git there, under the names of our packages, and pnpm would keep them.
+  if (existsSync('node_modules/.package-lock.json')) rmSync('node_modules', { recursive: true });
   // Without a stamp, someone may have run pnpm directly.
   const [hash, present = existsSync('node_modules/.modules.yaml') ? 'tools' : needed] = read(stampFile).split(' ');
   const levels = Object.keys(INSTALLS);
@@ -89,7 +91,7 @@ function installDependencies(needed) {
   run('pnpm', [
     'install',
     process.env.CI ? '--frozen-lockfile' : '--prefer-frozen-lockfile',
-    // Replaces what npm has installed there, without a question.
+    // Replaces what was installed with other settings, without a question.
     '--config.confirm-modules-purge=false',
     ...(process.stdout.isTTY ? [] : ['--reporter=append-only']),
     ...INSTALLS[level],
