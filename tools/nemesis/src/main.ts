@@ -1,13 +1,11 @@
-import { mkdtempSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { Cluster, findEtcdctl, integerArgument, type ServerKind, serverKindArgument } from '@kontiki-tools/harness';
 import { Command } from 'commander';
 import { runBackups } from './backups/run.js';
 import { runClients } from './clients/run.js';
+import { NEMESES, runNemesis } from './faults/run.js';
 import { runLocks } from './locks/run.js';
 import { runRebuilds } from './rebuilds/run.js';
-import { NEMESES, type NemesisReport, type RunOptions, runNemesis } from './run-nemesis.js';
+import { type NemesisReport, type RunOptions, saveEvidence } from './scenario.js';
 import { addTroubleCommand } from './trouble/command.js';
 
 interface StartArguments {
@@ -29,13 +27,13 @@ interface NemesisArguments {
 }
 
 /** A scenario that can be run by name. */
-interface Kind {
+interface Scenario {
   readonly name: string;
   readonly description: string;
   run(options: RunOptions): Promise<NemesisReport>;
 }
 
-const KINDS: readonly Kind[] = [
+const SCENARIOS: readonly Scenario[] = [
   ...NEMESES.map((one) => ({
     name: one.name,
     description: one.description,
@@ -79,7 +77,7 @@ program
 const nemesis = program
   .command('nemesis')
   .description('run a scenario with fault injection under load, and check all responses');
-for (const one of KINDS) {
+for (const one of SCENARIOS) {
   nemesis
     .command(one.name)
     .description(one.description)
@@ -134,7 +132,7 @@ async function start({ size, dir, server, etcd }: StartArguments): Promise<void>
   await cluster.dispose();
 }
 
-async function runScenario(one: Kind, options: NemesisArguments): Promise<void> {
+async function runScenario(one: Scenario, options: NemesisArguments): Promise<void> {
   const { server, seed, members, rounds, minutes, clients, keep, etcd } = options;
   const line = `npm run nemesis -- ${one.name} --server ${server} --members ${members} --rounds ${rounds} --minutes ${minutes} --clients ${clients} --seed ${seed}`;
   console.log(line);
@@ -155,19 +153,8 @@ async function runScenario(one: Kind, options: NemesisArguments): Promise<void> 
   const elapsed = ((performance.now() - startedAt) / 1_000).toFixed(0);
   console.log(`${one.name} against ${server}: ${report.violations.length} violations in ${elapsed} s`);
   if (report.violations.length === 0) return;
-  if (report.evidence !== undefined) console.log(`everything that was seen is in ${save(report.evidence)}`);
+  if (report.evidence !== undefined) console.log(`everything that was seen is in ${saveEvidence(report.evidence)}`);
   if (report.directory !== undefined) console.log(`the members' directories and logs are in ${report.directory}`);
   console.log(`again: ${line}`);
   process.exitCode = 1;
-}
-
-function save(evidence: NonNullable<NemesisReport['evidence']>): string {
-  const file = join(mkdtempSync(join(tmpdir(), 'kontiki-nemesis-')), 'evidence.json');
-  const plain = (_: string, value: unknown): unknown => {
-    if (typeof value === 'bigint') return String(value);
-    if (value instanceof Map) return Object.fromEntries(value);
-    return value === Number.POSITIVE_INFINITY ? 'never' : value;
-  };
-  writeFileSync(file, JSON.stringify(evidence, plain, 1));
-  return file;
 }

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { SeededRandom } from '@kontiki/std';
 import { Cluster } from '@kontiki-tools/harness';
 import type { Violation } from '../check/index.js';
-import type { NemesisReport, RunOptions } from '../run-nemesis.js';
+import { type NemesisReport, type RunOptions, runOnCluster, ViolationError } from '../scenario.js';
 import { BackupProcess, runTool } from './backup-process.js';
 import { WriteLoad } from './write-load.js';
 
@@ -35,7 +35,7 @@ export async function runBackups(options: RunOptions): Promise<NemesisReport> {
   const violations: Violation[] = [];
   let memberKills = 0;
   let lines: readonly string[] = [];
-  try {
+  const scenario = async (): Promise<void> => {
     await compactBeginning(cluster);
     const endMs = performance.now() + minutes * 60_000;
     while (performance.now() < endMs) {
@@ -79,25 +79,13 @@ export async function runBackups(options: RunOptions): Promise<NemesisReport> {
       `the backup was killed ${backup.starts} times, members ${memberKills} times`,
       `${rounds} restores of ${points.size} revisions between ${Math.min(...points)} and ${Math.max(...points)}`,
     ];
-  } catch (error) {
-    violations.push({
-      rule: 'the run failed',
-      text: error instanceof Error ? (error.stack ?? error.message) : String(error),
-    });
-  } finally {
+    if (violations.length > 0) throw new ViolationError(violations);
+  };
+  const outcome = await runOnCluster(cluster, options, scenario, async () => {
     await backup.end('SIGKILL');
     await load.stop();
-  }
-  const keep = options.keep === true && violations.length > 0;
-  await cluster.dispose(keep);
-  return {
-    violations,
-    lines,
-    acknowledged: load.acknowledged,
-    unknown: 0,
-    revision: 0,
-    ...(keep ? { directory: cluster.directory } : {}),
-  };
+  });
+  return { ...outcome, lines, acknowledged: load.acknowledged, unknown: 0, revision: 0 };
 }
 
 async function compactBeginning(cluster: Cluster): Promise<void> {

@@ -1,4 +1,5 @@
-import type { Attempt, Evidence, Read, Snapshot, Violation } from './evidence.js';
+import type { Attempt, HistoryEvidence, Read, Snapshot, Violation } from './evidence.js';
+import { groupBy, outdated } from './order.js';
 import { RevisionOwners, sameChanges } from './revision-owners.js';
 import { apply, type Change, type Entry, effects, printChange, printEntry, printWrite, type State } from './store.js';
 
@@ -6,45 +7,48 @@ import { apply, type Change, type Entry, effects, printChange, printEntry, print
  * Replays the server's history and compares every response with it: strict serializability by the revisions in the
  * responses. Each revision was made by exactly one write; each response must match the state at its revision; a call
  * that returned before another began comes before it.
+ *
+ * @param isRecorded whether all writes of a key are among the attempts; revisions with other keys only need no owner
  */
-export function checkHistory(evidence: Evidence): Violation[] {
-  const replay = new Replay(evidence);
-  return replay.run();
+export function checkHistory(evidence: HistoryEvidence, isRecorded = (_key: string): boolean => true): Violation[] {
+  return new Replay(evidence, isRecorded).run();
 }
 
 class Replay {
-  readonly #evidence: Evidence;
+  readonly #evidence: HistoryEvidence;
+  readonly #isRecorded: (key: string) => boolean;
   readonly #owners: RevisionOwners;
   readonly #state: State;
   readonly #violations: Violation[] = [];
-  readonly #reads: Map<number, Read[]>;
+  readonly #reads: Map<number, Omit<Read, 'calledAt' | 'returnedAt'>[]>;
   readonly #snapshots: Map<number, Snapshot[]>;
   readonly #idle: Map<number, Attempt[]>;
   /** The latest call among the writes that made the revisions so far. */
   #latestCall = Number.NEGATIVE_INFINITY;
 
-  constructor(evidence: Evidence) {
+  constructor(evidence: HistoryEvidence, isRecorded: (key: string) => boolean) {
+    this.#isRecorded = isRecorded;
     this.#evidence = evidence;
     this.#owners = new RevisionOwners(evidence.attempts);
     this.#state = new Map(evidence.base?.entries ?? []);
-    this.#reads = byRevision([...evidence.reads, ...(evidence.serializable ?? [])], ({ revision }) => revision);
-    this.#snapshots = byRevision(evidence.snapshots, ({ revision }) => revision);
+    this.#reads = groupBy([...evidence.reads, ...(evidence.serializable ?? [])], ({ revision }) => revision);
+    this.#snapshots = groupBy(evidence.snapshots, ({ revision }) => revision);
     const idle = evidence.attempts.filter(({ outcome }) => outcome.kind === 'acked' && outcome.changed !== true);
-    this.#idle = byRevision(idle, ({ outcome }) => (outcome.kind === 'acked' ? outcome.revision : 0));
+    this.#idle = groupBy(idle, ({ outcome }) => (outcome.kind === 'acked' ? outcome.revision : 0));
   }
 
   run(): Violation[] {
     const begin = this.#evidence.base?.revision ?? 1;
-    this.#answersAt(begin);
+    this.#checkResponsesAt(begin);
     let expected = begin + 1;
     for (const { revision, changes } of this.#evidence.log) {
       for (; expected < revision; expected++) this.#violation('gap', `nothing happened at revision ${expected}`);
-      if (revision < expected) this.#violation('order', `revision ${revision} is told twice or too late`);
+      if (revision < expected) this.#violation('order', `revision ${revision} is reported twice or too late`);
       expected = Math.max(expected, revision + 1);
       this.#commit(revision, changes);
-      this.#answersAt(revision);
+      this.#checkResponsesAt(revision);
     }
-    this.#beyond(expected - 1);
+    this.#checkLost(expected - 1);
     this.#realTimeOfReads();
     return this.#violations;
   }
@@ -59,7 +63,9 @@ class Replay {
     }
     const owner = acked[0] ?? this.#owners.takeUnacknowledged(changes, this.#state, revision);
     if (owner === undefined) {
-      this.#violation('no owner', `nobody asked for revision ${revision}: ${changes.map(printChange).join(', ')}`);
+      if (changes.some(({ key }) => this.#isRecorded(key))) {
+        this.#violation('no owner', `nobody asked for revision ${revision}: ${changes.map(printChange).join(', ')}`);
+      }
     } else {
       const expected = effects(owner.write, this.#state, revision);
       if (!sameChanges(expected, changes)) {
@@ -86,10 +92,14 @@ class Replay {
   }
 
   /** Checks all responses with this header revision. */
-  #answersAt(revision: number): void {
+  #checkResponsesAt(revision: number): void {
     for (const read of this.#reads.get(revision) ?? []) {
       const expected = read.single ? this.#entry(read.prefix) : this.#entriesUnder(read.prefix);
-      this.#sameEntries(`a read of ${read.prefix}${read.single ? '' : '*'} at ${revision}`, read.entries, expected);
+      this.#sameEntries(
+        `${read.by ?? 'a read'} of ${read.prefix}${read.single ? '' : '*'} at ${revision}`,
+        read.entries,
+        expected,
+      );
     }
     for (const { entries } of this.#snapshots.get(revision) ?? []) {
       this.#sameEntries(`all keys as of ${revision}`, entries, [...this.#state]);
@@ -133,7 +143,7 @@ class Replay {
   }
 
   /** What was acknowledged or read at revisions beyond the end of the history is lost. */
-  #beyond(last: number): void {
+  #checkLost(last: number): void {
     for (const { outcome, write } of this.#evidence.attempts) {
       if (outcome.kind === 'acked' && outcome.revision > last) {
         this.#violation(
@@ -150,44 +160,17 @@ class Replay {
 
   /** A read must not be older than anything that had returned before it was called. */
   #realTimeOfReads(): void {
-    const answers = [
-      ...this.#evidence.attempts.flatMap(({ returnedAt, outcome }) =>
-        outcome.kind === 'acked' ? [{ returnedAt, revision: outcome.revision }] : [],
-      ),
-      ...this.#evidence.reads,
-    ].sort((a, b) => a.returnedAt - b.returnedAt);
-    const reads = [...this.#evidence.reads].sort((a, b) => a.calledAt - b.calledAt);
-    let known = 0;
-    let next = 0;
-    for (const read of reads) {
-      for (
-        let answer = answers[next];
-        answer !== undefined && answer.returnedAt < read.calledAt;
-        answer = answers[++next]
-      ) {
-        known = Math.max(known, answer.revision);
-      }
-      if (read.revision < known) {
-        this.#violation(
-          'stale read',
-          `a read of ${read.prefix} saw revision ${read.revision}; ${known} had been answered before it began`,
-        );
-      }
+    const { attempts, reads } = this.#evidence;
+    const acked = attempts.flatMap(({ returnedAt, outcome }) =>
+      outcome.kind === 'acked' ? [{ returnedAt, revision: outcome.revision }] : [],
+    );
+    for (const { call, known } of outdated(reads, [...acked, ...reads])) {
+      const text = `a read of ${call.prefix} saw revision ${call.revision}; ${known} had been answered before it began`;
+      this.#violation('stale read', text);
     }
   }
 
   #violation(rule: string, text: string): void {
     this.#violations.push({ rule, text });
   }
-}
-
-function byRevision<T>(items: readonly T[], revisionOf: (item: T) => number): Map<number, T[]> {
-  const groups = new Map<number, T[]>();
-  for (const item of items) {
-    const revision = revisionOf(item);
-    const group = groups.get(revision);
-    if (group === undefined) groups.set(revision, [item]);
-    else group.push(item);
-  }
-  return groups;
 }

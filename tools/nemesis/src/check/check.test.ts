@@ -213,6 +213,10 @@ describe('check finds', () => {
     expect(rules({ snapshots: [{ revision: 3, entries: stateAt(log, 4) }] })).toEqual(['read']);
   });
 
+  it('a watcher that has lost an event', () => {
+    expect(rules({ watchers: [watcherOf('all', '', false, 1, log.toSpliced(2, 1))] })).toEqual(['complete']);
+  });
+
   it('a revision that decreased over a restart', () => {
     expect(rules({ restarts: [{ revision: 5, highestSeen: 6 }] })).toEqual(['revision fell']);
   });
@@ -232,54 +236,6 @@ describe('check finds', () => {
     ['that is gone while its key is not', { status: 'maybe' as const, ttl: -1 }],
   ])('a lease %s', (_, changed) => {
     expect(rules({ leases: evidence().leases.map((lease) => ({ ...lease, ...changed })) })).toEqual(['lease']);
-  });
-});
-
-describe('check finds of a watcher', () => {
-  const log = logOf(writes);
-  const [right] = evidence().watchers;
-  const responses = log.map(({ revision, changes }) => ({ headerRevision: revision, changes }));
-  const seen = (changed: typeof responses, completeTo = 6): string[] =>
-    rules({ watchers: [{ ...right!, responses: changed, completeTo }] });
-
-  it('nothing if it received all events', () => {
-    expect(seen(responses)).toEqual([]);
-    expect(seen(responses.slice(0, 3), 4)).toEqual([]);
-  });
-
-  it('a lost event, in the middle and at the end', () => {
-    expect(seen(responses.filter((_, i) => i !== 2))).toEqual(['watch events']);
-    expect(seen(responses.slice(0, 4))).toEqual(['watch events']);
-  });
-
-  it('a repeated event', () => {
-    expect(seen([...responses.slice(0, 3), ...responses.slice(1)])).toEqual(['split', 'watch events', 'watch order']);
-    expect(seen([...responses, responses[4]!])).toEqual(['split', 'watch events']);
-  });
-
-  it('events out of order', () => {
-    expect(seen([responses[1]!, responses[0]!, ...responses.slice(2)])).toEqual(['watch events', 'watch order']);
-  });
-
-  it('a revision split over two responses', () => {
-    const [first, second] = responses[4]!.changes;
-    const split = [
-      { headerRevision: 6, changes: [first!] },
-      { headerRevision: 6, changes: [second!] },
-    ];
-    expect(seen([...responses.slice(0, 4), ...split])).toEqual(['split']);
-  });
-
-  it('a header below the event it carries', () => {
-    expect(seen(responses.map((response) => ({ ...response, headerRevision: 2 })))).toEqual(['watch header']);
-  });
-
-  it('an event outside its range', () => {
-    expect(rules({ watchers: [{ ...right!, prefix: 'a', single: true }] })).toEqual(['watch events']);
-  });
-
-  it('an event before its start revision', () => {
-    expect(rules({ watchers: [{ ...right!, start: 3 }] })).toEqual(['watch events']);
   });
 });
 

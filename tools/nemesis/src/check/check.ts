@@ -1,5 +1,5 @@
 import { checkHistory } from './check-history.js';
-import { checkWatchers } from './check-watchers.js';
+import { checkWatches } from './check-watches.js';
 import type { Evidence, HashReading, LeaseReading, Restart, Violation } from './evidence.js';
 import { apply, keysOf, type State } from './store.js';
 
@@ -7,7 +7,7 @@ import { apply, keysOf, type State } from './store.js';
 export function check(evidence: Evidence): Violation[] {
   return [
     ...checkHistory(evidence),
-    ...checkWatchers(evidence.log, evidence.watchers),
+    ...checkWatches(evidence.log, evidence.watchers),
     ...checkRestarts(evidence.restarts),
     ...checkHashes(evidence.hashes),
     ...checkLeases(evidence),

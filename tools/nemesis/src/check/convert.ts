@@ -18,8 +18,9 @@ export function changeOf(event: kv.Event): Change {
   return event.type === 1 ? { type: 'delete', key, modRevision: entry.modRevision } : { type: 'put', key, entry };
 }
 
-/** The range end for keys with this prefix, whose last character must be below 0xff. */
-export function endOf(prefix: string): Uint8Array {
-  if (prefix === '') return bytes('\0');
-  return bytes(prefix.slice(0, -1) + String.fromCharCode(prefix.charCodeAt(prefix.length - 1) + 1));
+/** The range of one key, or of a prefix whose last character is below 0xff. */
+export function rangeOf(prefix: string, single: boolean): { readonly key: Uint8Array; readonly rangeEnd: Uint8Array } {
+  if (prefix === '') return { key: bytes('\0'), rangeEnd: bytes('\0') };
+  const end = prefix.slice(0, -1) + String.fromCharCode(prefix.charCodeAt(prefix.length - 1) + 1);
+  return { key: bytes(prefix), rangeEnd: bytes(single ? '' : end) };
 }

@@ -1,4 +1,5 @@
 /** What a run observed, as plain data. It is the only input of the checks, so tests can write it by hand. */
+import type { WatchTrace } from '@kontiki/sim';
 import type { Change, Entry, Write } from './store.js';
 
 /**
@@ -22,6 +23,8 @@ export interface Attempt {
 
 /** A linearizable read of one key or of a prefix. */
 export interface Read {
+  /** Who has read, for messages. */
+  readonly by?: string;
   readonly calledAt: number;
   readonly returnedAt: number;
   /** The header revision. */
@@ -41,19 +44,6 @@ export interface Snapshot {
 export interface Commit {
   readonly revision: number;
   readonly changes: readonly Change[];
-}
-
-/** What a watcher received over all its connections, each resumed one revision after the last event. */
-export interface WatcherTrace {
-  readonly name: string;
-  readonly prefix: string;
-  readonly single: boolean;
-  /** The start revision of its first connection. */
-  readonly start: number;
-  /** The responses with events, in order. */
-  readonly responses: readonly { readonly headerRevision: number; readonly changes: readonly Change[] }[];
-  /** It must have received all events up to this revision. */
-  readonly completeTo: number;
 }
 
 export interface HashReading {
@@ -83,17 +73,22 @@ export interface Restart {
   readonly highestSeen: number;
 }
 
-export interface Evidence {
+/** The calls of clients, and the history that must explain their results. */
+export interface HistoryEvidence {
   readonly attempts: readonly Attempt[];
   readonly reads: readonly Read[];
   /** Serializable reads: each must be the state at its revision, which may be old. */
-  readonly serializable?: readonly Read[];
+  readonly serializable?: readonly Omit<Read, 'calledAt' | 'returnedAt'>[];
   /** All keys before the history begins, and their revision; default: none, at revision 1. */
   readonly base?: Snapshot;
   /** The history as the server reports it at the end, from the revision after `base` on. */
   readonly log: readonly Commit[];
   readonly snapshots: readonly Snapshot[];
-  readonly watchers: readonly WatcherTrace[];
+}
+
+/** What a single server has shown over its restarts. */
+export interface Evidence extends HistoryEvidence {
+  readonly watchers: readonly WatchTrace[];
   readonly hashes: readonly HashReading[];
   readonly leases: readonly LeaseReading[];
   readonly restarts: readonly Restart[];

@@ -1,8 +1,7 @@
-import { setTimeout as sleep } from 'node:timers/promises';
-import type { Client } from '@kontiki-tools/harness';
+import { type Client, poll } from '@kontiki-tools/harness';
 import { bytes, changeOf, entryOf } from './convert.js';
 import type { Commit, Snapshot } from './evidence.js';
-import type { Change } from './store.js';
+import { type Change, revisionOf } from './store.js';
 
 /** The current revision, from a linearizable read. */
 export async function currentRevision(client: Client): Promise<number> {
@@ -16,34 +15,33 @@ export async function currentRevision(client: Client): Promise<number> {
  * all keys reports them.
  */
 export async function readLog(client: Client, from: number, to: number): Promise<Commit[]> {
-  const changes: Change[] = [];
+  const log: Commit[] = [];
   let compacted: number | undefined;
-  let last = from - 1;
   const stream = client.watch((response) => {
     if (response.canceled) compacted = response.compactRevision;
-    changes.push(...response.events.map(changeOf));
-    for (const event of response.events) last = Math.max(last, event.kv?.modRevision ?? 0);
+    appendChanges(log, response.events.map(changeOf));
   });
   const value = { key: bytes('\0'), rangeEnd: bytes('\0'), startRevision: from };
   stream.send({ requestUnion: { $case: 'createRequest', value } });
-  const deadline = performance.now() + 30_000;
-  while (last < to && compacted === undefined && performance.now() < deadline) {
-    await sleep(2);
-  }
+  await poll(() => (log.at(-1)?.revision ?? from - 1) >= to || compacted !== undefined, { timeoutMs: 30_000 });
   stream.cancel();
-  if (compacted !== undefined && compacted > from) return readLog(client, compacted, to);
-  return commitsOf(changes);
+  return compacted !== undefined && compacted > from ? readLog(client, compacted, to) : [...log];
 }
 
-function commitsOf(changes: readonly Change[]): Commit[] {
-  const commits: { revision: number; changes: Change[] }[] = [];
+/** Adds changes to a history, those of one revision to one commit. */
+export function appendChanges(log: Commit[], changes: readonly Change[]): void {
   for (const change of changes) {
-    const revision = change.type === 'put' ? change.entry.modRevision : change.modRevision;
-    const last = commits.at(-1);
-    if (last?.revision === revision) last.changes.push(change);
-    else commits.push({ revision, changes: [change] });
+    const revision = revisionOf(change);
+    const earlier = log.at(-1)?.revision === revision ? log.pop()!.changes : [];
+    log.push({ revision, changes: [...earlier, change] });
   }
-  return commits;
+}
+
+/** The values of all puts of a history. */
+export function writtenValues(log: readonly Commit[]): Set<string> {
+  return new Set(
+    log.flatMap(({ changes }) => changes.flatMap((change) => (change.type === 'put' ? [change.entry.value] : []))),
+  );
 }
 
 /** All keys as of a past revision; undefined if it is compacted. */

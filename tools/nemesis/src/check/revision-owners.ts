@@ -66,7 +66,13 @@ function revisionOf({ outcome }: Attempt): number | undefined {
   return outcome.kind === 'acked' ? outcome.revision : undefined;
 }
 
+/** The value that identifies a write; undefined if it puts nothing. */
 function uniqueValueOf(write: Write): string | undefined {
   if (write.kind === 'put') return write.value;
   return write.kind === 'txn' ? write.puts[0]?.value : undefined;
+}
+
+/** The writes of unknown outcome that may still happen after a history with these values. */
+export function stillOpen(attempts: readonly Attempt[], written: ReadonlySet<string | undefined>): Attempt[] {
+  return attempts.filter(({ write, outcome }) => outcome.kind === 'unknown' && !written.has(uniqueValueOf(write)));
 }

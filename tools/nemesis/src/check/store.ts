@@ -60,6 +60,10 @@ export function apply(state: State, changes: readonly Change[]): void {
   }
 }
 
+export function revisionOf(change: Change): number {
+  return change.type === 'put' ? change.entry.modRevision : change.modRevision;
+}
+
 /** The keys attached to a lease, sorted. */
 export function keysOf(state: State, lease: bigint): string[] {
   return [...state].flatMap(([key, entry]) => (entry.lease === lease ? [key] : [])).sort();

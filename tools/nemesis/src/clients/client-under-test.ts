@@ -2,8 +2,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { type Client, createClient } from '@kontiki/client';
 import type { SeededRandom } from '@kontiki/std';
 import { type ClientTls, type Cluster, PeerProxy } from '@kontiki-tools/harness';
-import { WRITTEN } from './check-writes.js';
 import { count } from './counting.js';
+import { WRITTEN } from './evidence.js';
 import type { Job } from './job.js';
 import { lease, lockWorkload } from './lock-workload.js';
 import { read } from './reading.js';
@@ -19,9 +19,9 @@ export interface ProgramOptions {
   /** The credentials. */
   readonly tls: ClientTls;
   readonly user: { readonly username: string; readonly password: string };
-  readonly pulse: StallDetector;
+  readonly stallDetector: StallDetector;
   unique(): number;
-  asked(): number;
+  requestedCompaction(): number;
 }
 
 /**
@@ -36,15 +36,15 @@ export class ClientUnderTest {
   readonly #proxies: readonly PeerProxy[];
   readonly #options: ProgramOptions;
 
-  private constructor(options: ProgramOptions, ways: readonly PeerProxy[], client: Client, mirror: Mirror) {
+  private constructor(options: ProgramOptions, proxies: readonly PeerProxy[], client: Client, mirror: Mirror) {
     this.name = options.name;
     this.#options = options;
-    this.#proxies = ways;
+    this.#proxies = proxies;
     this.client = client;
     this.mirror = mirror;
-    const { name, random, asked } = options;
+    const { name, random, requestedCompaction } = options;
     const from = mirror.replica.revision + 1;
-    const common = { client, from, asked };
+    const common = { client, from, requestedCompaction };
     this.watchers = [
       new Watcher({ ...common, name: `${name}, watch`, prefix: WRITTEN, onCompacted: 'throw', random: random.split() }),
       new Watcher({
@@ -60,7 +60,7 @@ export class ClientUnderTest {
   static async start(options: ProgramOptions): Promise<ClientUnderTest> {
     const { name, cluster, random, tls, user } = options;
     const chance = (): number => random.int(0x1_0000_0000) / 0x1_0000_0000;
-    const ways = await Promise.all(
+    const proxies = await Promise.all(
       cluster.members.map((member) =>
         PeerProxy.listen({
           port: 0,
@@ -74,13 +74,13 @@ export class ClientUnderTest {
       ),
     );
     const client = createClient({
-      endpoints: ways.map(({ port }) => `https://127.0.0.1:${port}`),
+      endpoints: proxies.map(({ port }) => `https://127.0.0.1:${port}`),
       tls,
       auth: user,
       ordering: 'monotonic',
     });
     const replica = await client.replica({ prefix: WRITTEN });
-    return new ClientUnderTest(options, ways, client, new Mirror(`${name}, replica`, WRITTEN, replica));
+    return new ClientUnderTest(options, proxies, client, new Mirror(`${name}, replica`, WRITTEN, replica));
   }
 
   /** Works until `running` returns false and all pending calls have returned. */
@@ -95,17 +95,17 @@ export class ClientUnderTest {
   /** Waits until it has received everything up to a revision, the last one that its watchers must receive. */
   async settle(revision: number, owed: (prefix: string) => number, record: ClientsRecord): Promise<void> {
     const { mirror, watchers } = this;
-    const { pulse } = this.#options;
+    const { stallDetector } = this.#options;
     const { replica } = mirror;
     // A progress request makes the server report the revision sooner.
     const asking = new AbortController();
-    const asked = replica.waitForRevision(revision, { signal: asking.signal }).catch(() => undefined);
-    if (!(await pulse.until(() => replica.revision >= revision, PATIENCE_MS))) {
+    const waiting = replica.waitForRevision(revision, { signal: asking.signal }).catch(() => undefined);
+    if (!(await stallDetector.until(() => replica.revision >= revision, PATIENCE_MS))) {
       record.faults.push(`${mirror.name} is at ${replica.revision}, and does not reach ${revision}`);
     }
     asking.abort();
-    await asked;
-    await pulse.until(() => watchers.every(({ next, prefix }) => next > owed(prefix)), PATIENCE_MS);
+    await waiting;
+    await stallDetector.until(() => watchers.every(({ next, prefix }) => next > owed(prefix)), PATIENCE_MS);
     // Leaves time for repeated or late events.
     await sleep(50);
     record.views.push(mirror.view(revision), mirror.followed(revision));
@@ -115,13 +115,13 @@ export class ClientUnderTest {
 
   /** Resets its connections. */
   reset(): void {
-    for (const way of this.#proxies) way.reset();
+    for (const proxy of this.#proxies) proxy.reset();
   }
 
   async close(): Promise<void> {
     await Promise.all([...this.watchers.map((watcher) => watcher.close()), this.mirror.close()]);
     await this.client.close();
-    await Promise.all(this.#proxies.map((way) => way.close()));
+    await Promise.all(this.#proxies.map((proxy) => proxy.close()));
   }
 }
 

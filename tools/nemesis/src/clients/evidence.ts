@@ -3,35 +3,22 @@
  * checks.
  */
 import type { WatchTrace } from '@kontiki/sim';
-import type { Commit, Snapshot } from '../check/index.js';
+import type { Attempt, Commit, Entry, Snapshot } from '../check/index.js';
 
-/**
- * The outcome of a write: acknowledged (with `revision`, if the response has it), refused with a definite error, or
- * `MAYBE_APPLIED`.
- */
-export type Outcome =
-  | { readonly kind: 'acked'; readonly revision?: number }
-  | { readonly kind: 'refused'; readonly code: string }
-  | { readonly kind: 'unknown' };
+/** The prefix of the keys of plain writes. */
+export const WRITTEN = 'w/';
 
-/** A write. Every value is written only once. */
-export interface SeenWrite {
-  readonly puts: readonly { readonly key: string; readonly value: string }[];
-  /** The keys that it deletes: if acknowledged, those that existed. */
-  readonly deletes: readonly string[];
-  readonly outcome: Outcome;
-  /** Whether it is repeated when its outcome is unknown. */
-  readonly isRepeated?: boolean;
-}
+/** How a write has failed: with a definite error, or with `MAYBE_APPLIED`. */
+export type Failure = { readonly kind: 'refused'; readonly code: string } | { readonly kind: 'unknown' };
 
-/** The keys that a read, replica or event showed, each with its entry as text. */
+/** The keys that a read, replica or event showed. */
 export interface ObservedKeys {
   readonly by: string;
   readonly prefix: string;
   readonly revision: number;
   /** The minimum revision. */
   readonly atLeast: number;
-  readonly entries: ReadonlyMap<string, string>;
+  readonly entries: ReadonlyMap<string, Entry>;
 }
 
 /** A watch that ended because revisions it had not received yet were compacted. */
@@ -42,14 +29,14 @@ export interface CompactionGap {
   /** The oldest available revision in the error; undefined if it has none. */
   readonly compactRevision: number | undefined;
   /** The latest revision for which a compaction was requested. */
-  readonly asked: number;
+  readonly requestedCompaction: number;
 }
 
 /** An increment of a counter; every amount is unique. */
 export interface Addition {
   readonly counter: string;
   readonly by: number;
-  readonly outcome: { readonly kind: 'acked'; readonly sum: number } | Exclude<Outcome, { kind: 'acked' }>;
+  readonly outcome: { readonly kind: 'acked'; readonly sum: number } | Failure;
 }
 
 /** A key on which a client relied because its lease kept it. Times are milliseconds of one clock. */
@@ -63,7 +50,7 @@ export interface HoldInterval {
   /** When its signal aborted or it was released. */
   readonly toMs: number;
   /** The lock, semaphore or election it belongs to; without one it is an ordinary key. */
-  readonly line?: LockQueue;
+  readonly queue?: LockQueue;
 }
 
 /** The keys that wait for a lock, semaphore or election, oldest first. */
@@ -85,14 +72,17 @@ export interface ClientsEvidence {
   /** Every change since, from a watch that does not use the client library. */
   readonly log: readonly Commit[];
   /** When the observing process received a revision. */
-  readonly heardMs: ReadonlyMap<number, number>;
+  readonly receivedMs: ReadonlyMap<number, number>;
   /** All keys at the end, from a read. */
   readonly end: Snapshot;
-  readonly writes: readonly SeenWrite[];
+  /** The writes of keys that no recipe writes. */
+  readonly attempts: readonly Attempt[];
+  /** The values that leaders have proclaimed with success. A proclamation may be written more than once. */
+  readonly proclamations: readonly { readonly key: string; readonly value: string }[];
   readonly views: readonly ObservedKeys[];
   readonly watches: readonly WatchTrace[];
   readonly gaps: readonly CompactionGap[];
   readonly additions: readonly Addition[];
-  readonly reliances: readonly HoldInterval[];
+  readonly holds: readonly HoldInterval[];
   readonly stalls: readonly Stall[];
 }

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { rpc } from '@kontiki/proto';
 import type { Client, Cluster } from '@kontiki-tools/harness';
-import { bytes, type Change, type Commit, changeOf, readSnapshot, type Snapshot } from '../check/index.js';
+import { appendChanges, bytes, type Commit, changeOf, readSnapshot, type Snapshot } from '../check/index.js';
 
 const SILENCE_MS = 5_000;
 
@@ -12,17 +12,17 @@ const SILENCE_MS = 5_000;
 export class History {
   readonly #cluster: Cluster;
   #log: Commit[] = [];
-  #heardMs: Map<number, number> = new Map();
+  #receivedMs: Map<number, number> = new Map();
   #next = 2;
   #running = true;
-  #heardAnythingMs = 0;
+  #lastResponseMs = 0;
   readonly #done: Promise<void>;
   /** Violations in the watch responses themselves. */
   readonly faults: string[] = [];
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster;
-    this.#done = this.#live();
+    this.#done = this.#run();
   }
 
   /** It has everything below this revision. */
@@ -31,12 +31,12 @@ export class History {
   }
 
   /** Returns the changes up to a revision and the times at which they were received; each only once. */
-  take(revision: number): { readonly log: readonly Commit[]; readonly heardMs: ReadonlyMap<number, number> } {
+  take(revision: number): { readonly log: readonly Commit[]; readonly receivedMs: ReadonlyMap<number, number> } {
     const log = this.#log.filter((commit) => commit.revision <= revision);
-    const heardMs = this.#heardMs;
+    const receivedMs = this.#receivedMs;
     this.#log = this.#log.slice(log.length);
-    this.#heardMs = new Map([...heardMs].filter(([at]) => at > revision));
-    return { log, heardMs };
+    this.#receivedMs = new Map([...receivedMs].filter(([at]) => at > revision));
+    return { log, receivedMs };
   }
 
   /** All keys as of a revision, which must not be compacted. */
@@ -51,7 +51,7 @@ export class History {
     await this.#done;
   }
 
-  async #live(): Promise<void> {
+  async #run(): Promise<void> {
     for (let turn = 0; this.#running; turn++) {
       const { members } = this.#cluster;
       const member = members[turn % Math.max(1, members.length)];
@@ -64,7 +64,7 @@ export class History {
     let over = false;
     const stream = client.watch((response) => {
       if (over) return;
-      this.#heardAnythingMs = performance.now();
+      this.#lastResponseMs = performance.now();
       if (response.canceled) {
         this.faults.push(`cancelled at ${this.#next}: ${response.compactRevision}, ${response.cancelReason}`);
         over = true;
@@ -78,22 +78,18 @@ export class History {
       over = true;
     });
     // A member that is cut off or suspended does not respond: another one is asked.
-    this.#heardAnythingMs = performance.now();
-    while (!over && this.#running && performance.now() - this.#heardAnythingMs < SILENCE_MS) await sleep(20);
+    this.#lastResponseMs = performance.now();
+    while (!over && this.#running && performance.now() - this.#lastResponseMs < SILENCE_MS) await sleep(20);
     over = true;
     stream.cancel();
     client.close();
   }
 
   #take(response: rpc.WatchResponse): void {
-    const changes = response.events.map(changeOf);
-    for (const change of changes) {
-      const revision = change.type === 'put' ? change.entry.modRevision : change.modRevision;
-      const last = this.#log.at(-1);
-      if (last?.revision === revision) (last.changes as Change[]).push(change);
-      else this.#log.push({ revision, changes: [change] });
-      if (!this.#heardMs.has(revision)) this.#heardMs.set(revision, this.#heardAnythingMs);
-      this.#next = revision + 1;
+    appendChanges(this.#log, response.events.map(changeOf));
+    for (const { kv } of response.events) {
+      if (!this.#receivedMs.has(kv!.modRevision)) this.#receivedMs.set(kv!.modRevision, this.#lastResponseMs);
+      this.#next = kv!.modRevision + 1;
     }
   }
 }

@@ -30,9 +30,9 @@ export async function lockWorkload(job: Job): Promise<void> {
       if (session?.signal.aborted !== false) session = await openSession(client, { ttl: TTL });
       const by = random.int(2) === 0 ? { session } : { ttl: TTL };
       const options = { ...by, wait: WAIT } as const;
-      const dice = random.int(3);
-      if (dice === 0) await hold(job, LOCK, await lock(client, LOCK.name, options));
-      else if (dice === 1)
+      const percent = random.int(3);
+      if (percent === 0) await hold(job, LOCK, await lock(client, LOCK.name, options));
+      else if (percent === 1)
         await hold(job, SEMAPHORE, await semaphore(client, SEMAPHORE.name, { ...options, permits: 2 }));
       else await lead(job, options);
     } catch (error) {
@@ -65,44 +65,39 @@ async function lead(job: Job, options: Parameters<typeof lock>[2]): Promise<void
   const { client, random, record } = job;
   const term = job.unique();
   const leadership = await election(client, ELECTION.name).campaign(`${term}-0`, options);
-  let said = 0;
+  let proclaimed = 0;
   await hold(job, ELECTION, leadership, async () => {
     if (random.int(2) === 0) return;
-    said += 1;
-    const puts = [{ key: leadership.key, value: `${term}-${said}` }];
-    const write = { puts, deletes: [], isRepeated: true };
-    try {
-      await leadership.proclaim(puts[0]!.value);
-      record.writes.push({ ...write, outcome: { kind: 'acked' } });
-    } catch (error) {
-      record.fail('proclaim', error);
-      // Proclaims repeatedly until the leadership ends; the outcome of the last proclamation is unknown.
-      record.writes.push({ ...write, outcome: { kind: 'unknown' } });
-    }
+    proclaimed += 1;
+    const value = `${term}-${proclaimed}`;
+    await leadership.proclaim(value).then(
+      () => record.proclamations.push({ key: leadership.key, value }),
+      (error: unknown) => record.fail('proclaim', error),
+    );
   });
 }
 
 /** Writes on condition that the lock is held, as long as it is, then releases it. */
 async function hold(
   job: Job,
-  line: LockQueue,
+  queue: LockQueue,
   held: HeldKey | Leadership,
-  meanwhile = async (): Promise<void> => {},
+  afterWrite = async (): Promise<void> => {},
 ): Promise<void> {
   const { client, random, record } = job;
   const { key, fencingToken: revision, signal } = held;
-  await recordHold(job, { key, revision, signal, line }, async () => {
+  await recordHold(job, { key, revision, signal, queue }, async () => {
     for (let n = random.int(4); n > 0 && !signal.aborted; n--) {
       const value = `${revision}-${job.unique()}`;
-      await record.write('guarded write', { puts: [{ key: recordOf(line.name), value }], deletes: [] }, async () => {
+      await record.write('guarded write', { kind: 'put', key: recordOf(queue.name), value, lease: 0n }, async () => {
         const done = await client
           .txn()
           .if(() => [held.isHeld])
-          .then((t) => [t.put(recordOf(line.name), value)])
+          .then((t) => [t.put(recordOf(queue.name), value)])
           .commit();
         return done.succeeded ? done : undefined;
       });
-      await meanwhile();
+      await afterWrite();
       await sleep(random.int(random.int(5) === 0 ? 2_000 : 100));
     }
   });
@@ -112,8 +107,8 @@ async function hold(
 /** Records the time during which it could rely on a key. */
 async function recordHold(
   { name: by, record }: Job,
-  { signal, ...what }: { key: string; revision: number; line?: LockQueue; signal: AbortSignal },
-  meanwhile: () => Promise<void>,
+  { signal, ...what }: { key: string; revision: number; queue?: LockQueue; signal: AbortSignal },
+  work: () => Promise<void>,
 ): Promise<void> {
   const fromMs = performance.now();
   let toMs = signal.aborted ? fromMs : Number.POSITIVE_INFINITY;
@@ -121,9 +116,9 @@ async function recordHold(
     toMs = performance.now();
   };
   signal.addEventListener('abort', lost);
-  await meanwhile().finally(() => {
+  await work().finally(() => {
     signal.removeEventListener('abort', lost);
-    record.reliances.push({ by, ...what, fromMs, toMs: Math.min(toMs, performance.now()) });
+    record.holds.push({ by, ...what, fromMs, toMs: Math.min(toMs, performance.now()) });
   });
   if (signal.aborted && !isEtcdError(signal.reason, 'LEASE_LOST')) record.fail('signal', signal.reason);
 }

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { WRITTEN } from './check-writes.js';
+import { WRITTEN } from './evidence.js';
 import type { Job } from './job.js';
 import { entriesOf } from './record.js';
 import type { Mirror } from './watching.js';

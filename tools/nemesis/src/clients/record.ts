@@ -1,6 +1,6 @@
 import { type EtcdErrorCode, isEtcdError, type KeyValue } from '@kontiki/client';
-import { type Entry, printEntry } from '../check/index.js';
-import type { Addition, CompactionGap, HoldInterval, ObservedKeys, Outcome, SeenWrite } from './evidence.js';
+import { type Attempt, type Entry, stillOpen, type Write } from '../check/index.js';
+import type { Addition, Failure, HoldInterval, ObservedKeys } from './evidence.js';
 
 /** The error codes to expect while there are faults. */
 const EXPECTED = [
@@ -18,11 +18,11 @@ const EXPECTED = [
  * may still happen.
  */
 export class ClientsRecord {
-  readonly writes: SeenWrite[];
+  readonly attempts: Attempt[];
+  readonly proclamations: { readonly key: string; readonly value: string }[] = [];
   readonly additions: Addition[];
   readonly views: ObservedKeys[] = [];
-  readonly gaps: CompactionGap[] = [];
-  readonly reliances: HoldInterval[] = [];
+  readonly holds: HoldInterval[] = [];
   /** Undocumented errors. */
   readonly faults: string[] = [];
   /** All failed calls, by error code. */
@@ -32,19 +32,16 @@ export class ClientsRecord {
   readonly #inherited: number;
 
   constructor(before?: ClientsRecord, written: ReadonlySet<string> = new Set()) {
-    const isOpen = ({ outcome }: SeenWrite | Addition): boolean => outcome.kind === 'unknown';
-    this.writes = (before?.writes ?? [])
-      .filter(isOpen)
-      .filter(({ puts }) => !puts.some(({ value }) => written.has(value)));
-    this.additions = (before?.additions ?? []).filter(isOpen);
-    this.#inherited = this.writes.length + this.additions.length;
+    this.attempts = stillOpen(before?.attempts ?? [], written);
+    this.additions = (before?.additions ?? []).filter(({ outcome }) => outcome.kind === 'unknown');
+    this.#inherited = this.attempts.length + this.additions.length;
     this.errors = before?.errors ?? new Map();
     this.known = before?.known ?? 0;
   }
 
-  /** The number of writes and increments of this interval with an unknown outcome. */
-  count(kind: Outcome['kind']): number {
-    const all = [...this.writes, ...this.additions].filter(({ outcome }) => outcome.kind === kind).length;
+  /** The number of writes and increments of this interval with this outcome. */
+  count(kind: Attempt['outcome']['kind']): number {
+    const all = [...this.attempts, ...this.additions].filter(({ outcome }) => outcome.kind === kind).length;
     return kind === 'unknown' ? all - this.#inherited : all;
   }
 
@@ -54,7 +51,7 @@ export class ClientsRecord {
    * @param also  further codes that this call may fail with
    * @returns the outcome, if the call was a write
    */
-  fail(what: string, error: unknown, ...also: readonly EtcdErrorCode[]): Exclude<Outcome, { kind: 'acked' }> {
+  fail(what: string, error: unknown, ...also: readonly EtcdErrorCode[]): Failure {
     const code = isEtcdError(error) ? error.code : 'no EtcdError';
     this.errors.set(code, (this.errors.get(code) ?? 0) + 1);
     if (!isEtcdError(error, ...EXPECTED, ...also)) {
@@ -63,41 +60,41 @@ export class ClientsRecord {
     return code === 'MAYBE_APPLIED' ? { kind: 'unknown' } : { kind: 'refused', code };
   }
 
-  /** Records a write with its outcome. @returns its revision; undefined if it was refused or its outcome is unknown */
-  async write(
-    what: string,
-    write: Pick<SeenWrite, 'puts' | 'deletes'>,
-    call: () => Promise<Written | undefined>,
-  ): Promise<number | undefined> {
-    try {
-      const done = await call();
-      if (done === undefined) {
-        this.writes.push({ ...write, outcome: { kind: 'refused', code: 'its condition does not hold' } });
-        return undefined;
-      }
-      const { revision, deleted = write.deletes } = done;
-      this.known = Math.max(this.known, revision);
-      this.writes.push({ ...write, deletes: deleted, outcome: { kind: 'acked', revision } });
-      return revision;
-    } catch (error) {
-      this.writes.push({ ...write, outcome: this.fail(what, error) });
-      return undefined;
-    }
+  /**
+   * Records a write with its outcome.
+   *
+   * @param call makes the write; resolves with undefined if its condition does not hold
+   * @returns its revision; undefined if it was refused or its outcome is unknown
+   */
+  async write(what: string, write: Write, call: () => Promise<Written | undefined>): Promise<number | undefined> {
+    const calledAt = performance.now();
+    const outcome = await call().then(
+      (done): Attempt['outcome'] =>
+        done === undefined
+          ? { kind: 'refused' }
+          : { kind: 'acked', revision: done.revision, changed: done.deleted !== 0 },
+      (error: unknown) => this.fail(what, error),
+    );
+    const returnedAt = outcome.kind === 'unknown' ? Number.POSITIVE_INFINITY : performance.now();
+    this.attempts.push({ write, calledAt, returnedAt, outcome });
+    if (outcome.kind !== 'acked') return undefined;
+    this.known = Math.max(this.known, outcome.revision);
+    return outcome.revision;
   }
 }
 
 /** The response to a write. */
 interface Written {
   readonly revision: number;
-  /** The keys of the write that existed. Default: all. */
-  readonly deleted?: readonly string[];
+  /** The number of keys that a delete has removed. */
+  readonly deleted?: number;
 }
 
-/** An entry from the client, as text for the checks. */
+/** An entry from the client, for the checks. */
 export function entryOf({ value, createRevision, modRevision, version, lease }: KeyValue): Entry {
   return { value, createRevision, modRevision, version, lease: lease ?? 0n };
 }
 
-export function entriesOf(kvs: Iterable<KeyValue>): Map<string, string> {
-  return new Map([...kvs].map((kv) => [kv.key, printEntry(entryOf(kv))]));
+export function entriesOf(kvs: Iterable<KeyValue>): Map<string, Entry> {
+  return new Map([...kvs].map((kv) => [kv.key, entryOf(kv)]));
 }

@@ -4,12 +4,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { SeededRandom } from '@kontiki/std';
-import { Certificates, Cluster } from '@kontiki-tools/harness';
-import type { Violation } from '../check/index.js';
+import { Certificates, Cluster, until } from '@kontiki-tools/harness';
+import { writtenValues } from '../check/index.js';
 import { pick } from '../faults/context.js';
 import { FAULTS, heal } from '../faults/faults.js';
 import { enableAuth, ROLES, settle } from '../faults/permission-changes.js';
-import type { NemesisReport, RunOptions } from '../run-nemesis.js';
+import { crashesOf, type NemesisReport, type RunOptions, runOnCluster, ViolationError } from '../scenario.js';
 import { checkClients } from './check-clients.js';
 import { CLIENT_FAULTS } from './client-faults.js';
 import { ClientUnderTest } from './client-under-test.js';
@@ -29,20 +29,10 @@ const FLAGS = ['--snapshot-count=500', '--bcrypt-cost=4', '--heartbeat-interval=
 /** The time limit for the recovery of a complete cluster, even if all of it is suspended for minutes meanwhile. */
 const PATIENCE_MS = 600_000;
 
+const WARM_UP_WRITES = 100;
+
 /** Faults after which members must be restarted. */
 const STARTS: ReadonlySet<string> = new Set(['kill', 'stop', 'restartAll']);
-
-/** Ends a run that has violations; they are in the evidence. */
-class BrokenPromises extends Error {
-  readonly violations: readonly Violation[];
-  readonly evidence: ClientsEvidence;
-
-  constructor(violations: readonly Violation[], evidence: ClientsEvidence) {
-    super(`${violations.length} violations`);
-    this.violations = violations;
-    this.evidence = evidence;
-  }
-}
 
 /**
  * Runs programs that use all features of `@kontiki/client` on a cluster with fault injection and short-lived tokens.
@@ -62,32 +52,16 @@ export async function runClients(options: RunOptions): Promise<NemesisReport> {
     chance: () => links.int(0x1_0000_0000) / 0x1_0000_0000,
   });
   const run = new Run(cluster, random, options);
-  let failure: unknown;
-  try {
+  const scenario = async (): Promise<void> => {
     await run.prepare(options.load?.clients ?? 4);
     await run.injectFaults(options.minutes * 60_000);
-  } catch (error) {
-    failure = error;
-  }
-  heal(cluster);
-  const crashes = run.crashes();
-  await run.close();
-  const violations = [
-    ...(failure instanceof BrokenPromises ? failure.violations : crashes),
-    ...(failure === undefined || failure instanceof BrokenPromises
-      ? []
-      : [{ rule: 'the run failed', text: textOf(failure) }]),
-  ];
-  const keep = options.keep === true && violations.length > 0;
-  await cluster.dispose(keep);
-  rmSync(secrets, { recursive: true, force: true });
-  return {
-    violations,
-    lines: run.summary(),
-    ...run.totals,
-    ...(failure instanceof BrokenPromises ? { evidence: failure.evidence } : {}),
-    ...(keep ? { directory: cluster.directory } : {}),
   };
+  const outcome = await runOnCluster(cluster, options, scenario, () => {
+    heal(cluster);
+    return run.close();
+  });
+  rmSync(secrets, { recursive: true, force: true });
+  return { ...outcome, lines: run.summary(), ...run.totals };
 }
 
 /** Flags for either kind of token, with a lifetime of a few seconds. */
@@ -102,7 +76,7 @@ class Run {
   readonly #cluster: Cluster;
   readonly #random: SeededRandom;
   readonly #say: (line: string) => void;
-  readonly #pulse: StallDetector = new StallDetector();
+  readonly #stallDetector: StallDetector = new StallDetector();
   readonly #faults: Map<string, number> = new Map();
   #history: History | undefined;
   #programs: readonly ClientUnderTest[] = [];
@@ -110,11 +84,11 @@ class Run {
   #base: ClientsEvidence['base'] = { revision: 1, entries: new Map() };
   #unique = 0;
   /** The latest revision for which a compaction was requested. */
-  #asked = 0;
+  #requestedCompaction = 0;
   #compactions = 0;
-  #stretches = 0;
+  #intervals = 0;
   #views = 0;
-  #reliances = 0;
+  #holds = 0;
   #gaps = 0;
   totals = { acknowledged: 0, unknown: 0, revision: 1 };
 
@@ -136,7 +110,7 @@ class Run {
     // The certificate admits the connection; the user is authenticated by password.
     const tls = await cluster.certificates!.forUser('nobody');
     const unique = (): number => ++this.#unique;
-    const asked = (): number => this.#asked;
+    const requestedCompaction = (): number => this.#requestedCompaction;
     const start = (_: unknown, at: number): Promise<ClientUnderTest> =>
       ClientUnderTest.start({
         name: `p${at + 1}`,
@@ -144,9 +118,9 @@ class Run {
         random: this.#random.split(),
         tls,
         user: USER,
-        pulse: this.#pulse,
+        stallDetector: this.#stallDetector,
         unique,
-        asked,
+        requestedCompaction,
       });
     this.#programs = await Promise.all(Array.from({ length: programs }, start));
   }
@@ -164,10 +138,11 @@ class Run {
       ]);
       // Evaluated when all programs have finished.
       work.catch(() => undefined);
-      const endMs = Math.min(forMs, this.#pulse.activeMs + 20_000 + random.int(20_000));
+      if (this.#intervals === 0) forMs += await this.#warmUp();
+      const endMs = Math.min(forMs, this.#stallDetector.activeMs + 20_000 + random.int(20_000));
       const seen: string[] = [];
-      while (this.#pulse.activeMs < endMs) {
-        for (let i = random.int(4) === 0 ? 2 : 1; i > 0; i--) seen.push(await this.#oneTrouble());
+      while (this.#stallDetector.activeMs < endMs) {
+        for (let i = random.int(4) === 0 ? 2 : 1; i > 0; i--) seen.push(await this.#injectFault());
         await sleep(200 + random.int(random.int(3) === 0 ? 6_000 : 1_500));
         // Sometimes the next fault begins before this one ends.
         if (random.int(4) === 0) continue;
@@ -180,17 +155,11 @@ class Run {
       await work;
       await this.#check();
       const { acknowledged, unknown, revision } = this.totals;
-      const minutes = (this.#pulse.activeMs / 60_000).toFixed(1);
+      const minutes = (this.#stallDetector.activeMs / 60_000).toFixed(1);
       this.#say(
         `${minutes} min awake: revision ${revision}, ${acknowledged} acknowledged, ${unknown} unknown: ${seen.join(', ')}`,
       );
-    } while (this.#pulse.activeMs < forMs);
-  }
-
-  crashes(): Violation[] {
-    return this.#cluster.members.flatMap(({ name, crash, process }) =>
-      crash === undefined ? [] : [{ rule: 'crash', text: `${name} ended by itself: ${process.log(2_000)}` }],
-    );
+    } while (this.#stallDetector.activeMs < forMs);
   }
 
   summary(): readonly string[] {
@@ -202,9 +171,9 @@ class Run {
         .map(([name, count]) => `${count} x ${name}`)
         .join(', ');
     return [
-      `${(this.#pulse.activeMs / 60_000).toFixed(1)} minutes awake, ${this.#pulse.suspensions} times suspended, ${this.#stretches} quiet points`,
+      `${(this.#stallDetector.activeMs / 60_000).toFixed(1)} minutes awake, ${this.#stallDetector.suspensions} times suspended, ${this.#intervals} quiet points`,
       `${acknowledged} acknowledged writes, ${unknown} of unknown outcome, ${events} watch events, ${this.#views} lists and replicas, ` +
-        `${this.#reliances} locks, permits, terms and leases, ${this.#compactions} compactions, ${this.#gaps} gaps they made`,
+        `${this.#holds} locks, permits, terms and leases, ${this.#compactions} compactions, ${this.#gaps} gaps they made`,
       `faults: ${list(this.#faults)}`,
       `errors: ${list(this.#record.errors)}`,
     ];
@@ -213,10 +182,16 @@ class Run {
   async close(): Promise<void> {
     await Promise.all(this.#programs.map((program) => program.close()));
     await this.#history?.close();
-    this.#pulse.stop();
+    this.#stallDetector.stop();
   }
 
-  async #oneTrouble(): Promise<string> {
+  /** Faults begin when the programs are at work, however slow the machine is. @returns the time so far */
+  async #warmUp(): Promise<number> {
+    await until(() => this.#record.count('acked') >= WARM_UP_WRITES, 'the first writes', { timeoutMs: PATIENCE_MS });
+    return this.#stallDetector.activeMs;
+  }
+
+  async #injectFault(): Promise<string> {
     const [cluster, programs, random] = [this.#cluster, this.#programs, this.#random];
     const faults = [...FAULTS, ...CLIENT_FAULTS];
     let fault = pick(random, faults);
@@ -236,8 +211,8 @@ class Run {
     while (running()) {
       await sleep(500 + random.int(3_000));
       const revision = this.#history!.next - 1 - random.int(3);
-      if (revision <= this.#asked) continue;
-      this.#asked = revision;
+      if (revision <= this.#requestedCompaction) continue;
+      this.#requestedCompaction = revision;
       const { client } = pick(random, this.#cluster.members);
       if ((await client.kv.compact({ revision }, { timeoutMs: 3_000 })).ok) this.#compactions += 1;
     }
@@ -250,8 +225,8 @@ class Run {
     const record = this.#record;
     await cluster.waitHealthy(PATIENCE_MS);
     const revision = await cluster.waitSettled(PATIENCE_MS);
-    await this.#pulse.until(() => history.next > revision, 30_000);
-    const { log, heardMs } = history.take(revision);
+    await this.#stallDetector.until(() => history.next > revision, 30_000);
+    const { log, receivedMs } = history.take(revision);
     const end = await history.snapshot(revision);
     const owed = (prefix: string): number =>
       log.findLast(({ changes }) => changes.some(({ key }) => key.startsWith(prefix)))?.revision ?? 0;
@@ -260,19 +235,20 @@ class Run {
     const evidence: ClientsEvidence = {
       base: this.#base,
       log,
-      heardMs,
+      receivedMs,
       end,
-      writes: record.writes,
+      attempts: record.attempts,
+      proclamations: record.proclamations,
       views: [...record.views, ...watchers.flatMap(({ resets }) => resets.splice(0))],
       watches: watchers.flatMap((watcher) => watcher.takeTraces(revision)),
       gaps: watchers.flatMap(({ gaps }) => gaps.splice(0)),
       additions: record.additions,
-      reliances: record.reliances,
-      stalls: this.#pulse.take(),
+      holds: record.holds,
+      stalls: this.#stallDetector.take(),
     };
     const violations = [
       ...checkClients(evidence),
-      ...this.crashes(),
+      ...crashesOf(cluster),
       ...record.faults.map((text) => ({ rule: 'unexpected error', text })),
       ...history.faults.map((text) => ({ rule: 'history', text })),
     ];
@@ -281,17 +257,12 @@ class Run {
       unknown: this.totals.unknown + record.count('unknown'),
       revision,
     };
-    this.#stretches += 1;
+    this.#intervals += 1;
     this.#views += evidence.views.length;
-    this.#reliances += record.reliances.length;
+    this.#holds += record.holds.length;
     this.#gaps += evidence.gaps.length;
-    if (violations.length > 0) throw new BrokenPromises(violations, evidence);
-    const puts = log.flatMap(({ changes }) => changes.flatMap((change) => (change.type === 'put' ? [change] : [])));
-    this.#record = new ClientsRecord(record, new Set(puts.map(({ entry }) => entry.value)));
+    if (violations.length > 0) throw new ViolationError(violations, evidence);
+    this.#record = new ClientsRecord(record, writtenValues(log));
     this.#base = end;
   }
-}
-
-function textOf(error: unknown): string {
-  return error instanceof Error ? (error.stack ?? error.message) : String(error);
 }

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { type Client, isEtcdError, type KeyEvent, type RangeCache, type ResetEvent, type Watch } from '@kontiki/client';
 import type { WatchAnswer, WatchEvent, WatchTrace } from '@kontiki/sim';
 import type { Random } from '@kontiki/std';
-import { printChange, printEntry } from '../check/index.js';
+import { type Entry, printChange } from '../check/index.js';
 import type { CompactionGap, ObservedKeys } from './evidence.js';
 import { entriesOf, entryOf } from './record.js';
 
@@ -15,7 +15,7 @@ export interface WatcherOptions {
   /** The first revision to receive. */
   readonly from: number;
   /** Returns the latest revision for which a compaction was requested. */
-  asked(): number;
+  requestedCompaction(): number;
 }
 
 /** Reads a watch at varying speed, and continues after each gap that it reports. */
@@ -41,7 +41,7 @@ export class Watcher {
     this.prefix = options.prefix;
     this.#from = options.from;
     this.next = options.from;
-    this.#done = this.#live();
+    this.#done = this.#run();
   }
 
   /** The events since the last call, up to a revision. */
@@ -60,7 +60,7 @@ export class Watcher {
     await this.#done;
   }
 
-  async #live(): Promise<void> {
+  async #run(): Promise<void> {
     const { client, prefix, random, onCompacted } = this.#options;
     while (this.#running) {
       const buffer = 1 + random.int(200);
@@ -73,7 +73,7 @@ export class Watcher {
         }
       } catch (error) {
         if (isEtcdError(error, 'COMPACTED')) {
-          this.#gap(error.compactRevision ?? this.#options.asked(), error.compactRevision);
+          this.#gap(error.compactRevision ?? this.#options.requestedCompaction(), error.compactRevision);
         } else {
           this.faults.push(error);
           await sleep(100);
@@ -97,8 +97,8 @@ export class Watcher {
 
   /** The next watch begins at a later revision than requested. */
   #gap(from: number, compactRevision: number | undefined): void {
-    const { name: by, asked } = this.#options;
-    this.gaps.push({ by, next: this.next, compactRevision, asked: asked() });
+    const { name: by, requestedCompaction } = this.#options;
+    this.gaps.push({ by, next: this.next, compactRevision, requestedCompaction: requestedCompaction() });
     this.#ended.push(this.#trace(this.#answers, this.next - 1));
     this.#answers = [];
     this.#from = from;
@@ -116,7 +116,7 @@ export class Mirror {
   readonly name: string;
   readonly prefix: string;
   readonly replica: RangeCache;
-  readonly #keys: Map<string, string>;
+  readonly #keys: Map<string, Entry>;
   readonly #done: Promise<void>;
   /** The error that ended it. */
   fault: unknown;
@@ -148,7 +148,7 @@ export class Mirror {
     try {
       for await (const event of changes) {
         if (event.type === 'delete') this.#keys.delete(event.key);
-        else this.#keys.set(event.key, printEntry(entryOf(event.kv)));
+        else this.#keys.set(event.key, entryOf(event.kv));
       }
     } catch (error) {
       this.fault = error;

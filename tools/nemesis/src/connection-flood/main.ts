@@ -50,8 +50,8 @@ const MAX_DURATION_FACTOR = 4;
 process.once('SIGINT', () => process.exit(130));
 process.once('SIGTERM', () => process.exit(143));
 program.parse();
-const asked: readonly Stage[] = program.processedArgs[0] ?? [];
-await main(asked.length > 0 ? asked : STAGES, program.opts<Arguments>());
+const selected: readonly Stage[] = program.processedArgs[0] ?? [];
+await main(selected.length > 0 ? selected : STAGES, program.opts<Arguments>());
 
 async function main(stages: readonly Stage[], { connections, addresses, seconds, against }: Arguments): Promise<void> {
   const authority = await Authority.create('connection-flood');

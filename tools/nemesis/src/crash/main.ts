@@ -1,9 +1,6 @@
-import { mkdtempSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { integerArgument, type ServerKind, serverKindArgument } from '@kontiki-tools/harness';
 import { Command } from 'commander';
-import type { Evidence } from '../check/evidence.js';
+import { saveEvidence } from '../scenario.js';
 import { type CrashSummary, crashRun, type Round } from './run.js';
 
 interface Arguments {
@@ -37,7 +34,7 @@ async function main(options: Arguments): Promise<number> {
   console.log(`${options.against}, ${options.rounds} rounds, seed ${options.seed}`);
   const summary = await crashRun({ ...options, onRound: (round) => console.log(roundLine(round)) });
   for (const { rule, text } of summary.violations.slice(0, 20)) console.log(`VIOLATION (${rule}): ${text}`);
-  if (summary.evidence !== undefined) console.log(`the evidence is in ${keep(summary.evidence)}`);
+  if (summary.evidence !== undefined) console.log(`the evidence is in ${saveEvidence(summary.evidence)}`);
   console.log(closing(summary));
   return summary.violations.length === 0 ? 0 : 1;
 }
@@ -56,15 +53,4 @@ function closing(summary: CrashSummary): string {
     `${events} events, ${leases} leases, ${compactions} compactions: ${violations.length} violations in ` +
     `${(elapsedMs / 1_000).toFixed(0)} s`
   );
-}
-
-function keep(evidence: Evidence): string {
-  const file = join(mkdtempSync(join(tmpdir(), 'kontiki-crash-')), 'evidence.json');
-  const plain = (_: string, value: unknown): unknown => {
-    if (typeof value === 'bigint') return String(value);
-    if (value instanceof Map) return Object.fromEntries(value);
-    return value === Number.POSITIVE_INFINITY ? 'never' : value;
-  };
-  writeFileSync(file, JSON.stringify(evidence, plain, 1));
-  return file;
 }

@@ -1,20 +1,20 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { WatchTrace } from '@kontiki/sim';
 import { type Random, SeededRandom } from '@kontiki/std';
-import { Client, type ServerKind, ServerProcess } from '@kontiki-tools/harness';
+import { Client, poll, type ServerKind, ServerProcess } from '@kontiki-tools/harness';
 import { check } from '../check/check.js';
-import type { Commit, Evidence, LeaseReading, Restart, Snapshot, Violation } from '../check/evidence.js';
+import type { Commit, Evidence, HashReading, LeaseReading, Restart, Snapshot, Violation } from '../check/evidence.js';
 import { currentRevision, readLog, readSnapshot } from '../check/read-back.js';
 import { printChange } from '../check/store.js';
-import { LiveWatcher } from './live-watcher.js';
-import { readAlong } from './reader.js';
-import { Recorder } from './recorder.js';
-import { sharedKeys, Writer } from './writer.js';
+import { LoadRecord } from '../load/record.js';
+import { catchUp, Watcher } from '../load/watcher.js';
+import { LEASE_SECONDS, type LeaseStatuses, sharedKeys, Writer } from './writer.js';
 
 export interface CrashOptions {
   readonly rounds: number;
   readonly seed: number;
   readonly against: ServerKind;
-  readonly etcd?: string;
+  readonly etcd?: string | undefined;
   readonly writers?: number;
   /** Whether to compact during the load. Default true. */
   readonly compact?: boolean;
@@ -56,7 +56,7 @@ export async function crashRun(options: CrashOptions): Promise<CrashSummary> {
   try {
     return await run.all();
   } finally {
-    run.close();
+    await run.close();
     await server.dispose();
   }
 }
@@ -65,9 +65,13 @@ class CrashRun {
   readonly #options: CrashOptions;
   readonly #server: ServerProcess;
   readonly #random: Random;
-  readonly #recorder = new Recorder();
+  readonly #record = new LoadRecord({ revision: 1, entries: new Map() });
+  readonly #leaseStatuses: LeaseStatuses = new Map();
+  readonly #hashes: HashReading[] = [];
   readonly #writers: readonly Writer[];
-  readonly #watchers: LiveWatcher[];
+  readonly #watchers: Watcher[] = [];
+  /** What the watchers received in the last round. */
+  #traces: WatchTrace[] = [];
   readonly #snapshots: Snapshot[] = [];
   readonly #leases: LeaseReading[] = [];
   readonly #restarts: Restart[] = [];
@@ -75,7 +79,6 @@ class CrashRun {
   readonly #startedAt = performance.now();
   #log: Commit[] = [];
   #clients: Client[] = [];
-  #watchClient: Client | undefined;
   #compacted = 0;
   #compactions = 0;
   #crashes = 0;
@@ -88,16 +91,10 @@ class CrashRun {
     this.#random = random;
     this.#writers = Array.from(
       { length: options.writers ?? 6 },
-      (_, id) => new Writer(id, random.split(), this.#recorder),
+      (_, id) => new Writer(id, random.split(), this.#record, this.#leaseStatuses),
     );
-    this.#watchers = [
-      new LiveWatcher('all from the beginning', '', false, 1, this.#recorder),
-      new LiveWatcher('all, another', '', false, 1, this.#recorder),
-      new LiveWatcher('prefix s/', 's/', false, 1, this.#recorder),
-      new LiveWatcher('prefix w0/', 'w0/', false, 1, this.#recorder),
-      new LiveWatcher('single s/0', sharedKeys[0]!, true, 1, this.#recorder),
-      new LiveWatcher('single w1/0', 'w1/0', true, 1, this.#recorder),
-    ];
+    for (const prefix of ['', '', 's/', 'w0/']) this.#watch(prefix, 1);
+    for (const key of [sharedKeys[0]!, 'w1/0']) this.#watch(key, 1, true);
   }
 
   async all(): Promise<CrashSummary> {
@@ -107,52 +104,51 @@ class CrashRun {
       await this.#restart();
       await this.#readBack();
       // A new watcher each round, from a past revision: it must receive the same events as the earlier ones.
-      if (number % 3 === 0) this.#addLateWatcher(number);
+      if (number % 3 === 0) this.#addLateWatcher();
       this.#violations.push(...check(this.#evidence()));
+      this.#violations.push(...this.#record.faults.map((text) => ({ rule: 'unexpected error', text })));
       this.#options.onRound?.(this.#round(number));
     }
     const evidence = this.#violations.length > 0 ? { evidence: this.#evidence() } : {};
     return {
       ...this.#round(this.#options.rounds),
       violations: this.#violations,
-      leases: this.#recorder.leases.size,
+      leases: this.#leaseStatuses.size,
       compactions: this.#compactions,
       elapsedMs: performance.now() - this.#startedAt,
       ...evidence,
     };
   }
 
-  close(): void {
-    for (const client of this.#clients) client.close();
-    this.#watchClient?.close();
+  async close(): Promise<void> {
+    this.#disconnect();
+    await Promise.all(this.#watchers.map((watcher) => watcher.close()));
   }
 
-  /** Runs writers, readers and watchers until the server is killed. */
+  #disconnect(): void {
+    for (const client of this.#clients) client.close();
+  }
+
+  /** Runs writers and readers until the server is killed. */
   async #load(): Promise<void> {
-    const before = this.#recorder.count('acked');
-    this.#clients = [
-      new Client(this.#server.endpoint),
-      new Client(this.#server.endpoint),
-      new Client(this.#server.endpoint),
-    ];
-    this.#connectWatchers();
+    const before = this.#record.count('acked');
+    this.#clients = Array.from({ length: 3 }, () => new Client(this.#server.endpoint));
     let killed = false;
     const running = (): boolean => !killed;
     const work = [
       ...this.#writers.map((writer, i) => writer.run(this.#clients[i % 3]!, running)),
-      readAlong(this.#clients[0]!, this.#random, this.#recorder, running),
-      readAlong(this.#clients[1]!, this.#random, this.#recorder, running),
+      this.#read(this.#clients[0]!, running),
+      this.#read(this.#clients[1]!, running),
       this.#takeHashes(this.#clients[2]!, running),
       this.#compact(this.#clients[2]!, running),
     ];
     await sleep(50 + this.#random.int(1_000));
-    const deadline = performance.now() + 20_000;
-    while (this.#recorder.count('acked') < before + 20 && performance.now() < deadline) await sleep(5);
+    await poll(() => this.#record.count('acked') >= before + 20, { timeoutMs: 20_000, intervalMs: 5 });
     await this.#server.kill();
     killed = true;
     this.#crashes += 1;
     await Promise.all(work);
-    this.close();
+    this.#disconnect();
   }
 
   /** Starts the server again; one time in four it is killed once more while it starts. */
@@ -170,30 +166,29 @@ class CrashRun {
   async #readBack(): Promise<void> {
     const client = new Client(this.#server.endpoint);
     this.#clients = [client];
-    const { highestSeen } = this.#recorder;
+    const highestSeen = Math.max(this.#record.highestRevision, ...this.#watchers.map(({ next }) => next - 1));
     const revision = await currentRevision(client);
     this.#restarts.push({ revision, highestSeen });
     await this.#extendLog(client, revision);
-    this.#connectWatchers();
-    await this.#watchersCaughtUp();
+    this.#violations.push(...(await catchUp(this.#watchers, this.#log)));
+    this.#traces = this.#watchers.map((watcher) => watcher.takeTrace(revision));
     const sample = Array.from({ length: 25 }, () => 1 + this.#random.int(Math.max(1, revision)));
     for (const past of new Set([...sample, revision])) {
       const snapshot = past >= this.#compacted ? await readSnapshot(client, past) : undefined;
       if (snapshot !== undefined) this.#snapshots.push(snapshot);
     }
     await this.#readLeases(client);
-    for (const past of new Set([...this.#recorder.hashes.map((hash) => hash.revision), revision])) {
+    for (const past of new Set([...this.#hashes.map((hash) => hash.revision), revision])) {
       if (past >= this.#compacted) await this.#readHash(client, past);
     }
     client.close();
-    this.#watchClient?.close();
   }
 
   /** Reads the history again as far back as possible and compares it with what was read before. */
   async #extendLog(client: Client, revision: number): Promise<void> {
-    const told = await readLog(client, Math.max(2, this.#compacted), revision);
+    const reported = await readLog(client, Math.max(2, this.#compacted), revision);
     const known = new Map(this.#log.map((commit) => [commit.revision, commit]));
-    for (const commit of told) {
+    for (const commit of reported) {
       const before = known.get(commit.revision);
       const [now, then] = [commit, before].map((one) => one?.changes.map(printChange).join(', '));
       if (before !== undefined && now !== then) {
@@ -206,42 +201,32 @@ class CrashRun {
     }
   }
 
-  /** The shared connection for watches; they use it until it breaks. */
-  #connectWatchers(): void {
-    this.#watchClient?.close();
-    this.#watchClient = new Client(this.#server.endpoint);
-    for (const watcher of this.#watchers) watcher.connect(this.#watchClient);
+  #watch(prefix: string, from: number, single = false): void {
+    const server = { name: this.#server.kind, connect: () => new Client(this.#server.endpoint) };
+    this.#watchers.push(new Watcher(server, prefix, from, single));
   }
 
-  async #watchersCaughtUp(): Promise<void> {
-    const owed = this.#watchers.map((watcher) => {
-      const mine = this.#log.filter(({ changes }) =>
-        changes.some(({ key }) => (watcher.single ? key === watcher.prefix : key.startsWith(watcher.prefix))),
-      );
-      return { watcher, last: mine.at(-1)?.revision ?? 0 };
-    });
-    const deadline = performance.now() + 15_000;
-    while (owed.some(({ watcher, last }) => watcher.lastRevision < last) && performance.now() < deadline)
-      await sleep(5);
-    // Leaves time for repeated or late events.
-    await sleep(30);
-    for (const watcher of this.#watchers) {
-      for (const fault of watcher.faults)
-        this.#violations.push({ rule: 'watch', text: `watcher ${watcher.name}: ${fault}` });
+  /** Makes linearizable reads until one fails. */
+  async #read(client: Client, running: () => boolean): Promise<void> {
+    while (running()) {
+      const single = this.#random.int(3) > 0;
+      const prefix = single ? sharedKeys[this.#random.int(sharedKeys.length)]! : 's/';
+      if ((await this.#record.read(client, prefix, single)) === undefined) return;
+      await sleep(this.#random.int(5));
     }
   }
 
-  #addLateWatcher(number: number): void {
+  #addLateWatcher(): void {
     const first = Math.max(2, this.#compacted);
     const start = first + this.#random.int(Math.max(1, (this.#log.at(-1)?.revision ?? first) - first));
-    this.#watchers.push(new LiveWatcher(`all from ${start}, round ${number}`, '', false, start, this.#recorder));
+    this.#watch('', start);
   }
 
   async #takeHashes(client: Client, running: () => boolean): Promise<void> {
     while (running()) {
       await sleep(50 + this.#random.int(200));
       if (!running()) return;
-      await this.#readHash(client, this.#recorder.highestSeen);
+      await this.#readHash(client, this.#record.highestRevision);
     }
   }
 
@@ -249,14 +234,14 @@ class CrashRun {
     const reply = await client.maintenance.hashKV({ revision });
     if (!reply.ok) return;
     const { hash, compactRevision } = reply.response;
-    this.#recorder.hashes.push({ revision, hash, compactRevision });
+    this.#hashes.push({ revision, hash, compactRevision });
   }
 
   /** Compacts, at a random moment of the load, what every watcher has received and the history holds. */
   async #compact(client: Client, running: () => boolean): Promise<void> {
     // Not beyond the revision at which a watcher would resume: a watcher of a rarely changed key is far behind the
     // others.
-    const resumed = Math.min(...this.#watchers.map((watcher) => watcher.lastRevision + 1));
+    const resumed = Math.min(...this.#watchers.map((watcher) => watcher.next));
     const verified = Math.min(this.#log.at(-1)?.revision ?? 0, resumed);
     if (this.#options.compact === false || verified <= this.#compacted || this.#random.int(2) === 0) return;
     const revision = this.#compacted + 1 + this.#random.int(verified - this.#compacted);
@@ -269,7 +254,7 @@ class CrashRun {
   }
 
   async #readLeases(client: Client): Promise<void> {
-    for (const { id, ttl, status } of this.#recorder.leases.values()) {
+    for (const [id, status] of this.#leaseStatuses) {
       const reply = await client.lease.leaseTimeToLive({ ID: id, keys: true });
       if (!reply.ok) throw new Error(`cannot ask for lease ${id}: ${reply.details}`);
       const { TTL, grantedTTL, keys, header } = reply.response;
@@ -278,7 +263,7 @@ class CrashRun {
         status,
         ttl: TTL,
         grantedTtl: grantedTTL,
-        expectedTtl: ttl,
+        expectedTtl: LEASE_SECONDS,
         keys: keys.map((key) => Buffer.from(key).toString('latin1')).sort(),
         revision: header?.revision ?? 0,
       });
@@ -286,15 +271,13 @@ class CrashRun {
   }
 
   #evidence(): Evidence {
-    const completeTo = this.#log.at(-1)?.revision ?? 1;
     return {
-      attempts: this.#recorder.attempts,
-      reads: this.#recorder.reads,
+      attempts: this.#record.attempts,
+      reads: this.#record.reads,
       log: this.#log,
       snapshots: this.#snapshots,
-      // A watcher that was added after the last read-back has not been connected yet.
-      watchers: this.#watchers.filter(({ events }) => events > 0).map((watcher) => watcher.trace(completeTo)),
-      hashes: this.#recorder.hashes,
+      watchers: this.#traces,
+      hashes: this.#hashes,
       leases: this.#leases,
       restarts: this.#restarts,
     };
@@ -303,9 +286,9 @@ class CrashRun {
   #round(number: number): Round {
     return {
       number,
-      acked: this.#recorder.count('acked'),
-      unknown: this.#recorder.count('unknown'),
-      reads: this.#recorder.reads.length,
+      acked: this.#record.count('acked'),
+      unknown: this.#record.count('unknown'),
+      reads: this.#record.reads.length,
       revision: this.#log.at(-1)?.revision ?? 1,
       events: this.#watchers.reduce((count, watcher) => count + watcher.events, 0),
       restartMs: this.#restartMs,

@@ -1,7 +1,8 @@
 import type { Random } from '@kontiki/std';
 import type { Cluster, ServerKind } from '@kontiki-tools/harness';
-import type { Load, LoadOptions } from '../load/load.js';
-import type { Verdict } from '../verify.js';
+import type { Load } from '../load/load.js';
+import type { Verdict } from '../load/verify.js';
+import type { RunOptions } from '../scenario.js';
 
 /** What a nemesis has access to. */
 export interface NemesisContext {
@@ -14,42 +15,18 @@ export interface NemesisContext {
   check(): Promise<Verdict>;
 }
 
-/** The options of all nemeses; each documents which it uses. */
-export interface NemesisOptions {
-  readonly kind: ServerKind;
-  readonly etcd?: string | undefined;
-  readonly seed: number;
-  readonly members: number;
-  readonly rounds: number;
-  readonly minutes: number;
-  readonly load?: LoadOptions;
-  /** Further flags of every member. */
-  readonly flags?: readonly string[];
-}
-
 /** A scenario with fault injection that begins and ends with a healthy cluster. */
 export interface Nemesis {
   readonly name: string;
   readonly description: string;
   /** The number of initial members. */
-  size(options: NemesisOptions): number;
+  size(options: RunOptions): number;
   /** The flags its members need. */
   flags(kind: ServerKind): readonly string[];
   /** With TLS: members and clients have certificates; called before the first client connects. */
   prepare?(cluster: Cluster): Promise<void>;
   /** @returns lines that summarise it */
-  run(context: NemesisContext, options: NemesisOptions): Promise<readonly string[]>;
-}
-
-/** A check failed; the verdict has the details. */
-export class ViolationError extends Error {
-  override readonly name = 'BrokenPromise';
-  readonly verdict: Verdict;
-
-  constructor(verdict: Verdict) {
-    super(`${verdict.violations.length} violations`);
-    this.verdict = verdict;
-  }
+  run(context: NemesisContext, options: RunOptions): Promise<readonly string[]>;
 }
 
 /** A random item. */
@@ -59,7 +36,7 @@ export function pick<T>(random: Random, items: readonly T[]): T {
   return item;
 }
 
-/** `part` random items of `whole`, in random order. */
+/** `count` random items, in random order. */
 export function sample<T>(random: Random, items: readonly T[], count: number): T[] {
   const left = [...items];
   return Array.from({ length: Math.min(count, left.length) }, () => left.splice(random.int(left.length), 1)[0]!);

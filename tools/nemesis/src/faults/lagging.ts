@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Cluster, type ClusterMember, oncePreliminary } from '@kontiki-tools/harness';
+import { type Cluster, type ClusterMember, formerlyExperimental } from '@kontiki-tools/harness';
 import { milliseconds, type Nemesis, pick } from './context.js';
 
 const SNAPSHOT_ENTRIES = 60;
@@ -65,7 +65,10 @@ export const lagging: Nemesis = {
 
 /** Flags with which members discard old log entries early. */
 export function shortLogs(): readonly string[] {
-  return [`--snapshot-count=${SNAPSHOT_ENTRIES}`, `${oncePreliminary('snapshot-catchup-entries')}=${CATCH_UP_ENTRIES}`];
+  return [
+    `--snapshot-count=${SNAPSHOT_ENTRIES}`,
+    `${formerlyExperimental('snapshot-catchup-entries')}=${CATCH_UP_ENTRIES}`,
+  ];
 }
 
 /** Keeps a member from receiving anything until {@link release}. */

@@ -90,7 +90,7 @@ export class PermissionChanges {
     const expected = [...this.#users].sort().join();
     const deadline = performance.now() + 20_000;
     for (;;) {
-      const told = await Promise.all(
+      const hashes = await Promise.all(
         this.#cluster.members.map(async ({ name, client }) => {
           const [users, hash] = [await client.auth.userList({}), await client.maintenance.hash({})];
           if (!users.ok || !hash.ok) throw new Error(`${name} does not say what it has`);
@@ -100,9 +100,9 @@ export class PermissionChanges {
           return `${name} ${hash.response.hash}`;
         }),
       );
-      if (new Set(told.map((each) => each.split(' ')[1])).size === 1) return;
+      if (new Set(hashes.map((each) => each.split(' ')[1])).size === 1) return;
       // The remains of a compaction are removed gradually.
-      if (performance.now() > deadline) throw new Error(`members differ: ${told.join(', ')}`);
+      if (performance.now() > deadline) throw new Error(`members differ: ${hashes.join(', ')}`);
       await sleep(200);
     }
   }

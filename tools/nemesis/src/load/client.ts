@@ -1,15 +1,14 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { RegisterInput, RegisterOutput } from '@kontiki/sim';
+import type { RegisterInput } from '@kontiki/sim';
 import type { Random } from '@kontiki/std';
 import type { Client, Cluster, ClusterMember } from '@kontiki-tools/harness';
-import { type Attempt, bytes, type Entry, entryOf, type Write } from '../check/index.js';
+import type { Entry, Read, Write } from '../check/index.js';
 import type { LoadRecord } from './record.js';
 
-/** The keys that all clients read and write. */
-export const registerKeys: readonly string[] = ['r/0', 'r/1', 'r/2', 'r/3'];
+type Response = Pick<Read, 'calledAt' | 'returnedAt' | 'revision'>;
 
-/** The time limit of a call: longer than an election, shorter than the server's own timeout. */
-const CALL_MS = 3_000;
+/** The keys that all clients read and write. */
+const registerKeys: readonly string[] = ['r/0', 'r/1', 'r/2', 'r/3'];
 
 /** A client of the load: makes one call after the other, at one member until it fails, then at the next. */
 export class LoadClient {
@@ -23,8 +22,6 @@ export class LoadClient {
   #count = 0;
   /** The last known entry of each register, for guards. */
   readonly #seen = new Map<string, Entry>();
-  /** Its own keys whose writes were acknowledged. */
-  appended = 0;
 
   /** @param pauseMs the longest pause between two calls */
   constructor(id: number, cluster: Cluster, random: Random, record: LoadRecord, pauseMs: number) {
@@ -40,8 +37,7 @@ export class LoadClient {
     this.#record = record;
     while (running()) {
       const client = this.#connected();
-      const outcome = client === undefined ? 'refused' : await this.#one(client);
-      if (outcome !== 'fine') {
+      if (client === undefined || !(await this.#call(client))) {
         this.#leave();
         await sleep(20 + this.#random.int(80));
       }
@@ -53,135 +49,59 @@ export class LoadClient {
     this.#leave();
   }
 
-  #one(client: Client): Promise<Outcome> {
-    const dice = this.#random.int(100);
+  /** @returns whether there was a response */
+  async #call(client: Client): Promise<boolean> {
+    const { name: member, incarnation } = this.#member!;
+    const percent = this.#random.int(100);
     const key = registerKeys[this.#random.int(registerKeys.length)]!;
-    if (dice < 25) return this.#put(client, key);
-    if (dice < 40) return this.#cas(client, key);
-    if (dice < 65) return this.#get(client, key);
-    if (dice < 80) return this.#getSerializable(client, key);
-    return this.#append(client);
-  }
-
-  async #put(client: Client, key: string): Promise<Outcome> {
-    const value = this.#value();
-    const write: Write = { kind: 'put', key, value, lease: 0n };
-    const call = this.#called(write, { kind: 'put', key, value });
-    const reply = await client.kv.put({ key: bytes(key), value: bytes(value) }, { timeoutMs: CALL_MS });
-    if (!reply.ok) return call.failed('put', reply.code, reply.details);
-    return call.done(reply.response.header?.revision ?? 0, true, { kind: 'done' });
-  }
-
-  async #append(client: Client): Promise<Outcome> {
-    const value = this.#value();
-    const key = `a/${this.#id}/${value}`;
-    const call = this.#called({ kind: 'put', key, value, lease: 0n });
-    const reply = await client.kv.put({ key: bytes(key), value: bytes(value) }, { timeoutMs: CALL_MS });
-    if (!reply.ok) return call.failed('append', reply.code, reply.details);
-    this.appended += 1;
-    return call.done(reply.response.header?.revision ?? 0, true);
+    const value = `v${this.#id}-${++this.#count}`;
+    const put = (key: string): Write => ({ kind: 'put', key, value, lease: 0n });
+    let response: Response | undefined;
+    if (percent < 25) response = await this.#write(client, put(key), { kind: 'put', key, value });
+    else if (percent < 40) response = await this.#compareAndSwap(client, key, value);
+    else if (percent < 65) response = await this.#get(client, key);
+    else if (percent < 80) response = await this.#record.read(client, key, true, true);
+    else response = await this.#write(client, put(`a/${this.#id}/${value}`));
+    if (response === undefined) return false;
+    const { calledAt, returnedAt, revision } = response;
+    this.#record.revisions.push({ member, incarnation, calledAt, returnedAt, revision });
+    return true;
   }
 
   /** Writes if the key is unchanged since this client last saw it; otherwise reads it. */
-  async #cas(client: Client, key: string): Promise<Outcome> {
-    const value = this.#value();
+  #compareAndSwap(client: Client, key: string, value: string): Promise<Response | undefined> {
     const expected = this.#seen.get(key);
     const guard = { key, modRevision: expected?.modRevision ?? 0 };
     const write: Write = { kind: 'txn', guard, puts: [{ key, value }], deletes: [] };
-    const call = this.#called(write, { kind: 'cas', key, expected: expected?.value, value });
-    const request = {
-      compare: [
-        {
-          target: 2 as const,
-          key: bytes(key),
-          targetUnion: { $case: 'modRevision' as const, value: guard.modRevision },
-        },
-      ],
-      success: [{ request: { $case: 'requestPut' as const, value: { key: bytes(key), value: bytes(value) } } }],
-      failure: [{ request: { $case: 'requestRange' as const, value: { key: bytes(key) } } }],
-    };
-    const reply = await client.kv.txn(request, { timeoutMs: CALL_MS });
-    if (!reply.ok) return call.failed('txn', reply.code, reply.details);
-    const { header, succeeded, responses } = reply.response;
-    const revision = header?.revision ?? 0;
-    if (succeeded) return call.done(revision, true, { kind: 'done' });
-    const answer = responses[0]?.response;
-    const held = answer?.$case === 'responseRange' ? answer.value.kvs[0] : undefined;
-    const entry = held === undefined ? undefined : entryOf(held)[1];
-    if (entry !== undefined) this.#seen.set(key, entry);
-    return call.done(revision, false, { kind: 'held', value: entry?.value });
+    return this.#write(client, write, { kind: 'cas', key, expected: expected?.value, value });
   }
 
-  async #get(client: Client, key: string): Promise<Outcome> {
+  /** @param input the write as an operation on a register, if its key is one */
+  async #write(client: Client, write: Write, input?: RegisterInput): Promise<Response | undefined> {
     const record = this.#record;
-    const life = this.#life();
-    const calledAt = record.now();
-    const call = record.registers.call(this.#id, { kind: 'get', key });
-    const reply = await client.kv.range({ key: bytes(key) }, { timeoutMs: CALL_MS });
-    if (!reply.ok) {
-      call.failed();
-      return record.fail('get', reply.code, reply.details);
+    const call = input && record.registers.call(this.#id, input);
+    const { calledAt, returnedAt, outcome, held } = await record.write(client, write);
+    if (outcome.kind === 'acked') {
+      if (input !== undefined && held !== undefined) this.#seen.set(input.key, held);
+      call?.returned(outcome.changed ? { kind: 'done' } : { kind: 'held', value: held?.value });
+      return { calledAt, returnedAt, revision: outcome.revision };
     }
-    const returnedAt = record.now();
-    const revision = reply.response.header?.revision ?? 0;
-    const entries = new Map(reply.response.kvs.map(entryOf));
-    const entry = entries.get(key);
+    if (outcome.kind === 'refused') call?.failed();
+    else if (input !== undefined) {
+      call?.unknown();
+      record.openInputs.push(input);
+    }
+    return undefined;
+  }
+
+  async #get(client: Client, key: string): Promise<Response | undefined> {
+    const call = this.#record.registers.call(this.#id, { kind: 'get', key });
+    const read = await this.#record.read(client, key, true);
+    if (read === undefined) return void call.failed();
+    const entry = read.entries.get(key);
     if (entry !== undefined) this.#seen.set(key, entry);
     call.returned({ kind: 'got', value: entry?.value });
-    record.reads.push({ calledAt, returnedAt, revision, prefix: key, single: true, entries });
-    record.sightings.push({ ...life, calledAt, returnedAt, revision });
-    return 'fine';
-  }
-
-  async #getSerializable(client: Client, key: string): Promise<Outcome> {
-    const record = this.#record;
-    const life = this.#life();
-    const calledAt = record.now();
-    const reply = await client.kv.range({ key: bytes(key), serializable: true }, { timeoutMs: CALL_MS });
-    if (!reply.ok) return record.fail('serializable get', reply.code, reply.details);
-    const returnedAt = record.now();
-    const revision = reply.response.header?.revision ?? 0;
-    record.sightings.push({ ...life, calledAt, returnedAt, revision });
-    // A member that was disconnected may return a state from before this interval, which can no longer be checked.
-    if (revision >= record.base.revision) {
-      const entries = new Map(reply.response.kvs.map(entryOf));
-      record.serializable.push({ calledAt, returnedAt, revision, prefix: key, single: true, entries });
-    }
-    return 'fine';
-  }
-
-  /** Records the begin of a write; the returned functions record its end. */
-  #called(write: Write, input?: RegisterInput): OpenWrite {
-    const record = this.#record;
-    const life = this.#life();
-    const calledAt = record.now();
-    const call = input === undefined ? undefined : record.registers.call(this.#id, input);
-    return {
-      done: (revision, changed, output) => {
-        const returnedAt = record.now();
-        const outcome: Attempt['outcome'] = { kind: 'acked', revision, changed };
-        record.attempts.push({ write, calledAt, returnedAt, outcome });
-        record.sightings.push({ ...life, calledAt, returnedAt, revision });
-        if (output !== undefined) call?.returned(output);
-        return 'fine';
-      },
-      failed: (what, code, details) => {
-        const kind = record.fail(what, code, details);
-        const returnedAt = kind === 'unknown' ? Number.POSITIVE_INFINITY : record.now();
-        record.attempts.push({ write, calledAt, returnedAt, outcome: { kind } });
-        if (kind === 'refused') call?.failed();
-        else if (input !== undefined) {
-          call?.unknown();
-          record.openInputs.push(input);
-        }
-        return kind;
-      },
-    };
-  }
-
-  /** The connection to the current member. */
-  #life(): { readonly member: string; readonly incarnation: number } {
-    return { member: this.#member?.name ?? '', incarnation: this.#member?.incarnation ?? 0 };
+    return read;
   }
 
   #connected(): Client | undefined {
@@ -200,15 +120,4 @@ export class LoadClient {
     this.#client?.close();
     this.#client = undefined;
   }
-
-  #value(): string {
-    return `v${this.#id}-${++this.#count}`;
-  }
-}
-
-type Outcome = 'fine' | 'refused' | 'unknown';
-
-interface OpenWrite {
-  done(revision: number, changed: boolean, output?: RegisterOutput): Outcome;
-  failed(what: string, code: number, details: string): Outcome;
 }

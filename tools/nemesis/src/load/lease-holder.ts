@@ -2,10 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { rpc } from '@kontiki/proto';
 import type { Random } from '@kontiki/std';
 import type { Client, Cluster } from '@kontiki-tools/harness';
-import { bytes, type Write } from '../check/index.js';
-import type { LoadLease, LoadRecord } from './record.js';
-
-const CALL_MS = 3_000;
+import { CALL_MS, type LoadLease, type LoadRecord } from './record.js';
 
 /**
  * Grants short leases, attaches keys, keeps them alive for a while, then revokes them or lets them expire.
@@ -31,14 +28,14 @@ export class LeaseHolder {
       const member = this.#cluster.members[this.#random.int(this.#cluster.members.length)];
       if (member !== undefined) {
         const client = member.connect();
-        await this.#one(client, record, running);
+        await this.#holdLease(client, record, running);
         client.close();
       }
       await sleep(100 + this.#random.int(300));
     }
   }
 
-  async #one(client: Client, record: LoadRecord, running: () => boolean): Promise<void> {
+  async #holdLease(client: Client, record: LoadRecord, running: () => boolean): Promise<void> {
     const id = this.#random.bits64() >> 1n;
     const calledAt = record.now();
     const grant = await client.lease.leaseGrant({ ID: id, TTL: 2 + this.#random.int(3) }, { timeoutMs: CALL_MS });
@@ -49,30 +46,17 @@ export class LeaseHolder {
     this.granted += 1;
     const lease: LoadLease = { id, ttlSeconds: grant.response.TTL, renewedAt: calledAt, over: false };
     record.leases.push(lease);
-    for (let i = 0; i < 2; i++) await this.#attach(client, record, id);
+    for (let i = 0; i < 2; i++) {
+      const value = `${this.#name}-${++this.#count}`;
+      await record.write(client, { kind: 'put', key: `l/${value}`, value, lease: id });
+    }
     for (let i = this.#random.int(4); i > 0 && running(); i--) {
       await sleep(this.#random.int(1_500));
       await this.#renew(client, record, lease);
     }
-    if (this.#random.int(2) === 0) await this.#revoke(client, record, lease);
-  }
-
-  async #attach(client: Client, record: LoadRecord, lease: bigint): Promise<void> {
-    const value = `${this.#name}-${++this.#count}`;
-    const write: Write = { kind: 'put', key: `l/${value}`, value, lease };
-    const calledAt = record.now();
-    const request = { key: bytes(write.key), value: bytes(value), lease };
-    const reply = await client.kv.put(request, { timeoutMs: CALL_MS });
-    if (reply.ok) {
-      const revision = reply.response.header?.revision ?? 0;
-      const outcome = { kind: 'acked', revision, changed: true } as const;
-      record.attempts.push({ write, calledAt, returnedAt: record.now(), outcome });
-      return;
-    }
-    // It may have expired meanwhile.
-    const kind = isGone(reply.details) ? 'refused' : record.fail('put with a lease', reply.code, reply.details);
-    const returnedAt = kind === 'unknown' ? Number.POSITIVE_INFINITY : record.now();
-    record.attempts.push({ write, calledAt, returnedAt, outcome: { kind } });
+    if (this.#random.int(2) !== 0) return;
+    const { outcome } = await record.write(client, { kind: 'revoke', lease: id });
+    if (outcome.kind === 'acked') lease.over = true;
   }
 
   async #renew(client: Client, record: LoadRecord, lease: LoadLease): Promise<void> {
@@ -98,24 +82,4 @@ export class LeaseHolder {
     // 0: the lease no longer exists.
     else if (ttl > 0) lease.renewedAt = calledAt;
   }
-
-  async #revoke(client: Client, record: LoadRecord, lease: LoadLease): Promise<void> {
-    const write: Write = { kind: 'revoke', lease: lease.id };
-    const calledAt = record.now();
-    const reply = await client.lease.leaseRevoke({ ID: lease.id }, { timeoutMs: CALL_MS });
-    if (reply.ok) {
-      const outcome = { kind: 'acked', revision: reply.response.header?.revision ?? 0 } as const;
-      record.attempts.push({ write, calledAt, returnedAt: record.now(), outcome });
-      lease.over = true;
-      return;
-    }
-    if (isGone(reply.details)) return;
-    const kind = record.fail('lease revoke', reply.code, reply.details);
-    const returnedAt = kind === 'unknown' ? Number.POSITIVE_INFINITY : record.now();
-    record.attempts.push({ write, calledAt, returnedAt, outcome: { kind } });
-  }
-}
-
-function isGone(details: string): boolean {
-  return details === 'etcdserver: requested lease not found';
 }

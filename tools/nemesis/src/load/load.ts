@@ -2,19 +2,11 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { WatchTrace } from '@kontiki/sim';
 import type { Random } from '@kontiki/std';
 import { type Client, type Cluster, type ClusterMember, statusOf } from '@kontiki-tools/harness';
+import type { LoadOptions } from '../scenario.js';
 import { LoadClient } from './client.js';
 import { LeaseHolder } from './lease-holder.js';
 import { LoadRecord } from './record.js';
-import { ClusterWatcher } from './watcher.js';
-
-export interface LoadOptions {
-  /** Default 8. */
-  readonly clients?: number;
-  /** The longest pause between two calls of a client. Default 20. */
-  readonly pauseMs?: number;
-  /** Default true. */
-  readonly leases?: boolean;
-}
+import { Watcher } from './watcher.js';
 
 /** Clients, lease holders, watchers and observers at all members, in intervals with a quiet point between them. */
 export class Load {
@@ -22,9 +14,9 @@ export class Load {
   readonly #random: Random;
   readonly #clients: readonly LoadClient[];
   readonly #holders: readonly LeaseHolder[];
-  readonly #watchers: ClusterWatcher[] = [];
+  readonly #watchers: Watcher[] = [];
   /** The traces of members that were removed in this interval. */
-  readonly #left: ClusterWatcher[] = [];
+  readonly #left: Watcher[] = [];
   #record: LoadRecord;
   #running = false;
   #work: Promise<unknown> = Promise.resolve();
@@ -49,7 +41,7 @@ export class Load {
     return this.#record;
   }
 
-  get watchers(): readonly ClusterWatcher[] {
+  get watchers(): readonly Watcher[] {
     return this.#watchers;
   }
 
@@ -64,7 +56,7 @@ export class Load {
   /** Adds two watchers at a member: for all keys and for the contended ones. */
   watch(member: ClusterMember): void {
     const from = this.#record.base.revision + 1;
-    this.#watchers.push(new ClusterWatcher(member, '', from), new ClusterWatcher(member, 'r/', from));
+    this.#watchers.push(new Watcher(member, '', from), new Watcher(member, 'r/', from));
   }
 
   /** Stops the watchers of a member that is removed: they must have received everything up to now. */
@@ -91,7 +83,7 @@ export class Load {
       ...this.#clients.map((client) => client.run(record, running)),
       ...this.#holders.map((holder) => holder.run(record, running)),
       this.#observe(record, running),
-      this.#compactAtTimes(record, running),
+      this.#compactPeriodically(record, running),
     ]);
   }
 
@@ -102,7 +94,7 @@ export class Load {
   }
 
   /** Begins the next interval with the checked state of the last one. */
-  turn(next: LoadRecord): void {
+  beginInterval(next: LoadRecord): void {
     if (this.#running) throw new Error('the load is running');
     this.#record = next;
   }
@@ -124,20 +116,12 @@ export class Load {
     let took: number | undefined;
     const calls: Promise<void>[] = [];
     const probe = async (client: Client, value: string): Promise<void> => {
-      const calledAt = record.now();
-      const key = Buffer.from('probe');
-      const reply = await client.kv.put({ key, value: Buffer.from(value) }, { timeoutMs: 1_500 });
-      const returnedAt = record.now();
-      const write = { kind: 'put', key: 'probe', value, lease: 0n } as const;
-      if (reply.ok) {
-        took ??= returnedAt - startedAt;
-        const outcome = { kind: 'acked', revision: reply.response.header?.revision ?? 0, changed: true } as const;
-        record.attempts.push({ write, calledAt, returnedAt, outcome });
-        return;
-      }
-      const kind = record.fail('probe', reply.code, reply.details);
-      const end = kind === 'unknown' ? Number.POSITIVE_INFINITY : returnedAt;
-      record.attempts.push({ write, calledAt, returnedAt: end, outcome: { kind } });
+      const { outcome, returnedAt } = await record.write(
+        client,
+        { kind: 'put', key: 'probe', value, lease: 0n },
+        1_500,
+      );
+      if (outcome.kind === 'acked') took ??= returnedAt - startedAt;
     };
     for (let i = 0; took === undefined && record.now() - startedAt < timeoutMs; i++) {
       for (const [n, client] of clients.entries()) calls.push(probe(client, `${name}-${i}-${n}`));
@@ -159,7 +143,7 @@ export class Load {
         this.#cluster.awake.map(async (member) => {
           const status = await statusOf(member, 500);
           if (status === undefined || status.leader === 0n) return;
-          record.seeLeader({ member: member.name, term: status.term, leader: status.leader });
+          record.addLeader({ member: member.name, term: status.term, leader: status.leader });
         }),
       );
       await sleep(150);
@@ -167,7 +151,7 @@ export class Load {
   }
 
   /** Compacts, now and then, what has been checked and received by every watcher. */
-  async #compactAtTimes(record: LoadRecord, running: () => boolean): Promise<void> {
+  async #compactPeriodically(record: LoadRecord, running: () => boolean): Promise<void> {
     let next = record.now() + 1_000 + this.#random.int(4_000);
     while (running()) {
       await sleep(50);

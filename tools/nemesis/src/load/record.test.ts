@@ -48,7 +48,7 @@ describe('an interval of the load', () => {
 
   it('records each leader of a term once', () => {
     const record = new LoadRecord({ revision: 1, entries: new Map() });
-    for (const leader of [1n, 1n, 2n]) record.seeLeader({ member: 'm1', term: 2, leader });
+    for (const leader of [1n, 1n, 2n]) record.addLeader({ member: 'm1', term: 2, leader });
     expect(record.leaders.map(({ leader }) => leader)).toEqual([1n, 2n]);
   });
 });

@@ -1,6 +1,20 @@
 import { History, type RegisterInput, type RegisterOutput } from '@kontiki/sim';
-import type { Attempt, Read, Snapshot } from '../check/index.js';
+import type { Client } from '@kontiki-tools/harness';
+import {
+  type Attempt,
+  type Entry,
+  entryOf,
+  type Read,
+  rangeOf,
+  type Snapshot,
+  stillOpen,
+  type Write,
+} from '../check/index.js';
 import { outcomeOf, shorten } from './errors.js';
+import { perform } from './perform.js';
+
+/** The time limit of a call: longer than an election, shorter than the server's own timeout. */
+export const CALL_MS = 3_000;
 
 /** A revision in a response, with the member and its incarnation. */
 export interface ObservedRevision {
@@ -37,8 +51,8 @@ export class LoadRecord {
   readonly #inherited: number;
   readonly reads: Read[] = [];
   readonly serializable: Read[] = [];
-  readonly sightings: ObservedRevision[] = [];
-  /** The number over all intervals so far. */
+  readonly revisions: ObservedRevision[] = [];
+  /** The leaders of all intervals so far. */
   readonly leaders: ObservedLeader[];
   readonly leases: LoadLease[];
   readonly registers: History<RegisterInput, RegisterOutput> = new History();
@@ -48,6 +62,8 @@ export class LoadRecord {
   readonly errors: Map<string, number>;
   /** Unexpected failures. */
   readonly faults: string[] = [];
+  /** The highest revision in any response of this interval. */
+  highestRevision = 1;
 
   /**
    * @param before  the interval that ended at `base`
@@ -55,11 +71,7 @@ export class LoadRecord {
    */
   constructor(base: Snapshot, before?: LoadRecord, written?: ReadonlySet<string>) {
     this.base = base;
-    // A write of unknown outcome that has not happened yet may still do so.
-    this.attempts = (before?.attempts ?? []).filter(
-      ({ write, outcome }) =>
-        outcome.kind === 'unknown' && !valuesOf(write).some((value) => written?.has(value) === true),
-    );
+    this.attempts = stillOpen(before?.attempts ?? [], written ?? new Set());
     this.#inherited = this.attempts.length;
     this.leases = (before?.leases ?? []).filter(({ over }) => !over);
     this.leaders = before?.leaders ?? [];
@@ -80,10 +92,44 @@ export class LoadRecord {
     return performance.now();
   }
 
+  /** Makes a write, and records it with its outcome. */
+  async write(client: Client, write: Write, timeoutMs = CALL_MS): Promise<Attempt & { held?: Entry | undefined }> {
+    const calledAt = this.now();
+    const reply = await perform(client, write, { timeoutMs });
+    let outcome: Attempt['outcome'];
+    if (reply.ok) {
+      const { header, changed } = reply.response;
+      outcome = { kind: 'acked', revision: header?.revision ?? 0, ...(changed === undefined ? {} : { changed }) };
+      this.highestRevision = Math.max(this.highestRevision, outcome.revision);
+    } else {
+      const hasExpired = 'lease' in write && write.lease !== 0n && reply.details.endsWith('requested lease not found');
+      outcome = { kind: hasExpired ? 'refused' : this.fail(write.kind, reply.code, reply.details) };
+    }
+    const returnedAt = outcome.kind === 'unknown' ? Number.POSITIVE_INFINITY : this.now();
+    const attempt = { write, calledAt, returnedAt, outcome };
+    this.attempts.push(attempt);
+    return { ...attempt, held: reply.ok ? reply.response.held : undefined };
+  }
+
+  /** Reads a key or a prefix, and records the result. @returns undefined if the call has failed */
+  async read(client: Client, prefix: string, single: boolean, serializable = false): Promise<Read | undefined> {
+    const calledAt = this.now();
+    const reply = await client.kv.range({ ...rangeOf(prefix, single), serializable }, { timeoutMs: CALL_MS });
+    if (!reply.ok) return void this.fail('range', reply.code, reply.details);
+    const revision = reply.response.header?.revision ?? 0;
+    const entries = new Map(reply.response.kvs.map(entryOf));
+    const read = { calledAt, returnedAt: this.now(), revision, prefix, single, entries };
+    this.highestRevision = Math.max(this.highestRevision, revision);
+    if (!serializable) this.reads.push(read);
+    // A member that was disconnected may return a state from before this interval, which can no longer be checked.
+    else if (revision >= this.base.revision) this.serializable.push(read);
+    return read;
+  }
+
   /** Records a reported leader; duplicates are dropped. */
-  seeLeader(sighting: ObservedLeader): void {
-    const { term, leader } = sighting;
-    if (!this.leaders.some((known) => known.term === term && known.leader === leader)) this.leaders.push(sighting);
+  addLeader(observed: ObservedLeader): void {
+    const { term, leader } = observed;
+    if (!this.leaders.some((known) => known.term === term && known.leader === leader)) this.leaders.push(observed);
   }
 
   /** Counts a failure. @returns whether the call may have taken effect */
@@ -105,18 +151,13 @@ export class LoadRecord {
     }));
   }
 
-  /** The number of writes of this interval with an unknown outcome. */
+  /** The number of writes of this interval with this outcome. */
   count(kind: Attempt['outcome']['kind']): number {
     return this.attempts.slice(this.#inherited).filter(({ outcome }) => outcome.kind === kind).length;
   }
 }
 
 /** The few keys that all clients write. */
-export function isRegister(key: string): boolean {
+function isRegister(key: string): boolean {
   return key.startsWith('r/');
-}
-
-function valuesOf(write: Attempt['write']): string[] {
-  if (write.kind === 'put') return [write.value];
-  return write.kind === 'txn' ? write.puts.map(({ value }) => value) : [];
 }

@@ -1,16 +1,23 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { WatchAnswer, WatchEvent, WatchTrace } from '@kontiki/sim';
-import type { Client, ClusterMember } from '@kontiki-tools/harness';
-import { bytes, type Change, changeOf, endOf, printChange } from '../check/index.js';
+import type { WatchAnswer, WatchTrace } from '@kontiki/sim';
+import { type Client, poll } from '@kontiki-tools/harness';
+import { type Change, type Commit, changeOf, eventOf, rangeOf, type Violation } from '../check/index.js';
+
+/** The part of a member that a watcher needs. */
+export interface WatchedServer {
+  readonly name: string;
+  connect(): Client;
+}
 
 /**
- * A watcher at one member that reconnects: after each disconnection it resumes after the last revision it received, as
+ * A watcher at one server that reconnects: after each disconnection it resumes after the last revision it received, as
  * the API documents.
  */
-export class ClusterWatcher {
+export class Watcher {
   readonly name: string;
-  readonly member: ClusterMember;
+  readonly member: WatchedServer;
   readonly #prefix: string;
+  readonly #single: boolean;
   #next: number;
   #sessions: { readonly from: number; readonly answers: WatchAnswer[] }[] = [];
   #client: Client | undefined;
@@ -18,16 +25,16 @@ export class ClusterWatcher {
   readonly #done: Promise<void>;
   /** Unexpected cancellations and failures. */
   readonly faults: string[] = [];
-  breaks = 0;
   events = 0;
 
-  /** @param prefix  of its keys; empty: all */
-  constructor(member: ClusterMember, prefix: string, from: number) {
+  /** @param prefix the prefix of its keys, or with `single` its only key */
+  constructor(member: WatchedServer, prefix: string, from: number, single = false) {
+    this.#single = single;
     this.member = member;
-    this.name = `${prefix === '' ? 'all' : prefix} at ${member.name}`;
+    this.name = `${prefix === '' ? 'all' : prefix} from ${from} at ${member.name}`;
     this.#prefix = prefix;
     this.#next = from;
-    this.#done = this.#live();
+    this.#done = this.#run();
   }
 
   /** It has received all events of its range below this revision. */
@@ -35,14 +42,17 @@ export class ClusterWatcher {
     return this.#next;
   }
 
-  get prefix(): string {
-    return this.#prefix;
+  /** Whether it has received the last event of a history that is in its range. */
+  hasCaughtUp(log: readonly Commit[]): boolean {
+    const isInRange = ({ key }: Change): boolean =>
+      this.#single ? key === this.#prefix : key.startsWith(this.#prefix);
+    return this.#next > (log.findLast(({ changes }) => changes.some(isInRange))?.revision ?? 0);
   }
 
   /** The events since the last call, up to a revision; later ones belong to the next trace. */
   takeTrace(completeTo: number): WatchTrace {
-    const start = this.#prefix === '' ? '\0' : this.#prefix;
-    const end = this.#prefix === '' ? '\u{10ffff}' : Buffer.from(endOf(this.#prefix)).toString('latin1');
+    const start = this.#prefix;
+    const end = this.#single ? undefined : `${start}\u{10ffff}`;
     const later: WatchAnswer[] = [];
     const sessions = this.#sessions.map(({ from, answers }) => ({
       from,
@@ -63,7 +73,7 @@ export class ClusterWatcher {
     await this.#done;
   }
 
-  async #live(): Promise<void> {
+  async #run(): Promise<void> {
     while (this.#running) {
       const client = this.member.connect();
       this.#client = client;
@@ -82,14 +92,10 @@ export class ClusterWatcher {
         if (response.created) return;
         this.#take(response.header?.revision ?? 0, response.events.map(changeOf));
       });
-      const all = bytes('\0');
-      const key = this.#prefix === '' ? all : bytes(this.#prefix);
-      const rangeEnd = this.#prefix === '' ? all : endOf(this.#prefix);
-      const value = { key, rangeEnd, startRevision: this.#next, progressNotify: true };
+      const value = { ...rangeOf(this.#prefix, this.#single), startRevision: this.#next, progressNotify: true };
       stream.send({ requestUnion: { $case: 'createRequest', value } });
       await stream.ended;
       client.close();
-      this.breaks += 1;
       if (this.#running) await sleep(100);
     }
   }
@@ -102,8 +108,12 @@ export class ClusterWatcher {
   }
 }
 
-/** Converts an event to the form that the checks use. */
-export function eventOf(change: Change): WatchEvent {
-  const revision = change.type === 'put' ? change.entry.modRevision : change.modRevision;
-  return { revision, key: change.key, text: printChange(change) };
+/** Waits until every watcher has received its events, up to a time limit. @returns their unexpected cancellations */
+export async function catchUp(watchers: readonly Watcher[], log: readonly Commit[]): Promise<Violation[]> {
+  await poll(() => watchers.every((watcher) => watcher.hasCaughtUp(log)), { timeoutMs: 20_000 });
+  // Leaves time for repeated or late events.
+  await sleep(50);
+  return watchers.flatMap(({ name, faults }) =>
+    faults.splice(0).map((text) => ({ rule: 'watch', text: `${name}: ${text}` })),
+  );
 }

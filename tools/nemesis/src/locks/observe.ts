@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { kv } from '@kontiki/proto';
 import type { ClusterMember } from '@kontiki-tools/harness';
-import { bytes, endOf } from '../check/index.js';
+import { rangeOf } from '../check/index.js';
 
 /** The delay before a watch is opened again. */
 const PAUSE_MS = 100;
@@ -24,7 +24,7 @@ export async function observe(
         onDeleted(Buffer.from(gone.key).toString('latin1'), gone.modRevision);
       }
     });
-    const value = { key: bytes(prefix), rangeEnd: endOf(prefix) };
+    const value = { ...rangeOf(prefix, false) };
     watch.send({ requestUnion: { $case: 'createRequest', value } });
     let ended = false;
     void watch.ended.then(() => {

@@ -2,9 +2,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { SeededRandom } from '@kontiki/std';
 import { Cluster, type ClusterMember } from '@kontiki-tools/harness';
+import type { Violation } from '../check/index.js';
 import { pick } from '../faults/context.js';
 import { FAULTS, heal } from '../faults/faults.js';
-import type { NemesisReport, RunOptions } from '../run-nemesis.js';
+import { failureOf, type NemesisReport, type RunOptions } from '../scenario.js';
 import { Contender } from './contender.js';
 import { observe } from './observe.js';
 import { Tenures } from './tenures.js';
@@ -66,11 +67,11 @@ export async function runLocks(options: LocksOptions): Promise<NemesisReport> {
   }));
   let begun = 0;
   const nextRound = (): number | undefined => (begun < options.rounds ? ++begun : undefined);
-  const failures: string[] = [];
+  const failures: Violation[] = [];
   const ran = await Promise.all(
     sites.map((site) =>
       runSite(site, { ...options, say, nextRound }).catch((error: unknown) => {
-        failures.push(error instanceof Error ? (error.stack ?? error.message) : String(error));
+        failures.push(failureOf(error));
         return undefined;
       }),
     ),
@@ -83,7 +84,7 @@ export async function runLocks(options: LocksOptions): Promise<NemesisReport> {
         rule: 'one holder',
         text: `${lock}: ${holder} relied on it for ${ms.toFixed(0)} ms after it was free`,
       })),
-      ...failures.map((text) => ({ rule: 'the run failed', text })),
+      ...failures,
     ],
     lines: [
       `${begun} rounds on ${sites.length} clusters, ${all.reduce((sum, { count }) => sum + count, 0)} times a lock was ` +

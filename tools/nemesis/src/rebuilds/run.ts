@@ -8,7 +8,7 @@ import type { rpc } from '@kontiki/proto';
 import { SeededRandom } from '@kontiki/std';
 import { Cluster, type ClusterMember, repositoryRoot, until } from '@kontiki-tools/harness';
 import { sample } from '../faults/context.js';
-import type { NemesisReport, RunOptions } from '../run-nemesis.js';
+import type { NemesisReport, RunOptions } from '../scenario.js';
 
 const PARTIES = ['tool', 'leader', 'member'] as const;
 const STEPS = ['asked', 'removed', 'added', 'recorded', 'set aside', 'joined'] as const;

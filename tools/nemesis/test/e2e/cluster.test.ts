@@ -6,10 +6,11 @@ import { SeededRandom } from '@kontiki/std';
 import { Cluster, findEtcd, findKontiki, type ServerKind } from '@kontiki-tools/harness';
 import { describe, expect, it, type TestContext } from 'vitest';
 import { runClients } from '../../src/clients/run.js';
+import { NEMESES, runNemesis } from '../../src/faults/run.js';
 import { Load } from '../../src/load/load.js';
+import { startingPoint, verify } from '../../src/load/verify.js';
 import { runLocks, TIMINGS } from '../../src/locks/run.js';
-import { NEMESES, type NemesisReport, type RunOptions, runNemesis } from '../../src/run-nemesis.js';
-import { startingPoint, verify } from '../../src/verify.js';
+import type { NemesisReport, RunOptions } from '../../src/scenario.js';
 
 // A fixed seed repeats load and faults; `npm run nemesis` draws new seeds.
 const seed = Number(process.env['KONTIKI_SEED'] ?? 20_261_125);
@@ -31,7 +32,7 @@ function needs(kind: ServerKind, context: TestContext): void {
   context.skip(why);
 }
 
-function expectKept(report: NemesisReport): void {
+function expectNoViolations(report: NemesisReport): void {
   expect(report.violations, `seed ${seed}\n${report.lines.join('\n')}`).toEqual([]);
   expect(report.acknowledged).toBeGreaterThan(50);
 }
@@ -39,22 +40,22 @@ function expectKept(report: NemesisReport): void {
 describe('a cluster of real processes keeps its guarantees', () => {
   it('while its leader is killed three times', async (context) => {
     needs('kontiki', context);
-    expectKept(await runScenario('leader-kills', { rounds: 3 }));
+    expectNoViolations(await runScenario('leader-kills', { rounds: 3 }));
   });
 
   it('during fifteen seconds of random faults', async (context) => {
     needs('kontiki', context);
-    expectKept(await runScenario('chaos', {}));
+    expectNoViolations(await runScenario('chaos', {}));
   });
 
   it('while it grows to three members and shrinks to one', async (context) => {
     needs('kontiki', context);
-    expectKept(await runScenario('resize', { flags: quickly }));
+    expectNoViolations(await runScenario('resize', { flags: quickly }));
   });
 
   it('while a follower catches up with a snapshot', async (context) => {
     needs('kontiki', context);
-    expectKept(await runScenario('lagging', {}));
+    expectNoViolations(await runScenario('lagging', {}));
   });
 });
 
@@ -69,7 +70,7 @@ describe('the client', () => {
       minutes: 0.33,
       load: { clients: 2 },
     });
-    expectKept(report);
+    expectNoViolations(report);
   });
 });
 
@@ -87,14 +88,14 @@ describe('a cluster with TLS and authentication', () => {
   it('keeps all data while certificates, permissions and leaders change, with equal users on all members', async (context) => {
     needs('kontiki', context);
     // Handshakes take long on a busy machine, and must not cause elections.
-    expectKept(await runScenario('credentials', { minutes: 0, load: { clients: 3 } }));
+    expectNoViolations(await runScenario('credentials', { minutes: 0, load: { clients: 3 } }));
   });
 });
 
 describe('etcd', () => {
   it('passes the same checks, so they are not too strict', async (context) => {
     needs('etcd', context);
-    expectKept(await runScenario('leader-kills', { kind: 'etcd', rounds: 1 }));
+    expectNoViolations(await runScenario('leader-kills', { kind: 'etcd', rounds: 1 }));
   });
 });
 

@@ -1,5 +1,7 @@
+import type { WatchTrace } from '@kontiki/sim';
 import fc, { type Arbitrary } from 'fast-check';
-import type { Attempt, Commit, Evidence, LeaseReading, Read, Snapshot, WatcherTrace } from '../evidence.js';
+import { eventOf } from '../check-watches.js';
+import type { Attempt, Commit, Evidence, LeaseReading, Read, Snapshot } from '../evidence.js';
 import { apply, effects, keysOf, type State, type Write } from '../store.js';
 
 const keys = ['a/0', 'a/1', 'b/0', 'b/1'];
@@ -110,18 +112,24 @@ export function watcherOf(
   single: boolean,
   start: number,
   log: readonly Commit[],
-): WatcherTrace {
+): WatchTrace {
   const mine = log
     .filter(({ revision }) => revision >= start)
     .map(({ revision, changes }) => ({
       headerRevision: revision,
-      changes: changes.filter(({ key }) => (single ? key === prefix : key.startsWith(prefix))),
+      events: changes.filter(({ key }) => (single ? key === prefix : key.startsWith(prefix))).map(eventOf),
     }))
-    .filter(({ changes }) => changes.length > 0);
+    .filter(({ events }) => events.length > 0);
   const [first, second, ...rest] = mine;
   const joined =
     first === undefined || second === undefined
       ? mine
-      : [{ headerRevision: second.headerRevision, changes: [...first.changes, ...second.changes] }, ...rest];
-  return { name, prefix, single, start, responses: joined, completeTo: log.at(-1)?.revision ?? 1 };
+      : [{ headerRevision: second.headerRevision, events: [...first.events, ...second.events] }, ...rest];
+  return {
+    name,
+    start: prefix,
+    end: single ? undefined : `${prefix}\xff`,
+    sessions: [{ from: start, answers: joined }],
+    completeTo: log.at(-1)?.revision ?? 1,
+  };
 }

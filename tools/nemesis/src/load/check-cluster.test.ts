@@ -1,8 +1,7 @@
 import { History, type RegisterInput, type RegisterOutput } from '@kontiki/sim';
 import { describe, expect, it } from 'vitest';
-import type { Attempt, Commit, Entry, Read } from './check/index.js';
+import { type Attempt, type Commit, type Entry, eventOf, type Read } from '../check/index.js';
 import { type ClusterEvidence, checkEvidence } from './check-cluster.js';
-import { eventOf } from './load/watcher.js';
 
 /** An interval with three writes, two reads and an expired lease, correct in every respect. */
 function right(): ClusterEvidence {
@@ -63,7 +62,7 @@ function right(): ClusterEvidence {
     reads: [read(13, second, 7)],
     serializable: [read(11, first, 9)],
     registers: registers.operations(),
-    sightings: [
+    revisions: [
       { member: 'm1', incarnation: 1, calledAt: 1, returnedAt: 2, revision: 11 },
       { member: 'm1', incarnation: 1, calledAt: 3, returnedAt: 4, revision: 12 },
       // The same member may have a further incarnation afterwards.
@@ -174,7 +173,7 @@ describe('checkEvidence', () => {
   });
 
   it('finds a revision that decreased while a member was running', () => {
-    const found = rules(({ sightings }) => ({ sightings: sightings.map((one) => ({ ...one, incarnation: 1 })) }));
+    const found = rules(({ revisions }) => ({ revisions: revisions.map((one) => ({ ...one, incarnation: 1 })) }));
     expect(found).toEqual(['revision fell']);
   });
 

@@ -1,9 +1,18 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster } from '@kontiki-tools/harness';
-import { type Commit, currentRevision, readLog, readSnapshot, type Snapshot, type Violation } from './check/index.js';
+import {
+  currentRevision,
+  readLog,
+  readSnapshot,
+  type Snapshot,
+  type Violation,
+  writtenValues,
+} from '../check/index.js';
+import { crashesOf } from '../scenario.js';
 import { type ClusterEvidence, checkEvidence, type MemberHash } from './check-cluster.js';
-import type { Load } from './load/load.js';
-import { LoadRecord } from './load/record.js';
+import type { Load } from './load.js';
+import { LoadRecord } from './record.js';
+import { catchUp } from './watcher.js';
 
 /** The result of the checks at a quiet point. */
 export interface Verdict {
@@ -32,32 +41,36 @@ export async function verify(cluster: Cluster, load: Load): Promise<Verdict> {
   const { record } = load;
   const logs = await Promise.all(
     cluster.awake.map(async ({ name, client }) => {
-      const told = await readLog(client, record.base.revision + 1, revision);
+      const log = await readLog(client, record.base.revision + 1, revision);
       // A lease that expires meanwhile belongs to the next interval.
-      return { member: name, log: told.filter((commit) => commit.revision <= revision) };
+      return { member: name, log: log.filter((commit) => commit.revision <= revision) };
     }),
   );
   const log = logs[0]?.log ?? [];
   const end = await endState(cluster, revision);
-  await caughtUp(load, log);
-  for (const { name, term, leader } of await cluster.status()) record.seeLeader({ member: name, term, leader });
+  const cancellations = await catchUp(load.watchers, log);
+  for (const { name, term, leader } of await cluster.status()) record.addLeader({ member: name, term, leader });
   const evidence: ClusterEvidence = {
     base: record.base,
     attempts: [...record.attempts, ...record.expiries()],
     reads: record.reads,
     serializable: record.serializable,
     registers: record.registers.operations(),
-    sightings: record.sightings,
+    revisions: record.revisions,
     leaders: [...record.leaders],
     watches: load.takeTraces(revision),
     logs,
     end,
     hashes: await hashesOf(cluster, revision),
-    faults: faultsOf(cluster, load),
+    faults: [
+      ...record.faults.map((text) => ({ rule: 'unexpected error', text })),
+      ...cancellations,
+      ...crashesOf(cluster),
+    ],
   };
   const { violations, steps } = checkEvidence(evidence);
   markLeasesOver(record, end);
-  load.turn(new LoadRecord(end, record, valuesOf(log)));
+  load.beginInterval(new LoadRecord(end, record, writtenValues(log)));
   return {
     violations,
     revision,
@@ -84,18 +97,6 @@ async function endState(cluster: Cluster, revision: number): Promise<Snapshot> {
   return snapshot;
 }
 
-/** Waits until every watcher has received its events, up to a time limit. */
-async function caughtUp(load: Load, log: readonly Commit[]): Promise<void> {
-  const owed = load.watchers.map((watcher) => {
-    const mine = log.filter(({ changes }) => changes.some(({ key }) => key.startsWith(watcher.prefix)));
-    return { watcher, last: mine.at(-1)?.revision ?? 0 };
-  });
-  const deadline = performance.now() + 20_000;
-  while (owed.some(({ watcher, last }) => watcher.next <= last) && performance.now() < deadline) await sleep(10);
-  // Leaves time for repeated or late events.
-  await sleep(50);
-}
-
 /**
  * The hash of the history from every member; it only covers what is not compacted, so the compacted revisions must
  * agree first.
@@ -115,24 +116,6 @@ async function hashesOf(cluster: Cluster, revision: number): Promise<readonly Me
     if (points.size === 1 || performance.now() > deadline) return hashes;
     await sleep(100);
   }
-}
-
-function faultsOf(cluster: Cluster, load: Load): Violation[] {
-  return [
-    ...load.record.faults.map((text) => ({ rule: 'unexpected error', text })),
-    ...load.watchers.flatMap(({ name, faults }) =>
-      faults.splice(0).map((fault) => ({ rule: 'watch', text: `${name}: ${fault}` })),
-    ),
-    ...cluster.members.flatMap(({ name, crash, process }) =>
-      crash === undefined ? [] : [{ rule: 'crash', text: `${name} ended by itself: ${process.log(2_000)}` }],
-    ),
-  ];
-}
-
-function valuesOf(log: readonly Commit[]): Set<string> {
-  return new Set(
-    log.flatMap(({ changes }) => changes.flatMap((change) => (change.type === 'put' ? [change.entry.value] : []))),
-  );
 }
 
 /** A lease that has no keys and cannot get any more does not affect the state. */
