@@ -1,14 +1,15 @@
 /* Names of earlier releases, for programs written against them. */
+
+export type {
+  /** @deprecated Use `PowerCutMode`. */
+  PowerCutMode as Tear,
+} from './disk.js';
 export {
   /** @deprecated Use `FaultInjector`. */
   FaultInjector as Faults,
   /** @deprecated Use `FaultTarget`. */
   type FaultTarget as Victim,
 } from './fault-injector.js';
-export type {
-  /** @deprecated Use `PowerCutMode`. */
-  PowerCutMode as Tear,
-} from './file-contents.js';
 export {
   /** @deprecated Use `ProcessLifetime`. */
   ProcessLifetime as Life,

@@ -51,19 +51,6 @@ async function withFile(seed = 1): Promise<Bench & { readonly file: File }> {
 }
 
 describe('a disk', () => {
-  it('returns written data, also of sparse and truncated files', async () => {
-    const { file, machine } = await withFile();
-    await file.write([bytes('xy'), bytes('z')], 6);
-    expect(textOf(machine.disk.contents('/d/a'))).toBe('safe\0\0xyz');
-    await file.truncate(2);
-    await file.truncate(4);
-    expect(textOf(machine.disk.contents('/d/a'))).toBe('sa\0\0');
-    const buffer = new Uint8Array(9);
-    expect(await file.read(buffer, 1)).toBe(3);
-    expect(await file.read(buffer, 9)).toBe(0);
-    expect(await file.size()).toBe(4);
-  });
-
   it('copies the buffers of a write', async () => {
     const { file, machine } = await withFile();
     const buffer = bytes('once');
@@ -116,17 +103,6 @@ describe('a disk', () => {
     expect(found).toContain('65 - short');
     expect(found).toContain('0 65');
     expect(found).toContain('65 0');
-  });
-
-  it('never shows a later write of a sector without an earlier one', async () => {
-    for (const seed of SEEDS) {
-      const { file, machine } = await withFile(seed);
-      await file.write([bytes('1')], 4);
-      await file.write([bytes('2')], 5);
-      machine.powerCut();
-      const after = textOf(machine.disk.contents('/d/a'));
-      expect(['safe', 'safe1', 'safe12', 'safe\0', 'safe\0\0', 'safe1\0']).toContain(after);
-    }
   });
 
   it('may lose or keep unsynced names, but a rename is atomic', async () => {

@@ -1,8 +1,13 @@
 import { type DirectoryLock, DirectoryLockedError, type File, type FileSystem, type Random } from '@kontiki/std';
-import { DirectoryTree, systemError } from './directory-tree.js';
-import type { FileContents } from './file-contents.js';
+import { type MemoryFile, MemoryTree, systemError } from '@kontiki/std/testing';
 import type { ProcessLifetime } from './process-lifetime.js';
 import { duration, type Range } from './random.js';
+
+/**
+ * Effect of a power cut on the unsynced writes of a file: all lost, all kept, only a prefix kept (the last write
+ * partly), or each sector in the state of a different moment.
+ */
+export type PowerCutMode = 'lost' | 'kept' | 'prefix' | 'sectors';
 
 /** The calls of a file system and of its files. */
 export type DiskOperation =
@@ -39,7 +44,7 @@ export class SimDisk {
   before: (operation: DiskOperation, path: string) => void = () => {};
 
   readonly #random: Random;
-  #tree: DirectoryTree = new DirectoryTree();
+  #tree: MemoryTree = new MemoryTree();
   /** The processes that hold directory locks. */
   readonly #locks: Map<string, ProcessLifetime> = new Map();
   #syncFailures = 0;
@@ -82,17 +87,19 @@ export class SimDisk {
 
   /** Applies a power cut. The process that uses the disk must have ended. */
   powerCut(): void {
-    this.#tree = this.#tree.afterPowerCut(this.#random);
+    this.#tree = this.#tree.afterPowerCut(this.#random, 'any', true);
   }
 
   /** Replaces the disk by an empty one. */
   wipe(): void {
-    this.#tree = new DirectoryTree();
+    this.#tree = new MemoryTree();
   }
 
   /** Flips one bit of a file permanently; bit 0 is the lowest of the first byte. */
   flipBit(path: string, bit: number): void {
-    this.#tree.file(path, 'flipBit').flip(bit);
+    this.#tree
+      .file(path, 'flipBit')
+      .alter((bytes) => bytes.map((byte, at) => (at === bit >> 3 ? byte ^ (1 << (bit & 7)) : byte)));
   }
 
   /** @deprecated Use `flipBit`. */
@@ -102,7 +109,7 @@ export class SimDisk {
 
   /** The present contents of a file. */
   contents(path: string): Uint8Array {
-    return this.#tree.file(path, 'contents').bytes();
+    return this.#tree.file(path, 'contents').contents();
   }
 
   /** Paths of all files, sorted. */
@@ -120,16 +127,16 @@ export class SimDisk {
         }),
       list: (directory) => this.#call(life, 'list', directory, () => this.#tree.list(directory)),
       makeDirectory: (directory) =>
-        this.#call(life, 'makeDirectory', directory, () => this.#tree.makeDirectory(directory)),
+        this.#call(life, 'makeDirectory', directory, () => this.#tree.makeDirectories(directory)),
       rename: (from, to) => this.#call(life, 'rename', from, () => this.#tree.rename(from, to)),
       remove: (path) => this.#call(life, 'remove', path, () => this.#tree.remove(path)),
-      exists: (path) => this.#call(life, 'exists', path, () => this.#tree.exists(path)),
-      syncDirectory: (directory) => this.#sync(life, 'syncDirectory', directory, () => this.#tree.sync(directory)),
+      exists: (path) => this.#call(life, 'exists', path, () => this.#tree.find(path) !== undefined),
+      syncDirectory: (directory) => this.#sync(life, 'syncDirectory', directory, () => this.#tree.startSync(directory)),
       lock: (directory) => this.#call(life, 'lock', directory, () => this.#lock(life, directory)),
     };
   }
 
-  #handle(life: ProcessLifetime, path: string, file: FileContents, writable: boolean): File {
+  #handle(life: ProcessLifetime, path: string, file: MemoryFile, writable: boolean): File {
     let open = true;
     const checkOpen = (operation: DiskOperation, writes: boolean): void => {
       if (!open || (writes && !writable)) throw systemError('EBADF', operation, path);
@@ -168,8 +175,7 @@ export class SimDisk {
             file.discardChanges();
             throw systemError('EIO', 'datasync', path);
           }
-          const upTo = file.changeCount;
-          return () => file.sync(upTo);
+          return file.startSync();
         }),
       close: () =>
         this.#call(life, 'close', path, () => {
@@ -224,7 +230,7 @@ export class SimDisk {
     });
   }
 
-  #write(path: string, file: FileContents, chunks: readonly Uint8Array[], position: number): void {
+  #write(path: string, file: MemoryFile, chunks: readonly Uint8Array[], position: number): void {
     const length = chunks.reduce((sum, chunk) => sum + chunk.length, 0);
     const growth = Math.max(0, position + length - file.size);
     const fits = length - Math.max(0, growth - this.#availableBytes(growth));

@@ -23,9 +23,8 @@ export {
 } from './check/watch.js';
 export { SimClock } from './clock.js';
 export { Faults, Life, type Tear, type Victim, World, type WorldOptions } from './deprecated.js';
-export { type DiskOperation, SimDisk } from './disk.js';
+export { type DiskOperation, type PowerCutMode, SimDisk } from './disk.js';
 export { FaultInjector, type FaultKind, type FaultOptions, type FaultTarget } from './fault-injector.js';
-export type { PowerCutMode } from './file-contents.js';
 export { History, type OpenCall, type Operation } from './history.js';
 export { Machine, type SimProcess } from './machine.js';
 export { GOOD_LINK, type LinkQuality, type SendOptions, SimNetwork } from './network.js';

@@ -8,5 +8,6 @@
 export { cutOff, failNth, flipBit, scramble, zero } from './corrupt.js';
 export type { Tear } from './deprecated.js';
 export { ManualClock } from './manual-clock.js';
-export type { PowerCutMode } from './memory-file.js';
+export type { MemoryFile, PowerCutMode } from './memory-file.js';
 export { type Hook, MemoryFileSystem, type Operation } from './memory-file-system.js';
+export { type MemoryDirectory, type MemoryNode, MemoryTree, systemError } from './memory-tree.js';

@@ -1,7 +1,7 @@
 import { type DirectoryLock, DirectoryLockedError, type File, type FileSystem } from '../file-system.js';
 import type { Random } from '../random.js';
-import { MemoryFile, type PowerCutMode } from './memory-file.js';
-import { MemoryDirectory, MemoryTree, systemError } from './memory-tree.js';
+import type { MemoryFile, PowerCutMode } from './memory-file.js';
+import { MemoryTree, systemError } from './memory-tree.js';
 
 /** One call of the file system, passed to the hook before it is executed. */
 export interface Operation {
@@ -46,17 +46,17 @@ export class MemoryFileSystem implements FileSystem {
 
   /** The present contents of a file. */
   contents(path: string): Uint8Array {
-    return this.#file(path, 'contents').contents();
+    return this.#tree.file(path, 'contents').contents();
   }
 
   /** Changes a file directly and durably, to corrupt or prepare it. Creates it if it does not exist. */
   alter(path: string, change: (bytes: Uint8Array) => Uint8Array): void {
     if (this.#tree.find(path) === undefined) {
       this.#tree.makeDirectories(path.slice(0, path.lastIndexOf('/')));
-      this.#tree.add(path, new MemoryFile(), 'alter');
+      this.#tree.create(path);
       this.#tree.syncAll();
     }
-    this.#file(path, 'alter').alter(change);
+    this.#tree.file(path, 'alter').alter(change);
   }
 
   /** Paths of all files, sorted. */
@@ -66,16 +66,16 @@ export class MemoryFileSystem implements FileSystem {
 
   async open(path: string, mode: 'read' | 'write' | 'create'): Promise<File> {
     await this.#begin('open', path);
-    if (mode === 'create') {
-      if (this.#tree.find(path) !== undefined) throw systemError('EEXIST', 'open', path);
-      this.#tree.add(path, new MemoryFile(), 'open');
-    }
-    return this.#handle(path, this.#file(path, 'open'), mode !== 'read');
+    return this.#handle(
+      path,
+      mode === 'create' ? this.#tree.create(path) : this.#tree.file(path, 'open'),
+      mode !== 'read',
+    );
   }
 
   async list(directory: string): Promise<readonly string[]> {
     await this.#begin('list', directory);
-    return [...this.#tree.directory(directory, 'list').names.keys()].sort();
+    return this.#tree.list(directory);
   }
 
   async makeDirectory(directory: string): Promise<void> {
@@ -100,7 +100,7 @@ export class MemoryFileSystem implements FileSystem {
 
   async syncDirectory(directory: string): Promise<void> {
     await this.#begin('syncDirectory', directory);
-    this.#tree.sync(this.#tree.directory(directory, 'syncDirectory'));
+    this.#tree.startSync(directory)();
   }
 
   async availableBytes(directory: string): Promise<number> {
@@ -140,13 +140,6 @@ export class MemoryFileSystem implements FileSystem {
     next.capacityBytes = this.capacityBytes;
     this.#off = true;
     return next;
-  }
-
-  #file(path: string, operation: string): MemoryFile {
-    const node = this.#tree.find(path);
-    if (node === undefined) throw systemError('ENOENT', operation, path);
-    if (node instanceof MemoryDirectory) throw systemError('EISDIR', operation, path);
-    return node;
   }
 
   #freeBytes(): number {
@@ -201,7 +194,7 @@ export class MemoryFileSystem implements FileSystem {
           if (!this.#off) file.discardChanges();
           throw error;
         }
-        file.datasync();
+        file.startSync()();
       },
       close: async () => {
         if (!open) throw systemError('EBADF', 'close', path);

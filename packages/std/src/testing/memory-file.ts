@@ -76,9 +76,13 @@ export class MemoryFile {
     this.#change({ kind: 'truncate', length });
   }
 
-  datasync(): void {
-    for (const change of this.#pending) this.#durable.apply(change);
-    this.#pending = [];
+  /** Starts a datasync. @returns a function that makes the changes before this call durable */
+  startSync(): () => void {
+    const last = this.#pending.at(-1);
+    return () => {
+      const count = last === undefined ? 0 : this.#pending.lastIndexOf(last) + 1;
+      for (const change of this.#pending.splice(0, count)) this.#durable.apply(change);
+    };
   }
 
   /** A datasync failed: the kernel marks the pages as clean, so later ones do not write them either. */

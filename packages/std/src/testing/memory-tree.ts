@@ -20,7 +20,7 @@ interface NameChange {
   readonly to?: { readonly directory: MemoryDirectory; readonly name: string };
 }
 
-/** Folders with their visible and durable names. */
+/** The disk below `MemoryFileSystem` and `SimDisk` of `@kontiki/sim`: visible and durable names and files. */
 export class MemoryTree {
   readonly root: MemoryDirectory = new MemoryDirectory();
   #pending: NameChange[] = [];
@@ -39,21 +39,39 @@ export class MemoryTree {
     return node;
   }
 
-  add(path: string, node: MemoryNode, operation: string): void {
+  /** @throws ENOENT, EISDIR */
+  file(path: string, operation: string): MemoryFile {
+    const node = this.find(path);
+    if (node === undefined) throw systemError('ENOENT', operation, path);
+    if (node instanceof MemoryDirectory) throw systemError('EISDIR', operation, path);
+    return node;
+  }
+
+  /** @throws EEXIST, ENOENT, ENOTDIR */
+  create(path: string): MemoryFile {
+    if (this.find(path) !== undefined) throw systemError('EEXIST', 'open', path);
+    this.#add(path, new MemoryFile(), 'open');
+    return this.file(path, 'open');
+  }
+
+  list(path: string): readonly string[] {
+    return [...this.directory(path, 'list').names.keys()].sort();
+  }
+
+  #add(path: string, node: MemoryNode, operation: string): void {
     this.#change({ node, to: this.#place(path, operation) });
   }
 
   remove(path: string): void {
-    const node = this.find(path);
-    if (node === undefined) throw systemError('ENOENT', 'remove', path);
-    if (node instanceof MemoryDirectory) throw systemError('EISDIR', 'remove', path);
-    this.#change({ node, from: this.#place(path, 'remove') });
+    this.#change({ node: this.file(path, 'remove'), from: this.#place(path, 'remove') });
   }
 
   rename(from: string, to: string): void {
     const node = this.find(from);
     if (node === undefined) throw systemError('ENOENT', 'rename', from);
     const replaced = this.find(to);
+    if (replaced instanceof MemoryDirectory && node instanceof MemoryFile) throw systemError('EISDIR', 'rename', to);
+    if (replaced instanceof MemoryFile && node instanceof MemoryDirectory) throw systemError('ENOTDIR', 'rename', to);
     if (replaced instanceof MemoryDirectory && replaced.names.size > 0) throw systemError('ENOTEMPTY', 'rename', to);
     this.#change({ node, from: this.#place(from, 'rename'), to: this.#place(to, 'rename') });
   }
@@ -62,20 +80,24 @@ export class MemoryTree {
     let at = '';
     for (const part of split(path)) {
       at += `/${part}`;
-      if (this.find(at) === undefined) this.add(at, new MemoryDirectory(), 'makeDirectory');
+      if (this.find(at) === undefined) this.#add(at, new MemoryDirectory(), 'makeDirectory');
       else this.directory(at, 'makeDirectory');
     }
   }
 
-  sync(directory: MemoryDirectory): void {
+  /** Starts the sync of a directory. @returns a function that makes the changes before this call durable */
+  startSync(path: string): () => void {
+    const directory = this.directory(path, 'syncDirectory');
     const touches = (change: NameChange): boolean =>
       change.from?.directory === directory || change.to?.directory === directory;
     const nodes = new Set(this.#pending.filter(touches).map(({ node }) => node));
     // Earlier changes of a file that was renamed into or out of this folder become durable with it.
     const last = this.#pending.findLastIndex(touches);
     const settled = new Set(this.#pending.filter((change, i) => i <= last && nodes.has(change.node)));
-    for (const change of settled) applyTo(change, 'durable');
-    this.#pending = this.#pending.filter((change) => !settled.has(change));
+    return () => {
+      for (const change of this.#pending) if (settled.has(change)) applyTo(change, 'durable');
+      this.#pending = this.#pending.filter((change) => !settled.has(change));
+    };
   }
 
   syncAll(): void {
@@ -93,9 +115,16 @@ export class MemoryTree {
     yield* walk('', this.root);
   }
 
-  /** The tree after a power cut: any of the unsynced changes may be kept. */
-  afterPowerCut(random: Random, mode: PowerCutMode): MemoryTree {
-    const kept = this.#pending.filter(changeFilter(random, mode, this.#pending.length));
+  /**
+   * The tree after a power cut: any of the unsynced changes may be kept.
+   *
+   * @param isOrdered the names of each directory reach the disk in the order of their changes
+   */
+  afterPowerCut(random: Random, mode: PowerCutMode, isOrdered = false): MemoryTree {
+    const pending = this.#pending;
+    const kept = isOrdered
+      ? directoryPrefixes(random, pending)
+      : pending.filter(changeFilter(random, mode, pending.length));
     const durable = new Map<MemoryDirectory, Map<string, MemoryNode>>();
     const namesOf = (directory: MemoryDirectory): Map<string, MemoryNode> => {
       const names = durable.get(directory) ?? new Map(directory.durable);
@@ -145,6 +174,16 @@ function changeFilter(random: Random, mode: PowerCutMode, count: number): (chang
   if (mode === 'kept') return () => true;
   const first = random.int(count + 1);
   return random.int(2) === 0 ? (_, index) => index < first : () => random.int(2) === 0;
+}
+
+/** The first changes of each directory, up to a random one. */
+function directoryPrefixes(random: Random, changes: readonly NameChange[]): NameChange[] {
+  const kept = new Set<NameChange>();
+  for (const directory of new Set(changes.map(({ from, to }) => (to ?? from)!.directory))) {
+    const own = changes.filter(({ from, to }) => from?.directory === directory || to?.directory === directory);
+    for (const change of own.slice(0, random.int(own.length + 1))) kept.add(change);
+  }
+  return changes.filter((change) => kept.has(change));
 }
 
 function split(path: string): string[] {
