@@ -20,8 +20,8 @@ export async function runEtcdctl(
   const child = spawn(program!, [...before, `--endpoints=${endpoint}`, '--command-timeout=600s', ...args], {
     stdio: ['ignore', 'ignore', 'pipe'],
   });
-  let said = '';
-  child.stderr.setEncoding('utf8').on('data', (part) => (said += part));
+  let stderr = '';
+  child.stderr.setEncoding('utf8').on('data', (part) => (stderr += part));
   const [code] = (await once(child, 'close')) as [number | null];
-  if (code !== 0) throw new Error(`etcdctl ${args.slice(0, 2).join(' ')} ended with ${code}:\n${said.slice(-2_000)}`);
+  if (code !== 0) throw new Error(`etcdctl ${args.slice(0, 2).join(' ')} ended with ${code}:\n${stderr.slice(-2_000)}`);
 }

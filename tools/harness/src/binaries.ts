@@ -27,10 +27,10 @@ export type EtcdRelease = (typeof COMPARED_RELEASES)[number];
  * @throws Error if a path was given and nothing executable is there
  */
 export function findEtcd(given?: string, env: NodeJS.ProcessEnv = process.env): string | undefined {
-  const asked = given ?? nonEmpty(env['KONTIKI_ETCD']);
-  if (asked !== undefined) {
-    if (!executable(asked)) throw new Error(`no executable etcd at ${asked}`);
-    return asked;
+  const configured = given ?? nonEmpty(env['KONTIKI_ETCD']);
+  if (configured !== undefined) {
+    if (!executable(configured)) throw new Error(`no executable etcd at ${configured}`);
+    return configured;
   }
   return installedOrOnPath('etcd', env).find((path) => releaseOf(path) !== undefined);
 }
@@ -46,7 +46,7 @@ export function findEtcdOf(release: EtcdRelease, env: NodeJS.ProcessEnv = proces
 }
 
 /** The name of a flag that had the prefix `experimental-` until 3.6, for the etcd that {@link findEtcd} finds. */
-export function oncePreliminary(name: string, etcd: string | undefined = findEtcd()): string {
+export function formerlyExperimental(name: string, etcd: string | undefined = findEtcd()): string {
   return etcd !== undefined && releaseOf(etcd) === '3.5' ? `--experimental-${name}` : `--${name}`;
 }
 
@@ -55,10 +55,12 @@ const releases = new Map<string, EtcdRelease | undefined>();
 /** The release of an etcd binary, from its version output; undefined if Kontiki is not compared with it. */
 export function releaseOf(etcd: string): EtcdRelease | undefined {
   if (!releases.has(etcd)) {
-    const said = versionOf(etcd);
-    const release = COMPARED_RELEASES.find((known) => said.startsWith(`${known}.`));
+    const version = versionOf(etcd);
+    const release = COMPARED_RELEASES.find((known) => version.startsWith(`${known}.`));
     if (release === undefined) {
-      console.warn(`passed over ${etcd} (version ${said}): comparisons are for etcd ${COMPARED_RELEASES.join(', ')}`);
+      console.warn(
+        `passed over ${etcd} (version ${version}): comparisons are for etcd ${COMPARED_RELEASES.join(', ')}`,
+      );
     }
     releases.set(etcd, release);
   }
@@ -76,10 +78,10 @@ function versionOf(etcd: string): string {
 
 /** Finds etcdctl: `$KONTIKI_ETCDCTL`, else next to etcd, else `.setup/etcd`, else PATH. */
 export function findEtcdctl(etcd?: string, env: NodeJS.ProcessEnv = process.env): string | undefined {
-  const asked = nonEmpty(env['KONTIKI_ETCDCTL']);
-  if (asked !== undefined) {
-    if (!executable(asked)) throw new Error(`no executable etcdctl at ${asked}`);
-    return asked;
+  const configured = nonEmpty(env['KONTIKI_ETCDCTL']);
+  if (configured !== undefined) {
+    if (!executable(configured)) throw new Error(`no executable etcdctl at ${configured}`);
+    return configured;
   }
   const beside = etcd === undefined ? undefined : join(etcd, '..', 'etcdctl');
   return beside !== undefined && executable(beside) ? beside : installedOrOnPath('etcdctl', env)[0];
@@ -90,10 +92,10 @@ export function findEtcdctl(etcd?: string, env: NodeJS.ProcessEnv = process.env)
  * repository. @returns undefined if it is not built
  */
 export function findKontiki(env: NodeJS.ProcessEnv = process.env): string | undefined {
-  const asked = nonEmpty(env['KONTIKI_SERVER']);
-  if (asked !== undefined) {
-    if (!existsSync(asked)) throw new Error(`no server at ${asked}`);
-    return asked;
+  const configured = nonEmpty(env['KONTIKI_SERVER']);
+  if (configured !== undefined) {
+    if (!existsSync(configured)) throw new Error(`no server at ${configured}`);
+    return configured;
   }
   const main = join(repositoryRoot, 'apps', 'server', 'dist', 'main.js');
   return existsSync(main) ? main : undefined;
@@ -104,10 +106,10 @@ export function findKontiki(env: NodeJS.ProcessEnv = process.env): string | unde
  * `tools/setup/install-kubernetes.sh`. Not PATH, whose kubectl may be a wrapper for somebody's real cluster.
  */
 export function findKubernetes(env: NodeJS.ProcessEnv = process.env): string | undefined {
-  const asked = nonEmpty(env['KONTIKI_KUBERNETES']);
-  if (asked !== undefined) {
-    if (!existsSync(join(asked, 'kube-apiserver'))) throw new Error(`no kube-apiserver in ${asked}`);
-    return asked;
+  const configured = nonEmpty(env['KONTIKI_KUBERNETES']);
+  if (configured !== undefined) {
+    if (!existsSync(join(configured, 'kube-apiserver'))) throw new Error(`no kube-apiserver in ${configured}`);
+    return configured;
   }
   const installed = join(repositoryRoot, '.setup', 'kubernetes');
   return existsSync(join(installed, '.pins')) ? join(installed, 'bin') : undefined;

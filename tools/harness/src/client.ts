@@ -21,15 +21,15 @@ interface Service {
   readonly methods: Readonly<Record<string, Method>>;
 }
 
-type Asked<M extends Method> = Parameters<M['requestType']['fromPartial']>[0];
-type Answered<M extends Method> = ReturnType<M['responseType']['decode']>;
+type RequestOf<M extends Method> = Parameters<M['requestType']['fromPartial']>[0];
+type ResponseOf<M extends Method> = ReturnType<M['responseType']['decode']>;
 
 /** One function per unary method of a service. */
 export type Calls<S extends Service> = {
   readonly [Name in keyof S['methods']]: (
-    request: Asked<S['methods'][Name]>,
+    request: RequestOf<S['methods'][Name]>,
     options?: RawCallOptions,
-  ) => Promise<Reply<Answered<S['methods'][Name]>>>;
+  ) => Promise<Reply<ResponseOf<S['methods'][Name]>>>;
 };
 
 /** An open stream of typed messages. */
@@ -67,7 +67,7 @@ export class Client {
   watch(
     onResponse: (response: rpc.WatchResponse) => void,
     options?: RawCallOptions,
-  ): TypedStream<Asked<typeof rpc.WatchDefinition.methods.watch>> {
+  ): TypedStream<RequestOf<typeof rpc.WatchDefinition.methods.watch>> {
     const stream = this.raw.duplex(
       '/etcdserverpb.Watch/Watch',
       (bytes) => onResponse(rpc.WatchResponse.decode(bytes)),

@@ -12,7 +12,7 @@ export {
   findEtcdOf,
   findKontiki,
   findKubernetes,
-  oncePreliminary,
+  formerlyExperimental,
   type Program,
   type ProgramOptions,
   programOf,

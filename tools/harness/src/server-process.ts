@@ -68,7 +68,7 @@ export interface Exit {
 }
 
 /** The certificate of one side and the certificates it accepts; PEM and DER. */
-interface Written extends Revoking {
+interface TlsFiles extends Revoking {
   readonly cert: string;
   readonly key: string;
   readonly ca: string | undefined;
@@ -290,7 +290,7 @@ export class ServerProcess {
       writeFileSync(path, content, { mode: 0o600 });
       return path;
     };
-    const flags = (prefix: '' | 'peer-', { cert, key, ca, revoked }: Written): string[] => [
+    const flags = (prefix: '' | 'peer-', { cert, key, ca, revoked }: TlsFiles): string[] => [
       `--${prefix}cert-file=${file(`${prefix}server.crt`, cert)}`,
       `--${prefix}key-file=${file(`${prefix}server.key`, key)}`,
       ...(ca === undefined

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { Command, InvalidArgumentError } from 'commander';
 import { describeFailure, Totals } from './report.js';
 import { run } from './run.js';
-import type { Told, Work } from './worker.js';
+import type { Progress, Work } from './worker.js';
 
 interface Arguments {
   readonly seed: number;
@@ -92,11 +92,11 @@ async function many(options: Arguments): Promise<boolean> {
         if (code === 0) resolve();
         else reject(new Error(`a worker ended with ${signal ?? code}`));
       });
-      child.on('message', (told: Told) => {
-        totals.add(told);
-        if (told.error !== '') {
+      child.on('message', (progress: Progress) => {
+        totals.add(progress);
+        if (progress.error !== '') {
           failures++;
-          console.log(describeFailure(told, again(told.seed, options)));
+          console.log(describeFailure(progress, again(progress.seed, options)));
         }
         feed();
       });

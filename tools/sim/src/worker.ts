@@ -8,7 +8,7 @@ export interface Work {
 }
 
 /** The result of a seed. */
-export interface Told {
+export interface Progress {
   readonly seed: number;
   /** Empty if there was no violation. */
   readonly error: string;
@@ -24,13 +24,13 @@ const { members, events } = JSON.parse(process.argv[2]!) as Work;
 process.on('message', (seed: number) => {
   run({ seed, members, events }).then((result) => {
     const { error, trace, ...rest } = result;
-    const told: Told = {
+    const progress: Progress = {
       ...rest,
       error: error === undefined ? '' : describeError(error),
       // Traces are long and only needed for failures.
       trace: error === undefined ? [] : trace,
     };
-    process.send!(told);
+    process.send!(progress);
   });
 });
 // The parent process has ended.

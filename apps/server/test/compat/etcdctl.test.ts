@@ -1,5 +1,5 @@
 import { setTimeout } from 'node:timers/promises';
-import { oncePreliminary, type ServerKind, ServerProcess } from '@kontiki-tools/harness';
+import { formerlyExperimental, type ServerKind, ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { missing, normal as normalOf, type Printed, type RunOptions, runEtcdctl, warnIfMissing } from './etcdctl.js';
 
@@ -204,7 +204,7 @@ describe.skipIf(missing)('etcdctl prints against Kontiki what it prints against 
     [servers.etcd, servers.kontiki] = await Promise.all([
       ServerProcess.start({
         kind: 'etcd',
-        flags: [`${oncePreliminary('watch-progress-notify-interval')}=200ms`, '--bcrypt-cost=4'],
+        flags: [`${formerlyExperimental('watch-progress-notify-interval')}=200ms`, '--bcrypt-cost=4'],
       }),
       ServerProcess.start({ kind: 'kontiki', flags }),
     ]);

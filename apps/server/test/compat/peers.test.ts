@@ -11,7 +11,7 @@ import { MemoryDisk } from '@kontiki/raft/testing';
 import { PeerTransport, type SnapshotPort } from '@kontiki/rafthttp';
 import { noopLogger } from '@kontiki/std';
 import { systemClock, systemRandom } from '@kontiki/std/node';
-import { findEtcd, findEtcdctl, freePorts, oncePreliminary, ServerProcess } from '@kontiki-tools/harness';
+import { findEtcd, findEtcdctl, formerlyExperimental, freePorts, ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, afterEach, describe, expect, it, vi } from 'vitest';
 
 /**
@@ -313,7 +313,10 @@ describe.skipIf(missing)('beside two real etcd', () => {
   });
 
   it('takes a snapshot from one, and gives one to the other', async () => {
-    const cluster = await plan('snapshot', ['--snapshot-count=10', `${oncePreliminary('snapshot-catchup-entries')}=5`]);
+    const cluster = await plan('snapshot', [
+      '--snapshot-count=10',
+      `${formerlyExperimental('snapshot-catchup-entries')}=5`,
+    ]);
     for (const name of NAMES) cluster.start(name);
     await eventually('the first put', () => cluster.ctl('a', 'put', 'key', 'without-us'));
     for (let i = 0; i < 40; i++) await cluster.ctl('a', 'put', `key-${i}`, 'value');

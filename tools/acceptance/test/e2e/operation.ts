@@ -14,19 +14,19 @@ export function serviceManager(python: string, kontikid: () => string): void {
     const path = join(folder, 'notify');
     const script = fileURLToPath(new URL('../../python/notify_socket.py', import.meta.url));
     const manager = spawn(python, [script, path], { stdio: ['ignore', 'pipe', 'inherit'] });
-    let said = '';
+    let notifications = '';
     manager.stdout.on('data', (chunk) => {
-      said += String(chunk);
+      notifications += String(chunk);
     });
-    const heard = new Promise((resolve) => manager.once('close', resolve));
+    const closed = new Promise((resolve) => manager.once('close', resolve));
     try {
-      await expect.poll(() => said, { timeout: 10_000 }).toContain('listening');
+      await expect.poll(() => notifications, { timeout: 10_000 }).toContain('listening');
       const server = await startInstalled({ kontikid: kontikid(), env: { NOTIFY_SOCKET: path } });
-      await expect.poll(() => said, { timeout: 20_000 }).toContain('READY=1');
+      await expect.poll(() => notifications, { timeout: 20_000 }).toContain('READY=1');
       await server.stop();
       await server.dispose();
-      await heard;
-      expect(said).toContain('STOPPING=1');
+      await closed;
+      expect(notifications).toContain('STOPPING=1');
     } finally {
       manager.kill();
       rmSync(folder, { recursive: true });

@@ -45,7 +45,7 @@ class Renewals implements Receiver {
   }
 }
 
-async function live(): Promise<void> {
+async function run(): Promise<void> {
   const [puts, gets, grants, renewals] = await Promise.all([
     UnaryCalls.open({ url }, '/etcdserverpb.KV/Put'),
     UnaryCalls.open({ url }, '/etcdserverpb.KV/Range'),
@@ -84,7 +84,7 @@ async function live(): Promise<void> {
 }
 
 let measuredFromMs = Number.POSITIVE_INFINITY;
-await Promise.all(Array.from({ length: Number(clients) }, live));
+await Promise.all(Array.from({ length: Number(clients) }, run));
 measuredFromMs = performance.now() + Number(warmUpMs);
 console.log('started');
 

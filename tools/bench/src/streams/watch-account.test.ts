@@ -16,12 +16,12 @@ function events(watchId: bigint, ...revisions: number[]): Buffer {
 
 describe('the check of watch events', () => {
   it('counts the events of all watchers', () => {
-    const heard: number[] = [];
-    const account = new WatchAccount(400, (revision) => heard.push(revision));
+    const received: number[] = [];
+    const account = new WatchAccount(400, (revision) => received.push(revision));
     for (const message of [events(0n, 5, 6), events(300n, 5), events(0n, 200, 70_000)]) {
       expect(account.take(0, message, 0, message.length)).toBe(true);
     }
-    expect(heard).toEqual([5, 6, 5, 200, 70_000]);
+    expect(received).toEqual([5, 6, 5, 200, 70_000]);
     expect([account.events, account.allHeard]).toEqual([5, false]);
   });
 

@@ -20,7 +20,7 @@ export class WatchJob implements Job {
   readonly #watchers: Watchers[] = [];
   #firstRevision = 0;
   /** By revision: how many watchers have received it, and when it was put. */
-  readonly #heard = new Int32Array(RING);
+  readonly #deliveries = new Int32Array(RING);
   readonly #putAt = new Float64Array(RING);
   #sent = 0;
   #done = 0;
@@ -71,8 +71,8 @@ export class WatchJob implements Job {
   #hear(revision: number): void {
     if (this.#firstRevision === 0) this.#firstRevision = revision;
     const slot = (revision - this.#firstRevision) % RING;
-    if (++this.#heard[slot]! < this.#options.watchers) return;
-    this.#heard[slot] = 0;
+    if (++this.#deliveries[slot]! < this.#options.watchers) return;
+    this.#deliveries[slot] = 0;
     this.#done++;
     this.#latencies.push(performance.now() - this.#putAt[slot]!);
     this.#putMore();

@@ -10,7 +10,7 @@ export class WatchersJob implements Job {
   readonly #options: WatchersOptions;
   #puts!: Puts;
   readonly #watchers: Watchers[] = [];
-  #heard = 0;
+  #received = 0;
   #onEvent: (() => void) | undefined;
 
   constructor(options: WatchersOptions) {
@@ -32,12 +32,12 @@ export class WatchersJob implements Job {
   async run(): Promise<Ran> {
     const { first, watchers } = this.#options;
     const startedAt = performance.now();
-    this.#heard = 0;
+    this.#received = 0;
     let sent = 0;
     const all = new Promise<void>((resolve) => {
       this.#onEvent = () => {
-        while (sent < watchers && sent - this.#heard < IN_FLIGHT) this.#puts.put(keyFor(first + sent++));
-        if (this.#heard === watchers) resolve();
+        while (sent < watchers && sent - this.#received < IN_FLIGHT) this.#puts.put(keyFor(first + sent++));
+        if (this.#received === watchers) resolve();
       };
     });
     this.#onEvent!();
@@ -49,7 +49,7 @@ export class WatchersJob implements Job {
   }
 
   #hear(): void {
-    this.#heard++;
+    this.#received++;
     this.#onEvent?.();
   }
 }

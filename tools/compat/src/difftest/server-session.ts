@@ -222,7 +222,7 @@ export class ServerSession {
 
   async #cancelWatch({ stream: slot, id, by }: Operation & { kind: 'cancelWatch' }): Promise<Answer> {
     const stream = this.#streamAt(slot, by);
-    const watcher = stream.live(id);
+    const watcher = stream.activeWatcher(id);
     const before = watcher?.controls.length ?? 0;
     stream.cancel(id);
     if (watcher === undefined) return { status: 0, details: '', message: 'no such watcher' };

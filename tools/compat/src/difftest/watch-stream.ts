@@ -45,7 +45,7 @@ export class WatchStream {
   }
 
   /** The active watcher with this id. */
-  live(id: bigint): WatcherLog | undefined {
+  activeWatcher(id: bigint): WatcherLog | undefined {
     const watcher = this.#byId.get(id);
     return watcher?.live === true ? watcher : undefined;
   }

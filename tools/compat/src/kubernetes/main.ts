@@ -44,7 +44,7 @@ process.once('SIGTERM', () => process.exit(143));
 
 const { against, etcd, run, minutes, kills } = program.opts<Arguments>();
 const server = etcd === undefined ? {} : { etcd };
-const asked = program.processedArgs[0] as readonly (Scenario | PackageName)[];
+const selected = program.processedArgs[0] as readonly (Scenario | PackageName)[];
 
 /** Options that belong to some parts select them. The guide is about Kontiki only. */
 function defaultParts(): readonly (Scenario | PackageName)[] {
@@ -56,13 +56,13 @@ function defaultParts(): readonly (Scenario | PackageName)[] {
   return [...(against === 'kontiki' ? SCENARIOS : (['control-plane'] as const)), ...PACKAGE_NAMES];
 }
 
-/** @returns whether it has passed, or was skipped without having been asked for */
+/** @returns whether it has passed, or was skipped without having been selected */
 async function runScenario(name: Scenario): Promise<boolean> {
   const report = (line: string): void => console.log(`${name}: ${line}`);
   const programs = findKubernetes();
   if (programs === undefined) {
     report('skipped, because there is no Kubernetes here: run tools/setup/install-kubernetes.sh');
-    return asked.length === 0 && kills === undefined;
+    return selected.length === 0 && kills === undefined;
   }
   try {
     if (name === 'guide') {
@@ -102,7 +102,7 @@ async function runPackage(name: PackageName): Promise<boolean> {
 const isScenario = (name: string): name is Scenario => (SCENARIOS as readonly string[]).includes(name);
 
 let hasFailed = false;
-for (const name of asked.length > 0 ? asked : defaultParts()) {
+for (const name of selected.length > 0 ? selected : defaultParts()) {
   if (!(await (isScenario(name) ? runScenario(name) : runPackage(name)))) hasFailed = true;
 }
 process.exit(hasFailed ? 1 : 0);

@@ -119,9 +119,9 @@ export class ClusterMember {
     const { clientTls, clientUrl } = this.process;
     const [get, more] =
       clientTls === undefined ? [getPlain, {}] : [getSecure, { ...clientTls, servername: 'localhost' }];
-    const asked = get(`${clientUrl}/metrics`, { agent: false, timeout: METRICS_MS, ...more });
-    asked.once('timeout', () => asked.destroy(new Error(`${this.name} shows no metrics`)));
-    const [response] = (await once(asked, 'response')) as [IncomingMessage];
+    const request = get(`${clientUrl}/metrics`, { agent: false, timeout: METRICS_MS, ...more });
+    request.once('timeout', () => request.destroy(new Error(`${this.name} shows no metrics`)));
+    const [response] = (await once(request, 'response')) as [IncomingMessage];
     const serial = clientTls && (response.socket as TLSSocket).getPeerCertificate().serialNumber.toLowerCase();
     return { text: await text(response), serial };
   }
@@ -133,9 +133,9 @@ export class ClusterMember {
     this.#crash = undefined;
     this.#expectedEnd = false;
     this.process.launch();
-    const life = this.#incarnation;
+    const incarnation = this.#incarnation;
     void this.process.exited.then((exit) => {
-      if (!this.#expectedEnd && life === this.#incarnation) this.#crash = exit;
+      if (!this.#expectedEnd && incarnation === this.#incarnation) this.#crash = exit;
     });
   }
 

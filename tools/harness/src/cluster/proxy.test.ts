@@ -10,20 +10,20 @@ let proxy: PeerProxy;
 let links: Links;
 let port: number;
 let accepted: Socket[];
-let heard: string[];
+let received: string[];
 const sockets = new Set<Socket>();
 
 beforeEach(async () => {
   accepted = [];
-  heard = [];
+  received = [];
   links = new Links();
   const [proxyPort, targetPort] = await freePorts(2);
   port = proxyPort!;
   target = createServer((socket) => {
     const number = accepted.push(socket) - 1;
-    heard[number] = '';
+    received[number] = '';
     socket.on('data', (bytes) => {
-      heard[number] += bytes.toString('latin1');
+      received[number] += bytes.toString('latin1');
     });
     socket.on('error', () => undefined);
   });
@@ -78,10 +78,10 @@ const settle = (): Promise<void> => new Promise((resolve) => setTimeout(resolve,
 describe('PeerProxy', () => {
   it('forwards both directions and identifies the caller, for any division of the headers', async () => {
     const one = await dial(from('a1').slice(0, 35));
-    await until(() => heard[0]?.length === 35);
+    await until(() => received[0]?.length === 35);
     expect(proxy.dialled).toEqual([undefined]);
     one.socket.write(from('a1').slice(35));
-    await until(() => heard[0] === from('a1'));
+    await until(() => received[0] === from('a1'));
     expect(proxy.dialled).toEqual(['m1']);
     accepted[0]!.write('answer');
     await until(() => one.got() === 'answer');
@@ -90,7 +90,7 @@ describe('PeerProxy', () => {
   it('identifies the caller by a later request on the same connection', async () => {
     const probe = 'GET /raft/probing HTTP/1.1\r\nHost: x\r\n\r\n';
     const one = await dial(probe);
-    await until(() => heard[0] === probe);
+    await until(() => received[0] === probe);
     one.socket.write(from('b2'));
     await until(() => proxy.dialled[0] === 'm2');
   });
@@ -98,23 +98,23 @@ describe('PeerProxy', () => {
   it('cuts one direction of one pair and nothing else', async () => {
     const one = await dial(from('a1'));
     const two = await dial(from('b2'));
-    await until(() => proxy.dialled.includes('m1') && proxy.dialled.includes('m2') && heard.length === 2);
-    const [first, second] = heard[0] === from('a1') ? [0, 1] : [1, 0];
+    await until(() => proxy.dialled.includes('m1') && proxy.dialled.includes('m2') && received.length === 2);
+    const [first, second] = received[0] === from('a1') ? [0, 1] : [1, 0];
     links.set('m1', 'm3', { cut: 'hold' });
     one.socket.write('held');
     two.socket.write('through');
-    await until(() => heard[second]!.endsWith('through'));
+    await until(() => received[second]!.endsWith('through'));
     accepted[first]!.write('back');
     await until(() => one.got() === 'back');
     await settle();
-    expect(heard[first]).toBe(from('a1'));
+    expect(received[first]).toBe(from('a1'));
     links.heal();
-    await until(() => heard[first]!.endsWith('held'));
+    await until(() => received[first]!.endsWith('held'));
   });
 
   it('half-open: drops bytes without closing, and resets when the link is restored', async () => {
     const one = await dial(from('a1'));
-    await until(() => heard[0] === from('a1'));
+    await until(() => received[0] === from('a1'));
     links.setBoth('m1', 'm3', { cut: 'vanish' });
     one.socket.write('lost');
     accepted[0]!.destroy();
@@ -122,15 +122,15 @@ describe('PeerProxy', () => {
     expect(one.isClosed()).toBe(false);
     links.heal();
     await one.closed;
-    expect(heard[0]).toBe(from('a1'));
+    expect(received[0]).toBe(from('a1'));
     const again = await dial(from('a1'));
-    await until(() => heard[1] === from('a1'));
+    await until(() => received[1] === from('a1'));
     expect(again.isClosed()).toBe(false);
   });
 
   it('half-open: a cut link does not forward resets', async () => {
     const one = await dial(from('a1'));
-    await until(() => heard[0] === from('a1'));
+    await until(() => received[0] === from('a1'));
     links.setBoth('m1', 'm3', { cut: 'hold' });
     accepted[0]!.resetAndDestroy();
     await settle();
@@ -165,7 +165,7 @@ describe('PeerProxy', () => {
 
   it('forwards the end of a stream', async () => {
     const one = await dial(from('a1'));
-    await until(() => heard[0] === from('a1'));
+    await until(() => received[0] === from('a1'));
     accepted[0]!.end('last');
     await until(() => one.isClosed() || one.socket.readableEnded);
     expect(one.got()).toBe('last');
