@@ -21,13 +21,13 @@ export {
   type ServerKind,
 } from './binaries.js';
 export { type Chromium, findChromium } from './chromium.js';
-export { type Calls, Client, type Reply, type TypedStream } from './client.js';
+export { type Calls, Client, type Reply } from './client.js';
 export { ADMINISTRATOR, Certificates, USER } from './cluster/certificates.js';
 export { Cluster, statusOf } from './cluster/cluster.js';
 export type { ClusterMember } from './cluster/member.js';
 export { PeerProxy } from './cluster/proxy.js';
 export { freePorts } from './free-ports.js';
-export { type NodeBinary, nodeBinary } from './node-binary.js';
+export { nodeBinary } from './node-binary.js';
 export { type ClientTls, type RawAnswer, type RawCallOptions, RawClient, type RawStream } from './raw-client.js';
 export { runtimeBinary } from './runtime-binary.js';
 export { findBackupProgram, type S3Fault, S3Server } from './s3-server.js';

@@ -13,7 +13,6 @@ function compareWithAltered(alteration: Alteration, seed: number, shrinkMs = 0, 
     runs: 1_000,
     seed,
     against: 'etcd',
-    timeMs: 120_000,
     shrinkMs,
     wrap: (server) => alteringProxy(server, alteration),
   });
