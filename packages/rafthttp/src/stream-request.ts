@@ -30,7 +30,8 @@ export interface StreamRequestOptions {
 /**
  * Sends a GET request on a connection of its own, for a response that does not end.
  *
- * Node's `http` passes each part of a response through its parser and two streams. Without them, a message between two members takes half the time.
+ * Node's `http` passes each part of a response through its parser and two streams. With it on both ends, a put costs a
+ * follower about 15 % more CPU time (docs/decisions, 0012).
  */
 export function requestStream(
   connect: Connect,
