@@ -7,7 +7,6 @@ packages:
 
 # Every version that more than one package uses, pinned once.
 catalog:
-  "@arethetypeswrong/cli": 0.18.5
   "@aws-sdk/client-s3": 3.1194.0
   "@biomejs/biome": 2.6.8
   "@bufbuild/buf": 1.75.0
@@ -31,13 +30,11 @@ catalog:
   level: 10.0.0
   playwright-core: 1.66.1
   protobufjs: 8.8.1
-  publint: 0.3.25
   reflect-metadata: 0.2.2
   ts-proto: 2.18.0
   tsup: 8.5.1
   tsx: 4.20.6
   turbo: 2.11.11
-  typedoc: 0.28.20
   typescript: 6.0.3
   vitest: 4.1.12
   ws: 8.23.3
@@ -48,18 +45,15 @@ catalog:
 publicHoistPattern:
   - "@kontiki-tools/build"
   - "@kontiki-tools/harness"
-  - "@arethetypeswrong/cli"
   - "@biomejs/biome"
   - "@changesets/cli"
   - "@types/node"
   - esbuild
   - fast-check
   - knip
-  - publint
   - tsup
   - tsx
   - turbo
-  - typedoc
   - typescript
   - typescript-native
   - vitest

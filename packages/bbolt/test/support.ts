@@ -3,7 +3,7 @@ import { DatabaseReader, DatabaseWriter, type PageSource, type Records, type Wri
 import { bytesOf, latin1, linesOf, MemoryPages, type NaiveBucket } from '../src/testing/index.js';
 
 /** Latin1 strings, mostly short, sometimes longer than a page. */
-export function text(least: number, most = 4000): fc.Arbitrary<string> {
+function text(least: number, most = 4000): fc.Arbitrary<string> {
   const short = fc.uint8Array({ minLength: least, maxLength: 12 }).map(latin1);
   const long = fc.tuple(short, fc.nat(most - 12)).map(([start, more]) => start + 'x'.repeat(more));
   const alike = fc.nat(999).map((n) => `key-${n}`);
@@ -35,7 +35,7 @@ export function database(buckets: ReadonlyMap<string, NaiveBucket>): NaiveBucket
 }
 
 /** Chunks of one to five records, in order. */
-export function* chunksOf(bucket: NaiveBucket): Generator<Records> {
+function* chunksOf(bucket: NaiveBucket): Generator<Records> {
   const sorted = [...bucket.records].sort(([a], [b]) => (a < b ? -1 : 1));
   for (let i = 0, length = 1; i < sorted.length; i += length, length = (length % 5) + 1) {
     yield sorted.slice(i, i + length).map(([key, value]) => [bytesOf(key), bytesOf(value)] as const);

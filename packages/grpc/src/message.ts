@@ -24,7 +24,7 @@ export interface MessageOptions {
 }
 
 /** With the text of gRPC. */
-export function tooLarge(bytes: number, maxBytes: number): Status {
+function tooLarge(bytes: number, maxBytes: number): Status {
   return {
     code: StatusCode.ResourceExhausted,
     details: `grpc: received message larger than max (${bytes} vs. ${maxBytes})`,
@@ -32,7 +32,7 @@ export function tooLarge(bytes: number, maxBytes: number): Status {
 }
 
 /** @returns the error of an invalid prefix */
-export function checkPrefix(flags: number, length: number, encoding: string, maxBytes: number): Status | undefined {
+function checkPrefix(flags: number, length: number, encoding: string, maxBytes: number): Status | undefined {
   if (flags > COMPRESSED) {
     return { code: StatusCode.Internal, details: `grpc: received unexpected payload format ${flags}` };
   }
@@ -42,7 +42,7 @@ export function checkPrefix(flags: number, length: number, encoding: string, max
 }
 
 /** @returns the decompressed message, or the error */
-export function inflateMessage(bytes: Uint8Array, options: MessageOptions): Uint8Array | Status {
+function inflateMessage(bytes: Uint8Array, options: MessageOptions): Uint8Array | Status {
   const { maxReceiveBytes, maxInflateRatio } = options;
   const maxByRatio =
     maxInflateRatio === Number.POSITIVE_INFINITY

@@ -41,7 +41,7 @@ export async function startGateway(
 }
 
 /** @param address  `host:port`; without a host all addresses of the machine */
-export function listenUrl(address: string, secure: boolean): EndpointUrl {
+function listenUrl(address: string, secure: boolean): EndpointUrl {
   const { host, port } = splitAddress(address);
   if (!/:\d+$/.test(address) || port > 65_535) throw new Error(`--listen-addr "${address}" must be host:port`);
   const scheme = secure ? 'https' : 'http';

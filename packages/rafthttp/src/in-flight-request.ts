@@ -11,7 +11,7 @@ export interface PeerResponse {
   readonly body: string;
 }
 
-export const MAX_BODY_BYTES = 4096;
+const MAX_BODY_BYTES = 4096;
 
 /** A request to a peer whose body the caller must write. */
 export interface InFlightRequest {

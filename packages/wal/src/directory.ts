@@ -38,7 +38,7 @@ export function join(directory: string, name: string): string {
   return directory.endsWith('/') ? directory + name : `${directory}/${name}`;
 }
 
-export function parentOf(path: string): string {
+function parentOf(path: string): string {
   const trimmed = path.replace(/\/+$/, '');
   const slash = trimmed.lastIndexOf('/');
   return slash > 0 ? trimmed.slice(0, slash) : slash === 0 || trimmed === '' ? '/' : '.';

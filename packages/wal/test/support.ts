@@ -2,7 +2,7 @@ import type { Clock, FileSystem } from '@kontiki/std';
 import { type OpenOptions, Wal, type WalRecord } from '../src/index.js';
 
 /** Time only affects the histograms of a log. */
-export const stoppedClock: Clock = {
+const stoppedClock: Clock = {
   now: () => 0,
   monotonic: () => 0,
   after: () => ({ cancel: () => {} }),

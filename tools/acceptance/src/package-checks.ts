@@ -1,32 +1,16 @@
-import { readFileSync, realpathSync } from 'node:fs';
-import { createRequire } from 'node:module';
-import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
-import { repositoryRoot } from '@kontiki-tools/harness';
+import { readFileSync } from 'node:fs';
+import { checkPackage, createPackageFromTarballData, type Package } from '@arethetypeswrong/core';
 import { publint } from 'publint';
 
-/** The files of a tarball. */
-export interface Pack {
-  /** Absolute paths, below `/node_modules/NAME/`. */
-  listFiles(): string[];
-  fileExists(path: string): boolean;
-  readFile(path: string): string;
-}
-interface Attw {
-  createPackageFromTarballData(tarball: Uint8Array): Pack;
-  checkPackage(pack: Pack): Promise<{ readonly problems?: readonly unknown[] }>;
-}
-/** The library behind `attw`: it checks all packages in one process. */
-const program = createRequire(realpathSync(join(repositoryRoot, 'node_modules/@arethetypeswrong/cli/package.json')));
-const attw = (await import(pathToFileURL(program.resolve('@arethetypeswrong/core')).href)) as Attw;
-
-export function readTarball(file: string): Pack {
-  return attw.createPackageFromTarballData(readFileSync(file));
+/** The files of a tarball. Their paths are absolute, below `/node_modules/NAME/`. */
+export function readTarball(file: string): Package {
+  return createPackageFromTarballData(readFileSync(file));
 }
 
 /** Checks the types of a package for every `moduleResolution`. */
 export async function attwProblems(file: string): Promise<readonly unknown[]> {
-  return (await attw.checkPackage(readTarball(file))).problems ?? [];
+  const result = await checkPackage(readTarball(file));
+  return result.types ? result.problems : [];
 }
 
 /** Checks the manifest of a package and the files that it names. */

@@ -14,7 +14,7 @@ const { positionals, values } = parseArgs({ allowPositionals: true, options: { p
 const [command = 'build'] = positionals;
 if (command === 'build') {
   run(join(tool, 'node_modules', '.bin', 'vitepress'), ['build', tool]);
-  run(join(root, 'node_modules', '.bin', 'typedoc'), ['--options', join(tool, 'typedoc.json')]);
+  run(join(tool, 'node_modules', '.bin', 'typedoc'), ['--options', join(tool, 'typedoc.json')]);
   const problems = checkSite(site, base);
   for (const problem of problems) console.error(problem);
   if (problems.length > 0) process.exit(1);

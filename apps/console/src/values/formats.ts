@@ -10,7 +10,7 @@ export const FORMATS: readonly Format[] = ['text', 'json', 'yaml', 'hex'];
 /** What the encoded objects of Kubernetes begin with. */
 const KUBERNETES = encodeText('k8s\0');
 
-export function isKubernetes(value: Uint8Array): boolean {
+function isKubernetes(value: Uint8Array): boolean {
   return KUBERNETES.every((byte, i) => value[i] === byte);
 }
 

@@ -59,7 +59,7 @@ export function findStretches({ records, damage }: Pick<Catalog, 'records' | 'da
 }
 
 /** In format 1 checks are numbered by their revisions, so a later one can have the same number. */
-export function goesBeyond({ to }: Segment, check: Check): boolean {
+function goesBeyond({ to }: Segment, check: Check): boolean {
   return to.number > check.number || (to.number === check.number && to.timeMs > check.timeMs);
 }
 

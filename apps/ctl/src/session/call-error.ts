@@ -2,7 +2,7 @@ import { type EtcdError, isEtcdError } from '@kontiki/client';
 import { errors } from '@kontiki/proto';
 
 /** What ends a call whose time is up. */
-export const TIMED_OUT = 'context deadline exceeded';
+const TIMED_OUT = 'context deadline exceeded';
 
 const CODE_NAMES: Readonly<Record<number, string>> = {
   1: 'Canceled',

@@ -113,7 +113,7 @@ export function stageOf(gate: FeatureGate | StageGate): FeatureGateSpec['stage']
   return STAGE_GATES.get(gate) ?? FEATURE_GATES.get(gate as FeatureGate)!.stage;
 }
 
-export function parseFeatureGates(text: string): Parsed<FeatureGateSettings> {
+function parseFeatureGates(text: string): Parsed<FeatureGateSettings> {
   const settings = new Map<string, boolean>();
   for (const part of text.split(',').map((piece) => piece.trim())) {
     if (part === '') continue;

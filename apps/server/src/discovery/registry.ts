@@ -24,7 +24,7 @@ export interface RegistryDependencies {
 }
 
 /** The token cannot be used. Other errors are retried. */
-export class DiscoveryError extends Error {
+class DiscoveryError extends Error {
   override readonly name = 'DiscoveryError';
   constructor(problem: string) {
     super(`failed to join discovery cluster (discovery: ${problem})`);

@@ -2,7 +2,7 @@ import type { MetricFamily } from '@kontiki/daemon/metrics';
 import { assert, type Counter, type Histogram, noopHistogram } from '@kontiki/std';
 
 /** Label values by status code. */
-export const GRPC_CODES: readonly string[] = [
+const GRPC_CODES: readonly string[] = [
   'OK',
   'Canceled',
   'Unknown',

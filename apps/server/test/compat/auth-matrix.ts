@@ -5,7 +5,7 @@ import type { Client, Reply } from '@kontiki-tools/harness';
 const bytes = (text: string): Buffer => Buffer.from(text, 'latin1');
 
 /** What a user may do is in his name; `a` to `b` is what the roles are about. */
-export const USERS = ['none', 'reader', 'writer', 'both', 'root'] as const;
+const USERS = ['none', 'reader', 'writer', 'both', 'root'] as const;
 export const EVERYBODY = ['nobody', 'forged', ...USERS] as const;
 export type Somebody = (typeof EVERYBODY)[number];
 const ROLES = { reader: 0, writer: 1, both: 2 } as const;

@@ -3,10 +3,10 @@ import type { Client, Reply } from '@kontiki-tools/harness';
 
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 const ALL_KEYS = { key: bytes('\0'), rangeEnd: bytes('\0') };
-export const LEASE = 0x7001n;
+const LEASE = 0x7001n;
 
 /** The revision up to which {@link writeHistory} compacts. */
-export const COMPACTED = 60;
+const COMPACTED = 60;
 
 /** Writes overwritten and deleted keys, a large value, leases, a user with a role, and compacts. Each server has the same data afterwards. */
 export async function writeHistory({ kv, lease, auth }: Client): Promise<void> {

@@ -69,7 +69,7 @@ const COUNTING: KindsOf<ReadOptions & RequestOptions> = { ...REQUEST_OPTIONS, ..
 const PUTTING: KindsOf<PutOptions & RequestOptions> = { ...REQUEST_OPTIONS, ...PUT_OPTIONS };
 const TOUCHING: KindsOf<TouchOptions & RequestOptions> = { ...REQUEST_OPTIONS, ...TOUCH_OPTIONS };
 const DELETING: KindsOf<DeleteOptions & RequestOptions> = { ...REQUEST_OPTIONS, ...DELETE_OPTIONS };
-export const CREATE_OPTIONS: KindsOf<CreateOptions> = { ...REQUEST_OPTIONS, lease: LEASE };
+const CREATE_OPTIONS: KindsOf<CreateOptions> = { ...REQUEST_OPTIONS, lease: LEASE };
 const UPDATE: KindsOf<UpdateOptions> = { ...REQUEST_OPTIONS, ifModRevision: required(COUNT), lease: LEASE_OR_KEEP };
 
 /**

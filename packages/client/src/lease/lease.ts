@@ -35,7 +35,7 @@ const TTL: Kind = {
     DURATION.accepts(value) && toMs(value as Duration, 'ttl') >= 1_000 && value !== Number.POSITIVE_INFINITY,
 };
 const LEASE_OPTIONS: KindsOf<LeaseOptions> = { ...REQUEST_OPTIONS, ttl: required(TTL), keepAlive: FLAG, id: LEASE_ID };
-export const STATUS_OPTIONS: KindsOf<StatusOptions> = { ...REQUEST_OPTIONS, keys: FLAG };
+const STATUS_OPTIONS: KindsOf<StatusOptions> = { ...REQUEST_OPTIONS, keys: FLAG };
 
 // All are idempotent: the client chooses the id, and a lease ends only once.
 const GRANT: Method = { path: '/etcdserverpb.Lease/LeaseGrant', isRepeatable: true };

@@ -3,7 +3,7 @@ import { type EndpointUrl, isSecure } from '../flags/urls.js';
 import type { TlsSide, TlsVersion, TlsVersions } from './options.js';
 
 /** Go's names to OpenSSL's. The suites of TLS 1.3 have the same names and are always enabled. */
-export const CIPHER_SUITES: ReadonlyMap<string, string> = new Map([
+const CIPHER_SUITES: ReadonlyMap<string, string> = new Map([
   ['TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256', 'ECDHE-ECDSA-AES128-GCM-SHA256'],
   ['TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256', 'ECDHE-RSA-AES128-GCM-SHA256'],
   ['TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384', 'ECDHE-ECDSA-AES256-GCM-SHA384'],
@@ -26,15 +26,15 @@ export const CIPHER_SUITES: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** In Go's order of preference: AES-128 costs less than AES-256 and is as secure in practice. */
-export const TLS13_SUITES: readonly string[] = [
+const TLS13_SUITES: readonly string[] = [
   'TLS_AES_128_GCM_SHA256',
   'TLS_AES_256_GCM_SHA384',
   'TLS_CHACHA20_POLY1305_SHA256',
 ];
 
-export const INSECURE: RegExp = /_(?:RC4|3DES)_/;
+const INSECURE: RegExp = /_(?:RC4|3DES)_/;
 
-export const FORWARD_SECRET: RegExp = /^TLS_ECDHE_.*_(?:GCM_SHA\d+|POLY1305_SHA256)$/;
+const FORWARD_SECRET: RegExp = /^TLS_ECDHE_.*_(?:GCM_SHA\d+|POLY1305_SHA256)$/;
 
 export interface VersionFlags {
   readonly 'tls-min-version': string;

@@ -19,7 +19,7 @@ export interface FoundDatabase {
   close(): Promise<void>;
 }
 
-export const REMEDY = 'restore the data directory from a backup, or remove the member and add it anew';
+const REMEDY = 'restore the data directory from a backup, or remove the member and add it anew';
 
 export interface Candidate {
   readonly path: string;

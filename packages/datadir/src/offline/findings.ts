@@ -11,7 +11,7 @@ export interface Finding {
   readonly remedy: string;
 }
 
-export const REPLACE_MEMBER: string =
+const REPLACE_MEMBER: string =
   'If a majority of its cluster is healthy, rebuild this member ("member rebuild") and start it without its data; otherwise restore a backup';
 
 /** The database does not need the log, so it is the last resort. */

@@ -6,7 +6,7 @@ import type { Op, Txn } from '../../src/txn/txn.js';
 import type { KeyRange, RangeOptions } from '../../src/types.js';
 
 /** Few keys, so that they are changed often, including the lowest and the highest. */
-export const KEYS = ['\0', 'a', 'a\0', 'aa', 'b', 'b\xff', 'c', '\xff'];
+const KEYS = ['\0', 'a', 'a\0', 'aa', 'b', 'b\xff', 'c', '\xff'];
 
 /** A lease that does not exist. */
 export const NO_LEASE = 99n;

@@ -19,7 +19,7 @@ export interface CheckedWatcherOptions extends Omit<WatchOptions, 'consumer'> {
 }
 
 /** Number of calls into the code under test in progress. Consumers must not be notified inside one. */
-export let inside = 0;
+let inside = 0;
 
 export function call<T>(what: () => T): T {
   inside++;

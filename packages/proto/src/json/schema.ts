@@ -1,7 +1,5 @@
 import { ENUMS, MESSAGES, METHODS } from '../gen/schema.js';
 
-export type Scalar = 'bool' | 'bytes' | 'int32' | 'int64' | 'string' | 'uint32' | 'uint64';
-
 export interface Field {
   readonly number: number;
   /** The name in the .proto file. */

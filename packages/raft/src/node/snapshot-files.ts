@@ -3,7 +3,7 @@ import type { LogIndex } from '../types.js';
 import { FrameReader, frame } from './frames.js';
 
 /** Size of the chunks in which files are written, read and sent. A larger chunk of the state machine is divided. */
-export const CHUNK_BYTES: number = 256 * 1024;
+const CHUNK_BYTES: number = 256 * 1024;
 
 const STATE = /^state-(\d+)$/;
 
@@ -137,7 +137,7 @@ export class SnapshotFiles {
 }
 
 /** The same bytes in chunks of at most {@link CHUNK_BYTES}, none of them empty. */
-export async function* divided(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void, undefined> {
+async function* divided(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void, undefined> {
   for await (const chunk of chunks) {
     for (let at = 0; at < chunk.length; at += CHUNK_BYTES) yield chunk.subarray(at, at + CHUNK_BYTES);
   }

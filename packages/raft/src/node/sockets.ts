@@ -5,10 +5,10 @@ import { RaftError } from '../errors.js';
 import { FrameReader, frame } from './frames.js';
 
 /** A frame without content, sent every second in both directions. */
-export const PING: Uint8Array = frame(new Uint8Array(0));
+const PING: Uint8Array = frame(new Uint8Array(0));
 const PING_MS = 1000;
 /** A connection on which nothing has arrived for this many seconds is closed. */
-export const MAX_SILENT_PINGS: number = 5;
+const MAX_SILENT_PINGS: number = 5;
 
 /**
  * Certificates for connections between members. Each member presents its certificate, and accepts only those that `ca` has

@@ -6,7 +6,7 @@ import { Network } from '../../src/testing/network.js';
 /** Election timeouts are exactly `electionTicks`; a crash loses what was not written. */
 const unrandom: Random = { int: () => 0, bits64: () => 0n };
 
-export const text = (data: Uint8Array): string => new TextDecoder().decode(data);
+const text = (data: Uint8Array): string => new TextDecoder().decode(data);
 export const bytes = (data: string): Uint8Array => new TextEncoder().encode(data);
 
 /** Members 1 to `size`, without a leader. */

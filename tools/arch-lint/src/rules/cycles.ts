@@ -72,7 +72,7 @@ function findCycles(graph: Graph, remedy: string): Finding[] {
 }
 
 /** The source file of a relative import; undefined if there is none. */
-export function resolve(from: string, specifier: string, known: ReadonlySet<string>): string | undefined {
+function resolve(from: string, specifier: string, known: ReadonlySet<string>): string | undefined {
   const path = posix.join(posix.dirname(from), specifier);
   const stem = path.replace(/\.(js|mjs|ts|mts|tsx)$/, '');
   return [path, `${stem}.ts`, `${stem}.tsx`, `${stem}.mts`].find((candidate) => known.has(candidate));

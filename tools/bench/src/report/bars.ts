@@ -93,7 +93,7 @@ function marksOf(from: number, to: number): number[] {
 }
 
 /** `3.1x`, `12x`. */
-export function times(value: number): string {
+function times(value: number): string {
   return `${value >= 10 ? value.toFixed(0) : value >= 0.1 ? value.toFixed(1) : value.toFixed(2)}x`;
 }
 

@@ -22,7 +22,7 @@ export async function settle(sides: readonly ServerSession[], standing: RunState
   return sides.flatMap((side) => missing(side, standing).map((what) => `${side.server.kind}: ${what}`));
 }
 
-export function watchersOf(side: ServerSession): WatcherLog[] {
+function watchersOf(side: ServerSession): WatcherLog[] {
   return [...side.streams.values()].flatMap((stream) => stream.watchers);
 }
 

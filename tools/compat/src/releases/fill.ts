@@ -3,7 +3,7 @@ import type { Client } from '@kontiki-tools/harness';
 import { must } from './content.js';
 
 /** The compacted revision after {@link fill}. */
-export const OLDEST_REVISION = 150;
+const OLDEST_REVISION = 150;
 /** A revision between that and the current one. */
 export const PAST_REVISION = 180;
 

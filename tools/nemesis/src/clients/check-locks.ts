@@ -16,7 +16,7 @@ export function checkLocks(evidence: ClientsEvidence): Violation[] {
 }
 
 /** For a process that was stalled, the order of what arrived and what expired meanwhile is unknown. */
-export function isExcused(stalls: readonly Stall[], fromMs: number, toMs: number): boolean {
+function isExcused(stalls: readonly Stall[], fromMs: number, toMs: number): boolean {
   return stalls.some((stall) => stall.fromMs <= toMs && stall.toMs >= fromMs);
 }
 

@@ -83,6 +83,6 @@ export function batchesOf(writes: readonly Write[]): readonly (readonly Write[])
   return batches;
 }
 
-export function isEqual(a: Uint8Array, b: Uint8Array): boolean {
+function isEqual(a: Uint8Array, b: Uint8Array): boolean {
   return a.length === b.length && a.every((byte, i) => byte === b[i]);
 }

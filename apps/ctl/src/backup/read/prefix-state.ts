@@ -6,7 +6,7 @@ import { BackupError } from '../errors.js';
 import type { RestorePoint } from './restore-point.js';
 
 /** Of the keys and values under the prefixes, which are held in memory. */
-export const MAX_PREFIX_BYTES: number = 128 << 20;
+const MAX_PREFIX_BYTES: number = 128 << 20;
 /** What a key takes beside its bytes. */
 const OVERHEAD_BYTES = 250;
 

@@ -4,7 +4,7 @@ import { quote } from '../../go/quote.js';
 import { GROUPS } from '../groups.js';
 
 const group = GROUPS.utilities;
-export const SHELLS = ['bash', 'zsh', 'fish', 'powershell'] as const;
+const SHELLS = ['bash', 'zsh', 'fish', 'powershell'] as const;
 
 const checkFlags = (prefix: string): readonly Flag[] => [
   {

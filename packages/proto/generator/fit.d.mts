@@ -1,1 +1,0 @@
-export function fit(file: string, source: string): string;
