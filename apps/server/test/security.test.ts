@@ -1,6 +1,7 @@
 /** Vulnerabilities of similar software, tried on Kontiki. docs/internals/known-vulnerabilities.md explains each. */
+
 import { once } from 'node:events';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { connect } from 'node:http2';
 import { request } from 'node:https';
 import { tmpdir } from 'node:os';
@@ -10,6 +11,7 @@ import { Authority, Client, type ClientTls, freePorts, type Identity, type Reply
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { logIn, prepare, type Somebody } from './compat/auth-matrix.js';
 import { InProcess } from './in-process.js';
+import { tlsFlags } from './tls-flags.js';
 
 const bytes = (text: string): Buffer => Buffer.from(text, 'latin1');
 const [ANONYMOUS, DENIED] = ['etcdserver: user name is empty', 'etcdserver: permission denied'];
@@ -30,34 +32,12 @@ let shown: Awaited<ReturnType<typeof logIn>>;
 const showing = ({ cert, key }: Identity): ClientTls => ({ ca: authority.certificate, cert, key });
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'kontiki-security-'));
-  const file = (name: string, content: string | Uint8Array): string => {
-    const path = join(folder, name);
-    writeFileSync(path, content, { mode: 0o600 });
-    return path;
-  };
   authority = await Authority.create('security');
   const own = await authority.issue({ addresses: ['127.0.0.1'], names: ['localhost'] });
   revoked = await authority.issue({ commonName: 'root', addresses: ['127.0.0.1'] });
-  const list = file('list.crl', await authority.revocationList([revoked.serial]));
+  const list = await authority.revocationList([revoked.serial]);
   ports = await freePorts(4);
-  const [grpc, http, metrics, peers] = ports.map((port) => `https://127.0.0.1:${port}`);
-  const [ca, cert, key] = [file('ca.crt', authority.certificate), file('own.crt', own.cert), file('own.key', own.key)];
-  server = await InProcess.start([
-    '--bcrypt-cost=4',
-    `--listen-client-urls=${grpc}`,
-    `--advertise-client-urls=${grpc}`,
-    `--listen-client-http-urls=${http}`,
-    `--listen-metrics-urls=${metrics}`,
-    `--listen-peer-urls=${peers}`,
-    `--initial-advertise-peer-urls=${peers}`,
-    `--initial-cluster=default=${peers}`,
-    ...['', 'peer-'].flatMap((side) => [
-      `--${side}cert-file=${cert}`,
-      `--${side}key-file=${key}`,
-      `--${side}trusted-ca-file=${ca}`,
-      `--${side === '' ? 'client' : 'peer'}-crl-file=${list}`,
-    ]),
-  ]);
+  server = await InProcess.start(['--bcrypt-cost=4', ...tlsFlags(folder, ports, authority, own, list)]);
   client = new Client(`127.0.0.1:${ports[0]}`, showing(await authority.issue()));
   await prepare(client);
   shown = await logIn(client);

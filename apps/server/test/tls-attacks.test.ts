@@ -1,4 +1,5 @@
 /** Invalid certificates and slow clients, over real sockets on every listener of a server. */
+
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -7,6 +8,7 @@ import { connect as connectTls, type TLSSocket } from 'node:tls';
 import { Authority, type CertificateOptions, Client, freePorts, type Identity } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { InProcess } from './in-process.js';
+import { tlsFlags } from './tls-flags.js';
 
 const ADDRESSES = ['grpc', 'http', 'metrics', 'peers'] as const;
 const PREFACE = 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n';
@@ -19,37 +21,14 @@ let ports: readonly number[];
 let authority: Authority;
 let good: Identity;
 
-function file(name: string, content: string | Uint8Array): string {
-  const path = join(folder, name);
-  writeFileSync(path, content, { mode: 0o600 });
-  return path;
-}
-
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'kontiki-attacks-'));
   authority = await Authority.create('attacks');
   good = await authority.issue(HERE);
   const own = await authority.issue(HERE);
   ports = await freePorts(ADDRESSES.length);
-  const [grpc, http, metrics, peers] = ports.map((port) => `https://127.0.0.1:${port}`);
-  const [ca, cert, key] = [file('ca.crt', authority.certificate), file('own.crt', own.cert), file('own.key', own.key)];
-  const list = file('list.crl', await authority.revocationList([]));
-  server = await InProcess.start([
-    `--listen-client-urls=${grpc}`,
-    `--advertise-client-urls=${grpc}`,
-    `--listen-client-http-urls=${http}`,
-    `--listen-metrics-urls=${metrics}`,
-    `--listen-peer-urls=${peers}`,
-    `--initial-advertise-peer-urls=${peers}`,
-    `--initial-cluster=default=${peers}`,
-    ...['', 'peer-'].flatMap((side) => [
-      `--${side}cert-file=${cert}`,
-      `--${side}key-file=${key}`,
-      `--${side}trusted-ca-file=${ca}`,
-      `--${side}client-cert-auth`,
-      `--${side === '' ? 'client' : 'peer'}-crl-file=${list}`,
-    ]),
-  ]);
+  const flags = tlsFlags(folder, ports, authority, own, await authority.revocationList([]));
+  server = await InProcess.start([...flags, '--client-cert-auth', '--peer-client-cert-auth']);
 }, 60_000);
 afterAll(async () => {
   await server.dispose();
@@ -117,7 +96,7 @@ it('revoking a certificate ends the open watch of its client, and no other', asy
   await expect.poll(() => watchers.map(({ heard }) => heard)).toEqual([['created'], ['created']]);
   await put('before');
   await expect.poll(() => robbed.heard).toEqual(['created', 'before']);
-  file('list.crl', await authority.revocationList([robbed.identity.serial]));
+  writeFileSync(join(folder, 'list.crl'), await authority.revocationList([robbed.identity.serial]));
   await robbed.watch.ended;
   await put('after');
   await expect.poll(() => kept.heard).toEqual(['created', 'before', 'after']);

@@ -1,4 +1,5 @@
-import { BUCKET_ELEMENT, ELEMENT_BYTES, HEADER_BYTES, LEAF_PAGE, viewOf, writeHeader } from './page.js';
+import { viewOf } from '@kontiki/std';
+import { BUCKET_ELEMENT, ELEMENT_BYTES, HEADER_BYTES, LEAF_PAGE, writeHeader } from './page.js';
 
 /** Longer keys are copied with `set`, which has a constant overhead. */
 const MAX_LOOP_COPY_BYTES = 32;

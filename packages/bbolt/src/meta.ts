@@ -1,4 +1,5 @@
-import { HEADER_BYTES, META_PAGE, readHeader, readU64, viewOf, writeHeader, writeU64 } from './page.js';
+import { viewOf } from '@kontiki/std';
+import { HEADER_BYTES, META_PAGE, readHeader, readU64, writeHeader, writeU64 } from './page.js';
 
 const MAGIC = 0xed0cdaed;
 const VERSION = 2;

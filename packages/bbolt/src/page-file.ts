@@ -1,3 +1,4 @@
+import { viewOf } from '@kontiki/std';
 import { BboltError, corrupt } from './errors.js';
 import { META_BYTES, type Meta, readMeta } from './meta.js';
 import {
@@ -11,7 +12,6 @@ import {
   MIN_PAGE_BYTES,
   readHeader,
   readU64,
-  viewOf,
 } from './page.js';
 import type { PageSource } from './ports.js';
 import { dataEnd, TreePage } from './tree-page.js';

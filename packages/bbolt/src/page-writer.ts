@@ -1,7 +1,8 @@
+import { viewOf } from '@kontiki/std';
 import { BufferedSink } from './buffered-sink.js';
 import type { LeafBuilder } from './leaf-builder.js';
 import type { LeafSizer } from './leaf-sizer.js';
-import { BRANCH_PAGE, ELEMENT_BYTES, FREELIST_PAGE, HEADER_BYTES, viewOf, writeHeader, writeU64 } from './page.js';
+import { BRANCH_PAGE, ELEMENT_BYTES, FREELIST_PAGE, HEADER_BYTES, writeHeader, writeU64 } from './page.js';
 import type { PageSink } from './ports.js';
 
 /** An element of a branch: a child page and its first key. */

@@ -73,10 +73,6 @@ export function writeU64(view: DataView, at: number, value: number): void {
   view.setUint32(at + 4, Math.floor(value / 2 ** 32), true);
 }
 
-export function viewOf(bytes: Uint8Array): DataView {
-  return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-}
-
 /** Compares two keys in `bytes`: [a, aEnd) and [b, bEnd). */
 export function compareWithin(bytes: Uint8Array, a: number, aEnd: number, b: number, bEnd: number): -1 | 0 | 1 {
   const shorter = Math.min(aEnd - a, bEnd - b);

@@ -1,3 +1,4 @@
+import { viewOf } from '@kontiki/std';
 import { corrupt } from './errors.js';
 import {
   BRANCH_PAGE,
@@ -9,7 +10,6 @@ import {
   LEAF_PAGE,
   readHeader,
   readU64,
-  viewOf,
 } from './page.js';
 
 /**

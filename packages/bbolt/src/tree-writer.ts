@@ -1,7 +1,7 @@
-import { assert } from '@kontiki/std';
+import { assert, viewOf } from '@kontiki/std';
 import type { LeafBuilder } from './leaf-builder.js';
 import { LeafSizer } from './leaf-sizer.js';
-import { BUCKET_BYTES, ELEMENT_BYTES, HEADER_BYTES, MAX_COUNT, MIN_SPLIT_COUNT, viewOf, writeU64 } from './page.js';
+import { BUCKET_BYTES, ELEMENT_BYTES, HEADER_BYTES, MAX_COUNT, MIN_SPLIT_COUNT, writeU64 } from './page.js';
 import type { BranchElement, PageWriter } from './page-writer.js';
 import type { RecordCursor } from './ports.js';
 

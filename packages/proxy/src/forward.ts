@@ -3,7 +3,7 @@ import { RpcError } from '@kontiki/daemon/grpc';
 import type { Method, StreamCall, UnaryCall } from '@kontiki/grpc';
 import { GrpcCallError, StatusCode } from '@kontiki/grpc/client';
 import { type AnyMethodDefinition, election, health, kontiki, lock, rpc } from '@kontiki/proto';
-import type { Clock, Logger, Random } from '@kontiki/std';
+import { type Clock, type Logger, messageOf, type Random } from '@kontiki/std';
 import { decodeRequest } from './decode-request.js';
 import { serveKeepAlives } from './keep-alives.js';
 import { Logins } from './logins.js';
@@ -181,5 +181,5 @@ function unchanged(message: Uint8Array): Uint8Array {
 function statusOf(error: unknown): [code: number, details: string] {
   if (error instanceof GrpcCallError) return [error.grpcCode, error.message];
   if (error instanceof RpcError) return [error.code, error.message];
-  return [StatusCode.Internal, `kontikid grpc-proxy: ${error instanceof Error ? error.message : String(error)}`];
+  return [StatusCode.Internal, `kontikid grpc-proxy: ${messageOf(error)}`];
 }

@@ -24,8 +24,3 @@ export class PeerError extends Error {
     this.code = code;
   }
 }
-
-/** Message of a thrown value, for logs. */
-export function reasonOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
-}

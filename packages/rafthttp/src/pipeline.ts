@@ -1,8 +1,9 @@
 import type { Agent } from 'node:http';
 import type { Message } from '@kontiki/raft';
+import { messageOf } from '@kontiki/std';
 import type { PeerContext } from './context.js';
 import { requestTarget, type UrlPicker } from './dial.js';
-import { PeerError, reasonOf } from './errors.js';
+import { PeerError } from './errors.js';
 import { parseRejection, requestHeaders } from './headers.js';
 import { type InFlightRequest, startRequest } from './in-flight-request.js';
 import type { Traffic } from './metrics.js';
@@ -101,7 +102,7 @@ export class Pipeline {
         this.#context,
       );
     } catch (error) {
-      failed(reasonOf(error));
+      failed(messageOf(error));
       return;
     }
     this.#inFlight.add(posted);
@@ -118,7 +119,7 @@ export class Pipeline {
           failed(rejection === 'removed' ? 'this member was removed' : rejection.reason);
           if (rejection === 'removed' && !this.#stopped) events.onRemoved();
         },
-        (error: unknown) => failed(reasonOf(error)),
+        (error: unknown) => failed(messageOf(error)),
       )
       .finally(() => {
         this.#inFlight.delete(posted);

@@ -1,9 +1,9 @@
 import type { Agent } from 'node:http';
 import { hexId } from '@kontiki/cluster';
-import type { Histogram, Timer } from '@kontiki/std';
+import { type Histogram, messageOf, type Timer } from '@kontiki/std';
 import type { PeerContext } from './context.js';
 import { onceConnected, requestTarget, type UrlPicker } from './dial.js';
-import { PeerError, reasonOf } from './errors.js';
+import { PeerError } from './errors.js';
 import { type InFlightRequest, startRequest } from './in-flight-request.js';
 
 export const PROBING_PATH = '/raft/probing';
@@ -95,7 +95,7 @@ export class Prober {
   /** Only a debug message, because the streams report a disconnected peer. */
   #failed(error: unknown): void {
     const { logger } = this.#context;
-    logger.debug('probing failed', { 'remote-peer-id': hexId(this.#options.peer), error: reasonOf(error) });
+    logger.debug('probing failed', { 'remote-peer-id': hexId(this.#options.peer), error: messageOf(error) });
   }
 }
 

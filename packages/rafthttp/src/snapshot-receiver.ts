@@ -1,8 +1,9 @@
 import type { IncomingMessage } from 'node:http';
 import { hexId } from '@kontiki/cluster';
 import { type HttpResponse, textResponse } from '@kontiki/daemon/http';
+import { messageOf } from '@kontiki/std';
 import type { PeerContext } from './context.js';
-import { PeerError, reasonOf } from './errors.js';
+import { PeerError } from './errors.js';
 import { validateSender } from './validate-sender.js';
 import { Watchdog } from './watchdog.js';
 import { HASH_HEADER, parseHash, type ReceivedSnapshot, readHead } from './wire/snapshot-stream.js';
@@ -61,7 +62,7 @@ export class SnapshotReceiver {
       header = parseHash(request.headers[HASH_HEADER.toLowerCase()]);
       received = await readHead(request, limits.snapshotHeadBytes);
     } catch (error) {
-      return this.#fail(400, `failed to decode raft message (${reasonOf(error)})`, remote);
+      return this.#fail(400, `failed to decode raft message (${messageOf(error)})`, remote);
     }
     const { message, contents } = received;
     const rejection = validateSender(message, undefined, this.#context);
@@ -77,7 +78,7 @@ export class SnapshotReceiver {
     try {
       data = await this.#context.snapshots.receive(message, counted.chunks, sha256);
     } catch (error) {
-      return this.#fail(500, `failed to save KV snapshot (${reasonOf(error)})`, remote);
+      return this.#fail(500, `failed to save KV snapshot (${messageOf(error)})`, remote);
     }
     metrics.receivedBytes(remote).add(received.headBytes + counted.bytes());
     logger.info('received and saved database snapshot', { ...about, 'incoming-snapshot-size-bytes': counted.bytes() });

@@ -1,8 +1,9 @@
 import { hexId } from '@kontiki/cluster';
 import type { SnapshotMessage } from '@kontiki/raft';
+import { messageOf } from '@kontiki/std';
 import type { OutgoingSnapshot, PeerContext } from './context.js';
 import { requestTarget, type UrlPicker } from './dial.js';
-import { PeerError, reasonOf } from './errors.js';
+import { PeerError } from './errors.js';
 import { parseRejection, requestHeaders } from './headers.js';
 import { type InFlightRequest, type PeerResponse, startRequest } from './in-flight-request.js';
 import type { Traffic } from './metrics.js';
@@ -82,7 +83,7 @@ export class SnapshotSender {
       metrics.snapshotSent(remote).add();
       metrics.snapshotSendSeconds(remote).observe((clock.monotonic() - startedMs) / 1000);
     } else {
-      logger.warn('failed to send database snapshot', { ...about, error: reasonOf(failure) });
+      logger.warn('failed to send database snapshot', { ...about, error: messageOf(failure) });
       traffic.sentFailures.add();
       metrics.snapshotSendFailures(remote).add();
     }
@@ -159,7 +160,7 @@ export class SnapshotSender {
       throw new PeerError('PEER_REFUSED', rejection === 'removed' ? 'this member was removed' : rejection.reason);
     } catch (error) {
       picker.failed(url);
-      posted.abort(error instanceof PeerError ? error : new PeerError('PEER_CLOSED', reasonOf(error)));
+      posted.abort(error instanceof PeerError ? error : new PeerError('PEER_CLOSED', messageOf(error)));
       throw error;
     }
   }

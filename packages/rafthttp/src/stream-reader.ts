@@ -1,10 +1,9 @@
 import { hexId } from '@kontiki/cluster';
 import type { EndpointUrl } from '@kontiki/daemon/flags';
 import type { Message } from '@kontiki/raft';
-import { backoffMs, type Timer } from '@kontiki/std';
+import { backoffMs, messageOf, type Timer } from '@kontiki/std';
 import type { PeerContext } from './context.js';
 import { hostHeader, type UrlPicker } from './dial.js';
-import { reasonOf } from './errors.js';
 import { isOurCluster, parseRejection, requestHeaders } from './headers.js';
 import type { Traffic } from './metrics.js';
 import type { ResponseHead } from './response-parser.js';
@@ -131,7 +130,7 @@ export class StreamReader {
           onError: (error) => {
             const hasExited =
               this.#request === request && body === undefined && this.#wasUp && isPeerProcessGone(error);
-            this.#lost(request, url, reasonOf(error));
+            this.#lost(request, url, messageOf(error));
             if (!hasExited) return;
             this.#wasUp = false;
             this.#options.onProcessExit?.();
@@ -146,7 +145,7 @@ export class StreamReader {
     } catch (error) {
       dialling.cancel();
       picker.failed(url);
-      this.#retry(reasonOf(error));
+      this.#retry(messageOf(error));
       return;
     }
     this.#request = request;
@@ -172,7 +171,7 @@ export class StreamReader {
           decoder.push(bytes, emit);
         } catch (error) {
           traffic.receivedFailures.add();
-          this.#lost(request, url, reasonOf(error));
+          this.#lost(request, url, messageOf(error));
         }
       },
       end: () => this.#lost(request, url, 'ended by the peer'),

@@ -2,6 +2,7 @@ import { AuthError, type AuthErrorCode } from '@kontiki/auth';
 import { LeaseError, type LeaseErrorCode } from '@kontiki/lease';
 import { MvccError, type MvccErrorCode } from '@kontiki/mvcc';
 import { errors } from '@kontiki/proto';
+import { messageOf } from '@kontiki/std';
 
 /** The name of an error in the table of `@kontiki/proto`, which has its code and text. */
 export type Condition = errors.ErrorName;
@@ -59,7 +60,7 @@ const AUTH: Readonly<Record<AuthErrorCode, Condition>> = {
 export function statusOf(error: unknown): errors.RpcStatus {
   const condition = conditionOf(error);
   if (condition !== undefined) return errors.rpcError(condition);
-  return { code: errors.GrpcCode.Unknown, message: error instanceof Error ? error.message : String(error) };
+  return { code: errors.GrpcCode.Unknown, message: messageOf(error) };
 }
 
 function conditionOf(error: unknown): Condition | undefined {

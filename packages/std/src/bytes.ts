@@ -108,3 +108,8 @@ export function printable(bytes: Uint8Array): string {
   }
   return text;
 }
+
+/** The same bytes, to read and write numbers. */
+export function viewOf(bytes: Uint8Array): DataView {
+  return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+}

@@ -19,6 +19,7 @@ export {
   printable,
   putLatin1,
   toLatin1,
+  viewOf,
 } from './bytes.js';
 export { checkOptions } from './check-options.js';
 export type { Clock, Timer } from './clock.js';
@@ -34,6 +35,7 @@ export { Heap } from './heap.js';
 export { IntervalTree } from './interval-tree.js';
 export { LargeMap, LargeSet } from './large-map.js';
 export { type LogFields, type Logger, noopLogger } from './logger.js';
+export { messageOf } from './message-of.js';
 export { type Counter, type Gauge, type Histogram, noopCounter, noopGauge, noopHistogram } from './metrics.js';
 export { PagedArray } from './paged-array.js';
 export { PagedColumn } from './paged-column.js';

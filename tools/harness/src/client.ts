@@ -104,3 +104,10 @@ function decoded(answer: RawAnswer, method: Method): Reply<unknown> {
   if (answer.body === undefined) return { ok: false, code: answer.code, details: answer.details };
   return { ok: true, response: method.responseType.decode(answer.body) };
 }
+
+/** The response of a call. @throws Error if it failed */
+export async function ok<Response>(reply: Promise<Reply<Response>>): Promise<Response> {
+  const settled = await reply;
+  if (!settled.ok) throw new Error(`${settled.code}: ${settled.details}`);
+  return settled.response;
+}

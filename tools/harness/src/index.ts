@@ -21,7 +21,7 @@ export {
   type ServerKind,
 } from './binaries.js';
 export { type Chromium, findChromium } from './chromium.js';
-export { type Calls, Client, type Reply } from './client.js';
+export { type Calls, Client, ok, type Reply } from './client.js';
 export { ADMINISTRATOR, Certificates, USER } from './cluster/certificates.js';
 export { Cluster, statusOf } from './cluster/cluster.js';
 export type { ClusterMember } from './cluster/member.js';

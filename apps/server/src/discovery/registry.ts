@@ -5,7 +5,7 @@
  *     /_etcd/registry/TOKEN/_config/size   number of members, written by the operator
  *     /_etcd/registry/TOKEN/members/ID     NAME=URL,NAME=URL of a member
  */
-import { type Clock, type Logger, pause, type Random, retry } from '@kontiki/std';
+import { type Clock, type Logger, messageOf, pause, type Random, retry } from '@kontiki/std';
 
 /** The requests of discovery. */
 export interface Registry {
@@ -57,7 +57,7 @@ export async function joinByRegistry(
       onFailure: (error, failures) =>
         logger.warn('the registry of --discovery-endpoints did not answer, retrying', {
           failures,
-          error: error instanceof Error ? error.message : String(error),
+          error: messageOf(error),
         }),
     });
   const size = sizeOf(await request(() => registry.get(`${prefix}/_config/size`)), token);

@@ -1,4 +1,5 @@
 import { canonicalHost, type EndpointUrl, parseUrls } from '@kontiki/daemon/flags';
+import { messageOf } from '@kontiki/std';
 import type { SrvDiscoveryOptions } from '../config/options.js';
 
 /** The DNS queries of discovery. */
@@ -36,7 +37,7 @@ export async function discoverBySrv(
   const lookups = await Promise.allSettled([lookUp('https', 'etcd-server-ssl'), lookUp('http', 'etcd-server')]);
   const urls = lookups.flatMap((lookup) => (lookup.status === 'fulfilled' ? lookup.value : []));
   if (urls.length === 0) {
-    const reasons = lookups.flatMap((lookup) => (lookup.status === 'rejected' ? [textOf(lookup.reason)] : []));
+    const reasons = lookups.flatMap((lookup) => (lookup.status === 'rejected' ? [messageOf(lookup.reason)] : []));
     throw new Error(`error querying DNS SRV records for _etcd-server${suffix} of ${domain}: ${reasons.join(' and ')}`);
   }
   const own = await Promise.all(
@@ -79,8 +80,4 @@ function urlOf(text: string): EndpointUrl {
 
 function bracketed(host: string): string {
   return host.includes(':') ? `[${host}]` : host;
-}
-
-function textOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }

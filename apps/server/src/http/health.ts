@@ -6,7 +6,7 @@ import {
   TEXT,
   textResponse,
 } from '@kontiki/daemon/http';
-import type { Logger } from '@kontiki/std';
+import { type Logger, messageOf } from '@kontiki/std';
 import type { HealthMetrics } from '../observability/metrics.js';
 import type { TroubleKind } from '../observability/trouble.js';
 
@@ -150,7 +150,7 @@ async function whyUnhealthy(probe: HealthProbe, excluded: ReadonlySet<string>, s
     await (serializable ? probe.serializableRead() : probe.linearizableRead());
     return '';
   } catch (error) {
-    return `RANGE ERROR:${textOf(error)}`;
+    return `RANGE ERROR:${messageOf(error)}`;
   }
 }
 
@@ -175,7 +175,7 @@ async function runChecks(
   for (const { name, run } of checks) {
     const problem = await run().then(
       () => undefined,
-      (error: unknown) => textOf(error),
+      (error: unknown) => messageOf(error),
     );
     metrics.check(endpoint, name, problem === undefined);
     results.push({ problem, line: problem === undefined ? `[+]${name} ok\n` : `[-]${name} failed: ${problem}\n` });
@@ -186,8 +186,4 @@ async function runChecks(
     return textResponse(503, lines);
   }
   return textResponse(200, `${request.query.has('verbose') ? lines : ''}ok`);
-}
-
-function textOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }

@@ -1,7 +1,7 @@
 import { setMaxListeners } from 'node:events';
 import type { Agent, IncomingMessage } from 'node:http';
 import { type Dialer, type DialOptions, peerUrls, plainDialer, requestTarget } from '@kontiki/rafthttp';
-import { type Clock, Deferred } from '@kontiki/std';
+import { type Clock, Deferred, messageOf } from '@kontiki/std';
 import { PeerRequestError } from './peer-request-error.js';
 
 export interface PeerHttpRequest {
@@ -186,7 +186,7 @@ function codeOf(error: unknown): string | undefined {
 
 /** Node's error has an empty message if several addresses of a host name refused the connection. */
 function textOf(error: unknown): string {
-  const text = error instanceof Error ? error.message : String(error);
+  const text = messageOf(error);
   return text === '' ? (codeOf(error) ?? 'the connection failed') : text;
 }
 

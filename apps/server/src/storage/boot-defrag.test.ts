@@ -1,5 +1,4 @@
-import type { LogFields, Logger } from '@kontiki/std';
-import { noopLogger } from '@kontiki/std';
+import { type LogFields, type Logger, noopLogger } from '@kontiki/std';
 import { expect, it } from 'vitest';
 import { defragmentAtBoot } from './boot-defrag.js';
 import type { Database } from './database.js';

@@ -1,4 +1,4 @@
-import type { Clock, Logger, Timer } from '@kontiki/std';
+import { type Clock, type Logger, messageOf, type Timer } from '@kontiki/std';
 import type { Span } from './span.js';
 
 export interface ExporterOptions {
@@ -60,7 +60,7 @@ export class Exporter {
         this.#dropped += batch.length;
         if (!this.#isFailing) {
           logger.warn('cannot send spans to the trace collector; they are dropped until it answers', {
-            error: error instanceof Error ? error.message : String(error),
+            error: messageOf(error),
           });
         }
         this.#isFailing = true;

@@ -1,12 +1,12 @@
 /** Calls every method as every kind of caller, and compares the server's decisions with a reference model. */
 
-import { Authority, freePorts } from '@kontiki-tools/harness';
+import { Authority, freePorts, ok } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { readExposition } from '../exposition.js';
 import { InProcess } from '../in-process.js';
 import { refusalOf } from './authoriser.js';
 import { OpenStreams, outcomeOf, THROUGH } from './outcome.js';
-import { type Caller, ok, People } from './people.js';
+import { type Caller, People } from './people.js';
 import { type MethodSample, SAMPLES } from './samples.js';
 
 let server: InProcess;

@@ -2,7 +2,7 @@
 import { SimpleTokens } from '@kontiki/auth/node';
 import { auth } from '@kontiki/proto';
 import { systemClock } from '@kontiki/std/node';
-import { Authority, type Client, type Identity } from '@kontiki-tools/harness';
+import { Authority, type Client, type Identity, ok } from '@kontiki-tools/harness';
 import { vi } from 'vitest';
 import type { InProcess } from '../in-process.js';
 import type { Person } from './authoriser.js';
@@ -176,12 +176,4 @@ export class People {
     this.#clients.push(client);
     return client;
   }
-}
-
-type Answered<T> = { readonly ok: true; readonly response: T } | { readonly ok: false; readonly details: string };
-
-export async function ok<T>(reply: Promise<Answered<T>>): Promise<T> {
-  const settled = await reply;
-  if (!settled.ok) throw new Error(settled.details);
-  return settled.response;
 }

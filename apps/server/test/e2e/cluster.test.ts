@@ -1,5 +1,5 @@
 import { rpc } from '@kontiki/proto';
-import { Client, findEtcdctl, until } from '@kontiki-tools/harness';
+import { Client, findEtcdctl, ok, until } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { TestCluster } from '../compat/test-cluster.js';
 
@@ -7,14 +7,6 @@ import { TestCluster } from '../compat/test-cluster.js';
 const UNAVAILABLE = 14;
 
 const text = (value: string): Uint8Array => Buffer.from(value);
-
-async function ok<T>(
-  reply: Promise<{ ok: true; response: T } | { ok: false; code: number; details: string }>,
-): Promise<T> {
-  const settled = await reply;
-  if (!settled.ok) throw new Error(`${settled.code}: ${settled.details}`);
-  return settled.response;
-}
 
 describe.skipIf(findEtcdctl() === undefined)('three members', () => {
   let cluster: TestCluster;

@@ -17,7 +17,7 @@ import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { BinaryWriter } from '@kontiki/proto';
 import { PutRequestTag, RequestOpTag, TxnRequestTag } from '@kontiki/proto/tags';
-import { Client, findKontiki, freePorts, RawClient, ServerProcess } from '@kontiki-tools/harness';
+import { Client, findKontiki, freePorts, ok, RawClient, ServerProcess } from '@kontiki-tools/harness';
 import { afterEach, describe, expect, it } from 'vitest';
 
 /** The built server as a process: how it starts, refuses, stops and comes back. */
@@ -62,14 +62,6 @@ async function run(args: readonly string[], env: Record<string, string> = {}): P
 
 const text = (bytes: Uint8Array | undefined): string => Buffer.from(bytes ?? []).toString();
 const bytes = (value: string): Uint8Array => Buffer.from(value);
-
-async function ok<T>(
-  reply: Promise<{ ok: true; response: T } | { ok: false; code: number; details: string }>,
-): Promise<T> {
-  const settled = await reply;
-  if (!settled.ok) throw new Error(`${settled.code}: ${settled.details}`);
-  return settled.response;
-}
 
 describe('to other users of the machine', () => {
   it('nothing of the data directory is open, what an earlier version left there neither', async () => {

@@ -15,7 +15,7 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join, relative, resolve } from 'node:path';
 import { connect } from 'node:tls';
-import { Authority, Client, freePorts, repositoryRoot, ServerProcess } from '@kontiki-tools/harness';
+import { Authority, Client, freePorts, ok, repositoryRoot, ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { Talk } from '../talk.js';
 
@@ -91,12 +91,6 @@ function installLink(path: string): void {
   for (const entry of readdirSync(join(repositoryRoot, store), { withFileTypes: true })) {
     if (entry.isSymbolicLink()) installLink(join(store, entry.name));
   }
-}
-
-async function ok<T>(reply: Promise<{ ok: true; response: T } | { ok: false; details: string }>): Promise<T> {
-  const settled = await reply;
-  if (!settled.ok) throw new Error(settled.details);
-  return settled.response;
 }
 
 const bytes = (text: string): Uint8Array => Buffer.from(text);

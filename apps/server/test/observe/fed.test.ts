@@ -1,4 +1,4 @@
-import type { Client } from '@kontiki-tools/harness';
+import { type Client, ok } from '@kontiki-tools/harness';
 import { afterEach, expect, it } from 'vitest';
 import { FEATURE_GATES } from '../../src/config/feature-gates.js';
 import { METRICS } from '../../src/observability/metric-table.js';
@@ -12,12 +12,6 @@ afterEach(async () => {
 });
 
 const bytes = (text: string): Uint8Array => Buffer.from(text);
-
-async function ok<T>(reply: Promise<{ ok: true; response: T } | { ok: false; details: string }>): Promise<T> {
-  const settled = await reply;
-  if (!settled.ok) throw new Error(settled.details);
-  return settled.response;
-}
 
 /** Not to be seen from outside at will. */
 const NOT_SEEN = [

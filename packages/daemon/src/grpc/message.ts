@@ -1,5 +1,5 @@
 import { type AnyMethodDefinition, errors } from '@kontiki/proto';
-import { concat } from '@kontiki/std';
+import { concat, messageOf } from '@kontiki/std';
 import { RpcError } from './rpc-error.js';
 
 const MAX_PARTS = 64;
@@ -9,8 +9,7 @@ export function encode(method: AnyMethodDefinition, response: unknown): Uint8Arr
   try {
     return method.responseType.encode(response).finish();
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
-    throw new RpcError(errors.GrpcCode.Internal, `grpc: error while marshaling: ${reason}`, { cause: error });
+    throw new RpcError(errors.GrpcCode.Internal, `grpc: error while marshaling: ${messageOf(error)}`, { cause: error });
   }
 }
 
@@ -19,9 +18,8 @@ export function decode(method: AnyMethodDefinition, bytes: Uint8Array): unknown 
   try {
     return method.requestType.decode(bytes);
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
     const what = method.requestStream ? 'failed to unmarshal the received message' : 'error unmarshalling request';
-    throw new RpcError(errors.GrpcCode.Internal, `grpc: ${what}: ${reason}`);
+    throw new RpcError(errors.GrpcCode.Internal, `grpc: ${what}: ${messageOf(error)}`);
   }
 }
 

@@ -1,5 +1,4 @@
-import type { LogFields } from '@kontiki/std';
-import { printable } from '@kontiki/std';
+import { type LogFields, printable } from '@kontiki/std';
 
 /** Keys of every line. A field with such a name gets the prefix `field-`. */
 const RESERVED_FIELDS = new Set(['level', 'ts', 'caller', 'msg']);

@@ -1,5 +1,4 @@
-import type { Counter, Gauge, Histogram } from '@kontiki/std';
-import { assert } from '@kontiki/std';
+import { assert, type Counter, type Gauge, type Histogram } from '@kontiki/std';
 
 export interface MetricSpec {
   readonly name: string;

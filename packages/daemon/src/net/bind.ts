@@ -1,5 +1,6 @@
 import { lstat, unlink } from 'node:fs/promises';
 import { connect, isIPv6, type ListenOptions, type Server } from 'node:net';
+import { messageOf } from '@kontiki/std';
 import type { EndpointUrl } from '../flags/urls.js';
 
 /** Connections that the system completes before they are accepted. Beyond it, clients retry only after a second. */
@@ -115,5 +116,5 @@ function reasonOf(error: unknown): string {
     ENOENT: 'no such folder',
   };
   const code = codeOf(error) ?? '';
-  return reasons[code] ?? (error instanceof Error ? error.message : String(error));
+  return reasons[code] ?? messageOf(error);
 }

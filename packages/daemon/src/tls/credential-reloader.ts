@@ -1,4 +1,4 @@
-import type { Clock, Logger, Timer } from '@kontiki/std';
+import { type Clock, type Logger, messageOf, type Timer } from '@kontiki/std';
 import type { KeyPair } from './context.js';
 import { type CredentialFiles, type Credentials, readCredentials, versionOf } from './credentials.js';
 
@@ -88,7 +88,7 @@ export class CredentialReloader {
       for (const callback of this.#onChange) callback();
     } catch (error) {
       this.#logger.warn('certificate files have changed but are invalid; keeping the previous certificates', {
-        error: error instanceof Error ? error.message : String(error),
+        error: messageOf(error),
       });
     }
     this.#checkedVersion = version;

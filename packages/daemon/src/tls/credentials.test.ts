@@ -12,8 +12,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Clock, LogFields, Logger } from '@kontiki/std';
-import { noopLogger } from '@kontiki/std';
+import { type Clock, type LogFields, type Logger, noopLogger } from '@kontiki/std';
 import { Authority, type Identity } from '@kontiki-tools/harness';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { CredentialReloader } from './credential-reloader.js';

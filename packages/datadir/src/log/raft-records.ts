@@ -5,7 +5,7 @@
 import { EntryView, entrySize, etcdserver, raft, wal as walpb, writeEntry } from '@kontiki/proto';
 import { EntryTag } from '@kontiki/proto/tags';
 import type { ConfState, Entry, HardState } from '@kontiki/raft';
-import { concat, EMPTY, equals } from '@kontiki/std';
+import { concat, EMPTY, equals, messageOf } from '@kontiki/std';
 import type { WalRecord, WalRecordWriter } from '@kontiki/wal';
 
 export const METADATA = 1;
@@ -152,7 +152,7 @@ export function checkRecord({ type, data }: WalRecord): string | undefined {
         return `of unknown type ${type}`;
     }
   } catch (error) {
-    return error instanceof Error ? error.message : String(error);
+    return messageOf(error);
   }
 }
 

@@ -2,6 +2,7 @@ import type { AuthContent, AuthStore, Role, User } from '@kontiki/auth';
 import type { Backend } from '@kontiki/mvcc';
 import { auth } from '@kontiki/proto';
 import { fromProtoPermission, toProtoPermission } from '@kontiki/rules';
+import { viewOf } from '@kontiki/std';
 
 const STATE = 'auth';
 const USERS = 'authUsers';
@@ -71,8 +72,4 @@ function utf8(value: string): Uint8Array {
 
 function text(bytes: Uint8Array): string {
   return new TextDecoder().decode(bytes);
-}
-
-function viewOf({ buffer, byteOffset, byteLength }: Uint8Array): DataView {
-  return new DataView(buffer, byteOffset, byteLength);
 }

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import type { ConnectionOptions } from 'node:tls';
-import type { Clock, Timer } from '@kontiki/std';
+import { type Clock, messageOf, type Timer } from '@kontiki/std';
 import type { Address } from '../client/address.js';
 import { ClientConnection, type ClientConnectionOptions } from '../client/connection.js';
 import { dial } from './dial.js';
@@ -139,5 +139,5 @@ export class ClientSocket {
 function textOf(error: unknown): string {
   // One error for each address of the host name.
   if (error instanceof AggregateError) return error.errors.map(textOf).join(', ');
-  return error instanceof Error ? error.message : String(error);
+  return messageOf(error);
 }

@@ -1,4 +1,4 @@
-import { fromLatin1, toLatin1 } from '@kontiki/std';
+import { fromLatin1, toLatin1, viewOf } from '@kontiki/std';
 import { MvccError } from '../errors.js';
 
 /** Keys and values are bytes, whatever encodings the database has by default. */
@@ -206,8 +206,4 @@ export function* putIndex(parts: Iterable<Uint8Array>): Generator<LevelOperation
   const value = new Uint8Array(4);
   viewOf(value).setUint32(0, count);
   yield { type: 'put', key: Uint8Array.of(INDEX), value };
-}
-
-function viewOf(bytes: Uint8Array): DataView {
-  return new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
 }

@@ -1,3 +1,4 @@
+import { messageOf } from '@kontiki/std';
 import { RaftError } from '../errors.js';
 import type { NodeId } from '../types.js';
 import { ByteReader, ByteWriter, invalid } from './bytes.js';
@@ -51,9 +52,7 @@ export function decodeHello(bytes: Uint8Array): Hello {
 export function encodeReply(error?: unknown): Uint8Array {
   const writer = new ByteWriter().byte(error === undefined ? 0 : 1);
   if (error !== undefined) {
-    writer
-      .text(error instanceof RaftError ? error.code : '')
-      .text(error instanceof Error ? error.message : String(error));
+    writer.text(error instanceof RaftError ? error.code : '').text(messageOf(error));
   }
   return writer.finish();
 }

@@ -1,5 +1,4 @@
-import type { Random } from '@kontiki/std';
-import { SeededRandom } from '@kontiki/std';
+import { type Random, SeededRandom } from '@kontiki/std';
 import type { MemoryFileSystem, PowerCutMode } from '@kontiki/std/testing';
 
 /**

@@ -1,8 +1,7 @@
 import { createHash } from 'node:crypto';
 import { isFile, removeDatabaseDir, sha256 } from '@kontiki/datadir';
 import { findFileBackend } from '@kontiki/mvcc/files';
-import type { Clock, Logger, Random } from '@kontiki/std';
-import { noopLogger } from '@kontiki/std';
+import { type Clock, type Logger, noopLogger, type Random } from '@kontiki/std';
 import type { MemoryFileSystem } from '@kontiki/std/testing';
 import type { ServerOptions } from '../../../src/config/options.js';
 import { parseCommandLine } from '../../../src/config/parse.js';
