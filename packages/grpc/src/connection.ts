@@ -1,3 +1,4 @@
+import { readUint32 } from '@kontiki/std';
 import { CallTable } from './call-table.js';
 import { ConnectionTimeouts } from './connection-timeouts.js';
 import {
@@ -7,7 +8,6 @@ import {
   FRAME_HEADER_BYTES,
   FrameType,
   LARGEST_STREAM_ID,
-  readUint32,
   Setting,
 } from './frame.js';
 import { FrameHandler, type FrameHandlerHost } from './frame-handler.js';

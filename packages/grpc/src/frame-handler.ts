@@ -1,7 +1,8 @@
+import { readUint32 } from '@kontiki/std';
 import type { CallTable } from './call-table.js';
 import type { ConnectionTimeouts } from './connection-timeouts.js';
 import { ReceiveWindow } from './flow-control.js';
-import { ErrorCode, Flag, FrameType, readUint32 } from './frame.js';
+import { ErrorCode, Flag, FrameType } from './frame.js';
 import type { FrameSink } from './frame-reader.js';
 import { checkFrameHeader, endOfUnpadded } from './frame-rules.js';
 import type { PingPolicy, SuspiciousKind } from './guards.js';

@@ -1,4 +1,5 @@
-import { FRAME_HEADER_BYTES, PREFACE, readUint32 } from './frame.js';
+import { readUint32 } from '@kontiki/std';
+import { FRAME_HEADER_BYTES, PREFACE } from './frame.js';
 
 /** Receives frames in order. */
 export interface FrameSink {

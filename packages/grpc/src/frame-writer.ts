@@ -1,3 +1,4 @@
+import { writeUint32 } from '@kontiki/std';
 import {
   DEFAULT_MAX_FRAME_BYTES,
   type ErrorCode,
@@ -5,7 +6,6 @@ import {
   FRAME_HEADER_BYTES,
   FrameType,
   writeFrameHeader,
-  writeUint32,
 } from './frame.js';
 import { type BlockPool, Output } from './output.js';
 

@@ -74,16 +74,3 @@ export function writeFrameHeader(
   into[at + 8] = streamId;
   return at + FRAME_HEADER_BYTES;
 }
-
-/** Big-endian, unsigned. */
-export function readUint32(bytes: Uint8Array, at: number): number {
-  return ((bytes[at]! << 24) | (bytes[at + 1]! << 16) | (bytes[at + 2]! << 8) | bytes[at + 3]!) >>> 0;
-}
-
-export function writeUint32(into: Uint8Array, at: number, value: number): number {
-  into[at] = value >>> 24;
-  into[at + 1] = value >>> 16;
-  into[at + 2] = value >>> 8;
-  into[at + 3] = value;
-  return at + 4;
-}

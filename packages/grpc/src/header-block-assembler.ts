@@ -1,4 +1,5 @@
-import { ErrorCode, Flag, readUint32 } from './frame.js';
+import { readUint32 } from '@kontiki/std';
+import { ErrorCode, Flag } from './frame.js';
 import type { ProtocolViolation } from './frame-rules.js';
 import type { GrpcLimits } from './limits.js';
 

@@ -1,4 +1,5 @@
-import { FrameType, readUint32, writeFrameHeader, writeUint32 } from './frame.js';
+import { readUint32, writeUint32 } from '@kontiki/std';
+import { FrameType, writeFrameHeader } from './frame.js';
 import { type Status, StatusCode } from './status.js';
 
 /** Before each message: one byte of flags, four bytes of length. */

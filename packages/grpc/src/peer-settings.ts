@@ -1,10 +1,10 @@
+import { readUint32 } from '@kontiki/std';
 import {
   DEFAULT_MAX_FRAME_BYTES,
   DEFAULT_WINDOW_BYTES,
   ErrorCode,
   LARGEST_MAX_FRAME_BYTES,
   LARGEST_WINDOW_BYTES,
-  readUint32,
   Setting,
 } from './frame.js';
 

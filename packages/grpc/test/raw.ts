@@ -1,9 +1,10 @@
 /** A connection without a socket, and functions to play its client in frames. */
 
+import { readUint32 } from '@kontiki/std';
 import { Connection } from '../src/connection.js';
 import { Deadlines } from '../src/deadlines.js';
 import { nodeInflate } from '../src/driver/gunzip.js';
-import { Flag, FrameType, PREFACE, readUint32, writeFrameHeader } from '../src/frame.js';
+import { Flag, FrameType, PREFACE, writeFrameHeader } from '../src/frame.js';
 import { Budget } from '../src/guards.js';
 import { HpackDecoder } from '../src/hpack/decoder.js';
 import { type GrpcLimits, limitsOf } from '../src/limits.js';

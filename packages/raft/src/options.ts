@@ -75,6 +75,6 @@ export function resolveOptions(options: RaftOptions): ResolvedOptions {
   return resolved;
 }
 
-function invalid(message: string): RaftError {
+export function invalid(message: string): RaftError {
   return new RaftError('INVALID_OPTIONS', message);
 }

@@ -78,3 +78,9 @@ export class DirectoryLockedError extends Error {
     super(`${directory} is in use by ${holder}`);
   }
 }
+
+/** Whether the disk or the quota of the user is full. */
+export function isNoSpace(error: unknown): boolean {
+  const { code } = (error ?? {}) as { readonly code?: unknown };
+  return code === 'ENOSPC' || code === 'EDQUOT';
+}

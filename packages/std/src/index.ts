@@ -18,8 +18,10 @@ export {
   prefixEnd,
   printable,
   putLatin1,
+  readUint32,
   toLatin1,
   viewOf,
+  writeUint32,
 } from './bytes.js';
 export { checkOptions } from './check-options.js';
 export type { Clock, Timer } from './clock.js';
@@ -29,7 +31,7 @@ export { Pages, silentCounter, silentGauge, silentHistogram, silentLogger } from
 export { durationProblem, formatDuration, parseDuration } from './duration.js';
 export { editDistance } from './edit-distance.js';
 export { FairQueue } from './fair-queue.js';
-export { type DirectoryLock, DirectoryLockedError, type File, type FileSystem } from './file-system.js';
+export { type DirectoryLock, DirectoryLockedError, type File, type FileSystem, isNoSpace } from './file-system.js';
 export { guardCallbacks } from './guard-callbacks.js';
 export { Heap } from './heap.js';
 export { IntervalTree } from './interval-tree.js';

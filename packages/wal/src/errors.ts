@@ -1,3 +1,5 @@
+import { isNoSpace } from '@kontiki/std';
+
 /**
  * - `WAL_CORRUPT`: durable data is corrupt or missing. It is never repaired, skipped or returned.
  * - `WAL_MISSING`: there is no log, or it does not go back to the requested position.
@@ -52,12 +54,6 @@ export function corruptDirectory(directory: string, reason: string): WalError {
 /** The message of a `WAL_CORRUPT`, for callers that know a better remedy. */
 export function withoutRemedy({ message }: WalError): string {
   return message.replace(`. ${REMEDY}`, '');
-}
-
-/** Whether the disk or the quota is full. */
-function isNoSpace(error: unknown): boolean {
-  const code = (error as { code?: unknown } | undefined)?.code;
-  return code === 'ENOSPC' || code === 'EDQUOT';
 }
 
 /** Converts the error of a full disk to `WAL_NO_SPACE`; returns other errors unchanged. */

@@ -1,7 +1,7 @@
 import type { Member, Membership } from '@kontiki/cluster';
 import { LeaseError } from '@kontiki/lease';
 import { NO_NODE } from '@kontiki/raft';
-import type { Clock } from '@kontiki/std';
+import { type Clock, pause } from '@kontiki/std';
 import { ServerError } from '../errors.js';
 import type { Leadership } from './leadership.js';
 
@@ -69,7 +69,7 @@ export async function callLeader<T>(options: LeaderCallOptions, call: LeaderCall
       if (isFinal || call.signal?.aborted === true) throw error;
     }
     if (clock.monotonic() >= deadlineMs) throw new ServerError(leader === NO_NODE ? 'NoLeader' : 'Timeout');
-    await new Promise<void>((resolve) => void clock.after(RETRY_MS, resolve));
+    await pause(clock, RETRY_MS);
   }
 }
 

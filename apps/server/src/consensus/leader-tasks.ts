@@ -1,5 +1,5 @@
 import type { Lessor } from '@kontiki/lease';
-import type { Clock, Logger } from '@kontiki/std';
+import { type Clock, type Logger, pause } from '@kontiki/std';
 import type { Leadership } from './leadership.js';
 
 /** Work that only the leader does. */
@@ -65,7 +65,7 @@ export class LeaderTasks {
       } catch (error) {
         if (generation !== this.#generation) return;
         logger.warn('failed to start the leader tasks; trying again', { error: String(error) });
-        await new Promise<void>((resolve) => void clock.after(RETRY_MS, resolve));
+        await pause(clock, RETRY_MS);
       }
     }
   }

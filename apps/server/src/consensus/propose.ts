@@ -4,7 +4,7 @@ import { encodeRequest, headerOf } from '@kontiki/datadir';
 import type { EncodedOperation } from '@kontiki/proto';
 import { type MembershipChange, type RaftDriver, RaftError, type RaftErrorCode } from '@kontiki/raft';
 import type { Reply, Request } from '@kontiki/rules';
-import type { Clock } from '@kontiki/std';
+import { type Clock, pause } from '@kontiki/std';
 import type { Outcome } from '../apply/state-machine.js';
 import type { Waiter } from '../apply/waiter.js';
 import { MAX_OPEN_CALLS, MAX_UNAPPLIED_ENTRIES } from '../config/client-limits.js';
@@ -133,7 +133,7 @@ export class Proposer {
         const pending = error instanceof RaftError && error.code === 'CHANGE_PENDING';
         if (!pending) throw error;
         if (clock.monotonic() >= deadlineMs) throw new ServerError('Timeout', { cause: error });
-        await new Promise<void>((resolve) => void clock.after(CHANGE_RETRY_MS, resolve));
+        await pause(clock, CHANGE_RETRY_MS);
       }
     }
   }

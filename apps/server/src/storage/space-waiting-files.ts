@@ -1,4 +1,4 @@
-import { type Clock, type File, type FileSystem, type Logger, pause } from '@kontiki/std';
+import { type Clock, type File, type FileSystem, isNoSpace, type Logger, pause } from '@kontiki/std';
 
 const RETRY_MS = 100;
 
@@ -104,10 +104,4 @@ export class SpaceWaitingFiles {
       this.#waiting--;
     }
   }
-}
-
-/** Whether the disk or the quota of the user is full. */
-function isNoSpace(error: unknown): boolean {
-  const { code } = (error ?? {}) as { readonly code?: unknown };
-  return code === 'ENOSPC' || code === 'EDQUOT';
 }

@@ -1,3 +1,4 @@
+import { readUint32 } from '@kontiki/std';
 import { GrpcError } from '../errors.js';
 import { ReceiveWindow } from '../flow-control.js';
 import {
@@ -7,7 +8,6 @@ import {
   Flag,
   FrameType,
   PREFACE,
-  readUint32,
   Setting,
 } from '../frame.js';
 import { FrameReader, type FrameSink } from '../frame-reader.js';

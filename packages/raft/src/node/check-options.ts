@@ -1,4 +1,4 @@
-import { RaftError } from '../errors.js';
+import { invalid } from '../options.js';
 import type { NodeId } from '../types.js';
 import type { RaftNodeOptions } from './options.js';
 
@@ -42,8 +42,4 @@ export function checkNodeOptions<Result>(options: RaftNodeOptions<Result>): void
 export function checkNodeId(id: NodeId): void {
   if (typeof id !== 'bigint')
     throw invalid(`the id of a member must be a bigint such as 1n, is ${String(id)} (${typeof id})`);
-}
-
-function invalid(message: string): RaftError {
-  return new RaftError('INVALID_OPTIONS', message);
 }

@@ -1,4 +1,4 @@
-import { EMPTY } from '@kontiki/std';
+import { EMPTY, readUint32, writeUint32 } from '@kontiki/std';
 
 /**
  * Received chunks as one queue of bytes, from which fields of any length are read. Uses no memory beyond the chunks.
@@ -104,19 +104,8 @@ export function readUint64(bytes: Uint8Array, at: number = 0): number {
   return readUint32(bytes, at) * 0x1_0000_0000 + readUint32(bytes, at + 4);
 }
 
-function readUint32(bytes: Uint8Array, at: number): number {
-  return ((bytes[at]! << 24) | (bytes[at + 1]! << 16) | (bytes[at + 2]! << 8) | bytes[at + 3]!) >>> 0;
-}
-
 /** @param value  a safe integer that is not negative */
 export function writeUint64(bytes: Uint8Array, at: number, value: number): void {
   writeUint32(bytes, at, Math.floor(value / 0x1_0000_0000));
   writeUint32(bytes, at + 4, value >>> 0);
-}
-
-function writeUint32(bytes: Uint8Array, at: number, value: number): void {
-  bytes[at] = value >>> 24;
-  bytes[at + 1] = value >>> 16;
-  bytes[at + 2] = value >>> 8;
-  bytes[at + 3] = value;
 }

@@ -272,6 +272,6 @@ function decoded<T>(decode: () => T): T {
   }
 }
 
-function malformed(what: string): PeerError {
+export function malformed(what: string): PeerError {
   return new PeerError('MALFORMED_FRAME', what);
 }

@@ -13,9 +13,8 @@
  */
 import { entrySize, writeEntry } from '@kontiki/proto';
 import type { AppendMessage, Entry } from '@kontiki/raft';
-import { PeerError } from '../errors.js';
 import { allocate, ByteQueue, writeUint64 } from './byte-queue.js';
-import { checkNext, decodeEntry, decodeMessage, encodeMessage, typeOf } from './codec.js';
+import { checkNext, decodeEntry, decodeMessage, encodeMessage, malformed, typeOf } from './codec.js';
 import type { Emit, FrameDecoder, FrameEncoder } from './frames.js';
 import { checkedLength, LENGTH_BYTES } from './message-stream.js';
 
@@ -213,8 +212,4 @@ function encodeContinuation(entries: readonly Entry[], commit: number): Uint8Arr
   }
   writeUint64(frame, at, commit);
   return frame;
-}
-
-function malformed(what: string): PeerError {
-  return new PeerError('MALFORMED_FRAME', what);
 }
