@@ -1,9 +1,10 @@
 import { type Clock, type Logger, pause } from '@kontiki/std';
-import { BackupError, isBackupError } from '../errors.js';
+import { BackupError, isBackupError, isDamage } from '../errors.js';
 import { type DataName, INDEX_PREFIX, indexName, newDataName, parseIndexName } from '../format/file-names.js';
 import { encodeFormatFile, FORMAT, FORMAT_FILE, readFormatFile } from '../format/format-file.js';
 import {
   type DataFile,
+  decodeIndexRecord,
   encodeIndexRecord,
   type FullSnapshot,
   type IndexRecord,
@@ -78,11 +79,14 @@ export class IndexWriter {
       this.#store({ ...name, sequence: this.nextSequence }, contents, onBytes),
     );
     const added = this.#queue.then(async () => {
-      const indexed = { sequence: this.nextSequence, ...record, file };
-      await this.#untilStored(() => this.#index(indexed));
-      this.#lastSequence++;
-      this.#options.onAdded(indexed);
-      return indexed;
+      for (;;) {
+        const indexed = { sequence: this.nextSequence, ...record, file };
+        const isIndexed = await this.#untilStored(() => this.#index(indexed));
+        this.#lastSequence++;
+        if (!isIndexed) continue;
+        this.#options.onAdded(indexed);
+        return indexed;
+      }
     });
     this.#queue = added;
     return added;
@@ -93,8 +97,9 @@ export class IndexWriter {
     const { storage, logger } = this.#options;
     try {
       for (const { sequence, file } of records) {
-        await storage.remove(file.name);
+        // In this order no index file names a file that is gone.
         await storage.remove(indexName(sequence));
+        await storage.remove(file.name);
       }
     } catch (error) {
       if (!(error instanceof BackupError)) throw error;
@@ -116,21 +121,32 @@ export class IndexWriter {
     return { name, bytes: checksum.bytes, sha256: checksum.hex(), recipients: encryptor?.recipients ?? [] };
   }
 
-  async #index(record: IndexRecord): Promise<void> {
-    const { storage } = this.#options;
+  /** @returns false if a damaged file has the number of the record */
+  async #index(record: IndexRecord): Promise<boolean> {
+    const { storage, logger } = this.#options;
     const name = indexName(record.sequence);
     const bytes = encodeIndexRecord(record);
     // The name may be free because another writer has replaced that file since, and not every service refuses a second one.
     const listed = await listAll(storage, { prefix: INDEX_PREFIX, after: indexName(record.sequence - 1) });
     const later = listed.filter((file) => parseIndexName(file.name) !== undefined);
     try {
-      if (later.length === 0) return await storage.create(name, [bytes]);
+      if (later.length === 0) return await storage.create(name, [bytes]).then(() => true);
     } catch (error) {
       if (!isBackupError(error, 'EXISTS')) throw error;
     }
     // An attempt that seemed to fail may have written it.
-    const mayBeOwn = later.every((file) => file.name === name);
-    if (mayBeOwn && (await readUpTo(storage.read(name), MAX_INDEX_BYTES)).equals(bytes)) return;
+    if (later.every((file) => file.name === name)) {
+      const found = await readUpTo(storage.read(name), MAX_INDEX_BYTES);
+      if (found.equals(bytes)) return true;
+      try {
+        decodeIndexRecord(record.sequence, found);
+      } catch (error) {
+        if (!isDamage(error)) throw error;
+        // Nobody can tell whose it is. If it is another writer's, that one ends when it meets the next file.
+        logger.warn('a file of the backup cannot be used', { reason: error.message });
+        return false;
+      }
+    }
     throw new BackupError(
       'IN_USE',
       `another process has written to ${storage.location}: only one backup can write there`,
