@@ -27,6 +27,11 @@ export function sha256Hex(data: string | Uint8Array): string {
   return hash('sha256', data, 'hex');
 }
 
+/** The fingerprint of users and roles, given as the rows of their tables. */
+export function hashUsers(isAuthEnabled: boolean, authRevision: number, users: unknown, roles: unknown): string {
+  return sha256Hex(JSON.stringify([isAuthEnabled, authRevision, users, roles]));
+}
+
 /** For names of files that no other process chooses. */
 export function uniqueName(): string {
   return randomBytes(4).toString('hex');

@@ -8,6 +8,10 @@
 import type { Catalog } from './catalog.js';
 import type { Check, FullSnapshot, Segment } from './format/index-record.js';
 import { formatTime } from './format-time.js';
+import { hashUsers } from './hashes.js';
+
+/** Those of a cluster that has never had a user, a role or authentication: every change raises their revision. */
+const NO_USERS = hashUsers(false, 1, [], []);
 
 /** A sound full snapshot, and the sound files that continue it without a gap. */
 export interface Stretch {
@@ -68,9 +72,18 @@ export function changesUsers({ from, to }: Segment): boolean {
   return from.users !== to.users;
 }
 
+/**
+ * Whether a segment has revisions whose users are not known. Equal users at both ends prove nothing without a witness: a
+ * restore may have taken a change of them back, which was made again later.
+ */
+export function hidesUsers(segment: Segment): boolean {
+  const { from, to } = segment;
+  return to.revision - from.revision > 1 && (changesUsers(segment) || (!!to.isUnwitnessed && to.users !== NO_USERS));
+}
+
 export interface Ranges {
   readonly restorable: readonly RevisionRange[];
-  /** Their keys are known, but not whether they came before or after a change of users. */
+  /** Their keys are known, but not their users. */
   readonly keysOnly: readonly RevisionRange[];
 }
 
@@ -79,9 +92,10 @@ export function rangesOf(stretches: readonly Stretch[]): Ranges {
   const keysOnly: RevisionRange[] = [];
   for (const { chain, first, last, segments } of stretches) {
     let start = first;
-    for (const { from, to } of segments.filter(changesUsers)) {
+    for (const segment of segments.filter((each) => changesUsers(each) || hidesUsers(each))) {
+      const { from, to } = segment;
       restorable.push(rangeOf(chain, start, from));
-      if (to.revision - from.revision > 1) keysOnly.push(between(chain, from, to));
+      if (hidesUsers(segment)) keysOnly.push(between(chain, from, to));
       start = to;
     }
     restorable.push(rangeOf(chain, start, last));

@@ -2,15 +2,15 @@ import { request as requestPlain } from 'node:http';
 import { request as requestTls } from 'node:https';
 import type { Settings } from './settings.js';
 
-/** The metrics of a server by their names; those with labels added up. */
+/** The metrics of a server by their names; those with labels added up, and each as `name{labels}` too. */
 export type Metrics = ReadonlyMap<string, number>;
 
 /** @throws Error when the endpoint has no metrics for us */
-export async function fetchMetrics(endpoint: string, tls: Settings['tls']): Promise<Metrics> {
+export async function fetchMetrics(endpoint: string, tls: Settings['tls'], signal?: AbortSignal): Promise<Metrics> {
   const isTls = endpoint.startsWith('https://') || (tls !== undefined && !endpoint.startsWith('http://'));
   const url = `${/^https?:/.test(endpoint) ? '' : isTls ? 'https://' : 'http://'}${endpoint}/metrics`;
   const text = await new Promise<string>((resolve, reject) => {
-    const request = isTls ? requestTls(url, tls ?? {}) : requestPlain(url);
+    const request = isTls ? requestTls(url, { ...tls, signal }) : requestPlain(url, { signal });
     request.on('error', reject);
     request.on('response', (response) => {
       const chunks: Buffer[] = [];
@@ -21,8 +21,9 @@ export async function fetchMetrics(endpoint: string, tls: Settings['tls']): Prom
     request.end();
   });
   const metrics = new Map<string, number>();
-  for (const [, name = '', value] of text.matchAll(/^(\w+)(?:\{.*\})? (\S+)$/gm)) {
+  for (const [, name = '', labels, value] of text.matchAll(/^(\w+)(\{.*\})? (\S+)$/gm)) {
     metrics.set(name, (metrics.get(name) ?? 0) + Number(value));
+    if (labels !== undefined) metrics.set(name + labels, Number(value));
   }
   return metrics;
 }

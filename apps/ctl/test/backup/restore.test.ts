@@ -101,6 +101,22 @@ describe('a point', () => {
     await expect(world.restore(atTime(world.clock.now()))).rejects.toThrow('The nearest point is revision 5 (');
   });
 
+  it('says by time that the next change may have been made before it', async () => {
+    const world = await backedUp();
+    const writer = world.start();
+    await world.clock.advance(1);
+    const timeMs = world.clock.now();
+    await world.clock.advance(1);
+    world.cluster.put('b', '1');
+    await world.clock.advance(2_000);
+    await writer.stop();
+    expect(await world.restore(atTime(timeMs))).toMatchObject({
+      revision: 2,
+      notes: [expect.stringContaining('Revision 3 was received after that time')],
+    });
+    expect(await world.restore(atTime(timeMs + 2))).toMatchObject({ revision: 3 });
+  });
+
   it('is refused by a time that the clock has shown twice', async () => {
     const world = await backedUp();
     const writer = world.start();

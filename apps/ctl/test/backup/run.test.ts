@@ -90,6 +90,75 @@ describe('a backup that follows its cluster', () => {
   );
 });
 
+it('a writer goes on if an index file whose response it has missed is damaged before it looks', async () => {
+  const world = inBucket();
+  const { bucket } = world.place as BucketPlace;
+  const name = 'index-0000000002.json';
+  let puts = 0;
+  // After `backup.json`, the first index file and the changes. The snapshot is sent in parts.
+  const storage = bucket.storage((request) => (request === 'PutObject' && ++puts === 4 ? 'response lost' : undefined));
+  const writer = world.start({ storage });
+  await world.clock.advance(1);
+  world.cluster.put('a', '1');
+  await world.clock.advance(2_000);
+  expect([bucket.objects.has(name), world.health.newest?.revision]).toEqual([true, 1]);
+  world.flip(name);
+  await world.clock.advance(5_000);
+  expect(await writer.stop()).toBeUndefined();
+  expect([await latest(world), await chains(world)]).toEqual([2, 1]);
+});
+
+describe('between two checks', () => {
+  /** With users, and three members. */
+  async function backedUp(): Promise<World> {
+    const world = inBucket();
+    world.cluster.processes = [1, 2, 3];
+    world.cluster.toggleAuth();
+    for (const value of '12345') world.cluster.put('a', value);
+    await world.once();
+    return world;
+  }
+
+  it('a restore with the same keys and users is noticed by its raft log', async () => {
+    const world = await backedUp();
+    world.cluster.replace(world.cluster.state);
+    await world.once();
+    expect(await chains(world)).toBe(2);
+  });
+
+  it('a restart of all members keeps the chain, and leaves times and users in doubt', async () => {
+    const world = await backedUp();
+    const timeMs = world.clock.now();
+    world.cluster.restart();
+    await world.once();
+    await expect(world.restore({ point: { kind: 'time', timeMs } })).rejects.toThrow(
+      /may have been restored. The nearest points are revision 6 \(/,
+    );
+    world.cluster.restart();
+    for (const value of '67') world.cluster.put('a', value);
+    await world.once();
+    const point = { kind: 'revision', revision: 7 } as const;
+    await expect(world.restore({ point })).rejects.toThrow(/may have been restored.*revision 6 .*revision 8 /);
+    expect(await world.restore({ point, usersFrom: 'before' })).toMatchObject({ revision: 7, chain: 1 });
+  });
+
+  it.each([[[0, 1, 2]], [[2, 1, 0]], [[0, 2, 1]]])(
+    'a follower loses no point if members restart in turn: %j',
+    async (order) => {
+      const world = await backedUp();
+      const writer = world.start();
+      for (const member of order) {
+        await world.clock.advance(30_000);
+        world.cluster.restart(member);
+        for (const value of '67') world.cluster.put('a', value);
+      }
+      await world.clock.advance(30_000);
+      await writer.stop();
+      expect((await world.verify()).ranges).toMatchObject([{ firstRevision: 6, lastRevision: 12 }]);
+    },
+  );
+});
+
 describe('a run', () => {
   it('continues the chain if the cluster has compacted only what the backup has', async () => {
     const world = inBucket();

@@ -96,6 +96,48 @@ describe.each([
       await restored?.dispose();
     }
   });
+
+  it.skipIf(!isThere)('tells a member that has kept running from one that was restarted or restored', async () => {
+    const member = await ServerProcess.start({ kind });
+    const run = (words: string): Promise<Outcome> => ctl({ ETCDCTL_ENDPOINTS: member.endpoint }, ...words.split(' '));
+    const backUp = (): Promise<string> => succeeds(run(`backup run --once --to=${kind}-cron`));
+    const restore = (at: string | number): Promise<Outcome> =>
+      run(`backup restore --from=${kind}-cron --at=${at} --data-dir=${mkdtempSync(join(folder, 'restored-'))}`);
+    const put = async (count: number): Promise<void> => {
+      await using client = createClient({ endpoints: member.clientUrl });
+      for (let i = 0; i < count; i++) await client.put('a', String(i));
+    };
+    try {
+      await put(50);
+      await backUp();
+      const quiet = new Date().toISOString();
+      await backUp();
+      await member.stop();
+      await member.startAgain();
+      await put(2);
+      await backUp();
+      expect(await succeeds(restore(quiet))).toContain('Restored revision 51 ');
+      // There have never been users, so a restore could not have changed them.
+      expect(await succeeds(restore(52))).toContain('Restored revision 52 ');
+      const stopped = new Date().toISOString();
+      await member.stop();
+      await member.startAgain();
+      await backUp();
+      expect(await restore(stopped)).toMatchObject(fails('may have been restored. The nearest points are revision 53'));
+      await succeeds(run(`snapshot save ${kind}.db`));
+      await put(1);
+      const undone = new Date().toISOString();
+      await member.stop();
+      rmSync(member.dataDirectory, { recursive: true });
+      const peer = `--initial-cluster=default=${member.peerUrl} --initial-advertise-peer-urls=${member.peerUrl}`;
+      await succeeds(run(`snapshot restore ${kind}.db --data-dir=${member.dataDirectory} ${peer}`));
+      await member.startAgain();
+      expect((await run(`backup run --once --to=${kind}-cron`)).stderr).toContain('the cluster has another raft log');
+      expect(await restore(undone)).toMatchObject(fails('is not in the backup'));
+    } finally {
+      await member.dispose();
+    }
+  });
 });
 
 describe.skipIf(findKontiki() === undefined)('with a member', () => {

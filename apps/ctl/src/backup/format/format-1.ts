@@ -76,7 +76,7 @@ export async function readFormat1(
 }
 
 function checkAt(revision: number, timeMs: number): Check {
-  return { number: revision, revision, timeMs, keys: '', users: '' };
+  return { number: revision, revision, timeMs, keys: '', users: '', raftIndex: 0, witnesses: [] };
 }
 
 /** @returns undefined for an open file without changes */

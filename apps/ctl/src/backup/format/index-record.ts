@@ -17,6 +17,12 @@ export interface Check {
   readonly keys: string;
   /** Fingerprint of users, roles, and whether authentication is on. */
   readonly users: string;
+  /** The raft log had committed this entry, and the revision includes its effect. */
+  readonly raftIndex: number;
+  /** Processes of members that were part of the cluster at this check or shortly before. */
+  readonly witnesses: readonly string[];
+  /** No process is known to have run since the previous check, so the cluster may have been restored in between. */
+  readonly isUnwitnessed?: true;
 }
 
 export interface DataFile {

@@ -10,6 +10,9 @@ import type { Point } from './point.js';
 /** A time is restored from what the backup has seen up to then, unless the last look was longer ago than this. */
 export const MAX_SILENCE_MS = 30_000;
 
+/** Why the points between two checks are in doubt, although both may have found the same. */
+export const NO_WITNESS = 'no member is known to have kept running, so the cluster may have been restored';
+
 /** A state of the cluster that a backup has. */
 export interface Position {
   readonly stretch: Stretch;
@@ -82,7 +85,7 @@ export async function findPosition(reader: BackupReader, catalog: Catalog, wante
   if (!('before' in last)) return last;
   const moments = [last.before, last.after].map(describeMoment).join(' and ');
   throw refuse(
-    `the backup was not following the cluster at ${name}`,
+    `the backup was not following the cluster at ${name}${last.after.isUnwitnessed ? `, and ${NO_WITNESS}` : ''}`,
     `The nearest points are ${moments}; \`backup log\` shows the revisions between them`,
   );
 }
@@ -120,9 +123,9 @@ function findLatest(
   return { stretch, revision: last.revision, lastCheck: last.number, notes };
 }
 
-type Moment = Pick<Check, 'revision' | 'timeMs'>;
+type Moment = Pick<Check, 'revision' | 'timeMs' | 'isUnwitnessed'>;
 
-/** A time between two looks at the cluster, which has changed in between. */
+/** A time between two looks at the cluster, which may have changed in between. */
 interface Unseen {
   readonly stretch: Stretch;
   readonly before: Moment;
@@ -168,11 +171,17 @@ async function findTimeIn(
     if (isExact || (before.timeMs < timeMs && timeMs < after.timeMs)) {
       const position = { stretch, revision: before.revision, lastCheck: before.number, notes: [] };
       const isRecent = timeMs - before.timeMs <= MAX_SILENCE_MS;
-      const hasSameKeys = before.revision === after.revision;
+      // A restore may have taken changes back.
+      const hasSameKeys = before.revision === after.revision && !after.isUnwitnessed;
       const wasFollowing = entry.users === undefined;
       if (isExact || (hasSameKeys && before.users === after.users)) found.push(position);
-      else if (isRecent && wasFollowing) found.push({ ...position, revision: received });
-      else if (isRecent && hasSameKeys) {
+      else if (isRecent && wasFollowing) {
+        // Changes have no times of their own, and wait while the member or the storage is slow.
+        const note =
+          `Revision ${received + 1} was received after that time, and is left out; ` +
+          `it was made after ${formatTime(before.timeMs)}`;
+        found.push({ ...position, revision: received, notes: received < after.revision ? [note] : [] });
+      } else if (isRecent && hasSameKeys) {
         const times = `${formatTime(before.timeMs)} and ${formatTime(after.timeMs)}`;
         found.push({
           ...position,

@@ -7,10 +7,10 @@ import { type CheckEntry, type Entry, readSegment } from '../format/changes-file
 import { FORMAT_1_CHAIN } from '../format/format-1.js';
 import { type Check, type FullSnapshot, lastCheckOf, type Segment } from '../format/index-record.js';
 import { formatTime } from '../format-time.js';
-import { changesUsers } from '../restorable.js';
+import { changesUsers, hidesUsers } from '../restorable.js';
 import { type Extent, Scratch } from '../storage/scratch.js';
 import type { BackupReader } from './backup-reader.js';
-import { findPosition, type Position, type Wanted } from './find-point.js';
+import { findPosition, NO_WITNESS, type Position, type Wanted } from './find-point.js';
 
 /** For a lease that had ended before its TTL could be asked for. */
 const DEFAULT_TTL_SECONDS = 60;
@@ -21,7 +21,7 @@ const MAX_NAMED_LEASES = 5;
 type Rows = (readonly [Uint8Array, Uint8Array])[];
 
 export interface PointOptions extends Wanted {
-  /** For a revision that lies between two checks with different users: those of which. Default: it is refused. */
+  /** For a revision whose users are not known: those of which of the checks around it. Default: it is refused. */
   readonly usersFrom?: 'before' | 'after' | undefined;
   /** Called before files are read, with their size. It may throw. */
   readonly onPlan?: (position: Position, bytes: number) => void;
@@ -34,7 +34,7 @@ export interface RestorePoint extends AsyncDisposable {
   readonly full: FullSnapshot;
   readonly snapshot: Extent['file'];
   readonly changes: ChangeSource;
-  /** Leases that keys are attached to, and whose TTL at this point is not certain. */
+  /** Leases that keys may be attached to, and whose TTL at this point is not certain. */
   readonly uncertainLeases: readonly bigint[];
   /** The granted TTL of each lease, in seconds. In format 1 also of some that had ended. */
   readonly leases: ReadonlyMap<bigint, number>;
@@ -107,13 +107,14 @@ function pathTo({ stretch, revision, lastCheck, notAfterMs = Number.POSITIVE_INF
 }
 
 function checkUsers({ revision }: Position, last: Segment | undefined, { usersFrom }: PointOptions): void {
-  if (last === undefined || !changesUsers(last) || usersFrom !== undefined) return;
+  if (last === undefined || !hidesUsers(last) || usersFrom !== undefined) return;
   const { from, to } = last;
   if (revision <= from.revision || revision >= to.revision) return;
   const [before, after] = [from, to].map((check) => `revision ${check.revision} (${formatTime(check.timeMs)})`);
+  const reason = changesUsers(last) ? 'users, roles or authentication were changed' : NO_WITNESS;
   throw new BackupError(
     'UNKNOWN_POINT',
-    `the users at revision ${revision} are not known: users, roles or authentication were changed between the nearest ` +
+    `the users at revision ${revision} are not known: ${reason} between the nearest ` +
       `points, ${before} and ${after}. To take them from one of these, give --users-from=before or --users-from=after`,
   );
 }
@@ -209,7 +210,9 @@ async function replayChecks(
   if (after !== undefined && before.revision < revision) {
     const [earlier, later] = [before, after.check].map(({ timeMs }) => formatTime(timeMs));
     notes.push(`Leases without keys and alarms are as of the last check before this point, at ${earlier}`);
-    if (before.users !== after.check.users) {
+    // A restored cluster may have had the same keys with another lease of the same id.
+    if (after.check.isUnwitnessed) for (const id of leases.keys()) uncertain.add(id);
+    if (before.users !== after.check.users || (after.check.isUnwitnessed && usersFrom !== undefined)) {
       if (usersFrom === 'after') setUsers(tables, after);
       notes.push(`Users, roles and whether authentication is on are as of ${usersFrom === 'after' ? later : earlier}`);
     }
@@ -222,6 +225,7 @@ async function replayChecks(
   for (const { id } of attached.values()) {
     const ttl = certain.has(id) ? laterLeases.get(id) : undefined;
     if (ttl === undefined) uncertain.add(id);
+    else uncertain.delete(id);
     leases.set(id, ttl ?? leases.get(id) ?? laterLeases.get(id) ?? DEFAULT_TTL_SECONDS);
   }
   if (uncertain.size > 0) notes.push(describeUncertain([...uncertain], leases));
@@ -260,5 +264,5 @@ function sorted(rows: Rows): Rows {
 function describeUncertain(ids: readonly bigint[], leases: ReadonlyMap<bigint, number>): string {
   const named = ids.slice(0, MAX_NAMED_LEASES).map((id) => `${id.toString(16)} with ${leases.get(id)} s`);
   const more = ids.length > named.length ? ` and ${ids.length - named.length} more` : '';
-  return `The TTL of leases that lost their keys before a check saw them is not certain. Restored: ${named.join(', ')}${more}`;
+  return `No check has seen which TTL some leases had at this point. Restored: ${named.join(', ')}${more}`;
 }

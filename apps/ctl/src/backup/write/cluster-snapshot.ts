@@ -2,7 +2,7 @@ import { type CommandOptions, SnapshotReader } from '@kontiki/datadir/offline';
 import { lease } from '@kontiki/proto';
 import type { Clock } from '@kontiki/std';
 import { type Findings, type Row, USER_TABLES } from '../format/changes-file.js';
-import { KeyDigest, sha256Hex } from '../hashes.js';
+import { hashUsers, KeyDigest } from '../hashes.js';
 import type { Scratch } from '../storage/scratch.js';
 import type { ClusterStatus, SourceConnection } from './source.js';
 
@@ -15,6 +15,9 @@ export interface ClusterSnapshot {
   readonly findings: Findings;
   /** Fingerprint of users, roles, and whether authentication is on. */
   readonly users: string;
+  readonly witnesses: readonly string[];
+  /** The raft log had no later entry with an effect on the snapshot. */
+  readonly lastRaftIndex: number;
 }
 
 export interface ReceiveOptions extends CommandOptions {
@@ -29,11 +32,15 @@ export async function receiveSnapshot(
   options: ReceiveOptions,
 ): Promise<ClusterSnapshot> {
   const before = await connection.status();
+  const asking = connection.witnesses();
   let timeMs: number | undefined;
   for await (const chunk of connection.snapshot()) {
     timeMs ??= options.clock.now();
     options.onBytes((await scratch.append([chunk])).end);
   }
+  const witnesses = await asking;
+  // The connection has lasted, so the witnesses are those of the cluster that has sent the snapshot.
+  const { raftIndex: lastRaftIndex } = await connection.status();
   const reader = await SnapshotReader.open(scratch.file, options);
   const table = (name: string) => SnapshotReader.table(scratch.file, name);
   const users: Record<string, readonly Row[]> = {};
@@ -50,14 +57,16 @@ export async function receiveSnapshot(
   const leases = (await table('lease')).map(([, value]) => lease.Lease.decode(value));
   return {
     reader,
-    status: { clusterId: before.clusterId, revision, authRevision, isAuthEnabled },
+    status: { ...before, revision, authRevision, isAuthEnabled },
     timeMs: timeMs!,
     findings: {
       users,
       leases: leases.map(({ ID, TTL }) => [String(ID), TTL]),
       alarms: (await table('alarm')).map(([key]) => base64(key)).sort(),
     },
-    users: sha256Hex(JSON.stringify([isAuthEnabled, authRevision, users['authUsers'], users['authRoles']])),
+    users: hashUsers(isAuthEnabled, authRevision, users['authUsers'], users['authRoles']),
+    witnesses,
+    lastRaftIndex,
   };
 }
 

@@ -1,14 +1,18 @@
 import { type DeepPartial, type kv, type MethodDefinition, rpc } from '@kontiki/proto';
 import { CallError, toCallError } from '../../session/call-error.js';
+import { fetchMetrics } from '../../session/metrics.js';
 import type { Session } from '../../session/session.js';
 import { BackupError } from '../errors.js';
 import type { BackupSource, ClusterStatus, SourceConnection } from './source.js';
 
 const { path: WATCH } = rpc.WatchDefinition.methods.watch;
 const { path: SNAPSHOT, requestType, responseType } = rpc.MaintenanceDefinition.methods.snapshot;
+const { authStatus: AUTH_STATUS } = rpc.AuthDefinition.methods;
 /** The first key there can be, and as the end of a range: none. */
 const NUL = Uint8Array.of(0);
 const TIMEOUT_MS = 10_000;
+/** For all questions to one witness. A member that is down delays a run by this much. */
+const WITNESS_TIMEOUT_MS = 5_000;
 const NO_PERMISSION = /permission denied|user name is empty/;
 
 /** The cluster that a session is connected to. */
@@ -55,8 +59,29 @@ class MemberConnection implements SourceConnection {
   }
 
   async status(): Promise<ClusterStatus> {
-    const { header, authRevision, enabled } = await this.#call(rpc.AuthDefinition.methods.authStatus, {});
-    return { clusterId: header!.clusterId, revision: header!.revision, authRevision, isAuthEnabled: enabled };
+    const { raftIndex } = await this.#call(rpc.MaintenanceDefinition.methods.status, {});
+    const { header, authRevision, enabled: isAuthEnabled } = await this.#call(AUTH_STATUS, {});
+    return { clusterId: header!.clusterId, revision: header!.revision, raftIndex, authRevision, isAuthEnabled };
+  }
+
+  async witnesses(): Promise<readonly string[]> {
+    // A member that does not answer is no witness.
+    const asked = this.#session.client.endpoints.map((endpoint) => this.#witness(endpoint).catch(() => undefined));
+    return (await Promise.all(asked)).filter((name) => name !== undefined);
+  }
+
+  /** Only the metrics tell one process of a member from the next. They are read around a call that needs a quorum. */
+  async #witness(endpoint: string): Promise<string | undefined> {
+    const signal = AbortSignal.timeout(WITNESS_TIMEOUT_MS);
+    const before = await fetchMetrics(endpoint, this.#session.settings.tls, signal);
+    const { header } = await this.#session.call(AUTH_STATUS, {}, { endpoint, timeoutMs: WITNESS_TIMEOUT_MS });
+    const after = await fetchMetrics(endpoint, this.#session.settings.tls, signal);
+    const id = header!.memberId.toString(16);
+    // A proxy or load balancer may send the metrics of another process.
+    const [started, again] = [before, after].map((metrics) =>
+      metrics.get(`etcd_server_id{server_id="${id}"}`) === 1 ? metrics.get('process_start_time_seconds') : undefined,
+    );
+    return started !== undefined && started === again ? `${id}@${started}` : undefined;
   }
 
   async *snapshot(): AsyncGenerator<Uint8Array, void, undefined> {

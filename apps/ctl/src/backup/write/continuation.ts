@@ -1,6 +1,7 @@
 /*
  * Whether a backup can be continued. A cluster that was restored can have the same id and revisions as before, but other
- * changes; what cannot be shown to be the same history begins a new chain.
+ * changes. Other keys, or a raft log that is too short, show that, and begin a new chain. Only a process that has run all
+ * the time shows the opposite: a restart of all members can look exactly like a restore, in every byte that they send.
  */
 import { isOfBackup, readCatalogEnd } from '../catalog.js';
 import { BackupError, isDamage } from '../errors.js';
@@ -77,17 +78,26 @@ export async function findBackupEnd(options: ContinuationOptions): Promise<Backu
  */
 export async function findBreak(
   { clusterId, check }: ChainEnd,
-  { status, reader }: ClusterSnapshot,
+  { status, reader, lastRaftIndex }: ClusterSnapshot,
   fingerprintAt: (revision: number) => Promise<string>,
 ): Promise<string | undefined> {
   if (status.clusterId.toString(16) !== clusterId)
     return `the cluster is ${status.clusterId.toString(16)}, and was ${clusterId}`;
   if (status.revision < check.revision)
     return `the cluster is at revision ${status.revision}, and was at ${check.revision}`;
+  // Each revision takes an entry. A restore begins a new log, and keeps the revision.
+  if (lastRaftIndex - check.raftIndex < status.revision - check.revision) {
+    return `the cluster has another raft log: revision ${check.revision} had index ${check.raftIndex}, and ${status.revision} has ${lastRaftIndex}`;
+  }
   if (reader.compactedRevision > check.revision) {
     return `the cluster has compacted revision ${reader.compactedRevision}, and the backup ends at ${check.revision}`;
   }
   if ((await fingerprintAt(check.revision)) !== check.keys)
     return `the cluster has other keys at revision ${check.revision}`;
   return undefined;
+}
+
+/** Whether a member has run from the end of the chain to the snapshot, which no member does through a restore. */
+export function isWitnessed({ check }: ChainEnd, { witnesses }: ClusterSnapshot): boolean {
+  return witnesses.some((witness) => check.witnesses.includes(witness));
 }

@@ -12,6 +12,8 @@ const CHECK_MS = 5_000;
 const QUIET_MS = 60_000;
 /** A member without a leader delivers nothing, and keeps the connection. */
 const STALL_MS = 15_000;
+/** How often witnesses are looked for again, so that one is left after members were restarted in turn. */
+const WITNESS_MS = 15_000;
 /** The pause after a check is this many times as long as the cluster took to answer, however many leases it has. */
 const PAUSE_FACTOR = 4;
 
@@ -36,6 +38,8 @@ export class Follower {
   readonly #leases: LeaseTracker;
   readonly #watch: Watch;
   #alarms: readonly string[];
+  #witnesses: readonly string[];
+  #witnessedMs: number;
   /** Whether something other than the time waits to be stored. */
   #hasNews = false;
 
@@ -54,6 +58,8 @@ export class Follower {
     this.#digest = digest;
     this.#leases = new LeaseTracker(snapshot.findings);
     this.#alarms = snapshot.findings.alarms;
+    this.#witnesses = snapshot.witnesses;
+    this.#witnessedMs = options.clock.monotonic();
     this.#watch = new Watch(connection.watch(recorder.revision + 1), options.clock);
   }
 
@@ -77,6 +83,7 @@ export class Follower {
       const tookMs = await this.#check();
       if (tookMs === undefined) return;
       checkedMs = clock.monotonic();
+      if (checkedMs - this.#witnessedMs >= WITNESS_MS) void this.#findWitnesses();
       restMs = Math.min(PAUSE_FACTOR * tookMs, CHECK_MS);
       if (checkedMs - storedMs < (this.#hasNews ? intervalMs : Math.max(intervalMs, QUIET_MS))) continue;
       await this.#recorder.store();
@@ -85,9 +92,17 @@ export class Follower {
     } while (!signal.aborted && !isSnapshotDue());
   }
 
+  /** No check waits for this, since a member may hang. */
+  async #findWitnesses(): Promise<void> {
+    this.#witnessedMs = this.#options.clock.monotonic();
+    this.#witnesses = await this.#connection.witnesses();
+  }
+
   /** @returns how long the cluster took to tell its leases and alarms; undefined if its users have changed */
   async #check(): Promise<number | undefined> {
     const { clock, onRevision } = this.#options;
+    // They were found before the next call, which shows that this cluster was still running then.
+    const witnesses = this.#witnesses;
     const status = await this.#connection.status();
     const timeMs = clock.now();
     const known = this.#snapshot.status;
@@ -111,7 +126,7 @@ export class Follower {
     this.#hasNews ||= found.leases.length > 0 || alarms.join() !== this.#alarms.join();
     this.#alarms = alarms;
     await this.#recorder.check(
-      { timeMs, keys: this.#digest.fingerprint, users: this.#snapshot.users },
+      { timeMs, keys: this.#digest.fingerprint, users: this.#snapshot.users, raftIndex: status.raftIndex, witnesses },
       { ...found, alarms },
     );
     return tookMs;

@@ -15,7 +15,7 @@ import type { Encryptor } from '../storage/encryption.js';
 import { Scratch, type ScratchSpace } from '../storage/scratch.js';
 import type { Storage } from '../storage/storage.js';
 import { digestAt, receiveSnapshot } from './cluster-snapshot.js';
-import { findBackupEnd, findBreak } from './continuation.js';
+import { findBackupEnd, findBreak, isWitnessed } from './continuation.js';
 import { Follower } from './follower.js';
 import { IndexWriter } from './index-writer.js';
 import { type ChainEnd, Recorder } from './recorder.js';
@@ -188,9 +188,9 @@ class BackupRun {
         onProgress: ({ doneBytes, totalBytes }) =>
           say?.(`reading the snapshot: ${humanBytes(doneBytes)} of ${humanBytes(totalBytes)}`),
       });
-      const { reader, status, timeMs, users, findings } = snapshot;
+      const { reader, status, timeMs, users, witnesses, findings } = snapshot;
       const digest = await digestAt(reader, status.revision);
-      const state = { timeMs, keys: digest.fingerprint, users };
+      const state = { timeMs, keys: digest.fingerprint, users, raftIndex: status.raftIndex, witnesses };
       const fingerprintAt = async (revision: number): Promise<string> =>
         revision === status.revision ? state.keys : (await digestAt(reader, revision)).fingerprint;
       const reason = this.#end && (await findBreak(this.#end, snapshot, fingerprintAt));
@@ -210,7 +210,10 @@ class BackupRun {
         for await (const events of reader.changesAfter(recorder.revision)) await recorder.change(0, events);
         if (recorder.revision !== status.revision)
           throw new Error(`the snapshot has no changes after ${recorder.revision}`);
-        await recorder.check(state, findings);
+        const isUnwitnessed = !isWitnessed(this.#end, snapshot);
+        if (isUnwitnessed)
+          logger.info('no member is known to have run since the last check', { witnesses: witnesses.join() });
+        await recorder.check(isUnwitnessed ? { ...state, isUnwitnessed } : state, findings);
         await recorder.complete();
       }
       isKept = isFullDue;

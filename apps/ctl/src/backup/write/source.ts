@@ -4,6 +4,8 @@ import type { kv, rpc } from '@kontiki/proto';
 export interface ClusterStatus {
   readonly clusterId: bigint;
   readonly revision: number;
+  /** An index that the member had committed before the rest was read, and after all that it has sent earlier. */
+  readonly raftIndex: number;
   /** Changes with users and roles, and when authentication is switched off. */
   readonly authRevision: number;
   readonly isAuthEnabled: boolean;
@@ -25,6 +27,11 @@ export interface BackupSource {
 export interface SourceConnection {
   /** Must be linearizable. */
   status(): Promise<ClusterStatus>;
+  /**
+   * Names the processes of members that are part of a quorum now, as far as it can tell; it never rejects. Two processes
+   * must never have the same name.
+   */
+  witnesses(): Promise<readonly string[]>;
   /** The chunks of a snapshot file, as `snapshot save` writes it. It must have everything that `status` has reported. */
   snapshot(): AsyncIterable<Uint8Array>;
   /** All changes from a revision on, with the previous versions, in chunks of whole revisions. Fails if they are compacted. */

@@ -29,6 +29,8 @@ export interface ClusterState {
   readonly isAuthEnabled: boolean;
   readonly authRevision: number;
   readonly hasAlarm: boolean;
+  /** The state from which it has come. A restore brings that along. */
+  readonly previous?: ClusterState | undefined;
 }
 
 export const ALARM: rpc.AlarmMember = { memberID: 7n, alarm: rpc.AlarmType.NOSPACE };
@@ -36,6 +38,11 @@ export const ALARM: rpc.AlarmMember = { memberID: 7n, alarm: rpc.AlarmType.NOSPA
 export function emptyState(clusterId: bigint): ClusterState {
   const outside = { leases: new Map(), users: new Map(), roles: new Map(), hasAlarm: false };
   return { clusterId, revision: 1, compacted: -1, history: [], isAuthEnabled: false, authRevision: 1, ...outside };
+}
+
+/** A state and all that have led to it. */
+export function lineageOf(state: ClusterState): readonly ClusterState[] {
+  return state.previous === undefined ? [state] : [state, ...lineageOf(state.previous)];
 }
 
 export function keysOf(history: readonly Version[]): ReadonlyMap<string, Version> {

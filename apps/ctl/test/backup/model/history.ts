@@ -3,7 +3,7 @@ import { SeededRandom } from '@kontiki/std';
 import { isBackupError } from '../../../src/backup/errors.js';
 import type { Keep } from '../../../src/backup/prune.js';
 import { findStretches, type RevisionRange } from '../../../src/backup/restorable.js';
-import { emptyState } from './cluster-state.js';
+import { type ClusterState, emptyState } from './cluster-state.js';
 import type { Write } from './model-cluster.js';
 import { BucketPlace, DirectoryPlace } from './places.js';
 import { Promises, revisionsOf, type Troubles } from './promise.js';
@@ -47,6 +47,8 @@ class History {
   readonly steps: string[] = [];
   /** Wall times at which steps began. */
   readonly #times: number[] = [];
+  /** Wall times of changes that a restore has taken back. */
+  readonly #undoneTimes: number[] = [];
   #writer: Writer | undefined;
   #isFailing = false;
 
@@ -54,6 +56,8 @@ class History {
     this.#random = new SeededRandom(seed);
     const place = new (kind === 'directory' ? DirectoryPlace : BucketPlace)(this.#random.split());
     this.#world = new World(place, this.#oneIn(3));
+    if (this.#oneIn(2)) this.#world.cluster.processes = [1, 2, 3];
+    this.#world.cluster.hasMetrics = !this.#oneIn(8);
     this.promises = new Promises(this.#world, this.#troubles);
   }
 
@@ -71,7 +75,8 @@ class History {
       await clock.advance(2);
     }
     this.#writer?.kill();
-    await this.promises.checkAllPoints(Array.from({ length: 8 }, () => this.#pick(this.#times)));
+    const times = Array.from({ length: 8 }, () => this.#pick(this.#times));
+    await this.promises.checkAllPoints([...times, ...this.#undoneTimes]);
     // Nothing that has happened stops further backups.
     this.#setFailing(false);
     await this.#cron(DAY_MS);
@@ -89,10 +94,13 @@ class History {
       'switch authentication': [2, () => cluster.toggleAuth()],
       'switch the alarm': [1, () => cluster.change({ hasAlarm: !cluster.state.hasAlarm })],
       compact: [2, () => cluster.compact(Math.max(1, cluster.state.revision - this.#random.int(5)))],
-      'restore the cluster': [2, () => cluster.replace(this.#pick(cluster.moments).state, this.#pick([0, 0, 1e9]))],
-      'replace the cluster': [1, () => cluster.replace(emptyState(cluster.state.clusterId + this.#pick([0n, 1n])))],
+      'restore the cluster': [2, () => this.#replace(this.#pick(cluster.moments).state, this.#pick([0, 0, 1e9]))],
+      'restore it between two runs that find the same': [1, () => this.#restoreUnseen()],
+      'replace the cluster': [1, () => this.#replace(emptyState(cluster.state.clusterId + this.#pick([0n, 1n])))],
       'replace it by its twin': [2, () => this.#replaceByTwin()],
-      'restart the member': [1, () => cluster.restart()],
+      'restart all members': [1, () => cluster.restart()],
+      'restart a member': [3, () => cluster.restart(this.#random.int(cluster.processes.length))],
+      'change the leader': [1, () => cluster.changeLeader()],
       'silence the member': [1, () => this.#lag(() => cluster.silence())],
       'act during the next request': [2, () => this.#actMeanwhile()],
       'run by cron': [8, () => this.#cron(this.#pick([DAY_MS, DAY_MS, 1]))],
@@ -130,22 +138,48 @@ class History {
     cluster.put(this.#pick(KEYS), 'leased', id);
   }
 
+  #replace(state: ClusterState, bumpRevision = 0): void {
+    this.#world.cluster.replace(state, bumpRevision, this.#oneIn(2));
+  }
+
   /** The same id, revisions and last change, but one older value or a password is another. */
   #replaceByTwin(): void {
-    const { cluster } = this.#world;
-    const { state } = cluster;
-    const changed = this.#random.int(state.history.length + 1);
-    const history = state.history.map((each, i) =>
-      i === changed && each.version > 0 ? { ...each, value: 'twin' } : each,
-    );
-    const users = this.#oneIn(2) ? state.users : new Map([...state.users].map(([name]) => [name, 'twin']));
-    // Its past has happened too, unseen.
-    const past = [...new Set(history.map(({ modRevision }) => modRevision))].filter((each) => each >= state.compacted);
-    for (const revision of past.filter((each) => each >= (history[changed]?.modRevision ?? state.revision))) {
-      const before = cluster.moments.findLast((moment) => moment.state.revision === revision)?.state ?? state;
-      cluster.replace({ ...before, history: history.filter(({ modRevision }) => modRevision <= revision) });
-    }
-    cluster.replace({ ...state, history, users });
+    const { state } = this.#world.cluster;
+    const changed = state.history[this.#random.int(state.history.length + 1)];
+    const hasOtherPasswords = this.#oneIn(2);
+    const twinOf = ({ history, users, previous, ...rest }: ClusterState): ClusterState => ({
+      ...rest,
+      history: history.map((each) => (each === changed && each.version > 0 ? { ...each, value: 'twin' } : each)),
+      users: hasOtherPasswords ? new Map([...users].map(([name]) => [name, 'twin'])) : users,
+      previous: previous && twinOf(previous),
+    });
+    this.#replace(twinOf(state));
+  }
+
+  /** A restore takes back a write that no run has seen, or an earlier change, which is then made again in another way. */
+  async #restoreUnseen(): Promise<void> {
+    const { cluster, clock } = this.#world;
+    const [id, key] = [this.#pick(LEASES), this.#pick(KEYS)];
+    const lease = (ttlSeconds: number): void => {
+      cluster.revoke(id);
+      cluster.grant(id, ttlSeconds);
+      cluster.put(key, 'leased', id);
+    };
+    const [change, again] = this.#pick<readonly [() => void, readonly (() => void)[]]>([
+      [() => undefined, []],
+      [() => cluster.toggleAuth(), [() => this.#write(), () => cluster.toggleAuth(), () => this.#write()]],
+      [() => lease(10), [() => lease(20), () => cluster.put('other', ''), () => lease(10)]],
+    ]);
+    const saved = cluster.state;
+    change();
+    await this.#cron(DAY_MS);
+    this.#write();
+    await clock.advance(2);
+    this.#undoneTimes.push(clock.now());
+    await clock.advance(2);
+    this.#replace(saved);
+    for (const step of again) step();
+    await this.#cron(DAY_MS);
   }
 
   #actMeanwhile(): void {
@@ -199,8 +233,6 @@ class History {
       return;
     }
     const error = await this.#writer.stop();
-    // A writer that has lost the response for an index file cannot recognize it once it is damaged.
-    if (isBackupError(error, 'IN_USE') && this.#troubles.damaged.size > 0) return;
     if (error !== undefined && !isBackupError(error, 'STORAGE')) throw error;
   }
 
@@ -218,6 +250,7 @@ class History {
     this.#writer?.kill(Number.POSITIVE_INFINITY);
     const before = await this.promises.verify();
     if (before === undefined) return;
+    this.promises.forgetLastRun();
     const keep: Keep = this.#oneIn(2) ? { fulls: 1 + this.#random.int(2) } : { ageMs: this.#pick([0, 10_000, 40_000]) };
     await this.#world.prune(keep, this.#pick([1, 3, 1e9, 1e9])).catch((error: Error) => {
       if (error.message !== 'killed' && before.ranges.length > 0) throw error;

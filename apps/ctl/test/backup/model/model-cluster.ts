@@ -23,19 +23,25 @@ export interface Moment {
 export class ModelCluster implements BackupSource {
   readonly #clock: Clock;
   readonly moments: Moment[] = [];
-  /** Counts the processes of its member. */
+  /** The process of each member. All have different numbers. */
+  processes: readonly number[] = [1];
+  /** Whether they tell that in their metrics. */
+  hasMetrics = true;
+  #connections = 0;
+  /** Connections end when it changes. */
   #generation = 0;
+  #raftIndex = 1;
   #wake = new Set<() => void>();
   /** Connections fail as long as it is set. */
   isDown = false;
-  /** The watches of this process deliver nothing more and stay connected, as without a leader. */
+  /** The watches of this generation deliver nothing more and stay connected, as without a leader. */
   #silentGeneration = -1;
   /** Called when a snapshot has been sent, and before leases are listed: the cluster does not wait for its backup. */
   meanwhile: () => void = () => undefined;
   /** The moments of which it has sent one. */
   readonly snapshots: Moment[] = [];
-  /** When it was restored or replaced. */
-  readonly replacedMs: number[] = [];
+  /** How often it was restored or replaced. */
+  replacements = 0;
 
   constructor(clock: Clock) {
     this.#clock = clock;
@@ -47,8 +53,7 @@ export class ModelCluster implements BackupSource {
   }
 
   change(changes: Partial<ClusterState>): void {
-    this.moments.push({ timeMs: this.#clock.now(), state: { ...this.state, ...changes } });
-    this.#notify();
+    this.#enter({ ...this.state, ...changes, previous: this.state });
   }
 
   /** Applies writes of different keys as one revision, if there is anything to change. */
@@ -107,19 +112,31 @@ export class ModelCluster implements BackupSource {
     });
   }
 
-  /** Starts the member anew, with the state of a restore. */
-  replace(state: ClusterState, bumpRevision = 0): void {
+  /**
+   * Starts all members anew, with the state of a restore.
+   * @param keepsLog  the raft log is as long as if they were only restarted, as after an old copy of their disks has caught up
+   */
+  replace(state: ClusterState, bumpRevision = 0, keepsLog = false): void {
     this.restart();
-    this.replacedMs.push(this.#clock.now());
+    this.replacements++;
     const revision = state.revision + bumpRevision;
+    this.#raftIndex = keepsLog ? this.#raftIndex + Math.max(0, revision - this.state.revision) : this.processes.length;
     const bump = { key: '', value: '', createRevision: 0, modRevision: revision, version: 0, lease: 0n };
-    this.change(
-      bumpRevision === 0 ? state : { ...state, revision, compacted: revision, history: [...state.history, bump] },
-    );
+    const bumped = { ...state, revision, compacted: revision, history: [...state.history, bump], previous: state };
+    this.#enter(bumpRevision === 0 ? state : bumped);
   }
 
-  restart(): void {
+  /** @param member  default: all at once */
+  restart(member?: number): void {
+    const last = Math.max(...this.processes);
+    this.processes = this.processes.map((process, i) => (i === (member ?? i) ? last + 1 + i : process));
+    this.#notify();
+  }
+
+  /** Calls fail, and no process ends. */
+  changeLeader(): void {
     this.#generation++;
+    this.#raftIndex++;
     this.#notify();
   }
 
@@ -129,17 +146,20 @@ export class ModelCluster implements BackupSource {
   }
 
   async connect(signal: AbortSignal): Promise<SourceConnection> {
-    if (this.#silentGeneration === this.#generation) this.restart();
+    if (this.#silentGeneration === this.#generation) this.changeLeader();
     const generation = this.#generation;
+    const process = this.processes[this.#connections++ % this.processes.length]!;
     const alive = (): ClusterState => {
       signal.throwIfAborted();
-      if (this.isDown || generation !== this.#generation) throw new Error('connection refused');
+      const isBroken = this.isDown || generation !== this.#generation || !this.processes.includes(process);
+      if (isBroken) throw new Error('connection refused');
       return this.state;
     };
     alive();
     signal.addEventListener('abort', () => this.#notify());
     return {
-      status: async () => alive(),
+      status: async () => ({ ...alive(), raftIndex: this.#raftIndex }),
+      witnesses: async () => (this.hasMetrics && !this.isDown ? this.processes.map(String) : []),
       snapshot: () => this.#snapshot(alive),
       watch: (fromRevision) => this.#watch(alive, fromRevision),
       leases: async () => {
@@ -178,6 +198,12 @@ export class ModelCluster implements BackupSource {
         return { type, kv: toKeyValue(version), prevKv: previous && toKeyValue(previous) };
       });
     }
+  }
+
+  #enter(state: ClusterState): void {
+    this.moments.push({ timeMs: this.#clock.now(), state });
+    this.#raftIndex++;
+    this.#notify();
   }
 
   #notify(): void {

@@ -22,6 +22,13 @@ const MUTANTS: Readonly<Record<string, readonly Change[]>> = {
   'another history with the same revisions is continued': [
     ['continuation.ts', '(await fingerprintAt(check.revision)) !== check.keys', 'false'],
   ],
+  'a restart of all members counts as witnessed': [['run.ts', '!isWitnessed(this.#end, snapshot)', 'false']],
+  'a time is restored although no member has kept running': [['find-point.ts', ' && !after.isUnwitnessed', '']],
+  'equal users at two checks are taken for those between': [['restorable.ts', '!!to.isUnwitnessed', 'false']],
+  'the leases of a restored cluster are taken for the earlier ones': [
+    ['restore-point.ts', 'for (const id of leases.keys()) uncertain.add(id)', ''],
+  ],
+  'every run doubts the one before': [['run.ts', '!isWitnessed(this.#end, snapshot)', 'true']],
   'a time at which the backup was away gives an older point': [
     ['find-point.ts', 'found.push({ stretch, before, after })', 'found.push(position)'],
   ],

@@ -11,7 +11,7 @@ import { MAX_SILENCE_MS } from '../../../src/backup/read/find-point.js';
 import type { PointOptions } from '../../../src/backup/read/restore-point.js';
 import { findStretches, type RevisionRange, rangesOf } from '../../../src/backup/restorable.js';
 import type { Verification } from '../../../src/backup/verify.js';
-import { type Contents, contentsOf } from './cluster-state.js';
+import { type ClusterState, type Contents, contentsOf, lineageOf } from './cluster-state.js';
 import type { Moment } from './model-cluster.js';
 import type { Restored, World } from './world.js';
 
@@ -24,11 +24,21 @@ export interface Troubles {
   hasLagged: boolean;
 }
 
+/** A moment at which the backup was up to date. */
+interface Run {
+  readonly state: ClusterState;
+  readonly chain: number;
+  readonly timeMs: number;
+  readonly processes: readonly number[];
+  readonly replacements: number;
+}
+
 export class Promises {
   readonly #world: World;
   readonly #troubles: Troubles;
   /** That were compared with the model. */
   restores = 0;
+  #lastRun: Run | undefined;
 
   constructor(world: World, troubles: Troubles) {
     this.#world = world;
@@ -46,6 +56,36 @@ export class Promises {
     });
     const restored = await this.#restore({ point: { kind: 'latest' } });
     assert.deepEqual(all(restored), all(contentsOf(moment.state)));
+    const { processes, replacements } = this.#world.cluster;
+    const { timeMs } = this.#world.health.newest!;
+    const run = { state: moment.state, chain: restored.chain, timeMs, processes, replacements };
+    if (this.#lastRun !== undefined) await this.#checkNothingLost(this.#lastRun, run);
+    this.#lastRun = run;
+  }
+
+  /** The points after it may be removed. */
+  forgetLastRun(): void {
+    this.#lastRun = undefined;
+  }
+
+  /** Restarts, changes of the leader, and writers that end or fail cost only the points that nobody can know. */
+  async #checkNothingLost(before: Run, after: Run): Promise<void> {
+    const { damaged, hasClockJumped } = this.#troubles;
+    const [firstRevision, lastRevision] = [before.state.revision, after.state.revision];
+    if (damaged.size > 0 || before.replacements !== after.replacements || after.state.compacted > firstRevision) return;
+    assert.equal(after.chain, before.chain, 'a new chain without a reason');
+    if (contentsOf(before.state).users !== contentsOf(after.state).users) return;
+    const hasWitness =
+      this.#world.cluster.hasMetrics && after.processes.some((each) => before.processes.includes(each));
+    if (hasWitness || (after.state.authRevision === 1 && !after.state.isAuthEnabled)) {
+      const { ranges } = listBackup(await readCatalog(this.#world.reading));
+      const listed = ranges.filter(({ chain }) => chain === after.chain).flatMap(revisionsOf);
+      const lost = revisionsOf({ firstRevision, lastRevision }).filter((revision) => !listed.includes(revision));
+      assert.deepEqual(lost, [], `the revisions ${lost} are lost without a reason`);
+    }
+    if (hasWitness && firstRevision === lastRevision && !hasClockJumped) {
+      await this.#checkTime(Math.floor((before.timeMs + after.timeMs) / 2), after.chain);
+    }
   }
 
   /** @returns undefined if there is no backup yet */
@@ -69,9 +109,13 @@ export class Promises {
       assert.deepEqual(listBackup(await readCatalog(this.#world.reading)).ranges, ranges);
     const highest = Math.max(...catalog.records.map((record) => lastCheckOf(record).revision));
     for (const range of ranges) {
+      // Of two ranges with the same revision the later one counts.
+      const { lastTimeMs } = ranges.findLast(({ chain }) => chain === range.chain)!;
+      const states = this.#statesOf({ ...range, lastTimeMs });
       for (const revision of revisionsOf(range)) {
         const restored = await this.#restore({ point: { kind: 'revision', revision }, chain: range.chain });
-        this.#expectOneOf(restored, this.#momentsOf(range, revision), `revision ${revision} of chain ${range.chain}`);
+        const candidates = states.filter((state) => state.revision === revision);
+        this.#expectOneOf(restored, candidates, `revision ${revision} of chain ${range.chain}`);
         assert(restored.bumpRevision === 0 || revision + restored.bumpRevision > highest + 1e8, 'revisions come again');
       }
       for (const timeMs of new Set([range.firstTimeMs, range.lastTimeMs])) await this.#checkTime(timeMs, range.chain);
@@ -80,11 +124,10 @@ export class Promises {
       const wanted = { point: { kind: 'revision', revision: range.firstRevision }, chain: range.chain } as const;
       await assert.rejects(this.#restore(wanted), /--users-from/);
       const restored = await this.#restore({ ...wanted, usersFrom: 'after' });
-      const moments = this.#momentsOf(range, range.firstRevision);
-      assert(
-        moments.some(({ state }) => contentsOf(state).keys === restored.keys),
-        'wrong keys',
-      );
+      const states = this.#statesOf({ ...range, firstRevision: range.firstRevision - 1 });
+      const isRight = (state: ClusterState): boolean =>
+        state.revision === range.firstRevision && contentsOf(state).keys === restored.keys;
+      assert(states.some(isRight), 'wrong keys');
     }
     for (const timeMs of sampleTimes) await this.#checkTime(timeMs);
     await this.checkLatest();
@@ -102,7 +145,12 @@ export class Promises {
     const reported = moments.findIndex(
       ({ state }, i) => state.revision === newest?.revision && this.#wasAt(i, newest.timeMs),
     );
-    this.#expectOneOf(restored, moments.slice(this.#troubles.hasClockJumped ? 0 : Math.max(0, reported)), 'latest');
+    const since = moments.slice(this.#troubles.hasClockJumped ? 0 : Math.max(0, reported));
+    this.#expectOneOf(
+      restored,
+      since.map(({ state }) => state),
+      'latest',
+    );
   }
 
   /** @param chain  that lists this time, which must be restored then */
@@ -111,23 +159,24 @@ export class Promises {
     const restoring = this.#restore({ point: { kind: 'time', timeMs }, chain });
     const restored = await (chain === undefined || hasClockJumped ? restoring.catch(ifRefused) : restoring);
     if (restored === undefined) return;
-    const isEarlier = hasLagged || restored.notes.some((note) => note.startsWith('Users or roles were changed'));
-    const fromMs = timeMs - (isEarlier ? MAX_SILENCE_MS : 0);
-    // What a restore takes back between two checks that find the same is not seen.
-    const { replacedMs, snapshots } = this.#world.cluster;
-    const undoneMs = replacedMs.find((ms) => ms > timeMs) ?? Number.POSITIVE_INFINITY;
-    const next = snapshots.find((each) => each.timeMs > timeMs);
-    const unseen = next !== undefined && next.timeMs >= undoneMs ? [next] : [];
-    const moments = this.#world.cluster.moments.filter((_, i) => hasClockJumped || this.#wasAt(i, fromMs, timeMs));
-    this.#expectOneOf(restored, [...unseen, ...moments], new Date(timeMs).toISOString());
+    const says = (text: string): boolean => restored.notes.some((note) => note.includes(text));
+    const isEarlier = (hasLagged && says('was received after that time')) || says('Users or roles were changed');
+    const states = this.#statesBetween(timeMs - (isEarlier ? MAX_SILENCE_MS : 0), timeMs);
+    this.#expectOneOf(restored, states, new Date(timeMs).toISOString());
   }
 
-  #momentsOf({ firstTimeMs }: RevisionRange, revision: number): readonly Moment[] {
-    const { hasClockJumped, hasLagged } = this.#troubles;
-    // A restored cluster brings revisions of earlier times. Of two ranges with the same revision the later one counts.
-    const isAnyTime = hasClockJumped || hasLagged || this.#world.cluster.replacedMs.length > 0;
-    const isInRange = (i: number): boolean => isAnyTime || this.#wasAt(i, firstTimeMs, Number.POSITIVE_INFINITY);
-    return this.#world.cluster.moments.filter(({ state }, i) => state.revision === revision && isInRange(i));
+  /**
+   * What the revisions of a range stand for: the states that the cluster had in its time, and those that have led to them
+   * since its first revision. These can be older than the range if a restore has brought them.
+   */
+  #statesOf({ firstRevision, firstTimeMs, lastTimeMs }: RevisionRange): readonly ClusterState[] {
+    const states = this.#statesBetween(firstTimeMs, lastTimeMs);
+    return [...new Set([...states, ...states.flatMap(lineageOf).filter(({ revision }) => revision > firstRevision)])];
+  }
+
+  #statesBetween(fromMs: number, toMs: number): readonly ClusterState[] {
+    const isBetween = (i: number): boolean => this.#troubles.hasClockJumped || this.#wasAt(i, fromMs, toMs);
+    return this.#world.cluster.moments.flatMap(({ state }, i) => (isBetween(i) ? state : []));
   }
 
   /** Whether the cluster had a state within a period. */
@@ -136,22 +185,11 @@ export class Promises {
     return moments[position]!.timeMs <= toMs && (moments[position + 1]?.timeMs ?? Number.POSITIVE_INFINITY) >= fromMs;
   }
 
-  #expectOneOf(restored: Restored, moments: readonly Moment[], name: string): void {
-    const candidates = moments.flatMap((moment) => [contentsOf(moment.state), ...this.#seenOtherwise(moment)]);
+  #expectOneOf(restored: Restored, states: readonly ClusterState[], name: string): void {
+    const candidates = states.map(contentsOf);
     if (candidates.some((truth) => isSame(restored, truth))) return;
     const nearest = candidates.findLast(({ revision }) => revision === restored.revision) ?? candidates.at(-1);
     assert.fail(`wrong restore of ${name}: ${inspect(restored)}\nthe cluster had ${inspect(nearest)}`);
-  }
-
-  /** Nobody can tell that a restore has taken a change of users back, if the next check finds that it was made again. */
-  #seenOtherwise({ timeMs, state }: Moment): readonly Contents[] {
-    const { replacedMs, snapshots } = this.#world.cluster;
-    const sinceMs = replacedMs.findLast((ms) => ms <= timeMs) ?? Number.NEGATIVE_INFINITY;
-    const before = snapshots.findLast((each) => each.timeMs <= timeMs);
-    const after = snapshots.find((each) => each.timeMs > timeMs);
-    if (before === undefined || after === undefined || before.timeMs >= sinceMs) return [];
-    const { users } = contentsOf(after.state);
-    return contentsOf(before.state).users === users ? [{ ...contentsOf(state), users }] : [];
   }
 
   async #restore(options: PointOptions): Promise<Restored> {
@@ -172,6 +210,9 @@ function ifRefused(error: unknown): undefined {
   return undefined;
 }
 
-export function revisionsOf({ firstRevision, lastRevision }: RevisionRange): readonly number[] {
+export function revisionsOf({
+  firstRevision,
+  lastRevision,
+}: Pick<RevisionRange, 'firstRevision' | 'lastRevision'>): readonly number[] {
   return Array.from({ length: lastRevision - firstRevision + 1 }, (_, i) => firstRevision + i);
 }
