@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { runGuide } from '@kontiki-tools/acceptance/guides';
 import { findKubernetes, integerArgument, programOf, repositoryRoot, type ServerKind } from '@kontiki-tools/harness';
 import { Argument, Command, Option } from 'commander';
-import { backUpAndRestore } from './control-plane/backup.js';
+import { BACKUP_PATIENCE, backUpAndRestore } from './control-plane/backup.js';
 import { runControlPlane } from './control-plane/run.js';
 import { missingGo, runGoTests } from './go-test.js';
 import { PACKAGE_NAMES, type PackageName } from './packages.js';
@@ -71,7 +71,8 @@ async function runScenario(name: Scenario): Promise<boolean> {
     } else {
       const size = { objects: OBJECTS, kills: kills ?? DEFAULT_KILLS };
       const options = { ...server, ...size, kind: against, hasProxy: name === 'proxy', programs, report };
-      await runControlPlane(options, name === 'backup' ? backUpAndRestore : undefined);
+      if (name === 'backup') await runControlPlane({ ...options, ...BACKUP_PATIENCE }, backUpAndRestore);
+      else await runControlPlane(options);
     }
     report('passed');
     return true;

@@ -3,21 +3,26 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { findBackupProgram, freePorts, type S3Fault, S3Server } from '@kontiki-tools/harness';
-import type { ControlPlane } from './control-plane.js';
+import type { ControlPlane, ControlPlaneOptions } from './control-plane.js';
 import type { Scenario } from './run.js';
 import { responseOf, type Store } from './store.js';
 import { until } from './until.js';
-import { deploy, scale } from './workload.js';
+import { deploy, podsAreScheduled, scale } from './workload.js';
 
 const PLACE = 's3://backups/kubernetes';
 const NAMESPACE = '/api/v1/namespaces/shop';
+const PODS = `${NAMESPACE}/pods`;
+/** Without pods. */
 const COLLECTIONS = [
-  ...['pods', 'secrets', 'configmaps', 'serviceaccounts'].map((name) => `${NAMESPACE}/${name}`),
+  ...['secrets', 'configmaps', 'serviceaccounts'].map((name) => `${NAMESPACE}/${name}`),
   ...['deployments', 'replicasets'].map((name) => `/apis/apps/v1/namespaces/shop/${name}`),
   ...['/api/v1/namespaces', '/api/v1/nodes', '/apis/kontiki.test/v1/rafts'],
 ];
 /** One request in three fails. */
 const FAULTS: readonly (S3Fault | undefined)[] = [500, undefined, undefined, 503, undefined, undefined];
+
+/** The revision of a dry run is not compacted before its undo, and the controllers outlast the restore. */
+export const BACKUP_PATIENCE: Partial<ControlPlaneOptions> = { compactionSeconds: 90, renewSeconds: 600 };
 
 /**
  * Backs up a control plane, encrypted, to an S3 server that fails and is killed. A deleted namespace is put back while
@@ -33,8 +38,9 @@ export const backUpAndRestore: Scenario = async (plane, store, _, step, workspac
     const identity = join(workspace.directory, 'backup.key');
     await workspace.run(keygen, ['-o', identity]);
     const recipient = (await workspace.run(keygen, ['-y', identity])).trim();
-    const backup = (name: string, ...args: readonly string[]): Promise<string> =>
-      workspace.run('env', [...command, name, `--from=${PLACE}`, `--identity-file=${identity}`, ...args]);
+    const withoutKey = (...args: readonly string[]): Promise<string> =>
+      workspace.run('env', [...command, ...args, `--from=${PLACE}`]);
+    const backup = (...args: readonly string[]): Promise<string> => withoutKey(...args, `--identity-file=${identity}`);
     let requests = 0;
     s3.faultOf = () => FAULTS[requests++ % FAULTS.length];
     const metrics = `127.0.0.1:${(await freePorts(1))[0]}`;
@@ -58,16 +64,16 @@ export const backUpAndRestore: Scenario = async (plane, store, _, step, workspac
       await isBackedUp();
     });
     await step('a deleted namespace is found and put back without a stop', async () => {
-      const objects = await objectsOf(plane);
+      const objects = await objectsOf(plane, COLLECTIONS);
       const since = new Date().toISOString();
       await plane.api.call('DELETE', NAMESPACE);
       await until('the namespace is gone', () => finishDeletion(plane));
       await isBackedUp();
       const log = (await backup('log', `--since=${since}`)).split('\n').map((line) => line.split('  '));
       const [mistake] = log.find(([, , , key]) => key === '/registry/namespaces/shop')!;
-      // Events are left to expire.
+      // A replica set that is back creates pods at once, and would race with the old ones. Events are left to expire.
       const prefixes = new Set(
-        log.flatMap(([, , , key = '']) => /^\/registry\/(?!events)[^/]+\/shop(?:\/|$)/.exec(key) ?? []),
+        log.flatMap(([, , , key = '']) => /^\/registry\/(?!events|pods)[^/]+\/shop(?:\/|$)/.exec(key) ?? []),
       );
       const undo = [
         '--into-cluster',
@@ -76,12 +82,13 @@ export const backUpAndRestore: Scenario = async (plane, store, _, step, workspac
       ];
       const [apply] = /--apply \d+/.exec(await backup('restore', ...undo))!;
       const result = await backup('restore', ...undo, ...apply.split(' '));
-      await expectObjects(plane, objects);
-      return `${result.trim().split('\n').at(-1)}; ${objects.length} objects are the same`;
+      await expectObjects(plane, COLLECTIONS, objects);
+      await podsAreScheduled(plane, 10);
+      return `${result.trim().split('\n').at(-1)}; ${objects.length} objects are the same, and 10 pods are new`;
     });
     await step('the data of all members is deleted, and restored to a time', async () => {
       await isBackedUp();
-      const objects = await objectsOf(plane);
+      const objects = await objectsOf(plane, [PODS, ...COLLECTIONS]);
       const keys = await keysOf(store);
       const timeMs = Date.now();
       await isBackedUp();
@@ -89,29 +96,27 @@ export const backUpAndRestore: Scenario = async (plane, store, _, step, workspac
       await isBackedUp();
       await Promise.all(store.members.map(({ process }) => process.kill()));
       const cluster = store.members.map(({ process }, i) => `m${i + 1}=${process.peerUrl}`).join();
-      for (const [i, { process }] of store.members.entries()) {
-        rmSync(process.dataDirectory, { recursive: true });
-        const member = [
-          `--name=m${i + 1}`,
-          `--initial-cluster=${cluster}`,
-          `--initial-advertise-peer-urls=${process.peerUrl}`,
-        ];
-        await backup(
-          'restore',
-          `--at=${new Date(timeMs).toISOString()}`,
-          `--data-dir=${process.dataDirectory}`,
-          ...member,
-        );
-      }
+      const restore = (i: number): Promise<string> => {
+        const { dataDirectory, peerUrl } = store.members[i]!.process;
+        const member = [`--name=m${i + 1}`, `--initial-cluster=${cluster}`, `--initial-advertise-peer-urls=${peerUrl}`];
+        return backup('restore', `--at=${new Date(timeMs).toISOString()}`, `--data-dir=${dataDirectory}`, ...member);
+      };
+      for (const { process } of store.members) rmSync(process.dataDirectory, { recursive: true });
+      await s3.kill();
+      await assert.rejects(restore(0), /Error: s3:\/\/backups/);
+      await s3.launch();
+      for (const i of store.members.keys()) await restore(i);
       await Promise.all(store.members.map(({ process }) => process.startAgain()));
       assert.deepEqual(await keysOf(store), keys);
-      await expectObjects(plane, objects);
+      await expectObjects(plane, [PODS, ...COLLECTIONS], objects);
       await scale(plane, 12);
       return `${objects.length} objects and ${keys.length} keys are the same`;
     });
     await step('the backup goes on with the restored cluster, and is sound', async () => {
       await isBackedUp();
       assert.match(await backup('verify'), /is sound/);
+      assert.equal((await withoutKey('list')).match(/^chain /gm)?.length, 2, 'one chain for each history');
+      await assert.rejects(withoutKey('log'), /is encrypted for age1/);
       return [...s3.counts].map(([name, count]) => `${count} × ${name}`).join(', ');
     });
   } finally {
@@ -128,22 +133,26 @@ async function addSecrets({ api }: ControlPlane, name: string): Promise<void> {
 
 /** Does the part of the kubelets. @returns whether the namespace is gone */
 async function finishDeletion({ api }: ControlPlane): Promise<boolean> {
-  for (const { metadata } of await api.list(`${NAMESPACE}/pods`)) {
-    await api.call('DELETE', `${NAMESPACE}/pods/${metadata.name}?gracePeriodSeconds=0`);
+  for (const { metadata } of await api.list(PODS)) {
+    await api.call('DELETE', `${PODS}/${metadata.name}?gracePeriodSeconds=0`);
   }
   return (await api.list('/api/v1/namespaces')).every(({ metadata }) => metadata.name !== 'shop');
 }
 
 /** Each with its identity and contents, without what changes when it is written again. */
-async function objectsOf({ api }: ControlPlane): Promise<readonly string[]> {
-  const objects = (await Promise.all(COLLECTIONS.map((path) => api.list(path)))).flat();
+async function objectsOf({ api }: ControlPlane, collections: readonly string[]): Promise<readonly string[]> {
+  const objects = (await Promise.all(collections.map((path) => api.list(path)))).flat();
   const isKept = (name: string): boolean => !['resourceVersion', 'managedFields', 'status'].includes(name);
   return objects.map((object) => JSON.stringify(object, (name, value) => (isKept(name) ? value : undefined)));
 }
 
-function expectObjects(plane: ControlPlane, objects: readonly string[]): Promise<unknown> {
+function expectObjects(
+  plane: ControlPlane,
+  collections: readonly string[],
+  objects: readonly string[],
+): Promise<unknown> {
   return until('the API server has the same objects', async () => {
-    assert.deepEqual(await objectsOf(plane), objects);
+    assert.deepEqual(await objectsOf(plane, collections), objects);
     return true;
   });
 }

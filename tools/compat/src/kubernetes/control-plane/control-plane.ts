@@ -6,14 +6,17 @@ import type { Store } from './store.js';
 import { until } from './until.js';
 import type { Daemon, Workspace } from './workspace.js';
 
-/** The API server's defaults of minutes, shortened so that a run sees compactions and leases that expire. */
-const HURRY = ['--etcd-compaction-interval=10s', '--event-ttl=5s', '--lease-reuse-duration-seconds=1'];
+/** The API server's defaults of minutes, shortened so that a run sees leases that expire. */
+const HURRY = ['--event-ttl=5s', '--lease-reuse-duration-seconds=1'];
 
-/** Controller manager and scheduler open no port, and keep their lease on a machine that is busy. */
-const COMPONENT_FLAGS = [
-  ...['--bind-address=127.0.0.1', '--secure-port=0'],
-  ...['--leader-elect-lease-duration=70s', '--leader-elect-renew-deadline=60s'],
-];
+export interface ControlPlaneOptions {
+  /** The folder with Kubernetes' programs. */
+  readonly programs: string;
+  /** How often the API server compacts, and how much history it leaves. Default: 10, so that every run sees it. */
+  readonly compactionSeconds?: number;
+  /** Controller manager and scheduler end if they cannot write for this long. Default: 60, enough for a busy machine. */
+  readonly renewSeconds?: number;
+}
 
 /** kube-apiserver, controller manager and scheduler on loopback. There is no kubelet: pods get a node, but never run. */
 export class ControlPlane {
@@ -30,8 +33,9 @@ export class ControlPlane {
     this.#kubeconfig = `--kubeconfig=${kubeconfig}`;
   }
 
-  /** Resolves when the API server is ready. The workspace ends the processes. @param programs  their folder */
-  static async start(workspace: Workspace, programs: string, store: Store): Promise<ControlPlane> {
+  /** Resolves when the API server is ready. The workspace ends the processes. */
+  static async start(workspace: Workspace, store: Store, options: ControlPlaneOptions): Promise<ControlPlane> {
+    const { programs, compactionSeconds = 10, renewSeconds = 60 } = options;
     const [port] = await freePorts(1);
     const url = `https://127.0.0.1:${port}`;
     const token = randomUUID();
@@ -43,6 +47,7 @@ export class ControlPlane {
     plane.#start('kube-apiserver', [
       `--etcd-servers=${store.endpoints.map((endpoint) => `https://${endpoint}`).join()}`,
       ...[`--etcd-cafile=${ca}`, `--etcd-certfile=${cert}`, `--etcd-keyfile=${key}`, ...HURRY],
+      `--etcd-compaction-interval=${compactionSeconds}s`,
       // Without these it would look for the address of the machine. Loopback cannot be an endpoint of a service.
       ...['--bind-address', '--advertise-address', '--external-hostname'].map((flag) => `${flag}=127.0.0.1`),
       ...[`--secure-port=${port}`, '--endpoint-reconciler-type=none', '--service-cluster-ip-range=10.96.0.0/16'],
@@ -54,12 +59,16 @@ export class ControlPlane {
       '--disable-admission-plugins=TaintNodesByCondition',
     ]);
     await plane.ready();
+    const componentFlags = [
+      ...[plane.#kubeconfig, '--bind-address=127.0.0.1', '--secure-port=0'],
+      ...[`--leader-elect-lease-duration=${renewSeconds + 10}s`, `--leader-elect-renew-deadline=${renewSeconds}s`],
+    ];
     plane.#start('kube-controller-manager', [
-      ...[plane.#kubeconfig, ...COMPONENT_FLAGS, '--controllers=*,-node-lifecycle-controller'],
+      ...[...componentFlags, '--controllers=*,-node-lifecycle-controller'],
       ...[`--root-ca-file=${ca}`, `--service-account-private-key-file=${accountsKey}`],
       `--flex-volume-plugin-dir=${join(workspace.directory, 'volume-plugins')}`,
     ]);
-    plane.#start('kube-scheduler', [plane.#kubeconfig, ...COMPONENT_FLAGS]);
+    plane.#start('kube-scheduler', componentFlags);
     return plane;
   }
 

@@ -1,13 +1,11 @@
-import { ControlPlane } from './control-plane.js';
+import { ControlPlane, type ControlPlaneOptions } from './control-plane.js';
 import { compareHashes, killLeader, rebuildFollower } from './faults.js';
 import { Store, type StoreOptions } from './store.js';
 import { Traffic } from './traffic.js';
 import { churn, deploy, leaveEvent, scale } from './workload.js';
 import { Workspace } from './workspace.js';
 
-export interface RunOptions extends StoreOptions {
-  /** The folder with Kubernetes' programs. */
-  readonly programs: string;
+export interface RunOptions extends StoreOptions, ControlPlaneOptions {
   /** How many are created, changed and deleted. */
   readonly objects: number;
   /** How often the leader is killed. */
@@ -46,7 +44,7 @@ export async function runControlPlane(options: RunOptions, scenario: Scenario = 
     const store = await Store.create(workspace, options);
     cleanups.push(() => store.stop());
     await store.start();
-    const plane = await ControlPlane.start(workspace, options.programs, store);
+    const plane = await ControlPlane.start(workspace, store, options);
     cleanups.push(() => plane.api.close());
     await scenario(plane, store, options, step, workspace);
   } catch (error) {

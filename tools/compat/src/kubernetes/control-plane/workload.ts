@@ -50,6 +50,10 @@ export async function deploy(plane: ControlPlane): Promise<void> {
 /** Resolves when the deployment has this many pods, each on a node. That takes watches of all three programs. */
 export async function scale(plane: ControlPlane, replicas: number): Promise<void> {
   await plane.kubectl('scale', '--namespace=shop', 'deployment/web', `--replicas=${replicas}`);
+  await podsAreScheduled(plane, replicas);
+}
+
+export async function podsAreScheduled(plane: ControlPlane, replicas: number): Promise<void> {
   await until(`${replicas} pods are scheduled`, async () => {
     const pods = await plane.api.list(`${NAMESPACE}/pods`);
     return pods.length === replicas && pods.every(({ spec }) => spec?.nodeName !== undefined);
