@@ -6,9 +6,10 @@ import type { Settings } from './settings.js';
 export type Metrics = ReadonlyMap<string, number>;
 
 /** @throws Error when the endpoint has no metrics for us */
-export async function fetchMetrics(endpoint: string, tls: Settings['tls'], signal?: AbortSignal): Promise<Metrics> {
+export async function fetchMetrics(endpoint: string, tls: Settings['tls'], timeoutMs?: number): Promise<Metrics> {
   const isTls = endpoint.startsWith('https://') || (tls !== undefined && !endpoint.startsWith('http://'));
   const url = `${/^https?:/.test(endpoint) ? '' : isTls ? 'https://' : 'http://'}${endpoint}/metrics`;
+  const signal = timeoutMs === undefined ? undefined : AbortSignal.timeout(timeoutMs);
   const text = await new Promise<string>((resolve, reject) => {
     const request = isTls ? requestTls(url, { ...tls, signal }) : requestPlain(url, { signal });
     request.on('error', reject);

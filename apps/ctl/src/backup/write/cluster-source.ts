@@ -11,7 +11,7 @@ const { authStatus: AUTH_STATUS } = rpc.AuthDefinition.methods;
 /** The first key there can be, and as the end of a range: none. */
 const NUL = Uint8Array.of(0);
 const TIMEOUT_MS = 10_000;
-/** For all questions to one witness. A member that is down delays a run by this much. */
+/** For each question to a witness. A member that hangs delays a run by this much. */
 const WITNESS_TIMEOUT_MS = 5_000;
 const NO_PERMISSION = /permission denied|user name is empty/;
 
@@ -72,10 +72,9 @@ class MemberConnection implements SourceConnection {
 
   /** Only the metrics tell one process of a member from the next. They are read around a call that needs a quorum. */
   async #witness(endpoint: string): Promise<string | undefined> {
-    const signal = AbortSignal.timeout(WITNESS_TIMEOUT_MS);
-    const before = await fetchMetrics(endpoint, this.#session.settings.tls, signal);
+    const before = await fetchMetrics(endpoint, this.#session.settings.tls, WITNESS_TIMEOUT_MS);
     const { header } = await this.#session.call(AUTH_STATUS, {}, { endpoint, timeoutMs: WITNESS_TIMEOUT_MS });
-    const after = await fetchMetrics(endpoint, this.#session.settings.tls, signal);
+    const after = await fetchMetrics(endpoint, this.#session.settings.tls, WITNESS_TIMEOUT_MS);
     const id = header!.memberId.toString(16);
     // A proxy or load balancer may send the metrics of another process.
     const [started, again] = [before, after].map((metrics) =>
