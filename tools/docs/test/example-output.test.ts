@@ -5,7 +5,7 @@ const folder = new URL('../../../examples/', import.meta.url);
 const read = (path: string): string => readFileSync(new URL(path, folder), 'utf8');
 
 const examples = readdirSync(folder)
-  .filter((name) => name !== 'README.md')
+  .filter((name) => !name.includes('.'))
   .map((name) => {
     const [, output = 'no output'] = /```text\n([^`]+)\n```/.exec(read(`${name}/README.md`)) ?? [];
     return { name, output: output.split('\n') };

@@ -27,6 +27,7 @@ export { Cluster, statusOf } from './cluster/cluster.js';
 export type { ClusterMember } from './cluster/member.js';
 export { PeerProxy } from './cluster/proxy.js';
 export { freePorts } from './free-ports.js';
+export { publishedLibraries } from './libraries.js';
 export { nodeBinary } from './node-binary.js';
 export { type ClientTls, type RawAnswer, type RawCallOptions, RawClient, type RawStream } from './raw-client.js';
 export { runtimeBinary } from './runtime-binary.js';

@@ -142,6 +142,9 @@ async function tests(): Promise<void> {
   createClient({ endpoints: 'memory', transport: etcd.connect, clock: etcd.clock });
   await etcd.clock.advance(15_000);
   await etcd.clock.stall(60_000);
+  clock.advanceSync(5);
+  clock.jump(5);
+  expectTypeOf(await clock.until(Promise.resolve(1))).toEqualTypeOf<number>();
   expectTypeOf(clock).toExtend<Clock>();
   expectTypeOf([clock.pending, clock.now(), clock.monotonic()]).toEqualTypeOf<number[]>();
   for (const timer of [clock.after(5, () => {}), clock.every(5, () => {})]) timer.cancel();

@@ -4,7 +4,7 @@
  */
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { nodeBinary, repositoryRoot, ServerProcess } from '@kontiki-tools/harness';
+import { nodeBinary, publishedLibraries, repositoryRoot, ServerProcess } from '@kontiki-tools/harness';
 import { compilerVersion } from '../compile.js';
 import { writeExamples } from '../examples.js';
 import { Installation } from '../installation.js';
@@ -20,7 +20,7 @@ const compilers = ['oldest', 'newest'] as const;
 
 const selected = process.argv.slice(2);
 const isSelected = (name: string): boolean => selected.length === 0 || selected.includes(name);
-const examples = [...readdirSync(join(repositoryRoot, 'packages')), 'server'].map(readQuickStart);
+const examples = [...publishedLibraries(), 'server'].map(readQuickStart);
 const nameOf = ({ installs }: { readonly installs: readonly string[] }): string => installs[0]!;
 const table = new ResultTable();
 

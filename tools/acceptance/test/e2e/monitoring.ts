@@ -41,7 +41,8 @@ export function monitoring(program: string, servers: () => readonly ServerProces
   });
 
   it('are scraped by Prometheus', async () => {
-    expect(await prometheus.targets()).toEqual(servers().map(() => 'up'));
+    // A scrape that takes longer than its interval of one second fails, and the next one is tried.
+    await expect.poll(() => prometheus.targets()).toEqual(servers().map(() => 'up'));
   });
   it.each(Object.entries({ ...ALERTS, ...(isCluster && BETWEEN_MEMBERS) }))(
     'the alert %s has data',

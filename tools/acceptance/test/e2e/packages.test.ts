@@ -3,9 +3,9 @@
  * README is compiled as printed, as an ES module and as CommonJS, and its output is compared with the README.
  * `npm run acceptance:matrix` does this with each package alone, and on every supported Node.
  */
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { repositoryRoot, ServerProcess } from '@kontiki-tools/harness';
+import { publishedLibraries, ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { compile } from '../../src/compile.js';
 import { MODULE_TYPES, run, writeExamples } from '../../src/examples.js';
@@ -13,7 +13,7 @@ import { Installation } from '../../src/installation.js';
 import { checkRuntime } from '../../src/matrix/checks.js';
 import { readQuickStart } from '../../src/quick-start.js';
 
-const names = readdirSync(join(repositoryRoot, 'packages'));
+const names = publishedLibraries();
 const examples = names.map(readQuickStart);
 
 describe('installed packages', () => {

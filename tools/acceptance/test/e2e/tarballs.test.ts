@@ -2,14 +2,14 @@
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, posix } from 'node:path';
-import { repositoryRoot } from '@kontiki-tools/harness';
+import { publishedLibraries } from '@kontiki-tools/harness';
 import { afterAll, describe, expect, it } from 'vitest';
 import { packPackages } from '../../src/installation.js';
 import { attwProblems, publintMessages, readTarball } from '../../src/package-checks.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'kontiki-tarballs-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
-packPackages([...readdirSync(join(repositoryRoot, 'packages')).map((name) => `@kontiki/${name}`), 'kontiki'], folder);
+packPackages([...publishedLibraries().map((name) => `@kontiki/${name}`), 'kontiki'], folder);
 packPackages(['kontikictl'], folder);
 
 describe.each(readdirSync(folder))('%s', (name) => {
