@@ -167,7 +167,7 @@ class History {
     };
     const [change, again] = this.#pick<readonly [() => void, readonly (() => void)[]]>([
       [() => undefined, []],
-      [() => cluster.toggleAuth(), [() => this.#write(), () => cluster.toggleAuth(), () => this.#write()]],
+      [() => cluster.toggleAuth(), [() => this.#write(), () => this.#write(), () => cluster.toggleAuth()]],
       [() => lease(10), [() => lease(20), () => cluster.put('other', ''), () => lease(10)]],
     ]);
     const saved = cluster.state;
