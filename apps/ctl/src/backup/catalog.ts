@@ -23,7 +23,7 @@ export interface Catalog {
   readonly records: readonly IndexRecord[];
   /** Why files cannot be used, by their names. */
   readonly damage: ReadonlyMap<string, string>;
-  /** The last file cannot be read, so nobody knows where the backup ends. */
+  /** The file with the last changes cannot be read, so nobody knows where the backup ends. */
   readonly isEndUnknown: boolean;
   /** Of the last index file; 0 if there is none. */
   readonly lastSequence: number;
@@ -94,7 +94,10 @@ async function read({ storage, scratch }: CatalogOptions, isEndEnough: boolean):
   const isLater = typeof format === 'object' && format.format > 2;
   if (isLater && !records.some(({ sequence }) => sequence === lastSequence)) checkFormat(FORMAT_FILE, format.format);
   if (format === 'damaged' || isLater) note(damaged(FORMAT_FILE, 'the next `backup run` writes it again'));
-  const catalog = { records: current, damage, isEndUnknown: errors.has(lastSequence), lastSequence, files };
+  const last = records.at(-1);
+  const newest = (last?.kind === 'full' && last.overtakenBy) || lastSequence;
+  const isLost = (sequence: number): boolean => sequence > 0 && !records.some((each) => each.sequence === sequence);
+  const catalog = { records: current, damage, isEndUnknown: [lastSequence, newest].some(isLost), lastSequence, files };
   if (isEndEnough) return catalog;
   const clusterId = typeof format === 'object' ? format.clusterId.toString(16) : '0';
   const older = await readFormat1(storage, scratch, files, clusterId);

@@ -1,5 +1,6 @@
 import { SeededRandom } from '@kontiki/std';
 import { describe, expect, it } from 'vitest';
+import { indexName } from '../../src/backup/format/file-names.js';
 import { formatMetrics } from '../../src/backup/metrics.js';
 import { BucketPlace, DirectoryPlace } from './model/places.js';
 import { CIPHER, World } from './model/world.js';
@@ -208,4 +209,26 @@ describe('a run', () => {
     await expect(world.once()).rejects.toThrow(message);
     expect(world.place.names()).toEqual([name]);
   });
+});
+
+it('`latest` is refused if the changes are lost that were recorded while the last snapshot was stored', async () => {
+  const world = new World(new DirectoryPlace(new SeededRandom(1)), false);
+  await world.once();
+  // A new chain, whose snapshot is stored at the second attempt.
+  world.cluster.put('a', '0');
+  world.cluster.compact(2);
+  world.place.setFailing(true);
+  const writer = world.start({ intervalMs: 1_000 });
+  await world.clock.advance(300);
+  world.place.setFailing(false);
+  world.cluster.put('a', '1');
+  await world.clock.advance(12_000);
+  writer.kill();
+  const [changes, full] = (await world.verify()).catalog.records.slice(-2);
+  expect([changes, full]).toMatchObject([{ to: { revision: 3 } }, { at: { revision: 2 } }]);
+
+  world.flip(indexName(changes!.sequence), 0.5, 0);
+  await expect(latest(world)).rejects.toThrow('the latest point of the backup cannot be restored');
+  await world.once();
+  expect(await latest(world)).toBe(3);
 });

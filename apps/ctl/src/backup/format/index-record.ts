@@ -47,6 +47,8 @@ interface Indexed {
 export interface FullSnapshot extends Indexed {
   readonly kind: 'full';
   readonly at: Check;
+  /** The last index file with later changes, which were stored sooner than the snapshot; absent if there is none. */
+  readonly overtakenBy?: number;
 }
 
 /** A file with the changes and checks after one check, up to a later one. */

@@ -40,6 +40,7 @@ type NewRecord = Omit<FullSnapshot, 'sequence' | 'file'> | Omit<Segment, 'sequen
 export class IndexWriter {
   readonly #options: WriterOptions;
   #lastSequence: number;
+  #lastSegment: Segment | undefined;
   /** One index file at a time. After one has failed nobody knows whether it exists, and all later ones fail. */
   #queue: Promise<unknown> = Promise.resolve();
 
@@ -80,10 +81,11 @@ export class IndexWriter {
     );
     const added = this.#queue.then(async () => {
       for (;;) {
-        const indexed = { sequence: this.nextSequence, ...record, file };
+        const indexed = { sequence: this.nextSequence, ...record, ...this.#overtaking(record), file };
         const isIndexed = await this.#untilStored(() => this.#index(indexed));
         this.#lastSequence++;
         if (!isIndexed) continue;
+        if (indexed.kind === 'changes') this.#lastSegment = indexed;
         this.#options.onAdded(indexed);
         return indexed;
       }
@@ -105,6 +107,12 @@ export class IndexWriter {
       if (!(error instanceof BackupError)) throw error;
       logger.warn('files that are no longer needed cannot be removed', { error: error.message });
     }
+  }
+
+  #overtaking(record: NewRecord): Pick<FullSnapshot, 'overtakenBy'> {
+    const last = this.#lastSegment;
+    const isOvertaken = record.kind === 'full' && last?.chain === record.chain && last.to.number > record.at.number;
+    return isOvertaken ? { overtakenBy: last.sequence } : {};
   }
 
   async #store(parts: DataName, contents: Extent, onBytes?: (bytes: number) => void): Promise<DataFile> {

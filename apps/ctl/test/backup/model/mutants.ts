@@ -7,7 +7,7 @@ import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'tsup';
 
-const MAX_HISTORIES = 400;
+const MAX_HISTORIES = 500;
 
 /** A file, a text in it, and what takes its place. */
 type Change = readonly [file: string, text: string, replacement: string];
@@ -34,6 +34,7 @@ const MUTANTS: Readonly<Record<string, readonly Change[]>> = {
   ],
   'damage is taken for the end': [['find-point.ts', '(later.length > 0 && !isUnfinished)', 'false']],
   'a damaged last index file is taken for the end': [['find-point.ts', '(isEndUnknown && isLastChain)', 'false']],
+  'a snapshot that was stored late is taken for the end': [['catalog.ts', '[lastSequence, newest]', '[lastSequence]']],
   'a time is reduced to its revision': [
     ['find-point.ts', 'lastCheck: before.number', 'lastCheck: stretch.last.number'],
   ],
