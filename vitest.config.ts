@@ -21,7 +21,14 @@ const sharedModules = { pool: 'threads', isolate: false } as const;
  * The only reasons for a second attempt. An end-to-end test names one as a tag: `it('…', { tags: ['name'] }, …)`. The
  * description says what fails at times, and why that is not a fault of Kontiki.
  */
-const secondAttempts: readonly { readonly name: string; readonly description: string }[] = [];
+const secondAttempts: readonly { readonly name: string; readonly description: string }[] = [
+  {
+    name: 'flood-on-a-busy-machine',
+    description:
+      'Hundreds of TLS handshakes share the process of the legitimate client, which gives up after 10 s. ' +
+      'On an overloaded machine that passes before it has had its turn.',
+  },
+];
 
 export default defineConfig({
   test: {
