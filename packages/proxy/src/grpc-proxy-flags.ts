@@ -1,5 +1,5 @@
 import { valueTypes as type } from '@kontiki/daemon/flags';
-import { type ProxyFlags, proxyFlag } from './arguments.js';
+import { type ProxyFlag, proxyFlag } from './arguments.js';
 
 export const GRPC_PROXY_PURPOSE =
   'Forwards gRPC calls to the servers of a cluster. Equal watchers of its clients are one at the servers.';
@@ -8,8 +8,52 @@ const MAX_INT32 = 2 ** 31 - 1;
 /** The default limit of servers. */
 export const DEFAULT_MAX_SEND_BYTES = 1_572_864;
 
+export type GrpcProxyFlags = {
+  readonly 'listen-addr': ProxyFlag<string>;
+  readonly endpoints: ProxyFlag<readonly string[]>;
+  readonly 'endpoints-auto-sync-interval': ProxyFlag<number>;
+  readonly 'discovery-srv': ProxyFlag<string>;
+  readonly 'discovery-srv-name': ProxyFlag<string>;
+  readonly 'insecure-discovery': ProxyFlag<boolean>;
+  readonly 'cache-max-age': ProxyFlag<number>;
+  readonly 'cache-max-bytes': ProxyFlag<number>;
+  readonly namespace: ProxyFlag<string>;
+  readonly 'advertise-client-url': ProxyFlag<string>;
+  readonly 'resolver-prefix': ProxyFlag<string>;
+  readonly 'resolver-ttl': ProxyFlag<number>;
+  readonly 'metrics-addr': ProxyFlag<string>;
+  readonly 'max-send-bytes': ProxyFlag<number>;
+  readonly 'max-recv-bytes': ProxyFlag<number>;
+  readonly 'max-concurrent-streams': ProxyFlag<number>;
+  readonly 'dial-keepalive-time': ProxyFlag<number>;
+  readonly 'dial-keepalive-timeout': ProxyFlag<number>;
+  readonly 'permit-without-stream': ProxyFlag<boolean>;
+  readonly 'grpc-keepalive-min-time': ProxyFlag<number>;
+  readonly 'grpc-keepalive-interval': ProxyFlag<number>;
+  readonly 'grpc-keepalive-timeout': ProxyFlag<number>;
+  readonly cert: ProxyFlag<string>;
+  readonly key: ProxyFlag<string>;
+  readonly cacert: ProxyFlag<string>;
+  readonly 'insecure-skip-tls-verify': ProxyFlag<boolean>;
+  readonly 'cert-file': ProxyFlag<string>;
+  readonly 'key-file': ProxyFlag<string>;
+  readonly 'trusted-ca-file': ProxyFlag<string>;
+  readonly 'client-crl-file': ProxyFlag<string>;
+  readonly 'auto-tls': ProxyFlag<boolean>;
+  readonly 'self-signed-cert-validity': ProxyFlag<number>;
+  readonly 'data-dir': ProxyFlag<string>;
+  readonly 'listen-cipher-suites': ProxyFlag<readonly string[]>;
+  readonly 'tls-min-version': ProxyFlag<string>;
+  readonly 'tls-max-version': ProxyFlag<string>;
+  readonly 'enable-pprof': ProxyFlag<boolean>;
+  readonly 'experimental-serializable-ordering': ProxyFlag<boolean>;
+  readonly 'experimental-leasing-prefix': ProxyFlag<string>;
+  readonly 'experimental-enable-grpc-logging': ProxyFlag<boolean>;
+  readonly debug: ProxyFlag<boolean>;
+};
+
 /** The flags of `etcd grpc-proxy start`, and those of the cache. */
-export const grpcProxyFlags = {
+export const grpcProxyFlags: GrpcProxyFlags = {
   'listen-addr': proxyFlag(type.text, '127.0.0.1:23790', 'Listen address'),
   endpoints: proxyFlag(type.list, '127.0.0.1:2379', 'Client addresses of the cluster'),
   'endpoints-auto-sync-interval': proxyFlag(
@@ -83,4 +127,4 @@ export const grpcProxyFlags = {
   ),
   'experimental-enable-grpc-logging': proxyFlag(type.boolean, 'false', 'Log each call'),
   debug: proxyFlag(type.boolean, 'false', 'Log at the level debug'),
-} as const satisfies ProxyFlags;
+};
