@@ -270,7 +270,7 @@ it('connects to the new URL of a peer', async () => {
   const two = await members.start(2n);
   two.transport.addPeer(1n, [one.url]);
   one.transport.addPeer(2n, ['http://127.0.0.1:1']);
-  one.transport.updatePeer(2n, [two.url]);
+  one.transport.addPeer(2n, [two.url]);
   await connected([one, two]);
 });
 

@@ -95,14 +95,6 @@ export class PeerTransport implements Transport {
     logger.info('added remote peer', { 'remote-peer-id': hexId(id), 'remote-peer-urls': urls });
   }
 
-  /** Updates the URLs of a member. Has no effect if it does not exist. */
-  updatePeer(id: bigint, urls: readonly string[]): void {
-    const peer = this.#peers.get(id);
-    if (peer === undefined) return;
-    peer.update(urls);
-    this.#context.logger.info('updated remote peer', { 'remote-peer-id': hexId(id), 'remote-peer-urls': urls });
-  }
-
   /** Closes all connections to a member. */
   removePeer(id: bigint): void {
     this.#close(this.#unknownPeers, id);

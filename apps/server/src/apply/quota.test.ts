@@ -1,6 +1,6 @@
 import { rpc } from '@kontiki/proto';
 import { describe, expect, it } from 'vitest';
-import { costOfPut, costOfTxn, DEFAULT_QUOTA_BYTES, Quota } from './quota.js';
+import { costOfPut, costOfTxn, Quota } from './quota.js';
 
 const put = (bytes: number) =>
   ({ request: { $case: 'requestPut', value: { key: Buffer.alloc(1), value: Buffer.alloc(bytes) } } }) as const;
@@ -28,9 +28,7 @@ describe('Quota', () => {
     expect(quota.admits(300)).toBe(false);
   });
 
-  it('interprets the flag as etcd does: 0 is the default, negative disables it', () => {
-    expect(Quota.fromFlag(0, () => 0).limitBytes).toBe(DEFAULT_QUOTA_BYTES);
-    expect(Quota.fromFlag(5, () => 0).limitBytes).toBe(5);
-    expect(Quota.fromFlag(-1, () => Number.MAX_SAFE_INTEGER).admits(1e12)).toBe(true);
+  it('admits everything without a limit', () => {
+    expect(new Quota(undefined, () => Number.MAX_SAFE_INTEGER).admits(1e12)).toBe(true);
   });
 });

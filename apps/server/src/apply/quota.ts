@@ -1,8 +1,5 @@
 import type { rpc } from '@kontiki/proto';
 
-/** etcd's default when `--quota-backend-bytes` is 0. */
-export const DEFAULT_QUOTA_BYTES: number = 2 * 1024 ** 3;
-
 /** Estimated overhead of one key, in bytes. */
 const KEY_OVERHEAD = 256;
 const LEASE_COST = 64;
@@ -54,12 +51,6 @@ export class Quota {
   ) {
     this.#sizeBytes = sizeBytes;
     this.isDiskFull = isDiskFull;
-  }
-
-  /** Interprets `--quota-backend-bytes` as etcd does: 0 is the default, a negative number disables the quota. */
-  static fromFlag(flagBytes: number, sizeBytes: () => number): Quota {
-    if (flagBytes < 0) return new Quota(undefined, sizeBytes);
-    return new Quota(flagBytes === 0 ? DEFAULT_QUOTA_BYTES : flagBytes, sizeBytes);
   }
 
   /**

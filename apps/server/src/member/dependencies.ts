@@ -13,14 +13,15 @@ import type { FastPathOperation } from '../apply/put-fast-path.js';
 import type { Outcome } from '../apply/state-machine.js';
 import type { ReadBarrierMetrics } from '../consensus/read-barrier.js';
 import type { PeerHash } from '../maintenance/data-comparer.js';
-import type { Links, MembershipMetrics } from '../membership/membership-changes.js';
+import type { Links } from '../membership/membership-changes.js';
 import type { PeerLinks } from '../membership/peer-synchronizer.js';
 import type { RejoinReadiness } from '../membership/rebuilds.js';
+import type { MemberChangeMetrics, SnapshotMetrics } from '../observability/metrics.js';
 import type { MemberStatus } from '../peers/status.js';
 import type { DatabaseMetrics } from '../storage/database.js';
 import type { DiskWatchdog } from '../storage/disk-watchdog.js';
 import type { SnapshotStream } from '../storage/snapshot-stream.js';
-import type { MemberSnapshots, SnapshotMetrics } from '../storage/snapshots.js';
+import type { MemberSnapshots } from '../storage/snapshots.js';
 import type { SpaceWaitingFiles } from '../storage/space-waiting-files.js';
 import type { MemberTracing } from '../tracing/tracing.js';
 
@@ -122,7 +123,7 @@ export interface MemberMetrics {
   readonly reads: ReadBarrierMetrics;
   readonly leaseExpired: Counter;
   readonly lateHeartbeats: Counter;
-  readonly members: MembershipMetrics;
+  readonly members: MemberChangeMetrics;
   /** Called for each applied request. */
   applied(request: Request, outcome: Outcome, tookMs: number): void;
   /** Called for `count` successive puts of the fast path, with their total duration. */

@@ -1,25 +1,20 @@
 import { isStarted, type Member, type MemberChange, type Membership, memberId, type Sha1 } from '@kontiki/cluster';
 import { parseUrls } from '@kontiki/daemon/flags';
 import type { RaftDriver } from '@kontiki/raft';
-import { type Clock, type Counter, pause } from '@kontiki/std';
+import { type Clock, pause } from '@kontiki/std';
 import type { MembersReply } from '../apply/cluster.js';
 import type { Outcome } from '../apply/state-machine.js';
 import { asLeader, callLeader, type LeaderCallOptions } from '../consensus/call-leader.js';
 import type { Leadership } from '../consensus/leadership.js';
 import type { Proposer } from '../consensus/propose.js';
 import { type Condition, ServerError } from '../errors.js';
+import type { MemberChangeMetrics } from '../observability/metrics.js';
 import { type ClusterView, HEALTHY_MS, riskOfAdding, riskOfPromoting, riskOfRemoving } from './reconfiguration.js';
 
 /** Connections to other members. */
 export interface Links {
   /** Monotonic time since when messages have reached the member without interruption; `undefined` if they do not. */
   activeSince(id: bigint): number | undefined;
-}
-
-export interface MembershipMetrics {
-  readonly promoted: Counter;
-  /** @param reason  the condition of the error */
-  notPromoted(reason: string): Counter;
 }
 
 export interface MembershipChangesOptions extends LeaderCallOptions {
@@ -30,7 +25,7 @@ export interface MembershipChangesOptions extends LeaderCallOptions {
   readonly proposer: Proposer;
   readonly links: Links;
   readonly sha1: Sha1;
-  readonly metrics: MembershipMetrics;
+  readonly metrics: MemberChangeMetrics;
   readonly clock: Clock;
   /** `--strict-reconfig-check`: reject changes that could cost the cluster its quorum. */
   readonly strict: boolean;

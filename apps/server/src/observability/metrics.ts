@@ -60,10 +60,14 @@ export interface LeaseMetrics {
 
 export interface SnapshotMetrics {
   readonly saveSeconds: Histogram;
+  /** Same values as `saveSeconds`, because saving is only an fsync. */
   readonly fsyncSeconds: Histogram;
+  /** Duration of an export, until the client has received everything or disconnected. */
   readonly writeSeconds: Histogram;
+  /** For received snapshots: fsync of the database, and the whole conversion. */
   readonly receivedFsyncSeconds: Histogram;
   readonly receivedSaveSeconds: Histogram;
+  /** 1 while a received snapshot is being installed. */
   readonly installing: Gauge;
 }
 

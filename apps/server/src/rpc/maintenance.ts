@@ -167,20 +167,7 @@ class SnapshotChunk implements OutgoingMessage {
 }
 
 /** As etcd writes them: its error's text, then each alarm in protobuf's text form. Then the member's own trouble. */
-function statusErrors(
-  member: Parts<
-    | 'consensus'
-    | 'store'
-    | 'auth'
-    | 'membership'
-    | 'alarms'
-    | 'database'
-    | 'snapshots'
-    | 'quota'
-    | 'trouble'
-    | 'members'
-  >,
-): string[] {
+function statusErrors(member: Parts<'consensus' | 'alarms' | 'trouble'>): string[] {
   const errors = member.consensus.hasLeader ? [] : ['etcdserver: no leader'];
   for (const { memberID, alarm } of member.alarms.list(0)) {
     const kind = Object.entries(rpc.AlarmType).find(([, value]) => value === alarm)?.[0] ?? String(alarm);

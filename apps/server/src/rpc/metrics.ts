@@ -1,14 +1,9 @@
 import type { AnyMethodDefinition } from '@kontiki/proto';
 import type { Counter, Histogram } from '@kontiki/std';
+import type { MethodMetrics as CallMetrics } from '../observability/grpc-metrics.js';
 
 /** Metrics of one method, looked up only once. */
-export interface MethodMetrics {
-  readonly started: Counter;
-  readonly messagesReceived: Counter;
-  readonly messagesSent: Counter;
-  /** @param code  gRPC status code */
-  handled(code: number): Counter;
-  readonly handlingSeconds: Histogram;
+export interface MethodMetrics extends CallMetrics {
   /** Only for methods that etcd also measures as requests. */
   readonly requestSeconds?: (code: number) => Histogram;
 }

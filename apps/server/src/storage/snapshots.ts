@@ -12,23 +12,11 @@ import {
 } from '@kontiki/datadir';
 import type { ReadView } from '@kontiki/mvcc/files';
 import type { SnapshotMessage, SnapshotMeta, SnapshotStore } from '@kontiki/raft';
-import { type Clock, equals, type File, type FileSystem, type Gauge, type Histogram, type Logger } from '@kontiki/std';
+import { type Clock, equals, type File, type FileSystem, type Histogram, type Logger } from '@kontiki/std';
+import type { SnapshotMetrics } from '../observability/metrics.js';
 import { OutgoingSnapshots, type PeerSnapshot } from './outgoing-snapshots.js';
 import type { SnapshotStream } from './snapshot-stream.js';
 import type { SwappableBackend } from './swappable-backend.js';
-
-export interface SnapshotMetrics {
-  readonly saveSeconds: Histogram;
-  /** Same values as `saveSeconds`, because saving is only an fsync. */
-  readonly fsyncSeconds: Histogram;
-  /** Duration of an export, until the client has received everything or disconnected. */
-  readonly writeSeconds: Histogram;
-  /** For received snapshots: fsync of the database, and the whole conversion. */
-  readonly receivedFsyncSeconds: Histogram;
-  readonly receivedSaveSeconds: Histogram;
-  /** 1 while a received snapshot is being installed. */
-  readonly installing: Gauge;
-}
 
 export interface MemberSnapshotsOptions {
   readonly fileSystem: FileSystem;

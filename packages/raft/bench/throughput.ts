@@ -1,4 +1,4 @@
-/** Proposals a second through three drivers in one process: 1000 in flight at the leader, 256 B each. */
+/** Proposals a second through drivers in one process: 1000 in flight, 256 B each. Arguments: seconds, voters. */
 import { SeededRandom } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
 import { RaftDriver } from '../src/index.js';
@@ -6,7 +6,7 @@ import { MemoryDisk, MemoryHub } from '../src/testing/index.js';
 
 const IN_FLIGHT = 1000;
 const SECONDS = Number(process.argv[2] ?? 5);
-const voters = [1n, 2n, 3n];
+const voters = Array.from({ length: Number(process.argv[3] ?? 3) }, (_, i) => BigInt(i + 1));
 const hub = new MemoryHub();
 const drivers = voters.map((id) => {
   const driver = RaftDriver.start<number>({
