@@ -49,13 +49,15 @@ async function* readChanges(
   /** Index of the first change of the last revision, which may continue in the next chunk. */
   let last = 0;
   for await (const versions of history.scan({ fromMain: fromRevision, chunkBytes: CHUNK_BYTES })) {
+    let isPastEnd = false;
     while (versions.next()) {
-      if (versions.main > toRevision) break;
+      isPastEnd = versions.main > toRevision;
+      if (isPastEnd) break;
       const change = toChange(versions);
       if (read.length > 0 && read[read.length - 1]!.revision.main !== change.revision.main) last = read.length;
       read.push(change);
     }
-    if (versions.main > toRevision) break;
+    if (isPastEnd) break;
     if (last === 0) continue;
     yield read.slice(0, last);
     read = read.slice(last);

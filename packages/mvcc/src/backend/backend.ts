@@ -8,7 +8,10 @@ export interface ScanOptions {
   readonly end?: Uint8Array;
 }
 
-/** Cursor over consecutive versions: after `next` has returned true, the fields are those of the next version. */
+/**
+ * Cursor over consecutive versions: after `next` has returned true, the fields are those of the next version. At other
+ * times they must not be read.
+ */
 export interface VersionCursor {
   next(): boolean;
   readonly ordinal: number;

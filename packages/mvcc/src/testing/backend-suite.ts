@@ -5,6 +5,7 @@
  */
 import { assert, compare, equals, fromLatin1, SeededRandom, toLatin1 } from '@kontiki/std';
 import type { Backend, ScanOptions } from '../backend/backend.js';
+import { HISTORY_CASES, is } from './history-cases.js';
 
 /** A storage location. Each opened backend has the content of the one before. */
 export interface BackendPlace {
@@ -218,6 +219,10 @@ export function backendSuite(
     is(await backend.commit().then(String, codeOfError), 'CLOSED');
   });
 
+  for (const [name, body] of Object.entries(HISTORY_CASES)) {
+    add(name, (backend, reopen) => body(backend, options.durable ? reopen : async () => backend));
+  }
+
   if (!options.durable) return cases;
 
   add('restores everything after it was closed', async (backend, reopen) => {
@@ -281,10 +286,6 @@ const bytes = (text: string): Uint8Array => fromLatin1(text);
 function noise(seed: number): Uint8Array {
   const random = new SeededRandom(seed);
   return Uint8Array.from({ length: 1000 }, () => random.int(256));
-}
-
-function is(actual: unknown, expected: unknown): void {
-  assert(actual === expected, `expected ${JSON.stringify(expected)}, got ${JSON.stringify(actual)}`);
 }
 
 function read(backend: Backend, table: string, key: string): string | undefined {
