@@ -38,7 +38,12 @@ beforeAll(async () => {
     } as grpc.ServiceDefinition,
     {
       echo: (call: Call, respond: grpc.sendUnaryData<Buffer>) => respond(null, call.request),
-      fail: (_: Call, respond: grpc.sendUnaryData<Buffer>) => respond({ code: 9, details: 'nö: 100%' }),
+      fail: (_: Call, respond: grpc.sendUnaryData<Buffer>) =>
+        respond({
+          code: 9,
+          details: 'nö: 100%',
+          metadata: grpc.Metadata.fromHttp2Headers({ 'grpc-status-details-bin': 'CAk' }),
+        }),
       meta: (call: Call, respond: grpc.sendUnaryData<Buffer>) =>
         respond(null, Buffer.from(call.metadata.get('a').concat(call.metadata.get('b-bin')).map(String).join())),
       chat: (call: Chat) => {
@@ -74,6 +79,7 @@ it('makes calls, more than it accepts at once, with messages of all sizes, compr
 
 it('receives its status, and sends metadata to it', async () => {
   expect(await outcome(channel.unary('/t.T/Fail', Buffer.alloc(0)))).toBe('9: nö: 100%');
+  await expect(channel.unary('/t.T/Fail', Buffer.alloc(0))).rejects.toMatchObject({ statusDetails: Buffer.of(8, 9) });
   expect(await outcome(channel.unary('/t.T/None', Buffer.alloc(0)))).toMatch(/^12: /);
   const metadata = { a: 'text', 'b-bin': 'bytes' };
   // The first time in full, then from the HPACK table.

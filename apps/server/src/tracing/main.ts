@@ -22,10 +22,9 @@ export function openTracing(tracing: TracingOptions, { limits }: ServerOptions, 
     ...(instanceId !== '' && { 'service.instance.id': instanceId }),
   };
   const exporter = new Exporter({
-    async send(spans) {
-      await channel.unary(EXPORT_PATH, encodeSpans(spans, resource), { timeoutMs: SEND_TIMEOUT_MS });
-    },
+    send: (spans) => channel.unary(EXPORT_PATH, encodeSpans(spans, resource), { timeoutMs: SEND_TIMEOUT_MS }),
     clock,
+    random: systemRandom,
     logger,
   });
   const tracer = new Tracer({

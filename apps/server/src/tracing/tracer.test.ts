@@ -90,6 +90,12 @@ describe('a call', () => {
     call(tracer, '/etcdserverpb.KV/Range', `00-${TRACE}-${PARENT}-01`);
     expect(spans).toMatchObject([{ name: 'etcdserverpb.KV/Range', kind: SpanKind.Server, error: 'no leader' }]);
     expect(Buffer.from(spans[0]!.parentSpanId).toString('hex')).toBe(PARENT);
+    // Those of etcd 3.7.
+    expect(spans[0]!.attributes).toEqual({
+      'rpc.system.name': 'grpc',
+      'rpc.method': 'etcdserverpb.KV/Range',
+      'rpc.response.status_code': 'UNAVAILABLE',
+    });
 
     const half = tracerOf(500_000);
     for (let i = 0; i < 1000; i++) call(half.tracer, '/etcdserverpb.KV/Range');

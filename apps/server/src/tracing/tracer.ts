@@ -21,6 +21,12 @@ const NONE = new Uint8Array(0);
 const LOGGED: ReadonlySet<string> = new Set(['Put', 'DeleteRange', 'Txn'].map((name) => `/etcdserverpb.KV/${name}`));
 /** Codes that are failures of the server, as the conventions of OpenTelemetry have it. */
 const SERVER_ERRORS: ReadonlySet<number> = new Set([2, 4, 12, 13, 14, 15]);
+/** By gRPC status code. */
+const CODE_NAMES: readonly string[] = [
+  ...['OK', 'CANCELLED', 'UNKNOWN', 'INVALID_ARGUMENT', 'DEADLINE_EXCEEDED', 'NOT_FOUND', 'ALREADY_EXISTS'],
+  ...['PERMISSION_DENIED', 'RESOURCE_EXHAUSTED', 'FAILED_PRECONDITION', 'ABORTED', 'OUT_OF_RANGE', 'UNIMPLEMENTED'],
+  ...['INTERNAL', 'UNAVAILABLE', 'DATA_LOSS', 'UNAUTHENTICATED'],
+];
 
 /** Records spans of calls, and of log entries that belong to them. */
 export class Tracer implements Omit<Tracing, 'close'> {
@@ -119,7 +125,6 @@ export class Tracer implements Omit<Tracing, 'close'> {
   /** @returns the function that ends the span of a call */
   #recorder(path: string, { own, parentSpanId }: SampledCall): (code: number, details: string) => void {
     const startMs = this.#nowMs();
-    const [, service = '', method = ''] = path.split('/');
     return (code, details) =>
       this.#options.record({
         ...own,
@@ -129,10 +134,9 @@ export class Tracer implements Omit<Tracing, 'close'> {
         startMs,
         endMs: this.#nowMs(),
         attributes: {
-          'rpc.system': 'grpc',
-          'rpc.service': service,
-          'rpc.method': method,
-          'rpc.grpc.status_code': code,
+          'rpc.system.name': 'grpc',
+          'rpc.method': path.slice(1),
+          'rpc.response.status_code': CODE_NAMES[code] ?? `CODE(${code})`,
         },
         error: SERVER_ERRORS.has(code) ? details : undefined,
       });

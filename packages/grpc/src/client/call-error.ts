@@ -7,11 +7,15 @@ export class GrpcCallError extends Error {
   readonly grpcCode: number;
   /** True if the server has certainly not processed the call: it was never sent, or the server reported that. */
   readonly unsent: boolean;
+  /** The encoded `google.rpc.Status`, if the server has sent one with further details. */
+  readonly statusDetails: Uint8Array | undefined;
 
   /** @param status  its `cause` is the error of the failed connection attempt, such as Node's with its `code` */
-  constructor({ code, details, cause }: Status, unsent: boolean) {
+  constructor({ code, details, cause, trailers }: Status, unsent: boolean) {
     super(details, cause === undefined ? undefined : { cause });
     this.grpcCode = code;
     this.unsent = unsent;
+    const encoded = trailers?.['grpc-status-details-bin'];
+    this.statusDetails = encoded === undefined ? undefined : Buffer.from(encoded, 'base64');
   }
 }

@@ -31,6 +31,7 @@ export function readResponseHead(fields: readonly Field[]): ResponseHead | undef
   let encoding = '';
   let code: number | undefined;
   let details = '';
+  let trailers: Status['trailers'];
   for (const { name, value } of fields) {
     switch (name) {
       case ':status':
@@ -49,9 +50,12 @@ export function readResponseHead(fields: readonly Field[]): ResponseHead | undef
       case 'grpc-message':
         details = decodeMessage(value);
         break;
+      case 'grpc-status-details-bin':
+        trailers = { [name]: value };
+        break;
     }
   }
-  return { httpStatus, isGrpc: grpc, encoding, status: code === undefined ? undefined : { code, details } };
+  return { httpStatus, isGrpc: grpc, encoding, status: code === undefined ? undefined : { code, details, trailers } };
 }
 
 /** The status of a call whose response does not contain one. */
