@@ -80,12 +80,15 @@ export function fit(file, source) {
   edit(/BigInt\((object(?:\.\w+\??)+\.value)\)/g, '$1');
   edit('.map((e) => BigInt(e))', '.map((e) => e)');
 
-  // Services: each method has its path instead of the (unused) options.
+  // Services: each method has its path. Its options stay, because the types of nice-grpc require them.
   text = text
     .split(/(?=\nexport const \w+Definition = )/)
     .map((part) => {
       const service = /fullName: "(.*)"/.exec(part)?.[1];
-      return part.replaceAll(/name: "(\w+)",\n([^{}]*?)options: \{\},/g, `name: "$1",\n$2path: "/${service}/$1",`);
+      return part.replaceAll(
+        /name: "(\w+)",\n([^{}]*?)options: \{\},/g,
+        `name: "$1",\n$2path: "/${service}/$1",\n      options: {},`,
+      );
     })
     .join('');
 
@@ -114,7 +117,7 @@ const LEFT_OVER = [
   /new Uint8Array.*/,
   /writer\.uint32.*/,
   /.*\bend2?\b;.*/,
-  /options: \{\}.*/,
+  /responseStream: \w+,\n\s*options.*/,
   /finally.*/,
   /tag !== \d+\) \{.*/,
 ];

@@ -552,6 +552,7 @@ export const ElectionDefinition = {
       responseType: CampaignResponse as typeof CampaignResponse,
       responseStream: false,
       path: "/v3electionpb.Election/Campaign",
+      options: {},
     },
     /** Changes the value of the leader, which only the leader may do. */
     proclaim: {
@@ -561,6 +562,7 @@ export const ElectionDefinition = {
       responseType: ProclaimResponse as typeof ProclaimResponse,
       responseStream: false,
       path: "/v3electionpb.Election/Proclaim",
+      options: {},
     },
     leader: {
       name: "Leader",
@@ -569,6 +571,7 @@ export const ElectionDefinition = {
       responseType: LeaderResponse as typeof LeaderResponse,
       responseStream: false,
       path: "/v3electionpb.Election/Leader",
+      options: {},
     },
     /** Every leader and every value proclaimed, from the present one on. */
     observe: {
@@ -578,6 +581,7 @@ export const ElectionDefinition = {
       responseType: LeaderResponse as typeof LeaderResponse,
       responseStream: true,
       path: "/v3electionpb.Election/Observe",
+      options: {},
     },
     resign: {
       name: "Resign",
@@ -586,6 +590,7 @@ export const ElectionDefinition = {
       responseType: ResignResponse as typeof ResignResponse,
       responseStream: false,
       path: "/v3electionpb.Election/Resign",
+      options: {},
     },
   },
 } as const;

@@ -265,6 +265,7 @@ export const HealthDefinition = {
       responseType: HealthCheckResponse as typeof HealthCheckResponse,
       responseStream: false,
       path: "/grpc.health.v1.Health/Check",
+      options: {},
     },
     /** The status of every service that has one. */
     list: {
@@ -274,6 +275,7 @@ export const HealthDefinition = {
       responseType: HealthListResponse as typeof HealthListResponse,
       responseStream: false,
       path: "/grpc.health.v1.Health/List",
+      options: {},
     },
     /** The present status, then every change of it. */
     watch: {
@@ -283,6 +285,7 @@ export const HealthDefinition = {
       responseType: HealthCheckResponse as typeof HealthCheckResponse,
       responseStream: true,
       path: "/grpc.health.v1.Health/Watch",
+      options: {},
     },
   },
 } as const;

@@ -355,6 +355,7 @@ export const RebuildsDefinition = {
       responseType: StartRebuildResponse as typeof StartRebuildResponse,
       responseStream: false,
       path: "/kontikipb.Rebuilds/Start",
+      options: {},
     },
     /** The rebuilds that have not ended. */
     list: {
@@ -364,6 +365,7 @@ export const RebuildsDefinition = {
       responseType: ListRebuildsResponse as typeof ListRebuildsResponse,
       responseStream: false,
       path: "/kontikipb.Rebuilds/List",
+      options: {},
     },
   },
 } as const;

@@ -237,6 +237,7 @@ export const LockDefinition = {
       responseType: LockResponse as typeof LockResponse,
       responseStream: false,
       path: "/v3lockpb.Lock/Lock",
+      options: {},
     },
     unlock: {
       name: "Unlock",
@@ -245,6 +246,7 @@ export const LockDefinition = {
       responseType: UnlockResponse as typeof UnlockResponse,
       responseStream: false,
       path: "/v3lockpb.Lock/Unlock",
+      options: {},
     },
   },
 } as const;

@@ -6444,6 +6444,7 @@ export const KVDefinition = {
       responseType: RangeResponse as typeof RangeResponse,
       responseStream: false,
       path: "/etcdserverpb.KV/Range",
+      options: {},
     },
     /** The same answer in parts, to be merged in their order. Since 3.7. */
     rangeStream: {
@@ -6453,6 +6454,7 @@ export const KVDefinition = {
       responseType: RangeStreamResponse as typeof RangeStreamResponse,
       responseStream: true,
       path: "/etcdserverpb.KV/RangeStream",
+      options: {},
     },
     put: {
       name: "Put",
@@ -6461,6 +6463,7 @@ export const KVDefinition = {
       responseType: PutResponse as typeof PutResponse,
       responseStream: false,
       path: "/etcdserverpb.KV/Put",
+      options: {},
     },
     deleteRange: {
       name: "DeleteRange",
@@ -6469,6 +6472,7 @@ export const KVDefinition = {
       responseType: DeleteRangeResponse as typeof DeleteRangeResponse,
       responseStream: false,
       path: "/etcdserverpb.KV/DeleteRange",
+      options: {},
     },
     /** Compares, then runs one of two lists of operations, all in one revision. */
     txn: {
@@ -6478,6 +6482,7 @@ export const KVDefinition = {
       responseType: TxnResponse as typeof TxnResponse,
       responseStream: false,
       path: "/etcdserverpb.KV/Txn",
+      options: {},
     },
     /** Forgets history up to a revision. */
     compact: {
@@ -6487,6 +6492,7 @@ export const KVDefinition = {
       responseType: CompactionResponse as typeof CompactionResponse,
       responseStream: false,
       path: "/etcdserverpb.KV/Compact",
+      options: {},
     },
   },
 } as const;
@@ -6504,6 +6510,7 @@ export const WatchDefinition = {
       responseType: WatchResponse as typeof WatchResponse,
       responseStream: true,
       path: "/etcdserverpb.Watch/Watch",
+      options: {},
     },
   },
 } as const;
@@ -6520,6 +6527,7 @@ export const LeaseDefinition = {
       responseType: LeaseGrantResponse as typeof LeaseGrantResponse,
       responseStream: false,
       path: "/etcdserverpb.Lease/LeaseGrant",
+      options: {},
     },
     /** Ends a lease and deletes its keys. */
     leaseRevoke: {
@@ -6529,6 +6537,7 @@ export const LeaseDefinition = {
       responseType: LeaseRevokeResponse as typeof LeaseRevokeResponse,
       responseStream: false,
       path: "/etcdserverpb.Lease/LeaseRevoke",
+      options: {},
     },
     leaseKeepAlive: {
       name: "LeaseKeepAlive",
@@ -6537,6 +6546,7 @@ export const LeaseDefinition = {
       responseType: LeaseKeepAliveResponse as typeof LeaseKeepAliveResponse,
       responseStream: true,
       path: "/etcdserverpb.Lease/LeaseKeepAlive",
+      options: {},
     },
     leaseTimeToLive: {
       name: "LeaseTimeToLive",
@@ -6545,6 +6555,7 @@ export const LeaseDefinition = {
       responseType: LeaseTimeToLiveResponse as typeof LeaseTimeToLiveResponse,
       responseStream: false,
       path: "/etcdserverpb.Lease/LeaseTimeToLive",
+      options: {},
     },
     leaseLeases: {
       name: "LeaseLeases",
@@ -6553,6 +6564,7 @@ export const LeaseDefinition = {
       responseType: LeaseLeasesResponse as typeof LeaseLeasesResponse,
       responseStream: false,
       path: "/etcdserverpb.Lease/LeaseLeases",
+      options: {},
     },
   },
 } as const;
@@ -6569,6 +6581,7 @@ export const ClusterDefinition = {
       responseType: MemberAddResponse as typeof MemberAddResponse,
       responseStream: false,
       path: "/etcdserverpb.Cluster/MemberAdd",
+      options: {},
     },
     memberRemove: {
       name: "MemberRemove",
@@ -6577,6 +6590,7 @@ export const ClusterDefinition = {
       responseType: MemberRemoveResponse as typeof MemberRemoveResponse,
       responseStream: false,
       path: "/etcdserverpb.Cluster/MemberRemove",
+      options: {},
     },
     memberUpdate: {
       name: "MemberUpdate",
@@ -6585,6 +6599,7 @@ export const ClusterDefinition = {
       responseType: MemberUpdateResponse as typeof MemberUpdateResponse,
       responseStream: false,
       path: "/etcdserverpb.Cluster/MemberUpdate",
+      options: {},
     },
     memberList: {
       name: "MemberList",
@@ -6593,6 +6608,7 @@ export const ClusterDefinition = {
       responseType: MemberListResponse as typeof MemberListResponse,
       responseStream: false,
       path: "/etcdserverpb.Cluster/MemberList",
+      options: {},
     },
     /** Makes a learner a voter. */
     memberPromote: {
@@ -6602,6 +6618,7 @@ export const ClusterDefinition = {
       responseType: MemberPromoteResponse as typeof MemberPromoteResponse,
       responseStream: false,
       path: "/etcdserverpb.Cluster/MemberPromote",
+      options: {},
     },
   },
 } as const;
@@ -6618,6 +6635,7 @@ export const MaintenanceDefinition = {
       responseType: AlarmResponse as typeof AlarmResponse,
       responseStream: false,
       path: "/etcdserverpb.Maintenance/Alarm",
+      options: {},
     },
     status: {
       name: "Status",
@@ -6626,6 +6644,7 @@ export const MaintenanceDefinition = {
       responseType: StatusResponse as typeof StatusResponse,
       responseStream: false,
       path: "/etcdserverpb.Maintenance/Status",
+      options: {},
     },
     /** Gives free space back to the file system, on the member asked. */
     defragment: {
@@ -6635,6 +6654,7 @@ export const MaintenanceDefinition = {
       responseType: DefragmentResponse as typeof DefragmentResponse,
       responseStream: false,
       path: "/etcdserverpb.Maintenance/Defragment",
+      options: {},
     },
     /** Of the whole backend, on the member asked. */
     hash: {
@@ -6644,6 +6664,7 @@ export const MaintenanceDefinition = {
       responseType: HashResponse as typeof HashResponse,
       responseStream: false,
       path: "/etcdserverpb.Maintenance/Hash",
+      options: {},
     },
     /** Of all keys up to a revision: equal on every member. */
     hashKV: {
@@ -6653,6 +6674,7 @@ export const MaintenanceDefinition = {
       responseType: HashKVResponse as typeof HashKVResponse,
       responseStream: false,
       path: "/etcdserverpb.Maintenance/HashKV",
+      options: {},
     },
     snapshot: {
       name: "Snapshot",
@@ -6661,6 +6683,7 @@ export const MaintenanceDefinition = {
       responseType: SnapshotResponse as typeof SnapshotResponse,
       responseStream: true,
       path: "/etcdserverpb.Maintenance/Snapshot",
+      options: {},
     },
     moveLeader: {
       name: "MoveLeader",
@@ -6669,6 +6692,7 @@ export const MaintenanceDefinition = {
       responseType: MoveLeaderResponse as typeof MoveLeaderResponse,
       responseStream: false,
       path: "/etcdserverpb.Maintenance/MoveLeader",
+      options: {},
     },
     downgrade: {
       name: "Downgrade",
@@ -6677,6 +6701,7 @@ export const MaintenanceDefinition = {
       responseType: DowngradeResponse as typeof DowngradeResponse,
       responseStream: false,
       path: "/etcdserverpb.Maintenance/Downgrade",
+      options: {},
     },
   },
 } as const;
@@ -6693,6 +6718,7 @@ export const AuthDefinition = {
       responseType: AuthEnableResponse as typeof AuthEnableResponse,
       responseStream: false,
       path: "/etcdserverpb.Auth/AuthEnable",
+      options: {},
     },
     authDisable: {
       name: "AuthDisable",
@@ -6701,6 +6727,7 @@ export const AuthDefinition = {
       responseType: AuthDisableResponse as typeof AuthDisableResponse,
       responseStream: false,
       path: "/etcdserverpb.Auth/AuthDisable",
+      options: {},
     },
     authStatus: {
       name: "AuthStatus",
@@ -6709,6 +6736,7 @@ export const AuthDefinition = {
       responseType: AuthStatusResponse as typeof AuthStatusResponse,
       responseStream: false,
       path: "/etcdserverpb.Auth/AuthStatus",
+      options: {},
     },
     authenticate: {
       name: "Authenticate",
@@ -6717,6 +6745,7 @@ export const AuthDefinition = {
       responseType: AuthenticateResponse as typeof AuthenticateResponse,
       responseStream: false,
       path: "/etcdserverpb.Auth/Authenticate",
+      options: {},
     },
     userAdd: {
       name: "UserAdd",
@@ -6725,6 +6754,7 @@ export const AuthDefinition = {
       responseType: AuthUserAddResponse as typeof AuthUserAddResponse,
       responseStream: false,
       path: "/etcdserverpb.Auth/UserAdd",
+      options: {},
     },
     userGet: {
       name: "UserGet",
@@ -6733,6 +6763,7 @@ export const AuthDefinition = {
       responseType: AuthUserGetResponse as typeof AuthUserGetResponse,
       responseStream: false,
       path: "/etcdserverpb.Auth/UserGet",
+      options: {},
     },
     userList: {
       name: "UserList",
@@ -6741,6 +6772,7 @@ export const AuthDefinition = {
       responseType: AuthUserListResponse as typeof AuthUserListResponse,
       responseStream: false,
       path: "/etcdserverpb.Auth/UserList",
+      options: {},
     },
     userDelete: {
       name: "UserDelete",
@@ -6749,6 +6781,7 @@ export const AuthDefinition = {
       responseType: AuthUserDeleteResponse as typeof AuthUserDeleteResponse,
       responseStream: false,
       path: "/etcdserverpb.Auth/UserDelete",
+      options: {},
     },
     userChangePassword: {
       name: "UserChangePassword",
@@ -6757,6 +6790,7 @@ export const AuthDefinition = {
       responseType: AuthUserChangePasswordResponse as typeof AuthUserChangePasswordResponse,
       responseStream: false,
       path: "/etcdserverpb.Auth/UserChangePassword",
+      options: {},
     },
     userGrantRole: {
       name: "UserGrantRole",
@@ -6765,6 +6799,7 @@ export const AuthDefinition = {
       responseType: AuthUserGrantRoleResponse as typeof AuthUserGrantRoleResponse,
       responseStream: false,
       path: "/etcdserverpb.Auth/UserGrantRole",
+      options: {},
     },
     userRevokeRole: {
       name: "UserRevokeRole",
@@ -6773,6 +6808,7 @@ export const AuthDefinition = {
       responseType: AuthUserRevokeRoleResponse as typeof AuthUserRevokeRoleResponse,
       responseStream: false,
       path: "/etcdserverpb.Auth/UserRevokeRole",
+      options: {},
     },
     roleAdd: {
       name: "RoleAdd",
@@ -6781,6 +6817,7 @@ export const AuthDefinition = {
       responseType: AuthRoleAddResponse as typeof AuthRoleAddResponse,
       responseStream: false,
       path: "/etcdserverpb.Auth/RoleAdd",
+      options: {},
     },
     roleGet: {
       name: "RoleGet",
@@ -6789,6 +6826,7 @@ export const AuthDefinition = {
       responseType: AuthRoleGetResponse as typeof AuthRoleGetResponse,
       responseStream: false,
       path: "/etcdserverpb.Auth/RoleGet",
+      options: {},
     },
     roleList: {
       name: "RoleList",
@@ -6797,6 +6835,7 @@ export const AuthDefinition = {
       responseType: AuthRoleListResponse as typeof AuthRoleListResponse,
       responseStream: false,
       path: "/etcdserverpb.Auth/RoleList",
+      options: {},
     },
     roleDelete: {
       name: "RoleDelete",
@@ -6805,6 +6844,7 @@ export const AuthDefinition = {
       responseType: AuthRoleDeleteResponse as typeof AuthRoleDeleteResponse,
       responseStream: false,
       path: "/etcdserverpb.Auth/RoleDelete",
+      options: {},
     },
     roleGrantPermission: {
       name: "RoleGrantPermission",
@@ -6813,6 +6853,7 @@ export const AuthDefinition = {
       responseType: AuthRoleGrantPermissionResponse as typeof AuthRoleGrantPermissionResponse,
       responseStream: false,
       path: "/etcdserverpb.Auth/RoleGrantPermission",
+      options: {},
     },
     roleRevokePermission: {
       name: "RoleRevokePermission",
@@ -6821,6 +6862,7 @@ export const AuthDefinition = {
       responseType: AuthRoleRevokePermissionResponse as typeof AuthRoleRevokePermissionResponse,
       responseStream: false,
       path: "/etcdserverpb.Auth/RoleRevokePermission",
+      options: {},
     },
   },
 } as const;
