@@ -1,10 +1,16 @@
+import { fileURLToPath } from 'node:url';
 import LongestFirst from '@kontiki-tools/build/sequencer';
 import { defineConfig } from 'vitest/config';
 
 /** Packages resolve to each other's sources, so a test never runs against a stale build. */
 const conditions = ['@kontiki/source', 'node'];
+/** With KONTIKI_CLIENT_TRANSPORT=grpc-js, every client that a test creates in its own process goes through grpc-js. */
+const overGrpcJs = {
+  find: './adapters/grpc.js',
+  replacement: fileURLToPath(new URL('packages/client/test/support/over-grpc-js.ts', import.meta.url)),
+};
 const shared = {
-  resolve: { conditions },
+  resolve: { conditions, alias: process.env['KONTIKI_CLIENT_TRANSPORT'] === 'grpc-js' ? [overGrpcJs] : [] },
   // No `import` among them: Node would apply it to `require` too and hand modules of the wrong kind to CommonJS.
   ssr: { resolve: { conditions, externalConditions: conditions } },
 } as const;

@@ -4,7 +4,7 @@ import { transformSync } from 'esbuild';
 import type { Options } from 'tsup';
 
 export default {
-  ...preset('src/index.ts', 'src/recipes/index.ts', 'src/web/index.ts', 'src/testing/index.ts'),
+  ...preset('src/index.ts', 'src/recipes/index.ts', 'src/web/index.ts', 'src/grpc-js/index.ts', 'src/testing/index.ts'),
   // Users install one package, and nothing else with it.
   ...bundled,
   async onSuccess() {

@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Server } from 'node:net';
+import { createClient, type Tracer, traced } from '@kontiki/client';
+import * as grpcJs from '@kontiki/client/grpc-js';
 import { GrpcServer } from '@kontiki/grpc';
-import { GrpcChannel } from '@kontiki/grpc/client';
-import { rpc } from '@kontiki/proto';
 import { noopLogger } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
 import { afterEach, expect, it } from 'vitest';
@@ -73,7 +73,7 @@ afterEach(async () => {
   await Promise.all(servers.splice(0).map((server) => server.dispose()));
 });
 
-it('a put has one trace, from the client to the disk and the state of the last member', async () => {
+it('a put has one trace, from the client on either transport to the disk and the state of the last member', async () => {
   const collector = new Collector();
   const address = await collector.listen();
   const members = await Promise.all(
@@ -90,29 +90,43 @@ it('a put has one trace, from the client to the disk and the state of the last m
     ),
   );
 
-  const [trace, caller] = ['0af7651916cd43dd8448eb211c80319c', 'b7ad6b7169203331'];
-  const channel = new GrpcChannel({ address: members[0]!.member.endpoint, clock: systemClock });
-  const put = rpc.PutRequest.encode(rpc.PutRequest.create({ key: Buffer.from('k'), value: Buffer.from('v') })).finish();
-  await channel.unary('/etcdserverpb.KV/Put', put, { metadata: { traceparent: `00-${trace}-${caller}-01` } });
-  // Not traced.
-  await channel.unary('/etcdserverpb.KV/Put', put);
-  await channel.close();
+  const caller = 'b7ad6b7169203331';
+  const traces = [
+    { traceId: '0af7651916cd43dd8448eb211c80319c', create: createClient },
+    { traceId: '4bf92f3577b34da6a3ce929d0e0e4736', create: grpcJs.createClient },
+  ];
+  const options = { endpoints: members[0]!.member.endpoint, timeout: '1m' } as const;
+  for (const { traceId, create } of traces) {
+    const span = { setAttributes() {}, setStatus() {}, recordException() {}, end() {} };
+    const tracer: Tracer = {
+      startSpan: () => ({ ...span, spanContext: () => ({ traceId, spanId: caller, traceFlags: 1 }) }),
+    };
+    await using client = create({ ...options, observers: [traced(tracer)] });
+    await client.put('k', 'v');
+  }
+  await using untraced = createClient(options);
+  await untraced.put('k', 'v');
+  await untraced.close();
   // Every member has applied it once it answers a linearizable read.
   for (const { member } of members) {
     const client = member.client();
     const read = await client.kv.range({ key: Buffer.from('k') });
-    expect(read.ok && read.response.kvs[0]?.version).toBe(2);
+    expect(read.ok && read.response.kvs[0]?.version).toBe(3);
     client.close();
   }
   // Sends the spans that wait.
   await Promise.all(servers.map((server) => server.stop()));
   await collector.close();
 
-  const call = collector.spans.find(({ name }) => name === 'etcdserverpb.KV/Put');
-  expect(call).toMatchObject({ instance: 'm1', traceId: trace, parent: caller });
-  const others = collector.spans.filter((span) => span !== call);
-  expect(others.map(({ instance, name }) => `${instance} ${name}`).sort()).toEqual(
-    ['m1', 'm2', 'm3'].flatMap((name) => [`${name} apply`, `${name} raft append`]),
-  );
-  for (const span of others) expect(span).toMatchObject({ traceId: trace, parent: call!.spanId });
+  expect(collector.spans).toHaveLength(7 * traces.length);
+  for (const { traceId } of traces) {
+    const spans = collector.spans.filter((span) => span.traceId === traceId);
+    const call = spans.find(({ name }) => name === 'etcdserverpb.KV/Put');
+    expect(call).toMatchObject({ instance: 'm1', parent: caller });
+    const others = spans.filter((span) => span !== call);
+    expect(others.map(({ instance, name }) => `${instance} ${name}`).sort()).toEqual(
+      ['m1', 'm2', 'm3'].flatMap((name) => [`${name} apply`, `${name} raft append`]),
+    );
+    for (const span of others) expect(span.parent).toBe(call!.spanId);
+  }
 });

@@ -1,4 +1,5 @@
 import { EtcdError } from './errors.js';
+import { warnOnce } from './warning.js';
 
 /**
  * Runtime checks of arguments, for callers without TypeScript. Each public function first checks its arguments, and its
@@ -24,8 +25,29 @@ export function check(name: string, value: unknown, kind: Kind): void {
   if (!kind.accepts(value)) throw invalid(name, value, kind);
 }
 
-/** @throws EtcdError `INVALID_ARGUMENT` for the first invalid option */
+/**
+ * Checks options, and warns of unknown ones. Those are no error, because programs pass objects that also serve other
+ * purposes.
+ *
+ * @throws EtcdError `INVALID_ARGUMENT` for the first invalid option
+ */
 export function checkOptions<Options>(options: unknown, kinds: KindsOf<Options>, of = ''): void {
+  checkProperties(options, kinds, of);
+  for (const name of Object.keys(options as object)) {
+    if (Object.hasOwn(kinds, name)) continue;
+    const remedy =
+      'transport' in kinds && OF_GRPC_JS.has(name)
+        ? 'createClient of @kontiki/client/grpc-js has it'
+        : `the options here are ${Object.keys(kinds).join(', ')}`;
+    const option = describe(of === '' ? name : `${of}.${name}`);
+    warnOnce('KONTIKI_UNKNOWN_OPTION', `@kontiki/client ignores the option ${option}: ${remedy}`);
+  }
+}
+
+const OF_GRPC_JS: ReadonlySet<string> = new Set(['credentials', 'interceptors', 'channelOptions']);
+
+/** Like {@link checkOptions} for an object that may have further properties. */
+export function checkProperties<Options>(options: unknown, kinds: KindsOf<Options>, of = ''): void {
   if (!isObject(options)) throw invalid(of || 'options', options, OBJECT);
   for (const name in kinds) {
     const kind = kinds[name];
@@ -69,6 +91,8 @@ function typeOf(value: unknown): string {
 export const required = (kind: Kind): Kind => ({ ...kind, isRequired: true });
 export const secret = (kind: Kind): Kind => ({ ...kind, isSecret: true });
 
+/** For a property that has been checked in another way. */
+export const CHECKED: Kind = { description: 'anything', accepts: () => true };
 export const OBJECT: Kind = { description: 'an object', accepts: isObject };
 export const TEXT: Kind = { description: 'a string', accepts: (value) => typeof value === 'string' };
 /** For values that a server rejects if they are empty. */

@@ -1,4 +1,4 @@
-import { EtcdError, type EtcdErrorCode, isEtcdError } from './errors.js';
+import { codeOf, EtcdError, type EtcdErrorCode, isEtcdError } from './errors.js';
 import type { Failure } from './policy/retry.js';
 import type { TransportFailure } from './transport.js';
 
@@ -33,4 +33,51 @@ export function toError(failure: Failure, code: EtcdErrorCode, endpoint: string,
   const { grpcCode, message } = failure;
   const text = code === 'MAYBE_APPLIED' ? `the write may have been applied, or not: ${message}` : message;
   return new EtcdError(code, text, { grpcCode, endpoint, attempts, cause: (failure as { cause?: unknown }).cause });
+}
+
+/** A failed attempt, and where it was made. */
+export interface FailedAttempt {
+  readonly failure: Failure;
+  readonly endpoint: string;
+}
+
+/** For a server that was never reached, but has not refused the connection. */
+const NEVER_ANSWERED =
+  'has never answered: it is starting or hangs, a firewall drops what is sent, or another program has the port';
+
+/** Such a failure says nothing about the cause: the call may have had a millisecond left. */
+export function isTimeout({ grpcCode, message }: Failure): boolean {
+  return codeOf(grpcCode, message) === 'DEADLINE_EXCEEDED';
+}
+
+/**
+ * The error of a call that is not tried again.
+ *
+ * @param last     `isReached`: its server has got a call at some time
+ * @param earlier  the latest attempt that failed otherwise than by a timeout
+ */
+export function finalError(
+  last: FailedAttempt & { readonly isReached: boolean },
+  earlier: FailedAttempt | undefined,
+  code: EtcdErrorCode,
+  attempts: number,
+): EtcdError {
+  const { failure, endpoint } = last;
+  if (!isTimeout(failure)) return toError(failure, code, endpoint, attempts);
+  if (earlier !== undefined && failure.notProcessed) {
+    return toError(
+      earlier.failure,
+      codeOf(earlier.failure.grpcCode, earlier.failure.message),
+      earlier.endpoint,
+      attempts,
+    );
+  }
+  const text = failure.notProcessed && !last.isReached ? `${endpoint} ${NEVER_ANSWERED}` : failure.message;
+  return toError({ ...failure, message: withEarlier(text, earlier) }, code, endpoint, attempts);
+}
+
+export function withEarlier(message: string, earlier: FailedAttempt | undefined): string {
+  return earlier === undefined
+    ? message
+    : `${message}; before that, at ${earlier.endpoint}: ${earlier.failure.message}`;
 }

@@ -1,11 +1,22 @@
 import type { Clock, Random } from '@kontiki/std';
 import { type KindsOf, SIGNAL } from './arguments.js';
-import { closed, isFinal, misconfigured, toError, toFailure } from './call-errors.js';
+import {
+  closed,
+  type FailedAttempt,
+  finalError,
+  isFinal,
+  isTimeout,
+  misconfigured,
+  toError,
+  toFailure,
+  withEarlier,
+} from './call-errors.js';
 import { callListener } from './call-listener.js';
+import { CallMetadata, type Metadata } from './call-metadata.js';
 import { canceled, unlessAborted } from './cancellation.js';
 import { DURATION, type Duration, toMs } from './duration.js';
 import type { EndpointPool, PooledEndpoint } from './endpoint-pool.js';
-import { codeOf, EtcdError, type EtcdErrorCode } from './errors.js';
+import { codeOf, EtcdError } from './errors.js';
 import type { CallEnd, Observer } from './observer.js';
 import { type Backoff, decideRetry, type Failure, outcomeOf, waitMs } from './policy/retry.js';
 import { type Credentials, Token } from './token.js';
@@ -51,6 +62,7 @@ export interface CallsOptions {
   /** No response may be older than an earlier one. */
   readonly isMonotonic: boolean;
   readonly observers: readonly Observer[];
+  readonly metadata?: Metadata | (() => Metadata) | undefined;
 }
 
 export interface StreamEnd {
@@ -67,16 +79,14 @@ export interface OpenStream {
   failed(error: unknown): Promise<StreamEnd>;
 }
 
-/** For observers: known only at the end of a call. */
+/** Between a call and its observers: what they add, and what is known only at its end. */
 interface Trace {
+  readonly metadata: Metadata;
   endpoint: string;
   attempts: number;
 }
 
 const AUTHENTICATE: Method = { path: '/etcdserverpb.Auth/Authenticate', isRepeatable: true, needsNoToken: true };
-/** For a server that was never reached, but has not refused the connection. */
-const NEVER_ANSWERED =
-  'has never answered: it is starting or hangs, a firewall drops what is sent, or another program has the port';
 const NO_OPTIONS: RequestOptions = {};
 /** Resolution of random numbers. */
 const RANDOM_STEPS = 1 << 16;
@@ -89,7 +99,9 @@ export class CallExecutor {
   readonly options: CallsOptions;
   readonly #endpoints: EndpointPool;
   readonly #token: Token | undefined;
-  #metadata: Metadata;
+  readonly #metadata: CallMetadata;
+  /** Why the latest authentication had to be retried, for the calls that wait for it. */
+  #authenticationFailure: FailedAttempt | undefined;
   /** Latest revision in any response. Used only if `isMonotonic` is set. */
   #latestRevision = 0;
   readonly #sleepers: Set<(error?: EtcdError) => void> = new Set();
@@ -99,7 +111,7 @@ export class CallExecutor {
     this.options = options;
     this.#endpoints = endpointPool;
     this.#token = credentials && new Token(credentials, (message) => this.unary(AUTHENTICATE, message));
-    this.#metadata = metadataFor(undefined, options.requireLeader);
+    this.#metadata = new CallMetadata(options.metadata, options.requireLeader);
   }
 
   /**
@@ -119,7 +131,7 @@ export class CallExecutor {
     await this.#ensureToken(signal);
     const token = this.#token?.value;
     const target = only === undefined ? this.#endpoints.next(this.options.clock.monotonic()) : this.#endpoints.at(only);
-    const metadata = this.#metadataFor(token).leader;
+    const metadata = this.#metadata.ofAttempt(this.#metadata.ofCall(), token, true);
     const stream = target.transport.stream(path, signal === undefined ? { metadata } : { metadata, signal });
     return {
       stream,
@@ -187,10 +199,12 @@ export class CallExecutor {
     if (signal?.aborted) throw canceled(signal);
     const timeoutMs = timeout === undefined ? this.options.timeoutMs : toMs(timeout, 'timeout');
     const startedMs = clock.monotonic();
+    const metadata = this.#metadata.ofCall(trace?.metadata);
     if (!method.needsNoToken) await this.#ensureToken(signal, timeoutMs);
     let renewed = 0;
     /** An earlier failure that says more than that the time of the last attempt ran out. */
-    let known: { readonly failure: Failure; readonly code: EtcdErrorCode; readonly endpoint: string } | undefined;
+    let earlier: FailedAttempt | undefined;
+    if (method === AUTHENTICATE) this.#authenticationFailure = undefined;
     for (let attempts = 1; ; attempts++) {
       const nowMs = clock.monotonic();
       let leftMs = timeoutMs - (nowMs - startedMs);
@@ -204,7 +218,7 @@ export class CallExecutor {
         const answer = await target.transport.unary(
           method.path,
           message,
-          this.#callOptions(method, token, attemptTimeoutMs, signal),
+          callOptions(this.#metadata.ofAttempt(metadata, token, !method.worksWithoutLeader), attemptTimeoutMs, signal),
         );
         if (this.options.isMonotonic && method.hasRevision) this.#checkRevision(answer, method.isRepeatable);
         this.#endpoints.succeeded(target);
@@ -235,14 +249,10 @@ export class CallExecutor {
         leftMs,
       };
       const decision = decideRetry(failure, attempted, backoff, random.int(RANDOM_STEPS) / RANDOM_STEPS);
-      if (decision.kind === 'over') {
-        const isSilent = decision.code === 'DEADLINE_EXCEEDED' && failure.notProcessed && !target.isReached;
-        if (isSilent && known !== undefined) throw toError(known.failure, known.code, known.endpoint, attempts);
-        const message = isSilent ? `${target.endpoint} ${NEVER_ANSWERED}` : failure.message;
-        throw toError({ ...failure, message }, decision.code, target.endpoint, attempts);
-      }
-      const code = codeOf(failure.grpcCode, failure.message);
-      if (code !== 'DEADLINE_EXCEEDED') known = { failure, code, endpoint: target.endpoint };
+      const last = { failure, endpoint: target.endpoint, isReached: target.isReached };
+      if (decision.kind === 'over') throw finalError(last, earlier, decision.code, attempts);
+      if (!isTimeout(failure)) earlier = last;
+      if (method === AUTHENTICATE) this.#authenticationFailure = earlier;
       if (decision.kind === 'renew-token') {
         // A new token can be rejected too: by a member that does not know it yet, or because it has expired.
         const delayMs = renewed === 0 ? 0 : waitMs(backoff, renewed, random.int(RANDOM_STEPS) / RANDOM_STEPS);
@@ -255,7 +265,7 @@ export class CallExecutor {
       } else if (decision.delayMs > 0) await this.sleep(decision.delayMs, signal);
       // The process may have been suspended. A write that is sent now could only end with an unknown outcome.
       if (clock.monotonic() - startedMs >= timeoutMs) {
-        throw toError(failure, codeOf(failure.grpcCode, failure.message), target.endpoint, attempts);
+        throw finalError(last, earlier, codeOf(failure.grpcCode, failure.message), attempts);
       }
     }
   }
@@ -269,15 +279,16 @@ export class CallExecutor {
     const { clock, observers } = this.options;
     const start = { path: method.path, requestBytes: message.length };
     const startedMs = clock.monotonic();
-    const listeners = observers.map((observer) => callListener(observer, start));
+    const metadata: Record<string, string> = {};
+    const listeners = observers.map((observer) => callListener(observer, start, metadata));
     const end = (result: Omit<CallEnd, 'durationMs'>): void => {
       const durationMs = clock.monotonic() - startedMs;
       for (const listener of listeners) if (listener !== undefined) callListener(listener, { ...result, durationMs });
     };
-    const trace: Trace = { endpoint: '', attempts: 0 };
+    const trace: Trace = { metadata, endpoint: '', attempts: 0 };
     try {
       const answer = await this.#call(method, message, options, only, trace);
-      end({ ...trace, responseBytes: answer.length });
+      end({ endpoint: trace.endpoint, attempts: trace.attempts, responseBytes: answer.length });
       return answer;
     } catch (cause) {
       const error = cause as EtcdError;
@@ -305,7 +316,7 @@ export class CallExecutor {
     const renewal = unlessAborted(this.#token!.renew(stale), signal);
     if (leftMs === undefined) return renewal;
     const late = (): never => {
-      throw new EtcdError('DEADLINE_EXCEEDED', 'there was no token in time');
+      throw new EtcdError('DEADLINE_EXCEEDED', withEarlier('there was no token in time', this.#authenticationFailure));
     };
     await this.#withTimeout(leftMs, renewal, late);
   }
@@ -335,35 +346,10 @@ export class CallExecutor {
       promise.then(resolve, reject).finally(() => timer.cancel());
     });
   }
-
-  #callOptions(
-    method: Method,
-    token: string | undefined,
-    leftMs: number,
-    signal: AbortSignal | undefined,
-  ): CallOptions {
-    const { leader, any } = this.#metadataFor(token);
-    const metadata = method.worksWithoutLeader ? any : leader;
-    // 0 would not be a valid timeout.
-    const timeoutMs = Math.max(Math.ceil(leftMs), 1);
-    return signal === undefined ? { metadata, timeoutMs } : { metadata, timeoutMs, signal };
-  }
-
-  #metadataFor(token: string | undefined): Metadata {
-    if (token !== this.#metadata.token) this.#metadata = metadataFor(token, this.options.requireLeader);
-    return this.#metadata;
-  }
 }
 
-/** Request metadata, for members with a leader and for any member. */
-interface Metadata {
-  readonly token: string | undefined;
-  readonly leader: Readonly<Record<string, string>>;
-  readonly any: Readonly<Record<string, string>>;
-}
-
-function metadataFor(token: string | undefined, requireLeader: boolean): Metadata {
-  // The token is empty if the server has authentication disabled.
-  const any: Record<string, string> = token ? { token } : {};
-  return { token, any, leader: requireLeader ? { ...any, hasleader: 'true' } : any };
+function callOptions(metadata: Metadata, leftMs: number, signal: AbortSignal | undefined): CallOptions {
+  // 0 would not be a valid timeout.
+  const timeoutMs = Math.max(Math.ceil(leftMs), 1);
+  return signal === undefined ? { metadata, timeoutMs } : { metadata, timeoutMs, signal };
 }

@@ -2,13 +2,13 @@ import { rpc } from '@kontiki/proto';
 import type { AsyncClosable, Timer } from '@kontiki/std';
 import { systemClock, systemRandom } from '@kontiki/std/node';
 import { refClock } from './adapters/clock.js';
-import { connectGrpc } from './adapters/grpc.js';
+import { connectGrpc, type GrpcOptions } from './adapters/grpc.js';
 import { checkedTls } from './adapters/tls-material.js';
 import { Auth } from './admin/auth.js';
 import { Cluster } from './admin/cluster.js';
 import { callWrite, MEMBER_OPTIONS, type MemberOptions } from './admin/invoke.js';
 import { Maintenance } from './admin/maintenance.js';
-import { COUNT, check, checkOptions, FLAG, isBytes, type Kind, NAME, required } from './arguments.js';
+import { COUNT, check, checkOptions, checkProperties, FLAG, isBytes, type Kind, NAME, required } from './arguments.js';
 import { CallExecutor, REQUEST_OPTIONS, type RequestOptions } from './call-executor.js';
 import { toMs } from './duration.js';
 import { type Endpoint, endpointOf } from './endpoint.js';
@@ -21,7 +21,7 @@ import { Leases } from './lease/leases.js';
 import { LeaseStream } from './lease/stream.js';
 import { CLIENT_OPTIONS, type ClientOptions, KEEPALIVE_OPTIONS, RETRY_OPTIONS } from './options.js';
 import { CREDENTIALS } from './token.js';
-import type { MessageStream } from './transport.js';
+import type { MessageStream, Transport } from './transport.js';
 import { text } from './typed/codec.js';
 import { WatchStream } from './watch/stream.js';
 import { Format } from './wire/format.js';
@@ -49,7 +49,10 @@ export class Client extends Namespace implements AsyncClosable {
   readonly #syncTimer: Timer | undefined;
 
   /** @internal */
-  constructor(options: ClientOptions) {
+  constructor(
+    options: ClientOptions,
+    connectSocket: (endpoint: Endpoint, options: GrpcOptions) => Transport = connectGrpc,
+  ) {
     checkOptions(options, CLIENT_OPTIONS);
     checkOptions(options.retry ?? {}, RETRY_OPTIONS, 'retry');
     checkOptions(options.keepalive ?? {}, KEEPALIVE_OPTIONS, 'keepalive');
@@ -67,7 +70,7 @@ export class Client extends Namespace implements AsyncClosable {
       // An idle connection must not keep the process alive.
       clock: systemClock,
     };
-    const connect = options.transport ?? ((endpoint: Endpoint) => connectGrpc(endpoint, grpc));
+    const connect = options.transport ?? ((endpoint: Endpoint) => connectSocket(endpoint, grpc));
     const endpointPool = new EndpointPool(urls, (url) => connect(toEndpoint(url)));
     const calls = new CallExecutor(endpointPool, options.auth, {
       clock,
@@ -78,6 +81,7 @@ export class Client extends Namespace implements AsyncClosable {
       requireLeader: options.requireLeader ?? true,
       isMonotonic: options.ordering === 'monotonic',
       observers: options.observers ?? [],
+      metadata: options.metadata,
     });
     const connection: Connection = { calls, watches: new WatchStream(calls), leases: new LeaseStream(calls) };
     super(connection, new Format(new KeyPrefix('', 'text'), text, 'throw'));
@@ -119,7 +123,7 @@ export class Client extends Namespace implements AsyncClosable {
     message: Uint8Array,
     options: MemberOptions = {},
   ): Promise<Uint8Array> {
-    checkOptions(method, METHOD, 'method');
+    checkProperties(method, METHOD, 'method');
     check('message', message, MESSAGE);
     checkOptions(options, MEMBER_OPTIONS);
     return this.connection.calls.unary(method, message, options, options.endpoint);

@@ -13,6 +13,7 @@ export type { MemberOptions } from './admin/invoke.js';
 export type { Alarm, HashKv, Maintenance, MemberStatus } from './admin/maintenance.js';
 export type { SnapshotOptions } from './admin/snapshot.js';
 export type { RequestOptions } from './call-executor.js';
+export type { Metadata } from './call-metadata.js';
 /** The client. */
 export { type Client, type CompactOptions, createClient } from './client.js';
 export { type As, type Created, type Named, Replica, type Term, type Updated } from './deprecated.js';

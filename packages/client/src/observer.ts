@@ -21,6 +21,7 @@ export interface CallEnd {
 /**
  * Called for each unary call: for logs, metrics and traces. Must not throw: that is an uncaught exception, and has no effect on the call.
  *
+ * @param metadata  headers that the observer adds to the call, such as `traceparent`. The client always passes it.
  * @returns a function to be called at the end, if needed
  */
-export type Observer = (start: CallStart) => ((end: CallEnd) => void) | undefined;
+export type Observer = (start: CallStart, metadata?: Record<string, string>) => ((end: CallEnd) => void) | undefined;

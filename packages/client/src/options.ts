@@ -15,6 +15,7 @@ import {
   RANDOM,
   required,
 } from './arguments.js';
+import { METADATA, type Metadata } from './call-metadata.js';
 import type { CommonOptions, RetryOptions } from './common-options.js';
 import { DURATION, type Duration, toMs } from './duration.js';
 import type { Endpoint } from './endpoint.js';
@@ -43,6 +44,8 @@ export interface ClientOptions extends CommonOptions {
   readonly observers?: readonly Observer[] | undefined;
   /** `ca`, `cert` and `key` as for `tls.connect`. A function is called for each connection, to renew certificates. */
   readonly tls?: TlsMaterial | undefined;
+  /** Headers for all calls. A function is called for each call and each stream, in the context of the caller. */
+  readonly metadata?: Metadata | (() => Metadata) | undefined;
   readonly keepalive?: KeepaliveOptions | undefined;
   /** Interval at which the endpoints are updated from the member list. Default: never. */
   readonly autoSync?: Duration | undefined;
@@ -71,20 +74,29 @@ const PERIOD: Kind = {
 export const RETRY_OPTIONS: KindsOf<RetryOptions> = { attempts: orInfinity(POSITIVE), base: DURATION, max: DURATION };
 export const KEEPALIVE_OPTIONS: KindsOf<KeepaliveOptions> = { time: PERIOD, timeout: PERIOD };
 
-export const CLIENT_OPTIONS: KindsOf<ClientOptions> = {
+export const COMMON_OPTIONS: KindsOf<CommonOptions> = {
   endpoints: required(ENDPOINTS),
+  auth: OBJECT,
+  timeout: DURATION,
+  retry: OBJECT,
+  ordering: oneOf('monotonic'),
+  observers: listOf(CALLBACK),
+};
+
+export const CLIENT_OPTIONS: KindsOf<ClientOptions> = {
+  ...COMMON_OPTIONS,
   tls: {
     description: '{ ca, cert, key } or a function',
     accepts: (value) => OBJECT.accepts(value) || CALLBACK.accepts(value),
   },
-  auth: OBJECT,
-  timeout: DURATION,
-  retry: OBJECT,
+  metadata: {
+    ...METADATA,
+    description: `${METADATA.description}, or a function`,
+    accepts: (value) => METADATA.accepts(value) || CALLBACK.accepts(value),
+  },
   keepalive: OBJECT,
   autoSync: PERIOD,
   requireLeader: FLAG,
-  ordering: oneOf('monotonic'),
-  observers: listOf(CALLBACK),
   transport: CALLBACK,
   clock: CLOCK,
   random: RANDOM,

@@ -9,6 +9,13 @@ export interface Tracer {
 
 /** The required part of an OpenTelemetry Span. */
 export interface TracedSpan {
+  /** The position in the trace. Without it, the spans of the server are not children of this one. */
+  spanContext?(): {
+    readonly traceId: string;
+    readonly spanId: string;
+    readonly traceFlags: number;
+    readonly traceState?: { serialize(): string } | undefined;
+  };
   /** Adds attributes. */
   setAttributes(attributes: Record<string, string | number>): unknown;
   /** 1: success; 2: error. */
@@ -24,17 +31,18 @@ const KIND_CLIENT = 2;
 const STATUS_ERROR = 2;
 
 /**
- * Creates a span for each call, as a child of the active span.
+ * Creates a span for each call, as a child of the active span, and passes it on to the server as `traceparent`.
  *
  * @example
  * createClient({ endpoints, observers: [traced(trace.getTracer('app'))] })
  */
 export function traced(tracer: Tracer): Observer {
   check('tracer', tracer, made("a tracer of OpenTelemetry's", 'startSpan'));
-  return ({ path }) => {
+  return ({ path }, metadata) => {
     const [, service = '', method = ''] = path.split('/');
     const attributes = { 'rpc.system': 'grpc', 'rpc.service': service, 'rpc.method': method };
     const span = tracer.startSpan(path.slice(1), { kind: KIND_CLIENT, attributes });
+    if (metadata !== undefined) Object.assign(metadata, traceContextOf(span));
     return ({ error, endpoint, attempts }) => {
       span.setAttributes({
         'server.address': endpoint,
@@ -48,4 +56,14 @@ export function traced(tracer: Tracer): Observer {
       span.end();
     };
   };
+}
+
+/** The headers for a span. @see W3C, "Trace Context" */
+function traceContextOf(span: TracedSpan): Readonly<Record<string, string>> {
+  const { traceId = '', spanId = '', traceFlags = 0, traceState } = span.spanContext?.() ?? {};
+  // The ids of a tracer that is not set up are all zeros.
+  if (/^0*$/.test(traceId) || /^0*$/.test(spanId)) return {};
+  const traceparent = `00-${traceId}-${spanId}-${traceFlags.toString(16).padStart(2, '0')}`;
+  const tracestate = traceState?.serialize();
+  return tracestate ? { traceparent, tracestate } : { traceparent };
 }

@@ -1,4 +1,5 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import * as grpcJs from '../src/grpc-js/index.js';
 import { type Client, createClient, EtcdError, json, leaseId, memberId, traced } from '../src/index.js';
 import * as recipes from '../src/recipes/index.js';
 import { memoryEtcd } from '../src/testing/index.js';
@@ -177,6 +178,7 @@ beforeAll(async () => {
     'Tx.delete': [tx, 'a'],
     whileLeader: [undefined, client, 'task', nothing, options],
     'web createClient': [undefined, { endpoints: 'http://127.0.0.1:1' }],
+    'grpc-js createClient': [undefined, { endpoints: 'http://127.0.0.1:1' }],
     'Faults.refuse': [etcd.faults, 1],
     'Faults.loseRequests': [etcd.faults, 1, options],
     'Faults.loseAnswers': [etcd.faults, 1, options],
@@ -200,6 +202,7 @@ const FUNCTIONS: Readonly<Record<string, unknown>> = {
   traced,
   memoryEtcd,
   'web createClient': web.createClient,
+  'grpc-js createClient': grpcJs.createClient,
 };
 
 /** Typical mistakes of JavaScript callers: the kind of a value, and the value. */
@@ -256,6 +259,11 @@ function* mistakes(parameters: readonly Argument[], args: readonly unknown[]) {
   }
 }
 
+function callWith(name: string, args: readonly unknown[]): unknown {
+  const [on] = calls[name]!;
+  return Reflect.apply((on === undefined ? FUNCTIONS[name] : (on as never)[name.split('.')[1]!]) as never, on, args);
+}
+
 /** Type guards return false for other values and never throw. */
 const EXEMPT = ['isEtcdError'];
 const functions = publicFunctions().filter(({ name }) => !EXEMPT.includes(name));
@@ -267,16 +275,13 @@ describe('invalid arguments of JavaScript callers are rejected before anything i
   });
 
   it.each(functions.map((each) => [each.name, each] as const))('%s', async (name, { parameters }) => {
-    const [on, ...valid] = calls[name]!;
-    const called = (on === undefined ? FUNCTIONS[name] : (on as never)[name.split('.')[1]!]) as (
-      ...args: readonly unknown[]
-    ) => unknown;
+    const [, ...valid] = calls[name]!;
     const accepted: string[] = [];
     for (const { name: argument, kind, args } of mistakes(parameters, valid)) {
       const before = requests;
       let error: unknown;
       try {
-        const returned = called.apply(on, args);
+        const returned = callWith(name, args);
         error =
           returned instanceof Promise
             ? await returned.then(
@@ -357,5 +362,65 @@ describe('the error reports', () => {
     expect(await say(() => store.put('a', { length: 5 } as never))).toContain(
       'must be a string or a Uint8Array, not an object',
     );
+  });
+});
+
+describe('unknown options', () => {
+  /** Objects that are no options, or have further properties in normal use. */
+  const OTHERS = ['method', 'range', 'target', 'key', 'lease', 'alarm', 'grant', 'instance', 'codec', 'schema'];
+
+  /** The warnings of a call, which need not succeed. */
+  async function warningsOf(call: () => unknown): Promise<readonly string[]> {
+    const emit = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+    try {
+      await call();
+      await new Promise(setImmediate);
+      return emit.mock.calls.map(([warning]) => String(warning));
+    } finally {
+      emit.mockRestore();
+    }
+  }
+
+  it('are named by every function, and those of its types are not', async () => {
+    const wrong: string[] = [];
+    let tried = 0;
+    for (const { name, parameters } of functions) {
+      for (const [at, { name: parameter, options }] of parameters.entries()) {
+        if (options.length === 0 || OTHERS.includes(parameter)) continue;
+        const [, ...valid] = calls[name]!;
+        const unknown = `unknown${tried++}`;
+        const all = Object.fromEntries(options.map((option) => [option.name, undefined]));
+        const given = { ...all, ...(valid[at] as object), [unknown]: 1 };
+        const warnings = await warningsOf(() => {
+          const result = callWith(name, valid.with(at, given));
+          if (result instanceof Promise) result.catch(nothing);
+        });
+        const named = new Set(warnings.map((warning) => /option "(.*?)"/.exec(warning)?.[1]));
+        if ([...named].join() !== unknown) wrong.push(`${name}(${parameter}): ${[...named].join()}`);
+      }
+    }
+    expect(tried).toBeGreaterThan(80);
+    expect(wrong).toEqual([]);
+  });
+
+  it('are not what a recipe passes on to the calls that it makes later', async () => {
+    const options = { isolation: 'serializable', attempts: 3, prefetch: ['a'] } as const;
+    const fresh = memoryEtcd();
+    await using other = createClient({ endpoints: 'memory', transport: fresh.connect });
+    expect(await warningsOf(() => recipes.stm(other, (tx) => tx.put('a', '1'), options))).toEqual([]);
+    await fresh.close();
+  });
+
+  it('are named once, with those that exist, and where else they do', async () => {
+    const options = { endpoints: 'a', interceptors: [], retry: { atempts: 1 } };
+    const create = (): unknown => createClient(options as never);
+    expect(await warningsOf(create)).toEqual([
+      '@kontiki/client ignores the option "interceptors": createClient of @kontiki/client/grpc-js has it',
+      '@kontiki/client ignores the option "retry.atempts": the options here are attempts, base, max',
+    ]);
+    expect(await warningsOf(create)).toEqual([]);
+    expect(await warningsOf(() => web.createClient({ endpoints: 'a', tls: {} } as never))).toEqual([
+      expect.stringContaining('"tls"'),
+    ]);
   });
 });

@@ -207,7 +207,6 @@ describe('a call waits', () => {
     const each = secure(server) as ReturnType<typeof createSecureServer>;
     each.on('session', (session) => sessions.push(session));
     const port = await listen(each);
-    // The error is that of the last attempt, which a time limit could cut short.
     const retry = { attempts: 4 };
     const client = connect({ endpoints: `https://${HOST}:${port}`, tls: { ca: authority.certificate }, retry });
     expect(await failureOf(client)).toMatchObject({ code: 'UNIMPLEMENTED' });

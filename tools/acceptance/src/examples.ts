@@ -41,8 +41,8 @@ function entryPointsOf(folder: string, name: string): readonly string[] {
   const manifest = readFileSync(join(folder, 'node_modules', name, 'package.json'), 'utf8');
   const { exports } = JSON.parse(manifest) as { exports: Readonly<Record<string, unknown>> };
   const entryPoints = Object.keys(exports).map((entry) => `${name}${entry.slice(1)}`);
-  // It is for programs that have grpc-js, which is an optional peer dependency.
-  return entryPoints.filter((entry) => entry !== '@kontiki/proto/grpc');
+  // These are for programs that have grpc-js, which is an optional peer dependency.
+  return entryPoints.filter((entry) => entry !== '@kontiki/proto/grpc' && entry !== '@kontiki/client/grpc-js');
 }
 
 /** Runs a program. @returns all that it prints, and how it failed */

@@ -51,9 +51,9 @@ export const PACKAGES: Readonly<Record<string, PackageRules>> = {
     // The last four are for `./testing`, an in-process etcd.
     internal: ['std', 'proto', 'grpc', 'mvcc', 'lease', 'auth', 'rules'],
     internalInTests: ['sim'],
-    external: {},
+    external: { '@grpc/grpc-js': ['grpc-js/'] },
     bundled: true,
-    ioAllowed: LIBRARY_IO,
+    ioAllowed: [...LIBRARY_IO, 'grpc-js/', 'warning.ts'],
   },
   // The private packages: parts of the programs, which bundle them.
   daemon: { internal: ['std', 'proto', 'grpc'], external: { ws: ['http/websocket-gateway.ts'] }, ioAllowed: [''] },

@@ -74,7 +74,8 @@ export async function diagnose(endpoint: Endpoint, failure: unknown): Promise<st
   }
   if (code === 'EACCES' || code === 'EPERM') return `the system does not allow this process to connect (${message})`;
   if (code === 'ERR_TLS_CERT_ALTNAME_INVALID') {
-    const names = (cause as { readonly cert?: { readonly subjectaltname?: string } }).cert?.subjectaltname;
+    const { cert } = cause as { readonly cert?: { readonly subjectaltname?: string } };
+    const names = cert === undefined ? 'other addresses' : cert.subjectaltname;
     return `the server's certificate is for ${names ?? 'no address'}: connect to one that is in it, or have one made for this address`;
   }
   const known = CERTIFICATE_ERRORS[code] ?? ALERTS[alertOf(message) ?? ''];

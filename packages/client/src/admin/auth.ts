@@ -1,5 +1,5 @@
 import { auth, rpc } from '@kontiki/proto';
-import { check, checkOptions, type Kind, NAME, oneOf, required, secret, TEXT } from '../arguments.js';
+import { check, checkOptions, checkProperties, type Kind, NAME, oneOf, required, secret, TEXT } from '../arguments.js';
 import { type CallExecutor, REQUEST_OPTIONS, type RequestOptions } from '../call-executor.js';
 import { type Key, KeyPrefix, type Range, type Target } from '../key.js';
 import { callRead, callWrite } from './invoke.js';
@@ -147,7 +147,7 @@ export class Roles {
    */
   async grant(name: string, grant: Grant, options?: RequestOptions): Promise<void> {
     check('name', name, NAME);
-    checkOptions<{ readonly access: Access }>(grant, { access: required(ACCESS_WORD) }, 'grant');
+    checkProperties<{ readonly access: Access }>(grant, { access: required(ACCESS_WORD) }, 'grant');
     const perm = { permType: TYPES[grant.access], ...spanOf('key' in grant ? grant.key : grant) };
     await callWrite(this.#calls, methods.roleGrantPermission, { name, perm }, options);
   }

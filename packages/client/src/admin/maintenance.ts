@@ -1,5 +1,5 @@
 import { rpc } from '@kontiki/proto';
-import { COUNT, check, checkOptions, NAME, oneOf, required, TEXT } from '../arguments.js';
+import { COUNT, check, checkOptions, checkProperties, NAME, oneOf, required, TEXT } from '../arguments.js';
 import { type CallExecutor, REQUEST_OPTIONS, type RequestOptions } from '../call-executor.js';
 import { EtcdError } from '../errors.js';
 import { MEMBER_ID, type MemberId } from '../ids.js';
@@ -85,7 +85,7 @@ export class Maintenance {
 
   /** Clears an alarm after its cause was removed. */
   async disarm(alarm: Alarm, options?: RequestOptions): Promise<void> {
-    checkOptions<Alarm>(alarm, { type: required(ALARM_TYPE), member: required(MEMBER_ID) }, 'alarm');
+    checkProperties<Alarm>(alarm, { type: required(ALARM_TYPE), member: required(MEMBER_ID) }, 'alarm');
     const { type, member } = alarm;
     const request = { action: Actions.DEACTIVATE, memberID: member, alarm: rpc.AlarmType[type] };
     await callWrite(this.#calls, methods.alarm, request, options);

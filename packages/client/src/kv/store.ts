@@ -1,6 +1,6 @@
 import { BinaryReader, BinaryWriter } from '@kontiki/proto';
 import { RangeRequestTag } from '@kontiki/proto/tags';
-import { COUNT, checkOptions, type KindsOf, required } from '../arguments.js';
+import { CHECKED, COUNT, checkOptions, type KindsOf, required } from '../arguments.js';
 import { type CallExecutor, type Method, REQUEST_OPTIONS, type RequestOptions } from '../call-executor.js';
 import { isEtcdError } from '../errors.js';
 import { LEASE, LEASE_OR_KEEP, type LeaseRef } from '../ids.js';
@@ -65,7 +65,9 @@ export type UpdateResult<V = string, K extends Key = string> =
   | { readonly ok: false; readonly current: KeyValue<V, K> | undefined };
 
 const GET: KindsOf<GetOptions<CodecOrName>> = { ...REQUEST_OPTIONS, ...READ_OPTIONS, as: AS };
-const COUNTING: KindsOf<ReadOptions & RequestOptions> = { ...REQUEST_OPTIONS, ...READ_OPTIONS };
+const RANGE_PARTS = { prefix: CHECKED, start: CHECKED, end: CHECKED };
+const LISTING = { ...RANGE_PARTS, ...LIST_OPTIONS };
+const COUNTING = { ...RANGE_PARTS, ...REQUEST_OPTIONS, ...READ_OPTIONS };
 const PUTTING: KindsOf<PutOptions & RequestOptions> = { ...REQUEST_OPTIONS, ...PUT_OPTIONS };
 const TOUCHING: KindsOf<TouchOptions & RequestOptions> = { ...REQUEST_OPTIONS, ...TOUCH_OPTIONS };
 const DELETING: KindsOf<DeleteOptions & RequestOptions> = { ...REQUEST_OPTIONS, ...DELETE_OPTIONS };
@@ -165,7 +167,7 @@ export class Store<V, In = V, K extends Key = string> {
   /** Lists a range in pages at one revision. */
   list<A extends CodecOrName | undefined = undefined>(query: Range & ListOptions<A>): List<ValueAs<A, V>, K> {
     checkRange(query);
-    checkOptions(query, LIST_OPTIONS);
+    checkOptions(query, LISTING);
     return list(this.connection.calls, this.format, this.format.scope.span(query), query);
   }
 

@@ -103,9 +103,9 @@ export async function doubleBarrier(
 ): Promise<BarrierParticipant> {
   checkNamed(client, name);
   checkOptions<DoubleBarrierOptions>(options, { ...ACQUIRE_OPTIONS, parties: required(POSITIVE) });
-  const { parties } = options;
+  const { parties, ...acquire } = options;
   return new BarrierParticipant(
-    await acquireInOrder(client, { name, strategy: waitUntilComplete(parties) }, options),
+    await acquireInOrder(client, { name, strategy: waitUntilComplete(parties) }, acquire),
     client,
     name,
   );

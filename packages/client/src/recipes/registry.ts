@@ -1,5 +1,5 @@
 import type { AsyncClosable } from '@kontiki/std';
-import { CALLBACK, checkOptions, type KindsOf, NAME, required } from '../arguments.js';
+import { CALLBACK, checkOptions, checkProperties, type KindsOf, NAME, required } from '../arguments.js';
 import { DURATION, type Duration, toMs } from '../duration.js';
 import { EtcdError } from '../errors.js';
 import type { KeyValue } from '../key-value.js';
@@ -151,7 +151,7 @@ export async function register(
   options: RegisterOptions = {},
 ): Promise<Registration> {
   checkNamed(client, service);
-  checkOptions<{ readonly address: string }>(instance, { address: required(NAME) }, 'instance');
+  checkProperties<{ readonly address: string }>(instance, { address: required(NAME) }, 'instance');
   checkOptions(options, REGISTER_OPTIONS);
   let registration: Registration | undefined;
   await new Promise<void>((resolve, reject) => {

@@ -20,6 +20,6 @@ export type SemaphoreOptions = AcquireOptions & {
 export async function semaphore(client: Namespace, name: string, options: SemaphoreOptions): Promise<Lock> {
   checkNamed(client, name);
   checkOptions<SemaphoreOptions>(options, { ...ACQUIRE_OPTIONS, permits: required(POSITIVE) });
-  const { permits } = options;
-  return new Lock(await acquireInOrder(client, { name, strategy: waitUntilAmongOldest(permits) }, options));
+  const { permits, ...acquire } = options;
+  return new Lock(await acquireInOrder(client, { name, strategy: waitUntilAmongOldest(permits) }, acquire));
 }

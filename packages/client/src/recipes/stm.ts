@@ -136,7 +136,7 @@ export class Tx<V = string, In = V> {
       .if(() => this.#conditions(reads, snapshot))
       .then(() => [...this.#writes.values()].map(({ op }) => op))
       .else((t) => keys.map((key) => t.get(key)))
-      .commit(this.#options);
+      .commit({ signal: this.#options.signal, timeout: this.#options.timeout });
     if (result.succeeded) return undefined;
     return {
       revision: result.revision,

@@ -12,7 +12,7 @@ import { EtcdError } from '../errors.js';
 import { KeyPrefix } from '../key.js';
 import { Namespace } from '../kv/namespace.js';
 import { LeaseStream } from '../lease/stream.js';
-import { CLIENT_OPTIONS, RETRY_OPTIONS } from '../options.js';
+import { COMMON_OPTIONS, RETRY_OPTIONS } from '../options.js';
 import { CREDENTIALS } from '../token.js';
 import { text } from '../typed/codec.js';
 import { WatchStream } from '../watch/stream.js';
@@ -25,7 +25,7 @@ export type WebClientOptions = CommonOptions;
 export class WebClient extends Namespace implements AsyncClosable {
   /** @internal */
   constructor(options: WebClientOptions) {
-    checkOptions(options, CLIENT_OPTIONS);
+    checkOptions(options, COMMON_OPTIONS);
     const { endpoints, auth, timeout = 5_000, retry = {}, ordering, observers = [] } = options;
     checkOptions(retry, RETRY_OPTIONS, 'retry');
     if (auth !== undefined) checkOptions(auth, CREDENTIALS, 'auth');

@@ -66,7 +66,7 @@ export function publicFunctions(): readonly PublicFunction[] {
   };
   for (const { door, file } of doors) {
     const module = checker.getSymbolAtLocation(program.getSourceFile(file)!)!;
-    const prefix = door === './web' ? 'web ' : '';
+    const prefix = door === './web' || door === './grpc-js' ? `${door.slice(2)} ` : '';
     for (const exported of checker.getExportsOfModule(module)) {
       const symbol = original(checker, exported);
       if (!isOurs(symbol)) continue;

@@ -86,6 +86,9 @@ function parts(): void {
 
 /** A minimal span of `@opentelemetry/api`. */
 class Span implements TracedSpan {
+  spanContext(): { traceId: string; spanId: string; traceFlags: number; isRemote?: boolean } {
+    return { traceId: '', spanId: '', traceFlags: 0 };
+  }
   setAttributes(_attributes: Record<string, string | number>): this {
     return this;
   }

@@ -1,10 +1,12 @@
+import { createClient } from '@kontiki/client';
+import * as grpcJs from '@kontiki/client/grpc-js';
 import type { MeasuredClient } from './client.js';
 import { etcd3Client } from './etcd3.js';
 import { kontikiClient } from './kontiki.js';
 
 /** The parameters of this process, sent once. */
 export interface ClientOrder {
-  readonly client: 'kontiki' | 'etcd3';
+  readonly client: 'kontiki' | 'grpc-js' | 'etcd3';
   readonly url: string;
   readonly seconds: number;
   readonly warmUpSeconds: number;
@@ -36,7 +38,8 @@ process.once('message', (order: ClientOrder) => {
 });
 
 async function measure({ client: name, url, seconds, warmUpSeconds, history }: ClientOrder): Promise<ClientFigures> {
-  const client: MeasuredClient = name === 'kontiki' ? kontikiClient(url) : etcd3Client(url);
+  const client: MeasuredClient =
+    name === 'etcd3' ? etcd3Client(url) : kontikiClient(url, name === 'kontiki' ? createClient : grpcJs.createClient);
   const works = {
     put: many((i) => client.put(`client/${i % KEYS}`, VALUE)),
     get: many((i) => client.get(`client/${i % KEYS}`)),

@@ -14,14 +14,14 @@ export interface ClientsOptions {
   readonly warmUpSeconds: number;
 }
 
-const CLIENTS = ['kontiki', 'etcd3'] as const;
+const CLIENTS = ['kontiki', 'grpc-js', 'etcd3'] as const;
 const WORKS = { put: 'put 256 B, 200 at once', get: 'get, 200 at once', watch: 'events of 10 watches' } as const;
 const PREFIX = 'history/';
 /** The number of revisions, and of events in each. */
 const REVISIONS = 100;
 const EVENTS = 100;
 
-/** Measures Kontiki's client and the package etcd3 alternately, each in a separate process, on one server. */
+/** Measures Kontiki's client on both transports and the package etcd3 in turns, each in its own process, on one server. */
 export async function compareClients(options: ClientsOptions): Promise<Table> {
   const server = await ServerProcess.start({ kind: 'kontiki' });
   try {
@@ -81,6 +81,7 @@ function tableOf(runs: readonly Record<(typeof CLIENTS)[number], ClientFigures>[
     };
     return [
       [title, ...row('kontiki')],
+      ['', 'kontiki on grpc-js', ...row('grpc-js').slice(1)],
       ['', ...row('etcd3')],
       ['', 'kontiki / etcd3', ratios('perSecond'), ratios('cpuUs')],
     ];

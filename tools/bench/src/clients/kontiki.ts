@@ -1,7 +1,8 @@
-import { createClient } from '@kontiki/client';
+import type { Client, ClientOptions } from '@kontiki/client';
 import type { MeasuredClient } from './client.js';
 
-export function kontikiClient(url: string): MeasuredClient {
+/** @param createClient  of the entry point with the transport */
+export function kontikiClient(url: string, createClient: (options: ClientOptions) => Client): MeasuredClient {
   const client = createClient({ endpoints: url, timeout: '1m' });
   return {
     put: (key, value) => client.put(key, value),
