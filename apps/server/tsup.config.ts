@@ -69,6 +69,27 @@ const atFirstUse: typeof onDemand = {
   },
 };
 
+/** Has the source of bcryptjs, which runs in a worker thread, as text: a program that is bundled has no such file to read. */
+const inlineBcrypt: typeof onDemand = {
+  name: 'inline-bcrypt',
+  setup: ({ onLoad }) =>
+    onLoad({ filter: /bcrypt-passwords\.ts$/ }, ({ path }) => {
+      const [before, after] = readFileSync(path, 'utf8').split(READS_BCRYPT);
+      if (after === undefined) throw new Error(`${path} does not contain ${READS_BCRYPT} any more`);
+      const text = readFileSync(createRequire(path).resolve('bcryptjs'), 'utf8');
+      return { contents: before + JSON.stringify(text) + after, loader: 'ts' };
+    }),
+};
+const READS_BCRYPT = "readFileSync(createRequire(import.meta.url).resolve('bcryptjs'), 'utf8')";
+
+/** `ws` is CommonJS, whose `require` fails in bundles that are ES modules. So it is part of the builds. */
+const WS = {
+  noExternal: [/^@kontiki\//, 'ws'],
+  notice: `/*! Contains ws.\n${readFileSync('node_modules/ws/LICENSE', 'utf8')}*/`,
+  // Native additions, which are not installed.
+  define: { 'process.env.WS_NO_BUFFER_UTIL': '"1"', 'process.env.WS_NO_UTF_8_VALIDATE': '"1"' },
+};
+
 /** The packages of this repository are part of each build: users install one package, and loading few files takes less time than many. */
 const bundle: Options = {
   ...bundled,
@@ -83,7 +104,16 @@ const builds: Options[] = [
   {
     ...preset('src/index.ts', 'src/offline.ts', 'src/testing/index.ts'),
     ...bundle,
-    esbuildPlugins: [onDemand],
+    // Programs may bundle these files again, also as CommonJS, where `import.meta` is empty.
+    noExternal: WS.noExternal,
+    banner: {
+      js:
+        "import { createRequire as requireAt } from 'node:module'; import { pathToFileURL as urlOfFile } from 'node:url'; " +
+        'const moduleUrl = import.meta.url ?? urlOfFile(__filename).href; const require = requireAt(moduleUrl);',
+    },
+    footer: { js: WS.notice },
+    define: { 'import.meta.url': 'moduleUrl', ...WS.define },
+    esbuildPlugins: [onDemand, inlineBcrypt],
     async onSuccess() {
       writeEntryPoints();
       // There is no console yet if only this folder is built.
@@ -98,28 +128,21 @@ const builds: Options[] = [
     // `main.js` runs it as a script, because V8 keeps the compiled code of scripts, not that of modules.
     format: ['cjs'],
     splitting: false,
-    noExternal: [/^@kontiki\//, 'ws'],
+    noExternal: WS.noExternal,
     banner: {
       // These globals are getters, which each request would call several times.
       js: "(function (exports, require, module, importModule, moduleUrl) { 'use strict'; const { Buffer, performance, process } = globalThis;",
     },
     plugins: [ascii, importByMain, constantBindings],
-    // Otherwise tsup resolves the modules of Node before `atFirstUse` sees them.
-    removeNodeProtocol: false,
     esbuildPlugins: [onDemand, atFirstUse],
-    footer: { js: `})\n/*! Contains ws.\n${readFileSync('node_modules/ws/LICENSE', 'utf8')}*/` },
+    footer: { js: `})\n${WS.notice}` },
     esbuildOptions(options, context) {
       bundle.esbuildOptions?.(options, context);
       // The text stays in memory. Names are kept for stack traces, and lines are short because Node prints that of an uncaught error.
       options.minifyWhitespace = true;
       options.minifySyntax = true;
       options.lineLimit = 160;
-      options.define = {
-        'import.meta.url': 'moduleUrl',
-        // Native additions to `ws`, which are not installed.
-        'process.env.WS_NO_BUFFER_UTIL': '"1"',
-        'process.env.WS_NO_UTF_8_VALIDATE': '"1"',
-      };
+      options.define = { 'import.meta.url': 'moduleUrl', ...WS.define };
     },
   },
   {

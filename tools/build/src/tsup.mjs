@@ -20,6 +20,8 @@ export function preset(...files) {
     format: ['esm'],
     target: 'node20.19',
     platform: 'node',
+    // Without `node:`, bundlers take modules that they do not know for packages.
+    removeNodeProtocol: false,
     // Chunks of earlier builds have other names.
     clean: true,
     splitting: true,
