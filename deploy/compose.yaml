@@ -7,8 +7,8 @@
 name: kontiki
 
 x-member: &member
+  # No `image`: each service gets a tag of its own for the same layers, and nothing is pulled under that name.
   build: ..
-  image: kontiki
   restart: unless-stopped
   stop_grace_period: 30s
 

@@ -17,7 +17,7 @@ flags: {}
 env: []
 
 persistence:
-  # Without it, a pod that moves to another node loses its data.
+  # Without it, a pod that is replaced loses its data: only for trials. Several members then cannot be upgraded.
   enabled: true
   size: 8Gi
   # Default: the storage class of the cluster. Every write waits for this disk: take a local SSD if you can.

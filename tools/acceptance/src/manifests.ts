@@ -1,22 +1,40 @@
 import { spawnSync } from 'node:child_process';
 import { repositoryRoot } from '@kontiki-tools/harness';
+import { parseAllDocuments } from 'yaml';
 import { findProgram, MANIFEST_CHECKERS } from './programs.js';
 
 /** A Kubernetes object. */
 export interface KubernetesObject {
   readonly kind: string;
+  readonly metadata: { readonly name: string; readonly annotations?: Readonly<Record<string, string>> };
   // biome-ignore lint/suspicious/noExplicitAny: each kind has other fields, which the checker has verified.
   readonly spec?: any;
 }
 
 const checker = findProgram('check-manifests', MANIFEST_CHECKERS);
 
-export const canCheckManifests = checker !== undefined;
+const helm = findProgram('helm', 'conda-forge has it as kubernetes-helm');
 
-/** Renders the chart. @throws Error if Helm rejects the values, or Kubernetes would reject an object */
+export const canCheckManifests = checker !== undefined;
+export const hasHelm = helm !== undefined;
+
+const CHART = 'deploy/helm/kontiki';
+
+/**
+ * Renders the chart. Without the checker Helm does it, which does not validate the objects.
+ * @throws Error if Helm rejects the values, or Kubernetes would reject an object
+ */
 export function renderChart(values: object | string = {}): readonly KubernetesObject[] {
   const input = typeof values === 'string' ? values : JSON.stringify(values);
-  return check('chart', 'deploy/helm/kontiki', input) as readonly KubernetesObject[];
+  return canCheckManifests ? (check('chart', CHART, input) as readonly KubernetesObject[]) : helmTemplate(input);
+}
+
+/** @param values  as YAML @throws Error if Helm or the chart rejects them */
+export function helmTemplate(values: string, ...flags: readonly string[]): readonly KubernetesObject[] {
+  const args = ['template', 'kontiki', CHART, '--namespace=default', '--values=-', ...flags];
+  const { status, stdout, stderr } = spawnSync(helm!, args, { input: values, encoding: 'utf8', cwd: repositoryRoot });
+  if (status !== 0) throw new Error(stderr);
+  return parseAllDocuments(stdout).flatMap((document) => document.toJS() ?? []);
 }
 
 /**

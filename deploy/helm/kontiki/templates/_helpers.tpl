@@ -23,6 +23,11 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 {{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}
 {{- end -}}
 
+{{/* Not empty for several members without volumes, whose pods cannot be replaced. */}}
+{{- define "kontiki.isDisposable" -}}
+{{ if and (not .Values.persistence.enabled) (gt (int .Values.members) 1) }}true{{ end }}
+{{- end -}}
+
 {{/* The domain of the pods. */}}
 {{- define "kontiki.domain" -}}
 {{ include "kontiki.name" . }}-headless.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}

@@ -22,6 +22,18 @@ spec:
     requests:
       storage: {{ .Values.backup.size }}
 ---
+# Most storage classes bind a claim only when a pod uses it, and `helm install --wait` waits until it is bound.
+{{- $pod := include "kontiki.backupVolumePod" . }}
+apiVersion: batch/v1
+kind: Job
+metadata:
+  # The pod of a job cannot be changed, so another pod gets another name.
+  name: {{ include "kontiki.name" . }}-bind-{{ sha256sum $pod | trunc 8 }}
+  labels: {{- include "kontiki.labels" . | nindent 4 }}
+spec:
+  template:
+    spec: {{- $pod | nindent 6 }}
+---
 {{- end }}
 apiVersion: batch/v1
 kind: CronJob
@@ -71,6 +83,21 @@ spec:
             {{- include "kontiki.clientTlsVolume" . | nindent 12 }}
             {{- end }}
 {{- end }}
+
+{{- define "kontiki.backupVolumePod" -}}
+{{ include "kontiki.jobPod" . }}
+containers:
+  - name: bind
+    image: {{ include "kontiki.image" . }}
+    imagePullPolicy: {{ .Values.image.pullPolicy }}
+    securityContext: {{- include "kontiki.containerSecurity" . | nindent 6 }}
+    args: [kontikictl, version]
+    volumeMounts:
+      - { name: backup, mountPath: /backup }
+volumes:
+  - name: backup
+    persistentVolumeClaim: { claimName: {{ include "kontiki.name" . }}-backup }
+{{- end -}}
 
 {{- define "kontiki.backupArguments" -}}
 {{- $s3 := index . 2 -}}

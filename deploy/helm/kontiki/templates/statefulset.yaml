@@ -1,3 +1,6 @@
+{{- if and (include "kontiki.isDisposable" .) .Release.IsUpgrade }}
+{{- fail "a cluster without persistence cannot be upgraded: each new pod would lose its data, and the others would not accept it. Uninstall it and install it again, or use persistence.enabled" }}
+{{- end }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -8,6 +11,9 @@ spec:
   serviceName: {{ include "kontiki.name" . }}-headless
   # The first members need each other to become ready. Updates still wait for each pod.
   podManagementPolicy: Parallel
+  updateStrategy:
+    # OnDelete is for tools that apply the manifests themselves: the chart cannot refuse their upgrades.
+    type: {{ if include "kontiki.isDisposable" . }}OnDelete{{ else }}RollingUpdate{{ end }}
   selector:
     matchLabels: {{- include "kontiki.selector" . | nindent 6 }}
   template:

@@ -6,7 +6,7 @@ import { delimiter, join } from 'node:path';
 import { Authority, repositoryRoot } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type LocalMember, startMembers } from '../../src/local-members.js';
-import { canCheckManifests, type KubernetesObject, renderChart } from '../../src/manifests.js';
+import { canCheckManifests, hasHelm, helmTemplate, type KubernetesObject, renderChart } from '../../src/manifests.js';
 
 const bin = join(repositoryRoot, 'bin');
 
@@ -38,7 +38,7 @@ const EVERYTHING = {
 const find = (objects: readonly KubernetesObject[], kind: string): KubernetesObject =>
   objects.find((object) => object.kind === kind)!;
 
-describe.skipIf(!canCheckManifests)('the chart', () => {
+describe.skipIf(!canCheckManifests && !hasHelm)('the chart', () => {
   it.each([1, 3, 5])('renders valid objects for %d members', (members) => {
     const objects = renderChart({ members });
     expect(objects.map(({ kind }) => kind).sort()).toEqual([
@@ -87,6 +87,31 @@ describe.skipIf(!canCheckManifests)('the chart', () => {
     }
   });
 
+  it('mounts the volume for backups at once, since `helm install --wait` waits until it is bound', () => {
+    const jobOf = (values: object): KubernetesObject =>
+      find(renderChart({ backup: { schedule: '0 0 * * *' }, ...values }), 'Job');
+    const { metadata, spec } = jobOf({});
+    expect(spec.template.spec.volumes).toMatchObject([{ persistentVolumeClaim: { claimName: 'kontiki-backup' } }]);
+    expect(spec.template.spec.containers[0].volumeMounts).toHaveLength(1);
+    // Hooks run after the wait.
+    expect(metadata.annotations?.['helm.sh/hook']).toBeUndefined();
+    // The pod of a job cannot be changed, so an upgrade needs another job.
+    expect(jobOf({ image: { tag: '2' } }).metadata.name).not.toBe(metadata.name);
+  });
+
+  it('never replaces the pods of a cluster without persistence, which could not join again', () => {
+    const strategyOf = (values: object): unknown => find(renderChart(values), 'StatefulSet').spec.updateStrategy?.type;
+    expect(strategyOf({ persistence: { enabled: false } })).toBe('OnDelete');
+    expect(strategyOf({})).toBe('RollingUpdate');
+  });
+
+  it.skipIf(!hasHelm)('refuses to upgrade such a cluster, with the reason', () => {
+    expect(() => helmTemplate('persistence: { enabled: false }', '--is-upgrade')).toThrow('would lose its data');
+    for (const values of ['members: 3', '{ members: 1, persistence: { enabled: false } }']) {
+      expect(helmTemplate(values, '--is-upgrade')).not.toEqual([]);
+    }
+  });
+
   it('has kontikictl in a pod ask its own member, which works without a majority', () => {
     const [{ env }] = find(renderChart(), 'StatefulSet').spec.template.spec.containers;
     expect(env).toContainEqual({
@@ -109,7 +134,7 @@ describe.skipIf(!canCheckManifests)('the chart', () => {
   });
 });
 
-describe.skipIf(!canCheckManifests)('the members of a chart with TLS and users', () => {
+describe.skipIf(!canCheckManifests && !hasHelm)('the members of a chart with TLS and users', () => {
   let folder: string;
   let members: readonly LocalMember[] = [];
   let objects: readonly KubernetesObject[];
@@ -145,7 +170,8 @@ describe.skipIf(!canCheckManifests)('the members of a chart with TLS and users',
   });
 
   it('form a cluster, whose users the job creates', () => {
-    const job = find(objects, 'Job').spec.template.spec.containers[0];
+    const job = objects.find(({ metadata }) => metadata.name === 'kontiki-enable-auth')!.spec.template.spec
+      .containers[0];
     const env = { ...variables(job.env), ROOT_PASSWORD: 'secret' };
     const run = (args: readonly string[], more: Readonly<Record<string, string>> = {}): string => {
       const [program, ...rest] = args;
