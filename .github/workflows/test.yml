@@ -3,6 +3,8 @@ on:
   push:
     branches: [main]
   pull_request:
+  # For releases.
+  workflow_call:
 permissions:
   contents: read
 concurrency:

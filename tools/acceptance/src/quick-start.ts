@@ -15,7 +15,7 @@ export interface QuickStart {
 
 const EXAMPLE =
   /```sh\nnpm install (?<packages>.+)\n```\n\n(?:[^`\n]+\n\n)?```ts\n(?<code>[\s\S]*?)```\n\n```text\n(?<output>[\s\S]*?)```\n/;
-const AT_THE_BEGINNING = new RegExp(`^# \\S+\\n\\n(?:[^\\n]+\\n)+\\n${EXAMPLE.source}`);
+const AT_THE_BEGINNING = new RegExp(`^# \\S+\\n\\n(?:(?:[^\\n]+\\n)+\\n){1,2}${EXAMPLE.source}`);
 
 /** @throws Error if the README does not begin with a sentence, an install command, an example and its output */
 export function readQuickStart(name: string): QuickStart {

@@ -5,7 +5,6 @@ import { anchorOf } from '../src/markdown.js';
 import { readRepositoryPages, sitePathOf } from '../src/repository-pages.js';
 import { createSidebar } from '../src/sidebar.js';
 import { splitWords } from '../src/split-words.js';
-import { explainUnpublishedPackages } from '../src/unpublished-packages.js';
 import { chinese, english } from './texts.js';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
@@ -49,10 +48,7 @@ export default defineConfig({
   } as object,
   markdown: {
     anchor: { slugify: anchorOf },
-    config: (markdown) => {
-      adaptToSite(markdown, root, pages);
-      explainUnpublishedPackages(markdown, base);
-    },
+    config: (markdown) => adaptToSite(markdown, root, pages),
   },
   vite: {
     resolve: {
