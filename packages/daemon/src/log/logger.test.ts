@@ -48,6 +48,13 @@ describe('the log', () => {
     );
   });
 
+  it.each(['json', 'console', 'terminal'] as const)('has no character that controls a terminal: %s', async (format) => {
+    const logger = openLogger(options({ format }), time());
+    logger.warn('a\u009b2J', { 'b\u007f': ['c\u0085\u2028'] });
+    await logger.close();
+    expect(read('a.log')).toMatch(/a\\u009b2J.*b\\u007f.*c\\u0085\\u2028/);
+  });
+
   it('is readable on a terminal', async () => {
     const logger = openLogger(options({ format: 'terminal' }), time());
     logger.info('ready', { urls: ['http://a'], took: '1ms' });

@@ -20,6 +20,9 @@ export interface ServerLogger extends Logger {
 /** Severity by level. Lines below the threshold are not formatted. */
 const SEVERITY: Readonly<Record<LogLevel, number>> = { debug: 0, info: 1, warn: 2, error: 3, panic: 4, fatal: 5 };
 
+/** Control characters that `JSON.stringify` leaves as they are. U+009B begins a command of a terminal. */
+const UNESCAPED = /[\u007f-\u009f\u2028\u2029]/g;
+
 type UsedLevel = 'debug' | 'info' | 'warn' | 'error' | 'fatal';
 type WriteLine = (level: UsedLevel, caller: string, message: string, fields: Record<string, unknown>) => void;
 
@@ -31,7 +34,7 @@ type WriteLine = (level: UsedLevel, caller: string, message: string, fields: Rec
 export function openLogger(options: LoggingOptions, time: WallTime = new WallTime()): ServerLogger {
   const sinks: LogSink[] = [];
   const write: WriteLine = (level, caller, message, fields) => {
-    const line = formatLine(options.format, time, level, caller, message, fields);
+    const line = formatLine(options.format, time, level, caller, message, fields).replace(UNESCAPED, toEscape);
     for (const sink of sinks) sink.write(line);
   };
   const onRotationError = (error: unknown): void =>
@@ -129,6 +132,10 @@ function formatLine(
   const columns = [time.now(), level, caller, toOneLine(message)];
   if (Object.keys(fields).length > 0) columns.push(JSON.stringify(fields));
   return `${columns.join('\t')}\n`;
+}
+
+function toEscape(character: string): string {
+  return `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
 }
 
 function toText(value: unknown): string {
