@@ -129,6 +129,9 @@ importers:
       '@codemirror/view':
         specifier: 6.43.15
         version: 6.43.15
+      '@kontiki/transfer':
+        specifier: workspace:^
+        version: link:../../packages/transfer
       '@lezer/highlight':
         specifier: ^1.2.0
         version: 1.2.5
@@ -172,6 +175,9 @@ importers:
       cli-table3:
         specifier: 'catalog:'
         version: 0.6.5
+      yaml:
+        specifier: 'catalog:'
+        version: 2.9.1
     devDependencies:
       '@kontiki/bbolt':
         specifier: workspace:^
@@ -188,6 +194,9 @@ importers:
       '@kontiki/std':
         specifier: workspace:^
         version: link:../../packages/std
+      '@kontiki/transfer':
+        specifier: workspace:^
+        version: link:../../packages/transfer
       '@types/cli-progress':
         specifier: 'catalog:'
         version: 3.11.6
@@ -608,6 +617,12 @@ importers:
         version: link:../std
 
   packages/std: {}
+
+  packages/transfer:
+    dependencies:
+      yaml:
+        specifier: 'catalog:'
+        version: 2.9.1
 
   packages/wal:
     dependencies:

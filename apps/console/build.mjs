@@ -14,6 +14,7 @@ const options = {
   entryNames: '[name]-[hash]',
   chunkNames: '[name]-[hash]',
   bundle: true,
+  conditions: ['@kontiki/source'],
   splitting: true,
   format: 'esm',
   minify: true,

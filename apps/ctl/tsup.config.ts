@@ -5,5 +5,5 @@ export default {
   ...preset('src/main.ts'),
   // Its own packages are part of it, each once: that is what makes it start quickly.
   ...bundled,
-  external: ['@aws-sdk/client-s3', '@smithy/core', 'age-encryption', 'cli-progress', 'cli-table3'],
+  external: ['@aws-sdk/client-s3', '@smithy/core', 'age-encryption', 'cli-progress', 'cli-table3', 'yaml'],
 } satisfies Options;

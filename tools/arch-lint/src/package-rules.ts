@@ -65,6 +65,7 @@ export const PACKAGES: Readonly<Record<string, PackageRules>> = {
   },
   rafthttp: { internal: ['std', 'proto', 'raft', 'daemon', 'cluster'], external: {}, ioAllowed: [''] },
   proxy: { internal: ['std', 'proto', 'grpc', 'auth', 'daemon'], external: {}, ioAllowed: [''] },
+  transfer: { internal: [], external: { yaml: ['parse-yaml.ts'] }, ioAllowed: [] },
 };
 
 export const APPS: Readonly<Record<string, PackageRules>> = {
@@ -117,7 +118,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
     ],
   },
   ctl: {
-    internal: ['std', 'proto', 'client', 'datadir'],
+    internal: ['std', 'proto', 'client', 'datadir', 'transfer'],
     internalInTests: ['bbolt'],
     external: {
       '@aws-sdk/client-s3': ['backup/storage/s3-client.ts', 'backup/storage/s3-storage.ts'],
@@ -125,6 +126,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       'age-encryption': ['backup/storage/age.ts'],
       'cli-progress': ['progress.ts'],
       'cli-table3': ['printers/table.ts'],
+      yaml: [],
     },
     ioAllowed: [
       'main.ts',
@@ -142,11 +144,12 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       'commands/cluster/snapshot.ts',
       'commands/utilities/load.ts',
       'commands/additions/edit.ts',
+      'commands/transfer/import.ts',
     ],
     bundled: true,
   },
   console: {
-    internal: [],
+    internal: ['transfer'],
     // Built into the files of the page; nothing of it is installed with the server.
     external: {
       '@codemirror/commands': ['pages/keys/code-editor.ts'],

@@ -32,6 +32,8 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
     ...['cli-progress', 'cli-table3'],
     // The display width of text in a terminal.
     ...['@colors/colors', 'ansi-regex', 'emoji-regex', 'is-fullwidth-code-point', 'string-width', 'strip-ansi'],
+    // Loaded to import a file in YAML only.
+    'yaml',
     // Loaded for s3:// only.
     ...['checksums', 'client-s3', 'core', 'middleware-sdk-s3', 'nested-clients', 'signature-v4-multi-region'].map(aws),
     ...['token-providers', 'types', 'xml-builder'].map(aws),
@@ -49,6 +51,7 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
   'packages/rules': ['bcryptjs', 'jose'],
   // Parts of the server, with its dependencies.
   'packages/daemon': ['ws'],
+  'packages/transfer': ['yaml'],
   ...Object.fromEntries(
     ['cluster', 'datadir', 'proxy', 'rafthttp'].map((name) => [`packages/${name}`, ['bcryptjs', 'jose', 'ws']]),
   ),

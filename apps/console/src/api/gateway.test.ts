@@ -49,3 +49,30 @@ it('names the status of a response that is not JSON', async () => {
   const gateway = gatewayThat(() => new Response('', { status: 502 }));
   await expect(gateway.call('kv/range', {})).rejects.toMatchObject({ code: 14, message: 'HTTP 502' });
 });
+
+/** A gateway whose WebSocket has these events: it opens, gets a message, or is closed with a code. */
+function gatewayWithSocket(...events: readonly ('open' | object | number)[]): Gateway {
+  return new Gateway(
+    async () => new Response('{"result":"by request"}\n'),
+    () => {
+      const socket = { send() {}, close() {} } as unknown as WebSocket;
+      queueMicrotask(() => {
+        for (const event of events) {
+          if (event === 'open') socket.onopen!(new Event('open'));
+          else if (typeof event === 'number') socket.onclose!({ code: event } as CloseEvent);
+          else socket.onmessage!({ data: JSON.stringify(event) } as MessageEvent);
+        }
+      });
+      return socket;
+    },
+  );
+}
+
+it('reads a stream from a WebSocket, and from a request only if none can be opened', async () => {
+  const read = (...events: ('open' | object | number)[]): Promise<readonly unknown[]> =>
+    all(gatewayWithSocket(...events).stream('watch', {}, new AbortController().signal));
+  expect(await read('open', { result: 1 }, { result: 2 }, 1000)).toEqual([1, 2]);
+  expect(await read(1006)).toEqual(['by request']);
+  await expect(read('open', { result: 1 }, 1006)).rejects.toMatchObject({ code: 14 });
+  await expect(read('open', { code: 16, message: 'invalid auth token' }, 1000)).rejects.toMatchObject({ code: 16 });
+});

@@ -1,3 +1,5 @@
+import { NotOpenedError, socketLines } from './socket-lines.js';
+
 /** A call that the server rejected, or that did not reach it. */
 export class GatewayError extends Error {
   override readonly name = 'GatewayError';
@@ -19,6 +21,9 @@ export const Code = {
   Unauthenticated: 16,
 } as const;
 
+/** @param path  on the server of the page */
+export type OpenSocket = (path: string, protocols: string[]) => WebSocket;
+
 interface ErrorBody {
   readonly code?: number;
   readonly message?: string;
@@ -31,11 +36,16 @@ interface ErrorBody {
  */
 export class Gateway {
   readonly #fetch: typeof fetch;
+  readonly #openSocket: OpenSocket | undefined;
   #token: string | undefined;
 
-  /** @param fetcher  for tests. Default: the browser's `fetch` */
-  constructor(fetcher: typeof fetch = (...args) => fetch(...args)) {
+  /**
+   * @param fetcher     for tests. Default: the browser's `fetch`
+   * @param openSocket  for streams. Default: they are requests like all others
+   */
+  constructor(fetcher: typeof fetch = (...args) => fetch(...args), openSocket?: OpenSocket) {
     this.#fetch = fetcher;
+    this.#openSocket = openSocket;
   }
 
   /** Identifies all further calls. The token is kept in memory only, so it ends with the page. */
@@ -76,11 +86,10 @@ export class Gateway {
    */
   async *stream<Message>(method: string, request: object, signal: AbortSignal): AsyncGenerator<Message, void> {
     try {
-      const response = await this.#post(method, request, signal);
-      for await (const line of linesOf(response.body!)) {
-        const { result, error } = JSON.parse(line) as { readonly result?: Message; readonly error?: ErrorBody };
-        if (error !== undefined) throw errorOf(error, 500);
-        yield result!;
+      for await (const line of this.#lines(method, request, signal)) {
+        const body = JSON.parse(line) as ErrorBody & { readonly result?: Message };
+        if (body.result === undefined) throw errorOf(body, 500);
+        yield body.result;
       }
     } catch (error) {
       if (!signal.aborted) throw error instanceof GatewayError ? error : unreachable(error);
@@ -91,6 +100,18 @@ export class Gateway {
   async file<Content>(name: string, signal?: AbortSignal): Promise<Content> {
     const response = await this.#request(name, { headers: this.#credentials(), signal: signal ?? null });
     return (await response.json()) as Content;
+  }
+
+  /** A browser has six connections for the requests of all tabs to a server. WebSockets are not among them. */
+  async *#lines(method: string, request: object, signal: AbortSignal): AsyncGenerator<string, void> {
+    try {
+      const socket = this.#openSocket?.(`/v3/${method}`, this.#token === undefined ? [] : ['Bearer', this.#token]);
+      if (socket !== undefined) return yield* socketLines(socket, JSON.stringify(request), signal);
+    } catch (error) {
+      // A proxy before the member may not pass WebSockets.
+      if (!(error instanceof NotOpenedError)) throw error;
+    }
+    yield* linesOf((await this.#post(method, request, signal)).body!);
   }
 
   #credentials(): Record<string, string> {
@@ -112,7 +133,8 @@ export class Gateway {
     try {
       response = await this.#fetch(path, options);
     } catch (error) {
-      throw options.signal?.aborted ? new GatewayError(Code.Canceled, 'canceled') : unreachable(error);
+      const isCanceled = options.signal?.aborted && (error as Error).name !== 'TimeoutError';
+      throw isCanceled ? new GatewayError(Code.Canceled, 'canceled') : unreachable(error);
     }
     if (response.ok) return response;
     const text = await response.text().catch(() => '');

@@ -1,7 +1,8 @@
+import { endOfPrefix, fromBytes, type Key, toBytes } from '@kontiki/transfer';
 import { type ReadonlySignal, signal } from '@preact/signals';
-import { fromBytes, type Key, toBytes } from './bytes.js';
 import { Code, type Gateway, GatewayError } from './gateway.js';
 import { decodeRange, type KeyValue, type Range } from './range-response.js';
+import { Rights } from './rights.js';
 
 export interface RangeOptions {
   /** Default: the current one. */
@@ -48,8 +49,8 @@ export type Write =
   | { readonly type: 'put'; readonly key: Key; readonly value: Uint8Array; readonly expected: number }
   | { readonly type: 'delete'; readonly key: Key; readonly expected: number };
 
-/** Operations in one transaction. Servers accept 128, unless `--max-txn-ops` says otherwise. */
-export const MAX_WRITES = 100;
+/** Requests that wait for a connection of the browser at the same time. */
+const MAX_PARALLEL_READS = 100;
 
 /** After this time the keys that the member has are more useful than none. */
 const MAX_CONFIRMATION_MS = 2000;
@@ -58,8 +59,10 @@ const MAX_CONFIRMATION_MS = 2000;
 export class KeyStore {
   readonly #gateway: Gateway;
   readonly #isOutdated = signal(false);
+  readonly #rights: () => Rights;
 
-  constructor(gateway: Gateway) {
+  constructor(gateway: Gateway, rights: () => Rights = () => Rights.ALL) {
+    this.#rights = rights;
     this.#gateway = gateway;
   }
 
@@ -68,11 +71,36 @@ export class KeyStore {
     return this.#isOutdated;
   }
 
-  /** The first entries of a list, in order. The server limits how many there are, and for how long it searches. */
-  async list({ prefix, from, separator, find, inValues, revision }: ListOptions): Promise<ListPage> {
+  /**
+   * The first entries of a list that the user may read, in order. The server limits how many there are, and for how long
+   * it searches.
+   */
+  async list(options: ListOptions): Promise<ListPage> {
+    const { prefix } = options;
+    const rights = this.#rights();
+    const end = endOfPrefix(prefix);
+    if (rights.canRead(prefix, end)) return this.#list(options);
+    const entries: Entry[] = [];
+    let searched = 0;
+    for (let part = rights.firstReadable(options.from || prefix, end); part !== undefined; ) {
+      const page = await this.#list({ ...options, from: part.from }, part.end === '\0' ? '' : part.end);
+      entries.push(...page.entries);
+      searched += page.searched;
+      if (page.next !== undefined) return { entries, searched, next: page.next };
+      // A folder can contain several of the parts, and is listed once.
+      const last = page.entries.at(-1);
+      const ends: readonly Key[] = [part.end, last !== undefined && 'folder' in last ? endOfPrefix(last.folder) : ''];
+      part = ends.includes('\0') ? undefined : rights.firstReadable(ends.toSorted()[1]!, end);
+    }
+    return { entries, searched, next: undefined };
+  }
+
+  /** @param end  exclusive. Default: that of the prefix */
+  async #list({ prefix, from, separator, find, inValues, revision }: ListOptions, end: Key = ''): Promise<ListPage> {
     const parameters = Object.entries({
       prefix: btoa(prefix),
       from: btoa(from ?? ''),
+      end: btoa(end),
       separator: btoa(separator ?? ''),
       find: btoa(find ?? ''),
       values: inValues === true ? 'true' : '',
@@ -106,13 +134,24 @@ export class KeyStore {
 
   /** Reads several keys. Not in a transaction: audit logs would have a line for it, as for every transaction. */
   async getAll(keys: readonly Key[]): Promise<readonly KeyValue[]> {
-    const found = await Promise.all(keys.map((key) => this.get(key)));
-    return found.flatMap(({ kv }) => kv ?? []);
+    const kvs: KeyValue[] = [];
+    for (let at = 0; at < keys.length; at += MAX_PARALLEL_READS) {
+      const found = await Promise.all(keys.slice(at, at + MAX_PARALLEL_READS).map((key) => this.get(key)));
+      kvs.push(...found.flatMap(({ kv }) => kv ?? []));
+    }
+    return kvs;
+  }
+
+  /** Reads as many keys as a transaction may have in one request. */
+  async getTogether(keys: readonly Key[]): Promise<readonly KeyValue[]> {
+    const success = keys.map((key) => ({ request_range: { key: btoa(key) } }));
+    const { responses = [] } = await this.#gateway.call<TxnBody>('kv/txn', { success });
+    return responses.flatMap(({ response_range: range }) => range?.kvs?.map(keyValueOf) ?? []);
   }
 
   /**
    * Applies all writes or, if one of the keys has changed, none. Existing keys keep their lease.
-   * @param writes  at most {@link MAX_WRITES}, with different keys
+   * @param writes  as many as a transaction may have, with different keys
    * @returns the revision of the writes; `undefined` if a key has changed
    */
   async write(writes: readonly Write[]): Promise<number | undefined> {
@@ -222,7 +261,10 @@ interface KeyValueBody {
 interface TxnBody {
   readonly header: Header;
   readonly succeeded?: boolean;
-  readonly responses?: readonly { readonly response_delete_range?: { readonly deleted?: string } }[];
+  readonly responses?: readonly {
+    readonly response_range?: { readonly kvs?: readonly KeyValueBody[] };
+    readonly response_delete_range?: { readonly deleted?: string };
+  }[];
 }
 
 interface WatchBody {

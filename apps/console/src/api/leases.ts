@@ -1,5 +1,5 @@
-import type { Key } from './bytes.js';
-import type { Gateway } from './gateway.js';
+import type { Key } from '@kontiki/transfer';
+import { Code, type Gateway, GatewayError } from './gateway.js';
 
 export interface Lease {
   /** Hexadecimal. */
@@ -18,7 +18,7 @@ export interface Leases {
   readonly count: number;
 }
 
-/** Reads the leases with their keys. Those that end meanwhile are left out. @throws GatewayError */
+/** Reads the leases with their keys. Those that end meanwhile are left out, and those with keys of other users. @throws GatewayError */
 export async function readLeases(gateway: Gateway, signal: AbortSignal): Promise<Leases> {
   const { leases: all = [] } = await gateway.call<{ readonly leases?: readonly { readonly ID: string }[] }>(
     'lease/leases',
@@ -27,7 +27,12 @@ export async function readLeases(gateway: Gateway, signal: AbortSignal): Promise
   );
   const leases = await Promise.all(
     all.slice(0, MAX_LEASES).map(async ({ ID }): Promise<Lease> => {
-      const body = await gateway.call<TimeToLiveBody>('lease/timetolive', { ID, keys: true }, signal);
+      const body = await gateway
+        .call<TimeToLiveBody>('lease/timetolive', { ID, keys: true }, signal)
+        .catch((error: unknown): TimeToLiveBody => {
+          if (error instanceof GatewayError && error.code === Code.PermissionDenied) return { TTL: '-1' };
+          throw error;
+        });
       return {
         id: BigInt.asUintN(64, BigInt(ID)).toString(16),
         remainingSeconds: Number(body.TTL ?? 0),

@@ -1,4 +1,4 @@
-import { fromBytes, type Key } from './bytes.js';
+import { fromBytes, type Key } from '@kontiki/transfer';
 import { fieldsOf } from './protobuf.js';
 
 export interface KeyValue {

@@ -1,3 +1,5 @@
+import type { MessageId } from '@kontiki/transfer';
+
 /** Texts of the console. `{name}` is replaced by a value. */
 export const en = {
   access: 'Access',
@@ -15,6 +17,7 @@ export const en = {
   defragment: 'Defragment',
   delete: 'Delete',
   disarm: 'Disarm alarms',
+  download: 'Download',
   edit: 'Edit',
   events: 'Events',
   explain: 'Who may do what with a key',
@@ -84,6 +87,7 @@ export const en = {
     'Removes all versions that were replaced before this revision, on every member. Current values stay. The history and reads of older revisions are gone for good, and watches that are further behind end.',
   'compact.purpose': 'Removes old versions of all keys, which otherwise fill the database.',
   'compact.revision': 'Revision',
+  'copy.as': 'Copy as {form}',
   'defragment.purpose': 'Gives free space in the database of this member back to the disk.',
   'delete.explained': 'The key is removed for all clients. Its history keeps the value until the next compaction.',
   'delete.title': 'Delete this key?',
@@ -108,6 +112,7 @@ export const en = {
   'events.interrupted':
     'The connection to the server was interrupted. Events since then follow when there is one again.',
   'events.none': 'Changes of keys appear here as they happen. Earlier ones are in the history of each key.',
+  'events.part': 'You see the changes of your keys at {key}. Choose others above.',
   'events.pause': 'Pause',
   'events.resume': 'Continue ({count} waiting)',
   'events.search': 'Search in names and values',
@@ -118,6 +123,8 @@ export const en = {
   'explain.read': 'May read',
   'explain.through': 'yes, as {roles}',
   'explain.write': 'May write',
+  'export.done': 'Exported at revision {revision}. Keys: {count}',
+  'export.running': 'Exporting revision {revision}. Keys so far: {count}',
   'fact.changed': 'Changed at revision',
   'fact.created': 'Created at revision',
   'fact.lease': 'Lease',
@@ -142,6 +149,7 @@ export const en = {
   'folder.everything': 'All keys: count, export, delete',
   'folder.export': 'Export',
   'folder.only': 'Show only these',
+  'folder.partly': 'You may read only some of the keys in this folder.',
   'format.hex': 'Hex',
   'format.json': 'JSON',
   'format.kubernetes': 'Kubernetes',
@@ -152,6 +160,7 @@ export const en = {
   'health.noLeader': 'There is no leader.',
   'health.noLeaderExplained':
     'Nothing can be written until one is elected. That takes {needed} of {voters} members; this one is connected to {connected}, itself included.',
+  'health.noLogin': 'Until then nobody can log in. Without a login, this is all that the member tells.',
   'health.quorumRemedy':
     'Start them again with their data, or repair the network. Only if the data of most members is lost: restart one that has survived with --force-new-cluster, which removes all others.',
   'health.remedy':
@@ -181,14 +190,33 @@ export const en = {
   'history.restore': 'Restore this value',
   'history.visit': 'All keys at that time',
   'import.changed': 'Changed: {count}',
-  'import.changedMeanwhile': 'A key has changed meanwhile. Written before that: {count}. Choose the file again.',
-  'import.created': 'Created: {count}',
+  'import.changedMeanwhile': 'Somebody else has changed one of the next keys.',
+  'import.checking': 'Checking limits and permissions: {done} of {total}',
+  'import.comparing': 'Comparing: {done} of {total}',
+  'import.continue': 'Continue',
+  'import.continueExplained': 'Continue compares the file again, and shows what is left to write.',
+  'import.equal': 'Equal: {count}',
   'import.explained':
-    'A JSON file from keys to values, as the export writes it. Nothing is written before you have seen what changes.',
+    'An export, flat or nested JSON or YAML, the output of etcdctl get -w json, or an export of Consul. Nothing is written before you have seen what changes.',
   'import.file': 'File',
+  'import.format.any': 'Recognize it',
+  'import.format.consul': 'consul: kv export',
+  'import.format.escaped': 'escaped: an earlier export',
+  'import.format.etcd': 'etcd: get -w json',
+  'import.format.kontiki': 'kontiki: an export',
+  'import.format.plain': 'plain: names and values',
+  'import.inFile': 'In the file',
+  'import.limits': 'Up to {keys} keys and {size}, in YAML {yaml}.',
+  'import.new': 'New: {count}',
+  'import.prefix': 'Prefix for all keys',
+  'import.readAs': 'Read as {format}',
+  'import.refused': 'Nothing was written.',
   'import.title': 'Import…',
-  'import.unchanged': 'Unchanged: {count}',
+  'import.unconfirmed': 'Keys behind them that may be written, too: {count}.',
+  'import.upTo': 'These are the keys up to {key}.',
   'import.write': 'Write {count}',
+  'import.writing': 'Writing: {done} of {total}',
+  'import.written': 'Written: {written} of {total}.',
   'key.changedMeanwhile': 'The key has changed meanwhile. Look at its current value first.',
   'key.deletedMeanwhile': 'The key was deleted meanwhile. Saving once more creates it again.',
   'key.exists': 'The key exists already.',
@@ -265,6 +293,8 @@ export const en = {
   'merge.theirs': 'Theirs',
   'merge.title': 'The key has changed meanwhile',
   'merge.use': 'Use the merged text',
+  'own.keys': 'Your keys:',
+  'own.none': 'Your roles allow you to read no keys. Root can grant permissions.',
   'queue.holds': 'holds it',
   'queue.since': 'Since',
   'queue.state': 'State',
@@ -289,6 +319,9 @@ export const en = {
   'role.revokeExplained': '{role} loses: {permission}.',
   'role.root': 'All permissions, and administration.',
   'roles.none': 'There are no roles. A role permits keys, and users get roles.',
+  'rows.next': 'Next',
+  'rows.previous': 'Previous',
+  'rows.shown': '{first} to {last} of {count}',
   'scope.all': '{rights}: all keys',
   'scope.key': '{rights}: the key {key}',
   'scope.prefix': '{rights}: all keys that begin with {key}',
@@ -311,7 +344,6 @@ export const en = {
   'time.now': 'Now',
   'time.slider': 'Revision at which the keys are shown',
   'time.then': 'At revision {revision}',
-  'tree.denied': 'With a prefix you see the keys that your roles cover.',
   'tree.empty': 'There are no keys.',
   'tree.emptyPrefix': 'There are no keys that begin with {prefix}',
   'tree.more': 'Loading…',
@@ -340,4 +372,5 @@ export const en = {
     'Kontiki keeps configuration, locks and the state of clusters: small values that every program sees in the same order, and that survive the failure of a machine.',
 } as const;
 
-export type TextId = keyof typeof en;
+/** The English messages of an import are those of `kontikictl`. */
+export type TextId = keyof typeof en | MessageId;

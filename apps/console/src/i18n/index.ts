@@ -1,3 +1,4 @@
+import { MESSAGES } from '@kontiki/transfer';
 import { effect, type Signal } from '@preact/signals';
 import { preference } from '../preferences.js';
 import { en, type TextId } from './en.js';
@@ -6,7 +7,10 @@ import { zh } from './zh.js';
 
 export type Language = 'en' | 'zh';
 
-const TEXTS: Readonly<Record<Language, Readonly<Record<TextId, string>>>> = { en, zh };
+const TEXTS: Readonly<Record<Language, Readonly<Record<TextId, string>>>> = { en: { ...en, ...MESSAGES }, zh };
+
+/** Numbers that are looked up, not counted: they have no separators. */
+const POSITIONS: ReadonlySet<string> = new Set(['revision', 'line', 'column']);
 
 const isChinese = /^zh\b/i.test(globalThis.navigator?.language ?? '');
 export const language: Signal<Language> = isChinese
@@ -33,7 +37,7 @@ export function timeText(date: Date): string {
 export function t(id: TextId, values: Readonly<Record<string, string | number>> = {}): string {
   return TEXTS[language.value][id].replace(/\{(\w+)\}/g, (placeholder, name: string) => {
     const value = values[name];
-    if (typeof value === 'number' && name !== 'revision') return numberText(value);
+    if (typeof value === 'number' && !POSITIONS.has(name)) return numberText(value);
     return value === undefined ? placeholder : String(value);
   });
 }

@@ -1,5 +1,5 @@
+import { encodeText } from '@kontiki/transfer';
 import { expect, it } from 'vitest';
-import { encodeText } from '../api/bytes.js';
 import { describeObject } from './object.js';
 
 /** A field with bytes, a text, or the fields of a message. */
@@ -70,4 +70,11 @@ field2:
     - bob
   field4: /wA=
 `);
+});
+
+it('keeps what is set and empty', () => {
+  const volume = field(1, field(1, 'cache'), field(2, field(2, field(1, ''))));
+  expect(describeObject(stored('v1', 'Pod', field(2, volume)))).toContain('- name: cache\n      emptyDir: {}');
+  const claim = describeObject(stored('v1', 'PersistentVolumeClaim', field(2, field(3, ''), field(5, ''))));
+  expect(claim).toContain('spec:\n  storageClassName: ""\n');
 });

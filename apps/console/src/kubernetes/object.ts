@@ -1,5 +1,5 @@
+import { decodeText, fromBytes } from '@kontiki/transfer';
 import { stringify } from 'yaml';
-import { decodeText, fromBytes } from '../api/bytes.js';
 import { fieldsOf } from '../api/protobuf.js';
 import schema from './gen/schema.json';
 
@@ -15,11 +15,17 @@ const UNREADABLE = /[^\P{Cc}\t\n\r]/u;
 /** Who has written which field: longer than the object, and `kubectl` hides it too. */
 const HIDDEN = 'meta.v1.ManagedFieldsEntry';
 
+/** Fields that are stored only if they are set, and mean something else when empty than when absent. */
+const SET_WHEN_EMPTY: ReadonlySet<string> = new Set([
+  'core.v1.PersistentVolumeClaimSpec.storageClassName',
+  'core.v1.PersistentVolumeClaimSpec.volumeAttributesClassName',
+]);
+
 /** All that is known of other kinds than those of Kubernetes itself. */
 const OTHER_KIND: Message = { 1: 'metadata meta.v1.ObjectMeta' };
 
 /**
- * An object as `kubectl get --output=yaml` shows it. Empty texts and messages are left out. Fields whose names are not known have
+ * An object as `kubectl get --output=yaml` shows it. Empty texts are left out, as they are stored for unset fields. Fields whose names are not known have
  * their number, and what their bytes look like.
  * @param value  as Kubernetes stores it: `k8s\0` and an encoded `runtime.Unknown`
  */
@@ -52,7 +58,7 @@ function decode(bytes: Uint8Array<ArrayBuffer>, name: string): unknown {
     if (type === UNKNOWN && field in result) result[field] = [result[field], item].flat();
     else if (isList) result[field] = [...((result[field] as unknown[]) ?? []), item];
     else if (field === '~') Object.assign(result, item);
-    else if (!isEmpty(item)) result[field] = item;
+    else if (item !== '' || SET_WHEN_EMPTY.has(`${name}.${field}`)) result[field] = item;
   }
   return FORMS[name]?.(result) ?? result;
 }
@@ -88,10 +94,6 @@ function guess(bytes: Uint8Array<ArrayBuffer>): unknown {
   } catch {
     return btoa(fromBytes(bytes));
   }
-}
-
-function isEmpty(value: unknown): boolean {
-  return value === '' || (typeof value === 'object' && value !== null && Object.keys(value).length === 0);
 }
 
 /** Messages that have another form in YAML. */

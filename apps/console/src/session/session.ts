@@ -1,9 +1,12 @@
+import type { Key, Store } from '@kontiki/transfer';
 import { type ReadonlySignal, signal } from '@preact/signals';
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import { Code, Gateway, type GatewayError } from '../api/gateway.js';
 import { KeyStore } from '../api/key-store.js';
 import type { Revisions } from '../api/revisions.js';
+import { Rights, readRights } from '../api/rights.js';
+import { transferStore } from '../api/transfer-store.js';
 import { drafts } from '../values/drafts.js';
 import { Router } from './route.js';
 
@@ -27,23 +30,46 @@ export class Session {
   readonly #revisions = signal<Revisions>({ oldest: 1, newest: 1, times: [] });
   #reading: Promise<Revisions> | undefined;
   readonly #user = signal('');
+  readonly #rights = signal(Rights.ALL);
   readonly #isLoginNeeded = signal(false);
 
   private constructor(gateway: Gateway, settings: Settings) {
     this.gateway = gateway;
-    this.keys = new KeyStore(gateway);
+    this.keys = new KeyStore(gateway, () => this.#rights.peek());
     this.settings = settings;
   }
 
   /** @param fetcher  default: the browser's `fetch` */
   static async open(fetcher?: typeof fetch): Promise<Session> {
-    const gateway = new Gateway(fetcher);
+    const gateway = new Gateway(
+      fetcher,
+      (path, protocols) => new WebSocket(location.origin.replace('http', 'ws') + path, protocols),
+    );
     return new Session(gateway, await gateway.file<Settings>('settings.json'));
   }
 
   /** Empty if nobody is logged in. */
   get user(): ReadonlySignal<string> {
     return this.#user;
+  }
+
+  /** Those of the user, as they were at the login or the last refusal. */
+  get rights(): ReadonlySignal<Rights> {
+    return this.#rights;
+  }
+
+  /** Whether the page offers to change a key, or a range. */
+  canWrite(key: Key, end?: Key): boolean {
+    return !this.settings.isReadOnly && this.#rights.value.canWrite(key, end);
+  }
+
+  /** Where the name of a new key begins; `undefined` if the page offers none. */
+  get newKeyPrefix(): Key | undefined {
+    return this.settings.isReadOnly ? undefined : this.#rights.value.firstWritable;
+  }
+
+  get transferStore(): Store {
+    return transferStore(this.gateway, this.keys, this.#rights.value);
   }
 
   get isLoginNeeded(): ReadonlySignal<boolean> {
@@ -53,6 +79,7 @@ export class Session {
   /** @throws GatewayError */
   async logIn(name: string, password: string): Promise<void> {
     await this.gateway.logIn(name, password);
+    this.#rights.value = await readRights(this.gateway, name);
     this.#isLoginNeeded.value = false;
     this.#user.value = name;
   }
@@ -64,9 +91,18 @@ export class Session {
     this.#isLoginNeeded.value = true;
   }
 
-  /** Asks for a login if that is what an error is about. */
+  /** Asks for a login if that is what an error is about, and reads the rights again after a refusal. */
   report({ code, message }: GatewayError): void {
     if (code === Code.Unauthenticated || /user name is empty/.test(message)) this.#isLoginNeeded.value = true;
+    const user = this.#user.peek();
+    if (code !== Code.PermissionDenied || user === '') return;
+    // Her roles may have changed. If they cannot be read, the refusal is shown nevertheless.
+    readRights(this.gateway, user).then(
+      (rights) => {
+        if (this.#user.peek() === user) this.#rights.value = rights;
+      },
+      () => {},
+    );
   }
 
   /** As they were read last. */

@@ -1,12 +1,14 @@
 import type { ComponentType, JSX } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useErrorBoundary, useState } from 'preact/hooks';
 import type { TextId } from '../i18n/en.js';
 import { t } from '../i18n/index.js';
 import { AccessPage } from '../pages/access/access-page.js';
 import { ClusterPage } from '../pages/cluster/cluster-page.js';
 import { KeysPage } from '../pages/keys/keys-page.js';
 import { LivePage } from '../pages/live/live-page.js';
+import type { Route } from '../session/route.js';
 import { type Session, SessionContext } from '../session/session.js';
+import { Problem } from '../ui/task.js';
 import { Help } from './help.js';
 import { Login } from './login.js';
 import { SettingsMenu } from './settings-menu.js';
@@ -17,6 +19,7 @@ interface Page {
   readonly id: string;
   readonly title: TextId;
   readonly Content: ComponentType;
+  readonly isForRoot?: true;
 }
 
 /** In the order of the navigation. The first one is shown at the start. */
@@ -24,7 +27,7 @@ const PAGES: readonly [Page, ...Page[]] = [
   { id: 'keys', title: 'keys', Content: KeysPage },
   { id: 'cluster', title: 'cluster', Content: ClusterPage },
   { id: 'live', title: 'live', Content: LivePage },
-  { id: 'access', title: 'access', Content: AccessPage },
+  { id: 'access', title: 'access', Content: AccessPage, isForRoot: true },
 ];
 
 export function App({ session }: { readonly session: Session }): JSX.Element {
@@ -36,7 +39,8 @@ export function App({ session }: { readonly session: Session }): JSX.Element {
   const openHelp = (): void => setHelpOpen(true);
   const { member, version, isReadOnly } = session.settings;
   const { page, params } = session.router.route.value;
-  const current = PAGES.find(({ id }) => id === page) ?? PAGES[0];
+  const pages = PAGES.filter(({ isForRoot }) => !isForRoot || session.rights.value.isRoot);
+  const current = pages.find(({ id }) => id === page) ?? PAGES[0];
   // Of several tabs, each names what it shows and of which cluster.
   const title = [params['key'] ?? t(current.title), member, 'Kontiki'].join(' · ');
   useEffect(() => {
@@ -51,7 +55,7 @@ export function App({ session }: { readonly session: Session }): JSX.Element {
           <span class="title">Kontiki</span>
         </h1>
         <nav>
-          {PAGES.map(({ id, title }, i) => (
+          {pages.map(({ id, title }, i) => (
             <a
               key={id}
               href={`#/${id}`}
@@ -77,8 +81,19 @@ export function App({ session }: { readonly session: Session }): JSX.Element {
           {t('help.title')}
         </button>
       </header>
-      <main>{session.isLoginNeeded.value ? <Login /> : <current.Content key={user} />}</main>
+      <main>
+        <Boundary route={session.router.route.value}>
+          {session.isLoginNeeded.value ? <Login /> : <current.Content key={user} />}
+        </Boundary>
+      </main>
       {isHelpOpen && <Help onClose={() => setHelpOpen(false)} />}
     </SessionContext.Provider>
   );
+}
+
+/** Shows an error of the page itself, which would otherwise leave it as it was. Another route tries again. */
+function Boundary({ route, children }: { readonly route: Route; readonly children: JSX.Element }): JSX.Element {
+  const [error, reset] = useErrorBoundary();
+  useEffect(() => (error === undefined ? undefined : reset), [route, error === undefined]);
+  return error === undefined ? children : <Problem error={error as Error} />;
 }

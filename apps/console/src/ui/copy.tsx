@@ -2,8 +2,14 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { t } from '../i18n/index.js';
 
+interface CopyButtonProps {
+  readonly text: string;
+  /** What the text is, if it is not what is stored. */
+  readonly form?: string | undefined;
+}
+
 /** Browsers offer the clipboard only on loopback and with TLS: elsewhere there is no button. */
-export function CopyButton({ text }: { readonly text: string }): JSX.Element | null {
+export function CopyButton({ text, form }: CopyButtonProps): JSX.Element | null {
   const [copied, setCopied] = useState<string>();
   if (navigator.clipboard === undefined) return null;
   const copy = async (): Promise<void> => {
@@ -12,7 +18,7 @@ export function CopyButton({ text }: { readonly text: string }): JSX.Element | n
   };
   return (
     <button type="button" class="quiet copy" onClick={copy}>
-      {copied === text ? t('copied') : t('copy')}
+      {copied === text ? t('copied') : form === undefined ? t('copy') : t('copy.as', { form })}
     </button>
   );
 }

@@ -1,3 +1,4 @@
+import { TransferError } from '@kontiki/transfer';
 import type { JSX } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import { Code, GatewayError } from '../api/gateway.js';
@@ -41,12 +42,13 @@ export function Problem({ error }: { readonly error: Error | undefined }): JSX.E
   return (
     <p class="problem" role="alert">
       {explained !== undefined && <strong>{explained} </strong>}
-      {error.message}
+      {error instanceof TransferError ? t(error.code, error.values) : error.message}
     </p>
   );
 }
 
 function explanationOf(error: Error): string | undefined {
+  if (error instanceof TransferError) return t('import.refused');
   if (!(error instanceof GatewayError)) return undefined;
   if (error.code === Code.Unavailable)
     return t(/^etcdserver:/.test(error.message) ? 'error.cluster' : 'error.unavailable');

@@ -1,4 +1,4 @@
-import { decodeText, type Key } from '../api/bytes.js';
+import { decodeText, type Key } from '@kontiki/transfer';
 import type { KeyValue } from '../api/range-response.js';
 import { editableText, type Format, parseValue } from './formats.js';
 

@@ -1,6 +1,6 @@
+import { encodeText } from '@kontiki/transfer';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { encodeText } from '../api/bytes.js';
 import { detectFormat, editableText, FORMATS, formatsOf, indentJson, parseValue, showValue } from './formats.js';
 
 it('keeps every byte of a value that is saved as it was opened', () => {
@@ -50,4 +50,11 @@ it('shows bytes with offsets and characters', () => {
 it('rejects hex with an odd number of digits or other characters', () => {
   expect([parseValue('0', 'hex'), parseValue('0g', 'hex')]).toEqual([undefined, undefined]);
   expect(parseValue('00 FF\n', 'hex')).toEqual(Uint8Array.of(0, 255));
+});
+
+it('indents deeply nested JSON to a text that is not much longer', () => {
+  const deep = `${'['.repeat(30_000)}1${']'.repeat(30_000)}`;
+  const indented = indentJson(deep);
+  expect(indented.length).toBeLessThan(2 * deep.length);
+  expect(indented.replace(/\s/g, '')).toBe(deep);
 });

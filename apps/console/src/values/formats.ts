@@ -1,4 +1,4 @@
-import { decodeText, encodeText, fromBytes, type Key } from '../api/bytes.js';
+import { decodeText, encodeText, fromBytes, type Key } from '@kontiki/transfer';
 
 /** How a value is shown and edited. */
 export type Format = 'text' | 'json' | 'yaml' | 'hex';
@@ -61,14 +61,17 @@ export function jsonProblem(text: string): string | undefined {
 }
 
 /** Strings, structural characters, and everything else without spaces. */
-const JSON_TOKENS = /"(?:[^"\\]|\\.)*"|[[\]{},:]|[^\s[\]{},:"]+/g;
+const JSON_TOKENS = /"[^"\\]*(?:\\.[^"\\]*)*"|[[\]{},:]|[^\s[\]{},:"]+/g;
+
+/** What is nested deeper stays in one line: the indentation would grow with the square of the depth. */
+const MAX_INDENTED_DEPTH = 40;
 
 /** Indents valid JSON and leaves its tokens as they are: `JSON.parse` would round long numbers and drop duplicate names. */
 export function indentJson(text: string): string {
   const tokens = text.match(JSON_TOKENS) ?? [];
   let depth = 0;
   let result = '';
-  const line = (): string => `\n${'  '.repeat(depth)}`;
+  const line = (level = depth): string => (depth > MAX_INDENTED_DEPTH ? '' : `\n${'  '.repeat(level)}`);
   tokens.forEach((token, i) => {
     if (token === '{' || token === '[') {
       const isEmpty = tokens[i + 1] === '}' || tokens[i + 1] === ']';
@@ -76,12 +79,20 @@ export function indentJson(text: string): string {
       result += isEmpty ? token : token + line();
     } else if (token === '}' || token === ']') {
       const isEmpty = tokens[i - 1] === '{' || tokens[i - 1] === '[';
+      result += isEmpty ? token : line(depth - 1) + token;
       if (!isEmpty) depth--;
-      result += isEmpty ? token : line() + token;
     } else if (token === ',') result += token + line();
     else result += token === ':' ? ': ' : token;
   });
   return result;
+}
+
+/** For comparisons: control characters but tabs and LF, and a byte-order mark, are shown as symbols. CR is ␍. */
+export function withVisibleControls(text: string): string {
+  return text.replace(/[^\P{Cc}\t\n]|\ufeff/gu, (character) => {
+    const code = character.charCodeAt(0);
+    return code < 0x20 ? String.fromCharCode(0x2400 + code) : `<U+${code.toString(16).toUpperCase().padStart(4, '0')}>`;
+  });
 }
 
 const ROW_BYTES = 16;

@@ -119,7 +119,7 @@ describe.skipIf(launchOptions === undefined)('the console of a cluster of three'
     const file = { 'config/app.yaml': 'host: c', 'config/new': { base64: '/w==' } };
     const buffer = Buffer.from(JSON.stringify(file));
     await page.locator('input[type=file]').setInputFiles({ name: 'a.json', mimeType: 'application/json', buffer });
-    await page.getByText('Created: 1').waitFor();
+    await page.getByText('New: 1').waitFor();
     expect(await web.stored('config/new')).toBeUndefined();
     await web.confirm('Write 2');
     await expect.poll(() => web.stored('config/new')).toBe('\xff');
@@ -270,11 +270,7 @@ describe.skipIf(launchOptions === undefined)('the console of a cluster of three'
     await page.getByText('authentication failed').waitFor();
     await page.getByRole('textbox', { name: 'Password' }).fill('tulip');
     await web.click('Log in');
-    // She may not list all keys.
-    await page.getByText('Your user lacks the permission').first().waitFor();
-    await page.getByRole('link', { name: 'Keys' }).click();
-    await page.getByText('With a prefix you see the keys').waitFor();
-    await page.getByPlaceholder('Prefix').fill('gree');
+    // She may not manage users, so she begins at her keys.
     await page.getByRole('treeitem', { name: 'greeting' }).click();
     await page.locator('pre.value', { hasText: 'hello' }).waitFor();
 

@@ -151,3 +151,15 @@ describe('the keys for the console', () => {
     expect([status, JSON.parse(String(body))]).toEqual([400, { code: 3, message: `invalid ${name}` }]);
   });
 });
+
+it('ends where it is told to, and needs no permission beyond that', async () => {
+  const ends: Key[] = [];
+  const onRange = (call: UnaryCall): void => {
+    ends.push(toLatin1(rpc.RangeRequest.decode(call.message).rangeEnd));
+    call.respond(new Uint8Array(0));
+  };
+  const handler = await handlerOf({ 'a/1': '', 'a/2': '', b: '' }, { onRange });
+  expect(await pagesOf(handler, { prefix: 'a/', end: 'a/2' })).toMatchObject([{ entries: ['a/1'] }]);
+  expect(await pagesOf(handler, { prefix: 'a/', end: 'z' })).toMatchObject([{ entries: ['a/1', 'a/2'] }]);
+  expect(ends).toEqual(['a/2', 'a0']);
+});

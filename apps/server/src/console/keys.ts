@@ -31,6 +31,8 @@ interface KeysQuery {
   readonly prefix: Key;
   /** The first key to look at. */
   readonly from: Key;
+  /** The first key that is not looked at; `\0` if there is none. */
+  readonly end: Key;
   /** Ends the names of folders. Empty: there are none. */
   readonly separator: string;
   /** Only keys that contain this text. */
@@ -60,7 +62,7 @@ export function consoleKeysHandler(ports: ConsoleKeysPorts): HttpHandler {
   return onlyGet(async (request) => {
     try {
       const query = parseQuery(request.query);
-      const range = { key: fromLatin1(query.from || '\0'), rangeEnd: fromLatin1(below(query.prefix).end ?? '\0') };
+      const range = { key: fromLatin1(query.from || '\0'), rangeEnd: fromLatin1(query.end) };
       await countRange(ports.methods, request, { ...range, ...query });
       return jsonResponse(200, JSON.stringify(await readPage(ports, request, query, range)));
     } catch (error) {
@@ -153,8 +155,11 @@ function parseQuery(query: URLSearchParams): KeysQuery {
   const revision = query.get('revision') ?? '0';
   if (!/^\d{1,15}$/.test(revision)) throw invalid('revision');
   const prefix = bytesOf('prefix');
+  const end = bytesOf('end');
+  const last = below(prefix).end;
   return {
     prefix,
+    end: end !== '' && (last === null || end < last) ? end : (last ?? '\0'),
     from: bytesOf('from') || prefix,
     separator: bytesOf('separator'),
     find: bytesOf('find'),

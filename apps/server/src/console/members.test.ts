@@ -11,7 +11,8 @@ function portsOf(clock: ManualClock, requested: string[]): ConsoleMembersPorts {
   return {
     memberId: 1n,
     clock,
-    members: () => [1n, 10n, 11n, 12n, 13n].map((id) => ({ id, peerUrls: [`http://${id}`] })),
+    members: () =>
+      [1n, 10n, 11n, 12n, 13n].map((id) => ({ id, name: `m${id}`, isLearner: id === 13n, peerUrls: [`http://${id}`] })),
     isConnected: (id) => id !== 13n,
     status: () => status,
     async statusOf([url]) {
@@ -30,13 +31,13 @@ async function get(handler: ReturnType<typeof consoleMembersHandler>): Promise<u
 
 it('shows the state of all members on a follower, with what the leader knows', async () => {
   const handler = consoleMembersHandler(portsOf(new ManualClock(), []));
-  const known = { isConnected: true, version: '0.1.0', sizeBytes: 2048, usedBytes: 1024 };
+  const known = { isLearner: false, isConnected: true, version: '0.1.0', sizeBytes: 2048, usedBytes: 1024 };
   expect(await get(handler)).toEqual({
-    '1': { ...known, lag: 0 },
-    a: { ...known, lag: 0 },
-    b: { isConnected: true, version: 'etcd 3.6.1', lag: 3 },
-    c: { isConnected: true, lag: 900 },
-    d: { isConnected: false, lag: 5000 },
+    '1': { name: 'm1', ...known, lag: 0 },
+    a: { name: 'm10', ...known, lag: 0 },
+    b: { name: 'm11', isLearner: false, isConnected: true, version: 'etcd 3.6.1', lag: 3 },
+    c: { name: 'm12', isLearner: false, isConnected: true, lag: 900 },
+    d: { name: 'm13', isLearner: true, isConnected: false, lag: 5000 },
   });
 });
 

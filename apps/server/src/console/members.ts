@@ -8,7 +8,7 @@ export interface ConsoleMembersPorts {
   readonly memberId: bigint;
   readonly clock: Pick<Clock, 'monotonic'>;
   /** All members, this one included. */
-  members(): readonly Pick<Member, 'id' | 'peerUrls'>[];
+  members(): readonly Pick<Member, 'id' | 'name' | 'isLearner' | 'peerUrls'>[];
   isConnected(id: bigint): boolean;
   /** The status of this member. */
   status(): MemberStatus;
@@ -17,7 +17,7 @@ export interface ConsoleMembersPorts {
 }
 
 /** A member as this one sees it. What is `undefined` is not known. */
-interface ConsoleMember extends Omit<MemberStatus, 'lags' | 'version'> {
+interface ConsoleMember extends Omit<MemberStatus, 'lags' | 'version'>, Pick<Member, 'name' | 'isLearner'> {
   readonly isConnected: boolean;
   readonly version?: string;
   /** Committed entries that it lacks. */
@@ -27,7 +27,10 @@ interface ConsoleMember extends Omit<MemberStatus, 'lags' | 'version'> {
 /** Responses are shared for so long: a client cannot make this member send more requests to the others. */
 const MAX_AGE_MS = 1000;
 
-/** `/console/members.json`: the state of all members by their hexadecimal id, whichever of them the client asks. */
+/**
+ * `/console/members.json`: the state of all members by their hexadecimal id, whichever of them the client asks. It needs no
+ * login, as there is none without a quorum.
+ */
 export function consoleMembersHandler(ports: ConsoleMembersPorts): HttpHandler {
   let latest: { readonly atMs: number; readonly members: Promise<string> } | undefined;
   return onlyGet(async () => {
@@ -40,7 +43,7 @@ export function consoleMembersHandler(ports: ConsoleMembersPorts): HttpHandler {
 
 async function readMembers(ports: ConsoleMembersPorts): Promise<Readonly<Record<string, ConsoleMember>>> {
   const read = await Promise.all(
-    ports.members().map(async ({ id, peerUrls }) => {
+    ports.members().map(async ({ id, name, isLearner, peerUrls }) => {
       const isThis = id === ports.memberId;
       const isConnected = isThis || ports.isConnected(id);
       const status = isThis
@@ -48,16 +51,16 @@ async function readMembers(ports: ConsoleMembersPorts): Promise<Readonly<Record<
         : isConnected
           ? await ports.statusOf(peerUrls).catch(() => undefined)
           : undefined;
-      return { id: hexId(id), isConnected, status };
+      return { id: hexId(id), name, isLearner, isConnected, status };
     }),
   );
   // Only one of them leads, except for a moment after an election.
   const lags: MemberStatus['lags'] = Object.assign({}, ...read.map(({ status }) => status?.lags));
   return Object.fromEntries(
-    read.map(({ id, isConnected, status }): [string, ConsoleMember] => {
+    read.map(({ id, status, ...member }): [string, ConsoleMember] => {
       const { lags: _, ...known } = status ?? { lags: {} };
       const lag = lags[id];
-      return [id, { isConnected, ...known, ...(lag !== undefined && { lag }) }];
+      return [id, { ...member, ...known, ...(lag !== undefined && { lag }) }];
     }),
   );
 }

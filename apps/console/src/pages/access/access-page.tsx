@@ -1,6 +1,7 @@
+import { parseKey } from '@kontiki/transfer';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { parseKey } from '../../api/bytes.js';
+import { ROOT } from '../../api/rights.js';
 import { t } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
 import { Confirm } from '../../ui/confirm.js';
@@ -9,7 +10,6 @@ import { Problem, useTask } from '../../ui/task.js';
 import { type AccessState, readAccess } from './access-state.js';
 import { ExplainedAccess } from './access-to-key.js';
 import { Audit } from './audit.js';
-import { ROOT } from './permissions.js';
 import { Roles } from './roles.js';
 import { Users } from './users.js';
 

@@ -1,5 +1,6 @@
 import type { Gateway } from '../../api/gateway.js';
-import type { Permission, Role, User } from './permissions.js';
+import { type Permission, readPermissions } from '../../api/rights.js';
+import type { Role, User } from './permissions.js';
 
 export interface AccessState {
   /** Whether users have to log in. */
@@ -24,25 +25,9 @@ export async function readAccess(gateway: Gateway): Promise<AccessState> {
       }),
     ),
     roles: await Promise.all(
-      roles.map(async (name): Promise<Role> => {
-        const { perm = [] } = await gateway.call<{ readonly perm?: readonly PermissionBody[] }>('auth/role/get', {
-          role: name,
-        });
-        return { name, permissions: perm.map(permissionOf) };
-      }),
+      roles.map(async (name): Promise<Role> => ({ name, permissions: await readPermissions(gateway, name) })),
     ),
   };
-}
-
-interface PermissionBody {
-  /** Absent: READ. */
-  readonly permType?: 'WRITE' | 'READWRITE';
-  readonly key?: string;
-  readonly range_end?: string;
-}
-
-function permissionOf({ permType, key = '', range_end: end = '' }: PermissionBody): Permission {
-  return { canRead: permType !== 'WRITE', canWrite: permType !== undefined, key: atob(key), end: atob(end) };
 }
 
 /** Grants a permission. */

@@ -1,6 +1,6 @@
+import type { Key } from '@kontiki/transfer';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { Key } from '../../api/bytes.js';
 import { t } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
 import { Loading } from '../../ui/loading.js';

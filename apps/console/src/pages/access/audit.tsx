@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { t, timeText } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
+import { OneLine } from '../../ui/one-line.js';
 import { Scroller } from '../../ui/scroller.js';
 import { Problem, useTask } from '../../ui/task.js';
 
@@ -79,10 +80,14 @@ export function Audit(): JSX.Element {
                     <span class="call">{method}</span>
                     {target !== undefined && <span class="muted"> {targetText(target)}</span>}
                     {result !== 'OK' && <span class="delete if-narrow">{result}</span>}
-                    <span class="if-narrow">{keys?.join(' ')}</span>
+                    <div class="if-narrow">
+                      <OneLine text={keys?.join(' ') ?? ''} />
+                    </div>
                   </td>
                   <td class={result === 'OK' ? 'if-wide' : 'delete if-wide'}>{result}</td>
-                  <td class="id if-wide">{keys?.join(' ')}</td>
+                  <td class="id if-wide">
+                    <OneLine text={keys?.join(' ') ?? ''} />
+                  </td>
                 </tr>
               ))}
             </tbody>

@@ -1,7 +1,8 @@
+import { endOfPrefix } from '@kontiki/transfer';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { endOfPrefix } from '../../api/bytes.js';
-import { covers, explainAccess, type Permission, scopeOf } from './permissions.js';
+import type { Permission } from '../../api/rights.js';
+import { covers, explainAccess, scopeOf } from './permissions.js';
 
 const permission = (key: string, end = '', canWrite = false): Permission => ({ canRead: true, canWrite, key, end });
 

@@ -1,12 +1,5 @@
-import { endOfPrefix, type Key } from '../../api/bytes.js';
-
-export interface Permission {
-  readonly canRead: boolean;
-  readonly canWrite: boolean;
-  readonly key: Key;
-  /** Exclusive. Empty: only the key; `\0`: all keys from it on. */
-  readonly end: Key;
-}
+import { endOfPrefix, type Key } from '@kontiki/transfer';
+import { type Permission, ROOT } from '../../api/rights.js';
 
 export interface Role {
   readonly name: string;
@@ -17,9 +10,6 @@ export interface User {
   readonly name: string;
   readonly roles: readonly string[];
 }
-
-/** Has all permissions, and those of administration. */
-export const ROOT = 'root';
 
 export function covers({ key, end }: Permission, wanted: Key): boolean {
   if (end === '') return wanted === key;

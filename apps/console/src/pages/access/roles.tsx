@@ -1,12 +1,13 @@
+import { endOfPrefix, parseKey, showKey } from '@kontiki/transfer';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { endOfPrefix, parseKey, showKey } from '../../api/bytes.js';
+import type { Permission } from '../../api/rights.js';
 import { t } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
 import { Choice } from '../../ui/choice.js';
 import { Confirm } from '../../ui/confirm.js';
 import { grant, revoke } from './access-state.js';
-import { type Permission, type Role, scopeOf } from './permissions.js';
+import { type Role, scopeOf } from './permissions.js';
 
 interface RolesProps {
   readonly roles: readonly Role[];

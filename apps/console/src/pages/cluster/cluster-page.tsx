@@ -1,15 +1,16 @@
 import type { JSX } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
 import { t } from '../../i18n/index.js';
 import { numberText } from '../../i18n/number-text.js';
 import { useSession } from '../../session/session.js';
 import { Loading } from '../../ui/loading.js';
+import { usePolling } from '../../ui/polling.js';
 import { sizeText } from '../../ui/size-text.js';
-import { Problem, useTask } from '../../ui/task.js';
+import { Problem } from '../../ui/task.js';
 import { type ClusterState, type MemberState, readCluster } from './cluster-state.js';
 import { ConsoleLink } from './console-link.js';
 import { Health } from './health.js';
 import { Load } from './load.js';
+import { LostQuorum } from './lost-quorum.js';
 import { Maintenance } from './maintenance.js';
 import { Members } from './members.js';
 import { SlowRequests } from './slow-requests.js';
@@ -18,39 +19,24 @@ const REFRESH_MS = 3000;
 
 /** The members of the cluster, the database of this one, its load, and their maintenance. */
 export function ClusterPage(): JSX.Element {
-  const { gateway, settings } = useSession();
-  const task = useTask();
-  const [state, setState] = useState<ClusterState>();
-  const [changes, setChanges] = useState(0);
-  useEffect(() => {
-    const closed = new AbortController();
-    const read = (): Promise<void> =>
-      task.run(async () => {
-        const next = await readCluster(gateway, closed.signal);
-        if (!closed.signal.aborted) setState(next);
-      });
-    void read();
-    const timer = setInterval(read, REFRESH_MS);
-    return () => {
-      clearInterval(timer);
-      closed.abort();
-    };
-  }, [gateway, changes]);
-  const onChanged = (): void => setChanges((count) => count + 1);
-  const { isReadOnly } = settings;
+  const { gateway, settings, rights } = useSession();
+  const { result: state, error, refresh: onChanged } = usePolling((signal) => readCluster(gateway, signal), REFRESH_MS);
+  const { isRoot } = rights.value;
+  const isReadOnly = settings.isReadOnly || !isRoot;
   return (
     <div class="page">
-      <Problem error={task.error} />
-      {task.error !== undefined && state !== undefined && <OtherConsoles members={state.members} />}
-      {state === undefined && task.error === undefined && <Loading />}
+      {(state === undefined || error !== undefined) && <LostQuorum />}
+      <Problem error={error} />
+      {error !== undefined && state !== undefined && <OtherConsoles members={state.members} />}
+      {state === undefined && error === undefined && <Loading />}
       {state !== undefined && (
         <>
-          {task.error === undefined && <Health state={state} />}
+          {error === undefined && <Health state={state} />}
           <Facts state={state} />
           <Members state={state} isReadOnly={isReadOnly} onChanged={onChanged} />
           {!isReadOnly && <Maintenance state={state} onChanged={onChanged} />}
           <Load />
-          <SlowRequests />
+          {isRoot && <SlowRequests />}
         </>
       )}
     </div>

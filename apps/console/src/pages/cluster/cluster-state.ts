@@ -54,21 +54,14 @@ export async function readCluster(gateway: Gateway, signal: AbortSignal): Promis
   ]);
   const members = (list.members ?? []).map((member): MemberState => {
     const id = hexOf(member.ID);
-    const { isConnected = false, version, sizeBytes, usedBytes, lag, trouble = [] } = states[id] ?? {};
     return {
-      id,
+      ...memberOf(id, states[id] ?? {}),
       name: member.name ?? '',
       peerUrls: member.peerURLs ?? [],
       clientUrls: member.clientURLs ?? [],
       isLearner: member.isLearner ?? false,
       isLeader: member.ID === status.leader,
       isThis: member.ID === status.header.member_id,
-      isConnected,
-      lag,
-      version,
-      sizeBytes,
-      usedBytes,
-      trouble: TROUBLE_KINDS.filter((kind) => trouble.includes(kind)),
     };
   });
   return {
@@ -81,6 +74,21 @@ export async function readCluster(gateway: Gateway, signal: AbortSignal): Promis
     usedBytes: Number(status.dbSizeInUse ?? 0),
     quotaBytes: Number(status.dbSizeQuota ?? 0),
   };
+}
+
+/** What the member tells without a login: no addresses, and not who leads. @throws GatewayError */
+export async function readConnections(gateway: Gateway, signal: AbortSignal): Promise<readonly MemberState[]> {
+  const states = await gateway.file<Readonly<Record<string, StateBody>>>('members.json', signal);
+  return Object.entries(states)
+    .map(([id, state]) => memberOf(id, state))
+    .sort(byName);
+}
+
+function memberOf(id: string, state: StateBody): MemberState {
+  const { name = '', isLearner = false, isConnected = false, version, sizeBytes, usedBytes, lag, trouble = [] } = state;
+  const unknown = { peerUrls: [], clientUrls: [], isLeader: false, isThis: false };
+  const kinds = TROUBLE_KINDS.filter((kind) => trouble.includes(kind));
+  return { ...unknown, id, name, isLearner, isConnected, lag, version, sizeBytes, usedBytes, trouble: kinds };
 }
 
 /** Members without a name, which have never started, are the last ones. */
@@ -142,4 +150,6 @@ interface StatusBody {
 }
 
 /** Of a member in `members.json`. */
-type StateBody = Partial<Pick<MemberState, 'isConnected' | 'version' | 'sizeBytes' | 'usedBytes' | 'lag' | 'trouble'>>;
+type StateBody = Partial<
+  Pick<MemberState, 'name' | 'isLearner' | 'isConnected' | 'version' | 'sizeBytes' | 'usedBytes' | 'lag' | 'trouble'>
+>;

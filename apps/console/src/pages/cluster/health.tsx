@@ -1,9 +1,14 @@
-import type { JSX } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import { t } from '../../i18n/index.js';
 import { type ClusterState, quorumOf } from './cluster-state.js';
 
+interface HealthProps {
+  readonly state: Pick<ClusterState, 'members' | 'alarms'>;
+  readonly children?: ComponentChildren;
+}
+
 /** Whether the cluster works, and what to do if it does not. */
-export function Health({ state }: { readonly state: ClusterState }): JSX.Element {
+export function Health({ state, children }: HealthProps): JSX.Element {
   const { members, alarms } = state;
   const { voters, connected, needed } = quorumOf(members);
   const silent = members.filter(({ isConnected }) => !isConnected).map(nameOf);
@@ -47,6 +52,7 @@ export function Health({ state }: { readonly state: ClusterState }): JSX.Element
           {t(voters === 1 ? 'health.single' : 'health.spare', { voters, spare: voters - needed })}
         </p>
       )}
+      {children}
     </div>
   );
 }

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
 import { t } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
+import { usePolling } from '../../ui/polling.js';
 import { Chart, type Line } from './chart.js';
 
 /** Series with a value for each time. */
@@ -22,18 +22,8 @@ const REFRESH_MS = 5000;
 /** Charts of the load of this member in the last 15 minutes. */
 export function Load(): JSX.Element | null {
   const { gateway, settings } = useSession();
-  const [recorded, setRecorded] = useState<Recorded>();
-  useEffect(() => {
-    const closed = new AbortController();
-    // While the member does not respond, the page above the charts says so.
-    const read = (): void => void gateway.file<Recorded>('load.json', closed.signal).then(setRecorded, () => {});
-    read();
-    const timer = setInterval(read, REFRESH_MS);
-    return () => {
-      clearInterval(timer);
-      closed.abort();
-    };
-  }, [gateway]);
+  // While the member does not respond, the page above the charts says so.
+  const { result: recorded } = usePolling((signal) => gateway.file<Recorded>('load.json', signal), REFRESH_MS);
   const line = (label: string, name: Exclude<keyof Recorded, 'times'>): Line => ({
     label,
     values: recorded?.[name] ?? [],

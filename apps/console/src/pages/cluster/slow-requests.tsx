@@ -1,10 +1,11 @@
 import type { JSX } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
 import { locale, t } from '../../i18n/index.js';
 import { numberText } from '../../i18n/number-text.js';
 import { useSession } from '../../session/session.js';
+import { OneLine } from '../../ui/one-line.js';
+import { usePolling } from '../../ui/polling.js';
 import { Scroller } from '../../ui/scroller.js';
-import { Problem, useTask } from '../../ui/task.js';
+import { Problem } from '../../ui/task.js';
 
 interface SlowRequest {
   /** Milliseconds since 1970. */
@@ -23,21 +24,15 @@ const MAX_SHOWN = 10;
 /** The slowest requests that this member has served in the last ten minutes. */
 export function SlowRequests(): JSX.Element {
   const { gateway } = useSession();
-  const task = useTask();
-  const [requests, setRequests] = useState<readonly SlowRequest[]>();
-  useEffect(() => {
-    const read = (): Promise<void> =>
-      task.run(async () => {
-        setRequests((await gateway.file<{ readonly requests: readonly SlowRequest[] }>('slow.json')).requests);
-      });
-    void read();
-    const timer = setInterval(read, REFRESH_MS);
-    return () => clearInterval(timer);
-  }, [gateway]);
+  const { result, error } = usePolling(
+    (signal) => gateway.file<{ readonly requests: readonly SlowRequest[] }>('slow.json', signal),
+    REFRESH_MS,
+  );
+  const requests = result?.requests;
   return (
     <section class="card">
       <h2>{t('slow')}</h2>
-      <Problem error={task.error} />
+      <Problem error={error} />
       {requests?.length === 0 && <p class="muted">{t('slow.none')}</p>}
       {requests !== undefined && requests.length > 0 && (
         <Scroller label={t('slow')}>
@@ -61,9 +56,11 @@ export function SlowRequests(): JSX.Element {
               {requests.slice(0, MAX_SHOWN).map(({ time, tookMs, method, remote, content }) => (
                 <tr key={`${time} ${method} ${remote}`}>
                   <td class="number">{durationText(tookMs)}</td>
-                  <td class="if-wide">{new Date(time).toLocaleTimeString(locale())}</td>
+                  <td class="time-of-day if-wide">{new Date(time).toLocaleTimeString(locale())}</td>
                   <td class="call">{method.slice(method.lastIndexOf('.') + 1)}</td>
-                  <td class="id">{content || '–'}</td>
+                  <td class="id">
+                    <OneLine text={content || '–'} />
+                  </td>
                   <td class="id if-wide">{remote}</td>
                 </tr>
               ))}

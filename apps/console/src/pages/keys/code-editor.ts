@@ -2,10 +2,18 @@ import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirro
 import { json } from '@codemirror/lang-json';
 import { yaml } from '@codemirror/lang-yaml';
 import { bracketMatching, HighlightStyle, indentOnInput, syntaxHighlighting } from '@codemirror/language';
-import { EditorState, type Extension } from '@codemirror/state';
-import { drawSelection, EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view';
+import { EditorState, type Extension, Facet } from '@codemirror/state';
+import {
+  drawSelection,
+  EditorView,
+  highlightActiveLine,
+  highlightSpecialChars,
+  keymap,
+  lineNumbers,
+} from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 import type { Format } from '../../values/formats.js';
+import { lineEndOf } from '../../values/line-ends.js';
 
 export interface CodeEditorOptions {
   /** The editor replaces its content. */
@@ -27,6 +35,7 @@ const theme = EditorView.theme({
   '&.cm-focused': { outline: '2px solid var(--accent)' },
   '.cm-scroller': { fontFamily: 'var(--mono)', lineHeight: '1.5' },
   '.cm-content': { caretColor: 'var(--text)' },
+  '.cm-specialChar': { color: 'var(--bad)' },
   '.cm-cursor': { borderLeftColor: 'var(--text)' },
   '.cm-gutters': { color: 'var(--muted)', backgroundColor: 'var(--panel)', border: 'none' },
   '.cm-activeLine, .cm-activeLineGutter': { backgroundColor: 'var(--hover)' },
@@ -41,6 +50,21 @@ const colours = HighlightStyle.define([
   { tag: [tags.number, tags.bool, tags.null, tags.keyword], color: 'var(--special)' },
   { tag: tags.comment, color: 'var(--muted)' },
 ]);
+
+/** With which the lines of a state are joined. */
+const lineEnd = Facet.define<string>();
+
+/** The editor knows lines, not their ends. Where those differ, only LF ends a line, and each CR is a character. */
+export function createState(text: string, extensions: Extension = []): EditorState {
+  const end = lineEndOf(text);
+  const ends = end === undefined ? EditorState.lineSeparator.of('\n') : lineEnd.of(end);
+  return EditorState.create({ doc: text, extensions: [ends, extensions] });
+}
+
+/** The text of {@link createState}, with the changes since then. */
+export function textOf(state: EditorState): string {
+  return state.doc.sliceString(0, state.doc.length, state.facet(lineEnd)[0]);
+}
 
 /** Opens an editor. @returns closes it */
 export function openCodeEditor({
@@ -61,31 +85,24 @@ export function openCodeEditor({
   const view = new EditorView({
     root,
     parent: root,
-    state: EditorState.create({
-      doc: text,
-      extensions: [
-        lineNumbers(),
-        history(),
-        drawSelection(),
-        indentOnInput(),
-        bracketMatching(),
-        highlightActiveLine(),
-        keymap.of([
-          { key: 'Mod-s', run: save, preventDefault: true },
-          ...defaultKeymap,
-          ...historyKeymap,
-          indentWithTab,
-        ]),
-        EditorView.lineWrapping,
-        EditorView.contentAttributes.of({ 'aria-label': label }),
-        EditorView.updateListener.of(({ docChanged, state }) => {
-          if (docChanged) onChange(state.sliceDoc());
-        }),
-        LANGUAGES[format]?.() ?? [],
-        syntaxHighlighting(colours),
-        theme,
-      ],
-    }),
+    state: createState(text, [
+      highlightSpecialChars(),
+      lineNumbers(),
+      history(),
+      drawSelection(),
+      indentOnInput(),
+      bracketMatching(),
+      highlightActiveLine(),
+      keymap.of([{ key: 'Mod-s', run: save, preventDefault: true }, ...defaultKeymap, ...historyKeymap, indentWithTab]),
+      EditorView.lineWrapping,
+      EditorView.contentAttributes.of({ 'aria-label': label }),
+      EditorView.updateListener.of(({ docChanged, state }) => {
+        if (docChanged) onChange(textOf(state));
+      }),
+      LANGUAGES[format]?.() ?? [],
+      syntaxHighlighting(colours),
+      theme,
+    ]),
   });
   if (hasFocus) view.focus();
   return () => view.destroy();

@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { t } from '../../i18n/index.js';
 import { type DiffLine, diffLines } from '../../values/differences.js';
+import { withVisibleControls } from '../../values/formats.js';
 
 const MARKS = { same: ' ', removed: '−', added: '+' } as const;
 
@@ -21,5 +22,7 @@ export function DiffView({ before, after }: { readonly before: string; readonly 
 }
 
 function textOf(line: DiffLine): string {
-  return line.kind === 'skipped' ? t('diff.skipped', { count: line.count }) : `${MARKS[line.kind]} ${line.text}`;
+  return line.kind === 'skipped'
+    ? t('diff.skipped', { count: line.count })
+    : `${MARKS[line.kind]} ${withVisibleControls(line.text)}`;
 }

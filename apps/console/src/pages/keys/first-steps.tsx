@@ -1,5 +1,5 @@
+import { encodeText } from '@kontiki/transfer';
 import type { JSX } from 'preact';
-import { encodeText } from '../../api/bytes.js';
 import { t } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
 import { Command } from '../../ui/copy.js';
@@ -7,7 +7,7 @@ import { Problem, useTask } from '../../ui/task.js';
 
 /** Greets on a server without keys: what it is, and three things to try. */
 export function FirstSteps({ onChanged }: { readonly onChanged: () => void }): JSX.Element {
-  const { keys, router, settings } = useSession();
+  const { keys, router, settings, rights } = useSession();
   const task = useTask();
   const put = (): Promise<void> =>
     task.run(async () => {
@@ -24,7 +24,7 @@ export function FirstSteps({ onChanged }: { readonly onChanged: () => void }): J
         <li>
           <h3>{t('welcome.put')}</h3>
           <Command text={`${control} put greeting hello`} />
-          {!settings.isReadOnly && (
+          {!settings.isReadOnly && rights.value.canWrite('greeting') && (
             <button type="button" class="primary" onClick={put} disabled={task.isBusy}>
               {t('welcome.putHere')}
             </button>

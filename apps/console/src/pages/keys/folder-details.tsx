@@ -1,14 +1,12 @@
+import { endOfPrefix, exportKeys, type Key, showKey } from '@kontiki/transfer';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { endOfPrefix, type Key, showKey } from '../../api/bytes.js';
-import type { KeyStore } from '../../api/key-store.js';
 import { t } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
 import { Confirm } from '../../ui/confirm.js';
 import { saveFile } from '../../ui/save-file.js';
 import { Problem, useTask } from '../../ui/task.js';
 import { NO_PREFIX } from './no-prefix.js';
-import { exportFile, exportLine } from './transfer.js';
 
 interface FolderDetailsProps {
   /** Empty: all keys. */
@@ -26,17 +24,35 @@ interface Counted {
 
 /** All keys with a prefix, and what can be done with them together. */
 export function FolderDetails({ prefix, revision, isReadOnly, onChanged }: FolderDetailsProps): JSX.Element {
-  const { keys, router } = useSession();
+  const { keys, router, rights, transferStore } = useSession();
   const task = useTask();
   const [counted, setCounted] = useState<Counted>();
+  const [exported, setExported] = useState<Counted & { readonly isComplete: boolean }>();
   const [isDeleting, setDeleting] = useState(false);
+  const end = endOfPrefix(prefix);
+  const canRead = rights.value.canRead(prefix, end);
+  const count = async (): Promise<void> => setCounted(await keys.count(prefix, end, revision));
   useEffect(() => {
-    void task.run(async () => setCounted(await keys.count(prefix, endOfPrefix(prefix), revision)));
-  }, [keys, prefix, revision]);
+    if (canRead) void task.run(count);
+  }, [keys, prefix, revision, canRead]);
   const save = (): Promise<void> =>
     task.run(async () => {
-      const lines = await exportedLines(keys, prefix, revision ?? counted!.revision);
-      saveFile(`${showKey(prefix).replace(/[^\w.-]+/g, '_') || 'keys'}.json`, exportFile(lines));
+      // A browser moves blobs to the disk when they take too much memory.
+      const parts: Blob[] = [];
+      let last!: Counted;
+      for await (const { text, ...progress } of exportKeys(transferStore, { prefix, revision })) {
+        parts.push(new Blob([text]));
+        last = progress;
+        setExported({ ...last, isComplete: false });
+      }
+      saveFile(`${showKey(prefix).replace(/[^\w.-]+/g, '_') || 'keys'}.json`, parts);
+      setExported({ ...last, isComplete: true });
+      setCounted(last);
+    });
+  const askToDelete = (): Promise<void> =>
+    task.run(async () => {
+      await count();
+      setDeleting(true);
     });
   return (
     <article class="details">
@@ -45,26 +61,42 @@ export function FolderDetails({ prefix, revision, isReadOnly, onChanged }: Folde
         {counted !== undefined && <p>{t('folder.count', { count: counted.count })}</p>}
       </header>
       <Problem error={task.error} />
+      {!canRead && <p class="muted">{t('folder.partly')}</p>}
       <div class="bar">
         {prefix !== '' && (
           <button type="button" onClick={() => router.set({ prefix: showKey(prefix) })}>
             {t('folder.only')}
           </button>
         )}
-        <button type="button" onClick={save} disabled={task.isBusy || counted === undefined}>
-          {t('folder.export')}
-        </button>
-        {!isReadOnly && (
+        {canRead && (
+          <button type="button" onClick={save} disabled={task.isBusy || counted === undefined}>
+            {t('folder.export')}
+          </button>
+        )}
+        {!isReadOnly && rights.value.canWrite(prefix, end) && (
           <>
             <button type="button" onClick={() => router.set({ new: showKey(prefix) || NO_PREFIX })}>
               {t('key.new')}
             </button>
-            <button type="button" class="dangerous" onClick={() => setDeleting(true)} disabled={counted === undefined}>
+            <button
+              type="button"
+              class="dangerous"
+              onClick={askToDelete}
+              disabled={task.isBusy || counted === undefined}
+            >
               {t('folder.delete')}
             </button>
           </>
         )}
       </div>
+      {exported !== undefined && task.error === undefined && (exported.isComplete || task.isBusy) && (
+        <p class="muted" role="status">
+          {t(exported.isComplete ? 'export.done' : 'export.running', {
+            count: exported.count,
+            revision: exported.revision,
+          })}
+        </p>
+      )}
       {isDeleting && counted !== undefined && (
         <DeleteFolderDialog
           prefix={prefix}
@@ -75,19 +107,6 @@ export function FolderDetails({ prefix, revision, isReadOnly, onChanged }: Folde
       )}
     </article>
   );
-}
-
-const PAGE_KEYS = 500;
-
-/** Reads all keys at one revision. */
-async function exportedLines(keys: KeyStore, prefix: Key, revision: number): Promise<readonly string[]> {
-  const lines: string[] = [];
-  for (let from = prefix; ; ) {
-    const { kvs, count } = await keys.range(from, endOfPrefix(prefix), { revision, limit: PAGE_KEYS });
-    lines.push(...kvs.map(exportLine));
-    if (count <= kvs.length) return lines;
-    from = `${kvs.at(-1)!.key}\0`;
-  }
 }
 
 interface DeleteFolderDialogProps {

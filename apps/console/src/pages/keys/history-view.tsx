@@ -1,6 +1,6 @@
+import type { Key } from '@kontiki/transfer';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { Key } from '../../api/bytes.js';
 import type { KeyValue } from '../../api/range-response.js';
 import { t } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
@@ -8,7 +8,7 @@ import { Choice } from '../../ui/choice.js';
 import { Loading } from '../../ui/loading.js';
 import { Problem, useTask } from '../../ui/task.js';
 import { Written } from '../../ui/written.js';
-import { detectFormat } from '../../values/formats.js';
+import { detectFormat, showValue } from '../../values/formats.js';
 import { DiffView } from './diff-view.js';
 import { KeyHistory, type Version } from './key-history.js';
 import { useShownValue } from './use-shown-value.js';
@@ -114,7 +114,11 @@ interface ChangeProps {
 
 function Change({ name, before, after }: ChangeProps): JSX.Element {
   const [old, next] = [useVersionText(name, before), useVersionText(name, after)];
-  return old === undefined || next === undefined ? <Loading /> : <DiffView before={old} after={next} />;
+  if (old === undefined || next === undefined) return <Loading />;
+  if (old !== next) return <DiffView before={old} after={next} />;
+  // Indented JSON and objects of Kubernetes do not show all bytes, so the values may differ nevertheless.
+  const [first = '', second = ''] = [before, after].map((each) => showValue(each?.value ?? new Uint8Array(), 'text'));
+  return <DiffView before={first} after={second} />;
 }
 
 function useVersionText(name: Key, version: Version | undefined): string | undefined {

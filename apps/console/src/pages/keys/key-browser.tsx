@@ -1,13 +1,13 @@
+import { endOfPrefix, type Key, parseKey, showKey } from '@kontiki/transfer';
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { type Key, parseKey, showKey } from '../../api/bytes.js';
-import { Code, GatewayError } from '../../api/gateway.js';
 import { t } from '../../i18n/index.js';
 import { preference } from '../../preferences.js';
 import { useSession } from '../../session/session.js';
 import { Choice } from '../../ui/choice.js';
 import { Filter } from '../../ui/filter.js';
 import { Problem, useTask } from '../../ui/task.js';
+import { OwnKeys } from '../access/own-keys.js';
 import { KeySearch, type SearchPage } from './key-search.js';
 import { KeyTree, type ListFolder, type TreeRow } from './key-tree.js';
 import { TreeView } from './tree-view.js';
@@ -47,6 +47,7 @@ export function KeyBrowser({ revision, selected, changes, onSelect }: KeyBrowser
           <span class="space" />
           {find === '' && <Layout />}
         </div>
+        <OwnKeys page="keys" />
       </search>
       {find === '' ? (
         <Tree
@@ -102,7 +103,7 @@ interface TreeProps extends KeyBrowserProps {
 }
 
 function Tree({ revision, prefix, separator: divider, selected, changes, onSelect }: TreeProps): JSX.Element {
-  const { keys } = useSession();
+  const { keys, rights } = useSession();
   const task = useTask();
   const tree = useMemo(() => {
     const list: ListFolder = (folder, from) => keys.list({ prefix: folder, from, separator: divider, revision });
@@ -115,16 +116,15 @@ function Tree({ revision, prefix, separator: divider, selected, changes, onSelec
       if (isOpened.current) return tree.reload();
       isOpened.current = true;
       await tree.open();
-      if (selected.startsWith(prefix)) await tree.reveal(selected);
+      // A user who may not read all keys begins at her first ones.
+      const shown = selected || (rights.peek().firstReadable(prefix, endOfPrefix(prefix))?.from ?? '');
+      if (shown.startsWith(prefix) && (selected !== '' || shown > (prefix || '\0'))) await tree.reveal(shown);
     });
   }, [tree, changes]);
   const rows = tree.rows.value;
   return (
     <>
       <Problem error={task.error} />
-      {task.error instanceof GatewayError && task.error.code === Code.PermissionDenied && (
-        <p class="muted inset">{t('tree.denied')}</p>
-      )}
       {rows.length === 0 && !task.isBusy && task.error === undefined && (
         <p class="muted inset">{t(prefix === '' ? 'tree.empty' : 'tree.emptyPrefix', { prefix: showKey(prefix) })}</p>
       )}

@@ -1,6 +1,6 @@
+import { decodeText, fromBytes, fromUtf8, type Key, showKey } from '@kontiki/transfer';
 import type { ComponentChildren, JSX } from 'preact';
-import { useState } from 'preact/hooks';
-import { type Key, showKey } from '../../api/bytes.js';
+import { useMemo, useState } from 'preact/hooks';
 import type { KeyValue } from '../../api/range-response.js';
 import { t } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
@@ -8,6 +8,7 @@ import { Choice } from '../../ui/choice.js';
 import { Confirm } from '../../ui/confirm.js';
 import { CopyButton } from '../../ui/copy.js';
 import { Loading } from '../../ui/loading.js';
+import { saveFile } from '../../ui/save-file.js';
 import { Problem } from '../../ui/task.js';
 import { Written } from '../../ui/written.js';
 import { drafts } from '../../values/drafts.js';
@@ -32,13 +33,15 @@ const TABS = ['value', 'history', 'access'] as const;
 
 /** One key: its value, its history, who may use it, and what can be done with it. */
 export function KeyDetails({ name, revision, isReadOnly, onChanged }: KeyDetailsProps): JSX.Element {
-  const { router } = useSession();
+  const { router, rights } = useSession();
   const { isLoaded, kv, error } = useKey(name, revision);
   const draft = isReadOnly ? undefined : drafts.get(name);
   const [chosen, setChosen] = useState<ShownFormat | undefined>(draft?.format);
   const [isEditing, setEditing] = useState(draft !== undefined);
   const [isDeleting, setDeleting] = useState(false);
-  const tab = TABS.find((each) => each === router.route.value.params['tab']) ?? 'value';
+  // Only root may read the roles of others.
+  const tabs = TABS.filter((each) => each !== 'access' || rights.value.isRoot);
+  const tab = tabs.find((each) => each === router.route.value.params['tab']) ?? 'value';
   const formats = kv === undefined ? FORMATS : formatsOf(kv.value);
   const detected = kv === undefined ? 'text' : detectFormat(name, kv.value);
   const format = chosen !== undefined && formats.includes(chosen) ? chosen : detected;
@@ -49,14 +52,14 @@ export function KeyDetails({ name, revision, isReadOnly, onChanged }: KeyDetails
       <header>
         <div class="title-bar">
           <h2 class="key-name">{showKey(name)}</h2>
-          <CopyButton text={showKey(name)} />
+          <CopyButton text={fromUtf8(name) ?? showKey(name)} />
         </div>
         {kv !== undefined && <Facts kv={kv} />}
       </header>
       <div class="bar">
         <Choice
           label={t('view')}
-          options={TABS.map((each) => [each, t(each)] as const)}
+          options={tabs.map((each) => [each, t(each)] as const)}
           value={tab}
           onChange={(next) => router.set({ tab: next === 'value' ? '' : next })}
         />
@@ -68,6 +71,11 @@ export function KeyDetails({ name, revision, isReadOnly, onChanged }: KeyDetails
             value={isEditing ? edited : format}
             onChange={setChosen}
           />
+        )}
+        {tab === 'value' && kv !== undefined && !isEditing && (
+          <button type="button" onClick={() => saveFile(showKey(name).split('/').at(-1) || 'value', [kv.value])}>
+            {t('download')}
+          </button>
         )}
         {!isReadOnly && tab === 'value' && kv !== undefined && !isEditing && (
           <>
@@ -151,12 +159,19 @@ const MAX_SHOWN = 200_000;
 function Value({ value, format }: ValueProps): JSX.Element {
   const { text, format: shown } = useShownValue(value, format);
   const [isWhole, setWhole] = useState(false);
+  // What is stored, not its indented text or its dump. The clipboard holds text only, and ends it at a zero.
+  const copied = useMemo(() => {
+    const stored = decodeText(value);
+    return stored === undefined || stored.includes('\0')
+      ? { text: btoa(fromBytes(value)), form: 'base64' }
+      : { text: stored };
+  }, [value]);
   if (text === undefined) return <Loading />;
   if (text === '') return <p class="muted">{t('value.empty')}</p>;
   return (
     <>
       <div class="value-frame">
-        <CopyButton text={text} />
+        <CopyButton {...(shown === 'kubernetes' ? { text, form: 'YAML' } : copied)} />
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard scrolls it */}
         <pre class={shown === 'hex' ? 'value hex' : 'value'} tabIndex={0}>
           <Highlighted text={isWhole ? text : text.slice(0, MAX_SHOWN)} format={shown} />

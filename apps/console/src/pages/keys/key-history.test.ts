@@ -1,5 +1,5 @@
+import { encodeText } from '@kontiki/transfer';
 import { expect, it } from 'vitest';
-import { encodeText } from '../../api/bytes.js';
 import type { KeyEvent } from '../../api/key-store.js';
 import { KeyHistory } from './key-history.js';
 

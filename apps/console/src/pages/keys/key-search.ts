@@ -1,5 +1,5 @@
+import type { Key } from '@kontiki/transfer';
 import { type ReadonlySignal, signal } from '@preact/signals';
-import type { Key } from '../../api/bytes.js';
 
 /** A part of a search. */
 export interface SearchPage {

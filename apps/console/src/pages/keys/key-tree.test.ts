@@ -1,6 +1,6 @@
+import type { Key } from '@kontiki/transfer';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Key } from '../../api/bytes.js';
 import { KeyTree, type ListFolder, type TreeRow } from './key-tree.js';
 
 /** Lists an array of keys. @param maxEntries  of a page */

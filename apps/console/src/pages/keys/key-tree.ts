@@ -1,5 +1,5 @@
+import type { Key } from '@kontiki/transfer';
 import { type ReadonlySignal, signal } from '@preact/signals';
-import type { Key } from '../../api/bytes.js';
 import type { ListPage } from '../../api/key-store.js';
 
 /** Reads the first entries of a folder. @param from  where they begin */

@@ -1,6 +1,6 @@
+import { parseKey, showKey } from '@kontiki/transfer';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { parseKey, showKey } from '../../api/bytes.js';
 import { t } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
 import { Menu } from '../../ui/menu.js';
@@ -20,14 +20,15 @@ import { TimeBar } from './time-bar.js';
  * Parameters: `key` or `folder`, `new` (a prefix), `rev`, `prefix`, `find`, `values`, `tab`.
  */
 export function KeysPage(): JSX.Element {
-  const { keys, router, settings } = useSession();
+  const { keys, router, rights, newKeyPrefix } = useSession();
   const { key = '', folder, new: created, rev = '' } = router.route.value.params;
   const revision = /^\d+$/.test(rev) ? Number(rev) : undefined;
-  const isReadOnly = settings.isReadOnly || revision !== undefined;
+  const isReadOnly = newKeyPrefix === undefined || revision !== undefined;
   const [changes, setChanges] = useState(0);
   const [isImporting, setImporting] = useState(false);
   const [isEmpty, setEmpty] = useState(false);
   useEffect(() => {
+    if (!rights.peek().canRead('', '\0')) return;
     // Errors are shown by the tree, which reads the same keys.
     keys.count('', '\0').then(
       ({ count }) => setEmpty(count === 0),
@@ -40,6 +41,11 @@ export function KeysPage(): JSX.Element {
   const onChanged = (): void => setChanges((count) => count + 1);
   const hasSelection = key !== '' || folder !== undefined || created !== undefined;
   const back = (): void => select({});
+  const everything = { label: t('folder.everything'), onSelect: () => select({ folder: NO_PREFIX }) };
+  const menu = [
+    ...(rights.value.canRead('', '\0') ? [everything] : []),
+    ...(isReadOnly ? [] : [{ label: t('import.title'), onSelect: () => setImporting(true) }]),
+  ];
   return (
     <div class={hasSelection ? 'keys selection' : 'keys'}>
       {keys.isOutdated.value && <NoLeader onRetry={onChanged} />}
@@ -53,7 +59,7 @@ export function KeysPage(): JSX.Element {
         />
         <div class="bar foot">
           {!isReadOnly && (
-            <button type="button" data-shortcut="n" onClick={() => select({ new: NO_PREFIX })}>
+            <button type="button" data-shortcut="n" onClick={() => select({ new: showKey(newKeyPrefix) || NO_PREFIX })}>
               {t('key.new')}
             </button>
           )}
@@ -61,15 +67,11 @@ export function KeysPage(): JSX.Element {
             {t('reload')}
           </button>
           <span class="space" />
-          <Menu
-            label={t('more')}
-            items={[
-              { label: t('folder.everything'), onSelect: () => select({ folder: NO_PREFIX }) },
-              ...(isReadOnly ? [] : [{ label: t('import.title'), onSelect: () => setImporting(true) }]),
-            ]}
-          >
-            {t('more')} ⋯
-          </Menu>
+          {menu.length > 0 && (
+            <Menu label={t('more')} items={menu}>
+              {t('more')} ⋯
+            </Menu>
+          )}
         </div>
       </section>
       <section class="selected" aria-label={t('selection')}>
@@ -93,7 +95,7 @@ export function KeysPage(): JSX.Element {
             key={`${key} ${rev}`}
             name={parseKey(key)}
             revision={revision}
-            isReadOnly={isReadOnly}
+            isReadOnly={isReadOnly || !rights.value.canWrite(parseKey(key))}
             onChanged={onChanged}
           />
         ) : folder !== undefined ? (
@@ -110,15 +112,7 @@ export function KeysPage(): JSX.Element {
           <NoSelection />
         )}
       </section>
-      {isImporting && (
-        <ImportDialog
-          onClose={() => setImporting(false)}
-          onImported={() => {
-            setImporting(false);
-            onChanged();
-          }}
-        />
-      )}
+      {isImporting && <ImportDialog onClose={() => setImporting(false)} onChanged={onChanged} />}
     </div>
   );
 }

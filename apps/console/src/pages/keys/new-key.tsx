@@ -1,6 +1,6 @@
+import { type Key, parseKey } from '@kontiki/transfer';
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { type Key, parseKey } from '../../api/bytes.js';
 import { t } from '../../i18n/index.js';
 import { Choice } from '../../ui/choice.js';
 import { drafts } from '../../values/drafts.js';

@@ -4,7 +4,7 @@ import { useSession } from '../../session/session.js';
 
 /** Stands beside the keys until one is chosen, and says what the keyboard can do here. */
 export function NoSelection(): JSX.Element {
-  const { isReadOnly } = useSession().settings;
+  const isReadOnly = useSession().newKeyPrefix === undefined;
   const keys: readonly (readonly [string, string])[] = [
     ['/', t('help.search')],
     ...(isReadOnly ? [] : [['n', t('help.new')] as const]),

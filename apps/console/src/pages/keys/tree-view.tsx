@@ -1,6 +1,6 @@
+import { type Key, showKey } from '@kontiki/transfer';
 import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { type Key, showKey } from '../../api/bytes.js';
 import { t } from '../../i18n/index.js';
 import { useVirtualRows } from '../../ui/virtual-rows.js';
 import type { TreeRow } from './key-tree.js';

@@ -1,5 +1,5 @@
+import type { Key } from '@kontiki/transfer';
 import { useEffect, useState } from 'preact/hooks';
-import type { Key } from '../../api/bytes.js';
 import { Code, GatewayError } from '../../api/gateway.js';
 import type { KeyValue } from '../../api/range-response.js';
 import { useSession } from '../../session/session.js';

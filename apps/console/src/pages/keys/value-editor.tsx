@@ -1,12 +1,13 @@
+import type { Key } from '@kontiki/transfer';
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { Key } from '../../api/bytes.js';
 import type { KeyValue } from '../../api/range-response.js';
 import { t } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
 import { Problem, useTask } from '../../ui/task.js';
 import { draftAs, drafts } from '../../values/drafts.js';
 import { editableText, type Format, indentJson, jsonProblem, parseValue } from '../../values/formats.js';
+import { lineEndOf } from '../../values/line-ends.js';
 import { MergeDialog } from './merge-dialog.js';
 import { problemOf } from './problems.js';
 
@@ -86,7 +87,11 @@ export function ValueEditor({ name, kv, format, onSaved, onCancel }: ValueEditor
           {warning === undefined ? t('save') : t('saveAnyway')}
         </button>
         {format === 'json' && (
-          <button type="button" onClick={() => replace(indentJson(text))} disabled={jsonProblem(text) !== undefined}>
+          <button
+            type="button"
+            onClick={() => replace(indentJson(text).replaceAll('\n', lineEndOf(text) ?? '\n'))}
+            disabled={jsonProblem(text) !== undefined}
+          >
             {t('value.indent')}
           </button>
         )}

@@ -1,5 +1,5 @@
+import { encodeText } from '@kontiki/transfer';
 import { expect, it } from 'vitest';
-import { encodeText } from '../../api/bytes.js';
 import type { KeyEvent } from '../../api/key-store.js';
 import { containsText, EventLog, exportEvents } from './event-log.js';
 
@@ -45,4 +45,9 @@ it('finds text in keys and values, and exports the oldest first', () => {
     '{"time":"1970-01-01T00:00:00.000Z","revision":2,"type":"put","key":"a","value":"V2"}',
     '{"time":"1970-01-01T00:00:00.000Z","revision":3,"type":"delete","key":"a"}',
   ]);
+});
+
+it('exports a value that is not UTF-8 with its bytes', () => {
+  const kv = { ...event(2).kv, value: Uint8Array.of(255) };
+  expect(JSON.parse(exportEvents([{ type: 'put', kv, time: new Date(0) }]))).toMatchObject({ valueBase64: '/w==' });
 });

@@ -1,5 +1,5 @@
+import { decodeText, fromBytes, showKey } from '@kontiki/transfer';
 import { type ReadonlySignal, signal } from '@preact/signals';
-import { decodeText, showKey } from '../../api/bytes.js';
 import type { KeyEvent } from '../../api/key-store.js';
 
 /** Older events are left out. */
@@ -61,12 +61,14 @@ export function containsText({ kv: { key, value } }: KeyEvent, text: string): bo
   return decodeText(value)?.toLowerCase().includes(wanted) === true;
 }
 
-/** One JSON object per event, oldest first. */
+/** One JSON object per event, oldest first. A value that is not UTF-8 is in `valueBase64`. */
 export function exportEvents(events: readonly LoggedEvent[]): string {
   return events
     .toReversed()
     .map(({ type, kv, time }) => {
-      const value = type === 'put' ? { value: decodeText(kv.value) ?? null } : {};
+      const text = decodeText(kv.value);
+      const bytes = text === undefined && { valueBase64: btoa(fromBytes(kv.value)) };
+      const value = type === 'put' ? { value: text ?? null, ...bytes } : {};
       return `${JSON.stringify({ time, revision: kv.modRevision, type, key: showKey(kv.key), ...value })}\n`;
     })
     .join('');

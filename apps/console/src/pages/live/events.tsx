@@ -1,6 +1,6 @@
+import { decodeText, endOfPrefix, parseKey, showKey } from '@kontiki/transfer';
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import { decodeText, endOfPrefix, parseKey, showKey } from '../../api/bytes.js';
 import { Code, GatewayError } from '../../api/gateway.js';
 import { locale, t } from '../../i18n/index.js';
 import { formatRoute } from '../../session/route.js';
@@ -10,6 +10,7 @@ import { Loading } from '../../ui/loading.js';
 import { saveFile } from '../../ui/save-file.js';
 import { Scroller } from '../../ui/scroller.js';
 import { Problem, useTask } from '../../ui/task.js';
+import { OwnKeys } from '../access/own-keys.js';
 import { containsText, EventLog, exportEvents, type LoggedEvent } from './event-log.js';
 
 const MAX_SHOWN = 200;
@@ -19,15 +20,20 @@ const RETRY_MS = 2000;
 
 /** Events as they come. */
 export function Events(): JSX.Element {
-  const { keys, router } = useSession();
+  const { keys, router, rights } = useSession();
   const task = useTask();
   const { prefix = '', find: text = '' } = router.route.value.params;
   /** `undefined` until it is known from which revision on events are shown. */
   const [isInterrupted, setInterrupted] = useState<boolean>();
+  /** The first key of the part that is shown, if the user may not read all keys with the prefix. */
+  const [part, setPart] = useState<string>();
   const log = useMemo(() => new EventLog(), [prefix]);
   useEffect(() => {
     const closed = new AbortController();
-    const from = parseKey(prefix);
+    const wanted = { from: parseKey(prefix), end: endOfPrefix(parseKey(prefix)) };
+    // If she may read none of it, the server says so.
+    const { from, end } = rights.peek().firstReadable(wanted.from, wanted.end) ?? wanted;
+    setPart(rights.peek().canRead(wanted.from, wanted.end) ? undefined : from);
     setInterrupted(undefined);
     void task.run(async () => {
       let next: number | undefined;
@@ -36,7 +42,7 @@ export function Events(): JSX.Element {
           const { revision } = await keys.get(from || '\0');
           next ??= revision + 1;
           setInterrupted(false);
-          for await (const events of keys.watch(from, endOfPrefix(from), next, closed.signal)) {
+          for await (const events of keys.watch(from, end, next, closed.signal)) {
             log.add(events);
             next = events.at(-1)!.kv.modRevision + 1;
           }
@@ -62,12 +68,16 @@ export function Events(): JSX.Element {
         </button>
         <button
           type="button"
-          onClick={() => saveFile('events.jsonl', exportEvents(events))}
+          onClick={() => saveFile('events.jsonl', [exportEvents(events)])}
           disabled={events.length === 0}
         >
           {t('folder.export')}
         </button>
       </div>
+      <OwnKeys page="live" />
+      {part !== undefined && task.error === undefined && (
+        <p class="muted">{t('events.part', { key: showKey(part) })}</p>
+      )}
       <Problem error={task.error} />
       {isInterrupted && (
         <p class="problem" role="alert">

@@ -1,7 +1,6 @@
+import { decodeText, type Key, showKey } from '@kontiki/transfer';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { decodeText, type Key, showKey } from '../../api/bytes.js';
-import { MAX_WRITES } from '../../api/key-store.js';
 import { type Lease, readLeases, revokeLease } from '../../api/leases.js';
 import type { KeyValue } from '../../api/range-response.js';
 import { t } from '../../i18n/index.js';
@@ -9,8 +8,9 @@ import { formatRoute } from '../../session/route.js';
 import { useSession } from '../../session/session.js';
 import { Confirm } from '../../ui/confirm.js';
 import { Loading } from '../../ui/loading.js';
+import { usePolling } from '../../ui/polling.js';
 import { Scroller } from '../../ui/scroller.js';
-import { Problem, useTask } from '../../ui/task.js';
+import { Problem } from '../../ui/task.js';
 import { Written } from '../../ui/written.js';
 import { contendingKeys, type Queue, queuesOf } from './queues.js';
 
@@ -29,37 +29,22 @@ interface State {
 
 /** Leases with their remaining time, and the locks and elections that depend on them. */
 export function Leases(): JSX.Element {
-  const { gateway, keys, settings } = useSession();
-  const task = useTask();
-  const [state, setState] = useState<State>();
+  const session = useSession();
+  const { gateway, keys, settings } = session;
   const [revoked, setRevoked] = useState<Lease>();
-  const [changes, setChanges] = useState(0);
   const nowMs = useSeconds();
-  useEffect(() => {
-    const closed = new AbortController();
-    const read = (): Promise<void> =>
-      task.run(async () => {
-        const { leases, count } = await readLeases(gateway, closed.signal);
-        const contending = contendingKeys(leases);
-        const kvs: KeyValue[] = [];
-        for (let at = 0; at < contending.length; at += MAX_WRITES)
-          kvs.push(...(await keys.getAll(contending.slice(at, at + MAX_WRITES))));
-        if (!closed.signal.aborted) setState({ leases, count, contending: kvs, readAtMs: Date.now() });
-      });
-    void read();
-    const timer = setInterval(read, REFRESH_MS);
-    return () => {
-      clearInterval(timer);
-      closed.abort();
-    };
-  }, [gateway, keys, changes]);
-  if (state === undefined) return task.error === undefined ? <Loading /> : <Problem error={task.error} />;
+  const read = async (signal: AbortSignal): Promise<State> => {
+    const { leases, count } = await readLeases(gateway, signal);
+    return { leases, count, contending: await keys.getAll(contendingKeys(leases)), readAtMs: Date.now() };
+  };
+  const { result: state, error, refresh } = usePolling(read, REFRESH_MS);
+  if (state === undefined) return error === undefined ? <Loading /> : <Problem error={error} />;
   const { count, contending, readAtMs } = state;
   const leases = state.leases.map((lease) => afterSeconds(lease, Math.floor((nowMs - readAtMs) / 1000)));
   const queues = queuesOf(leases, contending);
   return (
     <>
-      <Problem error={task.error} />
+      <Problem error={error} />
       <section class="card">
         <h2>{t('queues')}</h2>
         {queues.length === 0 && <p class="muted">{t('queues.none')}</p>}
@@ -109,9 +94,11 @@ export function Leases(): JSX.Element {
                     </td>
                     {!settings.isReadOnly && (
                       <td class="end">
-                        <button type="button" class="dangerous" onClick={() => setRevoked(lease)}>
-                          {t('lease.revoke')}
-                        </button>
+                        {lease.keys.every((key) => session.canWrite(key)) && (
+                          <button type="button" class="dangerous" onClick={() => setRevoked(lease)}>
+                            {t('lease.revoke')}
+                          </button>
+                        )}
                       </td>
                     )}
                   </tr>
@@ -128,7 +115,7 @@ export function Leases(): JSX.Element {
           isDangerous
           run={async () => {
             await revokeLease(gateway, revoked.id);
-            setChanges(changes + 1);
+            refresh();
           }}
           onClose={() => setRevoked(undefined)}
         >

@@ -1,4 +1,4 @@
-import type { Key } from '../../api/bytes.js';
+import type { Key } from '@kontiki/transfer';
 import type { Lease } from '../../api/leases.js';
 import type { KeyValue } from '../../api/range-response.js';
 

@@ -8,7 +8,9 @@ const encoder = new TextEncoder();
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
 export function toBytes(key: Key): Uint8Array<ArrayBuffer> {
-  return Uint8Array.from(key, (character) => character.charCodeAt(0));
+  const bytes = new Uint8Array(key.length);
+  for (let at = 0; at < key.length; at++) bytes[at] = key.charCodeAt(at);
+  return bytes;
 }
 
 export function fromBytes(bytes: Uint8Array): Key {
@@ -32,6 +34,18 @@ export function decodeText(bytes: Uint8Array): string | undefined {
   } catch {
     return undefined;
   }
+}
+
+const NOT_ASCII = /[\u0080-\uffff]/;
+
+/** {@link encodeText} with one character per byte. */
+export function toUtf8(text: string): string {
+  return NOT_ASCII.test(text) ? fromBytes(encodeText(text)) : text;
+}
+
+/** {@link decodeText} of one character per byte. */
+export function fromUtf8(bytes: string): string | undefined {
+  return NOT_ASCII.test(bytes) ? decodeText(toBytes(bytes)) : bytes;
 }
 
 /** A character in UTF-8, else a single byte. */
@@ -58,12 +72,19 @@ function escaped(bytes: Key): string {
   return [...bytes].map((byte) => `\\x${byte.charCodeAt(0).toString(16).padStart(2, '0')}`).join('');
 }
 
-/** The key that a text stands for. A backslash that begins no `\xff` or `\\` stands for itself. */
+/** What {@link showKey} writes in place of a backslash, and of bytes that are not printable ASCII. */
+const ESCAPES = /\\\\|\\x(?:[0189a-fA-F][\da-fA-F]|7[fF])/g;
+
+/**
+ * The key that a text stands for. A text with a backslash that {@link showKey} would not have written, such as
+ * `C:\app\x64`, has no escapes at all.
+ */
 export function parseKey(text: string): Key {
+  if (text.replace(ESCAPES, '').includes('\\')) return toUtf8(text);
   return text
     .split(/(\\x[\da-fA-F]{2}|\\\\)/)
     .map((part, i) => {
-      if (i % 2 === 0) return fromBytes(encoder.encode(part));
+      if (i % 2 === 0) return toUtf8(part);
       return part === '\\\\' ? '\\' : String.fromCharCode(Number.parseInt(part.slice(2), 16));
     })
     .join('');

@@ -22,6 +22,7 @@ it('shows what cannot be seen as bytes', () => {
 
 it('takes a backslash that begins no byte as it is', () => {
   expect(parseKey('C:\\dir')).toBe('C:\\dir');
+  for (const path of ['C:\\app\\x64', '\\\\host\\share', 'bin\\x64']) expect(parseKey(path)).toBe(path);
 });
 
 it('ends a range behind all keys with the prefix', () => {

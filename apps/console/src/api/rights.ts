@@ -1,0 +1,111 @@
+import type { Key } from '@kontiki/transfer';
+import type { Gateway } from './gateway.js';
+
+export interface Permission {
+  readonly canRead: boolean;
+  readonly canWrite: boolean;
+  readonly key: Key;
+  /** Exclusive. Empty: only the key; `\0`: all keys from it on. */
+  readonly end: Key;
+}
+
+/** Has all permissions, and those of administration. */
+export const ROOT = 'root';
+
+/** The keys from `from` to before `end`; the end `\0` is behind all keys. */
+export interface KeyRange {
+  readonly from: Key;
+  readonly end: Key;
+}
+
+/** Greater than every key, whose characters are bytes. */
+const LAST = '\u0100';
+
+/** What the user may do. It only decides what the page offers: the server checks each call. */
+export class Rights {
+  /** Those of root, and of everybody while authentication is disabled. */
+  static readonly ALL: Rights = new Rights([{ canRead: true, canWrite: true, key: '\0', end: '\0' }]);
+  readonly permissions: readonly Permission[];
+  readonly #readable: readonly KeyRange[];
+  readonly #writable: readonly KeyRange[];
+
+  constructor(permissions: readonly Permission[]) {
+    this.permissions = permissions;
+    this.#readable = unionOf(permissions.filter(({ canRead }) => canRead));
+    this.#writable = unionOf(permissions.filter(({ canWrite }) => canWrite));
+  }
+
+  get isRoot(): boolean {
+    return this === Rights.ALL;
+  }
+
+  /** @param end  as in a permission */
+  canRead(key: Key, end: Key = ''): boolean {
+    return contains(this.#readable, rangeOf(key, end));
+  }
+
+  /** The page writes only what it has compared, so this takes both permissions. */
+  canWrite(key: Key, end: Key = ''): boolean {
+    return contains(this.#writable, rangeOf(key, end)) && this.canRead(key, end);
+  }
+
+  /** The first part of a range that may be read. */
+  firstReadable(from: Key, end: Key): KeyRange | undefined {
+    const wanted = rangeOf(from, end);
+    const found = this.#readable.find((each) => each.end > wanted.from && each.from < wanted.end);
+    if (found === undefined || wanted.from >= wanted.end) return undefined;
+    const [last] = [found.end, wanted.end].sort();
+    const [, first] = [found.from, wanted.from].sort();
+    return { from: first!, end: last === LAST ? '\0' : last! };
+  }
+
+  /** Where the name of a new key can begin; `undefined` if no key may be written. */
+  get firstWritable(): Key | undefined {
+    const starts = [...this.#writable, ...this.#readable].map(({ from }) => from).sort();
+    return starts.find((key) => this.canWrite(key))?.replace(/^\0$/, '');
+  }
+}
+
+function rangeOf(key: Key, end: Key): KeyRange {
+  return { from: key || '\0', end: end === '' ? `${key}\0` : end === '\0' ? LAST : end };
+}
+
+function contains(ranges: readonly KeyRange[], { from, end }: KeyRange): boolean {
+  return ranges.some((each) => each.from <= from && end <= each.end);
+}
+
+/** In order, and apart from each other. */
+function unionOf(permissions: readonly Permission[]): readonly KeyRange[] {
+  const union: KeyRange[] = [];
+  for (const range of permissions.map(({ key, end }) => rangeOf(key, end)).sort((a, b) => (a.from < b.from ? -1 : 1))) {
+    const last = union.at(-1);
+    if (last === undefined || last.end < range.from) union.push(range);
+    else if (last.end < range.end) union[union.length - 1] = { from: last.from, end: range.end };
+  }
+  return union;
+}
+
+/** Every user may read her own roles. @throws GatewayError */
+export async function readRights(gateway: Gateway, name: string): Promise<Rights> {
+  const { roles = [] } = await gateway.call<{ readonly roles?: readonly string[] }>('auth/user/get', { name });
+  if (roles.includes(ROOT)) return Rights.ALL;
+  return new Rights((await Promise.all(roles.map((role) => readPermissions(gateway, role)))).flat());
+}
+
+interface PermissionBody {
+  /** Absent: READ. */
+  readonly permType?: 'WRITE' | 'READWRITE';
+  readonly key?: string;
+  readonly range_end?: string;
+}
+
+/** @throws GatewayError */
+export async function readPermissions(gateway: Gateway, role: string): Promise<readonly Permission[]> {
+  const { perm = [] } = await gateway.call<{ readonly perm?: readonly PermissionBody[] }>('auth/role/get', { role });
+  return perm.map(({ permType, key = '', range_end: end = '' }) => ({
+    canRead: permType !== 'WRITE',
+    canWrite: permType !== undefined,
+    key: atob(key),
+    end: atob(end),
+  }));
+}

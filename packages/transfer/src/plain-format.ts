@@ -1,0 +1,81 @@
+import { type Key, parseKey, showKey, toUtf8 } from './bytes.js';
+import { base64Of, type Entries, utf8Of } from './entries.js';
+import { MAX_DEPTH } from './limits.js';
+import { TransferError } from './messages.js';
+import { fieldOf, type Mapping, type Node } from './node.js';
+
+/** Reads names and values as people write them. The names of nested maps are joined with slashes. */
+export function readPlain({ fields }: Mapping, entries: Entries, parent: Key = '', depth = 0): void {
+  for (const [name, node] of fields) {
+    const part = utf8Of(name, node.line);
+    const hasSlash = depth === 0 || parent.endsWith('/') || part.startsWith('/');
+    const key = hasSlash ? parent + part : `${parent}/${part}`;
+    if (node.kind === 'map' && node.fields.length > 0 && !isBytes(node)) {
+      checkDepth(node, depth);
+      entries.budget.spend();
+      readPlain(node, entries, key, depth + 1);
+    } else entries.add(key, plainValueOf(node, entries), node.line);
+  }
+}
+
+/** Reads what the console exported before its files stated a revision: a flat map whose names have escapes. */
+export function readEscaped({ fields }: Mapping, entries: Entries): void {
+  for (const [name, node] of fields) {
+    utf8Of(name, node.line);
+    entries.add(parseKey(name), plainValueOf(node, entries), node.line);
+  }
+}
+
+/** @throws TransferError if a map can be such an export, and would have other keys then */
+export function checkUnambiguous({ fields }: Mapping): void {
+  const escaped = fields.find(([name]) => name.includes('\\') && parseKey(name) !== toUtf8(name));
+  if (escaped === undefined) return;
+  if (fields.every(([name, node]) => (node.kind === 'text' || isBytes(node)) && showKey(parseKey(name)) === name))
+    throw new TransferError('transfer.escapes', { line: escaped[1].line, key: escaped[0].slice(0, 200) });
+}
+
+/** The bytes that are stored for a node. */
+export function plainValueOf(node: Node, entries: Entries): string {
+  if (node.kind === 'text' || node.kind === 'literal') return utf8Of(node.text, node.line);
+  if (node.kind === 'binary') return base64Of(node);
+  if (node.kind === 'null') {
+    entries.note('transfer.note.null');
+    return '';
+  }
+  if (isBytes(node)) {
+    entries.note('transfer.note.base64');
+    return base64Of(fieldOf(node, 'base64'));
+  }
+  entries.note('transfer.note.json');
+  return toUtf8(jsonOf(node, entries, 0));
+}
+
+function isBytes(node: Node): boolean {
+  return node.kind === 'map' && node.fields.length === 1 && fieldOf(node, 'base64')?.kind === 'text';
+}
+
+function jsonOf(node: Node, entries: Entries, depth: number): string {
+  checkDepth(node, depth);
+  const quoted = (text: string): string => {
+    entries.budget.spend(text.length);
+    return JSON.stringify(text);
+  };
+  entries.budget.spend(node.kind === 'literal' ? node.text.length : 1);
+  switch (node.kind) {
+    case 'list':
+      return `[${node.items.map((item) => jsonOf(item, entries, depth + 1)).join(',')}]`;
+    case 'map':
+      return `{${node.fields.map(([name, item]) => `${quoted(name)}:${jsonOf(item, entries, depth + 1)}`).join(',')}}`;
+    case 'null':
+      return 'null';
+    case 'literal':
+      return node.text;
+    default:
+      return quoted(node.text);
+  }
+}
+
+/** The parsers check the depth of what is written. Aliases can nest deeper. */
+function checkDepth({ line }: Node, depth: number): void {
+  if (depth > MAX_DEPTH) throw new TransferError('transfer.deep', { line, max: MAX_DEPTH });
+}
