@@ -39,14 +39,17 @@ export interface Input {
   /**
    * Asks on the terminal of the user without showing what is typed.
    *
+   * @param output  gets the prompt. Default: `stdout`, as with etcdctl
    * @throws Error when there is no terminal
    */
-  askSecret(prompt: string): Promise<string>;
+  askSecret(prompt: string, output?: 'stdout' | 'stderr'): Promise<string>;
 }
 
 export interface Output {
   /** Whether people read along: only then there are progress bars, and control characters are shown as text. */
   readonly isTerminal: boolean;
+  /** The width of the terminal at this moment; `undefined` if there is none, or it does not tell. */
+  readonly columns?: number | undefined;
   write(text: string): void;
   /** Writes bytes unchanged, also to a terminal. */
   writeBytes(bytes: Uint8Array): void;

@@ -1,13 +1,18 @@
 import type { LogFields, Logger } from '@kontiki/std';
 import type { Output } from './host.js';
+import { forCell } from './text.js';
 
-/** Lines about what happens, on stderr, in the form of etcd's own programs. */
+type LogOutput = Pick<Output, 'write'> & Partial<Pick<Output, 'isTerminal'>>;
+
+const LABELS = { info: '', warn: 'Warning: ', error: 'Error: ', fatal: 'Error: ' } as const;
+
+/** Lines about what happens, on stderr: in the form of etcd's own programs, and on a terminal in plain words. */
 export class Log implements Logger {
-  readonly #output: Pick<Output, 'write'>;
+  readonly #output: LogOutput;
   readonly #caller: string | undefined;
 
   /** @param caller  given: columns with this name in the third, as etcdutl has them. Absent: JSON, as etcdctl has it */
-  constructor(output: Pick<Output, 'write'>, caller?: string) {
+  constructor(output: LogOutput, caller?: string) {
     this.#caller = caller;
     this.#output = output;
   }
@@ -27,7 +32,13 @@ export class Log implements Logger {
     this.write('error', message, fields);
   }
 
-  write(level: 'info' | 'warn' | 'error' | 'fatal', message: string, fields: LogFields = {}): void {
+  /** @param sentence  for a terminal. Default: the local time, the message and its fields */
+  write(level: keyof typeof LABELS, message: string, fields: LogFields = {}, sentence?: string): void {
+    if (this.#output.isTerminal) {
+      const clock = new Date().toTimeString().slice(0, 8);
+      this.#output.write(`${forCell(sentence ?? `${clock}  ${LABELS[level]}${message}${detailsOf(fields)}`)}\n`);
+      return;
+    }
     const ts = new Date().toISOString();
     if (this.#caller === undefined) {
       this.#output.write(`${JSON.stringify({ level, ts, msg: message, ...fields })}\n`);
@@ -38,4 +49,11 @@ export class Log implements Logger {
     if (pairs.length > 0) columns.push(`{${pairs.join(', ')}}`);
     this.#output.write(`${columns.join('\t')}\n`);
   }
+}
+
+function detailsOf(fields: LogFields): string {
+  const details = Object.entries(fields)
+    .filter(([, value]) => value !== undefined)
+    .map(([name, value]) => `${name}: ${typeof value === 'string' ? value : JSON.stringify(value)}`);
+  return details.length === 0 ? '' : ` (${details.join(', ')})`;
 }

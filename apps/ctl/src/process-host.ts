@@ -60,6 +60,10 @@ class ProcessOutput implements Output {
     this.isTerminal = stream.isTTY === true;
   }
 
+  get columns(): number | undefined {
+    return this.#stream.columns || undefined;
+  }
+
   write(text: string): void {
     if (this.#waiting === '') queueMicrotask(() => this.#flush());
     this.#waiting += text;
@@ -123,12 +127,12 @@ class ProcessInput implements Input {
     return toText(Buffer.concat([...chunks, last.subarray(0, end)]));
   }
 
-  async askSecret(prompt: string): Promise<string> {
-    process.stdout.write(prompt);
+  async askSecret(prompt: string, output: 'stdout' | 'stderr' = 'stdout'): Promise<string> {
+    process[output].write(prompt);
     try {
       return process.stdin.isTTY ? await readHidden() : ((await this.readLine()) ?? '');
     } finally {
-      process.stdout.write('\n');
+      process[output].write('\n');
     }
   }
 

@@ -13,6 +13,7 @@ import { parseArguments } from './command-line/parse.js';
 import { suggestions } from './command-line/suggest.js';
 import { commandTree } from './commands/tree.js';
 import { Exit, ExitCode } from './exit.js';
+import { errorText } from './explain.js';
 import { quote } from './go/quote.js';
 import type { Host } from './host.js';
 
@@ -24,7 +25,7 @@ import type { Host } from './host.js';
 export async function run(host: Host): Promise<number> {
   const code = await dispatch(commandTree(host.name), host).catch((error: unknown) => {
     if (!(error instanceof Exit)) throw error;
-    if (error.message !== '') host.stderr.write(`Error: ${error.message}\n`);
+    if (error.message !== '') host.stderr.write(errorText(error.message, host));
     return error.code;
   });
   await Promise.all([host.stdout.flushed(), host.stderr.flushed()]);
@@ -37,7 +38,9 @@ async function dispatch(root: Command, host: Host): Promise<number> {
     await complete(root, host.words.slice(1), host);
     return ExitCode.Success;
   }
-  const { resolved, words } = findCommand(root, host.words);
+  // People try it first. etcdctl refuses it, so programs get that.
+  const asksVersion = host.words.length === 1 && host.words[0] === '--version' && host.stderr.isTerminal;
+  const { resolved, words } = findCommand(root, asksVersion ? ['version'] : host.words);
   const { command } = resolved;
   const unknown = command === root ? firstArgument(words, resolved) : undefined;
   if (unknown !== undefined) return failUnknown(root, words[unknown]!, host);
@@ -61,8 +64,11 @@ async function dispatch(root: Command, host: Host): Promise<number> {
   return ExitCode.Success;
 }
 
-function failUsage(resolved: ResolvedCommand, problem: string, { stderr }: Host): number {
-  stderr.write(`Error: ${problem}\n${usageText(resolved)}\n`);
+function failUsage(resolved: ResolvedCommand, problem: string, host: Host): number {
+  const path = pathOf(resolved);
+  // On a terminal the list of flags would push the error out of sight.
+  const usage = host.stderr.isTerminal ? `Run '${path} --help' for usage.` : usageText(resolved);
+  host.stderr.write(`${errorText(problem, host, path)}${usage}\n`);
   return ExitCode.Error;
 }
 

@@ -4,7 +4,7 @@ const CLEAR_LINE = '\r\x1b[K';
 const INTERVAL_MS = 500;
 
 /** A line at the bottom of a terminal that changes, below what is logged. Programs that read along do not get it. */
-export class StatusLine implements Pick<Output, 'write'> {
+export class StatusLine implements Pick<Output, 'write' | 'isTerminal'> {
   readonly #output: Output;
   readonly #now: () => number;
   #text = '';
@@ -13,6 +13,10 @@ export class StatusLine implements Pick<Output, 'write'> {
   constructor({ stderr, now }: Pick<Host, 'stderr' | 'now'>) {
     this.#output = stderr;
     this.#now = now;
+  }
+
+  get isTerminal(): boolean {
+    return this.#output.isTerminal;
   }
 
   show(text: string): void {

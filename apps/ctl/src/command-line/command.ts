@@ -36,6 +36,10 @@ export interface Command {
   readonly check?: (args: readonly string[], path: string) => string | undefined;
   /** Loads the code, which is needed only when the command runs. Absent: the command only groups others. */
   readonly load?: () => Promise<Run>;
+  /** Its first argument is a key or a prefix, which completion reads from the cluster. */
+  readonly takesKey?: true;
+  /** Its standard output is a file, which must not begin with the prompt for a password. */
+  readonly printsFile?: true;
   /** Help shows the arguments and no `[flags]`. */
   readonly hidesFlags?: true;
 }

@@ -31,7 +31,8 @@ export function applyEnvironment(
   }
   for (const [variable, value = ''] of Object.entries(env)) {
     if (shadowed.has(variable)) {
-      log.write('fatal', SHADOWED, { 'environment-variable': variable });
+      const sentence = `Error: ${variable} and --${byVariable.get(variable)!.name} are both set: leave out one of them`;
+      log.write('fatal', SHADOWED, { 'environment-variable': variable }, sentence);
       throw new Exit(ExitCode.Error);
     }
     const isUsed = known.includes(variable) || (byVariable.has(variable) && value !== '');

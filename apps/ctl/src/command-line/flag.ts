@@ -14,6 +14,8 @@ interface FlagOf<Type extends string, Value> {
   readonly isRequired?: true;
   /** Values offered by completion. */
   readonly choices?: readonly string[];
+  /** Its value is a key or a prefix, which completion reads from the cluster. */
+  readonly takesKey?: true;
 }
 
 /** One flag of a command. Durations are milliseconds. */

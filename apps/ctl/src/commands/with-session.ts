@@ -6,7 +6,7 @@ import { createPrinter, type Printer } from '../printers/printer.js';
 import { CallError } from '../session/call-error.js';
 import { endpointsOf } from '../session/discovery.js';
 import { type CallOptions, Session } from '../session/session.js';
-import { credentialsOf, limitsOf, readTls, type Settings, tlsFlagsOf } from '../session/settings.js';
+import { credentialsOf, limitsOf, readTls, type Settings, type TlsFlags, tlsFlagsOf } from '../session/settings.js';
 
 /** Variables of `watch` that stand for arguments. */
 const WATCH_VARIABLES = ['ETCDCTL_WATCH_KEY', 'ETCDCTL_WATCH_RANGE_END'];
@@ -22,6 +22,22 @@ export interface Prepared {
 
 /** Reads the global flags and their environment variables. @throws Exit */
 export async function prepare(invocation: Invocation): Promise<Prepared> {
+  const { flags, host } = invocation;
+  const { log, endpoints, tlsFlags, credentials } = await readFlags(invocation);
+  const print = await createPrinter(flags.text('write-out'), flags.isOn('hex'), host);
+  const settings = { ...limitsOf(flags), endpoints, tls: readTls(tlsFlags), credentials };
+  return { settings, print, log, limited: { timeoutMs: flags.number('command-timeout') } };
+}
+
+/** {@link prepare} for a caller that prints no results. */
+export async function readSettings(invocation: Invocation): Promise<Pick<Prepared, 'settings' | 'log'>> {
+  const { log, tlsFlags, ...target } = await readFlags(invocation);
+  return { settings: { ...limitsOf(invocation.flags), ...target, tls: readTls(tlsFlags) }, log };
+}
+
+async function readFlags(
+  invocation: Invocation,
+): Promise<Pick<Settings, 'endpoints' | 'credentials'> & { readonly log: Log; readonly tlsFlags: TlsFlags }> {
   const { command, flags, host } = invocation;
   const log = new Log(host.stderr);
   const inherited = inheritedFlags(command);
@@ -33,10 +49,7 @@ export async function prepare(invocation: Invocation): Promise<Prepared> {
   }
   const endpoints = await endpointsOf(flags, host.stderr);
   const tlsFlags = tlsFlagsOf(flags);
-  const credentials = await credentialsOf(invocation);
-  const print = await createPrinter(flags.text('write-out'), flags.isOn('hex'), host);
-  const settings = { ...limitsOf(flags), endpoints, tls: readTls(tlsFlags), credentials };
-  return { settings, print, log, limited: { timeoutMs: flags.number('command-timeout') } };
+  return { log, endpoints, tlsFlags, credentials: await credentialsOf(invocation) };
 }
 
 export interface Connected extends Prepared {

@@ -108,7 +108,8 @@ export class Session implements AsyncDisposable {
 /** Says on stderr why no answer came: the error itself has etcd's text, which names no reason. */
 function explain({ obstacle }: CallError, method: string, endpoints: readonly string[], log: Log): void {
   if (obstacle === undefined) return;
-  log.write('warn', 'no server has answered', { endpoints: endpoints.join(','), method, error: obstacle });
+  const fields = { endpoints: endpoints.join(','), method, error: obstacle };
+  log.write('warn', 'no server has answered', fields, `No server has answered at ${endpoints.join(', ')}: ${obstacle}`);
 }
 
 function connect(

@@ -79,10 +79,11 @@ export function readTls(flags: TlsFlags): ConnectionOptions | undefined {
 }
 
 /** Asks for the password where only a name was given. */
-export async function credentialsOf({ flags, host }: Invocation): Promise<Credentials | undefined> {
+export async function credentialsOf({ flags, host, command }: Invocation): Promise<Credentials | undefined> {
   const token = flags.text('auth-jwt-token');
   if (token !== '') return { token };
-  return readCredentials(flags.text('user'), flags.text('password'), () => host.stdin.askSecret('Password: '));
+  const output = command.command.printsFile ? 'stderr' : 'stdout';
+  return readCredentials(flags.text('user'), flags.text('password'), () => host.stdin.askSecret('Password: ', output));
 }
 
 /** @param user  `name`, or `name:password` where no password is given */
@@ -121,7 +122,9 @@ const MAX_PEM_BYTES = 16 * 2 ** 20;
 
 function readFile(path: string): Buffer {
   try {
-    return readSmallFileSync(path, MAX_PEM_BYTES);
+    // Only the ASCII of the file matters. Without its zeros and its byte-order mark, UTF-16 is that.
+    const text = readSmallFileSync(path, MAX_PEM_BYTES).toString('latin1').replaceAll('\0', '');
+    return Buffer.from(text.replace(/^[\x80-\xff]+/, '').replace(/\r\n?/g, '\n'), 'latin1');
   } catch (error) {
     throw badArguments(systemMessage('open', path, error));
   }

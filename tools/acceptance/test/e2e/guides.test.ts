@@ -35,6 +35,7 @@ const SESSIONS = [
   'apps/ctl/README.md',
   'docs/reference/http.md',
   'docs/reference/console.md',
+  'docs/reference/import-export.md',
   'docs/reference/versions.md',
   'docs/reference/auth.md',
 ];

@@ -2,6 +2,7 @@ import type { Command } from '../../command-line/command.js';
 import type { Flag } from '../../command-line/flag.js';
 import { backupCommand } from '../backup/definition.js';
 import { GROUPS } from '../groups.js';
+import { kvCommand } from '../transfer/definition.js';
 
 /* What etcd's tools do not have. */
 
@@ -10,8 +11,10 @@ const REV: Flag = { name: 'rev', type: 'int', usage: 'the keys as they were at t
 
 export const additionalCommands: readonly Command[] = [
   backupCommand,
+  kvCommand,
   {
     use: 'tree [prefix]',
+    takesKey: true,
     summary: 'Prints keys as a tree, split at slashes, with counts',
     group,
     isAddition: true,
@@ -20,6 +23,7 @@ export const additionalCommands: readonly Command[] = [
   },
   {
     use: 'edit <key>',
+    takesKey: true,
     summary: 'Edits a value in $EDITOR; written only if the key is unchanged',
     group,
     isAddition: true,
@@ -30,7 +34,7 @@ export const additionalCommands: readonly Command[] = [
     summary: 'Prints the changes between two revisions (default: up to the latest)',
     group,
     isAddition: true,
-    flags: [{ name: 'prefix', type: 'string', usage: 'only keys that begin with it' }],
+    flags: [{ name: 'prefix', type: 'string', takesKey: true, usage: 'only keys that begin with it' }],
     load: async () => (await import('./diff.js')).diff,
   },
   {

@@ -2,6 +2,8 @@ import type { kv } from '@kontiki/proto';
 import type { Run } from '../../command-line/command.js';
 import { badArguments } from '../../exit.js';
 import { parseInt64, toCount } from '../../go/integer.js';
+import { quote } from '../../go/quote.js';
+import { markedLines } from '../../printers/marked-lines.js';
 import type { CallError } from '../../session/call-error.js';
 import { type Page, pagesOf } from '../../session/pages.js';
 import { toBytes, toText } from '../../text.js';
@@ -10,10 +12,11 @@ import { exitWith, withSession } from '../with-session.js';
 /** `+` a key that is new, `-` one that is gone, `~` one with another value; below it the value, with its lines marked alike. */
 export const diff: Run = async (invocation) => {
   const { args, flags, host } = invocation;
-  const revisions = args.map((text) => parseInt64(text));
   if (args.length === 0 || args.length > 2) throw badArguments('diff takes one or two revisions');
-  const [from = 0, to = 0] = revisions.map((revision) => {
-    if ('problem' in revision) throw badArguments(revision.problem);
+  const [from = 0, to = 0] = args.map((text) => {
+    const revision = parseInt64(text);
+    if ('problem' in revision)
+      throw badArguments(`${quote(text)} is not a revision: diff takes numbers, and a key or prefix with --prefix`);
     return toCount(revision.value);
   });
   const prefix = toBytes(flags.text('prefix'));
@@ -32,9 +35,7 @@ export const diff: Run = async (invocation) => {
 };
 
 function marked(sign: string, pair: kv.KeyValue | undefined): string {
-  return pair === undefined
-    ? ''
-    : `${toText(pair.value)}\n`.replace(/^(?=[\s\S])/gm, `  ${sign} `).replace(/\n {2}[-+] $/, '\n');
+  return pair === undefined ? '' : markedLines(sign, toText(pair.value));
 }
 
 async function* pairsOf(pages: AsyncIterable<Page>): AsyncGenerator<kv.KeyValue, void, undefined> {

@@ -8,7 +8,8 @@ import { toBytes } from '../../text.js';
 import { type Connected, exitWith, withSession } from '../with-session.js';
 
 const { methods } = rpc.KVDefinition;
-const LINE_END = 0x0a;
+const LF = 0x0a;
+const CR = 0x0d;
 
 export const edit: Run = async (invocation) => {
   const [name, ...more] = invocation.args;
@@ -31,7 +32,9 @@ async function editKey(name: string, { session, limited }: Connected, { host }: 
     const editor = host.env['VISUAL'] || host.env['EDITOR'] || 'vi';
     // It may have arguments of its own.
     const code = await host.execute(['sh', '-c', `${editor} "$1"`, 'sh', file], {}, { isInteractive: true });
-    if (code !== 0) throw new Exit(ExitCode.Error, `${editor} has ended with code ${code}: ${name} stays as it is`);
+    const kept = `your text is in ${file}`;
+    if (code !== 0)
+      throw new Exit(ExitCode.Error, `${editor} has ended with code ${code}: ${name} stays as it is, and ${kept}`);
     const value = withoutAddedEnd(await readFile(file), oldValue);
     isDone = Buffer.compare(value, oldValue) === 0;
     if (isDone) return host.stdout.write(`${name} is unchanged\n`);
@@ -42,9 +45,10 @@ async function editKey(name: string, { session, limited }: Connected, { host }: 
       compare: [{ key, target, targetUnion: { $case: 'modRevision' as const, value: modRevision } }],
       success: [{ request: { $case: 'requestPut' as const, value: { key, value, lease: before?.lease ?? 0n } } }],
     };
-    const { succeeded, header } = await session.call(methods.txn, request, limited).catch(exitWith());
-    if (!succeeded)
-      throw new Exit(ExitCode.Error, `${name} has changed meanwhile and was not written: your text is in ${file}`);
+    const { succeeded, header } = await session
+      .call(methods.txn, request, limited)
+      .catch(exitWith(ExitCode.Error, (message) => `${message}: ${kept}`));
+    if (!succeeded) throw new Exit(ExitCode.Error, `${name} has changed meanwhile and was not written: ${kept}`);
     isDone = true;
     host.stdout.write(`${name} was written at revision ${header?.revision ?? 0}\n`);
   } finally {
@@ -54,5 +58,7 @@ async function editKey(name: string, { session, limited }: Connected, { host }: 
 
 /** Editors end the last line, which a value need not have. */
 function withoutAddedEnd(value: Uint8Array, before: Uint8Array): Uint8Array {
-  return value.at(-1) === LINE_END && before.at(-1) !== LINE_END ? value.subarray(0, -1) : value;
+  if (value.at(-1) !== LF || before.at(-1) === LF) return value;
+  // In a file with CRLF they add both. A CR that the value ended with is its own.
+  return value.subarray(0, value.at(-2) === CR && before.at(-1) !== CR ? -2 : -1);
 }

@@ -3,6 +3,7 @@ import type { Run } from '../../command-line/command.js';
 import type { Host } from '../../host.js';
 import { humanBytes } from '../../human-bytes.js';
 import { Log } from '../../log.js';
+import { fittedTable } from '../../printers/fitted-table.js';
 import { tableOf } from '../../printers/table.js';
 import { fetchMetrics, type Metrics } from '../../session/metrics.js';
 import { askedEndpoints, openEndpoint } from '../cluster/endpoints.js';
@@ -22,6 +23,8 @@ const HEADER = [
   'in use',
   'memory',
 ];
+/** Left out in this order where the terminal is too narrow. */
+const DISPENSABLE = ['version', 'in use', 'apply', 'watchers', 'memory', 'answer', 'fsync', 'keys', 'db size'];
 /** To the upper left corner, and nothing below it. */
 const CLEAR_SCREEN = '\x1b[H\x1b[J';
 const NONE: Metrics = new Map();
@@ -44,7 +47,13 @@ export const top: Run = async (invocation) => {
       endpoints.map(async (endpoint) => looks.set(endpoint, await look(endpoint, looks.get(endpoint), prepared, host))),
     );
     if (host.stdout.isTerminal) host.stdout.writeBytes(Buffer.from(CLEAR_SCREEN));
-    host.stdout.write(`${tableOf({ header: HEADER, rows: endpoints.map((each) => looks.get(each)!.cells) })}\n`);
+    const rows = endpoints.map((each) => looks.get(each)!.cells);
+    const { columns } = host.stdout;
+    const table =
+      columns === undefined
+        ? tableOf({ header: HEADER, rows: rows.map((row) => HEADER.map((_, at) => row[at] ?? '')) })
+        : fittedTable({ header: HEADER, rows }, columns, DISPENSABLE);
+    host.stdout.write(`${table}\n`);
     if (round === flags.number('count')) return;
     await host.sleep(Math.max(flags.number('interval'), 100));
   }
@@ -76,8 +85,7 @@ async function look(endpoint: string, before: Look | undefined, prepared: Prepar
     ];
     return { atMs, metrics, cells };
   } catch (error) {
-    const cells = [endpoint, (error as Error).message, ...HEADER.slice(2).map(() => '')];
-    return { atMs: startedMs, metrics: NONE, cells };
+    return { atMs: startedMs, metrics: NONE, cells: [endpoint, (error as Error).message] };
   }
 }
 

@@ -39,7 +39,7 @@ export const run: Run = withReasons(async (invocation) => {
   using metrics = await openMetrics(flags, logger);
   // While it runs, a backup logs itself what fails.
   let isOpen = false;
-  const opening = new Log({ write: (text) => isOpen || host.stderr.write(text) });
+  const opening = new Log({ write: (text) => isOpen || host.stderr.write(text), isTerminal: host.stderr.isTerminal });
   await using session = await Session.open(settings, opening);
   isOpen = true;
   const { signal, stop } = interruption(host);

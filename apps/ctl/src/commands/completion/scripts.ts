@@ -5,16 +5,35 @@
 
 const BASH = `# bash completion for NAME
 _NAME() {
-  local line candidates=() directive=0
+  local line word rest=$COMP_LINE words=() candidates=() directive=0
   COMPREPLY=()
-  while IFS= read -r line; do
-    case $line in
-      :*) directive=\${line#:} ;;
-      *) candidates+=("\${line%%$'\\t'*}") ;;
+  # Bash splits words at = and : too. What has no space before it belongs to the word before.
+  for word in "\${COMP_WORDS[@]:0:COMP_CWORD+1}"; do
+    if [[ -n $rest && $rest != [[:space:]]* && \${#words[@]} -gt 0 ]]; then
+      words[\${#words[@]}-1]+=$word
+    else
+      words+=("$word")
+    fi
+    rest=\${rest#*"$word"}
+  done
+  # Without quotes and backslashes, as the program would get them. Nothing is evaluated.
+  for line in "\${!words[@]}"; do
+    word=\${words[line]}
+    case $word in
+      [\\"\\']*) rest=\${word:1}; words[line]=\${rest%"\${word:0:1}"} ;;
+      *\\\\*) IFS= read word <<< "$word"; words[line]=$word ;;
     esac
-  done < <("\${COMP_WORDS[0]}" __complete "\${COMP_WORDS[@]:1:COMP_CWORD}" 2>/dev/null)
+  done
+  # Only what is behind the last = or : is replaced.
+  word=\${words[\${#words[@]}-1]}
+  IFS= read rest <<< "$2"
+  word=\${word%"$rest"}
+  while IFS= read -r line; do
+    candidates+=("\${line%%$'\\t'*}")
+  done < <("\${COMP_WORDS[0]}" __complete "\${words[@]:1}" 2>/dev/null)
+  (( \${#candidates[@]} > 0 )) && directive=\${candidates[\${#candidates[@]}-1]#:} && unset 'candidates[\${#candidates[@]}-1]'
   for line in "\${candidates[@]}"; do
-    [[ $line == "$2"* ]] && COMPREPLY+=("$(printf '%q' "$line")")
+    [[ $line == "$word$rest"* ]] && printf -v line '%q' "\${line#"$word"}" && COMPREPLY+=("$line")
   done
   (( directive & 2 )) && compopt -o nospace
   (( directive & 4 )) || compopt -o default

@@ -28,12 +28,14 @@ Conditions compare version, create, mod, value or lease of a key with =, !=, < o
 export const keyCommands: readonly Command[] = [
   {
     ...GET,
+    takesKey: true,
     summary: 'Prints a key or a range of keys',
     group,
     load: async () => (await import('./get.js')).get,
   },
   {
     ...PUT,
+    takesKey: true,
     summary: 'Sets a key',
     description: PUT_DESCRIPTION,
     group,
@@ -41,6 +43,7 @@ export const keyCommands: readonly Command[] = [
   },
   {
     ...DELETE,
+    takesKey: true,
     summary: 'Deletes a key or the range [key, range_end)',
     group,
     load: async () => (await import('./delete.js')).del,
@@ -63,6 +66,7 @@ export const keyCommands: readonly Command[] = [
 ];
 
 export const watchCommand: Command = {
+  takesKey: true,
   use: 'watch [options] [key or prefix] [range_end] [--] [exec-command arg1 arg2 ...]',
   summary: 'Prints events of keys, or runs a command for each',
   group,

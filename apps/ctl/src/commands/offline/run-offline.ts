@@ -52,7 +52,10 @@ export async function runOffline<T>(
         host.stderr.write(text);
       };
       // A restore has always logged JSON, which scripts may read.
-      const logger = new Log({ write }, what === 'restore' ? undefined : `kontikictl/${what}`);
+      const logger = new Log(
+        { write, isTerminal: host.stderr.isTerminal },
+        what === 'restore' ? undefined : `kontikictl/${what}`,
+      );
       return await work({ logger, onProgress: ({ doneBytes, totalBytes }) => bar.update(doneBytes, totalBytes) });
     } catch (error) {
       const isBusy = error instanceof OfflineError && error.code === 'OFFLINE_IN_USE';

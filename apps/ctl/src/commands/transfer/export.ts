@@ -1,0 +1,40 @@
+import { toLatin1 } from '@kontiki/std';
+import { exportKeys, MAX_FILE_BYTES, MAX_KEYS } from '@kontiki/transfer';
+import type { Run } from '../../command-line/command.js';
+import { badArguments, ExitCode } from '../../exit.js';
+import { StatusLine } from '../../status-line.js';
+import { toBytes } from '../../text.js';
+import { exitWith, withSession } from '../with-session.js';
+import { storeOf } from './session-store.js';
+
+export const exportCommand: Run = async (invocation) => {
+  const { args, flags, host } = invocation;
+  const [prefix = '', ...more] = args;
+  if (more.length > 0) throw badArguments('kv export takes one prefix at the most, and prints the file: add > FILE');
+  if (flags.number('rev') < 0) throw badArguments('--rev must not be negative');
+  const options = { prefix: toLatin1(toBytes(prefix)), revision: flags.number('rev') };
+  await withSession(invocation, async (connected) => {
+    const status = new StatusLine(host);
+    let last = { count: 0, revision: 0 };
+    let bytes = 0;
+    try {
+      for await (const chunk of exportKeys(storeOf(connected, flags), options)) {
+        last = chunk;
+        bytes += Buffer.byteLength(chunk.text);
+        host.stdout.write(chunk.text);
+        // A slow reader slows the export instead of filling the memory.
+        await host.stdout.flushed();
+        if (!host.stdout.isTerminal) status.show(`${chunk.count} keys`);
+      }
+    } catch (error) {
+      exitWith(ExitCode.Error, (message) => (bytes === 0 ? message : `${message}: the export is not complete`))(error);
+    } finally {
+      status.close();
+    }
+    host.stderr.write(`Exported ${last.count} keys at revision ${last.revision}\n`);
+    if (last.count > MAX_KEYS || bytes > MAX_FILE_BYTES)
+      host.stderr.write(
+        `An import takes ${MAX_KEYS} keys and ${MAX_FILE_BYTES} bytes: export longer prefixes for it\n`,
+      );
+  });
+};

@@ -1,0 +1,120 @@
+import { stat } from 'node:fs/promises';
+import { fromLatin1, toLatin1 } from '@kontiki/std';
+import { readSmallFile } from '@kontiki/std/node';
+import {
+  applyImport,
+  type Change,
+  checkFileSize,
+  FILE_FORMATS,
+  type ImportOptions,
+  type ImportOutcome,
+  type ImportPlan,
+  MAX_FILE_BYTES,
+  messageText,
+  planImport,
+  readImportFile,
+  showKey,
+  TransferError,
+} from '@kontiki/transfer';
+import type { Run } from '../../command-line/command.js';
+import { badArguments, Exit, ExitCode } from '../../exit.js';
+import type { Host } from '../../host.js';
+import { markedLines } from '../../printers/marked-lines.js';
+import { CallError } from '../../session/call-error.js';
+import { systemMessage } from '../../session/settings.js';
+import { StatusLine } from '../../status-line.js';
+import { toBytes, toText } from '../../text.js';
+import { interruption } from '../utilities/interruption.js';
+import { withSession } from '../with-session.js';
+import { storeOf } from './session-store.js';
+
+export const importCommand: Run = async (invocation) => {
+  const { args, flags, host } = invocation;
+  const [name, ...more] = args;
+  if (name === undefined || more.length > 0) throw badArguments('kv import takes one file, or - for standard input');
+  const format = FILE_FORMATS.find((each) => each === flags.text('format'));
+  if (flags.isSet('format') && format === undefined)
+    throw badArguments(`--format is one of ${FILE_FORMATS.join(', ')}`);
+  const status = new StatusLine(host);
+  const onProgress: ImportOptions['onProgress'] = (step, done, total) =>
+    status.show(`${step}: ${done} of ${total} keys`);
+  const refuse = (error: unknown): never => {
+    status.close();
+    throw refusalOf(error, name);
+  };
+  const prefix = toLatin1(toBytes(flags.text('prefix')));
+  const { entries, notes } = await contentOf(name, host)
+    .then((bytes) => readImportFile(bytes, { name, format, prefix }))
+    .catch(refuse);
+  for (const { id, count } of notes) host.stderr.write(`${messageText(id, { count })}\n`);
+
+  await withSession(invocation, async (connected) => {
+    const store = storeOf(connected, flags);
+    const plan = await planImport(store, entries, { onProgress }).catch(refuse);
+    status.close();
+    const { counts } = plan;
+    if (flags.isOn('dry-run')) await printChanges(plan, host);
+    host.stdout.write(`${counts.new} new, ${counts.changed} changed, ${counts.equal} equal\n`);
+    if (flags.isOn('dry-run')) return host.stdout.write('Nothing was written: this is a dry run\n');
+    if (plan.batches.length === 0) return;
+    await host.stdout.flushed();
+    const { signal, stop } = interruption(host);
+    const outcome = await applyImport(store, plan, { signal, onProgress });
+    stop();
+    status.close();
+    if (outcome.kind !== 'complete') throw failureOf(outcome, counts.new + counts.changed);
+    host.stdout.write(`Wrote ${outcome.written} keys\n`);
+  });
+};
+
+async function contentOf(path: string, { stdin }: Host): Promise<Uint8Array> {
+  if (path === '-') return stdin.readAll(MAX_FILE_BYTES);
+  try {
+    checkFileSize((await stat(path)).size);
+    return await readSmallFile(path, MAX_FILE_BYTES);
+  } catch (error) {
+    throw error instanceof TransferError ? error : new Exit(ExitCode.Error, systemMessage('open', path, error));
+  }
+}
+
+function refusalOf(error: unknown, file: string): unknown {
+  if (!(error instanceof TransferError || error instanceof CallError)) return error;
+  const source = error instanceof CallError ? '' : `${file === '-' ? 'standard input' : file}: `;
+  const message = error.message.replace('choose the format', 'add --format');
+  return new Exit(ExitCode.Error, `${source}${message}\nNothing was written`, { cause: error });
+}
+
+const SIGNS = { new: '+', changed: '~', equal: '=' } as const;
+
+/** As `diff` prints changes. */
+async function printChanges({ changes }: ImportPlan, { stdout }: Host): Promise<void> {
+  const textOf = (bytes: string): string => toText(fromLatin1(bytes));
+  const oldLines = ({ before }: Change): string => {
+    if (before === undefined) return '';
+    const rest = before.length - before.start.length;
+    return `${markedLines('-', textOf(before.start))}${rest > 0 ? `  … ${rest} more bytes\n` : ''}`;
+  };
+  for (const [i, change] of changes.entries()) {
+    const lines = markedLines(change.kind === 'equal' ? '=' : '+', textOf(change.value));
+    stdout.write(`${SIGNS[change.kind]} ${textOf(change.key)}\n${oldLines(change)}${lines}`);
+    if (i % 1000 === 0) await stdout.flushed();
+  }
+}
+
+function failureOf(outcome: ImportOutcome, total: number): Exit {
+  const { kind, written, lastKey } = outcome;
+  const cause =
+    kind === 'failed'
+      ? (outcome.error as Error).message
+      : kind === 'conflict'
+        ? 'another client has changed one of the keys meanwhile'
+        : 'interrupted';
+  const last = lastKey === undefined ? '' : `, in their order up to ${showKey(lastKey)}`;
+  const unconfirmed =
+    kind === 'failed' && outcome.unconfirmed > 0 ? `, and perhaps the next ${outcome.unconfirmed}` : '';
+  const state =
+    last === '' && unconfirmed === ''
+      ? 'Nothing was written'
+      : `${written} of ${total} keys were written${last}${unconfirmed}. The same command continues the import`;
+  return new Exit(kind === 'stopped' ? ExitCode.Interrupted : ExitCode.Error, `${cause}\n${state}`);
+}

@@ -1,0 +1,226 @@
+import { execFileSync } from 'node:child_process';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { rootCertificates } from 'node:tls';
+import { ServerProcess } from '@kontiki-tools/harness';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { completionScript } from '../../src/commands/completion/scripts.js';
+import { readTls } from '../../src/session/settings.js';
+import { type Ran, type RunOptions, runInProcess } from '../in-process.js';
+
+/* What kontikictl has beyond etcdctl, for people. The steps build on each other: the last ones have authentication. */
+
+const TERMINAL = { columns: 80 };
+let server: ServerProcess;
+
+function ctl(line: string, options: RunOptions = {}): Promise<Ran> {
+  return runInProcess(line.split(' '), { ...options, env: { ETCDCTL_ENDPOINTS: server.endpoint, ...options.env } });
+}
+
+async function putAll(keys: readonly string[]): Promise<void> {
+  for (let at = 0; at < keys.length; at += 100) {
+    const success = keys.slice(at, at + 100).map((key) => ({ request_put: { key: btoa(key) } }));
+    await fetch(`${server.clientUrl}/v3/kv/txn`, { method: 'POST', body: JSON.stringify({ success }) });
+  }
+}
+
+const stored = async (key: string): Promise<string> => (await ctl(`get ${key} --print-value-only`)).stdout.slice(0, -1);
+const numbered = (prefix: string, count: number): Record<string, string> =>
+  Object.fromEntries(Array.from({ length: count }, (_, i) => [`${prefix}${1000 + i}`, 'v']));
+
+/** An editor that changes the file like this. */
+const editor = (change: (text: string) => string): RunOptions => ({
+  execute: async (command) => {
+    writeFileSync(command.at(-1)!, change(readFileSync(command.at(-1)!, 'latin1')), 'latin1');
+    return 0;
+  },
+});
+
+beforeAll(async () => {
+  server = await ServerProcess.start({ kind: 'kontiki', flags: ['--bcrypt-cost=4', '--max-txn-ops=100'] });
+});
+
+afterAll(() => server?.dispose());
+
+describe('kv', () => {
+  it('imports what it has exported, byte for byte', async () => {
+    await ctl('put from/C:\\x64\udcff', { stdin: 'a\r\n\udcfe' });
+    await ctl('put from/text', { stdin: '\ufeff5 €\r\n' });
+    const exported = await ctl('kv export from/');
+    expect(exported.stderr).toBe('Exported 2 keys at revision 3\n');
+    const file = join(server.directory, 'keys.json');
+    writeFileSync(file, exported.stdout);
+    expect(await ctl(`kv import ${file} --prefix to/`)).toMatchObject({ code: 0, stderr: '' });
+    expect(await stored('to/from/C:\\x64\udcff')).toBe('a\r\n\udcfe');
+    expect(await stored('to/from/text')).toBe('\ufeff5 €\r\n');
+    expect(JSON.parse((await ctl('kv export from/ --rev 2')).stdout)).toMatchObject({ revision: 2, keys: [{}] });
+    const stdin = (await ctl('get from/ --prefix -w json')).stdout;
+    expect((await ctl('kv import - --prefix to/', { stdin })).stdout).toBe('0 new, 0 changed, 2 equal\n');
+  });
+
+  it('shows the values and writes nothing in a dry run, and keeps the lease of a changed key', async () => {
+    const lease = (await ctl('lease grant 500')).stdout.split(' ')[1];
+    await ctl(`put dry/a 1 --lease ${lease}`);
+    await ctl('put dry/b 2');
+    const stdin = 'dry: {a: one, b: 2, c: 3}';
+    expect((await ctl('kv import - --dry-run', { stdin })).stdout).toBe(
+      '~ dry/a\n  - 1\n  + one\n= dry/b\n  = 2\n+ dry/c\n  + 3\n1 new, 1 changed, 1 equal\nNothing was written: this is a dry run\n',
+    );
+    expect(await stored('dry/a')).toBe('1');
+    await ctl('kv import -', { stdin });
+    expect(JSON.parse((await ctl('kv export dry/a')).stdout).keys).toMatchObject([
+      { value: 'one', lease: expect.stringMatching(/./) },
+    ]);
+  });
+
+  it('writes none of the keys if one is too large', async () => {
+    const stdin = JSON.stringify({ ...numbered('large/', 150), 'large/z': 'x'.repeat(2e6) }, null, 1);
+    expect(await ctl('kv import -', { stdin })).toMatchObject({
+      code: 1,
+      stderr: expect.stringMatching(/line 152: writing large\/z takes .*\nNothing was written/),
+    });
+    expect((await ctl('get large/ --prefix')).stdout).toBe('');
+  });
+
+  it('says that an interrupted import is not complete, and continues it', async () => {
+    const stdin = JSON.stringify(numbered('rest/', 250));
+    const onInterrupt = (listener: () => void): (() => void) => {
+      listener();
+      return () => {};
+    };
+    expect(await ctl('kv import -', { stdin, onInterrupt })).toMatchObject({
+      code: 5,
+      stderr: expect.stringMatching(/interrupted\nNothing was written/),
+    });
+    expect(await ctl('kv import -', { stdin })).toMatchObject({
+      code: 0,
+      stdout: '250 new, 0 changed, 0 equal\nWrote 250 keys\n',
+    });
+  });
+});
+
+describe('completion', () => {
+  beforeAll(() => putAll([...Object.keys(numbered('app/prod/', 1100)), 'app/test/a']));
+
+  it.each<[string, Record<string, string>?]>([
+    ['del app/'],
+    ['edit app/'],
+    ['tree app/'],
+    ['kv export app/'],
+    ['diff 2 --prefix app/'],
+    ['get app/', { ETCDCTL_COMMAND_TIMEOUT: '30s' }],
+    ['get -w yaml --debug app/'],
+  ])('offers all folders, also behind a large one: %s', async (line, env = {}) => {
+    const timeout = 'ETCDCTL_COMMAND_TIMEOUT' in env ? '' : '--command-timeout=30s ';
+    expect((await ctl(`__complete ${timeout}${line}`, { env })).stdout).toBe('app/prod/\napp/test/\n:6\n');
+  });
+
+  it('has the keys of --rev, and asks for no password', async () => {
+    expect((await ctl('__complete --command-timeout=30s get --rev 2 ')).stdout).toBe('from/\n:6\n');
+    expect((await ctl('__complete get --user root app/')).stdout).not.toContain('Password');
+  });
+
+  it.runIf(process.platform === 'linux')('gets whole words from bash, which splits them at = and :', () => {
+    const script = `${completionScript('bash', 'ctl')}
+      ctl() { printf '%s|' "$@" >&3; printf 'user:ann b\\n:4\\n'; }; compopt() { :; }
+      COMP_LINE='ctl --endpoints=host:1  get user:a' COMP_CWORD=9
+      COMP_WORDS=(ctl --endpoints = host : 1 get user : a)
+      _ctl ctl a 3>&1; echo "\${COMPREPLY[@]}"`;
+    expect(execFileSync('bash', ['--norc', '-c', script], { encoding: 'utf8' })).toBe(
+      '__complete|--endpoints=host:1|get|user:a|ann\\ b\n',
+    );
+  });
+});
+
+describe('edit and diff', () => {
+  it('keep line ends as they are', async () => {
+    await ctl('put ini', { stdin: '[main]\r\nport=80' });
+    const before = JSON.parse((await ctl('get ini -w json')).stdout).header.revision;
+    await ctl(
+      'edit ini',
+      editor((text) => `${text}80\r\n`),
+    );
+    expect(await stored('ini')).toBe('[main]\r\nport=8080');
+    expect((await ctl(`diff ${before}`)).stdout).toBe(
+      '~ ini\n  - [main]\r\n  - port=80\n  + [main]\r\n  + port=8080\n',
+    );
+  });
+
+  it('says where the text is after a refusal', async () => {
+    const { stderr } = await ctl(
+      'edit ini',
+      editor(() => 'x'.repeat(1_600_000)),
+    );
+    const file = /request is too large.*your text is in (.*)\n/.exec(stderr)![1]!;
+    expect(readFileSync(file)).toHaveLength(1_600_000);
+    rmSync(dirname(file), { recursive: true });
+  });
+});
+
+it('takes a certificate in UTF-16', () => {
+  const ca = join(server.directory, 'ca.pem');
+  writeFileSync(ca, `\ufeff${rootCertificates[0]!.replaceAll('\n', '\r\n')}`, 'utf16le');
+  expect(String(readTls({ ca, cert: '', key: '', isInsecure: true })?.ca)).toBe(rootCertificates[0]);
+});
+
+describe('on a terminal', () => {
+  it('says in a plain line that no server answers', async () => {
+    const env = { ETCDCTL_ENDPOINTS: `unix://${join(server.directory, 'none.sock')}` };
+    const { stderr } = await ctl('get a --command-timeout=300ms', { ...TERMINAL, env });
+    expect(stderr).toMatch(
+      /^No server has answered at .*none.sock.*\nError: context deadline exceeded\nHint: .*--endpoints/,
+    );
+    expect((await ctl('get a --command-timeout=300ms', { env })).stderr).toMatch(/^\{"level".*\nError: [^\n]*\n$/);
+  });
+
+  it.each([
+    ['diff abc', /^Error: "abc" is not a revision/],
+    ['compaction 1x', /^Error: "1x" is not a whole number\n$/],
+    [
+      'get a --limit many',
+      /^Error: invalid argument "many" for "--limit" flag: "many" is not a whole number\nRun .*\n$/,
+    ],
+    ['lease revoke xyz', /"xyz" is not a whole number.*\nHint: .*hexadecimal/],
+    ['export app/', /\nHint: .*kv export/],
+  ])('explains %s', async (line, message) => {
+    expect((await ctl(line, TERMINAL)).stderr).toMatch(message);
+  });
+
+  it('knows --version, which etcdctl refuses in a pipe', async () => {
+    expect(await ctl('--version', TERMINAL)).toEqual(await ctl('version'));
+    expect((await ctl('--version')).stderr).toMatch(/^Error: unknown flag: --version\nUsage:/);
+  });
+
+  it.each([100, 80, 50])('fits top into %i columns', async (columns) => {
+    const { stdout } = await ctl('top --count 1', { columns });
+    expect(stdout).toContain('leader');
+    const lines = stdout.slice(stdout.indexOf('J') + 1).split('\n');
+    expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(columns);
+  });
+});
+
+describe('with authentication', () => {
+  beforeAll(async () => {
+    const users = ['user add root:a', 'user grant-role root root', 'user add ann:b', 'role add app'];
+    const rights = ['role grant-permission app readwrite a/ --prefix', 'role grant-permission app read b/ --prefix'];
+    for (const line of [...users, ...rights, 'user grant-role ann app', 'auth enable']) await ctl(line);
+  });
+
+  it('names --user on a terminal only', async () => {
+    expect((await ctl('get a', TERMINAL)).stderr).toMatch(/user name is empty\nHint: .*--user/);
+    expect((await ctl('get a')).stderr).toBe('Error: etcdserver: user name is empty\n');
+  });
+
+  it('keeps the prompt for a password out of an export', async () => {
+    expect(JSON.parse((await ctl('--user ann kv export a/', { stdin: 'b' })).stdout).keys).toEqual([]);
+  });
+
+  it('imports none of the keys if the user may not write the last one', async () => {
+    const stdin = JSON.stringify({ ...numbered('a/', 350), 'b/a': 'v' });
+    expect(await ctl('--user ann:b kv import -', { stdin })).toMatchObject({
+      code: 1,
+      stderr: expect.stringMatching(/permission denied/),
+    });
+    expect(await ctl('--user ann:b get a/ --prefix')).toMatchObject({ code: 0, stdout: '' });
+  });
+});

@@ -1,0 +1,53 @@
+import type { Host, Output } from '../src/host.js';
+import { run } from '../src/program.js';
+import { toBytes, toText } from '../src/text.js';
+
+export interface RunOptions extends Partial<Pick<Host, 'env' | 'execute' | 'onInterrupt'>> {
+  /** Of the terminal. Default: the output goes to pipes. */
+  readonly columns?: number;
+  readonly stdin?: string;
+}
+
+export interface Ran {
+  readonly code: number;
+  readonly stdout: string;
+  readonly stderr: string;
+}
+
+/** Runs a command line in this process. */
+export async function runInProcess(words: readonly string[], options: RunOptions = {}): Promise<Ran> {
+  const { columns, stdin = '', ...host } = options;
+  const texts = { stdout: '', stderr: '' };
+  const output = (name: keyof typeof texts): Output => ({
+    isTerminal: columns !== undefined,
+    columns,
+    write: (text) => {
+      texts[name] += text;
+    },
+    writeBytes: (bytes) => {
+      texts[name] += toText(bytes);
+    },
+    flushed: async () => {},
+  });
+  const code = await run({
+    name: 'kontikictl',
+    words,
+    env: {},
+    stdin: {
+      readAll: async () => toBytes(stdin),
+      readLine: async () => undefined,
+      askSecret: async (prompt, name = 'stdout') => {
+        texts[name] += prompt;
+        return stdin;
+      },
+    },
+    stdout: output('stdout'),
+    stderr: output('stderr'),
+    now: () => 0,
+    sleep: async () => {},
+    onInterrupt: () => () => {},
+    execute: async () => 0,
+    ...host,
+  });
+  return { code, ...texts };
+}
