@@ -82,3 +82,27 @@ it('forgets no version that is dropped at any step of a rewrite', async () => {
   expect(await scanned(reopened)).toEqual([...left]);
   await reopened.close();
 });
+
+it('keeps the versions of the commit that completes a segment, however long the next segment takes', async () => {
+  const disk = new MemoryFileSystem();
+  const options = { clock: new ManualClock(), segmentBytes: 4096 };
+  const backend = await openMemoryBackend(options, disk);
+  const { history } = backend;
+  history.add(2, 0, false, 5000);
+  history.drop(1);
+  // Starts the timer after which garbage is collected.
+  await backend.commit();
+  history.add(3, 0, false, 10).fill(2);
+  const created = new Deferred<void>();
+  disk.before = ({ kind, path }) => (kind === 'datasync' && path.includes('00000002') ? created.promise : undefined);
+  const committed = backend.commit();
+  for (let step = 0; step < 50; step++) await options.clock.advance(20);
+  created.resolve();
+  await committed;
+  for (let step = 0; step < 50; step++) await options.clock.advance(20);
+  expect(backend.sizeBytes()).toBeLessThan(4096);
+  await backend.close();
+  const reopened = await openMemoryBackend(options, disk);
+  expect([...reopened.history.read(2)]).toEqual(Array(10).fill(2));
+  await reopened.close();
+});

@@ -1,4 +1,4 @@
-import type { File } from '@kontiki/std';
+import { assert, type File } from '@kontiki/std';
 import { BACKGROUND_SYNC_BYTES } from './create-segment.js';
 import { encodeFileHeader } from './file-header.js';
 import type { Checksum } from './frame.js';
@@ -64,6 +64,13 @@ export interface RewriteResult {
 /** Copies the versions of some segments that were not dropped into a new one. Its file is not durable yet. */
 export async function rewrite(old: readonly Segment[], options: RewriteOptions): Promise<RewriteResult> {
   const { file, name, checksum, yieldIfDue } = options;
+  for (const { extents, sizeBytes } of old) {
+    const last = extents.at(-1);
+    assert(
+      last === undefined || last.position + last.bytes <= sizeBytes,
+      'a segment is rewritten before it is written',
+    );
+  }
   const header = encodeFileHeader(0, checksum);
   await file.write([header], 0);
   const segment = new Segment(name, file, [], header.length, options.nextEpoch());

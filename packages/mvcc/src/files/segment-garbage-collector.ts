@@ -117,6 +117,8 @@ export class SegmentGarbageCollector {
     const name = { first: old[0]!.name.first, last: old.at(-1)!.name.last, rewrites };
     const path = `${directory}/${printSegmentName(name)}`;
     const temporaryPath = temporaryName(path);
+    // A segment has a successor before the commit that completes it is in its file.
+    await commit();
     this.#assertOpen();
     const file = await fileSystem.open(temporaryPath, 'create');
     try {
