@@ -16,6 +16,7 @@ export type RaftErrorCode =
   | 'STORAGE_FAILED'
   | 'APPLY_FAILED'
   | 'COMMAND_TOO_LARGE'
+  | 'RESULT_UNKNOWN'
   | 'MEMBER_REMOVED';
 
 export class RaftError extends Error {

@@ -1,5 +1,4 @@
-import { randomUUID } from 'node:crypto';
-import type { FileSystem } from '@kontiki/std';
+import type { FileSystem, Random } from '@kontiki/std';
 import { RaftError } from '../errors.js';
 import type { NodeId } from '../types.js';
 import type { PeerIntroduction } from './tcp-transport.js';
@@ -58,13 +57,18 @@ export class Identity {
   static async create(
     fileSystem: FileSystem,
     directory: string,
-    member: { readonly id: NodeId; readonly cluster: string; readonly firstMembers: readonly NodeId[] },
+    member: {
+      readonly id: NodeId;
+      readonly cluster: string;
+      readonly firstMembers: readonly NodeId[];
+      readonly random: Random;
+    },
   ): Promise<Identity> {
     const identity = new Identity(fileSystem, pathIn(directory), {
       format: FORMAT,
       id: String(member.id),
       cluster: member.cluster,
-      identity: randomUUID(),
+      identity: `${member.random.bits64()}-${member.random.bits64()}`,
       firstMembers: member.firstMembers.map(String),
       peers: {},
     });

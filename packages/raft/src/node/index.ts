@@ -5,7 +5,7 @@
  * @packageDocumentation
  */
 export { FileLog, type FileLogOptions } from './file-log.js';
-export type { NodeDriverOptions, RaftNodeOptions } from './options.js';
+export type { NodeDriverOptions, NodePorts, NodeTransport, RaftNodeOptions } from './options.js';
 export { type CallOptions, type NodeMember, RaftNode, startRaftNode } from './raft-node.js';
 export { type ReplicatedStateMachine, type SnapshotChunks, SnapshotContent } from './replicated-state-machine.js';
 export type { TransportTls } from './sockets.js';

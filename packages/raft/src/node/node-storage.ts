@@ -1,4 +1,4 @@
-import { type FileSystem, type Logger, noopLogger } from '@kontiki/std';
+import { type Clock, type FileSystem, type Logger, noopLogger, type Random } from '@kontiki/std';
 import { bootstrap } from '../bootstrap.js';
 import type { LogWriter, RecoveredLog } from '../driver/ports.js';
 import { RaftError } from '../errors.js';
@@ -10,6 +10,8 @@ import { SnapshotFiles } from './snapshot-files.js';
 
 export interface NodeStorageOptions {
   readonly fileSystem: FileSystem;
+  readonly clock: Clock;
+  readonly random: Random;
   readonly directory: string;
   readonly id: NodeId;
   readonly cluster: string;
@@ -36,8 +38,8 @@ export class NodeStorage implements LogWriter {
 
   /** @throws as `startRaftNode` */
   static async open(options: NodeStorageOptions): Promise<NodeStorage> {
-    const { fileSystem, directory, logger = noopLogger } = options;
-    const log = await FileLog.open({ fileSystem, directory: `${directory}/log`, logger });
+    const { fileSystem, clock, directory, logger = noopLogger } = options;
+    const log = await FileLog.open({ fileSystem, clock, directory: `${directory}/log`, logger });
     try {
       let { recovered } = log;
       let identity = await Identity.read(fileSystem, directory, options);
@@ -54,6 +56,8 @@ export class NodeStorage implements LogWriter {
         );
       }
       const snapshots = await SnapshotFiles.open(fileSystem, `${directory}/snapshots`, recovered.snapshot?.index);
+      // The log is going to name files in that folder.
+      await fileSystem.syncDirectory(directory);
       return new NodeStorage(log, recovered, { identity, snapshots, isNew, logger });
     } catch (error) {
       await log.close();

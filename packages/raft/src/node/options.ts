@@ -1,9 +1,11 @@
-import type { Logger } from '@kontiki/std';
+import type { Clock, FileSystem, Logger, Random } from '@kontiki/std';
 import type { RaftDriverOptions } from '../driver/options.js';
+import type { Scheduler } from '../driver/ports.js';
 import type { RaftOptions } from '../options.js';
 import type { NodeId } from '../types.js';
 import type { ReplicatedStateMachine } from './replicated-state-machine.js';
 import type { TransportTls } from './sockets.js';
+import type { TcpTransport, TcpTransportOptions } from './tcp-transport.js';
 
 /** Settings of the driver, with its defaults. */
 export type NodeDriverOptions = Pick<
@@ -18,6 +20,19 @@ export type NodeDriverOptions = Pick<
   | 'maxWaitingReads'
   | 'onState'
 >;
+
+/** What a node needs of a {@link TcpTransport}. */
+export type NodeTransport = Omit<TcpTransport, 'isSendingSnapshot'>;
+
+/** Everything through which a node touches the world. */
+export interface NodePorts {
+  readonly fileSystem: FileSystem;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly scheduler: Scheduler;
+  /** Must behave as `TcpTransport.listen`. */
+  listen(options: TcpTransportOptions): Promise<NodeTransport>;
+}
 
 export interface RaftNodeOptions<Result> extends NodeDriverOptions {
   /** Above 0. Never used for another member, not even after this one was removed. */
@@ -46,4 +61,6 @@ export interface RaftNodeOptions<Result> extends NodeDriverOptions {
   /** Settings of the algorithm. */
   readonly raft?: Omit<RaftOptions, 'id'>;
   readonly logger?: Logger;
+  /** Replaces files, time, randomness and TCP, for simulations. */
+  readonly ports?: NodePorts;
 }

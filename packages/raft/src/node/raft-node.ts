@@ -1,6 +1,7 @@
 import { checkBytes, Deferred, noopLogger, pause } from '@kontiki/std';
 import { nodeFileSystem, systemClock, systemRandom } from '@kontiki/std/node';
 import { RaftDriver } from '../driver/driver.js';
+import { eventLoop } from '../driver/scheduler.js';
 import { RaftError } from '../errors.js';
 import type { ChangeStep } from '../membership/change.js';
 import { resolveOptions } from '../options.js';
@@ -9,7 +10,7 @@ import type { NodeId } from '../types.js';
 import { checkNodeId, checkNodeOptions } from './check-options.js';
 import { encodeCommand, NodeStateMachine, proposalId } from './node-state-machine.js';
 import { NodeStorage } from './node-storage.js';
-import type { RaftNodeOptions } from './options.js';
+import type { NodePorts, NodeTransport, RaftNodeOptions } from './options.js';
 import { PendingCommands } from './pending-commands.js';
 import { parseAddress } from './sockets.js';
 import { TcpTransport } from './tcp-transport.js';
@@ -33,6 +34,14 @@ const NOTHING = new Uint8Array(0);
 /** Until another change of the members is tried again. */
 const CHANGE_RETRY_MS = 10;
 
+const SYSTEM: NodePorts = {
+  fileSystem: nodeFileSystem,
+  clock: systemClock,
+  random: systemRandom,
+  scheduler: eventLoop,
+  listen: (options) => TcpTransport.listen(options),
+};
+
 /**
  * Starts a member with its files and connections. Resolves when it has read its files and listens; `ready` tells when it serves
  * calls.
@@ -42,7 +51,7 @@ const CHANGE_RETRY_MS = 10;
  */
 export async function startRaftNode<Result>(options: RaftNodeOptions<Result>): Promise<RaftNode<Result>> {
   checkNodeOptions(options);
-  const { id, peers, directory, join = false, cluster = '', logger = noopLogger, raft } = options;
+  const { id, peers, directory, join = false, cluster = '', logger = noopLogger, raft, ports = SYSTEM } = options;
   const { electionTicks } = resolveOptions({ ...raft, id });
   const addresses = parsePeers(peers);
   const ownAddress = addresses.get(id);
@@ -51,18 +60,18 @@ export async function startRaftNode<Result>(options: RaftNodeOptions<Result>): P
   }
   const firstMembers = join ? [] : [...addresses.keys()].sort((a, b) => (a < b ? -1 : 1));
   const storage = await NodeStorage.open({
-    fileSystem: nodeFileSystem,
+    ...ports,
     directory,
     id,
     cluster,
     firstMembers,
     logger,
   });
-  let transport: TcpTransport | undefined;
+  let transport: NodeTransport | undefined;
   try {
     // Set before any of these callbacks runs.
     let node: RaftNode<Result> | undefined;
-    const commands = new PendingCommands<Result>(systemRandom);
+    const commands = new PendingCommands<Result>(ports.random);
     const stateMachine = new NodeStateMachine<Result>({
       stateMachine: options.stateMachine,
       onResult: (command, result) => commands.resolve(command, result),
@@ -71,7 +80,7 @@ export async function startRaftNode<Result>(options: RaftNodeOptions<Result>): P
     });
     const { snapshot } = storage.recovered;
     if (snapshot !== undefined) await stateMachine.restore({ meta: snapshot, data: NOTHING });
-    transport = await TcpTransport.listen({
+    transport = await ports.listen({
       id,
       cluster,
       logger,
@@ -96,7 +105,7 @@ export async function startRaftNode<Result>(options: RaftNodeOptions<Result>): P
       },
       onRefused: (_, code, reason) => node?.refused(code, reason),
     });
-    node = new RaftNode(options, { storage, transport, commands, stateMachine, addresses, electionTicks });
+    node = new RaftNode(options, { storage, transport, ports, commands, stateMachine, addresses, electionTicks });
     return node;
   } catch (error) {
     await transport?.close();
@@ -120,7 +129,8 @@ function parsePeers(peers: Readonly<Record<string, string>>): ReadonlyMap<NodeId
 
 interface NodeParts<Result> {
   readonly storage: NodeStorage;
-  readonly transport: TcpTransport;
+  readonly transport: NodeTransport;
+  readonly ports: NodePorts;
   readonly commands: PendingCommands<Result>;
   readonly stateMachine: NodeStateMachine<Result>;
   /** Of the `peers` option. */
@@ -154,7 +164,7 @@ export class RaftNode<Result> {
 
   /** @internal Use {@link startRaftNode}. */
   constructor(options: RaftNodeOptions<Result>, parts: NodeParts<Result>) {
-    const { storage, transport, stateMachine, electionTicks } = parts;
+    const { storage, transport, ports, stateMachine, electionTicks } = parts;
     const { id, raft, logger } = options;
     this.id = id;
     this.address = transport.address;
@@ -179,8 +189,9 @@ export class RaftNode<Result> {
           return NOTHING;
         },
       },
-      clock: systemClock,
-      random: systemRandom,
+      clock: ports.clock,
+      random: ports.random,
+      scheduler: ports.scheduler,
       ...(logger !== undefined && { logger }),
       onFatal: (error) => this.#stop(() => this.#end.reject(error)),
     });
@@ -197,7 +208,7 @@ export class RaftNode<Result> {
    * It is applied once, also if the leader changes meanwhile.
    *
    * @throws RaftError COMMAND_TOO_LARGE, NO_LEADER, TOO_MANY_WAITING: the command will not be applied; PROPOSAL_TIMED_OUT, STOPPED: it
-   *   may still be applied
+   *   may still be applied; RESULT_UNKNOWN: it is applied
    */
   propose(command: Uint8Array, { signal }: CallOptions = {}): Promise<Result> {
     checkBytes(command, 'a command');
@@ -211,6 +222,9 @@ export class RaftNode<Result> {
     const data = encodeCommand(id, command);
     const propose = async (): Promise<void> => {
       if (commands.isPending(id)) await this.#driver.propose(proposalId(id), data, signal);
+      if (!commands.isPending(id)) return;
+      // What was applied here was a copy.
+      throw new RaftError('RESULT_UNKNOWN', 'the command is applied, but this member got it within a snapshot');
     };
     this.#retry(propose, signal).catch((error: unknown) => commands.reject(id, error));
     return result;
@@ -292,7 +306,7 @@ export class RaftNode<Result> {
       if (!transport.isKnown(id) || this.#leaving.has(id)) continue;
       this.#leaving.add(id);
       // A removed leader first transfers its leadership.
-      systemClock.after(2 * electionTicks * (this.#options.tickMs ?? 100), () => {
+      this.#parts.ports.clock.after(2 * electionTicks * (this.#options.tickMs ?? 100), () => {
         this.#leaving.delete(id);
         transport.disconnect(id);
       });
@@ -324,7 +338,12 @@ export class RaftNode<Result> {
   async #change(step: ChangeStep, address: string, { signal }: CallOptions = {}): Promise<void> {
     checkNodeId(step.node);
     if (address !== '') parseAddress(address);
-    const change = { kind: 'change', id: systemRandom.bits64(), step, context: Buffer.from(address) } as const;
+    const change = {
+      kind: 'change',
+      id: this.#parts.ports.random.bits64(),
+      step,
+      context: Buffer.from(address),
+    } as const;
     const effective = await this.#retry(() => this.#driver.proposeChange(change.id, change, signal), signal);
     if (effective === true) return;
     throw new RaftError(
@@ -350,7 +369,7 @@ export class RaftNode<Result> {
     timeoutMs: number = this.#options.timeoutMs ?? 10_000,
   ): Promise<T> {
     signal?.throwIfAborted();
-    const deadlineMs = systemClock.monotonic() + timeoutMs;
+    const deadlineMs = this.#parts.ports.clock.monotonic() + timeoutMs;
     let accepted: RaftError | undefined;
     for (;;) {
       try {
@@ -359,8 +378,8 @@ export class RaftNode<Result> {
         if (!(error instanceof RaftError && RETRIED.has(error.code))) throw error;
         // An earlier leader may have accepted it.
         if (error.code !== 'NO_LEADER') accepted = error;
-        if (systemClock.monotonic() >= deadlineMs) throw accepted ?? error;
-        if (error.code === 'CHANGE_PENDING') await pause(systemClock, CHANGE_RETRY_MS);
+        if (this.#parts.ports.clock.monotonic() >= deadlineMs) throw accepted ?? error;
+        if (error.code === 'CHANGE_PENDING') await pause(this.#parts.ports.clock, CHANGE_RETRY_MS);
       }
     }
   }
