@@ -3,6 +3,7 @@ import type { ProcessLifetime } from './process-lifetime.js';
 
 /** 2025-01-01, the wall time at the start of every simulation. */
 const EPOCH_MS = 1_735_689_600_000;
+const MIN_DELAY_MS = 0.001;
 
 /**
  * The clock of one process. It can run fast or slow and its wall time can jump. Its timers end with the process.
@@ -29,7 +30,8 @@ export class SimClock implements Clock {
   }
 
   after(delayMs: number, callback: () => void): Timer {
-    return this.#life.after(delayMs / this.#rate, callback);
+    // A program that waits for the rest of a time, which is a rounding error, must see the time advance.
+    return this.#life.after(delayMs > 0 ? Math.max(delayMs / this.#rate, MIN_DELAY_MS) : delayMs, callback);
   }
 
   every(periodMs: number, callback: () => void): Timer {

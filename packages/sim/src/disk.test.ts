@@ -347,3 +347,24 @@ describe('a disk and its reference model', () => {
     );
   });
 });
+
+it('a frozen disk ends no sync until it thaws, and a disk tells its free space and its open files', async () => {
+  const simulation = new Simulation({ seed: 1, nextIteration: setImmediate });
+  const machine = simulation.machine('a');
+  const { fileSystem, life } = machine.boot();
+  machine.disk.capacityBytes = 10;
+  const file = await fileSystem.open('/f', 'create');
+  await file.write([Uint8Array.of(1, 2, 3)], 0);
+  expect(await fileSystem.availableBytes!('/')).toBe(7);
+  machine.disk.freeze();
+  let isSynced = false;
+  void file.datasync().then(() => (isSynced = true));
+  await simulation.run(60_000);
+  expect([isSynced, life.pendingTimers]).toEqual([false, 0]);
+  machine.disk.thaw();
+  expect(life.pendingTimers).toBe(1);
+  await simulation.run(60_001);
+  expect([isSynced, life.pendingTimers, machine.disk.openPaths()]).toEqual([true, 0, ['/f']]);
+  await file.close();
+  expect(machine.disk.openPaths()).toEqual([]);
+});

@@ -47,6 +47,10 @@ export class SimDisk {
   #tree: MemoryTree = new MemoryTree();
   /** The processes that hold directory locks. */
   readonly #locks: Map<string, ProcessLifetime> = new Map();
+  /** The handles of files that are not closed, with their processes. */
+  readonly #openFiles: Map<File, ProcessLifetime> = new Map();
+  /** While the disk is frozen: what ends the calls that hang. */
+  #hanging: (() => void)[] | undefined;
   #syncFailures = 0;
   #intercept: { remainingCalls: number; readonly action: () => void } | undefined;
 
@@ -66,6 +70,22 @@ export class SimDisk {
 
   clearIntercept(): void {
     this.#intercept = undefined;
+  }
+
+  /** Makes every sync hang until {@link thaw}. */
+  freeze(): void {
+    this.#hanging ??= [];
+  }
+
+  thaw(): void {
+    const hanging = this.#hanging ?? [];
+    this.#hanging = undefined;
+    for (const proceed of hanging) proceed();
+  }
+
+  /** Paths of the files that a running process has open. */
+  openPaths(): readonly string[] {
+    return [...this.#openFiles].flatMap(([{ path }, life]) => (life.alive ? [path] : []));
   }
 
   /** @deprecated Use `interceptCall`. */
@@ -132,6 +152,7 @@ export class SimDisk {
       remove: (path) => this.#call(life, 'remove', path, () => this.#tree.remove(path)),
       exists: (path) => this.#call(life, 'exists', path, () => this.#tree.find(path) !== undefined),
       syncDirectory: (directory) => this.#sync(life, 'syncDirectory', directory, () => this.#tree.startSync(directory)),
+      availableBytes: async () => this.#availableBytes(Number.POSITIVE_INFINITY),
       lock: (directory) => this.#call(life, 'lock', directory, () => this.#lock(life, directory)),
     };
   }
@@ -141,7 +162,7 @@ export class SimDisk {
     const checkOpen = (operation: DiskOperation, writes: boolean): void => {
       if (!open || (writes && !writable)) throw systemError('EBADF', operation, path);
     };
-    return {
+    const handle: File = {
       path,
       size: () =>
         this.#call(life, 'size', path, () => {
@@ -181,8 +202,11 @@ export class SimDisk {
         this.#call(life, 'close', path, () => {
           checkOpen('close', false);
           open = false;
+          this.#openFiles.delete(handle);
         }),
     };
+    this.#openFiles.set(handle, life);
+    return handle;
   }
 
   /** @returns false if the process has ended, so that its call never resolves */
@@ -226,7 +250,9 @@ export class SimDisk {
       } catch (error) {
         finish = () => reject(error);
       }
-      life.after(duration(this.#random, this.syncMs), finish);
+      const proceed = (): void => void life.after(duration(this.#random, this.syncMs), finish);
+      if (this.#hanging === undefined) proceed();
+      else this.#hanging.push(proceed);
     });
   }
 

@@ -13,6 +13,7 @@ export class ProcessLifetime {
   readonly timeline: Timeline;
   #alive = true;
   #pausedUntilMs = 0;
+  #pendingTimers = 0;
 
   constructor(timeline: Timeline) {
     this.timeline = timeline;
@@ -27,6 +28,11 @@ export class ProcessLifetime {
     return Math.max(0, this.#pausedUntilMs - this.timeline.nowMs);
   }
 
+  /** Number of callbacks that have neither run nor been cancelled. */
+  get pendingTimers(): number {
+    return this.#pendingTimers;
+  }
+
   end(): void {
     this.#alive = false;
   }
@@ -37,17 +43,19 @@ export class ProcessLifetime {
   }
 
   after(delayMs: number, callback: () => void): Timer {
+    const cancel = (): void => {
+      if (!event.cancelled) this.#pendingTimers--;
+      event.cancelled = true;
+    };
     const event = this.timeline.after(delayMs, () => {
       if (!this.#alive) return;
       const { pausedMs } = this;
-      if (pausedMs > 0) this.timeline.again(event, pausedMs);
-      else callback();
+      if (pausedMs > 0) return this.timeline.again(event, pausedMs);
+      cancel();
+      callback();
     });
-    return {
-      cancel: () => {
-        event.cancelled = true;
-      },
-    };
+    this.#pendingTimers++;
+    return { cancel };
   }
 
   /** Calls back in the next event-loop iteration, in the order of the calls. */
