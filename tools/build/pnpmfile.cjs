@@ -35,8 +35,10 @@ function originOf() {
  * because each copy of the repository names its own.
  */
 function publishedManifest({ scripts, devDependencies, dependencies, ...manifest }, folder, url = repositoryUrl()) {
+  const { './internal': _, ...entryPoints } = manifest.exports ?? {};
   return {
     ...manifest,
+    exports: Object.keys(entryPoints).length > 0 ? entryPoints : undefined,
     // pnpm returns them in an order that depends on the time it takes to read each.
     ...(dependencies && { dependencies: Object.fromEntries(Object.entries(dependencies).sort()) }),
     ...(url && {

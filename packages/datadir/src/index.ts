@@ -38,7 +38,7 @@ export { RaftLog, RaftLogError, type RecoveredRaftLog, recoverRaftLog } from './
 export { checkRecord, type Metadata, type SnapshotMark } from './log/raft-records.js';
 export { decodeRequest, encodeRequest, headerOf } from './log/request.js';
 export type { Progress } from './progress.js';
-export { type Sha256, sha256 } from './snapshot/sha256.js';
+export { type Sha256, sha1, sha256 } from './snapshot/sha256.js';
 export {
   compactedHistory,
   loadSnapshotFile,

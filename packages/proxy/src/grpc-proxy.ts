@@ -13,16 +13,11 @@ import { systemClock, systemRandom } from '@kontiki/std/node';
 import type { ValuesOf } from './arguments.js';
 import { openDialTls } from './dial-tls.js';
 import { resolveEndpoints } from './endpoints.js';
-import { forwardingMethods } from './forward.js';
 import { DEFAULT_MAX_SEND_BYTES, type grpcProxyFlags } from './grpc-proxy-flags.js';
-import { namespaceOf } from './namespace.js';
 import { OwnAddress } from './own-address.js';
+import { openProxyMethods } from './proxy-methods.js';
 import { proxyRoutes } from './proxy-routes.js';
-import { RangeCache } from './range-cache.js';
-import { Registration } from './registration.js';
 import { syncEndpoints } from './sync-endpoints.js';
-import { Upstream } from './upstream.js';
-import { Watches } from './watch/watches.js';
 
 type Values = ValuesOf<typeof grpcProxyFlags>;
 
@@ -56,13 +51,14 @@ async function start(values: Values, log: Logger, stopSteps: (() => unknown)[]):
   const endpoints = await resolveEndpoints(values, dial.options, log, dial.isConfigured);
   const own = await OwnAddress.of(values['listen-addr']);
   await own.checkEndpoints(endpoints, log);
-  const upstream = new Upstream({
+  const { methods, upstream, watches, cache, close } = openProxyMethods(values, {
     endpoints,
     createChannel: ({ address, secure }) => createChannel(values, address, secure, dial.options),
     clock,
+    random: systemRandom,
     logger: log,
   });
-  stopSteps.push(() => upstream.close());
+  stopSteps.push(close);
   const syncMs = values['endpoints-auto-sync-interval'];
   if (syncMs > 0) {
     const needsTls = endpoints.every(({ secure }) => secure);
@@ -70,37 +66,8 @@ async function start(values: Values, log: Logger, stopSteps: (() => unknown)[]):
     stopSteps.push(() => timer.cancel());
   }
 
-  const dependencies = { upstream, clock, random: systemRandom };
-  const watches = new Watches(dependencies);
-  const ordered = values['experimental-serializable-ordering'];
-  const cache =
-    values['cache-max-age'] > 0 && !ordered
-      ? new RangeCache({ ...dependencies, maxAgeMs: values['cache-max-age'], maxBytes: values['cache-max-bytes'] })
-      : undefined;
-  const registration = new Registration({
-    upstream,
-    address: values['advertise-client-url'],
-    prefix: values['resolver-prefix'],
-    ttlSeconds: values['resolver-ttl'],
-    clock,
-    logger: log,
-  });
-  stopSteps.push(() => {
-    registration.stop();
-    cache?.close();
-  });
-
   const maxSendBytes = values['max-send-bytes'];
   const intervalMs = values['grpc-keepalive-interval'];
-  const methods = forwardingMethods({
-    ...dependencies,
-    watches,
-    cache,
-    namespace: namespaceOf(values.namespace),
-    members: () => registration.members,
-    readsInOrder: ordered,
-    log: values['experimental-enable-grpc-logging'] ? log : undefined,
-  });
   const grpc = new GrpcServer({
     methods,
     unknownPath: (path) => unknownPath(path, methods),

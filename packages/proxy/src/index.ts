@@ -6,3 +6,4 @@ export { GATEWAY_PURPOSE, gatewayFlags } from './gateway-flags.js';
 export { startGateway } from './gateway-program.js';
 export { startGrpcProxy } from './grpc-proxy.js';
 export { GRPC_PROXY_PURPOSE, grpcProxyFlags } from './grpc-proxy-flags.js';
+export { openProxyMethods } from './proxy-methods.js';

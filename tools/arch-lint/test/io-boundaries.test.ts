@@ -37,6 +37,8 @@ describe('I/O boundaries', () => {
     "import { isIP, connect } from 'node:net';",
     "import * as net from 'node:net';",
     "import fs from 'fs';",
+    "import { systemClock } from '@kontiki/std/node';",
+    "import { BcryptPasswords, SimpleTokens } from '@kontiki/auth/node';",
     "await import('node:os');",
     "export { join } from 'node:path';",
     '{ const process = 1; } process.exit();',

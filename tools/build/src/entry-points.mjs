@@ -22,6 +22,8 @@ export function writeEntryPoints() {
   rmSync(COMMONJS, { recursive: true, force: true });
   write(`${COMMONJS}/package.json`, '{ "type": "commonjs" }\n');
   for (const { '@kontiki/source': source, require: commonjs, types, default: module } of Object.values(exports)) {
+    // An entry point for the tools of this repository.
+    if (module === undefined) continue;
     declare(source, posix.normalize(commonjs.types));
     write(commonjs.default, `module.exports = require('${specifier(commonjs.default, module)}');\n`);
     write(types, `export * from '${specifier(types, commonjs.default)}';\n`);

@@ -1,9 +1,10 @@
 /*
  * Entry point of discovery: loaded only by a server whose flags ask for it.
  */
-import { createHash } from 'node:crypto';
+
 import dns from 'node:dns/promises';
 import { checkBootstrap, hexId, memberId } from '@kontiki/cluster';
+import { sha1 } from '@kontiki/datadir';
 import type { Logger } from '@kontiki/std';
 import { lookUpSrv, systemClock, systemRandom } from '@kontiki/std/node';
 import type { DiscoveryOptions, ServerOptions } from '../config/options.js';
@@ -62,7 +63,7 @@ async function register(
   const { token } = options;
   const registry = await RegistryClient.open(options, systemClock);
   try {
-    const id = hexId(memberId(peerUrls, token, (bytes) => createHash('sha1').update(bytes).digest()));
+    const id = hexId(memberId(peerUrls, token, sha1));
     const initialCluster = await joinByRegistry(
       { token, id, member: peerUrls.map((url) => `${name}=${url}`).join(',') },
       { registry, clock: systemClock, random: systemRandom, logger },

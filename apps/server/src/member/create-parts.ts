@@ -1,4 +1,4 @@
-import { BcryptPasswords } from '@kontiki/auth/node';
+import type { Passwords } from '@kontiki/auth';
 import { Lessor } from '@kontiki/lease';
 import { rpc } from '@kontiki/proto';
 import { Consensus } from '../consensus/consensus.js';
@@ -43,7 +43,7 @@ export function createParts(context: StartContext, inputs: Inputs): CreatedParts
   const { memberId, database } = storage;
   const { store, leases, membership, alarms, auth } = tables;
 
-  const passwords = new BcryptPasswords({ cost: options.auth.bcryptCost });
+  const passwords = dependencies.openPasswords(options.auth.bcryptCost);
   onStop(() => passwords.close());
   const ids = new RequestIds(memberId, clock.now());
   const proposer = new Proposer({
@@ -96,7 +96,7 @@ function isConnectedSince(sinceMs: number, { storage, tables, raft: { leadership
 
 interface ProcedureInputs extends Inputs, Parts<'consensus' | 'clusterTrouble'> {
   readonly proposer: Proposer;
-  readonly passwords: BcryptPasswords;
+  readonly passwords: Passwords;
 }
 
 function createProcedures(

@@ -1,10 +1,11 @@
+import type { Passwords } from '@kontiki/auth';
 import type { JwtTokens } from '@kontiki/auth/node';
 import type { Member as ClusterMember, KnownMember, Removal, Sha1 } from '@kontiki/cluster';
 import type { FoundDatabase, Sha256 } from '@kontiki/datadir';
-import type { MvccMetrics } from '@kontiki/mvcc';
-import type { ReadView } from '@kontiki/mvcc/files';
+import type { MvccMetrics, MvccOptions } from '@kontiki/mvcc';
+import type { FileBackendOptions, ReadView } from '@kontiki/mvcc/files';
 import type { rpc } from '@kontiki/proto';
-import type { Scheduler, Transport } from '@kontiki/raft';
+import type { RaftOptions, Scheduler, Transport } from '@kontiki/raft';
 import type { PeerEvents } from '@kontiki/rafthttp';
 import type { Request } from '@kontiki/rules';
 import type { Clock, Counter, FileSystem, Logger, Random } from '@kontiki/std';
@@ -25,25 +26,14 @@ import type { MemberSnapshots } from '../storage/snapshots.js';
 import type { SpaceWaitingFiles } from '../storage/space-waiting-files.js';
 import type { MemberTracing } from '../tracing/tracing.js';
 
-/** I/O, clock, randomness and metrics of a member. Simulations inject their own. */
-export interface MemberDependencies {
+/** Everything through which a member touches the world. The simulator has its own. */
+export interface MemberPorts {
   readonly clock: Clock;
+  /** Must be unpredictable: tokens are made of it. */
   readonly random: Random;
+  /** Calls back in the next event-loop iteration. */
+  readonly nextIteration: (callback: () => void) => void;
   readonly fileSystem: FileSystem;
-  /** For the log. Absent if its writes fail on a full disk, which ends the member. */
-  readonly waitingFiles?: SpaceWaitingFiles;
-  /** Watches the operations of `fileSystem`. Absent if stalls of the disk are not detected. */
-  readonly diskWatchdog?: DiskWatchdog;
-  readonly sha1: Sha1;
-  sha256(): Sha256;
-  /** Generates a snapshot while it is read. */
-  streamSnapshot(view: ReadView): Promise<SnapshotStream>;
-  /**
-   * Opens the database in a directory for reading only; an empty one if there is none. Must reject if it is corrupt.
-   * @param onError  called when a commit has failed, or a read has found damage. Absent for a database that is being built: it can be removed, so its writes must fail
-   *   on a full disk instead of waiting
-   */
-  findBackend(directory: string, onError?: (error: unknown) => void): Promise<FoundDatabase>;
   /**
    * Removes a closed database, if it exists. After a crash the directory must either be complete or have another name:
    * see `removeDatabaseDir`.
@@ -54,6 +44,12 @@ export interface MemberDependencies {
    * run on the file system.
    */
   findEtcdLock?(database: string, walDirectory: string): Promise<string | undefined>;
+  /** Generates a snapshot while it is read. */
+  streamSnapshot(view: ReadView): Promise<SnapshotStream>;
+  /** @param cost  as for bcrypt */
+  openPasswords(cost: number): Passwords;
+  /** Signs user tokens; undefined if tokens are random. */
+  readonly jwt: JwtTokens | undefined;
   /** Finds the initial members of a cluster. Absent if the options name them. */
   readonly discover?: (() => Promise<{ readonly initialCluster: string; readonly token: string }>) | undefined;
   /** Creates the transport of raft messages. */
@@ -62,12 +58,35 @@ export interface MemberDependencies {
   readonly remote: PeerClientPort;
   /** Replaces host names in URLs by IP addresses. A URL whose host cannot be resolved is returned unchanged. */
   resolve(urls: readonly string[]): Promise<readonly string[]>;
-  /** Runs raft. Default: in the next event-loop iteration. */
-  readonly scheduler?: Scheduler;
-  /** Signs user tokens; undefined if tokens are random. */
-  readonly jwt: JwtTokens | undefined;
   /** Absent if requests are not traced. */
   readonly tracing?: MemberTracing | undefined;
+  readonly limits?: MemberLimits;
+}
+
+/** Limits that no flag sets. Tests make them small, so that they are reached. */
+export interface MemberLimits {
+  readonly raft?: Partial<RaftOptions>;
+  readonly wal?: Pick<WalOptions, 'segmentBytes'>;
+  readonly files?: Pick<FileBackendOptions, 'segmentBytes' | 'cacheBytes'>;
+  readonly mvcc?: Pick<MvccOptions, 'watch' | 'indexSaveVersions'>;
+}
+
+/** The ports, and what is built on them before the member starts. */
+export interface MemberDependencies extends Omit<MemberPorts, 'nextIteration'> {
+  /** For the log. Absent if its writes fail on a full disk, which ends the member. */
+  readonly waitingFiles?: SpaceWaitingFiles;
+  /** Watches the operations of `fileSystem`. Absent if stalls of the disk are not detected. */
+  readonly diskWatchdog?: DiskWatchdog;
+  readonly sha1: Sha1;
+  sha256(): Sha256;
+  /**
+   * Opens the database in a directory for reading only; an empty one if there is none. Must reject if it is corrupt.
+   * @param onError  called when a commit has failed, or a read has found damage. Absent for a database that is being built: it can be removed, so its writes must fail
+   *   on a full disk instead of waiting
+   */
+  findBackend(directory: string, onError?: (error: unknown) => void): Promise<FoundDatabase>;
+  /** Runs raft. Default: in the next event-loop iteration. */
+  readonly scheduler?: Scheduler;
   readonly logger: (caller: string) => Logger;
   readonly metrics: MemberMetrics;
 }

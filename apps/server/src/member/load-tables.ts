@@ -39,6 +39,7 @@ export async function loadTables(context: StartContext, storage: MemberStorage):
       compactionPauseMs: options.compaction.pauseMs,
       compactionHashes: options.tuning.compactHashCheck ? COMPACTION_HASHES : 0,
       metrics: metrics.mvcc,
+      ...dependencies.limits?.mvcc,
     },
     onAlarm(alarm, raised) {
       metrics.alarm(alarm, raised);

@@ -7,6 +7,7 @@ import type { ServerOptions } from '../config/options.js';
 import { MIN_CLUSTER_VERSION } from '../membership/cluster-version-monitor.js';
 import type { ServerMetrics } from '../observability/metrics.js';
 import { PeerClient } from '../peers/peer-client.js';
+import { PeerHttpClient } from '../peers/peer-http-client.js';
 import type { PeerOptions, PeerTransportPort } from './dependencies.js';
 
 /** Added to the election timeout for establishing a connection to a peer, as in etcd. */
@@ -30,10 +31,9 @@ export class PeerNetwork {
     this.#metrics = metrics;
     this.#dialer = dialer;
     this.remote = new PeerClient({
-      clock: systemClock,
+      http: new PeerHttpClient({ clock: systemClock, dialer }),
       logger: logger.named('peers/remote'),
       clusterId: () => this.#clusterId,
-      dialer,
     });
   }
 

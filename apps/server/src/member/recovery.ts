@@ -143,6 +143,7 @@ async function openLog(
       logger: world.logger('wal'),
       sync: options.member.sync,
       ...world.metrics.wal,
+      ...world.limits?.wal,
     },
     maxSegments: options.member.maxWalFiles,
   });

@@ -2,7 +2,7 @@ import { SimpleTokens } from '@kontiki/auth/node';
 import { CORRUPT, storageVersionOf } from '@kontiki/cluster';
 import type { RecoveredRaftLog } from '@kontiki/datadir';
 import { NO_NODE, RaftDriver, type RaftStatus } from '@kontiki/raft';
-import type { Timer } from '@kontiki/std';
+import { assert, type Timer } from '@kontiki/std';
 import { Quota } from '../apply/quota.js';
 import { type Outcome, ServerStateMachine, type StateMachinePorts } from '../apply/state-machine.js';
 import { Leadership } from '../consensus/leadership.js';
@@ -48,7 +48,7 @@ export interface StartedRaft {
  */
 export function startRaft(context: StartContext, parts: RaftParts): StartedRaft {
   const { options, dependencies, trouble, onStop, fail } = context;
-  const { clock, logger, metrics } = dependencies;
+  const { clock, random, logger, metrics, limits } = dependencies;
   const { storage, tables, snapshots } = parts;
   const { memberId, clusterId, log, backend } = storage;
   const { membership } = tables;
@@ -99,17 +99,23 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
     onError: fail,
   });
   onStop(() => installer.settled());
-  const tokens = new SimpleTokens({ clock, ttlSeconds: options.auth.tokenTtlSeconds });
+  const tokens = new SimpleTokens({ clock, random, ttlSeconds: options.auth.tokenTtlSeconds });
   const logState = raftLog(memberId, logger('raft'));
   const stateMachine = createStateMachine(context, { ...parts, quota, tokens, installer });
   const { tracing } = dependencies;
   const driver: RaftDriver<Outcome> = RaftDriver.start<Outcome>({
-    raft: { id: memberId, electionTicks: Math.round(electionMs / heartbeatMs), heartbeatTicks: 1, preVote },
+    raft: {
+      ...limits?.raft,
+      id: memberId,
+      electionTicks: Math.round(electionMs / heartbeatMs),
+      heartbeatTicks: 1,
+      preVote,
+    },
     confState: tables.meta.confState() ?? NO_MEMBERS,
     log,
     applied: tables.meta.applied().index,
     tickMs: heartbeatMs,
-    writer: tracing?.logWriter(storage.raftLog) ?? storage.raftLog,
+    writer: tracing?.logWriter(storage.raftLog, log) ?? storage.raftLog,
     transport,
     stateMachine: tracing?.stateMachine(stateMachine) ?? stateMachine,
     snapshots,
@@ -119,7 +125,7 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
     readRetryTicks: Math.max(1, Math.ceil(READ_RETRY_MS / heartbeatMs)),
     clock,
     ...(dependencies.scheduler && { scheduler: dependencies.scheduler }),
-    random: dependencies.random,
+    random,
     logger: logger('raft'),
     onState: (state) => {
       leadership.update(state);
@@ -164,6 +170,7 @@ function createStateMachine(
 ): ServerStateMachine {
   const { store, leases, leaseStore, alarms, auth, membership, meta } = tables;
   const lastRecovered = storage.log.entries.at(-1)?.index ?? 0;
+  let saved = meta.applied().index;
   return new ServerStateMachine({
     state: {
       store,
@@ -177,12 +184,20 @@ function createStateMachine(
       nowMs: () => clock.monotonic(),
     },
     quota,
-    saveApplied: (index, term) => meta.saveApplied({ index, term }),
+    saveApplied(index, term) {
+      assert(index > saved, 'an entry that the database has is applied again');
+      saved = index;
+      meta.saveApplied({ index, term });
+    },
     saveConfState: (state) => {
       meta.saveConfState(state);
       if (meta.storageVersion() === undefined) meta.saveStorageVersion(storageVersionOf(membership.clusterVersion));
     },
-    restore: (snapshot) => installer.install(snapshot.meta.index),
+    async restore({ meta: { index } }) {
+      await installer.install(index);
+      saved = meta.applied().index;
+      assert(saved === index, `the snapshot of entry ${index} has the state of entry ${saved}`);
+    },
     onOverQuota,
     rejectsOnDamage(index) {
       // Other members would apply the entry, and this one may have applied and acknowledged it before it was restarted.

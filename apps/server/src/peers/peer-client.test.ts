@@ -14,6 +14,7 @@ import { versionHandler } from '../http/version.js';
 import { type HashKvPorts, hashKvHandler } from './hashkv.js';
 import { membersHandler } from './members.js';
 import { PeerClient } from './peer-client.js';
+import { PeerHttpClient } from './peer-http-client.js';
 import { STATUS_PATH, statusHandler } from './status.js';
 import { CLUSTER, MEMBERS, PeerApi, TIMEOUT_MS, unusedUrl } from './testing/peer-api.js';
 
@@ -160,7 +161,7 @@ describe('a hash', () => {
     });
     const silent = await api.startServer((_, response) => response.end('{"header":{"revision":6}}'));
     await expect(api.client().hashKv([silent], 5, TIMEOUT_MS)).rejects.toMatchObject({ code: 'REMOTE_OTHER_CLUSTER' });
-    const lost = new PeerClient({ clock: systemClock, logger: noopLogger });
+    const lost = new PeerClient({ http: new PeerHttpClient({ clock: systemClock }), logger: noopLogger });
     await expect(lost.hashKv([await at()], 5, TIMEOUT_MS)).rejects.toMatchObject({ code: 'REMOTE_OTHER_CLUSTER' });
   });
 
@@ -201,7 +202,7 @@ it('has no connection after close', async () => {
   }).listen(0, '127.0.0.1');
   await once(server, 'listening');
   api.onClose(() => server.close());
-  const client = new PeerClient({ clock: systemClock, logger: noopLogger });
+  const client = new PeerClient({ http: new PeerHttpClient({ clock: systemClock }), logger: noopLogger });
   await client.members([`http://127.0.0.1:${(server.address() as AddressInfo).port}`], TIMEOUT_MS);
   await client.members([front], TIMEOUT_MS);
   expect(open).toBe(1);

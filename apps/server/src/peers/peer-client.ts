@@ -1,12 +1,11 @@
 import { hexId, type Removal } from '@kontiki/cluster';
 import { lease, rpc } from '@kontiki/proto';
-import type { Dialer } from '@kontiki/rafthttp';
-import type { Clock, Logger } from '@kontiki/std';
+import type { Logger } from '@kontiki/std';
 import { type Condition, ServerError } from '../errors.js';
 import type { RejoinReadiness } from '../membership/rebuilds.js';
 import { CORRUPT_PATH } from './corruption-report.js';
 import { decodeTtls, encodeIds, LEASE_BATCH_PATH } from './lease-batch.js';
-import { PeerHttpClient, type PeerHttpRequest, type PeerHttpResponse } from './peer-http-client.js';
+import type { PeerHttpPort, PeerHttpRequest, PeerHttpResponse } from './peer-http-client.js';
 import { PeerRequestError } from './peer-request-error.js';
 import { parseRemoval, REJOIN_PATH, REMOVAL_PATH } from './rebuild-requests.js';
 import { idOf, parseJson } from './remote-json.js';
@@ -53,15 +52,13 @@ export interface RemoteHash {
 }
 
 export interface PeerClientOptions {
-  readonly clock: Clock;
+  readonly http: PeerHttpPort;
   readonly logger: Logger;
   /**
    * Id of this member's cluster; `undefined` while a joining member does not know it yet. Without it, responses of
    * other clusters are not detected.
    */
   readonly clusterId?: () => bigint | undefined;
-  /** Default: plain HTTP. */
-  readonly dialer?: Dialer;
 }
 
 const MAX_BYTES = 2 ** 20;
@@ -73,12 +70,12 @@ const NO_SUCH_LEASE = 'lease not found';
  * another. All methods throw PeerRequestError, or ServerError if the member responded with an error of etcd.
  */
 export class PeerClient {
-  readonly #http: PeerHttpClient;
+  readonly #http: PeerHttpPort;
   readonly #logger: Logger;
   readonly #clusterId: () => bigint | undefined;
 
   constructor(options: PeerClientOptions) {
-    this.#http = new PeerHttpClient(options);
+    this.#http = options.http;
     this.#logger = options.logger;
     this.#clusterId = options.clusterId ?? (() => undefined);
   }

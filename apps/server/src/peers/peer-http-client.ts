@@ -55,6 +55,9 @@ const NOT_CONNECTED: ReadonlySet<string> = new Set([
   'EACCES',
 ]);
 
+/** The port of `PeerClient`. */
+export type PeerHttpPort = Pick<PeerHttpClient, 'call' | 'close'>;
+
 /** Sends an HTTP request to one member, and tries its URLs one after another. */
 export class PeerHttpClient {
   readonly #clock: Clock;

@@ -37,7 +37,7 @@ export async function openTlsAndListeners({ options, logger, onStop }: StartCont
   return { tls, listeners, frontends };
 }
 
-/** Serves the peer address. Until {@link servePeers} it answers raft's own requests, and others with 503. */
+/** Serves the peer address. Until the member runs it answers raft's own requests, and others with 503. */
 export function openPeerNetwork(
   { options, logger, metrics, onStop }: StartContext,
   { tls, listeners, frontends }: Network,

@@ -1,10 +1,10 @@
-import { systemClock, systemRandom } from '@kontiki/std/node';
 import { AuditLog } from '../audit/audit-log.js';
 import { Auditor } from '../audit/auditor.js';
 import { clientLimitsOf, limitTrailersOf } from '../config/client-limits.js';
 import type { ServerOptions } from '../config/options.js';
 import type { EventLoop } from '../consensus/event-loop.js';
 import type { CallLogs } from '../console/logs.js';
+import type { MemberPorts } from '../member/dependencies.js';
 import type { LocalMember } from '../member/local-member.js';
 import { rpcMetrics } from '../member/metrics-wiring.js';
 import { createAuthorizer } from '../rpc/authorization.js';
@@ -16,8 +16,6 @@ import { createRpcServer, type RpcServer } from '../rpc/server.js';
 import { createServices, RPC_OVERHEAD_BYTES } from '../rpc/services.js';
 import { SlowRequestLog } from '../rpc/slow-request-log.js';
 import { SlowestRequests } from '../rpc/slowest-requests.js';
-import type { Tracing } from '../tracing/tracing.js';
-import type { Network } from './open-network.js';
 import type { StartContext } from './start-context.js';
 
 /** The gRPC services, and who may call them. */
@@ -27,18 +25,16 @@ export interface Rpc {
   readonly logs: CallLogs;
 }
 
-/** Creates the gRPC services. They get no connections before {@link serveClients}. */
+/** Creates the gRPC services. */
 export function openRpc(
   { options, logger, metrics, onStopped }: StartContext,
-  { frontends }: Network,
+  { clock, random, nextIteration, tracing }: MemberPorts,
   member: LocalMember,
   eventLoop: EventLoop,
-  tracing: Tracing | undefined,
 ): Rpc {
-  const clock = systemClock;
   const scheduler = new RangeScheduler({
     clock,
-    nextIteration: (callback) => void setImmediate(callback),
+    nextIteration,
     isPacing: () => server.isPacing,
     isBusy: () => server.isBusy,
     keepsArrivalOrder: options.limits.keepsArrivalOrder === true,
@@ -46,7 +42,7 @@ export function openRpc(
   const services = createServices(member, options, {
     clock,
     scheduler,
-    random: systemRandom,
+    random,
     metrics,
     logger: logger.named('rpc'),
     methods: () => server.methods,
@@ -90,7 +86,6 @@ export function openRpc(
     nextIteration: (callback) => eventLoop.nextIteration(callback),
   });
   metrics.service.floodPaced.readFrom(() => (server.isPacing ? 1 : 0));
-  frontends.add((graceMs) => server.drain(graceMs));
   return {
     server,
     scheduler,

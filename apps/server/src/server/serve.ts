@@ -5,31 +5,29 @@ import { ActivityRecorder } from '../console/activity.js';
 import { consoleRoutes } from '../console/routes.js';
 import { gatewayRoutes, maxJsonBytes } from '../gateway/gateway.js';
 import { limitsHandler } from '../http/limits.js';
-import { clientRoutes, type EndpointDependencies, metricsRoutes, peerRoutes } from '../http/routes.js';
+import { clientRoutes, type EndpointDependencies } from '../http/routes.js';
 import type { LocalMember } from '../member/local-member.js';
 import type { PreloadedModules } from '../member/preload.js';
 import { logServing } from '../observability/events.js';
 import { kontikictlCommand } from '../observability/kontikictl-command.js';
-import { peerApiRoutes } from '../peers/routes.js';
 import { memberStatusOf } from '../peers/status.js';
 import type { Network, PeerSide } from './open-network.js';
 import { maxReceiveBytes, type Rpc } from './open-rpc.js';
+import type { Listeners } from './serving-member.js';
 import type { StartContext } from './start-context.js';
 
 /** How long the console waits for the state of another member. */
 const STATUS_TIMEOUT_MS = 1000;
 
-export function servePeers(
-  { peerNetwork, routes }: PeerSide,
-  member: LocalMember,
-  endpoints: EndpointDependencies,
-): void {
-  for (const [path, handler] of [...peerApiRoutes(member), ...peerRoutes(endpoints)]) routes.set(path, handler);
-  peerNetwork.open();
-}
-
-export function serveMetrics({ frontends }: Network, endpoints: EndpointDependencies): void {
-  frontends.serveHttp('metrics', frontends.openHttp({ routes: metricsRoutes(endpoints), access: undefined }));
+export function listenersOf({ frontends }: Network, { peerNetwork, routes }: PeerSide): Listeners {
+  return {
+    serve({ peers, metrics }) {
+      for (const [path, handler] of peers) routes.set(path, handler);
+      peerNetwork.open();
+      frontends.serveHttp('metrics', frontends.openHttp({ routes: metrics, access: undefined }));
+    },
+    close: () => frontends.close(),
+  };
 }
 
 /** Serves gRPC and, on the same addresses or on their own, HTTP with the JSON gateway. @param optional  routes of parts that are not always on */
@@ -65,6 +63,7 @@ export function serveClients(
   const maxBodyBytes = maxJsonBytes(maxReceiveBytes(options));
   // On a shared TLS address, HTTP clients may negotiate HTTP/2 as gRPC clients do.
   const web = clientHttpUrls.length === 0 ? createHttp2Handler(http, true, maxBodyBytes) : undefined;
+  frontends.add((graceMs) => rpc.drain(graceMs));
   listeners.serve('grpc', (socket, { secure, identity, onFirstRequest }) =>
     rpc.accept(socket, { identity, onGreeted: onFirstRequest, ...(secure && web && { web }) }),
   );

@@ -4,16 +4,14 @@
 
 import type { ServerLogger } from '@kontiki/daemon/log';
 import type { ServerOptions } from '../config/options.js';
-import { EventLoop } from '../consensus/event-loop.js';
-import { createEndpointDependencies } from '../http/member-endpoints.js';
 import { preloadModules } from '../member/preload.js';
+import { systemPorts } from '../member/system-ports.js';
 import { logStart } from '../observability/events.js';
 import { createMetrics } from '../observability/metrics.js';
 import { advertiseBoundPorts } from './bound-ports.js';
-import { openMember, publish, waitForCluster } from './open-member.js';
 import { checkFilePermissions, openPeerNetwork, openTlsAndListeners } from './open-network.js';
-import { openRpc } from './open-rpc.js';
-import { openConsole, serveClients, serveMetrics, servePeers } from './serve.js';
+import { listenersOf, openConsole, serveClients } from './serve.js';
+import { startServingMember } from './serving-member.js';
 import type { StartContext } from './start-context.js';
 
 /** Where a server listens: URLs with the ports that the system chose for port 0. */
@@ -86,20 +84,9 @@ export class Server {
       const context = { ...beforeListening, options };
       // Before the member, because members that bootstrap a cluster query each other: none may keep another one waiting.
       const peerSide = openPeerNetwork(context, network);
-      const eventLoop = new EventLoop((callback) => void setImmediate(callback));
-      const member = await openMember(context, network, peerSide, modules, eventLoop);
-      // Before anything is served, because it fails if the audit log cannot be written.
-      const rpc = openRpc(context, network, member, eventLoop, modules.tracing);
-      const endpoints = createEndpointDependencies(member, metrics, logger.named('http'));
-      // Before everything that waits for the cluster, because the cluster may be waiting for this member.
-      servePeers(peerSide, member, endpoints);
-      // Before the cluster is ready, because monitoring has to see that it is not.
-      serveMetrics(network, endpoints);
-      // Before clients can read corrupt data.
-      if (options.tuning.initialCorruptCheck && !member.trouble.has('corruption')) await member.checks.initial();
-      // Before clients are served, so that the cluster can tell them the addresses of this member.
-      const ready = publish(context, member);
-      await waitForCluster(context, Promise.race([ready, member.failed]), signal);
+      const ports = systemPorts(modules, peerSide.peerNetwork, logger);
+      const listeners = listenersOf(network, peerSide);
+      const { member, rpc, endpoints, ready } = await startServingMember(context, ports, listeners, signal);
       const page = openConsole(context, member, peerSide, rpc, modules);
       serveClients(context, network, member, rpc, endpoints, new Map([...(modules.profiles?.routes ?? []), ...page]));
       return new Server(member.failed, stop, modules.consoleFiles.size > 0, ready, () => member.consensus.hasLeader);

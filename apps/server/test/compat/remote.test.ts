@@ -15,6 +15,7 @@ import { hashKvHandler } from '../../src/peers/hashkv.js';
 import { leaseHandlers } from '../../src/peers/lease-requests.js';
 import { membersHandler } from '../../src/peers/members.js';
 import { PeerClient } from '../../src/peers/peer-client.js';
+import { PeerHttpClient } from '../../src/peers/peer-http-client.js';
 import { PROMOTE_PATH, promoteHandler } from '../../src/peers/promote.js';
 
 /**
@@ -65,7 +66,11 @@ function sure<T>(reply: Reply<T>): T {
 
 describe.skipIf(missing)('between members', () => {
   let clusterId: bigint | undefined;
-  const remote = new PeerClient({ clock: systemClock, logger: noopLogger, clusterId: () => clusterId });
+  const remote = new PeerClient({
+    http: new PeerHttpClient({ clock: systemClock }),
+    logger: noopLogger,
+    clusterId: () => clusterId,
+  });
   let etcd: ServerProcess;
   let client: Client;
   let memberId: bigint;
@@ -189,7 +194,11 @@ describe.skipIf(missing)('between members', () => {
     expect(await remote.hashKv([etcd.peerUrl], 0, MS)).toMatchObject({ hash, compactRevision, revision });
     await expect(remote.hashKv([etcd.peerUrl], 2, MS)).rejects.toMatchObject({ condition: 'Compacted' });
     await expect(remote.hashKv([etcd.peerUrl], 99, MS)).rejects.toMatchObject({ condition: 'FutureRev' });
-    const strange = new PeerClient({ clock: systemClock, logger: noopLogger, clusterId: () => 5n });
+    const strange = new PeerClient({
+      http: new PeerHttpClient({ clock: systemClock }),
+      logger: noopLogger,
+      clusterId: () => 5n,
+    });
     await expect(strange.hashKv([etcd.peerUrl], 0, MS)).rejects.toMatchObject({ code: 'REMOTE_OTHER_CLUSTER' });
     await expect(strange.members([etcd.peerUrl], MS)).rejects.toMatchObject({ code: 'REMOTE_OTHER_CLUSTER' });
     strange.close();

@@ -1,5 +1,6 @@
-import { createHash, randomBytes } from 'node:crypto';
-import type { Clock } from '@kontiki/std';
+import { createHash } from 'node:crypto';
+import type { Clock, Random } from '@kontiki/std';
+import { systemRandom } from '@kontiki/std/node';
 import { AuthError } from '../errors.js';
 import { TokenTable } from '../token-table.js';
 import type { Tokens } from '../tokens.js';
@@ -12,6 +13,8 @@ const DIGEST_PREFIX = 'sha256:';
 
 export interface SimpleTokensOptions {
   readonly clock: Clock;
+  /** Must be unpredictable, except in simulations. Default: that of the system. */
+  readonly random?: Random;
   /** Time after the last use until a token expires. Default 300. */
   readonly ttlSeconds?: number;
   /** Maximum lifetime of a token. Default one day. */
@@ -34,15 +37,24 @@ export interface PendingToken {
  */
 export class SimpleTokens implements Tokens {
   readonly #clock: Clock;
+  readonly #random: Random;
   readonly #table: TokenTable;
 
-  constructor({ clock, ttlSeconds = 300, maxAgeSeconds = 86_400, maxTokens = 100_000 }: SimpleTokensOptions) {
+  constructor({
+    clock,
+    random = systemRandom,
+    ttlSeconds = 300,
+    maxAgeSeconds = 86_400,
+    maxTokens = 100_000,
+  }: SimpleTokensOptions) {
     this.#clock = clock;
+    this.#random = random;
     this.#table = new TokenTable({ ttlMs: ttlSeconds * 1000, maxAgeMs: maxAgeSeconds * 1000, maxTokens });
   }
 
   createPending(): PendingToken {
-    const secret = randomBytes(SECRET_BYTES).toString('base64url');
+    const words = BigUint64Array.from({ length: SECRET_BYTES / 8 }, () => this.#random.bits64());
+    const secret = Buffer.from(words.buffer).toString('base64url');
     return { secret, digest: digestOf(secret) };
   }
 

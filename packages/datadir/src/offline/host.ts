@@ -1,10 +1,11 @@
-import { createHash, randomUUID } from 'node:crypto';
+import { randomUUID } from 'node:crypto';
 import { lookup } from 'node:dns/promises';
 import { lchown, lstat, readdir, realpath, rm, stat } from 'node:fs/promises';
 import { basename, dirname, join, resolve, sep } from 'node:path';
 import type { Sha1 } from '@kontiki/cluster';
 import { nodeFileSystem } from '@kontiki/std/node';
 import type { DirectoryHost } from '../etcd/write-directory.js';
+import { sha1 } from '../snapshot/sha256.js';
 
 /** What commands need of the machine. */
 export interface Host extends DirectoryHost {
@@ -48,7 +49,7 @@ export const nodeHost: Host = {
     return found.isSymbolicLink() || found.dev !== (await stat(dirname(path))).dev;
   },
   uniqueName: randomUUID,
-  sha1: (bytes) => createHash('sha1').update(bytes).digest(),
+  sha1,
   lookup,
   resolvePath: (path) => resolve(path),
   async adoptOwner(dataDirectory) {

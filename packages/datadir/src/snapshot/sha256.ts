@@ -10,6 +10,11 @@ export function sha256Latin1(bytes: Uint8Array): string {
   return hashOnce('sha256', bytes, 'binary');
 }
 
+/** For the ids of members and clusters, which etcd derives with it. */
+export function sha1(bytes: Uint8Array): Uint8Array {
+  return hashOnce('sha1', bytes, 'buffer');
+}
+
 /** An incremental SHA-256. */
 export interface Sha256 {
   update(bytes: Uint8Array): void;

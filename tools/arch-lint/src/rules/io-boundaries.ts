@@ -26,8 +26,12 @@ const MEMBERS: Readonly<Record<string, string>> = {
   'AbortSignal.timeout': 'Take a Clock and abort a controller of your own',
 };
 
-/** Pure functions in modules of Node. */
-const PURE: Readonly<Record<string, readonly string[]>> = { 'node:net': ['isIP', 'isIPv4', 'isIPv6'] };
+/** What needs no I/O in the modules of Node, and in our adapters for it. */
+const PURE: Readonly<Record<string, readonly string[]>> = {
+  'node:net': ['isIP', 'isIPv4', 'isIPv6'],
+  '@kontiki/auth/node': ['SimpleTokens', 'JwtTokens', 'JwtAlgorithm', 'JWT_ALGORITHMS', 'PASSWORD_BYTES_MAX'],
+};
+const ADAPTERS = /^@kontiki\/\w+\/node$/;
 
 /** Time, randomness, files, sockets and the process must be accessed through ports, except in the files of `ioAllowed`. */
 export function ioBoundaries(repository: Repository): Finding[] {
@@ -47,7 +51,8 @@ function isPure(path: string): boolean {
 
 function modules({ path, imports }: Source): Finding[] {
   return imports
-    .filter(({ specifier, names }) => isBuiltin(specifier) && !names?.every((name) => PURE[specifier]?.includes(name)))
+    .filter(({ specifier }) => isBuiltin(specifier) || ADAPTERS.test(specifier))
+    .filter(({ specifier, names }) => !names?.every((name) => PURE[specifier]?.includes(name)))
     .map(({ specifier, line }) => {
       const remedy = 'Declare a port and implement it in a file under adapters/, or in one of `ioAllowed`';
       return { file: path, line, rule: RULE, problem: `${specifier} is imported in a core`, remedy };

@@ -1,6 +1,6 @@
 import { type DeepPartial, type kv, type MethodDefinition, rpc } from '@kontiki/proto';
 import { CallError, toCallError } from '../../session/call-error.js';
-import { fetchMetrics } from '../../session/metrics.js';
+import type { Metrics } from '../../session/metrics.js';
 import type { Session } from '../../session/session.js';
 import { BackupError } from '../errors.js';
 import type { BackupSource, ClusterStatus, SourceConnection } from './source.js';
@@ -15,12 +15,18 @@ const TIMEOUT_MS = 10_000;
 const WITNESS_TIMEOUT_MS = 5_000;
 const NO_PERMISSION = /permission denied|user name is empty/;
 
+/** What a backup needs of a session. */
+export interface SourceSession extends Pick<Session, 'client' | 'call'> {
+  /** @throws Error if the endpoint has no metrics for us */
+  metrics(endpoint: string, timeoutMs: number): Promise<Metrics>;
+}
+
 /** The cluster that a session is connected to. */
 export class ClusterSource implements BackupSource {
-  readonly #session: Session;
+  readonly #session: SourceSession;
   #next = 0;
 
-  constructor(session: Session) {
+  constructor(session: SourceSession) {
     this.#session = session;
   }
 
@@ -33,12 +39,12 @@ export class ClusterSource implements BackupSource {
 }
 
 class MemberConnection implements SourceConnection {
-  readonly #session: Session;
+  readonly #session: SourceSession;
   readonly #endpoint: string;
   readonly #broken = new AbortController();
   readonly #signal: AbortSignal;
 
-  constructor(session: Session, endpoint: string, signal: AbortSignal) {
+  constructor(session: SourceSession, endpoint: string, signal: AbortSignal) {
     this.#session = session;
     this.#endpoint = endpoint;
     this.#signal = AbortSignal.any([signal, this.#broken.signal]);
@@ -72,9 +78,9 @@ class MemberConnection implements SourceConnection {
 
   /** Only the metrics tell one process of a member from the next. They are read around a call that needs a quorum. */
   async #witness(endpoint: string): Promise<string | undefined> {
-    const before = await fetchMetrics(endpoint, this.#session.settings.tls, WITNESS_TIMEOUT_MS);
+    const before = await this.#session.metrics(endpoint, WITNESS_TIMEOUT_MS);
     const { header } = await this.#session.call(AUTH_STATUS, {}, { endpoint, timeoutMs: WITNESS_TIMEOUT_MS });
-    const after = await fetchMetrics(endpoint, this.#session.settings.tls, WITNESS_TIMEOUT_MS);
+    const after = await this.#session.metrics(endpoint, WITNESS_TIMEOUT_MS);
     const id = header!.memberId.toString(16);
     // A proxy or load balancer may send the metrics of another process.
     const [started, again] = [before, after].map((metrics) =>

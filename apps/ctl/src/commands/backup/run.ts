@@ -7,6 +7,7 @@ import type { Run } from '../../command-line/command.js';
 import type { Flags } from '../../command-line/flag.js';
 import { badArguments, Exit, ExitCode } from '../../exit.js';
 import { Log } from '../../log.js';
+import { fetchMetrics } from '../../session/metrics.js';
 import { Session } from '../../session/session.js';
 import { StatusLine } from '../../status-line.js';
 import { isUrl, openEncryptor, openStorage, scratchOf } from '../storage/open.js';
@@ -53,7 +54,11 @@ export const run: Run = withReasons(async (invocation) => {
       storage,
       // Nothing that is not encrypted is written to the place of an encrypted backup.
       scratch: scratchOf(flags, isUrl(location) || encryptor !== undefined ? [] : [location]),
-      source: new ClusterSource(session),
+      source: new ClusterSource({
+        client: session.client,
+        call: (...call) => session.call(...call),
+        metrics: (endpoint, timeoutMs) => fetchMetrics(endpoint, session.settings.tls, timeoutMs),
+      }),
       encryptor,
       changesRecipients: flags.isOn('change-recipients'),
       clock: systemClock,

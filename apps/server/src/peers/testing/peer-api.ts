@@ -6,6 +6,7 @@ import { HttpServer, type Routes } from '@kontiki/daemon/http';
 import { noopLogger } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
 import { PeerClient } from '../peer-client.js';
+import { PeerHttpClient } from '../peer-http-client.js';
 
 export const CLUSTER = 0xcdf818194e3a8c32n;
 /** Timeout of the requests. */
@@ -27,7 +28,11 @@ export class PeerApi {
   readonly #cleanups: (() => Promise<unknown> | unknown)[] = [];
 
   client(clusterId: bigint | undefined = CLUSTER): PeerClient {
-    const client = new PeerClient({ clock: systemClock, logger: noopLogger, clusterId: () => clusterId });
+    const client = new PeerClient({
+      http: new PeerHttpClient({ clock: systemClock }),
+      logger: noopLogger,
+      clusterId: () => clusterId,
+    });
     this.onClose(() => client.close());
     return client;
   }

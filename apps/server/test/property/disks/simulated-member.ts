@@ -1,5 +1,5 @@
-import { createHash } from 'node:crypto';
-import { isFile, removeDatabaseDir, sha256 } from '@kontiki/datadir';
+import { BcryptPasswords } from '@kontiki/auth/node';
+import { isFile, removeDatabaseDir, sha1, sha256 } from '@kontiki/datadir';
 import { findFileBackend } from '@kontiki/mvcc/files';
 import { type Clock, type Logger, noopLogger, type Random } from '@kontiki/std';
 import type { MemoryFileSystem } from '@kontiki/std/testing';
@@ -80,7 +80,7 @@ export function openMember(options: ServerOptions, surroundings: Surroundings): 
     random,
     fileSystem: disk,
     ...(surroundings.watchesDisk === true && { diskWatchdog, waitingFiles }),
-    sha1: (bytes) => createHash('sha1').update(bytes).digest(),
+    sha1,
     sha256,
     streamSnapshot: (view) => streamSnapshot(disk, view, sha256()),
     findBackend: (directory, onError) =>
@@ -99,10 +99,11 @@ export function openMember(options: ServerOptions, surroundings: Surroundings): 
     connect,
     remote,
     resolve: async (urls) => urls,
+    openPasswords: (cost) => new BcryptPasswords({ cost }),
     jwt: undefined,
     logger: () => logger,
-    // The segments of the log are an option that no flag sets: here they are handed over beside its metrics.
-    metrics: { ...createMemberMetrics(metrics, options, noopLogger), wal: { segmentBytes: 3000 } as object },
+    metrics: createMemberMetrics(metrics, options, noopLogger),
+    limits: { wal: { segmentBytes: 3000 } },
   });
 }
 

@@ -1,0 +1,12 @@
+/** For the simulator of this repository: the member without its process. Not built, and not published. */
+export type { ServerOptions } from './config/options.js';
+export { parseCommandLine } from './config/parse.js';
+export type { MemberLimits, MemberPorts, PeerOptions, PeerTransportPort } from './member/dependencies.js';
+export type { LocalMember } from './member/local-member.js';
+export { createMetrics } from './observability/metrics.js';
+export { PeerClient } from './peers/peer-client.js';
+export type { PeerHttpPort, PeerHttpRequest, PeerHttpResponse } from './peers/peer-http-client.js';
+export { PeerRequestError } from './peers/peer-request-error.js';
+export { InProcessStreamCall, InProcessUnaryCall } from './rpc/in-process-call.js';
+export { type ServingMember, startServingMember } from './server/serving-member.js';
+export { streamSnapshot } from './storage/snapshot-stream.js';

@@ -1,0 +1,54 @@
+import type { ServerLogger } from '@kontiki/daemon/log';
+import { dataDirPaths, sha1, sha256 } from '@kontiki/datadir';
+import { findFileBackend } from '@kontiki/mvcc/files';
+import type { Scheduler } from '@kontiki/raft';
+import type { ServerOptions } from '../config/options.js';
+import type { ServerMetrics } from '../observability/metrics.js';
+import { DiskWatchdog } from '../storage/disk-watchdog.js';
+import { SpaceWaitingFiles } from '../storage/space-waiting-files.js';
+import type { MemberDependencies, MemberPorts } from './dependencies.js';
+import { createMemberMetrics } from './metrics-wiring.js';
+
+interface ProcessParts {
+  readonly logger: ServerLogger;
+  readonly metrics: ServerMetrics;
+  readonly scheduler: Scheduler;
+}
+
+/** Builds on the ports what every member has between them and itself: the watched disk, the database, metrics. */
+export function createMemberDependencies(
+  options: ServerOptions,
+  ports: MemberPorts,
+  { logger, metrics, scheduler }: ProcessParts,
+): MemberDependencies {
+  const { clock } = ports;
+  const { dataDirectory, walDirectory, electionMs } = options.member;
+  const diskWatchdog = new DiskWatchdog({ logDirectory: dataDirPaths(dataDirectory, walDirectory).wal, electionMs });
+  const fileSystem = diskWatchdog.watch(ports.fileSystem);
+  const waitingFiles = new SpaceWaitingFiles({ fileSystem, clock, logger: logger.named('storage/space') });
+  return {
+    ...ports,
+    fileSystem,
+    waitingFiles,
+    diskWatchdog,
+    sha1,
+    sha256,
+    scheduler,
+    findBackend: (directory, onError) =>
+      findFileBackend({
+        fileSystem,
+        ...(onError && { commitFileSystem: waitingFiles.fileSystem, onError, onCorrupt: onError }),
+        directory,
+        clock,
+        commitIntervalMs: options.tuning.backendBatchIntervalMs,
+        commitChanges: options.tuning.backendBatchLimit,
+        ...ports.limits?.files,
+        logger: logger.named('mvcc/files'),
+        commitSeconds: metrics.backend.commitSeconds,
+        commitWriteSeconds: metrics.backend.commitWriteSeconds,
+        openScans: metrics.backend.openReads,
+      }),
+    logger: (caller) => logger.named(caller),
+    metrics: createMemberMetrics(metrics, options, logger.named('apply')),
+  };
+}

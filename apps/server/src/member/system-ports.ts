@@ -1,0 +1,44 @@
+import { lookup } from 'node:dns/promises';
+import { rm } from 'node:fs/promises';
+import { BcryptPasswords } from '@kontiki/auth/node';
+import { resolveAll } from '@kontiki/cluster';
+import type { ServerLogger } from '@kontiki/daemon/log';
+import { findEtcdLock, removeDatabaseDir } from '@kontiki/datadir';
+import { nodeFileSystem, nonBlockingFileSystem, systemClock, systemRandom } from '@kontiki/std/node';
+import { withGradualRemoval } from '../storage/gradual-removal.js';
+import type { MemberPorts } from './dependencies.js';
+import type { PeerNetwork } from './peer-network.js';
+import type { PreloadedModules } from './preload.js';
+
+/** The ports of a member in a real process: the system's clock, randomness, files, threads and network. */
+export function systemPorts(modules: PreloadedModules, peerNetwork: PeerNetwork, logger: ServerLogger): MemberPorts {
+  return {
+    clock: systemClock,
+    random: systemRandom,
+    nextIteration: (callback) => void setImmediate(callback),
+    fileSystem: withGradualRemoval(nonBlockingFileSystem, systemClock, logger.named('storage/space')),
+    removeDatabase: (directory) =>
+      removeDatabaseDir(nodeFileSystem, directory, (path) => rm(path, { recursive: true, force: true })),
+    findEtcdLock,
+    streamSnapshot: modules.streamSnapshot,
+    openPasswords: (cost) => new BcryptPasswords({ cost }),
+    jwt: modules.jwt,
+    discover: modules.discover && discovering(modules.discover, peerNetwork),
+    connect: (peers) => peerNetwork.connect(peers),
+    remote: peerNetwork.remote,
+    resolve: (urls) => resolveAll(urls, lookup),
+    tracing: modules.tracing,
+  };
+}
+
+/** Has the connections to peers verify the name that discovery requires. */
+function discovering(
+  discover: NonNullable<PreloadedModules['discover']>,
+  peerNetwork: PeerNetwork,
+): MemberPorts['discover'] {
+  return async () => {
+    const cluster = await discover();
+    if (cluster.peerName !== undefined) peerNetwork.requireName(cluster.peerName);
+    return cluster;
+  };
+}

@@ -1,0 +1,125 @@
+/*
+ * A member from its files to its services, without sockets. The server and the simulator both start it here.
+ */
+import type { Routes } from '@kontiki/daemon/http';
+import type { ServerLogger } from '@kontiki/daemon/log';
+import { Deferred } from '@kontiki/std';
+import { EventLoop } from '../consensus/event-loop.js';
+import { createEndpointDependencies } from '../http/member-endpoints.js';
+import { type EndpointDependencies, metricsRoutes, peerRoutes } from '../http/routes.js';
+import { createMemberDependencies } from '../member/create-dependencies.js';
+import type { MemberPorts } from '../member/dependencies.js';
+import { type LocalMember, openLocalMember } from '../member/local-member.js';
+import { recordOptionMetrics, registerMemberGauges } from '../member/metrics-wiring.js';
+import type { MemberParts } from '../member-parts.js';
+import { publishMember } from '../membership/publish-member.js';
+import { logAuthentication, logMembers } from '../observability/events.js';
+import { peerApiRoutes } from '../peers/routes.js';
+import { openRpc, type Rpc } from './open-rpc.js';
+import type { StartContext } from './start-context.js';
+
+/** How long clients have to wait for a member that has not joined its cluster yet. */
+const CLUSTER_READY_MS = 5000;
+
+/** How long a leader that stops waits for the next one. */
+const LEADERSHIP_TRANSFER_MS = 2000;
+
+/** The port for the addresses on which a member listens. */
+export interface Listeners {
+  /** Called as soon as the member runs, with the routes for other members and those for monitoring. */
+  serve(routes: { readonly peers: Routes; readonly metrics: Routes }, member: LocalMember): void;
+  /** Must accept nothing new, complete the requests in progress, and close all connections. */
+  close(): Promise<void>;
+}
+
+export interface ServingMember {
+  readonly member: LocalMember;
+  readonly rpc: Rpc;
+  readonly endpoints: EndpointDependencies;
+  /** Resolves when the cluster has stored name and client URLs of this member; never if it stops first. */
+  readonly ready: Promise<void>;
+}
+
+/**
+ * Recovers, bootstraps or joins, starts raft and creates the services. Resolves when clients may be served. On stop the
+ * listeners are closed before the member.
+ *
+ * @param signal  ends the wait for the cluster
+ */
+export async function startServingMember(
+  context: StartContext,
+  ports: MemberPorts,
+  listeners: Listeners,
+  signal?: AbortSignal,
+): Promise<ServingMember> {
+  const { options, logger, metrics, onStop } = context;
+  const scheduler = new EventLoop(ports.nextIteration);
+  const dependencies = createMemberDependencies(options, ports, { logger, metrics, scheduler });
+  const member = await openLocalMember(options, dependencies);
+  onStop(() => member.stop());
+  onStop(() => listeners.close());
+  onStop(() => transferLeadershipBeforeStop(member, logger));
+  logMembers(member.membership, member.consensus.memberId, logger.named('cluster'));
+  logAuthentication(member.auth, logger.named('auth'));
+  recordOptionMetrics(metrics, options);
+  registerMemberGauges(metrics, member);
+  // Before anything is served, because it fails if the audit log cannot be written.
+  const rpc = openRpc(context, ports, member, scheduler);
+  const endpoints = createEndpointDependencies(member, metrics, logger.named('http'));
+  // Before everything that waits for the cluster: that may be waiting for this member, and monitoring has to see it.
+  const peers = new Map([...peerApiRoutes(member), ...peerRoutes(endpoints)]);
+  listeners.serve({ peers, metrics: metricsRoutes(endpoints) }, member);
+  // Before clients can read corrupt data.
+  if (options.tuning.initialCorruptCheck && !member.trouble.has('corruption')) await member.checks.initial();
+  // Before clients are served, so that the cluster can tell them the addresses of this member.
+  const ready = publish(context, ports, member);
+  await waitForCluster(context, ports, Promise.race([ready, member.failed]), signal);
+  return { member, rpc, endpoints, ready };
+}
+
+/** The others need not wait for an election timeout. */
+async function transferLeadershipBeforeStop(member: MemberParts, logger: ServerLogger): Promise<void> {
+  const inTrouble = member.consensus.isLeader ? await member.clusterTrouble.unhealthyVoters() : [];
+  const outcome = await member.members.transferLeadershipBeforeStop(LEADERSHIP_TRANSFER_MS, inTrouble);
+  if (outcome !== 'not needed') logger.named('server').info('leadership transfer before stopping', { outcome });
+}
+
+/** Stores name and client URLs of this member in the cluster. Resolves then, and never if it stops first. */
+async function publish(
+  { options, logger, onStop }: StartContext,
+  { clock, random }: MemberPorts,
+  member: LocalMember,
+): Promise<void> {
+  const publishing = new AbortController();
+  onStop(async () => publishing.abort());
+  member.failed.catch(() => publishing.abort());
+  await publishMember({
+    memberId: member.consensus.memberId,
+    membership: member.membership,
+    name: options.member.name,
+    clientUrls: options.advertise.clientUrls,
+    propose: (name, clientUrls) => member.consensus.publish(name, clientUrls),
+    clock,
+    random,
+    logger: logger.named('server'),
+    signal: publishing.signal,
+  });
+  if (publishing.signal.aborted) await new Promise(() => {});
+}
+
+/** Waits at most {@link CLUSTER_READY_MS}: a cluster that cannot elect a leader must still let operators inspect its members. */
+async function waitForCluster(
+  { logger }: StartContext,
+  { clock }: MemberPorts,
+  ready: Promise<void>,
+  signal?: AbortSignal,
+): Promise<void> {
+  const timeout = new Deferred<void>();
+  if (signal?.aborted) timeout.resolve();
+  signal?.addEventListener('abort', () => timeout.resolve(), { once: true });
+  const timer = clock.after(CLUSTER_READY_MS, () => {
+    logger.named('server').warn('timed out waiting for the cluster to be ready; clients are served anyway');
+    timeout.resolve();
+  });
+  await Promise.race([ready, timeout.promise]).finally(() => timer.cancel());
+}
