@@ -54,6 +54,9 @@ catalogs:
     commander:
       specifier: 14.0.3
       version: 14.0.3
+    diff:
+      specifier: 10.0.1
+      version: 10.0.1
     esbuild:
       specifier: 0.27.7
       version: 0.27.7
@@ -103,7 +106,7 @@ catalogs:
       specifier: 2.9.1
       version: 2.9.1
 
-pnpmfileChecksum: sha256-scxY0/JgP0irVdzq7X0k0c3T7/lTxMvxCsK7KW3x5C4=
+pnpmfileChecksum: sha256-ycLpNEyyp8kordgid8uQkqWXzc4jOv93Y8yY25e4R+g=
 
 importers:
 
@@ -861,27 +864,57 @@ importers:
 
   tools/sim:
     dependencies:
-      '@kontiki/lease':
+      '@kontiki/auth':
         specifier: workspace:^
-        version: link:../../packages/lease
+        version: link:../../packages/auth
+      '@kontiki/client':
+        specifier: workspace:^
+        version: link:../../packages/client
+      '@kontiki/cluster':
+        specifier: workspace:^
+        version: link:../../packages/cluster
+      '@kontiki/daemon':
+        specifier: workspace:^
+        version: link:../../packages/daemon
+      '@kontiki/datadir':
+        specifier: workspace:^
+        version: link:../../packages/datadir
+      '@kontiki/grpc':
+        specifier: workspace:^
+        version: link:../../packages/grpc
+      '@kontiki/proto':
+        specifier: workspace:^
+        version: link:../../packages/proto
+      '@kontiki/proxy':
+        specifier: workspace:^
+        version: link:../../packages/proxy
       '@kontiki/raft':
         specifier: workspace:^
         version: link:../../packages/raft
+      '@kontiki/rafthttp':
+        specifier: workspace:^
+        version: link:../../packages/rafthttp
+      '@kontiki/rules':
+        specifier: workspace:^
+        version: link:../../packages/rules
       '@kontiki/sim':
         specifier: workspace:^
         version: link:../../packages/sim
       '@kontiki/std':
         specifier: workspace:^
         version: link:../../packages/std
-      '@kontiki/wal':
-        specifier: workspace:^
-        version: link:../../packages/wal
       commander:
         specifier: 'catalog:'
         version: 14.0.3
+      diff:
+        specifier: 'catalog:'
+        version: 10.0.1
       kontiki:
         specifier: workspace:^
         version: link:../../apps/server
+      kontikictl:
+        specifier: workspace:^
+        version: link:../../apps/ctl
 
 packages:
 
@@ -3351,6 +3384,9 @@ packages:
 
   devlop@1.1.0:
     resolution: {integrity: sha512-RWmIqhcFf1lRYBvNmr7qTNuyCt/7/ns2jbpp1+PalgE/rDQcBT0fioSMUpJ93irlUhC5hrg4cYqe6U+0ImW0rA==}
+
+  diff@10.0.1:
+    resolution: {integrity: sha512-fWUzbsVHDNoW/++dd0s3nrRiidk2uU12VJYV+km5D1KrDmYeBytG2aNcdHQqB/M2dHGBtrKAV2/sFVCvk1392w==}
 
   dir-glob@3.0.1:
     resolution: {integrity: sha512-WkrWp9GR4KXfKGYzOLmTuGVi1UWFfws377n9cc55/tb6DuqyF6pcQ5AbiHEshaDpY9v6oaSr2XCDidGmMwdzIA==}
@@ -6645,6 +6681,8 @@ snapshots:
   devlop@1.1.0:
     dependencies:
       dequal: 2.0.3
+
+  diff@10.0.1: {}
 
   dir-glob@3.0.1:
     dependencies:

@@ -23,6 +23,7 @@ catalog:
   cli-progress: 3.12.0
   cli-table3: 0.6.5
   commander: 14.0.3
+  diff: 10.0.1
   esbuild: 0.27.7
   etcd3: 1.1.2
   fast-check: 4.10.2

@@ -1,121 +1,123 @@
-import { fork } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { availableParallelism } from 'node:os';
-import { fileURLToPath } from 'node:url';
-import { Command, InvalidArgumentError } from 'commander';
-import { describeFailure, Totals } from './report.js';
-import { run } from './run.js';
-import type { Progress, Work } from './worker.js';
+import { Command, InvalidArgumentError, Option } from 'commander';
+import { Batch, SEED_COUNT } from './batch/batch.js';
+import { type Bundle, bundleWorker } from './batch/bundle.js';
+import { type Job, type Result, WORLDS, type WorldName } from './batch/job.js';
+import { commandOf, smallestJob, summaryOf, timelineOf } from './batch/report.js';
+import { Worker } from './batch/worker.js';
+import { hunt } from './mutants/hunt.js';
+import { mutantNames, readMutant } from './mutants/mutant.js';
+import type { Plan } from './world/scenario.js';
 
-interface Arguments {
-  readonly seed: number;
-  readonly seeds: number;
-  readonly members: number;
-  readonly events: number;
+interface Arguments extends Plan {
+  readonly world: WorldName;
+  readonly seed?: number;
+  readonly seeds?: number;
   readonly jobs: number;
-  readonly trace: boolean;
+  readonly maxFailures: number;
+  readonly trace?: true;
+  readonly twice?: true;
+  readonly coverage?: true;
+  readonly mutant?: string;
+  readonly mutants?: true | readonly string[];
 }
 
-/** After this many failures no further seeds are started. */
-const MAX_FAILURES = 5;
-const PROGRESS_EVERY_MS = 5_000;
+const PROGRESS_MS = 30_000;
+/** For each mutant, unless `--seeds` is given. */
+const MUTANT_SEEDS = 3000;
 
 function whole(min: number, max: number): (text: string) => number {
   return (text) => {
-    const value = Number(text);
-    if (!/^\d+$/.test(text) || value < min || value > max) {
-      throw new InvalidArgumentError(`it must be an integer from ${min} to ${max}`);
-    }
-    return value;
+    if (/^\d+$/.test(text) && Number(text) >= min && Number(text) <= max) return Number(text);
+    throw new InvalidArgumentError(`it must be an integer from ${min} to ${max}`);
   };
 }
 
-const MAX_SEED = 2 ** 32 - 1;
+const command = new Command('sim')
+  .description('Whole clusters and their users on a simulated network, clock and disks: one history for each seed.')
+  .option('--seed <seed>', 'the first seed (default: a new one)', whole(0, SEED_COUNT - 1))
+  .option('--seeds <count>', 'number of consecutive seeds (default: 1)', whole(1, SEED_COUNT))
+  .addOption(new Option('--world <name>', 'what runs').choices(WORLDS).default('cluster'))
+  .option('--jobs <count>', 'number of processes', whole(1, 256), availableParallelism())
+  .option('--max-failures <count>', 'start no more seeds after so many have failed', whole(1, SEED_COUNT), 5)
+  .addOption(
+    new Option('--only <items>', 'keep only these faults and workloads of one seed, and print its timeline')
+      .argParser((text) => text.split(','))
+      .conflicts(['seeds', 'twice', 'mutants']),
+  )
+  .addOption(new Option('--trace', 'print the timeline of one seed').conflicts(['seeds', 'twice', 'mutants']))
+  .option('--twice', 'run each seed again in another process, and compare the traces')
+  .option('--coverage', 'print in how many runs each fault, call and rare branch occurred')
+  .addOption(new Option('--mutant <name>', 'run with a patch of tools/sim/mutants').conflicts('mutants'))
+  .option('--mutants [names...]', 'print the first seed that catches each mutant')
+  .option('--members <count>', 'number of voters at the start (default: by the seed)', whole(1, 9))
+  .option('--events <count>', 'end the phase in which anything may happen after so many events', whole(1, 100_000_000));
 
-function parse(): Arguments {
-  const command = new Command('sim')
-    .description(
-      'Clusters of raft drivers on the real log, in a simulation with fault injection, one history for each seed.',
-    )
-    .option('--seed <seed>', 'the first seed (default: a new one)', whole(0, MAX_SEED), randomInt(MAX_SEED))
-    .option('--seeds <count>', 'number of consecutive seeds', whole(1, MAX_SEED), 1)
-    .option('--members <count>', 'number of initial members', whole(1, 9), 3)
-    .option('--events <count>', 'number of events with fault injection in each run', whole(1, 100_000_000), 6_000)
-    .option('--jobs <count>', 'number of processes', whole(1, 256), availableParallelism())
-    .option('--trace', 'print the last 100,000 steps', false)
-    .allowExcessArguments(false);
-  return command.parse().opts<Arguments>();
+/** Prints the timeline of one history. */
+async function trace(bundle: Bundle, job: Job): Promise<boolean> {
+  using worker = new Worker(bundle);
+  const result = await worker.run({ ...job, wantsNotes: true });
+  console.log(`${timelineOf(result)}\ntrace ${result.hash}`);
+  return result.violation === undefined;
 }
 
-/** The command that runs a seed again. */
-function again(seed: number, { members, events }: Arguments): string {
-  return `npm run sim -- --seed ${seed} --members ${members}${events === 6_000 ? '' : ` --events ${events}`}`;
-}
-
-/** Runs one seed in this process and prints its trace. */
-async function traced(options: Arguments): Promise<boolean> {
-  const { seed, members, events } = options;
-  const result = await run({ seed, members, events, traceLimit: 100_000 });
-  for (const line of result.trace) console.log(line);
-  console.log(`hash ${result.hash}`);
-  if (result.error === undefined) return true;
-  console.log(describeFailure({ ...result, trace: [] }, again(seed, options)));
-  return false;
-}
-
-/** Runs all seeds, in as many processes as requested. */
-async function many(options: Arguments): Promise<boolean> {
-  const { seed, seeds, members, events, jobs } = options;
+async function runBatch(bundle: Bundle, job: Job, options: Arguments): Promise<boolean> {
   const startedMs = performance.now();
-  const totals = new Totals();
-  let failures = 0;
-  let next = 0;
   const seconds = (): number => (performance.now() - startedMs) / 1000;
-  const progress = setInterval(() => {
-    console.log(`${totals.seeds} of ${seeds} seeds, ${failures} failed, ${Math.round(seconds())} s`);
-  }, PROGRESS_EVERY_MS);
-  const take = (): number | undefined => {
-    if (next >= seeds || failures >= MAX_FAILURES) return undefined;
-    return (seed + next++) % (MAX_SEED + 1);
+  let reportedMs = startedMs;
+  const onResult = (batch: Batch, { seed, violation }: Result): void => {
+    if (violation !== undefined) console.log(`seed ${seed} breaks "${violation.rule}": ${violation.message}`);
+    if (performance.now() - reportedMs < PROGRESS_MS) return;
+    reportedMs = performance.now();
+    console.log(summaryOf(batch, seconds()));
   };
-  const work: Work = { members, events };
-  const worker = (): Promise<void> =>
-    new Promise((resolve, reject) => {
-      const child = fork(fileURLToPath(new URL('./worker.ts', import.meta.url)), [JSON.stringify(work)]);
-      const feed = (): void => {
-        const chosen = take();
-        if (chosen === undefined) child.disconnect();
-        else child.send(chosen);
-      };
-      child.on('error', reject);
-      child.on('exit', (code, signal) => {
-        if (code === 0) resolve();
-        else reject(new Error(`a worker ended with ${signal ?? code}`));
-      });
-      child.on('message', (progress: Progress) => {
-        totals.add(progress);
-        if (progress.error !== '') {
-          failures++;
-          console.log(describeFailure(progress, again(progress.seed, options)));
-        }
-        feed();
-      });
-      feed();
-    });
-  try {
-    await Promise.all(Array.from({ length: Math.min(jobs, seeds) }, worker));
-  } finally {
-    clearInterval(progress);
+  const batch = await Batch.run(bundle, { seeds: 1, ...options, ...job, onResult });
+  console.log(`from seed ${job.seed}: ${summaryOf(batch, seconds())}`);
+  if (options.coverage) {
+    for (const [label, runs] of [...batch.runsWith].sort()) console.log(`${String(runs).padStart(8)}  ${label}`);
   }
-  console.log(totals.line(seconds()));
-  console.log(failures === 0 ? 'nothing broken' : `${failures} seeds failed`);
-  return failures === 0;
+  const [first] = batch.failures;
+  if (first !== undefined) {
+    using worker = new Worker(bundle);
+    const smallest = await smallestJob(worker, { ...job, seed: first.seed }, first);
+    console.log(
+      `\nseed ${first.seed}, shrunk to ${smallest.only?.length} of ${first.items.length} faults and workloads:`,
+    );
+    await trace(bundle, smallest);
+    console.log(`\nagain, shrunk: ${commandOf(smallest, options.mutant)}`);
+  }
+  for (const { seed } of batch.failures) console.log(`again: ${commandOf({ ...job, seed }, options.mutant)}`);
+  for (const seed of batch.unrepeatable) console.log(`the two traces of seed ${seed} differ`);
+  for (const label of batch.uncovered) console.log(`never occurred: ${label}`);
+  const isClean = batch.failures.length + batch.unrepeatable.length + batch.uncovered.length === 0;
+  if (isClean) console.log(options.twice ? 'no rule is broken, and all traces are equal' : 'no rule is broken');
+  return isClean;
 }
 
-const options = parse();
-if (options.trace && options.seeds > 1) {
-  console.error('--trace shows one seed: leave --seeds out');
-  process.exit(2);
+/** Prints the rows of the table in the docs. */
+async function huntMutants({ mutants, seed = 1, seeds = MUTANT_SEEDS, jobs }: Arguments): Promise<boolean> {
+  let areAllCaught = true;
+  for (const mutant of (mutants === true ? mutantNames() : mutants!).map(readMutant)) {
+    const caught = await hunt(mutant, seed, seeds, jobs);
+    areAllCaught &&= caught !== undefined;
+    const how =
+      caught === undefined ? `NOT CAUGHT | ${seeds}` : `${caught.violation!.rule} | ${caught.seed - seed + 1}`;
+    console.log(`| \`${mutant.name}\` | ${mutant.fault} | ${how} |`);
+  }
+  return areAllCaught;
 }
-const fine = await (options.trace ? traced(options) : many(options));
-process.exit(fine ? 0 : 1);
+
+async function main(options: Arguments): Promise<boolean> {
+  if (options.mutants !== undefined) return huntMutants(options);
+  const mutant = options.mutant === undefined ? undefined : readMutant(options.mutant);
+  const { world, seed = randomInt(SEED_COUNT), only, members, events } = options;
+  const job = { world: mutant?.world ?? world, seed, only, members, events };
+  using bundle = await bundleWorker(mutant?.files);
+  return await (options.trace || options.only ? trace(bundle, job) : runBatch(bundle, job, options));
+}
+
+const isClean = await main(command.parse().opts()).catch((error: Error) =>
+  command.error(error.message, { exitCode: 2 }),
+);
+process.exitCode = isClean ? 0 : 1;

@@ -1,39 +1,51 @@
+import { execFile } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { expect, it } from 'vitest';
-import { describeFailure } from '../../src/report.js';
-import { type RunResult, run } from '../../src/run.js';
+import { ROOT } from '../../src/batch/bundle.js';
+import { mutantNames, readMutant } from '../../src/mutants/mutant.js';
 
-/** New seeds each time, so that every test run covers other histories; `KONTIKI_SEED` repeats one. */
+/** New seeds each time, so that every test run covers other histories; `KONTIKI_SEED` repeats them. */
 const FIRST = Number(process.env['KONTIKI_SEED'] ?? randomInt(2 ** 31));
-const SEEDS = 100;
+const MINUTES = 60_000;
 
-function expectFine(result: RunResult, members: number): void {
-  if (result.error === undefined) return;
-  throw new Error(describeFailure(result, `npm run sim -- --seed ${result.seed} --members ${members}`), {
-    cause: result.error,
+/** Runs the command line, in one process beside the other tests. */
+function sim(line: string): Promise<{ code: number; output: string }> {
+  const args = [
+    '--import=tsx',
+    '--conditions=@kontiki/source',
+    'tools/sim/src/main.ts',
+    '--jobs=1',
+    ...line.split(' '),
+  ];
+  return new Promise((resolve) => {
+    execFile(process.execPath, args, { cwd: ROOT, maxBuffer: 2 ** 26 }, (error, stdout, stderr) =>
+      resolve({ code: Number(error?.code ?? 0), output: stdout + stderr }),
+    );
   });
 }
 
-it.each([3, 5])(`keeps every promise in ${SEEDS} new histories of %i members`, async (members) => {
-  const total = { elections: 0, boots: 0, snapshots: 0, changes: 0, writes: 0, reads: 0 };
-  for (let i = 0; i < SEEDS; i++) {
-    const result = await run({ seed: FIRST + i, members, events: 6_000 });
-    expectFine(result, members);
-    for (const name of Object.keys(total) as (keyof typeof total)[]) total[name] += result.counts[name];
-  }
-  // Runs without these events would prove little.
-  for (const count of Object.values(total)) expect(count).toBeGreaterThan(SEEDS / 10);
+async function expectClean(line: string): Promise<void> {
+  const { code, output } = await sim(line);
+  expect(code, output).toBe(0);
+}
+
+it('whole clusters break no rule', () => expectClean(`--seed ${FIRST} --seeds 120`), 15 * MINUTES);
+
+it('raft nodes break no rule', () => expectClean(`--world raft-node --seed ${FIRST} --seeds 100`));
+
+it('a seed has one trace, whatever ran before it', () => expectClean(`--seed ${FIRST + 120} --seeds 6 --twice`));
+
+it('a failure is shrunk, shown, and repeated by the line that it prints', async () => {
+  const first = await sim('--mutant node-propose-hangs --seed 1 --seeds 200 --max-failures 1');
+  expect(first.code, first.output).toBe(1);
+  const [, kept, all] = /shrunk to (\d+) of (\d+)/.exec(first.output)!;
+  expect(Number(kept)).toBeLessThan(Number(all));
+  const again = await sim(/again, shrunk: npm run sim -- (.*)/.exec(first.output)![1]!);
+  expect(again.code).toBe(1);
+  expect(again.output).toMatch(/\|.*\| fault .*[\s\S]*BROKEN +calls end/);
+  expect(first.output).toContain(again.output);
 });
 
-it('a single member keeps all properties', async () => {
-  for (let i = 0; i < 20; i++) expectFine(await run({ seed: FIRST + i, members: 1, events: 3_000 }), 1);
-});
-
-it('the same seed gives the same history, and another seed another one', async () => {
-  const hash = async (seed: number): Promise<string> => (await run({ seed, members: 3, events: 3_000 })).hash;
-  for (let seed = FIRST; seed < FIRST + 5; seed++) {
-    const first = await hash(seed);
-    expect(await hash(seed)).toBe(first);
-    expect(await hash(seed + 1)).not.toBe(first);
-  }
+it('the patch of every mutant applies', () => {
+  expect(mutantNames().map(readMutant).length).toBeGreaterThanOrEqual(40);
 });

@@ -1,0 +1,26 @@
+name: simulate
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+permissions:
+  contents: read
+jobs:
+  simulate:
+    strategy:
+      fail-fast: false
+      matrix:
+        # Without --seed, each night has new ones. A failure ends with the command that repeats it.
+        arguments:
+          - --seeds 50000
+          - --seeds 50000 --world raft-node
+          - --seeds 1000 --twice
+          - --mutants
+    runs-on: ubuntu-24.04
+    timeout-minutes: 330
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with: { persist-credentials: false }
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with: { node-version: 24 }
+      - run: npm run sim -- ${{ matrix.arguments }}

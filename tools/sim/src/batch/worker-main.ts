@@ -1,0 +1,13 @@
+/*
+ * A process that runs the jobs of its parent, one after another. It is started as a bundle.
+ */
+import type { Job, WorldName } from './job.js';
+import { runSeed, SCENARIOS } from './run-seed.js';
+
+process.on('message', async (message: Job | { readonly labelsOf: WorldName }) => {
+  if ('labelsOf' in message) return void process.send!(SCENARIOS[message.labelsOf].labels);
+  // Faults cause many errors, and their stacks would take a fifth of the time.
+  Error.stackTraceLimit = message.wantsNotes === true ? 20 : 0;
+  process.send!(await runSeed(message));
+});
+process.on('disconnect', () => process.exit(0));

@@ -1,0 +1,33 @@
+import type { Member, RebuildState } from '@kontiki/cluster';
+import type { World } from '../world/world.js';
+import { ClientCalls } from './client-calls.js';
+import { LeasePromises } from './lease-promises.js';
+import { RaftChecks } from './raft/raft-checks.js';
+import { StoreModel } from './store-model.js';
+
+/** The members as of the last change that any member has applied. */
+export interface Roster {
+  readonly index: number;
+  readonly members: readonly Member[];
+  readonly rebuilds: readonly RebuildState[];
+}
+
+/** What is known about a whole cluster, and the checks that need it. */
+export class ClusterChecks {
+  readonly world: World;
+  readonly raft: RaftChecks;
+  readonly model: StoreModel;
+  readonly calls: ClientCalls;
+  /** By the index of an entry: the revision after it, and the error with which it was rejected. */
+  readonly results: { readonly revision: number; readonly error: string | undefined }[] = [];
+  roster: Roster = { index: 0, members: [], rebuilds: [] };
+  clusterId: bigint | undefined;
+
+  /** @param leaseShare  the share of a TTL that holds although clocks drift */
+  constructor(world: World, leaseShare: number) {
+    this.world = world;
+    this.raft = new RaftChecks(world);
+    this.model = new StoreModel(world);
+    this.calls = new ClientCalls(world, this.model, new LeasePromises(world, this.model, leaseShare));
+  }
+}

@@ -1,0 +1,110 @@
+/*
+ * What must happen within a bound: a healthy majority accepts writes, all members recover, and nothing is left over.
+ */
+import { isRunning } from '@kontiki/cluster';
+import { chance, shuffle } from '@kontiki/sim';
+import type { Cluster } from '../cluster/cluster.js';
+import type { MemberHost } from '../cluster/member-host.js';
+import { attempt, User } from '../workloads/workload.js';
+import type { Schedule } from '../world/schedule.js';
+
+/** Longer than a member needs to notice trouble and act on it, so that a wrong action shows. */
+const NOTICE_MS = 2500;
+/** A connection is silent for 5 s and dialled for 2 s; then an election, a snapshot, or the end of an alarm. */
+const WRITE_BOUND_MS = 15_000;
+/** Timers that fire once need not be cancelled. */
+const LONGEST_TIMER_MS = 61_000;
+export const RECOVERY_BOUND_MS = 90_000;
+
+/** Gives a minority of the voters, and any learners, faults that do not end. The others must accept a write. */
+export async function checkHealthyMajority(cluster: Cluster, schedule: Schedule): Promise<void> {
+  const { world } = cluster;
+  const random = world.randomFor('minority');
+  const hostsOf = (isLearner: boolean): MemberHost[] =>
+    cluster.members.filter((member) => member.isLearner === isLearner).map((member) => cluster.hostOf(member));
+  const isDamaged = ({ damagedId }: MemberHost): boolean => damagedId !== undefined;
+  const first = chance(random, 500) ? cluster.leader : undefined;
+  const rank = (host: MemberHost): number => (isDamaged(host) ? 0 : host === first ? 1 : 2);
+  const voters = shuffle(random, hostsOf(false)).sort((a, b) => rank(a) - rank(b));
+  const victims = [...voters.slice(0, Math.floor((voters.length - 1) / 2)), ...hostsOf(true)];
+  const healthy = (): MemberHost[] => hostsOf(false).filter((host) => !victims.includes(host) && !isDamaged(host));
+  const hasMajority = (): boolean => 2 * healthy().length > cluster.voters.length;
+  if (victims.length > 0) world.count('branch minority in trouble');
+  world.note('phase', `only ${victims.map(({ name }) => name).join() || 'nobody'} may suffer`);
+  schedule.afflict(
+    victims.map(({ host }) => host),
+    cluster.settings.limits.raft!.maxInflightMessages! > 4,
+  );
+  await world.pass(NOTICE_MS);
+
+  const done = new AbortController();
+  const prober = new User(cluster, 'prober', done.signal);
+  const writeThrough = async ({ clientUrl }: MemberHost): Promise<void> => {
+    const direct = cluster.connect(prober.process, { endpoints: clientUrl, timeout: 8000 });
+    await prober.repeat(200, async () => {
+      if ((await attempt(direct.put('probe', prober.uniqueValue()))) !== undefined) done.abort();
+    });
+  };
+  for (const host of healthy()) void writeThrough(host);
+  // A change that was asked for earlier may take the majority away, or give it to other members.
+  const { index } = cluster.checks.roster;
+  await world.await('healthy majority', WRITE_BOUND_MS, () =>
+    done.signal.aborted || !hasMajority() || cluster.checks.roster.index !== index
+      ? undefined
+      : `${healthy().map(({ name }) => name)} accept no write`,
+  );
+  done.abort();
+  schedule.heal();
+}
+
+/** Says what keeps the cluster from being whole and at rest, if anything. */
+export function missingForRecovery(cluster: Cluster): string | undefined {
+  const { roster, raft } = cluster.checks;
+  if (roster.members.length < cluster.settings.voters && roster.index <= cluster.settings.voters) return 'no members';
+  const rebuild = roster.rebuilds.find(isRunning);
+  if (rebuild !== undefined) return `the rebuild of ${rebuild.name} is ${rebuild.phase}`;
+  const { leader } = cluster;
+  if (leader === undefined) return 'there is no leader';
+  for (const { id, ...listed } of roster.members) {
+    const { name, member, running, damagedId } = cluster.hostOf(listed);
+    if (member?.consensus.memberId !== id || running?.isServing !== true) return `${name} does not serve`;
+    if (damagedId !== undefined) return `${name} is not rebuilt`;
+    if (member.leadership.leader !== leader.id) return `${name} does not follow ${leader.name}`;
+    if (member.driver.applied.value < raft.committed.last) return `${name} is behind`;
+    if (member.trouble.any) return `${name} has the trouble ${member.trouble.kinds}`;
+    if (member.alarms.list(0).length > 0) return `${name} has an alarm`;
+    if (member.membership.clusterVersion === undefined) return `${name} has no cluster version`;
+    if (member.membership.list().some((each) => each.name === '')) return `${name} knows a member without a name`;
+  }
+  return undefined;
+}
+
+/** Says what a member still holds for clients that have all gone, if anything. */
+export function leftOver({ name, running, member }: MemberHost): string | undefined {
+  if (running === undefined || member === undefined) return undefined;
+  const held = {
+    calls: running.clients.calls.length,
+    proposals: member.proposer.pending,
+    watchers: member.store.watchStatus.watchers,
+    'undelivered events': member.store.watchStatus.pendingEvents,
+  };
+  const [what, count] = Object.entries(held).find(([, each]) => each > 0) ?? [];
+  return what && `${name} has ${count} ${what}`;
+}
+
+/** Stops all members as on SIGTERM. Nothing may hang, and no timer or file may stay. */
+export async function checkCleanStop({ world, hosts }: Cluster): Promise<void> {
+  const running = hosts.flatMap(({ name, running: each }) => (each?.isServing === true ? [{ name, each }] : []));
+  for (const { kind, machine } of world.hosts.values()) if (kind !== 'member') machine.kill();
+  for (const each of hosts) if (each.running?.isServing !== true) each.host.machine.kill();
+  await world.settle('no leak', 10_000, 'a stop', Promise.all(running.map(({ each }) => each.stop())));
+  world.endedMs = world.nowMs;
+  await world.pass(LONGEST_TIMER_MS);
+  for (const { name, each } of running) {
+    const { life, host } = each.process;
+    const [path] = host.machine.disk.openPaths();
+    if (path !== undefined) world.fail('no leak', `${name} has stopped, and ${path} is open`);
+    if (life.alive && life.pendingTimers > 0)
+      world.fail('no leak', `${name} has stopped, and has ${life.pendingTimers} timers`);
+  }
+}

@@ -1,0 +1,150 @@
+import { hexId } from '@kontiki/cluster';
+import { decodeRequest } from '@kontiki/datadir';
+import type { Applied, Entry, LogWriter, Message, RecoveredLog, StateMachine } from '@kontiki/raft';
+import type { LocalMember } from 'kontiki/internal';
+import type { Process } from '../world/host.js';
+import type { ClusterChecks } from './cluster-checks.js';
+
+/** Follows one process of a member through its ports, and tells the checks of the cluster what it does. */
+export class MemberChecks {
+  readonly #cluster: ClusterChecks;
+  readonly #process: Process;
+  readonly #onId: (id: bigint) => void;
+  #id = 0n;
+  #member!: LocalMember;
+
+  constructor(cluster: ClusterChecks, process: Process, onId: (id: bigint) => void) {
+    this.#cluster = cluster;
+    this.#process = process;
+    this.#onId = onId;
+  }
+
+  connected(memberId: bigint, clusterId: bigint): void {
+    if (!this.#process.life.alive) return;
+    this.#id = memberId;
+    this.#onId(memberId);
+    if ((this.#cluster.clusterId ??= clusterId) === clusterId) return;
+    this.#cluster.world.fail('one cluster', `${this.#process.host.name} belongs to the cluster ${hexId(clusterId)}`);
+  }
+
+  runs(member: LocalMember): void {
+    const { host, life } = this.#process;
+    const { world, raft } = this.#cluster;
+    this.#member = member;
+    if (!life.alive) return;
+    const index = member.driver.applied.value;
+    world.note(host.name, `runs as ${hexId(this.#id)} (${this.#id}), from entry ${index}`);
+    this.#checkRevision(index);
+    member.leadership.onChange(({ isLeader }) => {
+      if (!isLeader || !life.alive) return;
+      world.note(host.name, `leads term ${member.leadership.term}`);
+      raft.leads(this.#id, member.leadership.term);
+      world.reach(host, 'new leader');
+    });
+    member.trouble.onChange((kind, hasBegun) => {
+      if (kind === 'corruption' && hasBegun && life.alive) world.reach(host, 'corruption noticed');
+    });
+  }
+
+  sent(message: Message): void {
+    this.#cluster.raft.sent(this.#id, message);
+  }
+
+  logWriter(writer: LogWriter, recovered: RecoveredLog): LogWriter {
+    const { life } = this.#process;
+    return life.alive ? this.#cluster.raft.opened(this.#id, recovered, writer, life) : writer;
+  }
+
+  stateMachine<Outcome>(machine: StateMachine<Outcome>): StateMachine<Outcome> {
+    const { life } = this.#process;
+    return {
+      admits: (change) => machine.admits!(change),
+      apply: (entries) => (life.alive ? this.#apply(machine, entries) : machine.apply(entries)),
+      applyChange: (entry, ...rest) => {
+        if (life.alive) this.#cluster.raft.applies(this.#id, entry);
+        const applied = machine.applyChange!(entry, ...rest);
+        if (life.alive) this.#changed(entry);
+        return applied;
+      },
+      restore: async (snapshot) => {
+        await machine.restore(snapshot);
+        if (life.alive) this.#checkRevision(snapshot.meta.index);
+      },
+    };
+  }
+
+  /** Entries that no member has applied are applied one by one, so that the model learns the verdict on each. */
+  #apply<Outcome>(machine: StateMachine<Outcome>, entries: readonly Entry[]): readonly Applied<Outcome>[] {
+    const { raft, results, model, world } = this.#cluster;
+    const { term } = this.#member.leadership;
+    for (const entry of entries) raft.applies(this.#id, entry);
+    const known = entries.filter(({ index }) => index <= raft.committed.last);
+    for (const entry of known) raft.applied(this.#id, entry, term);
+    const applied = known.length > 0 ? [...machine.apply(known)] : [];
+    const errors = applied.flatMap(({ outcome }) => errorOf(outcome) ?? []).join();
+    const expected = known.flatMap(({ index }) => results[index]!.error ?? []).join();
+    if (errors !== expected) {
+      world.fail(
+        'equal members',
+        `${this.#process.host.name} rejects entries with [${errors}], others with [${expected}]`,
+      );
+    }
+    for (const entry of entries.slice(known.length)) {
+      const [result] = machine.apply([entry]);
+      const error = errorOf(result?.outcome);
+      if (result !== undefined) applied.push(result);
+      raft.applied(this.#id, entry, term);
+      const request = entry.data.length > 0 ? decodeRequest(entry.data) : undefined;
+      if (request !== undefined) model.apply(request, error);
+      if (request?.clusterMemberAttrSet !== undefined) this.#recordRoster(this.#cluster.roster.index);
+      this.#recordResult(entry, error);
+    }
+    this.#checkRevision(entries.at(-1)!.index);
+    return applied;
+  }
+
+  #changed(entry: Entry): void {
+    const cluster = this.#cluster;
+    const { host } = this.#process;
+    const { membership, leadership } = this.#member;
+    const isFirst = entry.index > cluster.raft.committed.last;
+    cluster.raft.applied(this.#id, entry, leadership.term);
+    if (!isFirst) return;
+    this.#recordResult(entry, undefined);
+    this.#recordRoster(entry.index);
+    const names = membership
+      .list()
+      .map(({ peerUrls, isLearner }) => `${peerUrls[0]!.split(/\W+/)[1]}${isLearner ? '?' : ''}`);
+    cluster.world.note(host.name, `applies entry ${entry.index}: the members are ${names.sort().join(' ')}`);
+    cluster.world.reach(host, 'members changed');
+  }
+
+  #recordRoster(index: number): void {
+    const { membership } = this.#member;
+    this.#cluster.roster = { index, members: membership.list(), rebuilds: membership.rebuilds() };
+  }
+
+  #recordResult({ index, term, data }: Entry, error: string | undefined): void {
+    const { results, model, world } = this.#cluster;
+    results[index] = { revision: model.keys.revision, error };
+    world.record('applied', index, term, data.length, error);
+  }
+
+  /** An entry that is lost or applied twice, in a crash or with a snapshot, shows in the revision. */
+  #checkRevision(index: number): void {
+    const { results, world } = this.#cluster;
+    const { revision } = this.#member.store;
+    const expected = index === 0 ? 1 : results[index]?.revision;
+    if (revision === expected) return;
+    world.fail(
+      'equal members',
+      `${this.#process.host.name} has revision ${revision} after entry ${index}, not ${expected}`,
+    );
+  }
+}
+
+/** The code of the error in an outcome of the server's state machine. */
+function errorOf(outcome: unknown): string | undefined {
+  const { error } = (outcome ?? {}) as { readonly error?: { readonly code?: string; readonly condition?: string } };
+  return error && (error.code ?? error.condition);
+}

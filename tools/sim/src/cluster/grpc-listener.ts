@@ -1,0 +1,130 @@
+import type { Method } from '@kontiki/grpc';
+import { StatusCode } from '@kontiki/grpc/client';
+import { Deferred, pause } from '@kontiki/std';
+import { InProcessStreamCall, InProcessUnaryCall } from 'kontiki/internal';
+import type { Process } from '../world/host.js';
+import { Inbox } from '../world/inbox.js';
+import type { Socket } from '../world/socket.js';
+import { CLIENT_PORT, type ClientFrame, type ServerFrame, WINDOW_BYTES } from './grpc-frames.js';
+
+type Connection = Socket<ClientFrame | ServerFrame>;
+
+interface ServedCall {
+  readonly isUnary: boolean;
+  take(frame: ClientFrame): void;
+  cancel(): void;
+}
+
+const OK = { code: StatusCode.Ok, details: '' };
+const GRACE_STEPS = 20;
+const GRACE_STEP_MS = 50;
+
+/** The client address of a member or a proxy. Calls wait until it is given its methods. */
+export class GrpcListener {
+  readonly #process: Process;
+  readonly #connections = new Map<Connection, Map<number, ServedCall>>();
+  readonly #waiting: (() => void)[] = [];
+  #methods: ReadonlyMap<string, Method> | undefined;
+  #isClosing = false;
+
+  constructor(process: Process) {
+    this.#process = process;
+    process.listeners.set(CLIENT_PORT, (socket) => this.#accept(socket as Connection));
+  }
+
+  get calls(): readonly ServedCall[] {
+    return [...this.#connections.values()].flatMap((calls) => [...calls.values()]);
+  }
+
+  serve(methods: ReadonlyMap<string, Method>): void {
+    this.#methods = methods;
+    for (const proceed of this.#waiting.splice(0)) proceed();
+  }
+
+  /** Refuses new calls, waits a second for unary ones, and closes all connections. */
+  async close(): Promise<void> {
+    this.#isClosing = true;
+    this.#process.listeners.delete(CLIENT_PORT);
+    for (let step = 0; step < GRACE_STEPS && this.calls.some(({ isUnary }) => isUnary); step++) {
+      await pause(this.#process.clock, GRACE_STEP_MS);
+    }
+    for (const connection of [...this.#connections.keys()]) this.#drop(connection);
+  }
+
+  #accept(connection: Connection): void {
+    this.#connections.set(connection, new Map());
+    connection.onClose = () => this.#drop(connection);
+    connection.onMessage = (frame) => {
+      if (this.#methods === undefined) this.#waiting.push(() => this.#take(connection, frame as ClientFrame));
+      else this.#take(connection, frame as ClientFrame);
+    };
+  }
+
+  #drop(connection: Connection): void {
+    const calls = this.#connections.get(connection);
+    this.#connections.delete(connection);
+    connection.close();
+    for (const call of calls?.values() ?? []) call.cancel();
+  }
+
+  #take(connection: Connection, frame: ClientFrame): void {
+    const calls = this.#connections.get(connection);
+    if (calls === undefined) return;
+    const { id } = frame;
+    if (frame.kind === 'start') {
+      if (!this.#isClosing) return this.#start(connection, calls, frame);
+      return connection.send({ id, status: { code: StatusCode.Unavailable, details: 'draining' }, isRefused: true });
+    }
+    if (frame.kind !== 'cancel') return calls.get(id)?.take(frame);
+    calls.get(id)?.cancel();
+    calls.delete(id);
+  }
+
+  #start(connection: Connection, calls: Map<number, ServedCall>, frame: ClientFrame & { kind: 'start' }): void {
+    const { id, path, timeoutMs = Number.POSITIVE_INFINITY } = frame;
+    const method = this.#methods!.get(path)!;
+    const about = {
+      path,
+      metadata: { get: (name: string) => frame.metadata[name] },
+      peer: `${connection.remote.name}:1`,
+      client: connection,
+      deadlineMs: this.#process.clock.monotonic() + timeoutMs,
+    };
+    const end = (last: Omit<ServerFrame, 'id'>): void => {
+      if (calls.delete(id)) connection.send({ id, ...last });
+    };
+    if (method.kind === 'unary') {
+      const call = new InProcessUnaryCall(about, frame.message!, (outcome) =>
+        end(outcome instanceof Uint8Array ? { message: new Uint8Array(outcome), status: OK } : { status: outcome }),
+      );
+      calls.set(id, { isUnary: true, take() {}, cancel: () => call.cancel() });
+      return void method.handle(call);
+    }
+    const requests = new Inbox<Uint8Array>();
+    const call = new InProcessStreamCall(about, [].values(), async () => (await requests.take())?.values());
+    let [windowBytes, opened] = [WINDOW_BYTES, new Deferred<void>()];
+    calls.set(id, {
+      isUnary: false,
+      take(next) {
+        if (next.kind === 'message') requests.push(next.message);
+        else if (next.kind === 'half-close') requests.end();
+        else if (next.kind === 'window' && (windowBytes += next.bytes) > 0) opened.resolve();
+      },
+      cancel() {
+        call.cancel();
+        requests.end();
+      },
+    });
+    const forward = async (): Promise<void> => {
+      for (let next = await call.next(); calls.has(id); next = await call.next()) {
+        if (!(next instanceof Uint8Array)) return end({ status: next });
+        connection.send({ id, message: new Uint8Array(next) });
+        if ((windowBytes -= next.length) > 0) continue;
+        opened = new Deferred();
+        await opened.promise;
+      }
+    };
+    void forward();
+    method.open(call);
+  }
+}

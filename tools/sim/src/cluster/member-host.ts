@@ -1,0 +1,114 @@
+import { ClusterBootstrapError } from '@kontiki/cluster';
+import { MemberRemovedError } from '@kontiki/datadir';
+import { assert } from '@kontiki/std';
+import { type LocalMember, parseCommandLine, type ServerOptions } from 'kontiki/internal';
+import type { ClusterChecks } from '../checks/cluster-checks.js';
+import { MemberChecks } from '../checks/member-checks.js';
+import { Host, type Process } from '../world/host.js';
+import type { World } from '../world/world.js';
+import { CLIENT_PORT } from './grpc-frames.js';
+import { MemberProcess, PEER_PORT } from './member-process.js';
+import type { Settings } from './settings.js';
+
+export function peerUrlOf(name: string): string {
+  return `http://${name}:${PEER_PORT}`;
+}
+
+/** A machine that runs a member as `kontikid` does, under a supervisor. */
+export class MemberHost {
+  readonly host: Host;
+  readonly name: string;
+  readonly peerUrl: string;
+  readonly clientUrl: string;
+  /** The flags that say which cluster it starts or joins; evaluated at each start. */
+  clusterFlags: () => readonly string[];
+  /** Of the last member that has run here. */
+  id: bigint | undefined;
+  /** The id of a member whose files were damaged or lost. Until it is replaced, anything may stop it. */
+  damagedId: bigint | undefined;
+  /** A process has ended with an error since the damage. */
+  hasCrashed = false;
+  isReplica = false;
+  readonly #settings: Settings;
+  readonly #checks: ClusterChecks;
+  #running: MemberProcess | undefined;
+
+  constructor(world: World, name: string, settings: Settings, checks: ClusterChecks, flags: () => readonly string[]) {
+    this.host = new Host(world, name, 'member', (process) => void this.#run(process));
+    this.name = name;
+    this.peerUrl = peerUrlOf(name);
+    this.clientUrl = `http://${name}:${CLIENT_PORT}`;
+    this.clusterFlags = flags;
+    this.#settings = settings;
+    this.#checks = checks;
+  }
+
+  get running(): MemberProcess | undefined {
+    return this.#running?.process.life.alive === true ? this.#running : undefined;
+  }
+
+  get member(): LocalMember | undefined {
+    return this.running?.member;
+  }
+
+  /** One character for the timeline. */
+  get lane(): string {
+    const { running, member } = this;
+    if (running === undefined) return this.host.isDisabled ? ' ' : '.';
+    if (running.process.life.pausedMs > 0) return 'z';
+    if (member === undefined) return 's';
+    return member.leadership.isLeader ? 'L' : member.consensus.isLearner ? 'n' : member.consensus.hasLeader ? 'f' : '?';
+  }
+
+  /** Ends the process as SIGTERM does. */
+  async terminate(): Promise<void> {
+    const { running } = this;
+    if (running?.isServing !== true) return;
+    await running.stop().catch((error: unknown) => this.host.crash(running.process, error, this.#mayFail));
+    if (running.process.life.alive) this.host.end('kill', 'stopped');
+  }
+
+  get #mayFail(): boolean {
+    return this.damagedId !== undefined;
+  }
+
+  async #run(process: Process): Promise<void> {
+    const { host } = this;
+    const running = new MemberProcess(process);
+    this.#running = running;
+    const checks = new MemberChecks(this.#checks, process, (id) => {
+      this.id = id;
+      if (id !== this.damagedId) [this.damagedId, this.hasCrashed] = [undefined, false];
+    });
+    try {
+      await running.run(this.#options(), this.#settings.limits, checks);
+    } catch (error) {
+      // A member cannot join while nobody answers, or if the members have changed since its flags were written.
+      const mayFail = this.#mayFail || error instanceof ClusterBootstrapError;
+      if (this.#mayFail && process.life.alive) this.hasCrashed ||= !(error instanceof MemberRemovedError);
+      if (!(error instanceof MemberRemovedError)) return host.crash(process, error, mayFail);
+      await running.stop().catch((failure: unknown) => host.crash(process, failure, mayFail));
+      if (!process.life.alive) return;
+      // It has ended with exit code 0.
+      if (!error.rejoins) host.isDisabled = true;
+      host.end('kill', error.rejoins ? 'joins again' : 'removed');
+      host.start();
+    }
+  }
+
+  #options(): ServerOptions {
+    const parsed = parseCommandLine(
+      [
+        ...[`--name=${this.name}`, '--data-dir=/data', `--advertise-client-urls=${this.clientUrl}`],
+        ...[`--listen-peer-urls=http://0.0.0.0:${PEER_PORT}`, `--initial-advertise-peer-urls=${this.peerUrl}`],
+        ...this.#settings.flags,
+        ...this.clusterFlags(),
+        ...(this.isReplica ? ['--read-replica'] : []),
+      ],
+      {},
+      () => '',
+    );
+    assert(parsed.kind === 'run', `the flags are wrong: ${'message' in parsed && parsed.message}`);
+    return parsed.options;
+  }
+}

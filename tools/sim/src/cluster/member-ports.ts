@@ -1,0 +1,47 @@
+import type { Passwords } from '@kontiki/auth';
+import { isFile, removeDatabaseDir, sha256 } from '@kontiki/datadir';
+import { pause } from '@kontiki/std';
+import { type MemberPorts, streamSnapshot } from 'kontiki/internal';
+import type { Process } from '../world/host.js';
+
+const HASH_MS = 70;
+
+/** The ports of a member that need nothing but its own machine. */
+export function localPortsOf(process: Process): Omit<MemberPorts, 'connect' | 'remote'> {
+  const { clock, random, fileSystem, life } = process;
+  return {
+    clock,
+    random,
+    fileSystem,
+    nextIteration: (callback) => life.soon(callback),
+    removeDatabase: (directory) => removeDatabaseDir(fileSystem, directory, (path) => removeTree(process, path)),
+    streamSnapshot: (view) => streamSnapshot(fileSystem, view, sha256()),
+    openPasswords: () => plainPasswords(process),
+    jwt: undefined,
+    resolve: async (urls) => urls,
+  };
+}
+
+/** They take as long as bcrypt, and no CPU time. */
+function plainPasswords({ clock }: Process): Passwords {
+  return {
+    hash: (password) => pause(clock, HASH_MS).then(() => `plain ${password}`),
+    verify: (password, hash) => pause(clock, HASH_MS).then(() => hash === `plain ${password}`),
+    close: () => pause(clock, HASH_MS),
+  };
+}
+
+/** File by file in any order, as the system does it. */
+async function removeTree(process: Process, directory: string): Promise<void> {
+  const { fileSystem, random } = process;
+  if (!(await fileSystem.exists(directory))) return;
+  const names = [...(await fileSystem.list(directory))];
+  while (names.length > 0) {
+    const path = `${directory}/${names.splice(random.int(names.length), 1)[0]}`;
+    if (await isFile(fileSystem, path)) await fileSystem.remove(path);
+    else await removeTree(process, path);
+  }
+  // The port removes no directories: an empty one is moved away.
+  await fileSystem.makeDirectory('/removed');
+  await fileSystem.rename(directory, `/removed/${random.bits64()}`);
+}

@@ -1,0 +1,97 @@
+import type { Routes } from '@kontiki/daemon/http';
+import {
+  createMetrics,
+  type LocalMember,
+  type MemberPorts,
+  PeerClient,
+  type ServerOptions,
+  startServingMember,
+} from 'kontiki/internal';
+import type { MemberChecks } from '../checks/member-checks.js';
+import type { Process } from '../world/host.js';
+import { loggerOf } from '../world/logger.js';
+import { BRANCHES } from './branches.js';
+import { GrpcListener } from './grpc-listener.js';
+import { localPortsOf } from './member-ports.js';
+import { answerRequest, peerHttpOf, type RequestHello } from './peer-requests.js';
+import { PeerTransport, type RaftHello } from './peer-transport.js';
+
+export const PEER_PORT = 2380;
+
+/** One start of the shipped member, as `Server.start` makes it, with the simulation in place of sockets and files. */
+export class MemberProcess {
+  readonly process: Process;
+  readonly startedMs: number;
+  readonly clients: GrpcListener;
+  /** From the moment at which raft runs. */
+  member: LocalMember | undefined;
+  isServing = false;
+  readonly #stopSteps: (() => Promise<unknown>)[] = [];
+  #transport: PeerTransport | undefined;
+  #peerRoutes: Routes | undefined;
+
+  constructor(process: Process) {
+    this.process = process;
+    this.startedMs = process.host.world.nowMs;
+    this.clients = new GrpcListener(process);
+    process.listeners.set(PEER_PORT, (socket) => {
+      const { purpose } = socket.hello as RaftHello | RequestHello;
+      if (purpose === 'request') void answerRequest(socket, this.#peerRoutes);
+      else if (this.#transport === undefined) socket.close();
+      else this.#transport.accept(socket);
+    });
+  }
+
+  /** Rejects with the error that ends the member. */
+  async run(options: ServerOptions, limits: NonNullable<MemberPorts['limits']>, checks: MemberChecks): Promise<never> {
+    const { process } = this;
+    const logger = loggerOf(process, BRANCHES);
+    let clusterId: bigint | undefined;
+    const ports: MemberPorts = {
+      ...localPortsOf(process),
+      limits,
+      remote: new PeerClient({ http: peerHttpOf(process), logger, clusterId: () => clusterId }),
+      connect: (peers) => {
+        ({ clusterId } = peers);
+        checks.connected(peers.memberId, peers.clusterId);
+        this.#transport = new PeerTransport(process, peers, (message) => checks.sent(message));
+        return this.#transport;
+      },
+      tracing: {
+        method: (_, method) => method,
+        logWriter: (writer, recovered) => checks.logWriter(writer, recovered!),
+        stateMachine: (machine) => checks.stateMachine(machine),
+      },
+    };
+    const context = {
+      options,
+      logger,
+      metrics: createMetrics(options.metrics),
+      onStop: (step: () => Promise<unknown>) => void this.#stopSteps.push(step),
+      onStopped: (step: () => Promise<unknown>) => void this.#stopSteps.unshift(step),
+    };
+    context.onStop(() => this.#closeListeners());
+    const { member, rpc } = await startServingMember(context, ports, {
+      serve: ({ peers }, started) => {
+        this.#peerRoutes = peers;
+        this.member = started;
+        checks.runs(started);
+      },
+      close: () => this.#closeListeners(),
+    });
+    this.clients.serve(rpc.server.methods);
+    this.isServing = true;
+    return member.failed;
+  }
+
+  /** As on SIGTERM. */
+  async stop(): Promise<void> {
+    this.isServing = false;
+    for (const step of this.#stopSteps.splice(0).reverse()) await step();
+  }
+
+  #closeListeners(): Promise<void> {
+    this.process.listeners.delete(PEER_PORT);
+    return this.clients.close();
+  }
+}

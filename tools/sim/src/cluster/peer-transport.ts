@@ -1,0 +1,184 @@
+import type { Message, SnapshotMessage } from '@kontiki/raft';
+import { backoffMs, pause, type Timer } from '@kontiki/std';
+import type { PeerOptions, PeerTransportPort } from 'kontiki/internal';
+import type { Process } from '../world/host.js';
+import { Socket } from '../world/socket.js';
+import { receiveTransfer, sendTransfer } from '../world/transfer.js';
+
+export interface RaftHello {
+  readonly purpose: 'messages' | 'snapshot';
+  readonly clusterId: bigint;
+  readonly from: bigint;
+  readonly to: bigint;
+  readonly snapshot?: SnapshotMessage;
+}
+
+/** After the answer to a hello, messages. */
+type Link = Socket<Message | 'accepted' | 'removed'>;
+
+interface Peer {
+  url: string;
+  /** The connection that this member has asked for, and whether the peer has accepted it. */
+  dialled?: Link | undefined;
+  isAccepted: boolean;
+  failures: number;
+  retry?: Timer | undefined;
+  activeSince?: number | undefined;
+}
+
+const LIMITS = { dialMs: 2000, silenceMs: 5000 };
+const BACKOFF = { firstMs: 100, maxMs: 1000 };
+const SNAPSHOT_RETRY_MS = 500;
+
+/**
+ * Stands in for `@kontiki/rafthttp`, with its timeouts and reports. Each member dials each other one; a message
+ * takes the connection that its receiver has dialled, or else the other one.
+ */
+export class PeerTransport implements PeerTransportPort {
+  readonly #process: Process;
+  readonly #options: PeerOptions;
+  readonly #onSend: (message: Message) => void;
+  readonly #peers = new Map<bigint, Peer>();
+  /** Also from members that this one does not know yet. */
+  readonly #accepted = new Map<bigint, Link>();
+  readonly #stopping = new AbortController();
+  readonly #transfers = new Set<Promise<void>>();
+
+  constructor(process: Process, options: PeerOptions, onSend: (message: Message) => void) {
+    this.#process = process;
+    this.#options = options;
+    this.#onSend = onSend;
+  }
+
+  send(messages: readonly Message[]): void {
+    if (this.#stopping.signal.aborted || !this.#process.life.alive) return;
+    for (const message of messages) {
+      this.#onSend(message);
+      const peer = this.#peers.get(message.to);
+      const link = this.#accepted.get(message.to) ?? (peer?.isAccepted === true ? peer.dialled : undefined);
+      if (message.type === 'snapshot') this.#track(this.#sendSnapshot(message, peer?.url ?? ''));
+      else if (link !== undefined) link.send(message);
+      else if (peer !== undefined) this.#process.life.soon(() => this.#options.reportUnreachable(message.to));
+    }
+  }
+
+  addPeer(id: bigint, [url = '']: readonly string[]): void {
+    const peer = this.#peers.get(id) ?? { url, isAccepted: false, failures: 0 };
+    peer.url = url;
+    this.#peers.set(id, peer);
+    this.#dial(id, peer, false);
+  }
+
+  removePeer(id: bigint): void {
+    const peer = this.#peers.get(id);
+    peer?.retry?.cancel();
+    peer?.dialled?.close();
+    this.#accepted.get(id)?.close();
+    this.#accepted.delete(id);
+    this.#peers.delete(id);
+  }
+
+  activeSince(id: bigint): number | undefined {
+    return this.#peers.get(id)?.activeSince;
+  }
+
+  async stop(): Promise<void> {
+    this.#stopping.abort();
+    for (const id of [...this.#peers.keys(), ...this.#accepted.keys()]) this.removePeer(id);
+    for (const socket of this.#process.sockets) if ((socket.hello as RaftHello)?.purpose === 'snapshot') socket.reset();
+    await Promise.all(this.#transfers);
+  }
+
+  accept(socket: Socket): void {
+    const { purpose, clusterId, from, to, snapshot } = socket.hello as RaftHello;
+    const options = this.#options;
+    const link = socket as Link;
+    const isOurs = clusterId === options.clusterId && !this.#stopping.signal.aborted;
+    if (isOurs && purpose === 'messages' && options.isRemoved(from)) link.send('removed');
+    if (!isOurs || options.isRemoved(from) || to !== options.memberId) return link.close();
+    if (snapshot !== undefined) return this.#track(this.#receiveSnapshot(socket, snapshot));
+    this.#accepted.get(from)?.close();
+    this.#accepted.set(from, link);
+    link.send('accepted');
+    link.onMessage = (message) => this.#receive(message as Message);
+    link.onClose = () => {
+      this.#accepted.delete(from);
+      this.#update(from);
+    };
+    this.#update(from);
+    const peer = this.#peers.get(from);
+    if (peer !== undefined) this.#dial(from, peer, false);
+  }
+
+  /** @param wasUp  a refusal then shows that the peer's process has ended */
+  #dial(id: bigint, peer: Peer, wasUp: boolean): void {
+    if (peer.dialled !== undefined || this.#stopping.signal.aborted) return;
+    const { memberId, clusterId } = this.#options;
+    const hello: RaftHello = { purpose: 'messages', clusterId, from: memberId, to: id };
+    const link: Link = Socket.connect(this.#process, peer.url, { ...LIMITS, hello });
+    peer.retry?.cancel();
+    peer.dialled = link;
+    link.onMessage = (answer) => {
+      if (answer === 'removed') return this.#options.onRemoved();
+      link.onMessage = (message) => this.#receive(message as Message);
+      peer.isAccepted = true;
+      peer.failures = 0;
+      this.#update(id);
+    };
+    link.onClose = (reason) => {
+      const { isAccepted } = peer;
+      [peer.dialled, peer.isAccepted] = [undefined, false];
+      this.#update(id);
+      if (wasUp && reason === 'refused') this.#options.reportProcessExit(id);
+      const delayMs = backoffMs(BACKOFF, ++peer.failures, this.#process.random);
+      peer.retry = this.#process.clock.after(delayMs, () => this.#dial(id, peer, isAccepted));
+    };
+  }
+
+  #receive(message: Message): void {
+    if (!this.#options.isRemoved(message.from)) this.#options.receive(message);
+  }
+
+  #update(id: bigint): void {
+    const peer = this.#peers.get(id);
+    if (peer === undefined) return;
+    if (peer.isAccepted && this.#accepted.has(id)) peer.activeSince ??= this.#process.clock.monotonic();
+    else peer.activeSince = undefined;
+  }
+
+  async #sendSnapshot(message: SnapshotMessage, url: string): Promise<void> {
+    const { memberId, clusterId, snapshots } = this.#options;
+    const { signal } = this.#stopping;
+    let isDelivered = false;
+    try {
+      const outgoing = await snapshots.open(message.snapshot.data);
+      const snapshot = { ...message, snapshot: { ...message.snapshot, data: outgoing.messageData } };
+      const hello: RaftHello = { purpose: 'snapshot', clusterId, from: memberId, to: message.to, snapshot };
+      try {
+        signal.throwIfAborted();
+        await sendTransfer(this.#process, url, hello, outgoing.chunks, () => outgoing.sha256());
+      } finally {
+        await outgoing.release();
+      }
+      isDelivered = true;
+    } catch (error) {
+      this.#process.host.world.note(this.#process.host.name, `failed to send a snapshot: ${error}`);
+      if (!signal.aborted) this.#options.reportUnreachable(message.to);
+      await pause(this.#process.clock, SNAPSHOT_RETRY_MS, signal).catch(() => {});
+    }
+    if (!signal.aborted) this.#options.reportSnapshot(message.to, isDelivered);
+  }
+
+  #receiveSnapshot(socket: Socket, message: SnapshotMessage): Promise<void> {
+    return receiveTransfer(socket, async (chunks, sha256) => {
+      const data = await this.#options.snapshots.receive(message, chunks, sha256);
+      this.#stopping.signal.throwIfAborted();
+      this.#options.receive({ ...message, snapshot: { meta: message.snapshot.meta, data } });
+    });
+  }
+
+  #track(transfer: Promise<void>): void {
+    this.#transfers.add(transfer);
+    void transfer.then(() => this.#transfers.delete(transfer));
+  }
+}

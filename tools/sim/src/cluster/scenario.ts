@@ -1,0 +1,99 @@
+import { election, health, kontiki, lock, rpc, type ServiceDefinition } from '@kontiki/proto';
+import { compareMembers, readEverywhere } from '../checks/equal-members.js';
+import {
+  checkCleanStop,
+  checkHealthyMajority,
+  leftOver,
+  missingForRecovery,
+  RECOVERY_BOUND_MS,
+} from '../checks/liveness.js';
+import { drawWorkloads } from '../workloads/draw.js';
+import { onCall } from '../workloads/operator.js';
+import { createUsers } from '../workloads/users.js';
+import { User, type Workload } from '../workloads/workload.js';
+import { FAULTS, MAX_DRIFT } from '../world/faults.js';
+import type { Scenario } from '../world/scenario.js';
+import { Schedule } from '../world/schedule.js';
+import { BRANCHES, OBSERVED_BRANCHES } from './branches.js';
+import { Cluster } from './cluster.js';
+import { dataFaults } from './data-faults.js';
+import { drawSettings } from './settings.js';
+
+const SERVICES: readonly ServiceDefinition[] = [
+  ...[rpc.KVDefinition, rpc.WatchDefinition, rpc.LeaseDefinition, rpc.ClusterDefinition, rpc.MaintenanceDefinition],
+  ...[rpc.AuthDefinition, lock.LockDefinition, election.ElectionDefinition, health.HealthDefinition],
+  kontiki.RebuildsDefinition,
+];
+
+/** Whole members with their users: faults of all kinds, then faults of a minority, then none. */
+export const CLUSTER: Scenario = {
+  labels: [
+    ...Object.keys({ ...FAULTS, ...dataFaults(undefined as never) }).map((kind) => `fault ${kind}`),
+    ...SERVICES.flatMap(({ methods }) => Object.values(methods).map(({ path }) => `call ${path}`)),
+    ...[...BRANCHES.values(), ...OBSERVED_BRANCHES].map((branch) => `branch ${branch}`),
+  ],
+
+  async run(world, plan) {
+    const schedule = new Schedule(world, { ...FAULTS, ...dataFaults(() => cluster) }, plan);
+    const clocksDrift = schedule.plans('clock drift');
+    const drawn = drawSettings(world.randomFor('settings'));
+    const settings = { ...drawn, voters: plan.members ?? drawn.voters };
+    const workloads = [...drawWorkloads(world.randomFor('workloads'), clocksDrift)].filter(([id]) => schedule.has(id));
+    const cluster: Cluster = new Cluster(world, settings, schedule.conditions, clocksDrift ? 1 - 3 * MAX_DRIFT : 1);
+    world.note('flags', settings.flags.join(' '));
+    const recover = (): Promise<void> => world.await('recovery', RECOVERY_BOUND_MS, () => missingForRecovery(cluster));
+    await recover();
+
+    const [changing, working, onDuty] = [new AbortController(), new AbortController(), new AbortController()];
+    const keeper = new User(cluster, 'on-call', onDuty.signal);
+    if (workloads.some(([id]) => id === 'admin' || id === 'guest')) {
+      await world.settle('recovery', 30_000, 'adding users', createUsers(cluster.connect(keeper.process)));
+      cluster.hasUsers = true;
+    }
+    const users = workloads.map(
+      ([id]) => new User(cluster, id, (id === 'operator' || id === 'runbook' ? changing : working).signal),
+    );
+    const start = (workload: Workload, user: User): Promise<void> =>
+      workload(user).catch((error: unknown) => world.fail('no crash', `${user.name} has failed: ${error}`, error));
+    const work = Promise.all(users.map((user, i) => start(workloads[i]![1], user)));
+    void start((user) => onCall(user, () => working.signal.aborted), keeper);
+    await schedule.runChaos(() => cluster.leader?.host);
+
+    changing.abort();
+    await checkHealthyMajority(cluster, schedule);
+
+    world.note('phase', 'all faults have ended');
+    working.abort();
+    await world.settle('calls end', RECOVERY_BOUND_MS, 'a workload', work);
+    await recover();
+    await world.settle('recovery', 30_000, 'a call to each member', readEverywhere(keeper));
+    await world.await('watches', 30_000, () => {
+      const missing = [...cluster.checks.calls.watchStreams].map((stream) => stream.missing);
+      return [...missing, ...users.flatMap(({ expectations }) => expectations.map((check) => check()))].find(Boolean);
+    });
+
+    world.note('phase', 'the clients leave');
+    await recover();
+    onDuty.abort();
+    await world.settle(
+      'calls end',
+      30_000,
+      'closing the clients',
+      Promise.all(cluster.clients.map((each) => each.close())),
+    );
+    await checkRest(cluster);
+  },
+};
+
+async function checkRest(cluster: Cluster): Promise<void> {
+  const { world, checks } = cluster;
+  await world.await('calls end', 0, () => [...checks.calls.open.values()].map((call) => `${call} is open`)[0]);
+  checks.calls.keyCalls.checkAtMostOnce();
+  await world.await('leases', 30_000, () => [...checks.model.leases].map((id) => `lease ${id} has not expired`)[0]);
+  await world.await('no leak', 30_000, () =>
+    cluster.members.map((each) => leftOver(cluster.hostOf(each))).find(Boolean),
+  );
+  await world.await('recovery', RECOVERY_BOUND_MS, () => missingForRecovery(cluster));
+  await world.settle('equal members', 30_000, 'a comparison', compareMembers(cluster));
+  await checkCleanStop(cluster);
+}

@@ -1,0 +1,31 @@
+import { chance } from '@kontiki/sim';
+import type { Random } from '@kontiki/std';
+import { backup } from './backup.js';
+import { keyRequests, typedPuts } from './keys.js';
+import { leases, lockServices, recipes } from './leases.js';
+import { maintenance } from './maintenance.js';
+import { operator } from './operator.js';
+import { administration, guest } from './users.js';
+import { typedWatch, watchRequests } from './watches.js';
+import type { Workload } from './workload.js';
+
+/** @returns the workloads of a run, by the names of their users. A few, so that each of them gets far */
+export function drawWorkloads(random: Random, clocksDrift: boolean): ReadonlyMap<string, Workload> {
+  const holder: Workload = (user) => recipes(user, clocksDrift);
+  /** Each group is in so many of a thousand runs. */
+  const groups: readonly (readonly [perMille: number, Readonly<Record<string, Workload>>])[] = [
+    [1000, { keys1: keyRequests }],
+    [350, { keys2: keyRequests }],
+    [350, { puts: typedPuts }],
+    [400, { watches: watchRequests }],
+    [250, { watch: typedWatch }],
+    [350, { leases }],
+    [250, { holder1: holder, holder2: holder }],
+    [150, { candidate1: lockServices, candidate2: lockServices }],
+    [200, { admin: administration, guest }],
+    [300, { runbook: maintenance }],
+    [400, { operator }],
+    [80, { backup }],
+  ];
+  return new Map(groups.flatMap(([perMille, users]) => (chance(random, perMille) ? Object.entries(users) : [])));
+}

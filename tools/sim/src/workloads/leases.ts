@@ -1,0 +1,118 @@
+import type { Lease } from '@kontiki/client';
+import { election as elections, lock } from '@kontiki/client/recipes';
+import { election, lock as locks } from '@kontiki/proto';
+import { between, chance, pick } from '@kontiki/sim';
+import { fromLatin1 } from '@kontiki/std';
+import type { Cluster } from '../cluster/cluster.js';
+import { attempt, call, callStream, type User } from './workload.js';
+
+const LOCK = locks.LockDefinition.methods;
+const ELECTION = election.ElectionDefinition.methods;
+
+/** Leases that are renewed for a while, and then revoked or left to expire. */
+export async function leases(user: User): Promise<void> {
+  const { random, cluster } = user;
+  const client = user.connect();
+  const held: Lease[] = [];
+  await user.repeat(1200, async () => {
+    const kind = held.length === 0 ? 0 : random.int(6);
+    if (kind < 2 && held.length < 4) {
+      const lease = await client.lease({ ttl: 1000 * between(random, 1, 3), keepAlive: chance(random, 800) });
+      held.push(lease);
+      lease.signal.addEventListener('abort', () => {
+        if (held.includes(lease)) cluster.world.count('branch lease lost');
+      });
+      return client.put(`l/${random.int(3)}`, user.uniqueValue(), { lease });
+    }
+    if (kind < 4) return pick(random, held).status({ keys: true });
+    if (kind < 5) return client.leases.list();
+    const lease = held.shift()!;
+    await lease.revoke();
+    if (!lease.signal.aborted) cluster.world.fail('leases', `the holder of the revoked lease ${lease.id} is not told`);
+    return undefined;
+  });
+}
+
+interface Holder {
+  readonly user: string;
+  readonly signal: AbortSignal;
+  readonly fencingToken: number;
+}
+
+/** The last holder of each name. */
+const holders = new WeakMap<Cluster, Map<string, Holder & { isReleased: boolean }>>();
+
+/**
+ * The locks and elections of the typed client. Whoever has not been told of the loss of a lock is its only holder, as
+ * long as the clocks have one rate; fencing tokens grow in any case.
+ */
+export async function recipes(user: User, clocksDrift: boolean): Promise<void> {
+  const { random, cluster } = user;
+  const { world } = cluster;
+  const client = user.connect();
+  const last = holders.get(cluster) ?? new Map();
+  holders.set(cluster, last);
+  await user.repeat(500, async () => {
+    const name = chance(random, 700) ? 'lock' : 'office';
+    const options = { ttl: 1000 * between(random, 1, 3), signal: user.signal };
+    const held = await (name === 'lock'
+      ? lock(client, name, options)
+      : elections(client, name).campaign(user.name, options));
+    const holder = { user: user.name, signal: held.signal, fencingToken: held.fencingToken, isReleased: false };
+    const before = last.get(name);
+    if (!held.signal.aborted) {
+      last.set(name, holder);
+      if (before?.isReleased === false && before.signal.aborted) world.count('branch lock taken over');
+      const isShared = before?.isReleased === false && !before.signal.aborted;
+      if (!clocksDrift && (isShared || holder.fencingToken <= (before?.fencingToken ?? 0))) {
+        world.fail(
+          'one holder',
+          `${user.name} holds ${name} with the token ${held.fencingToken}, and so does ${before.user}`,
+        );
+      }
+    }
+    await user.think(pick(random, [300, 4000]));
+    await attempt(
+      client
+        .txn()
+        .if(() => [held.isHeld])
+        .then((op) => [op.put(`fenced/${name}`, String(held.fencingToken))])
+        .commit(),
+    );
+    holder.isReleased = true;
+    await held[Symbol.asyncDispose]();
+  });
+  user.expectations.push(() => {
+    for (const { now, before } of cluster.checks.model.keys.changes.flat()) {
+      if (!now.key.startsWith('fenced/') || Number(now.value) >= Number(before?.value ?? 0)) continue;
+      world.fail('one holder', `${now.key} is written with the token ${now.value} after ${before!.value}`);
+    }
+    return undefined;
+  });
+}
+
+/** The Lock and Election services of the server. Some leases end while their candidates wait. */
+export async function lockServices(user: User): Promise<void> {
+  const { random } = user;
+  const client = user.connect();
+  await user.repeat(400, async () => {
+    const lease = await client.lease({ ttl: 1000 * between(random, 1, 3), keepAlive: chance(random, 600) });
+    const waiting = { timeout: 6000, signal: user.signal };
+    try {
+      if (chance(random, 500)) {
+        const { key } = await call(client, LOCK.lock, { name: fromLatin1('served-lock'), lease: lease.id }, waiting);
+        await user.think(3000);
+        return await call(client, LOCK.unlock, { key });
+      }
+      const [name, value] = [fromLatin1('served-office'), fromLatin1(user.name)];
+      const { leader } = await call(client, ELECTION.campaign, { name, value, lease: lease.id }, waiting);
+      await call(client, ELECTION.proclaim, { leader, value });
+      await call(client, ELECTION.leader, { name });
+      await callStream(user, client, ELECTION.observe, { name }, 1);
+      await user.think(3000);
+      return await call(client, ELECTION.resign, { leader });
+    } finally {
+      await attempt(lease.revoke());
+    }
+  });
+}

@@ -1,0 +1,110 @@
+import type { Client } from '@kontiki/client';
+import { isRunning, type Member } from '@kontiki/cluster';
+import { kontiki, rpc } from '@kontiki/proto';
+import { chance, pick } from '@kontiki/sim';
+import { messageOf } from '@kontiki/std';
+import type { Cluster } from '../cluster/cluster.js';
+import type { MemberHost } from '../cluster/member-host.js';
+import { attempt, call, type User } from './workload.js';
+
+const CLUSTER = rpc.ClusterDefinition.methods;
+const { start: START_REBUILD } = kontiki.RebuildsDefinition.methods;
+const MAX_HOSTS = 6;
+
+/** The options for a call to any voter of this moment. */
+function anyVoter({ cluster, random }: User): { endpoint: string; timeout: number } {
+  return { endpoint: cluster.hostOf(pick(random, cluster.voters)).clientUrl, timeout: 4000 };
+}
+
+/**
+ * Adds, promotes, removes and rebuilds members, one at a time. A call without an answer may still take effect, so it is
+ * repeated until the change has happened or is refused.
+ */
+export async function operator(user: User): Promise<void> {
+  const { random, cluster } = user;
+  const client = user.connect();
+  await user.repeat(pick(random, [1500, 4000]), async () => {
+    const isBusy = cluster.checks.roster.rebuilds.some(isRunning) || cluster.hosts.some((host) => host.damagedId);
+    if (isBusy) return;
+    const member = pick(random, cluster.members);
+    const host = cluster.hostOf(member);
+    const isGone = (): boolean => cluster.members.every(({ id }) => id !== member.id);
+    const kind = cluster.voters.length < 3 && chance(random, 700) ? 0 : random.int(10);
+    if (kind < 3) return add(user, client);
+    if (kind < 4) return call(client, CLUSTER.memberUpdate, { ID: member.id, peerURLs: [...member.peerUrls] });
+    if (kind < 8 && member.isLearner && !host.isReplica) {
+      return call(client, CLUSTER.memberPromote, { ID: member.id }, anyVoter(user));
+    }
+    // The last but one voter may end before the other one has learnt of the removal, which raft does not survive.
+    if (!member.isLearner && cluster.voters.length < 3) return;
+    const isRebuild = kind < 8;
+    await change(user, `${isRebuild ? 'rebuilds' : 'removes'} ${host.name}`, isGone, () =>
+      call(client, isRebuild ? START_REBUILD : (CLUSTER.memberRemove as never), { ID: member.id }, anyVoter(user)),
+    );
+  });
+}
+
+async function add(user: User, client: Client): Promise<void> {
+  const { cluster, random } = user;
+  if (cluster.hosts.length >= MAX_HOSTS + Math.max(0, cluster.settings.voters - 3)) return;
+  const role = pick(random, ['voter', 'learner', 'learner to be promoted', 'replica']);
+  const host = cluster.addHost(() => cluster.joinFlags());
+  host.isReplica = role === 'replica';
+  host.host.isDisabled = true;
+  const request = { peerURLs: [host.peerUrl], isLearner: role !== 'voter', autoPromote: role.endsWith('promoted') };
+  const isAdded = (): boolean => memberAt(cluster, host) !== undefined;
+  await change(user, `adds ${host.name} as a ${role}`, isAdded, () =>
+    call(client, CLUSTER.memberAdd, request, anyVoter(user)),
+  );
+}
+
+async function change(user: User, what: string, isDone: () => boolean, request: () => Promise<unknown>): Promise<void> {
+  const { cluster } = user;
+  cluster.world.note(user.name, what);
+  cluster.isChanging = true;
+  let isInDoubt = false;
+  while (!isDone() && !user.signal.aborted) {
+    const error = await request().then(() => '', messageOf);
+    if (error !== '') cluster.world.note(user.name, error);
+    const isRefused = /unhealthy cluster|not enough started|too many learner|Nothing was changed/.test(error);
+    if (isRefused && !isInDoubt) break;
+    isInDoubt = true;
+    await user.think(700);
+  }
+  cluster.isChanging = isInDoubt && !isDone();
+}
+
+function memberAt({ members }: Cluster, { peerUrl }: MemberHost): Member | undefined {
+  return members.find(({ peerUrls }) => peerUrls[0] === peerUrl);
+}
+
+/**
+ * The duties that keep a cluster able to recover, in every run and until its end: starts the members that were added,
+ * and rebuilds damaged ones.
+ */
+export async function onCall(user: User, isOver: () => boolean): Promise<void> {
+  const { cluster } = user;
+  const client = cluster.connect(user.process);
+  const rebuilding = new Set<MemberHost>();
+  await user.repeat(500, async () => {
+    for (const each of cluster.hosts) {
+      const { host, damagedId } = each;
+      const member = memberAt(cluster, each);
+      if (member === undefined) continue;
+      if (member.id === damagedId) {
+        const isNoticed = each.member === undefined || each.member.trouble.has('corruption') || isOver();
+        if (!isNoticed || rebuilding.has(each)) continue;
+        rebuilding.add(each);
+        const calling = call(client, START_REBUILD, { ID: damagedId }, anyVoter(user));
+        void attempt(calling).then(() => rebuilding.delete(each));
+      } else if (host.isDisabled || (damagedId !== undefined && each.hasCrashed)) {
+        cluster.world.note(user.name, `starts ${each.name} with empty data`);
+        host.end('kill');
+        host.machine.disk.wipe();
+        each.clusterFlags = () => cluster.joinFlags();
+        [each.damagedId, each.hasCrashed, host.isDisabled] = [undefined, false, false];
+        host.start();
+      }
+    }
+  });
+}

@@ -1,0 +1,111 @@
+import { Machine, ProcessLifetime, type SimProcess } from '@kontiki/sim';
+import { AssertionError, type SeededRandom } from '@kontiki/std';
+import type { Socket } from './socket.js';
+import type { World } from './world.js';
+
+/** A running program. */
+export interface Process extends SimProcess {
+  readonly host: Host;
+  /** What accepts connections, by port. */
+  readonly listeners: Map<number, (socket: Socket) => void>;
+  readonly sockets: Set<Socket>;
+  /** A call of its disk has failed or found no space, so it may end by itself. */
+  hasDiskFailed: boolean;
+}
+
+/** Faults hit members and proxies in every way, and clients through their network only. */
+export type HostKind = 'member' | 'proxy' | 'client';
+
+/** A machine with a supervisor, which starts its program again whenever that ends. */
+export class Host {
+  readonly world: World;
+  readonly name: string;
+  readonly kind: HostKind;
+  readonly machine: Machine;
+  readonly random: SeededRandom;
+  process: Process | undefined;
+  /** Runs while the machine has power. It delivers packets, and refuses connections for which there is no process. */
+  kernel: ProcessLifetime;
+  /** The hosts whose connections are refused, as by a firewall. */
+  readonly refused: Set<Host> = new Set();
+  /** A fault keeps the program from being started. */
+  isHeldDown = false;
+  /** The program is not wanted: it is removed from its cluster, or waits for an operator. */
+  isDisabled = false;
+  /** Called when a process has been created, before its program runs. */
+  onBoot: ((process: Process) => void) | undefined;
+  readonly #program: (process: Process) => void;
+
+  constructor(world: World, name: string, kind: HostKind, program: (process: Process) => void = () => {}) {
+    this.world = world;
+    this.name = name;
+    this.kind = kind;
+    this.random = world.randomFor(`host ${name}`);
+    this.machine = new Machine(name, world.simulation.timeline, this.random.split());
+    this.kernel = this.#switchOn();
+    this.#program = program;
+    world.hosts.set(name, this);
+  }
+
+  /** Starts the program, unless it runs or is not to run. */
+  start(): void {
+    if (this.process !== undefined || this.isHeldDown || this.isDisabled) return;
+    if (!this.kernel.alive) this.kernel = this.#switchOn();
+    const process = { ...this.machine.boot(), host: this, listeners: new Map(), sockets: new Set<Socket>() };
+    this.process = { ...process, hasDiskFailed: false };
+    this.world.record('start', this.name);
+    this.onBoot?.(this.process);
+    this.#program(this.process);
+  }
+
+  /** Ends the process, if one runs. The supervisor starts the next one soon. */
+  end(how: 'kill' | 'power cut', reason: string = how): void {
+    const { process } = this;
+    this.process = undefined;
+    this.machine.disk.clearIntercept();
+    if (how === 'kill') this.machine.kill();
+    else {
+      this.machine.powerCut();
+      this.kernel.end();
+    }
+    if (process === undefined) return;
+    for (const socket of [...process.sockets]) socket.close();
+    this.world.note(this.name, `ends: ${reason}`);
+    this.world.after(20 + this.random.int(600), () => this.start());
+  }
+
+  /**
+   * The program has ended with an error.
+   * @param isExplained  whether something else than its disk justifies that. Nothing justifies a bug
+   */
+  crash(process: Process, error: unknown, isExplained = false): void {
+    if (!process.life.alive) return;
+    const causes = causesOf(error);
+    const text = causes.join(' <- ');
+    const isBug = causes.some((cause) => BUGS.some((kind) => cause instanceof kind));
+    const hasNoSpace = /ENOSPC|is full/.test(text);
+    if (isBug || !(isExplained || process.hasDiskFailed || hasNoSpace)) {
+      this.world.fail('no crash', `${this.name} has ended: ${text}`, error);
+    }
+    this.end('kill', text);
+  }
+
+  #switchOn(): ProcessLifetime {
+    const kernel = new ProcessLifetime(this.world.simulation.timeline);
+    this.world.simulation.network.attach(this.name, kernel, (packet) => packet());
+    return kernel;
+  }
+}
+
+const BUGS = [AssertionError, TypeError, RangeError, ReferenceError];
+
+function causesOf(error: unknown): readonly unknown[] {
+  return error instanceof Error && error.cause !== undefined ? [error, ...causesOf(error.cause)] : [error];
+}
+
+/** Starts a machine whose program is the caller. */
+export function startClientProcess(world: World, name: string): Process {
+  const host = new Host(world, name, 'client');
+  host.start();
+  return host.process!;
+}

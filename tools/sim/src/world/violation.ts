@@ -1,0 +1,38 @@
+/** The rules that a run can break. Mutants and the timeline name them. */
+export type Rule =
+  // Raft.
+  | 'election safety'
+  | 'one vote per term'
+  | 'log matching'
+  | 'leader completeness'
+  | 'state machine safety'
+  | 'durable before visible'
+  | 'durable after restart'
+  // What clients see.
+  | 'reference model'
+  | 'linearizability'
+  | 'at most once'
+  | 'watches'
+  | 'leases'
+  | 'one holder'
+  | 'permissions'
+  | 'exact restore'
+  // The cluster.
+  | 'one cluster'
+  | 'equal members'
+  | 'no crash'
+  // Liveness.
+  | 'healthy majority'
+  | 'recovery'
+  | 'calls end'
+  | 'no leak';
+
+export class Violation extends Error {
+  override readonly name = 'Violation';
+  readonly rule: Rule;
+
+  constructor(rule: Rule, message: string, options?: ErrorOptions) {
+    super(message, options);
+    this.rule = rule;
+  }
+}
