@@ -891,9 +891,6 @@ importers:
       '@kontiki/raft':
         specifier: workspace:^
         version: link:../../packages/raft
-      '@kontiki/rafthttp':
-        specifier: workspace:^
-        version: link:../../packages/rafthttp
       '@kontiki/rules':
         specifier: workspace:^
         version: link:../../packages/rules

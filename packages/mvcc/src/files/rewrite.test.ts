@@ -88,11 +88,13 @@ it('keeps the versions of the commit that completes a segment, however long the 
   const options = { clock: new ManualClock(), segmentBytes: 4096 };
   const backend = await openMemoryBackend(options, disk);
   const { history } = backend;
-  history.add(2, 0, false, 5000);
-  history.drop(1);
-  // Starts the timer after which garbage is collected.
+  for (let ordinal = 1; ordinal <= 30; ordinal++) history.add(ordinal + 1, 0, false, 100);
   await backend.commit();
-  history.add(3, 0, false, 10).fill(2);
+  for (let ordinal = 1; ordinal <= 30; ordinal++) history.drop(ordinal);
+  history.add(32, 0, false, 1000);
+  // Fills the segment, and starts the timer after which garbage is collected.
+  await backend.commit();
+  history.add(33, 0, false, 10).fill(2);
   const created = new Deferred<void>();
   disk.before = ({ kind, path }) => (kind === 'datasync' && path.includes('00000002') ? created.promise : undefined);
   const committed = backend.commit();
@@ -103,6 +105,6 @@ it('keeps the versions of the commit that completes a segment, however long the 
   expect(backend.sizeBytes()).toBeLessThan(4096);
   await backend.close();
   const reopened = await openMemoryBackend(options, disk);
-  expect([...reopened.history.read(2)]).toEqual(Array(10).fill(2));
+  expect([...reopened.history.read(32)]).toEqual(Array(10).fill(2));
   await reopened.close();
 });
