@@ -27,6 +27,7 @@ describe('the README', () => {
       APPLY_FAILED: true,
       COMMAND_TOO_LARGE: true,
       MEMBER_REMOVED: true,
+      RESULT_UNKNOWN: true,
     };
     for (const each of Object.keys(codes)) expect(readme).toMatch(new RegExp(`\\n\\| \`${each}\` +\\|`));
   });

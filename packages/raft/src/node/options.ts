@@ -54,7 +54,7 @@ export interface RaftNodeOptions<Result> extends NodeDriverOptions {
   readonly cluster?: string;
   /** Default: connections are neither encrypted nor authenticated, so the network must be private. */
   readonly tls?: TransportTls;
-  /** Time during which a call is repeated if there is no leader, or it changes. Default 10,000. */
+  /** Time limit of a call, which is repeated while there is no leader, or it changes. Default 10,000. */
   readonly timeoutMs?: number;
   /** Maximum size of a command. Default 16 MiB. */
   readonly maxCommandBytes?: number;

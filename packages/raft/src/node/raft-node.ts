@@ -1,8 +1,8 @@
-import { checkBytes, Deferred, noopLogger, pause } from '@kontiki/std';
+import { checkBytes, Deferred, noopLogger } from '@kontiki/std';
 import { nodeFileSystem, systemClock, systemRandom } from '@kontiki/std/node';
 import { RaftDriver } from '../driver/driver.js';
 import { eventLoop } from '../driver/scheduler.js';
-import { RaftError } from '../errors.js';
+import { RaftError, type RaftErrorCode } from '../errors.js';
 import type { ChangeStep } from '../membership/change.js';
 import { resolveOptions } from '../options.js';
 import type { RaftStatus } from '../status.js';
@@ -12,6 +12,7 @@ import { encodeCommand, NodeStateMachine, proposalId } from './node-state-machin
 import { NodeStorage } from './node-storage.js';
 import type { NodePorts, NodeTransport, RaftNodeOptions } from './options.js';
 import { PendingCommands } from './pending-commands.js';
+import { type Attempt, repeatUntilTimeout } from './repeat-until-timeout.js';
 import { parseAddress } from './sockets.js';
 import { TcpTransport } from './tcp-transport.js';
 
@@ -28,11 +29,7 @@ export interface NodeMember {
   readonly learner: boolean;
 }
 
-/** Errors after which a call is repeated, because it may succeed soon. */
-const RETRIED: ReadonlySet<string> = new Set(['NO_LEADER', 'LEADER_CHANGED', 'PROPOSAL_TIMED_OUT', 'CHANGE_PENDING']);
 const NOTHING = new Uint8Array(0);
-/** Until another change of the members is tried again. */
-const CHANGE_RETRY_MS = 10;
 
 const SYSTEM: NodePorts = {
   fileSystem: nodeFileSystem,
@@ -160,6 +157,7 @@ export class RaftNode<Result> {
   readonly #end = new Deferred<'closed' | 'removed'>();
   /** Removed members whose connections are still open. */
   readonly #leaving = new Set<NodeId>();
+  readonly #leadership = { hasLeader: false, changes: 0 };
   #stopping: Promise<void> | undefined;
 
   /** @internal Use {@link startRaftNode}. */
@@ -193,6 +191,11 @@ export class RaftNode<Result> {
       random: ports.random,
       scheduler: ports.scheduler,
       ...(logger !== undefined && { logger }),
+      onState: (state) => {
+        this.#leadership.hasLeader = state.leader !== 0n;
+        if (this.#leadership.hasLeader) this.#leadership.changes++;
+        options.onState?.(state);
+      },
       onFatal: (error) => this.#stop(() => this.#end.reject(error)),
     });
     transport.attach(this.#driver);
@@ -220,13 +223,13 @@ export class RaftNode<Result> {
     const { commands } = this.#parts;
     const { id, result } = commands.add();
     const data = encodeCommand(id, command);
-    const propose = async (): Promise<void> => {
-      if (commands.isPending(id)) await this.#driver.propose(proposalId(id), data, signal);
+    const propose: Attempt<void> = async (aborted) => {
+      if (commands.isPending(id)) await this.#driver.propose(proposalId(id), data, aborted);
       if (!commands.isPending(id)) return;
       // What was applied here was a copy.
       throw new RaftError('RESULT_UNKNOWN', 'the command is applied, but this member got it within a snapshot');
     };
-    this.#retry(propose, signal).catch((error: unknown) => commands.reject(id, error));
+    this.#call(propose, 'PROPOSAL_TIMED_OUT', signal).catch((error: unknown) => commands.reject(id, error));
     return result;
   }
 
@@ -236,7 +239,7 @@ export class RaftNode<Result> {
    * @throws RaftError NO_LEADER, LEADER_CHANGED, TOO_MANY_WAITING, STOPPED; the error of `query`
    */
   async read<T>(query: () => T, { signal }: CallOptions = {}): Promise<T> {
-    await this.#retry(() => this.#reachReadIndex(signal), signal);
+    await this.#call((aborted) => this.#reachReadIndex(aborted), 'NO_LEADER', signal);
     return query();
   }
 
@@ -255,7 +258,7 @@ export class RaftNode<Result> {
     checkNodeId(id);
     if (address === '' && this.#addressOf(id) === undefined) {
       // This member may not have applied yet that it was added as a learner.
-      await this.#retry(() => this.#reachReadIndex(options?.signal), options?.signal);
+      await this.read(() => {}, options);
       if (this.#addressOf(id) === undefined) {
         const remedy = 'pass its address, or add it as a learner first';
         throw new RaftError('INVALID_CHANGE', `member ${id} is unknown, and nobody could reach it: ${remedy}`);
@@ -344,7 +347,11 @@ export class RaftNode<Result> {
       step,
       context: Buffer.from(address),
     } as const;
-    const effective = await this.#retry(() => this.#driver.proposeChange(change.id, change, signal), signal);
+    const effective = await this.#call(
+      (aborted) => this.#driver.proposeChange(change.id, change, aborted),
+      'PROPOSAL_TIMED_OUT',
+      signal,
+    );
     if (effective === true) return;
     throw new RaftError(
       'INVALID_CHANGE',
@@ -359,29 +366,21 @@ export class RaftNode<Result> {
   }
 
   async #catchUp(): Promise<void> {
-    await this.#retry(() => this.#reachReadIndex(), undefined, Number.POSITIVE_INFINITY);
+    const { clock } = this.#parts.ports;
+    const forEver = {
+      clock,
+      timeoutMs: Number.POSITIVE_INFINITY,
+      timedOut: 'NO_LEADER',
+      leadership: this.#leadership,
+    } as const;
+    await repeatUntilTimeout(() => this.#reachReadIndex(), forEver);
   }
 
-  /** Repeats a call while it fails for lack of a leader. */
-  async #retry<T>(
-    call: () => Promise<T>,
-    signal: AbortSignal | undefined,
-    timeoutMs: number = this.#options.timeoutMs ?? 10_000,
-  ): Promise<T> {
-    signal?.throwIfAborted();
-    const deadlineMs = this.#parts.ports.clock.monotonic() + timeoutMs;
-    let accepted: RaftError | undefined;
-    for (;;) {
-      try {
-        return await call();
-      } catch (error) {
-        if (!(error instanceof RaftError && RETRIED.has(error.code))) throw error;
-        // An earlier leader may have accepted it.
-        if (error.code !== 'NO_LEADER') accepted = error;
-        if (this.#parts.ports.clock.monotonic() >= deadlineMs) throw accepted ?? error;
-        if (error.code === 'CHANGE_PENDING') await pause(this.#parts.ports.clock, CHANGE_RETRY_MS);
-      }
-    }
+  /** Repeats a call while it fails for lack of a leader, and ends it at the timeout. */
+  #call<T>(attempt: Attempt<T>, timedOut: RaftErrorCode, signal: AbortSignal | undefined): Promise<T> {
+    const { timeoutMs = 10_000 } = this.#options;
+    const { clock } = this.#parts.ports;
+    return repeatUntilTimeout(attempt, { clock, timeoutMs, signal, timedOut, leadership: this.#leadership });
   }
 
   /** @param report settles `closed` */
