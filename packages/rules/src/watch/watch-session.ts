@@ -165,7 +165,7 @@ export class WatchSession implements WatchConsumer {
     } catch (error) {
       return this.#rejectCreate(errorText(error));
     }
-    this.#create(request);
+    if (!this.#ended) this.#create(request);
   }
 
   #create(request: rpc.WatchCreateRequest): void {
