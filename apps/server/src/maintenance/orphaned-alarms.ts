@@ -16,6 +16,8 @@ export interface OrphanedAlarmsOptions {
   readonly clusterTrouble: ClusterTrouble;
   readonly database: Database;
   readonly quota: Quota;
+  /** Whether the log of a member follows that of the leader. */
+  keepsUp(id: bigint): Promise<boolean>;
   /** `--nospace-recovery`. */
   readonly recoversFromNoSpace: boolean;
   readonly clock: Clock;
@@ -25,8 +27,9 @@ export interface OrphanedAlarmsOptions {
 const INTERVAL_MS = 1000;
 
 /**
- * Ends alarms that would stop the cluster for a member that is gone: all of a removed member, and NOSPACE of one that
- * does not respond while a majority has space. If that one returns and still has a reason, it raises the alarm again.
+ * Ends alarms that their member cannot end itself: all of a removed member, and, while a majority has space, NOSPACE of
+ * one that does not respond or cannot follow the log. If that one returns and still has a reason, it raises the alarm
+ * again.
  */
 export function orphanedAlarms(options: OrphanedAlarmsOptions): LeaderTask {
   const { consensus, alarms, membership, clusterTrouble, database, quota, recoversFromNoSpace, clock, logger } =
@@ -36,21 +39,22 @@ export function orphanedAlarms(options: OrphanedAlarmsOptions): LeaderTask {
     // An id that never was a member's is an operator's choice.
     if (alarm !== NOSPACE || !recoversFromNoSpace || membership.member(memberID) === undefined) return undefined;
     if (!isClearlyBelowQuota(database.sizeBytes(), quota.limitBytes)) return undefined;
-    if ((await clusterTrouble.of(memberID)) !== undefined) return undefined;
+    const responds = (await clusterTrouble.of(memberID))?.includes('disk_stall') === false;
+    if (responds && (await options.keepsUp(memberID))) return undefined;
     const hasSpace = (await clusterTrouble.majority('low_space')) === 'healthy';
-    return hasSpace ? 'the member does not respond, and a majority has space' : undefined;
+    return hasSpace ? 'the member does not respond or is behind, and a majority has space' : undefined;
   };
   return new PeriodicLeaderTask({
     clock,
     logger,
     everyMs: INTERVAL_MS,
-    purpose: 'end the alarm of a member that is gone',
+    purpose: 'end the alarm of another member',
     async run(stillLeads) {
       for (const active of alarms.list(0)) {
         const reason = await reasonToEnd(active);
         if (!stillLeads()) return;
         if (reason === undefined) continue;
-        logger.info('ending the alarm of a member that is gone', { 'member-id': hexId(active.memberID), reason });
+        logger.info('ending an alarm that its member cannot end', { 'member-id': hexId(active.memberID), reason });
         await consensus.endAlarm(active.memberID, active.alarm);
       }
     },

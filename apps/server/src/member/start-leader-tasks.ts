@@ -49,6 +49,7 @@ export function startLeaderTasks(context: StartContext, member: MemberParts, lea
       corruptionCheck,
       orphanedAlarms({
         ...member,
+        keepsUp: async (id) => id === member.consensus.memberId || member.members.keepsUp(id),
         recoversFromNoSpace: options.clustering.recoversFromNoSpace === true,
         clock,
         logger: logger('cluster/alarms'),

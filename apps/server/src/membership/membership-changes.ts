@@ -140,22 +140,22 @@ export class MembershipChanges {
     const { membership, isReadReplica, troubleOf } = this.#options;
     const member = membership.member(id);
     // A learner that has the whole log may still be restoring a snapshot. It publishes its name after that.
-    if (member === undefined || !isStarted(member) || !(await this.#keepsUp(id))) return false;
+    if (member === undefined || !isStarted(member) || !(await this.keepsUp(id))) return false;
     return !(await isReadReplica(member).catch(() => true)) && (await troubleOf(id))?.length === 0;
   }
 
   /**
-   * Whether a learner has what is committed now within `maxLagMs`. A number of entries says nothing: behind a slow link
-   * ten of them can take minutes.
+   * On the leader: whether another member has what is committed now within `maxLagMs`. A number of entries says
+   * nothing: behind a slow link ten of them can take minutes.
    */
-  async #keepsUp(id: bigint): Promise<boolean> {
+  async keepsUp(id: bigint): Promise<boolean> {
     const { driver, clock, maxLagMs } = this.#options;
     const { commit } = driver.status();
     const deadlineMs = clock.monotonic() + maxLagMs;
     for (;;) {
-      const learner = driver.status().followers.find((follower) => follower.id === id);
-      if (learner === undefined) return false;
-      if (learner.match >= commit) return true;
+      const follower = driver.status().followers.find((each) => each.id === id);
+      if (follower === undefined) return false;
+      if (follower.match >= commit) return true;
       if (clock.monotonic() >= deadlineMs) return false;
       await pause(clock, LAG_POLL_MS);
     }

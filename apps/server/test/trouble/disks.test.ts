@@ -90,6 +90,16 @@ it('a leader whose disk is full leaves the writes to the others, and catches up 
   await acceptsWrites(leader);
 });
 
+it('the alarm of a member whose disk is too full to learn of it ends', async () => {
+  const [leader, other, full] = await startVoters(3);
+  full.disk.capacityBytes = 0;
+  await leader.put('big', new Uint8Array(MIB));
+  await expect.poll(() => troubleOf(full), PATIENCE).toEqual(['low_space']);
+  await leader.running.consensus.raiseAlarm(full.running.consensus.memberId, NOSPACE);
+  await acceptsWrites(other);
+  await leave(full, 500 * MIB);
+});
+
 it('a read replica with a smaller quota than the voters raises no alarm', async () => {
   const [leader] = await startVoters(1);
   const replica = await addReplica(leader, ['--quota-backend-bytes=20000']);
