@@ -1,3 +1,4 @@
+import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import LongestFirst from '@kontiki-tools/build/sequencer';
 import { defineConfig } from 'vitest/config';
@@ -36,6 +37,17 @@ const secondAttempts: readonly { readonly name: string; readonly description: st
   },
 ];
 
+/** Real processes: the built server, the real etcd where there is one. */
+const endToEnd = {
+  expect,
+  setupFiles,
+  testTimeout: 600_000,
+  hookTimeout: 60_000,
+  tags: secondAttempts.map((reason) => ({ ...reason, retry: 1 })),
+};
+/** It needs the whole machine. */
+const FLOOD = 'tools/nemesis/test/e2e/connection-flood.test.ts';
+
 export default defineConfig({
   test: {
     // All of them: on a machine with two, the default leaves one idle.
@@ -69,18 +81,16 @@ export default defineConfig({
       {
         ...shared,
         test: {
-          // Real processes: the built server, the real etcd where there is one.
+          ...endToEnd,
           name: 'e2e',
-          expect,
-          setupFiles,
           include: ['{apps,tools}/*/test/{e2e,compat}/**/*.test.ts'],
-          testTimeout: 600_000,
-          hookTimeout: 60_000,
-          tags: secondAttempts.map((reason) => ({ ...reason, retry: 1 })),
-          // After everything else, which takes all of the machine; these mostly wait.
+          exclude: [FLOOD, '**/node_modules/**'],
+          // After everything else, which takes all of the machine; these wait much of the time.
           sequence: { groupOrder: 1 },
+          maxWorkers: availableParallelism() + 1,
         },
       },
+      { ...shared, test: { ...endToEnd, name: 'alone', include: [FLOOD], sequence: { groupOrder: 2 } } },
     ],
   },
 });
