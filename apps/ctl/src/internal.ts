@@ -1,4 +1,8 @@
-/** For the simulator of this repository: backups without the command line. Not built, and not published. */
+/**
+ * For the simulator of this repository: backups without the command line. Not built, and not published.
+ *
+ * @packageDocumentation
+ */
 export { readCatalog } from './backup/catalog.js';
 export { listBackup } from './backup/listing.js';
 export { BackupReader } from './backup/read/backup-reader.js';

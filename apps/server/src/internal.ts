@@ -1,4 +1,8 @@
-/** For the simulator of this repository: the member without its process. Not built, and not published. */
+/**
+ * For the simulator of this repository: the member without its process. Not built, and not published.
+ *
+ * @packageDocumentation
+ */
 export type { ServerOptions } from './config/options.js';
 export { parseCommandLine } from './config/parse.js';
 export type { MemberLimits, MemberPorts, PeerOptions, PeerTransportPort } from './member/dependencies.js';

@@ -1,6 +1,6 @@
+import type { Note } from '../world/run.js';
 import type { Plan } from '../world/scenario.js';
 import type { Rule } from '../world/violation.js';
-import type { Note } from '../world/world.js';
 
 export const WORLDS = ['cluster', 'raft-node'] as const;
 export type WorldName = (typeof WORLDS)[number];

@@ -1,4 +1,4 @@
-import type { Note } from '../world/world.js';
+import type { Note } from '../world/run.js';
 import type { Batch } from './batch.js';
 import type { Job, Result } from './job.js';
 import { shrink } from './shrink.js';

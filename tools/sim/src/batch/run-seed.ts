@@ -1,5 +1,5 @@
-import { CLUSTER } from '../cluster/scenario.js';
-import { RAFT_NODE } from '../raft-node/scenario.js';
+import { CLUSTER } from '../scenarios/cluster.js';
+import { RAFT_NODE } from '../scenarios/raft-node.js';
 import type { Scenario } from '../world/scenario.js';
 import { World } from '../world/world.js';
 import type { Job, Result, WorldName } from './job.js';

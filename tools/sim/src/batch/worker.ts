@@ -3,7 +3,7 @@ import type { Bundle } from './bundle.js';
 import type { Job, Result, WorldName } from './job.js';
 
 /** Real time after which a run counts as an endless loop. */
-const PATIENCE_MS = Number(process.env['P'] ?? 120_000);
+const PATIENCE_MS = 300_000;
 
 /** A process that runs histories. It is started again if one of them ends it. */
 export class Worker implements Disposable {
@@ -34,8 +34,8 @@ export class Worker implements Disposable {
   }
 
   #ask<T>(message: object): Promise<T> {
-    // A large young generation: nearly everything dies with its run.
-    this.#child ??= fork(this.#bundle.path, { execArgv: ['--max-semi-space-size=64', '--min-semi-space-size=64'] });
+    // Without the loader of this process.
+    this.#child ??= fork(this.#bundle.path, { execArgv: [] });
     const child = this.#child;
     return new Promise<T>((resolve, reject) => {
       const timer = setTimeout(() => child.kill('SIGKILL'), PATIENCE_MS);

@@ -1,6 +1,5 @@
 import { election, lock, rpc } from '@kontiki/proto';
 import { toLatin1 } from '@kontiki/std';
-import type { CallObserver, ObservedCall } from '../cluster/grpc-channel.js';
 import type { World } from '../world/world.js';
 import { KEY_METHODS, KeyCalls } from './key-calls.js';
 import type { LeaseCallEnd, LeasePromises } from './lease-promises.js';
@@ -11,8 +10,14 @@ const LEASE = rpc.LeaseDefinition.methods;
 const { authenticate } = rpc.AuthDefinition.methods;
 const { campaign } = election.ElectionDefinition.methods;
 
+export interface ObservedCall {
+  sent(message: Uint8Array): void;
+  received(message: Uint8Array): void;
+  ended(error: string | undefined): void;
+}
+
 /** Sees every call of every client on the wire, whatever library or recipe has made it, and has it checked. */
-export class ClientCalls implements CallObserver {
+export class ClientCalls {
   readonly keyCalls: KeyCalls;
   /** The calls that have not ended, with their clients. */
   readonly open: Map<ObservedCall, string> = new Map();

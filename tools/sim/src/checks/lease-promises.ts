@@ -16,6 +16,8 @@ export class LeasePromises {
   constructor(world: Pick<World, 'fail' | 'nowMs'>, model: StoreModel, share: number) {
     this.#world = world;
     this.#share = share;
+    // A grant that is repeated after the end of the lease makes a new one.
+    model.onLeaseGrant = (id) => void this.#endedMs.delete(id);
     model.onLeaseEnd = (id) => {
       this.#endedMs.set(id, world.nowMs);
       this.#check(id, world.nowMs);
@@ -33,7 +35,8 @@ export class LeasePromises {
     const wasGone = this.#endedMs.has(id);
     return (ttlSeconds) => {
       if (ttlSeconds <= 0) return this.reportedGone(id, sentMs);
-      if (wasGone) this.#world.fail('leases', `a renewal of lease ${id} is confirmed that was sent after its end`);
+      if (wasGone && this.#endedMs.has(id))
+        this.#world.fail('leases', `a renewal of lease ${id} is confirmed that was sent after its end`);
       const untilMs = sentMs + ttlSeconds * 1000 * this.#share;
       this.#promisedUntilMs.set(id, Math.max(untilMs, this.#promisedUntilMs.get(id) ?? 0));
       const endedMs = this.#endedMs.get(id);

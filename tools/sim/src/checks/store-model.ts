@@ -35,6 +35,7 @@ export class StoreModel {
   readonly writes: Map<string, LoggedWrite[]> = new Map();
   /** The number of applied requests. */
   position = 0;
+  onLeaseGrant: (id: bigint) => void = () => {};
   onLeaseEnd: (id: bigint) => void = () => {};
   onRevision: (revision: number) => void = () => {};
   readonly #world: Pick<World, 'fail'>;
@@ -76,7 +77,9 @@ export class StoreModel {
     const { keys, leases } = this;
     const { leaseGrant, leaseRevoke, compaction } = request;
     if (leaseGrant !== undefined) {
-      if (this.#agrees(leases.has(leaseGrant.ID) ? ['LEASE_EXISTS'] : [], error)) leases.add(leaseGrant.ID);
+      if (!this.#agrees(leases.has(leaseGrant.ID) ? ['LEASE_EXISTS'] : [], error)) return;
+      leases.add(leaseGrant.ID);
+      this.onLeaseGrant(leaseGrant.ID);
     } else if (leaseRevoke !== undefined) {
       if (!this.#agrees(leases.has(leaseRevoke.ID) ? [] : ['LEASE_NOT_FOUND'], error)) return;
       const attached = keys.read(EVERYTHING).filter(({ lease }) => lease === leaseRevoke.ID);

@@ -28,8 +28,8 @@ export function errorsOf(keys: KeyModel, step: Step, hasLease: (id: bigint) => b
   }
   if (step.$case === 'requestDeleteRange') return [];
   const { lease, ignoreLease, ignoreValue } = step.value;
-  if ((ignoreLease || ignoreValue) && keys.read(spanOf(step.value)).length === 0) return ['KEY_NOT_FOUND'];
-  return lease === 0n || hasLease(lease) ? [] : ['LEASE_NOT_FOUND'];
+  const lacksKey = (ignoreLease || ignoreValue) && keys.read(spanOf(step.value)).length === 0;
+  return [...(lacksKey ? ['KEY_NOT_FOUND'] : []), ...(lease === 0n || hasLease(lease) ? [] : ['LEASE_NOT_FOUND'])];
 }
 
 /**

@@ -40,6 +40,10 @@ export class Cluster {
     const founders = [`--initial-cluster=${names.map((name) => `${name}=${peerUrlOf(name)}`).join()}`];
     for (const _ of names) this.addHost(() => founders).host.start();
     if (settings.hasProxy) new Host(world, 'proxy', 'proxy', (process) => this.#runProxy(process)).start();
+    world.onBranch(() => {
+      const blamed = this.hosts.find((each) => each.damagedId === undefined && each.member?.trouble.has('corruption'));
+      if (blamed !== undefined) world.fail('equal members', `${blamed.name} has sound data, and counts as corrupt`);
+    });
     world.lanes = () => this.hosts.map(({ lane }) => lane).join('');
   }
 

@@ -22,6 +22,13 @@ export function dataFaults(clusterOf: () => Cluster): Readonly<Record<string, Fa
       // Not in the zeros that the log has allocated.
       const bit = random.int(8 * (disk.contents(path).findLastIndex((byte) => byte !== 0) + 1) || 1);
       victim.damagedId = victim.id;
+      const files = paths.filter((each) => each.endsWith('.kvs'));
+      if (files.length > 1 && chance(random, 400)) {
+        const lost = pick(random, files);
+        void target.process?.fileSystem.remove(lost).catch(() => {});
+        target.end('kill');
+        return `${lost} is lost`;
+      }
       disk.flipBit(path, bit);
       if (chance(random, 300)) target.end('kill');
       return `bit ${bit} of ${path}`;

@@ -1,18 +1,9 @@
 import { type CallOptions, type ClientStream, GrpcCallError, StatusCode } from '@kontiki/grpc/client';
+import type { ClientCalls, ObservedCall } from '../checks/client-calls.js';
 import type { Process } from '../world/host.js';
 import { Inbox } from '../world/inbox.js';
 import { Socket } from '../world/socket.js';
 import { type ClientFrame, type ServerFrame, WINDOW_BYTES } from './grpc-frames.js';
-
-export interface ObservedCall {
-  sent(message: Uint8Array): void;
-  received(message: Uint8Array): void;
-  ended(error: string | undefined): void;
-}
-
-export interface CallObserver {
-  begin(client: string, path: string, token: string | undefined): ObservedCall;
-}
 
 interface Call {
   readonly responses: Inbox<Uint8Array>;
@@ -27,7 +18,7 @@ const LIMITS = { dialMs: 3000, silenceMs: 13_000 };
 export class GrpcChannel {
   readonly #process: Process;
   readonly #address: string;
-  readonly #observer: CallObserver | undefined;
+  readonly #observer: ClientCalls | undefined;
   readonly #calls = new Map<number, Call>();
   #socket: Socket<ClientFrame | ServerFrame> | undefined;
   /** Frames that wait for the connection. */
@@ -35,7 +26,7 @@ export class GrpcChannel {
   #nextId = 0;
   #isClosed = false;
 
-  constructor(process: Process, address: string, observer?: CallObserver) {
+  constructor(process: Process, address: string, observer?: ClientCalls) {
     this.#process = process;
     this.#address = address;
     this.#observer = observer;

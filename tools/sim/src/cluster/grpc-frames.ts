@@ -25,4 +25,4 @@ export interface ServerFrame {
 
 export const CLIENT_PORT = 2379;
 /** Bytes of a stream that may be sent and not taken yet. Small, so that slow readers hold up their streams. */
-export const WINDOW_BYTES = 8 * 1024;
+export const WINDOW_BYTES = 512;

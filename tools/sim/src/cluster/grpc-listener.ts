@@ -4,7 +4,7 @@ import { Deferred, pause } from '@kontiki/std';
 import { InProcessStreamCall, InProcessUnaryCall } from 'kontiki/internal';
 import type { Process } from '../world/host.js';
 import { Inbox } from '../world/inbox.js';
-import type { Socket } from '../world/socket.js';
+import { Socket } from '../world/socket.js';
 import { CLIENT_PORT, type ClientFrame, type ServerFrame, WINDOW_BYTES } from './grpc-frames.js';
 
 type Connection = Socket<ClientFrame | ServerFrame>;
@@ -26,10 +26,11 @@ export class GrpcListener {
   readonly #waiting: (() => void)[] = [];
   #methods: ReadonlyMap<string, Method> | undefined;
   #isClosing = false;
+  onEnd: (path: string, details: string) => void = () => {};
 
   constructor(process: Process) {
     this.#process = process;
-    process.listeners.set(CLIENT_PORT, (socket) => this.#accept(socket as Connection));
+    Socket.listen(process, CLIENT_PORT, (socket) => this.#accept(socket as Connection));
   }
 
   get calls(): readonly ServedCall[] {
@@ -91,6 +92,7 @@ export class GrpcListener {
       deadlineMs: this.#process.clock.monotonic() + timeoutMs,
     };
     const end = (last: Omit<ServerFrame, 'id'>): void => {
+      this.onEnd(path, last.status?.details ?? '');
       if (calls.delete(id)) connection.send({ id, ...last });
     };
     if (method.kind === 'unary') {

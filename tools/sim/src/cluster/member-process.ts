@@ -10,6 +10,7 @@ import {
 import type { MemberChecks } from '../checks/member-checks.js';
 import type { Process } from '../world/host.js';
 import { loggerOf } from '../world/logger.js';
+import { Socket } from '../world/socket.js';
 import { BRANCHES } from './branches.js';
 import { GrpcListener } from './grpc-listener.js';
 import { localPortsOf } from './member-ports.js';
@@ -34,7 +35,7 @@ export class MemberProcess {
     this.process = process;
     this.startedMs = process.host.world.nowMs;
     this.clients = new GrpcListener(process);
-    process.listeners.set(PEER_PORT, (socket) => {
+    Socket.listen(process, PEER_PORT, (socket) => {
       const { purpose } = socket.hello as RaftHello | RequestHello;
       if (purpose === 'request') void answerRequest(socket, this.#peerRoutes);
       else if (this.#transport === undefined) socket.close();
@@ -76,6 +77,7 @@ export class MemberProcess {
         this.#peerRoutes = peers;
         this.member = started;
         checks.runs(started);
+        this.#checkWatchEnds(started, options.member.electionMs);
       },
       close: () => this.#closeListeners(),
     });
@@ -93,5 +95,20 @@ export class MemberProcess {
   #closeListeners(): Promise<void> {
     this.process.listeners.delete(PEER_PORT);
     return this.clients.close();
+  }
+
+  /** A watch that requires a leader must outlast an election. */
+  #checkWatchEnds({ consensus }: LocalMember, electionMs: number): void {
+    const { world, name } = this.process.host;
+    let lostMs = this.startedMs;
+    let hadLeader = consensus.hasLeader;
+    consensus.onLeader((hasLeader) => {
+      if (hadLeader && !hasLeader) lostMs = world.nowMs;
+      hadLeader = hasLeader;
+    });
+    this.clients.onEnd = (path, details) => {
+      if (hadLeader || world.nowMs - lostMs >= electionMs || !details.endsWith('no leader')) return;
+      if (path.endsWith('Watch/Watch')) world.fail('watches', `${name} ends a watch during an election`);
+    };
   }
 }

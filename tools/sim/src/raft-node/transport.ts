@@ -37,7 +37,7 @@ export class SimulatedTransport implements NodeTransport {
     this.address = options.listen;
     this.#process = process;
     this.#options = options;
-    process.listeners.set(NODE_PORT, (socket) => void this.#accept(socket));
+    Socket.listen(process, NODE_PORT, (socket) => void this.#accept(socket));
   }
 
   attach(receiver: MessageReceiver): void {
@@ -63,6 +63,7 @@ export class SimulatedTransport implements NodeTransport {
     this.#links.get(id)?.retry?.cancel();
     this.#links.get(id)?.socket?.close();
     this.#links.delete(id);
+    for (const socket of [...this.#process.sockets]) if ((socket.hello as Hello).from === id) socket.close();
   }
 
   send(messages: readonly Message[]): void {

@@ -79,7 +79,10 @@ export async function keyRequests(user: User): Promise<void> {
     if (kind < 12) return call(client, KV.deleteRange, { ...drawSpan(random), prevKv: chance(random, 500) }, options);
     if (kind < 17) return call(client, KV.range, range(), options);
     if (kind < 19) return call(client, KV.range, { ...range(), serializable: true }, anyMember());
-    if (compacts) return call(client, KV.compact, { revision: recentRevision(), physical: chance(random, 300) });
+    if (compacts) {
+      const revision = chance(random, 500) ? keys.revision : recentRevision();
+      return call(client, KV.compact, { revision, physical: chance(random, 300) });
+    }
     const request = rpc.RangeRequest.create(drawSpan(random));
     const end = cluster.checks.calls.keyCalls.begin({ $case: 'requestRange', value: request }, 'root');
     const parts = (await callStream(user, client, KV.rangeStream, request)).map((each) => each.rangeResponse!);

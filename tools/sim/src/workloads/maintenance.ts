@@ -32,7 +32,7 @@ export async function maintenance(user: User): Promise<void> {
       () => Promise.all([callStream(user, client, HEALTH.watch, {}, 1), call(client, MAINTENANCE.hash, {}, at)]),
       () => call(client, kontiki.RebuildsDefinition.methods.list, {}, at),
       () => client.maintenance.downgrade('validate', '3.6'),
-      () => client.maintenance.defragment(host.clientUrl),
+      () => client.maintenance.defragment(host.clientUrl, { timeout: 5000 }),
       () => callStream(user, client, MAINTENANCE.snapshot, {}, pick(random, [1, Number.POSITIVE_INFINITY])),
       () => {
         const request = { targetID: pick(random, cluster.voters).id };

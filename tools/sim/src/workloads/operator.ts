@@ -94,6 +94,11 @@ export async function onCall(user: User, isOver: () => boolean): Promise<void> {
       if (member.id === damagedId) {
         const isNoticed = each.member === undefined || each.member.trouble.has('corruption') || isOver();
         if (!isNoticed || rebuilding.has(each)) continue;
+        const damaged = each.member;
+        void damaged?.store.hash().catch((error: { code?: string }) => {
+          if (error.code !== 'CORRUPT' || damaged.trouble.has('corruption')) return;
+          cluster.world.fail('recovery', `${each.name} cannot read its data, and counts as healthy`);
+        });
         rebuilding.add(each);
         const calling = call(client, START_REBUILD, { ID: damagedId }, anyVoter(user));
         void attempt(calling).then(() => rebuilding.delete(each));

@@ -23,8 +23,16 @@ export async function watchRequests(user: User): Promise<void> {
     prevKv: chance(random, 400),
     progressNotify: chance(random, 400),
   });
+  const usual = create();
+  /** Equal watchers share their work, in a member and in the proxy. */
+  const again = (): typeof usual => ({
+    ...usual,
+    startRevision: pick(random, [0, 0, 1, Math.max(0, keys.compactedRevision), keys.revision + 1]),
+  });
   await user.repeat(300, async () => {
-    const stream = await client.stream(watch.path);
+    const endpoint = cluster.hostOf(pick(random, cluster.voters)).clientUrl;
+    const isPinned = chance(random, 500) && !cluster.settings.hasProxy;
+    const stream = await client.stream(watch.path, isPinned ? { endpoint } : {});
     const send = (requestUnion: DeepPartial<rpc.WatchRequest>['requestUnion']): boolean =>
       stream.send(rpc.WatchRequest.encode(rpc.WatchRequest.create({ requestUnion } as never)).finish());
     const isSlow = chance(random, 300);
@@ -33,9 +41,10 @@ export async function watchRequests(user: User): Promise<void> {
       while ((await stream.receive()) !== undefined) if (isSlow) await user.think(2500);
     };
     void attempt(read()).then(() => (isOpen = false));
-    for (; isOpen && !user.signal.aborted; await user.think(1200)) {
+    while (isOpen && !user.signal.aborted) {
+      if (created > 0 && chance(random, 600)) await user.think(1200);
       const kind = created === 0 ? 0 : random.int(12);
-      if (kind < 4 && ++created) send({ $case: 'createRequest', value: create() });
+      if (kind < 4 && ++created) send({ $case: 'createRequest', value: chance(random, 500) ? create() : again() });
       else if (kind < 7) send({ $case: 'cancelRequest', value: { watchId: BigInt(random.int(created)) } });
       else if (kind < 11) send({ $case: 'progressRequest', value: {} });
       else stream.cancel();

@@ -77,11 +77,16 @@ function crashAtCall({ random, signal }: Strike, host: Host, maxCalls: number): 
 
 function failCall({ random, target, signal }: Strike, isSync: boolean): undefined {
   const { disk } = target.machine;
-  let calls = isSync ? random.int(5) : random.int(40);
+  // The log has far more syncs than the database.
+  const ending = isSync && chance(random, 600) ? '.kvs' : '';
+  let calls = ending !== '' ? 0 : isSync ? random.int(5) : random.int(40);
   disk.before = (operation, path) => {
+    if (!path.endsWith(ending)) return;
     if (signal.aborted || operation === 'close' || (isSync && operation !== 'datasync') || calls-- !== 0) return;
     target.process!.hasDiskFailed = true;
     target.world.note(target.name, `EIO at ${operation} of ${path}`);
+    // Only a power cut shows whether the program has trusted a later sync.
+    if (isSync) target.world.after(between(random, 800, 3000), () => target.end('power cut'));
     if (isSync) return disk.failSyncs(1);
     throw Object.assign(new Error(`EIO: ${operation} '${path}'`), { code: 'EIO', path });
   };
@@ -97,7 +102,17 @@ function limitSpace(strike: Strike, freeBytes: number): undefined {
 
 /** The faults of machines and links, by their names. Those that destroy data need an operator, and belong to a world. */
 export const FAULTS: Readonly<Record<string, Fault>> = {
-  kill: (strike) => takeDown(strike, strike.target, 'kill'),
+  /** A member that needs a snapshot afterwards is hit again while it installs it. */
+  kill(strike) {
+    const { world, random, target } = strike;
+    const stop = world.onBranch((host, branch) => {
+      if (host !== target || branch !== 'snapshot installed') return;
+      stop();
+      if (chance(random, 500)) world.after(random.int(200), () => host.end('kill'));
+      else crashAtCall({ ...strike, signal: new AbortController().signal }, host, 20);
+    });
+    return takeDown(strike, target, 'kill');
+  },
   'power cut': (strike) => takeDown(strike, strike.target, 'power cut'),
   blackout(strike) {
     if (strike.isConfined) return false;
@@ -152,7 +167,7 @@ export const FAULTS: Readonly<Record<string, Fault>> = {
   },
 
   partition(strike) {
-    if (strike.isConfined) return false;
+    if (strike.isConfined || strike.world.hosts.size < 2) return false;
     const hosts = shuffle(strike.random, [...strike.world.hosts.values()]);
     const inside = hosts.splice(0, between(strike.random, 1, hosts.length - 1));
     lasting(strike, () => {

@@ -1,14 +1,28 @@
 import { Machine, ProcessLifetime, type SimProcess } from '@kontiki/sim';
 import { AssertionError, type SeededRandom } from '@kontiki/std';
-import type { Socket } from './socket.js';
-import type { World } from './world.js';
+import type { Run } from './run.js';
+
+/** What a process knows of each of its sockets. */
+interface Connection {
+  readonly hello: unknown;
+  readonly remote: Host;
+  reset(): void;
+  close(): void;
+}
+
+/** What a host and its programs see of the world. */
+export interface Surroundings extends Run {
+  readonly hosts: Map<string, Host>;
+  /** A program has taken a rare branch. Ambushes wait for that. */
+  reach(host: Host, branch: string): void;
+}
 
 /** A running program. */
 export interface Process extends SimProcess {
   readonly host: Host;
   /** What accepts connections, by port. */
-  readonly listeners: Map<number, (socket: Socket) => void>;
-  readonly sockets: Set<Socket>;
+  readonly listeners: Map<number, (socket: Connection) => void>;
+  readonly sockets: Set<Connection>;
   /** A call of its disk has failed or found no space, so it may end by itself. */
   hasDiskFailed: boolean;
 }
@@ -18,7 +32,7 @@ export type HostKind = 'member' | 'proxy' | 'client';
 
 /** A machine with a supervisor, which starts its program again whenever that ends. */
 export class Host {
-  readonly world: World;
+  readonly world: Surroundings;
   readonly name: string;
   readonly kind: HostKind;
   readonly machine: Machine;
@@ -36,7 +50,7 @@ export class Host {
   onBoot: ((process: Process) => void) | undefined;
   readonly #program: (process: Process) => void;
 
-  constructor(world: World, name: string, kind: HostKind, program: (process: Process) => void = () => {}) {
+  constructor(world: Surroundings, name: string, kind: HostKind, program: (process: Process) => void = () => {}) {
     this.world = world;
     this.name = name;
     this.kind = kind;
@@ -51,7 +65,7 @@ export class Host {
   start(): void {
     if (this.process !== undefined || this.isHeldDown || this.isDisabled) return;
     if (!this.kernel.alive) this.kernel = this.#switchOn();
-    const process = { ...this.machine.boot(), host: this, listeners: new Map(), sockets: new Set<Socket>() };
+    const process = { ...this.machine.boot(), host: this, listeners: new Map(), sockets: new Set<Connection>() };
     this.process = { ...process, hasDiskFailed: false };
     this.world.record('start', this.name);
     this.onBoot?.(this.process);
@@ -104,7 +118,7 @@ function causesOf(error: unknown): readonly unknown[] {
 }
 
 /** Starts a machine whose program is the caller. */
-export function startClientProcess(world: World, name: string): Process {
+export function startClientProcess(world: Surroundings, name: string): Process {
   const host = new Host(world, name, 'client');
   host.start();
   return host.process!;

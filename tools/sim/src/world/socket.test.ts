@@ -9,7 +9,7 @@ function pair(seed = 1) {
   const world = new World(seed);
   const [client, server] = [startClientProcess(world, 'client'), startClientProcess(world, 'server')];
   const seen: unknown[] = [];
-  server.listeners.set(1, (accepted) => {
+  Socket.listen(server, 1, (accepted) => {
     accepted.onMessage = (message) => seen.push(message);
     accepted.onClose = (reason) => seen.push(reason);
   });

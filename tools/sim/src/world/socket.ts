@@ -54,6 +54,11 @@ export class Socket<Message = unknown> {
     process.sockets.add(this as Socket);
   }
 
+  /** Accepts connections until the port is deleted from the listeners of the process. */
+  static listen(process: Process, port: number, accept: (socket: Socket) => void): void {
+    process.listeners.set(port, (socket) => accept(socket as Socket));
+  }
+
   /** @param address  `host:port`, or a URL. Nothing may be sent before `onOpen` */
   static connect<Message>(process: Process, address: string, options: SocketOptions): Socket<Message> {
     const [name, port] = address.replace(/^\w+:\/\//, '').split(':');

@@ -6,7 +6,9 @@ import type { LogMirror } from './log-mirror.js';
 export class DurableBeforeVisible {
   sent(message: Message, { durable }: LogMirror): void {
     if (message.type !== 'appendReply' || message.reject) return;
-    const { from, index } = message;
+    const { from, index, term } = message;
+    // A later leader may have replaced the entries while the reply waited for their sync.
+    if (durable.hardState.term > term) return;
     assert(
       index <= durable.last,
       `${from} acknowledges entry ${index}, but its disk holds entries up to ${durable.last}`,

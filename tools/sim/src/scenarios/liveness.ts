@@ -4,6 +4,7 @@
 import { isRunning } from '@kontiki/cluster';
 import { chance, shuffle } from '@kontiki/sim';
 import type { Cluster } from '../cluster/cluster.js';
+import { CLIENT_PORT } from '../cluster/grpc-frames.js';
 import type { MemberHost } from '../cluster/member-host.js';
 import { attempt, User } from '../workloads/workload.js';
 import type { Schedule } from '../world/schedule.js';
@@ -39,13 +40,16 @@ export async function checkHealthyMajority(cluster: Cluster, schedule: Schedule)
 
   const done = new AbortController();
   const prober = new User(cluster, 'prober', done.signal);
-  const writeThrough = async ({ clientUrl }: MemberHost): Promise<void> => {
+  const writeThrough = async (clientUrl: string): Promise<void> => {
     const direct = cluster.connect(prober.process, { endpoints: clientUrl, timeout: 8000 });
     await prober.repeat(200, async () => {
       if ((await attempt(direct.put('probe', prober.uniqueValue()))) !== undefined) done.abort();
     });
   };
-  for (const host of healthy()) void writeThrough(host);
+  // The proxy knows the members of its start.
+  const usesProxy = cluster.settings.hasProxy && cluster.hosts.length === cluster.settings.voters;
+  const urls = usesProxy ? [`http://proxy:${CLIENT_PORT}`] : healthy().map(({ clientUrl }) => clientUrl);
+  for (const url of urls) void writeThrough(url);
   // A change that was asked for earlier may take the majority away, or give it to other members.
   const { index } = cluster.checks.roster;
   await world.await('healthy majority', WRITE_BOUND_MS, () =>

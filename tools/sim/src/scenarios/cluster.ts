@@ -1,12 +1,8 @@
 import { election, health, kontiki, lock, rpc, type ServiceDefinition } from '@kontiki/proto';
-import { compareMembers, readEverywhere } from '../checks/equal-members.js';
-import {
-  checkCleanStop,
-  checkHealthyMajority,
-  leftOver,
-  missingForRecovery,
-  RECOVERY_BOUND_MS,
-} from '../checks/liveness.js';
+import { BRANCHES, OBSERVED_BRANCHES } from '../cluster/branches.js';
+import { Cluster } from '../cluster/cluster.js';
+import { dataFaults } from '../cluster/data-faults.js';
+import { drawSettings } from '../cluster/settings.js';
 import { drawWorkloads } from '../workloads/draw.js';
 import { onCall } from '../workloads/operator.js';
 import { createUsers } from '../workloads/users.js';
@@ -14,10 +10,8 @@ import { User, type Workload } from '../workloads/workload.js';
 import { FAULTS, MAX_DRIFT } from '../world/faults.js';
 import type { Scenario } from '../world/scenario.js';
 import { Schedule } from '../world/schedule.js';
-import { BRANCHES, OBSERVED_BRANCHES } from './branches.js';
-import { Cluster } from './cluster.js';
-import { dataFaults } from './data-faults.js';
-import { drawSettings } from './settings.js';
+import { compareMembers, readEverywhere } from './equal-members.js';
+import { checkCleanStop, checkHealthyMajority, leftOver, missingForRecovery, RECOVERY_BOUND_MS } from './liveness.js';
 
 const SERVICES: readonly ServiceDefinition[] = [
   ...[rpc.KVDefinition, rpc.WatchDefinition, rpc.LeaseDefinition, rpc.ClusterDefinition, rpc.MaintenanceDefinition],
@@ -55,7 +49,8 @@ export const CLUSTER: Scenario = {
     );
     const start = (workload: Workload, user: User): Promise<void> =>
       workload(user).catch((error: unknown) => world.fail('no crash', `${user.name} has failed: ${error}`, error));
-    const work = Promise.all(users.map((user, i) => start(workloads[i]![1], user)));
+    const busy = new Set(users);
+    for (const [i, user] of users.entries()) void start(workloads[i]![1], user).then(() => busy.delete(user));
     void start((user) => onCall(user, () => working.signal.aborted), keeper);
     await schedule.runChaos(() => cluster.leader?.host);
 
@@ -64,7 +59,7 @@ export const CLUSTER: Scenario = {
 
     world.note('phase', 'all faults have ended');
     working.abort();
-    await world.settle('calls end', RECOVERY_BOUND_MS, 'a workload', work);
+    await world.await('calls end', RECOVERY_BOUND_MS, () => [...busy].map(({ name }) => `${name} has not ended`)[0]);
     await recover();
     await world.settle('recovery', 30_000, 'a call to each member', readEverywhere(keeper));
     await world.await('watches', 30_000, () => {

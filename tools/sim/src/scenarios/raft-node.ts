@@ -1,17 +1,15 @@
 import { RaftError } from '@kontiki/raft';
 import { chance, pick, shuffle } from '@kontiki/sim';
 import { ElectionSafety } from '../checks/raft/election-safety.js';
+import { addressOf, CALL_TIMEOUT_MS, type NodeCluster, NodeHost } from '../raft-node/node-host.js';
 import { FAULTS } from '../world/faults.js';
 import type { Scenario } from '../world/scenario.js';
 import { Schedule } from '../world/schedule.js';
 import type { World } from '../world/world.js';
-import { addressOf, CALL_TIMEOUT_MS, type NodeCluster, NodeHost } from './node-host.js';
 
 const MAX_NODES = 7;
 const WRITE_BOUND_MS = 15_000;
 const RECOVERY_BOUND_MS = 30_000;
-/** A call may be in its last attempt at its timeout, which takes three election timeouts. */
-const CALLS_END_MS = CALL_TIMEOUT_MS + 5000;
 
 /** Programs on `@kontiki/raft/node` that append and read, while members come and go. */
 export const RAFT_NODE: Scenario = {
@@ -47,7 +45,7 @@ export const RAFT_NODE: Scenario = {
     const isCalling = ({ node, openCalls }: NodeHost): boolean => node !== undefined && openCalls > 0;
     await world.await(
       'calls end',
-      CALLS_END_MS,
+      CALL_TIMEOUT_MS + 100,
       () => nodes.filter(isCalling).map(({ id }) => `a call of n${id} is open`)[0],
     );
     const applied = cluster.commands.find((command) => refused.has(command));
