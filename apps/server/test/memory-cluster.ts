@@ -94,6 +94,8 @@ export class MemoryMember {
         }),
         status: async (urls) =>
           memberStatusOf([...this.#byId.values()].findLast(({ peerUrl }) => urls.includes(peerUrl))!.running),
+        // As a member that is cut off.
+        hashKv: () => new Promise(() => {}),
         isDowngrading: async () => false,
       },
     });

@@ -124,7 +124,13 @@ function createCorruptionCheck({ options, dependencies }: StartContext, member: 
       peers: () => membership.list().flatMap(({ id }) => (id === memberId ? [] : [id])),
       voters: () => membership.voters().map(({ id }) => id),
       hash: (revision) => store.hash(revision),
-      peerHash: (id, revision) => remote.hashKv(peerUrls(member, id), revision, HASH_TIMEOUT_MS),
+      async peerHash(id, revision) {
+        // A hash may take long, and a start waits for it: only members that can send one are asked.
+        const kinds = await member.clusterTrouble.of(id);
+        if (kinds === undefined || kinds.includes('disk_stall'))
+          throw new Error('it does not respond, or its disk hangs');
+        return remote.hashKv(peerUrls(member, id), revision, HASH_TIMEOUT_MS);
+      },
       isKnownCorrupt: async (id) => (await member.clusterTrouble.of(id))?.includes('corruption') === true,
       async reportCorrupt(id, revision) {
         if (id === memberId) trouble.onContradicted(revision);

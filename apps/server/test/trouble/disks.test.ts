@@ -135,6 +135,12 @@ it('a leader whose disk hangs hands over, answers its probes, and catches up aft
   await acceptsWrites(leader);
 });
 
+it('the comparison of data before a start does not wait for members that do not respond', async () => {
+  const [leader, ...others] = await startVoters(3);
+  for (const member of others) await member.stop();
+  await expect(leader.running.checks.initial()).resolves.toBeUndefined();
+});
+
 it('a member whose database hangs while its log does not keeps a limited amount in memory', async () => {
   const [leader] = await startVoters(1);
   const replica = await addReplica(leader);
