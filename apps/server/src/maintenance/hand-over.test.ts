@@ -16,11 +16,12 @@ function leaderOf(kind: TroubleKind | undefined, ...others: readonly Follower[])
     ...{ id: BigInt(i + 1), learner: false, match: 10, next: 11, state: 'replicate' as const, active: true },
     ...other,
   }));
+  const durable = kind === undefined ? Math.max(...followers.map(({ match }) => match)) : 10;
   const transfers: bigint[] = [];
   const handOver = new HandOver({
     trouble,
     others: { of: async (id) => others[Number(id) - 2]!.reports },
-    raft: () => ({ id: 1n, role: 'leader', term: 2, commit: 10, durable: 10, transferTarget: 0n, followers }),
+    raft: () => ({ id: 1n, role: 'leader', term: 2, commit: 10, durable, transferTarget: 0n, followers }),
     transferLeadership: (target) => transfers.push(target),
     electionMs: 1000,
     clock,
@@ -58,6 +59,15 @@ it.each<readonly [string, Follower]>([
 it('one whose disk hangs and that cannot ask anybody hands over to a voter that has written more', async () => {
   expect(await leaderOf('disk_stall', { reports: undefined })(5000)).toEqual([]);
   expect(await leaderOf('disk_stall', { reports: undefined, match: 11 })(100)).toEqual([2n]);
+});
+
+it('one that commits nothing hands over only if the disk of a follower hangs', async () => {
+  const silent: Follower = { reports: undefined };
+  const ahead: Follower = { reports: [], match: 11 };
+  expect(await leaderOf(undefined, ahead, HEALTHY, silent, silent)(20_000)).toEqual([]);
+  const after = leaderOf(undefined, { reports: ['disk_stall'] }, ahead, silent, silent);
+  expect(await after(4000)).toEqual([]);
+  expect(await after(2000)).toEqual([3n]);
 });
 
 it('after a transfer that failed it tries the next voter, and the same one only much later', async () => {

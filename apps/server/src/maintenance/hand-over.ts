@@ -18,16 +18,23 @@ export interface HandOverOptions {
  * Election timeouts before the same member is tried again. A transfer that fails holds back all writes for one of them.
  */
 const RETRY_ELECTIONS = 30;
+/** Election timeouts after which a leader that commits nothing looks for the cause. */
+const STUCK_ELECTIONS = 5;
 
 /**
  * Makes a leader in trouble transfer its role to a voter without trouble. If there is none it stays, so leadership
  * never goes back and forth between members in trouble.
+ *
+ * A leader also hands over if it commits nothing and has a follower whose disk hangs. That one still answers heartbeats,
+ * and so can keep a leader in office that is cut off from the voters that could replace its disk in a majority.
  */
 export class HandOver {
   readonly #options: HandOverOptions;
   /** When each member was tried in `#term`. */
   readonly #triedMs = new Map<bigint, number>();
   #term = 0;
+  /** The commit index, and since when entries after it have waited. */
+  #progress = { commit: 0, sinceMs: 0 };
   #askAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(options: HandOverOptions) {
@@ -37,7 +44,7 @@ export class HandOver {
   /** To be called at every heartbeat. Asks the others at most once per election timeout. */
   async check(): Promise<void> {
     const { trouble, raft, clock, electionMs } = this.#options;
-    if (!trouble.any || clock.monotonic() < this.#askAtMs) return;
+    if (!(this.#isStuck() || trouble.any) || clock.monotonic() < this.#askAtMs) return;
     const { role, term, transferTarget } = raft();
     if (role !== 'leader' || transferTarget !== 0n) return;
     if (term !== this.#term) this.#triedMs.clear();
@@ -45,16 +52,35 @@ export class HandOver {
     const candidates = this.#candidates();
     if (candidates.length === 0) return;
     this.#askAtMs = Number.POSITIVE_INFINITY;
-    const target = await this.#choose(candidates);
+    const target = await (trouble.any ? this.#choose(candidates) : this.#chooseIfBlocked(candidates));
     this.#askAtMs = clock.monotonic() + electionMs;
     const now = raft();
-    if (target === undefined || !trouble.any || now.role !== 'leader' || now.term !== term) return;
+    if (target === undefined || !(this.#isStuck() || trouble.any) || now.role !== 'leader' || now.term !== term) return;
     this.#triedMs.set(target, clock.monotonic());
     this.#options.logger.warn('this leader is in trouble, and hands over to another member', {
-      trouble: trouble.kinds.join(','),
+      trouble: trouble.kinds.join(',') || 'no majority writes its entries',
       'transferee-member-id': hexId(target),
     });
     this.#options.transferLeadership(target);
+  }
+
+  #isStuck(): boolean {
+    const { raft, clock, electionMs } = this.#options;
+    const { role, commit, durable } = raft();
+    const nowMs = clock.monotonic();
+    if (role !== 'leader' || commit >= durable || commit !== this.#progress.commit) {
+      this.#progress = { commit, sinceMs: nowMs };
+    }
+    return nowMs - this.#progress.sinceMs >= STUCK_ELECTIONS * electionMs;
+  }
+
+  async #chooseIfBlocked(candidates: RaftStatus['followers']): Promise<bigint | undefined> {
+    const { others, raft } = this.#options;
+    const { id: self, commit, followers } = raft();
+    const voters = followers.filter(({ id, learner }) => id !== self && !learner);
+    const reports = new Map(await Promise.all(voters.map(async ({ id }) => [id, await others.of(id)] as const)));
+    if (![...reports.values()].some((kinds) => kinds?.includes('disk_stall'))) return undefined;
+    return candidates.find(({ id, match }) => match > commit && reports.get(id)?.length === 0)?.id;
   }
 
   /** The other voters that follow the log, the most complete one first. */
