@@ -38,6 +38,9 @@ export async function operator(user: User): Promise<void> {
     // The last but one voter may end before the other one has learnt of the removal, which raft does not survive.
     if (!member.isLearner && cluster.voters.length < 3) return;
     const isRebuild = kind < 8;
+    // The proxy knows the founders only.
+    const founders = cluster.hosts.slice(0, cluster.settings.voters).filter((each) => memberAt(cluster, each));
+    if (!isRebuild && cluster.settings.hasProxy && founders.every((each) => each === host)) return;
     await change(user, `${isRebuild ? 'rebuilds' : 'removes'} ${host.name}`, isGone, () =>
       call(client, isRebuild ? START_REBUILD : (CLUSTER.memberRemove as never), { ID: member.id }, anyVoter(user)),
     );

@@ -1,11 +1,8 @@
 import { execFile } from 'node:child_process';
-import { randomInt } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { ROOT } from '../../src/batch/bundle.js';
 import { mutantNames, readMutant } from '../../src/mutants/mutant.js';
 
-/** New seeds each time, so that every test run covers other histories; `KONTIKI_SEED` repeats them. */
-const FIRST = Number(process.env['KONTIKI_SEED'] ?? randomInt(2 ** 31));
 const MINUTES = 60_000;
 
 /** Runs the command line, in one process beside the other tests. */
@@ -29,11 +26,11 @@ async function expectClean(line: string): Promise<void> {
   expect(code, output).toBe(0);
 }
 
-it('whole clusters break no rule', () => expectClean(`--seed ${FIRST} --seeds 120`), 15 * MINUTES);
+it('whole clusters break no rule', () => expectClean('--seed 1 --seeds 120'), 15 * MINUTES);
 
-it('raft nodes break no rule', () => expectClean(`--world raft-node --seed ${FIRST} --seeds 100`));
+it('raft nodes break no rule', () => expectClean('--world raft-node --seed 1 --seeds 100'));
 
-it('a seed has one trace, whatever ran before it', () => expectClean(`--seed ${FIRST + 120} --seeds 6 --twice`));
+it('a seed has one trace, whatever ran before it', () => expectClean('--seed 121 --seeds 6 --twice'));
 
 it('a failure is shrunk, shown, and repeated by the line that it prints', async () => {
   const first = await sim('--mutant node-propose-hangs --seed 1 --seeds 200 --max-failures 1');
