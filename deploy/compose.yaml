@@ -6,8 +6,8 @@
 # The ports are only open to this machine, because there are neither TLS nor users.
 name: kontiki
 
+# No `image`: each service gets a tag of its own for the same layers, and nothing is pulled under that name.
 x-member: &member
-  # No `image`: each service gets a tag of its own for the same layers, and nothing is pulled under that name.
   build: ..
   restart: unless-stopped
   stop_grace_period: 30s
