@@ -56,15 +56,6 @@ export class ConsolePage {
     await this.page.goto(`${this.url}/console/${path}`);
   }
 
-  /** Waits for a text that appears when the page reads the state again. Its clock need not be waited for: see `page.clock`. */
-  async waitForRefresh(text: string): Promise<void> {
-    const found = this.page.getByText(text).first();
-    while (!(await found.isVisible())) {
-      await this.page.clock.fastForward(3000);
-      await found.waitFor({ timeout: 200 }).catch(() => {});
-    }
-  }
-
   button(name: string): Locator {
     return this.page.getByRole('button', { name, exact: true });
   }

@@ -286,16 +286,15 @@ describe.skipIf(launchOptions === undefined)('the console of a cluster of three'
 
   it('says when members are gone, and shows the keys that the last one has', async () => {
     const { page } = web;
-    await page.clock.install();
     await web.open('#/cluster');
     await page.getByText('The cluster is healthy').waitFor();
     const own = cluster.members.find(({ process }) => process.clientUrl === web.url)!;
     const [first, second] = cluster.members.filter((member) => member !== own);
     await first!.kill();
-    await web.waitForRefresh(`No connection to ${first!.name}`);
+    await page.getByText(`No connection to ${first!.name}`).first().waitFor();
     await page.getByText('The others are a majority').waitFor();
     await second!.kill();
-    await web.waitForRefresh('There is no leader');
+    await page.getByText('There is no leader').first().waitFor();
     expect(await web.violations()).toEqual([]);
     await web.open('#/keys?key=greeting');
     await page.getByText('You see the keys as this member has them').waitFor();
@@ -304,7 +303,7 @@ describe.skipIf(launchOptions === undefined)('the console of a cluster of three'
     await web.open('#/cluster');
     await page.getByText('There is no leader').waitFor();
     await own.kill();
-    await web.waitForRefresh('The other members may still respond');
+    await page.getByText('The other members may still respond').first().waitFor();
     expect(await web.violations()).toEqual([]);
   });
 
