@@ -8,8 +8,10 @@ import { plainValueOf } from './plain-format.js';
 
 /** Reads what `exportKeys` writes. */
 export function readExport(document: Node, entries: Entries): void {
-  const version = textOf(fieldOf(document, EXPORT_MARK), document, `"${EXPORT_MARK}": ${EXPORT_VERSION}`);
-  if (version !== String(EXPORT_VERSION)) throw new TransferError('transfer.version', { version });
+  const [mark, expected] = [fieldOf(document, EXPORT_MARK), `"${EXPORT_MARK}": ${EXPORT_VERSION}`];
+  const version = textOf(mark, document, expected);
+  if (Number(version) > EXPORT_VERSION) throw new TransferError('transfer.version', { version });
+  if (Number(version) !== EXPORT_VERSION) throw new TransferError('transfer.shape', { line: mark!.line, expected });
   for (const item of itemsOf(fieldOf(document, 'keys') ?? document, '"keys": […]')) {
     checkNames(item, ['key', 'keyBase64', 'value', 'valueBase64', 'lease']);
     const bytesOf = (name: string): string => {

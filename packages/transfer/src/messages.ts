@@ -21,6 +21,8 @@ export const MESSAGES = {
   'transfer.keysOnly':
     'no key has a value, as after get --keys-only; to write empty values nevertheless, choose the format etcd',
   'transfer.listValues': 'the values can be text or base64; choose the format plain for text, or consul for base64',
+  'transfer.noBreakSpace':
+    'line {line}: YAML does not take a no-break space for a space; replace it, or put the text in quotes',
   'transfer.quota':
     'the import needs {bytes} bytes, and {free} are left of the quota; compact, or raise --quota-backend-bytes',
   'transfer.shape': 'line {line}: expected {expected}',

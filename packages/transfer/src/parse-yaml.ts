@@ -7,6 +7,8 @@ const STANDARD_TAG = /^tag:yaml\.org,2002:(str|int|float|bool|null|binary|timest
 const NULL = /^(?:|~|null|Null|NULL)$/;
 /** What JSON writes in the same way. `no`, `010` and `1_000` are texts, as they are written. */
 const LITERAL = /^(?:-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false)$/;
+/** Web pages have it in place of a space. For YAML it is a letter, so a name and its value would be one text. */
+const NO_BREAK_SPACE = /^[ -]*\xa0|:\xa0/;
 
 /**
  * Reads one or more documents of YAML, with aliases and merge keys. The parser is loaded when it is needed first.
@@ -24,8 +26,12 @@ export async function parseYaml(text: string): Promise<readonly Node[]> {
   const documents: Node[] = [];
   for (const { errors, contents } of yaml.parseAllDocuments(text, options)) {
     const [error] = errors;
-    if (error !== undefined)
-      throw new TransferError('transfer.yaml', { line: lineAt(error.pos[0]), reason: error.message });
+    if (error !== undefined) {
+      const line = lineAt(error.pos[0]);
+      if (NO_BREAK_SPACE.test(text.split('\n', line).at(-1)!))
+        throw new TransferError('transfer.noBreakSpace', { line });
+      throw new TransferError('transfer.yaml', { line, reason: error.message });
+    }
     const document = new Converter(yaml, lineAt, budget).convert(contents, 1, 0);
     if (document.kind !== 'null') documents.push(document);
   }
@@ -58,6 +64,8 @@ class Converter {
     const tag = source.tag === undefined ? undefined : STANDARD_TAG.exec(source.tag)?.[1];
     if (source.tag !== undefined && tag === undefined)
       throw new TransferError('transfer.tag', { line, name: source.tag });
+    if (this.#yaml.isScalar(source) && source.type === 'PLAIN' && NO_BREAK_SPACE.test(source.source))
+      throw new TransferError('transfer.noBreakSpace', { line });
     let node: Node;
     if (this.#yaml.isScalar(source)) node = { kind: kindOf(source, tag), text: source.source, line };
     else if (this.#yaml.isMap(source)) node = { kind: 'map', fields: this.#fields(source, line, depth + 1), line };

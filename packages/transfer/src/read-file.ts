@@ -36,7 +36,7 @@ export function checkFileSize(bytes: number): void {
 /** Reads all keys of a file. @throws TransferError */
 export async function readImportFile(bytes: Uint8Array, options: ReadOptions = {}): Promise<ImportFile> {
   checkFileSize(bytes.length);
-  const documents = await parse(decodeFile(bytes), options.name ?? '');
+  const documents = await parse(withoutFence(decodeFile(bytes)), options.name ?? '');
   const entries = new Entries(options.prefix ?? '');
   const [format] = documents.map((document) => {
     const each = options.format ?? formatOf(document);
@@ -45,6 +45,15 @@ export async function readImportFile(bytes: Uint8Array, options: ReadOptions = {
   });
   if (format === undefined) throw new TransferError('transfer.empty');
   return { format, entries: entries.sorted(), notes: entries.notes };
+}
+
+/** A text that was copied from Markdown can still be between its fences. No JSON or YAML begins like that. */
+function withoutFence(text: string): string {
+  const [opening] = /^\s*```\w* *(?=\n)/.exec(text) ?? [];
+  if (opening === undefined) return text;
+  const end = text.trimEnd().length - '```'.length;
+  // The lines keep their numbers.
+  return text.startsWith('\n```', end - 1) ? opening.replace(/.+/g, '') + text.slice(opening.length, end) : text;
 }
 
 async function parse(text: string, name: string): Promise<readonly Node[]> {
