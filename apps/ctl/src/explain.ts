@@ -20,7 +20,10 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
   [/role name not found/, '"%s role list" names the roles'],
   [/revision has been compacted/, 'the history before the last compaction is gone: use a later revision, or a backup'],
   [/is a future revision/, '"%s endpoint status -w fields" shows the current revision'],
-  [/database space exceeded/, 'free space with "%s compaction REVISION" and "%s defrag", then run "%s alarm disarm"'],
+  [
+    /database space exceeded/,
+    '"%s du" shows what fills it; free space with "%s compaction REVISION" and "%s defrag", then run "%s alarm disarm"',
+  ],
   [/request is too large/, 'split the value, or start the members with a higher --max-request-bytes'],
   [/send message larger than max/, 'split the value, or raise --max-request-bytes here and for the members'],
   [/received message larger than max/, 'read fewer keys with --limit, or raise --max-recv-bytes'],

@@ -9,6 +9,7 @@ export type {
   Backend,
   BackendContent,
   HistoryScanOptions,
+  LongVersion,
   Records,
   SaveIndexOptions,
   ScanOptions,
@@ -33,7 +34,7 @@ export { MvccError, type MvccErrorCode } from './errors.js';
 export type { HistoryHash } from './hash.js';
 export type { MvccMetrics } from './metrics.js';
 export type { MvccOptions, ReplaceOptions } from './options.js';
-export { all, between, contains, from, fromEtcd, isEmpty, prefix, single } from './range.js';
+export { all, between, contains, folderOf, from, fromEtcd, isEmpty, prefix, single } from './range.js';
 export { decodeRevision, encodeRevision, isTombstone } from './revision.js';
 export type { Scans } from './scans.js';
 export { MvccStore } from './store.js';
@@ -65,11 +66,13 @@ export type {
   RangeOptions,
   RangePart,
   RangePartOptions,
+  RangeRead,
   RangeResult,
   Revision,
   SortOrder,
   SortTarget,
   VisitKey,
 } from './types.js';
+export type { Amount, Usage, UsageEntry, UsageOptions } from './usage/types.js';
 export type { WatchHubOptions, WatchStatus } from './watch/watch-hub.js';
 export type { NumberedWatchers, WatchBatch, WatchConsumer, Watcher, WatchOptions } from './watch/watcher.js';

@@ -57,3 +57,16 @@ export function isEmpty(range: KeyRange): boolean {
 export function contains(range: KeyRange, key: Key): boolean {
   return key >= range.start && (range.end === null || key < range.end);
 }
+
+/**
+ * The folder directly below a prefix that contains a key, as the prefix of its keys.
+ * @param separator  ends the names of folders. Empty: there are none
+ * @returns `undefined` if there is no folder between them
+ */
+export function folderOf(key: Key, parent: Key, separator: string): Key | undefined {
+  if (separator === '') return undefined;
+  // Names can begin with a separator: those of Kubernetes are all below `/registry/`.
+  const start = parent.length + (key.startsWith(separator, parent.length) ? separator.length : 0);
+  const end = key.indexOf(separator, start);
+  return end < 0 ? undefined : key.slice(0, end + separator.length);
+}

@@ -1,5 +1,15 @@
 import type { SlicedReads } from './sliced-reads.js';
-import type { KeyRange, PauseRead, RangeOptions, RangePart, RangePartOptions, VisitKey } from './types.js';
+import type {
+  KeyRange,
+  PauseRead,
+  RangeOptions,
+  RangePart,
+  RangePartOptions,
+  RangeRead,
+  RangeResult,
+  VisitKey,
+} from './types.js';
+import type { Usage, UsageOptions } from './usage/types.js';
 
 /** Reads of ranges that are too large for one result. They yield to the event loop. */
 export class Scans {
@@ -29,5 +39,26 @@ export class Scans {
     pause?: PauseRead,
   ): Promise<void> {
     return this.#sliced.read(options, signal, (view) => view.visitKeys(range, visit, options), pause);
+  }
+
+  /** Calls `visit` with the result of each read, all at one revision, until it returns false. They count as one read. */
+  ranges(
+    reads: readonly RangeRead[],
+    visit: (result: RangeResult) => boolean,
+    { revision = 0 }: Pick<RangeOptions, 'revision'> = {},
+    signal?: AbortSignal,
+    pause?: PauseRead,
+  ): Promise<void> {
+    const atRevision = reads.map((read) => ({ ...read, revision }));
+    return this.#sliced.read({ revision }, signal, (view) => view.visitRanges(atRevision, visit), pause);
+  }
+
+  /**
+   * Measures what the folders and keys directly below a prefix take: their current versions, their history, and recent
+   * writes. Counts are exact. Sizes are exact up to `maxSamples` versions, and estimated from a sample beyond that: the
+   * index is walked once, but few values are read. Compactions wait until it has ended.
+   */
+  usage(options: UsageOptions, signal?: AbortSignal, pause?: PauseRead): Promise<Usage> {
+    return this.#sliced.usage(options, { signal, pause });
   }
 }

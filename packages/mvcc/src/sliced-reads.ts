@@ -1,9 +1,11 @@
 import type { Clock, Counter } from '@kontiki/std';
 import type { StoreState } from './store-state.js';
 import { TimeSlicer } from './time-slicer.js';
-import { IncrementalView } from './txn/incremental-view.js';
+import { IncrementalView, type IncrementalViewOptions } from './txn/incremental-view.js';
 import { planRange } from './txn/plan.js';
 import type { PauseRead, PinnedRevision, RangeOptions } from './types.js';
+import { measureUsage } from './usage/measure-usage.js';
+import type { Usage, UsageOptions } from './usage/types.js';
 
 export interface SlicedReadsOptions {
   /** @returns the current state */
@@ -41,6 +43,15 @@ export class SlicedReads {
     return this.#read(state, revision, state.versions.compactedRevision, { signal, pause }, read);
   }
 
+  /** See `MvccStore.scan.usage`. It reads old versions, too, so the oldest revision is pinned. */
+  usage(options: UsageOptions, control: ReadControl): Promise<Usage> {
+    const state = this.#options.state();
+    const oldest = Math.max(state.versions.compactedRevision, 1);
+    return this.#whilePinned(state, oldest, control, (view) =>
+      measureUsage(state.versions, { ...view, oldest }, options),
+    );
+  }
+
   /** Throws `COMPACTED`, `FUTURE_REVISION`. */
   pin(requested: number): PinnedRevision {
     this.#options.assertOpen();
@@ -66,12 +77,26 @@ export class SlicedReads {
   }
 
   /** @param oldest  the oldest revision that may be read */
-  async #read<T>(
+  #read<T>(
     state: StoreState,
     requested: number,
     oldest: number,
-    { signal, pause }: ReadControl,
+    control: ReadControl,
     read: (view: IncrementalView) => Promise<T>,
+  ): Promise<T> {
+    return this.#whilePinned(
+      state,
+      requested > 0 ? requested : state.revision,
+      control,
+      ({ revision, slices, check }) => read(new IncrementalView(state.versions, { revision, oldest, slices, check })),
+    );
+  }
+
+  async #whilePinned<T>(
+    state: StoreState,
+    pinned: number,
+    { signal, pause }: ReadControl,
+    read: (view: Omit<IncrementalViewOptions, 'oldest'>) => Promise<T>,
   ): Promise<T> {
     const { assertOpen, clock, ranges } = this.#options;
     const check = (): void => {
@@ -80,11 +105,9 @@ export class SlicedReads {
     };
     check();
     ranges.add();
-    const { revision, versions } = state;
-    const unpin = state.pin(requested > 0 ? requested : revision);
+    const unpin = state.pin(pinned);
     try {
-      const slices = new TimeSlicer(clock, pause);
-      return await read(new IncrementalView(versions, { revision, oldest, slices, check }));
+      return await read({ revision: state.revision, slices: new TimeSlicer(clock, pause), check });
     } finally {
       unpin();
     }

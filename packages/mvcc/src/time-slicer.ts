@@ -36,6 +36,11 @@ export class TimeSlicer {
     return waiting;
   }
 
+  /** For work that is not urgent: the `pause` decides whether it goes on, although the time slice is not over. */
+  async giveWay(): Promise<void> {
+    if (this.#pause !== undefined || this.isExpired) await this.yield();
+  }
+
   /** Resolves after `delayMs`, at the beginning of the next time slice. */
   async yield(delayMs = 0): Promise<void> {
     await (delayMs === 0 && this.#pause !== undefined ? this.#pause() : pause(this.#clock, delayMs));

@@ -91,6 +91,11 @@ export interface RangePartOptions extends Pick<RangeOptions, 'revision' | 'limit
   readonly maxBytes: number;
 }
 
+/** One of several ranges that are read together. */
+export interface RangeRead extends Omit<RangeOptions, 'revision'> {
+  readonly range: KeyRange;
+}
+
 /** The first entries of a range, encoded. */
 export interface RangePart {
   /** The current revision of the store, not the requested one. */

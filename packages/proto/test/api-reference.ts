@@ -1,6 +1,6 @@
 import { ElectionDefinition } from '../src/gen/election.js';
 import { HealthDefinition } from '../src/gen/health.js';
-import { RebuildsDefinition } from '../src/gen/kontiki.js';
+import { RebuildsDefinition, UsageDefinition } from '../src/gen/kontiki.js';
 import { LockDefinition } from '../src/gen/lock.js';
 import {
   AuthDefinition,
@@ -30,6 +30,7 @@ const SERVICES: readonly { readonly fullName: string; readonly methods: Readonly
     ElectionDefinition,
     HealthDefinition,
     RebuildsDefinition,
+    UsageDefinition,
   ];
 
 /** What each method does, by service and name. */
@@ -52,6 +53,7 @@ const PURPOSES: Readonly<Record<string, string>> = {
   'Cluster/MemberList': 'Lists the members',
   'Rebuilds/Start': 'Only Kontiki: has the cluster replace the data of a member',
   'Rebuilds/List': 'Only Kontiki: the rebuilds that have not ended',
+  'Usage/Measure': 'Only Kontiki: size, history and recent writes of each folder below a prefix',
   'Cluster/MemberPromote': 'Makes a learner a voter',
   'Maintenance/Alarm': 'Lists, raises and disarms alarms',
   'Maintenance/Status': 'Version, size, leader, raft state and limits of this member',

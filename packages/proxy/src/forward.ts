@@ -34,6 +34,7 @@ const SERVICES = [
   rpc.LeaseDefinition,
   rpc.ClusterDefinition,
   kontiki.RebuildsDefinition,
+  kontiki.UsageDefinition,
   rpc.MaintenanceDefinition,
   rpc.AuthDefinition,
   lock.LockDefinition,

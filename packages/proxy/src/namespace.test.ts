@@ -1,4 +1,4 @@
-import { rpc } from '@kontiki/proto';
+import { kontiki, rpc } from '@kontiki/proto';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { namespaceOf } from './namespace.js';
@@ -45,6 +45,15 @@ it('what was added to the keys of a request is removed from the same keys of a r
       expect(text(seen)).toBe(text(key));
     }),
   );
+});
+
+it('usage is measured inside of the namespace, and names only what is behind it', () => {
+  const { path, requestType, responseType } = kontiki.UsageDefinition.methods.measure;
+  const request = requestType.encode(requestType.create({ from: utf8('k') })).finish();
+  const { prefix, from } = requestType.decode(namespace.requests.get(path)!(request));
+  expect([text(prefix), text(from)]).toEqual(['a/', 'a/k']);
+  const response = responseType.encode(responseType.create({ entries: [{ key: utf8('a/k/') }] })).finish();
+  expect(text(responseType.decode(namespace.responses.get(path)!(response)).entries[0]!.key)).toBe('k/');
 });
 
 it('transactions are changed at any depth', () => {

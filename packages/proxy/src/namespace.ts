@@ -1,4 +1,4 @@
-import { type AnyMethodDefinition, election, lock, rpc } from '@kontiki/proto';
+import { type AnyMethodDefinition, election, kontiki, lock, rpc } from '@kontiki/proto';
 import { concat, equals, prefixEnd } from '@kontiki/std';
 import { decodeRequest } from './decode-request.js';
 
@@ -103,6 +103,14 @@ export function namespaceOf(prefix: string): Namespace {
     (response) => {
       response.keys = response.keys.filter((key) => equals(key.subarray(0, bytes.length), bytes)).map(remove);
     },
+  );
+  method<kontiki.MeasureUsageRequest, kontiki.MeasureUsageResponse>(
+    kontiki.UsageDefinition.methods.measure,
+    (request) => {
+      request.prefix = add(request.prefix);
+      request.from = add(request.from);
+    },
+    ({ entries }) => removeFrom(...entries),
   );
   const locks = lock.LockDefinition.methods;
   method<lock.LockRequest, lock.LockResponse>(

@@ -10,6 +10,7 @@ import {
   checkRangePermission,
   checkTxnPermission,
 } from './permissions.js';
+import { measuredRange } from './usage.js';
 
 /**
  * - `anyone`: no authentication.
@@ -114,6 +115,10 @@ const elections: Rules<typeof election.ElectionDefinition> = {
 
 const rebuilds: Rules<typeof kontiki.RebuildsDefinition> = { start: 'root', list: 'known' };
 
+const usage: Rules<typeof kontiki.UsageDefinition> = {
+  measure: (caller, request) => caller.mustMay('read', measuredRange(request)),
+};
+
 const RULES: ReadonlyMap<string, Readonly<Record<string, AccessRule>>> = new Map(
   (
     [
@@ -122,6 +127,7 @@ const RULES: ReadonlyMap<string, Readonly<Record<string, AccessRule>>> = new Map
       [rpc.LeaseDefinition, lease],
       [rpc.ClusterDefinition, cluster],
       [kontiki.RebuildsDefinition, rebuilds],
+      [kontiki.UsageDefinition, usage],
       [rpc.MaintenanceDefinition, maintenance],
       [rpc.AuthDefinition, auth],
       [health.HealthDefinition, healthChecks],

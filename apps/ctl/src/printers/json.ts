@@ -74,6 +74,18 @@ export function jsonRenderers({ stdout }: Host, { isHex }: PrinterOptions): Rend
           phase: Object.keys(kontiki.Rebuild_Phase)[phase] ?? phase,
         })),
       ),
+    usage: ({ response: { header, entries, windowMs } }) =>
+      write({
+        revision: header?.revision ?? 0,
+        windowMs,
+        entries: entries.map(({ kind, key, current, history, written }) => ({
+          kind: Object.keys(kontiki.UsageEntry_Kind)[kind] ?? kind,
+          key: base64(key),
+          current: { ...current },
+          history: { ...history },
+          written: { ...written },
+        })),
+      }),
     endpointHealth: (all) =>
       write(
         all.map(({ endpoint, isHealthy, took, error }) => ({

@@ -38,6 +38,7 @@ export interface Results {
   readonly memberPromote: Identified<rpc.MemberPromoteResponse>;
   readonly memberList: WithResponse<rpc.MemberListResponse>;
   readonly rebuilds: WithResponse<kontiki.ListRebuildsResponse>;
+  readonly usage: WithResponse<kontiki.MeasureUsageResponse>;
   readonly endpointHealth: readonly EndpointHealth[];
   readonly endpointStatus: readonly EndpointResponse<rpc.StatusResponse>[];
   readonly endpointHashKv: readonly EndpointResponse<rpc.HashKVResponse>[];

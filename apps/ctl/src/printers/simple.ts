@@ -1,10 +1,11 @@
 import { auth, type kv, type rpc } from '@kontiki/proto';
 import type { Host } from '../host.js';
 import { prefixEnd } from '../prefix-end.js';
-import { toText } from '../text.js';
+import { forCell, toText } from '../text.js';
 import { backupLines } from './backup-lines.js';
 import type { PrinterOptions, Renderers } from './results.js';
 import { fileHashRows, hashRows, memberRows, type Rows, rebuildRows, snapshotRows, statusRows } from './rows.js';
+import { usageRows } from './usage-rows.js';
 import { verificationLines } from './verification-lines.js';
 
 const OPEN_END = '\0';
@@ -20,6 +21,12 @@ export function simpleRenderers({ stdout, stderr }: Host, { isHex }: PrinterOpti
   };
   const list = ({ rows }: Rows): void => {
     for (const row of rows) line(row.join(', '));
+  };
+  /** Figures are aligned. The last cell is a name, of any length. */
+  const columns = ({ header, rows }: Rows): void => {
+    const all = [header.map((title) => title.toUpperCase()), ...rows];
+    const widths = header.slice(0, -1).map((_, at) => Math.max(...all.map((row) => row[at]!.length)));
+    for (const row of all) line(row.map((cell, at) => forCell(cell).padStart(widths[at] ?? 0)).join('  '));
   };
 
   const renderers = {
@@ -82,6 +89,7 @@ export function simpleRenderers({ stdout, stderr }: Host, { isHex }: PrinterOpti
     endpointHashKv: (all) => list(hashRows(all)),
     snapshotStatus: (status) => list(snapshotRows(status)),
     fileHash: (hash) => list(fileHashRows(hash)),
+    usage: ({ response }) => columns(usageRows(response)),
     rebuilds: ({ response }) => list(rebuildRows(response)),
     verification: (result) => verificationLines(result).forEach(line),
     backup: (listing) => backupLines(listing).forEach(line),

@@ -13,6 +13,7 @@ import {
   snapshotRows,
   statusRows,
 } from './rows.js';
+import { usageRows } from './usage-rows.js';
 
 /** Columns between lines, for lists of members and endpoints. */
 export function tableRenderers({ stdout }: Host, _options: PrinterOptions): Renderers {
@@ -24,6 +25,7 @@ export function tableRenderers({ stdout }: Host, _options: PrinterOptions): Rend
     endpointHashKv: (all) => draw(hashRows(all)),
     snapshotStatus: (status) => draw(snapshotRows(status)),
     fileHash: (hash) => draw(fileHashRows(hash)),
+    usage: ({ response }) => draw(usageRows(response)),
     rebuilds: ({ response }) => draw(rebuildRows(response)),
     backup: (listing) => draw(backupRows(listing)),
   };

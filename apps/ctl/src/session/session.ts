@@ -1,5 +1,5 @@
 import { type Client, createClient, type KeepaliveOptions, type MessageStream } from '@kontiki/client';
-import { type DeepPartial, type MethodDefinition, rpc } from '@kontiki/proto';
+import { type DeepPartial, kontiki, type MethodDefinition, rpc } from '@kontiki/proto';
 import { Exit, ExitCode } from '../exit.js';
 import type { Log } from '../log.js';
 import { CallError, statusText, toCallError } from './call-error.js';
@@ -26,6 +26,7 @@ const READS: ReadonlySet<string> = new Set(
     rpc.AuthDefinition.methods.userList,
     rpc.AuthDefinition.methods.roleGet,
     rpc.AuthDefinition.methods.roleList,
+    kontiki.UsageDefinition.methods.measure,
   ].map(({ path }) => path),
 );
 

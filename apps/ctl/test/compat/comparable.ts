@@ -3,6 +3,7 @@ import type { Outcome } from './outcome.js';
 /** Commands that etcdctl does not have. */
 const ADDITIONS: readonly string[] = [
   'diff',
+  'du',
   'edit',
   'export',
   'hashkv',

@@ -199,6 +199,43 @@ describe('on a terminal', () => {
   });
 });
 
+describe('du', () => {
+  it('prints the largest folders first, with their history', async () => {
+    for (const value of ['a', 'b', 'c']) await ctl(`put du/log/x ${value.repeat(3000)}`);
+    await ctl(`put du/big/x ${'v'.repeat(5000)}`);
+    await ctl('put du/a\x1b v');
+    const rows = async (line: string, options?: RunOptions): Promise<readonly string[]> =>
+      // Without the rates, which depend on the time.
+      (await ctl(line, options)).stdout
+        .trimEnd()
+        .split('\n')
+        .map((row) => row.trim().split(/ {2,}/).toSpliced(3, 2).join('|'));
+    expect(await rows('du du/')).toEqual([
+      'SIZE|HISTORY|KEYS|NAME',
+      '3.0 kB|6.0 kB|1|du/log/',
+      '5.0 kB|0 B|1|du/big/',
+      '16 B|0 B|1|du/a\\x1b',
+      '8.1 kB|6.0 kB|3|(total)',
+    ]);
+    expect((await rows('du du/ --sort=name'))[1]).toContain('du/a');
+    const { entries } = JSON.parse((await ctl('du du/ -w json')).stdout);
+    expect(entries[0]).toMatchObject({ kind: 'FOLDER', key: btoa('du/log/'), history: { count: 2, estimated: false } });
+  });
+
+  it('marks estimates, and says how to go on behind the last entry', async () => {
+    await putAll(Object.keys(numbered('du/many/', 3000)));
+    const { stdout, stderr } = await ctl('du du/many/');
+    expect(stdout).toMatch(/^ *~\d+ kB +0 B +2500 .* \(rest\)$/m);
+    expect(stderr).toBe('The rest is listed by --from "du/many/1500"\n');
+    expect((await ctl('du du/many/ --from du/many/3999')).stdout).toMatch(/ 1 .* \(total\)/);
+  });
+
+  it('has the rate of writes', async () => {
+    const rate = (): Promise<string> => ctl('put du/hot v').then(async () => (await ctl('du du/hot')).stdout);
+    await expect.poll(rate, { timeout: 30_000, interval: 500 }).toMatch(/ 1 +[\d.]*[1-9][\d.]* +\d+ B +du\/hot/);
+  });
+});
+
 describe('with authentication', () => {
   beforeAll(async () => {
     const users = ['user add root:a', 'user grant-role root root', 'user add ann:b', 'role add app'];

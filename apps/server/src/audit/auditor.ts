@@ -16,6 +16,7 @@ const READ_METHODS: ReadonlySet<string> = new Set([
   'Lease/LeaseLeases',
   'Cluster/MemberList',
   'Rebuilds/List',
+  'Usage/Measure',
   'Maintenance/Status',
   'Maintenance/Hash',
   'Maintenance/HashKV',

@@ -89,6 +89,8 @@ const rebuilds: Subjects<typeof kontiki.RebuildsDefinition> = {
   list: nothing,
 };
 
+const usage: Subjects<typeof kontiki.UsageDefinition> = { measure: nothing };
+
 const maintenance: Subjects<typeof rpc.MaintenanceDefinition> = {
   alarm: ({ action, alarm, memberID }) => ({
     target: {
@@ -152,6 +154,7 @@ const SUBJECTS: ReadonlyMap<string, object> = new Map<string, object>([
   [rpc.LeaseDefinition.fullName, leases],
   [rpc.ClusterDefinition.fullName, cluster],
   [kontiki.RebuildsDefinition.fullName, rebuilds],
+  [kontiki.UsageDefinition.fullName, usage],
   [rpc.MaintenanceDefinition.fullName, maintenance],
   [rpc.AuthDefinition.fullName, auth],
   [health.HealthDefinition.fullName, healthChecks],

@@ -15,7 +15,9 @@ import { lockService } from './lock.js';
 import { maintenanceService } from './maintenance.js';
 import type { RangeScheduler } from './range-scheduler.js';
 import { rebuildsService } from './rebuilds.js';
+import type { RecentRevisions } from './recent-revisions.js';
 import type { Service } from './service.js';
+import { usageService } from './usage.js';
 import { watchService } from './watch.js';
 
 /** Difference between the limits for a gRPC message and for a log entry. */
@@ -24,6 +26,7 @@ export const RPC_OVERHEAD_BYTES: number = 512 * 1024;
 export interface ServiceDependencies {
   readonly clock: Clock;
   readonly scheduler: RangeScheduler;
+  readonly recentRevisions: RecentRevisions;
   readonly random: Random;
   readonly logger: Logger;
   /** The handlers of all services, because some services call others. Not available before the server is created. */
@@ -37,7 +40,7 @@ export interface ServiceDependencies {
 export function createServices(
   member: MemberParts,
   options: ServerOptions,
-  { clock, scheduler, random, logger, metrics, methods, openCalls }: ServiceDependencies,
+  { clock, scheduler, recentRevisions, random, logger, metrics, methods, openCalls }: ServiceDependencies,
 ): Service[] {
   const status = new ServingStatus();
   const followTrouble = (): void => {
@@ -66,6 +69,7 @@ export function createServices(
     leaseService(member, { renewed: metrics.lease.renewed }),
     clusterService(member),
     rebuildsService(member),
+    usageService(member, { scheduler, recentRevisions }),
     maintenanceService(member, {
       clock,
       logger,

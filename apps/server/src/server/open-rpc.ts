@@ -11,6 +11,7 @@ import { createAuthorizer } from '../rpc/authorization.js';
 import { countClient, refuseOnLearner } from '../rpc/interceptors.js';
 import { refuseOutOfService } from '../rpc/out-of-service.js';
 import { RangeScheduler } from '../rpc/range-scheduler.js';
+import { RecentRevisions } from '../rpc/recent-revisions.js';
 import { requireLeader } from '../rpc/require-leader.js';
 import { createRpcServer, type RpcServer } from '../rpc/server.js';
 import { createServices, RPC_OVERHEAD_BYTES } from '../rpc/services.js';
@@ -39,9 +40,12 @@ export function openRpc(
     isBusy: () => server.isBusy,
     keepsArrivalOrder: options.limits.keepsArrivalOrder === true,
   });
+  const recentRevisions = new RecentRevisions(member.store, clock);
+  onStopped(async () => recentRevisions.close());
   const services = createServices(member, options, {
     clock,
     scheduler,
+    recentRevisions,
     random,
     metrics,
     logger: logger.named('rpc'),

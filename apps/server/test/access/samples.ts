@@ -124,6 +124,14 @@ const rebuilds: Samples<typeof kontiki.RebuildsDefinition> = {
   list: one({}, 'to be known'),
 };
 
+const usage: Samples<typeof kontiki.UsageDefinition> = {
+  measure: [
+    { request: { prefix: bytes('p/') }, needs: ['read p/'] },
+    { request: { prefix: bytes('p/'), from: bytes('a') }, needs: ['read p/'] },
+    { request: { separator: bytes('/') }, needs: ['read '] },
+  ],
+};
+
 const maintenance: Samples<typeof rpc.MaintenanceDefinition> = {
   alarm: [
     { request: {}, needs: ['to be known'] },
@@ -169,6 +177,7 @@ export const SAMPLES: readonly MethodSample[] = (
     [rpc.WatchDefinition, watch],
     [rpc.ClusterDefinition, cluster],
     [kontiki.RebuildsDefinition, rebuilds],
+    [kontiki.UsageDefinition, usage],
     [rpc.MaintenanceDefinition, maintenance],
     [lock.LockDefinition, locks],
     [election.ElectionDefinition, elections],

@@ -35,6 +35,9 @@ export interface HistoryScanOptions {
   readonly unchecked?: boolean;
 }
 
+/** A version that may be long, with the exact length of its KeyValue if that is known. */
+export type LongVersion = readonly [ordinal: number, length: number | undefined];
+
 /**
  * Append-only log of the versions of all keys. Each version has an ordinal: they start at 1, and none is ever reused.
  * The rules of {@link Backend} for writes and commits also apply to versions.
@@ -57,6 +60,11 @@ export interface VersionLog {
    * @returns the index of the first one that was left out, which is above `from`
    */
   fetch?(ordinals: readonly number[], from: number): Promise<number>;
+  /**
+   * Yields the versions that may be much longer than most, in chunks that take little time and no read. The log may
+   * change between two of them. Optional: it makes the estimates of `scan.usage` more precise.
+   */
+  longVersions?(): Iterable<readonly LongVersion[]>;
   /** The version is not needed any more. */
   drop(ordinal: number): void;
   /** @returns the versions as of this call that were not dropped. Retains that state until the iteration ends. */

@@ -1,10 +1,11 @@
 import { assert } from '@kontiki/std';
-import type { HistoryScanOptions, VersionCursor, VersionLog } from '../backend/backend.js';
+import type { HistoryScanOptions, LongVersion, VersionCursor, VersionLog } from '../backend/backend.js';
 import { MvccError } from '../errors.js';
 import type { DroppedVersions } from './dropped-versions.js';
 import type { Extent } from './extent.js';
 import { ExtentCache } from './extent-cache.js';
 import type { Checksum } from './frame.js';
+import { longVersionsOf } from './long-versions.js';
 import { acquireSegments, HistoryScan, type SegmentSnapshot, scanBounds } from './scan.js';
 import type { Segment } from './segment.js';
 import { TailWriter } from './tail-writer.js';
@@ -145,6 +146,10 @@ export class FileVersionLog implements VersionLog {
     );
     this.#fetching.set(extent, fetch);
     return fetch;
+  }
+
+  longVersions(): Iterable<readonly LongVersion[]> {
+    return longVersionsOf(this.#segments);
   }
 
   get hasPendingDrops(): boolean {

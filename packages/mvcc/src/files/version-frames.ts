@@ -25,6 +25,8 @@ const TOMBSTONE = 4;
 export const BASE_BYTES: number = 3 * UINT64_BYTES;
 /** Maximum length of the fields before a KeyValue. */
 export const RECORD_HEAD_MAX: number = 1 + 3 * VARINT_MAX_BYTES + 4;
+/** What a frame with one version has beside its KeyValue. */
+export const SINGLE_VERSION_OVERHEAD: number = FRAME_HEADER_BYTES + BASE_BYTES + 1 + 4;
 
 export interface VersionPosition {
   ordinal: number;

@@ -6,7 +6,7 @@
  */
 import { assert } from '@kontiki/std';
 import type { Key, KeyRange } from '../types.js';
-import { BTree } from './btree.js';
+import { BTree, type Visitor } from './btree.js';
 import type { Leaf, Node } from './btree-node.js';
 import {
   CODE,
@@ -209,6 +209,11 @@ export class KeyIndex {
       },
     });
     return rest;
+  }
+
+  /** Visits the nodes of a range in order, also those whose keys are all deleted. */
+  walk({ start, end }: KeyRange, visitor: Visitor): void {
+    this.#tree.walk(start, end, visitor);
   }
 
   /** Counts the keys of the range that exist at `revision`. Fast for subtrees without later changes. */

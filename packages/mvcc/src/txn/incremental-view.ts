@@ -13,6 +13,7 @@ import type {
   RangeOptions,
   RangePart,
   RangePartOptions,
+  RangeRead,
   RangeResult,
   VisitKey,
 } from '../types.js';
@@ -199,6 +200,15 @@ export class IncrementalView {
       next = undefined;
       index.leavesStep(rest, revision, visitLeaf);
       await this.#yieldIfDue();
+    }
+  }
+
+  /** See `MvccStore.scan.ranges`. */
+  async visitRanges(reads: readonly RangeRead[], visit: (result: RangeResult) => boolean): Promise<void> {
+    for (const { range, ...options } of reads) {
+      if (!visit(await this.range(range, options))) return;
+      await this.#slices.giveWay();
+      this.#check();
     }
   }
 

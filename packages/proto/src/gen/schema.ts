@@ -99,11 +99,15 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'etcdserverpb.WatchProgressRequest': '',
   'etcdserverpb.WatchRequest': '1 create_request etcdserverpb.WatchCreateRequest request_union,2 cancel_request etcdserverpb.WatchCancelRequest request_union,3 progress_request etcdserverpb.WatchProgressRequest request_union',
   'etcdserverpb.WatchResponse': '1 header etcdserverpb.ResponseHeader,2 watch_id int64,3 created bool,4 canceled bool,5 compact_revision int64,6 cancel_reason string,7 fragment bool,11 events mvccpb.Event*',
+  'kontikipb.Amount': '1 count int64,2 bytes int64,3 estimated bool',
   'kontikipb.ListRebuildsRequest': '',
   'kontikipb.ListRebuildsResponse': '1 header etcdserverpb.ResponseHeader,2 rebuilds kontikipb.Rebuild*',
+  'kontikipb.MeasureUsageRequest': '1 prefix bytes,2 separator bytes,3 from bytes',
+  'kontikipb.MeasureUsageResponse': '1 header etcdserverpb.ResponseHeader,2 entries kontikipb.UsageEntry*,3 windowMs int64',
   'kontikipb.Rebuild': '1 ID uint64,2 replacementID uint64,3 name string,4 peerURLs string*,5 phase kontikipb.Rebuild.Phase',
   'kontikipb.StartRebuildRequest': '1 ID uint64',
   'kontikipb.StartRebuildResponse': '1 header etcdserverpb.ResponseHeader,2 rebuild kontikipb.Rebuild,3 members etcdserverpb.Member*,4 rejoins bool',
+  'kontikipb.UsageEntry': '1 kind kontikipb.UsageEntry.Kind,2 key bytes,3 current kontikipb.Amount,4 history kontikipb.Amount,5 written kontikipb.Amount',
   'mvccpb.Event': '1 type mvccpb.Event.EventType,2 kv mvccpb.KeyValue,3 prev_kv mvccpb.KeyValue',
   'mvccpb.KeyValue': '1 key bytes,2 create_revision int64,3 mod_revision int64,4 version int64,5 value bytes,6 lease int64',
   'v3electionpb.CampaignRequest': '1 name bytes,2 lease int64,3 value bytes',
@@ -133,6 +137,7 @@ export const ENUMS: Readonly<Record<string, string>> = {
   'etcdserverpb.RangeRequest.SortTarget': 'KEY 0,VERSION 1,CREATE 2,MOD 3,VALUE 4',
   'etcdserverpb.WatchCreateRequest.FilterType': 'NOPUT 0,NODELETE 1',
   'kontikipb.Rebuild.Phase': 'ADDING 0,JOINING 1,PROMOTING 2,DONE 3,ABANDONED 4',
+  'kontikipb.UsageEntry.Kind': 'KEY 0,FOLDER 1,REST 2',
   'mvccpb.Event.EventType': 'PUT 0,DELETE 1',
 };
 
@@ -187,6 +192,7 @@ export const METHODS: Readonly<Record<string, readonly [request: string, respons
   '/v3electionpb.Election/Resign': ['v3electionpb.ResignRequest', 'v3electionpb.ResignResponse'],
   '/kontikipb.Rebuilds/Start': ['kontikipb.StartRebuildRequest', 'kontikipb.StartRebuildResponse'],
   '/kontikipb.Rebuilds/List': ['kontikipb.ListRebuildsRequest', 'kontikipb.ListRebuildsResponse'],
+  '/kontikipb.Usage/Measure': ['kontikipb.MeasureUsageRequest', 'kontikipb.MeasureUsageResponse'],
   '/v3lockpb.Lock/Lock': ['v3lockpb.LockRequest', 'v3lockpb.LockResponse'],
   '/v3lockpb.Lock/Unlock': ['v3lockpb.UnlockRequest', 'v3lockpb.UnlockResponse'],
 };

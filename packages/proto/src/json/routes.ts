@@ -43,6 +43,7 @@ const PATHS: Readonly<Record<string, readonly string[]>> = {
   '/etcdserverpb.Auth/RoleRevokePermission': ['/v3/auth/role/revoke'],
   '/kontikipb.Rebuilds/Start': ['/v3/cluster/rebuild/start'],
   '/kontikipb.Rebuilds/List': ['/v3/cluster/rebuild/list'],
+  '/kontikipb.Usage/Measure': ['/v3/kv/usage'],
   '/v3lockpb.Lock/Lock': ['/v3/lock/lock'],
   '/v3lockpb.Lock/Unlock': ['/v3/lock/unlock'],
   '/v3electionpb.Election/Campaign': ['/v3/election/campaign'],

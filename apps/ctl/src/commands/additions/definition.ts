@@ -8,6 +8,14 @@ import { kvCommand } from '../transfer/definition.js';
 
 const group = GROUPS.additions;
 const REV: Flag = { name: 'rev', type: 'int', usage: 'the keys as they were at this revision' };
+const DU_ORDERS = ['size', 'keys', 'writes', 'name'];
+const DU_DESCRIPTION = `
+Prints the folders and keys directly below a prefix, largest first. SIZE is that of the keys that exist. HISTORY is that
+of replaced and deleted versions, which a compaction frees. The rates are those of the last five minutes, or since the
+member has started or compacted.
+
+Counts are exact. A size with ~ is estimated from a sample; a longer prefix gives a more precise one.
+`;
 
 export const additionalCommands: readonly Command[] = [
   backupCommand,
@@ -20,6 +28,20 @@ export const additionalCommands: readonly Command[] = [
     isAddition: true,
     flags: [{ name: 'depth', type: 'int', usage: 'levels to show (0: all)' }, REV],
     load: async () => (await import('./tree.js')).tree,
+  },
+  {
+    use: 'du [prefix]',
+    takesKey: true,
+    summary: 'Prints what fills the database: size, history and writes by folder',
+    description: DU_DESCRIPTION,
+    group,
+    isAddition: true,
+    flags: [
+      { name: 'separator', type: 'string', initial: '/', usage: 'ends the names of folders' },
+      { name: 'sort', type: 'string', initial: 'size', choices: DU_ORDERS, usage: `order: ${DU_ORDERS.join(', ')}` },
+      { name: 'from', type: 'string', takesKey: true, usage: 'leave out the keys before this one' },
+    ],
+    load: async () => (await import('./du.js')).du,
   },
   {
     use: 'edit <key>',
