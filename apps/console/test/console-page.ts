@@ -69,6 +69,12 @@ export class ConsolePage {
     return this.page.getByRole('dialog').getByRole('button', { name, exact: true }).click();
   }
 
+  /** Chooses from the menu of the key or folder that is shown. */
+  async act(name: string): Promise<void> {
+    await this.click('Actions');
+    await this.page.getByRole('menuitem', { name }).click();
+  }
+
   /** Chooses from a row of options. */
   choose(name: string): Promise<void> {
     return this.page.locator('.choice span').getByText(name, { exact: true }).click();

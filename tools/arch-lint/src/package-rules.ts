@@ -152,6 +152,8 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
     internal: ['transfer'],
     // Built into the files of the page; nothing of it is installed with the server.
     external: {
+      '@tanstack/table-core': ['ui/data-table.tsx'],
+      '@tanstack/virtual-core': ['ui/virtual-rows.ts'],
       '@codemirror/commands': ['pages/keys/code-editor.ts'],
       '@codemirror/lang-json': ['pages/keys/code-editor.ts'],
       '@codemirror/lang-yaml': ['pages/keys/code-editor.ts'],

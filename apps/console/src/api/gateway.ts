@@ -37,7 +37,8 @@ interface ErrorBody {
 export class Gateway {
   readonly #fetch: typeof fetch;
   readonly #openSocket: OpenSocket | undefined;
-  #token: string | undefined;
+  /** Of the login. It is sent in a header, never as a cookie, so no other site can make a call with it. */
+  token: string | undefined;
 
   /**
    * @param fetcher     for tests. Default: the browser's `fetch`
@@ -48,14 +49,14 @@ export class Gateway {
     this.#openSocket = openSocket;
   }
 
-  /** Identifies all further calls. The token is kept in memory only, so it ends with the page. */
+  /** Identifies all further calls. */
   async logIn(name: string, password: string): Promise<void> {
     const { token } = await this.call<{ readonly token: string }>('auth/authenticate', { name, password });
-    this.#token = token;
+    this.token = token;
   }
 
   logOut(): void {
-    this.#token = undefined;
+    this.token = undefined;
   }
 
   /** @param method  the path below `/v3/`, such as `kv/range`. @throws GatewayError */
@@ -84,9 +85,18 @@ export class Gateway {
    * Yields the messages of a streaming method until the server ends it or the signal aborts.
    * @throws GatewayError, but not for the signal
    */
-  async *stream<Message>(method: string, request: object, signal: AbortSignal): AsyncGenerator<Message, void> {
+  stream<Message>(method: string, request: object, signal: AbortSignal): AsyncGenerator<Message, void> {
+    return this.#messages(this.#lines(method, request, signal), signal);
+  }
+
+  /** {@link stream} for much data. It is never a WebSocket, which receives faster than the page may read. */
+  download<Message>(method: string, request: object, signal: AbortSignal): AsyncGenerator<Message, void> {
+    return this.#messages(this.#postedLines(method, request, signal), signal);
+  }
+
+  async *#messages<Message>(lines: AsyncIterable<string>, signal: AbortSignal): AsyncGenerator<Message, void> {
     try {
-      for await (const line of this.#lines(method, request, signal)) {
+      for await (const line of lines) {
         const body = JSON.parse(line) as ErrorBody & { readonly result?: Message };
         if (body.result === undefined) throw errorOf(body, 500);
         yield body.result;
@@ -105,17 +115,21 @@ export class Gateway {
   /** A browser has six connections for the requests of all tabs to a server. WebSockets are not among them. */
   async *#lines(method: string, request: object, signal: AbortSignal): AsyncGenerator<string, void> {
     try {
-      const socket = this.#openSocket?.(`/v3/${method}`, this.#token === undefined ? [] : ['Bearer', this.#token]);
+      const socket = this.#openSocket?.(`/v3/${method}`, this.token === undefined ? [] : ['Bearer', this.token]);
       if (socket !== undefined) return yield* socketLines(socket, JSON.stringify(request), signal);
     } catch (error) {
       // A proxy before the member may not pass WebSockets.
       if (!(error instanceof NotOpenedError)) throw error;
     }
+    yield* this.#postedLines(method, request, signal);
+  }
+
+  async *#postedLines(method: string, request: object, signal: AbortSignal): AsyncGenerator<string, void> {
     yield* linesOf((await this.#post(method, request, signal)).body!);
   }
 
   #credentials(): Record<string, string> {
-    return this.#token === undefined ? {} : { Authorization: this.#token };
+    return this.token === undefined ? {} : { Authorization: this.token };
   }
 
   #post(method: string, request: object, signal?: AbortSignal, accepted: object = {}): Promise<Response> {

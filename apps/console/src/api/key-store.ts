@@ -1,8 +1,9 @@
 import { endOfPrefix, fromBytes, type Key, toBytes } from '@kontiki/transfer';
 import { type ReadonlySignal, signal } from '@preact/signals';
 import { Code, type Gateway, GatewayError } from './gateway.js';
+import { leaseIdOf } from './leases.js';
 import { decodeRange, type KeyValue, type Range } from './range-response.js';
-import { Rights } from './rights.js';
+import { type KeyRange, Rights } from './rights.js';
 
 export interface RangeOptions {
   /** Default: the current one. */
@@ -23,12 +24,36 @@ export interface ListOptions {
   readonly find?: Key;
   /** Also those whose value contains it. */
   readonly inValues?: boolean;
+  /** Whether folders have a `count`. */
+  readonly hasCounts?: boolean;
+  /** Whether keys have `details`. */
+  readonly hasDetails?: boolean;
   /** Default: the current one. */
   readonly revision?: number | undefined;
 }
 
 /** A key, or a folder by the prefix of its keys. */
-export type Entry = { readonly key: Key } | { readonly folder: Key };
+export type Entry =
+  | { readonly key: Key; readonly details?: KeyDetails }
+  /** Without a count if the user may read only some of its keys. */
+  | { readonly folder: Key; readonly count?: number };
+
+export interface KeyDetails extends Pick<KeyValue, 'modRevision' | 'lease'> {
+  /** Of the value. */
+  readonly size: number;
+  /** Its first bytes, one character for each. */
+  readonly start: string;
+}
+
+/** The key, or the prefix of the folder. */
+export function nameOf(entry: Entry): Key {
+  return 'key' in entry ? entry.key : entry.folder;
+}
+
+/** The keys of an entry. */
+export function rangeOf(entry: Entry): KeyRange {
+  return { from: nameOf(entry), end: 'key' in entry ? `${entry.key}\0` : endOfPrefix(entry.folder) };
+}
 
 /** A part of a list. */
 export interface ListPage {
@@ -46,11 +71,15 @@ export interface KeyEvent {
 
 /** A write, which takes place only if the key still has `expected` as its modification revision. */
 export type Write =
-  | { readonly type: 'put'; readonly key: Key; readonly value: Uint8Array; readonly expected: number }
+  /** `lease` is that of a new key. */
+  | {
+      readonly type: 'put';
+      readonly key: Key;
+      readonly value: Uint8Array;
+      readonly expected: number;
+      readonly lease?: string;
+    }
   | { readonly type: 'delete'; readonly key: Key; readonly expected: number };
-
-/** Requests that wait for a connection of the browser at the same time. */
-const MAX_PARALLEL_READS = 100;
 
 /** After this time the keys that the member has are more useful than none. */
 const MAX_CONFIRMATION_MS = 2000;
@@ -96,7 +125,8 @@ export class KeyStore {
   }
 
   /** @param end  exclusive. Default: that of the prefix */
-  async #list({ prefix, from, separator, find, inValues, revision }: ListOptions, end: Key = ''): Promise<ListPage> {
+  async #list(options: ListOptions, end: Key = ''): Promise<ListPage> {
+    const { prefix, from, separator, find, inValues, hasCounts, hasDetails, revision } = options;
     const parameters = Object.entries({
       prefix: btoa(prefix),
       from: btoa(from ?? ''),
@@ -104,15 +134,23 @@ export class KeyStore {
       separator: btoa(separator ?? ''),
       find: btoa(find ?? ''),
       values: inValues === true ? 'true' : '',
+      counts: hasCounts === true ? 'true' : '',
+      details: hasDetails === true ? 'true' : '',
       revision: String(revision ?? ''),
     }).filter(([, value]) => value !== '');
     const page = await this.#read((serializable) => {
       const query = new URLSearchParams(serializable ? [...parameters, ['serializable', 'true']] : parameters);
       return this.#gateway.file<ListBody>(`keys.json?${query}`);
     });
-    const entries = page.entries.map((each) =>
-      'key' in each ? { key: atob(each.key) } : { folder: atob(each.folder) },
-    );
+    const entries = page.entries.map(({ key, folder, count, start, size = 0, modRevision = 0, lease = '' }): Entry => {
+      if (key !== undefined)
+        return {
+          key: atob(key),
+          ...(start !== undefined && { details: { size, modRevision, lease, start: atob(start) } }),
+        };
+      const name = atob(folder!);
+      return { folder: name, ...(count !== undefined && this.#rights().canRead(name, endOfPrefix(name)) && { count }) };
+    });
     return { ...page, entries, next: page.next && atob(page.next) };
   }
 
@@ -130,16 +168,6 @@ export class KeyStore {
   async get(key: Key, revision?: number): Promise<{ readonly kv: KeyValue | undefined; readonly revision: number }> {
     const { kvs, revision: current } = await this.#range({ key: btoa(key) }, { revision });
     return { kv: kvs[0], revision: current };
-  }
-
-  /** Reads several keys. Not in a transaction: audit logs would have a line for it, as for every transaction. */
-  async getAll(keys: readonly Key[]): Promise<readonly KeyValue[]> {
-    const kvs: KeyValue[] = [];
-    for (let at = 0; at < keys.length; at += MAX_PARALLEL_READS) {
-      const found = await Promise.all(keys.slice(at, at + MAX_PARALLEL_READS).map((key) => this.get(key)));
-      kvs.push(...found.flatMap(({ kv }) => kv ?? []));
-    }
-    return kvs;
   }
 
   /** Reads as many keys as a transaction may have in one request. */
@@ -164,22 +192,28 @@ export class KeyStore {
     const success = writes.map((write) => {
       const key = btoa(write.key);
       if (write.type === 'delete') return { request_delete_range: { key } };
-      return { request_put: { key, value: btoa(fromBytes(write.value)), ignore_lease: write.expected > 0 } };
+      const lease = write.expected > 0 ? { ignore_lease: true } : write.lease ? { lease: leaseIdOf(write.lease) } : {};
+      return { request_put: { key, value: btoa(fromBytes(write.value)), ...lease } };
     });
     const { succeeded, header } = await this.#gateway.call<TxnBody>('kv/txn', { compare, success });
     return succeeded ? Number(header.revision) : undefined;
   }
 
   /**
-   * Deletes a range, unless one of its keys was written after `seen`.
-   * @returns how many keys were deleted; `undefined` if one has changed
+   * Deletes ranges, unless one of their keys was written after `seen`.
+   * @param ranges  as many as a transaction may have operations
+   * @returns whether they were deleted
    */
-  async deleteRange(from: Key, end: Key, seen: number): Promise<number | undefined> {
-    const range = { key: btoa(from || '\0'), range_end: btoa(end) };
-    const compare = [{ ...range, target: 'MOD', result: 'LESS', mod_revision: String(seen + 1) }];
-    const success = [{ request_delete_range: range }];
-    const { succeeded, responses } = await this.#gateway.call<TxnBody>('kv/txn', { compare, success });
-    return succeeded ? Number(responses?.[0]?.response_delete_range?.deleted ?? 0) : undefined;
+  async deleteRanges(ranges: readonly KeyRange[], seen: number): Promise<boolean> {
+    const encoded = ranges.map(({ from, end }) => ({ key: btoa(from || '\0'), range_end: btoa(end) }));
+    const compare = encoded.map((range) => ({
+      ...range,
+      target: 'MOD',
+      result: 'LESS',
+      mod_revision: String(seen + 1),
+    }));
+    const success = encoded.map((range) => ({ request_delete_range: range }));
+    return (await this.#gateway.call<TxnBody>('kv/txn', { compare, success })).succeeded === true;
   }
 
   /**
@@ -241,7 +275,12 @@ export class KeyStore {
 }
 
 /** With keys in base64. */
-interface ListBody extends Pick<ListPage, 'entries' | 'searched'> {
+interface ListBody extends Pick<ListPage, 'searched'> {
+  readonly entries: readonly (Partial<KeyDetails> & {
+    readonly key?: string;
+    readonly folder?: string;
+    readonly count?: number;
+  })[];
   readonly next?: string;
 }
 
@@ -263,7 +302,6 @@ interface TxnBody {
   readonly succeeded?: boolean;
   readonly responses?: readonly {
     readonly response_range?: { readonly kvs?: readonly KeyValueBody[] };
-    readonly response_delete_range?: { readonly deleted?: string };
   }[];
 }
 

@@ -1,4 +1,4 @@
-import type { Key } from '@kontiki/transfer';
+import { endOfPrefix, type Key } from '@kontiki/transfer';
 import type { Gateway } from './gateway.js';
 
 export interface Permission {
@@ -57,6 +57,13 @@ export class Rights {
     const [last] = [found.end, wanted.end].sort();
     const [, first] = [found.from, wanted.from].sort();
     return { from: first!, end: last === LAST ? '\0' : last! };
+  }
+
+  /** The prefixes that permissions allow to read, in order, without those that are within another one. */
+  get readablePrefixes(): readonly Key[] {
+    const all = this.permissions.filter(({ canRead, key, end }) => canRead && end === endOfPrefix(key));
+    const prefixes = [...new Set(all.map(({ key }) => key))].sort();
+    return prefixes.filter((prefix) => !prefixes.some((other) => other !== prefix && prefix.startsWith(other)));
   }
 
   /** Where the name of a new key can begin; `undefined` if no key may be written. */

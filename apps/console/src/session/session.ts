@@ -1,13 +1,15 @@
 import type { Key, Store } from '@kontiki/transfer';
-import { type ReadonlySignal, signal } from '@preact/signals';
+import { type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import { Code, Gateway, type GatewayError } from '../api/gateway.js';
 import { KeyStore } from '../api/key-store.js';
+import { LeaseDeadlines } from '../api/leases.js';
 import type { Revisions } from '../api/revisions.js';
 import { Rights, readRights } from '../api/rights.js';
 import { transferStore } from '../api/transfer-store.js';
 import { drafts } from '../values/drafts.js';
+import type { Login } from './kept-login.js';
 import { Router } from './route.js';
 
 /** What the server tells the page. */
@@ -19,12 +21,17 @@ interface Settings {
   readonly isReadOnly: boolean;
   /** How to call `kontikictl`. */
   readonly kontikictl: string;
+  /** Whether authentication was enabled when the page was loaded. */
+  readonly needsLogin: boolean;
 }
 
 /** The connection to the member, and what all pages share. */
 export class Session {
   readonly gateway: Gateway;
   readonly keys: KeyStore;
+  readonly leaseDeadlines: LeaseDeadlines;
+  /** Whether the member is cut off from the majority. The shell finds it out. */
+  readonly isQuorumLost: Signal<boolean> = signal(false);
   readonly router: Router = new Router();
   readonly settings: Settings;
   readonly #revisions = signal<Revisions>({ oldest: 1, newest: 1, times: [] });
@@ -36,7 +43,9 @@ export class Session {
   private constructor(gateway: Gateway, settings: Settings) {
     this.gateway = gateway;
     this.keys = new KeyStore(gateway, () => this.#rights.peek());
+    this.leaseDeadlines = new LeaseDeadlines(gateway);
     this.settings = settings;
+    this.#isLoginNeeded.value = settings.needsLogin;
   }
 
   /** @param fetcher  default: the browser's `fetch` */
@@ -84,6 +93,24 @@ export class Session {
     this.#user.value = name;
   }
 
+  /** `undefined` if nobody is logged in. */
+  get login(): Login | undefined {
+    const { token } = this.gateway;
+    const { isRoot, permissions } = this.#rights.peek();
+    if (token === undefined || this.#isLoginNeeded.peek()) return undefined;
+    return { user: this.#user.peek(), token, permissions: isRoot ? undefined : permissions };
+  }
+
+  /** Continues the login of the page before a reload. If it has ended, the first call asks for another one. */
+  resume({ user, token, permissions }: Login): void {
+    if (!this.settings.needsLogin) return;
+    this.#isLoginNeeded.value = false;
+    this.gateway.token = token;
+    this.#user.value = user;
+    this.#rights.value = permissions === undefined ? Rights.ALL : new Rights(permissions);
+    this.#readRightsAgain();
+  }
+
   logOut(): void {
     this.gateway.logOut();
     drafts.clear();
@@ -94,9 +121,13 @@ export class Session {
   /** Asks for a login if that is what an error is about, and reads the rights again after a refusal. */
   report({ code, message }: GatewayError): void {
     if (code === Code.Unauthenticated || /user name is empty/.test(message)) this.#isLoginNeeded.value = true;
+    if (code === Code.PermissionDenied) this.#readRightsAgain();
+  }
+
+  /** The user's roles may have changed. If they cannot be read, the page goes on with those that it knows. */
+  #readRightsAgain(): void {
     const user = this.#user.peek();
-    if (code !== Code.PermissionDenied || user === '') return;
-    // Her roles may have changed. If they cannot be read, the refusal is shown nevertheless.
+    if (user === '') return;
     readRights(this.gateway, user).then(
       (rights) => {
         if (this.#user.peek() === user) this.#rights.value = rights;

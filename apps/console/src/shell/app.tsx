@@ -13,6 +13,7 @@ import { Help } from './help.js';
 import { Login } from './login.js';
 import { SettingsMenu } from './settings-menu.js';
 import { handleShortcut } from './shortcuts.js';
+import { TroubleBar } from './trouble-bar.js';
 
 interface Page {
   /** In the URL. */
@@ -73,7 +74,8 @@ export function App({ session }: { readonly session: Session }): JSX.Element {
         </span>
         {user !== '' && (
           <button type="button" class="quiet" onClick={() => session.logOut()}>
-            {t('login.logOut')} ({user})
+            {t('login.logOut')}
+            <span class="if-wide"> ({user})</span>
           </button>
         )}
         <SettingsMenu onHelp={openHelp} />
@@ -81,6 +83,7 @@ export function App({ session }: { readonly session: Session }): JSX.Element {
           {t('help.title')}
         </button>
       </header>
+      <TroubleBar isExplained={current.id === 'cluster' && !session.isLoginNeeded.value} />
       <main>
         <Boundary route={session.router.route.value}>
           {session.isLoginNeeded.value ? <Login /> : <current.Content key={user} />}

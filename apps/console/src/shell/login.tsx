@@ -1,7 +1,6 @@
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { t } from '../i18n/index.js';
-import { LostQuorum } from '../pages/cluster/lost-quorum.js';
 import { useSession } from '../session/session.js';
 import { Problem, useTask } from '../ui/task.js';
 
@@ -42,7 +41,6 @@ export function Login(): JSX.Element {
           onInput={(event) => setPassword(event.currentTarget.value)}
         />
       </label>
-      <LostQuorum />
       <Problem error={task.error} />
       <button type="submit" class="primary" disabled={task.isBusy}>
         {t('login.logIn')}

@@ -10,8 +10,8 @@ interface ConfirmProps {
   /** Of the button that does it. */
   readonly action: string;
   readonly isDangerous?: boolean;
-  /** The dialog closes when it resolves, and shows its error. */
-  readonly run: () => Promise<void>;
+  /** The dialog closes when it resolves, unless it has a further question. It shows the error. */
+  readonly run: () => Promise<void> | Promise<'ask' | undefined>;
   readonly onClose: () => void;
 }
 
@@ -21,8 +21,7 @@ export function Confirm({ title, children, action, isDangerous = false, run, onC
   const confirm = (event: Event): void => {
     event.preventDefault();
     void task.run(async () => {
-      await run();
-      onClose();
+      if ((await run()) !== 'ask') onClose();
     });
   };
   return (

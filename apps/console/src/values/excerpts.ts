@@ -1,4 +1,5 @@
-import { fromUtf8 } from '@kontiki/transfer';
+import { decodeText, fromUtf8, toBytes } from '@kontiki/transfer';
+import { fieldsOf } from '../api/protobuf.js';
 import { withVisibleControls } from './formats.js';
 
 const MAX_CHARACTERS = 160;
@@ -27,4 +28,33 @@ export function excerptsOf(values: readonly string[]): readonly string[] {
 
 function hexOf(byte: string): string {
   return byte.charCodeAt(0).toString(16).padStart(2, '0');
+}
+
+/**
+ * One line for a table: the beginning of a text, or the kind of a Kubernetes object.
+ * @param start  the first bytes of a value, one character for each
+ * @returns `undefined` for other bytes
+ */
+export function summaryOf(start: string, size: number): string | undefined {
+  if (start.startsWith('k8s\0')) return kubernetesTypeOf(toBytes(start.slice(4)));
+  const isCut = start.length < size;
+  // A character that is cut would make text look like other bytes.
+  const text = fromUtf8(start) ?? (isCut ? fromUtf8(start.replace(/[\xc0-\xff][\x80-\xbf]{0,2}$/, '')) : undefined);
+  if (text === undefined || text.includes('\0')) return undefined;
+  // Characters that change the direction of writing would reorder the line.
+  return `${withVisibleControls(text.replace(/\s+/g, ' ')).replace(/\p{Bidi_Control}/gu, '\ufffd')}${isCut ? '…' : ''}`;
+}
+
+/** `Deployment (apps/v1)`, from the first field of an encoded object. */
+function kubernetesTypeOf(message: Uint8Array<ArrayBuffer>): string | undefined {
+  try {
+    const [type] = fieldsOf(message);
+    const [version, kind] = [...fieldsOf(type!.value as Uint8Array<ArrayBuffer>)].map(({ value }) =>
+      decodeText(value as Uint8Array),
+    );
+    return version === undefined || kind === undefined ? undefined : withVisibleControls(`${kind} (${version})`);
+  } catch {
+    // Any value may begin like an object.
+    return undefined;
+  }
 }

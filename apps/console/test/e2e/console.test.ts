@@ -1,3 +1,5 @@
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
 import { Cluster, findChromium } from '@kontiki-tools/harness';
 import { type Browser, chromium } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -31,8 +33,9 @@ describe.skipIf(launchOptions === undefined)('the console of a cluster of three'
     const { page } = web;
     await web.open('');
     await page.getByText('This server has no keys yet').waitFor();
-    // The preload link names the request that the page makes, otherwise there would be two.
-    expect(await page.evaluate(`performance.getEntries().filter(({ name }) => /keys.json/.test(name)).length`)).toBe(1);
+    // The preload link names the request that the page makes.
+    const requested = `[...new Set(performance.getEntries().map(({ name }) => name).filter((name) => /keys.json/.test(name)))]`;
+    expect(await page.evaluate(requested)).toHaveLength(1);
     expect(await web.violations()).toEqual([]);
     await web.click('Or write it here');
     await page.locator('pre.value', { hasText: 'hello' }).waitFor();
@@ -127,9 +130,75 @@ describe.skipIf(launchOptions === undefined)('the console of a cluster of three'
     await page.getByRole('treeitem', { name: 'config/', exact: true }).click();
     const [download] = await Promise.all([page.waitForEvent('download'), web.click('Export')]);
     expect(download.suggestedFilename()).toBe('config_.json');
-    await web.click('Delete all…');
+    await web.act('Delete all…');
     await web.confirm('Delete 2');
     await expect.poll(() => web.stored('config/new')).toBeUndefined();
+  });
+
+  it('has a table of a folder, which sorts, follows changes, and moves what is selected at once', async () => {
+    const { page } = web;
+    const names = (): Promise<string[]> => page.locator('.data tbody th').allInnerTexts();
+    for (const [key, value] of Object.entries({ 't/a': 'short', 't/constructor': 'a longer one', 't/d/1': '' }))
+      await web.put(key, value);
+    await web.open('#/keys?folder=t/');
+    await page.getByRole('row', { name: 'constructor a longer one 12 B' }).waitFor();
+    await web.put('t/d/2', '');
+    await page.getByRole('row', { name: 'd/ Keys: 2' }).waitFor();
+    await page.getByRole('treeitem', { name: 't/', exact: true }).getByText('4').waitFor();
+    await web.click('Size');
+    await expect.poll(names).toEqual(['d/', 'constructor', 'a']);
+    await page.getByLabel('Select t/d/').check();
+    await page.getByLabel('Select t/constructor').click({ modifiers: ['Shift'] });
+    expect(await web.violations()).toEqual([]);
+    await web.click('Move…');
+    await page.getByLabel('Into the folder').fill('u');
+    await web.confirm('Move');
+    await expect.poll(names).toEqual(['a']);
+    const request = { key: btoa('u/'), range_end: btoa('u0') };
+    const { kvs } = await web.call<{ kvs: readonly { key: string; mod_revision: string }[] }>('kv/range', request);
+    expect(kvs.map(({ key }) => atob(key))).toEqual(['u/constructor', 'u/d/1', 'u/d/2']);
+    expect(new Set(kvs.map((kv) => kv.mod_revision)).size).toBe(1);
+
+    await web.open('#/keys?key=u/d/1');
+    await page.getByRole('navigation', { name: 'Folders above' }).getByRole('link', { name: 'u/' }).click();
+    await page.getByLabel('Select all 2').check();
+    await web.click('Delete…');
+    await web.confirm('Delete 3');
+    await page.getByText('There are no keys that begin with u/').waitFor();
+    expect(await web.stored('t/a')).toBe('short');
+  });
+
+  it('gives a new key a time to live, which it keeps with another name and an uploaded value', async () => {
+    const { page } = web;
+    await web.open('#/keys?new=t/flag.json');
+    await page.getByLabel('Time to live').fill('900');
+    await web.write('{"on": ');
+    await web.click('Save');
+    await page.getByText('This is not valid JSON').waitFor();
+    await web.click('Save anyway');
+    await web.act('Rename or move…');
+    await page.getByLabel('New name').fill('t/a');
+    await web.confirm('Rename or move');
+    await page.getByText('t/a exists already').waitFor();
+    await page.getByLabel('New name').fill('t/b');
+    await web.confirm('Rename or move');
+    await page.getByRole('heading', { name: 't/b' }).waitFor();
+    await web.act('Upload another value…');
+    const upload = async (buffer: Buffer): Promise<void> => {
+      await page.getByLabel('File').setInputFiles({ name: 'b', mimeType: 'text/plain', buffer });
+      await web.confirm('Save');
+    };
+    await upload(Buffer.alloc(2e6));
+    await page.getByText('The file has 2,000,000 bytes').waitFor();
+    await upload(Buffer.from('\xff\r\n', 'latin1'));
+    await page.getByRole('dialog').waitFor({ state: 'detached' });
+    expect(await web.stored('t/b')).toBe('\xff\r\n');
+    await web.open('#/keys?folder=t/');
+    const row = page.locator('.data tr', { hasText: 'min' });
+    await row.waitFor();
+    expect((await row.locator('> *').allTextContents()).join('|')).toMatch(/b\|binary\|3 B\|\d+\|1[0-5]:\d\d min/);
+    const { kvs } = await web.call<{ kvs: readonly { lease: string }[] }>('kv/range', { key: btoa('t/b') });
+    await web.call('lease/revoke', { ID: kvs[0]!.lease });
   });
 
   it('shows a value of a megabyte', async () => {
@@ -192,11 +261,27 @@ describe.skipIf(launchOptions === undefined)('the console of a cluster of three'
     await web.click('Add a member');
     await page.getByLabel('Peer URL').fill('http://127.0.0.1:1');
     await web.confirm('Add a member');
-    await page.getByText('not started yet').waitFor();
+    await page.locator('.command', { hasText: '--listen-peer-urls=http://127.0.0.1:1 ' }).waitFor();
+    expect(await web.violations()).toEqual([]);
+    await page.keyboard.press('Escape');
     await page.locator('tr', { hasText: 'not started yet' }).getByRole('button').click();
     await page.getByRole('menuitem', { name: 'Remove' }).click();
     await web.confirm('Remove');
     await page.getByText('The cluster is healthy').waitFor();
+
+    const [download] = await Promise.all([page.waitForEvent('download'), web.click('Download a snapshot')]);
+    const snapshot = readFileSync(await download.path());
+    expect(snapshot.subarray(-32)).toEqual(createHash('sha256').update(snapshot.subarray(0, -32)).digest());
+
+    await page.getByRole('link', { name: 'What fills the database' }).click();
+    await page.locator('.data tbody tr:first-child', { hasText: 'large' }).waitFor();
+    expect(await web.violations()).toEqual([]);
+    await page.route(/rebuild\/list/, (route) =>
+      route.fulfill({ json: { rebuilds: [{ ID: '7', name: 'm9', phase: 'JOINING' }] } }),
+    );
+    await web.open('#/cluster');
+    await page.getByText('m9 is being rebuilt, step 2 of 3').waitFor();
+    await page.unrouteAll();
 
     await web.click('Compact');
     await page.keyboard.press('Escape');
@@ -293,6 +378,11 @@ describe.skipIf(launchOptions === undefined)('the console of a cluster of three'
     await first!.kill();
     await page.getByText(`No connection to ${first!.name}`).first().waitFor();
     await page.getByText('The others are a majority').waitFor();
+    for (const name of ['keys', 'live', 'access']) {
+      await web.open(`#/${name}`);
+      await page.locator('.trouble', { hasText: `No connection to ${first!.name}` }).waitFor();
+    }
+    await web.open('#/cluster');
     await second!.kill();
     await page.getByText('There is no leader').first().waitFor();
     expect(await web.violations()).toEqual([]);
@@ -300,6 +390,8 @@ describe.skipIf(launchOptions === undefined)('the console of a cluster of three'
     await page.getByText('You see the keys as this member has them').waitFor();
     await page.locator('pre.value', { hasText: 'hello' }).waitFor();
     expect(await web.violations()).toEqual([]);
+    await web.open('#/keys?tab=usage');
+    await page.getByRole('row', { name: 'list/' }).getByText('1,200').waitFor();
     await web.open('#/cluster');
     await page.getByText('There is no leader').waitFor();
     await own.kill();

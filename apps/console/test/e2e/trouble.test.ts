@@ -195,9 +195,12 @@ describe.skipIf(launchOptions === undefined)('the console with awkward data, few
     await web.click('Log in');
     await page.getByRole('treeitem', { name: 'port' }).waitFor();
     expect((await page.getByRole('treeitem').allInnerTexts()).join(' ').match(/\w+\/?/g)).toEqual([
+      // Only the folders that she may read have a count.
       'team/',
       'a/',
+      '1',
       'c/',
+      '1',
       'port',
     ]);
     // The watch has her token.
@@ -209,6 +212,9 @@ describe.skipIf(launchOptions === undefined)('the console with awkward data, few
     await web.open('#/keys?key=team/a/port');
     await web.button('Edit').waitFor();
 
+    await web.open('#/keys?tab=usage');
+    await expect.poll(() => page.locator('.data tbody th').allInnerTexts()).toEqual(['team/c/', 'team/a/']);
+
     await web.open('#/live');
     await page.getByText('Changes of keys appear here').waitFor();
     await web.put('team/a/new', '');
@@ -219,14 +225,31 @@ describe.skipIf(launchOptions === undefined)('the console with awkward data, few
     expect(await page.getByText(/^(Compact|Add a member)$|permission/).count()).toBe(0);
   });
 
-  it('says that the quorum is lost although nobody can log in', async () => {
+  it('keeps her login over a reload, but nowhere in the browser, and not for another tab', async () => {
     const { page } = web;
-    await web.open('#/cluster');
+    await web.open('#/keys?key=team/c/port');
+    await page.reload();
+    await page.locator('pre.value', { hasText: '81' }).waitFor();
+    expect(await page.evaluate('sessionStorage.length + localStorage.length')).toBe(0);
+    expect(await page.context().cookies()).toEqual([]);
+    const tab = await page.context().newPage();
+    await tab.goto(page.url());
+    await tab.getByText('This cluster has authentication enabled').waitFor();
+    await tab.close();
+  });
+
+  it('says that the quorum is lost, to who is logged in and although nobody can log in', async () => {
+    const { page } = web;
     const other = cluster.members.find(({ process }) => process.clientUrl !== web.url)!;
     await other.kill();
     await page.reload();
+    await page.getByText('You see the keys as this member has them').waitFor();
+    await page.locator('pre.value', { hasText: '81' }).waitFor();
+    await web.click('Log out (ann)');
+    await page.reload();
     await page.getByText(`No connection to ${other.name}`).waitFor();
     await page.getByText('There is no leader').waitFor();
+    await page.getByText(/nobody can log in/i).waitFor();
     await picture('no-quorum');
     expect(await web.violations()).toEqual([]);
   });

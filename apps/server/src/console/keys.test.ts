@@ -67,6 +67,24 @@ async function pagesOf(
 const entriesOf = (pages: readonly Page[]): readonly string[] => pages.flatMap(({ entries }) => entries);
 
 describe('the keys for the console', () => {
+  it('have counts and details on request, of no key outside of the range that was permitted', async () => {
+    const handler = await handlerOf({ 'a/1': '', 'a/2': '', 'a/3': '', b: 'v'.repeat(999), 'c/1': '', 'c/2': '' });
+    const query = { separator: base64('/'), from: base64('a/2'), end: base64('c/2'), counts: 'true' };
+    const entries = async (more: object): Promise<unknown> =>
+      JSON.parse(String((await get(handler, { ...query, ...more })).body)).entries;
+    const [a, b, c] = [{ folder: base64('a/'), count: 2 }, { key: base64('b') }, { folder: base64('c/'), count: 1 }];
+    expect(await entries({})).toEqual([a, b, c]);
+    const details = { size: 999, modRevision: 5, start: base64('v'.repeat(160)) };
+    expect(await entries({ details: 'true' })).toEqual([a, { ...b, ...details }, c]);
+  });
+
+  it('end a page with details when many bytes were read for it', async () => {
+    const names = [...'abcde'];
+    const handler = await handlerOf(Object.fromEntries(names.map((name) => [name, 'v'.repeat(6 * 2 ** 20)])));
+    const pages = await pagesOf(handler, {}, { details: 'true' });
+    expect(pages.map(({ entries }) => entries.join(''))).toEqual(['abc', 'de']);
+  });
+
   it('are in the folders that their names say', async () => {
     const key = fc.string({ unit: fc.constantFrom('a', 'b', '/', '\xff'), minLength: 1, maxLength: 6 });
     await fc.assert(

@@ -1,13 +1,14 @@
 import { RpcError } from '@kontiki/daemon/grpc';
 import { type HttpHandler, type HttpRequest, onlyGet } from '@kontiki/daemon/http';
 import type { Method } from '@kontiki/grpc';
-import { prefix as below, fromEtcd, type Key, type MvccStore, type VisitKey } from '@kontiki/mvcc';
+import { prefix as below, folderOf, fromEtcd, type Key, type MvccStore, type VisitKey } from '@kontiki/mvcc';
 import { errors, rpc } from '@kontiki/proto';
 import { type Clock, fromLatin1, toLatin1 } from '@kontiki/std';
 import { metadataOf } from '../gateway/metadata.js';
 import { toRpcError } from '../rpc/errors.js';
 import { InProcessUnaryCall } from '../rpc/in-process-call.js';
 import type { RangeScheduler } from '../rpc/range-scheduler.js';
+import { addDetails, type KeyPage } from './key-details.js';
 import { jsonResponse } from './response.js';
 import { createTextFilter } from './text-filter.js';
 
@@ -43,15 +44,10 @@ interface KeysQuery {
   readonly revision: number;
   /** Whether the state of this member is enough. */
   readonly serializable: boolean;
-}
-
-/** Keys and folders in base64. */
-interface KeyPage {
-  readonly entries: ({ readonly key: string } | { readonly folder: string })[];
-  /** The number of keys that were looked at. */
-  searched: number;
-  /** The first key that was not looked at. Absent at the end. */
-  next?: string;
+  /** Whether folders have the number of their keys. */
+  readonly hasCounts: boolean;
+  /** Whether keys have their size, revision and lease, and the beginning of their value. */
+  readonly hasDetails: boolean;
 }
 
 /**
@@ -64,7 +60,7 @@ export function consoleKeysHandler(ports: ConsoleKeysPorts): HttpHandler {
       const query = parseQuery(request.query);
       const range = { key: fromLatin1(query.from || '\0'), rangeEnd: fromLatin1(query.end) };
       await countRange(ports.methods, request, { ...range, ...query });
-      return jsonResponse(200, JSON.stringify(await readPage(ports, request, query, range)));
+      return jsonResponse(200, toJson(await readPage(ports, request, query, range)));
     } catch (error) {
       const { code, message } = toRpcError(error);
       return jsonResponse(errors.httpStatus(code), JSON.stringify({ code, message }));
@@ -119,28 +115,22 @@ async function readPage(
   };
   const visit: VisitKey = (name, value) => {
     if (isFull()) {
-      page.next = base64(name);
+      page.next = name;
       return false;
     }
     page.searched++;
     if (!accepts(name, value)) return true;
-    const folder = folderOf(name, query);
-    page.entries.push(folder === undefined ? { key: base64(name) } : { folder: base64(folder) });
+    const folder = folderOf(name, query.prefix, query.separator);
+    page.entries.push(folder === undefined ? { key: name } : { folder });
     bytes += (folder ?? name).length;
     return folder === undefined || (below(folder).end ?? false);
   };
   const options = { revision: query.revision };
-  await scheduler.run(peer, (pause) => store.scan.keys(fromEtcd(key, rangeEnd), visit, options, signal, pause));
-  return page;
-}
-
-/** The folder directly below the prefix that contains a key; `undefined` if there is none between them. */
-function folderOf(key: Key, { prefix, separator }: KeysQuery): Key | undefined {
-  if (separator === '') return undefined;
-  // Names can begin with a separator: those of Kubernetes are all below `/registry/`.
-  const start = prefix.length + (key.startsWith(separator, prefix.length) ? separator.length : 0);
-  const end = key.indexOf(separator, start);
-  return end < 0 ? undefined : key.slice(0, end + separator.length);
+  const range = fromEtcd(key, rangeEnd);
+  return scheduler.run(peer, async (pause) => {
+    await store.scan.keys(range, visit, options, signal, pause);
+    return addDetails(page, range, query, (reads, take) => store.scan.ranges(reads, take, options, signal, pause));
+  });
 }
 
 /** @throws RpcError `InvalidArgument` */
@@ -166,9 +156,14 @@ function parseQuery(query: URLSearchParams): KeysQuery {
     inValues: query.get('values') === 'true',
     revision: Number(revision),
     serializable: query.get('serializable') === 'true',
+    hasCounts: query.get('counts') === 'true',
+    hasDetails: query.get('details') === 'true',
   };
 }
 
-function base64(key: Key): string {
-  return Buffer.from(key, 'latin1').toString('base64');
+/** With all bytes in base64. */
+function toJson(page: KeyPage): string {
+  return JSON.stringify(page, (name, value: unknown) =>
+    typeof value === 'string' && name !== 'lease' ? btoa(value) : value,
+  );
 }

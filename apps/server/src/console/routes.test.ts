@@ -77,6 +77,7 @@ it('tells the page whether it may offer changes', async () => {
   expect(JSON.parse(String((await get('/console/settings.json')).body))).toMatchObject({
     member: 'm1',
     isReadOnly: true,
+    needsLogin: true,
   });
 });
 

@@ -49,7 +49,7 @@ export interface ConsoleOptions {
 export function consoleRoutes({ files, settings, activity, logs, members, keys }: ConsoleOptions): Routes {
   return new Map([
     ['/console/', onlyGet(filesHandler(files))],
-    ['/console/settings.json', onlyGet(settingsHandler(settings))],
+    ['/console/settings.json', onlyGet(settingsHandler(settings, logs.authorizer))],
     ['/console/members.json', consoleMembersHandler(members)],
     ['/console/keys.json', consoleKeysHandler(keys)],
     ...activity.routes,
@@ -78,6 +78,8 @@ function filesHandler(files: ConsoleFiles): HttpHandler {
   };
 }
 
-function settingsHandler(settings: ConsoleSettings): HttpHandler {
-  return () => jsonResponse(200, JSON.stringify({ version: KONTIKI_VERSION, ...settings }));
+/** Without a leader a call that lacks a login only times out, so the page cannot learn from it that one is needed. */
+function settingsHandler(settings: ConsoleSettings, authorizer: CallLogs['authorizer']): HttpHandler {
+  return () =>
+    jsonResponse(200, JSON.stringify({ version: KONTIKI_VERSION, ...settings, needsLogin: !authorizer.isOpen }));
 }

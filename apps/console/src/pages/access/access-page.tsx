@@ -21,9 +21,18 @@ export function AccessPage(): JSX.Element {
   const [state, setState] = useState<AccessState>();
   const [isSwitching, setSwitching] = useState(false);
   const reload = (): Promise<void> => task.run(async () => setState(await readAccess(gateway)));
-  useEffect(() => void reload(), []);
+  // Users and roles are read through the leader, so again when there can be one.
+  useEffect(() => void (session.isQuorumLost.value || reload()), [session.isQuorumLost.value]);
   if (state === undefined) {
-    return <div class="page">{task.error === undefined ? <Loading /> : <Problem error={task.error} />}</div>;
+    return (
+      <div class="page">
+        {task.error === undefined || session.isQuorumLost.value ? (
+          <Loading needsLeader />
+        ) : (
+          <Problem error={task.error} />
+        )}
+      </div>
+    );
   }
   const { isEnabled, users, roles } = state;
   const hasRoot = users.some((user) => user.name === ROOT && user.roles.includes(ROOT));

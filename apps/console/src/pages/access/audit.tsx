@@ -3,6 +3,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { t, timeText } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
 import { OneLine } from '../../ui/one-line.js';
+import { usePages } from '../../ui/pager.js';
 import { Scroller } from '../../ui/scroller.js';
 import { Problem, useTask } from '../../ui/task.js';
 
@@ -18,6 +19,8 @@ interface AuditLine {
   readonly keys?: readonly string[];
 }
 
+const PAGE_ROWS = 15;
+
 /** The last calls that changed something or were rejected, newest first. */
 export function Audit(): JSX.Element {
   const { gateway } = useSession();
@@ -29,6 +32,7 @@ export function Audit(): JSX.Element {
   const [text, setText] = useState('');
   const calls = (lines ?? []).filter(({ method }) => method !== undefined).reverse();
   const shown = calls.filter((call) => contains(call, text.toLowerCase()));
+  const [page, pager] = usePages(shown, PAGE_ROWS);
   return (
     <section class="card">
       <div class="bar">
@@ -56,7 +60,7 @@ export function Audit(): JSX.Element {
         <p class="muted">{t(calls.length === 0 ? 'audit.empty' : 'audit.none')}</p>
       )}
       {shown.length > 0 && (
-        <Scroller label={t('audit')} isTall>
+        <Scroller label={t('audit')}>
           <table class="log">
             <thead>
               <tr>
@@ -72,7 +76,7 @@ export function Audit(): JSX.Element {
               </tr>
             </thead>
             <tbody>
-              {shown.map(({ number, time, user, from, method, result, target, keys }) => (
+              {page.map(({ number, time, user, from, method, result, target, keys }) => (
                 <tr key={number}>
                   <td class="time-of-day">{timeText(new Date(time))}</td>
                   <td title={from}>{user ?? '–'}</td>
@@ -94,6 +98,7 @@ export function Audit(): JSX.Element {
           </table>
         </Scroller>
       )}
+      {pager}
     </section>
   );
 }

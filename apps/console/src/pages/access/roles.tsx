@@ -6,6 +6,7 @@ import { t } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
 import { Choice } from '../../ui/choice.js';
 import { Confirm } from '../../ui/confirm.js';
+import { usePages } from '../../ui/pager.js';
 import { grant, revoke } from './access-state.js';
 import { type Role, scopeOf } from './permissions.js';
 
@@ -20,11 +21,14 @@ type Asked =
   | { readonly kind: 'grant' | 'delete'; readonly role: Role }
   | { readonly kind: 'revoke'; readonly role: Role; readonly permission: Permission };
 
+const PAGE_ROWS = 10;
+
 /** All roles with their permissions. */
 export function Roles({ roles, isReadOnly, onChanged }: RolesProps): JSX.Element {
   const { gateway } = useSession();
   const [asked, setAsked] = useState<Asked>();
   const [name, setName] = useState('');
+  const [page, pager] = usePages(roles, PAGE_ROWS);
   const close = (): void => setAsked(undefined);
   const then = (change: () => Promise<unknown>) => async (): Promise<void> => {
     await change();
@@ -42,7 +46,7 @@ export function Roles({ roles, isReadOnly, onChanged }: RolesProps): JSX.Element
         )}
       </div>
       {roles.length === 0 && <p class="muted">{t('roles.none')}</p>}
-      {roles.map((role) => (
+      {page.map((role) => (
         <div key={role.name} class="item">
           <div class="bar">
             <strong>{role.name}</strong>
@@ -82,6 +86,7 @@ export function Roles({ roles, isReadOnly, onChanged }: RolesProps): JSX.Element
           )}
         </div>
       ))}
+      {pager}
       {asked?.kind === 'add' && (
         <Confirm
           title={t('role.add')}

@@ -4,6 +4,7 @@ import { t } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
 import { Confirm } from '../../ui/confirm.js';
 import { Menu } from '../../ui/menu.js';
+import { usePages } from '../../ui/pager.js';
 import type { Role, User } from './permissions.js';
 
 interface UsersProps {
@@ -15,10 +16,13 @@ interface UsersProps {
 
 type Asked = { readonly kind: 'add' } | { readonly kind: 'password' | 'delete' | 'roles'; readonly user: User };
 
+const PAGE_ROWS = 10;
+
 /** All users with their roles. */
 export function Users({ users, roles, isReadOnly, onChanged }: UsersProps): JSX.Element {
   const { gateway } = useSession();
   const [asked, setAsked] = useState<Asked>();
+  const [page, pager] = usePages(users, PAGE_ROWS);
   const close = (): void => setAsked(undefined);
   const remove = (name: string) => async (): Promise<void> => {
     await gateway.call('auth/user/delete', { name });
@@ -36,7 +40,7 @@ export function Users({ users, roles, isReadOnly, onChanged }: UsersProps): JSX.
         )}
       </div>
       {users.length === 0 && <p class="muted">{t('users.none')}</p>}
-      {users.map((user) => (
+      {page.map((user) => (
         <div key={user.name} class="bar item">
           <div>
             <strong>{user.name}</strong>
@@ -61,6 +65,7 @@ export function Users({ users, roles, isReadOnly, onChanged }: UsersProps): JSX.
           )}
         </div>
       ))}
+      {pager}
       {(asked?.kind === 'add' || asked?.kind === 'password') && (
         <Credentials user={asked.kind === 'add' ? undefined : asked.user} onChanged={onChanged} onClose={close} />
       )}

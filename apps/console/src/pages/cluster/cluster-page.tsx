@@ -13,6 +13,7 @@ import { Load } from './load.js';
 import { LostQuorum } from './lost-quorum.js';
 import { Maintenance } from './maintenance.js';
 import { Members } from './members.js';
+import { Rebuilds } from './rebuilds.js';
 import { SlowRequests } from './slow-requests.js';
 
 const REFRESH_MS = 3000;
@@ -32,9 +33,10 @@ export function ClusterPage(): JSX.Element {
       {state !== undefined && (
         <>
           {error === undefined && <Health state={state} />}
+          <Rebuilds />
           <Facts state={state} />
           <Members state={state} isReadOnly={isReadOnly} onChanged={onChanged} />
-          {!isReadOnly && <Maintenance state={state} onChanged={onChanged} />}
+          {isRoot && <Maintenance state={state} isReadOnly={isReadOnly} onChanged={onChanged} />}
           <Load />
           {isRoot && <SlowRequests />}
         </>
@@ -95,6 +97,7 @@ function Facts({ state }: { readonly state: ClusterState }): JSX.Element {
             optimum={0}
           />
         )}
+        <a href="#/keys?folder=%5C&tab=usage">{t('usage.title')}</a>
       </div>
     </section>
   );

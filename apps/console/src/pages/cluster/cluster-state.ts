@@ -115,7 +115,7 @@ export function idOf(hex: string): string {
   return BigInt(`0x${hex}`).toString();
 }
 
-function hexOf(id: string): string {
+export function hexOf(id: string): string {
   return BigInt(id).toString(16);
 }
 

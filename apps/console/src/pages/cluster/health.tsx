@@ -11,16 +11,17 @@ interface HealthProps {
 export function Health({ state, children }: HealthProps): JSX.Element {
   const { members, alarms } = state;
   const { voters, connected, needed } = quorumOf(members);
-  const silent = members.filter(({ isConnected }) => !isConnected).map(nameOf);
+  const silent = members.filter(({ isConnected, name }) => !isConnected && name !== '').map(nameOf);
+  const unstarted = members.filter(({ isConnected, name }) => !isConnected && name === '').map(nameOf);
   const hasLeader = members.some(({ isLeader }) => isLeader);
   const troubles = members.flatMap((member) => member.trouble.map((kind) => ({ kind, member: nameOf(member) })));
-  const isGood = hasLeader && troubles.length === 0 && silent.length === 0 && alarms.length === 0;
+  const isGood = hasLeader && troubles.length === 0 && silent.length + unstarted.length === 0 && alarms.length === 0;
   return (
     <div class={`health ${isGood ? 'good' : hasLeader && alarms.length === 0 ? 'warning' : 'bad'}`} role="status">
       {!hasLeader && (
         <p>
           <strong>{t('health.noLeader')}</strong> {t('health.noLeaderExplained', { needed, voters, connected })}{' '}
-          {connected >= needed && t('health.electing')}
+          {t(connected >= needed ? 'health.electing' : 'health.stillWorks')}
         </p>
       )}
       {alarms.map(({ memberId, name }) => (
@@ -28,7 +29,8 @@ export function Health({ state, children }: HealthProps): JSX.Element {
           <strong>{name}</strong>{' '}
           {t(name === 'NOSPACE' ? 'alarm.space' : memberId === '0' ? 'alarm.differ' : 'alarm.corrupt', {
             member: nameOf(members.find(({ id }) => id === memberId) ?? { id: memberId, name: '' }),
-          })}
+          })}{' '}
+          {name === 'NOSPACE' && <a href="#/keys?folder=%5C&tab=usage">{t('usage.title')}</a>}
         </p>
       ))}
       {troubles.map(({ kind, member }) => (
@@ -44,6 +46,11 @@ export function Health({ state, children }: HealthProps): JSX.Element {
           <strong>{t('health.silent', { members: silent.join(', ') })}</strong>{' '}
           {hasLeader && t('health.silentExplained', { spare: Math.max(0, connected - needed) })}{' '}
           {t(connected >= needed ? 'health.remedy' : 'health.quorumRemedy')}
+        </p>
+      )}
+      {unstarted.length > 0 && (
+        <p>
+          <strong>{t('health.unstarted', { members: unstarted.join(', ') })}</strong> {t('health.unstartedRemedy')}
         </p>
       )}
       {isGood && (

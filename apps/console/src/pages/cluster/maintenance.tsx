@@ -6,21 +6,24 @@ import { Confirm } from '../../ui/confirm.js';
 import { sizeText } from '../../ui/size-text.js';
 import { type ClusterState, idOf } from './cluster-state.js';
 import { ConsoleLink } from './console-link.js';
+import { Snapshot } from './snapshot.js';
 
 interface MaintenanceProps {
   readonly state: ClusterState;
+  readonly isReadOnly: boolean;
   readonly onChanged: () => void;
 }
 
 const ACTIONS = ['compact', 'defragment', 'disarm'] as const;
 type Action = (typeof ACTIONS)[number];
 
-/** Compaction, defragmentation and alarms. */
-export function Maintenance({ state, onChanged }: MaintenanceProps): JSX.Element {
+/** Snapshots, compaction, defragmentation and alarms. */
+export function Maintenance({ state, isReadOnly, onChanged }: MaintenanceProps): JSX.Element {
   const { gateway } = useSession();
   const [asked, setAsked] = useState<Action>();
   const [revision, setRevision] = useState(0);
   const hasAlarms = state.alarms.length > 0;
+  const hasLeader = state.members.some(({ isLeader }) => isLeader);
   const others = state.members.filter(({ isThis }) => !isThis);
   const ask = (action: Action): void => {
     setRevision(state.revision);
@@ -39,9 +42,14 @@ export function Maintenance({ state, onChanged }: MaintenanceProps): JSX.Element
     <section class="card">
       <h2>{t('maintenance')}</h2>
       <ul class="tasks">
-        {ACTIONS.map((action) => (
+        <Snapshot />
+        {(isReadOnly ? [] : ACTIONS).map((action) => (
           <li key={action}>
-            <button type="button" onClick={() => ask(action)} disabled={action === 'disarm' && !hasAlarms}>
+            <button
+              type="button"
+              onClick={() => ask(action)}
+              disabled={(action === 'disarm' && !hasAlarms) || (action !== 'defragment' && !hasLeader)}
+            >
               {t(action)}
             </button>
             <span class="muted">{t(action === 'disarm' && !hasAlarms ? 'disarm.none' : `${action}.purpose`)}</span>

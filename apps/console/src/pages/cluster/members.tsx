@@ -7,6 +7,7 @@ import { Dialog } from '../../ui/dialog.js';
 import { Menu, type MenuItem } from '../../ui/menu.js';
 import { Scroller } from '../../ui/scroller.js';
 import { sizeText } from '../../ui/size-text.js';
+import { AddMember, StartMember } from './add-member.js';
 import { type ClusterState, idOf, type MemberState } from './cluster-state.js';
 import { ConsoleLink } from './console-link.js';
 
@@ -34,6 +35,9 @@ export function Members({ state, isReadOnly, onChanged }: MembersProps): JSX.Ele
   const { gateway } = useSession();
   const [asked, setAsked] = useState<Asked>();
   const [isAdding, setAdding] = useState(false);
+  /** The id of the member whose start command is shown. */
+  const [startedId, setStartedId] = useState<string>();
+  const started = state.members.find(({ id }) => id === startedId);
   const leader = state.members.find(({ isLeader }) => isLeader);
 
   const itemsOf = (member: MemberState): readonly MenuItem[] => {
@@ -43,6 +47,7 @@ export function Members({ state, isReadOnly, onChanged }: MembersProps): JSX.Ele
       isDangerous,
     });
     return [
+      ...(member.name === '' ? [{ label: t('member.start'), onSelect: () => setStartedId(member.id) }] : []),
       ...(member.isLearner ? [item('promote')] : []),
       ...(leader !== undefined && !member.isLearner && !member.isLeader ? [item('lead')] : []),
       item('remove', true),
@@ -59,7 +64,7 @@ export function Members({ state, isReadOnly, onChanged }: MembersProps): JSX.Ele
         <h2>{t('members')}</h2>
         <span class="space" />
         {!isReadOnly && (
-          <button type="button" onClick={() => setAdding(true)}>
+          <button type="button" onClick={() => setAdding(true)} disabled={leader === undefined}>
             {t('member.add')}
           </button>
         )}
@@ -140,7 +145,18 @@ export function Members({ state, isReadOnly, onChanged }: MembersProps): JSX.Ele
           </Confirm>
         )
       )}
-      {isAdding && <AddMember onAdded={onChanged} onClose={() => setAdding(false)} />}
+      {isAdding && (
+        <AddMember
+          onAdded={(id) => {
+            setStartedId(id);
+            onChanged();
+          }}
+          onClose={() => setAdding(false)}
+        />
+      )}
+      {started !== undefined && (
+        <StartMember member={started} members={state.members} onClose={() => setStartedId(undefined)} />
+      )}
     </section>
   );
 }
@@ -161,37 +177,4 @@ function stateOf({ name, lag, isConnected, trouble }: MemberState): string {
   if (trouble.length > 0) return trouble.map((kind) => t(`trouble.${kind}`)).join(', ');
   if (lag === undefined) return t('member.connected');
   return lag === 0 ? t('member.current') : t('member.entries', { count: lag });
-}
-
-interface AddMemberProps {
-  readonly onAdded: () => void;
-  readonly onClose: () => void;
-}
-
-function AddMember({ onAdded, onClose }: AddMemberProps): JSX.Element {
-  const { gateway } = useSession();
-  const [url, setUrl] = useState('');
-  const [isLearner, setLearner] = useState(true);
-  const add = async (): Promise<void> => {
-    await gateway.call('cluster/member/add', { peerURLs: [url], isLearner, autoPromote: isLearner });
-    onAdded();
-  };
-  return (
-    <Confirm title={t('member.add')} action={t('member.add')} run={add} onClose={onClose}>
-      <label class="field">
-        {t('member.peerUrl')}
-        <input
-          required
-          placeholder="http://10.0.0.4:2380"
-          value={url}
-          onInput={(event) => setUrl(event.currentTarget.value)}
-        />
-      </label>
-      <label class="check">
-        <input type="checkbox" checked={isLearner} onChange={(event) => setLearner(event.currentTarget.checked)} />
-        {t('member.asLearner')}
-      </label>
-      <p>{t(isLearner ? 'member.addLearnerExplained' : 'member.addVoterExplained')}</p>
-    </Confirm>
-  );
 }

@@ -3,6 +3,7 @@ import { locale, t } from '../../i18n/index.js';
 import { numberText } from '../../i18n/number-text.js';
 import { useSession } from '../../session/session.js';
 import { OneLine } from '../../ui/one-line.js';
+import { usePages } from '../../ui/pager.js';
 import { usePolling } from '../../ui/polling.js';
 import { Scroller } from '../../ui/scroller.js';
 import { Problem } from '../../ui/task.js';
@@ -19,7 +20,7 @@ interface SlowRequest {
 }
 
 const REFRESH_MS = 10_000;
-const MAX_SHOWN = 10;
+const PAGE_ROWS = 10;
 
 /** The slowest requests that this member has served in the last ten minutes. */
 export function SlowRequests(): JSX.Element {
@@ -29,6 +30,7 @@ export function SlowRequests(): JSX.Element {
     REFRESH_MS,
   );
   const requests = result?.requests;
+  const [page, pager] = usePages(requests ?? [], PAGE_ROWS);
   return (
     <section class="card">
       <h2>{t('slow')}</h2>
@@ -53,7 +55,7 @@ export function SlowRequests(): JSX.Element {
               </tr>
             </thead>
             <tbody>
-              {requests.slice(0, MAX_SHOWN).map(({ time, tookMs, method, remote, content }) => (
+              {page.map(({ time, tookMs, method, remote, content }) => (
                 <tr key={`${time} ${method} ${remote}`}>
                   <td class="number">{durationText(tookMs)}</td>
                   <td class="time-of-day if-wide">{new Date(time).toLocaleTimeString(locale())}</td>
@@ -68,6 +70,7 @@ export function SlowRequests(): JSX.Element {
           </table>
         </Scroller>
       )}
+      {pager}
     </section>
   );
 }

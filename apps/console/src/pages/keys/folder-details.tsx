@@ -1,149 +1,132 @@
-import { endOfPrefix, exportKeys, type Key, showKey } from '@kontiki/transfer';
+import { endOfPrefix, exportKeys, type Key, parseKey, showKey } from '@kontiki/transfer';
 import type { JSX } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import { t } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
-import { Confirm } from '../../ui/confirm.js';
+import { Choice } from '../../ui/choice.js';
+import { Menu, type MenuItem } from '../../ui/menu.js';
 import { saveFile } from '../../ui/save-file.js';
 import { Problem, useTask } from '../../ui/task.js';
-import { NO_PREFIX } from './no-prefix.js';
+import { DeleteDialog } from './delete-dialog.js';
+import { FolderTable } from './folder-table.js';
+import { separator } from './layout.js';
+import { Breadcrumb, selecting } from './links.js';
+import { MoveDialog } from './move-dialog.js';
+import { UploadDialog } from './upload-dialog.js';
+import { UsageView } from './usage-view.js';
+import { type Changes, useFollowing } from './use-changes.js';
 
 interface FolderDetailsProps {
   /** Empty: all keys. */
   readonly prefix: Key;
   readonly revision: number | undefined;
   readonly isReadOnly: boolean;
+  readonly changes: Changes;
   readonly onChanged: () => void;
 }
 
-interface Counted {
-  readonly count: number;
-  /** At which the keys were counted. */
-  readonly revision: number;
-}
+/** See `useFollowing`. */
+const REST_FACTOR = 10;
 
-/** All keys with a prefix, and what can be done with them together. */
-export function FolderDetails({ prefix, revision, isReadOnly, onChanged }: FolderDetailsProps): JSX.Element {
+/** All keys with a prefix: what they are, what they take, and what can be done with them together. */
+export function FolderDetails({ prefix, revision, isReadOnly, changes, onChanged }: FolderDetailsProps): JSX.Element {
   const { keys, router, rights, transferStore } = useSession();
-  const task = useTask();
-  const [counted, setCounted] = useState<Counted>();
-  const [exported, setExported] = useState<Counted & { readonly isComplete: boolean }>();
-  const [isDeleting, setDeleting] = useState(false);
+  const exporting = useTask();
+  const [count, setCount] = useState<number>();
+  const [exported, setExported] = useState<{ readonly count: number; readonly revision: number }>();
+  const [asked, setAsked] = useState<'move' | 'duplicate' | 'upload' | 'delete'>();
   const end = endOfPrefix(prefix);
   const canRead = rights.value.canRead(prefix, end);
-  const count = async (): Promise<void> => setCounted(await keys.count(prefix, end, revision));
-  useEffect(() => {
-    if (canRead) void task.run(count);
-  }, [keys, prefix, revision, canRead]);
+  const canWrite = !isReadOnly && rights.value.canWrite(prefix, end);
+  const { tab, from = '' } = router.route.value.params;
+  const isUsage = tab === 'usage' && revision === undefined;
+  const divider = parseKey(separator.value);
+
+  const readCount = async (): Promise<void> => {
+    // Errors are shown by the table, which reads the same keys.
+    if (canRead) setCount((await keys.count(prefix, end, revision).catch(() => undefined))?.count);
+  };
+  useFollowing(readCount, changes, REST_FACTOR);
   const save = (): Promise<void> =>
-    task.run(async () => {
+    exporting.run(async () => {
       // A browser moves blobs to the disk when they take too much memory.
       const parts: Blob[] = [];
-      let last!: Counted;
       for await (const { text, ...progress } of exportKeys(transferStore, { prefix, revision })) {
         parts.push(new Blob([text]));
-        last = progress;
-        setExported({ ...last, isComplete: false });
+        setExported(progress);
       }
       saveFile(`${showKey(prefix).replace(/[^\w.-]+/g, '_') || 'keys'}.json`, parts);
-      setExported({ ...last, isComplete: true });
-      setCounted(last);
     });
-  const askToDelete = (): Promise<void> =>
-    task.run(async () => {
-      await count();
-      setDeleting(true);
-    });
+  const item = (kind: NonNullable<typeof asked>, label: string): MenuItem => ({
+    label,
+    onSelect: () => setAsked(kind),
+    isDangerous: kind === 'delete',
+  });
+  const isFolder = prefix !== '';
+  const menu = [
+    isFolder && { label: t('folder.only'), onSelect: () => router.set({ prefix: showKey(prefix) }) },
+    canWrite && item('upload', t('upload.new')),
+    isFolder && canWrite && item('move', t('move.rename')),
+    isFolder && canRead && !isReadOnly && item('duplicate', t('move.duplicate')),
+    canWrite && item('delete', t('folder.delete')),
+  ].filter((each) => each !== false);
+  const dialog = { onClose: () => setAsked(undefined), onChanged };
   return (
     <article class="details">
       <header>
-        <h2 class="key-name">{showKey(prefix) || t('folder.all')}</h2>
-        {counted !== undefined && <p>{t('folder.count', { count: counted.count })}</p>}
+        <Breadcrumb name={prefix} />
       </header>
-      <Problem error={task.error} />
-      {!canRead && <p class="muted">{t('folder.partly')}</p>}
       <div class="bar">
-        {prefix !== '' && (
-          <button type="button" onClick={() => router.set({ prefix: showKey(prefix) })}>
-            {t('folder.only')}
-          </button>
+        {revision === undefined && (
+          <Choice
+            label={t('view')}
+            options={[
+              ['', t('folder.content')],
+              ['usage', t('usage')],
+            ]}
+            value={isUsage ? 'usage' : ''}
+            onChange={(next) => router.set({ tab: next, from: '' })}
+          />
         )}
+        <span class="muted">{!canRead ? t('folder.partly') : count !== undefined && t('folder.count', { count })}</span>
+        <span class="space" />
         {canRead && (
-          <button type="button" onClick={save} disabled={task.isBusy || counted === undefined}>
+          <button type="button" onClick={save} disabled={exporting.isBusy}>
             {t('folder.export')}
           </button>
         )}
-        {!isReadOnly && rights.value.canWrite(prefix, end) && (
-          <>
-            <button type="button" onClick={() => router.set({ new: showKey(prefix) || NO_PREFIX })}>
-              {t('key.new')}
-            </button>
-            <button
-              type="button"
-              class="dangerous"
-              onClick={askToDelete}
-              disabled={task.isBusy || counted === undefined}
-            >
-              {t('folder.delete')}
-            </button>
-          </>
+        {menu.length > 0 && (
+          <Menu label={t('actions')} items={menu}>
+            <span class="if-wide">{t('actions')} </span>⋯
+          </Menu>
         )}
       </div>
-      {exported !== undefined && task.error === undefined && (exported.isComplete || task.isBusy) && (
+      <Problem error={exporting.error} />
+      {exported !== undefined && exporting.error === undefined && (
         <p class="muted" role="status">
-          {t(exported.isComplete ? 'export.done' : 'export.running', {
-            count: exported.count,
-            revision: exported.revision,
-          })}
+          {t(exporting.isBusy ? 'export.running' : 'export.done', exported)}
         </p>
       )}
-      {isDeleting && counted !== undefined && (
-        <DeleteFolderDialog
-          prefix={prefix}
-          counted={counted}
-          onClose={() => setDeleting(false)}
-          onDeleted={onChanged}
+      {isUsage ? (
+        <UsageView
+          key={`${divider} ${from}`}
+          query={{ prefix, separator: divider, from: parseKey(from) }}
+          changes={changes}
+        />
+      ) : (
+        <FolderTable key={divider} separator={divider} {...{ prefix, revision, isReadOnly, changes, onChanged }} />
+      )}
+      {asked === 'delete' && <DeleteDialog entries={[{ folder: prefix }]} {...dialog} />}
+      {asked === 'upload' && <UploadDialog name={prefix} {...dialog} />}
+      {(asked === 'move' || asked === 'duplicate') && (
+        <MoveDialog
+          kind={asked}
+          sources={[{ folder: prefix }]}
+          from={prefix}
+          onMoved={(to) => router.set(selecting({ folder: to }))}
+          {...dialog}
         />
       )}
     </article>
-  );
-}
-
-interface DeleteFolderDialogProps {
-  readonly prefix: Key;
-  readonly counted: Counted;
-  readonly onClose: () => void;
-  readonly onDeleted: () => void;
-}
-
-function DeleteFolderDialog({ prefix, counted, onClose, onDeleted }: DeleteFolderDialogProps): JSX.Element {
-  const { keys } = useSession();
-  const task = useTask();
-  const [first, setFirst] = useState<readonly Key[]>([]);
-  useEffect(() => {
-    void task.run(async () => {
-      const options = { revision: counted.revision, limit: 5, keysOnly: true };
-      const { kvs } = await keys.range(prefix, endOfPrefix(prefix), options);
-      setFirst(kvs.map(({ key }) => key));
-    });
-  }, [keys, prefix, counted]);
-  const remove = async (): Promise<void> => {
-    const deleted = await keys.deleteRange(prefix, endOfPrefix(prefix), counted.revision);
-    if (deleted === undefined) throw new Error(t('folder.changedMeanwhile'));
-    onDeleted();
-  };
-  const title = prefix === '' ? t('folder.deleteAll') : t('folder.deletePrefix', { prefix: showKey(prefix) });
-  const action = t('folder.deleteCount', { count: counted.count });
-  return (
-    <Confirm title={title} action={action} isDangerous run={remove} onClose={onClose}>
-      <p>{t('folder.deleteExplained', { count: counted.count })}</p>
-      <Problem error={task.error} />
-      <ul class="key-names">
-        {first.map((key) => (
-          <li key={key}>{showKey(key)}</li>
-        ))}
-        {counted.count > first.length && <li>…</li>}
-      </ul>
-    </Confirm>
   );
 }

@@ -4,19 +4,18 @@ import { useMemo, useState } from 'preact/hooks';
 import { t } from '../../i18n/index.js';
 import { Choice } from '../../ui/choice.js';
 import { OneLine } from '../../ui/one-line.js';
+import { usePages } from '../../ui/pager.js';
 import { Scroller } from '../../ui/scroller.js';
 import { excerptsOf } from '../../values/excerpts.js';
 
 /** What overwrites something comes first. */
 const KINDS = ['changed', 'new', 'equal'] as const;
-const PAGE_ROWS = 50;
 
 /** The keys of a file with their values, by what the import does with them. */
 export function ImportPreview({ plan: { changes, counts } }: { readonly plan: ImportPlan }): JSX.Element {
   const [kind, setKind] = useState(KINDS.find((each) => counts[each] > 0) ?? 'new');
-  const [first, setFirst] = useState(0);
   const rows = useMemo(() => changes.filter((change) => change.kind === kind), [changes, kind]);
-  const end = Math.min(first + PAGE_ROWS, rows.length);
+  const [page, pager, rewind] = usePages(rows);
   return (
     <>
       <div class="bar">
@@ -26,24 +25,13 @@ export function ImportPreview({ plan: { changes, counts } }: { readonly plan: Im
           value={kind}
           onChange={(next) => {
             setKind(next);
-            setFirst(0);
+            rewind();
           }}
         />
-        <span class="space" />
-        {rows.length > PAGE_ROWS && (
-          <>
-            <span class="muted">{t('rows.shown', { first: first + 1, last: end, count: rows.length })}</span>
-            <button type="button" onClick={() => setFirst(first - PAGE_ROWS)} disabled={first === 0}>
-              {t('rows.previous')}
-            </button>
-            <button type="button" onClick={() => setFirst(end)} disabled={end === rows.length}>
-              {t('rows.next')}
-            </button>
-          </>
-        )}
+        {pager}
       </div>
       {rows.length > 0 && (
-        <Scroller key={`${kind} ${first}`} label={t('keys')} isTall>
+        <Scroller key={page[0]?.key} label={t('keys')} isTall>
           <table class="preview">
             <thead>
               <tr>
@@ -53,7 +41,7 @@ export function ImportPreview({ plan: { changes, counts } }: { readonly plan: Im
               </tr>
             </thead>
             <tbody>
-              {rows.slice(first, end).map((change) => (
+              {page.map((change) => (
                 <Row key={change.key} change={change} />
               ))}
             </tbody>

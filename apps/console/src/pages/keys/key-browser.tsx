@@ -1,8 +1,7 @@
 import { endOfPrefix, type Key, parseKey, showKey } from '@kontiki/transfer';
 import type { JSX } from 'preact';
-import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { t } from '../../i18n/index.js';
-import { preference } from '../../preferences.js';
 import { useSession } from '../../session/session.js';
 import { Choice } from '../../ui/choice.js';
 import { Filter } from '../../ui/filter.js';
@@ -10,19 +9,20 @@ import { Problem, useTask } from '../../ui/task.js';
 import { OwnKeys } from '../access/own-keys.js';
 import { KeySearch, type SearchPage } from './key-search.js';
 import { KeyTree, type ListFolder, type TreeRow } from './key-tree.js';
+import { layout, separator } from './layout.js';
 import { TreeView } from './tree-view.js';
+import { type Changes, useFollowing } from './use-changes.js';
 
 interface KeyBrowserProps {
   readonly revision: number | undefined;
   /** A key, or the prefix of a folder. */
   readonly selected: Key;
-  /** Another number reads the tree again. */
-  readonly changes: number;
+  readonly changes: Changes;
   readonly onSelect: (row: Exclude<TreeRow, { kind: 'more' }>) => void;
 }
 
-const layout = preference('layout', 'tree', 'list');
-const separator = preference<string>('separator', '/');
+/** See `useFollowing`. */
+const REST_FACTOR = 10;
 
 /** All keys as a tree or a list, and a search. */
 export function KeyBrowser({ revision, selected, changes, onSelect }: KeyBrowserProps): JSX.Element {
@@ -106,26 +106,31 @@ function Tree({ revision, prefix, separator: divider, selected, changes, onSelec
   const { keys, rights } = useSession();
   const task = useTask();
   const tree = useMemo(() => {
-    const list: ListFolder = (folder, from) => keys.list({ prefix: folder, from, separator: divider, revision });
+    const list: ListFolder = (folder, from) =>
+      keys.list({ prefix: folder, from, separator: divider, hasCounts: true, revision });
     return new KeyTree(list, divider, prefix);
   }, [keys, revision, divider, prefix]);
   const isOpened = useRef(false);
-  // Not after the first frame: the keys are what everybody waits for.
-  useLayoutEffect(() => {
-    void task.run(async () => {
-      if (isOpened.current) return tree.reload();
-      isOpened.current = true;
-      await tree.open();
-      // A user who may not read all keys begins at her first ones.
-      const shown = selected || (rights.peek().firstReadable(prefix, endOfPrefix(prefix))?.from ?? '');
-      if (shown.startsWith(prefix) && (selected !== '' || shown > (prefix || '\0'))) await tree.reveal(shown);
-    });
-  }, [tree, changes]);
+  const read = async (): Promise<void> => {
+    if (isOpened.current) return tree.reload();
+    isOpened.current = true;
+    await tree.open();
+    // A user who may not read all keys begins at her first ones.
+    const shown = selected || (rights.peek().firstReadable(prefix, endOfPrefix(prefix))?.from ?? '');
+    if (shown.startsWith(prefix) && (selected !== '' || shown > (prefix || '\0'))) await tree.reveal(shown);
+  };
+  useFollowing(() => task.run(read), changes, REST_FACTOR);
+  const revealed = useRef(selected);
+  useEffect(() => {
+    // It was chosen in a table or by a link.
+    if (selected !== revealed.current && selected.startsWith(prefix)) void task.run(() => tree.reveal(selected));
+    revealed.current = selected;
+  }, [selected]);
   const rows = tree.rows.value;
   return (
     <>
       <Problem error={task.error} />
-      {rows.length === 0 && !task.isBusy && task.error === undefined && (
+      {rows.length === 0 && tree.isLoaded && task.error === undefined && (
         <p class="muted inset">{t(prefix === '' ? 'tree.empty' : 'tree.emptyPrefix', { prefix: showKey(prefix) })}</p>
       )}
       <TreeView

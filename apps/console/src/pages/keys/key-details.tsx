@@ -8,14 +8,19 @@ import { Choice } from '../../ui/choice.js';
 import { Confirm } from '../../ui/confirm.js';
 import { CopyButton } from '../../ui/copy.js';
 import { Loading } from '../../ui/loading.js';
+import { Menu } from '../../ui/menu.js';
 import { saveFile } from '../../ui/save-file.js';
 import { Problem } from '../../ui/task.js';
+import { TimeLeft } from '../../ui/time-left.js';
 import { Written } from '../../ui/written.js';
 import { drafts } from '../../values/drafts.js';
 import { detectFormat, FORMATS, formatsOf, type ShownFormat } from '../../values/formats.js';
 import { AccessToKey } from '../access/access-to-key.js';
 import { Highlighted } from './highlighted.js';
 import { HistoryView } from './history-view.js';
+import { Breadcrumb, selecting } from './links.js';
+import { MoveDialog } from './move-dialog.js';
+import { UploadDialog } from './upload-dialog.js';
 import { useKey } from './use-key.js';
 import { useShownValue } from './use-shown-value.js';
 import { ValueEditor } from './value-editor.js';
@@ -33,12 +38,12 @@ const TABS = ['value', 'history', 'access'] as const;
 
 /** One key: its value, its history, who may use it, and what can be done with it. */
 export function KeyDetails({ name, revision, isReadOnly, onChanged }: KeyDetailsProps): JSX.Element {
-  const { router, rights } = useSession();
+  const { router, rights, newKeyPrefix } = useSession();
   const { isLoaded, kv, error } = useKey(name, revision);
   const draft = isReadOnly ? undefined : drafts.get(name);
   const [chosen, setChosen] = useState<ShownFormat | undefined>(draft?.format);
   const [isEditing, setEditing] = useState(draft !== undefined);
-  const [isDeleting, setDeleting] = useState(false);
+  const [asked, setAsked] = useState<'move' | 'duplicate' | 'upload' | 'delete'>();
   // Only root may read the roles of others.
   const tabs = TABS.filter((each) => each !== 'access' || rights.value.isRoot);
   const tab = tabs.find((each) => each === router.route.value.params['tab']) ?? 'value';
@@ -47,14 +52,23 @@ export function KeyDetails({ name, revision, isReadOnly, onChanged }: KeyDetails
   const format = chosen !== undefined && formats.includes(chosen) ? chosen : detected;
   // An object of Kubernetes can only be edited as bytes.
   const edited = format === 'kubernetes' ? 'hex' : format;
+  const menu = [
+    !isReadOnly && { label: t('upload.replace'), onSelect: () => setAsked('upload') },
+    !isReadOnly && { label: t('move.rename'), onSelect: () => setAsked('move') },
+    // It may be copied to where the user may write.
+    newKeyPrefix !== undefined &&
+      revision === undefined && { label: t('move.duplicate'), onSelect: () => setAsked('duplicate') },
+    !isReadOnly && { label: t('delete.some'), onSelect: () => setAsked('delete'), isDangerous: true },
+  ].filter((each) => each !== false);
+  const dialog = { onClose: () => setAsked(undefined), onChanged };
   return (
     <article class="details">
       <header>
         <div class="title-bar">
-          <h2 class="key-name">{showKey(name)}</h2>
+          <Breadcrumb name={name} />
           <CopyButton text={fromUtf8(name) ?? showKey(name)} />
         </div>
-        {kv !== undefined && <Facts kv={kv} />}
+        {kv !== undefined && <Facts kv={kv} isNow={revision === undefined} />}
       </header>
       <div class="bar">
         <Choice
@@ -78,14 +92,14 @@ export function KeyDetails({ name, revision, isReadOnly, onChanged }: KeyDetails
           </button>
         )}
         {!isReadOnly && tab === 'value' && kv !== undefined && !isEditing && (
-          <>
-            <button type="button" data-shortcut="e" onClick={() => setEditing(true)}>
-              {t(edited === format ? 'edit' : 'edit.bytes')}
-            </button>
-            <button type="button" class="dangerous" onClick={() => setDeleting(true)}>
-              {t('delete')}
-            </button>
-          </>
+          <button type="button" data-shortcut="e" onClick={() => setEditing(true)}>
+            {t(edited === format ? 'edit' : 'edit.bytes')}
+          </button>
+        )}
+        {menu.length > 0 && tab === 'value' && kv !== undefined && !isEditing && (
+          <Menu label={t('actions')} items={menu}>
+            <span class="if-wide">{t('actions')} </span>⋯
+          </Menu>
         )}
       </div>
       <Problem error={error} />
@@ -111,14 +125,22 @@ export function KeyDetails({ name, revision, isReadOnly, onChanged }: KeyDetails
       ) : (
         isLoaded && <p class="muted">{t(revision === undefined ? 'key.missing' : 'key.missingThen')}</p>
       )}
-      {isDeleting && kv !== undefined && (
-        <DeleteDialog kv={kv} onClose={() => setDeleting(false)} onDeleted={onChanged} />
+      {asked === 'delete' && kv !== undefined && <DeleteKeyDialog kv={kv} {...dialog} />}
+      {asked === 'upload' && kv !== undefined && <UploadDialog name={name} kv={kv} {...dialog} />}
+      {(asked === 'move' || asked === 'duplicate') && (
+        <MoveDialog
+          kind={asked}
+          sources={[{ key: name }]}
+          from={name}
+          onMoved={(key) => router.set(selecting({ key }))}
+          {...dialog}
+        />
       )}
     </article>
   );
 }
 
-function Facts({ kv }: { readonly kv: KeyValue }): JSX.Element {
+function Facts({ kv, isNow }: { readonly kv: KeyValue; readonly isNow: boolean }): JSX.Element {
   const { modRevision, createRevision, version, value, lease } = kv;
   const facts: readonly (readonly [string, ComponentChildren])[] = [
     // The first version is both.
@@ -127,6 +149,7 @@ function Facts({ kv }: { readonly kv: KeyValue }): JSX.Element {
     [t('fact.version'), String(version)],
     [t('fact.size'), t('bytes', { count: value.length })],
     ...(lease === '' ? [] : [[t('fact.lease'), <code key="">{lease}</code>] as const]),
+    ...(lease === '' || !isNow ? [] : [[t('lease.remaining'), <TimeLeft key={lease} lease={lease} />] as const]),
   ];
   return (
     <dl class="facts">
@@ -186,18 +209,20 @@ function Value({ value, format }: ValueProps): JSX.Element {
   );
 }
 
-interface DeleteDialogProps {
+interface DeleteKeyDialogProps {
   readonly kv: KeyValue;
   readonly onClose: () => void;
-  readonly onDeleted: () => void;
+  readonly onChanged: () => void;
 }
 
-function DeleteDialog({ kv, onClose, onDeleted }: DeleteDialogProps): JSX.Element {
+function DeleteKeyDialog({ kv: current, onClose, onChanged }: DeleteKeyDialogProps): JSX.Element {
   const { keys } = useSession();
+  // The key follows changes, but only what was seen is deleted.
+  const [kv] = useState(current);
   const remove = async (): Promise<void> => {
     const done = await keys.write([{ type: 'delete', key: kv.key, expected: kv.modRevision }]);
     if (done === undefined) throw new Error(t('key.changedMeanwhile'));
-    onDeleted();
+    onChanged();
   };
   return (
     <Confirm title={t('delete.title')} action={t('delete')} isDangerous run={remove} onClose={onClose}>

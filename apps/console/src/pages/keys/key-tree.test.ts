@@ -97,6 +97,19 @@ describe('a tree of keys', () => {
     expect(names(tree.rows.value)).toEqual(['a']);
   });
 
+  it('keeps what is opened and closed while it is read again, and shows no outdated folder', async () => {
+    const keys = ['a/1', 'b/1', 'c/1'];
+    const tree = new KeyTree((folder, from) => listOf(keys, '/')(folder, from), '/');
+    await tree.open();
+    await tree.open('a/');
+    await tree.open('c/');
+    tree.close('c/');
+    keys.push('a/2', 'c/2');
+    await Promise.all([tree.reload(), tree.open('b/')]);
+    await tree.open('c/');
+    expect(names(tree.rows.value)).toEqual(['a/', ' 1', ' 2', 'b/', ' 1', 'c/', ' 1', ' 2']);
+  });
+
   it('reveals a key in closed folders', async () => {
     const tree = new KeyTree(listOf(['a/b/c', 'a/d', 'e/f', 'g'], '/'), '/');
     await tree.open();

@@ -1,6 +1,6 @@
 import type { Key } from '@kontiki/transfer';
 import { type ReadonlySignal, signal } from '@preact/signals';
-import type { ListPage } from '../../api/key-store.js';
+import type { Entry, ListPage } from '../../api/key-store.js';
 
 /** Reads the first entries of a folder. @param from  where they begin */
 export type ListFolder = (folder: Key, from: Key) => Promise<Pick<ListPage, 'entries' | 'next'>>;
@@ -13,6 +13,8 @@ export type TreeRow =
       readonly name: Key;
       readonly depth: number;
       readonly isOpen: boolean;
+      /** Of all keys in it; `undefined` if it is not known. */
+      readonly count: number | undefined;
     }
   | { readonly kind: 'key'; readonly key: Key; readonly name: Key; readonly depth: number }
   /** Stands for entries that are not loaded yet. */
@@ -27,7 +29,8 @@ interface Folder {
   /** Where the names of its entries begin in their keys. */
   readonly start: number;
   /** Keys as their lines, so that those of a million keys are made only once. */
-  readonly entries: (Folder | KeyRow)[];
+  entries: (Folder | KeyRow)[];
+  count: number | undefined;
   /** Where the next page begins; `undefined` if all entries are loaded. */
   next: Key | undefined;
   isOpen: boolean;
@@ -40,8 +43,7 @@ const MAX_CHAIN = 16;
 /** The keys as folders. Only the content of open ones is read, as far as it was scrolled into view. */
 export class KeyTree {
   readonly #list: ListFolder;
-  #root: Folder;
-  #isReloading = false;
+  readonly #root: Folder;
   readonly #rows = signal<readonly TreeRow[]>([]);
 
   /**
@@ -58,6 +60,11 @@ export class KeyTree {
   /** All visible lines, in the order of the keys. */
   get rows(): ReadonlySignal<readonly TreeRow[]> {
     return this.#rows;
+  }
+
+  /** Whether its first entries were read. */
+  get isLoaded(): boolean {
+    return this.#root.next !== this.#root.prefix;
   }
 
   /** Loads and shows the entries of a folder; without an argument those of the tree itself. */
@@ -82,7 +89,7 @@ export class KeyTree {
   /** Loads further entries of a folder. */
   async loadMore(prefix: Key): Promise<void> {
     const folder = this.#find(prefix);
-    // Who has begun to load them shows them.
+    // Who has begun to load entries shows them, and the end of the rows asks again if it is still in view.
     if (folder?.loading !== undefined) return folder.loading;
     if (folder?.next === undefined) return;
     await this.#load(folder);
@@ -101,30 +108,29 @@ export class KeyTree {
     }
   }
 
-  /** Reads everything that is loaded again. The rows change when all of it is there. */
+  /** Reads the open folders again, as far as they are loaded. The tree can be used meanwhile. */
   async reload(): Promise<void> {
-    const prefixes = this.#rows.value.flatMap((row) => (row.kind === 'folder' && row.isOpen ? [row.prefix] : []));
-    const loaded = [this.#root.prefix, ...prefixes].map(
-      (prefix) => [prefix, this.#find(prefix)!.entries.length] as const,
-    );
-    this.#isReloading = true;
-    try {
-      const { prefix: all, depth, start } = this.#root;
-      this.#root = createFolder(all, depth, start);
-      for (const [prefix, count] of loaded) {
-        const folder = this.#find(prefix);
-        if (folder !== undefined) await this.#open(folder, count);
-      }
-    } finally {
-      this.#isReloading = false;
-    }
+    await this.#reload(this.#root);
     this.#show();
   }
 
-  /** @param count  loads at least so many entries. Default: the first page */
-  async #open(folder: Folder, count = 1): Promise<void> {
+  async #reload(folder: Folder): Promise<void> {
+    // Its error is that of who has begun it.
+    while (folder.loading !== undefined) await folder.loading.catch(() => {});
+    if (!folder.isOpen && folder !== this.#root) {
+      // It is read when it is opened again.
+      folder.entries = [];
+      folder.next = folder.prefix;
+      return;
+    }
+    await this.#load(folder, () => this.#replaceEntries(folder));
+    for (const entry of folder.entries)
+      if (isFolder(entry) && (entry.isOpen || entry.entries.length > 0)) await this.#reload(entry);
+  }
+
+  async #open(folder: Folder): Promise<void> {
     folder.isOpen = true;
-    while (folder.next !== undefined && folder.entries.length < Math.max(count, 1)) await this.#load(folder);
+    while (folder.next !== undefined && folder.entries.length === 0) await this.#load(folder);
   }
 
   #find(prefix: Key): Folder | undefined {
@@ -138,34 +144,43 @@ export class KeyTree {
   }
 
   /** Concurrent calls share one request. */
-  #load(folder: Folder): Promise<void> {
-    folder.loading ??= this.#loadEntries(folder).finally(() => {
+  #load(folder: Folder, read = (): Promise<void> => this.#addEntries(folder)): Promise<void> {
+    folder.loading ??= read().finally(() => {
       folder.loading = undefined;
     });
     return folder.loading;
   }
 
-  async #loadEntries(folder: Folder): Promise<void> {
-    const { prefix, depth, start } = folder;
-    const { entries, next } = await this.#list(prefix, folder.next!);
-    for (const entry of entries) {
-      folder.entries.push(
-        'key' in entry
-          ? { kind: 'key', key: entry.key, name: entry.key.slice(start), depth }
-          : createFolder(entry.folder, depth + 1, entry.folder.length),
-      );
-    }
+  async #addEntries(folder: Folder): Promise<void> {
+    const { entries, next } = await this.#list(folder.prefix, folder.next!);
+    for (const entry of entries) folder.entries.push(createEntry(folder, entry));
+    folder.next = next;
+  }
+
+  /** Folders that still exist keep their content, and stay open. */
+  async #replaceEntries(folder: Folder): Promise<void> {
+    const read: Entry[] = [];
+    let next: Key | undefined = folder.prefix;
+    do {
+      const page = await this.#list(folder.prefix, next);
+      read.push(...page.entries);
+      next = page.next;
+    } while (next !== undefined && read.length < folder.entries.length);
+    const known = new Map(folder.entries.filter(isFolder).map((each) => [each.prefix, each]));
+    folder.entries = read.map((entry) => {
+      const kept = 'folder' in entry && known.get(entry.folder);
+      return kept ? Object.assign(kept, { count: entry.count }) : createEntry(folder, entry);
+    });
     folder.next = next;
   }
 
   #show(): void {
-    if (this.#isReloading) return;
     const rows: TreeRow[] = [];
     const add = ({ prefix, depth, start, entries, next }: Folder): void => {
       for (const entry of entries) {
         if (isFolder(entry)) {
-          const { prefix: folder, isOpen } = entry;
-          rows.push({ kind: 'folder', prefix: folder, name: folder.slice(start), depth, isOpen });
+          const { prefix: folder, isOpen, count } = entry;
+          rows.push({ kind: 'folder', prefix: folder, name: folder.slice(start), depth, isOpen, count });
           if (isOpen) add(entry);
         } else rows.push(entry);
       }
@@ -176,8 +191,13 @@ export class KeyTree {
   }
 }
 
-function createFolder(prefix: Key, depth: number, start: number): Folder {
-  return { prefix, depth, start, entries: [], next: prefix, isOpen: false, loading: undefined };
+function createEntry({ depth, start }: Folder, entry: Entry): Folder | KeyRow {
+  if ('key' in entry) return { kind: 'key', key: entry.key, name: entry.key.slice(start), depth };
+  return createFolder(entry.folder, depth + 1, entry.folder.length, entry.count);
+}
+
+function createFolder(prefix: Key, depth: number, start: number, count?: number): Folder {
+  return { prefix, depth, start, count, entries: [], next: prefix, isOpen: false, loading: undefined };
 }
 
 function isFolder(entry: Folder | KeyRow): entry is Folder {

@@ -1,4 +1,4 @@
-import { parseKey, showKey } from '@kontiki/transfer';
+import { endOfPrefix, parseKey, showKey } from '@kontiki/transfer';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { t } from '../../i18n/index.js';
@@ -9,57 +9,66 @@ import { FolderDetails } from './folder-details.js';
 import { ImportDialog } from './import-dialog.js';
 import { KeyBrowser } from './key-browser.js';
 import { KeyDetails } from './key-details.js';
+import { selecting } from './links.js';
 import { NewKey } from './new-key.js';
 import { NoLeader } from './no-leader.js';
 import { NO_PREFIX } from './no-prefix.js';
-import { NoSelection } from './no-selection.js';
 import { TimeBar } from './time-bar.js';
+import { useChanges } from './use-changes.js';
 
 /**
  * All keys at a revision on one side, what is selected on the other. On narrow screens only one side is visible.
- * Parameters: `key` or `folder`, `new` (a prefix), `rev`, `prefix`, `find`, `values`, `tab`.
+ * Parameters: `key` or `folder`, `new` (a prefix), `rev`, `prefix`, `find`, `values`, `tab`, `from`.
  */
 export function KeysPage(): JSX.Element {
   const { keys, router, rights, newKeyPrefix } = useSession();
-  const { key = '', folder, new: created, rev = '' } = router.route.value.params;
+  const { key = '', folder, new: created, rev = '', prefix = '' } = router.route.value.params;
   const revision = /^\d+$/.test(rev) ? Number(rev) : undefined;
   const isReadOnly = newKeyPrefix === undefined || revision !== undefined;
-  const [changes, setChanges] = useState(0);
+  const [changes, onChanged] = useChanges(revision === undefined);
   const [isImporting, setImporting] = useState(false);
-  const [isEmpty, setEmpty] = useState(false);
+  /** `undefined` until it is known. */
+  const [isEmpty, setEmpty] = useState(rights.peek().canRead('', '\0') ? undefined : false);
   useEffect(() => {
     if (!rights.peek().canRead('', '\0')) return;
     // Errors are shown by the tree, which reads the same keys.
     keys.count('', '\0').then(
       ({ count }) => setEmpty(count === 0),
-      () => {},
+      () => setEmpty(false),
     );
   }, [keys, changes]);
 
-  const select = (params: Readonly<Record<string, string>>): void =>
-    router.set({ key: '', folder: '', new: '', tab: '', ...params });
-  const onChanged = (): void => setChanges((count) => count + 1);
   const hasSelection = key !== '' || folder !== undefined || created !== undefined;
-  const back = (): void => select({});
-  const everything = { label: t('folder.everything'), onSelect: () => select({ folder: NO_PREFIX }) };
+  const back = (): void => router.set(selecting());
+  const all = selecting({ folder: '' });
   const menu = [
-    ...(rights.value.canRead('', '\0') ? [everything] : []),
+    { label: t('folder.everything'), onSelect: () => router.set(all) },
+    { label: t('usage.title'), onSelect: () => router.set({ ...all, tab: 'usage', rev: '' }) },
     ...(isReadOnly ? [] : [{ label: t('import.title'), onSelect: () => setImporting(true) }]),
   ];
+  // A user with a single prefix begins there.
+  const [own = '', other] = rights.value.canRead('', '\0') ? [] : rights.value.readablePrefixes;
+  const home = parseKey(prefix) || (other === undefined ? own : '');
+  const shownFolder = folder === undefined ? home : folder === NO_PREFIX ? '' : parseKey(folder);
+  /** In the folder that is shown, if the user may write there. */
+  const create = (): void => {
+    const start = rights.value.canWrite(shownFolder, endOfPrefix(shownFolder)) ? shownFolder : newKeyPrefix!;
+    router.set({ ...selecting(), new: showKey(start) || NO_PREFIX });
+  };
   return (
     <div class={hasSelection ? 'keys selection' : 'keys'}>
-      {keys.isOutdated.value && <NoLeader onRetry={onChanged} />}
+      <NoLeader />
       <TimeBar revision={revision} />
       <section class="browser" aria-label={t('keys')}>
         <KeyBrowser
           revision={revision}
-          selected={parseKey(key || (folder ?? ''))}
+          selected={key !== '' ? parseKey(key) : folder === undefined ? '' : shownFolder}
           changes={changes}
-          onSelect={(row) => select(row.kind === 'key' ? { key: showKey(row.key) } : { folder: showKey(row.prefix) })}
+          onSelect={(row) => router.set(selecting(row.kind === 'key' ? row : { folder: row.prefix }))}
         />
         <div class="bar foot">
           {!isReadOnly && (
-            <button type="button" data-shortcut="n" onClick={() => select({ new: showKey(newKeyPrefix) || NO_PREFIX })}>
+            <button type="button" data-shortcut="n" onClick={create}>
               {t('key.new')}
             </button>
           )}
@@ -67,11 +76,9 @@ export function KeysPage(): JSX.Element {
             {t('reload')}
           </button>
           <span class="space" />
-          {menu.length > 0 && (
-            <Menu label={t('more')} items={menu}>
-              {t('more')} ⋯
-            </Menu>
-          )}
+          <Menu label={t('more')} items={menu}>
+            {t('more')} ⋯
+          </Menu>
         </div>
       </section>
       <section class="selected" aria-label={t('selection')}>
@@ -86,7 +93,7 @@ export function KeysPage(): JSX.Element {
             prefix={created === NO_PREFIX ? '' : created}
             onCancel={back}
             onSaved={(saved) => {
-              select({ key: showKey(saved) });
+              router.set(selecting({ key: saved }));
               onChanged();
             }}
           />
@@ -98,18 +105,16 @@ export function KeysPage(): JSX.Element {
             isReadOnly={isReadOnly || !rights.value.canWrite(parseKey(key))}
             onChanged={onChanged}
           />
-        ) : folder !== undefined ? (
-          <FolderDetails
-            key={`${folder} ${rev} ${changes}`}
-            prefix={folder === NO_PREFIX ? '' : parseKey(folder)}
-            revision={revision}
-            isReadOnly={isReadOnly}
-            onChanged={onChanged}
-          />
-        ) : isEmpty && revision === undefined ? (
+        ) : folder === undefined && isEmpty === true && revision === undefined ? (
           <FirstSteps onChanged={onChanged} />
         ) : (
-          <NoSelection />
+          (folder !== undefined || isEmpty !== undefined) && (
+            <FolderDetails
+              key={`${rev} ${shownFolder}`}
+              prefix={shownFolder}
+              {...{ revision, isReadOnly, changes, onChanged }}
+            />
+          )
         )}
       </section>
       {isImporting && <ImportDialog onClose={() => setImporting(false)} onChanged={onChanged} />}

@@ -17,6 +17,7 @@ interface NewKeyProps {
 export function NewKey({ prefix, onSaved, onCancel }: NewKeyProps): JSX.Element {
   const [name, setName] = useState(prefix);
   const [format, setFormat] = useState<Format>('text');
+  const [ttl, setTtl] = useState('');
   const key = parseKey(name);
   const input = useRef<HTMLInputElement>(null);
   useEffect(() => {
@@ -27,10 +28,26 @@ export function NewKey({ prefix, onSaved, onCancel }: NewKeyProps): JSX.Element 
     <article class="details">
       <header>
         <h2>{t('key.new')}</h2>
-        <label class="field">
-          {t('key.name')}
-          <input ref={input} value={name} spellcheck={false} onInput={(event) => setName(event.currentTarget.value)} />
-        </label>
+        <div class="new-key">
+          <label class="field">
+            {t('key.name')}
+            <input
+              ref={input}
+              value={name}
+              spellcheck={false}
+              onInput={(event) => setName(event.currentTarget.value)}
+            />
+          </label>
+          <label class="field">
+            {t('key.ttl')}
+            <input
+              inputMode="numeric"
+              placeholder={t('key.ttlHint')}
+              value={ttl}
+              onInput={(event) => setTtl(event.currentTarget.value)}
+            />
+          </label>
+        </div>
       </header>
       <div class="bar">
         {t('value')}
@@ -47,6 +64,7 @@ export function NewKey({ prefix, onSaved, onCancel }: NewKeyProps): JSX.Element 
         name={key}
         kv={undefined}
         format={format}
+        ttl={ttl}
         onSaved={() => onSaved(key)}
         onCancel={onCancel}
       />

@@ -1,15 +1,11 @@
 import type { JSX } from 'preact';
-import { useEffect } from 'preact/hooks';
 import { t } from '../../i18n/index.js';
+import { useSession } from '../../session/session.js';
 
-const RETRY_MS = 3000;
-
-/** Says that the keys may be outdated, and reads them again until there is a leader. */
-export function NoLeader({ onRetry }: { readonly onRetry: () => void }): JSX.Element {
-  useEffect(() => {
-    const timer = setInterval(onRetry, RETRY_MS);
-    return () => clearInterval(timer);
-  }, []);
+/** Says that the keys may be outdated. If the quorum is lost, the shell says that and more. */
+export function NoLeader(): JSX.Element | null {
+  const { keys, isQuorumLost } = useSession();
+  if (!keys.isOutdated.value || isQuorumLost.value) return null;
   return (
     <p class="problem no-leader" role="alert">
       <strong>{t('keys.unconfirmed')}</strong> {t('keys.outdated')} <a href="#/cluster">{t('keys.toCluster')}</a>

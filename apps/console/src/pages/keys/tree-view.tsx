@@ -2,6 +2,7 @@ import { type Key, showKey } from '@kontiki/transfer';
 import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { t } from '../../i18n/index.js';
+import { numberText } from '../../i18n/number-text.js';
 import { useVirtualRows } from '../../ui/virtual-rows.js';
 import type { TreeRow } from './key-tree.js';
 
@@ -45,7 +46,8 @@ export function TreeView({ rows, selected, found, onSelect, onToggle, onMore }: 
   const click = (row: TreeRow, index: number): void => {
     setActive(index);
     if (row.kind === 'more') return onMore(row.prefix);
-    if (row.kind === 'folder') onToggle(row.prefix, !row.isOpen);
+    // An open folder is first selected, and closed by the next click.
+    if (row.kind === 'folder') onToggle(row.prefix, !row.isOpen || row.prefix !== selected);
     onSelect(row);
   };
   const onKeyDown = (event: KeyboardEvent): void => {
@@ -108,12 +110,20 @@ export function TreeView({ rows, selected, found, onSelect, onToggle, onMore }: 
                 class={`row ${row.kind}${isSelected ? ' selected' : ''}${index === active ? ' active' : ''}`}
                 style={{ paddingLeft: `${8 + row.depth * INDENT}px` }}
                 title={showKey(name)}
+                aria-description={
+                  row.kind === 'folder' && row.count !== undefined ? t('folder.count', { count: row.count }) : undefined
+                }
                 onClick={() => click(row, index)}
               >
                 {row.kind === 'more' ? (
                   <span class="muted">{t('tree.more')}</span>
                 ) : (
                   <bdi>{mark(showKey(row.name) || t('key.noName'), found)}</bdi>
+                )}
+                {row.kind === 'folder' && row.count !== undefined && (
+                  <span class="count" aria-hidden="true">
+                    {numberText(row.count)}
+                  </span>
                 )}
               </div>
             );

@@ -1,6 +1,7 @@
 import type { Key } from '@kontiki/transfer';
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
+import { grantLease, revokeLease } from '../../api/leases.js';
 import type { KeyValue } from '../../api/range-response.js';
 import { t } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
@@ -9,7 +10,7 @@ import { draftAs, drafts } from '../../values/drafts.js';
 import { editableText, type Format, indentJson, jsonProblem, parseValue } from '../../values/formats.js';
 import { lineEndOf } from '../../values/line-ends.js';
 import { MergeDialog } from './merge-dialog.js';
-import { problemOf } from './problems.js';
+import { problemOf, type SyntaxProblem } from './problems.js';
 
 interface ValueEditorProps {
   /** Empty while a new key has no name. */
@@ -17,13 +18,15 @@ interface ValueEditorProps {
   /** `undefined` for a new key. */
   readonly kv: KeyValue | undefined;
   readonly format: Format;
+  /** Of a new key, in seconds, as it was typed. Default: it does not end. */
+  readonly ttl?: string;
   readonly onSaved: () => void;
   readonly onCancel: () => void;
 }
 
 /** Edits a value. It is saved only if the key is still the one that was edited; otherwise both changes are merged. */
-export function ValueEditor({ name, kv, format, onSaved, onCancel }: ValueEditorProps): JSX.Element {
-  const { keys } = useSession();
+export function ValueEditor({ name, kv, format, ttl = '', onSaved, onCancel }: ValueEditorProps): JSX.Element {
+  const { keys, gateway } = useSession();
   const task = useTask();
   const id = kv === undefined ? '' : name;
   const draft = drafts.get(id);
@@ -35,10 +38,11 @@ export function ValueEditor({ name, kv, format, onSaved, onCancel }: ValueEditor
   const [edition, setEdition] = useState(0);
   const [theirs, setTheirs] = useState<KeyValue>();
   /** An invalid text is saved by the second click. */
-  const [warning, setWarning] = useState<string>();
+  const [warning, setWarning] = useState<SyntaxProblem>();
 
   const change = (next: string, from = base): void => {
     setText(next);
+    setWarning(undefined);
     drafts.set(id, { base: from, text: next, format });
   };
   const replace = (next: string, from = base): void => {
@@ -54,10 +58,14 @@ export function ValueEditor({ name, kv, format, onSaved, onCancel }: ValueEditor
       if (name === '') throw new Error(t('key.needsName'));
       const value = parseValue(text, format);
       if (value === undefined) throw new Error(t('value.notHex'));
-      const problem = await problemOf(text, format);
-      if (problem !== undefined && problem !== warning) return setWarning(problem);
-      const saved = await keys.write([{ type: 'put', key: name, value, expected: base?.modRevision ?? 0 }]);
+      if (!/^([1-9]\d{0,9})?$/.test(ttl.trim())) throw new Error(t('key.badTtl'));
+      const problem = await problemOf(text, format, name, base?.value);
+      if (problem !== undefined && problem.message !== warning?.message) return setWarning(problem);
+      // A lease that is left over after an error has no key, and ends by itself.
+      const lease = ttl.trim() === '' ? '' : await grantLease(gateway, Number(ttl));
+      const saved = await keys.write([{ type: 'put', key: name, value, expected: base?.modRevision ?? 0, lease }]);
       if (saved !== undefined) return end(onSaved);
+      if (lease !== '') await revokeLease(gateway, lease);
       if (base === undefined) throw new Error(t('key.exists'));
       const { kv: current } = await keys.get(name);
       if (current !== undefined) return setTheirs(current);
@@ -79,7 +87,7 @@ export function ValueEditor({ name, kv, format, onSaved, onCancel }: ValueEditor
       <Problem error={task.error} />
       {warning !== undefined && (
         <p class="problem" role="alert">
-          <strong>{t('value.invalid', { format: format.toUpperCase() })}</strong> {warning}
+          <strong>{t('value.invalid', { format: warning.format.toUpperCase() })}</strong> {warning.message}
         </p>
       )}
       <div class="actions">

@@ -1,4 +1,4 @@
-import { decodeText, endOfPrefix, parseKey, showKey } from '@kontiki/transfer';
+import { endOfPrefix, fromBytes, parseKey, showKey } from '@kontiki/transfer';
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { Code, GatewayError } from '../../api/gateway.js';
@@ -7,13 +7,14 @@ import { formatRoute } from '../../session/route.js';
 import { useSession } from '../../session/session.js';
 import { Filter } from '../../ui/filter.js';
 import { Loading } from '../../ui/loading.js';
+import { usePages } from '../../ui/pager.js';
 import { saveFile } from '../../ui/save-file.js';
 import { Scroller } from '../../ui/scroller.js';
 import { Problem, useTask } from '../../ui/task.js';
+import { summaryOf } from '../../values/excerpts.js';
 import { OwnKeys } from '../access/own-keys.js';
 import { containsText, EventLog, exportEvents, type LoggedEvent } from './event-log.js';
 
-const MAX_SHOWN = 200;
 const MAX_VALUE = 120;
 /** Pause before a lost connection is opened again. */
 const RETRY_MS = 2000;
@@ -56,6 +57,7 @@ export function Events(): JSX.Element {
     return () => closed.abort();
   }, [keys, log]);
   const events = text === '' ? log.events.value : log.events.value.filter((event) => containsText(event, text));
+  const [page, pager] = usePages(events);
   const isPaused = log.isPaused.value;
   return (
     <section class="card">
@@ -104,13 +106,14 @@ export function Events(): JSX.Element {
               </tr>
             </thead>
             <tbody>
-              {events.slice(0, MAX_SHOWN).map((event) => (
+              {page.map((event) => (
                 <EventRow key={`${event.kv.modRevision} ${event.kv.key}`} event={event} />
               ))}
             </tbody>
           </table>
         </Scroller>
       )}
+      {pager}
     </section>
   );
 }
@@ -131,7 +134,5 @@ function EventRow({ event: { type, kv, time } }: { readonly event: LoggedEvent }
 }
 
 function previewOf(value: Uint8Array): string {
-  // A character has at most four bytes; one that is cut is shown as such.
-  const text = decodeText(value) ?? t('bytes', { count: value.length });
-  return text.length <= MAX_VALUE ? text : `${text.slice(0, MAX_VALUE)}…`;
+  return summaryOf(fromBytes(value.subarray(0, MAX_VALUE)), value.length) ?? t('bytes', { count: value.length });
 }

@@ -1,65 +1,93 @@
 import { decodeText, type Key, showKey } from '@kontiki/transfer';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { type Lease, readLeases, revokeLease } from '../../api/leases.js';
-import type { KeyValue } from '../../api/range-response.js';
+import { Code, GatewayError } from '../../api/gateway.js';
+import { type Lease, MAX_LEASES, readLeases, revokeLease } from '../../api/leases.js';
 import { t } from '../../i18n/index.js';
 import { formatRoute } from '../../session/route.js';
 import { useSession } from '../../session/session.js';
 import { Confirm } from '../../ui/confirm.js';
+import { durationText } from '../../ui/duration-text.js';
 import { Loading } from '../../ui/loading.js';
+import { firstOfPage, Pager, usePages } from '../../ui/pager.js';
 import { usePolling } from '../../ui/polling.js';
 import { Scroller } from '../../ui/scroller.js';
 import { Problem } from '../../ui/task.js';
+import { TimeLeft, useSeconds } from '../../ui/time-left.js';
 import { Written } from '../../ui/written.js';
-import { contendingKeys, type Queue, queuesOf } from './queues.js';
+import { type Queue, readQueues } from './queues.js';
 
 /** Between, the page counts down by itself. */
 const REFRESH_MS = 5000;
 const MAX_KEYS = 5;
+/** A divisor of `MAX_LEASES`. */
+const PAGE_LEASES = 20;
+const PAGE_QUEUES = 5;
+const PAGE_CONTENDERS = 10;
 
 interface State {
   readonly leases: readonly Lease[];
   readonly count: number;
-  /** Keys of locks and elections. */
-  readonly contending: readonly KeyValue[];
+  readonly queues: readonly Queue[];
   /** Milliseconds since 1970. */
   readonly readAtMs: number;
 }
 
 /** Leases with their remaining time, and the locks and elections that depend on them. */
 export function Leases(): JSX.Element {
+  const [first, setFirst] = useState(0);
+  const offset = first - (first % MAX_LEASES);
+  return <SomeLeases key={offset} offset={offset} first={first} onPage={setFirst} />;
+}
+
+interface SomeLeasesProps {
+  /** The index of the first lease that is read. */
+  readonly offset: number;
+  /** That of the first one that is shown. */
+  readonly first: number;
+  readonly onPage: (first: number) => void;
+}
+
+function SomeLeases({ offset, first, onPage }: SomeLeasesProps): JSX.Element {
   const session = useSession();
-  const { gateway, keys, settings } = session;
+  const { gateway, keys, settings, isQuorumLost } = session;
   const [revoked, setRevoked] = useState<Lease>();
   const nowMs = useSeconds();
-  const read = async (signal: AbortSignal): Promise<State> => {
-    const { leases, count } = await readLeases(gateway, signal);
-    return { leases, count, contending: await keys.getAll(contendingKeys(leases)), readAtMs: Date.now() };
+  const read = async (signal: AbortSignal): Promise<State | undefined> => {
+    // Only a leader knows the times, and the requests that wait for one would take all connections of the page.
+    if (isQuorumLost.peek()) return undefined;
+    const { leases, count } = await readLeases(gateway, offset, signal);
+    return { leases, count, queues: await readQueues(keys, leases), readAtMs: Date.now() };
   };
   const { result: state, error, refresh } = usePolling(read, REFRESH_MS);
-  if (state === undefined) return error === undefined ? <Loading /> : <Problem error={error} />;
-  const { count, contending, readAtMs } = state;
-  const leases = state.leases.map((lease) => afterSeconds(lease, Math.floor((nowMs - readAtMs) / 1000)));
-  const queues = queuesOf(leases, contending);
+  const [queues, queuesPager] = usePages(state?.queues ?? [], PAGE_QUEUES);
+  const last = firstOfPage(first, state?.count ?? Number.POSITIVE_INFINITY, PAGE_LEASES);
+  useEffect(() => onPage(last), [last]);
+  if (error instanceof GatewayError && error.code === Code.PermissionDenied)
+    return <p class="card">{t('leases.forbidden')}</p>;
+  if (state === undefined) return error === undefined ? <Loading needsLeader /> : <Problem error={error} />;
+  const { count, readAtMs } = state;
+  const leases = state.leases
+    .slice(first - offset, first - offset + PAGE_LEASES)
+    .map((lease) => afterSeconds(lease, Math.floor((nowMs - readAtMs) / 1000)));
   return (
     <>
       <Problem error={error} />
       <section class="card">
         <h2>{t('queues')}</h2>
-        {queues.length === 0 && <p class="muted">{t('queues.none')}</p>}
+        {count > MAX_LEASES ? (
+          <p class="muted">{t('queues.some', { first: offset + 1, last: Math.min(count, offset + MAX_LEASES) })}</p>
+        ) : (
+          queues.length === 0 && <p class="muted">{t('queues.none')}</p>
+        )}
         {queues.map((queue) => (
           <QueueTable key={queue.name} queue={queue} />
         ))}
+        {queuesPager}
       </section>
       <section class="card">
         <h2>{t('leases')}</h2>
-        <p class="muted">
-          {t(count === 0 ? 'leases.none' : count > leases.length ? 'leases.some' : 'leases.count', {
-            count,
-            shown: leases.length,
-          })}
-        </p>
+        <p class="muted">{t(count === 0 ? 'leases.none' : 'leases.count', { count })}</p>
         {leases.length > 0 && (
           <Scroller label={t('leases')}>
             <table class="leases">
@@ -107,6 +135,7 @@ export function Leases(): JSX.Element {
             </table>
           </Scroller>
         )}
+        <Pager first={first} size={PAGE_LEASES} count={count} onChange={onPage} />
       </section>
       {revoked !== undefined && (
         <Confirm
@@ -124,16 +153,6 @@ export function Leases(): JSX.Element {
       )}
     </>
   );
-}
-
-/** The time, every second. */
-function useSeconds(): number {
-  const [nowMs, setNowMs] = useState(Date.now);
-  useEffect(() => {
-    const timer = setInterval(() => setNowMs(Date.now()), 1000);
-    return () => clearInterval(timer);
-  }, []);
-  return nowMs;
 }
 
 function afterSeconds(lease: Lease, seconds: number): Lease {
@@ -155,17 +174,13 @@ function Remaining({ lease }: { readonly lease: Lease }): JSX.Element {
   );
 }
 
-/** `7 s`, `3:05 min`, `23:59 h` */
-function durationText(seconds: number): string {
-  if (seconds < 60) return `${seconds} s`;
-  const [high, low, unit] = seconds < 3600 ? [60, 1, 'min'] : [3600, 60, 'h'];
-  const rest = Math.floor((seconds % high!) / low!);
-  return `${Math.floor(seconds / high!)}:${String(rest).padStart(2, '0')} ${unit}`;
-}
-
 function QueueTable({ queue: { name, contenders } }: { readonly queue: Queue }): JSX.Element {
   // Candidates of elections have one, and it says who they are. Locks have none.
   const hasValues = contenders.some(({ value }) => value.length > 0);
+  const [page, pager] = usePages(
+    contenders.map((contender, place) => ({ ...contender, place })),
+    PAGE_CONTENDERS,
+  );
   return (
     <Scroller label={showKey(name)}>
       <table class="queue">
@@ -185,20 +200,25 @@ function QueueTable({ queue: { name, contenders } }: { readonly queue: Queue }):
           </tr>
         </thead>
         <tbody>
-          {contenders.map(({ lease, fencingToken, value }, i) => (
-            <tr key={lease.id}>
-              <td>{i === 0 ? <strong class="dot good">{t('queue.holds')}</strong> : t('queue.waits', { place: i })}</td>
+          {page.map(({ lease, fencingToken, value, place }) => (
+            <tr key={lease}>
+              <td>
+                {place === 0 ? <strong class="dot good">{t('queue.holds')}</strong> : t('queue.waits', { place })}
+              </td>
               {hasValues && <td class="id">{decodeText(value) ?? t('bytes', { count: value.length })}</td>}
               <td>
                 <Written revision={fencingToken} />
               </td>
-              <td>{durationText(lease.remainingSeconds)}</td>
+              <td>
+                <TimeLeft lease={lease} />
+              </td>
               <td class="id if-wide">{fencingToken}</td>
-              <td class="id if-wide">{lease.id}</td>
+              <td class="id if-wide">{lease}</td>
             </tr>
           ))}
         </tbody>
       </table>
+      {pager}
     </Scroller>
   );
 }

@@ -1,10 +1,11 @@
-import type { Key } from '@kontiki/transfer';
+import { endOfPrefix, type Key } from '@kontiki/transfer';
+import type { KeyStore } from '../../api/key-store.js';
 import type { Lease } from '../../api/leases.js';
-import type { KeyValue } from '../../api/range-response.js';
 
 /** Holds or waits for a lock, or leads or wants to lead. */
 export interface Contender {
-  readonly lease: Lease;
+  /** Its id. */
+  readonly lease: string;
   /** Grows with every holder. Services can reject writes with an older one. */
   readonly fencingToken: number;
   /** What a candidate of an election proclaims. Empty for locks. */
@@ -18,23 +19,30 @@ export interface Queue {
   readonly contenders: readonly Contender[];
 }
 
-/** The keys that belong to locks and elections: etcd's clients name them after their lease, `<name>/<lease>`. */
-export function contendingKeys(leases: readonly Lease[]): readonly Key[] {
-  return leases.flatMap(({ id, keys }) => keys.filter((key) => key.length > id.length + 1 && key.endsWith(`/${id}`)));
+/** Of one lock or election. With more it is not known who is first, and it is left out. */
+const MAX_CONTENDERS = 5000;
+
+/** etcd's clients name the keys of locks and elections after their lease, `<name>/<lease>`. @returns `undefined` for other keys */
+function queueOf(key: Key, lease: string): Key | undefined {
+  return lease !== '' && key.length > lease.length + 1 && key.endsWith(`/${lease}`)
+    ? key.slice(0, -lease.length - 1)
+    : undefined;
 }
 
-/** @param kvs  those of {@link contendingKeys} that exist */
-export function queuesOf(leases: readonly Lease[], kvs: readonly KeyValue[]): readonly Queue[] {
-  const byId = new Map(leases.map((lease) => [lease.id, lease]));
-  const queues = new Map<Key, Contender[]>();
-  for (const { key, value, createRevision, lease: id } of kvs) {
-    const lease = byId.get(id);
-    if (lease === undefined) continue;
-    const name = key.slice(0, -id.length - 1);
-    const contender = { lease, fencingToken: createRevision, value };
-    queues.set(name, [...(queues.get(name) ?? []), contender]);
-  }
-  return [...queues]
-    .map(([name, contenders]) => ({ name, contenders: contenders.sort((a, b) => a.fencingToken - b.fencingToken) }))
-    .sort((a, b) => (a.name < b.name ? -1 : 1));
+/**
+ * Reads the locks and elections in which some leases take part, each with all its contenders: the holder may have
+ * another lease.
+ */
+export async function readQueues(keys: Pick<KeyStore, 'range'>, leases: readonly Lease[]): Promise<readonly Queue[]> {
+  const names = new Set(leases.flatMap(({ id, keys: attached }) => attached.flatMap((key) => queueOf(key, id) ?? [])));
+  const queues = await Promise.all(
+    [...names].sort().map(async (name): Promise<Queue> => {
+      const { kvs, count } = await keys.range(`${name}/`, endOfPrefix(`${name}/`), { limit: MAX_CONTENDERS });
+      const contenders = (count > kvs.length ? [] : kvs)
+        .filter(({ key, lease }) => queueOf(key, lease) === name)
+        .map(({ lease, createRevision, value }) => ({ lease, fencingToken: createRevision, value }));
+      return { name, contenders: contenders.sort((a, b) => a.fencingToken - b.fencingToken) };
+    }),
+  );
+  return queues.filter(({ contenders }) => contenders.length > 0);
 }

@@ -1,0 +1,15 @@
+import { encodeText } from '@kontiki/transfer';
+import { expect, it } from 'vitest';
+import { problemOf } from './problems.js';
+
+it.each([
+  ['{"a": ', 'json', 'a', '', 'json'],
+  ['{"a": ', 'text', 'new.json', '', 'json'],
+  ['{"a": ', 'text', 'a', '{"a": 1}', 'json'],
+  ['a: [', 'text', 'new.yml', '', 'yaml'],
+  ['{"a": ', 'text', 'a', 'text', undefined],
+  ['7b', 'hex', 'a.json', '{}', undefined],
+  ['{}', 'text', 'a.json', '', undefined],
+] as const)('%j as %s, for the key %s with %j, is invalid as: %s', async (text, chosen, key, before, format) => {
+  expect((await problemOf(text, chosen, key, encodeText(before)))?.format).toBe(format);
+});

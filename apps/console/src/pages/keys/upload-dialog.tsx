@@ -1,0 +1,80 @@
+import { type Key, parseKey, showKey } from '@kontiki/transfer';
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { OPERATION_BYTES, readTxnLimits } from '../../api/limits.js';
+import type { KeyValue } from '../../api/range-response.js';
+import { t } from '../../i18n/index.js';
+import { useSession } from '../../session/session.js';
+import { Confirm } from '../../ui/confirm.js';
+import { selecting } from './links.js';
+import { problemOfFile, type SyntaxProblem } from './problems.js';
+
+interface UploadDialogProps {
+  /** Of the key whose value is replaced, or the beginning of a new one. */
+  readonly name: Key;
+  /** `undefined` for a new key. */
+  readonly kv?: KeyValue;
+  readonly onChanged: () => void;
+  readonly onClose: () => void;
+}
+
+/** Stores the bytes of a file as a value. */
+export function UploadDialog({ name: start, kv, onChanged, onClose }: UploadDialogProps): JSX.Element {
+  const { keys, router, transferStore } = useSession();
+  // The key follows changes, but only what was seen is replaced.
+  const [base] = useState(kv);
+  const [file, setFile] = useState<File>();
+  const [typed, setTyped] = useState<string>();
+  const [warning, setWarning] = useState<SyntaxProblem>();
+  const name = typed ?? `${showKey(start)}${base === undefined ? (file?.name ?? '') : ''}`;
+
+  const run = async (): Promise<'ask' | undefined> => {
+    const key = base?.key ?? parseKey(name);
+    const max = (await readTxnLimits(transferStore)).maxBytes - 2 * key.length - OPERATION_BYTES;
+    if (file!.size > max) throw new Error(t('upload.tooLarge', { size: file!.size, max }));
+    const value = new Uint8Array(await file!.arrayBuffer());
+    const problem = await problemOfFile(value, key, base?.value);
+    if (problem !== undefined && problem.message !== warning?.message) {
+      setWarning(problem);
+      return 'ask';
+    }
+    const saved = await keys.write([{ type: 'put', key, value, expected: base?.modRevision ?? 0 }]);
+    if (saved === undefined) throw new Error(t(base === undefined ? 'key.exists' : 'key.changedMeanwhile'));
+    router.set(selecting({ key }));
+    onChanged();
+    return undefined;
+  };
+  const title = t(base === undefined ? 'upload.new' : 'upload.replace').replace('…', '');
+  return (
+    <Confirm title={title} action={t(warning === undefined ? 'save' : 'saveAnyway')} run={run} onClose={onClose}>
+      <label class="field">
+        {t('import.file')}
+        <input
+          type="file"
+          required
+          onChange={({ currentTarget }) => {
+            setFile(currentTarget.files?.[0]);
+            setWarning(undefined);
+          }}
+        />
+      </label>
+      <label class="field">
+        {t('key.name')}
+        <input
+          class="key-name"
+          required
+          readOnly={base !== undefined}
+          spellcheck={false}
+          value={name}
+          onInput={({ currentTarget }) => setTyped(currentTarget.value)}
+        />
+      </label>
+      <p class="muted">{t('upload.explained')}</p>
+      {warning !== undefined && (
+        <p class="problem" role="alert">
+          <strong>{t('value.invalid', { format: warning.format.toUpperCase() })}</strong> {warning.message}
+        </p>
+      )}
+    </Confirm>
+  );
+}

@@ -1,0 +1,45 @@
+import type { JSX } from 'preact';
+import { useEffect } from 'preact/hooks';
+import { t } from '../i18n/index.js';
+import { quorumOf, readConnections } from '../pages/cluster/cluster-state.js';
+import { useSession } from '../session/session.js';
+import { usePolling } from '../ui/polling.js';
+
+const REFRESH_MS = 1500;
+
+/**
+ * Says above every page that members are gone or in trouble, and what still works. It needs no login: without a quorum
+ * there is none.
+ * @param isExplained  the page below says all of it, and more
+ */
+export function TroubleBar({ isExplained }: { readonly isExplained: boolean }): JSX.Element | null {
+  const { gateway, isQuorumLost, isLoginNeeded } = useSession();
+  const { result: members = [], error } = usePolling((signal) => readConnections(gateway, signal), REFRESH_MS);
+  const { voters, connected, needed } = quorumOf(members);
+  const isLost = error === undefined && voters > 0 && connected < needed;
+  useEffect(() => {
+    isQuorumLost.value = isLost;
+  }, [isLost]);
+  if (isExplained) return null;
+  const silent = members.filter(({ isConnected }) => !isConnected).map(({ id, name }) => name || id);
+  const troubles = members.flatMap(({ id, name, trouble }) =>
+    trouble.map((kind) => `${name || id}: ${t(`trouble.${kind}`)}.`),
+  );
+  const missing = silent.length > 0 ? [t('health.silent', { members: silent.join(', ') })] : [];
+  const [facts, consequence] =
+    error !== undefined
+      ? [[t('error.unavailable')], t('bar.unreachable')]
+      : isLost
+        ? [[t('health.noLeader'), ...missing], t(isLoginNeeded.value ? 'bar.noLogin' : 'bar.noQuorum')]
+        : [
+            [...missing, ...troubles],
+            silent.length > 0 ? t('health.silentExplained', { spare: connected - needed }) : '',
+          ];
+  if (facts.length === 0) return null;
+  return (
+    <p class={`trouble ${error !== undefined || isLost ? 'bad' : 'warning'}`} role="alert">
+      <strong>{facts.join(' ')}</strong> {consequence}{' '}
+      {isLost && isLoginNeeded.value ? t('health.quorumRemedy') : <a href="#/cluster">{t('bar.remedy')}</a>}
+    </p>
+  );
+}
