@@ -174,6 +174,14 @@ describe.each([
     expect(await other.diagnose!(await failure(other.unary(ECHO.path, A)))).toContain('is for IP Address:127.0.0.2');
   });
 
+  it('checks the certificate for `servername` instead of the address', async () => {
+    const tls = { ca: authority.certificate, servername: 'etcd.example' };
+    const named = closedLater(new EchoServer(await authority.issue({ names: ['etcd.example'] })));
+    expect(text(await transportTo(await named.listen(), tls).unary(ECHO.path, A))).toBe('a');
+    const unnamed = transportTo(await closedLater(new EchoServer(identity)).listen(), tls);
+    expect(await failure(unnamed.unary(ECHO.path, A))).toMatchObject({ cause: { host: 'etcd.example' } });
+  });
+
   it.skipIf(process.platform === 'win32')('connects to a unix socket', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'kontiki-socket-'));
     closedLater({ close: async () => rmSync(folder, { recursive: true }) });

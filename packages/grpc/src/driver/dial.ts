@@ -2,11 +2,11 @@ import { connect as connectPlain, isIP, type Socket } from 'node:net';
 import { type ConnectionOptions, checkServerIdentity, connect as connectTls } from 'node:tls';
 import type { Address } from '../client/address.js';
 
-/** Opens a connection. @param authority  name of the server, if it is not its address */
+/** Opens a connection. @param authority  name of the server, unless `tls` or the address has it */
 export function dial(address: Address, authority: string | undefined, tls: ConnectionOptions | undefined): Socket {
   if (tls === undefined) return connectPlain(address);
   const name = authority === undefined ? undefined : authority.replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1');
-  const serverName = name ?? ('host' in address ? address.host : 'localhost');
+  const serverName = tls.servername || (name ?? ('host' in address ? address.host : 'localhost'));
   return connectTls({
     // SNI does not allow IP addresses, so only the certificate is checked.
     ...(isIP(serverName) === 0
