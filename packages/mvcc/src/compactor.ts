@@ -106,7 +106,7 @@ export class Compactor {
       if (backend.pending.changes > MAX_PENDING_CHANGES) await backend.commit();
       if (inBatch >= batchLimit) {
         inBatch = 0;
-        await Promise.race([slices.yield(pauseMs), this.#closing.promise]);
+        await slices.yield(pauseMs, this.#closing.promise);
       } else if (slices.isExpired) await slices.yield();
     }
     markFinished(backend, revision);

@@ -41,9 +41,21 @@ export class TimeSlicer {
     if (this.#pause !== undefined || this.isExpired) await this.yield();
   }
 
-  /** Resolves after `delayMs`, at the beginning of the next time slice. */
-  async yield(delayMs = 0): Promise<void> {
-    await (delayMs === 0 && this.#pause !== undefined ? this.#pause() : pause(this.#clock, delayMs));
+  /** Resolves after `delayMs`, at the beginning of the next time slice. @param interrupt  ends the pause early */
+  async yield(delayMs = 0, interrupt?: Promise<void>): Promise<void> {
+    await (delayMs === 0 && this.#pause !== undefined ? this.#pause() : this.#sleep(delayMs, interrupt));
     this.#startedMs = this.#clock.monotonic();
+  }
+
+  /** Keeps the process alive: somebody may be waiting for the work, with nothing else to do. */
+  #sleep(delayMs: number, interrupt: Promise<void> | undefined): Promise<void> {
+    return new Promise((resolve) => {
+      const timer = this.#clock.after(delayMs, resolve);
+      timer.ref?.();
+      void interrupt?.then(() => {
+        timer.cancel();
+        resolve();
+      });
+    });
   }
 }

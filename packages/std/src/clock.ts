@@ -1,6 +1,8 @@
 export interface Timer {
   /** Idempotent. The callback does not run after this call. */
   cancel(): void;
+  /** Keeps the process alive until the callback of `after`. A clock may omit it. */
+  ref?(): void;
 }
 
 /**
