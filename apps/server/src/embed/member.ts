@@ -52,7 +52,7 @@ export class Member {
   /** Resolves when clients are served. Rejects with the error if the member could not start. */
   readonly ready: Promise<void>;
   /**
-   * Resolves after `stop`. Rejects with the error if the member had to stop by itself, for example because its disk is full or it was
+   * Resolves after `stop`. Rejects with the error if the member had to stop by itself, for example because a sync failed or it was
    * removed from the cluster: like an `error` event, that ends the process if it is not handled.
    */
   readonly stopped: Promise<void>;
