@@ -1,6 +1,3 @@
-{{- if and (include "kontiki.isDisposable" .) .Release.IsUpgrade }}
-{{- fail "a cluster without persistence cannot be upgraded: each new pod would lose its data, and the others would not accept it. Uninstall it and install it again, or use persistence.enabled" }}
-{{- end }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:

@@ -112,6 +112,10 @@ describe.skipIf(!canCheckManifests && !hasHelm)('the chart', () => {
     }
   });
 
+  it('refuses to verify clients without TLS, which would let everybody in', () => {
+    expect(() => renderChart({ tls: { client: { verifyClients: true } } })).toThrow('needs tls.client.secret');
+  });
+
   it('has kontikictl in a pod ask its own member, which works without a majority', () => {
     const [{ env }] = find(renderChart(), 'StatefulSet').spec.template.spec.containers;
     expect(env).toContainEqual({
