@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { repositoryRoot } from '@kontiki-tools/harness';
+import { findHelm, repositoryRoot } from '@kontiki-tools/harness';
 import { parseAllDocuments } from 'yaml';
 import { findProgram, MANIFEST_CHECKERS } from './programs.js';
 
@@ -13,7 +13,8 @@ export interface KubernetesObject {
 
 const checker = findProgram('check-manifests', MANIFEST_CHECKERS);
 
-const helm = findProgram('helm', 'conda-forge has it as kubernetes-helm');
+const helm = findHelm();
+if (helm === undefined) console.warn('skipped: there is no helm here (tools/setup/install-helm.sh brings it)');
 
 export const canCheckManifests = checker !== undefined;
 export const hasHelm = helm !== undefined;

@@ -1,22 +1,40 @@
 import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { repositoryRoot } from '@kontiki-tools/harness';
 
 /**
  * Starts a program as a container engine does: as process 1, with a read-only root and a writable data directory, and without the
- * environment of the caller. The network is that of the machine.
+ * environment of the caller.
  */
 const CONTAINER = `
 root=$1 user=$2 directory=$3; shift 3
 mount --bind "$root" "$root"
 mount -t proc proc "$root/proc"
 mount --bind /dev/null "$root/dev/null"
-mount --bind "$root/../data" "$root$directory"
+while [ "$1" != -- ]; do mount --bind -o "$3" "$1" "$root$2"; shift 3; done; shift
 mount -o remount,bind,ro "$root"
 exec chroot --userspec="$user" "$root" /usr/bin/env -i -C "$directory" "$@"`;
 const ISOLATION = ['--mount', '--pid', '--fork', '--kill-child'];
+
+export interface Mount {
+  /** A folder of the machine. */
+  readonly source: string;
+  readonly target: string;
+  readonly isReadOnly?: boolean;
+}
+
+export interface ContainerOptions {
+  /** Default: one volume for the data directory, which all containers share. */
+  readonly mounts?: readonly Mount[];
+  /** As `UID:GID`. Default: that of the Dockerfile. */
+  readonly user?: string;
+  /** The file of a network namespace. Default: the network of the machine. */
+  readonly network?: string;
+  /** The descriptor of a file for all that it prints. */
+  readonly output?: number;
+}
 
 /** The image of the Dockerfile, built and run without a container engine. Needs Linux and root. */
 export class UnpackedImage {
@@ -60,8 +78,22 @@ export class UnpackedImage {
   }
 
   /** Starts a container. */
-  start(command: readonly string[], env: Readonly<Record<string, string>> = {}): ChildProcess {
-    return spawn('unshare', this.#arguments(command, env), { stdio: 'ignore' });
+  start(
+    command: readonly string[],
+    env: Readonly<Record<string, string>> = {},
+    options: ContainerOptions = {},
+  ): ChildProcess {
+    const { network, output = 'ignore' } = options;
+    const entry = network === undefined ? [] : ['nsenter', `--net=${network}`];
+    const [program, ...args] = [...entry, 'unshare', ...this.#arguments(command, env, options)];
+    return spawn(program!, args, { stdio: ['ignore', output, output] });
+  }
+
+  /** Replaces `/etc/hosts` in all containers, also in those that run. */
+  setHosts(text: string): void {
+    const file = join(this.#root, 'etc', 'hosts');
+    writeFileSync(`${file}.new`, text);
+    renameSync(`${file}.new`, file);
   }
 
   /** Runs a command in a container of its own. */
@@ -73,9 +105,13 @@ export class UnpackedImage {
     return { status, output: stdout + stderr };
   }
 
-  /** Sends a signal to process 1 of a container. */
-  static signal({ pid }: ChildProcess, signal: NodeJS.Signals): void {
-    process.kill(Number(readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8')), signal);
+  /** Sends a signal to process 1 of a container. One that has none yet is killed. */
+  static signal(container: ChildProcess, signal: NodeJS.Signals): void {
+    const { pid, exitCode, signalCode } = container;
+    if (exitCode !== null || signalCode !== null) return;
+    const first = Number(readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8'));
+    if (first > 0) process.kill(first, signal);
+    else container.kill('SIGKILL');
   }
 
   dispose(): void {
@@ -86,10 +122,18 @@ export class UnpackedImage {
     return this.#instructions('WORKDIR').at(-1)!;
   }
 
-  #arguments(command: readonly string[], env: Readonly<Record<string, string>>): readonly string[] {
+  #arguments(
+    command: readonly string[],
+    env: Readonly<Record<string, string>>,
+    {
+      mounts = [{ source: join(this.#folder, 'data'), target: this.#directory }],
+      user = this.#instructions('USER').at(-1)!,
+    }: ContainerOptions = {},
+  ): readonly string[] {
     const variables = Object.entries(env).map(([name, value]) => `${name}=${value}`);
-    const user = this.#instructions('USER').at(-1)!;
-    const shell = ['sh', '-ec', CONTAINER, 'container', this.#root, user, this.#directory];
+    for (const { target } of mounts) mkdirSync(join(this.#root, target), { recursive: true });
+    const volumes = mounts.flatMap(({ source, target, isReadOnly }) => [source, target, isReadOnly ? 'ro' : 'rw']);
+    const shell = ['sh', '-ec', CONTAINER, 'container', this.#root, user, this.#directory, ...volumes, '--'];
     return [...ISOLATION, ...shell, ...this.#instructions('ENV'), ...variables, ...command];
   }
 

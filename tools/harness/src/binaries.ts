@@ -115,6 +115,11 @@ export function findKubernetes(env: NodeJS.ProcessEnv = process.env): string | u
   return existsSync(join(installed, '.pins')) ? join(installed, 'bin') : undefined;
 }
 
+/** Finds Helm: that of `tools/setup/install-helm.sh`, else on PATH. */
+export function findHelm(env: NodeJS.ProcessEnv = process.env): string | undefined {
+  return [join(repositoryRoot, '.setup', 'helm', 'bin', 'helm'), ...installedOrOnPath('helm', env)].find(executable);
+}
+
 export interface ProgramOptions {
   /** The path of etcd; default: see {@link findEtcd}. */
   readonly etcd?: string | undefined;

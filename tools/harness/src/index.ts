@@ -10,6 +10,7 @@ export {
   findEtcd,
   findEtcdctl,
   findEtcdOf,
+  findHelm,
   findKontiki,
   findKubernetes,
   formerlyExperimental,

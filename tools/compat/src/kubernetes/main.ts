@@ -2,13 +2,14 @@ import { join } from 'node:path';
 import { runGuide } from '@kontiki-tools/acceptance/guides';
 import { findKubernetes, integerArgument, programOf, repositoryRoot, type ServerKind } from '@kontiki-tools/harness';
 import { Argument, Command, Option } from 'commander';
+import { runChart, whyChartCannotRun } from './chart/run.js';
 import { BACKUP_PATIENCE, backUpAndRestore } from './control-plane/backup.js';
 import { runControlPlane } from './control-plane/run.js';
 import { missingGo, runGoTests } from './go-test.js';
 import { PACKAGE_NAMES, type PackageName } from './packages.js';
 
 /** The parts that need Kubernetes' programs. */
-const SCENARIOS = ['control-plane', 'proxy', 'guide', 'backup'] as const;
+const SCENARIOS = ['control-plane', 'proxy', 'guide', 'backup', 'chart-ipv4', 'chart-ipv6'] as const;
 type Scenario = (typeof SCENARIOS)[number];
 
 const DEFAULT_KILLS = 5;
@@ -46,7 +47,7 @@ const { against, etcd, run, minutes, kills } = program.opts<Arguments>();
 const server = etcd === undefined ? {} : { etcd };
 const selected = program.processedArgs[0] as readonly (Scenario | PackageName)[];
 
-/** Options that belong to some parts select them. The guide is about Kontiki only. */
+/** Options that belong to some parts select them. The guide and the chart are about Kontiki only. */
 function defaultParts(): readonly (Scenario | PackageName)[] {
   const selected = [
     ...(kills === undefined ? [] : (['control-plane'] as const)),
@@ -60,14 +61,19 @@ function defaultParts(): readonly (Scenario | PackageName)[] {
 async function runScenario(name: Scenario): Promise<boolean> {
   const report = (line: string): void => console.log(`${name}: ${line}`);
   const programs = findKubernetes();
-  if (programs === undefined) {
-    report('skipped, because there is no Kubernetes here: run tools/setup/install-kubernetes.sh');
+  const isChart = name === 'chart-ipv4' || name === 'chart-ipv6';
+  const obstacle = isChart ? whyChartCannotRun() : undefined;
+  if (programs === undefined || obstacle !== undefined) {
+    report(`skipped, because ${obstacle ?? 'there is no Kubernetes here: run tools/setup/install-kubernetes.sh'}`);
     return selected.length === 0 && kills === undefined;
   }
   try {
     if (name === 'guide') {
       if (against !== 'kontiki') throw new Error('the guide starts Kontiki: leave out --against');
       await runGuide(join(repositoryRoot, 'docs', 'guides', 'kubernetes.md'), { timeoutMs: GUIDE_MS });
+    } else if (isChart) {
+      if (against !== 'kontiki') throw new Error('the chart starts Kontiki: leave out --against');
+      await runChart(name === 'chart-ipv4' ? 'IPv4' : 'IPv6', report);
     } else {
       const size = { objects: OBJECTS, kills: kills ?? DEFAULT_KILLS };
       const options = { ...server, ...size, kind: against, hasProxy: name === 'proxy', programs, report };

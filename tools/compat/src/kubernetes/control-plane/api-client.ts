@@ -42,7 +42,7 @@ export class ApiClient {
   }
 
   /** All objects of a collection, page by page. */
-  async list(path: string): Promise<readonly ApiObject[]> {
+  async list<T = ApiObject>(path: string): Promise<readonly T[]> {
     const objects: ApiObject[] = [];
     let next = '';
     do {
@@ -50,7 +50,7 @@ export class ApiClient {
       objects.push(...items);
       next = metadata.continue ?? '';
     } while (next !== '');
-    return objects;
+    return objects as T[];
   }
 
   /** The changes of a collection after a version, until the server or {@link close} ends the watch. */
@@ -69,13 +69,16 @@ export class ApiClient {
   }
 
   async #send(method: string, path: string, body?: object): Promise<IncomingMessage> {
+    const json = body === undefined ? '' : JSON.stringify(body);
     const headers = {
+      // Node states none for DELETE.
+      'Content-Length': Buffer.byteLength(json),
       Authorization: `Bearer ${this.#token}`,
       'Content-Type': method === 'PATCH' ? 'application/merge-patch+json' : 'application/json',
     };
     const sent = request(`${this.#url}${path}`, { method, headers, agent: this.#agent });
     // After the response has begun, its stream reports errors.
-    sent.on('error', () => {}).end(body && JSON.stringify(body));
+    sent.on('error', () => {}).end(json);
     const [response] = (await once(sent, 'response')) as [IncomingMessage];
     if (response.statusCode! < 300) return response;
     throw new Error(`${method} ${path}: ${response.statusCode} ${(await text(response)).slice(0, 500)}`);

@@ -16,9 +16,11 @@ export interface ControlPlaneOptions {
   readonly compactionSeconds?: number;
   /** Controller manager and scheduler end if they cannot write for this long. Default: 60, enough for a busy machine. */
   readonly renewSeconds?: number;
+  /** The addresses of services. They decide whether the cluster has IPv4 or IPv6. Default: a range of IPv4. */
+  readonly serviceRange?: string;
 }
 
-/** kube-apiserver, controller manager and scheduler on loopback. There is no kubelet: pods get a node, but never run. */
+/** kube-apiserver, controller manager and scheduler on loopback. It has no kubelet: pods get a node, but do not run. */
 export class ControlPlane {
   readonly api: ApiClient;
   readonly #workspace: Workspace;
@@ -35,7 +37,7 @@ export class ControlPlane {
 
   /** Resolves when the API server is ready. The workspace ends the processes. */
   static async start(workspace: Workspace, store: Store, options: ControlPlaneOptions): Promise<ControlPlane> {
-    const { programs, compactionSeconds = 10, renewSeconds = 60 } = options;
+    const { programs, compactionSeconds = 10, renewSeconds = 60, serviceRange = '10.96.0.0/16' } = options;
     const [port] = await freePorts(1);
     const url = `https://127.0.0.1:${port}`;
     const token = randomUUID();
@@ -50,7 +52,7 @@ export class ControlPlane {
       `--etcd-compaction-interval=${compactionSeconds}s`,
       // Without these it would look for the address of the machine. Loopback cannot be an endpoint of a service.
       ...['--bind-address', '--advertise-address', '--external-hostname'].map((flag) => `${flag}=127.0.0.1`),
-      ...[`--secure-port=${port}`, '--endpoint-reconciler-type=none', '--service-cluster-ip-range=10.96.0.0/16'],
+      ...[`--secure-port=${port}`, '--endpoint-reconciler-type=none', `--service-cluster-ip-range=${serviceRange}`],
       ...[`--tls-cert-file=${cert}`, `--tls-private-key-file=${key}`, '--authorization-mode=RBAC'],
       `--token-auth-file=${workspace.write('tokens.csv', `${token},admin,1,system:masters\n`)}`,
       ...[`--service-account-key-file=${accountsKey}`, `--service-account-signing-key-file=${accountsKey}`],
@@ -87,6 +89,11 @@ export class ControlPlane {
   /** @returns its output */
   kubectl(...args: readonly string[]): Promise<string> {
     return this.#workspace.run(join(this.#programs, 'kubectl'), [this.#kubeconfig, ...args]);
+  }
+
+  /** @returns its output */
+  helm(program: string, ...args: readonly string[]): Promise<string> {
+    return this.#workspace.run(program, [this.#kubeconfig, ...args]);
   }
 
   /** Creates objects by kubectl. */

@@ -13,7 +13,7 @@ export interface Daemon {
   checkRuns(): void;
 }
 
-const COMMAND_TIMEOUT_MS = 180_000;
+const COMMAND_TIMEOUT_MS = 360_000;
 
 /** A temporary directory and the programs that run in it. They see nothing of the user's environment. */
 export class Workspace {

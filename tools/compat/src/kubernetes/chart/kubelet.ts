@@ -1,0 +1,117 @@
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { UnpackedImage } from '@kontiki-tools/acceptance/image';
+import type { ApiClient } from '../control-plane/api-client.js';
+import type { ControlPlane } from '../control-plane/control-plane.js';
+import { CORE, type EndpointSlice, NAMESPACE, type Pod } from './objects.js';
+import type { PodNetwork } from './pod-network.js';
+import { PodWorker } from './pod-worker.js';
+
+const SYNC_INTERVAL_MS = 500;
+const VOLUMES = 12;
+
+/**
+ * Stands in for the kubelet and the DNS of a node without a container engine. It runs the pods of one namespace in the
+ * image of the Dockerfile, whatever image they name. The name of a service has the addresses of its ready pods.
+ */
+export class Kubelet {
+  /** Rejects if a pod cannot be run, or the API server fails. */
+  readonly failed: Promise<void>;
+  readonly #api: ApiClient;
+  readonly #network: PodNetwork;
+  readonly #directory: string;
+  readonly #image = new UnpackedImage();
+  /** By the uid of the pod, the oldest first. They stay after it is deleted. */
+  readonly #workers = new Map<string, PodWorker>();
+  #addresses: ReadonlyMap<string, readonly string[]> = new Map();
+  #isStopped = false;
+
+  private constructor(api: ApiClient, network: PodNetwork, directory: string) {
+    this.#api = api;
+    this.#network = network;
+    this.#directory = directory;
+    this.failed = new Promise((_, reject) => this.#run(reject).catch(reject));
+  }
+
+  /** Creates the node, and volumes that are bound when a pod needs one, as those of most storage classes are. */
+  static async start(plane: ControlPlane, network: PodNetwork, directory: string): Promise<Kubelet> {
+    const capacity = { cpu: '16', memory: '64Gi', pods: '100' };
+    await plane.create(
+      { apiVersion: 'v1', kind: 'Node', metadata: { name: 'node' }, status: { capacity, allocatable: capacity } },
+      {
+        apiVersion: 'storage.k8s.io/v1',
+        kind: 'StorageClass',
+        metadata: { name: 'local', annotations: { 'storageclass.kubernetes.io/is-default-class': 'true' } },
+        provisioner: 'kubernetes.io/no-provisioner',
+        volumeBindingMode: 'WaitForFirstConsumer',
+      },
+      ...Array.from({ length: VOLUMES }, (_, i) => ({
+        apiVersion: 'v1',
+        kind: 'PersistentVolume',
+        metadata: { name: `volume-${i}` },
+        spec: {
+          storageClassName: 'local',
+          capacity: { storage: '20Gi' },
+          accessModes: ['ReadWriteOnce'],
+          hostPath: { path: join(directory, 'volumes', String(i)) },
+        },
+      })),
+    );
+    return new Kubelet(plane.api, network, directory);
+  }
+
+  /** Of all pods so far, the oldest first. */
+  get workers(): readonly PodWorker[] {
+    return [...this.#workers.values()];
+  }
+
+  /** The newest pod with this name. */
+  pod(name: string): PodWorker {
+    return this.workers.filter(({ pod }) => pod.metadata.name === name).at(-1)!;
+  }
+
+  /** The addresses to which a service sends its clients. */
+  addressesOf(service: string): readonly string[] {
+    return this.#addresses.get(`${service}.${NAMESPACE}.svc`) ?? [];
+  }
+
+  /** The containers end with this process. */
+  stop(): void {
+    this.#isStopped = true;
+    this.#image.dispose();
+  }
+
+  async #run(fail: (error: unknown) => void): Promise<void> {
+    for (; !this.#isStopped; await sleep(SYNC_INTERVAL_MS)) {
+      const pods = await this.#api.list<Pod>(`${CORE}/pods`);
+      for (const pod of pods) {
+        const { name, uid } = pod.metadata;
+        if (pod.spec.nodeName === undefined || this.#workers.has(uid)) continue;
+        const directory = join(this.#directory, 'pods', `${this.#workers.size}-${name}`);
+        const worker = new PodWorker(this.#api, this.#image, await this.#network.createSandbox(), pod, directory);
+        this.#workers.set(uid, worker);
+        worker.run().catch(fail);
+      }
+      const wanted = pods.filter(({ metadata }) => !metadata.deletionTimestamp).map(({ metadata }) => metadata.uid);
+      for (const [uid, worker] of this.#workers) if (!wanted.includes(uid)) worker.terminate();
+      await this.#publishNames();
+    }
+  }
+
+  async #publishNames(): Promise<void> {
+    const slices = await this.#api.list<EndpointSlice>(
+      `/apis/discovery.k8s.io/v1/namespaces/${NAMESPACE}/endpointslices`,
+    );
+    const byName = new Map<string, readonly string[]>();
+    for (const { metadata, endpoints } of slices) {
+      const service = `${metadata.labels['kubernetes.io/service-name']}.${NAMESPACE}.svc`;
+      for (const { addresses, hostname } of (endpoints ?? []).filter(({ conditions }) => conditions.ready)) {
+        const name = hostname === undefined ? service : `${hostname}.${service}`;
+        byName.set(name, [...(byName.get(name) ?? []), ...addresses]);
+      }
+    }
+    this.#addresses = byName;
+    const lines = [...byName].flatMap(([name, all]) => all.map((each) => `${each} ${name}.cluster.local ${name}\n`));
+    if (!this.#isStopped) this.#image.setHosts(lines.join(''));
+  }
+}

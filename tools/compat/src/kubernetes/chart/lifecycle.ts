@@ -1,0 +1,148 @@
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { Authority, findHelm, repositoryRoot } from '@kontiki-tools/harness';
+import type { ControlPlane } from '../control-plane/control-plane.js';
+import { until } from '../control-plane/until.js';
+import type { Workspace } from '../control-plane/workspace.js';
+import type { Kubelet } from './kubelet.js';
+import { CORE, NAMESPACE } from './objects.js';
+import { Writer } from './writer.js';
+
+const CHART = join(repositoryRoot, 'deploy', 'helm', 'kontiki');
+const SERVICE = `kontiki.${NAMESPACE}.svc`;
+const DOMAIN = `kontiki-headless.${NAMESPACE}.svc.cluster.local`;
+const PASSWORD = 'secret';
+const PATIENCE = ['--dial-timeout=1m', '--command-timeout=1m'];
+
+/** Those of the guide, with a backup. The operator of Prometheus is not installed. */
+const VALUES = {
+  flags: { 'bcrypt-cost': 4, 'promote-learners-after': '3s' },
+  tls: { client: { secret: 'client-tls' }, peer: { secret: 'peer-tls' } },
+  auth: { rootPasswordSecret: 'root' },
+  // The test starts its job itself.
+  backup: { schedule: '0 0 29 2 *' },
+  monitoring: { dashboard: true },
+};
+
+/** Changes that would harm a cluster that runs, and what the chart says to them. */
+const REFUSED: Readonly<Record<string, RegExp>> = {
+  'members=1': /one member at a time/,
+  'members=7': /one member at a time/,
+  'tls.peer.secret=': /know each other by/,
+  'clusterDomain=other.local': /know each other by/,
+  'persistence.size=16Gi': /persistence cannot be changed/,
+  'persistence.storageClass=other': /persistence cannot be changed/,
+};
+
+interface Context {
+  readonly plane: ControlPlane;
+  readonly kubelet: Kubelet;
+  readonly workspace: Workspace;
+  step(name: string, action: () => Promise<unknown>): Promise<void>;
+}
+
+/** Takes the steps of docs/guides/deploy.md with Helm and kubectl, while an application writes. */
+export async function exerciseChart({ plane, kubelet, workspace, step }: Context): Promise<void> {
+  const values = workspace.write('values.json', JSON.stringify(VALUES));
+  const kubectl = (...args: readonly string[]): Promise<string> => plane.kubectl(`--namespace=${NAMESPACE}`, ...args);
+  const helm = (command: 'install' | 'upgrade', ...flags: readonly string[]): Promise<string> =>
+    plane.helm(findHelm()!, command, 'kontiki', CHART, `--namespace=${NAMESPACE}`, `--values=${values}`, ...flags);
+  const kontikictl = (...args: readonly string[]): Promise<string> =>
+    kubelet.pod('kontiki-0').exec('kontikictl', `--user=root:${PASSWORD}`, ...PATIENCE, ...args);
+  const idOf = async (name: string): Promise<string> =>
+    new RegExp(`^(\\w+), started, ${name},`, 'm').exec(await kontikictl('member', 'list'))![1]!;
+  // Members refuse a change until they have been connected to each other for some seconds.
+  const changeMember = (...args: readonly string[]): Promise<string> =>
+    until(`member ${args[0]} is accepted`, () => kontikictl('member', ...args));
+
+  const ca = await createNamespace(plane);
+  await step('helm install --wait, with TLS, a user and a volume for backups', async () => {
+    await helm('install', '--wait');
+    assert.match(await kontikictl('auth', 'status'), /Status: true/);
+  });
+
+  const auth = { username: 'root', password: PASSWORD };
+  const writer = new Writer(() => kubelet.addressesOf('kontiki'), {
+    tls: { ca, servername: SERVICE },
+    auth,
+    timeout: '1m',
+  });
+  const verify = async (members: number): Promise<string> => {
+    const figures = await writer.verify(members);
+    const voters = (await kontikictl('member', 'list')).match(/, started, .*, false$/gm);
+    assert.equal(voters?.length, members);
+    await kontikictl('endpoint', 'health', '--cluster');
+    return figures;
+  };
+  /** Checks that each pod is replaced once, and that its container starts at the first attempt. */
+  const upgrade = async (members: number, ...flags: readonly string[]): Promise<string> => {
+    const before = kubelet.workers.length;
+    await helm('upgrade', '--wait', `--set=members=${members}`, ...flags);
+    const started = kubelet.workers.slice(before).filter(({ pod }) => pod.spec.restartPolicy === 'Always');
+    assert.deepEqual(
+      started.map(({ pod, restarts, isReady }) => [pod.metadata.name, restarts, isReady]),
+      Array.from({ length: members }, (_, i) => [`kontiki-${members - 1 - i}`, 0, true]),
+    );
+    return verify(members);
+  };
+
+  await step('clients reach all members', () => verify(3));
+  await step('upgrades that cannot work are refused', async () => {
+    for (const [setting, reason] of Object.entries(REFUSED)) {
+      await assert.rejects(helm('upgrade', `--set=${setting}`), reason, `${setting} is not refused with its reason`);
+    }
+  });
+  await step('a fourth member', async () => {
+    await changeMember('add', 'kontiki-3', '--learner', `--peer-urls=https://kontiki-3.${DOMAIN}:2380`);
+    return upgrade(4);
+  });
+  await step('three members again', async () => {
+    await changeMember('remove', await idOf('kontiki-3'));
+    const figures = await upgrade(3);
+    await kubectl('delete', 'pvc', 'data-kontiki-3');
+    return figures;
+  });
+  await step('a pod that lost its volume is rebuilt', async () => {
+    const id = await idOf('kontiki-2');
+    await kubectl('delete', 'pvc/data-kontiki-2', 'pod/kontiki-2');
+    await until('it refuses to vote', () => kubelet.pod('kontiki-2').log().includes('has already been bootstrapped'));
+    await changeMember('rebuild', id);
+    await kubectl('delete', 'pod', 'kontiki-2');
+    await until('it is ready', () => kubelet.pod('kontiki-2').isReady);
+    return verify(3);
+  });
+  await step('a rolling upgrade to another image', () => upgrade(3, '--set=image.tag=next'));
+  await step('the job makes a backup, verifies and prunes it', async () => {
+    await kubectl('create', 'job', 'backup', '--from=cronjob/kontiki-backup');
+    await kubectl('wait', 'job/backup', '--for=condition=Complete', '--timeout=2m');
+  });
+  await writer.stop();
+}
+
+/**
+ * Creates the namespace, which admits only pods of the strictest security standard, with the secrets of the guide.
+ * @returns the certificate of their authority
+ */
+async function createNamespace(plane: ControlPlane): Promise<string> {
+  const authority = await Authority.create('chart');
+  const secret = (name: string, stringData: object): object => ({
+    apiVersion: 'v1',
+    kind: 'Secret',
+    metadata: { name, namespace: NAMESPACE },
+    stringData,
+  });
+  const certificate = async (name: string, names: readonly string[]): Promise<object> => {
+    const { cert, key } = await authority.issue({ names });
+    return secret(name, { 'tls.crt': cert, 'tls.key': key, 'ca.crt': authority.certificate });
+  };
+  const labels = { 'pod-security.kubernetes.io/enforce': 'restricted' };
+  const pods = [0, 1, 2, 3].map((i) => `kontiki-${i}.${DOMAIN}`);
+  await plane.create(
+    { apiVersion: 'v1', kind: 'Namespace', metadata: { name: NAMESPACE, labels } },
+    secret('root', { password: PASSWORD }),
+    await certificate('client-tls', [SERVICE, `*.${DOMAIN}`]),
+    await certificate('peer-tls', pods),
+  );
+  await until('the controllers run', () => plane.api.call('GET', `${CORE}/serviceaccounts/default`));
+  return authority.certificate;
+}
