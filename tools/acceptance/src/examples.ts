@@ -8,8 +8,8 @@ import type { QuickStart } from './quick-start.js';
 export const MODULE_TYPES = ['module', 'commonjs'] as const;
 
 /**
- * Creates the folders `module` and `commonjs` anew, with examples of READMEs as printed, and `entry-points.ts`, which imports all entry
- * points of their packages.
+ * Creates the folders `module` and `commonjs` anew, with examples of READMEs as printed, and for each
+ * `NAME-entry-points.ts`, which imports all entry points of its package.
  *
  * @param folder     contains `node_modules`
  * @param clientUrl  of a running server, in place of the default address
@@ -18,16 +18,14 @@ export async function writeExamples(folder: string, examples: readonly QuickStar
   // Instead of those on which the examples listen.
   const ports = await freePorts(4);
   const portOf = new Map(['50051', '7101', '7102', '7103'].map((printed, i) => [printed, String(ports[i])]));
-  const imports = examples
-    .flatMap(({ installs }) => entryPointsOf(folder, installs[0]!))
-    .map((each) => `import '${each}';\n`);
   for (const type of MODULE_TYPES) {
     const home = join(folder, type);
     rmSync(home, { recursive: true, force: true });
     mkdirSync(home);
     writeFileSync(join(home, 'package.json'), JSON.stringify({ type }));
-    writeFileSync(join(home, 'entry-points.ts'), imports.join(''));
-    for (const { name, code } of examples) {
+    for (const { name, installs, code } of examples) {
+      const imports = entryPointsOf(folder, installs[0]!).map((each) => `import '${each}';\n`);
+      writeFileSync(join(home, `${name}-entry-points.ts`), imports.join(''));
       const example = code
         .replace('http://127.0.0.1:2379', clientUrl)
         .replace(/\b(50051|710[123])\b/g, (port) => portOf.get(port)!);

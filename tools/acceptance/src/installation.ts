@@ -1,24 +1,28 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { repositoryRoot } from '@kontiki-tools/harness';
 
 /** The pnpm that `npm test` installed. */
 const PNPM = join(repositoryRoot, '.setup', 'node_modules', '.bin', 'pnpm');
 
 /** Packs built packages, and those of this repository that they need, as they are published. */
-export function packPackages(names: readonly string[], folder: string): void {
-  const filters = names.map((name) => `--filter-prod=${name}...`);
-  execFileSync(PNPM, [...filters, 'pack', '--pack-destination', folder], { cwd: repositoryRoot, stdio: 'ignore' });
+export function packPackages(names: readonly string[], folder: string, env: NodeJS.ProcessEnv = process.env): void {
+  const args = [...names.map((name) => `--filter-prod=${name}...`), 'pack', '--pack-destination', folder];
+  execFileSync(PNPM, args, { cwd: repositoryRoot, env, stdio: 'ignore' });
 }
 
-/** Packages of this repository, packed and installed by npm into an empty folder outside the checkout. */
+/** A project outside the checkout, into which npm installs packages. */
 export class Installation {
-  readonly #home: string;
+  readonly #home = mkdtempSync(join(tmpdir(), 'kontiki-acceptance-'));
+  readonly #env: NodeJS.ProcessEnv;
 
-  private constructor(home: string) {
-    this.#home = home;
+  /** Makes an empty one. @param env  for npm */
+  constructor(env: NodeJS.ProcessEnv = process.env) {
+    this.#env = env;
+    mkdirSync(this.folder);
+    writeFileSync(join(this.folder, 'package.json'), '{ "private": true }\n');
   }
 
   /**
@@ -27,49 +31,25 @@ export class Installation {
    * @param names  the packages; those of this repository that they need are included
    */
   static make(...names: readonly string[]): Installation {
-    const installation = new Installation(mkdtempSync(join(tmpdir(), 'kontiki-acceptance-')));
-    const { tarballFolder, folder } = installation;
-    for (const each of [tarballFolder, folder]) mkdirSync(each);
-    packPackages(names, tarballFolder);
-    writeFileSync(join(folder, 'package.json'), '{ "private": true }\n');
-    installation.#install(...installation.tarballs);
+    const installation = new Installation();
+    const tarballs = join(installation.#home, 'tarballs');
+    packPackages(names, tarballs);
+    installation.install('--prefer-offline', ...readdirSync(tarballs).map((name) => join(tarballs, name)));
     return installation;
   }
 
-  /** Installs the packages of a git repository. @param url  as npm accepts it */
-  static fromGit(url: string): Installation {
-    const installation = new Installation(mkdtempSync(join(tmpdir(), 'kontiki-acceptance-')));
-    mkdirSync(installation.folder);
-    writeFileSync(join(installation.folder, 'package.json'), '{ "private": true }\n');
-    // npm 12 asks for it.
-    installation.#install('--allow-git=root', url);
-    // The next `npm install` also reads the manifests of the packages that are linked.
-    installation.#install('--allow-git=root');
-    return installation;
-  }
-
-  #install(...args: readonly string[]): void {
-    const flags = ['--prefer-offline', '--no-audit', '--no-fund', '--loglevel=error'];
-    execFileSync('npm', ['install', ...flags, ...args], { cwd: this.folder, stdio: ['ignore', 'ignore', 'inherit'] });
+  /** Runs `npm install`. */
+  install(...args: readonly string[]): void {
+    execFileSync('npm', ['install', '--no-audit', '--no-fund', '--loglevel=error', ...args], {
+      cwd: this.folder,
+      env: this.#env,
+      stdio: ['ignore', 'ignore', 'inherit'],
+    });
   }
 
   /** The folder that contains `node_modules`. */
   get folder(): string {
     return join(this.#home, 'app');
-  }
-
-  get tarballFolder(): string {
-    return join(this.#home, 'tarballs');
-  }
-
-  get tarballs(): readonly string[] {
-    return readdirSync(this.tarballFolder).map((name) => join(this.tarballFolder, name));
-  }
-
-  /** The tarball of a package. */
-  tarballOf(name: string): string {
-    const pattern = new RegExp(`^${name.replace(/^@/, '').replace('/', '-')}-\\d`);
-    return this.tarballs.find((file) => pattern.test(basename(file)))!;
   }
 
   /** The command that users type: `kontikid`. */
@@ -79,5 +59,18 @@ export class Installation {
 
   dispose(): void {
     rmSync(this.#home, { recursive: true, force: true, maxRetries: 3 });
+  }
+}
+
+/** Uses an empty project, and removes it. @param env  for npm */
+export async function inEmptyProject(
+  env: NodeJS.ProcessEnv,
+  use: (project: Installation) => Promise<void>,
+): Promise<void> {
+  const project = new Installation(env);
+  try {
+    await use(project);
+  } finally {
+    project.dispose();
   }
 }

@@ -30,7 +30,7 @@ export function checkTypes(folder: string, compiler: Compiler): string {
 export async function checkExample(folder: string, { name, output }: QuickStart, node: string): Promise<string> {
   let problems = '';
   for (const type of MODULE_TYPES) {
-    problems += await run(node, ['entry-points.js'], join(folder, type));
+    problems += await run(node, [`${name}-entry-points.js`], join(folder, type));
     const printed = await run(node, [`${name}.js`], join(folder, type));
     if (printed !== output) problems += `as a ${type} it prints:\n${printed}`;
   }

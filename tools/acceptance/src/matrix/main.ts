@@ -1,92 +1,132 @@
 /**
- * `npm run acceptance:matrix`: installs each package alone, with the command in its README, and uses it with all supported versions of Node
- * and TypeScript; then the same from git. Prints a table, and the problems below it. Arguments select some of these: `-- raft ctl git`.
+ * `npm run acceptance:matrix`: publishes the packages to a registry on loopback, installs each by its name into an empty
+ * project, and uses it with all supported versions of Node and TypeScript; then the same from git. Prints a table for
+ * both, and the problems below it. Arguments select some of these: `-- raft server ctl git`.
  */
-import { readdirSync, statSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { nodeBinary, publishedLibraries, repositoryRoot, ServerProcess } from '@kontiki-tools/harness';
+import { checkBundles, MEMBER_SAMPLE } from '../bundle.js';
 import { compilerVersion } from '../compile.js';
-import { writeExamples } from '../examples.js';
-import { Installation } from '../installation.js';
+import { run, writeExamples } from '../examples.js';
+import { inEmptyProject, packPackages } from '../installation.js';
 import { attwProblems, publintMessages } from '../package-checks.js';
-import { readQuickStart } from '../quick-start.js';
+import { type QuickStart, readQuickStart } from '../quick-start.js';
+import { LoopbackRegistry, REPOSITORY } from '../registry.js';
+import { canFilterSystemCalls, runUnderUnitFilter } from '../system-call-filter.js';
 import { checkExample, checkRuntime, checkServer, checkSession, checkTypes } from './checks.js';
 import { ResultTable } from './table.js';
 
 /** The oldest of the first two that load ES modules with `require`, and the newest of the others. */
 const NODE_VERSIONS = ['20.19.0', '22.12.0', '24', '26'];
-const nodes = NODE_VERSIONS.map((version) => ({ column: `Node ${version}`, node: nodeBinary(version).path }));
+const nodes = NODE_VERSIONS.map(nodeBinary).map(({ version, path }) => ({ column: `Node ${version}`, node: path }));
 const compilers = ['oldest', 'newest'] as const;
 
-const selected = process.argv.slice(2);
-const isSelected = (name: string): boolean => selected.length === 0 || selected.includes(name);
 const examples = [...publishedLibraries(), 'server'].map(readQuickStart);
-const nameOf = ({ installs }: { readonly installs: readonly string[] }): string => installs[0]!;
-const table = new ResultTable();
+const parts = [...examples.map(({ name }) => name), 'ctl', 'git'];
+const selected = process.argv.length > 2 ? process.argv.slice(2) : parts;
+const unknown = selected.filter((name) => !parts.includes(name));
+if (unknown.length > 0) throw new Error(`there is no part ${unknown.join(', ')}: choose from ${parts.join(', ')}`);
+const nameOf = ({ installs }: QuickStart): string => installs[0]!;
 
 const server = await ServerProcess.start({ kind: 'kontiki' });
 try {
-  for (const example of examples.filter(({ name }) => isSelected(name))) {
-    const name = nameOf(example);
-    await withInstallation(Installation.make(...example.installs), async (installation) => {
-      const { folder } = installation;
-      await checkTarball(name, installation);
-      await writeExamples(folder, [example], server.clientUrl);
-      for (const compiler of compilers) {
-        table.check(name, `TypeScript ${compilerVersion(compiler)}`, checkTypes(folder, compiler));
-      }
-      for (const { column, node } of nodes) {
-        table.check(name, column, await checkExample(folder, example, node));
-        if (name === 'kontiki') table.check(name, column, await checkServer(folder, node));
-      }
-      if (name === '@kontiki/client') {
-        table.check(name, 'Bun', await checkRuntime(folder, example, 'bun', server.endpoint));
-        table.check(name, 'Deno', await checkRuntime(folder, example, 'deno', server.endpoint));
-      }
-    });
-  }
-  if (isSelected('ctl')) {
-    await withInstallation(Installation.make('kontikictl'), async (installation) => {
-      await checkTarball('kontikictl', installation);
-      for (const { column, node } of nodes) {
-        table.check('kontikictl', column, checkSession(installation.folder, node, server.endpoint));
-      }
-    });
-  }
-  if (isSelected('git')) {
-    // The last commit of this checkout.
-    await withInstallation(Installation.fromGit(`git+file://${repositoryRoot}`), async ({ folder }) => {
-      const node = process.execPath;
-      for (const example of examples) {
-        await writeExamples(folder, [example], server.clientUrl);
-        const problems = compilers.map((compiler) => checkTypes(folder, compiler)).join('');
-        table.check(nameOf(example), 'from git', problems + (await checkExample(folder, example, node)));
-      }
-      table.check('kontiki', 'from git', await checkServer(folder, node));
-      table.check('kontikictl', 'from git', checkSession(folder, node, server.endpoint));
-    });
-  }
+  if (selected.some((name) => name !== 'git')) await print('By name, from a registry', fromRegistry);
+  if (selected.includes('git')) await print('From git', fromGit);
   if (server.pid === undefined) throw new Error(`the server of the examples has ended:\n${server.log()}`);
 } finally {
   await server.dispose();
 }
-process.stdout.write(`${table}\n`);
-process.exitCode = table.hasProblems ? 1 : 0;
 
-async function withInstallation(
-  installation: Installation,
-  check: (installation: Installation) => Promise<void>,
-): Promise<void> {
+async function print(title: string, fill: (table: ResultTable) => Promise<void>): Promise<void> {
+  const table = new ResultTable();
+  await fill(table);
+  console.log(`${title}:\n\n${table}\n`);
+  if (table.hasProblems) process.exitCode = 1;
+}
+
+async function fromRegistry(table: ResultTable): Promise<void> {
+  const registry = await LoopbackRegistry.start();
+  const tarballs = mkdtempSync(join(tmpdir(), 'kontiki-tarballs-'));
   try {
-    await check(installation);
+    packPackages([...examples.map(nameOf), 'kontikictl'], tarballs, { ...process.env, ...REPOSITORY });
+    const publish = join(repositoryRoot, 'tools', 'build', 'src', 'publish.mjs');
+    const publisher = registry.environment({ isLoggedIn: true });
+    execFileSync(process.execPath, [publish, tarballs], { cwd: tarballs, env: publisher, stdio: 'pipe' });
+    const env = registry.environment();
+    for (const example of examples.filter(({ name }) => selected.includes(name))) {
+      await inEmptyProject(env, async (project) => {
+        const [name, ...others] = example.installs as [string, ...string[]];
+        project.install(name);
+        await checkTarball(table, name, tarballs, project.folder);
+        table.check(name, 'alone', await run(process.execPath, ['--eval', `require('${name}')`], project.folder));
+        if (others.length > 0) project.install(...others);
+        await checkExamples(table, project.folder, [example]);
+      });
+    }
+    if (!selected.includes('ctl')) return;
+    await inEmptyProject(env, async (project) => {
+      project.install('kontikictl');
+      await checkTarball(table, 'kontikictl', tarballs, project.folder);
+      checkCtl(table, project.folder);
+    });
   } finally {
-    installation.dispose();
+    await registry.stop();
+    rmSync(tarballs, { recursive: true });
   }
 }
 
-async function checkTarball(name: string, installation: Installation): Promise<void> {
-  const tarball = installation.tarballOf(name);
-  const folder = join(installation.folder, 'node_modules', name);
+/** The last commit of this checkout. It is installed once: that builds it, which is the same for every package. */
+function fromGit(table: ResultTable): Promise<void> {
+  return inEmptyProject(process.env, async (project) => {
+    // npm 12 asks for the option.
+    project.install('--prefer-offline', '--allow-git=root', `git+file://${repositoryRoot}`);
+    // The next `npm install` also reads the manifests of the packages that are linked.
+    project.install('--prefer-offline', '--allow-git=root');
+    await checkExamples(table, project.folder, examples);
+    checkCtl(table, project.folder);
+  });
+}
+
+/** @param folder  in which their packages are installed */
+async function checkExamples(table: ResultTable, folder: string, installed: readonly QuickStart[]): Promise<void> {
+  await writeExamples(folder, installed, server.clientUrl);
+  for (const compiler of compilers) {
+    const problems = checkTypes(folder, compiler);
+    for (const each of installed) table.check(nameOf(each), `TypeScript ${compilerVersion(compiler)}`, problems);
+  }
+  for (const example of installed) {
+    const name = nameOf(example);
+    for (const { column, node } of nodes) {
+      table.check(name, column, await checkExample(folder, example, node));
+      if (name === '@kontiki/client') {
+        const code = readFileSync(join(folder, 'module', 'client.ts'), 'utf8');
+        table.check(`${name}, bundled`, column, await checkBundles(folder, { ...example, code }, node));
+      }
+      if (name !== 'kontiki') continue;
+      table.check(name, column, await checkServer(folder, node));
+      table.check(`${name}, bundled`, column, await checkBundles(folder, MEMBER_SAMPLE, node));
+      if (!canFilterSystemCalls) continue;
+      const filtered = runUnderUnitFilter(join(folder, 'node_modules', '.bin', 'kontikid'), node);
+      table.check(`${name}, under the filter of the unit`, column, await filtered.then(() => '', String));
+    }
+    if (name === '@kontiki/client') {
+      table.check(name, 'Bun', await checkRuntime(folder, example, 'bun', server.endpoint));
+      table.check(name, 'Deno', await checkRuntime(folder, example, 'deno', server.endpoint));
+    }
+  }
+}
+
+function checkCtl(table: ResultTable, folder: string): void {
+  for (const { column, node } of nodes) table.check('kontikictl', column, checkSession(folder, node, server.endpoint));
+}
+
+async function checkTarball(table: ResultTable, name: string, tarballs: string, project: string): Promise<void> {
+  const pattern = new RegExp(`^${name.replace(/^@/, '').replace('/', '-')}-\\d`);
+  const tarball = join(tarballs, readdirSync(tarballs).find((file) => pattern.test(file))!);
+  const folder = join(project, 'node_modules', name);
   const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((file) => statSync(join(folder, file)));
   const unpacked = files.reduce((sum, file) => sum + (file.isFile() ? file.size : 0), 0);
   table.set(name, 'packed', kilobytes(statSync(tarball).size));

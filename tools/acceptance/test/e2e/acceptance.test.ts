@@ -1,9 +1,9 @@
 import { findEtcd, findEtcdctl, nodeBinary, repositoryRoot, type ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { checkBundles, MEMBER_SAMPLE } from '../../src/bundle.js';
 import { Installation } from '../../src/installation.js';
 import { startCluster, startInstalled } from '../../src/installed-server.js';
 import { findProgram, findPython } from '../../src/programs.js';
-import { bundled } from './bundled.js';
 import { etcdTools } from './etcd-tools.js';
 import { monitoring } from './monitoring.js';
 import { configurationFiles, serviceManager } from './operation.js';
@@ -80,4 +80,7 @@ it('it starts from a checkout without a package manager', async () => {
   expect((await fetch(`${server.clientUrl}/metrics`)).status).toBe(200);
   await server.dispose();
 });
-describe('a program with a member runs when esbuild has bundled it', () => bundled(() => installed.folder));
+
+it('a program with a member runs when esbuild has bundled it', async () => {
+  expect(await checkBundles(installed.folder, MEMBER_SAMPLE, process.execPath)).toBe('');
+});

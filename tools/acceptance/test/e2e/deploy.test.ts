@@ -6,10 +6,10 @@ import { join } from 'node:path';
 import { nodeBinary, repositoryRoot } from '@kontiki-tools/harness';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { startInstalled } from '../../src/installed-server.js';
 import { startMembers } from '../../src/local-members.js';
 import { canCheckManifests, check } from '../../src/manifests.js';
 import { findProgram, MANIFEST_CHECKERS } from '../../src/programs.js';
+import { canFilterSystemCalls, runUnderUnitFilter } from '../../src/system-call-filter.js';
 
 describe.skipIf(!canCheckManifests)('with the code of Docker', () => {
   it('the Dockerfile has no warnings', () => {
@@ -77,36 +77,8 @@ it.skipIf(analyze === undefined)('systemd understands every line of the unit', (
   }
 });
 
-const python = findProgram('python3', 'install it');
-
-// The filter is stricter here than in the unit: a call that it does not allow ends the process.
-it.skipIf(analyze === undefined || python === undefined).each(['20', '22', '24'])(
+// `npm run acceptance:matrix` has the oldest and the newest version, too.
+it.skipIf(!canFilterSystemCalls).each(['20', '22', '24'])(
   'a member makes no system call that the unit denies, on Node %s',
-  async (version) => {
-    const folder = mkdtempSync(join(tmpdir(), 'kontiki-unit-'));
-    const paths = ['tools/acceptance/python/system_call_filter.py', 'deploy/systemd/kontikid.service', 'bin/kontikid'];
-    const [filter, unit, server] = paths.map((path) => join(repositoryRoot, path));
-    const command = [python, filter, unit, nodeBinary(version).path, server].map((word) => `'${word}'`).join(' ');
-    const kontikid = join(folder, 'kontikid');
-    writeFileSync(kontikid, `#!/bin/sh\nexec ${command} "$@" --bcrypt-cost=4\n`, { mode: 0o755 });
-    const member = await startInstalled({ kontikid }).finally(() => rmSync(folder, { recursive: true }));
-    try {
-      const calls = {
-        'kv/put': { key: 'YQ==' },
-        'auth/user/add': { name: 'ada', password: 'secret' },
-        'maintenance/defragment': {},
-        'maintenance/snapshot': {},
-      };
-      for (const [path, request] of Object.entries(calls)) {
-        const response = await fetch(`${member.clientUrl}/v3/${path}`, {
-          method: 'POST',
-          body: JSON.stringify(request),
-        });
-        expect([path, response.status, await response.text()]).toEqual([path, 200, expect.any(String)]);
-      }
-      expect(await member.stop()).toEqual({ code: null, signal: 'SIGTERM' });
-    } finally {
-      await member.dispose();
-    }
-  },
+  (version) => runUnderUnitFilter(join(repositoryRoot, 'bin', 'kontikid'), nodeBinary(version).path),
 );
