@@ -50,8 +50,11 @@ export class LoopbackRegistry {
 
   static async start(): Promise<LoopbackRegistry> {
     const registry = new LoopbackRegistry(`http://127.0.0.1:${(await freePorts(1))[0]}/`);
-    const ping = (): Promise<Response | undefined> => fetch(`${registry.url}-/ping`).catch(() => undefined);
-    await until(ping, 'Verdaccio to answer');
+    const ping = (): Promise<Response | undefined> => {
+      if (registry.#process.exitCode !== null) throw new Error('Verdaccio has ended: the reason is above');
+      return fetch(`${registry.url}-/ping`).catch(() => undefined);
+    };
+    await until(ping, 'Verdaccio to answer', { timeoutMs: 300_000, intervalMs: 250 });
     const response = await fetch(`${registry.url}-/user/org.couchdb.user:publisher`, {
       method: 'PUT',
       headers: { 'content-type': 'application/json' },
