@@ -1,6 +1,6 @@
 /**
- * `npm run release:rehearse`: makes two releases of the last commit, in a clone and to a registry on loopback, with the
- * commands of CONTRIBUTING.md and of the release workflow. Only its job `test` is left out, which is `npm test`.
+ * `npm run release:rehearse`: makes two releases of the last commit, in a clone and to a registry on loopback, with
+ * `npm run release:version` and the commands of the release workflow. Its job `test` is left out, which is `npm test`.
  */
 import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
