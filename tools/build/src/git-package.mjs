@@ -3,6 +3,7 @@
 // package.json of the repository says; their dependencies are listed there too.
 import { cpSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import pnpmfile from '../pnpmfile.cjs';
 import { publishedPackages, root } from './workspace.mjs';
 
 const target = join(root, 'dist', 'git');
@@ -12,6 +13,7 @@ for (const { folder, manifest } of publishedPackages()) {
     const options = { recursive: true, filter: (/** @type {string} */ file) => !file.endsWith('.map') };
     cpSync(join(root, folder, name), join(target, folder, name), options);
   }
-  const fields = Object.entries(manifest).filter(([field]) => !/dependencies|^scripts$/i.test(field));
+  const published = pnpmfile.publishedManifest(manifest, join(root, folder), '');
+  const fields = Object.entries(published).filter(([field]) => !/dependencies/i.test(field));
   writeFileSync(join(target, folder, 'package.json'), `${JSON.stringify(Object.fromEntries(fields), undefined, 2)}\n`);
 }
