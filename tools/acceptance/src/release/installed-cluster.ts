@@ -38,7 +38,8 @@ export class InstalledCluster {
 
   /** Replaces the files under the running members and restarts one after the other. @returns the writes meanwhile */
   async upgrade(): Promise<number> {
-    this.#run('kontikictl put before upgrade && kontikictl snapshot save before.db');
+    this.#run('kontikictl put before upgrade');
+    this.#run(`ETCDCTL_ENDPOINTS=${this.#members[0]!.endpoint} kontikictl snapshot save before.db`);
     this.#run(INSTALL);
     const acknowledged: string[] = [];
     let isDone = false;
