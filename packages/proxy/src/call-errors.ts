@@ -4,7 +4,7 @@
 import { GrpcCallError, StatusCode } from '@kontiki/grpc/client';
 import { errors } from '@kontiki/proto';
 
-const { NoLeader, NotSupportedForLearner, Stopped } = errors.etcdErrors;
+const { NoLeader, NoSpace, NotSupportedForLearner, Stopped } = errors.etcdErrors;
 
 /** An error of the proxy itself, after which clients connect again. @param unsent  see `GrpcCallError` */
 export function unavailable(reason: string, unsent = false): GrpcCallError {
@@ -23,6 +23,11 @@ export function isFromLearner({ message }: GrpcCallError): boolean {
 
 export function isWithoutLeader({ message }: GrpcCallError): boolean {
   return message === NoLeader.message;
+}
+
+/** The disk of this server is full, or the database of all. The write may have been applied. */
+export function isWithoutSpace({ message }: GrpcCallError): boolean {
+  return message === NoSpace.message;
 }
 
 /** Whether the cause may be the server instead of the request. Clients cancel calls that take too long. */

@@ -1,7 +1,7 @@
 import type { CallInfo } from '@kontiki/grpc';
 import { type CallOptions, type ClientStream, GrpcCallError, type GrpcChannel } from '@kontiki/grpc/client';
 import type { Clock } from '@kontiki/std';
-import { mayBeOfServer, unavailable } from './call-errors.js';
+import { isWithoutSpace, mayBeOfServer, unavailable } from './call-errors.js';
 import type { ProxiedEndpoint } from './endpoints.js';
 
 export type Channel = Pick<GrpcChannel, 'unary' | 'stream' | 'close'>;
@@ -52,6 +52,7 @@ export class UpstreamServer {
   readonly #connections: Record<CallKind, Connection[]> = { unary: [], wait: [], stream: [] };
   readonly #calls = new Set<OpenCall>();
   #hasFailed = false;
+  #lackOfSpace: GrpcCallError | undefined;
 
   constructor(endpoint: ProxiedEndpoint, createChannel: () => Channel, clock: Clock) {
     this.endpoint = endpoint;
@@ -73,6 +74,13 @@ export class UpstreamServer {
       if (kind === 'unary') return this.#clock.monotonic() - startedMs >= SLOW_CALL_MS;
     }
     return false;
+  }
+
+  /** The error with which it has rejected a write for lack of space since the last time, if it has. */
+  takeLackOfSpace(): GrpcCallError | undefined {
+    const error = this.#lackOfSpace;
+    this.#lackOfSpace = undefined;
+    return error;
   }
 
   /** @throws GrpcCallError */
@@ -169,6 +177,7 @@ export class UpstreamServer {
     if (!(error instanceof GrpcCallError)) return error;
     if (isInterrupted) return unavailable(`${this.endpoint.address} does not serve clients`, error.unsent);
     if (mayBeOfServer(error)) this.#hasFailed = true;
+    if (isWithoutSpace(error)) this.#lackOfSpace = error;
     return error;
   }
 }

@@ -10,6 +10,7 @@ import {
   LEARNER,
   LOST,
   NO_LEADER,
+  NO_SPACE,
   REFUSED,
 } from './testing/fake-servers.js';
 
@@ -47,7 +48,7 @@ describe('a call goes to the next server', () => {
     expect(servers.map(({ calls }) => calls.length)).toEqual([1, 1, 0]);
   });
 
-  it.each([LOST, NO_LEADER, TIMED_OUT])(
+  it.each([LOST, NO_LEADER, NO_SPACE, TIMED_OUT])(
     'never if it is a write that may have been applied: $message',
     async (error) => {
       const cluster = fakeCluster();
@@ -96,6 +97,30 @@ describe('a server that keeps its connection', () => {
     start(cluster, put.path);
     await cluster.clock.advance(1000);
     expect(current(cluster)).toBe('2');
+  });
+
+  it('is replaced if it has no space, until one takes the writes', async () => {
+    const cluster = fakeCluster();
+    [cluster.servers[0].state, cluster.servers[1].state] = ['full', 'full'];
+    const writes = [];
+    for (let i = 0; i < 4; i++) {
+      writes.push(start(cluster, put.path));
+      await cluster.clock.advance(1000);
+    }
+    expect(writes.map((outcome) => outcome())).toEqual([NO_SPACE.message, NO_SPACE.message, 'ok', 'ok']);
+  });
+
+  it('keeps its streams while it has no space, until it falls behind', async () => {
+    const cluster = fakeCluster();
+    const [full] = cluster.servers;
+    full.state = 'full';
+    cluster.upstream.current.stream(rpc.WatchDefinition.methods.watch.path, { isRepeatable: true });
+    start(cluster, put.path);
+    await cluster.clock.advance(5000);
+    expect([current(cluster), full.streams.length]).toEqual(['1', 1]);
+    full.state = 'lags';
+    await cluster.clock.advance(3000);
+    expect(full.streams).toEqual([]);
   });
 
   it('stays while no other one is better', async () => {

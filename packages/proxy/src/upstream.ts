@@ -66,8 +66,8 @@ export function metadataOf(call: Pick<CallInfo, 'metadata'>): Headers {
 
 /**
  * The servers behind a proxy. Calls go to one of them, so that clients do not read older data after newer. It is
- * replaced when its connection is lost, or when it fails a check that another one passes. While all fail it, as during
- * an election, nothing changes.
+ * replaced when its connection is lost, when it has no space, or when it fails a check that another one passes. While
+ * all fail it, as during an election, nothing changes.
  */
 export class Upstream {
   readonly #options: UpstreamOptions;
@@ -220,7 +220,10 @@ export class Upstream {
   }
 
   async #replaceIfFailing(server: UpstreamServer): Promise<void> {
-    const isSuspect = server.takeSuspicion();
+    const lackOfSpace = server.takeLackOfSpace();
+    if (lackOfSpace !== undefined && server === this.#current) await this.#tryNext(server, lackOfSpace);
+    // A server that gets no new calls has none whose failure would show that its watches are behind.
+    const isSuspect = server.takeSuspicion() || server !== this.#current;
     if (!server.isInUse && server !== this.#current) return;
     if (!isSuspect && (!server.isInUse || (await checkHealth(server, CHECK_MS)) === undefined)) return;
     const { serving, problem } = await this.#findServing(server);
@@ -231,6 +234,21 @@ export class Upstream {
     if (this.#closed) return;
     const silence = await checkHealth(server, SILENCE_MS);
     if (silence?.grpcCode === StatusCode.DeadlineExceeded && server !== this.#current) await server.disconnect();
+  }
+
+  /**
+   * Sends new calls to the next server that answers a read. Only a write shows whether that one has space, and perhaps
+   * none has, so streams stay where they are.
+   */
+  async #tryNext(server: UpstreamServer, problem: GrpcCallError): Promise<void> {
+    const tried = new Set([server]);
+    for (let next = this.pick(tried); next !== undefined && server === this.#current; next = this.pick(tried)) {
+      tried.add(next);
+      if ((await checkReading(next, CHECK_MS)) !== undefined) continue;
+      if (server !== this.#current || !this.#servers.includes(next)) return;
+      this.#current = next;
+      this.#report(server, problem);
+    }
   }
 
   /** @returns the first server that answers a read, if any, and the problem of `preferred` if it is another one */

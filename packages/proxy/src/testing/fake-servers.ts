@@ -14,6 +14,10 @@ export function callError(code: number, details: string, unsent = false): GrpcCa
 export const LOST: GrpcCallError = callError(StatusCode.Unavailable, 'read ECONNRESET');
 export const REFUSED: GrpcCallError = callError(StatusCode.Unavailable, 'connect ECONNREFUSED', true);
 export const NO_LEADER: GrpcCallError = callError(StatusCode.Unavailable, 'etcdserver: no leader');
+export const NO_SPACE: GrpcCallError = callError(
+  StatusCode.ResourceExhausted,
+  'etcdserver: mvcc: database space exceeded',
+);
 export const LEARNER: GrpcCallError = callError(
   StatusCode.FailedPrecondition,
   'etcdserver: rpc not supported for learner',
@@ -69,8 +73,8 @@ export class FakeStream {
 
 /** A server whose behaviour the test chooses. It answers unary calls with an empty message. */
 export class FakeServer {
-  /** `hangs`: answers nothing. `lags`: answers only health checks. An error: fails every call with it. */
-  state: 'serves' | 'hangs' | 'lags' | GrpcCallError = 'serves';
+  /** `hangs`: answers nothing. `lags`: answers only health checks. `full`: rejects puts. An error: fails every call. */
+  state: 'serves' | 'hangs' | 'lags' | 'full' | GrpcCallError = 'serves';
   /** Paths of unary calls. */
   readonly calls: string[] = [];
   readonly #streams: FakeStream[] = [];
@@ -105,6 +109,7 @@ export class FakeServer {
     this.calls.push(path);
     const { state } = this;
     if (state instanceof GrpcCallError) return Promise.reject(state);
+    if (state === 'full') return path.endsWith('/Put') ? Promise.reject(NO_SPACE) : Promise.resolve(EMPTY);
     if (state === 'serves' || (state === 'lags' && path.includes('Health'))) return Promise.resolve(EMPTY);
     return new Promise((_, reject) => {
       signal?.addEventListener('abort', () => reject(CANCELLED));
