@@ -297,6 +297,18 @@ describe('a renewal', () => {
 });
 
 describe('a renewal', () => {
+  it('fails if the confirmation shows that its lease was revoked', async () => {
+    const proof = new Deferred<void>();
+    const on = new Fixture({ confirmPrimary: () => proof.promise });
+    on.lessor.promote(0);
+    for (const id of [1n, 2n]) on.grant(id, 2);
+    const [one, both] = [on.lessor.renew(1n), on.lessor.renewAll([1n, 2n])];
+    on.table.revoke(1n);
+    proof.resolve();
+    await expect(one).rejects.toEqual(code('NOT_FOUND'));
+    expect(await both).toEqual([undefined, 2]);
+  });
+
   it('fails if this member was demoted before the confirmation', async () => {
     const proof = new Deferred<void>();
     const on = new Fixture({ confirmPrimary: () => proof.promise });

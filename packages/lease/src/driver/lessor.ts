@@ -160,7 +160,8 @@ export class Lessor implements AsyncClosable {
     if (generation !== this.#generation) {
       throw new LeaseError('NOT_PRIMARY', 'this member was demoted during the renewal');
     }
-    return renewed;
+    // Other members may have applied a revoke, and told its caller, before the renewal arrived here.
+    return renewed.map((ttlSeconds, i) => (this.#table.has(ids[i]!) ? ttlSeconds : undefined));
   }
 
   /**
