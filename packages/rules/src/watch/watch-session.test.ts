@@ -3,10 +3,13 @@ import { Deferred } from '@kontiki/std';
 import { expect, it } from 'vitest';
 import { WatchSession, type WatchStream } from './watch-session.js';
 
-it('opens no watcher for a stream that ends while the permission is checked', async () => {
+it.each([
+  ['while the permission is checked', true],
+  ['before its request is taken', false],
+])('opens no watcher for a stream that ends %s', async (_when, enabled) => {
   let open = 0;
   const store = { watchers: { open: () => open++, cancel: () => void open-- } };
-  const source = { store, auth: { enabled: true }, revision: () => 1, term: () => 1, memberId: 1n, clusterId: 1n };
+  const source = { store, auth: { enabled }, revision: () => 1, term: () => 1, memberId: 1n, clusterId: 1n };
   const options = { watchIds: { add() {} }, clock: { monotonic: () => 0 } };
   const [admitted, cancelled] = [new Deferred<void>(), new Deferred<void>()];
   let handled: unknown;
@@ -14,7 +17,8 @@ it('opens no watcher for a stream that ends while the permission is checked', as
     onCancel: (callback) => void cancelled.promise.then(callback),
     receive(take) {
       const value = { key: Uint8Array.of(1) };
-      handled = take(rpc.WatchRequest.create({ requestUnion: { $case: 'createRequest', value } }));
+      const request = rpc.WatchRequest.create({ requestUnion: { $case: 'createRequest', value } });
+      handled = enabled ? take(request) : admitted.promise.then(() => take(request));
       return new Promise(() => {});
     },
     admission: { admit: () => admitted.promise, mustStill() {} },

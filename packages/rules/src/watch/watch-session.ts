@@ -165,10 +165,12 @@ export class WatchSession implements WatchConsumer {
     } catch (error) {
       return this.#rejectCreate(errorText(error));
     }
-    if (!this.#ended) this.#create(request);
+    this.#create(request);
   }
 
   #create(request: rpc.WatchCreateRequest): void {
+    // The request has waited in a buffer, or for its permission.
+    if (this.#ended) return;
     // Checked before the range, as in etcd.
     if (request.startRevision < 0) return this.#rejectCreate(errors.etcdErrors.Compacted.message);
     // The revision of the response. A watcher without a start revision begins directly after it.
