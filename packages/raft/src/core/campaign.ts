@@ -28,6 +28,9 @@ export function takeOverWhenApplied(state: State): void {
 
 /** Part of the election timeout within which followers campaign, at random times, after the leader's process has ended. */
 const EARLY_TIMEOUT_FRACTION = 0.4;
+/** Part of the election timeout by which that time begins later after each campaign that has failed. */
+const RETRY_FRACTION = 0.2;
+const EARLY_RETRIES = 3;
 
 /**
  * The leader's process seems to have ended: this member stops following it and shortens its election timeout. If the
@@ -37,12 +40,25 @@ const EARLY_TIMEOUT_FRACTION = 0.4;
 export function handleLeaderExit(state: State, id: NodeId): void {
   if (state.leader !== id || state.role !== 'follower') return;
   state.leader = NO_NODE;
-  const remainingTicks = 1 + state.random.int(Math.ceil(state.options.electionTicks * EARLY_TIMEOUT_FRACTION));
+  state.campaignsSinceExit = 0;
+  shortenTimeout(state);
+}
+
+/**
+ * After the leader's process has ended, a campaign fails if the vote is split, or if the others have not noticed yet.
+ * The next few follow early too, each later than the last, in case the election is only slow.
+ */
+function shortenTimeout(state: State): void {
+  const { campaignsSinceExit: campaigns, options } = state;
+  if (campaigns > EARLY_RETRIES) return;
+  const minTicks = Math.max(1, Math.round(options.electionTicks * campaigns * RETRY_FRACTION));
+  const remainingTicks = minTicks + state.random.int(Math.ceil(options.electionTicks * EARLY_TIMEOUT_FRACTION));
   state.electionElapsed = Math.max(state.electionElapsed, state.electionTimeout - remainingTicks);
 }
 
 function preCampaign(state: State): void {
   becomePreCandidate(state);
+  shortenTimeout(state);
   for (const to of voters(state)) {
     const { last: lastIndex, lastTerm } = state.log;
     state.outbox.send({ type: 'preVote', from: state.id, to, term: state.term + 1, lastIndex, lastTerm });
@@ -53,6 +69,7 @@ function preCampaign(state: State): void {
 
 function realCampaign(state: State, transfer: boolean): void {
   becomeCandidate(state);
+  if (!transfer) shortenTimeout(state);
   for (const to of voters(state)) {
     const { last: lastIndex, lastTerm } = state.log;
     state.outbox.sendAfterPersist({

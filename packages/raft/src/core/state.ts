@@ -56,6 +56,8 @@ export class State {
 
   /** The leader has transferred leadership to this member, which must first apply a membership change. */
   takeOverPending = false;
+  /** Campaigns since the leader's process has ended; Infinity if it has not, or there is a new one. */
+  campaignsSinceExit: number = Number.POSITIVE_INFINITY;
 
   /** Leader: target of the leadership transfer in progress. */
   transferTarget: NodeId = NO_NODE;

@@ -9,11 +9,13 @@ import { handOverWhenRemoved } from './transfer.js';
 /** Advances the logical clock by one tick. */
 export function tick(state: State): void {
   state.electionElapsed++;
+  if (state.leader !== NO_NODE) state.campaignsSinceExit = Number.POSITIVE_INFINITY;
   if (state.role === 'leader') tickLeader(state);
   else if (state.electionElapsed >= state.electionTimeout && state.promotable) {
     state.electionElapsed = 0;
     // A new random timeout, so that a split vote does not repeat (§5.2).
     state.drawElectionTimeout();
+    state.campaignsSinceExit++;
     campaign(state, 'timeout');
   }
 }
