@@ -7,6 +7,7 @@ import { loads } from './loads.js';
 export interface Arguments {
   readonly runs: number;
   readonly seconds: number;
+  readonly steadySeconds: number;
   readonly warmUp: number;
   readonly connections: number;
   readonly streams: number;
@@ -29,9 +30,10 @@ export interface Arguments {
 }
 
 /** The options from commander, before the defaults that depend on `--quick`. */
-interface Given extends Omit<Arguments, 'runs' | 'seconds' | 'warmUp' | 'keys' | 'only' | 'servers'> {
+interface Given extends Omit<Arguments, 'runs' | 'seconds' | 'steadySeconds' | 'warmUp' | 'keys' | 'only' | 'servers'> {
   readonly runs?: number;
   readonly seconds?: number;
+  readonly steadySeconds?: number;
   readonly warmUp?: number;
   readonly keys?: number;
   readonly only?: readonly Load[];
@@ -47,8 +49,8 @@ export function parseArguments(argv: readonly string[]): Arguments {
     program.error("error: option '--profile-file <path>' needs option '--profile <load>'");
   }
   const defaults = quick
-    ? { runs: 2, seconds: 1, warmUp: 1, keys: 20_000 }
-    : { runs: 5, seconds: 3, warmUp: 2, keys: 1_000_000 };
+    ? { runs: 2, seconds: 1, steadySeconds: 2, warmUp: 1, keys: 20_000 }
+    : { runs: 5, seconds: 3, steadySeconds: 300, warmUp: 2, keys: 1_000_000 };
   return {
     only: loads,
     servers: ['kontiki', 'etcd'],
@@ -64,6 +66,7 @@ function command(): Command {
     .option('--servers <kinds>', 'of kontiki,etcd,kine (default: kontiki,etcd)', listOf(kindNamed))
     .option('--runs <n>', 'runs of each load on each server (default: 5, quick 2)', count)
     .option('--seconds <n>', 'approximate duration of each run (default: 3, quick 1)', positive)
+    .option('--steady-seconds <n>', "duration of each run of Kubernetes' traffic (default: 300, quick 2)", positive)
     .option(
       '--warm-up <n>',
       'seconds of load before a run, repeated until the rate is steady (default: 2, quick 1)',

@@ -42,6 +42,8 @@ export interface LoadSettings {
   /** The approximate duration of a run. */
   readonly seconds: number;
   readonly warmUpSeconds: number;
+  /** The duration of a run at a fixed rate. */
+  readonly steadySeconds: number;
   /** The number of keys in the large store. */
   readonly keys: number;
 }

@@ -2,8 +2,10 @@ import type { Load } from './load.js';
 import { clusterStalls, hotKey, manyLeases, stalls } from './loads/background-work.js';
 import { conditionalUpdate } from './loads/conditional-update.js';
 import { emptyMember } from './loads/empty-member.js';
+import { failOver } from './loads/fail-over.js';
 import { fanOut } from './loads/fan-out.js';
 import { h2loadLoad } from './loads/h2load-load.js';
+import { KUBERNETES_CLUSTERS, kubernetesTraffic } from './loads/kubernetes-traffic.js';
 import { largeStore } from './loads/large-store.js';
 import { noisyClients } from './loads/noisy-clients.js';
 import { saturatingLoad } from './loads/saturating-load.js';
@@ -14,6 +16,8 @@ const KINE = { canRunOnKine: true };
 
 /** All loads, in the order of the tables. */
 export const loads: readonly Load[] = [
+  ...[false, true].flatMap((hasTls) => KUBERNETES_CLUSTERS.map((cluster) => kubernetesTraffic(cluster, hasTls))),
+  failOver,
   saturatingLoad(put),
   withH2load(put),
   h2loadLoad(putOne, KINE),
@@ -25,6 +29,10 @@ export const loads: readonly Load[] = [
   h2loadLoad(page, KINE),
   saturatingLoad(put, { name: 'tls-put', title: `${put.title}, TLS`, setup: { tls: true } }),
   saturatingLoad(get, { name: 'tls-get', title: `${get.title}, TLS`, setup: { tls: true } }),
+  saturatingLoad(put, { name: 'token-put', title: `${put.title}, with a token`, setup: { hasToken: true } }),
+  saturatingLoad(get, { name: 'token-get', title: `${get.title}, with a token`, setup: { hasToken: true } }),
+  audited(put),
+  audited(get),
   saturatingLoad(put, { name: 'cluster-put', title: `${put.title}, 3 members`, setup: { members: 3 } }),
   ofCluster(putOne),
   ofCluster(putOne, { tls: true }),
@@ -58,6 +66,16 @@ function ofCluster(requests: RequestLoad, { tls = false } = {}): Load {
     name: `cluster-${tls ? 'tls-' : ''}${requests.name}`,
     title: `${requests.title}, 3 members${tls ? ', TLS' : ''}`,
     setup: { members: 3, tls },
+  });
+}
+
+/** With a token, and a line in the audit log for each call. */
+function audited(requests: RequestLoad): Load {
+  return saturatingLoad(requests, {
+    name: `audited-${requests.name}`,
+    title: `${requests.title}, with a token and the audit log`,
+    setup: { hasToken: true, hasAuditLog: true },
+    onlyOnKontiki: true,
   });
 }
 

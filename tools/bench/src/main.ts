@@ -45,8 +45,8 @@ async function main(options: Arguments): Promise<number> {
     for (const lack of lacks) console.error(`bench needs ${lack}`);
     return EXIT_MISSING;
   }
-  const { connections, streams, seconds, warmUp, keys, runs, only, etcd, node, profile } = options;
-  const shape: LoadSettings = { connections, streams, seconds, warmUpSeconds: warmUp, keys };
+  const { connections, streams, seconds, steadySeconds, warmUp, keys, runs, only, etcd, node, profile } = options;
+  const shape: LoadSettings = { connections, streams, seconds, steadySeconds, warmUpSeconds: warmUp, keys };
   const nodeOptions = node === undefined ? {} : { nodeOptions: node };
   const scratch = openScratch();
   if (profile !== undefined) {

@@ -4,13 +4,14 @@ import { join } from 'node:path';
 import {
   Authority,
   Client,
+  type ClientTls,
   freePorts,
   type ServerOptions,
   ServerProcess,
-  type ServerTls,
 } from '@kontiki-tools/harness';
 import type { BenchTarget } from './bench-target.js';
 import { findKine, KINE_LAUNCHER } from './kine/find-kine.js';
+import { logIn } from './log-in.js';
 import { sumOf, type Usage, usageOf } from './process-usage.js';
 
 /** The servers that a load needs. */
@@ -19,8 +20,12 @@ export interface Setup {
   readonly members?: number;
   /** The member that receives the requests; default: the leader. */
   readonly target?: 'leader' | 'follower';
-  /** Clients use TLS; peers use plain text. */
-  readonly tls?: boolean;
+  /** `true`: clients use TLS, and peers plain text. `mutual`: all use TLS, and show certificates. */
+  readonly tls?: boolean | 'mutual';
+  /** Authentication is enabled, and all calls have the token of a user who may use the keys of the loads. */
+  readonly hasToken?: boolean;
+  /** Of all calls. Only for a single member of Kontiki. */
+  readonly hasAuditLog?: boolean;
   /**
    * Flags of every member, as etcd accepts them; otherwise both servers have their defaults, except for addresses and
    * the log level.
@@ -80,18 +85,25 @@ export class BenchServer {
         ...(kind !== 'kontiki' || nodeOptions === undefined ? {} : { NODE_OPTIONS: nodeOptions }),
       },
       readyMs: READY_MS,
-      ...(setup.tls === true ? { tls: await identity() } : {}),
+      ...(await certificatesFor(setup)),
     };
-    if ((setup.members ?? 1) === 1) {
-      const server = await ServerProcess.start(options);
-      return new BenchServer(contestant, [server], server, () => undefined);
-    }
-    const directory = mkdtempSync(join(tmpdir(), `kontiki-bench-${kind}-`));
+    const server = await BenchServer.#start(contestant, setup, options);
+    if (setup.hasToken === true) server.client.raw.metadata = { token: await logIn(server.client) };
+    return server;
+  }
+
+  static async #start(contestant: BenchTarget, setup: Setup, options: ServerOptions): Promise<BenchServer> {
+    const directory = mkdtempSync(join(tmpdir(), `kontiki-bench-${contestant.kind}-`));
     const release = (): void => {
       process.removeListener('exit', release);
       rmSync(directory, { recursive: true, force: true, maxRetries: 5 });
     };
     process.once('exit', release);
+    if ((setup.members ?? 1) === 1) {
+      const audit = setup.hasAuditLog === true ? [`--audit-log=${join(directory, 'audit')}`, '--audit-log-reads'] : [];
+      const server = await ServerProcess.start({ ...options, flags: [...options.flags!, ...audit] });
+      return new BenchServer(contestant, [server], server, release);
+    }
     const members = await found(options, setup.members!, directory);
     const leader = await leaderOf(members);
     const target = setup.target === 'follower' ? members.find((member) => member !== leader)! : leader;
@@ -107,9 +119,12 @@ export class BenchServer {
     return this.#target.clientUrl;
   }
 
-  /** The CA certificate for clients; undefined without TLS. */
-  get ca(): string | undefined {
-    return this.#target.clientTls?.ca;
+  get tls(): ClientTls | undefined {
+    return this.#target.clientTls;
+  }
+
+  get token(): string | undefined {
+    return this.#client.raw.metadata['token'];
   }
 
   /** The process id of the member that receives the requests. */
@@ -189,7 +204,7 @@ async function found(options: ServerOptions, size: number, directory: string): P
     name: `m${i + 1}`,
     clientPort: ports[2 * i]!,
     peerPort: ports[2 * i + 1]!,
-    advertisedPeerUrl: `http://127.0.0.1:${ports[2 * i + 1]}`,
+    advertisedPeerUrl: `${options.peerTls === undefined ? 'http' : 'https'}://127.0.0.1:${ports[2 * i + 1]}`,
     directory: join(directory, `m${i + 1}`),
   }));
   const initialCluster = places.map(({ name, advertisedPeerUrl }) => `${name}=${advertisedPeerUrl}`).join(',');
@@ -208,7 +223,7 @@ async function found(options: ServerOptions, size: number, directory: string): P
   }
 }
 
-async function leaderOf(members: readonly ServerProcess[]): Promise<ServerProcess> {
+export async function leaderOf(members: readonly ServerProcess[]): Promise<ServerProcess> {
   for (const member of members) {
     const client = clientOf(member);
     const status = await client.maintenance.status({});
@@ -218,9 +233,14 @@ async function leaderOf(members: readonly ServerProcess[]): Promise<ServerProces
   throw new Error('no member says that it leads');
 }
 
-async function identity(): Promise<ServerTls> {
+async function certificatesFor({ tls = false }: Setup): Promise<Pick<ServerOptions, 'tls' | 'peerTls'>> {
+  if (tls === false) return {};
   const authority = await Authority.create('bench');
-  return { ...(await authority.issue({ addresses: ['127.0.0.1'] })), ca: authority.certificate };
+  const own = {
+    ...(await authority.issue({ commonName: 'member', addresses: ['127.0.0.1'] })),
+    ca: authority.certificate,
+  };
+  return tls === true ? { tls: own } : { tls: { ...own, clients: own }, peerTls: own };
 }
 
 function clientOf(server: ServerProcess): Client {

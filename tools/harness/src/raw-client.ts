@@ -44,6 +44,8 @@ export interface RawStream {
  * malformed messages, unknown methods, numbers that typed clients cannot represent.
  */
 export class RawClient {
+  /** Sent with every call, such as a token. */
+  metadata: Readonly<Record<string, string>> = {};
   readonly #client: Client;
   readonly #streams: Set<RawStream> = new Set();
   #closed = false;
@@ -73,7 +75,7 @@ export class RawClient {
         asBuffer,
         identity,
         message,
-        metadataOf(options),
+        metadataOf({ ...this.metadata, ...options.metadata }),
         deadline(options.timeoutMs ?? 30_000),
         (error: ServiceError | null, body?: Uint8Array) => {
           if (error !== null) resolve({ code: error.code, details: error.details });
@@ -89,7 +91,7 @@ export class RawClient {
       path,
       asBuffer,
       identity,
-      metadataOf(options),
+      metadataOf({ ...this.metadata, ...options.metadata }),
       options.timeoutMs === undefined ? {} : deadline(options.timeoutMs),
     );
     const ended = new Promise<RawAnswer>((resolve) => {
@@ -121,9 +123,9 @@ function deadline(timeoutMs: number): CallOptions {
   return { deadline: new Date(Date.now() + timeoutMs) };
 }
 
-function metadataOf(options: RawCallOptions): Metadata {
+function metadataOf(headers: Readonly<Record<string, string>>): Metadata {
   const metadata = new Metadata();
-  for (const [key, value] of Object.entries(options.metadata ?? {})) metadata.set(key, value);
+  for (const [key, value] of Object.entries(headers)) metadata.set(key, value);
   return metadata;
 }
 

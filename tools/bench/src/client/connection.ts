@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { connect as connectPlain, type Socket } from 'node:net';
 import { connect as connectTls } from 'node:tls';
+import type { ClientTls } from '@kontiki-tools/harness';
 import { framedBytes } from '../grpc-frame.js';
 import {
   DEFAULT_WINDOW_BYTES,
@@ -20,8 +21,9 @@ import { Outgoing } from './outgoing.js';
 /** The address of a server. */
 export interface Target {
   readonly url: string;
-  /** The CA certificate of an https server, PEM. */
-  readonly ca?: string | undefined;
+  /** For an https server. */
+  readonly tls?: ClientTls | undefined;
+  readonly token?: string | undefined;
 }
 
 /** Receives what the server sends on the streams of one connection. An error that it throws ends the connection. */
@@ -78,10 +80,10 @@ export class Connection {
   readonly #waiting: { readonly streamId: number; readonly message: Uint8Array; readonly last: boolean }[] = [];
   #room = DEFAULT_WINDOW_BYTES;
 
-  private constructor({ url, ca }: Target, path: string, receiver: Receiver) {
+  private constructor({ url, tls, token }: Target, path: string, receiver: Receiver) {
     const { protocol, hostname, port, host } = new URL(url);
     const secure = protocol === 'https:';
-    this.#head = requestHead({ authority: host, path, scheme: secure ? 'https' : 'http' });
+    this.#head = requestHead({ authority: host, path, scheme: secure ? 'https' : 'http', token });
     this.#receiver = receiver;
     this.failed = new Promise((_, reject) => {
       this.#fail = reject;
@@ -96,9 +98,7 @@ export class Connection {
         callback: (count: number) => this.#read(count),
       },
     };
-    this.#socket = secure
-      ? connectTls({ ...where, ALPNProtocols: ['h2'], ...(ca === undefined ? {} : { ca }) })
-      : connectPlain(where);
+    this.#socket = secure ? connectTls({ ...where, ALPNProtocols: ['h2'], ...tls }) : connectPlain(where);
     this.#socket.setNoDelay(true);
     this.#socket.on('error', (error) => this.#fail(error));
     this.#socket.on('close', () => this.#fail(new Error('the server closed a connection')));

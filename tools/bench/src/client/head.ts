@@ -3,6 +3,7 @@ export interface RequestHead {
   readonly authority: string;
   readonly path: string;
   readonly scheme: 'http' | 'https';
+  readonly token?: string | undefined;
 }
 
 /** Indexes in the static table, RFC 7541, appendix A. */
@@ -20,13 +21,14 @@ const DYNAMIC = 62;
  *
  * @returns the block for the first request of a connection or for later ones
  */
-export function requestHead({ authority, path, scheme }: RequestHead): (first: boolean) => Uint8Array {
+export function requestHead({ authority, path, scheme, token }: RequestHead): (first: boolean) => Uint8Array {
   const fixed = [indexed(METHOD_POST), indexed(SCHEME[scheme])];
   const remembered = [
     remember(AUTHORITY, authority),
     remember(PATH, path),
     remember(CONTENT_TYPE, 'application/grpc'),
     remember('te', 'trailers'),
+    ...(token === undefined ? [] : [remember('token', token)]),
   ];
   const first = Buffer.from([...fixed, ...remembered.flat()]);
   // The latest entry of the dynamic table has the lowest index, and pseudo-headers must come first.

@@ -74,9 +74,9 @@ async function prepare({ server, shape }: LoadContext): Promise<PreparedLoad> {
 }
 
 /** Encodes a TxnRequest. */
-export function guardedPut(key: Uint8Array, modRevision: number, value: Uint8Array): Uint8Array {
+export function guardedPut(key: Uint8Array, modRevision: number, value: Uint8Array, lease = 0n): Uint8Array {
   const compare = { ...COMPARE, key, targetUnion: { $case: 'modRevision' as const, value: modRevision } };
-  const put = { ...PUT, key, value };
+  const put = { ...PUT, key, value, lease };
   const range = { ...RANGE, key };
   return rpc.TxnRequest.encode({
     compare: [compare],

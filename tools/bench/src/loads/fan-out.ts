@@ -53,7 +53,7 @@ export const fanOut: Load = {
       const before = usage();
       for (const url of replicas.urls) {
         const options = {
-          target: { url, ca: undefined },
+          target: { url },
           key: KEY,
           watchers: each,
           connections: CONNECTIONS,

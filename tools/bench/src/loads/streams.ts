@@ -113,6 +113,6 @@ async function closing(
 }
 
 /** As plain data, since it is sent to another process. */
-function targetOf({ url, ca }: LoadContext['server']): Target {
-  return { url, ca };
+function targetOf({ url, tls }: LoadContext['server']): Target {
+  return { url, tls };
 }

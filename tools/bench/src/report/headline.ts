@@ -7,7 +7,19 @@ import { figure, markdown } from './table.js';
 /** The rows of the README's table: a figure of a load, and its title there. */
 function rowsOf({ keys, connections, streams }: Conditions): readonly { load: string; name: string; title: string }[] {
   const inFlight = `${(connections * streams).toLocaleString('en')} in flight`;
+  const steady = 'Kubernetes, 500 writes a second';
   return [
+    { load: 'kubernetes-500', name: 'p50Ms', title: `${steady}: median, ms` },
+    { load: 'kubernetes-500', name: 'p99Ms', title: `${steady}: p99, ms` },
+    { load: 'kubernetes-500', name: 'memberCpuSeconds', title: `${steady}: CPU time, s` },
+    { load: 'kubernetes-500', name: 'memberPeakMegabytes', title: `${steady}: peak memory, MB` },
+    { load: 'kubernetes-20', name: 'p99Ms', title: 'three members, 20 writes a second: p99, ms' },
+    {
+      load: 'kubernetes-20',
+      name: 'memberCpuSeconds',
+      title: 'three members, 20 writes a second: CPU time of each, s',
+    },
+    { load: 'fail-over', name: 'medianPauseMs', title: 'three members: pause after a kill of the leader, ms' },
     { load: 'put', name: 'perSecond', title: `puts per second, ${inFlight}` },
     { load: 'get', name: 'perSecond', title: `linearizable gets per second, ${inFlight}` },
     { load: 'watch', name: 'perSecond', title: 'events per second to 1,000 watchers' },

@@ -8,6 +8,7 @@ const WATCH = '/etcdserverpb.Watch/Watch';
 export interface Watched {
   readonly key: Uint8Array;
   readonly rangeEnd?: Uint8Array;
+  readonly prevKv?: boolean;
 }
 
 /** The watchers of one connection, and the check of their events. */
@@ -49,6 +50,10 @@ export class Watchers implements Receiver {
     return this.#connection.failed;
   }
 
+  close(): void {
+    this.#connection.close();
+  }
+
   message(streamId: number, bytes: Buffer, start: number, end: number): void {
     if (this.account.take(this.#first[streamId >>> 1]!, bytes, start, end)) return;
     const response = rpc.WatchResponse.decode(bytes.subarray(start, end));
@@ -63,8 +68,8 @@ export class Watchers implements Receiver {
   #stream(watched: readonly Watched[]): void {
     const streamId = this.#connection.call();
     this.#first.push(this.#watchers);
-    for (const { key, rangeEnd = new Uint8Array(0) } of watched) {
-      const value = rpc.WatchCreateRequest.fromPartial({ key, rangeEnd });
+    for (const each of watched) {
+      const value = rpc.WatchCreateRequest.fromPartial(each);
       const request = rpc.WatchRequest.fromPartial({ requestUnion: { $case: 'createRequest', value } });
       this.#connection.send(streamId, rpc.WatchRequest.encode(request).finish());
     }
