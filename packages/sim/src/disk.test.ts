@@ -159,6 +159,18 @@ describe('a disk', () => {
     expect(ends).toContain('safe12');
   });
 
+  it('delays only reads by readMs', async () => {
+    const { file, machine, simulation } = await withFile(1);
+    machine.disk.readMs = { min: 10, max: 10 };
+    await file.write([bytes('1')], 4);
+    let isRead = false;
+    void file.read(new Uint8Array(1), 0).then(() => (isRead = true));
+    await simulation.run(simulation.nowMs + 9);
+    expect(isRead).toBe(false);
+    await simulation.run(simulation.nowMs + 2);
+    expect(isRead).toBe(true);
+  });
+
   it('loses the changes of a failed sync, even if a later one succeeds', async () => {
     for (const seed of SEEDS.slice(0, 20)) {
       const { file, machine, after } = await withFile(seed);

@@ -36,6 +36,8 @@ export type DiskOperation =
 export class SimDisk {
   /** Duration of `datasync` and `syncDirectory`, milliseconds. */
   syncMs: Range = { min: 0.1, max: 0.5 };
+  /** Additional duration of `read`, milliseconds. */
+  readMs: Range = { min: 0, max: 0 };
   /** Duration of all other calls, milliseconds. */
   operationMs: Range = { min: 0, max: 0 };
   /** Maximum bytes of all files; a write that exceeds it writes what fits and throws ENOSPC. */
@@ -231,8 +233,9 @@ export class SimDisk {
       } catch (error) {
         finish = () => reject(error);
       }
-      if (this.operationMs.max === 0) finish();
-      else life.after(duration(this.#random, this.operationMs), finish);
+      const readMs = operation === 'read' && this.readMs.max > 0 ? duration(this.#random, this.readMs) : 0;
+      if (this.operationMs.max === 0 && readMs === 0) finish();
+      else life.after(readMs + duration(this.#random, this.operationMs), finish);
     });
   }
 

@@ -25,7 +25,7 @@ interface Arguments extends Plan {
 
 const PROGRESS_MS = 30_000;
 /** For each mutant, unless `--seeds` is given. */
-const MUTANT_SEEDS = 3000;
+const MUTANT_SEEDS = 30_000;
 
 function whole(min: number, max: number): (text: string) => number {
   return (text) => {

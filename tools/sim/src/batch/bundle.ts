@@ -1,6 +1,6 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build, type Plugin } from 'esbuild';
 
@@ -21,10 +21,9 @@ export async function bundleWorker(replaced: ReadonlyMap<string, string> = new M
   const sources: Plugin = {
     name: 'sources',
     setup: ({ onLoad }) =>
-      onLoad({ filter: /\.ts$/ }, (file) => ({
-        contents: contentsOf.get(file.path) ?? readFileSync(file.path),
-        loader: 'ts',
-      })),
+      onLoad({ filter: new RegExp([...replaced.keys()].map((file) => basename(file)).join('|')) }, (file) =>
+        contentsOf.has(file.path) ? { contents: contentsOf.get(file.path)!, loader: 'ts' } : undefined,
+      ),
   };
   const dispose = (): void => rmSync(directory, { recursive: true, force: true });
   try {

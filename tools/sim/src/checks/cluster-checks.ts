@@ -22,9 +22,12 @@ export class ClusterChecks {
   readonly results: { readonly revision: number; readonly error: string | undefined }[] = [];
   roster: Roster = { index: 0, members: [], rebuilds: [] };
   clusterId: bigint | undefined;
+  /** The smallest number of voters so far. */
+  fewestVoters: number;
 
   /** @param leaseShare  the share of a TTL that holds although clocks drift */
-  constructor(world: World, leaseShare: number) {
+  constructor(world: World, founders: number, leaseShare: number) {
+    this.fewestVoters = founders;
     this.world = world;
     this.raft = new RaftChecks(world);
     this.model = new StoreModel(world);

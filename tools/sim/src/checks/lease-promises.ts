@@ -1,3 +1,4 @@
+import { MAX_LEAD_MS } from '../world/busy-clock.js';
 import type { World } from '../world/world.js';
 import type { StoreModel } from './store-model.js';
 
@@ -37,7 +38,7 @@ export class LeasePromises {
       if (ttlSeconds <= 0) return this.reportedGone(id, sentMs);
       if (wasGone && this.#endedMs.has(id))
         this.#world.fail('leases', `a renewal of lease ${id} is confirmed that was sent after its end`);
-      const untilMs = sentMs + ttlSeconds * 1000 * this.#share;
+      const untilMs = sentMs + ttlSeconds * 1000 * this.#share - MAX_LEAD_MS;
       this.#promisedUntilMs.set(id, Math.max(untilMs, this.#promisedUntilMs.get(id) ?? 0));
       const endedMs = this.#endedMs.get(id);
       if (endedMs !== undefined) this.#check(id, endedMs);

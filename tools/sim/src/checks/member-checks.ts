@@ -94,10 +94,12 @@ export class MemberChecks {
       const error = errorOf(result?.outcome);
       if (result !== undefined) applied.push(result);
       raft.applied(this.#id, entry, term);
+      raft.commits(entry, this.#cluster.fewestVoters);
       const request = entry.data.length > 0 ? decodeRequest(entry.data) : undefined;
       if (request !== undefined) model.apply(request, error);
       if (request?.clusterMemberAttrSet !== undefined) this.#recordRoster(this.#cluster.roster.index);
       this.#recordResult(entry, error);
+      this.#process.host.onCommit?.();
     }
     this.#checkRevision(entries.at(-1)!.index);
     return applied;
@@ -121,7 +123,10 @@ export class MemberChecks {
 
   #recordRoster(index: number): void {
     const { membership } = this.#member;
-    this.#cluster.roster = { index, members: membership.list(), rebuilds: membership.rebuilds() };
+    const cluster = this.#cluster;
+    cluster.roster = { index, members: membership.list(), rebuilds: membership.rebuilds() };
+    // The founders are added one by one.
+    if (index > cluster.fewestVoters) cluster.fewestVoters = Math.min(cluster.fewestVoters, membership.voters().length);
   }
 
   #recordResult({ index, term, data }: Entry, error: string | undefined): void {

@@ -34,7 +34,7 @@ export class Cluster {
   constructor(world: World, settings: Settings, conditions: Conditions, leaseShare: number) {
     this.world = world;
     this.settings = settings;
-    this.checks = new ClusterChecks(world, leaseShare);
+    this.checks = new ClusterChecks(world, settings.voters, leaseShare);
     this.#conditions = conditions;
     const names = Array.from({ length: settings.voters }, (_, i) => `m${i + 1}`);
     const founders = [`--initial-cluster=${names.map((name) => `${name}=${peerUrlOf(name)}`).join()}`];

@@ -1,5 +1,6 @@
 import type { Method } from '@kontiki/grpc';
 import { StatusCode } from '@kontiki/grpc/client';
+import { chance, pick } from '@kontiki/sim';
 import { Deferred, pause } from '@kontiki/std';
 import { InProcessStreamCall, InProcessUnaryCall } from 'kontiki/internal';
 import type { Process } from '../world/host.js';
@@ -117,10 +118,15 @@ export class GrpcListener {
         requests.end();
       },
     });
+    const { clock, host } = this.#process;
+    // The streams of a connection overtake each other.
+    const maxLagMs = pick(host.random, [0, 0, 0, 10, 100]);
     const forward = async (): Promise<void> => {
       for (let next = await call.next(); calls.has(id); next = await call.next()) {
         if (!(next instanceof Uint8Array)) return end({ status: next });
-        connection.send({ id, message: new Uint8Array(next) });
+        const message = new Uint8Array(next);
+        if (maxLagMs > 0 && chance(host.random, 300)) await pause(clock, host.random.int(maxLagMs));
+        connection.send({ id, message });
         if ((windowBytes -= next.length) > 0) continue;
         opened = new Deferred();
         await opened.promise;

@@ -2,18 +2,19 @@ import type { Passwords } from '@kontiki/auth';
 import { isFile, removeDatabaseDir, sha256 } from '@kontiki/datadir';
 import { pause } from '@kontiki/std';
 import { type MemberPorts, streamSnapshot } from 'kontiki/internal';
+import { busyClock } from '../world/busy-clock.js';
 import type { Process } from '../world/host.js';
 
 const HASH_MS = 70;
 
 /** The ports of a member that need nothing but its own machine. */
 export function localPortsOf(process: Process): Omit<MemberPorts, 'connect' | 'remote'> {
-  const { clock, random, fileSystem, life } = process;
+  const { random, fileSystem, life, host } = process;
   return {
-    clock,
+    clock: busyClock(process),
     random,
     fileSystem,
-    nextIteration: (callback) => life.soon(callback),
+    nextIteration: (callback) => (host.busyMs > 0 ? void life.after(host.busyMs / 10, callback) : life.soon(callback)),
     removeDatabase: (directory) => removeDatabaseDir(fileSystem, directory, (path) => removeTree(process, path)),
     streamSnapshot: (view) => streamSnapshot(fileSystem, view, sha256()),
     openPasswords: () => plainPasswords(process),

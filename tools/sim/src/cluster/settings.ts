@@ -9,6 +9,8 @@ export interface Settings {
   readonly flags: readonly string[];
   readonly limits: MemberLimits;
   readonly hasProxy: boolean;
+  /** A learner or a read replica is added before the first fault. */
+  readonly hasLearner: boolean;
 }
 
 const MIB = 2 ** 20;
@@ -49,5 +51,6 @@ export function drawSettings(random: Random): Settings {
       },
     },
     hasProxy: chance(random, 300),
+    hasLearner: chance(random, 200),
   };
 }

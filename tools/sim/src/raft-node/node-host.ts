@@ -138,6 +138,7 @@ export class NodeHost {
     return {
       apply(command) {
         const position = state.push(toLatin1(command)) - 1;
+        if (life.alive && position === commands.length) host.onCommit?.();
         if (life.alive) check(position);
         world.record('applied', host.name, position);
         return position;

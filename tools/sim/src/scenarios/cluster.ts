@@ -4,10 +4,11 @@ import { Cluster } from '../cluster/cluster.js';
 import { dataFaults } from '../cluster/data-faults.js';
 import { drawSettings } from '../cluster/settings.js';
 import { drawWorkloads } from '../workloads/draw.js';
-import { onCall } from '../workloads/operator.js';
+import { addLearner, onCall } from '../workloads/operator.js';
 import { createUsers } from '../workloads/users.js';
 import { User, type Workload } from '../workloads/workload.js';
-import { FAULTS, MAX_DRIFT } from '../world/faults.js';
+import { FAULTS } from '../world/aimed-faults.js';
+import { MAX_DRIFT } from '../world/faults.js';
 import type { Scenario } from '../world/scenario.js';
 import { Schedule } from '../world/schedule.js';
 import { compareMembers, readEverywhere } from './equal-members.js';
@@ -16,7 +17,7 @@ import { checkCleanStop, checkHealthyMajority, leftOver, missingForRecovery, REC
 const SERVICES: readonly ServiceDefinition[] = [
   ...[rpc.KVDefinition, rpc.WatchDefinition, rpc.LeaseDefinition, rpc.ClusterDefinition, rpc.MaintenanceDefinition],
   ...[rpc.AuthDefinition, lock.LockDefinition, election.ElectionDefinition, health.HealthDefinition],
-  kontiki.RebuildsDefinition,
+  ...[kontiki.RebuildsDefinition, kontiki.UsageDefinition],
 ];
 
 /** Whole members with their users: faults of all kinds, then faults of a minority, then none. */
@@ -43,6 +44,9 @@ export const CLUSTER: Scenario = {
     if (workloads.some(([id]) => id === 'admin' || id === 'guest')) {
       await world.settle('recovery', 30_000, 'adding users', createUsers(cluster.connect(keeper.process)));
       cluster.hasUsers = true;
+    }
+    if (settings.hasLearner && schedule.has('learner')) {
+      await world.settle('recovery', 30_000, 'adding a learner', addLearner(keeper));
     }
     const users = workloads.map(
       ([id]) => new User(cluster, id, (id === 'operator' || id === 'runbook' ? changing : working).signal),

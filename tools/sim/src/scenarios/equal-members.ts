@@ -1,4 +1,6 @@
-import { rpc } from '@kontiki/proto';
+import type { Client } from '@kontiki/client';
+import { kontiki, rpc } from '@kontiki/proto';
+import { fromLatin1 } from '@kontiki/std';
 import type { Cluster } from '../cluster/cluster.js';
 import { attempt, call, type User } from '../workloads/workload.js';
 
@@ -17,6 +19,17 @@ export async function readEverywhere(user: User): Promise<void> {
     };
     while ((await attempt(serve())) === undefined) await user.think(200);
   }
+  await attempt(checkUsage(user, client));
+}
+
+async function checkUsage(user: User, client: Client): Promise<void> {
+  const { world, checks } = user.cluster;
+  const request = { separator: fromLatin1('/') };
+  const { header, entries } = await call(client, kontiki.UsageDefinition.methods.measure, request, user.anyVoter());
+  const found = entries.reduce((sum, { current }) => sum + (current?.count ?? 0), 0);
+  const { length } = checks.model.keys.read({ start: '', end: '\uffff' }, header!.revision);
+  if (found !== length)
+    world.fail('reference model', `the usage at ${header!.revision} has ${found} keys, not ${length}`);
 }
 
 /** Members that have applied the same entries have the same history of keys, leases, users and members. */

@@ -6,6 +6,7 @@ import { chance, shuffle } from '@kontiki/sim';
 import type { Cluster } from '../cluster/cluster.js';
 import { CLIENT_PORT } from '../cluster/grpc-frames.js';
 import type { MemberHost } from '../cluster/member-host.js';
+import { promote } from '../workloads/operator.js';
 import { attempt, User } from '../workloads/workload.js';
 import type { Schedule } from '../world/schedule.js';
 
@@ -32,14 +33,20 @@ export async function checkHealthyMajority(cluster: Cluster, schedule: Schedule)
   const hasMajority = (): boolean => 2 * healthy().length > cluster.voters.length;
   if (victims.length > 0) world.count('branch minority in trouble');
   world.note('phase', `only ${victims.map(({ name }) => name).join() || 'nobody'} may suffer`);
-  schedule.afflict(
-    victims.map(({ host }) => host),
-    cluster.settings.limits.raft!.maxInflightMessages! > 4,
-  );
-  await world.pass(NOTICE_MS);
-
+  const hosts = victims.map(({ host }) => host);
+  if (voters.length === 5 && chance(world.randomFor('pair'), 300)) {
+    const others = healthy().map(({ host }) => host);
+    schedule.afflictPair(hosts[0]!, hosts[1]!, others.slice(1));
+  } else schedule.afflict(hosts, cluster.settings.limits.raft!.maxInflightMessages! > 4);
   const done = new AbortController();
   const prober = new User(cluster, 'prober', done.signal);
+  // It would be one more voter that suffers.
+  const learner = cluster.members.find((member) => member.isLearner && !cluster.hostOf(member).isReplica);
+  if (learner !== undefined) {
+    void prober.think(1500).then(() => attempt(promote(prober, cluster.connect(prober.process), learner)));
+  }
+  await world.pass(NOTICE_MS);
+
   const writeThrough = async (clientUrl: string): Promise<void> => {
     const direct = cluster.connect(prober.process, { endpoints: clientUrl, timeout: 8000 });
     await prober.repeat(200, async () => {
@@ -47,7 +54,8 @@ export async function checkHealthyMajority(cluster: Cluster, schedule: Schedule)
     });
   };
   // The proxy knows the members of its start.
-  const usesProxy = cluster.settings.hasProxy && cluster.hosts.length === cluster.settings.voters;
+  const { hasProxy, voters: founders } = cluster.settings;
+  const usesProxy = hasProxy && healthy().every((host) => cluster.hosts.indexOf(host) < founders);
   const urls = usesProxy ? [`http://proxy:${CLIENT_PORT}`] : healthy().map(({ clientUrl }) => clientUrl);
   for (const url of urls) void writeThrough(url);
   // A change that was asked for earlier may take the majority away, or give it to other members.

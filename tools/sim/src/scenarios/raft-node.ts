@@ -2,7 +2,7 @@ import { RaftError } from '@kontiki/raft';
 import { chance, pick, shuffle } from '@kontiki/sim';
 import { ElectionSafety } from '../checks/raft/election-safety.js';
 import { addressOf, CALL_TIMEOUT_MS, type NodeCluster, NodeHost } from '../raft-node/node-host.js';
-import { FAULTS } from '../world/faults.js';
+import { FAULTS } from '../world/aimed-faults.js';
 import type { Scenario } from '../world/scenario.js';
 import { Schedule } from '../world/schedule.js';
 import type { World } from '../world/world.js';

@@ -1,8 +1,8 @@
 import { chance } from '@kontiki/sim';
 import type { Random } from '@kontiki/std';
 import { backup } from './backup.js';
-import { keyRequests, typedPuts } from './keys.js';
-import { leases, lockServices, recipes } from './leases.js';
+import { compactions, keyRequests, readers, typedPuts } from './keys.js';
+import { leases, lockServices, recipes, renewals } from './leases.js';
 import { maintenance } from './maintenance.js';
 import { operator } from './operator.js';
 import { administration, guest } from './users.js';
@@ -17,9 +17,13 @@ export function drawWorkloads(random: Random, clocksDrift: boolean): ReadonlyMap
     [1000, { keys1: keyRequests }],
     [350, { keys2: keyRequests }],
     [350, { puts: typedPuts }],
-    [400, { watches: watchRequests }],
+    [200, { readers }],
+    [200, { compactions }],
+    [300, { watches1: watchRequests }],
+    [250, { watches2: watchRequests }],
     [250, { watch: typedWatch }],
-    [350, { leases }],
+    [250, { leases }],
+    [200, { renewals }],
     [250, { holder1: holder, holder2: holder }],
     [150, { candidate1: lockServices, candidate2: lockServices }],
     [200, { admin: administration, guest }],

@@ -90,6 +90,21 @@ export async function keyRequests(user: User): Promise<void> {
   });
 }
 
+/** Many readers, which reach every member at any moment: also a deposed leader, and one that has just been elected. */
+export async function readers(user: User): Promise<void> {
+  const client = user.connect({ requireLeader: false, timeout: 4000 });
+  await user.overlap(150, () => call(client, KV.range, drawSpan(user.random), user.anyVoter()));
+}
+
+/** Keeps no history, so that reads and watchers meet compactions. */
+export async function compactions(user: User): Promise<void> {
+  const client = user.connect();
+  const { keys } = user.cluster.checks.model;
+  await user.repeat(pick(user.random, [600, 3000]), async () => {
+    if (keys.revision > keys.compactedRevision) await call(client, KV.compact, { revision: keys.revision });
+  });
+}
+
 /**
  * Puts by the typed client, which repeats calls by itself, sometimes several at once. Each is applied at most once, and
  * not at all if its error says so.

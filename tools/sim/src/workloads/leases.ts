@@ -1,11 +1,13 @@
 import type { Lease } from '@kontiki/client';
 import { election as elections, lock } from '@kontiki/client/recipes';
-import { election, lock as locks } from '@kontiki/proto';
+import { decodeRequest } from '@kontiki/datadir';
+import { election, lock as locks, rpc } from '@kontiki/proto';
 import { between, chance, pick } from '@kontiki/sim';
 import { fromLatin1 } from '@kontiki/std';
 import type { Cluster } from '../cluster/cluster.js';
 import { attempt, call, callStream, type User } from './workload.js';
 
+const LEASE = rpc.LeaseDefinition.methods;
 const LOCK = locks.LockDefinition.methods;
 const ELECTION = election.ElectionDefinition.methods;
 
@@ -30,6 +32,33 @@ export async function leases(user: User): Promise<void> {
     await lease.revoke();
     if (!lease.signal.aborted) cluster.world.fail('leases', `the holder of the revoked lease ${lease.id} is not told`);
     return undefined;
+  });
+}
+
+/** Renewals at any member, also just when the lease expires and after its end. The checks on the wire judge them. */
+export async function renewals(user: User): Promise<void> {
+  const { random, cluster } = user;
+  const client = user.connect({ requireLeader: false });
+  const ids: bigint[] = [];
+  const renew = (ID: bigint, at = user.anyVoter()): Promise<unknown> =>
+    attempt(callStream(user, client, LEASE.leaseKeepAlive, { ID }, 1, at));
+  const revoking = new Set<bigint>();
+  cluster.checks.raft.onWrite = ({ kind, data }) => {
+    const id = kind === 'normal' && data.length > 0 ? decodeRequest(data)?.leaseRevoke?.ID : undefined;
+    if (id === undefined || revoking.has(id) || user.signal.aborted) return;
+    revoking.add(id);
+    void renew(id);
+  };
+  await user.overlap(pick(random, [120, 400]), async () => {
+    if (ids.length === 0 || chance(random, 200)) {
+      const request = { ID: 1n + (random.bits64() >> 2n), TTL: between(random, 1, 2) };
+      await call(client, LEASE.leaseGrant, request, user.anyVoter());
+      return ids.splice(0, ids.push(request.ID) - 3);
+    }
+    const ID = pick(random, ids);
+    if (chance(random, 800)) return renew(ID);
+    await call(client, LEASE.leaseRevoke, { ID }, user.anyVoter());
+    return Promise.all(cluster.voters.map((voter) => renew(ID, { endpoint: cluster.hostOf(voter).clientUrl })));
   });
 }
 

@@ -2,7 +2,7 @@ import type { Client } from '@kontiki/client';
 import { isRunning, type Member } from '@kontiki/cluster';
 import { kontiki, rpc } from '@kontiki/proto';
 import { chance, pick } from '@kontiki/sim';
-import { messageOf } from '@kontiki/std';
+import { messageOf, pause } from '@kontiki/std';
 import type { Cluster } from '../cluster/cluster.js';
 import type { MemberHost } from '../cluster/member-host.js';
 import { attempt, call, type User } from './workload.js';
@@ -10,10 +10,10 @@ import { attempt, call, type User } from './workload.js';
 const CLUSTER = rpc.ClusterDefinition.methods;
 const { start: START_REBUILD } = kontiki.RebuildsDefinition.methods;
 const MAX_HOSTS = 6;
+const ROLES = ['voter', 'learner', 'learner to be promoted', 'replica'] as const;
 
-/** The options for a call to any voter of this moment. */
-function anyVoter({ cluster, random }: User): { endpoint: string; timeout: number } {
-  return { endpoint: cluster.hostOf(pick(random, cluster.voters)).clientUrl, timeout: 4000 };
+function anyVoter(user: User): { endpoint: string; timeout: number } {
+  return { ...user.anyVoter(), timeout: 4000 };
 }
 
 /**
@@ -30,11 +30,9 @@ export async function operator(user: User): Promise<void> {
     const host = cluster.hostOf(member);
     const isGone = (): boolean => cluster.members.every(({ id }) => id !== member.id);
     const kind = cluster.voters.length < 3 && chance(random, 700) ? 0 : random.int(10);
-    if (kind < 3) return add(user, client);
+    if (kind < 3) return add(user, client, pick(random, ROLES));
     if (kind < 4) return call(client, CLUSTER.memberUpdate, { ID: member.id, peerURLs: [...member.peerUrls] });
-    if (kind < 8 && member.isLearner && !host.isReplica) {
-      return call(client, CLUSTER.memberPromote, { ID: member.id }, anyVoter(user));
-    }
+    if (kind < 8 && member.isLearner && !host.isReplica) return promote(user, client, member);
     // The last but one voter may end before the other one has learnt of the removal, which raft does not survive.
     if (!member.isLearner && cluster.voters.length < 3) return;
     const isRebuild = kind < 8;
@@ -47,10 +45,27 @@ export async function operator(user: User): Promise<void> {
   });
 }
 
-async function add(user: User, client: Client): Promise<void> {
+/** Only a learner that keeps up may become a voter. */
+export async function promote(user: User, client: Client, learner: Member): Promise<void> {
+  const { world, checks } = user.cluster;
+  const committed = checks.raft.committed.last;
+  await call(client, CLUSTER.memberPromote, { ID: learner.id }, anyVoter(user));
+  const last = checks.raft.lastOf(learner.id);
+  if (last >= committed) return;
+  world.fail('promotion', `${learner.name} votes with ${last} of the ${committed} entries from before its promotion`);
+}
+
+/** Adds a learner or a read replica before any fault. */
+export async function addLearner(user: User): Promise<void> {
   const { cluster, random } = user;
+  // Members accept a change when they have been connected for five seconds.
+  await pause(user.process.clock, 5500);
+  await add(user, cluster.connect(user.process), pick(random, ['learner', 'replica'] as const));
+}
+
+async function add(user: User, client: Client, role: (typeof ROLES)[number]): Promise<void> {
+  const { cluster } = user;
   if (cluster.hosts.length >= MAX_HOSTS + Math.max(0, cluster.settings.voters - 3)) return;
-  const role = pick(random, ['voter', 'learner', 'learner to be promoted', 'replica']);
   const host = cluster.addHost(() => cluster.joinFlags());
   host.isReplica = role === 'replica';
   host.host.isDisabled = true;

@@ -1,6 +1,7 @@
 import { type Client, isEtcdError, type KeyValue } from '@kontiki/client';
 import { type DeepPartial, rpc } from '@kontiki/proto';
 import { between, chance, pick } from '@kontiki/sim';
+import type { Random } from '@kontiki/std';
 import type { Version } from '../checks/key-model.js';
 import { Watcher } from '../checks/watcher.js';
 import { drawSpan } from './keys.js';
@@ -16,38 +17,46 @@ export async function watchRequests(user: User): Promise<void> {
   const { random, cluster } = user;
   const client = user.connect();
   const { keys } = cluster.checks.model;
-  const create = (): DeepPartial<rpc.WatchCreateRequest> => ({
+  const create = (random: Random): DeepPartial<rpc.WatchCreateRequest> => ({
     ...(chance(random, 300) ? { key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0) } : drawSpan(random)),
     ...(chance(random, 600) && { startRevision: Math.max(1, keys.revision + between(random, -40, 8)) }),
     ...(chance(random, 150) && { filters: [random.int(2) as rpc.WatchCreateRequest_FilterType] }),
     prevKv: chance(random, 400),
     progressNotify: chance(random, 400),
   });
-  const usual = create();
+  const usual = create(cluster.world.randomFor('usual watcher'));
   /** Equal watchers share their work, in a member and in the proxy. */
   const again = (): typeof usual => ({
     ...usual,
     startRevision: pick(random, [0, 0, 1, Math.max(0, keys.compactedRevision), keys.revision + 1]),
   });
   await user.repeat(300, async () => {
-    const endpoint = cluster.hostOf(pick(random, cluster.voters)).clientUrl;
     const isPinned = chance(random, 500) && !cluster.settings.hasProxy;
-    const stream = await client.stream(watch.path, isPinned ? { endpoint } : {});
+    const stream = await client.stream(watch.path, isPinned ? user.anyVoter() : {});
     const send = (requestUnion: DeepPartial<rpc.WatchRequest>['requestUnion']): boolean =>
       stream.send(rpc.WatchRequest.encode(rpc.WatchRequest.create({ requestUnion } as never)).finish());
     const isSlow = chance(random, 300);
+    // After its first request for progress, a stream of the proxy shares no watchers.
+    const progressAfter = random.int(4);
     let [isOpen, created] = [true, 0];
     const read = async (): Promise<void> => {
       while ((await stream.receive()) !== undefined) if (isSlow) await user.think(2500);
     };
     void attempt(read()).then(() => (isOpen = false));
+    if (cluster.settings.hasProxy && chance(random, 600)) {
+      for (; created < 3; created++) {
+        send({ $case: 'createRequest', value: created === 1 ? again() : { ...usual, startRevision: 0 } });
+      }
+      await user.think(2000);
+    }
     while (isOpen && !user.signal.aborted) {
       if (created > 0 && chance(random, 600)) await user.think(1200);
       const kind = created === 0 ? 0 : random.int(12);
-      if (kind < 4 && ++created) send({ $case: 'createRequest', value: chance(random, 500) ? create() : again() });
-      else if (kind < 7) send({ $case: 'cancelRequest', value: { watchId: BigInt(random.int(created)) } });
-      else if (kind < 11) send({ $case: 'progressRequest', value: {} });
-      else stream.cancel();
+      if (kind < 4 && ++created)
+        send({ $case: 'createRequest', value: chance(random, 500) ? create(random) : again() });
+      else if (kind < 6) send({ $case: 'cancelRequest', value: { watchId: BigInt(random.int(created)) } });
+      else if (kind === 11) stream.cancel();
+      else if (created > progressAfter) send({ $case: 'progressRequest', value: {} });
     }
   });
 }

@@ -1,6 +1,6 @@
 import { type Client, type ClientOptions, isEtcdError } from '@kontiki/client';
 import type { DeepPartial, MethodDefinition } from '@kontiki/proto';
-import { between, chance } from '@kontiki/sim';
+import { between, chance, pick } from '@kontiki/sim';
 import { pause, type Random } from '@kontiki/std';
 import type { Cluster } from '../cluster/cluster.js';
 import { CLIENT_PORT } from '../cluster/grpc-frames.js';
@@ -55,6 +55,18 @@ export class User {
   async repeat(maxThinkMs: number, step: () => Promise<unknown>): Promise<void> {
     for (await this.think(maxThinkMs); !this.signal.aborted; await this.think(maxThinkMs)) await attempt(step());
   }
+
+  /** As {@link repeat}, but the next step does not wait for the last one, as with many clients. */
+  async overlap(maxThinkMs: number, step: () => Promise<unknown>): Promise<void> {
+    const steps: Promise<unknown>[] = [];
+    await this.repeat(maxThinkMs, async () => steps.push(attempt(step())));
+    await Promise.all(steps);
+  }
+
+  /** The options for a call to any voter of this moment. */
+  anyVoter(): { readonly endpoint: string } {
+    return { endpoint: this.cluster.hostOf(pick(this.random, this.cluster.voters)).clientUrl };
+  }
 }
 
 /** @returns `undefined` if the cluster has refused the call, has not answered, or the workload was ended */
@@ -86,8 +98,9 @@ export async function callStream<Request, Response>(
   method: MethodDefinition<Request, Response>,
   request: DeepPartial<Request>,
   count: number = Number.POSITIVE_INFINITY,
+  options: { readonly endpoint?: string } = {},
 ): Promise<Response[]> {
-  const stream = await client.stream(method.path, { signal: user.signal });
+  const stream = await client.stream(method.path, { ...options, signal: user.signal });
   const timer = user.process.clock.after(3000, () => stream.cancel());
   const responses: Response[] = [];
   try {

@@ -11,11 +11,8 @@ const SYNCS: readonly Range[] = [
   { min: 0.1, max: 0.5 },
   { min: 0.5, max: 10 },
 ];
-const OPERATIONS: readonly Range[] = [
-  { min: 0, max: 0 },
-  { min: 0, max: 0 },
-  { min: 0.01, max: 0.3 },
-];
+const NO_TIME: Range = { min: 0, max: 0 };
+const OPERATIONS: readonly Range[] = [NO_TIME, NO_TIME, { min: 0.01, max: 0.3 }];
 
 /** The state of links and disks: what is normal in this run, changed by the faults that last now. They may overlap. */
 export class Conditions {
@@ -56,6 +53,8 @@ export class Conditions {
       const { disk } = host.machine;
       disk.syncMs = this.#syncMs;
       disk.operationMs = this.#operationMs;
+      disk.readMs = NO_TIME;
+      host.busyMs = 0;
       disk.capacityBytes = Number.POSITIVE_INFINITY;
       host.refused.clear();
       host.isHeldDown = false;

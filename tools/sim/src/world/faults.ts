@@ -20,6 +20,8 @@ export interface Strike {
 export type Fault = (strike: Strike) => string | false | undefined;
 
 const PAUSE_STEP_MS = 50;
+/** A leader stays in office behind bad links. Beyond these, a login and a write take longer than a client waits. */
+const BEARABLE = { delayMs: 600, lossPerMille: 150 };
 
 /** Applies a condition until the fault is over. */
 function lasting({ conditions, signal }: Strike, condition: () => void): undefined {
@@ -68,7 +70,7 @@ function takeDown(strike: Strike, host: Host, how: 'kill' | 'power cut'): undefi
 }
 
 /** Ends the process instead of one of the next calls of its disk. */
-function crashAtCall({ random, signal }: Strike, host: Host, maxCalls: number): undefined {
+export function crashAtCall({ random, signal }: Strike, host: Host, maxCalls: number): undefined {
   const [nth, how] = [between(random, 1, maxCalls), pick(random, ['kill', 'power cut'] as const)];
   host.machine.disk.interceptCall(nth, () => {
     if (!signal.aborted) host.end(how, `${how} at call ${nth} of the disk`);
@@ -101,18 +103,8 @@ function limitSpace(strike: Strike, freeBytes: number): undefined {
 }
 
 /** The faults of machines and links, by their names. Those that destroy data need an operator, and belong to a world. */
-export const FAULTS: Readonly<Record<string, Fault>> = {
-  /** A member that needs a snapshot afterwards is hit again while it installs it. */
-  kill(strike) {
-    const { world, random, target } = strike;
-    const stop = world.onBranch((host, branch) => {
-      if (host !== target || branch !== 'snapshot installed') return;
-      stop();
-      if (chance(random, 500)) world.after(random.int(200), () => host.end('kill'));
-      else crashAtCall({ ...strike, signal: new AbortController().signal }, host, 20);
-    });
-    return takeDown(strike, target, 'kill');
-  },
+export const MACHINE_FAULTS: Readonly<Record<string, Fault>> = {
+  kill: (strike) => takeDown(strike, strike.target, 'kill'),
   'power cut': (strike) => takeDown(strike, strike.target, 'power cut'),
   blackout(strike) {
     if (strike.isConfined) return false;
@@ -128,25 +120,12 @@ export const FAULTS: Readonly<Record<string, Fault>> = {
     };
     return undefined;
   },
-  /** Hits whoever takes a rare branch next, such as a new leader or the receiver of a snapshot. */
-  ambush(strike) {
-    const { world, random, signal, isConfined } = strike;
-    if (isConfined) return false;
-    const stop = world.onBranch((host) => {
-      if (host.kind !== 'member' || chance(random, 400)) return;
-      if (chance(random, 500)) return crashAtCall(strike, host, 15);
-      const kind = pick(random, ['kill', 'isolation', 'pause']);
-      const brief = new AbortController();
-      world.after(random.int(30), () => {
-        if (signal.aborted) return;
-        world.note('fault', `ambush: ${kind} of ${host.name}`);
-        FAULTS[kind]!({ ...strike, target: host, signal: brief.signal });
-        world.after(random.int(2000), () => brief.abort());
-        signal.addEventListener('abort', () => brief.abort());
-      });
+  'busy processor'(strike) {
+    const busyMs = pick(strike.random, [5, 30, 100]);
+    lasting(strike, () => {
+      strike.target.busyMs = busyMs;
     });
-    signal.addEventListener('abort', stop);
-    return undefined;
+    return `for up to ${busyMs} ms`;
   },
   pause: (strike) =>
     repeating(strike, () => {
@@ -223,9 +202,14 @@ export const FAULTS: Readonly<Record<string, Fault>> = {
     });
     return `to ${names(others)}`;
   },
-  'slow links': (strike) =>
-    degrade(strike, { ...GOOD_LINK, delayMs: { min: 20, max: between(strike.random, 50, 900) } }),
-  'lossy links': (strike) => degrade(strike, { ...GOOD_LINK, lossPerMille: between(strike.random, 10, 300) }),
+  'slow links'(strike) {
+    const max = Math.min(between(strike.random, 50, 900), strike.isConfined ? BEARABLE.delayMs : 900);
+    return degrade(strike, { ...GOOD_LINK, delayMs: { min: 20, max } });
+  },
+  'lossy links'(strike) {
+    const lossPerMille = Math.min(between(strike.random, 10, 300), strike.isConfined ? BEARABLE.lossPerMille : 300);
+    return degrade(strike, { ...GOOD_LINK, lossPerMille });
+  },
 
   'slow disk'(strike) {
     const max = between(strike.random, 20, 900);
@@ -234,9 +218,21 @@ export const FAULTS: Readonly<Record<string, Fault>> = {
     });
     return `up to ${max} ms`;
   },
+  'slow reads'(strike) {
+    const max = between(strike.random, 20, 900);
+    lasting(strike, () => {
+      strike.target.machine.disk.readMs = { min: 5, max };
+    });
+    return `up to ${max} ms`;
+  },
   'hanging disk': (strike) => lasting(strike, () => void strike.conditions.frozen.add(strike.target)),
   'full disk': (strike) => limitSpace(strike, strike.random.int(3000)),
   'nearly full disk': (strike) => limitSpace(strike, 50 * 2 ** 20),
+  'nearly full disks'(strike) {
+    if (strike.isConfined) return false;
+    for (const target of strike.world.hosts.values()) limitSpace({ ...strike, target }, 50 * 2 ** 20);
+    return undefined;
+  },
   'failed sync': (strike) => failCall(strike, true),
   'failed disk call': (strike) => failCall(strike, false),
 };

@@ -46,6 +46,10 @@ export class Host {
   isHeldDown = false;
   /** The program is not wanted: it is removed from its cluster, or waits for an operator. */
   isDisabled = false;
+  /** Up to how long a callback waits for the processor. Above 0, work takes time too: see `busyClock`. */
+  busyMs = 0;
+  /** Called when its program is the first to apply an entry. */
+  onCommit: (() => void) | undefined;
   /** Called when a process has been created, before its program runs. */
   onBoot: ((process: Process) => void) | undefined;
   readonly #program: (process: Process) => void;

@@ -1,5 +1,6 @@
 import { type Detail, Simulation } from '@kontiki/sim';
 import { crc32c, fromLatin1, messageOf, SeededRandom } from '@kontiki/std';
+import { nextIteration } from './next-iteration.js';
 import { type Rule, Violation } from './violation.js';
 
 /** What a packet does at the machine on which it arrives. */
@@ -30,7 +31,7 @@ export class Run {
   violation: Violation | undefined;
 
   constructor(seed: number) {
-    this.simulation = new Simulation({ seed, nextIteration: setImmediate, traceLimit: 0 });
+    this.simulation = new Simulation({ seed, nextIteration, traceLimit: 0 });
   }
 
   get nowMs(): number {

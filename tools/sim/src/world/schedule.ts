@@ -80,6 +80,19 @@ export class Schedule {
     }
   }
 
+  /** Until {@link heal}, `first` is cut off from some others, and needs `second` for a majority, whose disk hangs. */
+  afflictPair(first: Host, second: Host, others: readonly Host[]): void {
+    if (!this.has('pair')) return;
+    const [world, fault, names] = [this.#world, new AbortController(), others.map(({ name }) => name)];
+    world.note('fault', `pair: ${first.name} is cut off from ${names}, and the disk of ${second.name} hangs`);
+    const end = this.conditions.add(() => {
+      world.simulation.network.partition([first.name], names);
+      this.conditions.frozen.add(second);
+    });
+    fault.signal.addEventListener('abort', end);
+    this.#lasting.add(fault);
+  }
+
   /** Ends all faults. */
   heal(): void {
     for (const fault of this.#lasting) fault.abort();
@@ -108,14 +121,17 @@ const STOPPING_KINDS = [
   ...['kill', 'power cut', 'crash in recovery', 'pause', 'isolation', 'one-way cut', 'refused links'],
   ...['hanging disk', 'full disk', 'nearly full disk'],
 ];
-const DELAYING_KINDS = ['flapping links', 'slow links', 'lossy links', 'slow disk'];
+const DELAYING_KINDS = ['flapping links', 'slow links', 'lossy links', 'slow disk', 'slow reads', 'busy processor'];
+
+/** Those that show little unless something else happens while they last. */
+const LASTING_KINDS = ['ambush', 'ambush', 'ambush', 'leader churn', 'leader churn', 'slow reads', 'busy processor'];
 
 /** A few kinds for each run, because faults of one kind hide errors that another one shows. */
 function drawFaults(random: Random, allKinds: readonly string[]): readonly PlannedFault[] {
   const kinds = Array.from({ length: between(random, 1, 6) }, () => pick(random, allKinds));
   const longestMs = pick(random, [1500, 4000, 8000]);
   const times = Array.from({ length: pick(random, [2, 5, 10, 20]) }, () => random.int(CHAOS_MS));
-  return times
+  const planned = times
     .sort((a, b) => a - b)
     .map((atMs, i) => ({
       id: `f${i}`,
@@ -123,4 +139,9 @@ function drawFaults(random: Random, allKinds: readonly string[]): readonly Plann
       atMs,
       lastsMs: random.int(chance(random, 400) ? longestMs / 10 : longestMs),
     }));
+  const lasting = { id: `f${times.length}`, kind: pick(random, LASTING_KINDS), atMs: 0, lastsMs: CHAOS_MS };
+  if (chance(random, 500)) planned.push(lasting);
+  // The next phase then begins with an alarm.
+  const last = { id: `f${planned.length}`, kind: 'nearly full disks', atMs: CHAOS_MS - 3000, lastsMs: 3000 };
+  return chance(random, 80) ? [...planned, last] : planned;
 }

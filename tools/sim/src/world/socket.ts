@@ -170,13 +170,13 @@ export class Socket<Message = unknown> {
   }
 
   #read(): void {
-    const { life } = this.#process;
+    const { life, host } = this.#process;
     if (this.#isReadScheduled) return;
     if (life.pausedMs > 0) {
       this.#isReadScheduled = true;
-      // After the timers that are due, as in Node's event loop.
+      // After the timers that are due, as in Node's event loop, and the sockets in any order.
       life.after(0, () =>
-        life.after(0, () => {
+        life.after(host.random.int(100) / 1000, () => {
           this.#isReadScheduled = false;
           this.#read();
         }),

@@ -5,6 +5,7 @@ export type Rule =
   | 'one vote per term'
   | 'log matching'
   | 'leader completeness'
+  | 'commit rule'
   | 'state machine safety'
   | 'durable before visible'
   | 'durable after restart'
@@ -19,6 +20,7 @@ export type Rule =
   | 'exact restore'
   // The cluster.
   | 'one cluster'
+  | 'promotion'
   | 'equal members'
   | 'no crash'
   // Liveness.

@@ -86,6 +86,16 @@ it('reports an entry that is applied before it is durable, or is lost afterwards
   expect(broken).toEqual(['durable before visible', 'durable after restart']);
 });
 
+it('reports an entry that is committed by its copies in a later term', async () => {
+  await start(1n, []).append({ entries: [entry(1, 2), entry(2, 4)], mustSync: true });
+  start(2n, [entry(1, 2), entry(2, 4)], 4);
+  for (const index of [1, 2]) {
+    checks.sent(2n, { type: 'appendReply', from: 2n, to: 1n, term: 4, index, reject: false } as Message);
+    checks.commits(entry(1, 2), 3);
+    expect(broken).toEqual(['commit rule']);
+  }
+});
+
 it('reports members that apply different entries, or skip one', () => {
   checks.applied(1n, entry(1, 1), 1);
   checks.applied(2n, entry(1, 1), 1);

@@ -1,6 +1,7 @@
 import type { Entry, LogWriter, Message, NodeId, RecoveredLog } from '@kontiki/raft';
 import type { ProcessLifetime } from '@kontiki/sim';
 import type { World } from '../../world/world.js';
+import { CommitRule } from './commit-rule.js';
 import { CommittedLog } from './committed-log.js';
 import { DurableBeforeVisible } from './durable-before-visible.js';
 import { ElectionSafety } from './election-safety.js';
@@ -12,11 +13,14 @@ import { OneVotePerTerm } from './one-vote-per-term.js';
 /** The properties of raft, checked at every write, message and applied entry of every member. */
 export class RaftChecks {
   readonly committed: CommittedLog = new CommittedLog();
+  /** Called when a member begins to write an entry, for workloads that race with it. */
+  onWrite: (entry: Entry) => void = () => {};
   readonly #world: Pick<World, 'guard'>;
   readonly #mirrors = new Map<NodeId, LogMirror>();
   readonly #election = new ElectionSafety();
   readonly #votes = new OneVotePerTerm();
   readonly #durable = new DurableBeforeVisible();
+  readonly #commitRule = new CommitRule();
   readonly #matching = new LogMatching();
   readonly #completeness = new LeaderCompleteness(this.committed);
 
@@ -34,6 +38,8 @@ export class RaftChecks {
       append: async (batch) => {
         if (life.alive) {
           mirror.write(batch);
+          this.#commitRule.wrote(batch);
+          for (const entry of batch.entries) this.onWrite(entry);
           this.#world.guard('log matching', () => this.#matching.wrote(id, batch, mirror));
         }
         await writer.append(batch);
@@ -44,6 +50,7 @@ export class RaftChecks {
 
   sent(id: NodeId, message: Message): void {
     const mirror = this.#mirrors.get(id)!;
+    this.#commitRule.sent(message);
     this.#world.guard('one vote per term', () => this.#votes.sent(message, mirror));
     this.#world.guard('durable before visible', () => this.#durable.sent(message, mirror));
   }
@@ -51,6 +58,16 @@ export class RaftChecks {
   leads(id: NodeId, term: number): void {
     this.#world.guard('election safety', () => this.#election.leads(id, term));
     this.#world.guard('leader completeness', () => this.#completeness.leads(id, term, this.#mirrors.get(id)!));
+  }
+
+  /** The last index in the log of a member. */
+  lastOf(id: NodeId): number {
+    return this.#mirrors.get(id)?.written.last ?? 0;
+  }
+
+  /** An entry is applied for the first time. @param voters  no more than the cluster has had */
+  commits(entry: Entry, voters: number): void {
+    this.#world.guard('commit rule', () => this.#commitRule.commits(entry, voters));
   }
 
   /** Called before the entry has any effect. */
