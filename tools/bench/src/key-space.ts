@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Client, Reply } from '@kontiki-tools/harness';
-import type { BenchServer } from './server.js';
+import type { BenchTarget } from './bench-target.js';
 
 /** The number of keys. A power of ten, so that any digits in a key's place are a valid key. */
 export const KEY_SPACE = 10_000;
@@ -32,7 +32,10 @@ export function randomKey(): number {
  * Puts every key, in few large transactions, so that every key's revision has the same encoded length. Kine accepts only
  * single puts, and takes many at once longer than one after another.
  */
-export async function fillKeySpace({ client, contestant }: BenchServer, valueBytes = VALUE_BYTES): Promise<void> {
+export async function fillKeySpace(
+  { client, contestant }: { readonly client: Client; readonly contestant: BenchTarget },
+  valueBytes = VALUE_BYTES,
+): Promise<void> {
   for (let first = 0; first < KEY_SPACE; first += FILL_BATCH) {
     const puts = Array.from({ length: FILL_BATCH }, (_, i) => ({
       key: keyOf(first + i),

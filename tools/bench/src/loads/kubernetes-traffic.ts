@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { ApiServer, type StoredObject } from '../client/api-server.js';
 import { answered, randomValue, revisionOf } from '../key-space.js';
 import type { Load, LoadContext, Outcome, PreparedLoad } from '../load.js';
 import { percentile } from '../spread.js';
+import { ApiServer, type StoredObject } from './api-server.js';
 
 export interface KubernetesCluster {
   readonly members: number;

@@ -1,7 +1,7 @@
-import { guardedPut, revisionOfSuccess } from '../loads/conditional-update.js';
+import { UnaryCalls } from '../client/calls.js';
+import type { Target } from '../client/connection.js';
 import { Watchers } from '../streams/watchers.js';
-import { UnaryCalls } from './calls.js';
-import type { Target } from './connection.js';
+import { guardedPut, revisionOfSuccess } from './conditional-update.js';
 
 const RESOURCES = ['leases', 'pods', 'events'];
 
