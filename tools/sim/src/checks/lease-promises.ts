@@ -7,14 +7,14 @@ export type LeaseCallEnd = (ttlSeconds: number) => void;
 
 /** A lease lasts for its TTL from the moment at which a confirmed grant or renewal was sent, unless it is revoked. */
 export class LeasePromises {
-  readonly #world: Pick<World, 'fail' | 'nowMs'>;
+  readonly #world: Pick<World, 'fail' | 'nowMs' | 'counts'>;
   /** The share of a TTL that holds although clocks drift. */
   readonly #share: number;
   readonly #promisedUntilMs = new Map<bigint, number>();
   readonly #endedMs = new Map<bigint, number>();
   readonly #revoked = new Set<bigint>();
 
-  constructor(world: Pick<World, 'fail' | 'nowMs'>, model: StoreModel, share: number) {
+  constructor(world: Pick<World, 'fail' | 'nowMs' | 'counts'>, model: StoreModel, share: number) {
     this.#world = world;
     this.#share = share;
     // A grant that is repeated after the end of the lease makes a new one.
@@ -38,7 +38,7 @@ export class LeasePromises {
       if (ttlSeconds <= 0) return this.reportedGone(id, sentMs);
       if (wasGone && this.#endedMs.has(id))
         this.#world.fail('leases', `a renewal of lease ${id} is confirmed that was sent after its end`);
-      const untilMs = sentMs + ttlSeconds * 1000 * this.#share - MAX_LEAD_MS;
+      const untilMs = sentMs + ttlSeconds * 1000 * this.#share;
       this.#promisedUntilMs.set(id, Math.max(untilMs, this.#promisedUntilMs.get(id) ?? 0));
       const endedMs = this.#endedMs.get(id);
       if (endedMs !== undefined) this.#check(id, endedMs);
@@ -47,13 +47,18 @@ export class LeasePromises {
 
   /** A member has said that the lease does not exist, to a call that was sent at that time. */
   reportedGone(id: bigint, sentMs: number): void {
-    const promisedUntilMs = this.#promisedUntilMs.get(id) ?? 0;
+    const promisedUntilMs = this.#safeUntilMs(id);
     if (this.#revoked.has(id) || this.#world.nowMs >= promisedUntilMs) return;
     this.#world.fail('leases', `lease ${id} is said to be gone ${Math.ceil(promisedUntilMs - sentMs)} ms early`);
   }
 
+  /** The clock of a busy member runs ahead, so it may end a lease that much earlier. */
+  #safeUntilMs(id: bigint): number {
+    return (this.#promisedUntilMs.get(id) ?? 0) - (this.#world.counts.has('fault busy processor') ? MAX_LEAD_MS : 0);
+  }
+
   #check(id: bigint, endedMs: number): void {
-    const earlyMs = (this.#promisedUntilMs.get(id) ?? 0) - endedMs;
+    const earlyMs = this.#safeUntilMs(id) - endedMs;
     if (earlyMs <= 0 || this.#revoked.has(id)) return;
     this.#world.fail('leases', `lease ${id} has ended ${Math.ceil(earlyMs)} ms before its holder expected it`);
   }

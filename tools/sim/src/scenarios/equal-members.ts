@@ -19,13 +19,18 @@ export async function readEverywhere(user: User): Promise<void> {
     };
     while ((await attempt(serve())) === undefined) await user.think(200);
   }
-  await attempt(checkUsage(user, client));
+  await checkUsage(user, client);
 }
 
 async function checkUsage(user: User, client: Client): Promise<void> {
   const { world, checks } = user.cluster;
   const request = { separator: fromLatin1('/') };
-  const { header, entries } = await call(client, kontiki.UsageDefinition.methods.measure, request, user.anyVoter());
+  let response: kontiki.MeasureUsageResponse | undefined;
+  const { measure } = kontiki.UsageDefinition.methods;
+  while ((response = await attempt(call(client, measure, request, user.anyVoter()))) === undefined) {
+    await user.think(200);
+  }
+  const { header, entries } = response;
   const found = entries.reduce((sum, { current }) => sum + (current?.count ?? 0), 0);
   const { length } = checks.model.keys.read({ start: '', end: '\uffff' }, header!.revision);
   if (found !== length)

@@ -20,8 +20,6 @@ export interface Strike {
 export type Fault = (strike: Strike) => string | false | undefined;
 
 const PAUSE_STEP_MS = 50;
-/** A leader stays in office behind bad links. Beyond these, a login and a write take longer than a client waits. */
-const BEARABLE = { delayMs: 600, lossPerMille: 150 };
 
 /** Applies a condition until the fault is over. */
 function lasting({ conditions, signal }: Strike, condition: () => void): undefined {
@@ -202,14 +200,9 @@ export const MACHINE_FAULTS: Readonly<Record<string, Fault>> = {
     });
     return `to ${names(others)}`;
   },
-  'slow links'(strike) {
-    const max = Math.min(between(strike.random, 50, 900), strike.isConfined ? BEARABLE.delayMs : 900);
-    return degrade(strike, { ...GOOD_LINK, delayMs: { min: 20, max } });
-  },
-  'lossy links'(strike) {
-    const lossPerMille = Math.min(between(strike.random, 10, 300), strike.isConfined ? BEARABLE.lossPerMille : 300);
-    return degrade(strike, { ...GOOD_LINK, lossPerMille });
-  },
+  'slow links': (strike) =>
+    degrade(strike, { ...GOOD_LINK, delayMs: { min: 20, max: between(strike.random, 50, 900) } }),
+  'lossy links': (strike) => degrade(strike, { ...GOOD_LINK, lossPerMille: between(strike.random, 10, 300) }),
 
   'slow disk'(strike) {
     const max = between(strike.random, 20, 900);
