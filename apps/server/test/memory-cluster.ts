@@ -34,6 +34,8 @@ export class MemoryMember {
   readonly name: string;
   readonly disk: MemoryFileSystem = new MemoryFileSystem();
   readonly peerUrl: string;
+  /** The peer URLs at which this member cannot ask for a status. */
+  readonly unreachable: Set<string> = new Set();
   readonly #flags: readonly string[];
   readonly #byId: Map<bigint, MemoryMember>;
   readonly #founder: () => MemoryMember;
@@ -92,10 +94,13 @@ export class MemoryMember {
             (member) => urls.includes(member.peerUrl) && member.running.consensus.isReadReplica,
           ),
         }),
-        status: async (urls) =>
-          memberStatusOf([...this.#byId.values()].findLast(({ peerUrl }) => urls.includes(peerUrl))!.running),
+        status: async (urls) => {
+          if (urls.some((url) => this.unreachable.has(url))) throw new Error('no route');
+          return memberStatusOf([...this.#byId.values()].findLast(({ peerUrl }) => urls.includes(peerUrl))!.running);
+        },
         // As a member that is cut off.
         hashKv: () => new Promise(() => {}),
+        reachesMajority: async () => false,
         isDowngrading: async () => false,
       },
     });

@@ -7,7 +7,7 @@ import { flushAppends, maybeCommit, sendSnapshots } from './core/replicate.js';
 import { State, type StateOptions } from './core/state.js';
 import { step } from './core/step.js';
 import { tick } from './core/tick.js';
-import { transferLeadership } from './core/transfer.js';
+import { stepDown, transferLeadership } from './core/transfer.js';
 import { RaftError } from './errors.js';
 import type { MembershipChange } from './membership/change.js';
 import { encodeChange } from './membership/codec.js';
@@ -119,6 +119,11 @@ export class RawNode {
     const { role, leader, term, outbox } = this.#state;
     if (role === 'leader') transferLeadership(this.#state, target);
     else if (leader !== NO_NODE) outbox.send({ type: 'transferLeader', from: target, to: leader, term });
+  }
+
+  /** Gives up leadership without naming a successor; the others elect one after an election timeout. Only a leader does. */
+  stepDown(): void {
+    if (this.#state.role === 'leader') stepDown(this.#state);
   }
 
   /** Messages to `id` are being lost: probes it instead of sending further entries. */

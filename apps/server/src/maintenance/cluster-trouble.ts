@@ -6,7 +6,8 @@ export interface ClusterTroubleOptions {
   readonly own: Pick<Trouble, 'kinds'>;
   readonly membership: Pick<Membership, 'member' | 'voters'>;
   /** Requests the trouble of another member. Must settle; rejects if it does not respond. */
-  request(member: Member): Promise<readonly string[]>;
+  request(member: Member, timeoutMs: number): Promise<readonly string[]>;
+  readonly electionMs: number;
 }
 
 /** Whether a majority of the voters is free of a trouble. `unknown`: that depends on some that do not respond. */
@@ -24,11 +25,11 @@ export class ClusterTrouble {
    * @returns the kinds of trouble of a member, to which later releases may add; empty if it is healthy, `undefined` if
    *   it does not respond or is no member
    */
-  async of(id: bigint): Promise<readonly string[] | undefined> {
+  async of(id: bigint, timeoutMs: number = this.#options.electionMs): Promise<readonly string[] | undefined> {
     const { memberId, own, membership, request } = this.#options;
     if (id === memberId) return own.kinds;
     const member = membership.member(id);
-    return member && request(member).catch(() => undefined);
+    return member && request(member, timeoutMs).catch(() => undefined);
   }
 
   /** Whether a member responds and reports no trouble. */
@@ -41,6 +42,15 @@ export class ClusterTrouble {
     const ids = this.#options.membership.voters().map(({ id }) => id);
     const areHealthy = await Promise.all(ids.map((id) => this.isHealthy(id)));
     return ids.filter((_, i) => !areHealthy[i]);
+  }
+
+  /** Whether a majority of the voters reports no trouble within an eighth of an election timeout, apart from one. */
+  async reachesMajorityWithout(excluded: bigint): Promise<boolean> {
+    const { membership, electionMs } = this.#options;
+    const voters = membership.voters();
+    const others = voters.filter(({ id }) => id !== excluded);
+    const reports = await Promise.all(others.map(({ id }) => this.of(id, electionMs / 8)));
+    return reports.filter((kinds) => kinds?.length === 0).length > voters.length / 2;
   }
 
   /** Asks all voters. Learners and read replicas do not count. */

@@ -28,8 +28,8 @@ const INTERVAL_MS = 1000;
 
 /**
  * Ends alarms that their member cannot end itself: all of a removed member, and, while a majority has space, NOSPACE of
- * one that does not respond or cannot follow the log. If that one returns and still has a reason, it raises the alarm
- * again.
+ * one that does not respond, cannot follow the log, or is low on space and may not reach those that have some. If that
+ * one still has a reason, it raises the alarm again.
  */
 export function orphanedAlarms(options: OrphanedAlarmsOptions): LeaderTask {
   const { consensus, alarms, membership, clusterTrouble, database, quota, recoversFromNoSpace, clock, logger } =
@@ -39,10 +39,11 @@ export function orphanedAlarms(options: OrphanedAlarmsOptions): LeaderTask {
     // An id that never was a member's is an operator's choice.
     if (alarm !== NOSPACE || !recoversFromNoSpace || membership.member(memberID) === undefined) return undefined;
     if (!isClearlyBelowQuota(database.sizeBytes(), quota.limitBytes)) return undefined;
-    const responds = (await clusterTrouble.of(memberID))?.includes('disk_stall') === false;
-    if (responds && (await options.keepsUp(memberID))) return undefined;
+    const kinds = await clusterTrouble.of(memberID);
+    const canDecide = kinds !== undefined && !kinds.includes('disk_stall') && !kinds.includes('low_space');
+    if (canDecide && (await options.keepsUp(memberID))) return undefined;
     const hasSpace = (await clusterTrouble.majority('low_space')) === 'healthy';
-    return hasSpace ? 'the member does not respond or is behind, and a majority has space' : undefined;
+    return hasSpace ? 'a majority of the voters has space' : undefined;
   };
   return new PeriodicLeaderTask({
     clock,

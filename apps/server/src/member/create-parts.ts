@@ -74,7 +74,8 @@ export function createParts(context: StartContext, inputs: Inputs): CreatedParts
     memberId,
     own: trouble,
     membership,
-    request: async ({ peerUrls }) => (await remote.status(peerUrls, options.member.electionMs)).trouble ?? [],
+    request: async ({ peerUrls }, timeoutMs) => (await remote.status(peerUrls, timeoutMs)).trouble ?? [],
+    electionMs: options.member.electionMs,
   });
   const member: MemberParts = {
     ...{ consensus, store, leases, auth, membership, alarms, database, snapshots, quota, trouble, clusterTrouble },

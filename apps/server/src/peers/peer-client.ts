@@ -5,6 +5,7 @@ import { type Condition, ServerError } from '../errors.js';
 import type { RejoinReadiness } from '../membership/rebuilds.js';
 import { CORRUPT_PATH } from './corruption-report.js';
 import { decodeTtls, encodeIds, LEASE_BATCH_PATH } from './lease-batch.js';
+import { MAJORITY_PATH } from './majority.js';
 import type { PeerHttpPort, PeerHttpRequest, PeerHttpResponse } from './peer-http-client.js';
 import { PeerRequestError } from './peer-request-error.js';
 import { parseRemoval, REJOIN_PATH, REMOVAL_PATH } from './rebuild-requests.js';
@@ -109,6 +110,12 @@ export class PeerClient {
     const status = parseStatus(objectIn(response));
     if (status === undefined) throw malformed(response, 'no status');
     return status;
+  }
+
+  /** Asks whether a member quickly reaches a healthy majority of the voters, not counting `without`. */
+  async reachesMajority(peerUrls: readonly string[], without: bigint, timeoutMs: number): Promise<boolean> {
+    const response = await this.#get(peerUrls, `${MAJORITY_PATH}?without=${hexId(without)}`, timeoutMs, MAX_BYTES);
+    return objectIn(response)['isReachable'] === true;
   }
 
   /** Requests what has become of a removed member. @returns `undefined` if the asked one does not know rebuilds */

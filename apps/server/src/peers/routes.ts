@@ -5,6 +5,7 @@ import { CORRUPT_PATH, corruptionReportHandler } from './corruption-report.js';
 import { hashKvHandler } from './hashkv.js';
 import { LEASE_BATCH_PATH, leaseBatchHandler } from './lease-batch.js';
 import { leaseHandlers } from './lease-requests.js';
+import { MAJORITY_PATH, majorityHandler } from './majority.js';
 import { membersHandler } from './members.js';
 import { PROMOTE_PATH, promoteHandler } from './promote.js';
 import { rebuildHandlers } from './rebuild-requests.js';
@@ -13,7 +14,15 @@ import { memberStatusOf, STATUS_PATH, statusHandler } from './status.js';
 /** What other members request of this one beside raft messages and `/version`. */
 export function peerApiRoutes(
   member: Parts<
-    'consensus' | 'store' | 'membership' | 'database' | 'trouble' | 'rejoinReadiness' | 'renewals' | 'members'
+    | 'consensus'
+    | 'store'
+    | 'membership'
+    | 'database'
+    | 'trouble'
+    | 'clusterTrouble'
+    | 'rejoinReadiness'
+    | 'renewals'
+    | 'members'
   >,
 ): Routes {
   const { consensus, membership } = member;
@@ -21,6 +30,7 @@ export function peerApiRoutes(
   return new Map<string, HttpHandler>([
     ['/members', membersHandler({ clusterId, membership })],
     [STATUS_PATH, statusHandler(clusterId, () => memberStatusOf(member))],
+    [MAJORITY_PATH, majorityHandler(clusterId, (id) => member.clusterTrouble.reachesMajorityWithout(id))],
     ['/downgrade/enabled', downgradeHandler({ clusterId, membership, readBarrier: () => consensus.readBarrier() })],
     [PROMOTE_PATH, promoteHandler({ clusterId, promote: (id) => member.members.promoteAsLeader(id) })],
     [

@@ -100,6 +100,14 @@ it('the alarm of a member whose disk is too full to learn of it ends', async () 
   await leave(full, 500 * MIB);
 });
 
+it('the alarm of a member ends although it does not reach the majority that has space', async () => {
+  const [leader, other, low] = await startVoters(3);
+  low.unreachable.add(other.peerUrl);
+  await leave(low, 50 * MIB);
+  await leader.running.consensus.raiseAlarm(low.running.consensus.memberId, NOSPACE);
+  await acceptsWrites(other);
+});
+
 it('a read replica with a smaller quota than the voters raises no alarm', async () => {
   const [leader] = await startVoters(1);
   const replica = await addReplica(leader, ['--quota-backend-bytes=20000']);

@@ -2,6 +2,7 @@ import type { Progress } from '../progress/progress.js';
 import { isVoter } from '../quorum/joint.js';
 import { NO_NODE, type NodeId } from '../types.js';
 import { markDue } from './replicate.js';
+import { becomeFollower } from './roles.js';
 import type { State } from './state.js';
 
 /** Transfers leadership to `target` once its log is complete (dissertation §3.10); rejects proposals until then. */
@@ -12,6 +13,12 @@ export function transferLeadership(state: State, target: NodeId): void {
   // After one election timeout `tick` cancels the transfer.
   state.electionElapsed = 0;
   if (!finishTransfer(state, target, progress)) markDue(progress, 'append');
+}
+
+/** Ends this member's leadership. It waits two election timeouts longer than the others, so that one of them succeeds it. */
+export function stepDown(state: State): void {
+  becomeFollower(state, state.term, NO_NODE);
+  state.electionTimeout += 2 * state.options.electionTicks;
 }
 
 /** Asks the target to campaign if its log is complete. */

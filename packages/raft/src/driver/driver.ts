@@ -222,6 +222,11 @@ export class RaftDriver<Outcome> {
     this.#deliver(() => this.#node.transferLeadership(target));
   }
 
+  /** Gives up leadership, if this member leads. The others elect a successor after an election timeout. */
+  stepDown(): void {
+    this.#deliver(() => this.#node.stepDown());
+  }
+
   /** For the transport: messages to `id` are being lost. */
   reportUnreachable(id: NodeId): void {
     this.#deliver(() => this.#node.reportUnreachable(id));

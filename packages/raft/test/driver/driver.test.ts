@@ -244,6 +244,21 @@ describe('three voters', () => {
     expect(await outcome).toBe(3);
   });
 
+  it('a leader that steps down is succeeded by another member', async () => {
+    const cluster = new DriverCluster(3);
+    const roles = () => [1n, 2n, 3n].map((id) => cluster.host(id).driver.status().role);
+    await cluster.elect(1n);
+    cluster.host(1n).driver.stepDown();
+    await cluster.settle();
+    expect(roles()).toEqual(['follower', 'follower', 'follower']);
+    for (let tick = 0; tick < 200 && !roles().includes('leader'); tick++) {
+      // Its clock is ahead, as if its last heartbeat had been on its way for long.
+      for (const id of tick < 10 ? [1n] : [1n, 2n, 3n]) cluster.host(id).clock.advanceSync(TICK_MS);
+      await cluster.settle();
+    }
+    expect(roles().indexOf('leader')).toBeGreaterThan(0);
+  });
+
   it('a proposal for one term never reaches another leader or term', async () => {
     const cluster = new DriverCluster(3);
     await cluster.elect(1n);

@@ -92,6 +92,7 @@ export class Schedule {
     }
     if (random.int(200) === 0)
       this.someMember(({ node }) => node.transferLeadership(this.pick([...network.members.keys()])));
+    if (random.int(200) === 0) this.someMember(({ node }) => node.stepDown());
     // Whether correct or not, the report may only cause an election.
     if (random.int(200) === 0) this.someMember(({ node }) => node.reportGone(this.pick([...network.members.keys()])));
     for (const member of network.running) member.pump();

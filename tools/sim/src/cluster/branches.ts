@@ -10,6 +10,10 @@ export const BRANCHES: ReadonlyMap<string, string> = new Map([
   ['no majority of the voters has space on its disk: writes are rejected until one has', 'NOSPACE raised'],
   ['there is space again: the alarm NOSPACE has ended', 'NOSPACE ended'],
   ['this leader is in trouble, and hands over to another member', 'hand-over in trouble'],
+  [
+    'this leader steps down: its links are slow, and those between the other members are not',
+    'step-down for slow links',
+  ],
   ['leadership transfer before stopping', 'hand-over before a stop'],
   ['lease expiry was delayed; all deadlines were extended by the delay', 'lease expiry delayed'],
   ['promoted a learner that has caught up', 'learner promoted unasked'],

@@ -64,6 +64,7 @@ export function openMember(options: ServerOptions, surroundings: Surroundings): 
     members: unreachable,
     version: unreachable,
     status: unreachable,
+    reachesMajority: unreachable,
     isDowngrading: unreachable,
     renewLease: unreachable,
     renewLeases: unreachable,

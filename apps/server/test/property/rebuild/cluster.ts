@@ -206,6 +206,7 @@ export class Machine {
         const { isReadReplica } = consensus;
         return { server: ETCD_VERSION, cluster: membership.clusterVersion ?? '3.7.0', isReadReplica };
       },
+      reachesMajority: async () => false,
       isDowngrading: async (urls) => (await at(urls)).membership.downgrade.enabled,
       status: async (urls) => memberStatusOf(await at(urls)),
       removal: async (urls, id) => removalOf((await at(urls)).membership, id),
