@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
-import { createServer as createTlsServer } from 'node:tls';
+import { createServer as createTlsServer, type TLSSocket } from 'node:tls';
 import { type Clock, type Logger, noopLogger, type Random } from '@kontiki/std';
 import { systemClock, systemRandom } from '@kontiki/std/node';
 import type { Transport } from '../driver/ports.js';
@@ -79,6 +79,8 @@ export class TcpTransport implements Transport {
   readonly #logger: Logger;
   readonly #server: Server;
   readonly #links = new Map<NodeId, PeerLink>();
+  /** All connections from others, also those whose TLS handshake has not ended. */
+  readonly #connections = new Set<Socket>();
   /** Accepted connections, with the member that has introduced itself. */
   readonly #sockets = new Map<Socket, NodeId | undefined>();
   /** Peers to which a snapshot is being sent. */
@@ -100,6 +102,7 @@ export class TcpTransport implements Transport {
             key: pem(tls.key),
             requestCert: true,
             rejectUnauthorized: true,
+            handshakeTimeout: ACCEPT_MS,
           });
     server.listen({ host, port });
     await once(server, 'listening');
@@ -114,7 +117,13 @@ export class TcpTransport implements Transport {
     this.#server = server;
     this.address = address;
     server.on(options.tls === undefined ? 'connection' : 'secureConnection', (socket: Socket) => this.#accept(socket));
-    server.on('tlsClientError', (error: Error, socket: Socket) => this.#warn(socket, 'unknown', error.message));
+    server.on('connection', (socket: Socket) => {
+      this.#connections.add(socket.on('close', () => this.#connections.delete(socket)));
+    });
+    server.on('tlsClientError', (error: Error, socket: TLSSocket) => {
+      this.#warn(socket, 'unknown', handshakeProblem(error, socket));
+      socket.destroy();
+    });
     // Such as too many open files: the connection is lost, its peer will try again.
     server.on('error', (error) => this.#logger.warn('cannot accept a connection', { error: String(error) }));
   }
@@ -195,7 +204,7 @@ export class TcpTransport implements Transport {
     this.#receiver = undefined;
     for (const id of [...this.#links.keys()]) this.disconnect(id);
     const closed = new Promise<void>((resolve) => this.#server.close(() => resolve()));
-    for (const socket of this.#sockets.keys()) socket.destroy();
+    for (const socket of [...this.#sockets.keys(), ...this.#connections]) socket.destroy();
     await closed;
   }
 
@@ -308,9 +317,20 @@ export class TcpTransport implements Transport {
   }
 
   #warn(socket: Socket, peer: string, problem: string): void {
-    const { remoteAddress = '', remotePort = 0 } = socket;
-    this.#logger.warn('refused a peer', { peer, address: formatAddress(remoteAddress, remotePort), problem });
+    if (this.#closing.signal.aborted) return;
+    // A socket that is closed has none.
+    const { remoteAddress, remotePort = 0 } = socket;
+    const address = remoteAddress === undefined ? 'unknown' : formatAddress(remoteAddress, remotePort);
+    this.#logger.warn('refused a peer', { peer, address, problem });
   }
+}
+
+/** Whichever side rejects a certificate, Node reports only that the connection has ended. */
+function handshakeProblem(error: NodeJS.ErrnoException, { authorizationError }: TLSSocket): string {
+  if (authorizationError) return `its certificate is not accepted: ${authorizationError}`;
+  return error.code === 'ECONNRESET'
+    ? "it has ended the TLS handshake; it may not accept this member's certificate"
+    : error.message;
 }
 
 /** Throws RaftError INVALID_MESSAGE if the message is not from the peer that sent it. */

@@ -1,11 +1,10 @@
+import { once } from 'node:events';
+import { connect } from 'node:net';
 import type { Logger } from '@kontiki/std';
 import { Authority } from '@kontiki-tools/harness';
-import { afterEach, expect, it } from 'vitest';
-import type { TransportTls } from '../../src/node/index.js';
+import { expect, it, onTestFinished } from 'vitest';
+import { TcpTransport, type TransportTls } from '../../src/node/index.js';
 import { encode, TestCluster } from './test-cluster.js';
-
-let cluster: TestCluster;
-afterEach(() => cluster.close());
 
 async function tlsOf(authority: Authority): Promise<TransportTls> {
   const { cert, key } = await authority.issue({ addresses: ['127.0.0.1'] });
@@ -14,7 +13,8 @@ async function tlsOf(authority: Authority): Promise<TransportTls> {
 
 it('connects members with certificates of one authority, and names one that has another', async () => {
   const authority = await Authority.create('members');
-  cluster = await TestCluster.create(3);
+  const cluster = await TestCluster.create(3);
+  onTestFinished(() => cluster.close());
   const refused: unknown[] = [];
   const logger: Logger = {
     debug() {},
@@ -27,10 +27,21 @@ it('connects members with certificates of one authority, and names one that has 
   const third = await cluster.start(3n, { tls: await tlsOf(await Authority.create('strangers')), timeoutMs: 50 });
   expect(await first.node.propose(encode('with TLS'))).toBe(1);
   await expect(third.node.propose(encode('without'))).rejects.toMatchObject({ code: 'NO_LEADER' });
-  expect(refused).toContainEqual(
-    expect.objectContaining({
-      address: expect.stringContaining('127.0.0.1'),
-      problem: expect.stringMatching(/certificate|unknown ca/i),
-    }),
-  );
+  const about = (message: string, address: unknown) =>
+    expect.objectContaining({ message, address, problem: expect.stringMatching(/certificate/) });
+  // Each side finds out at its next attempt to connect.
+  await expect
+    .poll(() => refused)
+    .toContainEqual(about('no connection to a peer', expect.stringContaining('127.0.0.1')));
+  await expect.poll(() => refused).toContainEqual(about('refused a peer', expect.any(String)));
+});
+
+it('closes although a TLS handshake has not ended', async () => {
+  const tls = await tlsOf(await Authority.create('members'));
+  const transport = await TcpTransport.listen({ id: 1n, listen: '127.0.0.1:0', tls });
+  const silent = connect(Number(transport.address.split(':')[1]), '127.0.0.1').on('error', () => {});
+  await once(silent, 'connect');
+  await new Promise(setImmediate);
+  await Promise.all([transport.close(), new Promise((resolve) => silent.on('close', resolve))]);
+  expect(silent.destroyed).toBe(true);
 });
