@@ -32,7 +32,7 @@ export class HistoryHashes {
   }
 
   /** See `MvccStore.hash`. */
-  async hash(requested: number): Promise<HistoryHash> {
+  async hash(requested: number, compacting: boolean): Promise<HistoryHash> {
     const { assertOpen, clock, hashSeconds } = this.#options;
     assertOpen();
     checkRevision(requested);
@@ -43,7 +43,7 @@ export class HistoryHashes {
     const { compactedRevision } = state.versions;
     if (requested > 0 && requested < compactedRevision) throw compactedError(requested, compactedRevision);
     if (requested > revision) throw futureRevisionError(requested, revision);
-    const job = this.#createJob(state, requested === 0 ? revision : requested, false, assertOpen);
+    const job = this.#createJob(state, requested === 0 ? revision : requested, compacting, assertOpen);
     const startedMs = clock.monotonic();
     const hash = await state.whileReading(() => state.compactor.whileSuspended(() => hashHistory(job)));
     hashSeconds.observe((clock.monotonic() - startedMs) / 1000);

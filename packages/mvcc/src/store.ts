@@ -222,9 +222,11 @@ export class MvccStore implements AsyncClosable {
    * Computes etcd's HashKV: members with the same history up to `revision` and the same compacted revision have the same hash, whatever the
    * progress of their compactions.
    * @param revision  0: the current one. Rejects with `COMPACTED`, `FUTURE_REVISION`.
+   * @param options.asCompaction  the hash that a compaction at `revision` stores, and returns from then on. As in etcd, it
+   *   differs if that revision deletes the last key.
    */
-  hash(revision = 0): Promise<HistoryHash> {
-    return this.#hashes.hash(revision);
+  hash(revision = 0, options: { readonly asCompaction?: boolean } = {}): Promise<HistoryHash> {
+    return this.#hashes.hash(revision, options.asCompaction === true);
   }
 
   /** Throws `EMPTY_RANGE`. A compacted start revision is reported by the first batch; only a negative one throws `COMPACTED`. */

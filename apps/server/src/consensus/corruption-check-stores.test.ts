@@ -6,6 +6,7 @@ import { ManualClock } from '@kontiki/std/testing';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { CorruptionCheck } from '../maintenance/corruption-check.js';
+import { DataComparer } from '../maintenance/data-comparer.js';
 
 type Change =
   | { readonly kind: 'put'; readonly key: string; readonly value: number }
@@ -87,9 +88,9 @@ async function compared(
       reportCorrupt: async (id) => void alarms.push(id),
       hasClusterAlarm: () => false,
       endClusterAlarm: async () => {},
-      hash: async (revision) => {
+      hash: async (revision, how) => {
         moveOn();
-        return leader.hash(revision);
+        return leader.hash(revision, how);
       },
       peerHash: async (id, revision) => {
         moveOn();
@@ -124,6 +125,29 @@ it('reports no corruption while members lag behind each other and compact', asyn
     }),
     { numRuns: 40 },
   );
+});
+
+it('reports no corruption if the others have compacted at the deletion of the last key, and this one has not', async () => {
+  const members = await Promise.all([0, 1, 2].map(() => Replica.open([])));
+  for (const [i, { store }] of members.entries()) {
+    await store.compact(store.put('a', Uint8Array.of(1)).revision).done;
+    store.deleteRange(single('a'));
+    if (i > 0) await store.compact(store.revision).done;
+  }
+  const comparer = new DataComparer({
+    clock: new ManualClock(),
+    logger: noopLogger,
+    memberId: 0n,
+    peers: () => [1n, 2n],
+    voters: () => [0n, 1n, 2n],
+    hash: (revision, how) => members[0]!.store.hash(revision, how),
+    peerHash: async (id, revision) => ({ ...(await members[Number(id)]!.store.hash(revision)), revision }),
+    isKnownCorrupt: async () => false,
+    barrier: async () => {},
+    revision: () => 3,
+  });
+  expect(await comparer.compareHistory()).toMatchObject({ sound: [0n, 1n, 2n], corrupt: [] });
+  for (const one of members) await one.close();
 });
 
 it('finds a single value that differs on one member', async () => {

@@ -92,10 +92,12 @@ describe('before serving', () => {
     await named;
   });
 
-  it('a difference that disappears within a second is ignored', async () => {
+  it('a difference that disappears within a second is ignored, also if the leader changes', async () => {
     const { subject, clock, state } = cluster({ 2: says(8) });
     const started = subject.initial();
-    await clock.advance(500);
+    await clock.advance(100);
+    subject.stop();
+    await clock.advance(400);
     state.peers['2'] = says(7);
     await clock.advance(500);
     await started;

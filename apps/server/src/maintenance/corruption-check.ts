@@ -1,7 +1,7 @@
 import { hexId } from '@kontiki/cluster';
-import type { Timer } from '@kontiki/std';
+import { pause, type Timer } from '@kontiki/std';
 import { WHOLE_CLUSTER } from './compare-hashes.js';
-import { type Comparison, DataComparer, type DataComparerPorts, type LocalHash } from './data-comparer.js';
+import { type Comparison, DataComparer, type DataComparerPorts, type LocalHash, PAUSE_MS } from './data-comparer.js';
 
 export interface CorruptionCheckPorts extends DataComparerPorts {
   /** Hashes of the latest compactions of this member. */
@@ -64,12 +64,13 @@ export class CorruptionCheck {
    * @throws CorruptDataError if a voter has another history, and no majority has that of this member
    */
   async initial(): Promise<void> {
-    const { logger, memberId, hash } = this.#ports;
+    const { clock, logger, memberId, hash } = this.#ports;
     logger.info('comparing data with the other members before serving', { 'local-member-id': hexId(memberId) });
     const compare = async (): Promise<Comparison> => this.#comparer.compare(await hash(0));
     const isContradicted = ({ corrupt, isSplit }: Comparison): boolean => isSplit || corrupt.includes(memberId);
     let comparison = await compare();
-    if (isContradicted(comparison)) comparison = await this.#comparer.pause().then(compare);
+    // Not the comparer's pause, which a change of the leader ends.
+    if (isContradicted(comparison)) comparison = await pause(clock, PAUSE_MS).then(compare);
     if (isContradicted(comparison)) {
       throw new CorruptDataError(
         `${hexId(memberId)} found data inconsistency with peers: its history differs from theirs. ` +

@@ -29,7 +29,7 @@ export interface DataComparerPorts {
   /** All voters, which may include this member. */
   voters(): readonly bigint[];
   /** Hashes the history of this member. @param revision  0 for the current one */
-  hash(revision: number): Promise<LocalHash>;
+  hash(revision: number, options?: { readonly asCompaction: boolean }): Promise<LocalHash>;
   /**
    * Requests the hash from another member. Must settle; rejects if the member does not respond or cannot hash that
    * revision.
@@ -53,7 +53,7 @@ export interface Comparison extends HashComparison {
 }
 
 /** Time after which a request that failed is repeated, and a difference is confirmed. */
-const PAUSE_MS = 1000;
+export const PAUSE_MS: number = 1000;
 
 type Responses = Map<bigint, PeerHash>;
 
@@ -70,6 +70,7 @@ export class DataComparer {
   async compare(own: LocalHash): Promise<Comparison> {
     const responses: Responses = new Map();
     const knownCorrupt = await this.#request(this.#ports.peers(), own.hashRevision, responses, true);
+    await this.#equateStored(own, responses);
     return this.#conclude(own, responses, knownCorrupt, Number.POSITIVE_INFINITY);
   }
 
@@ -85,6 +86,7 @@ export class DataComparer {
       await this.pause();
       knownCorrupt.push(...(await this.#request(missing, own.hashRevision, responses, true)));
     }
+    await this.#equateStored(own, responses);
     // After the barrier, this member has every revision that the others had when they responded.
     await barrier();
     return this.#conclude(own, responses, knownCorrupt, revision());
@@ -126,6 +128,19 @@ export class DataComparer {
     };
     await Promise.all(ids.map(request));
     return knownCorrupt;
+  }
+
+  /** A member that has compacted at the revision responds with the hash that it stored then, which can be another one. */
+  async #equateStored(own: LocalHash, responses: Responses): Promise<void> {
+    const differing = [...responses].filter(
+      ([, { hash, compactRevision }]) => compactRevision === own.compactRevision && hash !== own.hash,
+    );
+    if (differing.length === 0) return;
+    const stored = await this.#ports.hash(own.hashRevision, { asCompaction: true }).catch(() => undefined);
+    if (stored?.compactRevision !== own.compactRevision) return;
+    for (const [id, response] of differing) {
+      if (response.hash === stored.hash) responses.set(id, { ...response, hash: own.hash });
+    }
   }
 
   /** @param lastRevision  a member with a higher one has it from elsewhere than the log */

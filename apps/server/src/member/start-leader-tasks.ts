@@ -123,7 +123,7 @@ function createCorruptionCheck({ options, dependencies }: StartContext, member: 
       memberId,
       peers: () => membership.list().flatMap(({ id }) => (id === memberId ? [] : [id])),
       voters: () => membership.voters().map(({ id }) => id),
-      hash: (revision) => store.hash(revision),
+      hash: (revision, how) => store.hash(revision, how),
       async peerHash(id, revision) {
         // A hash may take long, and a start waits for it: only members that can send one are asked.
         const kinds = await member.clusterTrouble.of(id);
