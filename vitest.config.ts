@@ -50,8 +50,8 @@ const FLOOD = 'tools/nemesis/test/e2e/connection-flood.test.ts';
 
 export default defineConfig({
   test: {
-    // All of them: on a machine with two, the default leaves one idle.
-    maxWorkers: '100%',
+    // One more than there are cores, since many tests wait for timers and servers.
+    maxWorkers: availableParallelism() + 1,
     reporters: ['default', '@kontiki-tools/build/reporter'],
     sequence: { sequencer: LongestFirst },
     projects: [
@@ -85,9 +85,9 @@ export default defineConfig({
           name: 'e2e',
           include: ['{apps,tools}/*/test/{e2e,compat}/**/*.test.ts'],
           exclude: [FLOOD, '**/node_modules/**'],
-          // After everything else, which takes all of the machine; these wait much of the time.
+          // After everything else, which takes all of the machine.
           sequence: { groupOrder: 1 },
-          maxWorkers: availableParallelism() + 1,
+          isolate: false,
         },
       },
       { ...shared, test: { ...endToEnd, name: 'alone', include: [FLOOD], sequence: { groupOrder: 2 } } },

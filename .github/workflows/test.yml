@@ -17,7 +17,7 @@ jobs:
       matrix:
         include:
           # With etcd, Prometheus and the other programs that tests compare with.
-          - { os: ubuntu-24.04, command: .ci/run, go: true }
+          - { os: ubuntu-24.04, command: KONTIKI_THOROUGH=1 .ci/run, go: true }
           # Compiling these takes longer than running them.
           - { os: ubuntu-24.04, command: npm run kubernetes -- etcd3, go: true }
           - { os: macos-15, command: npm test }

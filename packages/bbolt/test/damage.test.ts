@@ -73,6 +73,9 @@ function unguarded(file: Uint8Array): { values: Set<number>; buckets: Set<number
   return { values: found, buckets };
 }
 
+/** With `KONTIKI_THOROUGH=1`, more bits of the large files are changed. */
+const SPARSENESS = process.env['KONTIKI_THOROUGH'] === '1' ? 1 : 3;
+
 async function everyBit(file: Uint8Array, stride: number): Promise<{ errors: number; equal: number; others: number }> {
   const right = await outcome(file);
   if (right instanceof BboltError) throw right;
@@ -116,23 +119,20 @@ describe('a changed bit causes an error, the same result, or different bytes in 
     expect(seen.others).toBeGreaterThan(300);
   });
 
-  it('for one bit of every byte of a file with branches and overflow', async () => {
+  it('for some bits of a file with branches and overflow', async () => {
     const file = (await write(small, { pageSize: 1024 })).bytes;
     const { pages } = readNaively(file);
     expect(pages.some(({ kind }) => kind === 'branch')).toBe(true);
     expect(pages.some(({ overflow }) => overflow > 0)).toBe(true);
-    const seen = await everyBit(file, 9);
-    expect(seen.errors).toBeGreaterThan(300);
+    const seen = await everyBit(file, 9 * SPARSENESS);
+    expect(seen.errors).toBeGreaterThan(300 / SPARSENESS);
   });
 
-  it.each(['synced', 'long', 'unsynced'] as const)(
-    'in a used file with a freelist that is %s, a bit of every fourth byte',
-    async (freelist) => {
-      const shape = { pageSize: 1024, freelist, freePages: 3, fanOut: 6 };
-      const seen = await everyBit(writeNaively(used, shape, new SeededRandom(7)), 31);
-      expect(seen.errors).toBeGreaterThan(100);
-    },
-  );
+  it.each(['synced', 'long', 'unsynced'] as const)('in a used file with a freelist that is %s', async (freelist) => {
+    const shape = { pageSize: 1024, freelist, freePages: 3, fanOut: 6 };
+    const seen = await everyBit(writeNaively(used, shape, new SeededRandom(7)), 31 * SPARSENESS);
+    expect(seen.errors).toBeGreaterThan(100 / SPARSENESS);
+  });
 });
 
 it('a file that is truncated anywhere is an error', async () => {

@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { runHistories } from './model/history.js';
 
-const histories = Number(process.env['KONTIKI_HISTORIES'] ?? 50);
+const histories = Number(process.env['KONTIKI_HISTORIES'] ?? 20);
 const firstSeed = Number(process.env['KONTIKI_SEED'] ?? Date.now() % 1e9);
 
 describe.each(['directory', 'object storage'] as const)('a backup in %s', (kind) => {

@@ -2,7 +2,7 @@
  * A snapshot of either server, restored with either tool, starts a cluster of either server. Every member has the data of the snapshot, and
  * old watches end as in a real etcd.
  *
- * `KONTIKI_RESTORES=all` tries every combination, which takes some minutes.
+ * `KONTIKI_THOROUGH=1` tries every combination, which takes some minutes.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -34,7 +34,7 @@ const ALL: readonly Restore[] = KINDS.flatMap((from) =>
     KINDS.flatMap((into) => [1, 3, 5].flatMap((size) => BUMPS.map((bump): Restore => [from, tool, into, size, bump]))),
   ),
 );
-const restores = process.env['KONTIKI_RESTORES'] === 'all' ? ALL : SAMPLE;
+const restores = process.env['KONTIKI_THOROUGH'] === '1' ? ALL : SAMPLE;
 
 /** A client saw the first revision before the snapshot was taken, and the second after it. */
 const SEEN = { before: 70, after: 130 } as const;

@@ -39,9 +39,6 @@ describe.each(['20', '22', '24'])('on Node %s', (version) => {
   it.each(['health', 'readyz', 'livez', 'version', 'metrics'])('/%s answers', async (path) => {
     expect((await fetch(`${server.clientUrl}/${path}`)).status).toBe(200);
   });
-  describe.skipIf(prometheus === undefined)("etcd's alert rules and dashboard", () =>
-    monitoring(prometheus!, () => [server]),
-  );
   it('stops on SIGTERM', async () => {
     // Like etcd, it ends with the signal itself after a clean shutdown.
     expect(await server.stop()).toEqual({ code: null, signal: 'SIGTERM' });
@@ -55,6 +52,9 @@ describe('in use', () => {
   }, 60_000);
   afterAll(() => server?.dispose());
 
+  describe.skipIf(prometheus === undefined)("by etcd's alert rules and dashboard", () =>
+    monitoring(prometheus!, () => [server]),
+  );
   describe.skipIf(etcdctl === undefined)("by etcd's tools", () => etcdTools(etcdctl!, etcdutl, () => server));
   describe.skipIf(python === undefined)('by Python', () => pythonClients(python!, () => server));
   describe.skipIf(nginx === undefined || etcdctl === undefined)('behind nginx', () =>

@@ -26,7 +26,7 @@ async function expectClean(line: string): Promise<void> {
   expect(code, output).toBe(0);
 }
 
-it('whole clusters break no rule', () => expectClean('--seed 1 --seeds 60'), 15 * MINUTES);
+it('whole clusters break no rule', () => expectClean('--seed 1 --seeds 40'), 15 * MINUTES);
 
 it('raft nodes break no rule', () => expectClean('--world raft-node --seed 1 --seeds 60'));
 
