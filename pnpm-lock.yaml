@@ -160,6 +160,9 @@ importers:
         specifier: 'catalog:'
         version: 2.9.1
     devDependencies:
+      '@kontiki/client':
+        specifier: workspace:^
+        version: link:../../packages/client
       axe-core:
         specifier: 4.14.1
         version: 4.14.1

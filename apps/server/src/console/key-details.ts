@@ -7,7 +7,7 @@ interface ListedKey {
   readonly size?: number;
   readonly modRevision?: number;
   /** Hexadecimal. */
-  readonly lease?: string;
+  readonly lease?: string | undefined;
   /** The first bytes of the value. */
   readonly start?: string;
 }
@@ -45,7 +45,10 @@ export async function addDetails(
   let bytes = 0;
   await read(reads, ({ count, kvs: [kv] }) => {
     const entry = wanted[results.size]!;
-    results.set(entry, count === 0 ? undefined : { ...entry, ...(kv === undefined ? { count } : detailsOf(kv)) });
+    results.set(
+      entry,
+      count === 0 ? undefined : 'key' in entry ? withDetails(entry.key, kv!) : { folder: entry.folder, count },
+    );
     bytes += kv?.value.length ?? 0;
     return bytes < MAX_READ_BYTES;
   });
@@ -58,11 +61,12 @@ export async function addDetails(
   };
 }
 
-function detailsOf({ value, modRevision, lease }: RangeResult['kvs'][number]): Omit<ListedKey, 'key'> {
+function withDetails(key: Key, { value, modRevision, lease }: RangeResult['kvs'][number]): ListedKey {
   return {
+    key,
     size: value.length,
     modRevision,
-    ...(lease !== 0n && { lease: BigInt.asUintN(64, lease).toString(16) }),
+    lease: lease === 0n ? undefined : BigInt.asUintN(64, lease).toString(16),
     start: toLatin1(value.subarray(0, MAX_START_BYTES)),
   };
 }

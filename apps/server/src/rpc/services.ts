@@ -4,6 +4,7 @@ import type { ServerOptions } from '../config/options.js';
 import type { MemberParts } from '../member-parts.js';
 import type { ServerMetrics } from '../observability/metrics.js';
 import { authService } from './auth.js';
+import type { BackgroundReads } from './background-reads.js';
 import { clusterService } from './cluster.js';
 import type { Methods } from './delegated-calls.js';
 import { electionService } from './election.js';
@@ -26,6 +27,7 @@ export const RPC_OVERHEAD_BYTES: number = 512 * 1024;
 export interface ServiceDependencies {
   readonly clock: Clock;
   readonly scheduler: RangeScheduler;
+  readonly backgroundReads: BackgroundReads;
   readonly recentRevisions: RecentRevisions;
   readonly random: Random;
   readonly logger: Logger;
@@ -40,8 +42,9 @@ export interface ServiceDependencies {
 export function createServices(
   member: MemberParts,
   options: ServerOptions,
-  { clock, scheduler, recentRevisions, random, logger, metrics, methods, openCalls }: ServiceDependencies,
+  dependencies: ServiceDependencies,
 ): Service[] {
+  const { clock, scheduler, recentRevisions, random, logger, metrics, methods, openCalls } = dependencies;
   const status = new ServingStatus();
   const followTrouble = (): void => {
     status.isOutOfService = member.consensus.isOutOfService;
@@ -69,7 +72,7 @@ export function createServices(
     leaseService(member, { renewed: metrics.lease.renewed }),
     clusterService(member),
     rebuildsService(member),
-    usageService(member, { scheduler, recentRevisions }),
+    usageService(member, { scheduler: dependencies.backgroundReads, recentRevisions }),
     maintenanceService(member, {
       clock,
       logger,

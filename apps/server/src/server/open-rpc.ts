@@ -8,6 +8,7 @@ import type { MemberPorts } from '../member/dependencies.js';
 import type { LocalMember } from '../member/local-member.js';
 import { rpcMetrics } from '../member/metrics-wiring.js';
 import { createAuthorizer } from '../rpc/authorization.js';
+import { BackgroundReads } from '../rpc/background-reads.js';
 import { countClient, refuseOnLearner } from '../rpc/interceptors.js';
 import { refuseOutOfService } from '../rpc/out-of-service.js';
 import { RangeScheduler } from '../rpc/range-scheduler.js';
@@ -22,7 +23,7 @@ import type { StartContext } from './start-context.js';
 /** The gRPC services, and who may call them. */
 export interface Rpc {
   readonly server: RpcServer;
-  readonly scheduler: RangeScheduler;
+  readonly backgroundReads: BackgroundReads;
   readonly logs: CallLogs;
 }
 
@@ -40,11 +41,13 @@ export function openRpc(
     isBusy: () => server.isBusy,
     keepsArrivalOrder: options.limits.keepsArrivalOrder === true,
   });
+  const backgroundReads = new BackgroundReads({ scheduler, store: member.store, clock, nextIteration });
   const recentRevisions = new RecentRevisions(member.store, clock);
   onStopped(async () => recentRevisions.close());
   const services = createServices(member, options, {
     clock,
     scheduler,
+    backgroundReads,
     recentRevisions,
     random,
     metrics,
@@ -92,7 +95,7 @@ export function openRpc(
   metrics.service.floodPaced.readFrom(() => (server.isPacing ? 1 : 0));
   return {
     server,
-    scheduler,
+    backgroundReads,
     logs: { authorizer, recent: audit && (() => audit.recent), slowest: () => slowest.recent },
   };
 }
