@@ -150,6 +150,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
   },
   console: {
     internal: ['transfer'],
+    internalInTests: ['client'],
     // Built into the files of the page; nothing of it is installed with the server.
     external: {
       '@tanstack/table-core': ['ui/data-table.tsx'],
