@@ -90,6 +90,8 @@ const AUTHENTICATE: Method = { path: '/etcdserverpb.Auth/Authenticate', isRepeat
 const NO_OPTIONS: RequestOptions = {};
 /** Resolution of random numbers. */
 const RANDOM_STEPS = 1 << 16;
+/** Tokens that one call may see rejected without a fault: the one that it began with, and one that is too new. */
+const USUAL_RENEWALS = 2;
 
 /**
  * Executes calls: chooses the endpoint, adds the token, limits the time and decides about retries. Reads are retried
@@ -251,13 +253,17 @@ export class CallExecutor {
       const decision = decideRetry(failure, attempted, backoff, random.int(RANDOM_STEPS) / RANDOM_STEPS);
       const last = { failure, endpoint: target.endpoint, isReached: target.isReached };
       if (decision.kind === 'over') throw finalError(last, earlier, decision.code, attempts);
-      if (!isTimeout(failure)) earlier = last;
+      // Tokens expire. If the time runs out over that, nothing is wrong with the credentials.
+      const hasExpired = decision.kind === 'renew-token' && token !== undefined && renewed < USUAL_RENEWALS;
+      const lateCode = hasExpired ? 'DEADLINE_EXCEEDED' : codeOf(failure.grpcCode, failure.message);
+      if (!isTimeout(failure) && !hasExpired) earlier = last;
       if (method === AUTHENTICATE) this.#authenticationFailure = earlier;
       if (decision.kind === 'renew-token') {
         // A new token can be rejected too: by a member that does not know it yet, or because it has expired.
         const delayMs = renewed === 0 ? 0 : waitMs(backoff, renewed, random.int(RANDOM_STEPS) / RANDOM_STEPS);
         if (token === undefined || renewed >= attemptsMax || delayMs >= leftMs) {
-          throw toError(failure, 'UNAUTHENTICATED', target.endpoint, attempts);
+          const code = hasExpired && renewed < attemptsMax ? lateCode : 'UNAUTHENTICATED';
+          throw toError(failure, code, target.endpoint, attempts);
         }
         if (delayMs > 0) await this.sleep(delayMs, signal);
         await this.#renewToken(token, signal, leftMs - delayMs);
@@ -265,7 +271,7 @@ export class CallExecutor {
       } else if (decision.delayMs > 0) await this.sleep(decision.delayMs, signal);
       // The process may have been suspended. A write that is sent now could only end with an unknown outcome.
       if (clock.monotonic() - startedMs >= timeoutMs) {
-        throw finalError(last, earlier, codeOf(failure.grpcCode, failure.message), attempts);
+        throw finalError(last, earlier, lateCode, attempts);
       }
     }
   }

@@ -160,6 +160,32 @@ describe('a token', () => {
     await expect(soon(root.put('a', '3'))).rejects.toMatchObject({ code: 'UNAUTHENTICATED' });
   });
 
+  it.each(['Range', 'Authenticate'])(
+    'that has expired is no wrong password if the time runs out in %s',
+    async (slow) => {
+      await login();
+      let lateMs = 0;
+      let isArmed = false;
+      // The process is suspended while the response is on its way.
+      const transport = interceptUnary(etcd.connect, (path, send) =>
+        send().finally(() => {
+          if (isArmed && path.endsWith(slow)) lateMs += 10_000;
+        }),
+      );
+      const clock = {
+        now: () => etcd.clock.now(),
+        monotonic: () => etcd.clock.monotonic() + lateMs,
+        after: etcd.clock.after.bind(etcd.clock),
+        every: etcd.clock.every.bind(etcd.clock),
+      };
+      const root = connect({ auth: { username: 'root', password }, transport, clock });
+      await root.put('a', '1');
+      etcd.faults.expireTokens();
+      isArmed = true;
+      await expect(soon(root.get('a'))).rejects.toMatchObject({ code: 'DEADLINE_EXCEEDED', retryable: true });
+    },
+  );
+
   it('that cannot be obtained does not extend the timeout of a call', async () => {
     const root = await login();
     etcd.faults.loseAnswers(Number.POSITIVE_INFINITY, { method: 'Authenticate' });
