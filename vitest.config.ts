@@ -45,6 +45,11 @@ const endToEnd = {
   hookTimeout: 60_000,
   tags: secondAttempts.map((reason) => ({ ...reason, retry: 1 })),
 };
+/** Files that take minutes and repeat a part of a longer command. They run only with KONTIKI_THOROUGH=1. */
+const THOROUGH = [
+  'tools/nemesis/test/e2e/{scenarios,rebuilds,backups,trouble}.test.ts',
+  'tools/compat/test/compat/planted.test.ts',
+];
 /** It needs the whole machine. */
 const FLOOD = 'tools/nemesis/test/e2e/connection-flood.test.ts';
 
@@ -84,7 +89,7 @@ export default defineConfig({
           ...endToEnd,
           name: 'e2e',
           include: ['{apps,tools}/*/test/{e2e,compat}/**/*.test.ts'],
-          exclude: [FLOOD, '**/node_modules/**'],
+          exclude: [FLOOD, '**/node_modules/**', ...(process.env['KONTIKI_THOROUGH'] === '1' ? [] : THOROUGH)],
           // After everything else, which takes all of the machine.
           sequence: { groupOrder: 1 },
           isolate: false,

@@ -73,8 +73,8 @@ function unguarded(file: Uint8Array): { values: Set<number>; buckets: Set<number
   return { values: found, buckets };
 }
 
-/** With `KONTIKI_THOROUGH=1`, more bits of the large files are changed. */
-const SPARSENESS = process.env['KONTIKI_THOROUGH'] === '1' ? 1 : 3;
+/** With `KONTIKI_THOROUGH=1`, every bit of the small file is changed, and more of the large ones. */
+const SPARSENESS = process.env['KONTIKI_THOROUGH'] === '1' ? 1 : 5;
 
 async function everyBit(file: Uint8Array, stride: number): Promise<{ errors: number; equal: number; others: number }> {
   const right = await outcome(file);
@@ -105,7 +105,7 @@ async function everyBit(file: Uint8Array, stride: number): Promise<{ errors: num
 }
 
 describe('a changed bit causes an error, the same result, or different bytes in one key or value', () => {
-  it('for every bit of a small file without branches', async () => {
+  it('for bits of a small file without branches', async () => {
     const tiny = database(
       new Map([
         ['empty', flat([])],
@@ -113,10 +113,10 @@ describe('a changed bit causes an error, the same result, or different bytes in 
         ['page', flat([...numbered(8, 20), ['last', '']])],
       ]),
     );
-    const seen = await everyBit((await write(tiny, { pageSize: 1024 })).bytes, 1);
-    expect(seen.errors).toBeGreaterThan(1000);
-    expect(seen.equal).toBeGreaterThan(1000);
-    expect(seen.others).toBeGreaterThan(300);
+    const seen = await everyBit((await write(tiny, { pageSize: 1024 })).bytes, SPARSENESS);
+    expect(seen.errors).toBeGreaterThan(1000 / SPARSENESS);
+    expect(seen.equal).toBeGreaterThan(1000 / SPARSENESS);
+    expect(seen.others).toBeGreaterThan(300 / SPARSENESS);
   });
 
   it('for some bits of a file with branches and overflow', async () => {

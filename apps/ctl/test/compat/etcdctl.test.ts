@@ -20,17 +20,14 @@ const TWIN_FLAGS = [
 const LEASES = [0x1234n, 0x5678n];
 
 /**
- * What is compared with Kontiki, too: writes, and everything that uses streams. That its other responses are etcd's is tested with the
+ * What is compared with Kontiki, too: with KONTIKI_THOROUGH=1 writes, and everything that uses streams. That its other responses are etcd's is tested with the
  * server; the whole table takes as long again.
  */
-const WITH_KONTIKI: ReadonlySet<string> = new Set([
-  'put',
-  'txn',
-  'compaction',
-  'watch',
-  'lease',
-  'locks, elections and the rest',
-]);
+const WITH_KONTIKI: ReadonlySet<string> = new Set(
+  process.env['KONTIKI_THOROUGH'] === '1'
+    ? ['put', 'txn', 'compaction', 'watch', 'lease', 'locks, elections and the rest']
+    : ['put', 'lease'],
+);
 
 const kinds: readonly ServerKind[] = findKontiki() === undefined ? ['etcd'] : ['etcd', 'kontiki'];
 

@@ -8,13 +8,15 @@ import { BaseSequencer } from 'vitest/node';
  * The reporter lists the slowest at the end of each run.
  */
 export const LONGEST = [
-  'tools/nemesis/test/e2e/cluster.test.ts',
-  'apps/server/test/compat/mixed.test.ts',
+  'tools/nemesis/test/e2e/scenarios.test.ts',
+  'apps/ctl/test/e2e/backup.test.ts',
   'tools/acceptance/test/e2e/acceptance.test.ts',
   'tools/acceptance/test/e2e/guides.test.ts',
   'apps/ctl/test/compat/etcdctl.test.ts',
   'tools/sim/test/property/sim.test.ts',
-  'tools/compat/test/compat/difftest.test.ts',
+  'apps/server/test/compat/mixed.test.ts',
+  'tools/nemesis/test/e2e/cluster.test.ts',
+  'tools/compat/test/e2e/control-plane.test.ts',
   'tools/compat/test/compat/planted.test.ts',
 ];
 

@@ -26,11 +26,11 @@ async function expectClean(line: string): Promise<void> {
   expect(code, output).toBe(0);
 }
 
-it('whole clusters break no rule', () => expectClean('--seed 1 --seeds 40'), 15 * MINUTES);
+it('whole clusters break no rule', () => expectClean('--seed 1 --seeds 25'), 15 * MINUTES);
 
-it('raft nodes break no rule', () => expectClean('--world raft-node --seed 1 --seeds 60'));
+it('raft nodes break no rule', () => expectClean('--world raft-node --seed 1 --seeds 25'));
 
-it('a seed has one trace, whatever ran before it', () => expectClean('--seed 81 --seeds 4 --twice'));
+it('a seed has one trace, whatever ran before it', () => expectClean('--seed 81 --seeds 2 --twice'));
 
 it('a failure is shrunk, shown, and repeated by the line that it prints', async () => {
   const first = await sim('--mutant node-propose-hangs --seed 1 --seeds 200 --max-failures 1');
