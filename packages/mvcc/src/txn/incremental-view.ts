@@ -24,6 +24,9 @@ import { type Entry, withoutKvValue } from './view.js';
 /** Entries processed between two checks of the time slice. */
 const STRIDE = 64;
 
+/** Small reads between two pauses. */
+const READS_STRIDE = 8;
+
 /** Keys of the index visited between two checks. */
 const INDEX_STRIDE = 4096;
 
@@ -205,8 +208,9 @@ export class IncrementalView {
 
   /** See `MvccStore.scan.ranges`. */
   async visitRanges(reads: readonly RangeRead[], visit: (result: RangeResult) => boolean): Promise<void> {
-    for (const { range, ...options } of reads) {
-      if (!visit(await this.range(range, options))) return;
+    for (const [at, read] of reads.entries()) {
+      if (!visit(await this.range(read.range, read))) return;
+      if (at % READS_STRIDE !== READS_STRIDE - 1) continue;
       await this.#slices.giveWay();
       this.#check();
     }
