@@ -65,15 +65,14 @@ export class SlowLinks {
     return this.#waiting !== undefined && nowMs - this.#waiting.sinceMs >= SLOW_COMMIT * electionMs;
   }
 
-  /** The shorter of two, since one may fall into a pause of this process. 0 if they fail: raft deals with that. */
+  /** The shorter of two, since one may fall into a pause of this process. */
   async #roundTripMs(): Promise<number> {
     const { clock, roundTrip } = this.#options;
     const measure = async (): Promise<number> => {
       const startMs = clock.monotonic();
-      return roundTrip().then(
-        () => clock.monotonic() - startMs,
-        () => 0,
-      );
+      // One that times out has been slow.
+      await roundTrip().catch(() => {});
+      return clock.monotonic() - startMs;
     };
     return Math.min(await measure(), await measure());
   }

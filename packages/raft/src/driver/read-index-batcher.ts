@@ -34,6 +34,8 @@ export class ReadIndexBatcher {
   #sequence: bigint;
   #queue: ReadGroup[] = [];
   readonly #rounds: Map<string, Round> = new Map();
+  /** The reads of rounds that were repeated. Without their late replies, a slow link would never confirm one. */
+  readonly #repeated: Map<string, readonly ReadGroup[]> = new Map();
   #size = 0;
 
   constructor(id: NodeId, random: Random, maxWaiting: number) {
@@ -81,7 +83,8 @@ export class ReadIndexBatcher {
   }
 
   confirmed({ context, index }: ReadState): void {
-    for (const group of this.#takeRound(toLatin1(context))) {
+    const key = toLatin1(context);
+    for (const group of this.#rounds.has(key) ? this.#takeRound(key) : (this.#repeated.get(key) ?? [])) {
       if (group.size === 0) continue;
       this.#settle(group);
       group.result.resolve(index);
@@ -90,8 +93,11 @@ export class ReadIndexBatcher {
 
   /** Requests of rounds started before `retryBefore` are repeated; reads added before `expireBefore` fail. */
   tick(retryBefore: number, expireBefore: number): void {
-    for (const [key, { requestedTick }] of this.#rounds) {
-      if (requestedTick < retryBefore) this.#queue = [...this.#takeRound(key), ...this.#queue];
+    for (const [key, groups] of this.#repeated) if (groups.every(({ size }) => size === 0)) this.#repeated.delete(key);
+    for (const [key, { groups, requestedTick }] of this.#rounds) {
+      if (requestedTick >= retryBefore) continue;
+      this.#repeated.set(key, groups);
+      this.#queue = [...this.#takeRound(key), ...this.#queue];
     }
     if (!this.#queue.some(({ sinceTick, size }) => size === 0 || sinceTick < expireBefore)) return;
     for (const group of this.#queue) {
@@ -103,6 +109,7 @@ export class ReadIndexBatcher {
 
   /** Fails the reads in flight: the leader that received their requests has changed. */
   failRounds(error: unknown): void {
+    this.#repeated.clear();
     for (const key of [...this.#rounds.keys()]) {
       for (const group of this.#takeRound(key)) this.#fail(group, error);
     }

@@ -214,6 +214,21 @@ describe('three voters', () => {
     expect(driver.readIndex()).not.toBe(later);
   });
 
+  it('the late reply to a request that was repeated confirms its read, and no later one', async () => {
+    const cluster = new DriverCluster(3, { readRetryTicks: 2 });
+    await cluster.elect(1n);
+    const { driver, clock } = cluster.host(2n);
+    const read = driver.readIndex();
+    cluster.host(2n).turn();
+    const slow = cluster.net.splice(0);
+    for (let i = 0; i < 4; i++) clock.advanceSync(TICK_MS);
+    const later = driver.readIndex();
+    cluster.host(2n).turn();
+    cluster.net.splice(0, cluster.net.length, ...slow);
+    await cluster.settle();
+    expect([await stateOf(read), await stateOf(later)]).toEqual([1, 'pending']);
+  });
+
   it('a lost request is repeated with another context', async () => {
     const cluster = new DriverCluster(3, { readRetryTicks: 2 });
     await cluster.elect(1n);
