@@ -20,7 +20,7 @@ it('Kontiki answers random histories as etcd does', async (context) => {
     // A fixed seed; `npm run difftest` uses new ones.
     seed: Number(process.env['KONTIKI_SEED'] ?? 20_261_125),
     against: 'kontiki',
-    timeMs: 25_000,
+    timeMs: 60_000,
     shrinkMs: 60_000,
   });
   for (const { text } of summary.found) console.log(text);
@@ -28,5 +28,5 @@ it('Kontiki answers random histories as etcd does', async (context) => {
     `${summary.runs} runs, ${summary.operations} operations, exceptions: ${JSON.stringify([...summary.uses])}`,
   );
   expect(summary.found.map(({ text }) => text)).toEqual([]);
-  expect(summary.runs).toBeGreaterThan(2);
+  expect(summary.runs).toBeGreaterThan(10);
 });

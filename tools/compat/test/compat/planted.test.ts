@@ -159,13 +159,13 @@ const authDefects: readonly { readonly name: string; readonly alteration: Altera
 describe.skipIf(etcd === undefined).concurrent('the differential test', () => {
   it('finds nothing without a planted difference', async () => {
     const summary = await runDifftest({
-      runs: 15,
+      runs: 60,
       seed: 1,
       against: 'etcd',
       wrap: (server) => alteringProxy(server, {}),
     });
     expect(summary.found.map(({ text }) => text)).toEqual([]);
-    expect(summary.runs).toBe(15);
+    expect(summary.runs).toBe(60);
   });
 
   it.each(defects.map((defect, i) => ({ ...defect, seed: 1_000 + i })))(

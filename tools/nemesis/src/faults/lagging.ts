@@ -8,7 +8,7 @@ const CATCH_UP_ENTRIES = 20;
  * The lag after which the leader's log surely no longer has the missing entries, although it keeps them until a
  * snapshot is safe.
  */
-const LAG_ENTRIES = 4 * (SNAPSHOT_ENTRIES + CATCH_UP_ENTRIES);
+const LAG_ENTRIES = 10 * (SNAPSHOT_ENTRIES + CATCH_UP_ENTRIES);
 
 export const ABSENCES = ['cut off', 'paused', 'killed'] as const;
 export type Absence = (typeof ABSENCES)[number];
