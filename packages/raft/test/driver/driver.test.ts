@@ -259,18 +259,21 @@ describe('three voters', () => {
     expect(await outcome).toBe(3);
   });
 
-  it('a leader that steps down is succeeded by another member', async () => {
+  it('a leader that steps down lets the others campaign first', async () => {
     const cluster = new DriverCluster(3);
     const roles = () => [1n, 2n, 3n].map((id) => cluster.host(id).driver.status().role);
     await cluster.elect(1n);
     cluster.host(1n).driver.stepDown();
     await cluster.settle();
     expect(roles()).toEqual(['follower', 'follower', 'follower']);
-    for (let tick = 0; tick < 200 && !roles().includes('leader'); tick++) {
-      // Its clock is ahead, as if its last heartbeat had been on its way for long.
-      for (const id of tick < 10 ? [1n] : [1n, 2n, 3n]) cluster.host(id).clock.advanceSync(TICK_MS);
+    const tick = async (...ids: bigint[]): Promise<void> => {
+      for (const id of ids) cluster.host(id).clock.advanceSync(TICK_MS);
       await cluster.settle();
-    }
+    };
+    // The longest election timeout of any other member.
+    for (let i = 0; i < 20; i++) await tick(1n);
+    expect(roles()[0]).toBe('follower');
+    for (let i = 0; i < 200 && !roles().includes('leader'); i++) await tick(2n, 3n);
     expect(roles().indexOf('leader')).toBeGreaterThan(0);
   });
 

@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
+import { type ConnectionOptions, connect as connectTls } from 'node:tls';
 import type { Logger } from '@kontiki/std';
 import { Authority } from '@kontiki-tools/harness';
 import { expect, it, onTestFinished } from 'vitest';
@@ -36,12 +37,20 @@ it('connects members with certificates of one authority, and names one that has 
   await expect.poll(() => refused).toContainEqual(about('refused a peer', expect.any(String)));
 });
 
-it('closes although a TLS handshake has not ended', async () => {
+it('a connection that was accepted before the end gets no TLS handshake after it', async () => {
   const tls = await tlsOf(await Authority.create('members'));
   const transport = await TcpTransport.listen({ id: 1n, listen: '127.0.0.1:0', tls });
-  const silent = connect(Number(transport.address.split(':')[1]), '127.0.0.1').on('error', () => {});
-  await once(silent, 'connect');
-  await new Promise(setImmediate);
-  await Promise.all([transport.close(), new Promise((resolve) => silent.on('close', resolve))]);
-  expect(silent.destroyed).toBe(true);
+  const options = { ...(tls as ConnectionOptions), host: '127.0.0.1', port: Number(transport.address.split(':')[1]) };
+  const socket = connect(options.port, options.host).on('error', () => {});
+  await once(socket, 'connect');
+  // Connections are accepted in order, so the first one has been when the second has its handshake.
+  const second = connectTls(options).on('error', () => {});
+  await once(second, 'secureConnect');
+  const closed = transport.close();
+  const late = connectTls({ ...options, socket });
+  onTestFinished(async () => {
+    for (const each of [late, second]) each.destroy();
+    await closed;
+  });
+  await expect(once(late, 'secureConnect')).rejects.toThrow();
 });
