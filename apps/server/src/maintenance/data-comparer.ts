@@ -1,4 +1,5 @@
 import { hexId } from '@kontiki/cluster';
+import { MvccError } from '@kontiki/mvcc';
 import type { Clock, Logger } from '@kontiki/std';
 import { compareHashes, type HashComparison, type MemberHash } from './compare-hashes.js';
 
@@ -136,7 +137,11 @@ export class DataComparer {
       ([, { hash, compactRevision }]) => compactRevision === own.compactRevision && hash !== own.hash,
     );
     if (differing.length === 0) return;
-    const stored = await this.#ports.hash(own.hashRevision, { asCompaction: true }).catch(() => undefined);
+    const stored = await this.#ports.hash(own.hashRevision, { asCompaction: true }).catch((error: unknown) => {
+      // This member has compacted meanwhile. The comparison that must confirm the difference has a newer hash.
+      if (error instanceof MvccError && error.code === 'COMPACTED') return undefined;
+      throw error;
+    });
     if (stored?.compactRevision !== own.compactRevision) return;
     for (const [id, response] of differing) {
       if (response.hash === stored.hash) responses.set(id, { ...response, hash: own.hash });
