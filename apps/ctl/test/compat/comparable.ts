@@ -35,6 +35,8 @@ function withoutTimes(text: string): string {
   const masked = text
     // The id of a new member is a hash of its URLs and of the second in which it was added.
     .replace(/(?<=^Member )[ 0-9a-f]{16}(?= added )/gm, '<member>')
+    // Members are listed in the order of their ids.
+    .replace(/(?<=^ETCD_INITIAL_CLUSTER=").*(?="$)/gm, (members) => members.split(',').sort().join())
     .replace(/(?<=^lease )[0-9a-f]{16}(?= granted with TTL\(\d+s\)$)/gm, '<lease>')
     .replace(/(?<=^\w+\/)[0-9a-f]{16}$/gm, '<lease>')
     .replace(/(?<="ID" ?: ?)\d{16,}(?=,"TTL"|\n"TTL")/g, '<lease>')
