@@ -61,14 +61,17 @@ it('one whose disk hangs and that cannot ask anybody hands over to a voter that 
   expect(await leaderOf('disk_stall', { reports: undefined, match: 11 })(100)).toEqual([2n]);
 });
 
-it('one that commits nothing hands over only if the disk of a follower hangs', async () => {
-  const silent: Follower = { reports: undefined };
-  const ahead: Follower = { reports: [], match: 11 };
-  expect(await leaderOf(undefined, ahead, HEALTHY, silent, silent)(20_000)).toEqual([]);
-  const after = leaderOf(undefined, { reports: ['disk_stall'] }, ahead, silent, silent);
-  expect(await after(4000)).toEqual([]);
-  expect(await after(2000)).toEqual([3n]);
-});
+it.each([[['disk_stall']], [undefined]])(
+  'one that commits nothing hands over if the third of five reports %j',
+  async (reports) => {
+    const silent: Follower = { reports: undefined };
+    const ahead: Follower = { reports: [], match: 11 };
+    expect(await leaderOf(undefined, ahead, HEALTHY, silent, silent)(20_000)).toEqual([]);
+    const after = leaderOf(undefined, { reports }, ahead, silent, silent);
+    expect(await after(4000)).toEqual([]);
+    expect(await after(2000)).toEqual([3n]);
+  },
+);
 
 it('after a transfer that failed it tries the next voter, and the same one only much later', async () => {
   const after = leaderOf('low_space', HEALTHY, HEALTHY);

@@ -25,8 +25,9 @@ const STUCK_ELECTIONS = 5;
  * Makes a leader in trouble transfer its role to a voter without trouble. If there is none it stays, so leadership
  * never goes back and forth between members in trouble.
  *
- * A leader also hands over if it commits nothing and has a follower whose disk hangs. That one still answers heartbeats,
- * and so can keep a leader in office that is cut off from the voters that could replace its disk in a majority.
+ * A leader also hands over if it commits nothing and finds no majority whose disks work. A follower whose disk hangs still
+ * answers heartbeats, and so can keep a leader in office that is cut off from the voters that could replace it in a
+ * majority. That follower may not be able to say so.
  */
 export class HandOver {
   readonly #options: HandOverOptions;
@@ -79,7 +80,8 @@ export class HandOver {
     const { id: self, commit, followers } = raft();
     const voters = followers.filter(({ id, learner }) => id !== self && !learner);
     const reports = new Map(await Promise.all(voters.map(async ({ id }) => [id, await others.of(id)] as const)));
-    if (![...reports.values()].some((kinds) => kinds?.includes('disk_stall'))) return undefined;
+    const writing = [...reports.values()].filter((kinds) => kinds?.includes('disk_stall') === false);
+    if (2 * (writing.length + 1) > voters.length + 1) return undefined;
     return candidates.find(({ id, match }) => match > commit && reports.get(id)?.length === 0)?.id;
   }
 
