@@ -37,6 +37,8 @@ export interface MemberStorage {
   readonly raftLog: RaftLog;
   /** Members of the cluster that a new member joins; empty otherwise. */
   readonly knownMembers: readonly KnownMember[];
+  /** Whether this start has created the log. */
+  readonly isNew: boolean;
 }
 
 /**
@@ -102,5 +104,6 @@ export async function openMemberStorage({ options, dependencies, onStop, fail }:
     log,
     raftLog: opened.raftLog,
     knownMembers: opened.known,
+    isNew: opened.isNew,
   };
 }

@@ -1,12 +1,67 @@
-import { awaitRebuild, isAddedAnew, type Membership, type ReplacementPorts, removalOf } from '@kontiki/cluster';
+import {
+  awaitRebuild,
+  isAddedAnew,
+  type Membership,
+  parseInitialCluster,
+  type ReplacementPorts,
+  removalOf,
+} from '@kontiki/cluster';
 import { type DataDirPaths, MemberRemovedError, recordRejoin } from '@kontiki/datadir';
 import type { RejoinReadiness } from '../membership/rebuilds.js';
 import type { MemberStorage } from './open-storage.js';
 import type { StartContext } from './start-context.js';
 
 const REQUEST_MS = 2000;
+/** Time between two questions of a member that knows no other one. */
+const INQUIRY_MS = 5000;
 /** Space beyond the data: a segment of the log. */
 const RESERVE_BYTES = 64 * 2 ** 20;
+
+/** Peer URLs of the other members. One that has not applied their entries yet only has those of its flags. */
+function othersOf(
+  { options }: StartContext,
+  { memberId, knownMembers }: MemberStorage,
+  membership: Membership,
+): readonly (readonly string[])[] {
+  const members = new Map([...knownMembers, ...membership.list()].map(({ id, peerUrls }) => [id, peerUrls]));
+  const isListed = members.delete(memberId) || membership.isRemoved(memberId);
+  const initial = parseInitialCluster(options.clustering.initialCluster);
+  if (isListed || 'problem' in initial) return [...members.values()];
+  const flagged = [...initial.value].filter(([name]) => name !== options.member.name);
+  return [...members.values(), ...flagged.map(([, urls]) => urls.map(({ text }) => text))];
+}
+
+/**
+ * A member learns of its removal from its log, or from the peers that it dials. One that was restarted before it had
+ * applied its own addition may know no peer, and nobody dials a removed member. So it asks, until it has that entry.
+ */
+export function inquireAboutRemoval(
+  context: StartContext,
+  storage: MemberStorage,
+  membership: Membership,
+  removed: () => void,
+): void {
+  const { clock, remote } = context.dependencies;
+  const { memberId } = storage;
+  const isListed = (): boolean => membership.member(memberId) !== undefined || membership.isRemoved(memberId);
+  if (storage.isNew || isListed()) return;
+  let isAsking = true;
+  const end = (): void => {
+    isAsking = false;
+    timer.cancel();
+  };
+  const ask = async (urls: readonly string[]): Promise<void> => {
+    const removal = await remote.removal(urls, memberId, REQUEST_MS).catch(() => undefined);
+    if (!isAsking || removal === undefined || removal.state === 'member') return;
+    end();
+    removed();
+  };
+  const timer = clock.every(INQUIRY_MS, () => {
+    if (isListed()) end();
+    else for (const urls of othersOf(context, storage, membership)) void ask(urls);
+  });
+  context.onStop(async () => end());
+}
 
 /**
  * Finds out what becomes of this member after its removal. If it is to join again, that is recorded in its directory,
@@ -14,19 +69,19 @@ const RESERVE_BYTES = 64 * 2 ** 20;
  * @returns the error with which the member stops
  */
 export async function removalError(
-  { options, dependencies, onStop }: StartContext,
-  { memberId, clusterId, dataDir, knownMembers }: MemberStorage,
+  context: StartContext,
+  storage: MemberStorage,
   membership: Membership,
 ): Promise<MemberRemovedError> {
+  const { options, dependencies, onStop } = context;
+  const { memberId, clusterId, dataDir } = storage;
   const { rejoins } = options.clustering;
   if (rejoins === false) return new MemberRemovedError();
   const { clock, remote, fileSystem } = dependencies;
   const stopping = new AbortController();
-  const members = new Map([...knownMembers, ...membership.list()].map(({ id, peerUrls }) => [id, peerUrls]));
-  members.delete(memberId);
   const ports: ReplacementPorts = {
     id: memberId,
-    others: [...members.values()],
+    others: othersOf(context, storage, membership),
     removalAt: (urls) => remote.removal(urls, memberId, REQUEST_MS),
     membersOf: (urls) => remote.members(urls, REQUEST_MS),
     clock,

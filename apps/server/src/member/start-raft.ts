@@ -14,7 +14,7 @@ import type { PeerTransportPort } from './dependencies.js';
 import { SnapshotInstaller } from './install-snapshots.js';
 import type { MemberTables } from './load-tables.js';
 import { type MemberStorage, NO_MEMBERS } from './open-storage.js';
-import { removalError } from './removal.js';
+import { inquireAboutRemoval, removalError } from './removal.js';
 import type { StartContext } from './start-context.js';
 
 /** Time after which an unanswered request for a read index is repeated. */
@@ -148,6 +148,7 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
   onStop(async () => installer.cancel());
   new PeerSynchronizer(memberId, membership, transport, storage.knownMembers);
   followOwnMembership(context, parts, removed);
+  inquireAboutRemoval(context, storage, membership, removed);
   return { driver, transport, leadership, quota, tokens };
 }
 

@@ -2,7 +2,7 @@ import { MemberRemovedError } from '@kontiki/datadir';
 import { rpc } from '@kontiki/proto';
 import { afterEach, expect, it } from 'vitest';
 import { put } from '../disks/requests.js';
-import { type Machine, SimulatedCluster } from './cluster.js';
+import { Machine, SimulatedCluster } from './cluster.js';
 
 let cluster: SimulatedCluster;
 afterEach(() => cluster.stop());
@@ -81,6 +81,23 @@ it('waits for a member that is down, also if it is rebuilt twice meanwhile', asy
   await cluster.until('the end', () => phaseOf(id) === 'done');
   expect(cluster.roles).toEqual(['m1', 'm2', 'm3']);
   expect(await cluster.hashes()).toHaveLength(1);
+});
+
+it('reaches a member that was restarted before it had received anything', async () => {
+  const [m1] = await grown();
+  const m4 = new Machine(cluster, []);
+  m4.joins = cluster.machines.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join();
+  m4.delayMs = 600_000;
+  await cluster.wait(m1.member!.members.add([m4.peerUrl], true, false));
+  m4.start();
+  await cluster.until('its start', () => m4.member);
+  const id = m4.member!.consensus.memberId;
+  m4.kill();
+  m4.delayMs = 1;
+  await start(m1, id);
+  m4.start();
+  await cluster.until('the end', () => phaseOf(id) === 'done');
+  expect(cluster.roles).toEqual(['m1', 'm2', 'm3', 'm4 learner']);
 });
 
 it('keeps the role of a read replica and of a standby learner', async () => {
