@@ -4,7 +4,7 @@ import { type CallExecutor, REQUEST_OPTIONS, type RequestOptions } from '../call
 
 /** Options of calls that concern one member. */
 export interface MemberOptions extends RequestOptions {
-  /** The endpoint to call. Default: chosen by the client. */
+  /** The endpoint to call. Default: chosen by the client. A login still goes to the endpoints of the client. */
   readonly endpoint?: string | undefined;
 }
 

@@ -1,7 +1,7 @@
 /*
  * What must happen within a bound: a healthy majority accepts writes, all members recover, and nothing is left over.
  */
-import { isRunning } from '@kontiki/cluster';
+import { isRunning, isStarted, type Member } from '@kontiki/cluster';
 import { chance, shuffle } from '@kontiki/sim';
 import type { Cluster } from '../cluster/cluster.js';
 import { CLIENT_PORT } from '../cluster/grpc-frames.js';
@@ -60,13 +60,25 @@ export async function checkHealthyMajority(cluster: Cluster, schedule: Schedule)
   for (const url of urls) void writeThrough(url);
   // A change that was asked for earlier may take the majority away, or give it to other members.
   const { index } = cluster.checks.roster;
-  await world.await('healthy majority', WRITE_BOUND_MS, () =>
-    done.signal.aborted || !hasMajority() || cluster.checks.roster.index !== index
-      ? undefined
-      : `${healthy().map(({ name }) => name)} accept no write`,
-  );
+  const endMs = world.nowMs + WRITE_BOUND_MS;
+  await world.await('healthy majority', WRITE_BOUND_MS, () => {
+    if (done.signal.aborted || !hasMajority() || cluster.checks.roster.index !== index) return undefined;
+    if (world.nowMs >= endMs && needsUnknownVoter(cluster, healthy())) return undefined;
+    return `${healthy().map(({ name }) => name)} accept no write`;
+  });
   done.abort();
   schedule.heal();
+}
+
+/**
+ * Whether these voters are a majority only with a new one whose addition none of them knows to be committed. A change takes
+ * effect when it is applied, so raft needs the voters of before that change, and the new one has nowhere to join.
+ */
+function needsUnknownVoter(cluster: Cluster, hosts: readonly MemberHost[]): boolean {
+  const isKnown = (voter: Member): boolean =>
+    isStarted(voter) || hosts.some(({ member }) => member?.membership.member(voter.id) !== undefined);
+  const known = cluster.voters.filter((voter) => hosts.includes(cluster.hostOf(voter)) && isKnown(voter));
+  return 2 * known.length <= cluster.voters.length;
 }
 
 /** Says what keeps the cluster from being whole and at rest, if anything. */

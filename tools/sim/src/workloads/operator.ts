@@ -102,7 +102,7 @@ function memberAt({ members }: Cluster, { peerUrl }: MemberHost): Member | undef
  */
 export async function onCall(user: User, isOver: () => boolean): Promise<void> {
   const { cluster } = user;
-  const client = cluster.connect(user.process);
+  let client = cluster.connect(user.process);
   const rebuilding = new Set<MemberHost>();
   await user.repeat(500, async () => {
     for (const each of cluster.hosts) {
@@ -118,6 +118,10 @@ export async function onCall(user: User, isOver: () => boolean): Promise<void> {
           cluster.world.fail('recovery', `${each.name} cannot read its data, and counts as healthy`);
         });
         rebuilding.add(each);
+        // A client logs in at its own endpoints, and all of them may be gone.
+        const others = cluster.hosts.filter((other) => other !== each && memberAt(cluster, other));
+        if (!others.some(({ clientUrl }) => client.endpoints.includes(clientUrl)))
+          client = cluster.connect(user.process);
         const calling = call(client, START_REBUILD, { ID: damagedId }, anyVoter(user));
         void attempt(calling).then(() => rebuilding.delete(each));
       } else if (host.isDisabled || (damagedId !== undefined && each.hasCrashed)) {
