@@ -49,8 +49,7 @@ export class Scans {
     signal?: AbortSignal,
     pause?: PauseRead,
   ): Promise<void> {
-    const atRevision = reads.map((read) => ({ ...read, revision }));
-    return this.#sliced.read({ revision }, signal, (view) => view.visitRanges(atRevision, visit), pause);
+    return this.#sliced.read({ revision }, signal, (view) => view.visitRanges(reads, visit, revision), pause);
   }
 
   /**

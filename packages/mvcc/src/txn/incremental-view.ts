@@ -198,18 +198,25 @@ export class IncrementalView {
       next = `${keys[to - 1]}\0`;
       return false;
     };
-    while (next !== undefined) {
+    for (let step = 1; next !== undefined; step++) {
       const rest: KeyRange = { start: next, end: range.end, single: false };
       next = undefined;
       index.leavesStep(rest, revision, visitLeaf);
-      await this.#yieldIfDue();
+      if (step % READS_STRIDE !== 0 && !this.#slices.isExpired) continue;
+      await this.#slices.giveWay();
+      this.#check();
     }
   }
 
   /** See `MvccStore.scan.ranges`. */
-  async visitRanges(reads: readonly RangeRead[], visit: (result: RangeResult) => boolean): Promise<void> {
+  async visitRanges(
+    reads: readonly RangeRead[],
+    visit: (result: RangeResult) => boolean,
+    revision: number,
+  ): Promise<void> {
     for (const [at, read] of reads.entries()) {
-      if (!visit(await this.range(read.range, read))) return;
+      // No spread: with a property after it, Node 20 makes a hidden class for each object.
+      if (!visit(await this.range(read.range, Object.assign({}, read, { revision })))) return;
       if (at % READS_STRIDE !== READS_STRIDE - 1) continue;
       await this.#slices.giveWay();
       this.#check();

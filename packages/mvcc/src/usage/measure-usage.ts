@@ -12,8 +12,8 @@ import { VersionWalk } from './version-walk.js';
 const INDEX_STRIDE = 1024;
 /** Versions that are looked up in memory between two pauses. */
 const LOOKUP_STRIDE = 128;
-/** Versions that are read together. Writes of the log wait for the same threads. */
-const READ_STRIDE = 16;
+/** Versions that are read together. Writes of the log wait for the same threads, and each is checked in this one. */
+const READ_STRIDE = 4;
 /** Of an entry, however small its share is. */
 const MIN_SAMPLES = 2;
 /** The rest begins when the entries have names of this length. */
@@ -46,6 +46,7 @@ export async function measureUsage(
   const total = children.reduce((sum, { versions }) => sum + versions, 0);
   const since = Math.max(sinceRevision, view.oldest);
   const measured = [];
+  const sampled = new Set<number>();
   for (const { kind, key, range, versions } of children) {
     // Half of the samples are divided by size, half evenly: small entries are exact, and large ones precise.
     const share = (versions / total + 1 / children.length) / 2;
@@ -59,23 +60,17 @@ export async function measureUsage(
     do await giveWay(view);
     while (walk.step(INDEX_STRIDE));
     measured.push({ kind, key, current, history, written });
+    for (const tally of [current, history, written]) for (const ordinal of tally.samples) sampled.add(ordinal);
   }
-  const samples = measured.flatMap(({ current, history, written }) => [current, history, written]);
-  const lengths = await readLengths(
-    source,
-    view,
-    Float64Array.from(new Set(samples.flatMap((tally) => tally.samples))),
-  );
-  const entries = measured.map(({ current, history, written, ...child }) => ({
-    ...child,
-    current: current.amount(lengths),
-    history: history.amount(lengths),
-    written: written.amount(lengths),
-  }));
-  return {
-    revision: view.revision,
-    entries: entries.filter(({ current, history }) => current.count + history.count > 0),
-  };
+  const lengths = await readLengths(source, view, Float64Array.from(sampled));
+  const entries: UsageEntry[] = [];
+  for (const { kind, key, ...tallies } of measured) {
+    const [current, history] = [tallies.current.amount(lengths), tallies.history.amount(lengths)];
+    if (current.count + history.count > 0)
+      entries.push({ kind, key, current, history, written: tallies.written.amount(lengths) });
+    await giveWay(view);
+  }
+  return { revision: view.revision, entries };
 }
 
 /** The folders and keys of the index directly below the prefix. The index may change between two of them. */
