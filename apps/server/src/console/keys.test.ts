@@ -32,7 +32,8 @@ async function handlerOf(
   return consoleKeysHandler({
     methods: new Map([[rpc.KVDefinition.methods.range.path, range]]),
     store,
-    scheduler: { run: (_client, read) => read(async () => {}) },
+    tables: { run: (_client, read) => read(async () => {}) },
+    searches: { run: (_client, read) => read(async () => {}) },
     clock: { monotonic: () => (now += msPerKey) },
   });
 }

@@ -17,7 +17,8 @@ export interface ConsoleKeysPorts {
   readonly methods: ReadonlyMap<string, Method>;
   readonly store: Pick<MvccStore, 'scan'>;
   /** Clients take turns with these reads and all others. */
-  readonly scheduler: Pick<RangeScheduler, 'run'>;
+  readonly tables: Pick<RangeScheduler, 'run'>;
+  readonly searches: Pick<RangeScheduler, 'run'>;
   readonly clock: Pick<Clock, 'monotonic'>;
 }
 
@@ -60,7 +61,7 @@ export function consoleKeysHandler(ports: ConsoleKeysPorts): HttpHandler {
       const query = parseQuery(request.query);
       const range = { key: fromLatin1(query.from || '\0'), rangeEnd: fromLatin1(query.end) };
       await countRange(ports.methods, request, { ...range, ...query });
-      return jsonResponse(200, toJson(await readPage(ports, request, query, range)));
+      return jsonResponse(200, await readPage(ports, request, query, range));
     } catch (error) {
       const { code, message } = toRpcError(error);
       return jsonResponse(errors.httpStatus(code), JSON.stringify({ code, message }));
@@ -95,12 +96,13 @@ function countRange(
   });
 }
 
+/** @returns the page as JSON */
 async function readPage(
-  { store, scheduler, clock }: ConsoleKeysPorts,
+  { store, tables, searches, clock }: ConsoleKeysPorts,
   { peer, signal }: HttpRequest,
   query: KeysQuery,
   { key, rangeEnd }: Pick<rpc.RangeRequest, 'key' | 'rangeEnd'>,
-): Promise<KeyPage> {
+): Promise<string> {
   const page: KeyPage = { entries: [], searched: 0 };
   const { find, inValues } = query;
   const contains = createTextFilter(find);
@@ -127,9 +129,14 @@ async function readPage(
   };
   const options = { revision: query.revision };
   const range = fromEtcd(key, rangeEnd);
-  return scheduler.run(peer, async (pause) => {
+  return (find === '' ? tables : searches).run(peer, async (pause) => {
     await store.scan.keys(range, visit, options, signal, pause);
-    return addDetails(page, range, query, (reads, take) => store.scan.ranges(reads, take, options, signal, pause));
+    const json = toJson(
+      await addDetails(page, range, query, (reads, take) => store.scan.ranges(reads, take, options, signal, pause)),
+    );
+    // Writes go first again, before it is sent.
+    await pause();
+    return json;
   });
 }
 
@@ -162,8 +169,12 @@ function parseQuery(query: URLSearchParams): KeysQuery {
 }
 
 /** With all bytes in base64. */
-function toJson(page: KeyPage): string {
-  return JSON.stringify(page, (name, value: unknown) =>
-    typeof value === 'string' && name !== 'lease' ? btoa(value) : value,
-  );
+function toJson({ entries, searched, next }: KeyPage): string {
+  const base64 = (bytes: string | undefined): string | undefined => bytes && btoa(bytes);
+  const encoded = entries.map((entry) => {
+    if ('folder' in entry) return { folder: btoa(entry.folder), count: entry.count };
+    const { key, size, modRevision, lease, start } = entry;
+    return { key: btoa(key), size, modRevision, lease, start: base64(start) };
+  });
+  return JSON.stringify({ entries: encoded, searched, next: base64(next) });
 }

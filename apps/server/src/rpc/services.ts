@@ -27,7 +27,7 @@ export const RPC_OVERHEAD_BYTES: number = 512 * 1024;
 export interface ServiceDependencies {
   readonly clock: Clock;
   readonly scheduler: RangeScheduler;
-  readonly backgroundReads: BackgroundReads;
+  readonly usageReads: BackgroundReads;
   readonly recentRevisions: RecentRevisions;
   readonly random: Random;
   readonly logger: Logger;
@@ -72,7 +72,7 @@ export function createServices(
     leaseService(member, { renewed: metrics.lease.renewed }),
     clusterService(member),
     rebuildsService(member),
-    usageService(member, { scheduler: dependencies.backgroundReads, recentRevisions }),
+    usageService(member, { scheduler: dependencies.usageReads, recentRevisions }),
     maintenanceService(member, {
       clock,
       logger,

@@ -34,11 +34,14 @@ export function usageService(
           ...(window && { sinceRevision: window.sinceRevision }),
         };
         const { revision, entries } = await member.store.scan.usage(options, cancelled.signal, pause);
+        const converted = entries.map(fromEntry);
+        // Writes go first again, before the response is encoded.
+        await pause();
         // Permissions may have changed during the read.
         call.reauthorize();
         return {
           header: header(member.consensus, revision),
-          entries: entries.map(fromEntry),
+          entries: converted,
           windowMs: window?.durationMs ?? 0,
         };
       });

@@ -23,9 +23,15 @@ import type { StartContext } from './start-context.js';
 /** The gRPC services, and who may call them. */
 export interface Rpc {
   readonly server: RpcServer;
-  readonly backgroundReads: BackgroundReads;
+  readonly tableReads: BackgroundReads;
+  /** Searches and sizes, which look at every key. */
+  readonly scanReads: BackgroundReads;
   readonly logs: CallLogs;
 }
+
+/** A table of the console is about 5 ms of work, and the sizes of a million keys are 300 ms. */
+const TABLES = { burstMs: 20, share: 1 / 20 };
+const SCANS = { burstMs: 400, share: 1 / 5 };
 
 /** Creates the gRPC services. */
 export function openRpc(
@@ -41,13 +47,18 @@ export function openRpc(
     isBusy: () => server.isBusy,
     keepsArrivalOrder: options.limits.keepsArrivalOrder === true,
   });
-  const backgroundReads = new BackgroundReads({ scheduler, store: member.store, clock, nextIteration });
+  const { proposer, driver } = member;
+  const pendingWrite = (): Promise<unknown> | undefined =>
+    proposer.pending === 0 ? undefined : driver.applied.reached(driver.applied.value + 1);
+  const inBackground = (budget: typeof TABLES): BackgroundReads =>
+    new BackgroundReads({ scheduler, store: member.store, clock, nextIteration, pendingWrite, ...budget });
+  const scanReads = inBackground(SCANS);
   const recentRevisions = new RecentRevisions(member.store, clock);
   onStopped(async () => recentRevisions.close());
   const services = createServices(member, options, {
     clock,
     scheduler,
-    backgroundReads,
+    usageReads: scanReads,
     recentRevisions,
     random,
     metrics,
@@ -95,7 +106,8 @@ export function openRpc(
   metrics.service.floodPaced.readFrom(() => (server.isPacing ? 1 : 0));
   return {
     server,
-    backgroundReads,
+    tableReads: inBackground(TABLES),
+    scanReads,
     logs: { authorizer, recent: audit && (() => audit.recent), slowest: () => slowest.recent },
   };
 }

@@ -77,7 +77,7 @@ export function openConsole(
   { options, metrics, onStop }: StartContext,
   member: LocalMember,
   { peerNetwork }: PeerSide,
-  { server: { methods }, backgroundReads, logs }: Rpc,
+  { server: { methods }, tableReads, scanReads, logs }: Rpc,
   { consoleFiles: files }: PreloadedModules,
 ): Routes {
   if (files.size === 0) return new Map();
@@ -100,6 +100,6 @@ export function openConsole(
       status: () => memberStatusOf(member),
       statusOf: (peerUrls) => peerNetwork.remote.status(peerUrls, STATUS_TIMEOUT_MS),
     },
-    keys: { methods, store: member.store, scheduler: backgroundReads, clock: systemClock },
+    keys: { methods, store: member.store, tables: tableReads, searches: scanReads, clock: systemClock },
   });
 }
