@@ -5,7 +5,7 @@ import { type MembershipChange, stepsOf } from '../membership/change.js';
 import type { ConfState, Entry, NodeId, Snapshot } from '../types.js';
 import { ByteReader, ByteWriter } from './bytes.js';
 import { type CommandId, CommandSessions } from './command-sessions.js';
-import { type ReplicatedStateMachine, SnapshotContent } from './replicated-state-machine.js';
+import { type ReplicatedStateMachine, type SnapshotChunks, SnapshotContent } from './replicated-state-machine.js';
 
 export interface NodeStateMachineOptions<Result> {
   readonly stateMachine: ReplicatedStateMachine<Result>;
@@ -79,12 +79,11 @@ export class NodeStateMachine<Result> implements StateMachine<unknown> {
     const head = own.finish();
     const length = new Uint8Array(4);
     new DataView(length.buffer).setUint32(0, head.length, true);
-    const content = this.#options.stateMachine.snapshot();
+    const content = started(this.#options.stateMachine.snapshot());
     return (async function* () {
       yield length;
       yield head;
-      if (content instanceof Uint8Array) yield content;
-      else yield* content;
+      yield* content;
     })();
   }
 
@@ -130,6 +129,22 @@ export class NodeStateMachine<Result> implements StateMachine<unknown> {
     for (const id of from.ids()) this.removed.add(id);
     from.end();
   }
+}
+
+/** Asks for the first chunk now. A generator would otherwise look at the state only when more commands have been applied. */
+function started(content: SnapshotChunks): AsyncIterable<Uint8Array> {
+  const chunks = content instanceof Uint8Array ? [content] : content;
+  const iterator = Symbol.asyncIterator in chunks ? chunks[Symbol.asyncIterator]() : chunks[Symbol.iterator]();
+  const first = Promise.resolve(iterator.next());
+  // It is awaited when the file is open.
+  first.catch(() => {});
+  return (async function* () {
+    try {
+      for (let next = await first; next.done !== true; next = await iterator.next()) yield next.value;
+    } finally {
+      await iterator.return?.();
+    }
+  })();
 }
 
 export function encodeCommand({ session, sequence, pendingFrom }: CommandId, command: Uint8Array): Uint8Array {

@@ -183,7 +183,7 @@ export class RaftNode<Result> {
       snapshots: {
         save: (meta) => storage.snapshots.save(meta.index, stateMachine.snapshot()),
         capture: async (meta) => {
-          await storage.snapshots.saveOutgoing(meta.index, stateMachine.snapshot());
+          await storage.snapshots.saveOutgoing(meta.index, () => stateMachine.snapshot());
           return NOTHING;
         },
       },

@@ -15,6 +15,7 @@ export interface ReplicatedStateMachine<Result> {
   apply(command: Uint8Array, index: LogIndex): Result;
   /**
    * Returns the whole state as of this call, at once or in chunks. Must not change afterwards: copy what later commands change.
+   * A generator runs until its first `yield` or `await` during this call, and must make that copy before.
    */
   snapshot(): SnapshotChunks;
   /** Replaces the whole state by a snapshot. No command is applied until it has resolved. */

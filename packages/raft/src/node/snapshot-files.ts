@@ -46,10 +46,10 @@ export class SnapshotFiles {
   }
 
   /** Stores the state as of `index` for other members; it replaces the last one. */
-  async saveOutgoing(index: LogIndex, chunks: AsyncIterable<Uint8Array>): Promise<void> {
+  async saveOutgoing(index: LogIndex, capture: () => AsyncIterable<Uint8Array>): Promise<void> {
     const name = `outgoing-${index}`;
     if (name === this.#outgoing) return;
-    await this.#write(name, chunks);
+    await this.#write(name, capture());
     const previous = this.#outgoing;
     this.#outgoing = name;
     if (previous !== undefined && previous !== name) await this.#discard(previous);
