@@ -91,7 +91,9 @@ function statsOf(server: ServerProcess): Line[] {
     .log(1 << 22)
     .split('\n')
     .filter((line) => line.includes('"request stats"'));
-  return lines.map((line) => {
+  // The call that has found the server ready may be logged at any time before the first of ours.
+  const first = lines.findIndex((line) => line.includes('/etcdserverpb.KV/Put'));
+  return lines.slice(first < 0 ? lines.length : first).map((line) => {
     const { level, ts, caller, 'start time': start, 'time spent': spent, remote, ...rest } = JSON.parse(line) as Line;
     expect([level, ts, caller]).toEqual([expect.any(String), expect.any(String), expect.any(String)]);
     expect(start).toMatch(/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d+Z$/);
@@ -118,7 +120,6 @@ describe.skipIf(missing)('slow calls', () => {
   it('are logged in the words of etcd, without any value', async () => {
     const logs = await Promise.all(
       [servers.etcd, servers.kontiki].map(async (server) => {
-        const before = statsOf(server).length;
         const client = new Client(server.endpoint);
         for (const [i, call] of CALLS.entries()) {
           // Kontiki describes ten a second, and counts the rest.
@@ -126,10 +127,10 @@ describe.skipIf(missing)('slow calls', () => {
           await call(client);
         }
         client.close();
-        await expect.poll(() => statsOf(server).length - before, { timeout: 10_000 }).toBe(CALLS.length);
+        await expect.poll(() => statsOf(server).length).toBe(CALLS.length);
         const told = statsOf(server).map((line) => line['request content']);
         expect(told.filter((content) => String(content).includes('secret'))).toEqual([]);
-        return statsOf(server).slice(before);
+        return statsOf(server);
       }),
     );
     // Since 3.7 messages are printed with spaces, brackets and escapes that are promised to nobody.
