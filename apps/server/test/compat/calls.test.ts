@@ -86,7 +86,7 @@ describe.skipIf(missing)('a call by another client', () => {
   const more = (headers: OutgoingHttpHeaders): Call => ({ path: RANGE, body: range('long'), headers });
   const gzip = { 'grpc-encoding': 'gzip' };
   it.each<[what: string, call: Call, status: string]>([
-    ['read slowly, past its deadline', { ...more({ 'grpc-timeout': '300m' }), idleMs: 600 }, '0'],
+    ['read slowly, past its deadline', { ...more({ 'grpc-timeout': '3S' }), idleMs: 3300 }, '0'],
     ['with a value of 100 KB in its metadata', more({ x: 'y'.repeat(100_000) }), '0'],
     [
       'with 1000 values in its metadata',

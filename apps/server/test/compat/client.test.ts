@@ -127,9 +127,9 @@ describe.each(['kontiki', 'etcd'] as const)('the client works with %s', (kind) =
     expect(await client.get('lease/a')).toBeUndefined();
     await expect(lease.status()).rejects.toMatchObject({ code: 'LEASE_NOT_FOUND' });
 
-    await using short = await client.lease({ ttl: '2s' });
-    await client.leases.revoke(short.id);
-    expect(short.signal.reason).toMatchObject({ code: 'LEASE_LOST' });
+    await using other = await client.lease({ ttl: '60s' });
+    await client.leases.revoke(other.id);
+    expect(other.signal.reason).toMatchObject({ code: 'LEASE_LOST' });
   });
 
   works('keeps a replica', async () => {

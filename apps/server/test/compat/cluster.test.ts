@@ -7,7 +7,7 @@ import { programOf, type ServerKind, until } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { missing, type Printed, warnIfMissing } from './etcdctl.js';
 import { exact, TestCluster, unordered } from './test-cluster.js';
-import { ended } from './waiting.js';
+import { ended, nextWatch } from './waiting.js';
 
 /**
  * The unmodified etcdctl plays the same steps against three members of a real etcd and three of Kontiki: what it
@@ -55,6 +55,15 @@ describe.skipIf(missing)('etcdctl prints against three Kontiki members what it p
     });
   };
 
+  /** Makes m1 the leader, known to all founders: a stall may have caused an election since the last step. */
+  const ledByM1 = async (c: TestCluster): Promise<void> => {
+    await c.lead('m1');
+    for (const name of ['m2', 'm3']) await expect.poll(() => c.leader(name)).toBe('m1');
+  };
+
+  /** A step whose output depends on who leads. */
+  const alikeUnderM1: typeof alike = (name, play, more) => alike(name, (c) => ledByM1(c).then(() => play(c)), more);
+
   const failed = (printed: readonly Printed[]): void => {
     for (const { code } of printed) expect(code).not.toBe(0);
   };
@@ -79,7 +88,7 @@ describe.skipIf(missing)('etcdctl prints against three Kontiki members what it p
       succeeded,
     );
     alike('endpoint health --cluster', async (c) => unordered(await c.ctl('m1', 'endpoint', 'health', '--cluster')));
-    alike('endpoint status --cluster -w json', async (c) =>
+    alikeUnderM1('endpoint status --cluster -w json', async (c) =>
       statuses(await c.ctl('m2', 'endpoint', 'status', '--cluster', '-w', 'json')),
     );
     alike('endpoint status --cluster -w table: the same columns', async (c) => {
@@ -131,9 +140,11 @@ describe.skipIf(missing)('etcdctl prints against three Kontiki members what it p
     alike('txn through a follower', (c) =>
       c.ctlWith(['m3'], ['txn'], { stdin: 'value("a") = "3"\n\nput t yes\nget a\n\nput t no\n\n' }),
     );
-    alike('watch at a follower what is written through another', (c) =>
-      c.ctlWith(['m2'], ['watch', 'w'], { until: 'end\n', meanwhile: () => c.ctl('m3', 'put', 'w', 'end') }),
-    );
+    alike('watch at a follower what is written through another', async (c) => {
+      const watched = await nextWatch(c.server('m2'));
+      const meanwhile = (): Promise<Printed> => watched().then(() => c.ctl('m3', 'put', 'w', 'end'));
+      return c.ctlWith(['m2'], ['watch', 'w'], { until: 'end\n', meanwhile });
+    });
     alike('lease: grant, attach, keep-alive, timetolive, revoke, each through another member', async (c) => {
       const granted = await c.ctl('m2', 'lease', 'grant', '300');
       const id = /lease ([0-9a-f]+) granted/.exec(granted.stdout)![1]!;
@@ -152,7 +163,7 @@ describe.skipIf(missing)('etcdctl prints against three Kontiki members what it p
       ];
     });
     alike('lease of another member: a key goes when it expires', async (c) => {
-      const id = /lease ([0-9a-f]+) granted/.exec((await c.ctl('m3', 'lease', 'grant', '2')).stdout)![1]!;
+      const id = /lease ([0-9a-f]+) granted/.exec((await c.ctl('m3', 'lease', 'grant', '4')).stdout)![1]!;
       const put = await c.ctl('m2', 'put', 'gone', 'soon', `--lease=${id}`, '-w', 'json');
       const { header } = JSON.parse(exact(put.stdout)) as { header: { revision: number } };
       return c.ctlWith(['m2'], ['watch', 'gone', `--rev=${header.revision}`], { until: 'DELETE\ngone\n\n' });
@@ -161,15 +172,19 @@ describe.skipIf(missing)('etcdctl prints against three Kontiki members what it p
   });
 
   describe('moving the leader', () => {
-    alike('asked of a follower alone', (c) => c.ctl('m2', 'move-leader', c.id('m2')), failed);
-    alike('to a member that is not there', (c) => c.ctl('m1', 'move-leader', '1234'), failed);
+    alikeUnderM1('asked of a follower alone', (c) => c.ctl('m2', 'move-leader', c.id('m2')), failed);
+    alikeUnderM1('to a member that is not there', (c) => c.ctl('m1', 'move-leader', '1234'), failed);
     alike('to what is no id', (c) => c.ctl('m1', 'move-leader', 'nobody'), failed);
-    alike('to the leader itself', (c) => c.ctl('m1', 'move-leader', c.id('m1')), succeeded);
-    alike('to a follower, found among all endpoints', (c) => c.ctlWith([], ['move-leader', c.id('m3')]), succeeded);
+    alikeUnderM1('to the leader itself', (c) => c.ctl('m1', 'move-leader', c.id('m1')), succeeded);
+    alikeUnderM1(
+      'to a follower, found among all endpoints',
+      (c) => c.ctlWith([], ['move-leader', c.id('m3')]),
+      succeeded,
+    );
     alike('and back', async (c) => {
-      expect(await c.leader('m2')).toBe('m3');
+      await expect.poll(() => c.leader('m2')).toBe('m3');
       const printed = await c.ctl('m3', 'move-leader', c.id('m1'));
-      expect(await c.leader('m2')).toBe('m1');
+      await expect.poll(() => c.leader('m2')).toBe('m1');
       return printed;
     });
   });
@@ -250,6 +265,8 @@ describe.skipIf(missing)('etcdctl prints against three Kontiki members what it p
       const server = c.server('m4');
       server.launch();
       await until(async () => (await c.ctl('m4', 'get', 'a', '--consistency=s')).stdout.includes('a'));
+      await ledByM1(c);
+      await expect.poll(() => c.leader('m4')).toBe('m1');
       return [await listed(c), unordered(await c.ctl('m4', 'endpoint', 'status', '-w', 'fields'))]
         .flat()
         .map(withoutSizes);
@@ -288,7 +305,7 @@ describe.skipIf(missing)('etcdctl prints against three Kontiki members what it p
       const renewed = await clusters.kontiki.ctl('m4', 'lease', 'keep-alive', '--once', '1234');
       expect(renewed.stderr).toMatch(/rpc not supported for learner|EOF/);
     });
-    alike('does not lead', (c) => c.ctl('m1', 'move-leader', c.id('m4')), failed);
+    alikeUnderM1('does not lead', (c) => c.ctl('m1', 'move-leader', c.id('m4')), failed);
     alike('is promoted by a follower, once, when it has caught up', async (c) => {
       let printed = await c.ctl('m3', 'member', 'promote', c.id('m4'));
       for (let attempt = 0; printed.code !== 0 && attempt < 50; attempt++) {

@@ -72,10 +72,9 @@ class Caller {
 async function locks(caller: Caller): Promise<void> {
   await caller.leases();
   await caller.note('free, without a lease', take, { name });
-  const first = caller.client.kv.range({ key: bytes('n/'), rangeEnd: bytes('n0') });
+  const found = await caller.client.kv.range({ key: bytes('n/'), rangeEnd: bytes('n0') });
   const next = caller.ask(take, { name, lease: ONE });
   await expect.poll(() => caller.candidates()).toBe(2);
-  const found = await first;
   await caller.note('let go', unlock, { key: found.ok ? found.response.kvs[0]!.key : name });
   // Noted last, because both responses are sent at the same time.
   caller.heard.push(['the next one', caller.normal(await next)]);
@@ -152,7 +151,11 @@ describe.skipIf(missing)('locks and elections kept by the server', () => {
       await caller.leases();
       await caller.ask(take, { name, lease: ONE });
       const message = take.requestType.encode(take.requestType.fromPartial({ name, lease: TWO })).finish();
-      await caller.client.raw.unary(take.path, message, { timeoutMs: 300 });
+      const waiting = caller.client.raw.duplex(take.path, () => {});
+      waiting.send(message);
+      waiting.end();
+      await expect.poll(() => caller.candidates()).toBe(2);
+      waiting.cancel();
       await expect.poll(() => caller.candidates()).toBe(1);
     });
   });

@@ -2,6 +2,7 @@ import { setTimeout } from 'node:timers/promises';
 import { formerlyExperimental, type ServerKind, ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { missing, normal as normalOf, type Printed, type RunOptions, runEtcdctl, warnIfMissing } from './etcdctl.js';
+import { nextWatch } from './waiting.js';
 
 /**
  * The unmodified etcdctl plays one script against a real etcd and against Kontiki: what it prints, and how it exits,
@@ -23,7 +24,7 @@ function normal(server: ServerProcess, printed: Printed): Printed {
 interface Step {
   readonly name: string;
   readonly args: readonly string[];
-  readonly options?: (server: ServerProcess) => RunOptions;
+  readonly options?: (server: ServerProcess) => RunOptions | Promise<RunOptions>;
 }
 
 const step = (name: string, ...args: string[]): Step => ({ name, args });
@@ -147,12 +148,15 @@ const script: readonly Step[] = [
   {
     name: 'watch --rev --prev-kv',
     args: ['watch', 'a/', '--prefix', '--rev=2', '--prev-kv'],
-    options: (server) => ({ until: 'end\n', meanwhile: () => run(server, ['put', 'a/end', 'end']) }),
+    options: (server) => ({ until: 'a/end\nend\n', meanwhile: () => run(server, ['put', 'a/end', 'end']) }),
   },
   {
     name: 'watch from now',
     args: ['watch', 'w', '-w', 'json'],
-    options: (server) => ({ until: 'ZW5k', meanwhile: () => run(server, ['put', 'w', 'end']) }),
+    options: async (server) => {
+      const watched = await nextWatch(server);
+      return { until: 'ZW5k', meanwhile: () => watched().then(() => run(server, ['put', 'w', 'end'])) };
+    },
   },
   {
     name: 'watch a range, deletes too',
@@ -171,8 +175,9 @@ const script: readonly Step[] = [
     args: ['watch', 'quiet', '--progress-notify'],
     options: () => ({ until: 'progress notify: ' }),
   },
-  step('lease grant of no time', 'lease', 'grant', '0'),
+  // Before the grant, whose lease expires in each server at its own time.
   step('lease list', 'lease', 'list', '-w', 'fields'),
+  step('lease grant of no time', 'lease', 'grant', '0'),
   step('lease revoke of an unknown lease', 'lease', 'revoke', '1234'),
   step('lease timetolive of an unknown lease', 'lease', 'timetolive', '1234'),
   step('lease keep-alive of an unknown lease', 'lease', 'keep-alive', '--once', '1234'),
@@ -219,7 +224,11 @@ describe.skipIf(missing)('etcdctl prints against Kontiki what it prints against 
 
   for (const { name, args, options } of script) {
     it(name, async () => {
-      const [wanted, got] = await both(async (server) => normal(server, await run(server, args, options?.(server))));
+      const [wanted, got] = await both(async (server) => {
+        const printed = await run(server, args, await options?.(server));
+        // Notifications repeat until the command is interrupted.
+        return normal(server, { ...printed, stdout: printed.stdout.replace(/^(progress notify: .*\n)\1+/m, '$1') });
+      });
       expect(got).toEqual(wanted);
     });
   }
@@ -245,6 +254,7 @@ describe.skipIf(missing)('etcdctl prints against Kontiki what it prints against 
       await next('put', 'l/2', 'v', '--ignore-lease');
       await next('put', 'l/1', 'v');
       await next('lease', 'list');
+      await next('lease', 'list', '-w', 'fields');
       await next('lease', 'revoke', id);
       await next('get', 'l/', '--prefix');
       await next('lease', 'timetolive', id);
@@ -255,7 +265,7 @@ describe.skipIf(missing)('etcdctl prints against Kontiki what it prints against 
 
   it('lease: a key goes when its lease expires', async () => {
     const [wanted, got] = await both(async (server) => {
-      const id = /lease ([0-9a-f]+) granted/.exec((await run(server, ['lease', 'grant', '2'])).stdout)![1]!;
+      const id = /lease ([0-9a-f]+) granted/.exec((await run(server, ['lease', 'grant', '4'])).stdout)![1]!;
       const put = await run(server, ['put', 'gone', 'soon', `--lease=${id}`, '-w', 'json']);
       const { header } = JSON.parse(put.stdout) as { header: { revision: number } };
       // From the put on: the lease may be over before the watch begins.

@@ -33,9 +33,12 @@ const OWN = new Set(['cluster_id', 'member_id', 'raft_term']);
 function normal(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(normal);
   if (typeof value !== 'object' || value === null) return value;
-  return Object.fromEntries(
+  const fields = Object.fromEntries(
     Object.entries(value).map(([name, inner]) => [name, OWN.has(name) ? 'its own' : normal(inner)]),
   );
+  // What is left of a lease counts down in each server from its own grant.
+  const passed = Number(fields['grantedTTL']) - Number(fields['TTL']);
+  return typeof fields['TTL'] === 'string' && passed > 0 && passed < 30 ? { ...fields, TTL: 'a little less' } : fields;
 }
 
 async function ask(url: string, { path, body, method = 'POST', headers = {} }: Asked): Promise<Answer> {

@@ -2,7 +2,7 @@ import { Client, findEtcdOf, type ServerKind, until } from '@kontiki-tools/harne
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { missing, type Printed, warnIfMissing } from './etcdctl.js';
 import { TestCluster } from './test-cluster.js';
-import { ended } from './waiting.js';
+import { ended, nextWatch } from './waiting.js';
 
 /**
  * Members of Kontiki and of a real etcd in one cluster, and a cluster that changes from one to the other. The first
@@ -120,7 +120,7 @@ describe.each(IS_THOROUGH ? etcds : etcds.slice(0, 1))(
         it('a leader of the other kind hands over', async () => {
           await c.lead(leader === etcd ? 'm1' : etcd);
           await c.lead(leader);
-          for (const name of [...kontiki, etcd]) expect(await c.leader(name)).toBe(leader);
+          for (const name of [...kontiki, etcd]) await expect.poll(() => c.leader(name)).toBe(leader);
         });
 
         it.each([...kontiki, etcd])('%s takes writes, all others read them', async (name) => {
@@ -138,9 +138,11 @@ describe.each(IS_THOROUGH ? etcds : etcds.slice(0, 1))(
           [etcd, 'm1'],
           ['m2', etcd],
         ])('watched at %s, written through %s', async (at, through) => {
+          const watched = await nextWatch(c.server(at));
           const { stdout } = await c.ctlWith([at], ['watch', 'w/', '--prefix'], {
             until: 'end\n',
             meanwhile: async () => {
+              await watched();
               await c.ctl(through, 'put', 'w/1', 'one');
               await c.ctl(through, 'del', 'w/1');
               await c.ctl(through, 'put', 'w/2', 'end');
@@ -168,7 +170,7 @@ describe.each(IS_THOROUGH ? etcds : etcds.slice(0, 1))(
         });
 
         it('a lease that expires takes its key from everybody', async () => {
-          const id = /lease ([0-9a-f]+) granted/.exec(await succeeds(c.ctl('m2', 'lease', 'grant', '2')))![1]!;
+          const id = /lease ([0-9a-f]+) granted/.exec(await succeeds(c.ctl('m2', 'lease', 'grant', '4')))![1]!;
           await succeeds(c.ctl(etcd, 'put', 'soon', 'gone', `--lease=${id}`));
           for (const name of [...kontiki, etcd])
             await until(async () => (await c.ctl(name, 'get', 'soon')).stdout === '');
@@ -214,8 +216,7 @@ describe.each(IS_THOROUGH ? etcds : etcds.slice(0, 1))(
       await write(c, leader, `without-${late}-${leader}/`, 45);
       const before = c.server(late).log(10_000_000).length;
       await c.server(late).startAgain();
-      const said = c.server(late).log(10_000_000).slice(before);
-      expect(said).toMatch(/applied snapshot/);
+      await expect.poll(() => c.server(late).log(10_000_000).slice(before)).toMatch(/applied snapshot/);
       await sameHash(c);
       await succeeds(c.ctl(late, 'put', 'back', late));
       // Who is in the cluster came with it.

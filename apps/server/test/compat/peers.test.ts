@@ -266,7 +266,7 @@ describe.skipIf(missing)('beside two real etcd', () => {
       expect(member.leads).toBe(true);
     });
     await eventually('a proposal passed on to us', () => put('b', 'we-lead'));
-    expect(member.has('we-lead')).toBe(true);
+    await eventually('the entry here', () => expect(member.has('we-lead')).toBe(true));
     expect(await cluster.ctl('a', 'get', 'key', '--print-value-only')).toBe('we-lead\n');
     expect(member.received).toContain('readIndex');
     expect(member.received).toContain('propose');
@@ -341,7 +341,7 @@ describe.skipIf(missing)('beside two real etcd', () => {
       const value = await cluster.ctl('b', 'get', 'later-39', '--consistency=s', '--print-value-only');
       expect(value).toBe('value\n');
     });
-    expect(member.delivered).toContain(cluster.ids.b);
+    await eventually('the report of the delivery', () => expect(member.delivered).toContain(cluster.ids.b));
     await cluster.ctl('b', 'put', 'key', 'together-again');
     expect(await cluster.ctl('a', 'get', 'key', '--print-value-only')).toBe('together-again\n');
     expect(member.failure).toBeUndefined();

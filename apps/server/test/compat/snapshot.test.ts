@@ -144,7 +144,7 @@ describe.skipIf(missingUtl)('a snapshot of Kontiki is one to etcd', () => {
       // Without what stands in other buckets, which 3.5 counted.
       expect(status.totalKey).toBeGreaterThanOrEqual(current.response.count);
       expect(status.totalSize).toBe(readFileSync(path).length - 32);
-      expect(leftBehind(member)).toEqual([]);
+      await expect.poll(() => leftBehind(member)).toEqual([]);
     });
   }
 
@@ -267,8 +267,7 @@ describe.skipIf(missingUtl)('a snapshot of Kontiki is one to etcd', () => {
     proxy.close();
     expect(printed.code).not.toBe(0);
     expect(existsSync(path)).toBe(false);
-    for (let attempt = 0; leftBehind('m2').length > 0 && attempt < 50; attempt++) await sleep(100);
-    expect(leftBehind('m2')).toEqual([]);
+    await expect.poll(() => leftBehind('m2')).toEqual([]);
   });
 
   it('a client that leaves midway leaves no file', async () => {
@@ -282,13 +281,12 @@ describe.skipIf(missingUtl)('a snapshot of Kontiki is one to etcd', () => {
     await stream.ended;
     client.close();
     expect(pieces).toBeGreaterThan(0);
-    for (let attempt = 0; leftBehind('m2').length > 0 && attempt < 50; attempt++) await sleep(100);
-    expect(leftBehind('m2')).toEqual([]);
+    await expect.poll(() => leftBehind('m2')).toEqual([]);
   });
 
   it('of a learner, too', async () => {
     const { peerUrl } = await cluster.member('m4', 'kontiki', 'existing');
-    const deadline = Date.now() + 15_000;
+    const deadline = Date.now() + 60_000;
     let added = await cluster.ctl('m1', 'member', 'add', 'm4', '--learner', `--peer-urls=${peerUrl}`);
     while (added.code !== 0 && Date.now() < deadline) {
       await sleep(200);
