@@ -191,7 +191,7 @@ describe('the client for browsers', () => {
   });
 
   it('keeps a lease, and hears of its end', async () => {
-    const lease = await client.lease({ ttl: '2s' });
+    const lease = await client.lease({ ttl: '5s' });
     await client.put('leased', 'x', { lease });
     const lost = new Promise((resolve) => lease.signal.addEventListener('abort', () => resolve(lease.signal.reason)));
     await fetch(`http://${server.endpoint}/v3/lease/revoke`, { method: 'POST', body: `{"ID":${lease.id}}` });

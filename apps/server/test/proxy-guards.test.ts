@@ -97,7 +97,7 @@ describe('behind a gRPC proxy', () => {
     };
     expect(paths.length).toBeGreaterThan(40);
     expect(await outcomes(clientOf(address))).toEqual(await outcomes(direct));
-    expect((await fetch(`http://${address}/health`)).status).toBe(200);
+    await expect.poll(async () => (await fetch(`http://${address}/health`)).status).toBe(200);
   });
 
   it('nobody reads or watches with the rights of another client', async () => {
@@ -109,7 +109,7 @@ describe('behind a gRPC proxy', () => {
       reads.push(answer(await client.kv.range(secret, shown[who])));
       await new Promise<void>((resolve) => {
         const take = (message: Uint8Array): void => {
-          if (rpc.WatchResponse.decode(message).events.length > 0) events.push(who);
+          events.push(...rpc.WatchResponse.decode(message).events.map(() => who));
           resolve();
         };
         const create = rpc.WatchRequest.fromPartial({ requestUnion: { $case: 'createRequest', value: secret } });

@@ -1,5 +1,5 @@
-import { spawnSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -11,7 +11,8 @@ beforeEach(() => {
   checkout = mkdtempSync(join(tmpdir(), 'kontiki-bin-'));
   mkdirSync(join(checkout, 'bin'));
   writeFileSync(join(checkout, 'package.json'), '{"type":"module"}');
-  copyFileSync(fileURLToPath(new URL('../../../../bin/kontikid', import.meta.url)), join(checkout, 'bin/kontikid'));
+  // By another process: a child that another thread forks would inherit the open file, which then cannot be executed.
+  execFileSync('cp', [fileURLToPath(new URL('../../../../bin/kontikid', import.meta.url)), join(checkout, 'bin')]);
 });
 afterEach(() => rmSync(checkout, { recursive: true }));
 

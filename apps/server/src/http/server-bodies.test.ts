@@ -14,7 +14,8 @@ afterEach(async () => {
 
 async function serve(routes: Routes, options: Partial<HttpOptions> = {}): Promise<number> {
   const http = new HttpServer({ routes, access: undefined, clock: systemClock, logger: noopLogger, ...options });
-  const server = createServer((socket) => http.accept(socket)).listen(0, '127.0.0.1');
+  // As on a real listener, a connection is passed on with its first bytes: the time for headers begins only then.
+  const server = createServer((socket) => socket.once('readable', () => http.accept(socket))).listen(0, '127.0.0.1');
   await once(server, 'listening');
   cleanups.push(async () => {
     server.close();
@@ -238,12 +239,17 @@ describe('an intercepted request', () => {
   }
 
   it('has no limits of time and size, while other requests do', async () => {
-    const port = await serve(new Map([['/echo', echo]]), { intercept, limits });
-    const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 60));
+    const clock = new ManualClock();
+    const port = await serve(new Map([['/echo', echo]]), { intercept, limits, clock });
+    // Node's own limits are in real time.
+    const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 60)).then(() => clock.advance(60));
     const long = ['one ', 'two ', 'three ', 'four'];
     expect(await post(port, '/stream', long, pause)).toEqual({ status: 200, body: 'one two three four' });
-    const cut = await post(port, '/echo', ['1', '2', '3'], pause).catch((error: unknown) => error);
-    expect(cut).toSatisfy((answer) => (answer as Answer).status === 408 || cut instanceof Error);
+    const cut = await post(port, '/echo', ['1'], async () => {
+      await expect.poll(() => clock.pending).toBe(1);
+      await pause();
+    });
+    expect(cut).toMatchObject({ status: 408 });
     expect(await post(port, '/echo', ['12'])).toMatchObject({ status: 200 });
   });
 

@@ -9,6 +9,7 @@ import { HttpServer, type Routes } from '@kontiki/daemon/http';
 import { MvccError } from '@kontiki/mvcc';
 import { noopLogger } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
+import { ManualClock } from '@kontiki/std/testing';
 import { afterEach, describe, expect, it } from 'vitest';
 import { versionHandler } from '../http/version.js';
 import { type HashKvPorts, hashKvHandler } from './hashkv.js';
@@ -40,13 +41,21 @@ describe('the members', () => {
   it('are requested from each URL until one responds', async () => {
     const url = await api.startMember(membersRoutes);
     const silent = await api.startServer(() => {});
-    const addresses = [await unusedUrl(), 'http://nowhere.invalid:1', 'not an address', 'https://a:1', silent, url];
-    expect((await api.client().members(addresses, 1200)).members).toHaveLength(2);
+    const addresses = [await unusedUrl(), 'http://nowhere.invalid:1', 'not an address', 'https://a:1', url];
+    expect((await api.client().members(addresses, TIMEOUT_MS)).members).toHaveLength(2);
     await expect(api.client().members([await unusedUrl()], TIMEOUT_MS)).rejects.toMatchObject({
       code: 'REMOTE_UNREACHABLE',
     });
     await expect(api.client().members([silent], 50)).rejects.toMatchObject({ code: 'REMOTE_TIMEOUT' });
     await expect(api.client().members([], TIMEOUT_MS)).rejects.toMatchObject({ code: 'REMOTE_UNREACHABLE' });
+  });
+
+  it('are requested from the next URL when a silent one has had its share of the time', async () => {
+    const clock = new ManualClock();
+    const client = new PeerClient({ http: new PeerHttpClient({ clock }), logger: noopLogger });
+    api.onClose(() => client.close());
+    const silent = await api.startServer(() => void clock.advance(600));
+    expect((await client.members([silent, await api.startMember(membersRoutes)], 1200)).members).toHaveLength(2);
   });
 
   it('can be requested over a Unix socket', async () => {

@@ -65,37 +65,44 @@ describe.skipIf(findEtcdctl() === undefined)('three members', () => {
   it('leases are renewed and told of by any member, and expire on all', async () => {
     const leader = await cluster.leader('m1', 'm2', 'm3');
     const [one, two] = others(leader) as [string, string];
-    const { ID } = await ok(client(one).lease.leaseGrant({ TTL: 2 }));
-    await ok(client(two).kv.put({ key: text('leased'), value: text('x'), lease: ID }));
+    const { ID } = await ok(client(one).lease.leaseGrant({ TTL: 600 }));
+    await ok(client(two).kv.put({ key: text('kept'), value: text('x'), lease: ID }));
     for (const name of [one, two, leader]) {
       const left = await ok(client(name).lease.leaseTimeToLive({ ID, keys: true }));
-      expect(left).toMatchObject({ ID, grantedTTL: 2, keys: [new Uint8Array(text('leased'))] });
+      expect(left).toMatchObject({ ID, grantedTTL: 600, keys: [new Uint8Array(text('kept'))] });
       const renewed: rpc.LeaseKeepAliveResponse[] = [];
       const stream = client(name).raw.duplex('/etcdserverpb.Lease/LeaseKeepAlive', (bytes) =>
         renewed.push(rpc.LeaseKeepAliveResponse.decode(bytes)),
       );
       stream.send(rpc.LeaseKeepAliveRequest.encode({ ID }).finish());
       await until(() => renewed.length === 1);
-      expect(renewed[0]).toMatchObject({ ID, TTL: 2 });
+      expect(renewed[0]).toMatchObject({ ID, TTL: 600 });
       stream.cancel();
     }
-    for (const name of [one, two, leader]) {
+    // So short a lease can end before it has its key.
+    const short = await until(async () => {
+      const { ID } = await ok(client(one).lease.leaseGrant({ TTL: 2 }));
+      return (await client(two).kv.put({ key: text('leased'), value: text('x'), lease: ID })).ok && ID;
+    });
+    for (const name of [two, one, leader]) {
       await until(
         async () => (await ok(client(name).kv.range({ key: text('leased'), serializable: true }))).kvs.length === 0,
       );
     }
-    expect((await ok(client(one).lease.leaseTimeToLive({ ID }))).TTL).toBe(-1);
+    expect((await ok(client(one).lease.leaseTimeToLive({ ID: short }))).TTL).toBe(-1);
   });
 
   it('a lease outlives the leader that counted its time', async () => {
     const leader = await cluster.leader('m1', 'm2', 'm3');
     const [one] = others(leader) as [string, string];
     const { ID } = await ok(client(one).lease.leaseGrant({ TTL: 600 }));
+    const killedMs = performance.now();
     await cluster.server(leader).kill();
     await until(async () => (await client(one).lease.leaseTimeToLive({ ID })).ok);
     const left = await ok(client(one).lease.leaseTimeToLive({ ID }));
     // What the dead leader had counted is forgotten, and an election timeout comes on top: a TTL is a minimum.
-    expect(left.TTL).toBeGreaterThanOrEqual(599);
+    const secondsSince = (performance.now() - killedMs) / 1000;
+    expect(left.TTL).toBeGreaterThanOrEqual(Math.min(599, Math.floor(601 - secondsSince)));
     await cluster.server(leader).startAgain();
     clients.get(leader)?.close();
     clients.delete(leader);

@@ -12,9 +12,8 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { connect, type Socket } from 'node:net';
-import { constants, tmpdir } from 'node:os';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setImmediate } from 'node:timers/promises';
 import { BinaryWriter } from '@kontiki/proto';
 import { PutRequestTag, RequestOpTag, TxnRequestTag } from '@kontiki/proto/tags';
 import { Client, findKontiki, freePorts, ok, RawClient, ServerProcess } from '@kontiki-tools/harness';
@@ -92,17 +91,17 @@ describe('to other users of the machine', () => {
   });
 
   it.runIf(process.platform === 'linux')('a signal that comes before our code has it closed again', async () => {
-    const server = await start([], { NODE_OPTIONS: '--inspect-port=0' });
-    await server.stop();
-    server.launch();
-    const signals = /^SigCgt:\t(\w+)$/m;
-    const heeds = (): boolean => {
-      const [, mask] = signals.exec(readFileSync(`/proc/${server.pid}/status`, 'latin1'))!;
-      return (BigInt(`0x${mask}`) & (1n << BigInt(constants.signals.SIGUSR1 - 1))) !== 0n;
-    };
-    while (!heeds()) await setImmediate();
-    process.kill(server.pid!, 'SIGUSR1');
-    await server.ready();
+    // Runs before the program, and holds it back until Node has heeded the signal.
+    const early = `
+      import { url } from 'node:inspector';
+      import { setTimeout } from 'node:timers/promises';
+      import { isMainThread } from 'node:worker_threads';
+      if (isMainThread) {
+        process.kill(process.pid, 'SIGUSR1');
+        while (url() === undefined) await setTimeout(5);
+      }`;
+    const preload = `--import=data:text/javascript,${encodeURIComponent(early)}`;
+    const server = await start([], { NODE_OPTIONS: `--inspect-port=0 ${preload}` });
     const [, port] = /Debugger listening on ws:\/\/127\.0\.0\.1:(\d+)/.exec(server.log(1 << 20))!;
     const socket = connect(Number(port), '127.0.0.1');
     await expect(once(socket, 'connect')).rejects.toThrow('ECONNREFUSED');
@@ -228,9 +227,11 @@ describe('starting', () => {
 
   it('refuses a port that is taken, and says which', async () => {
     const server = await start();
+    const [peer] = await freePorts(1);
     const { code, stderr } = await run([
       `--listen-client-urls=${server.clientUrl}`,
       `--advertise-client-urls=${server.clientUrl}`,
+      `--listen-peer-urls=http://127.0.0.1:${peer}`,
     ]);
     expect(code).toBe(1);
     expect(stderr).toContain(String(server.clientPort));

@@ -53,7 +53,7 @@ describe.skipIf(findEtcdctl() === undefined)('a follower that was away over a co
     most = Math.max(most, sizeOf(leader.dataDirectory));
     client.close();
 
-    expect(follower.log()).toContain('applied snapshot of the leader');
+    await expect.poll(() => follower.log(1 << 20)).toContain('applied snapshot of the leader');
     const caughtUp = new Client(follower.endpoint);
     const read = await caughtUp.kv.range({ key: Buffer.from(`large ${VALUES - 1}`), serializable: true });
     caughtUp.close();

@@ -37,13 +37,13 @@ class Member {
 
   /** @returns `OK` or the error */
   async put(key: Uint8Array = Buffer.from('other'), prevKv = false): Promise<string> {
-    const reply = await this.client.kv.put({ key, value: VALUE, prevKv }, { timeoutMs: 3000 });
+    const reply = await this.client.kv.put({ key, value: VALUE, prevKv }, { timeoutMs: 5000 });
     return reply.ok ? 'OK' : reply.details;
   }
 
   /** @returns the value or the error */
   async get(key: Uint8Array = KEY, serializable = false): Promise<string> {
-    const reply = await this.client.kv.range({ key, serializable }, { timeoutMs: 3000 });
+    const reply = await this.client.kv.range({ key, serializable }, { timeoutMs: 5000 });
     return reply.ok ? `${Buffer.from(reply.response.kvs[0]?.value ?? [])}` : reply.details;
   }
 

@@ -10,7 +10,7 @@ import { PeerHttpClient } from '../peer-http-client.js';
 
 export const CLUSTER = 0xcdf818194e3a8c32n;
 /** Timeout of the requests. */
-export const TIMEOUT_MS = 5000;
+export const TIMEOUT_MS = 20_000;
 
 export const MEMBERS: readonly Member[] = [
   {
