@@ -4,6 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { noopLogger } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
+import { ManualClock } from '@kontiki/std/testing';
+import { freePorts, until } from '@kontiki-tools/harness';
 import { afterEach, describe, expect, it } from 'vitest';
 import { GrpcChannel, type GrpcChannelOptions } from '../src/client.js';
 import { GrpcServer } from '../src/index.js';
@@ -163,10 +165,7 @@ it('slows down a server whose stream is not read, and no other stream', async ()
 
 describe('an unavailable server', () => {
   it('fails each call as unsent; a later call connects when it is back', async () => {
-    const first = createServer();
-    await new Promise<void>((resolve) => first.listen(0, '127.0.0.1', resolve));
-    const port = portOf(first);
-    await new Promise((resolve) => first.close(resolve));
+    const [port] = (await freePorts(1)) as [number];
     const calls = channel(port);
     const failures = await Promise.all(
       [calls.unary('/t.T/Echo', Buffer.alloc(0)), calls.stream('/a').receive()].map(outcome),
@@ -214,19 +213,26 @@ it('completes calls on a connection that the server drains', async () => {
 
 it('notifies the server of cancelled calls, passed deadlines and the end of the channel', async () => {
   const ended: string[] = [];
-  const hold = (call: StreamCall): void => call.onCancel(() => ended.push(call.metadata('name')!));
+  let held = 0;
+  const hold = (call: StreamCall): void => {
+    held++;
+    call.onCancel(() => ended.push(call.metadata('name')!));
+  };
   const { port } = await served({ '/t.T/Echo': echo, '/t.T/Hold': stream(hold) });
-  const calls = channel(port);
+  const clock = new ManualClock();
+  const calls = channel(port, { clock, keepalive: { timeMs: 600_000 } });
   await calls.unary('/t.T/Echo', Buffer.alloc(0));
   const open = (name: string, options = {}): ReturnType<GrpcChannel['stream']> =>
     calls.stream('/t.T/Hold', { metadata: { name }, ...options });
   const controller = new AbortController();
   const streams = [
-    open('late', { timeoutMs: 30 }),
+    open('late', { timeoutMs: 60_000 }),
     open('aborted', { signal: controller.signal }),
     open('cancelled'),
     open('closed'),
   ];
+  await until(() => held === streams.length);
+  clock.advanceSync(61_000);
   expect(await outcome(streams[0]!.receive())).toMatch(/^4: /);
   controller.abort();
   await expect.poll(() => ended).toHaveLength(2);

@@ -1,8 +1,9 @@
 /** An unmodified gRPC client with this server. */
 
 import * as grpc from '@grpc/grpc-js';
+import { ManualClock } from '@kontiki/std/testing';
 import { until } from '@kontiki-tools/harness';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { StreamCall, UnaryCall } from '../src/index.js';
 import { type Serving, serve, stream, unary } from './support.js';
 
@@ -126,12 +127,24 @@ describe('a unary call', () => {
   });
 
   it('ends at its deadline, and its handler is notified', async () => {
-    const ended = call('Never', '', { deadline: Date.now() + 150 });
-    await expect(ended).rejects.toMatchObject({ code: grpc.status.DEADLINE_EXCEEDED });
-    await new Promise<void>((resolve) => lastUnary!.onCancel(resolve));
-    expect(lastUnary!.cancelled).toBe(true);
-    expect(lastUnary!.deadlineMs).toBeLessThan(Number.POSITIVE_INFINITY);
-    lastUnary!.respond(Buffer.from('too late'));
+    const clock = new ManualClock();
+    const calls: UnaryCall[] = [];
+    const other = await serve({ '/t.T/Never': unary((each) => void calls.push(each)) }, { clock });
+    const asking = new grpc.Client(`127.0.0.1:${other.port}`, grpc.credentials.createInsecure());
+    onTestFinished(async () => {
+      asking.close();
+      await clock.until(other.close());
+    });
+    const ended = new Promise((resolve) => {
+      asking.makeUnaryRequest('/t.T/Never', same, same, Buffer.alloc(0), { deadline: Date.now() + 30_000 }, resolve);
+    });
+    const held = await until(() => calls[0]);
+    expect(held.deadlineMs).toBeLessThan(31_000);
+    clock.advanceSync(31_000);
+    expect(held.cancelled).toBe(true);
+    expect(await ended).toMatchObject({ code: grpc.status.DEADLINE_EXCEEDED });
+    await new Promise<void>((resolve) => held.onCancel(resolve));
+    held.respond(Buffer.from('too late'));
   });
 
   it('can be cancelled, and its handler is notified', async () => {

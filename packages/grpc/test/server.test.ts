@@ -9,6 +9,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import * as tls from 'node:tls';
 import { gzipSync } from 'node:zlib';
 import { systemClock } from '@kontiki/std/node';
+import { ManualClock } from '@kontiki/std/testing';
 import { poll, until } from '@kontiki-tools/harness';
 import { afterEach, describe, expect, it } from 'vitest';
 import { Flag, FrameType, PREFACE, Setting } from '../src/frame.js';
@@ -395,7 +396,9 @@ describe('the end of a connection', () => {
 describe('drain', () => {
   it('notifies clients first, accepts calls that are on their way, and ends after the last call', async () => {
     const held: UnaryCall[] = [];
-    const { port, server } = await serving({ [ECHO]: unary((each) => void held.push(each)) });
+    // The server waits only a second for the answer to its ping.
+    const clock = new ManualClock();
+    const { port, server } = await serving({ [ECHO]: unary((each) => void held.push(each)) }, { clock });
     const client = new Raw(port);
     client.socket.write(Buffer.concat([HELLO, call(1, ECHO)]));
     while (held.length < 1) await wait(5);
@@ -412,7 +415,8 @@ describe('drain', () => {
     expect(goAways[1]!.payload.readUInt32BE(0)).toBe(3);
     client.socket.write(call(5, ECHO));
     for (const each of held) each.respond(each.message);
-    await drained;
+    await clock.until(drained);
+    expect(clock.monotonic(), 'it has ended before the grace period').toBeLessThan(5000);
     expect(held.length).toBe(2);
     await client.until((frames) => ended(1)(frames) && ended(3)(frames));
     expect(ended(5)(client.frames)).toBe(false);
@@ -515,7 +519,8 @@ describe('connections that take turns', () => {
     const isAnswered = (frames: Frame[]): boolean =>
       frames.filter(({ type, flags }) => type === FrameType.Headers && (flags & Flag.EndStream) !== 0).length === 30;
     for (const client of clients.slice(1)) await client.until(isAnswered);
+    // The client that has ended may have the last turn.
+    await expect.poll(() => received).toHaveLength(150);
     expect(received.filter((body) => body === bodies[7])).toHaveLength(5);
-    expect(received).toHaveLength(150);
   });
 });

@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Server } from 'node:net';
 import { noopLogger } from '@kontiki/std';
 import { ManualClock } from '@kontiki/std/testing';
+import { freePorts } from '@kontiki-tools/harness';
 import { afterEach, expect, it } from 'vitest';
 import { OwnAddress } from './own-address.js';
 import { TcpGateway } from './tcp-gateway.js';
@@ -53,9 +54,7 @@ it('connections go to the endpoints in turn, and past those that do not answer',
 
 it('an endpoint that starts late is found without waiting for the next attempt', async () => {
   const server = named('late');
-  const serverPort = await portOf(server);
-  server.close();
-  await once(server, 'close');
+  const [serverPort] = await freePorts(1);
   const gateway = new TcpGateway({
     endpoints: [{ address: `127.0.0.1:${serverPort}`, secure: false, priority: 0 }],
     ...options,
@@ -86,9 +85,7 @@ it('the best priority gets all connections, shared by weight', async () => {
 });
 
 it('an endpoint whose name has come to mean the gateway is not connected to', async () => {
-  const probe = createServer();
-  const port = await portOf(probe);
-  probe.close();
+  const [port] = (await freePorts(1)) as [number];
   const own = await OwnAddress.of(`127.0.0.1:${port}`, options.resolve);
   const addresses = [`member.test:${port}`, `member.test:${await portOf(named('a'))}`];
   const gateway = new TcpGateway({
@@ -104,11 +101,9 @@ it('an endpoint whose name has come to mean the gateway is not connected to', as
 });
 
 it('gateways that forward to each other stop at their limit of connections', async () => {
-  const probes = [createServer(), createServer()];
-  const ports = [await portOf(probes[0]!), await portOf(probes[1]!)];
+  const ports = await freePorts(2);
   let accepted = 0;
   for (const [i, port] of ports.entries()) {
-    probes[i]!.close();
     const endpoints = [{ address: `127.0.0.1:${ports[1 - i]}`, secure: false, priority: 0 }];
     const gateway = new TcpGateway({ ...options, endpoints, maxConnections: 10 });
     closing.push(() => gateway.close());

@@ -4,7 +4,7 @@ import { type AddressInfo, connect } from 'node:net';
 import type { Clock, Timer } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
 import { ManualClock } from '@kontiki/std/testing';
-import { until } from '@kontiki-tools/harness';
+import { freePorts, until } from '@kontiki-tools/harness';
 import { afterEach, describe, expect, it } from 'vitest';
 import { connected, introduce, LoopbackMember } from './testing/loopback.js';
 import { Wire } from './testing/wire.js';
@@ -63,13 +63,17 @@ it('detects a peer that is silent, and reconnects when it returns', async () => 
   toOne.cut();
   toTwo.cut();
   await connected([one, two]);
-  one.transport.send([heartbeat(2)]);
-  await until(() => commits(two).includes(2));
+  // With so short a read timeout a stream may end again, and lose a message.
+  await until(() => {
+    one.transport.send([heartbeat(2)]);
+    return commits(two).includes(2);
+  });
 });
 
 it('reports once that the process of a peer has ended, but not a failure of the network', async () => {
   const one = await members.start(1n);
-  const two = await LoopbackMember.start(2n);
+  const [port] = await freePorts(1);
+  const two = await LoopbackMember.start(2n, {}, port);
   one.transport.addPeer(2n, [two.url]);
   two.transport.addPeer(1n, [one.url]);
   await connected([one, two]);
@@ -80,7 +84,6 @@ it('reports once that the process of a peer has ended, but not a failure of the 
   expect(one.gone).toEqual([]);
   await two.stop();
   await until(() => one.gone.length > 0);
-  const port = Number(new URL(two.url).port);
   await new Promise((resolve) => setTimeout(resolve, 500));
   const again = await LoopbackMember.start(2n, {}, port);
   members.add(again);
@@ -235,8 +238,8 @@ it('tries the next URL if one does not respond', async () => {
 });
 
 it('reconnects immediately to a peer that connects to this member', async () => {
-  const two = await members.start(2n);
-  const { port } = new URL(two.url);
+  const [port] = await freePorts(1);
+  const two = await members.start(2n, {}, port);
   await two.stop();
   const one = await members.start(1n, { limits: { retryMs: 600_000, retryMaxMs: 600_000 } });
   one.transport.addPeer(2n, [two.url]);
@@ -244,7 +247,7 @@ it('reconnects immediately to a peer that connects to this member', async () => 
   // The peer is down, and the streams have detected it.
   await until(() => one.unreachable.length > 0);
   await new Promise((resolve) => setTimeout(resolve, 50));
-  const again = await members.start(2n, {}, Number(port));
+  const again = await members.start(2n, {}, port);
   again.transport.addPeer(1n, [one.url]);
   await connected([one, again]);
 });

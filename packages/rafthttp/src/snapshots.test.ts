@@ -174,7 +174,9 @@ it('fails if the connection is closed early', async () => {
   await failing(source, sink, {}, (wire) => {
     wire.alter = (chunk) => {
       passed += chunk.length;
-      if (passed > 2_000_000) setImmediate(() => wire.cut());
+      // The rest could pass in this iteration of the event loop.
+      wire.frozen = passed > 2_000_000;
+      if (wire.frozen) setImmediate(() => wire.cut());
       return chunk;
     };
   });
@@ -185,7 +187,7 @@ it('fails if the connection is closed early', async () => {
 it('is cancelled if the peer is silent', async () => {
   const [source, sink] = [new Source(file), new Sink()];
   let passed = 0;
-  const limits = { dialMs: 100, writeMs: 100, snapshotIdleMs: 200 };
+  const limits = { snapshotIdleMs: 200 };
   await failing(source, sink, { limits }, (wire) => {
     wire.alter = (chunk) => {
       passed += chunk.length;

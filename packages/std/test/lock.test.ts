@@ -5,6 +5,7 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { until } from '@kontiki-tools/harness';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { lockBySocket } from '../src/adapters/node-directory-lock.js';
 import { lockByPipe } from '../src/adapters/node-pipe-lock.js';
@@ -124,7 +125,8 @@ describe('lock', () => {
 
   it('has a holder that is found without a change of the folder', async () => {
     const { child } = await holder();
-    expect(await findLockHolder(directory)).toBe(`process ${child.pid}`);
+    // A holder that does not answer within a second has no name.
+    await expect.poll(() => findLockHolder(directory)).toBe(`process ${child.pid}`);
     child.kill('SIGKILL');
     await once(child, 'exit');
     expect(await findLockHolder(directory)).toBeUndefined();
@@ -134,14 +136,20 @@ describe('lock', () => {
   it('fails while another process holds it, and succeeds as soon as that is killed', async () => {
     const { child, said } = await holder();
     expect(said).toBe('held');
-    expect(await refusal(nodeFileSystem.lock(directory))).toMatchObject({
-      holder: `process ${child.pid}`,
-      isOwn: false,
+    // A holder that does not answer within a second has no name. Each attempt must be refused all the same.
+    const named = await until(async () => {
+      const error = await refusal(nodeFileSystem.lock(directory));
+      return error.holder !== 'another process' && error;
     });
+    expect(named).toMatchObject({ holder: `process ${child.pid}`, isOwn: false });
     child.kill('SIGKILL');
     await once(child, 'exit');
     const lock = await nodeFileSystem.lock(directory);
-    expect((await holder()).said).toBe(`refused: process ${process.pid}`);
+    const answer = await until(async () => {
+      const other = await holder();
+      return other.said !== 'refused: another process' && other.said;
+    });
+    expect(answer).toBe(`refused: process ${process.pid}`);
     await lock.release();
   });
 

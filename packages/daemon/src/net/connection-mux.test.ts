@@ -8,7 +8,7 @@ import * as grpc from '@grpc/grpc-js';
 import { type Clock, type LogFields, type Logger, noopLogger } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
 import { ManualClock } from '@kontiki/std/testing';
-import { until } from '@kontiki-tools/harness';
+import { freePorts, until } from '@kontiki-tools/harness';
 import fc from 'fast-check';
 import { afterEach, describe, expect, it } from 'vitest';
 import { type EndpointUrl, parseUrls } from '../flags/urls.js';
@@ -372,15 +372,14 @@ describe('addresses', () => {
 
   it('are all released if one of them is in use', async () => {
     const { port } = await start(backends().protocols);
-    const free = await start(backends().protocols);
-    await free.mux.close(0);
-    const both = `http://127.0.0.1:${free.port},http://127.0.0.1:${port}`;
+    const [free] = await freePorts(1);
+    const both = `http://127.0.0.1:${free},http://127.0.0.1:${port}`;
     const sorted = urls(both);
     await expect(listen(sorted, {}, { clock: systemClock, logger: noopLogger })).rejects.toThrow(
       `cannot listen on http://127.0.0.1:${port}: address already in use`,
     );
-    const again = await start(backends().protocols, {}, `http://127.0.0.1:${free.port}`);
-    expect(again.mux.urls).toEqual([`http://127.0.0.1:${free.port}`]);
+    const again = await start(backends().protocols, {}, `http://127.0.0.1:${free}`);
+    expect(again.mux.urls).toEqual([`http://127.0.0.1:${free}`]);
   });
 
   it('can be unix sockets; a file left by a dead process is replaced, one in use is not', async () => {

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline/promises';
 import { Deferred, type LogFields, noopLogger } from '@kontiki/std';
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import { type StartedMember, SystemdNotifier } from './systemd.js';
 
 /** Prints each message with the process it came from, as systemd sees it: Node has no datagram sockets of this kind. */
@@ -24,6 +24,7 @@ const path = process.env['PATH'];
 const folder = mkdtempSync(join(tmpdir(), 'kontiki-notify-'));
 const cleanups: (() => void)[] = [() => rmSync(folder, { recursive: true })];
 afterEach(() => {
+  vi.useRealTimers();
   process.env['PATH'] = path;
   delete process.env['NOTIFY_SOCKET'];
   for (const step of cleanups.splice(1)) step();
@@ -40,6 +41,9 @@ async function receive(name: string): Promise<() => Promise<readonly [number, st
   return async () => JSON.parse((await lines.next()).value as string);
 }
 
+/** The socket holds about ten messages and drops further ones, so real intervals can outrun the receiver. */
+const useManualIntervals = (): void => void vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+
 const joined: StartedMember = { ready: Promise.resolve(), hasLeader: () => true };
 
 const hasPython = spawnSync('python3', ['--version']).status === 0;
@@ -50,16 +54,16 @@ describe.runIf(process.platform === 'linux' && hasPython)('the service manager',
     'gets messages from the process itself at %s',
     async (name) => {
       const next = await receive(name);
-      const manager = new SystemdNotifier({ NOTIFY_SOCKET: name, WATCHDOG_USEC: '1000' }, noopLogger);
+      useManualIntervals();
+      const manager = new SystemdNotifier({ NOTIFY_SOCKET: name, WATCHDOG_USEC: '2000' }, noopLogger);
       manager.started(joined);
       const [pid, ready] = await next();
       expect(pid).toBe(process.pid);
       expect(ready.split('\n')).toContain('READY=1');
+      vi.advanceTimersByTime(1);
       expect(await next()).toEqual([process.pid, 'WATCHDOG=1']);
       manager.stopping();
-      let last = await next();
-      while (last[1] === 'WATCHDOG=1') last = await next();
-      expect(last[1].split('\n')).toContain('STOPPING=1');
+      expect((await next())[1].split('\n')).toContain('STOPPING=1');
     },
   );
 
@@ -87,8 +91,9 @@ describe.runIf(process.platform === 'linux' && hasPython)('the service manager',
 
   it('hears of readiness only with a quorum, and waits longer only for a member that has a leader', async () => {
     const next = await receive(join(folder, 'quorum'));
+    useManualIntervals();
     const manager = new SystemdNotifier(
-      { NOTIFY_SOCKET: join(folder, 'quorum'), WATCHDOG_USEC: '1000' },
+      { NOTIFY_SOCKET: join(folder, 'quorum'), WATCHDOG_USEC: '2000' },
       noopLogger,
       5,
     );
@@ -100,8 +105,12 @@ describe.runIf(process.platform === 'linux' && hasPython)('the service manager',
     let hasLeader = false;
     manager.started({ ready: ready.promise, hasLeader: () => hasLeader });
     const waiting = 'STATUS=waiting for a quorum';
-    for (let i = 0; i < 3; i++) expect((await next())[1]).toBe(waiting);
+    for (let i = 0; i < 3; i++) {
+      expect((await next())[1]).toBe(waiting);
+      vi.advanceTimersByTime(5);
+    }
     hasLeader = true;
+    vi.advanceTimersByTime(5);
     const catchingUp = 'EXTEND_TIMEOUT_USEC=15000\nSTATUS=catching up with the leader';
     expect(await after(waiting)).toBe(catchingUp);
     ready.resolve();

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import type { Logger } from '@kontiki/std';
-import { until } from '@kontiki-tools/harness';
+import { freePorts, until } from '@kontiki-tools/harness';
 import { afterEach, describe, expect, it } from 'vitest';
 import type { Message } from '../message.js';
 import { everyMessage, transportSuite } from '../testing/transport-suite.js';
@@ -140,7 +140,8 @@ describe('TcpTransport', () => {
 
   it('learns the address of a peer that connects, connects again after it has restarted, and reports its end', async () => {
     const one = await listen(1n);
-    const first = await listen(2n);
+    const [port] = await freePorts(1);
+    const first = await listen(2n, { listen: `127.0.0.1:${port}` });
     first.transport.connect(1n, one.transport.address);
     await until(() => one.transport.isKnown(2n));
     one.transport.send([heartbeat]);

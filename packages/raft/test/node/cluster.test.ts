@@ -33,6 +33,8 @@ describe('a cluster of nodes', () => {
       } else {
         const words = Array.from({ length: 1 + random.int(4) }, (_, i) => `${step}.${i}`);
         const { node } = any();
+        // A member that is catching up may get its commands within a snapshot, and then has no results.
+        await node.ready;
         const results = await Promise.all(words.map((word) => node.propose(encode(word))));
         expect(results).toEqual(words.map((word) => model.push(word)));
       }

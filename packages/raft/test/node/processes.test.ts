@@ -52,6 +52,8 @@ it('keeps every acknowledged word while members are killed, one of them with a t
     }
   };
   await add(1, 30);
+  // The other two are a majority: it may still be starting, without a log.
+  expect(await call(3, null)).toEqual(words);
   await kill(3);
   await add(2, 40);
   // An interrupted write at the end of its log.

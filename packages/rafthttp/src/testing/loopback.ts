@@ -64,6 +64,8 @@ export class LoopbackMember {
       logger: noopLogger,
       metrics: {},
       ...options,
+      // On loopback only a stall of this process can exceed it.
+      limits: { dialMs: 30_000, ...options.limits },
     });
     this.#server = createServer({ requestTimeout: 0 }, (request, response) => this.#serve(request, response));
     this.#server.on('connection', (socket) => {
