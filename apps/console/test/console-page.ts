@@ -37,7 +37,8 @@ export class ConsolePage {
   static async create(browser: Browser, url: string): Promise<ConsolePage> {
     const context = await browser.newContext({ locale: 'en', viewport: { width: 1280, height: 800 } });
     const page = await context.newPage();
-    page.setDefaultTimeout(30_000);
+    // After a slow read the page rests for up to 30 s before it follows changes.
+    page.setDefaultTimeout(60_000);
     const result = new ConsolePage(page, url);
     page.on('pageerror', ({ message }) => result.complaints.push(message));
     page.on('console', (message) => {

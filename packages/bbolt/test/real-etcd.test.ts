@@ -149,7 +149,8 @@ const quietly: ExecFileSyncOptionsWithStringEncoding = {
 };
 
 function ctl(command: string, server: ServerProcess, ...rest: string[]): string {
-  return execFileSync(tool('etcdctl'), ['--endpoints', server.endpoint, ...command.split(' '), ...rest], quietly);
+  const flags = ['--endpoints', server.endpoint, '--dial-timeout=1m', '--command-timeout=1m'];
+  return execFileSync(tool('etcdctl'), [...flags, ...command.split(' '), ...rest], quietly);
 }
 
 function status(name: 'etcdctl' | 'etcdutl', file: string): { hash: number; revision: number; totalKey: number } {

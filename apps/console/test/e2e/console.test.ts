@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { Cluster, findChromium } from '@kontiki-tools/harness';
+import { Cluster, findChromium, freePorts } from '@kontiki-tools/harness';
 import { type Browser, chromium } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { ConsolePage } from '../console-page.js';
@@ -17,8 +17,8 @@ describe.skipIf(launchOptions === undefined)('the console of a cluster of three'
   let web: ConsolePage;
 
   beforeAll(async () => {
-    // Passwords are not what is tested here.
-    const options = { size: 3, kind: 'kontiki', flags: ['--bcrypt-cost=4'] } as const;
+    // Passwords are not what is tested here. The page is that of the leader, which a pause of a process must not depose.
+    const options = { size: 3, kind: 'kontiki', flags: ['--bcrypt-cost=4', '--election-timeout=4000'] } as const;
     [cluster, browser] = await Promise.all([Cluster.start(options), chromium.launch(launchOptions)]);
     const leader = await cluster.waitForLeader();
     web = await ConsolePage.create(browser, leader.process.clientUrl);
@@ -221,7 +221,7 @@ describe.skipIf(launchOptions === undefined)('the console of a cluster of three'
     await page.getByRole('treeitem', { name: '1000' }).waitFor();
     await page.getByRole('tree').focus();
     const reachEnd = (): Promise<boolean> => page.keyboard.press('End').then(() => last.isVisible());
-    await expect.poll(reachEnd, { timeout: 10_000 }).toBe(true);
+    await expect.poll(reachEnd).toBe(true);
     expect(await page.getByRole('treeitem').count()).toBeLessThan(100);
   });
 
@@ -231,7 +231,7 @@ describe.skipIf(launchOptions === undefined)('the console of a cluster of three'
     // A link opens the same in a new page.
     await page.reload();
     await page.locator('pre.value', { hasText: 'hello' }).waitFor();
-    expect(await page.getByRole('treeitem').count()).toBe(1);
+    await expect.poll(() => page.getByRole('treeitem').count()).toBe(1);
     expect(await web.button('Edit').count()).toBe(0);
     expect(await web.violations()).toEqual([]);
     await web.click('Back to now');
@@ -258,10 +258,11 @@ describe.skipIf(launchOptions === undefined)('the console of a cluster of three'
     await page.getByText('Operations per second').waitFor();
     expect(await web.violations()).toEqual([]);
 
+    const peerUrl = `http://127.0.0.1:${(await freePorts(1))[0]}`;
     await web.click('Add a member');
-    await page.getByLabel('Peer URL').fill('http://127.0.0.1:1');
+    await page.getByLabel('Peer URL').fill(peerUrl);
     await web.confirm('Add a member');
-    await page.locator('.command', { hasText: '--listen-peer-urls=http://127.0.0.1:1 ' }).waitFor();
+    await page.locator('.command', { hasText: `--listen-peer-urls=${peerUrl} ` }).waitFor();
     expect(await web.violations()).toEqual([]);
     await page.keyboard.press('Escape');
     await page.locator('tr', { hasText: 'not started yet' }).getByRole('button').click();

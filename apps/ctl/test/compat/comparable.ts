@@ -38,6 +38,8 @@ function withoutTimes(text: string): string {
     // Members are listed in the order of their ids.
     .replace(/(?<=^ETCD_INITIAL_CLUSTER=").*(?="$)/gm, (members) => members.split(',').sort().join())
     .replace(/(?<=^lease )[0-9a-f]{16}(?= granted with TTL\(\d+s\)$)/gm, '<lease>')
+    // Of a lease of 10,000 s that was renewed a moment ago.
+    .replace(/(?<=TTL\(10000s\), remaining\()99\d\ds/g, '<nearly all>')
     .replace(/(?<=^\w+\/)[0-9a-f]{16}$/gm, '<lease>')
     .replace(/(?<="ID" ?: ?)\d{16,}(?=,"TTL"|\n"TTL")/g, '<lease>')
     .replace(/\b\d+(?:\.\d+)?(?:ns|µs|ms|s)\b(?! (?:granted|\())/g, (time) => (/^\d+s$/.test(time) ? time : '<time>'))

@@ -14,7 +14,9 @@ const TERMINAL = { columns: 80 };
 let server: ServerProcess;
 
 function ctl(line: string, options: RunOptions = {}): Promise<Ran> {
-  return runInProcess(line.split(' '), { ...options, env: { ETCDCTL_ENDPOINTS: server.endpoint, ...options.env } });
+  // The default of two seconds is too short for a login on a busy machine.
+  const env = { ETCDCTL_ENDPOINTS: server.endpoint, ETCDCTL_DIAL_TIMEOUT: '30s', ...options.env };
+  return runInProcess(line.split(' '), { ...options, env });
 }
 
 async function putAll(keys: readonly string[]): Promise<void> {

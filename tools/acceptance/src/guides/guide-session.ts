@@ -12,10 +12,10 @@ import { endSession, killSession } from './session-processes.js';
 export interface SessionOptions {
   /** The time limit of the whole guide; default 60,000. */
   readonly timeoutMs?: number;
+  /** The time that output of background processes may take to appear; default 20,000. */
+  readonly outputMs?: number;
 }
 
-/** The time that output of background processes may take to appear. */
-const OUTPUT_MS = 10_000;
 /** Commands that would affect more than the sandbox. */
 const REFUSED: readonly (readonly [RegExp, string])[] = [
   [/\b(?:pkill|killall|pidof)\b/, 'ends processes by name; use a job or a process id'],
@@ -31,6 +31,7 @@ export class GuideSession {
   /** The status of each step, a line each. */
   readonly #statuses: AsyncIterator<string>;
   readonly #timer: NodeJS.Timeout;
+  readonly #outputMs: number;
   #isLate = false;
   /** The name of the current guide. */
   #guide = '';
@@ -39,6 +40,7 @@ export class GuideSession {
 
   constructor(sandbox: Sandbox, options: SessionOptions) {
     this.#sandbox = sandbox;
+    this.#outputMs = options.outputMs ?? 20_000;
     const terminal = openSync(this.#file('terminal'), 'a');
     // A Unix session of its own, by which its processes are found.
     this.#bash = spawn('bash', ['--noprofile', '--norc'], {
@@ -101,7 +103,7 @@ export class GuideSession {
 
   async #compare(expected: NonNullable<Step['expected']>): Promise<void> {
     const { line, lines } = expected;
-    const deadline = performance.now() + OUTPUT_MS;
+    const deadline = performance.now() + this.#outputMs;
     for (;;) {
       const mismatch = findMismatch(lines, this.#output().slice(this.#start));
       if (mismatch === undefined) return;

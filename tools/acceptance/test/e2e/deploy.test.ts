@@ -24,13 +24,17 @@ describe.skipIf(!canCheckManifests)('with the code of Docker', () => {
       join(repositoryRoot, 'bin', 'kontikid'),
       Object.entries(services).map(([host, { environment }]) => ({ host, env: environment })),
     );
-    try {
+    const names = async (): Promise<readonly string[]> => {
       const response = await fetch(`${members[0]!.server.clientUrl}/v3/cluster/member/list`, {
         method: 'POST',
         body: '{}',
       });
       const { members: listed } = (await response.json()) as { readonly members: readonly { readonly name: string }[] };
-      expect(listed.map(({ name }) => name).sort()).toEqual(['m1', 'm2', 'm3']);
+      return listed.map(({ name }) => name).sort();
+    };
+    try {
+      // The first member may apply the names of the others after these are ready.
+      await expect.poll(names).toEqual(['m1', 'm2', 'm3']);
     } finally {
       await Promise.all(members.map(({ server }) => server.dispose()));
     }

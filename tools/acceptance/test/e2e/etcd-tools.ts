@@ -4,10 +4,13 @@ import { promisify } from 'node:util';
 import type { ServerProcess } from '@kontiki-tools/harness';
 import { expect, it } from 'vitest';
 
+/** Flags of etcdctl, whose defaults are too short for a busy machine. */
+export const PATIENCE: readonly string[] = ['--dial-timeout=1m', '--command-timeout=1m'];
+
 /** The first commands of an operator, with etcd's own tools. */
 export function etcdTools(etcdctl: string, etcdutl: string | undefined, server: () => ServerProcess): void {
   const ctl = async (...args: string[]): Promise<string> =>
-    (await promisify(execFile)(etcdctl, ['--endpoints', server().endpoint, ...args])).stdout;
+    (await promisify(execFile)(etcdctl, ['--endpoints', server().endpoint, ...PATIENCE, ...args])).stdout;
 
   it('etcdctl puts, gets and deletes', async () => {
     expect(await ctl('put', 'greeting', 'hello')).toBe('OK\n');

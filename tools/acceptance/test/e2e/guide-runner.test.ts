@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import type { SessionOptions } from '../../src/guides/guide-session.js';
 import { runGuide, runSessions } from '../../src/guides/run-guide.js';
 
 let folder: string;
@@ -10,9 +11,9 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
-async function run(lines: readonly string[], timeoutMs = 20_000): Promise<void> {
+async function run(lines: readonly string[], options?: SessionOptions): Promise<void> {
   writeFileSync(join(folder, 'small.md'), lines.join('\n'));
-  await runGuide(join(folder, 'small.md'), { timeoutMs });
+  await runGuide(join(folder, 'small.md'), options);
 }
 
 it('a guide whose commands print what it says passes', async () => {
@@ -20,8 +21,8 @@ it('a guide whose commands print what it says passes', async () => {
     'Variables and jobs are kept from block to block, and paths are those of the guide:',
     '```sh',
     'echo 127.0.0.1:2379 > /var/lib/address',
-    '(sleep 0.1; echo from the background) &',
-    'cat /var/lib/address; ls /var/lib/address',
+    '(until [ -e printed ]; do sleep 0.1; done; echo from the background) &',
+    'cat /var/lib/address; ls /var/lib/address; touch printed',
     '```',
     '```text',
     '127.0.0.1:2379',
@@ -69,7 +70,7 @@ it('a section of another guide can come first', async () => {
 
 it('wrong output is reported with the line that is missing', async () => {
   const guide = ['```sh', 'echo one; echo two', '```', '```text', 'one', 'three', '```'];
-  await expect(run(guide, 1_000)).rejects.toThrow(
+  await expect(run(guide, { outputMs: 0 })).rejects.toThrow(
     'small.md:6: this line is not in the output\n  three\noutput:\n  one\n  two',
   );
 });
@@ -81,9 +82,7 @@ it('a terminal session is typed, whether its commands succeed or not', async () 
   writeFileSync(page, session('1'));
   await runSessions([page]);
   writeFileSync(page, session('2'));
-  await expect(runSessions([page], { timeoutMs: 1_000 })).rejects.toThrow(
-    'session.md:7: this line is not in the output',
-  );
+  await expect(runSessions([page], { outputMs: 0 })).rejects.toThrow('session.md:7: this line is not in the output');
 });
 
 it('a command that should fail and does not is reported', async () => {
@@ -91,7 +90,7 @@ it('a command that should fail and does not is reported', async () => {
 });
 
 it('a command that does not end is reported, and ended', async () => {
-  await expect(run(['```sh', 'sleep 1000', '```'], 500)).rejects.toThrow(
+  await expect(run(['```sh', 'sleep 1000', '```'], { timeoutMs: 500 })).rejects.toThrow(
     'small.md:2: does not end in time\n  sleep 1000',
   );
 });

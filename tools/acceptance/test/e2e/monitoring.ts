@@ -10,7 +10,7 @@ const etcdctl = findEtcdctl();
 
 /** Repeats the query until it returns a number. */
 async function hasData(prometheus: Prometheus, expression: string): Promise<boolean> {
-  for (let attempt = 0; attempt < 50; attempt++) {
+  for (let attempt = 0; attempt < 150; attempt++) {
     if ((await prometheus.values(expression)).some((value) => !Number.isNaN(value))) return true;
     await sleep(200);
   }

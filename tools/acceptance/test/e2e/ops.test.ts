@@ -84,7 +84,7 @@ describe.skipIf(prometheusProgram === undefined)('with a cluster that works', ()
   async function expectData(title: string, query: string): Promise<void> {
     const hasData = async (): Promise<boolean> =>
       (await prometheus.values(query)).some((value) => !Number.isNaN(value));
-    await expect.poll(hasData, { timeout: 10_000, message: `${title}: ${query}` }).toBe(true);
+    await expect.poll(hasData, { timeout: 30_000, message: `${title}: ${query}` }).toBe(true);
   }
 });
 

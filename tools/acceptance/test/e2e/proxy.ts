@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { freePorts, type ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { PATIENCE } from './etcd-tools.js';
 
 /** nginx in front of the server: gRPC on one port, HTTP on another. */
 export function proxy(nginx: string, etcdctl: string, server: () => ServerProcess): void {
@@ -37,7 +38,7 @@ export function proxy(nginx: string, etcdctl: string, server: () => ServerProces
   afterAll(() => end?.());
 
   const ctl = async (...args: string[]): Promise<string> =>
-    (await promisify(execFile)(etcdctl, ['--endpoints', `127.0.0.1:${grpc}`, ...args])).stdout;
+    (await promisify(execFile)(etcdctl, ['--endpoints', `127.0.0.1:${grpc}`, ...PATIENCE, ...args])).stdout;
 
   it('/readyz succeeds through it', async () => {
     const status = (): Promise<unknown> =>
@@ -50,7 +51,7 @@ export function proxy(nginx: string, etcdctl: string, server: () => ServerProces
     expect(await ctl('get', 'proxied', '--print-value-only')).toBe('yes\n');
     const { header } = JSON.parse(await ctl('get', 'proxied', '-w', 'json')) as { header: { revision: number } };
     const from = `--rev=${header.revision}`;
-    const watch = spawn(etcdctl, ['--endpoints', `127.0.0.1:${grpc}`, 'watch', 'proxied', from]);
+    const watch = spawn(etcdctl, ['--endpoints', `127.0.0.1:${grpc}`, ...PATIENCE, 'watch', 'proxied', from]);
     let seen = '';
     for await (const chunk of watch.stdout) {
       seen += String(chunk);

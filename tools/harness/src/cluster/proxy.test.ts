@@ -98,7 +98,7 @@ describe('PeerProxy', () => {
   it('cuts one direction of one pair and nothing else', async () => {
     const one = await dial(from('a1'));
     const two = await dial(from('b2'));
-    await until(() => proxy.dialled.includes('m1') && proxy.dialled.includes('m2') && received.length === 2);
+    await until(() => received.includes(from('a1')) && received.includes(from('b2')));
     const [first, second] = received[0] === from('a1') ? [0, 1] : [1, 0];
     links.set('m1', 'm3', { cut: 'hold' });
     one.socket.write('held');
