@@ -41,7 +41,7 @@ describe('the members', () => {
   it('are requested from each URL until one responds', async () => {
     const url = await api.startMember(membersRoutes);
     const silent = await api.startServer(() => {});
-    const addresses = [await unusedUrl(), 'http://nowhere.invalid:1', 'not an address', 'https://a:1', url];
+    const addresses = [await unusedUrl(), 'not an address', (await unusedUrl()).replace('http', 'https'), url];
     expect((await api.client().members(addresses, TIMEOUT_MS)).members).toHaveLength(2);
     await expect(api.client().members([await unusedUrl()], TIMEOUT_MS)).rejects.toMatchObject({
       code: 'REMOTE_UNREACHABLE',
