@@ -1,7 +1,7 @@
 import { MvccError } from '../errors.js';
 import { type Checksum, frameAt } from './frame.js';
 import type { OrdinalRuns } from './ordinal-runs.js';
-import { FileVersionCursor, lengthAt } from './version-frames.js';
+import { FileVersionCursor, lengthAt, SINGLE_VERSION_OVERHEAD } from './version-frames.js';
 
 /** Neighbours that are tried before an extent is searched by bisection. */
 const GUESSES = 3;
@@ -40,6 +40,12 @@ export class Block {
     const start = this.starts[index];
     if (start === undefined) return undefined;
     return new Uint8Array(this.#buffer, this.#offset + start, lengthAt(this.bytes, start));
+  }
+
+  /** @returns the frames with its versions so far, without a copy. None of them may be open in a `TailWriter`. */
+  frames(): Uint8Array {
+    const last = this.starts.at(-1)!;
+    return this.bytes.subarray(this.starts[0]! - SINGLE_VERSION_OVERHEAD, last + lengthAt(this.bytes, last));
   }
 }
 

@@ -123,7 +123,6 @@ export class FileBackend implements Backend, AsyncClosable {
     this.#tables = recovered.tables;
     this.history = new FileVersionLog(recovered.segments, recovered.next, options.cacheBytes ?? 64 * MIB, checksum, {
       onChange: (bytes) => this.#onVersionChange(bytes),
-      commit: () => this.commit(),
       assertUsable: () => this.#assertUsable(),
       onScansChanged: (difference) => openScans?.add(difference),
       onReadError,
@@ -302,7 +301,10 @@ export class FileBackend implements Backend, AsyncClosable {
     return from !== undefined;
   }
 
-  /** @returns the state as of this call, for `openReadView` in another thread */
+  /**
+   * Waits for no commit: versions that are not in the files yet are part of the view.
+   * @returns the state as of this call, for `openReadView` in another thread
+   */
   async readView(): Promise<HeldReadView> {
     this.#assertUsable();
     const { directory, checksum } = this.#location;
@@ -310,7 +312,6 @@ export class FileBackend implements Backend, AsyncClosable {
     const writes = this.#tables.allWrites();
     const { snapshots, release } = this.history.acquire();
     try {
-      await this.commit();
       const slices = new TimeSlicer(this.#options.clock);
       const segments = await describeSegments(snapshots, checksum, slices);
       const rows = await packRows(writes, checksum, slices);

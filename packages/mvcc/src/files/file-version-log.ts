@@ -14,8 +14,6 @@ import { TailWriter } from './tail-writer.js';
 export interface VersionLogHost {
   /** Called before every change. Throws if the backend is closed or has failed. */
   onChange(bytes: number): void;
-  /** Must resolve when all changes so far are in the files. */
-  commit(): Promise<void>;
   /** Throws if the backend is closed or has failed. */
   assertUsable(): void;
   /** The number of open scans has changed. */
@@ -180,8 +178,9 @@ export class FileVersionLog implements VersionLog {
   scan(options?: HistoryScanOptions): AsyncIterableIterator<VersionCursor> {
     this.#host.assertUsable();
     this.#host.onScansChanged(1);
+    this.#tail.closeFrame();
     return new HistoryScan(this.#segments, scanBounds(this.#next, options), this.#checksum, {
-      onStart: () => this.#host.commit(),
+      onStart: () => this.#host.assertUsable(),
       onError: (error) => this.#host.onReadError(error),
       onEnd: () => this.#host.onScansChanged(-1),
     });
@@ -189,6 +188,7 @@ export class FileVersionLog implements VersionLog {
 
   /** Keeps all segments, with their versions as of this call, until they are released. */
   acquire(): { readonly snapshots: readonly SegmentSnapshot[]; release(): void } {
+    this.#tail.closeFrame();
     const snapshots = acquireSegments(this.#segments, 0);
     this.#host.onScansChanged(1);
     return {

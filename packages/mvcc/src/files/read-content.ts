@@ -20,7 +20,6 @@ export interface StoredContent extends BackendContent {
 
 const UNCHANGING: VersionLogHost = {
   onChange() {},
-  async commit() {},
   assertUsable() {},
   onScansChanged() {},
   onReadError() {},

@@ -1,9 +1,9 @@
-import { toLatin1 } from '@kontiki/std';
+import { Deferred, toLatin1 } from '@kontiki/std';
 import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { openReadView } from '../adapters/file-backend.js';
-import type { Backend, BackendContent } from '../backend/backend.js';
+import type { Backend, BackendContent, VersionCursor } from '../backend/backend.js';
 import { rowsOf, tablesOf } from '../backend/rows.js';
 import { openMemoryBackend } from '../testing/memory-backend.js';
 
@@ -97,6 +97,78 @@ it('shows the state as of the call, whatever changes meanwhile', async () => {
         await backend.close();
       },
     ),
+    { numRuns: 200 },
+  );
+});
+
+const CHANGES: readonly string[] = ['write', 'datasync', 'rename', 'syncDirectory'];
+
+async function scanned(scan: AsyncIterable<VersionCursor>): Promise<string[]> {
+  const versions: string[] = [];
+  for await (const run of scan) {
+    while (run.next()) {
+      versions.push(`${run.ordinal}@${run.main} ${run.tombstone} ${toLatin1(run.bytes.subarray(run.start, run.end))}`);
+    }
+  }
+  return versions;
+}
+
+it('a view and a scan show all versions while a commit is stuck at any of its operations', async () => {
+  const steps = fc.array(step, { maxLength: 60, size: 'max' });
+  const scanOptions = fc.record({
+    fromMain: fc.nat(40),
+    chunkBytes: fc.constantFrom(1, 30_000, 1 << 20),
+    passing: fc.boolean(),
+  });
+  await fc.assert(
+    fc.asyncProperty(steps, fc.nat(12), steps, steps, scanOptions, async (before, passed, stuck, after, options) => {
+      const disk = new MemoryFileSystem();
+      const clock = new ManualClock();
+      const backend = await openMemoryBackend({ clock, segmentBytes: 20_000, cacheBytes: 0 }, disk);
+      const kept: number[] = [];
+      const model = new Map<number, string>();
+      const started: Promise<void>[] = [];
+      const run = async (all: readonly Step[]): Promise<void> => {
+        for (const one of all) {
+          const { next } = backend.history;
+          started.push(take(backend, kept, [one]));
+          if (one.kind === 'add') {
+            model.set(
+              next,
+              `${next}@${next + 1} ${one.length % 7 === 0} ${toLatin1(new Uint8Array(one.length).fill(next))}`,
+            );
+          } else if (one.kind === 'commit' || one.kind === 'defragment') await new Promise(setImmediate);
+        }
+      };
+      const modelFrom = (main: number): string[] => kept.filter((at) => at + 1 >= main).map((at) => model.get(at)!);
+      await run(before);
+      const space = new Deferred<void>();
+      let changes = 0;
+      disk.before = ({ kind }) => (CHANGES.includes(kind) && changes++ >= passed ? space.promise : undefined);
+      await run(stuck);
+
+      const [all, some] = [modelFrom(0), modelFrom(options.fromMain)];
+      const [viewing, early, late] = [backend.readView(), backend.history.scan(options), backend.history.scan(options)];
+      await run(after);
+      const { view, release } = await viewing;
+      const content = await openReadView(disk, structuredClone(view));
+      expect(await scanned(early)).toEqual(some);
+      expect(await scanned(content.history.scan())).toEqual(all);
+      expect(await scanned(content.history.scan(options))).toEqual(some);
+      await content.close();
+
+      space.resolve();
+      await clock.until(Promise.all([...started, backend.defragment()]));
+      const reopened = await openReadView(disk, view);
+      expect(await scanned(reopened.history.scan())).toEqual(all);
+      expect(await scanned(late)).toEqual(some);
+      await reopened.close();
+      release();
+      await backend.close();
+      const restarted = await openMemoryBackend({ clock }, disk);
+      expect(await scanned(restarted.history.scan())).toEqual(modelFrom(0));
+      await restarted.close();
+    }),
     { numRuns: 200 },
   );
 });

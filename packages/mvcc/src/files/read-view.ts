@@ -1,11 +1,12 @@
 /*
- * The state of a backend at one moment, for another thread. A view is plain data for `postMessage`: the rows of all tables, and for
- * versions only their locations in the files, which are 48 bytes for every 16 KiB.
+ * The state of a backend at one moment, for another thread. A view is plain data for `postMessage`: the rows of all tables, the
+ * versions that are not in the files yet, and for the others only their locations, which are 48 bytes for every 16 KiB.
  */
-import type { File, FileSystem } from '@kontiki/std';
+import type { FileSystem } from '@kontiki/std';
 import type { BackendContent, Records, ScanOptions } from '../backend/backend.js';
 import type { TimeSlicer } from '../time-slicer.js';
 import { encodeCommit, type RowWrite, writesIn } from './commit.js';
+import { createBlock } from './extent.js';
 import { type Checksum, frameAt } from './frame.js';
 import { HistoryScan, type SegmentSnapshot, scanBounds } from './scan.js';
 import { Segment } from './segment.js';
@@ -30,6 +31,8 @@ interface ViewedSegment {
   readonly footer: Uint8Array;
   /** Ordinals of dropped versions. */
   readonly dropped: Float64Array;
+  /** The frames of the last extents. If those are all, the file may not exist yet. */
+  readonly unwritten: readonly Uint8Array[];
 }
 
 /** A view whose files are kept until it is released. */
@@ -44,14 +47,14 @@ export interface HeldReadView {
 /** Rows per frame. */
 const FRAME_ROWS = 1000;
 
-/** All versions of the snapshots must be in the files. Yields to the event loop. */
+/** Yields to the event loop. */
 export async function describeSegments(
   snapshots: readonly SegmentSnapshot[],
   checksum: Checksum,
   slices: TimeSlicer,
 ): Promise<readonly ViewedSegment[]> {
   const segments: ViewedSegment[] = [];
-  for (const { segment, extents, droppedCounts } of snapshots) {
+  for (const { segment, extents, droppedCounts, unwritten } of snapshots) {
     const dropped = new Float64Array(droppedCounts.reduce((sum, count) => sum + count, 0));
     let at = 0;
     for (const ordinals of segment.droppedBetween(undefined, droppedCounts)) {
@@ -60,7 +63,7 @@ export async function describeSegments(
       if (slices.isExpired) await slices.yield();
     }
     const { name, sizeBytes, epoch } = segment;
-    segments.push({ name, sizeBytes, footer: encodeFooter(extents, epoch, 0, checksum), dropped });
+    segments.push({ name, sizeBytes, footer: encodeFooter(extents, epoch, 0, checksum), dropped, unwritten });
     if (slices.isExpired) await slices.yield();
   }
   return segments;
@@ -89,14 +92,14 @@ export async function packRows(
 export class ViewedContent implements BackendContent {
   readonly history: BackendContent['history'];
   readonly #tables: Tables;
-  readonly #files: readonly File[];
+  readonly #segments: readonly Segment[];
 
   private constructor(view: ReadView, segments: readonly Segment[], checksum: Checksum) {
     const { endOrdinal } = view;
     this.history = {
       scan: (options) => new HistoryScan(segments, scanBounds(endOrdinal, options), checksum),
     };
-    this.#files = segments.map(({ file }) => file);
+    this.#segments = segments;
     this.#tables = new Tables();
     for (const bytes of view.rows) {
       for (const { table, key, value } of writesIn(bytes, frameAt(bytes, 0, checksum)!)) {
@@ -109,16 +112,20 @@ export class ViewedContent implements BackendContent {
   static async open(fileSystem: FileSystem, view: ReadView, checksum: Checksum): Promise<ViewedContent> {
     const segments: Segment[] = [];
     try {
-      for (const { name, sizeBytes, footer, dropped } of view.segments) {
+      for (const { name, sizeBytes, footer, dropped, unwritten } of view.segments) {
         const { extents, epoch } = decodeFooter(footer, checksum)!;
-        const file = await fileSystem.open(`${view.directory}/${printSegmentName(name)}`, 'read');
+        const written = extents.length - unwritten.length;
+        const path = `${view.directory}/${printSegmentName(name)}`;
+        const file = written > 0 ? await fileSystem.open(path, 'read') : undefined;
         const segment = new Segment(name, file, extents, sizeBytes, epoch);
         segments.push(segment);
+        segment.cachedExtents = written;
+        for (const [i, extent] of extents.slice(written).entries()) extent.block = createBlock(extent, unwritten[i]!);
         for (const ordinal of dropped) segment.markDropped(ordinal);
       }
       return new ViewedContent(view, segments, checksum);
     } catch (error) {
-      for (const { file } of segments) await file.close();
+      for (const segment of segments) await segment.closeFile();
       throw error;
     }
   }
@@ -133,6 +140,6 @@ export class ViewedContent implements BackendContent {
 
   /** All scans must have ended. */
   async close(): Promise<void> {
-    for (const file of this.#files) await file.close();
+    for (const segment of this.#segments) await segment.closeFile();
   }
 }

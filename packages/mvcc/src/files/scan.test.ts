@@ -10,7 +10,7 @@ async function ordinalsOf(scan: AsyncIterable<VersionCursor>): Promise<number[]>
   return ordinals;
 }
 
-it('reads only what is in the file while the next commit is being written', async () => {
+it('shows no later version of the same extent while the next commit is being written', async () => {
   const disk = new MemoryFileSystem();
   const backend = await openMemoryBackend({ clock: new ManualClock() }, disk);
   const written = new Deferred<void>();
@@ -23,7 +23,9 @@ it('reads only what is in the file while the next commit is being written', asyn
     later = backend.commit();
   };
   backend.history.add(2, 0, false, 10);
-  expect(await ordinalsOf(backend.history.scan())).toEqual([1]);
+  const scan = backend.history.scan();
+  await backend.commit();
+  expect(await ordinalsOf(scan)).toEqual([1]);
   written.resolve();
   await later;
   expect(await ordinalsOf(backend.history.scan())).toEqual([1, 2]);

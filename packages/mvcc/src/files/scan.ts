@@ -10,6 +10,8 @@ export interface SegmentSnapshot {
   readonly extents: readonly Extent[];
   /** For each extent, how many of its versions were dropped by then. */
   readonly droppedCounts: Uint32Array;
+  /** The frames of the last extents, which may not be in the file yet. They share the memory of the blocks. */
+  readonly unwritten: readonly Uint8Array[];
 }
 
 export interface ScanBounds {
@@ -35,21 +37,25 @@ export function scanBounds(
   return { fromMain, endOrdinal, chunkBytes, passing, unchecked };
 }
 
-/** @returns snapshots of the segments that may have versions from a main revision on; each segment must be released */
+/**
+ * No frame of the segments may be open.
+ * @returns snapshots of those that may have versions from a main revision on; each segment must be released
+ */
 export function acquireSegments(segments: readonly Segment[], fromMain: number): SegmentSnapshot[] {
   const snapshots = segments.flatMap((segment, i) => {
     const next = segments[i + 1]?.extents[0];
     if (next !== undefined && next.main < fromMain) return [];
     const from = firstExtentFrom(segment.extents, fromMain);
-    return [{ segment, extents: segment.extents.slice(from), droppedCounts: segment.droppedCounts(from) }];
+    const unwritten = segment.extents.slice(Math.max(from, segment.cachedExtents)).map(({ block }) => block!.frames());
+    return [{ segment, extents: segment.extents.slice(from), droppedCounts: segment.droppedCounts(from), unwritten }];
   });
   for (const { segment } of snapshots) segment.acquire();
   return snapshots;
 }
 
 export interface ScanEvents {
-  /** Called before the first read. Must resolve when all versions of the scan are in the files. */
-  onStart(): Promise<void>;
+  /** Called before the first read. May throw to abort. */
+  onStart(): void;
   /** Called before the scan rejects. */
   onError(error: unknown): void;
   /** The files are not used any more. */
@@ -57,8 +63,8 @@ export interface ScanEvents {
 }
 
 /**
- * Iterates over the versions as of its creation. Reads large chunks of the files, the next one in advance. Keeps the files until it ends or
- * `return` is called.
+ * Iterates over the versions as of its creation. Reads large chunks of the files, the next one in advance, and takes from memory what
+ * was not written by then, so it never waits for a commit. Keeps the files and that memory until it ends or `return` is called.
  */
 export class HistoryScan implements AsyncIterableIterator<FileVersionCursor> {
   readonly #snapshots: readonly SegmentSnapshot[];
@@ -89,7 +95,7 @@ export class HistoryScan implements AsyncIterableIterator<FileVersionCursor> {
   async next(): Promise<IteratorResult<FileVersionCursor>> {
     if (this.#ended) return { done: true, value: undefined };
     try {
-      if (this.#nextChunk === undefined) await this.#events?.onStart();
+      if (this.#nextChunk === undefined) this.#events?.onStart();
       const cursor = await (this.#nextChunk ?? this.#read());
       if (cursor === undefined) return this.return();
       if (this.#bounds.passing) this.#freeBuffer = this.#current?.bytes.buffer;
@@ -123,24 +129,33 @@ export class HistoryScan implements AsyncIterableIterator<FileVersionCursor> {
       this.#extent = 0;
     }
     if (snapshot === undefined) return undefined;
-    const { segment, extents, droppedCounts } = snapshot;
+    const { segment, extents, droppedCounts, unwritten } = snapshot;
     const from = this.#extent;
     const { position } = extents[from]!;
-    let end = position;
+    const written = extents.length - unwritten.length;
+    // A chunk is either from the file or from memory.
+    const isWritten = from < written;
+    const end = isWritten ? written : extents.length;
+    let length = 0;
     const dropped: number[] = [];
     // Skipping dropped versions takes time too, in which the caller cannot yield.
-    const hasRoom = (): boolean => end - position < chunkBytes && dropped.length < DROPPED_CHUNK;
-    while (this.#extent < extents.length && (this.#extent === from || hasRoom())) {
+    const hasRoom = (): boolean => length < chunkBytes && dropped.length < DROPPED_CHUNK;
+    while (this.#extent < end && (this.#extent === from || hasRoom())) {
       const extent = extents[this.#extent]!;
-      // The last extent may have grown since, by versions that are not written yet.
-      end = Math.min(extent.position + extent.bytes, segment.sizeBytes);
+      length = isWritten
+        ? extent.position + extent.bytes - position
+        : length + unwritten[this.#extent - written]!.length;
       const count = droppedCounts[this.#extent++]!;
       extent.dropped?.copyTo(dropped, 0, count);
     }
     dropped.sort((a, b) => a - b);
-    const bytes = this.#buffer(end - position);
-    await segment.file.read(bytes, position);
-    if (this.#bounds.unchecked !== true) checkFrames(bytes, segment.file.path, position, this.#checksum);
+    const bytes = this.#buffer(length);
+    if (isWritten) {
+      await segment.file.read(bytes, position);
+      if (this.#bounds.unchecked !== true) checkFrames(bytes, segment.file.path, position, this.#checksum);
+    } else {
+      for (let i = from - written, at = 0; at < length; at += unwritten[i++]!.length) bytes.set(unwritten[i]!, at);
+    }
     const skipped: SkippedVersions = { dropped, fromMain, endOrdinal };
     return new FileVersionCursor(bytes, 0, bytes.length, skipped);
   }

@@ -24,7 +24,10 @@ export class Segment {
   droppedBytes = 0;
   /** Of a complete file. */
   footerChecksum = 0;
-  /** The number of its extents that were added to the `ExtentCache`, or need not be. */
+  /**
+   * The number of its extents that were added to the `ExtentCache`, or need not be. They are complete and in the file. The later ones may
+   * be neither, and have their blocks.
+   */
   cachedExtents: number;
   #hasDropped = false;
   #readers = 0;

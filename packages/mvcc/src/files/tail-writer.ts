@@ -70,7 +70,7 @@ export class TailWriter {
    * @returns all frames since the last call
    */
   takeFrames(position: number): Uint8Array[] {
-    this.#closeFrame();
+    this.closeFrame();
     const frames = this.#pendingFrames;
     this.#pendingFrames = [];
     let at = position;
@@ -80,6 +80,14 @@ export class TailWriter {
       extent.bytes = at - extent.position;
       return bytes;
     });
+  }
+
+  /** Makes the frames of all versions so far complete and immutable. The next version opens a new one. */
+  closeFrame(): void {
+    if (this.#frameStart < 0) return;
+    finishFrame(this.#page, this.#frameStart, this.#used, VERSIONS, this.#checksum);
+    this.#pendingFrames.push({ bytes: this.#page.subarray(this.#frameStart, this.#used), extent: this.#extent! });
+    this.#frameStart = -1;
   }
 
   /** Must be called when other frames of this size follow in the file. */
@@ -101,7 +109,7 @@ export class TailWriter {
 
   /** Opens a frame, with room for a first version in its page. */
   #openFrame(ordinal: number, main: number, sub: number, length: number): void {
-    this.#closeFrame();
+    this.closeFrame();
     const needed = FRAME_HEADER_BYTES + BASE_BYTES + RECORD_HEAD_MAX + length;
     if (this.#used + needed > this.#page.length) {
       this.#page =
@@ -117,12 +125,5 @@ export class TailWriter {
     }
     this.#frameStart = this.#used;
     this.#used = putBase(this.#page, this.#used + FRAME_HEADER_BYTES, this.#position, ordinal, main, sub);
-  }
-
-  #closeFrame(): void {
-    if (this.#frameStart < 0) return;
-    finishFrame(this.#page, this.#frameStart, this.#used, VERSIONS, this.#checksum);
-    this.#pendingFrames.push({ bytes: this.#page.subarray(this.#frameStart, this.#used), extent: this.#extent! });
-    this.#frameStart = -1;
   }
 }
