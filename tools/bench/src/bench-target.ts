@@ -5,7 +5,7 @@ export type BenchKind = ServerKind | 'kine';
 
 /** A server that is measured. */
 export interface BenchTarget {
-  /** The name in tables and in the JSON: `kontiki`, `etcd`, `kontiki, Node 24`. */
+  /** The name in tables and in the JSON: `kontiki`, `etcd`, `kontiki, Node 26.1.0`. */
   readonly name: string;
   readonly kind: BenchKind;
   /** The path of etcd; default: see `findEtcd`. */

@@ -25,6 +25,7 @@ describe('the command line', () => {
   it('accepts lists of loads and servers', () => {
     expect(names('--only', 'list,put')).toEqual(['list', 'put']);
     expect(parse('--servers', 'etcd').servers).toEqual(['etcd']);
+    expect(parse('--node-version', '20,26').nodeVersion).toEqual(['20', '26']);
     expect(parse('--profile', 'get').profile?.name).toBe('get');
   });
 

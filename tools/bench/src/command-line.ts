@@ -20,8 +20,8 @@ export interface Arguments {
   readonly etcd?: string;
   /** The NODE_OPTIONS of Kontiki. */
   readonly node?: string;
-  /** A version or a path. */
-  readonly nodeVersion?: string;
+  /** Versions or paths, beside the Node of the image. */
+  readonly nodeVersion?: readonly string[];
   readonly profile?: Load;
   readonly profileFile?: string;
   readonly profileFollower: boolean;
@@ -80,7 +80,11 @@ function command(): Command {
     .option('--save', 'replace the figures of docs/benchmarks and the README; with --steps, the picture', false)
     .option('--etcd <path>', 'the path of etcd')
     .option('--node <options>', "NODE_OPTIONS for Kontiki, as '--max-semi-space-size=64'")
-    .option('--node-version <version>', 'also run Kontiki on another Node: a version from npm, such as 24, or a path')
+    .option(
+      '--node-version <versions>',
+      "run Kontiki on these as well as on the image's Node: versions from npm, such as 20,26, or paths",
+      listOf(String),
+    )
     .addOption(
       new Option('--profile <load>', 'instead: profile Kontiki alone under one load')
         .argParser(loadNamed)

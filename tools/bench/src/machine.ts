@@ -12,6 +12,7 @@ export interface Machine {
   readonly cores: number;
   readonly memoryBytes: number;
   readonly kernel: string;
+  /** The version that Kontiki ran on. */
   readonly node: string;
   /** The file system of the servers' directories. */
   readonly fileSystem: string;
@@ -23,13 +24,13 @@ export interface Machine {
   readonly kontiki: string;
 }
 
-export function describeMachine(etcd?: string): Machine {
+export function describeMachine(node: string, etcd?: string): Machine {
   return {
     cpu: cpus()[0]?.model ?? 'unknown',
     cores: cpus().length,
     memoryBytes: totalmem(),
     kernel: release(),
-    node: process.version,
+    node,
     fileSystem: fileSystemOf(tmpdir()),
     loadBefore: loadavg()[0]!,
     h2load: h2loadVersion() ?? 'missing',

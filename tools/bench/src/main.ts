@@ -5,6 +5,7 @@ import type { BenchTarget } from './bench-target.js';
 import { compareClients } from './clients/clients.js';
 import { type Arguments, parseArguments } from './command-line.js';
 import { compare, type Step, stepsOf } from './compare.js';
+import { imageNodeVersion } from './image-node.js';
 import { kineVersion } from './kine/find-kine.js';
 import { echoLimit } from './limits/echo.js';
 import { fsyncLimit } from './limits/fsync.js';
@@ -48,27 +49,29 @@ async function main(options: Arguments): Promise<number> {
   const { connections, streams, seconds, steadySeconds, warmUp, keys, runs, only, etcd, node, profile } = options;
   const shape: LoadSettings = { connections, streams, seconds, steadySeconds, warmUpSeconds: warmUp, keys };
   const nodeOptions = node === undefined ? {} : { nodeOptions: node };
+  const { path, version } = nodeBinary(imageNodeVersion());
+  const kontiki: BenchTarget = { name: 'kontiki', kind: 'kontiki', node: path, ...nodeOptions };
+  console.error(`Kontiki runs on Node ${version}`);
   const scratch = openScratch();
   if (profile !== undefined) {
-    const contestant: BenchTarget = { name: 'kontiki', kind: 'kontiki', ...nodeOptions };
-    const profiled = await profileLoad(profile, contestant, shape, scratch, options.profileFollower);
+    const profiled = await profileLoad(profile, kontiki, shape, scratch, options.profileFollower);
     console.log(profileText(profiled, profile.title, FUNCTIONS_SHOWN));
     if (options.profileFile !== undefined) writeFileSync(options.profileFile, profiled.profile);
     return 0;
   }
   if (options.clients) {
-    console.log(plain(await compareClients({ runs, seconds, warmUpSeconds: warmUp })));
+    console.log(plain(await compareClients({ runs, seconds, warmUpSeconds: warmUp }, path)));
     return 0;
   }
   if (options.steps) {
-    const timelines = await tracePuts({ name: 'kontiki', kind: 'kontiki', ...nodeOptions }, shape, scratch);
+    const timelines = await tracePuts(kontiki, shape, scratch);
     console.log(stepsText(timelines));
     if (options.save) writeFileSync(join(repositoryRoot, 'docs', 'pictures', 'one-put.svg'), stepsPicture(timelines));
     return 0;
   }
-  const contestants = contestantsOf(options);
+  const contestants = contestantsOf(options, kontiki);
   const startedAt = new Date().toISOString();
-  const machine = describeMachine(etcd);
+  const machine = describeMachine(version, etcd);
   const limits = options.limits ? await measureLimits(shape, scratch) : [];
   const onStep = progressLine(stepsOf(only, contestants, runs).length);
   const { compared, failures } = await compare({ loads: only, contestants, runs, shape, scratch, onStep });
@@ -81,15 +84,16 @@ async function main(options: Arguments): Promise<number> {
   return failures.length === 0 ? 0 : 1;
 }
 
-function contestantsOf({ servers, etcd, node, nodeVersion }: Arguments): BenchTarget[] {
-  const nodeOptions = node === undefined ? {} : { nodeOptions: node };
+function contestantsOf({ servers, etcd, nodeVersion = [] }: Arguments, kontiki: BenchTarget): BenchTarget[] {
   return servers.flatMap((kind): BenchTarget[] => {
     if (kind === 'etcd') return [{ name: kind, kind, ...(etcd === undefined ? {} : { etcd }) }];
     if (kind === 'kine') return [{ name: `Kine ${kineVersion()}`, kind }];
-    const usual: BenchTarget = { name: kind, kind, ...nodeOptions };
-    if (nodeVersion === undefined) return [usual];
-    const { path, version } = nodeBinary(nodeVersion);
-    return [usual, { ...usual, name: `kontiki, Node ${version.slice(1).split('.')[0]}`, node: path }];
+    const others = nodeVersion.map(nodeBinary).map(({ path, version }) => ({
+      ...kontiki,
+      name: `kontiki, Node ${version.slice(1)}`,
+      node: path,
+    }));
+    return [kontiki, ...others];
   });
 }
 

@@ -22,8 +22,8 @@ const REVISIONS = 100;
 const EVENTS = 100;
 
 /** Measures Kontiki's client on both transports and the package etcd3 in turns, each in its own process, on one server. */
-export async function compareClients(options: ClientsOptions): Promise<Table> {
-  const server = await ServerProcess.start({ kind: 'kontiki' });
+export async function compareClients(options: ClientsOptions, serverNode: string): Promise<Table> {
+  const server = await ServerProcess.start({ kind: 'kontiki', node: serverNode });
   try {
     const client = new Client(server.endpoint);
     const history = await makeHistory(client).finally(() => client.close());
