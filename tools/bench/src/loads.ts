@@ -5,6 +5,7 @@ import { emptyMember } from './loads/empty-member.js';
 import { failOver } from './loads/fail-over.js';
 import { fanOut } from './loads/fan-out.js';
 import { h2loadLoad } from './loads/h2load-load.js';
+import { kubernetesLargest } from './loads/kubernetes-largest.js';
 import { KUBERNETES_CLUSTERS, kubernetesTraffic } from './loads/kubernetes-traffic.js';
 import { largeStore } from './loads/large-store.js';
 import { noisyClients } from './loads/noisy-clients.js';
@@ -17,6 +18,7 @@ const KINE = { canRunOnKine: true };
 /** All loads, in the order of the tables. */
 export const loads: readonly Load[] = [
   ...[false, true].flatMap((hasTls) => KUBERNETES_CLUSTERS.map((cluster) => kubernetesTraffic(cluster, hasTls))),
+  kubernetesLargest,
   failOver,
   saturatingLoad(put),
   withH2load(put),

@@ -1,4 +1,4 @@
-import { Connection, type Receiver, type Target } from './connection.js';
+import { Connection, type Receiver, slotOf, type Target } from './connection.js';
 
 /** @param message the response; undefined if the call failed. Valid only until this function returns */
 export type Answered = (message: Uint8Array | undefined) => void;
@@ -7,7 +7,7 @@ export type Answered = (message: Uint8Array | undefined) => void;
 export class UnaryCalls implements Receiver {
   #connection!: Connection;
   #failure: string | undefined;
-  /** Indexed by `streamId >>> 1`; a map would grow and shrink all the time. */
+  /** Indexed by `slotOf`; a map would grow and shrink all the time. */
   readonly #open: (Answered | undefined)[] = [];
 
   /** @param path `/package.Service/Method` */
@@ -30,7 +30,8 @@ export class UnaryCalls implements Receiver {
       return;
     }
     const streamId = this.#connection.call();
-    this.#open[streamId >>> 1] = answered;
+    if (this.#open[slotOf(streamId)] !== undefined) throw new Error('a call is unanswered after a million later ones');
+    this.#open[slotOf(streamId)] = answered;
     this.#connection.send(streamId, message, true);
   }
 
@@ -47,9 +48,9 @@ export class UnaryCalls implements Receiver {
   }
 
   #answer(streamId: number, message: Uint8Array | undefined): void {
-    const answered = this.#open[streamId >>> 1];
+    const answered = this.#open[slotOf(streamId)];
     if (answered === undefined) return;
-    this.#open[streamId >>> 1] = undefined;
+    this.#open[slotOf(streamId)] = undefined;
     answered(message);
   }
 

@@ -50,6 +50,11 @@ const WINDOW_BYTES = 2 ** 30;
 const WINDOW_PIECE_BYTES = 2 ** 22;
 const READ_BYTES = 512 * 1024;
 
+/** The place of a stream in tables, which is used again after a million calls so that they stay small. */
+export function slotOf(streamId: number): number {
+  return (streamId >>> 1) & 0xfffff;
+}
+
 /**
  * gRPC calls of one method, each with any number of messages, with minimal overhead, so that the load generator does
  * not limit the measurement. Received bytes are parsed in the read buffer; everything sent in one turn of the event
@@ -71,7 +76,7 @@ export class Connection {
   readonly #cut = new Map<number, Cut>();
   #fail!: (error: Error) => void;
   #lastId = -1;
-  /** Bytes of DATA frames without a window update yet: in total, and by `streamId >>> 1`. */
+  /** Bytes of DATA frames without a window update yet: in total, and by `slotOf`. */
   #taken = 0;
   readonly #takenOf: number[] = [];
   readonly #out = new Outgoing();
@@ -120,7 +125,7 @@ export class Connection {
   call(): number {
     const head = this.#head(this.#lastId < 0);
     this.#lastId += 2;
-    this.#takenOf.push(0);
+    this.#takenOf[slotOf(this.#lastId)] = 0;
     const start = this.#reserve(FRAME_HEADER_BYTES + head.length);
     const { block } = this.#out;
     block.set(head, putFrameHeader(block, start, FrameType.Headers, Flag.EndHeaders, this.#lastId, head.length));
@@ -277,12 +282,12 @@ export class Connection {
       this.#write(windowUpdate(0, this.#taken));
       this.#taken = 0;
     }
-    const taken = this.#takenOf[streamId >>> 1]! + bytes;
+    const taken = this.#takenOf[slotOf(streamId)]! + bytes;
     if (taken < WINDOW_PIECE_BYTES) {
-      this.#takenOf[streamId >>> 1] = taken;
+      this.#takenOf[slotOf(streamId)] = taken;
       return;
     }
     this.#write(windowUpdate(streamId, taken));
-    this.#takenOf[streamId >>> 1] = 0;
+    this.#takenOf[slotOf(streamId)] = 0;
   }
 }

@@ -1,15 +1,21 @@
 import { UnaryCalls } from '../client/calls.js';
 import type { Target } from '../client/connection.js';
-import { Watchers } from '../streams/watchers.js';
+import { type Watched, Watchers } from '../streams/watchers.js';
 import { guardedPut, revisionOfSuccess } from './conditional-update.js';
 
-const RESOURCES = ['leases', 'pods', 'events'];
+export const RESOURCES = ['leases', 'pods', 'events'] as const;
+export type Resource = (typeof RESOURCES)[number];
+
+/** The watch of an API server: all objects of a resource, with previous values. */
+export function watchOf(resource: Resource): Watched {
+  return { key: Buffer.from(`/registry/${resource}/`), rangeEnd: Buffer.from(`/registry/${resource}0`), prevKv: true };
+}
 
 /** What an API server knows of one key. */
 export interface StoredObject {
   readonly key: Uint8Array;
   /** 0 before it is created. */
-  modRevision: number;
+  readonly modRevision: number;
   readonly lease?: bigint;
 }
 
@@ -34,21 +40,18 @@ export class ApiServer {
 
   /** Watches each resource on a stream of its own, with previous values. */
   async watch(member: Target, onEvent: (revision: number) => void): Promise<void> {
-    const streams = RESOURCES.map((name) => [
-      { key: Buffer.from(`/registry/${name}/`), rangeEnd: Buffer.from(`/registry/${name}0`), prevKv: true },
-    ]);
+    const streams = RESOURCES.map((resource) => [watchOf(resource)]);
     this.#watchers = await Watchers.open(member, streams, onEvent);
   }
 
-  /** @throws Error if it is refused: nobody else writes the key */
-  update(object: StoredObject, value: Uint8Array): Promise<void> {
+  /** @returns the new revision @throws Error if it is refused: nobody else writes the key */
+  update(object: StoredObject, value: Uint8Array): Promise<number> {
     const connection = this.#connections[this.#calls++ % this.#connections.length]!;
     return new Promise((resolve, reject) =>
       connection.call(guardedPut(object.key, object.modRevision, value, object.lease), (message) => {
         const revision = message && revisionOfSuccess(message);
         if (revision === undefined) return reject(new Error(connection.failure ?? 'an update was refused'));
-        object.modRevision = revision;
-        resolve();
+        resolve(revision);
       }),
     );
   }

@@ -1,13 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { answered, randomValue, revisionOf } from '../key-space.js';
+import { revisionOf } from '../key-space.js';
 import type { Load, LoadContext, Outcome, PreparedLoad } from '../load.js';
 import { percentile } from '../spread.js';
-import { ApiServer, type StoredObject } from './api-server.js';
+import { ApiServer } from './api-server.js';
+import { compactor, KubernetesObjects, type ObjectCounts } from './kubernetes-objects.js';
 
-export interface KubernetesCluster {
+export interface KubernetesCluster extends ObjectCounts {
   readonly members: number;
-  readonly nodes: number;
-  readonly pods: number;
   readonly writesPerSecond: number;
 }
 
@@ -18,12 +17,12 @@ export const KUBERNETES_CLUSTERS: readonly KubernetesCluster[] = [
 ];
 
 const API_SERVERS = 3;
-const BYTES = { node: 500, pod: 4000, event: 600 };
 const FILL_LANES = 64;
 /** Kubernetes compacts every five minutes. More often, so that each run has several. */
 const COMPACT_MS = 20_000;
 const CATCH_UP_MS = 20_000;
-const NOISE = randomValue(2 ** 20);
+/** Node's timers are late by up to this much on an idle machine. Any further delay counts as latency. */
+const TIMER_SLACK_MS = 2;
 
 /** Writes at a fixed rate, from the start of the members on: 60 % leases of nodes, 30 % pods, 10 % events. */
 export function kubernetesTraffic(cluster: KubernetesCluster, hasTls: boolean): Load {
@@ -42,18 +41,11 @@ export function kubernetesTraffic(cluster: KubernetesCluster, hasTls: boolean): 
   };
 }
 
-function noise(bytes: number): Uint8Array {
-  const at = Math.floor(Math.random() * (NOISE.length - bytes));
-  return NOISE.subarray(at, at + bytes);
-}
-
 async function prepare(cluster: KubernetesCluster, { server, shape }: LoadContext): Promise<PreparedLoad> {
   const { client } = server;
   const members = server.members.map(({ clientUrl, clientTls }) => ({ url: clientUrl, tls: clientTls }));
   const apiServers = await Promise.all(Array.from({ length: API_SERVERS }, () => ApiServer.open(members)));
-  const nodes = await create(apiServers[0]!, 'leases/kube-node-lease/pool', cluster.nodes, BYTES.node);
-  const pods = await create(apiServers[0]!, 'pods/team', cluster.pods, BYTES.pod);
-  const lease = answered(await client.lease.leaseGrant({ TTL: 3600 + Math.ceil(shape.steadySeconds) })).ID;
+  const objects = await KubernetesObjects.create(client, { ...cluster, apiServer: apiServers[0]!, lanes: FILL_LANES });
   const count = Math.ceil(cluster.writesPerSecond * shape.steadySeconds);
   const first = (await revisionOf(client)) + 1;
   /** By revision. An event may come before the response. */
@@ -66,23 +58,13 @@ async function prepare(cluster: KubernetesCluster, { server, shape }: LoadContex
   }
 
   const latenciesMs = new Float64Array(count);
-  /** An object is in its list only while it has no update in flight. */
-  const write = async (i: number): Promise<void> => {
-    const [idle, bytes] = i % 10 < 6 ? [nodes, BYTES.node] : i % 10 < 9 ? [pods, BYTES.pod] : [[], BYTES.event];
-    const [taken] = idle.splice(Math.floor(Math.random() * idle.length), 1);
-    const object = taken ?? { key: Buffer.from(`/registry/events/team-${i % 200}/web.${i}`), modRevision: 0, lease };
-    const startedAt = performance.now();
-    await apiServers[i % API_SERVERS]!.update(object, noise(bytes));
+  const write = async (i: number, dueAt: number): Promise<void> => {
+    const startedAt = Math.min(performance.now(), dueAt + TIMER_SLACK_MS);
+    const { revision } = await objects.write(apiServers[i % API_SERVERS]!);
     latenciesMs[i] = performance.now() - startedAt;
-    sentAt[object.modRevision - first] = startedAt;
-    if (taken !== undefined) (idle as StoredObject[]).push(taken);
+    sentAt[revision - first] = startedAt;
   };
-  let compactable = 0;
-  const compact = async (): Promise<void> => {
-    const revision = compactable;
-    compactable = await revisionOf(client);
-    if (revision > 0) answered(await client.kv.compact({ revision }));
-  };
+  const compact = compactor(client);
   const missingEvents = (): number => apiServers.reduce((sum, { events }) => sum + count - events, 0);
 
   const run = async (): Promise<Outcome> => {
@@ -97,9 +79,10 @@ async function prepare(cluster: KubernetesCluster, { server, shape }: LoadContex
     const compactions = setInterval(() => start(compact()), COMPACT_MS);
     const startedAt = performance.now();
     for (let i = 0; i < count && failure === undefined; i++) {
-      const waitMs = startedAt + (1000 * i) / cluster.writesPerSecond - performance.now();
+      const dueAt = startedAt + (1000 * i) / cluster.writesPerSecond;
+      const waitMs = dueAt - performance.now();
       if (waitMs > 0) await sleep(waitMs);
-      start(write(i));
+      start(write(i, dueAt));
     }
     clearInterval(compactions);
     await Promise.all(pending);
@@ -123,17 +106,4 @@ async function prepare(cluster: KubernetesCluster, { server, shape }: LoadContex
       for (const each of apiServers) each.close();
     },
   };
-}
-
-async function create(apiServer: ApiServer, folder: string, count: number, bytes: number): Promise<StoredObject[]> {
-  const objects = Array.from({ length: count }, (_, i) => ({
-    key: Buffer.from(`/registry/${folder}-${i % 200}/object-${i}`),
-    modRevision: 0,
-  }));
-  const rest = objects.values();
-  const lane = async (): Promise<void> => {
-    for (const object of rest) await apiServer.update(object, noise(bytes));
-  };
-  await Promise.all(Array.from({ length: FILL_LANES }, lane));
-  return objects;
 }

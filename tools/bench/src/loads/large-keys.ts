@@ -8,6 +8,9 @@ import type { BenchServer } from '../server.js';
 /** The timeout for long calls. */
 export const PATIENCE = { timeoutMs: 600_000 } as const;
 
+/** A quota that no load reaches: 256 GiB. */
+export const LARGE_QUOTA = `--quota-backend-bytes=${2 ** 38}`;
+
 /** The prefix of all keys that `fillLarge` puts. */
 export const LARGE_PREFIX = 'large/';
 /** The number of keys in one transaction. */

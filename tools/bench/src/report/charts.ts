@@ -53,6 +53,8 @@ function compared(rows: readonly Row[]): readonly Row[] {
 /** The ratio, inverted if necessary so that above 1 is better. */
 function betterBy({ name, better }: Figure, { ratios }: Row): Spread | undefined {
   const spread = ratios?.[name];
-  if (spread === undefined || better === 'more') return spread;
+  // The scale is logarithmic.
+  if (spread === undefined || spread.min === 0) return undefined;
+  if (better === 'more') return spread;
   return { median: 1 / spread.median, min: 1 / spread.max, max: 1 / spread.min };
 }

@@ -18,7 +18,7 @@ export interface Row {
   readonly figures: Spreads;
   /**
    * The ratio of the median to etcd's, with the smallest and the largest ratio of two adjacent runs. Absent for etcd
-   * itself, and without it.
+   * itself, and without it; a figure that is 0 for etcd has none.
    */
   readonly ratios?: Spreads;
 }
@@ -44,11 +44,13 @@ export function summarize({ load, runs }: Compared): Summary {
       if (contestant === REFERENCE || reference.length === 0) return { contestant, figures };
       const ofPairs = spreadsOf(all, measured, ({ run, figures }, { name }) => {
         const theirs = reference.find((other) => other.run === run)?.figures[name];
-        return theirs === undefined ? undefined : figures[name]! / theirs;
+        return theirs === undefined || theirs === 0 ? undefined : figures[name]! / theirs;
       });
-      const ratios = Object.entries(ofPairs).map(([name, range]) => {
-        return [name, { ...range, median: figures[name]!.median / ofReference[name]!.median }] as const;
-      });
+      const ratios = Object.entries(ofPairs)
+        .filter(([name]) => ofReference[name]!.median !== 0)
+        .map(([name, range]) => {
+          return [name, { ...range, median: figures[name]!.median / ofReference[name]!.median }] as const;
+        });
       return { contestant, figures, ratios: Object.fromEntries(ratios) };
     });
   return { load: load.name, title: load.title, work, own, rows };

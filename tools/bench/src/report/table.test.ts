@@ -67,6 +67,11 @@ describe('the summary', () => {
     expect(summarize(alone).rows[0]).not.toHaveProperty('ratios');
   });
 
+  it('has no ratio to a figure of 0', () => {
+    const zero = new Map([...restart.runs, ['etcd', runs({ restartSeconds: 0 })]]);
+    expect(summarize({ ...restart, runs: zero }).rows[0]?.ratios).toEqual({});
+  });
+
   it('takes no range from a run without an adjacent one', () => {
     const [first, , third] = compared.runs.get('etcd')!;
     const gap = new Map([...compared.runs, ['etcd', [first!, third!]]]);

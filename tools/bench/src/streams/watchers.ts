@@ -9,11 +9,14 @@ export interface Watched {
   readonly key: Uint8Array;
   readonly rangeEnd?: Uint8Array;
   readonly prevKv?: boolean;
+  readonly startRevision?: number;
 }
 
 /** The watchers of one connection, and the check of their events. */
 export class Watchers implements Receiver {
   readonly account: WatchAccount;
+  /** Set if the connection has failed because a compaction ended a watcher. */
+  compactRevision: number | undefined;
   #connection!: Connection;
   /** By `streamId >>> 1`: the number of its first watcher. */
   readonly #first: number[] = [];
@@ -57,6 +60,7 @@ export class Watchers implements Receiver {
   message(streamId: number, bytes: Buffer, start: number, end: number): void {
     if (this.account.take(this.#first[streamId >>> 1]!, bytes, start, end)) return;
     const response = rpc.WatchResponse.decode(bytes.subarray(start, end));
+    if (response.compactRevision > 0) this.compactRevision = response.compactRevision;
     if (!response.created || response.canceled) throw new Error(`watcher ${response.watchId} was ended`);
     if (++this.#created === this.#watchers) this.#allCreated();
   }
