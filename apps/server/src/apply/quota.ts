@@ -35,11 +35,19 @@ function costOfOps(ops: readonly rpc.RequestOp[]): number {
 /** Bytes that may be added before the database size is read again. */
 const MAX_ALLOWANCE_BYTES = 1024 * 1024;
 
+/** The disk of a member, whose files wait for space when it is full. */
+interface Disk {
+  readonly isFull: boolean;
+  /** Must reject, instead of waiting for `work`, as soon as the disk is full. */
+  unlessFull<T>(work: () => Promise<T>): Promise<T>;
+}
+
+const NEVER_FULL: Disk = { isFull: false, unlessFull: (work) => work() };
+
 /** Size limit of the database of this member, and of the disk below it. */
 export class Quota {
   readonly #sizeBytes: () => number;
-  /** No request may be proposed then. One that is in the log already is applied. */
-  readonly isDiskFull: () => boolean;
+  readonly #disk: Disk;
   /** Bytes that fit according to the last size, so that it need not be read for every request. */
   #allowanceBytes = 0;
 
@@ -47,10 +55,20 @@ export class Quota {
   constructor(
     readonly limitBytes: number | undefined,
     sizeBytes: () => number,
-    isDiskFull: () => boolean = () => false,
+    disk: Disk = NEVER_FULL,
   ) {
     this.#sizeBytes = sizeBytes;
-    this.isDiskFull = isDiskFull;
+    this.#disk = disk;
+  }
+
+  /** No request may be proposed then. One that is in the log already is applied. */
+  isDiskFull(): boolean {
+    return this.#disk.isFull;
+  }
+
+  /** For work that waits for a commit of the database. @throws Error as soon as the disk is full */
+  unlessDiskFull<T>(work: () => Promise<T>): Promise<T> {
+    return this.#disk.unlessFull(work);
   }
 
   /**

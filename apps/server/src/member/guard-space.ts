@@ -39,7 +39,7 @@ export function guardSpace(
     hasAlarm,
     setAlarm: (isActive) =>
       isActive ? consensus.raiseAlarm(memberId, NOSPACE) : consensus.endAlarm(memberId, NOSPACE),
-    defragment: () => database.defragment(),
+    defragment: () => quota.unlessDiskFull(() => database.defragment()),
     logger: logger('cluster/space'),
   });
   const check = async (): Promise<void> => {

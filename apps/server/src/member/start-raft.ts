@@ -55,11 +55,7 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
   const { heartbeatMs, electionMs, preVote } = options.member;
 
   const { waitingFiles } = dependencies;
-  const quota = new Quota(
-    options.limits.quotaBackendBytes,
-    () => backend.sizeBytes(),
-    () => waitingFiles?.isFull === true,
-  );
+  const quota = new Quota(options.limits.quotaBackendBytes, () => backend.sizeBytes(), waitingFiles);
   const leadership = new Leadership(memberId, log.hardState?.term ?? 0);
   let isLeaving = false;
   // Each of the other members says so, repeatedly.

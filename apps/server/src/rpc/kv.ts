@@ -78,13 +78,13 @@ export function kvService(member: Parts<'consensus' | 'store' | 'auth' | 'quota'
     async compact(request) {
       try {
         const reply = await member.consensus.compact(request);
-        if (request.physical) await reply.deleted;
+        if (request.physical) await member.quota.unlessDiskFull(async () => reply.deleted);
         return { header: header(member.consensus, reply.header?.revision) };
       } catch (error) {
         // Another client has compacted the revision. With `physical` the response still waits until the data is
         // deleted.
         if (request.physical && error instanceof MvccError && error.code === 'COMPACTED')
-          await member.store.compacted();
+          await member.quota.unlessDiskFull(() => member.store.compacted());
         throw error;
       }
     },

@@ -73,7 +73,7 @@ export function maintenanceService(
       logger.info('starting defragment', { 'current-db-size-bytes': member.database.sizeBytes() });
       if (status !== undefined) status.isServing = false;
       try {
-        await member.database.defragment();
+        await member.quota.unlessDiskFull(() => member.database.defragment());
       } catch (error) {
         logger.warn('failed to defragment', { error });
         throw error;

@@ -1,6 +1,7 @@
-import { type Clock, type File, type FileSystem, isNoSpace, type Logger, pause } from '@kontiki/std';
+import { type Clock, Deferred, type File, type FileSystem, isNoSpace, type Logger, pause } from '@kontiki/std';
 
 const RETRY_MS = 100;
+const DISK_FULL = 'the disk of this member is full: free some space on it, and try again';
 
 export interface SpaceWaitingFilesOptions {
   readonly fileSystem: FileSystem;
@@ -19,6 +20,8 @@ export class SpaceWaitingFiles {
   /** Number of changes that wait. */
   #waiting = 0;
   #onFull: () => void = () => {};
+  /** One for each call of `unlessFull` in progress; rejected when a change begins to wait. */
+  readonly #calls = new Set<Deferred<never>>();
 
   constructor(options: SpaceWaitingFilesOptions) {
     this.#options = options;
@@ -47,6 +50,21 @@ export class SpaceWaitingFiles {
   /** Calls `listener` whenever the first change begins to wait. Replaces the one before. */
   onFull(listener: () => void): void {
     this.#onFull = listener;
+  }
+
+  /**
+   * For work that may wait for these files, and whose caller must not. It is not started while a change waits for space.
+   * @throws Error as soon as a change waits; work that was started continues when there is space
+   */
+  async unlessFull<T>(work: () => Promise<T>): Promise<T> {
+    if (this.isFull) throw new Error(DISK_FULL);
+    const full = new Deferred<never>();
+    this.#calls.add(full);
+    try {
+      return await Promise.race([work(), full.promise]);
+    } finally {
+      this.#calls.delete(full);
+    }
   }
 
   /** Changes that find no space fail from now on, as do those that wait. */
@@ -84,6 +102,7 @@ export class SpaceWaitingFiles {
     const { clock, logger } = this.#options;
     if (++this.#waiting === 1) {
       logger.error('the disk is full: the member waits for space, and rejects writes', { path, error: String(error) });
+      for (const full of this.#calls) full.reject(new Error(DISK_FULL));
       this.#onFull();
     }
     try {

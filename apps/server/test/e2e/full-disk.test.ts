@@ -65,15 +65,24 @@ describe.skipIf(findKontiki() === undefined || !SmallDisk.isPossible())('a membe
     expect(member.log()).not.toContain('"fatal"');
   });
 
-  it('saves backups elsewhere, and leaves no part of one on the full disk', () => {
+  it('saves backups elsewhere, and leaves no part of one on the full disk', async () => {
+    const timesFull = (): number => member.log().split('the disk is full: the member waits for space').length;
+    const before = timesFull();
     disk.fill();
+    // The log has allocated space for this write, the database has none.
+    await write(1);
+    // If an alarm came first and the write was refused, this is the commit that waits.
+    await client.maintenance.defragment({}, { timeoutMs: 20_000 });
+    await expect.poll(timesFull, { timeout: 20_000 }).toBeGreaterThan(before);
     const save = (path: string): { status: number | null; stderr: string } =>
       spawnSync(process.execPath, [ctl, `--endpoints=${member.endpoint}`, 'snapshot', 'save', path], {
         encoding: 'utf8',
+        timeout: 20_000,
       });
     const elsewhere = mkdtempSync(join(tmpdir(), 'kontiki-backup-'));
     try {
       expect(save(join(elsewhere, 'backup.db'))).toMatchObject({ status: 0 });
+      expect(readFileSync(join(elsewhere, 'backup.db')).includes(`k${acknowledged.size - 1}`)).toBe(true);
       const failed = save(join(directory, 'backup.db'));
       expect(failed.status).not.toBe(0);
       expect(failed.stderr).toMatch(/no space|ENOSPC/i);
@@ -87,7 +96,9 @@ describe.skipIf(findKontiki() === undefined || !SmallDisk.isPossible())('a membe
   it('survives a defragmentation, a stop and a start without space', async () => {
     await expect.poll(() => write(1), { timeout: 20_000 }).toBeUndefined();
     disk.fill();
-    await client.maintenance.defragment({}, { timeoutMs: 3000 });
+    expect(await client.maintenance.defragment({}, { timeoutMs: 20_000 })).toMatchObject({
+      details: expect.stringContaining('the disk of this member is full'),
+    });
     await expectAllThere();
     expect(await member.stop()).toMatchObject({ signal: 'SIGTERM' });
     member.launch();

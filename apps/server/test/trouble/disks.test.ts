@@ -1,7 +1,11 @@
 import { CORRUPT, NOSPACE } from '@kontiki/cluster';
-import { Deferred } from '@kontiki/std';
+import { rpc } from '@kontiki/proto';
+import { Deferred, noopHistogram, noopLogger } from '@kontiki/std';
+import { systemClock } from '@kontiki/std/node';
 import { afterEach, describe, expect, it } from 'vitest';
 import { createHealthProbe } from '../../src/http/health-probe.js';
+import { kvService } from '../../src/rpc/kv.js';
+import { maintenanceService } from '../../src/rpc/maintenance.js';
 import { MemoryCluster, type MemoryMember } from '../memory-cluster.js';
 
 const MIB = 2 ** 20;
@@ -88,6 +92,76 @@ it('a leader whose disk is full leaves the writes to the others, and catches up 
   expect(hasAlarm(other)).toBe(false);
   await leave(leader, 500 * MIB);
   await acceptsWrites(leader);
+});
+
+describe('a member whose commits wait for space', () => {
+  const LAST = 'applied, and not in the files of the database';
+
+  /** The log has space left, as on a real disk, where it is allocated in advance. */
+  async function startFull(): Promise<MemoryMember> {
+    const [member] = await startVoters(1);
+    member.disk.before = ({ kind, path }) => {
+      if (kind === 'write' && path.includes('/snap/')) throw Object.assign(new Error('ENOSPC'), { code: 'ENOSPC' });
+    };
+    await member.put('last', Buffer.from(LAST));
+    await expect.poll(() => member.running.quota.isDiskFull(), PATIENCE).toBe(true);
+    return member;
+  }
+
+  function call({ handlers }: { handlers: object }, method: string, request: object = {}): Promise<unknown> {
+    return (handlers as Record<string, (request: object) => Promise<unknown>>)[method]!(request);
+  }
+
+  const defragment = ({ running }: MemoryMember): Promise<unknown> =>
+    call(maintenanceService(running, { clock: systemClock, logger: noopLogger, limits: () => [] }), 'defragment');
+
+  it('sends snapshots with all that it has applied', async () => {
+    const { snapshots, consensus } = (await startFull()).running;
+    const { applied: index, term } = consensus.raft();
+    const captured = await snapshots.capture({ index, term } as never);
+    for (const snapshot of [await snapshots.export(), await snapshots.open(captured)]) {
+      const chunks: Buffer[] = [];
+      for await (const chunk of snapshot.chunks) chunks.push(Buffer.from(chunk));
+      await snapshot.release();
+      expect(Buffer.concat(chunks).includes(LAST)).toBe(true);
+    }
+  });
+
+  it('computes the same hash of its keys as with space, and one of its database', async () => {
+    const member = await startFull();
+    const { store, database } = member.running;
+    const hash = await store.hash(0);
+    await expect(database.hash()).resolves.toBeTypeOf('number');
+    member.disk.before = () => {};
+    await expect.poll(() => member.running.quota.isDiskFull(), PATIENCE).toBe(false);
+    expect(await store.hash(0)).toEqual(hash);
+  });
+
+  it('says why a physical compaction does not end, and ends it when there is space', async () => {
+    const member = await startFull();
+    const options = {
+      maxTxnOps: 1,
+      clock: systemClock,
+      scheduler: undefined as never,
+      rangeSeconds: () => noopHistogram,
+    };
+    const request = rpc.CompactionRequest.fromPartial({ revision: member.running.store.revision, physical: true });
+    const compact = (): Promise<unknown> => call(kvService(member.running, options), 'compact', request);
+    await expect(compact()).rejects.toThrow('disk of this member is full');
+    await expect(compact()).rejects.toThrow('disk of this member is full');
+    member.disk.before = () => {};
+    await member.running.store.compacted();
+    await expect(compact()).rejects.toMatchObject({ code: 'COMPACTED' });
+  });
+
+  it('fails a defragmentation, also one that is the first to find no space', async () => {
+    const [member] = await startVoters(1);
+    member.disk.capacityBytes = 0;
+    await expect(defragment(member)).rejects.toThrow('disk of this member is full');
+    await expect(defragment(member)).rejects.toThrow('disk of this member is full');
+    await leave(member, 500 * MIB);
+    await defragment(member);
+  });
 });
 
 it('the alarm of a member whose disk is too full to learn of it ends', async () => {
