@@ -6,19 +6,22 @@ const parse = (...args: string[]): ReturnType<typeof parseArguments> => parseArg
 const names = (...args: string[]): string[] => parse(...args).only.map(({ name }) => name);
 
 describe('the command line', () => {
-  it('runs all loads on both servers by default, without saving', () => {
+  it('runs all but the largest loads on both servers by default, without saving', () => {
     const all = parse();
     expect(all).toMatchObject({
       runs: 5,
       seconds: 3,
       warmUp: 2,
       keys: 1_000_000,
+      kills: 50,
       connections: 100,
       streams: 10,
       limits: true,
     });
     expect(all.servers).toEqual(['kontiki', 'etcd']);
-    expect(names()).toEqual(loads.map(({ name }) => name));
+    const largest = ['largest-store', 'replace-member'];
+    expect(names()).toEqual(loads.map(({ name }) => name).filter((name) => !largest.includes(name)));
+    expect(names('--only', largest.join())).toEqual(largest);
     expect(all.save).toBe(false);
   });
 

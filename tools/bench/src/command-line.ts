@@ -15,6 +15,8 @@ export interface Arguments {
   readonly servers: readonly BenchKind[];
   readonly limits: boolean;
   readonly keys: number;
+  readonly kills: number;
+  readonly gigabytes?: number;
   /** Whether to replace the page in `docs/benchmarks`. */
   readonly save: boolean;
   readonly etcd?: string;
@@ -30,12 +32,14 @@ export interface Arguments {
 }
 
 /** The options from commander, before the defaults that depend on `--quick`. */
-interface Given extends Omit<Arguments, 'runs' | 'seconds' | 'steadySeconds' | 'warmUp' | 'keys' | 'only' | 'servers'> {
+interface Given
+  extends Omit<Arguments, 'runs' | 'seconds' | 'steadySeconds' | 'warmUp' | 'keys' | 'kills' | 'only' | 'servers'> {
   readonly runs?: number;
   readonly seconds?: number;
   readonly steadySeconds?: number;
   readonly warmUp?: number;
   readonly keys?: number;
+  readonly kills?: number;
   readonly only?: readonly Load[];
   readonly servers?: readonly BenchKind[];
   readonly quick: boolean;
@@ -49,10 +53,10 @@ export function parseArguments(argv: readonly string[]): Arguments {
     program.error("error: option '--profile-file <path>' needs option '--profile <load>'");
   }
   const defaults = quick
-    ? { runs: 2, seconds: 1, steadySeconds: 2, warmUp: 1, keys: 20_000 }
-    : { runs: 5, seconds: 3, steadySeconds: 300, warmUp: 2, keys: 1_000_000 };
+    ? { runs: 2, seconds: 1, steadySeconds: 2, warmUp: 1, keys: 20_000, kills: 3, gigabytes: 0.1 }
+    : { runs: 5, seconds: 3, steadySeconds: 300, warmUp: 2, keys: 1_000_000, kills: 50 };
   return {
-    only: loads,
+    only: loads.filter(({ onlyIfNamed }) => onlyIfNamed !== true),
     servers: ['kontiki', 'etcd'],
     ...defaults,
     ...given,
@@ -62,7 +66,11 @@ export function parseArguments(argv: readonly string[]): Arguments {
 function command(): Command {
   return new Command('bench')
     .description('Sends the same requests to Kontiki and etcd alternately, and compares the results.')
-    .option('--only <loads>', `of ${loads.map(({ name }) => name).join(',')} (default: all)`, listOf(loadNamed))
+    .option(
+      '--only <loads>',
+      `of ${loads.map(({ name }) => name).join(',')} (default: all but the two of --gigabytes)`,
+      listOf(loadNamed),
+    )
     .option('--servers <kinds>', 'of kontiki,etcd,kine (default: kontiki,etcd)', listOf(kindNamed))
     .option('--runs <n>', 'runs of each load on each server (default: 5, quick 2)', count)
     .option('--seconds <n>', 'approximate duration of each run (default: 3, quick 1)', positive)
@@ -77,6 +85,12 @@ function command(): Command {
     .option('--quick', 'few short runs, to check that everything works; the figures are meaningless', false)
     .option('--no-limits', 'do not measure the limits of disk, sockets and HTTP/2 on this machine')
     .option('--keys <n>', 'keys of the large store (default: 1,000,000, quick 20,000)', count)
+    .option('--kills <n>', 'kills of the leader in fail-over (default: 50, quick 3)', count)
+    .option(
+      '--gigabytes <n>',
+      'values of largest-store (default: 20) and replace-member (default: 8); quick 0.1',
+      positive,
+    )
     .option('--save', 'replace the figures of docs/benchmarks and the README; with --steps, the picture', false)
     .option('--etcd <path>', 'the path of etcd')
     .option('--node <options>', "NODE_OPTIONS for Kontiki, as '--max-semi-space-size=64'")

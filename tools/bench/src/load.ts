@@ -22,6 +22,10 @@ export interface Load {
   readonly onlyOnKontiki?: boolean;
   /** The maximum number of runs, if each takes long. */
   readonly runsMax?: number;
+  /** Whether it only runs if `--only` names it. */
+  readonly onlyIfNamed?: boolean;
+  /** What it needs and this machine does not have; then it is skipped. */
+  lacks?(shape: LoadSettings): string | undefined;
   /** Prepares the measurement: data, connections, watchers, a warm-up. */
   prepare(stage: LoadContext): Promise<PreparedLoad>;
 }
@@ -46,6 +50,10 @@ export interface LoadSettings {
   readonly steadySeconds: number;
   /** The number of keys in the large store. */
   readonly keys: number;
+  /** The number of kills of the leader. */
+  readonly kills: number;
+  /** The size of the largest stores; each has its default. */
+  readonly gigabytes?: number | undefined;
 }
 
 export interface PreparedLoad {

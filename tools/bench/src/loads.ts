@@ -8,6 +8,8 @@ import { h2loadLoad } from './loads/h2load-load.js';
 import { kubernetesLargest } from './loads/kubernetes-largest.js';
 import { KUBERNETES_CLUSTERS, kubernetesTraffic } from './loads/kubernetes-traffic.js';
 import { largeStore } from './loads/large-store.js';
+import { largestStore, replaceMember } from './loads/largest-store.js';
+import { memoryBudget } from './loads/memory-budget.js';
 import { noisyClients } from './loads/noisy-clients.js';
 import { saturatingLoad } from './loads/saturating-load.js';
 import { clusterKeepalive, keepalive, watch, watcherStreams, watchers, watchInStep } from './loads/streams.js';
@@ -55,6 +57,9 @@ export const loads: readonly Load[] = [
   clusterKeepalive,
   emptyMember,
   largeStore,
+  memoryBudget,
+  largestStore,
+  replaceMember,
   stalls,
   clusterStalls,
   hotKey,

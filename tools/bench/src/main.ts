@@ -46,8 +46,24 @@ async function main(options: Arguments): Promise<number> {
     for (const lack of lacks) console.error(`bench needs ${lack}`);
     return EXIT_MISSING;
   }
-  const { connections, streams, seconds, steadySeconds, warmUp, keys, runs, only, etcd, node, profile } = options;
-  const shape: LoadSettings = { connections, streams, seconds, steadySeconds, warmUpSeconds: warmUp, keys };
+  const { connections, streams, seconds, steadySeconds, warmUp, keys, kills, gigabytes, runs, etcd, node, profile } =
+    options;
+  const shape: LoadSettings = {
+    connections,
+    streams,
+    seconds,
+    steadySeconds,
+    warmUpSeconds: warmUp,
+    keys,
+    kills,
+    gigabytes,
+  };
+  const only = (profile === undefined ? options.only : [profile]).filter((load) => {
+    const lack = load.lacks?.(shape);
+    if (lack !== undefined) console.error(`bench skips ${load.name}, which needs ${lack}`);
+    return lack === undefined;
+  });
+  if (only.length === 0) return EXIT_MISSING;
   const nodeOptions = node === undefined ? {} : { nodeOptions: node };
   const { path, version } = nodeBinary(imageNodeVersion());
   const kontiki: BenchTarget = { name: 'kontiki', kind: 'kontiki', node: path, ...nodeOptions };

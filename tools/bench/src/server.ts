@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
 import { setPriority, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import {
@@ -6,8 +6,11 @@ import {
   Client,
   type ClientTls,
   freePorts,
+  ok,
+  type Reply,
   type ServerOptions,
   ServerProcess,
+  until,
 } from '@kontiki-tools/harness';
 import type { BenchTarget } from './bench-target.js';
 import { findKine, KINE_LAUNCHER } from './kine/find-kine.js';
@@ -183,6 +186,20 @@ export class BenchServer {
     await follower.ready();
   }
 
+  /** Removes a member that does not receive the requests, adds it again without data, and waits until it serves. */
+  async replaceFollower(): Promise<void> {
+    const follower = this.#follower;
+    const { cluster } = this.#client;
+    const { members } = await ok(cluster.memberList({}));
+    const { ID, peerURLs } = members.find((member) => member.peerURLs.includes(follower.peerUrl))!;
+    await changeMembers(() => cluster.memberRemove({ ID }));
+    await follower.kill();
+    // Deleting it would delay the others, which share its disk.
+    renameSync(follower.dataDirectory, `${follower.dataDirectory}.old`);
+    await changeMembers(() => cluster.memberAdd({ peerURLs }));
+    await follower.startAgain(['--initial-cluster-state=existing']);
+  }
+
   /** Stops the members and removes their data. */
   async dispose(): Promise<void> {
     this.#client.close();
@@ -221,6 +238,15 @@ async function found(options: ServerOptions, size: number, directory: string): P
     await Promise.all(members.map((member) => member.dispose()));
     throw error;
   }
+}
+
+/** A change is refused until the members have been connected for some seconds. */
+async function changeMembers(change: () => Promise<Reply<unknown>>): Promise<void> {
+  await until(async () => {
+    const reply = await change();
+    if (!reply.ok && !reply.details.includes('unhealthy cluster')) throw new Error(reply.details);
+    return reply.ok;
+  }, 'a healthy cluster');
 }
 
 export async function leaderOf(members: readonly ServerProcess[]): Promise<ServerProcess> {

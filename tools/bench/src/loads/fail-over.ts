@@ -5,8 +5,6 @@ import type { Load } from '../load.js';
 import { leaderOf } from '../server.js';
 import { spread } from '../spread.js';
 
-/** Of each second of `--seconds`. */
-const KILLS_PER_SECOND = 10 / 3;
 /** Between two kills the member returns, and the others connect to it. */
 const SETTLE_MS = 2000;
 const PUT_EVERY_MS = 10;
@@ -17,6 +15,8 @@ export const failOver: Load = {
   name: 'fail-over',
   title: 'writes after a kill of the leader',
   setup: { members: 3 },
+  // So that median and longest are those of all kills.
+  runsMax: 1,
   figures: [
     { name: 'medianPauseMs', title: 'pause, median', unit: 'ms', better: 'less' },
     { name: 'longestPauseMs', title: 'pause, longest', unit: 'ms', better: 'less' },
@@ -24,7 +24,7 @@ export const failOver: Load = {
   prepare: async ({ server, shape }) => ({
     async run() {
       const pausesMs: number[] = [];
-      while (pausesMs.length < Math.round(KILLS_PER_SECOND * shape.seconds)) {
+      while (pausesMs.length < shape.kills) {
         const leader = await leaderOf(server.members);
         pausesMs.push(await pauseAfterKill(leader, server.members));
         await leader.startAgain();

@@ -97,7 +97,7 @@ function facts({ machine, shape, runs, nodeOptions }: Report): string[] {
     `Kontiki ${machine.kontiki} on Node ${machine.node}, etcd ${machine.etcd}, ${machine.h2load}`,
     `${machine.cores} x ${machine.cpu}, ${gigabytes} GB, Linux ${machine.kernel}, ${machine.fileSystem}`,
     `${runs} ${runs === 1 ? 'run' : 'runs'} of about ${shape.seconds} s after a warm-up, ` +
-      `${shape.connections} connections with ${shape.streams} streams (lists: 1); Kubernetes' traffic for ${shape.steadySeconds} s`,
+      `${shape.connections} connections with ${shape.streams} streams (lists: 1); Kubernetes' traffic for ${shape.steadySeconds} s; ${shape.kills} kills`,
     ...(nodeOptions === undefined ? [] : [`NODE_OPTIONS of Kontiki: ${nodeOptions}`]),
   ];
 }

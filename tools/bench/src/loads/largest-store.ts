@@ -1,0 +1,150 @@
+import { execFile } from 'node:child_process';
+import { existsSync, readdirSync, statfsSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { promisify } from 'node:util';
+import { startSteadyPuts } from '../client/steady-puts.js';
+import type { Figure, Figures } from '../figure.js';
+import type { Load, LoadContext } from '../load.js';
+import { percentile } from '../spread.js';
+import { createObjects, saturate, WATCH_FIGURES } from './kubernetes-largest.js';
+import { type ObjectCounts, POD_BYTES } from './kubernetes-objects.js';
+import { LARGE_QUOTA } from './large-keys.js';
+
+const LARGEST_GIGABYTES = 20;
+const REPLACED_GIGABYTES = 8;
+/** 100,000 nodes with 20 GB. */
+const PODS_PER_NODE = 50;
+/** The disk that a member needs for each byte of values: also for history, its log and files that it rewrites. */
+const DISK_FACTOR = 2;
+const BEFORE_CRASH_SECONDS = 5;
+const PUTS_PER_SECOND = 1000;
+const CONNECTIONS = 10;
+/** The quiet phase, in multiples of `--seconds`. */
+const QUIET_FACTOR = 10;
+const CACHES = { warm: 'warm', cold: 'files dropped from the page cache' };
+
+/** A store of ten times the member's memory budget. */
+export const largestStore: Load = {
+  name: 'largest-store',
+  title: 'a store far beyond a budget of 2 GiB',
+  setup: { flags: ['--memory-budget=2GiB', LARGE_QUOTA] },
+  onlyOnKontiki: true,
+  onlyIfNamed: true,
+  runsMax: 1,
+  lacks: ({ gigabytes = LARGEST_GIGABYTES }) => lackOfDisk(gigabytes),
+  figures: [
+    { name: 'gigabytes', title: 'values of 4 KB', unit: 'GB', better: 'more' },
+    { name: 'loadMegabytesPerSecond', title: 'load them, one in each transaction', unit: 'MB/s', better: 'more' },
+    { name: 'loadedMegabytes', title: 'RSS after that', unit: 'MB', better: 'less' },
+    { name: 'restartSeconds', title: 'start after a stop', unit: 's', better: 'less' },
+    { name: 'restartedMegabytes', title: 'RSS after that', unit: 'MB', better: 'less' },
+    ...Object.entries(CACHES).flatMap(([cache, what]): Figure[] => [
+      { name: `${cache}.perSecond`, title: `${what}: Kubernetes' writes per s`, better: 'more' },
+      ...WATCH_FIGURES.map((each) => ({ ...each, name: `${cache}.${each.name}`, title: `${what}: ${each.title}` })),
+    ]),
+    { name: 'peakMegabytes', title: 'peak RSS during these', unit: 'MB', better: 'less' },
+    { name: 'crashSeconds', title: 'start after kill -9 during such writes', unit: 's', better: 'less' },
+  ],
+  prepare: async (context) => ({ run: async () => ({ figures: await measureLargest(context) }) }),
+};
+
+/** What the clients notice while a member with much data is replaced. */
+export const replaceMember: Load = {
+  name: 'replace-member',
+  title: `${PUTS_PER_SECOND.toLocaleString('en')} puts/s while one of 3 members is replaced`,
+  setup: { members: 3, flags: [LARGE_QUOTA] },
+  onlyIfNamed: true,
+  runsMax: 1,
+  // The data of the old member stays.
+  lacks: ({ gigabytes = REPLACED_GIGABYTES }) => lackOfDisk(4 * gigabytes),
+  figures: [
+    { name: 'gigabytes', title: 'values of 4 KB', unit: 'GB', better: 'more' },
+    { name: 'quietP99Ms', title: 'before: p99', unit: 'ms', better: 'less' },
+    { name: 'replacingP99Ms', title: 'meanwhile: p99', unit: 'ms', better: 'less' },
+    { name: 'replacingMaxMs', title: 'meanwhile: longest', unit: 'ms', better: 'less' },
+    { name: 'replaceSeconds', title: 'from the removal until the new member serves', unit: 's', better: 'less' },
+  ],
+  async prepare({ server, shape, scratch }) {
+    const { gigabytes = REPLACED_GIGABYTES } = shape;
+    await createObjects(server, countsOf(gigabytes));
+    const file = join(scratch, 'puts');
+    const puts = await startSteadyPuts({
+      url: server.url,
+      putsPerSecond: PUTS_PER_SECOND,
+      connections: CONNECTIONS,
+      file,
+    });
+    await sleep(shape.warmUpSeconds * 1e3);
+    return {
+      close: () => puts.close(),
+      async run() {
+        const quietAt = Date.now();
+        await sleep(QUIET_FACTOR * shape.seconds * 1e3);
+        const removedAt = Date.now();
+        await server.replaceFollower();
+        const servesAt = Date.now();
+        const log = await puts.stop();
+        const replacing = log.latenciesMs(removedAt, servesAt);
+        if (replacing.at(-1) === Number.POSITIVE_INFINITY) throw new Error('puts were lost');
+        const figures = {
+          gigabytes,
+          quietP99Ms: percentile(log.latenciesMs(quietAt, removedAt), 0.99),
+          replacingP99Ms: percentile(replacing, 0.99),
+          replacingMaxMs: percentile(replacing, 1),
+          replaceSeconds: (servesAt - removedAt) / 1e3,
+        };
+        return { figures };
+      },
+    };
+  },
+};
+
+async function measureLargest({ server, shape }: LoadContext): Promise<Figures> {
+  const { gigabytes = LARGEST_GIGABYTES } = shape;
+  const figures: Record<string, number> = { gigabytes };
+  const startedAt = performance.now();
+  const objects = await createObjects(server, countsOf(gigabytes));
+  figures['loadMegabytesPerSecond'] = (gigabytes * 1e6) / (performance.now() - startedAt);
+  figures['loadedMegabytes'] = server.usage().rssBytes / 1e6;
+  figures['restartSeconds'] = (await server.restart()).startMs / 1e3;
+  figures['restartedMegabytes'] = server.usage().rssBytes / 1e6;
+  for (const cache of Object.keys(CACHES)) {
+    if (cache === 'cold') await dropFromPageCache(server.members[0]!.dataDirectory);
+    const { work, figures: ofWatches } = await saturate(server, objects, shape.steadySeconds);
+    figures[`${cache}.perSecond`] = work.count / work.seconds;
+    for (const [name, value] of Object.entries(ofWatches)) figures[`${cache}.${name}`] = value;
+  }
+  figures['peakMegabytes'] = server.usage().peakRssBytes / 1e6;
+  const writing = saturate(server, objects, Number.POSITIVE_INFINITY);
+  // The race handles its failure: before the kill that is an error, afterwards its end.
+  await Promise.race([writing, sleep(BEFORE_CRASH_SECONDS * 1e3)]);
+  figures['crashSeconds'] = (await server.crash()).startMs / 1e3;
+  return figures;
+}
+
+function countsOf(gigabytes: number): ObjectCounts {
+  const pods = (gigabytes * 1e9) / POD_BYTES;
+  return { pods, nodes: pods / PODS_PER_NODE };
+}
+
+function lackOfDisk(gigabytes: number): string | undefined {
+  const { bavail, bsize } = statfsSync(tmpdir());
+  const [needed, free] = [Math.ceil(DISK_FACTOR * gigabytes), Math.floor((bavail * bsize) / 1e9)];
+  return free >= needed
+    ? undefined
+    : `${needed} GB in ${tmpdir()}, where ${free} GB are free: lower --gigabytes, or set TMPDIR`;
+}
+
+/** Only the files of this directory. */
+async function dropFromPageCache(directory: string): Promise<void> {
+  for (const entry of readdirSync(directory, { recursive: true, withFileTypes: true })) {
+    if (!entry.isFile()) continue;
+    const file = join(entry.parentPath, entry.name);
+    await promisify(execFile)('dd', [`if=${file}`, 'iflag=nocache', 'count=0']).catch((error: unknown) => {
+      // The member may have removed it meanwhile.
+      if (existsSync(file)) throw error;
+    });
+  }
+}
