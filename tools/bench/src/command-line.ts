@@ -17,7 +17,7 @@ export interface Arguments {
   readonly keys: number;
   readonly kills: number;
   readonly gigabytes?: number;
-  /** Whether to replace the page in `docs/benchmarks`. */
+  /** Whether to replace the figures of these loads in `docs/benchmarks`. */
   readonly save: boolean;
   readonly etcd?: string;
   /** The NODE_OPTIONS of Kontiki. */
@@ -91,7 +91,11 @@ function command(): Command {
       'values of largest-store (default: 20) and replace-member (default: 8); quick 0.1',
       positive,
     )
-    .option('--save', 'replace the figures of docs/benchmarks and the README; with --steps, the picture', false)
+    .option(
+      '--save',
+      'replace the figures of these loads in docs/benchmarks and the README; with --steps, the picture',
+      false,
+    )
     .option('--etcd <path>', 'the path of etcd')
     .option('--node <options>', "NODE_OPTIONS for Kontiki, as '--max-semi-space-size=64'")
     .option(

@@ -12,12 +12,12 @@ import { fsyncLimit } from './limits/fsync.js';
 import { http2Limits } from './limits/http2.js';
 import type { Limit } from './limits/limit.js';
 import type { LoadSettings } from './load.js';
+import { loads } from './loads.js';
 import { describeMachine, missing, openScratch } from './machine.js';
 import { profileLoad } from './profile/profile-load.js';
 import { profileText } from './profile/text.js';
 import { headline, saveHeadline } from './report/headline.js';
-import { type Report, reportText, saveReport } from './report/report.js';
-import { summarize } from './report/summary.js';
+import { measurementOf, type Report, reportText, saveReport } from './report/report.js';
 import { plain } from './report/table.js';
 import { stepsPicture } from './steps/picture.js';
 import { stepsText } from './steps/text.js';
@@ -94,8 +94,10 @@ async function main(options: Arguments): Promise<number> {
   const report: Report = { startedAt, machine, shape, runs, ...nodeOptions, limits, compared, failures };
   console.log(reportText(report));
   if (options.save) {
-    for (const file of saveReport(report, BENCHMARKS)) console.log(`wrote ${file}`);
-    saveHeadline(headline(compared.map(summarize), { ...machine, ...shape }), join(repositoryRoot, 'README.md'));
+    const names = loads.map(({ name }) => name);
+    const { files, measurements } = saveReport(measurementOf(report), BENCHMARKS, names);
+    for (const file of files) console.log(`wrote ${file}`);
+    saveHeadline(headline(measurements), join(repositoryRoot, 'README.md'));
   }
   return failures.length === 0 ? 0 : 1;
 }

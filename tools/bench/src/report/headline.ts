@@ -1,61 +1,98 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import type { LoadSettings } from '../load.js';
-import type { Machine } from '../machine.js';
+import { KUBERNETES_CLUSTERS } from '../loads/kubernetes-traffic.js';
+import type { Conditions, Measurement } from './measurements.js';
 import { REFERENCE, type Summary } from './summary.js';
 import { figure, markdown } from './table.js';
 
-/** The rows of the README's table: a figure of a load, and its title there. */
-function rowsOf({ keys, connections, streams }: Conditions): readonly { load: string; name: string; title: string }[] {
-  const inFlight = `${(connections * streams).toLocaleString('en')} in flight`;
-  const steady = 'Kubernetes, 500 writes a second';
-  return [
-    { load: 'kubernetes-500', name: 'p50Ms', title: `${steady}: median, ms` },
-    { load: 'kubernetes-500', name: 'p99Ms', title: `${steady}: p99, ms` },
-    { load: 'kubernetes-500', name: 'memberCpuSeconds', title: `${steady}: CPU time, s` },
-    { load: 'kubernetes-500', name: 'memberPeakMegabytes', title: `${steady}: peak memory, MB` },
-    { load: 'kubernetes-20', name: 'p99Ms', title: 'three members, 20 writes a second: p99, ms' },
-    {
-      load: 'kubernetes-20',
-      name: 'memberCpuSeconds',
-      title: 'three members, 20 writes a second: CPU time of each, s',
-    },
-    { load: 'fail-over', name: 'medianPauseMs', title: 'three members: pause after a kill of the leader, ms' },
-    { load: 'put', name: 'perSecond', title: `puts per second, ${inFlight}` },
-    { load: 'get', name: 'perSecond', title: `linearizable gets per second, ${inFlight}` },
-    { load: 'watch', name: 'perSecond', title: 'events per second to 1,000 watchers' },
-    { load: 'stalls', name: 'defragmentMaxMs', title: 'slowest put during a defragmentation, ms' },
-    { load: 'large', name: 'loadedMegabytes', title: `memory with ${keys.toLocaleString('en')} keys, MB` },
-    { load: 'put', name: 'rssMegabytes', title: 'memory with few keys under full load, MB' },
-  ];
+/** A row of the README's table: one or two figures of a load. */
+interface HeadlineRow {
+  readonly load: string;
+  readonly names: readonly string[];
+  title(conditions: Conditions): string;
 }
+
+const count = (value: number): string => value.toLocaleString('en');
+const inFlight = ({ connections, streams }: Conditions): string => `${count(connections * streams)} in flight`;
+
+/** Real use first, then full load. */
+const ROWS: readonly HeadlineRow[] = [
+  ...KUBERNETES_CLUSTERS.flatMap(({ writesPerSecond, members }): HeadlineRow[] => {
+    const load = `kubernetes-${writesPerSecond}`;
+    const what = `Kubernetes, ${writesPerSecond} writes/s${members > 1 ? `, ${members} members` : ''}`;
+    return [
+      { load, names: ['p50Ms', 'p99Ms'], title: () => `${what}: p50; p99, ms` },
+      {
+        load,
+        names: ['memberCpuSeconds', 'memberPeakMegabytes'],
+        title: ({ steadySeconds }) => `the same: CPU s of a member in ${steadySeconds} s; its peak MB`,
+      },
+    ];
+  }),
+  {
+    load: 'control-plane',
+    names: ['cpuSeconds', 'memberPeakMegabytes'],
+    title: () => 'a real control plane: CPU s of 3 members; peak MB of each',
+  },
+  {
+    load: 'fail-over',
+    names: ['medianPauseMs', 'longestPauseMs'],
+    title: () => 'pause after a kill of the leader of 3: median; longest, ms',
+  },
+  {
+    load: 'kubernetes-largest',
+    names: ['perSecond', 'watchP99Ms'],
+    title: ({ keys }) => `Kubernetes, ${count(keys / 2)} pods, saturated: writes/s; p99 of watches, ms`,
+  },
+  { load: 'token-put', names: ['perSecond'], title: (conditions) => `puts/s with a token, ${inFlight(conditions)}` },
+  {
+    load: 'put',
+    names: ['perSecond', 'rssMegabytes'],
+    title: (conditions) => `puts/s, ${inFlight(conditions)}; memory, MB`,
+  },
+  { load: 'get', names: ['perSecond'], title: (conditions) => `linearizable gets/s, ${inFlight(conditions)}` },
+  { load: 'watch', names: ['perSecond'], title: () => 'events/s to 1,000 watchers' },
+  { load: 'large', names: ['loadedMegabytes'], title: ({ keys }) => `memory with ${count(keys)} keys, MB` },
+];
 
 const BEGIN = '<!-- Written by `npm run bench -- --save`. -->';
 const END = '<!-- End of the figures. -->';
 
-/** The conditions of a run that the headline names. */
-export type Conditions = Pick<Machine, 'cores' | 'etcd'> & Pick<LoadSettings, 'keys' | 'connections' | 'streams'>;
-
 /** The headline figures as Markdown. What was not measured on both servers is left out. */
-export function headline(summaries: readonly Summary[], conditions: Conditions): string {
-  const rows = rowsOf(conditions).flatMap(({ load, name, title }) => {
-    const { rows: servers = [], work = [], own = [] } = summaries.find((summary) => summary.load === load) ?? {};
-    const [ours, theirs] = ['kontiki', REFERENCE].map(
-      (server) => servers.find(({ contestant }) => contestant === server)?.figures[name]?.median,
-    );
-    if (ours === undefined || theirs === undefined) return [];
-    const { better } = [...work, ...own].find((each) => each.name === name)!;
-    // From the printed numbers, so that a reader who divides them gets the same.
-    const ratio = rounded(ours) / rounded(theirs);
-    const advantage = better === 'more' ? ratio : 1 / ratio;
-    return [[title, figure(ours), figure(theirs), verdict(advantage)]];
-  });
+export function headline(measurements: readonly Measurement[]): string {
+  const rows = ROWS.flatMap(({ load, names, title }) =>
+    measurements.flatMap(({ summaries, conditions }) => {
+      const summary = summaries.find((each) => each.load === load);
+      const figures = names.flatMap((name) => (summary && compared(summary, name)) ?? []);
+      if (figures.length < names.length) return [];
+      const columns = (['ours', 'theirs', 'verdict'] as const).map((column) =>
+        figures.map((each) => each[column]).join('; '),
+      );
+      return [{ conditions, cells: [title(conditions), ...columns] }];
+    }),
+  );
+  const all = (read: (conditions: Conditions) => string | number): string =>
+    [...new Set(rows.map(({ conditions }) => read(conditions)))].join(' or ');
   const head = [
-    `one member on ${conditions.cores} cores, with fsync`,
-    'Kontiki',
-    `etcd ${conditions.etcd}`,
+    `one member on ${all(({ cores }) => cores)} cores unless stated, with fsync`,
+    `Kontiki on Node ${all(({ node }) => Number.parseInt(node.slice(1), 10))}`,
+    `etcd ${all(({ etcd }) => etcd)}`,
     'Kontiki is',
   ];
-  return markdown({ rows: [head, ...rows], left: 1 });
+  return markdown({ rows: [head, ...rows.map(({ cells }) => cells)], left: 1 });
+}
+
+function compared(
+  { rows, work, own }: Summary,
+  name: string,
+): Record<'ours' | 'theirs' | 'verdict', string> | undefined {
+  const [ours, theirs] = ['kontiki', REFERENCE].map(
+    (server) => rows.find(({ contestant }) => contestant === server)?.figures[name]?.median,
+  );
+  if (ours === undefined || theirs === undefined) return undefined;
+  const { better } = [...work, ...own].find((each) => each.name === name)!;
+  // From the printed numbers, so that a reader who divides them gets the same.
+  const ratio = rounded(ours) === rounded(theirs) ? 1 : rounded(ours) / rounded(theirs);
+  return { ours: figure(ours), theirs: figure(theirs), verdict: verdict(better === 'more' ? ratio : 1 / ratio) };
 }
 
 /** Replaces the text between the two marks of a file. @throws Error if it does not have them */
@@ -74,5 +111,7 @@ function rounded(value: number): number {
 function verdict(advantage: number): string {
   const factor = Math.max(advantage, 1 / advantage);
   const text = factor.toFixed(factor >= 10 ? 0 : 1);
-  return text === '1.0' ? 'equal' : `${text} times ${advantage > 1 ? 'better' : 'worse'}`;
+  const direction = advantage > 1 ? 'better' : 'worse';
+  if (!Number.isFinite(factor)) return direction;
+  return text === '1.0' ? 'equal' : `${text} times ${direction}`;
 }

@@ -6,10 +6,13 @@ import type { Limit } from '../limits/limit.js';
 import type { LoadSettings } from '../load.js';
 import type { Machine } from '../machine.js';
 import { charts } from './charts.js';
-import { summarize } from './summary.js';
+import { type Measurement, merged, readMeasurements } from './measurements.js';
+import { type Summary, summarize } from './summary.js';
 import { figure, limitsTable, markdown, ownTable, plain, type Table, workTable } from './table.js';
 
-/** The results of a benchmark in the stored format. */
+const STORED = 'figures.json';
+
+/** The results of one call of the tool. */
 export interface Report {
   /** The start time, ISO 8601. */
   readonly startedAt: string;
@@ -27,14 +30,31 @@ export interface Report {
 export function reportText(report: Report): string {
   return [
     ...facts(report),
-    ...tablesOf(report).flatMap((table) => ['', plain(table)]),
+    ...tablesOf(report.compared.map(summarize), report.limits).flatMap((table) => ['', plain(table)]),
     '',
     ...warnings(report).map((warning) => `Note: ${warning}`),
   ].join('\n');
 }
 
-/** Formats the report as a Markdown page. @param chartFiles  the names of the charts next to it */
-export function reportMarkdown(report: Report, chartFiles: readonly string[]): string {
+export function measurementOf(report: Report): Measurement {
+  const { cores, etcd, node } = report.machine;
+  const { keys, connections, streams, steadySeconds } = report.shape;
+  return {
+    date: report.startedAt.slice(0, 10),
+    facts: facts(report),
+    warnings: commonWarnings(report),
+    conditions: { cores, etcd, node, keys, connections, streams, steadySeconds },
+    summaries: report.compared.map((each) => ({ ...summarize(each), warnings: loadWarnings(each, report.failures) })),
+    limits: report.limits,
+  };
+}
+
+/** @param chartFiles  the names of the charts next to the page */
+function pageOf(
+  measurements: readonly Measurement[],
+  summaries: readonly Summary[],
+  chartFiles: readonly string[],
+): string {
   return [
     '# Benchmarks',
     '',
@@ -42,21 +62,37 @@ export function reportMarkdown(report: Report, chartFiles: readonly string[]): s
     '',
     'Kontiki and etcd on one machine, taking turns. Each figure is the median of its runs, and each ratio is that of the',
     'two medians. Rates (per s) are better when higher, all other figures when lower; in the charts, longer to the right',
-    'is always better. Authentication and the audit log are off unless a row says otherwise.',
+    'is always better. Authentication and the audit log are off unless a row says otherwise. Commit, machine and length of',
+    'the runs of each load are at the end.',
     '',
     'Measured separately: [the server](server.md) in other situations, and [the packages](packages.md).',
     '',
-    `- ${report.startedAt.slice(0, 10)}`,
-    ...facts(report).map(listItem),
-    ...warnings(report).map((warning) => listItem(`**${warning}**`)),
-    '',
     ...chartFiles.flatMap((file) => [`![Ratio to etcd for each load](${file})`, '']),
-    ...tablesOf(report).flatMap((table) => [markdown(table), '']),
+    ...tablesOf(
+      summaries,
+      measurements.flatMap(({ limits }) => limits),
+    ).flatMap((table) => [markdown(table), '']),
     'Both servers sync every write to the disk and get the same prebuilt gRPC requests from the same load generator. A',
     'run counts only if every request got the correct response. In a row of ratios, min-max is the range of adjacent',
     'runs. The loads, the columns, and how disturbed runs are repeated: [tools/bench](../../tools/bench/README.md).',
     '',
+    ...measurements.flatMap(originOf),
   ].join('\n');
+}
+
+/** When and how which loads were measured. */
+function originOf({ date, facts, warnings, summaries, limits }: Measurement): string[] {
+  const names = [
+    ...summaries.map(({ load }) => `\`${load}\``),
+    ...(limits.length > 0 ? ['the limits of the machine'] : []),
+  ];
+  const all = [...warnings, ...summaries.flatMap((summary) => summary.warnings)];
+  return [
+    `## Measured on ${date}`,
+    '',
+    ...[names.join(', '), ...facts, ...all.map((text) => `**${text}**`)].map(listItem),
+    '',
+  ];
 }
 
 /** An item of a Markdown list, in lines of at most 120 columns. */
@@ -64,31 +100,43 @@ function listItem(text: string): string {
   return `- ${text.replace(/(.{1,118})(?: |$)/g, '$1\n  ').trimEnd()}`;
 }
 
-function tablesOf({ compared, limits }: Report): Table[] {
-  const summaries = compared.map(summarize);
+function tablesOf(summaries: readonly Summary[], limits: readonly Limit[]): Table[] {
   return [
     ...(summaries.some(({ work }) => work.length > 0) ? [workTable(summaries, workFigures)] : []),
-    ...summaries.filter(({ own }) => own.length > 0).map(ownTable),
+    ...summaries.filter(({ own, rows }) => own.length > 0 && rows.length > 0).map(ownTable),
     ...(limits.length === 0 ? [] : [limitsTable(limits)]),
   ];
 }
 
 /**
- * Writes the page, `README.md`, and its charts, and replaces those of an earlier run. Other pages stay.
- * @returns the paths of the files
+ * Replaces the figures of the measured loads in `figures.json`, keeps the others, and writes the page, `README.md`, and
+ * its charts from all of them. Other pages stay.
+ * @param loads  the names of all loads, in the order of the tables
+ * @returns the paths of the files, and all that is stored now
  */
-export function saveReport(report: Report, folder: string): string[] {
-  const drawn = charts(report.compared.map(summarize)).map(({ name, svg }): [string, string] => [`${name}.svg`, svg]);
-  const page = reportMarkdown(
-    report,
+export function saveReport(
+  latest: Measurement,
+  folder: string,
+  loads: readonly string[],
+): { readonly files: readonly string[]; readonly measurements: readonly Measurement[] } {
+  const measurements = merged(readMeasurements(join(folder, STORED)), latest, loads);
+  const summaries = measurements
+    .flatMap((each) => each.summaries)
+    .sort((a, b) => loads.indexOf(a.load) - loads.indexOf(b.load));
+  const drawn = charts(summaries).map(({ name, svg }): [string, string] => [`${name}.svg`, svg]);
+  const page = pageOf(
+    measurements,
+    summaries,
     drawn.map(([file]) => file),
   );
   mkdirSync(folder, { recursive: true });
   for (const name of readdirSync(folder)) if (name.endsWith('.svg')) rmSync(join(folder, name));
-  return [['README.md', page] as const, ...drawn].map(([name, text]) => {
+  const stored = `${JSON.stringify(measurements)}\n`;
+  const files = [['README.md', page] as const, ...drawn, [STORED, stored] as const].map(([name, text]) => {
     writeFileSync(join(folder, name), text);
     return join(folder, name);
   });
+  return { files, measurements };
 }
 
 function facts({ machine, shape, runs, nodeOptions }: Report): string[] {
@@ -96,14 +144,18 @@ function facts({ machine, shape, runs, nodeOptions }: Report): string[] {
   return [
     `Kontiki ${machine.kontiki} on Node ${machine.node}, etcd ${machine.etcd}, ${machine.h2load}`,
     `${machine.cores} x ${machine.cpu}, ${gigabytes} GB, Linux ${machine.kernel}, ${machine.fileSystem}`,
-    `${runs} ${runs === 1 ? 'run' : 'runs'} of about ${shape.seconds} s after a warm-up, ` +
+    `${runs} ${runs === 1 ? 'run' : 'runs'} (long loads: fewer) of about ${shape.seconds} s after a warm-up, ` +
       `${shape.connections} connections with ${shape.streams} streams (lists: 1); Kubernetes' traffic for ${shape.steadySeconds} s; ${shape.kills} kills`,
     ...(nodeOptions === undefined ? [] : [`NODE_OPTIONS of Kontiki: ${nodeOptions}`]),
   ];
 }
 
 /** Warnings about conditions that affect the figures. */
-export function warnings({ machine, compared, failures, runs }: Report): string[] {
+export function warnings(report: Report): string[] {
+  return [...commonWarnings(report), ...report.compared.flatMap((each) => loadWarnings(each, report.failures))];
+}
+
+function commonWarnings({ machine, compared, runs }: Report): string[] {
   const found: string[] = [];
   if (machine.loadBefore > machine.cores / 4) {
     found.push(`the machine was busy with something else (load ${figure(machine.loadBefore)} before the first run)`);
@@ -117,15 +169,19 @@ export function warnings({ machine, compared, failures, runs }: Report): string[
       `in ${disturbed.length} of ${others.length} runs other processes took up to ${figure(Math.max(...disturbed))} cores`,
     );
   }
-  for (const { load, contestant, run, message } of failures) {
-    found.push(`${load}, ${contestant}, run ${run + 1} failed: ${message.split('\n')[0]}`);
-  }
-  for (const { load, runs: byContestant } of compared) {
-    for (const [name, list] of byContestant) {
-      const most = Math.max(0, ...list.map((run) => run.generatorCores));
-      if (most > 0.9)
-        found.push(`${load.title}, ${name}: the load generator took ${figure(most)} cores and may be the limit`);
-    }
+  return found;
+}
+
+function loadWarnings({ load, runs }: Compared, failures: readonly Failure[]): string[] {
+  const found = failures
+    .filter((failure) => failure.load === load.name)
+    .map(
+      ({ contestant, run, message }) => `${load.name}, ${contestant}, run ${run + 1} failed: ${message.split('\n')[0]}`,
+    );
+  for (const [name, list] of runs) {
+    const most = Math.max(0, ...list.map((run) => run.generatorCores));
+    if (most > 0.9)
+      found.push(`${load.title}, ${name}: the load generator took ${figure(most)} cores and may be the limit`);
   }
   return found;
 }

@@ -1,13 +1,13 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import type { Compared, Run } from '../compare.js';
 import { type Figure, type Figures, workFigures } from '../figure.js';
 import type { Load } from '../load.js';
 import { barsSvg } from './bars.js';
 import { charts } from './charts.js';
-import { type Report, reportMarkdown, reportText, saveReport, warnings } from './report.js';
+import { measurementOf, type Report, reportText, saveReport, warnings } from './report.js';
 import { summarize } from './summary.js';
 import { figure, limitsTable, markdown, ownTable, plain, workTable } from './table.js';
 
@@ -126,28 +126,51 @@ describe('the table', () => {
 });
 
 describe('the report', () => {
+  const LOADS = [compared, alone, restart].map(({ load: { name } }) => name);
+  function openFolder() {
+    const folder = mkdtempSync(join(tmpdir(), 'kontiki-report-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    return {
+      folder,
+      save: (saved: Report, loads = LOADS) =>
+        saveReport(measurementOf(saved), folder, loads).files.map((file) => basename(file)),
+      page: () => readFileSync(join(folder, 'README.md'), 'utf8'),
+    };
+  }
+
   it('contains the machine, the figures and the limits', () => {
-    for (const text of [reportText(report), reportMarkdown(report, ['chart.svg'])]) {
+    const { save, page } = openFolder();
+    save(report);
+    for (const text of [reportText(report), page()]) {
       for (const part of ['abacus', 'Kontiki abc', 'etcd 3.5.30', '100 connections', 'put 256 B', '0.50x', 'restart']) {
         expect(text).toContain(part);
       }
       expect(text).toContain('fsync');
     }
-    expect(reportMarkdown(report, ['chart.svg'])).toContain('](chart.svg)');
+    expect(page()).toContain('](others.svg)');
   });
 
-  it('replaces the page and charts of an earlier run, and keeps other pages', () => {
-    const folder = mkdtempSync(join(tmpdir(), 'kontiki-report-'));
-    try {
-      const names = (kept: Report): string[] => saveReport(kept, folder).map((file) => basename(file));
-      expect(names(report)).toEqual(['README.md', 'requests.svg', 'others.svg']);
-      expect(readFileSync(join(folder, 'README.md'), 'utf8')).toContain('(others.svg)');
-      writeFileSync(join(folder, 'other.md'), '');
-      expect(names({ ...report, compared: [alone] })).toEqual(['README.md']);
-      expect(readdirSync(folder).sort()).toEqual(['README.md', 'other.md']);
-    } finally {
-      rmSync(folder, { recursive: true });
-    }
+  it('replaces the figures of the measured loads, and keeps the others with their origin', () => {
+    const { save, page } = openFolder();
+    save({ ...report, failures: [{ load: 'put 256 B', contestant: 'etcd', run: 0, message: 'it ended' }] });
+    const again = { ...compared, runs: new Map([['kontiki', runs(work(777))]]) };
+    const failed = { ...restart, runs: new Map([['kontiki', []]]) };
+    save({ ...report, machine: { ...report.machine, kontiki: 'def' }, compared: [again, failed], limits: [] });
+    expect(page()).toContain('| put 256 B | kontiki | 777 |');
+    expect(page()).not.toMatch(/10,000|it ended/);
+    expect(page()).toContain('| restart, s | 1.00 | 4.00 | 0.25x |');
+    expect(page()).toMatch(/- `put 256 B`.*\n- Kontiki def on Node v20/);
+    expect(page()).toContain('- `a large store`, the limits of the machine\n- Kontiki abc');
+    save(report);
+    expect(page()).not.toContain('Kontiki def');
+  });
+
+  it('drops the figures and charts of loads that no longer exist, and keeps other pages', () => {
+    const { folder, save } = openFolder();
+    expect(save(report)).toEqual(['README.md', 'requests.svg', 'others.svg', 'figures.json']);
+    writeFileSync(join(folder, 'other.md'), '');
+    expect(save({ ...report, compared: [alone] }, ['list'])).toEqual(['README.md', 'figures.json']);
+    expect(readdirSync(folder).sort()).toEqual(['README.md', 'figures.json', 'other.md']);
   });
 
   it('warns about conditions that affect the figures', () => {
@@ -162,8 +185,8 @@ describe('the report', () => {
     expect(warnings({ ...report, compared: [{ ...compared, runs: disturbed }] })).toEqual([
       'in 1 of 2 runs other processes took up to 1.50 cores',
     ]);
-    const failure = { load: 'put', contestant: 'etcd', run: 1, message: 'it ended\nwith a long log' };
-    expect(warnings({ ...report, failures: [failure] })).toEqual(['put, etcd, run 2 failed: it ended']);
+    const failure = { load: 'put 256 B', contestant: 'etcd', run: 1, message: 'it ended\nwith a long log' };
+    expect(warnings({ ...report, failures: [failure] })).toEqual(['put 256 B, etcd, run 2 failed: it ended']);
   });
 });
 
