@@ -668,6 +668,9 @@ importers:
       '@grpc/grpc-js':
         specifier: 'catalog:'
         version: 1.14.7
+      '@kontiki-tools/compat':
+        specifier: workspace:^
+        version: link:../compat
       '@kontiki-tools/harness':
         specifier: workspace:^
         version: link:../harness

@@ -1,6 +1,7 @@
 import type { Load } from './load.js';
 import { clusterStalls, hotKey, manyLeases, stalls } from './loads/background-work.js';
 import { conditionalUpdate } from './loads/conditional-update.js';
+import { controlPlane } from './loads/control-plane.js';
 import { emptyMember } from './loads/empty-member.js';
 import { failOver } from './loads/fail-over.js';
 import { fanOut } from './loads/fan-out.js';
@@ -21,6 +22,7 @@ const KINE = { canRunOnKine: true };
 export const loads: readonly Load[] = [
   ...[false, true].flatMap((hasTls) => KUBERNETES_CLUSTERS.map((cluster) => kubernetesTraffic(cluster, hasTls))),
   kubernetesLargest,
+  controlPlane,
   failOver,
   saturatingLoad(put),
   withH2load(put),

@@ -36,7 +36,11 @@ export class ControlPlane {
   }
 
   /** Resolves when the API server is ready. The workspace ends the processes. */
-  static async start(workspace: Workspace, store: Store, options: ControlPlaneOptions): Promise<ControlPlane> {
+  static async start(
+    workspace: Workspace,
+    store: Pick<Store, 'endpoints' | 'files' | 'tls'>,
+    options: ControlPlaneOptions,
+  ): Promise<ControlPlane> {
     const { programs, compactionSeconds = 10, renewSeconds = 60, serviceRange = '10.96.0.0/16' } = options;
     const [port] = await freePorts(1);
     const url = `https://127.0.0.1:${port}`;
