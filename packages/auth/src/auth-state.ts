@@ -12,6 +12,7 @@ export type Credential = { readonly passwordHash: string } | { readonly noPasswo
 
 /** The combined permissions of a user's roles. */
 interface Rights {
+  readonly isRoot: boolean;
   readonly read: KeyRanges;
   readonly write: KeyRanges;
 }
@@ -201,8 +202,8 @@ export class AuthState {
   checkPermission(identity: Identity | undefined, access: Access, range: KeyRange): void {
     if (!this.#enabled) return;
     this.checkRevision(identity);
-    const user = this.#users.get(identity!.user);
-    if (user !== undefined && (isRoot(user) || this.#rightsOf(user)[access].covers(range))) return;
+    const rights = this.#rights.get(identity!.user) ?? this.#collectRights(identity!.user);
+    if (rights !== undefined && (rights.isRoot || rights[access].covers(range))) return;
     throw new AuthError('DENIED', `the user ${identity!.user} has no ${access} permission for this range`);
   }
 
@@ -299,15 +300,15 @@ export class AuthState {
     this.#notify();
   }
 
-  #rightsOf(user: User): Rights {
-    let rights = this.#rights.get(user.name);
-    if (rights === undefined) {
-      const granted = user.roles.flatMap((name) => this.#roles.get(name)?.permissions ?? []);
-      const to = (access: Access): KeyRanges =>
-        new KeyRanges(granted.filter(({ type }) => type === access || type === 'readwrite').map(rangeOf));
-      rights = { read: to('read'), write: to('write') };
-      this.#rights.set(user.name, rights);
-    }
+  /** Fills the cache. @returns undefined for an unknown user */
+  #collectRights(userName: string): Rights | undefined {
+    const user = this.#users.get(userName);
+    if (user === undefined) return undefined;
+    const granted = user.roles.flatMap((name) => this.#roles.get(name)?.permissions ?? []);
+    const to = (access: Access): KeyRanges =>
+      new KeyRanges(granted.filter(({ type }) => type === access || type === 'readwrite').map(rangeOf));
+    const rights = { isRoot: isRoot(user), read: to('read'), write: to('write') };
+    this.#rights.set(userName, rights);
     return rights;
   }
 

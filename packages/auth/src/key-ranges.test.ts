@@ -23,6 +23,15 @@ it('covers a range if and only if every key is covered', () =>
     { numRuns: 2000 },
   ));
 
+it('covers a range that is marked as a single key if it covers the unmarked one', () =>
+  fc.assert(
+    fc.property(fc.array(range, { maxLength: 8 }), point, (ranges, key) => {
+      const [set, asked] = [new KeyRanges(ranges), rangeOf({ key, rangeEnd: '' })];
+      expect(set.covers({ ...asked, single: true })).toBe(set.covers(asked));
+    }),
+    { numRuns: 2000 },
+  ));
+
 it('keeps the minimum number of ranges: sorted, separate, not empty', () =>
   fc.assert(
     fc.property(fc.array(range, { maxLength: 8 }), (ranges) => {

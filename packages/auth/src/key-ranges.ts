@@ -21,10 +21,12 @@ export class KeyRanges {
   }
 
   /** Whether all keys of the range are in the set. For an empty range: whether its limits are. */
-  covers({ start, end }: KeyRange): boolean {
+  covers({ start, end, single }: KeyRange): boolean {
     const first = start === '' ? LOWEST : start;
     const range = this.#at(first);
-    return range !== undefined && (range.end === null || (first < range.end && end !== null && end <= range.end));
+    if (range === undefined) return false;
+    if (range.end === null) return true;
+    return first < range.end && (single === true || (end !== null && end <= range.end));
   }
 
   /** The last range that starts at or before the key. */

@@ -5,7 +5,8 @@ export interface Tokens {
   /**
    * Returns the user of a token, and the auth revision at which it was authenticated: the current one if tokens of changed users
    * are revoked. Synchronous if possible.
+   * @param connection an object that stands for the caller's connection. The token may be kept as long as this is, to recognize it sooner
    * @throws AuthError INVALID_TOKEN
    */
-  identify(token: string, currentRevision: number): Identity | Promise<Identity>;
+  identify(token: string, currentRevision: number, connection?: object): Identity | Promise<Identity>;
 }

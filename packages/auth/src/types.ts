@@ -7,6 +7,8 @@ export type Access = 'read' | 'write';
 export interface KeyRange {
   readonly start: Key;
   readonly end: Key | null;
+  /** True only if `start` is the only key of the range, which is checked faster then. */
+  readonly single?: boolean;
 }
 
 /** A permission in etcd's form. It is identified by `key` and `rangeEnd`. */

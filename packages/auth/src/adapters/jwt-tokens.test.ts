@@ -98,6 +98,18 @@ describe('HS256', () => {
     now += 61_000;
     await expect(identified(there, token)).rejects.toEqual(INVALID);
   });
+
+  it('tokens that a connection has used are identified synchronously, until they expire', async () => {
+    let now = Date.now();
+    const there = new JwtTokens({ ...options, clock: { ...clock, now: () => now }, ttlSeconds: 60 });
+    const connection = {};
+    const issued = await Promise.all(['ann', 'bob'].map((user) => there.issue({ user, revision: 1 })));
+    const identifyAll = () => issued.map((token) => there.identify(token, 1, connection));
+    await Promise.all(identifyAll());
+    for (let i = 0; i < 2; i++) expect(identifyAll()).toMatchObject([{ user: 'ann' }, { user: 'bob' }]);
+    now += 61_000;
+    expect(identifyAll).toThrow(INVALID);
+  });
 });
 
 it('a public key is not accepted as a secret for HS256', async () => {

@@ -3,6 +3,7 @@ import type { Clock } from '@kontiki/std';
 import { AuthError } from '../errors.js';
 import type { Tokens } from '../tokens.js';
 import type { Identity } from '../types.js';
+import { TokenDigests } from './token-digests.js';
 
 /** Supported signature algorithms. */
 export const JWT_ALGORITHMS = [
@@ -50,6 +51,7 @@ export class JwtTokens implements Tokens {
   readonly #signing: KeyObject | undefined;
   readonly #verifying: KeyObject;
   readonly #verified = new Map<string, Identity & { readonly endMs: number }>();
+  readonly #digests = new TokenDigests();
   /** Loaded on demand, because it takes a significant part of the start time and few members use signed tokens. */
   readonly #jose = import('jose');
 
@@ -90,11 +92,13 @@ export class JwtTokens implements Tokens {
       .sign(this.#signing);
   }
 
-  identify(token: string): Identity | Promise<Identity> {
+  identify(token: string, _currentRevision?: number, connection?: object): Identity | Promise<Identity> {
     if (token.length > MAX_TOKEN_LENGTH) throw invalid('it is too long');
-    const digest = createHash('sha256').update(token).digest('base64');
+    const knownDigest = this.#digests.get(connection, token);
+    const digest = knownDigest ?? createHash('sha256').update(token).digest('base64');
     const known = this.#verified.get(digest);
     if (known === undefined) return this.#verify(token, digest);
+    if (knownDigest === undefined) this.#digests.set(connection, token, digest);
     if (known.endMs > this.#clock.now()) return known;
     this.#verified.delete(digest);
     throw invalid('it has expired');

@@ -1,4 +1,6 @@
 import { systemClock } from '@kontiki/std/node';
+import { ManualClock } from '@kontiki/std/testing';
+import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { SimpleTokens } from './simple-tokens.js';
 
@@ -14,6 +16,27 @@ it('a token is valid with the index at which its digest was issued; the digest i
   expect(() => tokens.identify(`${secret}.7`, 3)).toThrow();
 });
 
+it('a token that a connection has used expires and is revoked like any other', async () => {
+  const clock = new ManualClock();
+  const tokens = new SimpleTokens({ clock, ttlSeconds: 10 });
+  const connection = {};
+  const userOf = (token: string): string => tokens.identify(token, 1, connection).user;
+  // More than are remembered.
+  const users = Array.from({ length: 100 }, (_, i) => `user${i}`);
+  for (const user of users) tokens.issue(user, `of-${user}`, 7);
+  for (const user of [...users, ...users.toReversed()]) expect(userOf(`of-${user}.7`)).toBe(user);
+  expect(() => userOf('of-user0.8')).toThrow('unknown');
+  tokens.withdraw('user0');
+  expect(() => userOf('of-user0.7')).toThrow('unknown');
+  await clock.advance(9_000);
+  userOf('of-user1.7');
+  await clock.advance(9_000);
+  expect(userOf('of-user1.7')).toBe('user1');
+  expect(() => userOf('of-user2.7')).toThrow('expired');
+  tokens.clear();
+  expect(() => userOf('of-user1.7')).toThrow('unknown');
+});
+
 it("accepts the secrets that etcd's members write into the log", () => {
   const tokens = new SimpleTokens({ clock: systemClock });
   tokens.issue('bob', 'QWERTYuiopasdfgh', 12);
@@ -21,6 +44,15 @@ it("accepts the secrets that etcd's members write into the log", () => {
   expect(SimpleTokens.logIndexOf('QWERTYuiopasdfgh.12')).toBe(12);
   expect(SimpleTokens.logIndexOf('e30.e30.x')).toBeUndefined();
 });
+
+it('the log index is the number of up to 15 digits behind the last dot', () =>
+  fc.assert(
+    fc.property(fc.stringMatching(/^[a1.]{0,2}[./:]?\d{0,17}[ .]?$/, { size: 'max' }), (token) => {
+      const digits = /\.(\d{1,15})$/.exec(token)?.[1];
+      expect(SimpleTokens.logIndexOf(token)).toBe(digits === undefined ? undefined : Number(digits));
+    }),
+    { numRuns: 2000 },
+  ));
 
 it('secrets have 192 random bits', () => {
   const tokens = new SimpleTokens({ clock: systemClock });

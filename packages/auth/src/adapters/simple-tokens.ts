@@ -5,11 +5,15 @@ import { AuthError } from '../errors.js';
 import { TokenTable } from '../token-table.js';
 import type { Tokens } from '../tokens.js';
 import type { Identity } from '../types.js';
+import { TokenDigests } from './token-digests.js';
 
 /** 192 bits: too many to guess, also with timing information from look-ups. */
 const SECRET_BYTES = 24;
 /** Distinguishes digests from the secrets that etcd's members write into the log. */
 const DIGEST_PREFIX = 'sha256:';
+const MAX_INDEX_DIGITS = 15;
+const DOT = 0x2e;
+const ZERO = 0x30;
 
 export interface SimpleTokensOptions {
   readonly clock: Clock;
@@ -39,6 +43,7 @@ export class SimpleTokens implements Tokens {
   readonly #clock: Clock;
   readonly #random: Random;
   readonly #table: TokenTable;
+  readonly #digests = new TokenDigests();
 
   constructor({
     clock,
@@ -67,11 +72,12 @@ export class SimpleTokens implements Tokens {
     this.#table.add(`${secretDigest}.${logIndex}`, user, this.#clock.monotonic());
   }
 
-  identify(token: string, currentRevision: number): Identity {
-    const dot = token.lastIndexOf('.');
-    const digest = `${digestOf(token.slice(0, Math.max(0, dot)))}${token.slice(dot)}`;
-    const user = dot < 0 ? undefined : this.#table.use(digest, this.#clock.monotonic());
+  identify(token: string, currentRevision: number, connection?: object): Identity {
+    const known = this.#digests.get(connection, token);
+    const digest = known ?? digestOfToken(token);
+    const user = digest === undefined ? undefined : this.#table.use(digest, this.#clock.monotonic());
     if (user === undefined) throw new AuthError('INVALID_TOKEN', 'the token is unknown or has expired');
+    if (known === undefined) this.#digests.set(connection, token, digest!);
     return { user, revision: currentRevision };
   }
 
@@ -80,8 +86,14 @@ export class SimpleTokens implements Tokens {
    * not know the token yet.
    */
   static logIndexOf(token: string): number | undefined {
-    const logIndex = /\.(\d{1,15})$/.exec(token)?.[1];
-    return logIndex === undefined ? undefined : Number(logIndex);
+    // Runs for every call, where a regular expression takes as long as the check of a permission.
+    let logIndex = 0;
+    for (let digits = 0, unit = 1; digits <= MAX_INDEX_DIGITS; digits++, unit *= 10) {
+      const code = token.charCodeAt(token.length - 1 - digits);
+      if (!(code >= ZERO && code <= ZERO + 9)) return code === DOT && digits > 0 ? logIndex : undefined;
+      logIndex += (code - ZERO) * unit;
+    }
+    return undefined;
   }
 
   /** @deprecated Use `createPending`. */
@@ -102,6 +114,12 @@ export class SimpleTokens implements Tokens {
   clear(): void {
     this.#table.clear();
   }
+}
+
+/** The form in which the table has a token. */
+function digestOfToken(token: string): string | undefined {
+  const dot = token.lastIndexOf('.');
+  return dot < 0 ? undefined : `${digestOf(token.slice(0, dot))}${token.slice(dot)}`;
 }
 
 function digestOf(secret: string): string {
