@@ -44,6 +44,7 @@ export {
   type EncodedOperation,
   encodeOperationWithHeader,
   maxEntryBytes,
+  type Proposer,
   writeOperation,
 } from './preencoded/operation.js';
 export {

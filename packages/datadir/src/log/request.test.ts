@@ -1,4 +1,12 @@
-import { type EncodedOperation, etcdserver, internal, maxEntryBytes, rpc, writeOperation } from '@kontiki/proto';
+import {
+  type EncodedOperation,
+  etcdserver,
+  internal,
+  maxEntryBytes,
+  type Proposer,
+  rpc,
+  writeOperation,
+} from '@kontiki/proto';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodeRequest, encodeRequest } from './request.js';
@@ -72,6 +80,12 @@ describe('requests of the v2 API', () => {
 describe('encoded operations', () => {
   const id = fc.bigInt({ min: 1n, max: 2n ** 64n - 1n });
   const bytes = fc.uint8Array({ maxLength: 300 });
+  const user = fc.oneof(
+    fc.constantFrom('ann', 'anne', 'bob', 'zoë', 'Ã©', 'é'),
+    fc.string({ maxLength: 200, size: 'max' }),
+    fc.string({ unit: 'binary', maxLength: 60, size: 'max' }),
+  );
+  const proposer = fc.option(fc.record({ user, revision: fc.oneof(fc.nat(200), fc.maxSafeNat()) }), { nil: undefined });
   const put = fc
     .record({ key: bytes, value: bytes, lease: fc.bigInt({ min: 0n, max: 2n ** 63n - 1n }), prevKv: fc.boolean() })
     .map((fields) => rpc.PutRequest.fromPartial(fields));
@@ -92,9 +106,9 @@ describe('encoded operations', () => {
 
   it('have the same log entry as decoded ones, and are decoded to the same request', () =>
     fc.assert(
-      fc.property(id, operation, (ID, { name, body, request }) => {
-        const header = { ID, username: '', authRevision: 0 };
-        const data = encodeOperation(ID, name, body);
+      fc.property(id, operation, proposer, (ID, { name, body, request }, by) => {
+        const header = { ID, username: by?.user ?? '', authRevision: by?.revision ?? 0 };
+        const data = encodeOperation(ID, name, body, by);
         expect([...data]).toEqual([...encodeRequest({ ...request, header })]);
         const decoded = decodeRequest(data);
         expect(decoded.header).toEqual(header);
@@ -104,21 +118,30 @@ describe('encoded operations', () => {
 
   it('are decoded by the general decoder if anything is different', () =>
     fc.assert(
-      fc.property(id, operation, fc.nat(), fc.nat(255), (ID, { name, body }, place, byte) => {
-        const data = encodeOperation(ID, name, body);
+      fc.property(id, operation, proposer, fc.nat(), fc.nat(255), (ID, { name, body }, by, place, byte) => {
+        const data = encodeOperation(ID, name, body, by);
         data[place % data.length] = byte;
         const general = attempt(() => internal.InternalRaftRequest.decode(data));
         const decoded = attempt(() => decodeRequest(data));
         if (general === undefined || decoded === undefined) return;
         expect(decoded[name]).toEqual(general[name]);
         expect(decoded.header?.ID ?? 0n).toBe(general.header?.ID ?? 0n);
+        expect(decoded.header?.username).toBe(general.header?.username);
+        expect(decoded.header?.authRevision).toBe(general.header?.authRevision);
       }),
+      { numRuns: 1000 },
     ));
+
+  it('are invalid with a user that is not UTF-8, also after one with the same code points', () => {
+    const entry = (name: string) => encodeOperation(1n, 'put', new Uint8Array(0), { user: name, revision: 0 });
+    expect(decodeRequest(entry('é')).header?.username).toBe('é');
+    expect(() => decodeRequest(entry('e').fill(0xe9, -1))).toThrow('invalid UTF-8');
+  });
 });
 
-function encodeOperation(id: bigint, operation: EncodedOperation, body: Uint8Array): Uint8Array {
-  const data = new Uint8Array(3 + maxEntryBytes(body.length)).fill(0xff);
-  const end = writeOperation(data, 3, operation, body, Number(id & 0xffff_ffffn), Number(id >> 32n));
+function encodeOperation(id: bigint, operation: EncodedOperation, body: Uint8Array, by?: Proposer): Uint8Array {
+  const data = new Uint8Array(3 + maxEntryBytes(body.length, by)).fill(0xff);
+  const end = writeOperation(data, 3, operation, body, Number(id & 0xffff_ffffn), Number(id >> 32n), by);
   expect(end).toBeLessThanOrEqual(data.length);
   return data.slice(3, end);
 }

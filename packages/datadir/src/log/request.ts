@@ -38,8 +38,8 @@ const entry = new OperationView();
 
 function decodeOperation(data: Uint8Array): Request | undefined {
   if (!entry.read(data)) return undefined;
-  const { operation, start, end, idLow, idHigh } = entry;
-  const header = { ID: (BigInt(idHigh) << 32n) | BigInt(idLow), username: '', authRevision: 0 };
+  const { operation, start, end, idLow, idHigh, user: username, authRevision } = entry;
+  const header = { ID: (BigInt(idHigh) << 32n) | BigInt(idLow), username, authRevision };
   const body = data.subarray(start, end);
   if (operation === 'put') return { header, put: rpc.PutRequest.decode(body) };
   if (operation === 'txn') return { header, txn: rpc.TxnRequest.decode(body) };

@@ -1,17 +1,24 @@
 /**
  * Log entries of puts, deletes and transactions, encoded without copying the request into a message. The
  * bytes are those of an `InternalRaftRequest` with one operation, as the client encoded it, and a header with an id
- * only.
+ * and, if authentication is enabled, the proposer.
  *
  * ```text
- * 22 | 2a | 32   <length> <put, deleteRange or txn>     a2 06   <length> 08 <id>
+ * 22 | 2a | 32   <length> <put, deleteRange or txn>     a2 06   <length> 08 <id> [12 <length> <user>] [18 <auth revision>]
  * ```
  */
-import { MAX_VARINT_BYTES, writeVarint, writeVarint64 } from '@kontiki/std';
+import { MAX_VARINT_BYTES, varint64Size, writeVarint, writeVarint64 } from '@kontiki/std';
 import { InternalRaftRequestTag, RequestHeaderTag } from '../gen/tags.js';
-import { putBytesField } from './fields.js';
+import { utf8Length, writeUtf8 } from '../wire/utf8.js';
+import { bytesFieldBytes, numberFieldBytes, putBytesField, putFieldHead, putNumberField } from './fields.js';
 
 export type EncodedOperation = 'put' | 'deleteRange' | 'txn';
+
+/** The authenticated user who has made a request, and the auth revision at which it was authenticated. */
+export interface Proposer {
+  readonly user: string;
+  readonly revision: number;
+}
 
 const TAGS = {
   put: InternalRaftRequestTag.put,
@@ -20,11 +27,13 @@ const TAGS = {
 } as const;
 
 /** Tag and length of the request, tag and length of the header, and the tag of the id with its value. */
-const MAX_OVERHEAD_BYTES = 1 + 5 + 2 + 1 + 1 + MAX_VARINT_BYTES;
+const MAX_OVERHEAD_BYTES = 1 + 5 + 2 + 5 + 1 + MAX_VARINT_BYTES;
+/** Tag and length of the user, and the tag of the auth revision with its value. */
+const MAX_PROPOSER_OVERHEAD_BYTES = 1 + 5 + 1 + MAX_VARINT_BYTES;
 
 /** The room that {@link writeOperation} needs at most. */
-export function maxEntryBytes(bodyBytes: number): number {
-  return MAX_OVERHEAD_BYTES + bodyBytes;
+export function maxEntryBytes(bodyBytes: number, by?: Proposer): number {
+  return MAX_OVERHEAD_BYTES + bodyBytes + (by === undefined ? 0 : MAX_PROPOSER_OVERHEAD_BYTES + 3 * by.user.length);
 }
 
 /**
@@ -40,22 +49,26 @@ export function writeOperation(
   body: Uint8Array,
   idLow: number,
   idHigh: number,
+  by?: Proposer,
 ): number {
-  const lengthAt = writeVarint(
-    target,
-    putBytesField(target, start, TAGS[operation], body),
-    InternalRaftRequestTag.header,
-  );
-  target[lengthAt + 1] = RequestHeaderTag.ID;
-  const end = writeVarint64(target, lengthAt + 2, idLow, idHigh);
-  // A header with an id only is short enough for a length of one byte.
-  target[lengthAt] = end - lengthAt - 1;
-  return end;
+  const userBytes = by === undefined ? 0 : utf8Length(by.user);
+  const revision = by?.revision ?? 0;
+  const headerBytes =
+    1 + varint64Size(idLow, idHigh) + (userBytes === 0 ? 0 : bytesFieldBytes(userBytes)) + numberFieldBytes(revision);
+  let at = putBytesField(target, start, TAGS[operation], body);
+  at = writeVarint(target, at, InternalRaftRequestTag.header);
+  at = writeVarint(target, at, headerBytes);
+  target[at] = RequestHeaderTag.ID;
+  at = writeVarint64(target, at + 1, idLow, idHigh);
+  if (userBytes > 0) {
+    at = putFieldHead(target, at, RequestHeaderTag.username, userBytes);
+    at += writeUtf8(by!.user, target, at);
+  }
+  return putNumberField(target, at, RequestHeaderTag.authRevision, revision);
 }
 
 /**
- * Encodes an entry with a full header, which contains the identity of the caller. `OperationView` does not read
- * this form.
+ * Encodes an entry with any header.
  * @param header  an encoded `RequestHeader`
  */
 export function encodeOperationWithHeader(

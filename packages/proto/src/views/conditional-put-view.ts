@@ -13,10 +13,13 @@ export class ConditionalPutView {
   keyStart = 0;
   keyEnd = 0;
   revision = 0;
+  /** The key that is read if the condition fails; empty if nothing is read. */
+  readKeyStart = 0;
+  readKeyEnd = 0;
 
   /** @returns false if the request has another form or is invalid: use the full decoder then */
   read(data: Uint8Array, start: number, end: number): boolean {
-    this.keyStart = this.keyEnd = this.revision = 0;
+    this.keyStart = this.keyEnd = this.revision = this.readKeyStart = this.readKeyEnd = 0;
     let compares = 0;
     let puts = 0;
     let reads = 0;
@@ -29,7 +32,11 @@ export class ConditionalPutView {
       } else if (tag === TxnRequestTag.success) {
         const isPut = isOnlyField(data, varint.end, to, RequestOpTag.requestPut);
         if (++puts > 1 || !isPut || !this.put.read(data, varint.end, to)) return false;
-      } else if (tag !== TxnRequestTag.failure || ++reads > 1 || !isGet(data, varint.end, to)) return false;
+      } else {
+        if (tag !== TxnRequestTag.failure || ++reads > 1 || !isGet(data, varint.end, to)) return false;
+        this.readKeyStart = varint.end;
+        this.readKeyEnd = to;
+      }
       at = to;
     }
     return compares === 1 && puts === 1;
@@ -53,7 +60,7 @@ export class ConditionalPutView {
   }
 }
 
-/** Whether a RequestOp is a RangeRequest with a key and no other field. */
+/** Whether a RequestOp is a RangeRequest with no other field than a key, which then begins at `varint.end`. */
 function isGet(data: Uint8Array, start: number, end: number): boolean {
   if (!isOnlyField(data, start, end, RequestOpTag.requestRange)) return false;
   return isOnlyField(data, varint.end, end, RangeRequestTag.key) && varint.end < end;

@@ -1,5 +1,6 @@
 import { InternalRaftRequestTag, RequestHeaderTag } from '../gen/tags.js';
 import type { EncodedOperation } from '../preencoded/operation.js';
+import { readUtf8 } from '../wire/utf8.js';
 import { contentEnd, varint } from './view.js';
 
 /** The data of an entry in the form that `writeOperation` writes. Each {@link read} overwrites the fields. */
@@ -11,6 +12,9 @@ export class OperationView {
   /** Lower and upper 32 bits of the id, unsigned. */
   idLow = 0;
   idHigh = 0;
+  /** The proposer; empty and 0 if the entry names none. */
+  user = '';
+  authRevision = 0;
 
   /** @returns false if the entry has another form, which may still contain the same operations */
   read(data: Uint8Array): boolean {
@@ -24,9 +28,42 @@ export class OperationView {
     this.start = varint.end;
     if (this.end < 0 || varint.read(data, this.end, length) !== InternalRaftRequestTag.header) return false;
     if (contentEnd(data, varint.end, length) !== length || data[varint.end] !== RequestHeaderTag.ID) return false;
-    if (varint.read64(data, varint.end + 1, length) !== length) return false;
+    const idEnd = varint.read64(data, varint.end + 1, length);
+    if (idEnd < 0) return false;
     this.idLow = varint.low;
     this.idHigh = varint.high;
-    return true;
+    const at = this.#readUser(data, idEnd);
+    this.authRevision = 0;
+    if (at === length) return true;
+    if (at < 0 || data[at] !== RequestHeaderTag.authRevision) return false;
+    this.authRevision = varint.read(data, at + 1, length);
+    return this.authRevision >= 0 && varint.end === length;
   }
+
+  /** @returns the end of the field, `at` if there is none, or -1 if it is invalid */
+  #readUser(data: Uint8Array, at: number): number {
+    if (at === data.length || data[at] !== RequestHeaderTag.username) {
+      this.user = '';
+      return at;
+    }
+    const end = contentEnd(data, at + 1, data.length);
+    // Successive entries mostly have the same user.
+    if (end < 0 || isAsciiOf(this.user, data, varint.end, end)) return end;
+    try {
+      this.user = readUtf8(data, varint.end, end);
+      return end;
+    } catch {
+      // The full decoder reports it.
+      return -1;
+    }
+  }
+}
+
+function isAsciiOf(text: string, data: Uint8Array, start: number, end: number): boolean {
+  if (text.length !== end - start) return false;
+  for (let i = 0; i < text.length; i++) {
+    const byte = data[start + i]!;
+    if (byte > 0x7f || byte !== text.charCodeAt(i)) return false;
+  }
+  return true;
 }

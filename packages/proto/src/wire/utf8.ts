@@ -10,6 +10,12 @@ const ENCODER = new TextEncoder();
 /** Rejects invalid UTF-8 and preserves byte order marks. */
 const DECODER = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
+/** The number of bytes that {@link writeUtf8} writes. */
+export function utf8Length(text: string): number {
+  for (let i = 0; i < text.length; i++) if (text.charCodeAt(i) > 0x7f) return ENCODER.encode(text).length;
+  return text.length;
+}
+
 /**
  * Writes `text` at `offset`. There must be space for three bytes per UTF-16 unit.
  *
