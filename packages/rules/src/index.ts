@@ -39,5 +39,10 @@ export { type Condition, RequestError, statusOf } from './request-error.js';
 export type { CompactionReply, LeaseStore, Reply, Request, State, TokenStore } from './state.js';
 export { fromProtoTxn, fromRangeResult, revisionHeader, toProtoTxnResponse, toRangeOptions } from './txn-conversion.js';
 export { measuredRange } from './usage.js';
+export {
+  checkConditionalPutViewPermission,
+  checkGetViewPermission,
+  checkPutViewPermission,
+} from './view-permissions.js';
 export type { WatchSendSeconds, WatchSource, WatchStream } from './watch/watch-session.js';
 export { WatchStreams, type WatchStreamsOptions } from './watch/watch-streams.js';

@@ -1,5 +1,11 @@
 import { type Alarms, CORRUPT, NOSPACE } from '@kontiki/cluster';
-import { CallerPermissions, checkRequestPermission, type PermissionState, type Request } from '@kontiki/rules';
+import {
+  type Caller,
+  CallerPermissions,
+  checkRequestPermission,
+  type PermissionState,
+  type Request,
+} from '@kontiki/rules';
 import { ServerError } from '../errors.js';
 import { costOfTxn } from './quota.js';
 
@@ -40,8 +46,13 @@ const noSpace: ApplyCheck = (request, { alarms }) => {
 const permitted: ApplyCheck = (request, state) => {
   if (!state.auth.enabled) return;
   const { username: user = '', authRevision: revision = 0 } = request.header ?? {};
-  checkRequestPermission(request, new CallerPermissions(state, user === '' ? undefined : { user, revision }));
+  checkRequestPermission(request, proposerOf(state, user, revision));
 };
+
+/** The caller that the header of an entry names. */
+export function proposerOf(state: PermissionState, user: string, revision: number): Caller {
+  return new CallerPermissions(state, user === '' ? undefined : { user, revision });
+}
 
 /** In the order of execution. */
 export const applyChecks: readonly ApplyCheck[] = [corrupt, noSpace, permitted];

@@ -1,5 +1,8 @@
+import { AuthError } from '@kontiki/auth';
 import { ConditionalPutView, OperationView, PutRequestView, SucceededPutFields } from '@kontiki/proto';
+import { checkConditionalPutViewPermission, checkPutViewPermission } from '@kontiki/rules';
 import { toLatin1 } from '@kontiki/std';
+import { proposerOf } from './apply-checks.js';
 import { costOfKey, type Quota } from './quota.js';
 import type { State } from './state.js';
 import { NO_FIELDS, type Waiter } from './waiter.js';
@@ -19,8 +22,8 @@ export interface PutFastPathPorts {
 /**
  * Applies simple puts, and puts on the condition that a key has a certain mod revision, directly from the encoded
  * entry, without allocating a message or reading the clock for each. The result is identical to that of the general
- * path, which handles every other case: active alarms, exceeded quota, missing leases, failed conditions, enabled
- * authentication.
+ * path, which handles every other case: active alarms, exceeded quota, missing leases, failed conditions, missing
+ * permissions.
  */
 export class PutFastPath {
   readonly #ports: PutFastPathPorts;
@@ -62,7 +65,8 @@ export class PutFastPath {
     const { state, quota } = this.#ports;
     const { store, leases } = state;
     const { keyStart, keyEnd, valueStart, valueEnd, lease } = fields;
-    if (state.alarms.any || state.auth.enabled || (lease !== 0n && !leases.has(lease))) return false;
+    if (state.alarms.any || (lease !== 0n && !leases.has(lease))) return false;
+    if (state.auth.enabled && !this.#isPermitted(data, operation)) return false;
     if (!quota.admits(costOfKey(keyEnd - keyStart + valueEnd - valueStart))) return false;
     if (operation !== this.#operation) this.flushMetrics();
     this.#operation = operation;
@@ -75,5 +79,17 @@ export class PutFastPath {
     const waiter = this.#ports.claim(this.#entry.idLow, this.#entry.idHigh);
     waiter?.applied(revision, operation === 'Put' ? NO_FIELDS : new SucceededPutFields(revision));
     return true;
+  }
+
+  #isPermitted(data: Uint8Array, operation: FastPathOperation): boolean {
+    const proposer = proposerOf(this.#ports.state, this.#entry.user, this.#entry.authRevision);
+    try {
+      if (operation === 'Put') checkPutViewPermission(proposer, this.#putView, data);
+      else checkConditionalPutViewPermission(proposer, this.#conditionalPutView, data);
+      return true;
+    } catch (error) {
+      if (error instanceof AuthError) return false;
+      throw error;
+    }
   }
 }

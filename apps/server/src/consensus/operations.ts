@@ -1,12 +1,5 @@
 import type { Identity } from '@kontiki/auth';
-import { headerOf } from '@kontiki/datadir';
-import {
-  type EncodedOperation,
-  encodeOperationWithHeader,
-  internal,
-  maxEntryBytes,
-  writeOperation,
-} from '@kontiki/proto';
+import { type EncodedOperation, maxEntryBytes, writeOperation } from '@kontiki/proto';
 import type { ProposalBatch, RaftError } from '@kontiki/raft';
 import type { Waiter } from '../apply/waiter.js';
 import { ServerError } from '../errors.js';
@@ -67,9 +60,7 @@ export class Operations {
   submit(operation: EncodedOperation, body: Uint8Array, waiter: Waiter, by?: Identity): void {
     const { ids } = this.#options;
     const sequence = ids.advance();
-    const [low, high] = [lowOf(sequence), ids.highOf(sequence)];
-    const entry =
-      by === undefined ? this.#write(operation, body, low, high) : withIdentity(operation, body, low, high, by);
+    const entry = this.#write(operation, body, lowOf(sequence), ids.highOf(sequence), by);
     if (entry.length > this.#options.maxRequestBytes) return waiter.failed(new ServerError('RequestTooLarge'));
     this.#pending++;
     if (this.#open?.next === sequence) {
@@ -110,31 +101,20 @@ export class Operations {
     for (const waiter of waiters) waiter.failed(this.#options.toServerError(error, sinceMs));
   }
 
-  #write(operation: EncodedOperation, body: Uint8Array, low: number, high: number): Uint8Array {
-    const maxBytes = maxEntryBytes(body.length);
+  #write(operation: EncodedOperation, body: Uint8Array, low: number, high: number, by?: Identity): Uint8Array {
+    const maxBytes = maxEntryBytes(body.length, by);
     if (maxBytes > LARGE_BYTES) {
       const buffer = new Uint8Array(maxBytes);
-      return buffer.subarray(0, writeOperation(buffer, 0, operation, body, low, high));
+      return buffer.subarray(0, writeOperation(buffer, 0, operation, body, low, high, by));
     }
     if (this.#used + maxBytes > this.#block.length) {
       this.#block = Buffer.allocUnsafeSlow(BLOCK_BYTES);
       this.#used = 0;
     }
     const start = this.#used;
-    this.#used = writeOperation(this.#block, start, operation, body, low, high);
+    this.#used = writeOperation(this.#block, start, operation, body, low, high, by);
     return new Uint8Array(this.#block.buffer, start, this.#used - start);
   }
-}
-
-function withIdentity(
-  operation: EncodedOperation,
-  body: Uint8Array,
-  low: number,
-  high: number,
-  by: Identity,
-): Uint8Array {
-  const id = (BigInt(high) << 32n) | BigInt(low);
-  return encodeOperationWithHeader(operation, body, internal.RequestHeader.encode(headerOf(id, by)).finish());
 }
 
 /** Operations of one event-loop iteration. Invariant: `#entries[i]` and `#waiters[i]` belong to the id `first + i`. */

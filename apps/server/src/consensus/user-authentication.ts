@@ -24,6 +24,8 @@ export interface PresentedCredentials {
   readonly token: string | undefined;
   /** Common name of the client certificate, if it is accepted as a user name. */
   readonly commonName: string | undefined;
+  /** Stands for the connection of the call, if it has one. */
+  readonly connection?: object | undefined;
 }
 
 /** Logins, tokens, and changes of users and roles. */
@@ -43,18 +45,18 @@ export class UserAuthentication {
 
   /**
    * Identifies the caller; `undefined` if there are no credentials. Synchronous unless another member has just issued
-   * the token.
+   * the token, or its signature is not verified yet.
    * @throws AuthError INVALID_TOKEN
    */
-  identify({ token, commonName }: PresentedCredentials): Identity | undefined | Promise<Identity> {
+  identify({ token, commonName, connection }: PresentedCredentials): Identity | undefined | Promise<Identity> {
     const { auth, tokens, jwt, applied } = this.#options;
     if (token === undefined)
       return commonName === undefined ? undefined : { user: commonName, revision: auth.revision };
-    if (jwt !== undefined) return jwt.identify(token);
+    if (jwt !== undefined) return jwt.identify(token, auth.revision, connection);
     const issuedAt = SimpleTokens.logIndexOf(token);
     // Another member issued it, and the entry is not applied here yet.
     if (issuedAt !== undefined && issuedAt > applied.value) return this.#identifyLater(token);
-    return tokens.identify(token, auth.revision);
+    return tokens.identify(token, auth.revision, connection);
   }
 
   /**

@@ -11,6 +11,8 @@ export interface CallCredentials {
   metadata(key: string): string | undefined;
   /** Common name of the verified client certificate of the connection. */
   readonly identity: string | undefined;
+  /** Equal (`===`) for all calls of a connection. */
+  readonly client?: unknown;
 }
 
 export type AuthorizerDependencies = Parts<'consensus' | 'leases' | 'auth' | 'users'>;
@@ -49,13 +51,15 @@ export class CallAuthorization {
 
   /** Resolves if the caller is permitted to make the request. @throws AuthError */
   async admit<Request>(rule: AccessRule<Request>, request: Request): Promise<void> {
+    await this.decide(rule, request);
+  }
+
+  /** Like {@link admit}, but synchronous if the caller is known here and permitted. @returns a promise, which may reject, otherwise */
+  decide<Request>(rule: AccessRule<Request>, request: Request): Promise<void> | undefined {
     try {
-      await this.#authorize(rule, request);
+      return this.#authorize(rule, request)?.catch((error) => this.#authorizeAgain(rule, request, error));
     } catch (error) {
-      if (!(error instanceof AuthError)) throw error;
-      // Another member may have issued the token or granted the permission, and the entry is not applied here yet.
-      await this.#member.consensus.readBarrier();
-      await this.#authorize(rule, request);
+      return this.#authorizeAgain(rule, request, error);
     }
   }
 
@@ -74,11 +78,27 @@ export class CallAuthorization {
     return by === undefined || this.#token !== undefined ? by : { ...by, revision: this.#member.auth.revision };
   }
 
-  async #authorize<Request>(rule: AccessRule<Request>, request: Request): Promise<void> {
+  #authorize<Request>(rule: AccessRule<Request>, request: Request): Promise<void> | undefined {
     const { auth, users } = this.#member;
-    if (!auth.enabled || rule === 'anyone') return;
-    this.#by = await users.identify({ token: this.#token, commonName: this.#commonName });
-    checkRule(rule, new CallerPermissions(this.#member, this.#by), request);
+    if (!auth.enabled || rule === 'anyone') return undefined;
+    const { client } = this.#credentials;
+    const connection = typeof client === 'object' && client !== null ? client : undefined;
+    const by = users.identify({ token: this.#token, commonName: this.#commonName, connection });
+    if (by instanceof Promise) return by.then((identity) => this.#check(identity, rule, request));
+    this.#check(by, rule, request);
+    return undefined;
+  }
+
+  async #authorizeAgain<Request>(rule: AccessRule<Request>, request: Request, error: unknown): Promise<void> {
+    if (!(error instanceof AuthError)) throw error;
+    // Another member may have issued the token or granted the permission, and the entry is not applied here yet.
+    await this.#member.consensus.readBarrier();
+    await this.#authorize(rule, request);
+  }
+
+  #check<Request>(by: Identity | undefined, rule: AccessRule<Request>, request: Request): void {
+    this.#by = by;
+    checkRule(rule, new CallerPermissions(this.#member, by), request);
   }
 
   get #token(): string | undefined {
@@ -91,6 +111,9 @@ export class CallAuthorization {
    * (CVE-2018-16886).
    */
   get #commonName(): string | undefined {
-    return this.#credentials.metadata('grpcgateway-accept') === undefined ? this.#credentials.identity : undefined;
+    const { identity } = this.#credentials;
+    return identity !== undefined && this.#credentials.metadata('grpcgateway-accept') === undefined
+      ? identity
+      : undefined;
   }
 }

@@ -1,6 +1,6 @@
 import { type Key, single } from '@kontiki/mvcc';
 import { GetRequestView, PreencodedGetResponse } from '@kontiki/proto';
-import type { HeaderField } from '@kontiki/rules';
+import { checkGetViewPermission, type HeaderField } from '@kontiki/rules';
 import { type Histogram, toLatin1 } from '@kontiki/std';
 import type { Reader } from '../consensus/read-barrier.js';
 import { ServerError } from '../errors.js';
@@ -8,7 +8,7 @@ import type { Parts } from '../member-parts.js';
 import type { FastPath, UnaryCall } from './service.js';
 
 export interface GetDependencies {
-  readonly member: Parts<'consensus' | 'store'>;
+  readonly member: Parts<'consensus' | 'store' | 'auth'>;
   readonly headers: HeaderField;
   /** Duration of range reads, without the read barrier. */
   seconds(success: boolean): Histogram;
@@ -20,6 +20,10 @@ export function getFastPath(dependencies: GetDependencies): FastPath {
   const request = new GetRequestView();
   return {
     matches: (message) => request.read(message),
+    rule(caller, message) {
+      request.read(message);
+      checkGetViewPermission(caller, request, message);
+    },
     handle(call) {
       const get = new Get(dependencies, toLatin1(call.message, request.keyStart, request.keyEnd), call);
       if (request.isSerializable) return get.read();
@@ -33,11 +37,14 @@ class Get implements Reader {
   readonly #dependencies: GetDependencies;
   readonly #key: Key;
   readonly #call: UnaryCall;
+  /** The auth revision at which the caller was admitted; `undefined` if authentication was disabled. */
+  readonly #admittedAt: number | undefined;
 
   constructor(dependencies: GetDependencies, key: Key, call: UnaryCall) {
     this.#dependencies = dependencies;
     this.#key = key;
     this.#call = call;
+    this.#admittedAt = call.by === undefined ? undefined : dependencies.member.auth.revision;
   }
 
   read(): void {
@@ -45,8 +52,7 @@ class Get implements Reader {
     const startedMs = member.consensus.nowMs();
     let entry: Uint8Array | undefined | null;
     try {
-      // Authentication may have been enabled while the read waited.
-      this.#call.reauthorize();
+      this.#reauthorize();
       entry = member.store.cached.getEncoded(this.#key);
     } catch (error) {
       seconds(false).observe((member.consensus.nowMs() - startedMs) / 1000);
@@ -60,12 +66,18 @@ class Get implements Reader {
     const { member, seconds } = this.#dependencies;
     try {
       const { kvs, revision } = await member.store.cached.rangeEncoded(single(this.#key));
-      this.#call.reauthorize();
+      this.#reauthorize();
       this.#respond(kvs[0], revision, startedMs);
     } catch (error) {
       seconds(false).observe((member.consensus.nowMs() - startedMs) / 1000);
       this.failed(error);
     }
+  }
+
+  /** Authentication may have been enabled while the read waited. Every other change of permissions increments the revision. */
+  #reauthorize(): void {
+    const { member } = this.#dependencies;
+    if (this.#admittedAt === undefined || this.#admittedAt !== member.auth.revision) this.#call.reauthorize();
   }
 
   #respond(entry: Uint8Array | undefined, revision: number, startedMs: number): void {

@@ -10,7 +10,7 @@ import { type Authorizer, type AuthorizerDependencies, createAuthorizer } from '
 import type { Interceptor } from './interceptors.js';
 import type { RpcMetrics } from './metrics.js';
 import { createRpcServer } from './server.js';
-import { type Service, service, type UnaryCall } from './service.js';
+import { type FastPath, type Service, service, type UnaryCall } from './service.js';
 import { SlowRequestLog } from './slow-request-log.js';
 
 const cleanups: (() => void)[] = [];
@@ -237,7 +237,11 @@ it('refuses a call on the fast path that still waits when authentication is enab
   auth.addRole('root');
   auth.grantRole('root', 'root');
   const waiting: UnaryCall[] = [];
-  const fastPath = { matches: () => true, handle: (call: UnaryCall) => void waiting.push(call) };
+  const fastPath: FastPath = {
+    matches: () => true,
+    rule: (caller) => caller.mustBeKnown(),
+    handle: (call) => void waiting.push(call),
+  };
   const kv = service(rpc.KVDefinition, { range: () => undefined }, { range: fastPath });
   const { client } = await serve([kv], 1000, undefined, createAuthorizer({ auth } as AuthorizerDependencies));
   const answer = unary(client, rpc.KVDefinition.methods.range.path, Uint8Array.of(0x0a, 1, 0x61));

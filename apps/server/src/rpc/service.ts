@@ -1,7 +1,7 @@
 /** The interface between services and transports: a service is a set of handlers for decoded messages. */
 import type { Identity } from '@kontiki/auth';
 import type { AnyMethodDefinition, RequestOf, ResponseOf, ServiceDefinition } from '@kontiki/proto';
-import type { EncodedParts } from '@kontiki/rules';
+import type { Caller, EncodedParts } from '@kontiki/rules';
 import type { CallAuthorization } from './authorization.js';
 
 /** A call as its handler sees it. */
@@ -97,14 +97,13 @@ export type Handlers<Definition extends ServiceDefinition> = {
   readonly [Name in keyof Definition['methods']]?: HandlerOf<Definition['methods'][Name]>;
 };
 
-/**
- * Handles calls on the encoded request, with the same result as the regular handler. Used only while authentication is
- * disabled.
- */
+/** Handles calls on the encoded request, with the same result as the regular handler. */
 export interface FastPath {
   /** @returns false if the request must be decoded for the regular handler */
   matches(message: Uint8Array): boolean;
-  /** Handles the call whose message was passed to {@link matches} last. Throws as a handler does. */
+  /** The access rule of the method, for any message that {@link matches}. @throws AuthError */
+  readonly rule: (caller: Caller, message: Uint8Array) => void;
+  /** Handles the call whose message was passed to {@link matches} last, and which was just admitted. Throws as a handler does. */
   handle(call: UnaryCall): void;
 }
 

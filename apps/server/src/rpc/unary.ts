@@ -40,8 +40,7 @@ export function unary(
     authorizer,
     audit: audit?.of(definition, name),
     handler,
-    // The audit log needs the decoded request.
-    fastPath: audit === undefined ? fastPath : undefined,
+    fastPath,
     checks: checksOf(interceptors, definition, method),
     metrics,
     counts: metrics.of(method),
@@ -73,8 +72,10 @@ class GrpcUnaryCall extends GrpcCall implements UnaryCall {
   readonly startedMs: number;
   readonly #raw: RawCall;
   readonly #method: UnaryMethodContext;
-  /** The decoded request; `undefined` if it is invalid, and in the fast path. */
+  /** The decoded request; `undefined` if it is invalid, and in the fast path unless calls are audited. */
   #request: unknown;
+  /** The fast path that the request matches. */
+  #fastPath: FastPath | undefined;
   #isValid = false;
   /** `undefined` while authentication is disabled. */
   #authorization: CallAuthorization | undefined;
@@ -95,43 +96,47 @@ class GrpcUnaryCall extends GrpcCall implements UnaryCall {
   }
 
   reauthorize(): void {
-    const { authorizer, rule, method } = this.#method;
+    const { authorizer, rule } = this.#method;
     if (authorizer.isOpen) return;
     this.#authorization ??= authorizer.create(this);
-    this.#request ??= decode(method, this.message);
-    this.#authorization.mustStill(rule, this.#request);
+    if (this.#fastPath === undefined) this.#authorization.mustStill(rule, this.#request);
+    else this.#authorization.mustStill(this.#fastPath.rule, this.message);
   }
 
   start(): void {
-    const { method, checks, metrics, counts, authorizer, fastPath } = this.#method;
+    const { method, checks, metrics, counts, audit, fastPath } = this.#method;
     counts.started.add();
     counts.messagesReceived.add();
     metrics.receivedBytes.add(this.message.length);
-    const matching = authorizer.isOpen && fastPath?.matches(this.message) ? fastPath : undefined;
+    if (fastPath?.matches(this.message)) this.#fastPath = fastPath;
     try {
-      if (matching === undefined) this.#request = decode(method, this.message);
+      if (this.#fastPath === undefined || audit !== undefined) this.#request = decode(method, this.message);
       this.#isValid = true;
       const checked = runChecks(checks, this);
+      // A call that waits does not take the fast path, which matches other messages meanwhile.
       if (checked !== undefined) {
-        // Not by the fast path: authentication may be enabled meanwhile.
-        const resume = (): void => {
-          this.#request ??= decode(method, this.message);
-          this.#authorize();
-        };
-        return void checked.then(resume).catch((error) => this.fail(error));
+        return void checked.then(() => this.#serveWhen(this.#authorize())).catch((error) => this.fail(error));
       }
-      if (matching !== undefined) return matching.handle(this);
+      const admitted = this.#authorize();
+      if (admitted === undefined && this.#fastPath !== undefined) this.#fastPath.handle(this);
+      else this.#serveWhen(admitted);
     } catch (error) {
-      return this.fail(error);
+      this.fail(error);
     }
-    this.#authorize();
   }
 
-  #authorize(): void {
+  /** @returns a promise unless the caller is admitted at once */
+  #authorize(): Promise<void> | undefined {
     const { authorizer, rule } = this.#method;
-    if (authorizer.isOpen) return this.#serve();
+    if (authorizer.isOpen) return undefined;
     this.#authorization = authorizer.create(this);
-    this.#authorization.admit(rule, this.#request).then(
+    if (this.#fastPath === undefined) return this.#authorization.decide(rule, this.#request);
+    return this.#authorization.decide(this.#fastPath.rule, this.message);
+  }
+
+  #serveWhen(admitted: Promise<void> | undefined): void {
+    if (admitted === undefined) return this.#serve();
+    admitted.then(
       () => this.#serve(),
       (error) => this.fail(error),
     );
@@ -139,6 +144,7 @@ class GrpcUnaryCall extends GrpcCall implements UnaryCall {
 
   #serve(): void {
     try {
+      this.#request ??= decode(this.#method.method, this.message);
       const result = this.#method.handler(this.#request, this);
       if (result === undefined) return;
       if (result instanceof Promise) {

@@ -1,4 +1,5 @@
 import { ConditionalPutView, PutRequestView } from '@kontiki/proto';
+import { checkConditionalPutViewPermission, checkPutViewPermission } from '@kontiki/rules';
 import { costOfKey } from '../apply/quota.js';
 import type { Waiter } from '../apply/waiter.js';
 import type { Parts } from '../member-parts.js';
@@ -18,16 +19,25 @@ export function writeFastPaths(
   return {
     put: {
       matches: (message) => put.read(message, 0, message.length) && hasKey(put),
+      rule(caller, message) {
+        put.read(message, 0, message.length);
+        checkPutViewPermission(caller, put, message);
+      },
       handle(call) {
         checkQuota(member, costOf(put));
-        member.consensus.submit('put', call.message, waiterOf(call), undefined);
+        member.consensus.submit('put', call.message, waiterOf(call), call.by);
       },
     },
     txn: {
       matches: (message) => txn.read(message, 0, message.length) && hasKey(txn) && hasKey(txn.put),
+      rule(caller, message) {
+        txn.read(message, 0, message.length);
+        caller.mustBeKnown();
+        checkConditionalPutViewPermission(caller, txn, message);
+      },
       handle(call) {
         checkQuota(member, costOf(txn.put));
-        member.consensus.submit('txn', call.message, waiterOf(call), undefined);
+        member.consensus.submit('txn', call.message, waiterOf(call), call.by);
       },
     },
   };

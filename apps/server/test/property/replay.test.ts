@@ -19,6 +19,8 @@ import { openStateMachine } from '../state-machine.js';
 class Replica {
   /** The result of each operation, by request id. */
   readonly #told: Map<bigint, string>;
+  /** How many entries of the last {@link apply} took a fast path. */
+  fastEntries = 0;
 
   private constructor(
     readonly tables: Tables,
@@ -50,6 +52,7 @@ class Replica {
   apply(entries: readonly Entry[]): string[] {
     this.#told.clear();
     const others = new Map(this.machine.apply(entries).map(({ id, outcome }) => [id, describeOutcome(outcome)]));
+    this.fastEntries = entries.length - others.size;
     return entries.map(({ index }) => this.#told.get(BigInt(index)) ?? others.get(BigInt(index))!);
   }
 
@@ -134,13 +137,62 @@ const operation = fc.oneof(
 
 const operations = fc.array(operation, { minLength: 1, maxLength: 40 });
 
-/** @param username  if not empty, the entries take the general path instead of a fast path */
-function entriesOf(requests: readonly Request[], username = ''): Entry[] {
-  return requests.map((one, i) => {
-    const data = encodeRequest({ ...one, header: { ID: BigInt(i + 1), username, authRevision: 0 } });
-    return { index: i + 1, term: 1, kind: 'normal', data };
-  });
+/** @param isGeneral  whether the entries get a form that no fast path reads: with the id in the field of old releases, too */
+function entryOf(request: Request, index: number, isGeneral = false): Entry {
+  const ID = BigInt(index);
+  const header = { username: '', authRevision: 0, ...request.header, ID };
+  return { index, term: 1, kind: 'normal', data: encodeRequest({ ...request, header, ID: isGeneral ? ID : 0n }) };
 }
+
+function entriesOf(requests: readonly Request[], isGeneral = false): Entry[] {
+  return requests.map((one, i) => entryOf(one, i + 1, isGeneral));
+}
+
+const USERS = ['ann', 'zoë'];
+const user = fc.constantFrom(...USERS);
+const rangeEnd = fc.constantFrom(Buffer.alloc(0), Buffer.from('c'), Buffer.of(0));
+const grant = fc
+  .record({ name: user, perm: fc.record({ permType: fc.constantFrom(0, 1, 2), key, rangeEnd }) })
+  .map((one): Request => ({ authRoleGrantPermission: one }));
+const authChange: fc.Arbitrary<Request> = fc.oneof(
+  { weight: 4, arbitrary: grant },
+  fc.record({ role: user, key, rangeEnd }).map((one) => ({ authRoleRevokePermission: one })),
+  fc.record({ user, role: fc.constantFrom('root', ...USERS) }).map((one) => ({ authUserGrantRole: one })),
+  fc.record({ name: user, role: user }).map((one) => ({ authUserRevokeRole: one })),
+  user.map((name) => ({ authUserDelete: { name } })),
+  fc.constantFrom({ authEnable: {} }, { authDisable: {} }),
+);
+/** A conditional put with up to three different keys. */
+const guardedPut = fc
+  .record({ compared: key, put, read: fc.array(key, { maxLength: 1 }) })
+  .map(({ compared, put, read }) => ({
+    txn: rpc.TxnRequest.fromPartial({
+      compare: [{ key: compared, target: 2, targetUnion: { $case: 'modRevision', value: 0 } }],
+      success: [{ request: { $case: 'requestPut', value: { ...put, prevKv: false } } }],
+      failure: read.map((one) => ({ request: { $case: 'requestRange', value: { key: one } } })),
+    }),
+  }));
+/** `age` is the number of auth revisions since the proposer was authenticated. */
+const proposal = fc.oneof(
+  {
+    weight: 6,
+    arbitrary: fc.record({
+      request: fc.oneof(operation, guardedPut),
+      username: fc.oneof({ weight: 4, arbitrary: user }, fc.constantFrom('root', 'root', 'unknown', '')),
+      age: fc.constantFrom(0, 0, 0, 0, 0, 1, -1),
+    }),
+  },
+  authChange.map((request) => ({ request, username: 'root', age: 0 })),
+);
+const ENABLE_AUTH: readonly Request[] = [
+  ...['root', ...USERS].flatMap((name) => [
+    { authUserAdd: rpc.AuthUserAddRequest.fromPartial({ name, options: { noPassword: true } }) },
+    { authRoleAdd: { name } },
+    { authUserGrantRole: { user: name, role: name } },
+  ]),
+  ...[1n, 2n].map((ID) => ({ leaseGrant: { ID, TTL: 60 } })),
+  { authEnable: {} },
+];
 
 const history = operations.map((requests) => entriesOf(requests));
 
@@ -183,11 +235,32 @@ describe('the state machine', () => {
     fc.assert(
       fc.asyncProperty(operations, async (requests) => {
         const [plain, general] = [await Replica.open(), await Replica.open()];
-        expect(plain.apply(entriesOf(requests))).toEqual(general.apply(entriesOf(requests, 'somebody')));
+        expect(plain.apply(entriesOf(requests))).toEqual(general.apply(entriesOf(requests, true)));
         expect(await plain.contents()).toEqual(await general.contents());
       }),
       { numRuns: 300 },
     ));
+
+  it('permits the same on the fast paths as on the general path, while users and roles change', async () => {
+    let fastWithAuth = 0;
+    const grants = fc.array(grant, { minLength: 2, maxLength: 6 });
+    await fc.assert(
+      fc.asyncProperty(grants, fc.array(proposal, { minLength: 10, maxLength: 40 }), async (granted, proposals) => {
+        const [fast, general] = [await Replica.open(), await Replica.open()];
+        const { auth } = fast.tables;
+        const setup = [...ENABLE_AUTH, ...granted].map((request) => ({ request, username: 'root', age: 0 }));
+        for (const [i, { request, username, age }] of [...setup, ...proposals].entries()) {
+          const one = { ...request, header: { ID: 0n, username, authRevision: auth.revision - age } };
+          expect(fast.apply([entryOf(one, i + 1)])).toEqual(general.apply([entryOf(one, i + 1, true)]));
+          if (auth.enabled) fastWithAuth += fast.fastEntries;
+          expect(general.fastEntries).toBe(0);
+        }
+        expect(await fast.contents()).toEqual(await general.contents());
+      }),
+      { numRuns: 300 },
+    );
+    expect(fastWithAuth).toBeGreaterThan(100);
+  });
 
   it('stores a version as an encoded KeyValue message', async () => {
     const replica = await Replica.open();
