@@ -30,7 +30,7 @@ export async function preloadModules(options: ServerOptions, logger: ServerLogge
   return {
     discover: await loadDiscovery(options, logger),
     tracing: await loadTracing(options, logger),
-    profiles: options.profiles ? await (await import('../on-demand/profiling.js')).openProfiles() : undefined,
+    profiles: options.profiles ? await (await import('@kontiki/daemon/profiling')).openProfiles() : undefined,
     jwt: await openTokens(options),
     streamSnapshot: createSnapshotBuilder(systemClock),
     consoleFiles: options.listening.console === 'off' ? new Map() : await loadConsoleFiles(),
@@ -47,7 +47,7 @@ async function loadConsoleFiles(): Promise<ConsoleFiles> {
 
 async function loadTracing(options: ServerOptions, logger: ServerLogger): Promise<Tracing | undefined> {
   if (options.tracing === undefined) return undefined;
-  const { openTracing } = await import('../on-demand/tracing.js');
+  const { openTracing } = await import('../tracing/main.js');
   return openTracing(options.tracing, options, logger.named('tracing'));
 }
 
@@ -55,7 +55,7 @@ async function loadTracing(options: ServerOptions, logger: ServerLogger): Promis
 async function loadDiscovery(options: ServerOptions, logger: ServerLogger): Promise<PreloadedModules['discover']> {
   const { discovery } = options.clustering;
   if (discovery === undefined) return undefined;
-  const { discoverCluster } = await import('../on-demand/discovery.js');
+  const { discoverCluster } = await import('../discovery/main.js');
   return () => discoverCluster(discovery, options, logger.named('discovery'));
 }
 

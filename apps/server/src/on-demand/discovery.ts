@@ -1,1 +1,0 @@
-export { discoverCluster } from '../discovery/main.js';

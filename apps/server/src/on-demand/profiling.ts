@@ -1,1 +1,0 @@
-export { openProfiles } from '@kontiki/daemon/profiling';

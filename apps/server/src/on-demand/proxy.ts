@@ -1,1 +1,0 @@
-export { proxyCommand } from '@kontiki/proxy';
