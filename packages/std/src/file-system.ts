@@ -12,7 +12,7 @@ export interface FileSystem {
    * - `create`: a new file, for reading and writing, accessible by its owner only (0600).
    * @throws an Error with a `code` like Node's: `ENOENT`, `EEXIST`, `EACCES`, `ENOSPC`, ...
    */
-  open(path: string, mode: 'read' | 'write' | 'create'): Promise<File>;
+  open(path: string, mode: 'read' | 'write' | 'create', options?: OpenFileOptions): Promise<File>;
   /** Names in a folder, sorted. */
   list(directory: string): Promise<readonly string[]>;
   /** Creates the folder and its parents, accessible by their owner only (0700). No effect if it exists. */
@@ -33,8 +33,15 @@ export interface FileSystem {
   lock(directory: string): Promise<DirectoryLock>;
 }
 
+export interface OpenFileOptions {
+  /** Nearly every write will be followed by a `datasync`. A file system may then give the file {@link File.hasDurableWrites}. */
+  readonly prefersDurableWrites?: boolean;
+}
+
 export interface File {
   readonly path: string;
+  /** The bytes of each write are durable when it has ended, as with `O_DSYNC`. That says nothing about other changes of the file. */
+  readonly hasDurableWrites?: boolean;
   size(): Promise<number>;
   /** Fills `buffer` from `position`. @returns the number of bytes read, which is smaller only at the end of the file */
   read(buffer: Uint8Array, position: number): Promise<number>;

@@ -31,7 +31,14 @@ export { Pages, silentCounter, silentGauge, silentHistogram, silentLogger } from
 export { durationProblem, formatDuration, parseDuration } from './duration.js';
 export { editDistance } from './edit-distance.js';
 export { FairQueue } from './fair-queue.js';
-export { type DirectoryLock, DirectoryLockedError, type File, type FileSystem, isNoSpace } from './file-system.js';
+export {
+  type DirectoryLock,
+  DirectoryLockedError,
+  type File,
+  type FileSystem,
+  isNoSpace,
+  type OpenFileOptions,
+} from './file-system.js';
 export { guardCallbacks } from './guard-callbacks.js';
 export { Heap } from './heap.js';
 export { IntervalTree } from './interval-tree.js';

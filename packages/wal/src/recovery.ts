@@ -32,13 +32,13 @@ export interface Recovered {
  * @throws WalError `WAL_CORRUPT`
  */
 export async function examineSegment(
-  { fileSystem, directory }: Pick<WalOptions, 'fileSystem' | 'directory'>,
+  { fileSystem, directory, sync = true }: Pick<WalOptions, 'fileSystem' | 'directory' | 'sync'>,
   segment: Segment,
   mode: 'read' | 'write',
   checkpointType?: number,
 ): Promise<ExaminedSegment> {
   const path = join(directory, segment.name);
-  const file = await fileSystem.open(path, mode);
+  const file = await fileSystem.open(path, mode, { prefersDurableWrites: sync });
   try {
     const { end, last: checkpoint } = await drain(readSegment(file, { collect: false, collectType: checkpointType }));
     const { offset, chain, lastMarker } = end;

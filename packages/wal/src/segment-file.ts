@@ -50,7 +50,7 @@ export async function createSegment(
   }
   await fileSystem.rename(temporary, path);
   if (sync) await fileSystem.syncDirectory(directory);
-  const file = await fileSystem.open(path, 'write');
+  const file = await fileSystem.open(path, 'write', { prefersDurableWrites: sync });
   const offset = SYNC_MARKER_BYTES + encoded.bytes;
   return {
     segment,

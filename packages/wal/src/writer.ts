@@ -187,8 +187,13 @@ export class Writer {
       } catch (error) {
         throw fullDisk(current.file.path, error);
       }
-      this.#callbacks.writeSeconds.observe((this.#options.clock.monotonic() - started) / 1000);
+      const seconds = (this.#options.clock.monotonic() - started) / 1000;
+      this.#callbacks.writeSeconds.observe(seconds);
       this.#callbacks.writtenBytes.add(bytes);
+      if (current.file.hasDurableWrites === true && current.durable === current.offset) {
+        current.durable += bytes;
+        this.#callbacks.fsyncSeconds.observe(seconds);
+      }
       current.offset += bytes;
       current.reserved = Math.max(current.reserved, current.offset);
       current.chain = chain;

@@ -43,7 +43,8 @@ export class DiskWatchdog {
       makeDirectory: (directory) => this.#track('mkdir', directory, fileSystem.makeDirectory(directory)),
       exists: (path) => this.#track('access', path, fileSystem.exists(path)),
       lock: (directory) => fileSystem.lock(directory),
-      open: async (path, mode) => this.#watchFile(await this.#track('open', path, fileSystem.open(path, mode))),
+      open: async (path, mode, options) =>
+        this.#watchFile(await this.#track('open', path, fileSystem.open(path, mode, options))),
       list: (directory) => this.#track('readdir', directory, fileSystem.list(directory)),
       rename: (from, to) => this.#track('rename', to, fileSystem.rename(from, to)),
       remove: (path) => this.#track('unlink', path, fileSystem.remove(path)),
@@ -73,6 +74,7 @@ export class DiskWatchdog {
     const { path } = file;
     return {
       path,
+      hasDurableWrites: file.hasDurableWrites === true,
       size: () => this.#track('fstat', path, file.size()),
       read: (buffer, position) => this.#track('read', path, file.read(buffer, position)),
       readNow: (buffer, position) => file.readNow(buffer, position),

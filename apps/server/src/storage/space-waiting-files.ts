@@ -27,8 +27,8 @@ export class SpaceWaitingFiles {
     this.#options = options;
     const { fileSystem } = options;
     this.fileSystem = {
-      open: async (path, mode) => {
-        const file = await this.#untilSpace(path, () => fileSystem.open(path, mode));
+      open: async (path, mode, openOptions) => {
+        const file = await this.#untilSpace(path, () => fileSystem.open(path, mode, openOptions));
         return mode === 'read' ? file : this.#waitingFile(file);
       },
       list: (directory) => fileSystem.list(directory),
@@ -75,6 +75,7 @@ export class SpaceWaitingFiles {
   #waitingFile(file: File): File {
     return {
       path: file.path,
+      hasDurableWrites: file.hasDurableWrites === true,
       size: () => file.size(),
       read: (buffer, position) => file.read(buffer, position),
       readNow: (buffer, position) => file.readNow(buffer, position),

@@ -1,4 +1,4 @@
-import { fdatasync, fdatasyncSync, readSync, writevSync } from 'node:fs';
+import { constants, fdatasync, fdatasyncSync, readSync, writevSync } from 'node:fs';
 import * as fs from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { File, FileSystem } from '../file-system.js';
@@ -68,11 +68,18 @@ export const nodeFileSystem: FileSystem = {
 
 /**
  * Like {@link nodeFileSystem}, but no write is made in the calling thread: even one into the page cache waits for a disk
- * that hangs or is frozen. Each small write takes a switch of threads longer.
+ * that hangs or is frozen. Each small write takes a switch of threads longer. Durable writes save that switch again.
  */
 export const nonBlockingFileSystem: FileSystem = {
   ...nodeFileSystem,
-  open: async (path, mode) => new NodeFile(path, await openHandle(path, mode), { maxSyncBytes: 0 }),
+  async open(path, mode, options) {
+    // Elsewhere, as on macOS, O_DSYNC promises less than Node's fdatasync.
+    const hasDurableWrites = options?.prefersDurableWrites === true && mode === 'write' && process.platform === 'linux';
+    const handle = await (hasDurableWrites
+      ? fs.open(path, constants.O_RDWR | constants.O_DSYNC)
+      : openHandle(path, mode));
+    return new NodeFile(path, handle, { maxSyncBytes: 0, hasDurableWrites });
+  },
 };
 
 /**
@@ -85,6 +92,7 @@ type WriteSync = typeof writevSync;
 
 /** One open file. Exported for tests with partial reads and writes. */
 export class NodeFile implements File {
+  readonly hasDurableWrites: boolean;
   readonly #handle: fs.FileHandle;
   readonly #writeSync: WriteSync;
   readonly #maxSyncBytes: number;
@@ -95,8 +103,10 @@ export class NodeFile implements File {
     {
       writeSync = writevSync,
       maxSyncBytes = MAX_SYNC_WRITE_BYTES,
-    }: { writeSync?: WriteSync; maxSyncBytes?: number } = {},
+      hasDurableWrites = false,
+    }: { writeSync?: WriteSync; maxSyncBytes?: number; hasDurableWrites?: boolean } = {},
   ) {
+    this.hasDurableWrites = hasDurableWrites;
     this.#handle = handle;
     this.#writeSync = writeSync;
     this.#maxSyncBytes = maxSyncBytes;
@@ -170,7 +180,7 @@ function lengthOf(chunks: readonly Uint8Array[]): number {
   return chunks.reduce((sum, { length }) => sum + length, 0);
 }
 
-/** The chunks skipBytes their first `bytes` bytes. */
+/** The chunks after their first `bytes` bytes. */
 function skipBytes(chunks: readonly Uint8Array[], bytes: number): Uint8Array[] {
   let left = bytes;
   let whole = 0;

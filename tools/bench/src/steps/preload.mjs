@@ -44,6 +44,18 @@ if (isMainThread && stem !== undefined) {
     return socket;
   };
 
+  // Writes to the log are durable by themselves where the system has that.
+  const { open } = fs.promises;
+  fs.promises.open = async (path, flags, mode) => {
+    const handle = await open(path, flags, mode);
+    if (typeof flags !== 'number' || (flags & fs.constants.O_DSYNC) === 0) return handle;
+    const writev = handle.writev.bind(handle);
+    handle.writev = (...given) => {
+      record('sync');
+      return writev(...given).finally(() => record('synced'));
+    };
+    return handle;
+  };
   const { fdatasync, fdatasyncSync } = fs;
   fs.fdatasync = (descriptor, done) => {
     record('sync');
