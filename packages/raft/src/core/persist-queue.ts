@@ -12,20 +12,22 @@ export class PersistQueue {
   readonly #inFlight: Persist[] = [];
   /** As of the last batch. */
   #hardState: HardState;
-  /** Whether a tick has passed since the commit index rose, so that it is to be written. */
+  /** Whether a whole tick has passed without a batch, so that a higher commit index is to be written alone. */
   #commitDue = false;
+  #hasBatchSinceTick = false;
 
   constructor(hardState: HardState) {
     this.#hardState = hardState;
   }
 
   tick(state: State): void {
-    this.#commitDue = this.#hardState.commit !== state.log.committed;
+    this.#commitDue = !this.#hasBatchSinceTick && this.#hardState.commit !== state.log.committed;
+    this.#hasBatchSinceTick = false;
   }
 
   /**
-   * Returns the next batch, if there is something to write. A higher commit index alone is written only after a tick,
-   * because after a crash the leader sends it again.
+   * Returns the next batch, if there is something to write. A higher commit index alone is written only after a tick without
+   * entries, because after a crash the leader sends it again.
    */
   take({ log, hardState }: State): Persist | undefined {
     const before = this.#hardState;
@@ -41,6 +43,7 @@ export class PersistQueue {
     };
     this.#hardState = hardState;
     this.#commitDue = false;
+    this.#hasBatchSinceTick = entries.length > 0;
     this.#inFlight.push(persist);
     return persist;
   }

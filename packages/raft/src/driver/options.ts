@@ -24,10 +24,12 @@ export interface RaftDriverOptions<Outcome> {
   readonly snapshotEveryEntries?: number;
   /** Applied bytes after which a snapshot is saved, so that a log of large entries is replayed quickly. Default 64 MiB. */
   readonly snapshotEveryBytes?: number;
-  /** Entries before a snapshot that stay in memory for slow followers. Default 5,000. */
+  /** Applied entries that stay in memory for slow followers. Default 5,000. */
   readonly catchUpEntries?: number;
   /** Limit of these entries in bytes. Default 64 MiB. */
   readonly catchUpBytes?: number;
+  /** Limit of the entries that stay for a member that was sent a snapshot, until it has caught up. Default `catchUpBytes`. */
+  readonly afterSnapshotBytes?: number;
   /** Maximum number of pending proposals; more fail with TOO_MANY_WAITING. Default 65,536. */
   readonly maxWaitingProposals?: number;
   /** Maximum bytes of proposals that no leader has accepted yet; more fail with TOO_MANY_WAITING. Default 64 MiB. */

@@ -6,7 +6,7 @@ import type { RawNode } from '../raw-node.js';
 import type { Persist, Ready } from '../ready.js';
 import type { Entry, Snapshot, SnapshotMeta } from '../types.js';
 import type { Applier } from './applier.js';
-import { compactLog, type RetentionLimits, trimAppliedEntries } from './log-retention.js';
+import { LogRetention } from './log-retention.js';
 import type { RaftDriverOptions } from './options.js';
 import { OrderedTaskQueue } from './ordered-task-queue.js';
 import type { Scheduler } from './ports.js';
@@ -42,7 +42,7 @@ export class ReadyExecutor<Outcome> {
   /** Saves and captures; no entry waits for them. */
   readonly #snapshotTasks: OrderedTaskQueue;
   readonly #snapshotTrigger: SnapshotTrigger;
-  readonly #retention: RetentionLimits;
+  readonly #retention: LogRetention;
   readonly #maxWritesInFlight: number;
   /** Messages that leave before all later ones, at the latest in the next event-loop iteration. */
   #postponed: Message[] = [];
@@ -61,10 +61,8 @@ export class ReadyExecutor<Outcome> {
       everyBytes: options.snapshotEveryBytes ?? 64 * 1024 * 1024,
       saved: options.log.snapshot?.index ?? 0,
     });
-    this.#retention = {
-      catchUpEntries: options.catchUpEntries ?? 5_000,
-      catchUpBytes: options.catchUpBytes ?? 64 * 1024 * 1024,
-    };
+    const { catchUpEntries = 5_000, catchUpBytes = 64 * 1024 * 1024, afterSnapshotBytes = catchUpBytes } = options;
+    this.#retention = new LogRetention(context.log, context.node, { catchUpEntries, catchUpBytes, afterSnapshotBytes });
     this.#maxWritesInFlight = options.maxWritesInFlight ?? 16;
   }
 
@@ -128,12 +126,12 @@ export class ReadyExecutor<Outcome> {
   }
 
   #apply(entries: readonly Entry[]): void {
-    const { node, log, applier, applied } = this.#context;
+    const { node, applier, applied } = this.#context;
     applier.apply(entries);
     const { index } = entries.at(-1)!;
     node.applied(index);
     applied.raise(index);
-    trimAppliedEntries(log, index, this.#retention, node);
+    this.#retention.applied(index);
     if (this.#snapshotTrigger.addApplied(entries)) this.#save(this.#appliedMeta());
   }
 
@@ -150,12 +148,11 @@ export class ReadyExecutor<Outcome> {
 
   /** Saves a snapshot, then drops the log before it on the disk and in memory. */
   #save(meta: SnapshotMeta): void {
-    const { node, log } = this.#context;
     const { writer } = this.#options;
     const saved = this.#snapshotTrigger.save(meta).then((isLatest) => {
       if (!isLatest || this.#closed) return;
       this.#writes.push(writer.append({ entries: [], compacted: meta, mustSync: true }), () =>
-        compactLog(log, meta.index, this.#retention, node.status().followers),
+        this.#retention.saved(meta.index),
       );
     });
     this.#snapshotTasks.push(saved, () => {});

@@ -72,17 +72,25 @@ export class MemoryLog implements LogReader {
     this.#bytes = 0;
   }
 
+  /** The first of the last entries up to `index` that are within both limits; `index + 1` if there is none. */
+  firstWithin(index: LogIndex, maxEntries: number, maxBytes: number): LogIndex {
+    if (index < this.first) return index + 1;
+    if (this.#bytes <= maxBytes) return Math.max(this.first, index + 1 - maxEntries);
+    let first = index + 1;
+    for (let bytes = 0; first > this.first && index + 1 - first < maxEntries; first--) {
+      bytes += entryBytes(this.#entries[first - 1 - this.first]!);
+      if (bytes > maxBytes) break;
+    }
+    return first;
+  }
+
   /**
    * Drops entries up to `index`, except for the last `keepEntries` of them, within `keepBytes`, so that slow followers
    * need no snapshot.
    */
   compact(index: LogIndex, keepEntries = 0, keepBytes: number = Number.MAX_SAFE_INTEGER): void {
     assert(index <= this.last, `cannot compact up to ${index}: the log ends at ${this.last}`);
-    let to = index;
-    for (let kept = 0, bytes = 0; to > this.#base.index && kept < keepEntries; to--, kept++) {
-      bytes += entryBytes(this.#entries[to - this.first]!);
-      if (bytes > keepBytes) break;
-    }
+    const to = this.firstWithin(index, keepEntries, keepBytes) - 1;
     if (to <= this.#base.index) return;
     const term = this.term(to)!;
     for (const dropped of this.#entries.splice(0, to - this.#base.index)) this.#bytes -= entryBytes(dropped);
