@@ -88,11 +88,14 @@ export class DataSender<Stream extends OutgoingStream> {
 
   // Short messages that can be sent immediately: copied into the output, in one frame.
 
-  /** Whether a message can be written now, by one of the two methods below or by the caller itself. */
-  canWrite(stream: Stream, length: number): boolean {
+  /**
+   * Whether a message can be written now, by one of the two methods below or by the caller itself.
+   * @param maxBytes  at most the length of a frame
+   */
+  canWrite(stream: Stream, length: number, maxBytes: number = MAX_COPIED_BYTES): boolean {
     const flowBytes = length + PREFIX_BYTES;
     return (
-      flowBytes <= MAX_COPIED_BYTES &&
+      flowBytes <= maxBytes &&
       flowBytes <= stream.window.available &&
       flowBytes <= this.#window.available &&
       stream.queuedBytes === 0 &&

@@ -65,6 +65,8 @@ export interface GrpcLimits {
   readonly maxReceivedBytesOfAll: number;
   /** Queued output of a streaming call above which `write` returns false. */
   readonly streamHighWaterBytes: number;
+  /** Send buffers that are kept for reuse. Default 16 MiB. */
+  readonly maxPooledBytes?: number;
 
   /** From accepting the socket to the client's first SETTINGS frame. */
   readonly handshakeMs: number;
@@ -117,6 +119,7 @@ export const DEFAULT_LIMITS: GrpcLimits = Object.freeze({
   maxReceivedBytes: 64 * 1024 * 1024,
   maxReceivedBytesOfAll: 512 * 1024 * 1024,
   streamHighWaterBytes: 256 * 1024,
+  maxPooledBytes: 16 * 1024 * 1024,
   handshakeMs: 10_000,
   settingsAckMs: 30_000,
   frameMs: 30_000,

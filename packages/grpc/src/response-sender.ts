@@ -1,6 +1,6 @@
 import { checkBytes } from '@kontiki/std';
 import { DataSender } from './data-sender.js';
-import { ErrorCode, Flag, FRAME_HEADER_BYTES, FrameType, writeFrameHeader } from './frame.js';
+import { DEFAULT_MAX_FRAME_BYTES, ErrorCode, Flag, FRAME_HEADER_BYTES, FrameType, writeFrameHeader } from './frame.js';
 import { FrameWriter } from './frame-writer.js';
 import type { Budget } from './guards.js';
 import { MAX_FIXED_BLOCK_BYTES, ResponseEncoder } from './hpack/encoder.js';
@@ -124,7 +124,10 @@ export class ResponseSender {
 
   sendMessage(call: ServerStream, message: OutgoingMessage): void {
     const length = message.byteLength;
-    if (!this.data.canWrite(call, length)) return this.data.queueParts(call, [this.data.encode(message)], length);
+    // It has to be encoded in any case.
+    if (!this.data.canWrite(call, length, DEFAULT_MAX_FRAME_BYTES)) {
+      return this.data.queueParts(call, [this.data.encode(message)], length);
+    }
     if (!call.headersSent) this.#writeHeaders(call);
     this.data.writeMessage(call, message);
     this.#options.onDataSent();

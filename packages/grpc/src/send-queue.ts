@@ -6,6 +6,7 @@ import type { BlockPool, Output } from './output.js';
 export const MAX_COPIED_BYTES = 4096;
 /** A long message is encoded in chunks of this length, which fit one pool block and a processor's cache. */
 export const CHUNK_BYTES: number = 128 * 1024;
+const MIN_POOLED_BYTES = 8 * 1024;
 /** Queued messages up to this length are encoded at once. Longer ones would block the event loop. */
 const MAX_ENCODED_AHEAD_BYTES = 1024 * 1024;
 
@@ -40,11 +41,14 @@ export class QueueEncoder {
     this.#pool = pool;
   }
 
-  /** @returns the encoded message, in a block that is returned to the pool once it was sent */
+  /** @returns the encoded message, if it is long in a block that is returned to the pool once it was sent */
   encode(message: OutgoingMessage): Uint8Array {
-    const block = this.#pool.acquire(message.byteLength);
+    const { byteLength } = message;
+    // A queue of short messages would take many times their size in blocks.
+    const isShort = byteLength < MIN_POOLED_BYTES;
+    const block = isShort ? Buffer.allocUnsafeSlow(byteLength) : this.#pool.acquire(byteLength);
     message.writeTo(block, 0);
-    return this.#trackBlock(block, message.byteLength);
+    return isShort ? block : this.#trackBlock(block, byteLength);
   }
 
   /** Appends the last `bytes` of a message. Nothing may be queued after it. */

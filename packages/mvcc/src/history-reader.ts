@@ -1,11 +1,12 @@
+import { copy } from '@kontiki/std';
 import type { Backend, VersionCursor } from './backend/backend.js';
 import { latin1Between, readFields } from './codec.js';
 import type { StoreState } from './store-state.js';
 import type { Key, StoredChange } from './types.js';
 import type { WatchHistory } from './watch/watch-history.js';
 
-/** Size of one read. Small, because most watchers are not far behind. */
-const CHUNK_BYTES = 128 * 1024;
+/** Size of one read, which takes an event-loop iteration. More than is written in one, so that watchers catch up under any load. */
+const CHUNK_BYTES = 512 * 1024;
 
 /** The changes of a store, for watchers that catch up. */
 export class HistoryReader implements WatchHistory {
@@ -36,7 +37,7 @@ export class HistoryReader implements WatchHistory {
   at(key: Key, revision: number): Uint8Array | undefined {
     const { versions } = this.#state();
     const found = revision < versions.compactedRevision ? undefined : versions.index.at(key, revision);
-    return found && versions.load(found.ordinal);
+    return found && (versions.history.readOnce?.(found.ordinal) ?? versions.load(found.ordinal));
   }
 }
 
@@ -48,7 +49,7 @@ async function* readChanges(
   let read: StoredChange[] = [];
   /** Index of the first change of the last revision, which may continue in the next chunk. */
   let last = 0;
-  for await (const versions of history.scan({ fromMain: fromRevision, chunkBytes: CHUNK_BYTES })) {
+  for await (const versions of history.scan({ fromMain: fromRevision, chunkBytes: CHUNK_BYTES, passing: true })) {
     let isPastEnd = false;
     while (versions.next()) {
       isPastEnd = versions.main > toRevision;
@@ -67,8 +68,8 @@ async function* readChanges(
 }
 
 function toChange({ bytes, start, end, main, sub, tombstone }: VersionCursor): StoredChange {
-  // A copy, which does not retain the memory of the whole chunk.
-  const encoded = bytes.slice(start, end);
+  // The memory of the chunk is reused.
+  const encoded = copy(bytes.subarray(start, end));
   const { keyStart, keyEnd } = readFields(encoded);
   const key = latin1Between(encoded, keyStart, keyEnd);
   return { key, type: tombstone ? 'delete' : 'put', encoded, revision: { main, sub } };

@@ -19,6 +19,8 @@ export interface MvccOptions {
    */
   readonly compactionHashes?: number;
   readonly metrics?: Partial<MvccMetrics>;
+  /** Memory for ranges that are read repeatedly, in their encoded form. Default 32 MiB. */
+  readonly rangeCacheBytes?: number;
   /** Memory limits of watching. */
   readonly watch?: WatchHubOptions;
   /** Called while the store opens, for every key that has a lease. */

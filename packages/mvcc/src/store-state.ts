@@ -102,7 +102,7 @@ export function createStoreState(
   options: Omit<MvccOptions, 'backend'>,
   metrics: MvccMetrics,
 ): StoreState {
-  const versions = new VersionReader(backend, restored);
+  const versions = new VersionReader(backend, restored, options.rangeCacheBytes);
   const pinned = new PinnedRevisions();
   const logger = options.logger ?? noopLogger;
   const indexSaver = new IndexSaver({

@@ -12,6 +12,8 @@ export function pause(clock: Clock, delayMs: number): Promise<void> {
 
 /** Splits long work into time slices, so that the event loop can run in between. */
 export class TimeSlicer {
+  /** What the work has collected so far, for the `pause`. */
+  heldBytes = 0;
   readonly #clock: Clock;
   readonly #pause: PauseRead | undefined;
   #startedMs: number;
@@ -31,7 +33,7 @@ export class TimeSlicer {
   /** Settles as `waiting` does, at the beginning of the next time slice. */
   async waitFor<T>(waiting: Promise<T>): Promise<T> {
     // The pause must end even if `waiting` rejects, because the caller has its turn back only then.
-    await Promise.allSettled([waiting, this.#pause?.(waiting)]);
+    await Promise.allSettled([waiting, this.#pause?.(waiting, this.heldBytes)]);
     this.#startedMs = this.#clock.monotonic();
     return waiting;
   }
@@ -43,7 +45,9 @@ export class TimeSlicer {
 
   /** Resolves after `delayMs`, at the beginning of the next time slice. @param interrupt  ends the pause early */
   async yield(delayMs = 0, interrupt?: Promise<void>): Promise<void> {
-    await (delayMs === 0 && this.#pause !== undefined ? this.#pause() : this.#sleep(delayMs, interrupt));
+    await (delayMs === 0 && this.#pause !== undefined
+      ? this.#pause(undefined, this.heldBytes)
+      : this.#sleep(delayMs, interrupt));
     this.#startedMs = this.#clock.monotonic();
   }
 

@@ -117,8 +117,9 @@ export type VisitKey = (key: Key, value: () => Uint8Array) => boolean | Key;
  * Called by a read that has used a time slice; the read continues when the promise resolves. Default: in the next
  * event-loop iteration.
  * @param waiting  if the read waits for the disk instead: settles when it can continue
+ * @param heldBytes  the entries that a range has collected so far
  */
-export type PauseRead = (waiting?: Promise<unknown>) => Promise<void>;
+export type PauseRead = (waiting?: Promise<unknown>, heldBytes?: number) => Promise<void>;
 
 export type PinnedPartOptions = Omit<RangePartOptions, 'revision'>;
 

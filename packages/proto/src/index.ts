@@ -59,6 +59,8 @@ export {
   encodeEvent,
   encodeEventField,
   encodeWatchResponse,
+  eventFieldBytes,
+  putEventField,
 } from './preencoded/watch-response.js';
 export type { AnyMethodDefinition, MethodDefinition, RequestOf, ResponseOf, ServiceDefinition } from './service.js';
 export { ConditionalPutView } from './views/conditional-put-view.js';

@@ -78,7 +78,7 @@ export class GrpcServer {
         inflate: nodeInflate,
       },
       deadlines,
-      pool: new BlockPool(),
+      pool: new BlockPool(limits.maxPooledBytes),
       queued: new Budget(limits.maxQueuedBytesOfAll),
       received: new Budget(limits.maxReceivedBytesOfAll),
       unaryCalls: new Budget(limits.maxUnaryCallsOfAll),

@@ -52,6 +52,8 @@ export interface VersionLog {
   add(main: number, sub: number, tombstone: boolean, length: number): Uint8Array;
   /** @returns the stored KeyValue. Throws `CORRUPT` if it is missing. */
   read(ordinal: number): Uint8Array;
+  /** Like `read`, for a version that will hardly be read again, and so is not worth caching. Optional. */
+  readOnce?(ordinal: number): Uint8Array;
   /** Like `read`, but `undefined` instead of a wait for the disk. Optional, together with `fetch`. */
   readCached?(ordinal: number): Uint8Array | undefined;
   /**

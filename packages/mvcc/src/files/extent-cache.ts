@@ -1,7 +1,11 @@
 import type { Extent } from './extent.js';
 
+/** Of the latest written extents, while nothing is read from the files. */
+const MIN_WRITTEN_BYTES = 2 * 2 ** 20;
+
 /**
- * Limits the extents in memory to about `maxBytes`: half for the latest written ones, half for those read from files.
+ * Limits the extents in memory to about `maxBytes`: half for the latest written ones, half for those read from files. The first half starts
+ * small, and grows by what has to be read: a store that is only written and watched needs no cache.
  *
  * Written extents share memory pages, so they are evicted in order. Of the others, those are evicted that were not read since the last
  * eviction.
@@ -11,18 +15,20 @@ export class ExtentCache {
   #written: Extent[] = [];
   #firstWritten = 0;
   #writtenBytes = 0;
+  #maxWrittenBytes: number;
   #read: Extent[] = [];
   #readBytes = 0;
 
   constructor(maxBytes: number) {
     this.#halfBytes = maxBytes / 2;
+    this.#maxWrittenBytes = Math.min(MIN_WRITTEN_BYTES, this.#halfBytes);
   }
 
   /** The extent takes no more versions and is in its file. */
   addWritten(extent: Extent): void {
     this.#written.push(extent);
     this.#writtenBytes += extent.bytes;
-    while (this.#writtenBytes > this.#halfBytes) {
+    while (this.#writtenBytes > this.#maxWrittenBytes) {
       const oldest = this.#written[this.#firstWritten++]!;
       this.#writtenBytes -= oldest.bytes;
       oldest.block = undefined;
@@ -35,6 +41,7 @@ export class ExtentCache {
 
   /** The extent was read from its file. */
   addRead(extent: Extent): void {
+    this.#maxWrittenBytes = Math.min(this.#maxWrittenBytes + extent.bytes, this.#halfBytes);
     this.#read.push(extent);
     this.#readBytes += extent.bytes;
     if (this.#readBytes > this.#halfBytes) this.#evict();

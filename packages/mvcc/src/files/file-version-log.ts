@@ -9,6 +9,7 @@ import { longVersionsOf } from './long-versions.js';
 import { acquireSegments, HistoryScan, type SegmentSnapshot, scanBounds } from './scan.js';
 import type { Segment } from './segment.js';
 import { TailWriter } from './tail-writer.js';
+import { UncachedReader } from './uncached-reader.js';
 
 /** The owner of the files. */
 export interface VersionLogHost {
@@ -33,6 +34,7 @@ export class FileVersionLog implements VersionLog {
   readonly #host: VersionLogHost;
   readonly #checksum: Checksum;
   readonly #cache: ExtentCache;
+  readonly #uncached: UncachedReader;
   readonly #maxFetchBytes: number;
   /** Extents that another thread is reading. */
   readonly #fetching = new Map<Extent, Promise<void>>();
@@ -51,6 +53,7 @@ export class FileVersionLog implements VersionLog {
     this.#segments = segments;
     this.#next = next;
     this.#cache = new ExtentCache(cacheBytes);
+    this.#uncached = new UncachedReader(checksum);
     this.#maxFetchBytes = FETCH_CACHE_SHARE * cacheBytes;
     this.#checksum = checksum;
     this.#host = host;
@@ -76,7 +79,11 @@ export class FileVersionLog implements VersionLog {
   }
 
   read(ordinal: number): Uint8Array {
-    return this.readCached(ordinal) ?? this.#load(ordinal);
+    return this.readCached(ordinal) ?? this.#load(ordinal, true);
+  }
+
+  readOnce(ordinal: number): Uint8Array {
+    return this.#load(ordinal, false);
   }
 
   readCached(ordinal: number): Uint8Array | undefined {
@@ -91,19 +98,19 @@ export class FileVersionLog implements VersionLog {
     return extent.block?.find(ordinal);
   }
 
-  #load(ordinal: number): Uint8Array {
+  #load(ordinal: number, caches: boolean): Uint8Array {
     try {
       const segment = this.#segmentOf(ordinal);
       const extent = segment?.extentOf(ordinal);
       if (segment === undefined || extent === undefined) throw missing(ordinal);
       let { block } = extent;
-      if (block === undefined) {
-        this.#host.assertUsable();
+      if (block === undefined) this.#host.assertUsable();
+      if (block === undefined && caches) {
         segment.load(extent, this.#checksum);
         block = extent.block!;
         this.#cache.addRead(extent);
       }
-      const found = block.find(ordinal);
+      const found = block === undefined ? this.#uncached.read(segment, extent, ordinal) : block.find(ordinal);
       if (found === undefined) throw missing(ordinal);
       return found;
     } catch (error) {
@@ -240,12 +247,18 @@ export class FileVersionLog implements VersionLog {
   }
 
   #segmentOf(ordinal: number): Segment | undefined {
-    for (let i = this.#segments.length - 1; i >= 0; i--) {
-      const segment = this.#segments[i]!;
-      const [first] = segment.extents;
-      if (first !== undefined && first.ordinal <= ordinal) return segment;
+    const segments = this.#segments;
+    let found: Segment | undefined;
+    for (let low = 0, high = segments.length; low < high; ) {
+      const middle = (low + high) >>> 1;
+      let at = middle;
+      while (at < high && segments[at]!.extents.length === 0) at++;
+      if (at < high && segments[at]!.extents[0]!.ordinal <= ordinal) {
+        found = segments[at];
+        low = at + 1;
+      } else high = middle;
     }
-    return undefined;
+    return found;
   }
 }
 

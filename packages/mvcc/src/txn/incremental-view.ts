@@ -114,6 +114,7 @@ export class IncrementalView {
         pack();
         const slice = encoded.slice(from, to, remaining);
         if (slice.count > 0) kvs.push(slice.kvs);
+        this.#slices.heldBytes += slice.kvs.fields.length;
         remaining -= slice.count;
       } else {
         const hits: number[] = [];
@@ -121,7 +122,7 @@ export class IncrementalView {
         for (const hit of hits) {
           const cached = cold.length === 0 ? this.#source.loadCached(hit) : undefined;
           if (cached === undefined) cold.push(hit);
-          else single.push(cached);
+          else single.push(this.#hold(cached));
         }
         remaining -= hits.length;
         if (single.length >= PACKED_ENTRIES) pack();
@@ -271,10 +272,15 @@ export class IncrementalView {
     const source = this.#source;
     const loaded: Uint8Array[] = [];
     for (let i = 0; i < length; i++) {
-      loaded.push(source.loadCached(hits[i]!) ?? (await this.#fetch(hits, i)));
+      loaded.push(this.#hold(source.loadCached(hits[i]!) ?? (await this.#fetch(hits, i))));
       if (i % STRIDE === STRIDE - 1) await this.#yieldIfDue();
     }
     return loaded;
+  }
+
+  #hold(entry: Uint8Array): Uint8Array {
+    this.#slices.heldBytes += entry.length;
+    return entry;
   }
 
   /** Waits without blocking for a version that is not in memory, and fetches the next ones with it. */

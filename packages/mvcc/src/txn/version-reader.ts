@@ -10,11 +10,15 @@ export class VersionReader implements VersionSource {
   readonly history: VersionLog;
   readonly encodedLeaves: EncodedLeafCache;
 
-  constructor({ history }: Backend, state: { readonly index: KeyIndex; readonly compactedRevision: number }) {
+  constructor(
+    { history }: Backend,
+    state: { readonly index: KeyIndex; readonly compactedRevision: number },
+    cacheBytes?: number,
+  ) {
     this.history = history;
     this.index = state.index;
     this.compactedRevision = state.compactedRevision;
-    this.encodedLeaves = new EncodedLeafCache((ordinal) => this.loadCached(ordinal));
+    this.encodedLeaves = new EncodedLeafCache((ordinal) => this.loadCached(ordinal), cacheBytes);
   }
 
   load(ordinal: number): Uint8Array {

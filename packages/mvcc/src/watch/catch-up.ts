@@ -100,7 +100,7 @@ export class CatchUp {
         if (distributor.position < this.#history.compactedRevision) this.#skipCompacted();
         else if (this.#recent.covers(distributor.position)) this.#readRecent();
         else await this.#scan(this.#history.revision);
-        if (this.#isRoundOver()) break;
+        if (this.#isTurnOver()) break;
       }
     } catch (error) {
       if (error instanceof AssertionError) throw error;
@@ -135,10 +135,9 @@ export class CatchUp {
     }
   }
 
-  /** All watchers of the round have events, or others have waited long enough. */
-  #isRoundOver(): boolean {
-    const { waiting, changes } = this.#distributor;
-    return waiting === 0 || (this.#queue.size > 0 && changes >= this.#options.turnMaxChanges);
+  /** Other watchers have waited long enough. */
+  #isTurnOver(): boolean {
+    return this.#queue.size > 0 && this.#distributor.changes >= this.#options.turnMaxChanges;
   }
 
   #endRound(): void {
@@ -161,7 +160,8 @@ export class CatchUp {
         this.#addJoining();
         const newest = changes[changes.length - 1]!.revision.main;
         const isComplete = this.#distribute(changes, (change) => new SharedEvent(change), newest);
-        if (!isComplete || this.#recent.covers(distributor.position) || this.#isRoundOver()) return;
+        // The scan stays open for consumers that take their events before the next chunk is read.
+        if (!isComplete || this.#recent.covers(distributor.position) || this.#isTurnOver()) return;
       }
     } catch (error) {
       if (this.#scanGeneration !== generation) return;

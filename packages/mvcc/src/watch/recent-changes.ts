@@ -15,7 +15,7 @@ const MIN_SLOTS = 1024;
  * A ring buffer of the latest changes. Watchers that are only a little behind read them from here, and so do watchers that have scanned
  * history for the changes made meanwhile.
  *
- * A change without watchers has no object, only the location of its bytes in typed arrays: thousands of objects that live for some seconds
+ * A change that no watcher has yet to take has no object, only the location of its bytes in typed arrays: thousands of objects that live for some seconds
  * would cost more garbage collection than writing them does.
  *
  * Invariant: contains all changes of the revisions from `#first` to `#last`. The `i`-th change since the start is in slot `i % slots`.
@@ -25,6 +25,8 @@ export class RecentChanges {
   /** The changes from `#head` to before `#end` are in the buffer. */
   #head = 0;
   #end = 0;
+  /** The changes before it have no object. */
+  #firstShared = 0;
   #bytes = 0;
   #first = Number.MAX_SAFE_INTEGER;
   #last = 0;
@@ -82,6 +84,7 @@ export class RecentChanges {
       }
       this.#first = revision + 1;
     }
+    this.#releaseTaken();
     const slots = this.#blocks.length;
     if (slots > MIN_SLOTS && (this.#end - this.#head) * 4 < slots) this.#resize(slots / 2);
   }
@@ -106,7 +109,18 @@ export class RecentChanges {
       if (this.#revisions[this.#slotOf(middle)]! < revision) low = middle + 1;
       else high = middle;
     }
+    this.#firstShared = Math.min(this.#firstShared, low);
     return Array.from({ length: this.#end - low }, (_, i) => this.#at(low + i));
+  }
+
+  #releaseTaken(): void {
+    let index = Math.max(this.#firstShared, this.#head);
+    for (; index < this.#end; index++) {
+      const slot = this.#slotOf(index);
+      if ((this.#events[slot]?.references ?? 0) > 0) break;
+      this.#events[slot] = undefined;
+    }
+    this.#firstShared = index;
   }
 
   #slotOf(index: number): number {

@@ -26,7 +26,7 @@ export interface WatchHubOptions {
   /** Size of one batch. A single revision always fits. Default 1000 revisions, 1 MiB. */
   readonly batchMaxRevisions?: number;
   readonly batchMaxBytes?: number;
-  /** The latest changes, for watchers that are a little behind. Default 8192 changes, 8 MiB. */
+  /** The latest changes, for watchers that are a little behind. Default 8192 changes, 4 MiB. */
   readonly recentMaxEvents?: number;
   readonly recentMaxBytes?: number;
   /** Unsynced watchers within this distance share a scan of history. Default 10,000. */
@@ -75,7 +75,7 @@ export class WatchHub {
     this.#budget = budget;
     this.#recent = new RecentChanges({
       maxEvents: options.recentMaxEvents ?? 8192,
-      maxBytes: options.recentMaxBytes ?? 8 * MIB,
+      maxBytes: options.recentMaxBytes ?? 4 * MIB,
     });
     const notifications = new NotificationBatcher(table, (watcher) => this.watchers.notify(watcher));
     const resync = (watcher: number): void => this.watchers.resync(watcher);

@@ -2,7 +2,7 @@ import type { Event_EventType } from '../gen/kv.js';
 import { WatchResponse } from '../gen/rpc.js';
 import { EventTag, WatchResponseTag } from '../gen/tags.js';
 import { BinaryWriter } from '../wire/writer.js';
-import { bytesFieldBytes, putBytesField } from './fields.js';
+import { bytesFieldBytes, numberFieldBytes, putBytesField, putFieldHead, putNumberField } from './fields.js';
 
 /** A WatchResponse with encoded events, which can be shared by several watchers. */
 export interface EncodedWatchResponse extends Omit<WatchResponse, 'events'> {
@@ -33,8 +33,31 @@ export function encodeEvent(type: Event_EventType, kv: Uint8Array, prevKv?: Uint
 
 /** Like {@link encodeEvent}, as a field of a WatchResponse. The result shares no memory, so it can be kept. */
 export function encodeEventField(type: Event_EventType, kv: Uint8Array, prevKv?: Uint8Array): Uint8Array {
-  const event = encodeEvent(type, kv, prevKv);
-  const field = new Uint8Array(bytesFieldBytes(event.length));
-  putBytesField(field, 0, WatchResponseTag.events, event);
+  const field = new Uint8Array(eventFieldBytes(type, kv, prevKv));
+  putEventField(field, 0, type, kv, prevKv);
   return field;
+}
+
+/** The length of {@link encodeEventField}. */
+export function eventFieldBytes(type: Event_EventType, kv: Uint8Array, prevKv?: Uint8Array): number {
+  return bytesFieldBytes(eventBytes(type, kv, prevKv));
+}
+
+/** Writes the bytes of {@link encodeEventField}. @returns their end */
+export function putEventField(
+  into: Uint8Array,
+  start: number,
+  type: Event_EventType,
+  kv: Uint8Array,
+  prevKv?: Uint8Array,
+): number {
+  let at = putFieldHead(into, start, WatchResponseTag.events, eventBytes(type, kv, prevKv));
+  at = putNumberField(into, at, EventTag.type, type);
+  at = putBytesField(into, at, EventTag.kv, kv);
+  return prevKv === undefined ? at : putBytesField(into, at, EventTag.prevKv, prevKv);
+}
+
+function eventBytes(type: Event_EventType, kv: Uint8Array, prevKv: Uint8Array | undefined): number {
+  const prevKvBytes = prevKv === undefined ? 0 : bytesFieldBytes(prevKv.length);
+  return numberFieldBytes(type) + bytesFieldBytes(kv.length) + prevKvBytes;
 }

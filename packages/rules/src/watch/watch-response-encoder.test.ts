@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { HeaderField, header } from '../header.js';
 import { toWatchId } from './watch-id-table.js';
-import { WatchResponseEncoder, watchIdField } from './watch-response-encoder.js';
+import { EventsResponse, WatchResponseEncoder, watchIdField } from './watch-response-encoder.js';
 
 const source = { clusterId: 7n, memberId: 9n, revision: () => 30, term: () => 4 };
 const bytes = new WatchResponseEncoder(new HeaderField(source));
@@ -43,8 +43,10 @@ it('a response is identical to the generated encoding', () =>
       const expected = encodeGeneral(general(watchId, revision, all));
       // As encoded for the first watcher, and for the others.
       for (let i = 0; i < 3; i++) {
-        const { parts } = bytes.whole(watchIdField(toWatchId(watchId)), revision, all);
-        expect([...concat(parts)]).toEqual(expected);
+        const response = bytes.whole(watchIdField(toWatchId(watchId)), revision, all);
+        expect([...(response instanceof EventsResponse ? response.encode() : concat(response.parts))]).toEqual(
+          expected,
+        );
       }
     }),
   ));
@@ -52,8 +54,8 @@ it('a response is identical to the generated encoding', () =>
 it('fragments contain all events in order, respect the size limit, and are marked except for the last', () =>
   fc.assert(
     fc.property(events, fc.integer({ min: 100, max: 2000 }), (all, maxBytes) => {
-      const fragments = [...bytes.fragments(watchIdField(3), 5, all, maxBytes)].map(({ response, events: count }) => {
-        const encoded = concat(response.parts);
+      const fragments = [...bytes.fragments(watchIdField(3), 5, all, maxBytes)].map((response) => {
+        const [encoded, count] = [response.encode(), response.events.length];
         const decoded = rpc.WatchResponse.decode(encoded);
         expect(decoded.events).toHaveLength(count);
         // Except for the two bytes that mark a fragment, which etcd does not count.

@@ -1,11 +1,11 @@
 /**
- * Encoding of watch responses. An event is encoded once for all its watchers, and a header once per revision.
+ * Encoding of watch responses. Events are copied once, from the memory of the store into the send buffer.
  */
 
 import type { Event } from '@kontiki/mvcc';
-import { BinaryWriter, encodeEventField } from '@kontiki/proto';
+import { BinaryWriter, eventFieldBytes, putEventField } from '@kontiki/proto';
 import { WatchResponseTag } from '@kontiki/proto/tags';
-import { concat, EMPTY } from '@kontiki/std';
+import { EMPTY } from '@kontiki/std';
 import { EncodedParts } from '../encoded-parts.js';
 import type { HeaderField } from '../header.js';
 import type { WatchId } from './watch-id-table.js';
@@ -14,15 +14,9 @@ const FRAGMENT: Uint8Array = Uint8Array.of(WatchResponseTag.fragment, 1);
 const PUT = 0;
 const DELETE = 1;
 
-const eventFields = new WeakMap<Event, Uint8Array>();
-
-function eventField(event: Event): Uint8Array {
-  const cached = eventFields.get(event);
-  if (cached !== undefined) return cached;
-  const field = encodeEventField(event.type === 'put' ? PUT : DELETE, event.encodedKv, event.encodedPrevKv);
-  eventFields.set(event, field);
-  return field;
-}
+/** From so many events or bytes on, a batch that several watchers get is encoded once for all of them. */
+const MIN_SHARED_EVENTS = 4;
+const MIN_SHARED_BYTES = 16 * 1024;
 
 /** Cache of encoded ids: most are small and the same on every stream. */
 const idFields: Uint8Array[] = [];
@@ -39,37 +33,66 @@ function encodeId(id: bigint): Uint8Array {
   return id === 0n ? EMPTY : new BinaryWriter().tag(WatchResponseTag.watchId).int64(id).finish().slice();
 }
 
-/** Concatenated events by batch; undefined if the batch was encoded only once. */
-const joined = new WeakMap<readonly Event[], Uint8Array | undefined>();
+function bytesOf({ type, encodedKv, encodedPrevKv }: Event): number {
+  return eventFieldBytes(type === 'put' ? PUT : DELETE, encodedKv, encodedPrevKv);
+}
 
-/**
- * Encodes the events of a batch as fields. They are concatenated when a second watcher gets the same batch, so that many small
- * events are not assembled for each watcher, and not copied for a single one.
- */
-function eventFieldsOf(events: readonly Event[]): readonly Uint8Array[] {
-  if (events.length === 1) return [eventField(events[0]!)];
-  const cached = joined.get(events);
-  if (cached !== undefined) return [cached];
-  const fields = events.map(eventField);
-  if (!joined.has(events)) {
-    joined.set(events, undefined);
-    return fields;
+/** A response that is not encoded yet. */
+export class EventsResponse {
+  readonly byteLength: number;
+  readonly events: readonly Event[];
+  /** The fields before the events. */
+  readonly #head: readonly Uint8Array[];
+
+  constructor(head: readonly Uint8Array[], events: readonly Event[]) {
+    this.#head = head;
+    this.events = events;
+    let bytes = 0;
+    for (const field of head) bytes += field.length;
+    for (const event of events) bytes += bytesOf(event);
+    this.byteLength = bytes;
   }
-  const field = concat(fields);
-  joined.set(events, field);
-  return [field];
+
+  writeTo(into: Uint8Array, start: number): void {
+    let at = start;
+    for (const field of this.#head) {
+      into.set(field, at);
+      at += field.length;
+    }
+    for (const { type, encodedKv, encodedPrevKv } of this.events) {
+      at = putEventField(into, at, type === 'put' ? PUT : DELETE, encodedKv, encodedPrevKv);
+    }
+  }
+
+  encode(): Uint8Array {
+    const bytes = new Uint8Array(this.byteLength);
+    this.writeTo(bytes, 0);
+    return bytes;
+  }
 }
 
 export class WatchResponseEncoder {
   readonly #headers: HeaderField;
+  /** The latest batch that is worth sharing, and its fields once a second watcher has got it. */
+  #shared: readonly Event[] | undefined;
+  #sharedFields: Uint8Array | undefined;
 
   constructor(headers: HeaderField) {
     this.#headers = headers;
   }
 
   /** One response with all the events. */
-  whole(watchId: Uint8Array, revision: number, events: readonly Event[]): EncodedParts {
-    return new EncodedParts([this.#headers.encode(revision), watchId, ...eventFieldsOf(events)]);
+  whole(watchId: Uint8Array, revision: number, events: readonly Event[]): EventsResponse | EncodedParts {
+    const header = this.#headers.encode(revision);
+    if (events === this.#shared) {
+      this.#sharedFields ??= new EventsResponse([], events).encode();
+      return new EncodedParts([header, watchId, this.#sharedFields]);
+    }
+    const response = new EventsResponse([header, watchId], events);
+    const isWorthSharing = events.length >= MIN_SHARED_EVENTS || response.byteLength >= MIN_SHARED_BYTES;
+    this.#shared = isWorthSharing ? events : undefined;
+    this.#sharedFields = undefined;
+    return response;
   }
 
   /**
@@ -80,26 +103,20 @@ export class WatchResponseEncoder {
     revision: number,
     events: readonly Event[],
     maxBytes: number,
-  ): Generator<{ readonly response: EncodedParts; readonly events: number }> {
+  ): Generator<EventsResponse> {
     const header = this.#headers.encode(revision);
     const overhead = header.length + watchId.length;
-    const fields = events.map(eventField);
-    const bytes = fields.reduce((sum, field) => sum + field.length, overhead);
-    if (fields.length < 2 || bytes < maxBytes) {
-      yield { response: new EncodedParts([header, watchId].concat(fields)), events: fields.length };
-      return;
-    }
-    let part: Uint8Array[] = [];
+    let start = 0;
     let partBytes = overhead;
-    for (const field of fields) {
-      if (part.length > 0 && partBytes + field.length >= maxBytes) {
-        yield { response: new EncodedParts([header, watchId, FRAGMENT].concat(part)), events: part.length };
-        part = [];
+    for (const [at, event] of events.entries()) {
+      const bytes = bytesOf(event);
+      if (at > start && partBytes + bytes >= maxBytes) {
+        yield new EventsResponse([header, watchId, FRAGMENT], events.slice(start, at));
+        start = at;
         partBytes = overhead;
       }
-      part.push(field);
-      partBytes += field.length;
+      partBytes += bytes;
     }
-    yield { response: new EncodedParts([header, watchId].concat(part)), events: part.length };
+    yield new EventsResponse([header, watchId], events.slice(start));
   }
 }

@@ -11,14 +11,14 @@ import {
 import { errors, rpc } from '@kontiki/proto';
 import type { Clock, Counter, Histogram, Random, Timer } from '@kontiki/std';
 import type { AccessRule } from '../access-rules.js';
-import type { EncodedParts } from '../encoded-parts.js';
+import { EncodedParts } from '../encoded-parts.js';
 import { type HeaderSource, header } from '../header.js';
 import type { Caller } from '../permissions.js';
 import { statusOf } from '../request-error.js';
 import { ACTIVE, FRAGMENTS, PROGRESS, toWatchId, type WatchId, type WatchIdTable } from './watch-id-table.js';
-import { type WatchResponseEncoder, watchIdField } from './watch-response-encoder.js';
+import { EventsResponse, type WatchResponseEncoder, watchIdField } from './watch-response-encoder.js';
 
-/** The member whose store is watchIds. */
+/** The member whose store is watched. */
 export interface WatchSource extends HeaderSource {
   readonly store: MvccStore;
   readonly auth: Pick<AuthState, 'enabled' | 'onChange'>;
@@ -37,9 +37,13 @@ export interface WatchStream {
   };
   /** @returns false if the send buffer is full: wait for {@link drained} before the next response */
   write(response: rpc.WatchResponse | EncodedParts): boolean;
+  /** Like {@link write}, for a response that copies itself into the send buffer. Optional: it saves a copy. */
+  writeWith?(response: { readonly byteLength: number; writeTo(into: Uint8Array, at: number): void }): boolean;
   /** Resolves when the send buffer has space again, or the client has disconnected. */
   drained(): Promise<void>;
 }
+
+type Response = rpc.WatchResponse | EncodedParts | EventsResponse;
 
 /** The id in responses without a watcher: a failed create, or the progress of the whole stream. */
 const NO_WATCHER = -1n;
@@ -71,6 +75,8 @@ export interface WatchSessionOptions {
   /** Number of events sent. */
   readonly events: Counter;
   readonly sendSeconds?: WatchSendSeconds;
+  /** Why no further watcher may be created now; `undefined` if one may. */
+  readonly refusal?: () => string | undefined;
 }
 
 /**
@@ -92,7 +98,7 @@ export class WatchSession implements WatchConsumer {
   /** Watchers with pending events, in the order in which they became readable. */
   readonly #readable = new Set<number>();
   /** The remaining responses of a batch in fragments. */
-  #fragments: Iterator<{ readonly response: EncodedParts; readonly events: number }> | undefined;
+  #fragments: Iterator<EventsResponse> | undefined;
   #nextId = 0;
   #progressTimer: Timer | undefined;
   #writing = false;
@@ -173,6 +179,8 @@ export class WatchSession implements WatchConsumer {
     if (this.#ended) return;
     // Checked before the range, as in etcd.
     if (request.startRevision < 0) return this.#rejectCreate(errors.etcdErrors.Compacted.message);
+    const refusal = this.#options.refusal?.();
+    if (refusal !== undefined) return this.#rejectCreate(refusal);
     // The revision of the response. A watcher without a start revision begins directly after it.
     const revision = this.#source.revision();
     let watcher: number;
@@ -282,7 +290,7 @@ export class WatchSession implements WatchConsumer {
     const startedMs = this.#options.clock.monotonic();
     try {
       for (let response = this.#next(); response !== undefined; response = this.#next()) {
-        if (this.#stream.write(response)) continue;
+        if (this.#send(response)) continue;
         void this.#stream.drained().then(() => {
           this.#writing = false;
           this.#write();
@@ -296,6 +304,11 @@ export class WatchSession implements WatchConsumer {
       this.#measure(startedMs);
     }
     this.#writing = false;
+  }
+
+  #send(response: Response): boolean {
+    if (!(response instanceof EventsResponse)) return this.#stream.write(response);
+    return this.#stream.writeWith?.(response) ?? this.#stream.write(new EncodedParts([response.encode()]));
   }
 
   #measure(startedMs: number): void {
@@ -315,12 +328,12 @@ export class WatchSession implements WatchConsumer {
     this.#sent.events += events;
   }
 
-  #next(): rpc.WatchResponse | EncodedParts | undefined {
+  #next(): Response | undefined {
     while (!this.#ended) {
       const fragment = this.#fragments?.next();
       if (fragment?.done === false) {
-        this.#count(fragment.value.events);
-        return fragment.value.response;
+        this.#count(fragment.value.events.length);
+        return fragment.value;
       }
       this.#fragments = undefined;
       const control = this.#control.shift();
@@ -355,7 +368,7 @@ export class WatchSession implements WatchConsumer {
   }
 
   /** @returns the response; undefined if it was split into {@link #fragments} */
-  #respond(watcher: number, batch: WatchBatch): rpc.WatchResponse | EncodedParts | undefined {
+  #respond(watcher: number, batch: WatchBatch): Response | undefined {
     const { encoder, fragmentBytes, watchIds } = this.#options;
     const id = watchIds.idOf(watcher);
     if (batch.kind === 'compacted') {
