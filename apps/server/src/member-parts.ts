@@ -9,6 +9,7 @@ import type { UserAuthentication } from './consensus/user-authentication.js';
 import type { ClusterTrouble } from './maintenance/cluster-trouble.js';
 import type { MembershipChanges } from './membership/membership-changes.js';
 import type { Rebuilds, RejoinReadiness } from './membership/rebuilds.js';
+import type { MemoryGuard } from './memory/memory-guard.js';
 import type { Trouble } from './observability/trouble.js';
 import type { Database } from './storage/database.js';
 import type { MemberSnapshots } from './storage/snapshots.js';
@@ -28,6 +29,8 @@ export interface MemberParts {
   readonly database: Database;
   readonly snapshots: MemberSnapshots;
   readonly quota: Quota;
+  /** Absent without a budget. */
+  readonly memory?: MemoryGuard | undefined;
   readonly trouble: Trouble;
   /** Whether this member could join again, and receive a database of that size. */
   readonly rejoinReadiness: (sizeBytes: number) => Promise<RejoinReadiness>;

@@ -86,7 +86,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
     bundled: true,
     layers: [
       ['config/', 'errors.ts'],
-      ['observability/', 'audit/', 'tracing/', 'discovery/'],
+      ['observability/', 'memory/', 'audit/', 'tracing/', 'discovery/'],
       ['storage/', 'apply/'],
       ['consensus/'],
       ['membership/', 'maintenance/'],
@@ -94,7 +94,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       ['rpc/'],
       ['gateway/', 'http/'],
       ['peers/'],
-      ['console/', 'on-demand/'],
+      ['console/'],
       ['member/'],
       ['server/'],
       ['cli/', 'embed/', 'deprecated.ts'],
@@ -108,7 +108,13 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       // The figures of the process, which only a scrape or the line at the start reads.
       ...['observability/metrics.ts', 'observability/events.ts'],
       // The adapters of `MemberPorts`.
-      ...['member/system-ports.ts', 'member/peer-network.ts', 'member/preload.ts', 'peers/peer-http-client.ts'],
+      ...[
+        'member/system-ports.ts',
+        'member/process-memory.ts',
+        'member/peer-network.ts',
+        'member/preload.ts',
+        'peers/peer-http-client.ts',
+      ],
       ...['storage/gradual-removal.ts', 'storage/snapshot-worker-pool.ts', 'storage/snapshot-worker.ts'],
       // Listeners.
       ...['server/open-network.ts', 'server/readable-keys.ts', 'server/serve.ts', 'server/server-listeners.ts'],

@@ -8,12 +8,13 @@ import { MemberRemovedError } from '@kontiki/datadir';
 import { type ProcessSignals, readSmallFileSync } from '@kontiki/std/node';
 import { auditCommand } from '../audit/command.js';
 import { MAX_CONFIG_BYTES } from '../config/file.js';
-import type { ServerOptions } from '../config/options.js';
 import { parseCommandLine } from '../config/parse.js';
+import { availableMemoryBytes } from '../member/process-memory.js';
+import { sharesOf } from '../memory/shares.js';
 import { kontikictlCommand } from '../observability/kontikictl-command.js';
 import { Server } from '../server/server.js';
 import { closeDebugger } from './close-debugger.js';
-import { configureV8 } from './v8-settings.js';
+import { configureHeap } from './heap.js';
 import { welcomeText } from './welcome.js';
 import { leaveWorkingDirectory } from './working-directory.js';
 
@@ -23,20 +24,16 @@ const EXIT_FAILED = 1;
 /** How long a signal waits for the end of a start. One that takes longer is cut off, which is as safe as a crash. */
 const START_GRACE_MS = 1000;
 
-/**
- * The command line program.
- *
- * @param saveCode - called once, when a member serves clients
- */
-export async function kontikid(signals: ProcessSignals, saveCode: () => void): Promise<void> {
+/** The command line program. */
+export async function kontikid(signals: ProcessSignals): Promise<void> {
   await closeDebugger();
   if (process.argv[2] === 'audit') {
     process.exitCode = await auditCommand(process.argv.slice(3), (line) => process.stdout.write(`${line}\n`));
     return;
   }
   if (process.argv[2] === 'gateway' || process.argv[2] === 'grpc-proxy') {
-    const { proxyCommand } = await import('../on-demand/proxy.js');
-    configureV8();
+    const { proxyCommand } = await import('@kontiki/proxy');
+    configureHeap(sharesOf(availableMemoryBytes()).youngGeneration);
     return proxyCommand(process.argv.slice(2), signals);
   }
   const parsed = parseCommandLine(process.argv.slice(2), process.env, (path) =>
@@ -69,9 +66,13 @@ export async function kontikid(signals: ProcessSignals, saveCode: () => void): P
     process.exit(EXIT_FAILED);
   };
 
+  const { memoryBudgetBytes = availableMemoryBytes() } = parsed.options.limits;
+  const options = { ...parsed.options, limits: { ...parsed.options.limits, memoryBudgetBytes } };
+  configureHeap(sharesOf(memoryBudgetBytes).youngGeneration);
+
   const stopping = new AbortController();
   let server: Server | undefined;
-  const start = async (options: ServerOptions): Promise<Server | undefined> => {
+  const start = async (): Promise<Server | undefined> => {
     try {
       server = await Server.start(options, logger, { signal: stopping.signal });
     } catch (error) {
@@ -88,7 +89,7 @@ export async function kontikid(signals: ProcessSignals, saveCode: () => void): P
   };
   const removed = async (error: MemberRemovedError): Promise<Server | undefined> => {
     await server?.stop();
-    return error.rejoins ? start(parsed.options) : exitAfterRemoval(logger, error, dataDirectory);
+    return error.rejoins ? start() : exitAfterRemoval(logger, error, dataDirectory);
   };
 
   shutDownOnSignal(signals, logger, async () => {
@@ -100,12 +101,10 @@ export async function kontikid(signals: ProcessSignals, saveCode: () => void): P
     await server.stop();
     logger.named('main').info('closed etcd server');
   });
-  const starting = start(parsed.options);
+  const starting = start();
   await starting;
   if (stopping.signal.aborted) return;
   leaveWorkingDirectory(parsed.options);
-  saveCode();
-  configureV8();
   if (isOnTerminal) {
     logger.flushSync();
     // The terminal may have been closed during the start.

@@ -111,6 +111,7 @@ export function buildOptions(flags: FlagValues, given: ReadonlySet<FlagName>): S
       maxConcurrentStreams: flags['max-concurrent-streams'],
       keepsArrivalOrder: flags['request-order'] === 'arrival',
       floodPauseMs: flags['flood-pause'],
+      ...(flags['memory-budget'] > 0 && { memoryBudgetBytes: flags['memory-budget'] }),
       grpcKeepAlive: intervalMs > 0 && timeoutMs > 0 ? { intervalMs, timeoutMs } : undefined,
       grpcMinPingIntervalMs: flags['grpc-keepalive-min-time'],
       requestTimeoutMs: 5000 + 2 * electionMs,

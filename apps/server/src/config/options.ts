@@ -183,6 +183,8 @@ export interface LimitOptions {
   readonly keepsArrivalOrder?: boolean;
   /** Time between the turns of clients that flood the member beside quiet ones. Default: 0. */
   readonly floodPauseMs?: number;
+  /** For the whole process. Absent: nothing is refused for lack of memory. */
+  readonly memoryBudgetBytes?: number;
   /** Idle time before a client is pinged, and the timeout of the response; `undefined` disables pings. */
   readonly grpcKeepAlive: { readonly intervalMs: number; readonly timeoutMs: number } | undefined;
   /** Connections of clients that ping more often are closed. */

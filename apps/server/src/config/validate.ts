@@ -17,6 +17,8 @@ const HOUR_MS = 3_600_000;
 const MAX_ELECTION_MS = 50_000;
 const MAX_FLOOD_PAUSE_MS = 100;
 
+const MIN_BUDGET_MEBIBYTES = 192;
+
 /** Checks flags against each other. @returns the first problem, with etcd's text if it has one */
 export function validate({ values }: Merged): string | undefined {
   return (
@@ -25,6 +27,7 @@ export function validate({ values }: Merged): string | undefined {
     problemOf(discoveryOptions(values)) ??
     tracingProblem(values) ??
     floodPauseProblem(values) ??
+    memoryProblem(values) ??
     problemOf(tlsVersions(values)) ??
     problemOf(tlsSides(values)) ??
     problemOf(authToken(values['auth-token'])) ??
@@ -55,6 +58,12 @@ function floodPauseProblem({ 'flood-pause': pauseMs }: FlagValues): string | und
   return pauseMs >= 0 && pauseMs <= MAX_FLOOD_PAUSE_MS
     ? undefined
     : `--flood-pause must be from 0 to ${MAX_FLOOD_PAUSE_MS}ms`;
+}
+
+function memoryProblem({ 'memory-budget': bytes }: FlagValues): string | undefined {
+  return bytes === 0 || bytes >= MIN_BUDGET_MEBIBYTES * 2 ** 20
+    ? undefined
+    : `--memory-budget must be at least ${MIN_BUDGET_MEBIBYTES}MiB, half of which Node.js takes; it is ${bytes} bytes`;
 }
 
 function urlProblem(values: FlagValues): string | undefined {

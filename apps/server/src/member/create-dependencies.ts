@@ -3,6 +3,8 @@ import { dataDirPaths, sha1, sha256 } from '@kontiki/datadir';
 import { findFileBackend } from '@kontiki/mvcc/files';
 import type { Scheduler } from '@kontiki/raft';
 import type { ServerOptions } from '../config/options.js';
+import { MemoryGuard } from '../memory/memory-guard.js';
+import { sharesOf } from '../memory/shares.js';
 import type { ServerMetrics } from '../observability/metrics.js';
 import { DiskWatchdog } from '../storage/disk-watchdog.js';
 import { SpaceWaitingFiles } from '../storage/space-waiting-files.js';
@@ -26,8 +28,23 @@ export function createMemberDependencies(
   const diskWatchdog = new DiskWatchdog({ logDirectory: dataDirPaths(dataDirectory, walDirectory).wal, electionMs });
   const fileSystem = diskWatchdog.watch(ports.fileSystem);
   const waitingFiles = new SpaceWaitingFiles({ fileSystem, clock, logger: logger.named('storage/space') });
+  const { memoryBudgetBytes: budgetBytes } = options.limits;
+  const shares = sharesOf(budgetBytes);
+  const memory =
+    budgetBytes === undefined || ports.processMemory === undefined
+      ? undefined
+      : new MemoryGuard({
+          budgetBytes,
+          memory: ports.processMemory,
+          clock,
+          logger: logger.named('memory'),
+          onRefused: () => metrics.service.memoryRefusals.add(),
+        });
+  metrics.service.memoryBudgetBytes.set(budgetBytes ?? 0);
   return {
     ...ports,
+    shares,
+    memory,
     fileSystem,
     waitingFiles,
     diskWatchdog,
@@ -42,6 +59,7 @@ export function createMemberDependencies(
         clock,
         commitIntervalMs: options.tuning.backendBatchIntervalMs,
         commitChanges: options.tuning.backendBatchLimit,
+        cacheBytes: shares.valueCache,
         ...ports.limits?.files,
         logger: logger.named('mvcc/files'),
         commitSeconds: metrics.backend.commitSeconds,

@@ -80,6 +80,7 @@ export function createParts(context: StartContext, inputs: Inputs): CreatedParts
   const member: MemberParts = {
     ...{ consensus, store, leases, auth, membership, alarms, database, snapshots, quota, trouble, clusterTrouble },
     ...createProcedures(context, { ...inputs, consensus, clusterTrouble, proposer, passwords }),
+    memory: dependencies.memory,
     rejoinReadiness: (sizeBytes) => rejoinReadiness(context, storage.dataDir, sizeBytes),
   };
   return { member, proposer };

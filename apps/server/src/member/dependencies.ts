@@ -17,6 +17,8 @@ import type { PeerHash } from '../maintenance/data-comparer.js';
 import type { Links } from '../membership/membership-changes.js';
 import type { PeerLinks } from '../membership/peer-synchronizer.js';
 import type { RejoinReadiness } from '../membership/rebuilds.js';
+import type { MemoryGuard, ProcessMemory } from '../memory/memory-guard.js';
+import type { MemoryShares } from '../memory/shares.js';
 import type { MemberChangeMetrics, SnapshotMetrics } from '../observability/metrics.js';
 import type { MemberStatus } from '../peers/status.js';
 import type { DatabaseMetrics } from '../storage/database.js';
@@ -60,6 +62,8 @@ export interface MemberPorts {
   resolve(urls: readonly string[]): Promise<readonly string[]>;
   /** Absent if requests are not traced. */
   readonly tracing?: MemberTracing | undefined;
+  /** Absent if it is unknown: then nothing is refused for lack of it. */
+  readonly processMemory?: ProcessMemory;
   readonly limits?: MemberLimits;
 }
 
@@ -77,6 +81,9 @@ export interface MemberDependencies extends Omit<MemberPorts, 'nextIteration'> {
   readonly waitingFiles?: SpaceWaitingFiles;
   /** Watches the operations of `fileSystem`. Absent if stalls of the disk are not detected. */
   readonly diskWatchdog?: DiskWatchdog;
+  readonly shares: MemoryShares;
+  /** Absent without a budget. */
+  readonly memory?: MemoryGuard | undefined;
   readonly sha1: Sha1;
   sha256(): Sha256;
   /**

@@ -39,6 +39,8 @@ export async function loadTables(context: StartContext, storage: MemberStorage):
       compactionPauseMs: options.compaction.pauseMs,
       compactionHashes: options.tuning.compactHashCheck ? COMPACTION_HASHES : 0,
       metrics: metrics.mvcc,
+      rangeCacheBytes: dependencies.shares.rangeCache,
+      watch: { backlogMaxBytes: dependencies.shares.events },
       ...dependencies.limits?.mvcc,
     },
     onAlarm(alarm, raised) {

@@ -117,6 +117,8 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
     snapshots,
     snapshotEveryEntries: options.member.snapshotEveryEntries,
     catchUpEntries: options.member.snapshotCatchUpEntries,
+    catchUpBytes: dependencies.shares.logTail,
+    afterSnapshotBytes: dependencies.shares.logAfterSnapshot,
     waitTicks: Math.ceil(options.limits.requestTimeoutMs / heartbeatMs),
     readRetryTicks: Math.max(1, Math.ceil(READ_RETRY_MS / heartbeatMs)),
     clock,

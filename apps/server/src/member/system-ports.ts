@@ -9,6 +9,7 @@ import { withGradualRemoval } from '../storage/gradual-removal.js';
 import type { MemberPorts } from './dependencies.js';
 import type { PeerNetwork } from './peer-network.js';
 import type { PreloadedModules } from './preload.js';
+import { processMemory } from './process-memory.js';
 
 /** The ports of a member in a real process: the system's clock, randomness, files, threads and network. */
 export function systemPorts(modules: PreloadedModules, peerNetwork: PeerNetwork, logger: ServerLogger): MemberPorts {
@@ -20,6 +21,7 @@ export function systemPorts(modules: PreloadedModules, peerNetwork: PeerNetwork,
     removeDatabase: (directory) =>
       removeDatabaseDir(nodeFileSystem, directory, (path) => rm(path, { recursive: true, force: true })),
     findEtcdLock,
+    processMemory,
     streamSnapshot: modules.streamSnapshot,
     openPasswords: (cost) => new BcryptPasswords({ cost }),
     jwt: modules.jwt,

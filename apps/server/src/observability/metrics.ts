@@ -95,6 +95,8 @@ export interface ServiceMetrics {
   readonly slowApplies: Counter;
   readonly rebuilds: LiveGauge;
   readonly floodPaced: LiveGauge;
+  readonly memoryBudgetBytes: LiveGauge;
+  readonly memoryRefusals: Counter;
   trouble(kind: string): LiveGauge;
   readonly quotaBytes: LiveGauge;
   readonly authRevision: LiveGauge;
@@ -350,6 +352,8 @@ export function createMetrics(
       slowApplies: value('etcd_server_slow_apply_total'),
       rebuilds: value('kontiki_server_rebuilds'),
       floodPaced: value('kontiki_server_flood_paced'),
+      memoryBudgetBytes: value('kontiki_server_memory_budget_bytes'),
+      memoryRefusals: value('kontiki_server_memory_refusals_total'),
       trouble: (kind) => value('kontiki_server_trouble', kind),
       quotaBytes: value('etcd_server_quota_backend_bytes'),
       authRevision: value('etcd_debugging_auth_revision'),

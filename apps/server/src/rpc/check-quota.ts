@@ -1,14 +1,16 @@
 import { ServerError } from '../errors.js';
 import type { Parts } from '../member-parts.js';
+import { lackOfMemory } from './errors.js';
 
 /**
- * Rejects a write before it is proposed if the disk of this member is full, or its database exceeds its quota.
+ * Rejects a write before it is proposed if the disk or the memory of this member is full, or its database exceeds its quota.
  * @param cost  estimated bytes that the request adds
- * @throws ServerError NoSpace
+ * @throws ServerError NoSpace, RpcError ResourceExhausted
  */
-export function checkQuota(member: Parts<'consensus' | 'quota'>, cost: number): void {
+export function checkQuota(member: Parts<'consensus' | 'quota' | 'memory'>, cost: number): void {
   if (cost === 0) return;
   if (member.quota.isDiskFull()) throw new ServerError('NoSpace');
+  if (member.memory?.admits('growth') === false) throw lackOfMemory();
   if (member.quota.admits(cost)) return;
   member.consensus.onOverQuota();
   throw new ServerError('NoSpace');

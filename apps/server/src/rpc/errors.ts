@@ -1,5 +1,14 @@
 import { RpcError } from '@kontiki/daemon/grpc';
+import { errors } from '@kontiki/proto';
 import { statusOf } from '@kontiki/rules';
+
+/** A request was refused, and has changed nothing. */
+export function lackOfMemory(): RpcError {
+  return new RpcError(
+    errors.GrpcCode.ResourceExhausted,
+    'the member is at its memory budget: try again later, compact or delete keys, or give it more memory',
+  );
+}
 
 /** Converts any error to the status that the client gets. */
 export function toRpcError(error: unknown): RpcError {

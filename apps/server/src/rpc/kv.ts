@@ -19,6 +19,7 @@ import { ServerError } from '../errors.js';
 import type { Parts } from '../member-parts.js';
 import { checkQuota } from './check-quota.js';
 import { getFastPath } from './get-fast-path.js';
+import { RangeMemory } from './range-memory.js';
 import type { Pause, RangeScheduler } from './range-scheduler.js';
 import { type RangeStreamOptions, streamRange } from './range-stream.js';
 import { ResponseWithHeader } from './response-with-header.js';
@@ -31,14 +32,20 @@ export interface KvOptions {
   readonly clock: Clock;
   /** Decides when reads of several keys may use a time slice. */
   readonly scheduler: RangeScheduler;
+  /** The limit of a range. Default: none. */
+  readonly maxRangeBytes?: number;
   /** Duration of range reads, without the read barrier and without those of transactions. */
   rangeSeconds(success: boolean): Histogram;
 }
 
-export function kvService(member: Parts<'consensus' | 'store' | 'auth' | 'quota'>, options: KvOptions): Service {
+export function kvService(
+  member: Parts<'consensus' | 'store' | 'auth' | 'quota' | 'memory'>,
+  options: KvOptions,
+): Service {
   const headers = new HeaderField(member.consensus);
-  const { clock, scheduler, rangeSeconds: seconds } = options;
-  const ranges: RangeDependencies = { member, headers, scheduler, clock, seconds };
+  const { clock, scheduler, rangeSeconds: seconds, maxRangeBytes: maxBytes = Number.POSITIVE_INFINITY } = options;
+  const rangeMemory = new RangeMemory({ maxBytes, hasRoom: () => member.memory?.admits('range') !== false });
+  const ranges: RangeDependencies = { member, headers, scheduler, rangeMemory, clock, seconds };
   const { put, txn } = writeFastPaths(member, (call) => new Operation(headers, call));
   const handlers: Handlers<rpc.KVDefinition> = {
     range(request, call) {
@@ -105,6 +112,7 @@ class RangeResponse extends PreencodedRangeResponse {
 
 /** Dependencies of all range reads. */
 interface RangeDependencies extends RangeStreamOptions {
+  readonly rangeMemory: RangeMemory;
   readonly seconds: KvOptions['rangeSeconds'];
 }
 
@@ -150,7 +158,10 @@ class Range implements Reader {
     await this.#respondLater(() => {
       this.#call.reauthorize();
       const options = toRangeOptions(this.#request);
-      return this.#ranges.member.store.encoded.rangeInSlices(fromEtcd(key, rangeEnd), options, undefined, pause);
+      const { member, rangeMemory } = this.#ranges;
+      return rangeMemory.run(pause, (signal, countingPause) =>
+        member.store.encoded.rangeInSlices(fromEtcd(key, rangeEnd), options, signal, countingPause),
+      );
     });
   }
 

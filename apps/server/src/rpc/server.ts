@@ -8,6 +8,7 @@ import { type AnyMethodDefinition, errors, health, rpc } from '@kontiki/proto';
 import type { Clock, Logger } from '@kontiki/std';
 import { MAX_OPEN_CALLS } from '../config/client-limits.js';
 import { ServerError } from '../errors.js';
+import { type MemoryShares, sharesOf } from '../memory/shares.js';
 import type { Tracing } from '../tracing/tracing.js';
 import { toRpcError } from './errors.js';
 import type { Service, StreamHandler, UnaryHandler } from './service.js';
@@ -19,6 +20,8 @@ export interface RpcServerOptions extends UnaryOptions, StreamingOptions {
   /** Limit for a request message. */
   readonly maxReceiveBytes: number;
   readonly maxConcurrentStreams: number;
+  /** Default: the largest. */
+  readonly shares?: MemoryShares;
   /** Whether requests are served in the order of their arrival. Default: connections take turns. */
   readonly keepsArrivalOrder?: boolean;
   /** See `GrpcLimits`. */
@@ -70,7 +73,7 @@ export function createRpcServer(options: RpcServerOptions): RpcServer {
       methods.set(path, URGENT_PATHS.has(path) ? { ...traced, isUrgent: true } : traced);
     }
   }
-  const { keepalive } = options;
+  const { keepalive, shares = sharesOf() } = options;
   const server = new GrpcServer({
     methods,
     unknownPath: (path) => unknownPath(path, methods),
@@ -79,6 +82,9 @@ export function createRpcServer(options: RpcServerOptions): RpcServer {
     ...(options.nextIteration && { nextIteration: options.nextIteration }),
     limits: {
       maxReceiveBytes: options.maxReceiveBytes,
+      maxReceivedBytesOfAll: Math.max(shares.requests, 4 * options.maxReceiveBytes),
+      maxQueuedBytesOfAll: Math.max(shares.responses, 4 * options.maxReceiveBytes),
+      maxPooledBytes: shares.freeBuffers,
       maxUnaryCallsOfAll: MAX_OPEN_CALLS,
       maxConcurrentStreams: Math.min(options.maxConcurrentStreams, MAX_STREAMS),
       keepaliveIntervalMs: keepalive?.intervalMs ?? Number.POSITIVE_INFINITY,

@@ -2,12 +2,14 @@ import type { Clock, Logger, Random } from '@kontiki/std';
 import { clientLimitsOf } from '../config/client-limits.js';
 import type { ServerOptions } from '../config/options.js';
 import type { MemberParts } from '../member-parts.js';
+import { sharesOf } from '../memory/shares.js';
 import type { ServerMetrics } from '../observability/metrics.js';
 import { authService } from './auth.js';
 import type { BackgroundReads } from './background-reads.js';
 import { clusterService } from './cluster.js';
 import type { Methods } from './delegated-calls.js';
 import { electionService } from './election.js';
+import { lackOfMemory } from './errors.js';
 import { healthService, ServingStatus } from './health.js';
 import { kvService } from './kv.js';
 import { leaseService } from './lease.js';
@@ -23,6 +25,9 @@ import { watchService } from './watch.js';
 
 /** Difference between the limits for a gRPC message and for a log entry. */
 export const RPC_OVERHEAD_BYTES: number = 512 * 1024;
+
+/** So many watchers a member accepts even at its memory budget. */
+const FREE_WATCHERS = 1000;
 
 export interface ServiceDependencies {
   readonly clock: Clock;
@@ -58,6 +63,7 @@ export function createServices(
       maxTxnOps: options.limits.maxTxnOps,
       clock,
       scheduler,
+      maxRangeBytes: sharesOf(options.limits.memoryBudgetBytes).responses,
       rangeSeconds: metrics.service.rangeSeconds,
     }),
     watchService(member, {
@@ -65,6 +71,10 @@ export function createServices(
       fragmentBytes: options.limits.maxRequestBytes + RPC_OVERHEAD_BYTES,
       clock,
       random,
+      refusal: () =>
+        member.store.watchStatus.watchers < FREE_WATCHERS || member.memory?.admits('growth') !== false
+          ? undefined
+          : lackOfMemory().message,
       streams: metrics.watch.streams,
       events: metrics.watch.events,
       sendSeconds: metrics.watch.sendSeconds,

@@ -7,6 +7,7 @@ import type { CallLogs } from '../console/logs.js';
 import type { MemberPorts } from '../member/dependencies.js';
 import type { LocalMember } from '../member/local-member.js';
 import { rpcMetrics } from '../member/metrics-wiring.js';
+import { sharesOf } from '../memory/shares.js';
 import { createAuthorizer } from '../rpc/authorization.js';
 import { BackgroundReads } from '../rpc/background-reads.js';
 import { countClient, refuseOnLearner } from '../rpc/interceptors.js';
@@ -95,6 +96,7 @@ export function openRpc(
     errorTrailers: limitTrailersOf(clientLimitsOf(options)),
     maxReceiveBytes: maxReceiveBytes(options),
     maxConcurrentStreams: options.limits.maxConcurrentStreams,
+    shares: sharesOf(options.limits.memoryBudgetBytes),
     floodPauseMs: options.limits.floodPauseMs,
     keepsArrivalOrder: options.limits.keepsArrivalOrder === true,
     keepalive: options.limits.grpcKeepAlive,

@@ -86,6 +86,21 @@ export const duration: ValueType<number> = {
   fromYaml: durationFromYaml,
 };
 
+const SIZE_UNITS = ['', 'k', 'm', 'g', 't'];
+
+/** Bytes, with the units of Kubernetes and of Go: `512Mi` and `512MiB` count in 1024, `512M` and `512MB` in 1000. */
+export const size: ValueType<number> = {
+  label: 'size',
+  parse(value) {
+    const [, amount, unit = '', binary] = /^(\d+(?:\.\d+)?) ?(?:([kmgt])(i)?)?b?$/.exec(value.toLowerCase()) ?? [];
+    const bytes = Math.floor(Number(amount) * (binary === undefined ? 1000 : 1024) ** SIZE_UNITS.indexOf(unit));
+    return Number.isSafeInteger(bytes) ? { value: bytes } : { problem: 'expected a size, such as 512MiB or 2GiB' };
+  },
+  format: String,
+  fromYaml: integerFromYaml,
+  emptyIsDefault: true,
+};
+
 /** One of several lower-case words. Upper case is accepted. */
 export function choice<T extends string>(...values: readonly T[]): ValueType<T> {
   return {

@@ -22,6 +22,7 @@ export interface MemberFlags {
   readonly 'max-concurrent-streams': number;
   readonly 'request-order': 'fair' | 'arrival';
   readonly 'flood-pause': number;
+  readonly 'memory-budget': number;
   readonly 'grpc-keepalive-min-time': number;
   readonly 'grpc-keepalive-interval': number;
   readonly 'grpc-keepalive-timeout': number;
@@ -132,6 +133,13 @@ export const memberFlags: FlagTable<MemberFlags> = {
     'fair',
     'Kontiki',
     'Order of requests when more arrive than can be served: fair lets connections take turns, those first that have caused the least work; arrival is the order of etcd',
+  ),
+  'memory-budget': flag(
+    'Member',
+    type.size,
+    '0',
+    'Kontiki',
+    'Memory of the process, such as 512MiB: caches and buffers are sized from it, and near it requests are refused; 0 means the limit of the container, or all memory',
   ),
   'flood-pause': flag(
     'Member',

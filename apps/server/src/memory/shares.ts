@@ -1,0 +1,43 @@
+const MIB = 2 ** 20;
+
+/** What each part of a member may hold, in bytes. All of them start empty, and grow with their use. */
+export interface MemoryShares {
+  /** Values that were read or written lately. */
+  readonly valueCache: number;
+  /** Ranges that are read repeatedly, in their encoded form. */
+  readonly rangeCache: number;
+  /** Events that watchers have not taken. Beyond it, the slowest read them from the history. */
+  readonly events: number;
+  /** Applied entries, for followers that are behind. */
+  readonly logTail: number;
+  /** The same for a follower that was sent a snapshot: what is written while it receives and loads a large database. */
+  readonly logAfterSnapshot: number;
+  /** Requests that have arrived and are not handled yet. */
+  readonly requests: number;
+  /** Responses that clients have not read. */
+  readonly responses: number;
+  /** Send buffers that are kept for reuse. */
+  readonly freeBuffers: number;
+  /** The young generation of V8's heap. */
+  readonly youngGeneration: number;
+}
+
+/**
+ * Divides a budget. Node and the program take about 100 MiB of it, and the index of keys what it needs. Caches stop growing where the
+ * page cache does as well.
+ */
+export function sharesOf(budgetBytes: number = Number.POSITIVE_INFINITY): MemoryShares {
+  const share = (divisor: number, minMebibytes: number, maxMebibytes: number): number =>
+    Math.floor(Math.max(minMebibytes * MIB, Math.min((budgetBytes - 128 * MIB) / divisor, maxMebibytes * MIB)));
+  return {
+    valueCache: share(16, 4, 64),
+    rangeCache: share(32, 2, 32),
+    events: share(32, 2, 64),
+    logTail: share(32, 4, 64),
+    logAfterSnapshot: share(8, 4, 1024),
+    requests: share(4, 32, 512),
+    responses: share(2, 32, 1024),
+    freeBuffers: share(64, 2, 16),
+    youngGeneration: share(32, 4, 32),
+  };
+}

@@ -1,0 +1,51 @@
+import { RpcError } from '@kontiki/daemon/grpc';
+import type { PauseRead } from '@kontiki/mvcc';
+import { errors } from '@kontiki/proto';
+import { lackOfMemory } from './errors.js';
+import type { Pause } from './range-scheduler.js';
+
+/** So much all ranges together may hold in any case: who has to free memory must be able to read. */
+const FREE_BYTES = 8 * 2 ** 20;
+
+export interface RangeMemoryOptions {
+  /** The limit of one response. */
+  readonly maxBytes: number;
+  /** Whether the member has memory for large ranges now. */
+  hasRoom(): boolean;
+}
+
+/** Ends range reads whose results do not fit into memory, while they are still being collected. */
+export class RangeMemory {
+  readonly #options: RangeMemoryOptions;
+  /** Of all reads in progress. */
+  #heldBytes = 0;
+
+  constructor(options: RangeMemoryOptions) {
+    this.#options = options;
+  }
+
+  /** @param read  must pause by its argument, and end when the signal is aborted. @throws RpcError ResourceExhausted */
+  async run<T>(pause: Pause, read: (signal: AbortSignal, pause: PauseRead) => Promise<T>): Promise<T> {
+    const { maxBytes, hasRoom } = this.#options;
+    const refusal = new AbortController();
+    let ownBytes = 0;
+    try {
+      return await read(refusal.signal, (waiting, heldBytes = 0) => {
+        this.#heldBytes += heldBytes - ownBytes;
+        ownBytes = heldBytes;
+        if (ownBytes > maxBytes) refusal.abort(tooLarge(maxBytes));
+        else if (this.#heldBytes > FREE_BYTES && !hasRoom()) refusal.abort(lackOfMemory());
+        return pause(waiting);
+      });
+    } finally {
+      this.#heldBytes -= ownBytes;
+    }
+  }
+}
+
+function tooLarge(maxBytes: number): RpcError {
+  return new RpcError(
+    errors.GrpcCode.ResourceExhausted,
+    `the range has more than ${maxBytes} bytes, which is the most that this member keeps for a response: read it in pages, with a limit`,
+  );
+}
