@@ -74,6 +74,11 @@ export class DataSender<Stream extends OutgoingStream> {
     if (drained) this.resumeAll();
   }
 
+  /** Whether messages wait, for a window or for the socket. */
+  get isBehind(): boolean {
+    return this.#waiting.size > 0;
+  }
+
   /** The peer's SETTINGS_MAX_FRAME_SIZE. */
   set maxFrameBytes(bytes: number) {
     this.#maxDataBytes = Math.min(bytes, MAX_DATA_BYTES);

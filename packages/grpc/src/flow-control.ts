@@ -43,12 +43,16 @@ export class ReceiveWindow {
     return this.#available >= 0;
   }
 
-  /** @returns the increment for a WINDOW_UPDATE frame; 0 if none is due */
-  release(bytes: number): number {
+  /**
+   * @param maxBytes  the window is treated as if it had this size: the rest is announced by a later call
+   * @returns the increment for a WINDOW_UPDATE frame; 0 if none is due
+   */
+  release(bytes: number, maxBytes: number = this.size): number {
     this.#released += bytes;
-    if (this.#released * 2 < this.size) return 0;
-    const increment = this.#released;
-    this.#released = 0;
+    const size = Math.min(this.size, maxBytes);
+    const increment = this.#released - (this.size - size);
+    if (increment * 2 < size) return 0;
+    this.#released -= increment;
     this.#available += increment;
     return increment;
   }

@@ -14,6 +14,13 @@ import type { Method } from './method.js';
 import { parseRequestHeaders, type RequestHead } from './request-headers.js';
 import type { ResponseSender } from './response-sender.js';
 
+/**
+ * The window of a connection while its responses wait, and for a while afterwards. The client's WINDOW_UPDATE frames queue behind its
+ * requests. With megabytes of those under way, a stream such as a watch would get less than the requests cause, and fall behind for ever.
+ */
+const NARROW_BYTES = 128 * 1024;
+const NARROW_MS = 1000;
+
 /** The connection whose frames are handled. */
 export interface FrameHandlerHost {
   readonly calls: CallTable;
@@ -42,6 +49,7 @@ export class FrameHandler implements FrameSink {
   readonly #window: ReceiveWindow;
   readonly #headerBlocks: HeaderBlockAssembler;
   readonly #headerReader: HeaderBlockReader<RequestHead>;
+  #narrowUntilMs = Number.NEGATIVE_INFINITY;
   #stopped = false;
 
   constructor(host: FrameHandlerHost, limits: GrpcLimits, methods: ReadonlyMap<string, Method>, nowMs: number) {
@@ -130,8 +138,9 @@ export class FrameHandler implements FrameSink {
     if (this.#calls.isIdle(id)) return this.#host.fail(ErrorCode.ProtocolError, 'DATA on an idle stream');
     const flowBytes = end - start;
     if (!this.#window.take(flowBytes)) return this.#host.fail(ErrorCode.FlowControlError, 'more DATA than allowed');
+    if (this.#sender.data.isBehind) this.#narrowUntilMs = this.nowMs + NARROW_MS;
     // Released immediately: the windows of the calls and the memory limits bound what is buffered.
-    const increment = this.#window.release(flowBytes);
+    const increment = this.#window.release(flowBytes, this.nowMs < this.#narrowUntilMs ? NARROW_BYTES : undefined);
     if (increment > 0) this.#sender.writer.numberFrame(FrameType.WindowUpdate, 0, increment);
 
     const call = this.#calls.get(id);
