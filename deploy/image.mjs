@@ -5,24 +5,10 @@
 //
 // TARGET/system is the root directory: Node.js with the libraries that it loads, the programs with the packages that they import,
 // and the files that the C library reads. TARGET/data is the empty data directory, which has another owner.
-import { execFileSync, spawn } from 'node:child_process';
-import { once } from 'node:events';
-import {
-  chmodSync,
-  cpSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  realpathSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { chmodSync, cpSync, mkdirSync, readFileSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
-import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 
 const repository = fileURLToPath(new URL('..', import.meta.url));
@@ -43,14 +29,13 @@ const commands = { server: ['kontikid', 'etcd'], ctl: ['kontikictl', 'etcdctl', 
 for (const [name, names] of Object.entries(commands)) {
   const source = join(repository, 'apps', name);
   for (const part of ['package.json', 'bin', 'dist']) {
-    const filter = (file) => !/\.(map|d\.ts|types|cache)$/.test(file);
+    const filter = (file) => !/\.(map|d\.ts|types)$/.test(file);
     cpSync(join(source, part), join(programs, name, part), { recursive: true, filter });
   }
   for (const link of names)
     symlinkSync(`../lib/kontiki/${name}/bin/${names[0]}.js`, join(system, 'usr/local/bin', link));
   addDependencies(source);
 }
-await compileServer();
 for (const file of ['LICENSE', 'deploy/health.mjs']) cpSync(join(repository, file), join(programs, basename(file)));
 
 add('/etc/passwd', 'root:x:0:0:root:/:\nkontiki:x:65532:65532:kontiki:/var/lib/etcd:\n');
@@ -59,30 +44,6 @@ add('/etc/group', 'root:x:0:\nkontiki:x:65532:\n');
 add('/etc/nsswitch.conf', 'hosts: files dns\n');
 mkdirSync(join(system, 'tmp'));
 chmodSync(join(system, 'tmp'), 0o1777);
-
-/** Starts a member once, so that the image has the compiled code of the server, which containers cannot write. */
-async function compileServer() {
-  const folder = mkdtempSync(join(tmpdir(), 'kontiki-image-'));
-  const [client, peer] = ['client', 'peer'].map((name) => `unix://${join(folder, name)}`);
-  const flags = Object.entries({
-    'data-dir': join(folder, 'data'),
-    'listen-client-urls': client,
-    'advertise-client-urls': client,
-    'listen-peer-urls': peer,
-    'initial-advertise-peer-urls': peer,
-    'initial-cluster': `default=${peer}`,
-  }).map(([name, value]) => `--${name}=${value}`);
-  const member = spawn(process.execPath, [join(programs, 'server/dist/main.js'), ...flags], {
-    stdio: ['ignore', 'ignore', 'pipe'],
-  });
-  const ended = once(member, 'exit');
-  for await (const line of createInterface(member.stderr)) {
-    if (line.includes('ready to serve client requests')) member.kill();
-  }
-  await ended;
-  rmSync(folder, { recursive: true });
-  if (!existsSync(join(programs, 'server/dist/.kontikid.cjs.cache'))) throw new Error('the server did not start');
-}
 
 /** Copies an executable file and its shared libraries. */
 function addProgram(file, path) {

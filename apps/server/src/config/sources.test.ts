@@ -37,6 +37,7 @@ const valid: Record<Exclude<FlagName, 'config-file' | 'version' | 'help'>, fc.Ar
     'listen-client-http-urls': elsewhere,
     'request-order': fc.constantFrom('fair', 'arrival'),
     'flood-pause': fc.constantFrom('0s', '2ms', '100ms'),
+    'memory-budget': fc.constantFrom('0', '192MiB', '1.5Gi', '2GB', '1000000000'),
     'max-snapshots': int(0),
     'max-wals': int(0),
     'quota-backend-bytes': int(-5),

@@ -8,6 +8,7 @@ import { parseCommandLine } from '../../../src/config/parse.js';
 import type { PeerClientPort, PeerOptions, PeerTransportPort } from '../../../src/member/dependencies.js';
 import { type LocalMember, openLocalMember } from '../../../src/member/local-member.js';
 import { createMemberMetrics } from '../../../src/member/metrics-wiring.js';
+import { sharesOf } from '../../../src/memory/shares.js';
 import { createMetrics } from '../../../src/observability/metrics.js';
 import { DiskWatchdog } from '../../../src/storage/disk-watchdog.js';
 import { streamSnapshot } from '../../../src/storage/snapshot-stream.js';
@@ -81,6 +82,7 @@ export function openMember(options: ServerOptions, surroundings: Surroundings): 
     random,
     fileSystem: disk,
     ...(surroundings.watchesDisk === true && { diskWatchdog, waitingFiles }),
+    shares: sharesOf(),
     sha1,
     sha256,
     streamSnapshot: (view) => streamSnapshot(disk, view, sha256()),
