@@ -4,8 +4,12 @@ import type { ProcessMemory } from '../memory/memory-guard.js';
 /** V8 begins a collection, in small steps, when buffers have grown by so much. */
 const PRESSURE_BYTES = 64 * 2 ** 20;
 
-/** Never written, so that it takes no memory. */
-let pressure: WeakRef<ArrayBuffer> | undefined;
+/** Of the buffers that exist for this purpose alone. They are never written, so that they take no memory. */
+let pressureBytes = 0;
+/** Not a `WeakRef`: reading one during a collection keeps its buffer alive, and then nothing causes the next collection. */
+const pressure = new FinalizationRegistry<undefined>(() => {
+  pressureBytes -= PRESSURE_BYTES;
+});
 
 /** The limit of the container, or else the memory of the machine. */
 export function availableMemoryBytes(): number {
@@ -17,9 +21,10 @@ export const processMemory: ProcessMemory = {
   residentBytes: () => process.memoryUsage.rss(),
   allocatedBytes() {
     const { heapTotal, arrayBuffers } = process.memoryUsage();
-    return heapTotal + arrayBuffers - (pressure?.deref()?.byteLength ?? 0);
+    return heapTotal + arrayBuffers - pressureBytes;
   },
   encourageCollection() {
-    pressure = new WeakRef(pressure?.deref() ?? new ArrayBuffer(PRESSURE_BYTES));
+    pressure.register(new ArrayBuffer(PRESSURE_BYTES), undefined);
+    pressureBytes += PRESSURE_BYTES;
   },
 };
