@@ -41,10 +41,16 @@ export class CachedReads {
     return this.#run((source, revision) => new View(source, revision).rangeEncoded(range, options), MAX_FETCHES);
   }
 
-  /** Like `MvccStore.read`. */
-  async read(txn: Txn): Promise<TxnResult> {
+  /**
+   * Like `MvccStore.read`.
+   * @param checkBytes  called with the size of all entries that were read so far. May throw to end the read.
+   */
+  async read(txn: Txn, checkBytes?: (bytes: number) => void): Promise<TxnResult> {
     assert(isReadOnly(txn), 'a read-only transaction has ranges and nothing else');
-    const result = await this.#run((source, revision) => runTxn(txn, source, revision, undefined, {}), MAX_FETCHES);
+    const result = await this.#run(
+      (source, revision) => runTxn(txn, checkBytes ? counting(source, checkBytes) : source, revision, undefined, {}),
+      MAX_FETCHES,
+    );
     countOperations(this.#options.metrics, result.results);
     return result;
   }
@@ -71,4 +77,15 @@ export class CachedReads {
     };
     return state.whileReading(fetch).then(() => this.#run(read, fetches - 1));
   }
+}
+
+function counting(source: VersionSource, checkBytes: (bytes: number) => void): VersionSource {
+  let bytes = 0;
+  const load = (ordinal: number): Uint8Array => {
+    const entry = source.load(ordinal);
+    bytes += entry.length;
+    checkBytes(bytes);
+    return entry;
+  };
+  return { index: source.index, compactedRevision: source.compactedRevision, load };
 }

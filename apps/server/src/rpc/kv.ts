@@ -77,7 +77,7 @@ export function kvService(
     txn(request, call) {
       checkQuota(member, costOfTxn(request));
       checkTxn(request, options.maxTxnOps);
-      if (isReadOnly(request)) return readTxn(member, request, call);
+      if (isReadOnly(request)) return readTxn(ranges, request, call);
       member.consensus.submit('txn', call.message, new Operation(headers, call), call.by);
       return undefined;
     },
@@ -181,10 +181,11 @@ class Range implements Reader {
   }
 
   #respond(result: PackedRangeResult): void {
-    this.#measure(true);
-    const { headers, scheduler } = this.#ranges;
+    const { headers, scheduler, rangeMemory } = this.#ranges;
     const { revision } = result;
     const response = new RangeResponse(headers.encode(revision), result);
+    rangeMemory.checkResponse(response.byteLength);
+    this.#measure(true);
     if (this.#request.rangeEnd.length > 0) scheduler.responded(this.#call.client, response.byteLength);
     this.#call.respond(response, revision);
   }
@@ -220,13 +221,13 @@ class Operation implements Waiter {
 }
 
 async function readTxn(
-  member: Parts<'consensus' | 'store' | 'auth' | 'quota'>,
+  { member, rangeMemory }: RangeDependencies,
   request: rpc.TxnRequest,
   call: UnaryCall,
 ): Promise<rpc.TxnResponse> {
   if (!isSerializable(request)) await member.consensus.readBarrier();
   call.reauthorize();
-  const response = toProtoTxnResponse(await member.store.cached.read(fromProtoTxn(request)));
+  const response = toProtoTxnResponse(await member.store.cached.read(fromProtoTxn(request), rangeMemory.check));
   // The read may have waited for the disk.
   call.reauthorize();
   return { ...response, header: header(member.consensus, response.header?.revision) };

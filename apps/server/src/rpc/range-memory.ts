@@ -26,20 +26,36 @@ export class RangeMemory {
 
   /** @param read  must pause by its argument, and end when the signal is aborted. @throws RpcError ResourceExhausted */
   async run<T>(pause: Pause, read: (signal: AbortSignal, pause: PauseRead) => Promise<T>): Promise<T> {
-    const { maxBytes, hasRoom } = this.#options;
     const refusal = new AbortController();
     let ownBytes = 0;
     try {
       return await read(refusal.signal, (waiting, heldBytes = 0) => {
         this.#heldBytes += heldBytes - ownBytes;
         ownBytes = heldBytes;
-        if (ownBytes > maxBytes) refusal.abort(tooLarge(maxBytes));
-        else if (this.#heldBytes > FREE_BYTES && !hasRoom()) refusal.abort(lackOfMemory());
+        const error = this.#refusal(ownBytes, this.#heldBytes);
+        if (error !== undefined) refusal.abort(error);
         return pause(waiting);
       });
     } finally {
       this.#heldBytes -= ownBytes;
     }
+  }
+
+  /** For a read that does not pause, such as that of a transaction. @param bytes  so far. @throws RpcError ResourceExhausted */
+  readonly check = (bytes: number): void => {
+    const error = this.#refusal(bytes, bytes);
+    if (error !== undefined) throw error;
+  };
+
+  /** For a complete response: the last time slice of its read was not counted. @throws RpcError ResourceExhausted */
+  checkResponse(bytes: number): void {
+    if (bytes > this.#options.maxBytes) throw tooLarge(this.#options.maxBytes);
+  }
+
+  #refusal(ownBytes: number, allBytes: number): RpcError | undefined {
+    const { maxBytes, hasRoom } = this.#options;
+    if (ownBytes > maxBytes) return tooLarge(maxBytes);
+    return allBytes > FREE_BYTES && !hasRoom() ? lackOfMemory() : undefined;
   }
 }
 

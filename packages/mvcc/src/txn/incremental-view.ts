@@ -36,6 +36,9 @@ const SORT_STRIDE = 1024;
 /** Entries that are packed together. */
 const PACKED_ENTRIES = 1024;
 
+/** From this size of an entry on, it is worth a copy to be rid of its value. */
+const LARGE_BYTES = 1024;
+
 /** Maximum number of entries of a {@link RangePart}. */
 const MAX_PART_ENTRIES = 16_384;
 
@@ -234,7 +237,7 @@ export class IncrementalView {
     const count = complete ? hits.length : await this.#count(plan, range);
     const { filter, sort } = plan;
     const isReadInOrder = filter === undefined && sort === undefined;
-    const bytes = await this.#load(hits, isReadInOrder ? plan.limit : plan.readLimit);
+    const bytes = await this.#load(hits, isReadInOrder ? plan.limit : plan.readLimit, isReadInOrder && plan.keysOnly);
     if (isReadInOrder) return { count, more: hits.length > bytes.length, entries: bytes };
     const decoded: Entry[] = [];
     await this.#map(bytes, (one) => {
@@ -267,12 +270,15 @@ export class IncrementalView {
     }
   }
 
-  async #load(hits: number[], limit: number): Promise<Uint8Array[]> {
+  /** @param keysOnly  large values are dropped at once, so that a list of keys needs no memory for them */
+  async #load(hits: number[], limit: number, keysOnly = false): Promise<Uint8Array[]> {
     const length = Math.min(hits.length, limit);
     const source = this.#source;
     const loaded: Uint8Array[] = [];
     for (let i = 0; i < length; i++) {
-      loaded.push(this.#hold(source.loadCached(hits[i]!) ?? (await this.#fetch(hits, i))));
+      const entry = source.loadCached(hits[i]!) ?? (await this.#fetch(hits, i));
+      // A copy, because a view would keep the value in memory.
+      loaded.push(this.#hold(keysOnly && entry.length >= LARGE_BYTES ? new Uint8Array(withoutValue(entry)) : entry));
       if (i % STRIDE === STRIDE - 1) await this.#yieldIfDue();
     }
     return loaded;

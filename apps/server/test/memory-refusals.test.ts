@@ -1,0 +1,106 @@
+import { errors, type rpc } from '@kontiki/proto';
+import { type Client, ok } from '@kontiki-tools/harness';
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { processMemory } from '../src/member/process-memory.js';
+import { InProcess } from './in-process.js';
+
+const MIB = 2 ** 20;
+const BUDGET_BYTES = 256 * MIB;
+const REFUSED = { code: errors.GrpcCode.ResourceExhausted, details: expect.stringContaining('at its memory budget') };
+
+const bytes = (text: string): Uint8Array => Buffer.from(text);
+const key = bytes('key');
+const large = { key: bytes('large/'), rangeEnd: bytes('large0') };
+const put = { request: { $case: 'requestPut', value: { key } } } as const;
+
+let server: InProcess;
+let client: Client;
+let lease: bigint;
+let usedBytes = 0;
+const measure = vi.fn(() => usedBytes);
+
+/** Resolves when the member has measured that this share of its budget is in use. */
+async function use(share: number): Promise<void> {
+  usedBytes = share * BUDGET_BYTES;
+  measure.mockClear();
+  while (measure.mock.calls.length === 0) await client.kv.put({ key: bytes('probe') });
+}
+
+beforeAll(async () => {
+  vi.spyOn(processMemory, 'residentBytes').mockImplementation(measure);
+  vi.spyOn(processMemory, 'allocatedBytes').mockImplementation(() => usedBytes);
+  vi.spyOn(processMemory, 'encourageCollection').mockImplementation(() => {});
+  server = await InProcess.start([`--memory-budget=${BUDGET_BYTES}`]);
+  client = server.client();
+  for (let i = 0; i < 24; i++) await ok(client.kv.put({ key: bytes(`large/${i}`), value: new Uint8Array(MIB) }));
+  await ok(client.kv.put({ key }));
+  lease = (await ok(client.lease.leaseGrant({ ID: 0n, TTL: 600 }))).ID;
+  // Values are read from the files afterwards.
+  await ok(client.maintenance.defragment({}));
+});
+
+afterAll(async () => {
+  vi.restoreAllMocks();
+  client?.close();
+  await server?.dispose();
+});
+
+it('refuses large ranges before writes, also in a transaction and at the gateway', async () => {
+  await use(0.85);
+  expect(await client.kv.range(large)).toMatchObject(REFUSED);
+  expect(await client.kv.txn({ success: [{ request: { $case: 'requestRange', value: large } }] })).toMatchObject(
+    REFUSED,
+  );
+  const body = JSON.stringify({ key: btoa('large/'), range_end: btoa('large0') });
+  expect((await fetch(`http://${server.endpoint}/v3/kv/range`, { method: 'POST', body })).status).toBe(429);
+  await ok(client.kv.put({ key }));
+});
+
+it('refuses what grows, proposes nothing, and says so', async () => {
+  await use(0.95);
+  const { raftIndex } = await ok(client.maintenance.status({}));
+  const unchanged = { key, targetUnion: { $case: 'modRevision', value: 0 }, target: 2 } as const;
+  expect(await client.kv.put({ key })).toMatchObject(REFUSED);
+  expect(await client.kv.put({ key, ignoreValue: true, prevKv: true })).toMatchObject(REFUSED);
+  expect(await client.kv.txn({ compare: [unchanged], success: [put] })).toMatchObject(REFUSED);
+  expect(await client.kv.txn({ failure: [put] })).toMatchObject(REFUSED);
+  expect(await client.lease.leaseGrant({ ID: 0n, TTL: 60 })).toMatchObject(REFUSED);
+  expect(await ok(client.maintenance.status({}))).toMatchObject({ raftIndex, errors: [] });
+  const { body } = await server.get('/metrics');
+  expect(body).toMatch(/^kontiki_server_memory_refusals_total [1-9]/m);
+  expect(Number(/^kontiki_server_memory_budget_bytes (.*)/m.exec(body)?.[1])).toBe(BUDGET_BYTES);
+  expect(server.lines).toContainEqual(expect.objectContaining({ level: 'warn', caller: 'memory' }));
+});
+
+it('serves small reads, renewals, and what frees memory', async () => {
+  await use(0.95);
+  expect((await ok(client.kv.range({ key }))).kvs).toHaveLength(1);
+  expect((await ok(client.kv.range({ ...large, limit: 4 }))).kvs).toHaveLength(4);
+  expect((await ok(client.kv.range({ ...large, keysOnly: true }))).kvs).toHaveLength(24);
+  const body = JSON.stringify({ ID: String(lease) });
+  const renewal = await fetch(`http://${server.endpoint}/v3/lease/keepalive`, { method: 'POST', body });
+  expect(await renewal.json()).toMatchObject({ result: { TTL: '600' } });
+  await ok(client.lease.leaseRevoke({ ID: lease }));
+  await ok(client.kv.txn({ success: [{ request: { $case: 'requestDeleteRange', value: { key: bytes('probe') } } }] }));
+  const { header, deleted } = await ok(client.kv.deleteRange({ key }));
+  expect(deleted).toBe(1);
+  await ok(client.kv.compact({ revision: header!.revision, physical: true }));
+});
+
+it('refuses watchers beyond a thousand', async () => {
+  await use(0.95);
+  const responses: rpc.WatchResponse[] = [];
+  const watching = client.watch((response) => void responses.push(response));
+  for (let i = 0; i < 1001; i++) watching.send({ requestUnion: { $case: 'createRequest', value: { key } } });
+  await expect.poll(() => responses.length).toBe(1001);
+  watching.cancel();
+  expect(responses.filter(({ canceled }) => canceled)).toMatchObject([{ cancelReason: REFUSED.details }]);
+});
+
+it('serves everything again when memory is free', async () => {
+  await use(0.95);
+  await use(0.5);
+  await ok(client.kv.put({ key }));
+  await ok(client.lease.leaseGrant({ ID: 0n, TTL: 60 }));
+  expect((await ok(client.kv.range(large))).kvs).toHaveLength(24);
+});
