@@ -256,3 +256,19 @@ tests:
         eval_time: 15m
         exp_samples:
           - { labels: '{alertname="KontikiFileDescriptors", cluster="bad"}', value: 1 }
+  - name: a member refuses requests for lack of memory, or did so long ago
+    interval: 1m
+    input_series:
+      - {
+          series: 'kontiki_server_memory_refusals_total{job="kontiki", cluster="bad", instance="bad1"}',
+          values: 0+3x30,
+        }
+      - {
+          series: 'kontiki_server_memory_refusals_total{job="kontiki", cluster="good", instance="good1"}',
+          values: 7+0x30,
+        }
+    promql_expr_test:
+      - expr: count by (alertname, cluster) (ALERTS{alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - { labels: '{alertname="KontikiMemoryRefusals", cluster="bad"}', value: 1 }

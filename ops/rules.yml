@@ -114,6 +114,13 @@ groups:
           summary: The data of {{ $labels.instance }} will exceed its quota within a day
           description: The data itself grows, so defragmentation does not help. Compact, delete keys or raise the quota.
           guide: docs/guides/disk-full.md
+      - alert: KontikiMemoryRefusals
+        expr: increase(kontiki_server_memory_refusals_total{job="kontiki"}[5m]) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: Member {{ $labels.instance }} refuses requests for lack of memory
+          description: Read large ranges in pages, delete keys and compact, or give all members more memory.
+          guide: docs/reference/overload.md#memory
       - alert: KontikiSlowDisk
         # As long as a heartbeat interval: elections are near.
         expr: instance:kontiki_fsync_seconds:p99_5m > 0.1
