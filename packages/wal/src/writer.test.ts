@@ -1,8 +1,8 @@
-import { Deferred, noopLogger, SeededRandom } from '@kontiki/std';
+import { Deferred, type File, noopLogger, SeededRandom } from '@kontiki/std';
 import { failNth, MemoryFileSystem, type Operation } from '@kontiki/std/testing';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { decodeSegment } from '../test/naive-decoder.js';
-import { DIRECTORY, options, readAll, record } from '../test/support.js';
+import { DIRECTORY, options, readAll, record, withDurableWrites } from '../test/support.js';
 import type { OpenOptions } from './wal.js';
 import { Wal } from './wal.js';
 
@@ -186,6 +186,53 @@ describe('group commit', () => {
     expect(seconds).toEqual(['write 0.5', 'fsync 0.5']);
     // A sync marker, and a frame of 8 + 2 + 6 + 2 + 5 bytes.
     expect(written).toBe(16 + 24);
+  });
+});
+
+describe('durable writes', () => {
+  it('need no datasync, in new segments and after opening, and count as fsyncs', async () => {
+    const fileSystem = withDurableWrites(disk, (kind) => log.push(kind));
+    let fsyncs = 0;
+    const given = options(fileSystem, { segmentBytes: 200, fsyncSeconds: { observe: () => void fsyncs++ } });
+    await (await Wal.create(given)).close();
+    const { wal } = await Wal.open(given);
+    log = [];
+    fsyncs = 0;
+    for (let i = 0; i < 20; i++) await wal.append([record(2, `record ${i}`)], sync);
+    expect(wal.segments.length).toBeGreaterThan(2);
+    expect([new Set(log), fsyncs]).toEqual([new Set(['write']), 20]);
+    expect((await readAll(disk.powerCut(new SeededRandom(1), 'lost'))).texts).toHaveLength(20);
+  });
+
+  it('are not asked for by a log that does not sync', async () => {
+    const fileSystem = withDurableWrites(disk, (kind) => log.push(kind));
+    await (await Wal.create(options(fileSystem, { sync: false }))).close();
+    const { wal } = await Wal.open(options(fileSystem, { sync: false }));
+    await wal.append([record(2, 'a')], sync);
+    await wal.close();
+    expect(log).toEqual([]);
+  });
+
+  it('of zeros have a descriptor of their own, which cannot take the error of records', async () => {
+    const [ofZeros, ofRecords] = [new Set<File>(), new Set<File>()];
+    const fileSystem = withDurableWrites(disk, (kind, file, bytes) => {
+      if (kind === 'write') (bytes!.every((byte) => byte === 0) ? ofZeros : ofRecords).add(file);
+    });
+    const wal = await Wal.create(options(fileSystem, { segmentBytes: 4096 }));
+    await wal.append([record(2, 'a')], sync);
+    await tick();
+    expect([ofZeros.size, ofRecords.size, new Set([...ofZeros, ...ofRecords]).size]).toEqual([1, 1, 2]);
+    expect(disk.contents(FIRST)).toHaveLength(4096);
+    await expect([...ofZeros][0]!.size()).rejects.toMatchObject({ code: 'EBADF' });
+  });
+
+  it('end the log if they fail', async () => {
+    const wal = await create({ fileSystem: withDurableWrites(disk) });
+    await tick();
+    disk.before = failNth(1, ({ kind }) => kind === 'datasync');
+    await note('a', wal.append([record(2, 'a')], sync));
+    await note('b', wal.append([record(2, 'b')], sync));
+    expect(log.slice(-2)).toEqual(['a: WAL_POISONED', 'b: WAL_POISONED']);
   });
 });
 

@@ -1,4 +1,4 @@
-import { assert, Deferred, type FileSystem, type Logger, noopLogger } from '@kontiki/std';
+import { assert, Deferred, type File, type FileSystem, type Logger, noopLogger } from '@kontiki/std';
 import { assertWritable, BatchEncoder } from './batch.js';
 import { join } from './directory.js';
 import { fullDisk, WalError } from './errors.js';
@@ -226,8 +226,7 @@ export class Writer {
     if (current.reserved - current.offset >= PREALLOCATED_BYTES / 2 || current.reserved >= this.#segmentBytes) return;
     const bytes = Math.min(PREALLOCATED_BYTES, this.#segmentBytes - current.reserved);
     const end = current.reserved + bytes;
-    const write = async (): Promise<void> => current.file.write([ZEROS.subarray(0, bytes)], current.reserved);
-    this.#preallocation = write().then(
+    this.#preallocation = this.#writeZeros(current.file, bytes, current.reserved).then(
       () => {
         current.reserved = Math.max(current.reserved, end);
         this.#preallocation = undefined;
@@ -239,6 +238,21 @@ export class Writer {
         this.#logger.warn('cannot preallocate space for the log', { file: current.file.path, error: String(error) });
       },
     );
+  }
+
+  /**
+   * Linux reports a failed write-back once for each descriptor. With durable writes the zeros therefore get one of their own: they must not
+   * take the error of records that are written at the same time.
+   */
+  async #writeZeros(file: File, bytes: number, position: number): Promise<void> {
+    const zeros = [ZEROS.subarray(0, bytes)];
+    if (file.hasDurableWrites !== true) return file.write(zeros, position);
+    const own = await this.#fileSystem.open(file.path, 'write', { prefersDurableWrites: true });
+    try {
+      await own.write(zeros, position);
+    } finally {
+      await own.close();
+    }
   }
 
   async #startSegment(position: number, head: readonly WalRecord[]): Promise<void> {

@@ -8,7 +8,7 @@ import { MemoryFileSystem, type PowerCutMode } from '@kontiki/std/testing';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Wal, WalError, type WalRecord } from '../src/index.js';
-import { collect, options } from './support.js';
+import { collect, options, withDurableWrites } from './support.js';
 
 const HEAD = 1;
 const BODY = 2;
@@ -70,8 +70,10 @@ class History {
   #after = 0;
   #crashed: MemoryFileSystem | undefined;
 
+  constructor(readonly hasDurableWrites: boolean) {}
+
   options() {
-    return options(this.disk, {
+    return options(this.hasDurableWrites ? withDurableWrites(this.disk) : this.disk, {
       segmentBytes: 1500,
       from: this.released,
       head: () => [{ type: HEAD, data: Buffer.from(`${this.appended.length}`) }],
@@ -190,8 +192,9 @@ class History {
   }
 }
 
-it('keeps acknowledged records through any sequence of crashes', () =>
+it.each([false, true])('keeps acknowledged records through any sequence of crashes (durable writes: %s)', (isDurable) =>
   fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 60, size: 'max' }), (steps) => new History().run(steps)),
+    fc.asyncProperty(fc.array(step, { maxLength: 60, size: 'max' }), (steps) => new History(isDurable).run(steps)),
     { numRuns: 400 },
-  ));
+  ),
+);

@@ -1,10 +1,21 @@
-import { mkdtempSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  constants,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  realpathSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import type { FileHandle } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { NodeFile, nodeFileSystem, syncDirectory } from './node-file-system.js';
+import { NodeFile, nodeFileSystem, nonBlockingFileSystem, syncDirectory } from './node-file-system.js';
 
 let directory: string;
 beforeEach(() => {
@@ -201,3 +212,30 @@ describe('a file', () => {
     );
   });
 });
+
+it.runIf(process.platform === 'linux').each([
+  ['non-blocking', 'write', true, true],
+  ['non-blocking', 'write', false, false],
+  ['non-blocking', 'read', true, false],
+  ['blocking', 'write', true, false],
+] as const)(
+  '%s, opened to %s, durable writes preferred: %s, has O_DSYNC: %s',
+  async (kind, mode, prefers, expected) => {
+    const path = join(realpathSync(directory), 'file');
+    writeFileSync(path, 'kept');
+    const fileSystem = kind === 'blocking' ? nodeFileSystem : nonBlockingFileSystem;
+    const file = await fileSystem.open(path, mode, { prefersDurableWrites: prefers });
+    const descriptor = readdirSync('/proc/self/fd').find((name) => {
+      try {
+        return readlinkSync(`/proc/self/fd/${name}`) === path;
+      } catch {
+        // It was closed meanwhile.
+        return false;
+      }
+    });
+    const flags = /^flags:\s+(\d+)/m.exec(readFileSync(`/proc/self/fdinfo/${descriptor}`, 'latin1'))![1]!;
+    const hasFlag = (Number.parseInt(flags, 8) & constants.O_DSYNC) !== 0;
+    expect([hasFlag, file.hasDurableWrites, await file.size()]).toEqual([expected, expected, 4]);
+    await file.close();
+  },
+);
