@@ -94,7 +94,7 @@ describe('ready bundles', () => {
     expect(() => lone.persisted({ ...persist! })).toThrow('out of order');
   });
 
-  it('write a commit index by itself only after a tick, and without a sync', () => {
+  it('write a commit index by itself only after a whole tick without entries, and without a sync', () => {
     const log = new MemoryLog();
     const lone = node({ log, voters: [1n] });
     lone.campaign();
@@ -105,6 +105,8 @@ describe('ready bundles', () => {
       }
       if (ready.committed.length > 0) lone.applied(ready.committed.at(-1)!.index);
     }
+    lone.tick();
+    expect(lone.ready()).toBeUndefined();
     lone.tick();
     const { persist } = lone.ready()!;
     expect(persist).toEqual({ hardState: { term: 1, vote: 1n, commit: 1 }, entries: [], mustSync: false });

@@ -25,8 +25,10 @@ export class LogRetention {
   readonly #log: MemoryLog;
   readonly #node: Pick<RawNode, 'isAlone' | 'status'>;
   readonly #limits: RetentionLimits;
-  /** Members that were sent a snapshot, and have not caught up since. */
+  /** Members that were sent a snapshot, and have not come within `catchUpEntries` and `catchUpBytes` since. */
   #receivers = new Set<NodeId>();
+  /** The index of the snapshot that is being captured. */
+  #capturing: LogIndex | undefined;
   /** The log is trimmed again at this index, or this size. */
   #dueIndex = 0;
   #dueBytes = 0;
@@ -50,21 +52,38 @@ export class LogRetention {
     this.#dueBytes = this.#log.bytes + this.#limits.catchUpBytes / 8;
   }
 
+  /** A snapshot up to `index` is being captured for members that need one. */
+  captureStarted(index: LogIndex): void {
+    this.#capturing = index;
+  }
+
+  /** The node has got that snapshot, or will get none. */
+  captureEnded(): void {
+    this.#capturing = undefined;
+    for (const { id, state } of this.#node.status().followers) if (state === 'snapshot') this.#receivers.add(id);
+  }
+
   #compact(index: LogIndex, minEntries: number, keepsLacking: boolean): void {
+    const log = this.#log;
     const { catchUpEntries, catchUpBytes, afterSnapshotBytes } = this.#limits;
+    const { applied, followers } = this.#node.status();
     const receivers = new Set<NodeId>();
     let keepEntries = minEntries;
-    let neededEntries = 0;
-    for (const { id, state, match, next } of this.#node.status().followers) {
-      const lacking = index - (state === 'replicate' ? match : next - 1);
-      const isCatchingUp = this.#receivers.has(id) && lacking > catchUpEntries && next >= this.#log.first;
-      if (state === 'snapshot' || isCatchingUp) {
+    let neededEntries = Math.max(0, index - (this.#capturing ?? index));
+    for (const { id, state, match, next } of followers) {
+      // It needs a snapshot in any case.
+      if (next < log.first) continue;
+      const last = state === 'replicate' ? match : next - 1;
+      const isCatchingUp =
+        this.#receivers.has(id) &&
+        (state !== 'replicate' || last + 1 < log.firstWithin(applied, catchUpEntries, catchUpBytes));
+      if (isCatchingUp) {
         receivers.add(id);
-        neededEntries = Math.max(neededEntries, lacking);
-      } else if (keepsLacking && next >= this.#log.first) keepEntries = Math.max(keepEntries, lacking);
+        neededEntries = Math.max(neededEntries, index - last);
+      } else if (keepsLacking) keepEntries = Math.max(keepEntries, index - last);
     }
     this.#receivers = receivers;
-    const first = this.#log.firstWithin(index, keepEntries, catchUpBytes);
-    this.#log.compact(Math.min(first, this.#log.firstWithin(index, neededEntries, afterSnapshotBytes)) - 1);
+    const first = log.firstWithin(index, keepEntries, catchUpBytes);
+    log.compact(Math.min(first, log.firstWithin(index, neededEntries, afterSnapshotBytes)) - 1);
   }
 }

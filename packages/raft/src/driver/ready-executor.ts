@@ -161,11 +161,17 @@ export class ReadyExecutor<Outcome> {
   #capture(): void {
     const { node, deliver } = this.#context;
     const meta = this.#appliedMeta();
+    const end = (report: () => void): void =>
+      deliver(() => {
+        report();
+        this.#retention.captureEnded();
+      });
+    this.#retention.captureStarted(meta.index);
     const captured = this.#options.snapshots.capture(meta).then(
-      (data) => deliver(() => node.provideSnapshot({ meta, data })),
+      (data) => end(() => node.provideSnapshot({ meta, data })),
       (error: unknown) => {
         this.#logger.warn('no snapshot could be captured for a member that needs one', { error: String(error) });
-        deliver(() => node.snapshotUnavailable());
+        end(() => node.snapshotUnavailable());
       },
     );
     this.#snapshotTasks.push(captured, () => {});

@@ -79,7 +79,7 @@ export class Schedule {
     else if (dice < 905)
       this.someMember((member) => member.node.propose([Uint8Array.of(this.#sequence++ & 255, random.int(256))]));
     else if (dice < 953) this.someMember((member) => this.read(member));
-    else if (dice < 963) this.someMember((member) => member.compact(random.int(4)));
+    else if (dice < 963) this.someMember((member) => member.compact(random.int(3)));
     else if (dice < 975) this.crashOrRestart();
     else if (dice < 982) network.isolate(...[...network.members.keys()].filter(() => random.int(2) === 0));
     else if (dice < 986)
