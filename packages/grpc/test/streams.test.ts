@@ -154,6 +154,30 @@ describe('write', () => {
     expect(chunks).toContain(large);
   });
 
+  it.each([
+    [16_379, [16_384]],
+    [16_380, [16_384, 1]],
+  ])('encodes a message of %i bytes directly into the output only if it fits one frame', (byteLength, frames) => {
+    const { peer, call } = opened();
+    peer.taken();
+    let isDirect = false;
+    const writeTo = (into: Uint8Array, at: number): void => {
+      isDirect = into === peer.connection.output.block;
+      into.fill(1, at, at + byteLength);
+    };
+    call.writeWith({ byteLength, writeTo });
+    const sent = peer.taken().filter(({ type }) => type === FrameType.Data);
+    expect([isDirect, sent.map(({ payload }) => payload.length)]).toEqual([frames.length === 1, frames]);
+  });
+
+  it('takes only their own size for short messages that wait', () => {
+    const { call } = opened();
+    call.write(Buffer.alloc(100_000));
+    const sizes: number[] = [];
+    call.writeWith({ byteLength: 100, writeTo: (into) => void sizes.push(into.buffer.byteLength) });
+    expect(sizes).toEqual([100]);
+  });
+
   it('keeps nothing of a message that encodes itself, and returns its block when all of it is sent', () => {
     const { peer, call } = opened();
     const source = Buffer.alloc(100_000, 'x');

@@ -140,6 +140,32 @@ describe('entries that are read often', () => {
     expect((await clock.until(store.encoded.rangeInSlices(few))).kvs.length).toBeLessThan(3);
   });
 
+  it('are not kept beyond `rangeCacheBytes`', async () => {
+    const clock = new ManualClock();
+    const store = await MvccStore.open({ backend: await openMemoryBackend({ clock }), clock, rangeCacheBytes: 0 });
+    for (let i = 0; i < KEYS; i++) store.put(name(i), new Uint8Array(10));
+    const read = () => clock.until(store.encoded.rangeInSlices(all()));
+    const [, second, third] = [await read(), await read(), await read()];
+    // A leaf may exceed the limit.
+    expect(third.kvs.filter((one) => second.kvs.includes(one)).length).toBeLessThanOrEqual(1);
+    expect(text(singleEntries(third))).toBe(text(store.encoded.range(all())));
+  });
+
+  it('count as held by a read that pauses, as single entries do', async () => {
+    const { store, clock } = await filled(100);
+    let now = 0;
+    clock.monotonic = () => (now += 10);
+    const totalBytes = store.encoded.range(all()).kvs.reduce((sum, { length }) => sum + length, 0);
+    for (let times = 0; times < 3; times++) {
+      let held = 0;
+      await store.encoded.rangeInSlices(all(), {}, undefined, async (_waiting, heldBytes) => {
+        held = heldBytes!;
+      });
+      expect(held).toBeGreaterThan(totalBytes / 2);
+      expect(held).toBeLessThan(totalBytes * 1.1);
+    }
+  });
+
   it('are not packed if they are large', async () => {
     const { store, clock } = await filled(8000);
     for (let times = 0; times < 3; times++) {

@@ -7,6 +7,8 @@ import type { WatchHistory } from './watch/watch-history.js';
 
 /** Size of one read, which takes an event-loop iteration. More than is written in one, so that watchers catch up under any load. */
 const CHUNK_BYTES = 512 * 1024;
+/** A chunk is passed on in parts that fit the batch of a watcher. What does not fit would have to be read again. */
+const PART_CHANGES = 500;
 
 /** The changes of a store, for watchers that catch up. */
 export class HistoryReader implements WatchHistory {
@@ -49,6 +51,12 @@ async function* readChanges(
   let read: StoredChange[] = [];
   /** Index of the first change of the last revision, which may continue in the next chunk. */
   let last = 0;
+  const takeComplete = (): StoredChange[] => {
+    const complete = read;
+    read = complete.splice(last);
+    last = 0;
+    return complete;
+  };
   for await (const versions of history.scan({ fromMain: fromRevision, chunkBytes: CHUNK_BYTES, passing: true })) {
     let isPastEnd = false;
     while (versions.next()) {
@@ -57,12 +65,10 @@ async function* readChanges(
       const change = toChange(versions);
       if (read.length > 0 && read[read.length - 1]!.revision.main !== change.revision.main) last = read.length;
       read.push(change);
+      if (last >= PART_CHANGES) yield takeComplete();
     }
     if (isPastEnd) break;
-    if (last === 0) continue;
-    yield read.slice(0, last);
-    read = read.slice(last);
-    last = 0;
+    if (last > 0) yield takeComplete();
   }
   if (read.length > 0) yield read;
 }

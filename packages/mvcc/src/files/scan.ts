@@ -151,7 +151,8 @@ export class HistoryScan implements AsyncIterableIterator<FileVersionCursor> {
     dropped.sort((a, b) => a - b);
     const bytes = this.#buffer(length);
     if (isWritten) {
-      await segment.file.read(bytes, position);
+      // A file that was cut short must not show what the buffer held before.
+      bytes.fill(0, await segment.file.read(bytes, position));
       if (this.#bounds.unchecked !== true) checkFrames(bytes, segment.file.path, position, this.#checksum);
     } else {
       for (let i = from - written, at = 0; at < length; at += unwritten[i++]!.length) bytes.set(unwritten[i]!, at);

@@ -147,11 +147,16 @@ export class CatchUp {
     }
   }
 
-  /** Scans history up to `last`, or until the round is over or the next changes are in memory. */
+  /**
+   * Scans history up to `last`, or until the round is over. It goes on when the next changes are in memory: ending it early waits for a
+   * read, and under constant writes they would be gone by then.
+   */
   async #scan(last: number): Promise<void> {
     const distributor = this.#distributor;
     const first = distributor.position;
     const generation = ++this.#scanGeneration;
+    // What was read already is distributed without an event-loop iteration in between. A new scan waits for the disk.
+    const maxDeliveries = distributor.deliveries + this.#options.turnMaxDeliveries;
     try {
       for await (const changes of this.#history.scan(first, last)) {
         if (this.#scanGeneration !== generation) return;
@@ -161,7 +166,7 @@ export class CatchUp {
         const newest = changes[changes.length - 1]!.revision.main;
         const isComplete = this.#distribute(changes, (change) => new SharedEvent(change), newest);
         // The scan stays open for consumers that take their events before the next chunk is read.
-        if (!isComplete || this.#recent.covers(distributor.position) || this.#isTurnOver()) return;
+        if (!isComplete || this.#isTurnOver() || distributor.deliveries >= maxDeliveries) return;
       }
     } catch (error) {
       if (this.#scanGeneration !== generation) return;

@@ -13,11 +13,12 @@ export class EventDistributor {
   waiting = 0;
   /** Changes distributed in this round, except those below the revision that the round is for. */
   changes = 0;
+  /** Events delivered so far, counted once per watcher. */
+  deliveries = 0;
   #countFrom = 0;
   /** Includes watchers that have left the round. One that has joined again is in it twice. */
   #participants: UnsyncedWatcher[] = [];
   readonly #maxDeliveries: number;
-  #deliveries = 0;
   /** The event that is being delivered. */
   #event!: SharedEvent;
   /** All watchers that want more events, and some that did. */
@@ -87,10 +88,10 @@ export class EventDistributor {
    */
   distribute<Change>(changes: readonly Change[], toEvent: (change: Change) => SharedEvent, last: number): boolean {
     let previous = 0;
-    this.#deliveries = 0;
+    const maxDeliveries = this.deliveries + this.#maxDeliveries;
     for (const change of changes) {
       const event = toEvent(change);
-      if (event.revision !== previous && this.waiting === 0 && this.#deliveries >= this.#maxDeliveries) {
+      if (event.revision !== previous && this.waiting === 0 && this.deliveries >= maxDeliveries) {
         this.#advance(event.revision);
         return false;
       }
@@ -120,7 +121,7 @@ export class EventDistributor {
       return;
     }
     watcher.push(event);
-    this.#deliveries++;
+    this.deliveries++;
     if (watcher.wantsMore) {
       watcher.wantsMore = false;
       this.waiting--;

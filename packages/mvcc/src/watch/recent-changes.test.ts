@@ -74,6 +74,20 @@ describe('RecentChanges', () => {
     expect([later[0] === shared, recent.share(second) === later[1]]).toEqual([true, true]);
   });
 
+  it('keeps an event only while it is buffered', () => {
+    const recent = new RecentChanges({ maxEvents: 9, maxBytes: 9999 });
+    recent.push(change(2, 0));
+    recent.trim();
+    const [event] = recent.from(2);
+    event!.references = 1;
+    recent.trim();
+    expect(recent.from(2)[0]).toBe(event);
+    event!.references = 0;
+    recent.trim();
+    expect(recent.from(2)[0]).not.toBe(event);
+    expect(recent.from(2)).toEqual([event]);
+  });
+
   it('keeps a transaction of any size until the next one', () => {
     const recent = new RecentChanges({ maxEvents: 1500, maxBytes: 1_000_000 });
     for (let revision = 2; revision < 1000; revision++) recent.push(change(revision, 0));

@@ -15,8 +15,8 @@ const MIN_SLOTS = 1024;
  * A ring buffer of the latest changes. Watchers that are only a little behind read them from here, and so do watchers that have scanned
  * history for the changes made meanwhile.
  *
- * A change that no watcher has yet to take has no object, only the location of its bytes in typed arrays: thousands of objects that live for some seconds
- * would cost more garbage collection than writing them does.
+ * A change that no watcher has yet to take has no object, only the location of its bytes in typed arrays: thousands of objects
+ * that live for some seconds would cost more garbage collection than writing them does.
  *
  * Invariant: contains all changes of the revisions from `#first` to `#last`. The `i`-th change since the start is in slot `i % slots`.
  */

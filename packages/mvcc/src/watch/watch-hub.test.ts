@@ -337,7 +337,12 @@ describe('scans', () => {
       history.proceed();
       await quiet();
     }
-    expect(near.take()).toBeDefined();
+    // Its scan stays open while it takes its events, for 5 chunks too.
+    for (let i = 0; i < 4; i++) {
+      expect([near.take() !== undefined, history.scans]).toEqual([true, 2]);
+      history.proceed();
+      await quiet();
+    }
     // Then the first one continues.
     expect([history.scans, history.openScans]).toEqual([3, 1]);
   });

@@ -220,6 +220,7 @@ class StoreScenario {
   /** Compares each version, and the whole content. */
   async #check(): Promise<void> {
     for (const [ordinal, text] of this.now.versions) {
+      expect(toLatin1(this.backend.history.readOnce!(ordinal))).toBe(text.slice(text.indexOf(' ') + 1));
       expect(toLatin1(this.backend.history.read(ordinal))).toBe(text.slice(text.indexOf(' ') + 1));
     }
     expect(show(await this.#read())).toBe(show(this.now));

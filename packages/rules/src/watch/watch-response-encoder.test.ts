@@ -76,3 +76,12 @@ it('fragments contain all events in order, respect the size limit, and are marke
       }
     }),
   ));
+
+it('a long batch is encoded once for all but its first watcher, also if other batches come in between', () => {
+  const batches = fc.sample(fc.array(event, { minLength: 4 }), 2);
+  const respond = () => batches.map((batch) => bytes.whole(watchIdField(1), 5, batch));
+  const fields = () => respond().map((response) => ('parts' in response ? response.parts.at(-1) : undefined));
+  expect(fields()).toEqual([undefined, undefined]);
+  const [second, third] = [fields(), fields()];
+  expect(second.map((one, i) => one !== undefined && one === third[i])).toEqual([true, true]);
+});

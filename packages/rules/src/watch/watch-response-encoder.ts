@@ -73,9 +73,8 @@ export class EventsResponse {
 
 export class WatchResponseEncoder {
   readonly #headers: HeaderField;
-  /** The latest batch that is worth sharing, and its fields once a second watcher has got it. */
-  #shared: readonly Event[] | undefined;
-  #sharedFields: Uint8Array | undefined;
+  /** Batches that are worth sharing, and their fields once a second watcher has got them. Weak, because a batch can be very large. */
+  readonly #shared = new WeakMap<readonly Event[], Uint8Array | undefined>();
 
   constructor(headers: HeaderField) {
     this.#headers = headers;
@@ -84,14 +83,14 @@ export class WatchResponseEncoder {
   /** One response with all the events. */
   whole(watchId: Uint8Array, revision: number, events: readonly Event[]): EventsResponse | EncodedParts {
     const header = this.#headers.encode(revision);
-    if (events === this.#shared) {
-      this.#sharedFields ??= new EventsResponse([], events).encode();
-      return new EncodedParts([header, watchId, this.#sharedFields]);
+    if (this.#shared.has(events)) {
+      const fields = this.#shared.get(events) ?? new EventsResponse([], events).encode();
+      this.#shared.set(events, fields);
+      return new EncodedParts([header, watchId, fields]);
     }
     const response = new EventsResponse([header, watchId], events);
     const isWorthSharing = events.length >= MIN_SHARED_EVENTS || response.byteLength >= MIN_SHARED_BYTES;
-    this.#shared = isWorthSharing ? events : undefined;
-    this.#sharedFields = undefined;
+    if (isWorthSharing) this.#shared.set(events, undefined);
     return response;
   }
 

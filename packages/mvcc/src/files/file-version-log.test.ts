@@ -1,0 +1,81 @@
+import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
+import { expect, it } from 'vitest';
+import { openMemoryBackend } from '../testing/memory-backend.js';
+
+/** A backend with versions of these sizes, each filled with its ordinal. */
+async function written(sizes: readonly number[], options: { cacheBytes?: number; segmentBytes?: number } = {}) {
+  const disk = new MemoryFileSystem();
+  const clock = new ManualClock();
+  const backend = await openMemoryBackend({ clock, cacheBytes: 0, ...options }, disk);
+  const { history } = backend;
+  const add = async (size: number): Promise<void> => {
+    const ordinal = history.next;
+    history.add(ordinal + 1, 0, false, size).fill(ordinal);
+    await backend.commit();
+  };
+  for (const size of sizes) await add(size);
+  const [path] = disk.paths().toSorted((a, b) => disk.contents(b).length - disk.contents(a).length);
+  return { disk, clock, backend, history, add, path: path! };
+}
+
+const corrupt = expect.objectContaining({ code: 'CORRUPT' });
+const summary = (bytes: Uint8Array): number[] => [bytes.length, ...new Set(bytes)];
+
+it('`readOnce` returns versions of any size that stay valid, and caches none', async () => {
+  const sizes = [10, 20_000, 10, 100_000, 5000, 5000, 5000, 5000, 70_000, 10];
+  const { backend, disk, clock } = await written(sizes);
+  await clock.until(backend.close());
+  const { history } = await openMemoryBackend({ clock }, disk);
+  const ordinals = sizes.map((_, i) => i + 1);
+  const read = ordinals.map((ordinal) => history.readOnce!(ordinal));
+  expect(read.map(summary)).toEqual(sizes.map((size, i) => [size, i + 1]));
+  expect(ordinals.filter((ordinal) => history.readCached!(ordinal) !== undefined)).toEqual([]);
+  expect(() => history.readOnce!(99)).toThrow(corrupt);
+});
+
+it.each<[string, (bytes: Uint8Array) => Uint8Array]>([
+  ['a changed byte', (bytes) => bytes.fill(0, 30_000, 30_001)],
+  ['a file that was cut short', (bytes) => bytes.subarray(0, 100)],
+])('`readOnce` reports %s', async (_what, damage) => {
+  const { disk, history, path } = await written([20_000, 20_000, 20_000, 20_000]);
+  history.readOnce!(1);
+  disk.alter(path, damage);
+  expect(() => history.readOnce!(2)).toThrow(corrupt);
+});
+
+it('a scan that reuses its memory reports a file that was cut short', async () => {
+  const { disk, history, path } = await written(new Array(8).fill(20_000));
+  const ordinals: number[] = [];
+  const scan = async (): Promise<void> => {
+    for await (const run of history.scan({ chunkBytes: 1, passing: true })) {
+      while (run.next()) ordinals.push(run.ordinal);
+      await new Promise(setImmediate);
+      if (ordinals.length === 2) disk.alter(path, (bytes) => bytes.subarray(0, 100));
+    }
+  };
+  await expect(scan()).rejects.toEqual(corrupt);
+  expect(ordinals).toEqual([1, 2, 3]);
+});
+
+it('finds versions among segments that have none', async () => {
+  const { backend, history, add } = await written([], { segmentBytes: 1000 });
+  const gaps = [0, 3, 0, 0, 1, 5, 0, 2];
+  for (const gap of gaps) {
+    await add(2000);
+    for (let i = 0; i < gap; i++) {
+      backend.put('t', Uint8Array.of(i), new Uint8Array(20_000));
+      await backend.commit();
+    }
+  }
+  expect(gaps.map((_, i) => summary(history.read(i + 1)))).toEqual(gaps.map((_, i) => [2000, i + 1]));
+});
+
+it('keeps few written versions in memory, and more after reads from the files', async () => {
+  const { history, add } = await written(new Array(60).fill(100_000), { cacheBytes: 16 << 20 });
+  const cached = (from: number): number =>
+    Array.from({ length: 60 }, (_, i) => history.readCached!(from + i)).filter((bytes) => bytes !== undefined).length;
+  expect(cached(1)).toBeLessThan(25);
+  for (let ordinal = 1; ordinal <= 30; ordinal++) history.read(ordinal);
+  for (let i = 0; i < 60; i++) await add(100_000);
+  expect(cached(61)).toBeGreaterThan(45);
+});
