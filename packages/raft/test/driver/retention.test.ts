@@ -96,7 +96,9 @@ describe('one snapshot is enough under continuing writes and saves', () => {
     ['more entries than `catchUpEntries`', { catchUpEntries: 2 }],
     ['more bytes than `catchUpBytes`', { catchUpBytes: 500, afterSnapshotBytes: 100_000 }],
   ])('if its receiver then lacks %s', async (_what, limits) => {
-    const scenario = new Scenario({ snapshotEveryEntries: 5, ...limits });
+    // A small window, so that the leader cannot send ahead what the receiver lacks.
+    const raft = { id: 1n, maxInflightMessages: 1, maxMessageBytes: 100 };
+    const scenario = new Scenario({ raft, snapshotEveryEntries: 5, ...limits });
     await scenario.miss(20);
     scenario.holds = isSnapshot;
     await scenario.tick();
