@@ -37,6 +37,7 @@ const bundle: Options = {
     bundled.esbuildOptions?.(options, context);
     // The text stays in memory. Names are kept for stack traces, and lines are short because Node prints that of an uncaught error.
     options.minifyWhitespace = true;
+    options.minifySyntax = true;
     options.lineLimit = 160;
     options.logOverride = { 'ignored-bare-import': 'silent' };
   },

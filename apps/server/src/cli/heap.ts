@@ -4,22 +4,31 @@
 import { PerformanceObserver } from 'node:perf_hooks';
 import { getHeapSpaceStatistics, setFlagsFromString } from 'node:v8';
 
-/** With this option of Node, the user has chosen the size of the young generation. */
-const OWN_SIZE = /--m(ax|in).semi.space.size/;
+/** The young generation stays so small unless it is collected more often than {@link BUSY_COLLECTIONS} times in {@link BUSY_MS}. */
+const CALM_YOUNG_BYTES = 8 * 2 ** 20;
+const BUSY_COLLECTIONS = 20;
+const BUSY_MS = 2000;
 
-/** @param youngGenerationBytes  V8 would let it grow to 128 MiB under any steady load, and reads its maximum only before a program runs */
-export function configureHeap(youngGenerationBytes: number): void {
-  // Young garbage is little work. With the help of other threads, the main thread has to wait for the last of them.
-  setFlagsFromString('--no-parallel-scavenge');
-  if (OWN_SIZE.test([...process.execArgv, process.env['NODE_OPTIONS']].join(' '))) return;
+/** Leaves alone what the user has chosen with options of Node. @param maxYoungBytes  the limit of the young generation */
+export function configureHeap(maxYoungBytes: number): void {
+  const given = [...process.execArgv, process.env['NODE_OPTIONS']].join(' ');
+  // V8 would collect a small heap every few seconds, and let a large one grow to four times its size.
+  if (!/--heap.growing/.test(given)) setFlagsFromString('--heap-growing-percent=100');
+  if (!/--m(ax|in).semi.space/.test(given)) limitYoungGeneration(maxYoungBytes);
+}
+
+/** V8 doubles it up to 128 MiB under any steady load, and reads `--max-semi-space-size` only before a program runs. */
+function limitYoungGeneration(maxBytes: number): void {
+  const collectedAtMs: number[] = [];
   let mayGrow = true;
-  const limit = (): void => {
+  const onCollection = (): void => {
+    const nowMs = performance.now();
+    const isBusy = collectedAtMs.push(nowMs) > BUSY_COLLECTIONS && nowMs - collectedAtMs.shift()! < BUSY_MS;
     const young = getHeapSpaceStatistics().find(({ space_name }) => space_name === 'new_space');
-    // It doubles, and shrinks again while the member is idle.
-    const hasRoom = 2 * (young?.space_size ?? 0) <= youngGenerationBytes;
+    const hasRoom = 2 * (young?.space_size ?? 0) <= (isBusy ? maxBytes : Math.min(maxBytes, CALM_YOUNG_BYTES));
     if (hasRoom !== mayGrow) setFlagsFromString(`--semi-space-growth-factor=${hasRoom ? 2 : 1}`);
     mayGrow = hasRoom;
   };
-  limit();
-  new PerformanceObserver(limit).observe({ type: 'gc' });
+  onCollection();
+  new PerformanceObserver(onCollection).observe({ type: 'gc' });
 }

@@ -1,3 +1,4 @@
+import { performance } from 'node:perf_hooks';
 import type { Clock, Timer } from '../clock.js';
 
 /** The maximum delay of Node's timers; a longer one would fire immediately. */
