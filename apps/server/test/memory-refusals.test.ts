@@ -87,6 +87,16 @@ it('serves small reads, renewals, and what frees memory', async () => {
   await ok(client.kv.compact({ revision: header!.revision, physical: true }));
 });
 
+it('lets Kubernetes begin a compaction', async () => {
+  await use(0.95);
+  const announce = (value: string): ReturnType<typeof client.kv.txn> =>
+    client.kv.txn({
+      success: [{ request: { $case: 'requestPut', value: { key: bytes('compact_rev_key'), value: bytes(value) } } }],
+    });
+  await ok(announce('12345'));
+  expect(await announce('1'.repeat(100))).toMatchObject(REFUSED);
+});
+
 it('refuses watchers beyond a thousand', async () => {
   await use(0.95);
   const responses: rpc.WatchResponse[] = [];

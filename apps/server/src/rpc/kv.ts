@@ -11,7 +11,7 @@ import {
   toProtoTxnResponse,
   toRangeOptions,
 } from '@kontiki/rules';
-import { type Clock, EMPTY, type Histogram } from '@kontiki/std';
+import { type Clock, EMPTY, type Histogram, toLatin1 } from '@kontiki/std';
 import { costOfPut, costOfTxn } from '../apply/quota.js';
 import type { ResponseFields, Waiter } from '../apply/waiter.js';
 import type { Reader } from '../consensus/read-barrier.js';
@@ -26,6 +26,8 @@ import { ResponseWithHeader } from './response-with-header.js';
 import { type Handlers, type Service, service, type UnaryCall } from './service.js';
 import { writeFastPaths } from './write-fast-paths.js';
 
+const MAX_REVISION_DIGITS = 19;
+
 export interface KvOptions {
   /** Limit for the compares, and for the operations of each branch. */
   readonly maxTxnOps: number;
@@ -34,6 +36,8 @@ export interface KvOptions {
   readonly scheduler: RangeScheduler;
   /** The limit of a range. Default: none. */
   readonly maxRangeBytes?: number;
+  /** Responses that clients have not read. */
+  readonly queuedBytes?: () => number;
   /** Duration of range reads, without the read barrier and without those of transactions. */
   rangeSeconds(success: boolean): Histogram;
 }
@@ -44,7 +48,11 @@ export function kvService(
 ): Service {
   const headers = new HeaderField(member.consensus);
   const { clock, scheduler, rangeSeconds: seconds, maxRangeBytes: maxBytes = Number.POSITIVE_INFINITY } = options;
-  const rangeMemory = new RangeMemory({ maxBytes, hasRoom: () => member.memory?.admits('range') !== false });
+  const rangeMemory = new RangeMemory({
+    maxBytes,
+    queuedBytes: options.queuedBytes,
+    hasRoom: () => member.memory?.admits('range') !== false,
+  });
   const ranges: RangeDependencies = { member, headers, scheduler, rangeMemory, clock, seconds };
   const { put, txn } = writeFastPaths(member, (call) => new Operation(headers, call));
   const handlers: Handlers<rpc.KVDefinition> = {
@@ -75,7 +83,7 @@ export function kvService(
     },
 
     txn(request, call) {
-      checkQuota(member, costOfTxn(request));
+      checkQuota(member, costOfTxn(request), !precedesCompaction(request));
       checkTxn(request, options.maxTxnOps);
       if (isReadOnly(request)) return readTxn(ranges, request, call);
       member.consensus.submit('txn', call.message, new Operation(headers, call), call.by);
@@ -231,6 +239,13 @@ async function readTxn(
   // The read may have waited for the disk.
   call.reauthorize();
   return { ...response, header: header(member.consensus, response.header?.revision) };
+}
+
+/** An API server of Kubernetes compacts only after it has written the revision to this key. Compacting frees memory. */
+function precedesCompaction({ success, failure }: rpc.TxnRequest): boolean {
+  const puts = [...success, ...failure].filter((op) => op.request?.$case !== 'requestRange');
+  const put = puts.length === 1 && puts[0]!.request?.$case === 'requestPut' ? puts[0]!.request.value : undefined;
+  return put !== undefined && put.value.length <= MAX_REVISION_DIGITS && toLatin1(put.key) === 'compact_rev_key';
 }
 
 /** As in etcd, a nested transaction is proposed even if it only reads. */

@@ -27,6 +27,12 @@ describe('RangeMemory', () => {
     await expect(read(create(true), [50, 101])).rejects.toThrow(TOO_LARGE);
   });
 
+  it('refuses a large response that does not fit beside the unread ones', () => {
+    const memory = new RangeMemory({ maxBytes: 100 * MIB, queuedBytes: () => 99.5 * MIB, hasRoom: () => true });
+    expect(() => memory.checkResponse(MIB)).not.toThrow();
+    expect(() => memory.checkResponse(2 * MIB)).toThrow(AT_BUDGET);
+  });
+
   it('serves only small reads without room', async () => {
     expect(await read(create(false), [4, 6, 8])).toBe('read');
     await expect(read(create(false), [4, 9])).rejects.toThrow(AT_BUDGET);

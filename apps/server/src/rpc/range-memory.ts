@@ -7,9 +7,13 @@ import type { Pause } from './range-scheduler.js';
 /** So much all ranges together may hold in any case: who has to free memory must be able to read. */
 const FREE_BYTES = 8 * 2 ** 20;
 
+/** A response up to this size is sent even if others fill the memory for responses. */
+const SMALL_BYTES = 2 ** 20;
+
 export interface RangeMemoryOptions {
-  /** The limit of one response. */
+  /** The limit of one response, and of all that clients have not read. */
   readonly maxBytes: number;
+  readonly queuedBytes?: (() => number) | undefined;
   /** Whether the member has memory for large ranges now. */
   hasRoom(): boolean;
 }
@@ -49,7 +53,9 @@ export class RangeMemory {
 
   /** For a complete response: the last time slice of its read was not counted. @throws RpcError ResourceExhausted */
   checkResponse(bytes: number): void {
-    if (bytes > this.#options.maxBytes) throw tooLarge(this.#options.maxBytes);
+    const { maxBytes, queuedBytes } = this.#options;
+    if (bytes > maxBytes) throw tooLarge(maxBytes);
+    if (bytes > SMALL_BYTES && bytes + (queuedBytes?.() ?? 0) > maxBytes) throw lackOfMemory();
   }
 
   #refusal(ownBytes: number, allBytes: number): RpcError | undefined {

@@ -43,6 +43,8 @@ export interface RpcServer {
   readonly methods: ReadonlyMap<string, Method>;
   /** Number of unary calls that wait for their response. */
   readonly openCalls: number;
+  /** Responses that clients have not read. */
+  readonly queuedBytes: number;
   /** Whether received data waits, because more arrives than can be processed. */
   readonly isBusy: boolean;
   /** Whether a flood is slowed down in favour of quiet clients. */
@@ -83,7 +85,8 @@ export function createRpcServer(options: RpcServerOptions): RpcServer {
     limits: {
       maxReceiveBytes: options.maxReceiveBytes,
       maxReceivedBytesOfAll: Math.max(shares.requests, 4 * options.maxReceiveBytes),
-      maxQueuedBytesOfAll: Math.max(shares.responses, 4 * options.maxReceiveBytes),
+      // More than ranges may fill, so that they are refused before a connection is closed.
+      maxQueuedBytesOfAll: shares.responses + 4 * options.maxReceiveBytes,
       maxPooledBytes: shares.freeBuffers,
       maxUnaryCallsOfAll: MAX_OPEN_CALLS,
       maxConcurrentStreams: Math.min(options.maxConcurrentStreams, MAX_STREAMS),
@@ -99,6 +102,9 @@ export function createRpcServer(options: RpcServerOptions): RpcServer {
     methods,
     get openCalls() {
       return server.openUnaryCalls;
+    },
+    get queuedBytes() {
+      return server.queuedBytes;
     },
     get isPacing() {
       return server.isPacing;

@@ -40,6 +40,8 @@ export interface ServiceDependencies {
   methods(): Methods;
   /** Number of unary calls that wait for their response. */
   openCalls(): number;
+  /** Responses that clients have not read. */
+  queuedBytes(): number;
   readonly metrics: Pick<ServerMetrics, 'service' | 'watch' | 'lease'>;
 }
 
@@ -63,6 +65,7 @@ export function createServices(
       maxTxnOps: options.limits.maxTxnOps,
       clock,
       scheduler,
+      queuedBytes: dependencies.queuedBytes,
       maxRangeBytes: sharesOf(options.limits.memoryBudgetBytes).responses,
       rangeSeconds: metrics.service.rangeSeconds,
     }),

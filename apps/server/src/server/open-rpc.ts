@@ -66,6 +66,7 @@ export function openRpc(
     logger: logger.named('rpc'),
     methods: () => server.methods,
     openCalls: () => server.openCalls,
+    queuedBytes: () => server.queuedBytes,
   });
   for (const { definition } of services) metrics.grpc.register(definition);
   const callMetrics = rpcMetrics(metrics);

@@ -117,6 +117,11 @@ export class GrpcServer {
     return this.#shared.unaryCalls.used;
   }
 
+  /** Output of all connections that waits for their clients: see `maxQueuedBytesOfAll`. */
+  get queuedBytes(): number {
+    return this.#shared.queued.used;
+  }
+
   /** Whether received data waits, because more arrives than can be processed. */
   get isBusy(): boolean {
     return this.#host.turns.isBusy;
