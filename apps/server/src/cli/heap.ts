@@ -9,11 +9,17 @@ const CALM_YOUNG_BYTES = 8 * 2 ** 20;
 const BUSY_COLLECTIONS = 20;
 const BUSY_MS = 2000;
 
+/** Earlier versions of V8 lack the flag, and later ones may: an unknown flag is reported on the standard error. */
+const HAS_BUFFERS_IN_LIMIT = /^1[34]\./.test(process.versions.v8);
+
 /** Leaves alone what the user has chosen with options of Node. @param maxYoungBytes  the limit of the young generation */
 export function configureHeap(maxYoungBytes: number): void {
   const given = [...process.execArgv, process.env['NODE_OPTIONS']].join(' ');
   // V8 would collect a small heap every few seconds, and let a large one grow to four times its size.
   if (!/--heap.growing/.test(given)) setFlagsFromString('--heap-growing-percent=100');
+  // Otherwise it marks the whole heap after a fixed amount of new buffers, so that writes get slower with the number of keys.
+  if (HAS_BUFFERS_IN_LIMIT && !/external.memory/.test(given))
+    setFlagsFromString('--external-memory-accounted-in-global-limit');
   if (!/--m(ax|in).semi.space/.test(given)) limitYoungGeneration(maxYoungBytes);
 }
 

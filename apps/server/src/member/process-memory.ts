@@ -1,14 +1,15 @@
 import { totalmem } from 'node:os';
 import type { ProcessMemory } from '../memory/memory-guard.js';
 
-/** V8 begins a collection, in small steps, when buffers have grown by so much. */
-const PRESSURE_BYTES = 64 * 2 ** 20;
+/** V8 begins a collection, in small steps, when buffers have grown by so much, or by as much as is in use. */
+const MIN_PRESSURE_BYTES = 64 * 2 ** 20;
+const MAX_PRESSURE_BYTES = 2 ** 30;
 
 /** Of the buffers that exist for this purpose alone. They are never written, so that they take no memory. */
 let pressureBytes = 0;
 /** Not a `WeakRef`: reading one during a collection keeps its buffer alive, and then nothing causes the next collection. */
-const pressure = new FinalizationRegistry<undefined>(() => {
-  pressureBytes -= PRESSURE_BYTES;
+const pressure = new FinalizationRegistry<number>((bytes) => {
+  pressureBytes -= bytes;
 });
 
 /** The limit of the container, or else the memory of the machine. */
@@ -24,7 +25,8 @@ export const processMemory: ProcessMemory = {
     return heapTotal + arrayBuffers - pressureBytes;
   },
   encourageCollection() {
-    pressure.register(new ArrayBuffer(PRESSURE_BYTES), undefined);
-    pressureBytes += PRESSURE_BYTES;
+    const bytes = Math.min(Math.max(MIN_PRESSURE_BYTES, this.allocatedBytes()), MAX_PRESSURE_BYTES);
+    pressure.register(new ArrayBuffer(bytes), bytes);
+    pressureBytes += bytes;
   },
 };

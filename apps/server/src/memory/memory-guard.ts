@@ -19,6 +19,8 @@ const LEVELS: Readonly<Record<Work, number>> = { range: 0.8, growth: 0.9 };
 const COLLECT_LEVEL = 0.7;
 /** What Node takes beside the heap and buffers. */
 const NODE_BYTES = 80 * 2 ** 20;
+/** What the allocator needs for each allocated byte, with the gaps between blocks. */
+const FRAGMENTATION = 1.4;
 /** The use is measured again after this time, or ten times as late while it is far below all levels. */
 const MEASURE_MS = 5;
 /** Garbage is not collected more often for lack of memory: a collection takes about a millisecond per MiB of objects. */
@@ -65,7 +67,7 @@ export class MemoryGuard {
     const resident = memory.residentBytes();
     const isNear = resident >= COLLECT_LEVEL * budgetBytes;
     // The allocator keeps freed memory, and uses it again before the process grows.
-    this.#usedBytes = isNear ? Math.min(resident, NODE_BYTES + memory.allocatedBytes()) : resident;
+    this.#usedBytes = isNear ? Math.min(resident, NODE_BYTES + FRAGMENTATION * memory.allocatedBytes()) : resident;
     this.#measureAtMs = nowMs + (resident < budgetBytes / 4 ? 10 : 1) * MEASURE_MS;
     if (this.#usedBytes < COLLECT_LEVEL * budgetBytes || nowMs < this.#collectAtMs) return;
     // A member that refuses work makes too little garbage to cause one.
