@@ -108,6 +108,31 @@ function write(backend: Backend, records: readonly { table: string; key: Uint8Ar
 const meta = (index: number): SnapshotMeta => ({ index, term: 3, confState: { voters: [1n, 2n], learners: [3n] } });
 
 describe('a snapshot', () => {
+  it('is synced while it arrives, so that the disk never gets much of it at once', async () => {
+    let [unsynced, mostUnsynced] = [0, 0];
+    const open: FileSystem['open'] = async (path, mode) => {
+      const file = await nodeFileSystem.open(path, mode);
+      const [write, datasync] = [file.write.bind(file), file.datasync.bind(file)];
+      file.write = (chunks, position) => {
+        for (const { length } of chunks) unsynced += length;
+        mostUnsynced = Math.max(mostUnsynced, unsynced);
+        return write(chunks, position);
+      };
+      file.datasync = () => {
+        unsynced = 0;
+        return datasync();
+      };
+      return file;
+    };
+    const [from, to] = [await Host.start(), await Host.start({ ...nodeFileSystem, open })];
+    write(from.slot, new Array(100).fill({ table: 'key', key: Uint8Array.of(1), value: new Uint8Array(100_000) }));
+    const sent = await from.snapshots.open(await from.snapshots.capture(meta(40)));
+    await to.snapshots.receive(messageOf(meta(40)), sent.chunks, sent.sha256);
+    await Promise.all([from.slot.close(), to.slot.close()]);
+    expect(mostUnsynced).toBeGreaterThan(0);
+    expect(mostUnsynced).toBeLessThan(4 * 2 ** 20);
+  });
+
   it('brings another member the state of the moment it was captured, whatever is written afterwards', async () => {
     await fc.assert(
       fc.asyncProperty(

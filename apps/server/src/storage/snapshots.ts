@@ -39,6 +39,8 @@ export interface MemberSnapshotsOptions {
 }
 
 const SUFFIX = '.snap.db';
+/** A received file is synced after so many bytes. Otherwise the system writes gigabytes at once, and every log on that disk waits. */
+const SYNC_BYTES = 2 * 2 ** 20;
 const NOTHING = new Uint8Array(0);
 
 /** Bytes of a received file after which its size is known. */
@@ -174,12 +176,16 @@ export class MemberSnapshots implements SnapshotStore {
   ): Promise<number> {
     const hash = this.#options.sha256();
     let sizeBytes = 0;
+    let syncedBytes = 0;
     for await (const chunk of body) {
       hash.update(chunk);
       await file.write([chunk], sizeBytes);
       const isFront = sizeBytes < FRONT_BYTES;
       sizeBytes += chunk.length;
       if (isFront && sizeBytes >= FRONT_BYTES) await this.#checkSpace(await sizeFromFront(file));
+      if (sizeBytes - syncedBytes < SYNC_BYTES) continue;
+      await file.datasync();
+      syncedBytes = sizeBytes;
     }
     const expected = sha256();
     if (expected !== undefined && !equals(hash.digest(), expected)) {
