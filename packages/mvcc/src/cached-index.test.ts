@@ -223,3 +223,23 @@ it.each<[string, (disk: MemoryFileSystem, opened: Opened) => void]>([
   expect(again.store.range(all())).toEqual(store.range(all()));
   await close(again);
 });
+
+it.each([
+  [2 ** 20, 0],
+  [2 ** 36, 1],
+])('of a store of %d bytes, a hundredth changes: its index is saved %d times', async (bytes, expected) => {
+  const disk = new MemoryFileSystem();
+  let opened = await open(disk);
+  for (let i = 0; i < 10_000; i++) opened.store.put(`key/${i}`, value);
+  await close(opened);
+  const backend = await openMemoryBackend({ clock }, disk);
+  backend.sizeInUseBytes = () => bytes;
+  const store = await MvccStore.open({ backend, clock, attached: () => [], indexSaveVersions: 10 });
+  opened = { ...opened, store, backend };
+  let saves = 0;
+  disk.before = ({ kind, path }) => void (kind === 'rename' && path === '/db/index.tmp' && saves++);
+  for (let i = 0; i < 100; i++) store.put(`key/${i}`, value);
+  await clock.until(new Promise<void>((resolve) => clock.after(5000, resolve)));
+  expect(saves).toBe(expected);
+  await close(opened);
+});

@@ -17,6 +17,8 @@ const MAX_REST_MS = 5_000;
 const CHANGED_SHARE = 1 / 8;
 /** Or this share, once there are few writes. A start reads a changed version five times as long as a saved one. */
 const CALM_CHANGED_SHARE = 1 / 64;
+/** With large values, at the latest when about so much is written: a start reads all of it. */
+const MAX_UNSAVED_BYTES = 512 * 2 ** 20;
 /** Few writes are at most so many versions in that time. */
 const CALM_VERSIONS = 1_000;
 const CALM_MS = 1_000;
@@ -118,9 +120,10 @@ export class IndexSaver {
   /** @param from  the last save, successful or not, began with this ordinal */
   #schedule(from: number): void {
     if (!this.#isEnabled) return;
-    const { index, minVersions } = this.#options;
+    const { index, backend, minVersions } = this.#options;
+    const maxShare = MAX_UNSAVED_BYTES / Math.max(1, backend.sizeInUseBytes());
     const after = (share: number): number =>
-      from + Math.max(minVersions, Math.ceil((index.size + index.stale) * share));
+      from + Math.max(minVersions, Math.ceil((index.size + index.stale) * Math.min(share, maxShare)));
     this.#startAt = after(CHANGED_SHARE);
     this.#calmStartAt = after(CALM_CHANGED_SHARE);
     this.onWrite();
