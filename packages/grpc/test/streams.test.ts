@@ -222,3 +222,34 @@ describe('end', () => {
     expect(lines(frames).slice(-2)).toEqual(['Headers 1 end', 'RstStream 1 0']);
   });
 });
+
+it('a client whose responses wait may send less ahead, until they have flowed for a second', async () => {
+  const WINDOW_BYTES = 1024 * 1024;
+  const { peer, call } = opened({ connectionWindowBytes: WINDOW_BYTES });
+  call.onMessage(
+    () => {},
+    () => {},
+  );
+  let window = WINDOW_BYTES;
+  /** Sends two windows of data. @returns the most that it was allowed to send ahead during the second one */
+  const upload = (): number => {
+    const payload = message(new Uint8Array(16_000));
+    let largest = 0;
+    for (let sent = 0; sent < 2 * WINDOW_BYTES; sent += payload.length) {
+      window -= payload.length;
+      expect(window).toBeGreaterThanOrEqual(0);
+      for (const { type, id, payload: increment } of peer.send(data(1, payload, 0))) {
+        if (type === FrameType.WindowUpdate && id === 0) window += increment.readUInt32BE();
+      }
+      if (sent > WINDOW_BYTES) largest = Math.max(largest, window);
+    }
+    return largest;
+  };
+  expect(upload()).toBe(WINDOW_BYTES);
+  call.write(new Uint8Array(100_000));
+  expect(upload()).toBe(128 * 1024);
+  peer.send(windowUpdate(0, 100_000), windowUpdate(1, 100_000));
+  expect(upload()).toBe(128 * 1024);
+  peer.wait(1000);
+  expect(upload()).toBe(WINDOW_BYTES);
+});
