@@ -213,6 +213,23 @@ describe('durable writes', () => {
     expect(log).toEqual([]);
   });
 
+  it('of zeros leave alone another file that has got the name of the segment', async () => {
+    const wal = await Wal.create(
+      options(
+        withDurableWrites(disk, () => {}),
+        { segmentBytes: 4096 },
+      ),
+    );
+    await disk.rename(FIRST, `${DIRECTORY}/moved`);
+    const other = await disk.open(FIRST, 'create');
+    await other.write([new Uint8Array(1000).fill(7)], 0);
+    await wal.append([record(2, 'a')], sync);
+    await wal.close();
+    const content = new Uint8Array(await other.size());
+    await other.read(content, 0);
+    expect(content).toEqual(new Uint8Array(1000).fill(7));
+  });
+
   it('of zeros have a descriptor of their own, which cannot take the error of records', async () => {
     const [ofZeros, ofRecords] = [new Set<File>(), new Set<File>()];
     const fileSystem = withDurableWrites(disk, (kind, file, bytes) => {

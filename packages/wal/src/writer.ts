@@ -249,6 +249,8 @@ export class Writer {
     if (file.hasDurableWrites !== true) return file.write(zeros, position);
     const own = await this.#fileSystem.open(file.path, 'write', { prefersDurableWrites: true });
     try {
+      // The directory may have been moved, and another log put in its place.
+      if ((await own.size()) !== position) throw new Error('the name belongs to another file now');
       await own.write(zeros, position);
     } finally {
       await own.close();
