@@ -23,6 +23,8 @@ const NOT_SEEN = [
   'etcd_server_proposals_pending',
   // Needs hundreds of busy clients.
   'kontiki_server_flood_paced',
+  // Needs a member at its budget: see test/memory-refusals.test.ts.
+  'kontiki_server_memory_refusals_total',
   // Needs three members: see test/property/rebuild.
   'kontiki_server_rebuilds',
   // Needs a disk that fails: see test/trouble.
@@ -58,6 +60,7 @@ const SOMETIMES_SEEN = 'etcd_server_heartbeat_send_failures_total';
 
 it('feeds every metric that is not marked idle, and none that is', async () => {
   const server = await InProcess.start([
+    '--memory-budget=1TiB',
     '--snapshot-count=20',
     '--snapshot-catchup-entries=5',
     '--warning-apply-duration=1ns',
