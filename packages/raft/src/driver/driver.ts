@@ -332,19 +332,22 @@ export class RaftDriver<Outcome> {
 
   #execute(ready: Ready): void {
     const { reads, softState } = ready;
-    if (softState !== undefined) this.#onState(softState);
+    const leaderChanged = softState && this.#onState(softState);
     if (this.#stopped) return;
     for (const read of reads) this.#reads.confirmed(read);
     if (reads.length > 0 && this.#reads.hasQueued) this.#schedule();
     this.#executor.execute(ready);
+    // Only now: the last commit of a leader that removes itself may arrive together with the next election.
+    if (leaderChanged !== undefined) this.#proposalQueue.failSent(leaderChanged);
   }
 
-  #onState(state: NonNullable<Ready['softState']>): void {
+  /** @returns the error for the proposals that the previous leader has accepted, if there was one */
+  #onState(state: NonNullable<Ready['softState']>): RaftError | undefined {
     const { leader, term } = state;
+    let error: RaftError | undefined;
     if (leader !== this.#leader || term !== this.#term) {
       if (this.#leader !== NO_NODE) {
-        const error = new RaftError('LEADER_CHANGED', `member ${this.#leader} is no longer the leader`);
-        this.#proposalQueue.failSent(error);
+        error = new RaftError('LEADER_CHANGED', `member ${this.#leader} is no longer the leader`);
         this.#reads.failRounds(error);
       }
       this.#leader = leader;
@@ -352,6 +355,7 @@ export class RaftDriver<Outcome> {
       if (leader !== NO_NODE && (this.#proposalQueue.hasUnsent || this.#reads.hasQueued)) this.#schedule();
     }
     this.#options.onState?.(state);
+    return error;
   }
 
   #fail(error: unknown): void {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ChangeStep, MembershipChange } from '../../src/index.js';
 import { bootstrap } from '../../src/index.js';
-import { DriverCluster, Host, stateOf, TICK_MS } from './driver-cluster.js';
+import { DriverCluster, drain, Host, stateOf, TICK_MS } from './driver-cluster.js';
 
 const single = (id: bigint, action: ChangeStep['action'], node: bigint): MembershipChange => ({
   kind: 'change',
@@ -63,6 +63,29 @@ describe('membership changes', () => {
     await ticks(cluster, 1n, 1);
     expect(await outcome).toBe(2);
     expect(cluster.host(1n).driver.status().confState.voters).toEqual([1n, 2n]);
+  });
+
+  it('the removal of the leader succeeds for a follower that gets its commit together with the next election', async () => {
+    const cluster = new DriverCluster(3);
+    await cluster.elect(1n);
+    const outcome = change(cluster, 3n, 'remove', 1n);
+    for (let round = 0; round < 10; round++) {
+      for (const host of [1n, 2n, 3n].map((id) => cluster.host(id))) {
+        while (host.turns.length + host.writes.length > 0) {
+          host.turn();
+          host.write();
+          await drain();
+        }
+      }
+      const isElecting = cluster.host(2n).driver.status().term > 1;
+      const isLate = !isElecting && cluster.host(3n).driver.status().durable === 2;
+      for (const message of cluster.net.splice(0)) {
+        if (isLate && message.to === 3n) cluster.net.push(message);
+        else cluster.host(message.to).driver.receive(message);
+      }
+    }
+    expect(cluster.host(2n).driver.status().role).toBe('leader');
+    expect(await outcome).toBe(2);
   });
 
   it('a removed member is told that its removal is committed before the others apply it', async () => {
