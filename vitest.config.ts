@@ -19,10 +19,13 @@ const setupFiles = ['@kontiki-tools/build/seed'];
 /** The default of one second is too short for a busy machine. */
 const expect = { poll: { timeout: 20_000 } };
 /**
- * Test files share the modules of their worker thread. Loading them anew for each file took half of the CPU time. So a
- * test must restore what it changes outside of itself.
+ * Test files share the modules of their worker. Loading them anew for each file took half of the CPU time. So a test must
+ * restore what it changes outside of itself.
+ *
+ * Workers are processes. A child that one thread starts holds the sockets of all threads until it has loaded its program,
+ * so that a port which another test has closed would still be in use.
  */
-const sharedModules = { pool: 'threads', isolate: false } as const;
+const sharedModules = { pool: 'forks', isolate: false } as const;
 
 /**
  * The only reasons for a second attempt. An end-to-end test names one as a tag: `it('…', { tags: ['name'] }, …)`. The
