@@ -51,6 +51,7 @@ export class RaftDriver<Outcome> {
   readonly #promises: ProposalPromises<Outcome>;
   readonly #executor: ReadyExecutor<Outcome>;
   readonly #reads: ReadIndexBatcher;
+  readonly #electionTicks: number;
   readonly #waitTicks: number;
   readonly #readRetryTicks: number;
   readonly #timer: Timer;
@@ -109,6 +110,7 @@ export class RaftDriver<Outcome> {
       fail: (error) => this.#fail(error),
     });
     this.#reads = new ReadIndexBatcher(id, random, options.maxWaitingReads ?? 65_536);
+    this.#electionTicks = electionTicks;
     this.#waitTicks = options.waitTicks ?? 7 * electionTicks;
     this.#readRetryTicks = options.readRetryTicks ?? Math.max(1, Math.floor(electionTicks / 2));
     this.#timer = options.clock.every(options.tickMs ?? 100, () => this.#onTick());
@@ -155,6 +157,7 @@ export class RaftDriver<Outcome> {
 
   /**
    * Proposes a membership change. Resolves with the outcome that the state machine's `applyChange` returns for `id`.
+   * When the leader changes, it waits for one more election timeout, in which the next leader may commit it.
    *
    * @throws as {@link propose}, and RaftError CHANGE_PENDING, INVALID_CHANGE (only if this member leads; elsewhere a
    *   rejected change times out)
@@ -273,6 +276,7 @@ export class RaftDriver<Outcome> {
     this.#deliver(() => this.#node.tick());
     const expireBefore = this.#tick - this.#waitTicks;
     this.#proposalQueue.expire(expireBefore);
+    this.#proposalQueue.failInDoubt(this.#tick - this.#electionTicks);
     this.#reads.tick(this.#tick - this.#readRetryTicks, expireBefore);
   }
 
@@ -337,8 +341,8 @@ export class RaftDriver<Outcome> {
     for (const read of reads) this.#reads.confirmed(read);
     if (reads.length > 0 && this.#reads.hasQueued) this.#schedule();
     this.#executor.execute(ready);
-    // Only now: the last commit of a leader that removes itself may arrive together with the next election.
-    if (leaderChanged !== undefined) this.#proposalQueue.failSent(leaderChanged);
+    // Only now: the last commit of a leader may arrive together with the next election.
+    if (leaderChanged !== undefined) this.#proposalQueue.failSent(leaderChanged, this.#tick);
   }
 
   /** @returns the error for the proposals that the previous leader has accepted, if there was one */

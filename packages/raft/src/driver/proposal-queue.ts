@@ -58,6 +58,8 @@ export class ProposalQueue {
   #added: ProposalRange[] = [];
   #unsent: ProposalRange[] = [];
   #sent: ProposalRange[] = [];
+  /** Membership changes that a previous leader has accepted. */
+  #inDoubt: { readonly range: ProposalRange; readonly error: RaftError; readonly sinceTick: number }[] = [];
   #count = 0;
   #bytes = 0;
 
@@ -115,11 +117,25 @@ export class ProposalQueue {
     }
   }
 
-  /** The leader that accepted them has changed: whether they will be applied is unknown. */
-  failSent(error: RaftError): void {
+  /**
+   * The leader that accepted them has changed: whether they will be applied is unknown. Membership changes wait for
+   * {@link failInDoubt}: the removal of a leader causes an election, which may arrive before its commit.
+   */
+  failSent(error: RaftError, tick: number): void {
     const sent = this.#sent;
     this.#sent = [];
-    for (const range of sent) range.fail(error);
+    for (const range of sent) {
+      if (range.change === undefined) range.fail(error);
+      else this.#inDoubt.push({ range, error, sinceTick: tick });
+    }
+  }
+
+  /** Fails the membership changes that have lost their leader before `tick`, and were not applied since. */
+  failInDoubt(tick: number): void {
+    while (this.#inDoubt.length > 0 && this.#inDoubt[0]!.sinceTick < tick) {
+      const { range, error } = this.#inDoubt.shift()!;
+      range.fail(error);
+    }
   }
 
   /** Fails the proposals that were added before `tick`. */
@@ -136,12 +152,13 @@ export class ProposalQueue {
   }
 
   failAll(error: RaftError): void {
-    this.failSent(error);
-    const unsent = [...this.#unsent, ...this.#added];
+    const all = [...this.#inDoubt.map(({ range }) => range), ...this.#sent, ...this.#unsent, ...this.#added];
+    this.#inDoubt = [];
+    this.#sent = [];
     this.#unsent = [];
     this.#added = [];
     this.#count = this.#bytes = 0;
-    for (const range of unsent) range.fail(error);
+    for (const range of all) range.fail(error);
   }
 
   /** @returns why not all of the range was accepted; `undefined` if it was, or if it has failed */
@@ -157,7 +174,7 @@ export class ProposalQueue {
     }
     const { accepted, refused } = result;
     if (accepted === 0) return refused;
-    const sent = new ProposalRange(batch, {}, queuedTick);
+    const sent = new ProposalRange(batch, { change }, queuedTick);
     sent.from = from;
     sent.to = from + accepted;
     this.#sent.push(sent);

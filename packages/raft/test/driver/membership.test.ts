@@ -65,7 +65,7 @@ describe('membership changes', () => {
     expect(cluster.host(1n).driver.status().confState.voters).toEqual([1n, 2n]);
   });
 
-  it('the removal of the leader succeeds for a follower that gets its commit together with the next election', async () => {
+  it.each(['late', 'lost'])('the removal of the leader succeeds for a follower whose commit is %s', async (fate) => {
     const cluster = new DriverCluster(3);
     await cluster.elect(1n);
     const outcome = change(cluster, 3n, 'remove', 1n);
@@ -80,12 +80,28 @@ describe('membership changes', () => {
       const isElecting = cluster.host(2n).driver.status().term > 1;
       const isLate = !isElecting && cluster.host(3n).driver.status().durable === 2;
       for (const message of cluster.net.splice(0)) {
-        if (isLate && message.to === 3n) cluster.net.push(message);
+        if (fate === 'lost' && message.from === 1n && message.to === 3n && (isLate || isElecting)) continue;
+        if (fate === 'late' && isLate && message.to === 3n) cluster.net.push(message);
         else cluster.host(message.to).driver.receive(message);
       }
     }
     expect(cluster.host(2n).driver.status().role).toBe('leader');
     expect(await outcome).toBe(2);
+  });
+
+  it('a change that is lost with its leader fails an election timeout later, or when the member stops', async () => {
+    const cluster = new DriverCluster(4);
+    await cluster.elect(1n);
+    const outcomes = [3n, 4n].map((id) => change(cluster, id, 'addLearner', 9n));
+    for (const id of [3n, 4n]) cluster.host(id).turn();
+    cluster.net = [];
+    cluster.host(1n).driver.transferLeadership(2n);
+    await cluster.settle();
+    await ticks(cluster, 3n, 10);
+    expect(await Promise.all(outcomes.map(stateOf))).toEqual(['pending', 'pending']);
+    await ticks(cluster, 3n, 1);
+    await cluster.host(4n).driver.stop();
+    expect(await Promise.all(outcomes.map(stateOf))).toEqual(['LEADER_CHANGED', 'STOPPED']);
   });
 
   it('a removed member is told that its removal is committed before the others apply it', async () => {
