@@ -81,6 +81,8 @@ export async function openLocalMember(options: ServerOptions, dependencies: Memb
     guardData(context, member, checks);
     const watching = dependencies.diskWatchdog?.start(dependencies.clock, trouble);
     context.onStop(async () => watching?.cancel());
+    const measuring = dependencies.memory?.start();
+    context.onStop(async () => measuring?.cancel());
     return { ...member, driver, proposer, leadership, checks, failed: failure.promise, stop };
   } catch (error) {
     await stop();

@@ -24,13 +24,16 @@ function setUp() {
     logger: { ...noopLogger, warn: () => void seen.warnings++ },
     onRefused: () => void seen.refusals++,
   });
+  const use = (resident: number, allocated = resident): Promise<void> => {
+    bytes = { resident: resident * MIB, allocated: allocated * MIB };
+    return clock.advance(100);
+  };
   /** What is admitted a moment after the process has reached so many MiB. */
   const admittedAt = async (resident: number, allocated = resident): Promise<string[]> => {
-    bytes = { resident: resident * MIB, allocated: allocated * MIB };
-    await clock.advance(100);
+    await use(resident, allocated);
     return (['range', 'growth'] as const).filter((work) => guard.admits(work));
   };
-  return { guard, clock, seen, admittedAt };
+  return { guard, clock, seen, use, admittedAt };
 }
 
 describe('MemoryGuard', () => {
@@ -55,10 +58,9 @@ describe('MemoryGuard', () => {
     expect(await setUp().admittedAt(990, 890)).toEqual([]);
   });
 
-  it('measures once for many requests, and not while there are none', async () => {
-    const { guard, clock, seen } = setUp();
+  it('measures once for many requests', async () => {
+    const { guard, seen } = setUp();
     for (let i = 0; i < 1000; i++) guard.admits('growth');
-    await clock.advance(60_000);
     expect(seen.measurements).toBe(1);
   });
 
@@ -66,11 +68,32 @@ describe('MemoryGuard', () => {
     const { admittedAt, clock, seen } = setUp();
     await admittedAt(500);
     expect(seen.collections).toBe(0);
-    for (let i = 0; i < 3; i++) await admittedAt(750);
+    for (const resident of [720, 740, 760]) await admittedAt(resident);
     expect(seen).toMatchObject({ collections: 1, refusals: 0 });
     await clock.advance(10_000);
-    await admittedAt(750);
+    await admittedAt(780);
     expect(seen.collections).toBe(2);
+  });
+
+  it('asks for collections without any request, but only while memory grows', async () => {
+    const { guard, clock, seen, use } = setUp();
+    const timer = guard.start();
+    const collectionsAt = async (resident: number): Promise<number> => {
+      await use(resident);
+      await clock.advance(60_000);
+      return seen.collections;
+    };
+    const counts = [];
+    for (const resident of [500, 850, 855, 750, 770]) counts.push(await collectionsAt(resident));
+    expect(counts).toEqual([0, 1, 1, 1, 2]);
+    timer.cancel();
+    expect(await collectionsAt(990)).toBe(2);
+  });
+
+  it('goes on asking for collections while it refuses', async () => {
+    const { admittedAt, clock, seen } = setUp();
+    for (let i = 0; i < 3; i++) await clock.advance(10_000).then(() => admittedAt(950));
+    expect(seen.collections).toBe(3);
   });
 
   it('warns once for many refusals, and again if they last', async () => {

@@ -1,4 +1,4 @@
-import type { Clock, Logger } from '@kontiki/std';
+import type { Clock, Logger, Timer } from '@kontiki/std';
 
 /** The port for the memory of the process. */
 export interface ProcessMemory {
@@ -17,28 +17,35 @@ export type Work = 'range' | 'growth';
 const LEVELS: Readonly<Record<Work, number>> = { range: 0.8, growth: 0.9 };
 /** From this share on, garbage may not wait for its usual collection. */
 const COLLECT_LEVEL = 0.7;
+/** Unless less than this share was allocated since the last one. */
+const COLLECT_GROWTH = 0.01;
 /** What Node takes beside the heap and buffers. */
 const NODE_BYTES = 80 * 2 ** 20;
 /** What the allocator needs for each allocated byte, with the gaps between blocks. */
 const FRAGMENTATION = 1.4;
 /** The use is measured again after this time, or ten times as late while it is far below all levels. */
 const MEASURE_MS = 5;
-/** Garbage is not collected more often for lack of memory: a collection takes about a millisecond per MiB of objects. */
-const COLLECT_MS_PER_BYTE = 1 / 2 ** 20;
+/** It is also measured so often when nothing asks. */
+const WATCH_MS = 100;
+/** The pause between two requests for a collection. V8 begins one at every second or third. */
+const COLLECT_MS_PER_BYTE = 0.5 / 2 ** 20;
 const LOG_MS = 10_000;
 
 export interface MemoryGuardOptions {
   readonly budgetBytes: number;
   readonly memory: ProcessMemory;
-  readonly clock: Pick<Clock, 'monotonic'>;
+  readonly clock: Pick<Clock, 'monotonic' | 'every'>;
   readonly logger: Logger;
   onRefused(): void;
 }
 
-/** Decides whether a member takes on work that needs memory. It measures when it is asked, and so costs an idle member nothing. */
+/** Decides whether a member takes on work that needs memory, and has garbage collected near the budget. */
 export class MemoryGuard {
   readonly #options: MemoryGuardOptions;
   #usedBytes = 0;
+  /** The least that was allocated, and whether work was refused, since the last request for a collection. */
+  #lowestBytes = 0;
+  #hasRefused = false;
   #measureAtMs = Number.NEGATIVE_INFINITY;
   #collectAtMs = Number.NEGATIVE_INFINITY;
   #logAtMs = Number.NEGATIVE_INFINITY;
@@ -47,11 +54,18 @@ export class MemoryGuard {
     this.#options = options;
   }
 
+  /** Work that is never refused makes garbage too, such as gets and the entries that a follower applies. */
+  start(): Timer {
+    const { clock } = this.#options;
+    return clock.every(WATCH_MS, () => this.#measure(clock.monotonic()));
+  }
+
   admits(work: Work): boolean {
     const { budgetBytes, clock, logger, onRefused } = this.#options;
     const nowMs = clock.monotonic();
-    if (nowMs >= this.#measureAtMs) this.#measure(nowMs);
+    this.#measure(nowMs);
     if (this.#usedBytes < LEVELS[work] * budgetBytes) return true;
+    this.#hasRefused = true;
     onRefused();
     if (nowMs < this.#logAtMs) return false;
     this.#logAtMs = nowMs + LOG_MS;
@@ -63,15 +77,22 @@ export class MemoryGuard {
   }
 
   #measure(nowMs: number): void {
+    if (nowMs < this.#measureAtMs) return;
     const { budgetBytes, memory } = this.#options;
     const resident = memory.residentBytes();
-    const isNear = resident >= COLLECT_LEVEL * budgetBytes;
-    // The allocator keeps freed memory, and uses it again before the process grows.
-    this.#usedBytes = isNear ? Math.min(resident, NODE_BYTES + FRAGMENTATION * memory.allocatedBytes()) : resident;
+    this.#usedBytes = resident;
     this.#measureAtMs = nowMs + (resident < budgetBytes / 4 ? 10 : 1) * MEASURE_MS;
+    if (resident < COLLECT_LEVEL * budgetBytes) return;
+    const allocated = memory.allocatedBytes();
+    // The allocator keeps freed memory, and uses it again before the process grows.
+    this.#usedBytes = Math.min(resident, NODE_BYTES + FRAGMENTATION * allocated);
+    this.#lowestBytes = Math.min(this.#lowestBytes, allocated);
     if (this.#usedBytes < COLLECT_LEVEL * budgetBytes || nowMs < this.#collectAtMs) return;
-    // A member that refuses work makes too little garbage to cause one.
+    // Without new garbage a collection helps only if work is refused: what was in use then may have been released.
+    if (!this.#hasRefused && allocated < this.#lowestBytes + COLLECT_GROWTH * budgetBytes) return;
     memory.encourageCollection();
     this.#collectAtMs = nowMs + COLLECT_MS_PER_BYTE * budgetBytes;
+    this.#lowestBytes = allocated;
+    this.#hasRefused = false;
   }
 }

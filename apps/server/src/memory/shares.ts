@@ -27,8 +27,8 @@ export interface MemoryShares {
  * page cache does as well.
  */
 export function sharesOf(budgetBytes: number = Number.POSITIVE_INFINITY): MemoryShares {
-  const share = (divisor: number, minMebibytes: number, maxMebibytes: number): number =>
-    Math.floor(Math.max(minMebibytes * MIB, Math.min((budgetBytes - 128 * MIB) / divisor, maxMebibytes * MIB)));
+  const share = (divisor: number, minMebibytes: number, maxMebibytes: number, baseBytes = 128 * MIB): number =>
+    Math.floor(Math.max(minMebibytes * MIB, Math.min((budgetBytes - baseBytes) / divisor, maxMebibytes * MIB)));
   return {
     valueCache: share(16, 4, 64),
     rangeCache: share(32, 2, 32),
@@ -36,7 +36,8 @@ export function sharesOf(budgetBytes: number = Number.POSITIVE_INFINITY): Memory
     logTail: share(32, 4, 64),
     logAfterSnapshot: share(8, 4, 1024),
     requests: share(4, 32, 512),
-    responses: share(2, 32, 1024),
+    // Clients can keep it full, and writes must go on beside it.
+    responses: share(2, 32, 1024, 192 * MIB),
     freeBuffers: share(64, 2, 16),
     youngGeneration: share(32, 4, 32),
   };
