@@ -1,4 +1,3 @@
-import { request as requestPlain } from 'node:http';
 import { request as requestSecure } from 'node:https';
 import type { ConnectionOptions } from 'node:tls';
 import { type HttpHandler, type HttpResponse, onlyGet, type Routes, textResponse } from '@kontiki/daemon/http';
@@ -7,6 +6,8 @@ import { type ProxiedEndpoint, splitAddress } from './endpoints.js';
 import type { RangeCache } from './range-cache.js';
 import type { Upstream } from './upstream.js';
 import type { Watches } from './watch/watches.js';
+
+const { request: requestPlain } = process.getBuiltinModule('node:http');
 
 export interface ProxyRoutesOptions {
   readonly upstream: Upstream;

@@ -1,7 +1,9 @@
-import { Agent, type AgentOptions, type ClientRequest, type RequestOptions, request } from 'node:http';
+import type { Agent, AgentOptions, ClientRequest, RequestOptions } from 'node:http';
 import { connect, isIP, type NetConnectOpts, type OnReadOpts, type Socket } from 'node:net';
 import type { ConnectionOptions, TLSSocket } from 'node:tls';
 import { type EndpointUrl, isSecure, parseUrls } from '@kontiki/daemon/flags';
+
+const { Agent: HttpAgent, request } = process.getBuiltinModule('node:http');
 
 /** Target of a request. */
 export interface DialOptions extends RequestOptions {
@@ -35,7 +37,7 @@ export interface SecureDialer {
 const READ_BUFFER_BYTES = 64 * 1024;
 
 /** Connection pool for HTTP/1.1 with and without TLS. */
-class PeerAgent extends Agent {
+class PeerAgent extends HttpAgent {
   readonly #tls: SecureDialer | undefined;
 
   constructor(options: AgentOptions, tls: SecureDialer | undefined) {

@@ -1,6 +1,7 @@
 import { renameSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:http';
 import type { BackupHealth } from './write/run.js';
+
+const { createServer } = process.getBuiltinModule('node:http');
 
 /** In the text format of Prometheus. What is not known is 0, so that an alert on its age fires. */
 export function formatMetrics({ newest, fullTimeMs, failures }: BackupHealth): string {

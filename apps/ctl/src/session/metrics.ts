@@ -1,6 +1,7 @@
-import { request as requestPlain } from 'node:http';
 import { request as requestTls } from 'node:https';
 import type { Settings } from './settings.js';
+
+const { request: requestPlain } = process.getBuiltinModule('node:http');
 
 /** The metrics of a server by their names; those with labels added up, and each as `name{labels}` too. */
 export type Metrics = ReadonlyMap<string, number>;

@@ -1,4 +1,4 @@
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
@@ -17,6 +17,8 @@ import {
 } from './response.js';
 import { acceptsWebSocket, findRoute, type Route } from './router.js';
 import { WebSocketGateway } from './websocket-gateway.js';
+
+const { createServer } = process.getBuiltinModule('node:http');
 
 export interface HttpOptions {
   readonly routes: Routes;
