@@ -10,7 +10,7 @@
  */
 import type { File } from '@kontiki/std';
 import type { SaveIndexOptions } from '../backend/backend.js';
-import { BACKGROUND_SYNC_BYTES } from './create-segment.js';
+import { BackgroundWriter } from './background-writer.js';
 import { createFrame, FRAME_HEADER_BYTES, frameAt, INDEX_END, INDEX_PART } from './frame.js';
 import { extendIndexChecksum } from './index-checksum.js';
 import { type BackendLocation, pathIn } from './location.js';
@@ -60,25 +60,18 @@ export async function writeIndexCache(
   await removeIndexCache(location, UNFINISHED_INDEX_CACHE_FILE);
   const path = pathIn(location, UNFINISHED_INDEX_CACHE_FILE);
   const file = await fileSystem.open(path, 'create');
+  const writer = new BackgroundWriter(file, !urgent);
   let version: IndexCacheVersion;
   try {
     try {
-      let at = 0;
-      let synced = 0;
       let sum = 0;
-      const write = async (frame: Uint8Array, isLast: boolean): Promise<void> => {
-        await file.write([frame], at);
-        at += frame.length;
-        if (urgent || (!isLast && at - synced < BACKGROUND_SYNC_BYTES)) return;
-        await file.datasync();
-        synced = at;
-      };
       for await (const part of parts) {
         signal?.throwIfAborted();
         const frame = createFrame(INDEX_PART, part, checksum);
         sum = extendIndexChecksum(sum, frame, checksum);
-        await write(frame, false);
+        await writer.add(frame);
       }
+      await writer.flush();
       version = owner.version();
       const end = new Uint8Array(3 * UINT64_BYTES);
       putUint64(end, 0, version.epoch);
@@ -86,9 +79,10 @@ export async function writeIndexCache(
       putUint64(end, 2 * UINT64_BYTES, version.from);
       const frame = createFrame(INDEX_END, end, checksum);
       await owner.record(extendIndexChecksum(sum, frame, checksum));
-      await write(frame, true);
+      await writer.add(frame);
+      await writer.flush();
     } finally {
-      await file.close();
+      await writer.close();
     }
     await fileSystem.rename(path, pathIn(location, INDEX_CACHE_FILE));
   } catch (error) {

@@ -1,0 +1,36 @@
+import { MemoryFileSystem } from '@kontiki/std/testing';
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { BackgroundWriter } from './background-writer.js';
+
+const MIB = 2 ** 20;
+
+async function setUp() {
+  const fileSystem = new MemoryFileSystem();
+  const writer = new BackgroundWriter(await fileSystem.open('/file', 'create'), true);
+  return { fileSystem, writer };
+}
+
+it('writes all bytes in order', () =>
+  fc.assert(
+    fc.asyncProperty(fc.array(fc.tuple(fc.nat(12), fc.boolean()), { maxLength: 8 }), async (steps) => {
+      const { fileSystem, writer } = await setUp();
+      const parts = steps.map(([size], i) => Buffer.alloc(size * 100_000, i + 1));
+      for (const [i, [, flushes]] of steps.entries()) {
+        await writer.add(parts[i]!);
+        if (flushes) await writer.flush();
+      }
+      await writer.flush();
+      expect(Buffer.compare(fileSystem.contents('/file'), Buffer.concat(parts))).toBe(0);
+    }),
+    { numRuns: 30 },
+  ));
+
+it('does not wait for the latest batch, and reports its failure at the next one', async () => {
+  const { fileSystem, writer } = await setUp();
+  fileSystem.capacityBytes = MIB / 2;
+  await writer.add(new Uint8Array(MIB));
+  await expect(writer.add(new Uint8Array(MIB))).rejects.toThrow(/space/i);
+  await expect(writer.flush()).rejects.toThrow(/space/i);
+  await writer.close();
+});

@@ -1,0 +1,55 @@
+import type { File } from '@kontiki/std';
+import { BACKGROUND_SYNC_BYTES } from './create-segment.js';
+
+/**
+ * Fills a new file in batches, each while the caller produces the next one. Each wait for the file takes an event-loop iteration,
+ * which is long in a busy process: waiting for every write would make the file grow by only a few megabytes a second.
+ */
+export class BackgroundWriter {
+  readonly #file: File;
+  readonly #syncs: boolean;
+  #batch: Uint8Array[] = [];
+  /** The place of the batch in the file. */
+  #start = 0;
+  #end = 0;
+  #writing: Promise<void> = Promise.resolve();
+
+  /** @param syncs  whether each batch is made durable */
+  constructor(file: File, syncs: boolean) {
+    this.#file = file;
+    this.#syncs = syncs;
+  }
+
+  /** The bytes must not change afterwards. Rejects if an earlier batch has failed. */
+  async add(bytes: Uint8Array): Promise<void> {
+    this.#batch.push(bytes);
+    this.#end += bytes.length;
+    if (this.#end - this.#start >= BACKGROUND_SYNC_BYTES) await this.#startBatch();
+  }
+
+  /** Resolves when everything is in the file. */
+  async flush(): Promise<void> {
+    if (this.#batch.length > 0) await this.#startBatch();
+    await this.#writing;
+  }
+
+  /** Closes the file, without what was not flushed. */
+  async close(): Promise<void> {
+    await this.#writing.catch(() => {});
+    await this.#file.close();
+  }
+
+  async #startBatch(): Promise<void> {
+    await this.#writing;
+    this.#writing = this.#write(this.#batch, this.#start);
+    // The next call throws the error.
+    this.#writing.catch(() => {});
+    this.#batch = [];
+    this.#start = this.#end;
+  }
+
+  async #write(batch: readonly Uint8Array[], position: number): Promise<void> {
+    await this.#file.write(batch, position);
+    if (this.#syncs) await this.#file.datasync();
+  }
+}
