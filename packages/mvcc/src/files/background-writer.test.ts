@@ -30,7 +30,7 @@ it('does not wait for the latest batch, and reports its failure at the next one'
   const { fileSystem, writer } = await setUp();
   fileSystem.capacityBytes = MIB / 2;
   await writer.add(new Uint8Array(MIB));
-  await expect(writer.add(new Uint8Array(MIB))).rejects.toThrow(/space/i);
-  await expect(writer.flush()).rejects.toThrow(/space/i);
+  await expect(writer.add(new Uint8Array(MIB))).rejects.toThrow(/ENOSPC/);
+  await expect(writer.flush()).rejects.toThrow(/ENOSPC/);
   await writer.close();
 });
