@@ -3,38 +3,55 @@
  */
 import { PerformanceObserver } from 'node:perf_hooks';
 import { getHeapSpaceStatistics, setFlagsFromString } from 'node:v8';
+import { sharesOf } from '../memory/shares.js';
 
 /** The young generation stays so small unless it is collected more often than {@link BUSY_COLLECTIONS} times in {@link BUSY_MS}. */
 const CALM_YOUNG_BYTES = 8 * 2 ** 20;
 const BUSY_COLLECTIONS = 20;
 const BUSY_MS = 2000;
 
+/** By how much the heap may grow between two full collections: less when the process has reached this share of its budget. */
+const GROWING_PERCENT = { usual: 100, nearBudget: 25 };
+const NEAR_BUDGET = 0.6;
+
 /** Earlier versions of V8 lack the flag, and later ones may: an unknown flag is reported on the standard error. */
 const HAS_BUFFERS_IN_LIMIT = /^1[34]\./.test(process.versions.v8);
 
-/** Leaves alone what the user has chosen with options of Node. @param maxYoungBytes  the limit of the young generation */
-export function configureHeap(maxYoungBytes: number): void {
+/** Leaves alone what the user has chosen with options of Node. */
+export function configureHeap(budgetBytes: number): void {
   const given = [...process.execArgv, process.env['NODE_OPTIONS']].join(' ');
-  // V8 would collect a small heap every few seconds, and let a large one grow to four times its size.
-  if (!/--heap.growing/.test(given)) setFlagsFromString('--heap-growing-percent=100');
+  if (!/--heap.growing/.test(given)) limitGrowth(budgetBytes);
   // Otherwise it marks the whole heap after a fixed amount of new buffers, so that writes get slower with the number of keys.
   if (HAS_BUFFERS_IN_LIMIT && !/external.memory/.test(given))
     setFlagsFromString('--external-memory-accounted-in-global-limit');
-  if (!/--m(ax|in).semi.space/.test(given)) limitYoungGeneration(maxYoungBytes);
+  if (!/--m(ax|in).semi.space/.test(given)) limitYoungGeneration(sharesOf(budgetBytes).youngGeneration);
+}
+
+/** V8 would collect a small heap every few seconds, and let a large one grow to four times its size. */
+function limitGrowth(budgetBytes: number): void {
+  let percent: number | undefined;
+  nowAndAfterCollections(() => {
+    const wanted = GROWING_PERCENT[process.memoryUsage.rss() < NEAR_BUDGET * budgetBytes ? 'usual' : 'nearBudget'];
+    if (wanted !== percent) setFlagsFromString(`--heap-growing-percent=${wanted}`);
+    percent = wanted;
+  });
 }
 
 /** V8 doubles it up to 128 MiB under any steady load, and reads `--max-semi-space-size` only before a program runs. */
 function limitYoungGeneration(maxBytes: number): void {
   const collectedAtMs: number[] = [];
   let mayGrow = true;
-  const onCollection = (): void => {
+  nowAndAfterCollections(() => {
     const nowMs = performance.now();
     const isBusy = collectedAtMs.push(nowMs) > BUSY_COLLECTIONS && nowMs - collectedAtMs.shift()! < BUSY_MS;
     const young = getHeapSpaceStatistics().find(({ space_name }) => space_name === 'new_space');
     const hasRoom = 2 * (young?.space_size ?? 0) <= (isBusy ? maxBytes : Math.min(maxBytes, CALM_YOUNG_BYTES));
     if (hasRoom !== mayGrow) setFlagsFromString(`--semi-space-growth-factor=${hasRoom ? 2 : 1}`);
     mayGrow = hasRoom;
-  };
-  onCollection();
-  new PerformanceObserver(onCollection).observe({ type: 'gc' });
+  });
+}
+
+function nowAndAfterCollections(action: () => void): void {
+  action();
+  new PerformanceObserver(action).observe({ type: 'gc' });
 }

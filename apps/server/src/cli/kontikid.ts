@@ -10,7 +10,6 @@ import { auditCommand } from '../audit/command.js';
 import { MAX_CONFIG_BYTES } from '../config/file.js';
 import { parseCommandLine } from '../config/parse.js';
 import { availableMemoryBytes } from '../member/process-memory.js';
-import { sharesOf } from '../memory/shares.js';
 import { kontikictlCommand } from '../observability/kontikictl-command.js';
 import { Server } from '../server/server.js';
 import { closeDebugger } from './close-debugger.js';
@@ -33,7 +32,7 @@ export async function kontikid(signals: ProcessSignals): Promise<void> {
   }
   if (process.argv[2] === 'gateway' || process.argv[2] === 'grpc-proxy') {
     const { proxyCommand } = await import('@kontiki/proxy');
-    configureHeap(sharesOf(availableMemoryBytes()).youngGeneration);
+    configureHeap(availableMemoryBytes());
     return proxyCommand(process.argv.slice(2), signals);
   }
   const parsed = parseCommandLine(process.argv.slice(2), process.env, (path) =>
@@ -68,7 +67,7 @@ export async function kontikid(signals: ProcessSignals): Promise<void> {
 
   const { memoryBudgetBytes = availableMemoryBytes() } = parsed.options.limits;
   const options = { ...parsed.options, limits: { ...parsed.options.limits, memoryBudgetBytes } };
-  configureHeap(sharesOf(memoryBudgetBytes).youngGeneration);
+  configureHeap(memoryBudgetBytes);
 
   const stopping = new AbortController();
   let server: Server | undefined;
