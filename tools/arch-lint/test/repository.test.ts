@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { format } from '../src/finding.js';
 import { type Repository, readRepository } from '../src/repository.js';
+import { costlyImports } from '../src/rules/costly-imports.js';
 import { cycles, folderCycles } from '../src/rules/cycles.js';
 import { dependencies } from '../src/rules/dependencies.js';
 import { documentedTests } from '../src/rules/documented-tests.js';
@@ -28,6 +29,7 @@ describe('the repository', () => {
     'packages are imported by their entry points only': entryPoints,
     'no relative import leaves its package': relativeImports,
     'only drivers and adapters perform I/O': ioBoundaries,
+    'programs do not load fetch': costlyImports,
     'no file contains a local path': machinePaths,
     'tests that are linked in documents exist': documentedTests,
     'there are no expectations in promise executors': expectations,

@@ -1,15 +1,18 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { describe, expect, it } from 'vitest';
+import { sharesOf } from '../memory/shares.js';
 
 const MIB = 2 ** 20;
-const LIMIT_BYTES = 8 * MIB;
+const BUDGET_BYTES = 384 * MIB;
+const LIMIT_BYTES = sharesOf(BUDGET_BYTES).youngGeneration;
+const IMPORT = `import { configureHeap } from ${JSON.stringify(new URL('heap.ts', import.meta.url).href)};`;
 
 /** A steady load whose objects live for a while, which makes V8 enlarge the young generation. Prints its largest size. */
 const LOAD = `
   import { getHeapSpaceStatistics } from 'node:v8';
-  import { configureHeap } from ${JSON.stringify(new URL('heap.ts', import.meta.url).href)};
-  configureHeap(${LIMIT_BYTES});
+  ${IMPORT}
+  configureHeap(${BUDGET_BYTES});
   const alive = new Array(20_000);
   let largest = 0;
   for (let at = 0; at < 3_000_000; ) {
@@ -20,14 +23,39 @@ const LOAD = `
   console.log(largest);
 `;
 
-async function largestYoungGeneration(flags: readonly string[], NODE_OPTIONS = ''): Promise<number> {
+/** Replaces long-lived objects. Prints the number of full collections. */
+const churn = (budgetBytes: number): string => `
+  import { constants, PerformanceObserver } from 'node:perf_hooks';
+  ${IMPORT}
+  configureHeap(${budgetBytes});
+  let collections = 0;
+  new PerformanceObserver((list) => {
+    collections += list.getEntries().filter(({ detail }) => detail.kind === constants.NODE_PERFORMANCE_GC_MAJOR).length;
+  }).observe({ type: 'gc' });
+  const alive = new Array(80_000);
+  for (let at = 0; at < 10 * alive.length; ) {
+    for (let i = 0; i < 1000; i++) alive[at++ % alive.length] = new Array(100).fill(at);
+    await new Promise(setImmediate);
+  }
+  console.log(collections);
+`;
+
+const largestYoungGeneration = (flags: readonly string[], NODE_OPTIONS = ''): Promise<number> =>
+  numberPrintedBy(LOAD, flags, NODE_OPTIONS);
+
+async function numberPrintedBy(program: string, flags: readonly string[], NODE_OPTIONS = ''): Promise<number> {
   const { stdout } = await promisify(execFile)(
     process.execPath,
-    [...flags, '--import=tsx', '--input-type=module', `--eval=${LOAD}`],
+    [...flags, '--import=tsx', '--input-type=module', `--eval=${program}`],
     { env: { ...process.env, NODE_OPTIONS } },
   );
   return Number(stdout);
 }
+
+it('the heap is collected more often near the budget', async () => {
+  const collections = (budgetBytes: number) => numberPrintedBy(churn(budgetBytes), ['--max-semi-space-size=2']);
+  expect(await collections(200 * MIB)).toBeGreaterThan(1.3 * (await collections(100_000 * MIB)));
+});
 
 describe('the young generation', () => {
   it('grows up to its limit', async () => {
