@@ -1,11 +1,13 @@
 import { findEtcd, findKontiki } from '@kontiki-tools/harness';
-import { expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { runDifftest } from '../../src/difftest/difftest.js';
+import type { Put, Txn } from '../../src/difftest/operation.js';
+import { Pair } from '../../src/difftest/pair.js';
+import { replayHistory } from '../../src/difftest/replay-history.js';
 
-it('Kontiki answers random histories as etcd does', async (context) => {
-  const etcd = findEtcd();
+beforeEach((context) => {
   const missing =
-    etcd === undefined
+    findEtcd() === undefined
       ? 'there is no etcd to compare with (tools/setup/install-etcd.sh brings one)'
       : findKontiki() === undefined
         ? 'the server is not built (npm run build)'
@@ -13,8 +15,38 @@ it('Kontiki answers random histories as etcd does', async (context) => {
   if (missing !== undefined) {
     console.log(`SKIPPED: ${missing}`);
     context.skip(missing);
-    return;
   }
+});
+
+// Random histories seldom come to this, so they would not show that a new etcd crashes with other words.
+it.each(['ignoreValue', 'ignoreLease'])('knows the crash of etcd at a put with %s of a deleted key', async (flag) => {
+  const put: Put = {
+    kind: 'put',
+    key: 'a',
+    value: '',
+    lease: 0n,
+    prevKv: false,
+    ignoreValue: false,
+    ignoreLease: false,
+  };
+  const txn = (...success: Txn['success']): Txn => ({
+    kind: 'txn',
+    compares: [],
+    moreCompares: 0,
+    success,
+    failure: [],
+  });
+  const operations = [put, txn({ kind: 'delete', key: '\0', end: '\0', prevKv: false }, txn({ ...put, [flag]: true }))];
+  const pair = await Pair.start({ against: 'kontiki' });
+  try {
+    const { difference, ended } = await replayHistory({ fresh: true, operations }, pair, new Map(), new Map());
+    expect({ difference, ended }).toEqual({ ended: true });
+  } finally {
+    await pair.dispose();
+  }
+});
+
+it('Kontiki answers random histories as etcd does', async () => {
   const summary = await runDifftest({
     runs: 1_000_000,
     // A fixed seed; `npm run difftest` uses new ones.
