@@ -44,8 +44,8 @@ export function requestStream(
     onEnd: () => events.onEnd(),
   });
   const socket = connect((length, buffer) => {
-    // Decoded entries are views of the bytes and live longer than the buffer.
-    const bytes = Buffer.allocUnsafe(length);
+    // Decoded entries are views of the bytes, and stay in the log. In Node's pool, each would keep its whole slab alive.
+    const bytes = Buffer.allocUnsafeSlow(length);
     bytes.set(buffer.subarray(0, length));
     try {
       parser.push(bytes);
