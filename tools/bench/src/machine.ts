@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, statfsSync, statSync } from 'node:fs';
-import { cpus, loadavg, release, tmpdir, totalmem } from 'node:os';
+import { cpus, release, tmpdir, totalmem } from 'node:os';
 import { join } from 'node:path';
 import { findEtcd, findEtcdctl, findKontiki, repositoryRoot } from '@kontiki-tools/harness';
 import { h2loadVersion } from './h2load/h2load.js';
@@ -16,8 +16,6 @@ export interface Machine {
   readonly node: string;
   /** The file system of the servers' directories. */
   readonly fileSystem: string;
-  /** The load average of the minute before; if it is far from 0, the figures are unreliable. */
-  readonly loadBefore: number;
   readonly h2load: string;
   readonly etcd: string;
   /** The commit, and whether files differ from it; for another build only that it is one. */
@@ -32,7 +30,6 @@ export function describeMachine(node: string, etcd?: string): Machine {
     kernel: release(),
     node,
     fileSystem: fileSystemOf(tmpdir()),
-    loadBefore: loadavg()[0]!,
     h2load: h2loadVersion() ?? 'missing',
     etcd: etcdVersion(etcd),
     kontiki: process.env['KONTIKI_SERVER'] ? 'of another build (KONTIKI_SERVER)' : commit(),

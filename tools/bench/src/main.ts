@@ -91,7 +91,7 @@ async function main(options: Arguments): Promise<number> {
   const limits = options.limits ? await measureLimits(shape, scratch) : [];
   const onStep = progressLine(stepsOf(only, contestants, runs).length);
   const { compared, failures } = await compare({ loads: only, contestants, runs, shape, scratch, onStep });
-  const report: Report = { startedAt, machine, shape, runs, ...nodeOptions, limits, compared, failures };
+  const report: Report = { startedAt, machine, shape, ...nodeOptions, limits, compared, failures };
   console.log(reportText(report));
   if (options.save) {
     const names = loads.map(({ name }) => name);

@@ -18,7 +18,6 @@ export interface Report {
   readonly startedAt: string;
   readonly machine: Machine;
   readonly shape: LoadSettings;
-  readonly runs: number;
   /** The NODE_OPTIONS of Kontiki, if there were any. */
   readonly nodeOptions?: string;
   readonly limits: readonly Limit[];
@@ -28,9 +27,11 @@ export interface Report {
 
 /** Formats the report for a terminal. */
 export function reportText(report: Report): string {
+  const summaries = report.compared.map(summarize);
   return [
+    ...runsOf(summaries),
     ...facts(report),
-    ...tablesOf(report.compared.map(summarize), report.limits).flatMap((table) => ['', plain(table)]),
+    ...tablesOf(summaries, report.limits).flatMap((table) => ['', plain(table)]),
     '',
     ...warnings(report).map((warning) => `Note: ${warning}`),
   ].join('\n');
@@ -82,17 +83,23 @@ function pageOf(
 
 /** When and how which loads were measured. */
 function originOf({ date, facts, warnings, summaries, limits }: Measurement): string[] {
-  const names = [
-    ...summaries.map(({ load }) => `\`${load}\``),
-    ...(limits.length > 0 ? ['the limits of the machine'] : []),
-  ];
+  const names = [...runsOf(summaries), ...(limits.length > 0 ? ['the limits of the machine'] : [])];
   const all = [...warnings, ...summaries.flatMap((summary) => summary.warnings)];
   return [
     `## Measured on ${date}`,
     '',
-    ...[names.join(', '), ...facts, ...all.map((text) => `**${text}**`)].map(listItem),
+    ...[names.join('; '), ...facts, ...all.map((text) => `**${text}**`)].map(listItem),
     '',
   ];
+}
+
+/** The loads by their number of runs, as in "3 runs of `put`, `get`". */
+function runsOf(summaries: readonly Summary[]): string[] {
+  const measured = summaries.filter(({ rows }) => rows.length > 0);
+  return [...new Set(measured.map(({ runs }) => runs))].map((count) => {
+    const loads = measured.filter(({ runs }) => runs === count).map(({ load }) => `\`${load}\``);
+    return `${count} ${count === 1 ? 'run' : 'runs'} of ${loads.join(', ')}`;
+  });
 }
 
 /** An item of a Markdown list, in lines of at most 120 columns. */
@@ -139,13 +146,13 @@ export function saveReport(
   return { files, measurements };
 }
 
-function facts({ machine, shape, runs, nodeOptions }: Report): string[] {
+function facts({ machine, shape, nodeOptions }: Report): string[] {
   const gigabytes = Math.round(machine.memoryBytes / 1e9);
   return [
     `Kontiki ${machine.kontiki} on Node ${machine.node}, etcd ${machine.etcd}, ${machine.h2load}`,
     `${machine.cores} x ${machine.cpu}, ${gigabytes} GB, Linux ${machine.kernel}, ${machine.fileSystem}`,
-    `${runs} ${runs === 1 ? 'run' : 'runs'} (long loads: fewer) of about ${shape.seconds} s after a warm-up, ` +
-      `${shape.connections} connections with ${shape.streams} streams (lists: 1); Kubernetes' traffic for ${shape.steadySeconds} s; ${shape.kills} kills`,
+    `runs of about ${shape.seconds} s after a warm-up, ${shape.connections} connections with ${shape.streams} streams ` +
+      `(lists: 1); Kubernetes' traffic for ${shape.steadySeconds} s; ${shape.kills} kills`,
     ...(nodeOptions === undefined ? [] : [`NODE_OPTIONS of Kontiki: ${nodeOptions}`]),
   ];
 }
@@ -155,12 +162,8 @@ export function warnings(report: Report): string[] {
   return [...commonWarnings(report), ...report.compared.flatMap((each) => loadWarnings(each, report.failures))];
 }
 
-function commonWarnings({ machine, compared, runs }: Report): string[] {
+function commonWarnings({ machine, compared }: Report): string[] {
   const found: string[] = [];
-  if (machine.loadBefore > machine.cores / 4) {
-    found.push(`the machine was busy with something else (load ${figure(machine.loadBefore)} before the first run)`);
-  }
-  if (runs < 3) found.push(`${runs === 1 ? 'one run says' : `${runs} runs say`} nothing about the spread`);
   if (machine.fileSystem.startsWith('tmpfs')) found.push('the directories were in memory: nothing waited for a disk');
   const others = compared.flatMap(({ runs: all }) => [...all.values()].flat()).map((run) => run.othersCores);
   const disturbed = others.filter((cores) => cores > DISTURBED_CORES);

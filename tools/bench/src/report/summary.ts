@@ -6,6 +6,8 @@ import { type Spread, spread } from '../spread.js';
 export interface Summary {
   readonly load: string;
   readonly title: string;
+  /** The number of runs that succeeded; if the servers differ in it, the lowest. */
+  readonly runs: number;
   /** Those of the common figures that the load has. */
   readonly work: readonly Figure[];
   readonly own: readonly Figure[];
@@ -53,7 +55,8 @@ export function summarize({ load, runs }: Compared): Summary {
         });
       return { contestant, figures, ratios: Object.fromEntries(ratios) };
     });
-  return { load: load.name, title: load.title, work, own, rows };
+  const counts = rows.map(({ contestant }) => runs.get(contestant)!.length);
+  return { load: load.name, title: load.title, runs: Math.min(...counts), work, own, rows };
 }
 
 function spreadsOf(

@@ -46,13 +46,11 @@ const report: Report = {
     kernel: '1.2',
     node: 'v20.19.0',
     fileSystem: 'ext4 on /dev/x, 10 GB',
-    loadBefore: 0.1,
     h2load: 'h2load nghttp2/1',
     etcd: '3.5.30',
     kontiki: 'abc',
   },
   shape: { connections: 100, streams: 10, seconds: 10, steadySeconds: 300, warmUpSeconds: 5, keys: 1_000, kills: 50 },
-  runs: 3,
   limits: [{ name: 'fsync', perSecond: 1_234.5, p50Ms: 0.5, p99Ms: 2 }],
   compared: [compared, restart],
   failures: [],
@@ -159,8 +157,8 @@ describe('the report', () => {
     expect(page()).toContain('| put 256 B | kontiki | 777 |');
     expect(page()).not.toMatch(/10,000|it ended/);
     expect(page()).toContain('| restart, s | 1.00 | 4.00 | 0.25x |');
-    expect(page()).toMatch(/- `put 256 B`.*\n- Kontiki def on Node v20/);
-    expect(page()).toContain('- `a large store`, the limits of the machine\n- Kontiki abc');
+    expect(page()).toMatch(/- 1 run of `put 256 B`\n- Kontiki def on Node v20/);
+    expect(page()).toContain('- 1 run of `a large store`; the limits of the machine\n- Kontiki abc');
     save(report);
     expect(page()).not.toContain('Kontiki def');
   });
@@ -176,9 +174,7 @@ describe('the report', () => {
   it('warns about conditions that affect the figures', () => {
     expect(warnings(report)).toEqual([]);
     const { machine } = report;
-    expect(warnings({ ...report, machine: { ...machine, loadBefore: 3 } })).toEqual([expect.stringContaining('busy')]);
     expect(warnings({ ...report, machine: { ...machine, fileSystem: 'tmpfs on tmpfs' } })).toHaveLength(1);
-    expect(warnings({ ...report, runs: 2 })).toHaveLength(1);
     const saturated = { ...compared, runs: new Map([['etcd', [{ ...runs(work(1))[0]!, generatorCores: 0.95 }]]]) };
     expect(warnings({ ...report, compared: [saturated] })).toEqual([expect.stringContaining('load generator')]);
     const disturbed = new Map([['etcd', [...runs(work(1)), { ...runs(work(1))[0]!, othersCores: 1.5 }]]]);
