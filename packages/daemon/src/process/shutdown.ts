@@ -10,11 +10,14 @@ export function shutDownOnSignal(signals: ProcessSignals, logger: ServerLogger, 
   signals.onStop(async (signal) => {
     const log = logger.named('main');
     log.info('received signal; shutting down', { signal });
+    // Without its sockets the process would end while `stop` waits for a timer that does not keep it alive.
+    const keepAlive = setInterval(() => {}, LAST_LINES_MS);
     try {
       await stop();
     } catch (error) {
       log.error('stopping failed', { error: String(error) });
     }
+    clearInterval(keepAlive);
     await Promise.race([logger.close(), delay(LAST_LINES_MS)]);
     signals.endBy(signal);
   });
