@@ -1,30 +1,17 @@
 /* The nodes of the B-tree. Their sums `live`, `stale` and `newest` are explained in btree.ts. */
-import { toLatin1 } from '@kontiki/std';
 import type { Key } from '../types.js';
+import { lowerBound } from './binary-search.js';
 import type { EncodedLeaf } from './encoded-leaf.js';
 import { CODE, CREATED, isTombstoneCode, MAIN, ROW, VERSION } from './generations.js';
 import { LeafHistory } from './leaf-history.js';
+import { hasPackedKeyAt, type PackedKeys, packedKeyAt, packedLowerBound, unpackKeys } from './packed-keys.js';
 
 /** Maximum number of entries of a leaf, and of children of a branch. */
 export const MAX_WIDTH = 64;
 
-/**
- * The keys of a leaf as they are saved and loaded. A string for each takes three times the memory, V8's garbage collector visits each of them again
- * and again, and creating them takes longer than everything else when a large index is loaded. So only leaves that are read have strings.
- */
-export interface PackedKeys {
-  /** The characters of the keys, one after another, from `textAt` on. Shared with other leaves, like `lengths`. */
-  readonly text: Uint8Array;
-  readonly textAt: number;
-  /** The length of each key, from `lengthsAt` on. */
-  readonly lengths: Uint32Array | Float64Array;
-  readonly lengthsAt: number;
-  readonly count: number;
-}
-
 export class Leaf {
   #keys: Key[] = [];
-  /** Replaces `#keys` until they are read. */
+  /** Replaces `#keys` until all of them are needed. */
   #packed: PackedKeys | undefined;
   /** From a `RowPool`, or still where they were loaded, without room for more. */
   rows: Float64Array;
@@ -41,9 +28,10 @@ export class Leaf {
     this.#packed = packed;
   }
 
+  /** Unpacks all keys. Looking for one of them, or changing its versions, needs only the methods below. */
   get keys(): Key[] {
     if (this.#packed !== undefined) {
-      this.#keys = unpackKeys(this.#packed, this.#packed.count);
+      this.#keys = unpackKeys(this.#packed);
       this.#packed = undefined;
     }
     return this.#keys;
@@ -54,7 +42,7 @@ export class Leaf {
     this.#packed = undefined;
   }
 
-  /** Undefined if the keys were read since they were packed. */
+  /** Undefined if the keys are strings. */
   get packed(): PackedKeys | undefined {
     return this.#packed;
   }
@@ -70,17 +58,19 @@ export class Leaf {
     return this.#packed?.count ?? this.#keys.length;
   }
 
-  /** Undefined if there are no keys. */
-  get firstKey(): Key | undefined {
-    return this.#packed === undefined ? this.#keys[0] : unpackKeys(this.#packed, Math.min(1, this.#packed.count))[0];
+  /** @returns undefined if there is no such entry */
+  keyAt(index: number): Key | undefined {
+    return this.#packed === undefined ? this.#keys[index] : packedKeyAt(this.#packed, index);
   }
-}
 
-function unpackKeys({ text, textAt, lengths, lengthsAt }: PackedKeys, count: number): Key[] {
-  const keys: Key[] = [];
-  let at = textAt;
-  for (let i = 0; i < count; i++) keys.push(toLatin1(text, at, (at += lengths[lengthsAt + i]!)));
-  return keys;
+  hasKeyAt(index: number, key: Key): boolean {
+    return this.#packed === undefined ? this.#keys[index] === key : hasPackedKeyAt(this.#packed, index, key);
+  }
+
+  /** @returns the index of the first key >= `key` */
+  lowerBound(key: Key): number {
+    return this.#packed === undefined ? lowerBound(this.#keys, key) : packedLowerBound(this.#packed, key);
+  }
 }
 
 export class Branch {

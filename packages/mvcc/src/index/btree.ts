@@ -82,7 +82,7 @@ export class BTree {
   static fromLeaves(leaves: readonly Leaf[], rows: RowPool): BTree {
     const tree = new BTree(undefined, rows);
     let nodes: readonly Node[] = leaves;
-    let firsts: readonly Key[] = leaves.map(({ firstKey }) => firstKey!);
+    let firsts: readonly Key[] = leaves.map((leaf) => leaf.keyAt(0)!);
     for (const leaf of leaves) tree.#size += leaf.width;
     for (; nodes.length > 1; tree.#height++) {
       const branches: Branch[] = [];
@@ -114,12 +114,12 @@ export class BTree {
   /** Makes the key the current entry. @returns false if it does not exist: then the current entry is where it belongs */
   find(key: Key): boolean {
     // Writes mostly follow a read of the same key.
-    if (this.leaf.keys[this.at] === key) return true;
+    if (this.at !== NO_ENTRY && this.leaf.hasKeyAt(this.at, key)) return true;
     if (this.#height < MIN_HINTED_HEIGHT) return this.#search(key);
     const hints = (this.#hints ??= new PathHints());
     const hash = hashOfKey(key);
     const hint = hints.get(hash);
-    if (hint !== NO_HINT && this.#follow(hint) === key) return true;
+    if (hint !== NO_HINT && this.#follow(hint, key)) return true;
     if (!this.#search(key)) return false;
     let path = this.at;
     for (let level = this.#height - 1; level >= 0; level--) path = (path << INDEX_BITS) | this.#childIndexes[level]!;
@@ -127,21 +127,21 @@ export class BTree {
     return true;
   }
 
-  /** Makes the entry at the end of a path the current one. @returns its key; undefined if there is none: then a search must follow */
-  #follow(path: number): Key | undefined {
+  /** Makes the entry at the end of a path the current one. @returns false unless it has this key: then a search must follow */
+  #follow(path: number, key: Key): boolean {
     let node = this.#root;
     let rest = path;
     for (let level = 0; level < this.#height; level++, rest >>>= INDEX_BITS) {
       const branch = node as Branch;
       const child = rest & (MAX_WIDTH - 1);
-      if (child >= branch.children.length) return undefined;
+      if (child >= branch.children.length) return false;
       this.#path[level] = branch;
       this.#childIndexes[level] = child;
       node = branch.children[child]!;
     }
     this.leaf = node as Leaf;
     this.at = rest;
-    return this.leaf.keys[rest];
+    return this.leaf.hasKeyAt(rest, key);
   }
 
   #search(key: Key): boolean {
@@ -154,12 +154,13 @@ export class BTree {
       node = branch.children[child]!;
     }
     this.leaf = node as Leaf;
-    this.at = lowerBound(this.leaf.keys, key);
-    return this.leaf.keys[this.at] === key;
+    this.at = this.leaf.lowerBound(key);
+    return this.leaf.hasKeyAt(this.at, key);
   }
 
   /** Like {@link find}, directly after a `find` or `insert`. Fast if the key follows the current entry. */
   findNext(key: Key): boolean {
+    if (this.leaf.packed !== undefined) return this.find(key);
     const { keys } = this.leaf;
     const next = this.at + 1;
     // After a failed `find`, the current entry may be above the key.
@@ -264,8 +265,8 @@ export class BTree {
     if (start === null && end === null && !visitor.enter(node)) return true;
     if (level === this.#height) {
       const leaf = node as Leaf;
-      const from = start === null ? 0 : lowerBound(leaf.keys, start);
-      const to = end === null ? leaf.width : lowerBound(leaf.keys, end);
+      const from = start === null ? 0 : leaf.lowerBound(start);
+      const to = end === null ? leaf.width : leaf.lowerBound(end);
       return from >= to || visitor.visit(leaf, from, to);
     }
     const { children, bounds } = node as Branch;
@@ -284,7 +285,7 @@ export class BTree {
     if (node.stale === 0) return false;
     if (level === this.#height) {
       const leaf = node as Leaf;
-      for (let at = start === null ? 0 : lowerBound(leaf.keys, start); at < leaf.width; at++) {
+      for (let at = start === null ? 0 : leaf.lowerBound(start); at < leaf.width; at++) {
         if (!leaf.history?.count(at) && !isTombstoneCode(leaf.rows[at * ROW + CODE]!)) continue;
         this.leaf = leaf;
         this.at = at;

@@ -38,7 +38,7 @@ export class IndexDecoder {
     this.#decodeLeaves(part, columns, isKept);
     const leaf = this.leaves[first];
     // Otherwise the key was removed meanwhile.
-    if (this.#older !== undefined && this.#older.length > 0 && leaf?.firstKey === this.#key) {
+    if (this.#older !== undefined && this.#older.length > 0 && leaf?.keyAt(0) === this.#key) {
       leaf!.history ??= new LeafHistory(MAX_WIDTH);
       leaf!.history.set(0, appendAll(this.#older, leaf!.history.get(0) ?? []));
       sumLeaf(leaf!);

@@ -174,8 +174,8 @@ export class KeyIndex {
     const visit = (leaf: Leaf, from: number, to: number): boolean => {
       if (visited >= budget) {
         rest = backwards
-          ? { start: range.start, end: `${leaf.keys[to - 1]}\0`, single: false }
-          : { start: leaf.keys[from]!, end: range.end, single: false };
+          ? { start: range.start, end: `${leaf.keyAt(to - 1)}\0`, single: false }
+          : { start: leaf.keyAt(from)!, end: range.end, single: false };
         return false;
       }
       visited += to - from;
@@ -204,7 +204,7 @@ export class KeyIndex {
       enter: (node) => node.newest > revision || node.live > 0,
       visit: (leaf, from, to) => {
         const mayContinue = visit(leaf, from, to);
-        if (!mayContinue) rest = { start: `${leaf.keys[to - 1]}\0`, end: range.end, single: false };
+        if (!mayContinue) rest = { start: `${leaf.keyAt(to - 1)}\0`, end: range.end, single: false };
         return mayContinue;
       },
     });
@@ -234,7 +234,7 @@ export class KeyIndex {
     };
     const visit = (leaf: Leaf, from: number, to: number): boolean => {
       if (visited >= budget) {
-        rest = { start: leaf.keys[from]!, end: range.end, single: false };
+        rest = { start: leaf.keyAt(from)!, end: range.end, single: false };
         return false;
       }
       visited += to - from;
@@ -276,7 +276,7 @@ export class KeyIndex {
     let next = start;
     while (tree.findStale(next)) {
       const { leaf, at } = tree;
-      const key = leaf.keys[at]!;
+      const key = leaf.keyAt(at)!;
       if (spent >= budget) return key;
       const { older, removed, isEmpty, isComplete } = compactGenerations(
         leaf.rows[at * ROW + MAIN]!,

@@ -100,7 +100,7 @@ describe('an encoded index', () => {
       }),
     ));
 
-  it('has no strings for its keys until they are read again', () => {
+  it('makes no strings of its keys for gets, updates and compactions, but for a new key in their leaf', () => {
     const tree = new BTree();
     const index = new KeyIndex(tree);
     const keys = Array.from({ length: 1_000 }, (_, i) => `key ${i}`);
@@ -119,7 +119,11 @@ describe('an encoded index', () => {
     const afterSaving = packed();
     expect(afterSaving).toBeGreaterThan(10);
     for (const [i, key] of keys.entries()) expect(index.head(key)?.ordinal).toBe(i + 1);
-    expect(packed()).toBe(0);
+    for (const [i, key] of keys.entries()) index.put(key, i + 2_002, i + 2_001);
+    index.compactStep('', 4_000, Number.POSITIVE_INFINITY, () => {});
+    expect([index.stale, index.head('key 5 and a half'), packed()]).toEqual([0, undefined, afterSaving]);
+    index.put('key 5 and a half', 4_001, 4_000);
+    expect(packed()).toBe(afterSaving - 1);
   });
 
   it('has parts of a limited size, however many versions the keys of a leaf have', () => {

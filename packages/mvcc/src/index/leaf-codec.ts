@@ -24,7 +24,7 @@ const PART_LEAVES = 64;
 const PART_VALUES = 8_192;
 const PART_CHARACTERS = 1 << 20;
 export const OLDER_VERSIONS = -1;
-/** So many of the leaves of a part may keep their strings. Saving reads the first leaf, and packing it would copy the keys of all. */
+/** So many of the leaves of a part may keep their strings: packing one copies the keys of all. */
 const MAX_UNPACKED_SHARE = 1 / 16;
 
 export interface IndexEncoderOptions {
@@ -75,7 +75,7 @@ export class IndexEncoder {
   #firstKey(start: Key): Key | undefined {
     let first: Key | undefined;
     const visit = (leaf: Leaf, from: number): boolean => {
-      first = leaf.keys[from];
+      first = leaf.keyAt(from);
       return false;
     };
     this.#tree.walk(start, null, { enter: () => true, visit });
@@ -110,7 +110,7 @@ export class IndexEncoder {
     let next: Key | undefined;
     const visit = (leaf: Leaf, from: number, to: number): boolean => {
       if (parts.length >= this.#partLeaves || values >= this.#partValues || characters >= PART_CHARACTERS) {
-        next = leaf.keys[from];
+        next = leaf.keyAt(from);
         return false;
       }
       let end = from;
@@ -127,7 +127,7 @@ export class IndexEncoder {
         characters += lengthOf(leaf, end);
       }
       if (end > from) parts.push({ leaf, from, to: end });
-      if (end < to) next = leaf.keys[end];
+      if (end < to) next = leaf.keyAt(end);
       return end === to;
     };
     this.#tree.walk(start, null, { enter: () => true, visit });

@@ -98,7 +98,7 @@ function firstKeyOf(index: KeyIndex, range: KeyRange): Key | undefined {
   index.walk(range, {
     enter: () => true,
     visit(leaf, from) {
-      first = leaf.keys[from];
+      first = leaf.keyAt(from);
       return false;
     },
   });

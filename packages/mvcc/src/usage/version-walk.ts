@@ -48,10 +48,10 @@ export class VersionWalk {
       enter: () => true,
       visit: (leaf, from, to) => {
         // Only where a step ends are keys read: a leaf keeps the strings that it makes for that.
-        if (this.#nextCode !== undefined && leaf.keys[from] !== range.start) this.#nextCode = undefined;
+        if (this.#nextCode !== undefined && leaf.keyAt(from) !== range.start) this.#nextCode = undefined;
         for (let at = from; at < to; at++) {
           if ((at > from || this.#budget > 0) && this.#visitEntry(leaf, at)) continue;
-          this.#rest = { start: at === 0 ? leaf.firstKey! : leaf.keys[at]!, end: range.end, single: false };
+          this.#rest = { start: leaf.keyAt(at)!, end: range.end, single: false };
           return false;
         }
         return true;

@@ -1,0 +1,31 @@
+import { fromLatin1 } from '@kontiki/std';
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { hasPackedKeyAt, packedKeyAt, packedLowerBound, unpackKeys } from './packed-keys.js';
+
+/** Few characters, so that keys share prefixes. */
+const key = fc.string({ unit: fc.constantFrom('\0', 'a', 'b', '\xff'), maxLength: 5 });
+
+it('packed keys answer like a sorted array of strings', () =>
+  fc.assert(
+    fc.property(fc.uniqueArray(key, { maxLength: 64, size: 'max' }), fc.array(key), key, (keys, others, neighbour) => {
+      keys.sort();
+      const all = [neighbour, ...keys, neighbour];
+      const packed = {
+        text: fromLatin1(all.join('')),
+        textAt: neighbour.length,
+        lengths: Uint32Array.from(all, ({ length }) => length),
+        lengthsAt: 1,
+        count: keys.length,
+      };
+      const indexes = all.map((_, i) => i - 1);
+      expect(unpackKeys(packed)).toEqual(keys);
+      expect(indexes.map((i) => packedKeyAt(packed, i))).toEqual([undefined, ...keys, undefined]);
+      for (const sought of [...all, ...others]) {
+        expect(packedLowerBound(packed, sought)).toBe(keys.filter((each) => each < sought).length);
+        expect(indexes.filter((i) => hasPackedKeyAt(packed, i, sought))).toEqual(
+          indexes.filter((i) => keys[i] === sought),
+        );
+      }
+    }),
+  ));
