@@ -43,6 +43,38 @@ it.each<[string, (bytes: Uint8Array) => Uint8Array]>([
   expect(() => history.readOnce!(2)).toThrow(corrupt);
 });
 
+it('`readOnce` returns the right version or reports the damage, whichever byte has changed', async () => {
+  const { disk, backend, history, path } = await written([]);
+  const start = disk.contents(path).length;
+  const values = [1, 2, 3, 4, 5, 6, 7, 8, 9].map((i) =>
+    history
+      .add(i + 1, 0, false, i < 7 ? 2100 : 20_000)
+      .fill(i)
+      .slice(),
+  );
+  await backend.commit();
+  const outcomes = new Set<string>();
+  const intact = disk.contents(path).slice();
+  for (let at = start; at < start + 6 * 2100; at++) {
+    // Of the many bytes within values, some are enough.
+    if (intact[at] !== 0 && intact[at] === intact[at - 1] && at % 500 !== 0) continue;
+    disk.alter(path, () => intact.with(at, intact[at]! ^ 2));
+    // Of another extent, so that the first one is read again.
+    history.readOnce!(8);
+    const outcome = [1, 2, 3, 4, 5, 6].map((ordinal) => {
+      try {
+        return Buffer.compare(history.readOnce!(ordinal), values[ordinal - 1]!) === 0 ? '.' : 'wrong';
+      } catch (error) {
+        expect(error).toMatchObject({ code: 'CORRUPT', message: expect.stringContaining(`${path} is damaged`) });
+        return 'x';
+      }
+    });
+    outcomes.add(outcome.join(''));
+  }
+  for (const outcome of outcomes) expect(outcome).toMatch(/^\.*x+\.*$/);
+  expect([...outcomes]).toEqual(expect.arrayContaining(['xx....', '..xx..', '....xx']));
+});
+
 it('a scan that reuses its memory reports a file that was cut short', async () => {
   const { disk, history, path } = await written(new Array(8).fill(20_000));
   const ordinals: number[] = [];

@@ -8,6 +8,9 @@ const PAGE_BYTES = 64 * 1024;
 /** An extent of this size takes no more versions. It is about what is read from the file for a single value. */
 export const EXTENT_BYTES: number = 16 * 1024;
 
+/** A frame of this size takes no more versions. It is about what is checked for a single value that is read past the cache. */
+const FRAME_BYTES = 4000;
+
 /** Other frames of up to this size do not end an extent, but are read together with it. */
 export const MAX_GAP_BYTES: number = 2 * 1024;
 
@@ -48,6 +51,7 @@ export class TailWriter {
   add(ordinal: number, main: number, sub: number, tombstone: boolean, length: number): Uint8Array {
     if (
       this.#frameStart < 0 ||
+      this.#used - this.#frameStart >= FRAME_BYTES ||
       this.#used + RECORD_HEAD_MAX + length > this.#page.length ||
       this.#extentBytes >= EXTENT_BYTES
     ) {

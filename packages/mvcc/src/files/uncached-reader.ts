@@ -1,9 +1,9 @@
 import { copy } from '@kontiki/std';
 import { checkFrames, type Extent } from './extent.js';
-import type { Checksum } from './frame.js';
+import { type Checksum, frameAt } from './frame.js';
 import type { Segment } from './segment.js';
 import { EXTENT_BYTES } from './tail-writer.js';
-import { FileVersionCursor } from './version-frames.js';
+import { FileVersionCursor, frameOffsetOf } from './version-frames.js';
 
 /** Enough for all extents but those with a large version. */
 const BUFFER_BYTES = 4 * EXTENT_BYTES;
@@ -28,15 +28,18 @@ export class UncachedReader {
       this.#buffered = undefined;
       // A file that was cut short must not show what the buffer held before.
       bytes.fill(0, file.readNow(bytes, extent.position));
-      checkFrames(bytes, file.path, extent.position, this.#checksum);
       if (!isLarge) this.#buffered = extent;
     }
-    const versions = new FileVersionCursor(bytes, 0, bytes.length);
+    // Checking the other frames would take longer than reading them.
+    const start = frameOffsetOf(bytes, ordinal);
+    const versions = new FileVersionCursor(bytes, start, frameAt(bytes, start, this.#checksum)?.end ?? start);
     while (versions.next()) {
       if (versions.ordinal !== ordinal) continue;
       const found = bytes.subarray(versions.start, versions.end);
       return isLarge && 2 * found.length > bytes.length ? found : copy(found);
     }
+    this.#buffered = undefined;
+    checkFrames(bytes, file.path, extent.position, this.#checksum);
     return undefined;
   }
 }

@@ -95,6 +95,21 @@ export function lengthAt(bytes: Uint8Array, start: number): number {
   return uint32At(bytes, start - 4);
 }
 
+/**
+ * @param bytes  frames of any kind, which may be damaged: the caller must check the one that is found
+ * @returns the offset of the last frame of versions that begins at or below the ordinal; 0 if there is none
+ */
+export function frameOffsetOf(bytes: Uint8Array, ordinal: number): number {
+  let found = 0;
+  const last = bytes.length - FRAME_HEADER_BYTES - BASE_BYTES;
+  for (let at = 0; at <= last; at += FRAME_HEADER_BYTES + uint32At(bytes, at + 4)) {
+    if (bytes[at + 8] !== VERSIONS) continue;
+    if (uint64At(bytes, at + FRAME_HEADER_BYTES) > ordinal) break;
+    found = at;
+  }
+  return found;
+}
+
 /** Versions that a cursor does not show. */
 export interface SkippedVersions {
   /** Ordinals of dropped versions, ascending. */

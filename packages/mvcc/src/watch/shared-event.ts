@@ -1,5 +1,5 @@
 import { copy } from '@kontiki/std';
-import { decodeKeyValue, encodeDeleted } from '../codec.js';
+import { decodeKeyValue, encodeDeleted, readFields } from '../codec.js';
 import type { Event, Key, KeyValue, StoredChange } from '../types.js';
 import type { WatchHistory } from './watch-history.js';
 
@@ -83,7 +83,7 @@ export class SharedEvent {
   /** The value as of the revision before this one, so that a put after a delete in the same write, a creation, has none. */
   #readPrevious(history: WatchHistory): Event {
     const event = this.#event();
-    if (event.type === 'put' && event.kv.createRevision === event.kv.modRevision) return event;
+    if (event.type === 'put' && readFields(this.#encoded).createRevision === this.revision) return event;
     const previous = history.at(this.key, this.revision - 1);
     return previous === undefined ? event : new EventWithPrevious(event, previous);
   }
