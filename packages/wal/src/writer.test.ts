@@ -438,6 +438,21 @@ describe('preallocated space', () => {
     expect((await readAll(disk)).texts).toHaveLength(3);
   });
 
+  it('is left out while batches are large', async () => {
+    const wal = await Wal.create(options(disk, { segmentBytes: 64 << 20 }));
+    const zerosAfter = async (batches: number, bytes: number): Promise<number> => {
+      for (let i = 0; i < batches; i++) await wal.append([record(2, new Uint8Array(bytes).fill(1))], sync);
+      await tick();
+      const contents = disk.contents(FIRST);
+      return contents.length - decodeSegment(contents, 0).end;
+    };
+    expect(await zerosAfter(1, 100)).toBeGreaterThan(0);
+    expect(await zerosAfter(6, 600_000)).toBe(0);
+    expect(await zerosAfter(20, 100)).toBeGreaterThan(0);
+    await wal.close();
+    expect((await readAll(disk)).texts).toHaveLength(27);
+  });
+
   it('of etcd, beyond `segmentBytes`, is released too', async () => {
     await (await create()).close();
     disk.alter(FIRST, (bytes) => Uint8Array.from({ length: 50_000 }, (_, i) => bytes[i] ?? 0));

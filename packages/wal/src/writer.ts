@@ -14,6 +14,10 @@ import { makeSegment, type Segment } from './segment-name.js';
 const MAX_BATCH_BYTES = 4 * 1024 * 1024;
 /** Amount of zeros that are preallocated after the records. Measured: see docs/format.md. */
 const PREALLOCATED_BYTES = 1024 * 1024;
+/** With larger batches on average, writing every byte twice takes longer than writing a new file size with each batch. */
+const MAX_PREALLOCATED_BATCH_BYTES = 128 * 1024;
+/** The weight of the last batch in that average. */
+const BATCH_WEIGHT = 1 / 8;
 
 export interface AppendOptions {
   /** Whether to resolve only when the records, and all before them, are durable. Otherwise once the kernel has them. */
@@ -54,6 +58,7 @@ export class Writer {
   #running: Promise<void> | undefined;
   #preallocation: Promise<void> | undefined;
   #preallocationFailed = false;
+  #averageBatchBytes = 0;
   #failure: WalError | undefined;
   #closed: Promise<void> | undefined;
 
@@ -198,6 +203,7 @@ export class Writer {
       current.reserved = Math.max(current.reserved, current.offset);
       current.chain = chain;
       current.endsWithMarker = false;
+      this.#averageBatchBytes += BATCH_WEIGHT * (bytes - this.#averageBatchBytes);
     }
     let resolved = 0;
     // Appends without `sync` resolve before the datasync, except after one with `sync`: the order of the calls is kept.
@@ -223,6 +229,7 @@ export class Writer {
   /** Writes zeros after the records between batches, so that a datasync need not write a new file size. */
   #preallocate(current: OpenSegment): void {
     if (this.#preallocation !== undefined || this.#preallocationFailed) return;
+    if (this.#averageBatchBytes > MAX_PREALLOCATED_BATCH_BYTES) return;
     if (current.reserved - current.offset >= PREALLOCATED_BYTES / 2 || current.reserved >= this.#segmentBytes) return;
     const bytes = Math.min(PREALLOCATED_BYTES, this.#segmentBytes - current.reserved);
     const end = current.reserved + bytes;
