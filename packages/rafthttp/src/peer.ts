@@ -74,7 +74,7 @@ export class Peer {
     this.#wake();
   }
 
-  /** Queues a message. If the queue is full, the message is dropped and raft is notified. */
+  /** Queues a message until {@link flush}. If the queue is full, the message is dropped and raft is notified. */
   send(message: Message): void {
     if (message.type === 'snapshot') {
       this.#snapshots.send(message);
@@ -90,6 +90,11 @@ export class Peer {
           ? streams.messageWriter.send(message)
           : this.#others.send(message);
     if (!sent) this.#dropped(message);
+  }
+
+  flush(): void {
+    this.#streams?.appendWriter.flush();
+    this.#streams?.messageWriter.flush();
   }
 
   /** Sends one of the streams as the response to the peer's request for it. */

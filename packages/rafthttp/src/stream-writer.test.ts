@@ -49,37 +49,34 @@ function read(response: FakeResponse): (Message | undefined)[] {
   return found;
 }
 
-const turn = (): Promise<void> => new Promise(setImmediate);
-
-it('writes messages of the same microtask together', async () => {
+it('writes the messages before a flush together', () => {
   const { writer: one } = writer(testContext());
   const response = new FakeResponse();
   one.attach(response);
   for (let i = 0; i < 100; i++) expect(one.send(heartbeat(i))).toBe(true);
   expect(response.written).toEqual([]);
-  await turn();
+  one.flush();
   expect(response.written.length).toBe(1);
   expect(read(response)).toEqual(Array.from({ length: 100 }, (_, i) => heartbeat(i)));
 });
 
-it('writes a large message in chunks, as the socket accepts them', async () => {
+it('writes a large message in chunks, as the socket accepts them', () => {
   const { writer: one } = writer(testContext());
   const response = new FakeResponse();
   one.attach(response);
   response.full = true;
   one.send(large(200_000));
   one.send(heartbeat(1));
+  one.flush();
   for (let pieces = 1; pieces <= 4; pieces++) {
-    await turn();
     expect(response.written.length).toBe(pieces);
     response.emit('drain');
   }
-  await turn();
   expect(Math.max(...response.written.map(({ length }) => length))).toBe(64 * 1024);
   expect(read(response).map((message) => message?.type)).toEqual(['propose', 'heartbeat']);
 });
 
-it('rejects messages above the limits for number and size', async () => {
+it('rejects messages above the limits for number and size', () => {
   const { writer: one } = writer(testContext({ streamMessages: 5, streamBytes: 10_000 }));
   expect(one.send(heartbeat(0))).toBe(false);
   const response = new FakeResponse();
@@ -87,16 +84,15 @@ it('rejects messages above the limits for number and size', async () => {
   one.attach(response);
   // The first one is written, and the socket is full.
   one.send(heartbeat(0));
-  await turn();
+  one.flush();
   expect(Array.from({ length: 7 }, (_, i) => one.send(heartbeat(i)))).toEqual([
     ...[true, true, true, true, true],
     ...[false, false],
   ]);
   response.full = false;
   response.emit('drain');
-  await turn();
   expect([one.send(large(9_000)), one.send(large(9_000)), one.send(heartbeat(1))]).toEqual([true, false, true]);
-  await turn();
+  one.flush();
   // A message above the limit is accepted if it is the only one.
   expect([one.send(large(90_000)), one.send(heartbeat(1))]).toEqual([true, false]);
 });
@@ -110,6 +106,7 @@ it('sends heartbeats only while there are no messages', async () => {
   expect(response.written).toEqual([new MessageEncoder().linkHeartbeat()]);
   for (let i = 0; i < 4; i++) {
     one.send(heartbeat(i));
+    one.flush();
     await context.clock.advance(1000);
   }
   expect(response.written.length).toBe(5);
@@ -124,6 +121,7 @@ it('closes a connection that accepts no bytes, but not a slow one', async () => 
   response.full = true;
   one.attach(response);
   one.send(large(1_000_000));
+  one.flush();
   for (let i = 0; i < 10; i++) {
     await context.clock.advance(900);
     response.emit('drain');
@@ -135,20 +133,20 @@ it('closes a connection that accepts no bytes, but not a slow one', async () => 
   expect(context.clock.pending).toBe(0);
 });
 
-it('drops the messages of a closed connection', async () => {
+it('drops the messages of a closed connection', () => {
   const context = testContext();
   const { writer: one, downs } = writer(context);
   const older = new FakeResponse();
   older.full = true;
   one.attach(older);
   one.send(heartbeat(1));
-  await turn();
+  one.flush();
   one.send(heartbeat(2));
   const newer = new FakeResponse();
   one.attach(newer);
-  await turn();
+  one.flush();
   one.send(heartbeat(3));
-  await turn();
+  one.flush();
   expect([read(older), read(newer), older.destroyed]).toEqual([[heartbeat(1)], [heartbeat(3)], true]);
   expect([downs, context.unreachable]).toEqual([['replaced by a newer connection'], [2n]]);
   // Events of the previous connection are ignored.
@@ -167,7 +165,7 @@ it('delivers waiting messages before it stops', async () => {
   one.send(heartbeat(1));
   one.stop();
   expect([read(response), response.destroyed, one.isUp]).toEqual([[heartbeat(1)], false, false]);
-  await turn();
+  await new Promise(setImmediate);
   expect(response.destroyed).toBe(true);
   expect([context.clock.pending, context.unreachable]).toEqual([0, []]);
 });

@@ -44,7 +44,6 @@ export class StreamWriter<M extends Message> {
   #unwritten: Uint8Array | undefined;
   /** The socket accepts no more bytes until `drain`. */
   #isFull = false;
-  #flushScheduled = false;
   /** Whether anything was written since the last keepalive interval. */
   #hasWritten = false;
 
@@ -71,7 +70,7 @@ export class StreamWriter<M extends Message> {
     this.#options.onUp();
   }
 
-  /** @returns false if there is no connection or the queue is full, and the message was dropped */
+  /** Queues a message until {@link flush}. @returns false if there is no connection or the queue is full, and it was dropped */
   send(message: M): boolean {
     if (this.#response === undefined) return false;
     const { streamMessages, streamBytes } = this.#context.limits;
@@ -81,7 +80,6 @@ export class StreamWriter<M extends Message> {
     if (this.#waitingBytes > 0 && this.#waitingBytes + bytes > streamBytes) return false;
     this.#waiting.push(message);
     this.#waitingBytes += bytes;
-    this.#schedule();
     return true;
   }
 
@@ -94,21 +92,12 @@ export class StreamWriter<M extends Message> {
   stop(): void {
     const response = this.#response;
     if (response === undefined) return;
-    this.#flush();
+    this.flush();
     this.#ended(response, 'stopped', !this.#isFull);
   }
 
-  /** Messages that are sent in the same microtask are written together. */
-  #schedule(): void {
-    if (this.#flushScheduled || this.#isFull) return;
-    this.#flushScheduled = true;
-    queueMicrotask(() => {
-      this.#flushScheduled = false;
-      this.#flush();
-    });
-  }
-
-  #flush(): void {
+  /** Writes the queued messages together. What the socket does not accept follows by itself. */
+  flush(): void {
     const response = this.#response;
     while (response !== undefined && response === this.#response && !this.#isFull) {
       const bytes = (this.#unwritten ??= this.#encode());
@@ -149,7 +138,7 @@ export class StreamWriter<M extends Message> {
     if (response !== this.#response) return;
     this.#isFull = false;
     this.#watchdog.stop();
-    this.#flush();
+    this.flush();
   }
 
   #keepAlive(): void {

@@ -78,6 +78,7 @@ export class PeerTransport implements Transport {
       if (peer !== undefined) peer.send(message);
       else this.#dropUnaddressed(message);
     }
+    for (const peer of this.#peers.values()) peer.flush();
   }
 
   /** Opens the streams from and to a member. Updates the URLs if it exists. */

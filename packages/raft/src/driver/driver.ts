@@ -105,6 +105,7 @@ export class RaftDriver<Outcome> {
       log,
       applier: new Applier(this.#node, options.stateMachine, this.#promises),
       applied: this.applied,
+      hasOwnProposals: () => this.#proposalQueue.hasSent,
       deliver: (input) => this.#deliver(input),
       iterate: () => this.#iterate(),
       fail: (error) => this.#fail(error),

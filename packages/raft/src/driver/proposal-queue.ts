@@ -71,6 +71,11 @@ export class ProposalQueue {
     return this.#added.length + this.#unsent.length > 0;
   }
 
+  /** Whether accepted proposals were without an outcome at the last {@link takeBatches}, or were sent since. */
+  get hasSent(): boolean {
+    return this.#sent.length > 0;
+  }
+
   /** Bytes of the proposals that no leader has accepted, without batches that were not taken yet. */
   get unsentBytes(): number {
     return this.#bytes;

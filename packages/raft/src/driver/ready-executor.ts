@@ -19,6 +19,8 @@ export interface ExecutorContext<Outcome> {
   readonly log: MemoryLog;
   readonly applier: Applier<Outcome>;
   readonly applied: Watermark;
+  /** Whether callers of this member wait for entries of the log. */
+  hasOwnProposals(): boolean;
   /** Runs `input`, which calls the node, and schedules the next ready bundle. */
   deliver(input: () => void): void;
   /** Executes the next ready bundle immediately. */
@@ -72,9 +74,10 @@ export class ReadyExecutor<Outcome> {
 
   /** Throws RaftError APPLY_FAILED. */
   execute({ messages, persist, messagesAfterPersist, restore, committed, snapshotWanted }: Ready): void {
-    // The callers wait for the committed entries. That these are committed, the other members can learn after them. The exception is a
-    // membership change: when it is applied, a removed member loses its connection, and would never learn of its removal.
-    if (committed.length > 0 && messages.every(isCommitNotice) && committed.every(isNormal)) this.#sendSoon(messages);
+    // Callers of this member get their outcomes before the other members learn of the commit. The exception is a membership change: when
+    // it is applied, a removed member loses its connection, and would never learn of its removal.
+    const callersWait = committed.length > 0 && this.#context.hasOwnProposals();
+    if (callersWait && messages.every(isCommitNotice) && committed.every(isNormal)) this.#sendSoon(messages);
     else this.#send(messages);
     if (persist !== undefined || messagesAfterPersist.length > 0) this.#write(persist, messagesAfterPersist);
     if (restore !== undefined) this.#restore(restore);

@@ -128,6 +128,28 @@ describe('three voters', () => {
     ]);
   });
 
+  it('the other members learn of a commit at once if no caller of the leader waits', async () => {
+    const cluster = new DriverCluster(3);
+    await cluster.elect(1n);
+    await cluster.settle();
+    const leader = cluster.host(1n);
+    const outcome = cluster.propose(2n, 'a');
+    while (leader.list.length === 0) {
+      cluster.deliver();
+      for (const host of cluster.hosts) {
+        host.turn();
+        host.write();
+      }
+      await drain();
+    }
+    expect(cluster.net.filter((message) => message.type === 'append')).toMatchObject([
+      { to: 2n, entries: [], commit: 2 },
+      { to: 3n, entries: [], commit: 2 },
+    ]);
+    await cluster.settle();
+    await outcome;
+  });
+
   it('concurrent reads share one round', async () => {
     const cluster = new DriverCluster(3);
     await cluster.elect(1n);

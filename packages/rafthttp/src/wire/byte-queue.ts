@@ -94,7 +94,7 @@ function viewOf(bytes: Uint8Array, start: number, end: number): Uint8Array {
 }
 
 /** Allocates an uninitialized array. The caller must fill it completely. */
-export function allocate(count: number): Uint8Array {
+function allocate(count: number): Uint8Array {
   const { buffer, byteOffset } = Buffer.allocUnsafeSlow(count);
   return new Uint8Array(buffer, byteOffset, count);
 }

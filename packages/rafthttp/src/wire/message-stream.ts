@@ -65,7 +65,7 @@ export class MessageDecoder implements FrameDecoder {
 
 /** Prepends the length. */
 export function withLength(body: Uint8Array): Uint8Array {
-  const frame = new Uint8Array(LENGTH_BYTES + body.length);
+  const frame = Buffer.allocUnsafe(LENGTH_BYTES + body.length);
   writeUint64(frame, 0, body.length);
   frame.set(body, LENGTH_BYTES);
   return frame;

@@ -13,7 +13,7 @@
  */
 import { entrySize, writeEntry } from '@kontiki/proto';
 import type { AppendMessage, Entry } from '@kontiki/raft';
-import { allocate, ByteQueue, writeUint64 } from './byte-queue.js';
+import { ByteQueue, writeUint64 } from './byte-queue.js';
 import { checkNext, decodeEntry, decodeMessage, encodeMessage, malformed, typeOf } from './codec.js';
 import type { Emit, FrameDecoder, FrameEncoder } from './frames.js';
 import { checkedLength, LENGTH_BYTES } from './message-stream.js';
@@ -200,7 +200,7 @@ function encodeFullMessage(message: AppendMessage): Uint8Array {
 function encodeContinuation(entries: readonly Entry[], commit: number): Uint8Array {
   let total = 1 + LENGTH_BYTES + LENGTH_BYTES;
   for (const entry of entries) total += LENGTH_BYTES + entrySize(entry);
-  const frame = allocate(total);
+  const frame = Buffer.allocUnsafe(total);
   frame[0] = CONTINUATION;
   writeUint64(frame, 1, entries.length);
   let at = 1 + LENGTH_BYTES;
