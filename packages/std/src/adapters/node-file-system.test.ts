@@ -173,6 +173,25 @@ describe('a file', () => {
     );
   });
 
+  it('keeps its descriptor until a write in another thread has ended, also by an error', async () => {
+    let isClosed = false;
+    const handle = { close: async () => void (isClosed = true) };
+    const calls: ((error: Error | null, written: number) => void)[] = [];
+    const file = new NodeFile('file', handle as unknown as FileHandle, {
+      writeAsync: (_fd, _chunks, _at, done) => calls.push(done),
+      maxSyncBytes: 0,
+    });
+    const writing = file.write([new Uint8Array(2)], 0);
+    const closing = file.close();
+    calls[0]!(null, 1);
+    await new Promise(setImmediate);
+    expect(isClosed).toBe(false);
+    calls[1]!(new Error('EIO'), 0);
+    await expect(writing).rejects.toThrow('EIO');
+    await closing;
+    expect(isClosed).toBe(true);
+  });
+
   it('continues after partial reads and writes', async () => {
     const portions = fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1, maxLength: 5 });
     const chunks = fc.array(fc.uint8Array({ maxLength: 12 }), { maxLength: 6 });
@@ -190,7 +209,6 @@ describe('a file', () => {
           return written;
         };
         const handle = {
-          writev: async (buffers: Uint8Array[], at: number) => ({ bytesWritten: write(buffers, at) }),
           read: async (buffer: Uint8Array, offset: number, length: number, at: number) => {
             const bytesRead = little(length);
             buffer.set(disk.subarray(at, at + bytesRead), offset);
@@ -199,6 +217,7 @@ describe('a file', () => {
         };
         const file = new NodeFile('file', handle as unknown as FileHandle, {
           writeSync: (_, buffers, at) => write(buffers, at ?? 0),
+          writeAsync: (_, buffers, at, done) => queueMicrotask(() => done(null, write(buffers, at))),
           maxSyncBytes: 20,
         });
         const meant = Buffer.concat(parts);

@@ -1,6 +1,7 @@
-import { constants, fdatasync, fdatasyncSync, readSync, writevSync } from 'node:fs';
+import { constants, fdatasync, fdatasyncSync, readSync, writev, writevSync } from 'node:fs';
 import * as fs from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { Deferred } from '../deferred.js';
 import type { File, FileSystem } from '../file-system.js';
 import { lockDirectory } from './node-directory-lock.js';
 
@@ -89,26 +90,38 @@ export const nonBlockingFileSystem: FileSystem = {
 const MAX_SYNC_WRITE_BYTES = 256 * 1024;
 
 type WriteSync = typeof writevSync;
+type WriteAsync = (
+  fd: number,
+  chunks: readonly Uint8Array[],
+  position: number,
+  done: (error: Error | null, written: number) => void,
+) => void;
 
 /** One open file. Exported for tests with partial reads and writes. */
 export class NodeFile implements File {
   readonly hasDurableWrites: boolean;
   readonly #handle: fs.FileHandle;
   readonly #writeSync: WriteSync;
+  readonly #writeAsync: WriteAsync;
   readonly #maxSyncBytes: number;
+  /** Calls in other threads that the handle does not know of. Its descriptor must not be closed, and used again, before they end. */
+  #calls = 0;
+  #idle: Deferred<void> | undefined;
 
   constructor(
     readonly path: string,
     handle: fs.FileHandle,
     {
       writeSync = writevSync,
+      writeAsync = writev,
       maxSyncBytes = MAX_SYNC_WRITE_BYTES,
       hasDurableWrites = false,
-    }: { writeSync?: WriteSync; maxSyncBytes?: number; hasDurableWrites?: boolean } = {},
+    }: { writeSync?: WriteSync; writeAsync?: WriteAsync; maxSyncBytes?: number; hasDurableWrites?: boolean } = {},
   ) {
     this.hasDurableWrites = hasDurableWrites;
     this.#handle = handle;
     this.#writeSync = writeSync;
+    this.#writeAsync = writeAsync;
     this.#maxSyncBytes = maxSyncBytes;
   }
 
@@ -141,7 +154,7 @@ export class NodeFile implements File {
     let rest = chunks.filter((chunk) => chunk.length > 0);
     let left = lengthOf(rest);
     while (left > 0) {
-      if (left > this.#maxSyncBytes) return this.#writeAsync(rest, at);
+      if (left > this.#maxSyncBytes) return this.#writeInThread(rest, at, left);
       const written = this.#writeSync(this.#handle.fd, rest, at);
       at += written;
       left -= written;
@@ -150,29 +163,48 @@ export class NodeFile implements File {
     return undefined;
   }
 
-  async #writeAsync(chunks: readonly Uint8Array[], position: number): Promise<void> {
-    const { bytesWritten } = await this.#handle.writev(chunks, position);
-    await this.write(skipBytes(chunks, bytesWritten), position + bytesWritten);
+  /** Uses the callback API, like {@link datasync}: the overhead of the handle's methods is significant on a fast disk. */
+  #writeInThread(chunks: readonly Uint8Array[], position: number, bytes: number): Promise<void> {
+    return new Promise((resolve, reject) => {
+      this.#writeAsync(this.#handle.fd, chunks, position, (error, written) => {
+        if (error !== null) reject(error);
+        else if (written === bytes) resolve();
+        else resolve(this.#writeInThread(skipBytes(chunks, written), position + written, bytes - written));
+        this.#callEnded();
+      });
+      this.#calls++;
+    });
   }
 
   truncate(length: number): Promise<void> {
     return this.#handle.truncate(length);
   }
 
-  /** Uses the callback API, because the overhead of the handle's method is significant on a fast disk. */
   datasync(here = false): Promise<void> {
     if (here) return this.#datasyncBlocking();
-    return new Promise((resolve, reject) =>
-      fdatasync(this.#handle.fd, (error) => (error === null ? resolve() : reject(error))),
-    );
+    return new Promise((resolve, reject) => {
+      fdatasync(this.#handle.fd, (error) => {
+        if (error === null) resolve();
+        else reject(error);
+        this.#callEnded();
+      });
+      this.#calls++;
+    });
   }
 
   async #datasyncBlocking(): Promise<void> {
     fdatasyncSync(this.#handle.fd);
   }
 
-  close(): Promise<void> {
-    return this.#handle.close();
+  async close(): Promise<void> {
+    while (this.#calls > 0) await (this.#idle ??= new Deferred()).promise;
+    await this.#handle.close();
+  }
+
+  #callEnded(): void {
+    if (--this.#calls > 0) return;
+    this.#idle?.resolve();
+    this.#idle = undefined;
   }
 }
 

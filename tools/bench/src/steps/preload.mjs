@@ -46,17 +46,21 @@ if (isMainThread && stem !== undefined) {
 
   // Writes to the log are durable by themselves where the system has that.
   const { open } = fs.promises;
+  const isDurable = [];
   fs.promises.open = async (path, flags, mode) => {
     const handle = await open(path, flags, mode);
-    if (typeof flags !== 'number' || (flags & fs.constants.O_DSYNC) === 0) return handle;
-    const writev = handle.writev.bind(handle);
-    handle.writev = (...given) => {
-      record('sync');
-      return writev(...given).finally(() => record('synced'));
-    };
+    isDurable[handle.fd] = typeof flags === 'number' && (flags & fs.constants.O_DSYNC) !== 0;
     return handle;
   };
-  const { fdatasync, fdatasyncSync } = fs;
+  const { fdatasync, fdatasyncSync, writev } = fs;
+  fs.writev = (descriptor, chunks, position, done) => {
+    if (!isDurable[descriptor]) return writev(descriptor, chunks, position, done);
+    record('sync');
+    writev(descriptor, chunks, position, (error, written) => {
+      record('synced');
+      done(error, written);
+    });
+  };
   fs.fdatasync = (descriptor, done) => {
     record('sync');
     fdatasync(descriptor, (error) => {
