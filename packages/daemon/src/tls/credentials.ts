@@ -129,7 +129,8 @@ const REMEDIES: Readonly<Record<string, string>> = {
 
 function checkUsable(path: string, options: () => ReturnType<typeof contextOptions>): void {
   try {
-    createSecureContext(options());
+    // Without a list of CAs, Node would parse all publicly trusted ones.
+    createSecureContext({ ca: [], ...options() });
   } catch (error) {
     const { code = '', message } = error as NodeJS.ErrnoException;
     throw new Error(`${path}: ${REMEDIES[code] ?? `cannot be used for TLS (${message})`}`, { cause: error });
