@@ -9,5 +9,6 @@ export { nodeFileSystem, nonBlockingFileSystem } from './adapters/node-file-syst
 export { ProcessSignals, type ProcessSignalsOptions, type SignalTarget } from './adapters/process-signals.js';
 export { readSmallFile, readSmallFileSync } from './adapters/read-small-file.js';
 export { lookUpSrv } from './adapters/srv-lookup.js';
+export { stayAlive } from './adapters/stay-alive.js';
 export { systemClock } from './adapters/system-clock.js';
 export { systemRandom } from './adapters/system-random.js';

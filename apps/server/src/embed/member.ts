@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { checkBootstrap } from '@kontiki/cluster';
 import { openLogger, type ServerLogger } from '@kontiki/daemon/log';
 import { Deferred, noopLogger } from '@kontiki/std';
+import { stayAlive } from '@kontiki/std/node';
 import { type ListenAddresses, Server } from '../server/server.js';
 import { EmbeddedLogger } from './embedded-logger.js';
 import { type MemberOptions, MemberOptionsError, parseMemberOptions } from './member-options.js';
@@ -84,7 +85,8 @@ export class Member {
   }
 
   #stop(report: () => void): Promise<void> {
-    this.#stopping ??= this.#close().finally(report);
+    // Without its sockets the process would end while the member waits for a timer.
+    this.#stopping ??= this.#close().finally(stayAlive()).finally(report);
     return this.#stopping;
   }
 

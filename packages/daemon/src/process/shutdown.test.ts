@@ -8,6 +8,12 @@ it('completes a stop that waits only for a timer which does not keep the process
     const logger = { named: () => ({ info() {} }), close: async () => {} };
     shutDownOnSignal(signals, logger, () => new Promise((resolve) => setTimeout(resolve, 200).unref()));
   `;
-  const { stdout } = spawnSync(process.execPath, ['--import=tsx', '--input-type=module', '--eval', program]);
+  const { stdout } = spawnSync(process.execPath, [
+    '--import=tsx',
+    '--conditions=@kontiki/source',
+    '--input-type=module',
+    '--eval',
+    program,
+  ]);
   expect(String(stdout)).toBe('SIGTERM\n');
 });

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import type { ProcessSignals } from '@kontiki/std/node';
+import { type ProcessSignals, stayAlive } from '@kontiki/std/node';
 import type { ServerLogger } from '../log/logger.js';
 
 /** How long the last lines of the log may take. A pipe that nobody reads must not keep the process from ending. */
@@ -11,13 +11,13 @@ export function shutDownOnSignal(signals: ProcessSignals, logger: ServerLogger, 
     const log = logger.named('main');
     log.info('received signal; shutting down', { signal });
     // Without its sockets the process would end while `stop` waits for a timer that does not keep it alive.
-    const keepAlive = setInterval(() => {}, LAST_LINES_MS);
+    const release = stayAlive();
     try {
       await stop();
     } catch (error) {
       log.error('stopping failed', { error: String(error) });
     }
-    clearInterval(keepAlive);
+    release();
     await Promise.race([logger.close(), delay(LAST_LINES_MS)]);
     signals.endBy(signal);
   });

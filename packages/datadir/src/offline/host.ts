@@ -22,15 +22,6 @@ export interface Host extends DirectoryHost {
   resolvePath(path: string): string;
 }
 
-/** Longer than any pause. */
-const DAY_MS = 24 * 60 * 60_000;
-
-/** Keeps the process from ending while it waits for timers of its clock, which do not. @returns ends this */
-export function stayAlive(): () => void {
-  const timer = setInterval(() => undefined, DAY_MS);
-  return () => clearInterval(timer);
-}
-
 /** An error is left to the call that uses the path. */
 async function realPath(path: string): Promise<string> {
   const parent = dirname(path);

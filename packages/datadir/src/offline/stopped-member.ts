@@ -4,7 +4,7 @@
 import type { Backend } from '@kontiki/mvcc';
 import { findFileBackend } from '@kontiki/mvcc/files';
 import { type DirectoryLock, noopLogger } from '@kontiki/std';
-import { nodeFileSystem, systemClock } from '@kontiki/std/node';
+import { nodeFileSystem, stayAlive, systemClock } from '@kontiki/std/node';
 import { readWal, WalError, type WalRecord } from '@kontiki/wal';
 import { findDatabase } from '../database/find-database.js';
 import { OfflineError } from '../errors.js';
@@ -12,7 +12,7 @@ import { levelDatabaseProblem } from '../layout/leveldb.js';
 import { type RecoveredRaftLog, recoverRaftLog } from '../log/raft-log.js';
 import { checkRecord, decodeEntry, decodeSnapshotMark, ENTRY, SNAPSHOT } from '../log/raft-records.js';
 import { isDirectory, lockDirectory } from './data-directory.js';
-import { nodeHost, stayAlive } from './host.js';
+import { nodeHost } from './host.js';
 
 export interface StoppedMember {
   readonly log: RecoveredRaftLog;

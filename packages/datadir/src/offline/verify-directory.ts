@@ -1,5 +1,5 @@
 import type { FileSystem } from '@kontiki/std';
-import { nodeFileSystem } from '@kontiki/std/node';
+import { nodeFileSystem, stayAlive } from '@kontiki/std/node';
 import { OfflineError } from '../errors.js';
 import { migrationPaths } from '../etcd/migration-switch.js';
 import { isRestoreLeftover, UNFINISHED_LOG_MARK } from '../etcd/write-directory.js';
@@ -20,7 +20,6 @@ import { type CommandOptions, Meter, meteredFiles } from '../progress.js';
 import { withReads } from '../read-only-files.js';
 import { refuseRunningEtcd, refuseRunningMember } from './data-directory.js';
 import { type Finding, Findings, REPLACE_LOG } from './findings.js';
-import { stayAlive } from './host.js';
 import { verifyEtcdDatabase, verifyKontikiDatabases, verifyTogether } from './verify-databases.js';
 import { verifyLog } from './verify-log.js';
 
