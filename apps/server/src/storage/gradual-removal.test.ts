@@ -16,9 +16,14 @@ async function world(syncDirectory = nodeFileSystem.syncDirectory) {
   onTestFinished(() => handle.close().then(() => rm(directory, { recursive: true })));
   const sizes: [string, number][] = [];
   const note = async (when: string) => void sizes.push([when, (await handle.stat()).size]);
+  // Start and end of three steps.
+  const timesMs = [0, 0.1, 10, 30, 200, 60_000];
+  const pausesMs: number[] = [];
   const clock: Clock = {
     ...systemClock,
-    after(_, callback) {
+    monotonic: () => timesMs.shift() ?? 60_000,
+    after(delayMs, callback) {
+      pausesMs.push(delayMs);
       void note('pause').then(callback);
       return { cancel() {} };
     },
@@ -30,7 +35,7 @@ async function world(syncDirectory = nodeFileSystem.syncDirectory) {
     { ...noopLogger, warn },
   );
   const steps = [[`sync ${directory}`, SIZE], ...[1, 2, 3].map((step) => ['pause', SIZE - step * STEP_BYTES])];
-  return { directory, path, files, handle, sizes, steps, warn };
+  return { directory, path, files, handle, sizes, steps, pausesMs, warn };
 }
 
 describe.skipIf(process.platform === 'win32')('gradual removal', () => {
@@ -39,6 +44,13 @@ describe.skipIf(process.platform === 'win32')('gradual removal', () => {
     await files.remove(path);
     expect(await readdir(directory)).toEqual([]);
     await vi.waitFor(() => expect(sizes).toEqual(steps), 20_000);
+  });
+
+  it('pauses longer on a slow disk, up to a limit', async () => {
+    const { path, files, sizes, steps, pausesMs } = await world();
+    await files.remove(path);
+    await vi.waitFor(() => expect(sizes).toEqual(steps), 20_000);
+    expect(pausesMs).toEqual([5, 80, 100]);
   });
 
   it('frees a file that a rename replaces', async () => {

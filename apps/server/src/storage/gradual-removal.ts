@@ -4,7 +4,11 @@ import { type Clock, type FileSystem, type Logger, pause } from '@kontiki/std';
 
 /** Freed in one step. Smaller files are removed at once. */
 export const STEP_BYTES: number = 2 * 2 ** 20;
-const PAUSE_MS = 5;
+/** A pause is so many times as long as the step before it: a slow disk keeps most of its time for the log, too. */
+const PAUSE_FACTOR = 4;
+const MIN_PAUSE_MS = 5;
+/** A disk that has hung once must not keep the space for minutes. */
+const MAX_PAUSE_MS = 100;
 /** While more files wait, there are no pauses, so that space is freed faster than it is written. */
 const MAX_PACED_FILES = 16;
 
@@ -27,8 +31,10 @@ export function withGradualRemoval(fileSystem: FileSystem, clock: Clock, logger:
     // Otherwise a power cut could bring the name back, with a part of the content.
     await fileSystem.syncDirectory(directory);
     for (let left = sizeBytes - STEP_BYTES; left > 0; left -= STEP_BYTES) {
+      const startedMs = clock.monotonic();
       await file.truncate(left);
-      if (waiting <= MAX_PACED_FILES) await pause(clock, PAUSE_MS);
+      const pauseMs = Math.max(MIN_PAUSE_MS, PAUSE_FACTOR * (clock.monotonic() - startedMs));
+      if (waiting <= MAX_PACED_FILES) await pause(clock, Math.min(pauseMs, MAX_PAUSE_MS));
     }
   };
 
