@@ -6,8 +6,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { startSteadyPuts } from '../client/steady-puts.js';
 import type { Figure, Figures } from '../figure.js';
+import { revisionOf } from '../key-space.js';
 import type { Load, LoadContext } from '../load.js';
 import { percentile } from '../spread.js';
+import { catchUp } from './catch-up.js';
 import { createObjects, saturate, WATCH_FIGURES } from './kubernetes-largest.js';
 import { type ObjectCounts, POD_BYTES } from './kubernetes-objects.js';
 import { LARGE_QUOTA } from './large-keys.js';
@@ -18,6 +20,8 @@ const REPLACED_GIGABYTES = 8;
 const PODS_PER_NODE = 50;
 /** The disk that a member needs for each byte of values: also for history, its log and files that it rewrites. */
 const DISK_FACTOR = 2;
+/** Of writes that a watcher has missed. They end before the first compaction. */
+const BEHIND_SECONDS = 10;
 const BEFORE_CRASH_SECONDS = 5;
 const PUTS_PER_SECOND = 1000;
 const CONNECTIONS = 10;
@@ -43,6 +47,7 @@ export const largestStore: Load = {
     ...Object.entries(CACHES).flatMap(([cache, what]): Figure[] => [
       { name: `${cache}.perSecond`, title: `${what}: Kubernetes' writes per s`, better: 'more' },
       ...WATCH_FIGURES.map((each) => ({ ...each, name: `${cache}.${each.name}`, title: `${what}: ${each.title}` })),
+      { name: `${cache}.catchUpPerSecond`, title: `${what}: events per s of watches that catch up`, better: 'more' },
     ]),
     { name: 'peakMegabytes', title: 'peak RSS during these', unit: 'MB', better: 'less' },
     { name: 'crashSeconds', title: 'start after kill -9 during such writes', unit: 's', better: 'less' },
@@ -111,7 +116,14 @@ async function measureLargest({ server, shape }: LoadContext): Promise<Figures> 
   figures['restartSeconds'] = (await server.restart()).startMs / 1e3;
   figures['restartedMegabytes'] = server.usage().rssBytes / 1e6;
   for (const cache of Object.keys(CACHES)) {
-    if (cache === 'cold') await dropFromPageCache(server.members[0]!.dataDirectory);
+    const prepareCache = async (): Promise<void> => {
+      if (cache === 'cold') await dropFromPageCache(server.members[0]!.dataDirectory);
+    };
+    const revision = await revisionOf(server.client);
+    await saturate(server, objects, Math.min(BEHIND_SECONDS, shape.steadySeconds));
+    await prepareCache();
+    figures[`${cache}.catchUpPerSecond`] = await catchUp(server, revision);
+    await prepareCache();
     const { work, figures: ofWatches } = await saturate(server, objects, shape.steadySeconds);
     figures[`${cache}.perSecond`] = work.count / work.seconds;
     for (const [name, value] of Object.entries(ofWatches)) figures[`${cache}.${name}`] = value;
