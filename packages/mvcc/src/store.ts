@@ -93,7 +93,7 @@ export class MvccStore implements AsyncClosable {
       hashes: this.#hashes,
       compactRevision,
     });
-    this.#hub = new WatchHub(new HistoryReader(() => this.#state), options.watch);
+    this.#hub = new WatchHub(new HistoryReader(() => this.#state), clock, options.watch);
     this.#updateGauges();
   }
 

@@ -1,3 +1,5 @@
+import type { Clock } from '@kontiki/std';
+import type { Event } from '../types.js';
 import type { EventBatch, SharedEvent } from './shared-event.js';
 import type { WatchHistory } from './watch-history.js';
 
@@ -7,28 +9,66 @@ export interface BatchLimits {
   readonly batchMaxBytes: number;
 }
 
-/** @returns a batch of whole revisions, from `events[start]` on */
-export function createBatch(
-  events: readonly SharedEvent[],
-  start: number,
-  { batchMaxRevisions, batchMaxBytes }: BatchLimits,
-  prevKv: boolean,
-  history: WatchHistory,
-): EventBatch {
-  if (start === events.length - 1) return events[start]!.alone(prevKv, history);
-  let revisions = 1;
-  let { revision, bytes } = events[start]!;
-  let end = start + 1;
-  for (; end < events.length; end++) {
-    const event = events[end]!;
-    if (event.revision !== revision) {
-      if (revisions === batchMaxRevisions || bytes >= batchMaxBytes) break;
-      revisions++;
-      revision = event.revision;
-    }
-    bytes += event.bytes;
+/**
+ * Previous values are read synchronously. This is far below an election timeout, but more than the writes of one event-loop iteration
+ * need on a local disk: with a shorter slice, watchers would fall behind them.
+ */
+const READ_SLICE_MS = 50;
+
+/** Makes batches of buffered events. Previous values are read only now, so a batch also ends by their size and by the time to read them. */
+export class BatchBuilder {
+  readonly #history: WatchHistory;
+  readonly #limits: BatchLimits;
+  readonly #clock: Clock;
+  readonly #onSliceEnd: () => void;
+  /** Spent on batches with previous values since the last slice ended. */
+  #readMs = 0;
+
+  /** @param onSliceEnd  should let the event loop run before further batches are made */
+  constructor(history: WatchHistory, limits: BatchLimits, clock: Clock, onSliceEnd: () => void) {
+    this.#history = history;
+    this.#limits = limits;
+    this.#clock = clock;
+    this.#onSliceEnd = onSliceEnd;
   }
-  return { kind: 'events', revision, events: events.slice(start, end).map((event) => event.event(prevKv, history)) };
+
+  /** @returns a batch of whole revisions, from `buffered[start]` on */
+  build(buffered: readonly SharedEvent[], start: number, prevKv: boolean): EventBatch {
+    if (!prevKv) return this.#collect(buffered, start, false, 0);
+    const startedMs = this.#clock.monotonic();
+    const batch = this.#collect(buffered, start, true, startedMs + READ_SLICE_MS);
+    this.#readMs += this.#clock.monotonic() - startedMs;
+    if (this.#readMs >= READ_SLICE_MS) {
+      this.#readMs = 0;
+      this.#onSliceEnd();
+    }
+    return batch;
+  }
+
+  /** @param deadlineMs  applies only with `prevKv` */
+  #collect(buffered: readonly SharedEvent[], start: number, prevKv: boolean, deadlineMs: number): EventBatch {
+    if (start === buffered.length - 1) return buffered[start]!.alone(prevKv, this.#history);
+    const { batchMaxRevisions, batchMaxBytes } = this.#limits;
+    const events: Event[] = [];
+    let { revision } = buffered[start]!;
+    let revisions = 1;
+    let bytes = 0;
+    let previousBytes = 0;
+    for (let i = start; i < buffered.length; i++) {
+      const shared = buffered[i]!;
+      if (shared.revision !== revision) {
+        if (revisions === batchMaxRevisions || bytes >= batchMaxBytes) break;
+        if (prevKv && (previousBytes >= batchMaxBytes || this.#clock.monotonic() >= deadlineMs)) break;
+        revisions++;
+        revision = shared.revision;
+      }
+      const event = shared.event(prevKv, this.#history);
+      events.push(event);
+      bytes += shared.bytes;
+      previousBytes += event.encodedPrevKv?.length ?? 0;
+    }
+    return { kind: 'events', revision, events };
+  }
 }
 
 /** @returns the index of the first event at or above the revision; events are in order of revision, and there is at least one */

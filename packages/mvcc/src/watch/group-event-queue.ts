@@ -1,5 +1,5 @@
 import type { PagedArray } from '@kontiki/std';
-import { type BatchLimits, createBatch, indexOfRevision } from './event-batch.js';
+import { type BatchBuilder, indexOfRevision } from './event-batch.js';
 import type { EventBufferBudget, EventBufferOwner } from './event-buffer-budget.js';
 import type { NotificationSource } from './notification-batcher.js';
 import type { EventBatch, SharedEvent } from './shared-event.js';
@@ -7,8 +7,8 @@ import type { WatchHistory } from './watch-history.js';
 import type { WatcherGroups } from './watcher-groups.js';
 import { NOTIFICATION_SCHEDULED, NOTIFY_ON_DATA, type WatcherTable } from './watcher-table.js';
 
-/** Limits of the queue of one group, and of the batches taken from it. */
-export interface EventQueueLimits extends BatchLimits {
+/** Limits of the queue of one group. */
+export interface EventQueueLimits {
   readonly bufferMaxEvents: number;
   readonly bufferMaxBytes: number;
 }
@@ -20,6 +20,7 @@ export interface EventQueueDependencies {
   /** By group; undefined if the queue is empty. */
   readonly queues: PagedArray<GroupEventQueue>;
   readonly limits: EventQueueLimits;
+  readonly batches: BatchBuilder;
   readonly budget: EventBufferBudget;
   /** Makes a synced watcher unsynced: it reads the events it has not taken from history. Must remove it from its group. */
   resync(watcher: number): void;
@@ -162,7 +163,7 @@ export class GroupEventQueue implements EventBufferOwner, NotificationSource {
     if (this.#cachedBatch !== undefined && isCached) return this.#cachedBatch;
     this.#cachedStart = start;
     this.#cachedCompactedRevision = compactedRevision;
-    this.#cachedBatch = createBatch(this.#events, start, this.#shared.limits, prevKv, history);
+    this.#cachedBatch = this.#shared.batches.build(this.#events, start, prevKv);
     return this.#cachedBatch;
   }
 }

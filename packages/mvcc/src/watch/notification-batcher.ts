@@ -1,3 +1,4 @@
+import type { Clock } from '@kontiki/std';
 import { NOTIFICATION_SCHEDULED, type WatcherTable } from './watcher-table.js';
 
 /** Several watchers that are notified together. */
@@ -9,13 +10,16 @@ export interface NotificationSource {
 /** Notifies watchers after the current synchronous code, in one microtask for all of them. */
 export class NotificationBatcher {
   readonly #table: WatcherTable;
+  readonly #clock: Clock;
   readonly #notify: (watcher: number) => void;
   #watchers: number[] = [];
   #sources: NotificationSource[] = [];
   #isScheduled = false;
+  #isPaused = false;
 
-  constructor(table: WatcherTable, notify: (watcher: number) => void) {
+  constructor(table: WatcherTable, clock: Clock, notify: (watcher: number) => void) {
     this.#table = table;
+    this.#clock = clock;
     this.#notify = notify;
   }
 
@@ -32,8 +36,20 @@ export class NotificationBatcher {
     this.#queueMicrotask();
   }
 
+  /** Notifies nobody until the event loop has run. */
+  pause(): void {
+    if (this.#isPaused) return;
+    this.#isPaused = true;
+    const timer = this.#clock.after(0, () => {
+      this.#isPaused = false;
+      this.#queueMicrotask();
+    });
+    // A script may have nothing else to wait for.
+    timer.ref?.();
+  }
+
   #queueMicrotask(): void {
-    if (this.#isScheduled) return;
+    if (this.#isScheduled || this.#isPaused) return;
     this.#isScheduled = true;
     queueMicrotask(this.#notifyAll);
   }
@@ -47,13 +63,13 @@ export class NotificationBatcher {
     for (const source of sources) source.collectWatchers(watchers);
     let i = 0;
     try {
-      while (i < watchers.length) {
+      while (i < watchers.length && !this.#isPaused) {
         const watcher = watchers[i++]!;
         this.#table.unset(watcher, NOTIFICATION_SCHEDULED);
         this.#notify(watcher);
       }
     } finally {
-      // A consumer threw: its error surfaces as uncaught, and the others are notified in another microtask.
+      // Paused, or a consumer threw, whose error surfaces as uncaught. The others are the first to be notified next.
       if (i < watchers.length) {
         this.#watchers = [...watchers.slice(i), ...this.#watchers];
         this.#queueMicrotask();

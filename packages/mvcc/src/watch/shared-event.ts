@@ -12,6 +12,8 @@ export interface EventBatch {
 
 /** Estimated memory of an event besides its key and stored bytes. */
 const OBJECT_BYTES = 128;
+/** Buffers count only the event itself, so it keeps no previous value of more than this many times its own size. */
+const MAX_PREVIOUS_FACTOR = 2;
 
 /** Estimated memory of a change, in bytes. */
 export function memoryBytes({ key, encoded }: StoredChange): number {
@@ -20,7 +22,7 @@ export function memoryBytes({ key, encoded }: StoredChange): number {
 
 /**
  * One change, shared by all watchers that receive it. Its {@link Event}, the variant with `prevKv`, and the batches with only this event
- * are created when first taken, each at most once.
+ * are created when first taken, and kept for other watchers.
  */
 export class SharedEvent {
   readonly key: Key;
@@ -51,10 +53,10 @@ export class SharedEvent {
 
   /** @returns a batch with only this event */
   alone(prevKv: boolean, history: WatchHistory): EventBatch {
-    if (prevKv && this.#isPreviousAvailable(history)) {
-      return (this.#aloneWithPrevious ??= batchOf(this.revision, this.#previous(history)));
-    }
-    return (this.#alone ??= batchOf(this.revision, this.#event()));
+    const event = this.event(prevKv, history);
+    if (event === this.#plain) return (this.#alone ??= batchOf(this.revision, event));
+    if (event === this.#withPrevious) return (this.#aloneWithPrevious ??= batchOf(this.revision, event));
+    return batchOf(this.revision, event);
   }
 
   /** Copies the stored bytes, so that an event that is kept longer does not retain the memory block of its neighbours. */
@@ -77,7 +79,10 @@ export class SharedEvent {
   }
 
   #previous(history: WatchHistory): Event {
-    return (this.#withPrevious ??= this.#readPrevious(history));
+    if (this.#withPrevious !== undefined) return this.#withPrevious;
+    const event = this.#readPrevious(history);
+    if ((event.encodedPrevKv?.length ?? 0) <= MAX_PREVIOUS_FACTOR * this.bytes) this.#withPrevious = event;
+    return event;
   }
 
   /** The value as of the revision before this one, so that a put after a delete in the same write, a creation, has none. */

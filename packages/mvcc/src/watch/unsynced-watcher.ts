@@ -1,5 +1,5 @@
 import type { KeyRange } from '../types.js';
-import type { BatchLimits } from './event-batch.js';
+import type { BatchBuilder, BatchLimits } from './event-batch.js';
 import type { EventBufferBudget, EventBufferOwner } from './event-buffer-budget.js';
 import type { EventBatch, SharedEvent } from './shared-event.js';
 import type { WatchHistory } from './watch-history.js';
@@ -24,6 +24,7 @@ export interface UnsyncedWatcherDependencies {
   readonly host: UnsyncedWatcherHost;
   readonly groups: WatcherGroups;
   readonly limits: BatchLimits;
+  readonly batches: BatchBuilder;
   readonly budget: EventBufferBudget;
 }
 
@@ -51,6 +52,7 @@ export class UnsyncedWatcher implements EventBufferOwner {
   readonly #host: UnsyncedWatcherHost;
   readonly #groups: WatcherGroups;
   readonly #limits: BatchLimits;
+  readonly #batches: BatchBuilder;
   readonly #budget: EventBufferBudget;
   #events: SharedEvent[] | undefined = undefined;
   #bytes = 0;
@@ -60,7 +62,7 @@ export class UnsyncedWatcher implements EventBufferOwner {
     watcher: number,
     group: number,
     nextRevision: number,
-    { host, groups, limits, budget }: UnsyncedWatcherDependencies,
+    { host, groups, limits, batches, budget }: UnsyncedWatcherDependencies,
   ) {
     this.range = groups.rangeOf(group);
     this.nextRevision = nextRevision;
@@ -69,6 +71,7 @@ export class UnsyncedWatcher implements EventBufferOwner {
     this.#host = host;
     this.#groups = groups;
     this.#limits = limits;
+    this.#batches = batches;
     this.#budget = budget;
   }
 
@@ -110,19 +113,15 @@ export class UnsyncedWatcher implements EventBufferOwner {
   }
 
   take(history: WatchHistory): EventBatch | undefined {
-    const events = this.#events;
-    if (events === undefined) return undefined;
-    const prevKv = this.#groups.hasPrevKv(this.#group);
-    const batch: EventBatch = {
-      kind: 'events',
-      revision: history.revision,
-      events: events.map((event) => event.event(prevKv, history)),
-    };
+    const buffered = this.#events;
+    if (buffered === undefined) return undefined;
+    const { events, revision: last } = this.#batches.build(buffered, 0, this.#groups.hasPrevKv(this.#group));
     this.#budget.takenEvents += events.length;
-    const last = events[events.length - 1]!.revision;
     if (this.nextRevision <= last) this.nextRevision = last + 1;
     this.discard();
-    return batch;
+    // Previous values may have ended the batch early.
+    for (let i = events.length; i < buffered.length; i++) this.push(buffered[i]!);
+    return { kind: 'events', revision: history.revision, events };
   }
 
   /** Discards the buffered events and goes back to the first of them. */

@@ -11,7 +11,7 @@ let hub: WatchHub;
 
 function open(options?: WatchHubOptions): void {
   history = new ScriptedHistory();
-  hub = new WatchHub(history, options);
+  hub = new WatchHub(history, history.clock, options);
 }
 
 beforeEach(() => open());

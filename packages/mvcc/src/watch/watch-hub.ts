@@ -1,6 +1,7 @@
-import { assert, PagedArray } from '@kontiki/std';
+import { assert, type Clock, PagedArray } from '@kontiki/std';
 import type { StoredChange } from '../types.js';
 import { CatchUp } from './catch-up.js';
+import { BatchBuilder } from './event-batch.js';
 import { EventBufferBudget } from './event-buffer-budget.js';
 import { NotificationBatcher } from './notification-batcher.js';
 import { RecentChanges } from './recent-changes.js';
@@ -23,7 +24,7 @@ export interface WatchHubOptions {
   readonly bufferMaxBytes?: number;
   /** The same for all watchers together. Default 64 MiB. */
   readonly backlogMaxBytes?: number;
-  /** Size of one batch. A single revision always fits. Default 1000 revisions, 1 MiB. */
+  /** Size of one batch, and as many bytes again of previous values. A single revision always fits. Default 1000 revisions, 1 MiB. */
   readonly batchMaxRevisions?: number;
   readonly batchMaxBytes?: number;
   /** The latest changes, for watchers that are a little behind. Default 8192 changes, 4 MiB. */
@@ -61,7 +62,7 @@ export class WatchHub {
   readonly #synced: SyncedWatchers;
   readonly #catchUp: CatchUp;
 
-  constructor(history: WatchHistory, options: WatchHubOptions = {}) {
+  constructor(history: WatchHistory, clock: Clock, options: WatchHubOptions = {}) {
     this.#history = history;
     const limits = {
       bufferMaxEvents: options.bufferMaxEvents ?? 4096,
@@ -77,11 +78,12 @@ export class WatchHub {
       maxEvents: options.recentMaxEvents ?? 8192,
       maxBytes: options.recentMaxBytes ?? 4 * MIB,
     });
-    const notifications = new NotificationBatcher(table, (watcher) => this.watchers.notify(watcher));
+    const notifications = new NotificationBatcher(table, clock, (watcher) => this.watchers.notify(watcher));
+    const batches = new BatchBuilder(history, limits, clock, () => notifications.pause());
     const resync = (watcher: number): void => this.watchers.resync(watcher);
     this.#synced = new SyncedWatchers(
       this.#recent,
-      { table, groups, queues: new PagedArray(), limits, budget, resync },
+      { table, groups, queues: new PagedArray(), limits, batches, budget, resync },
       notifications,
     );
     this.#catchUp = new CatchUp(history, this.#recent, this.#synced, {
@@ -101,6 +103,7 @@ export class WatchHub {
           host: this.watchers,
           groups,
           limits,
+          batches,
           budget,
         }),
     });

@@ -53,8 +53,8 @@ export type WatchBatch =
 export interface Watcher extends AsyncIterable<WatchBatch> {
   readonly range: KeyRange;
   /**
-   * The next batch: up to 1000 revisions and about 1 MiB. Undefined if there is none, now or ever again ({@link ended}). If history cannot
-   * be read, throws the error once; the watcher has then ended.
+   * The next batch: up to 1000 revisions, about 1 MiB of events and as much of previous values. Undefined if there is none, now or ever
+   * again ({@link ended}). If history cannot be read, throws the error once; the watcher has then ended.
    */
   take(): WatchBatch | undefined;
   /** It has delivered everything up to the store's current revision, and its start revision is reached. */

@@ -114,7 +114,7 @@ export class Watchers implements NumberedWatchers, UnsyncedWatcherHost {
   #takeFromHistory(watcher: number, unsynced: UnsyncedWatcher): WatchBatch | undefined {
     const batch = unsynced.take(this.#history);
     if (batch !== undefined) this.#table.unset(watcher, WAITING_FOR_START);
-    if (this.#table.has(watcher, SYNCED)) this.#fromHistory.delete(watcher);
+    if (this.#table.has(watcher, SYNCED) && unsynced.isEmpty) this.#fromHistory.delete(watcher);
     this.#requestOrNotify(watcher);
     return batch ?? this.#finalBatch(watcher, unsynced);
   }

@@ -6,12 +6,13 @@ import { script, sizes } from './script.js';
 import { ScriptedHistory } from './scripted-history.js';
 import { WatchScenario } from './watch-scenario.js';
 
+const disk = fc.record({ chunkRevisions: fc.integer({ min: 1, max: 3 }), readMs: fc.constantFrom(0, 20, 50) });
+
 it('delivers all events of its range to every watcher, each once and in order, whatever happens in between', async () => {
   await fc.assert(
-    fc.asyncProperty(sizes, fc.integer({ min: 1, max: 3 }), script, async (sizes, chunkRevisions, steps) => {
-      const history = new ScriptedHistory();
-      history.chunkRevisions = chunkRevisions;
-      const hub = new WatchHub(history, sizes);
+    fc.asyncProperty(sizes, disk, script, async (sizes, disk, steps) => {
+      const history = Object.assign(new ScriptedHistory(), disk);
+      const hub = new WatchHub(history, history.clock, sizes);
       const scenario = new WatchScenario(
         history,
         {
@@ -29,7 +30,7 @@ it('delivers all events of its range to every watcher, each once and in order, w
       );
       await scenario.run(steps);
       history.proceed(true);
-      await scenario.settle(() => history.openScans > 0);
+      await scenario.settle(() => history.openScans + history.pendingTimers > 0);
 
       expect(hub.status).toMatchObject({ pendingEvents: 0, lagging: 0 });
       for (const watcher of scenario.watchers) watcher.cancel();

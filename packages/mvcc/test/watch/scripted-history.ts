@@ -1,4 +1,4 @@
-import { Deferred } from '@kontiki/std';
+import { type Clock, Deferred } from '@kontiki/std';
 import { decodeKeyValue, encodeDeleted, encodePut, encodeTombstone } from '../../src/codec.js';
 import { compactedError } from '../../src/errors.js';
 import type { Key, KeyValue, StoredChange } from '../../src/types.js';
@@ -40,6 +40,26 @@ export class ScriptedHistory implements WatchHistory {
   openScans = 0;
   /** The next chunk fails with this error. */
   failure: Error | undefined;
+  /** How long each `at` blocks. */
+  readMs = 0;
+  pendingTimers = 0;
+  /** Time passes only by reads, and a timer takes one event-loop iteration. */
+  readonly clock: Clock = {
+    now: () => this.#elapsedMs,
+    monotonic: () => this.#elapsedMs,
+    after: (_, callback) => {
+      this.pendingTimers++;
+      const timer = setImmediate(() => {
+        this.pendingTimers--;
+        callback();
+      });
+      return { cancel: () => clearImmediate(timer) };
+    },
+    every() {
+      throw new Error('watchers do not poll');
+    },
+  };
+  #elapsedMs = 0;
   #kept: StoredChange[] = [];
   #current = new Map<Key, KeyValue>();
   readonly #states = new Map<number, ReadonlyMap<Key, KeyValue>>([[1, new Map()]]);
@@ -147,6 +167,7 @@ export class ScriptedHistory implements WatchHistory {
 
   at(key: Key, revision: number): Uint8Array | undefined {
     if (revision < this.compactedRevision) return undefined;
+    this.#elapsedMs += this.readMs;
     const kv = this.#states.get(revision)?.get(key);
     return kv === undefined
       ? undefined
