@@ -91,8 +91,9 @@ describe('the table', () => {
       ['', 'kontiki / etcd'],
       ['list', 'kontiki'],
     ]);
-    expect(new Set(rows.map((row) => row.length))).toEqual(new Set([workFigures.length + 3]));
+    expect(new Set(rows.map((row) => row.length))).toEqual(new Set([workFigures.length + 4]));
     expect(rows[1]?.slice(2, 4)).toEqual(['10,000', '9,000-12,000']);
+    expect(rows[1]?.slice(5, 7)).toEqual(['20.0', '20.0-40.0']);
     expect(rows[3]?.slice(2, 4)).toEqual(['0.50x', '0.25x-1.00x']);
     expect(rows[4]?.slice(2, 4)).toEqual(['5.00', '']);
   });
@@ -102,6 +103,13 @@ describe('the table', () => {
       ['a large store', 'kontiki', 'etcd', 'kontiki / etcd'],
       ['restart, s', '1.00', '4.00', '0.25x'],
     ]));
+
+  it('shows the range of such a figure, unless its ends look the same', () => {
+    const of = (...seconds: number[]) => runs(...seconds.map((restartSeconds) => ({ restartSeconds })));
+    const several = new Map(Object.entries({ kontiki: of(1, 3, 2), etcd: of(4, 4.001, 4) }));
+    const { rows } = ownTable(summarize({ ...restart, runs: several }));
+    expect(rows[1]).toEqual(['restart, s', '2.00 (1.00-3.00)', '4.00', '0.50x']);
+  });
 
   it('aligns text left and numbers right', () =>
     expect(plain(limitsTable(report.limits))).toBe(

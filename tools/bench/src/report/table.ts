@@ -9,15 +9,15 @@ export interface Table {
   readonly left: number;
 }
 
-/**
- * For each load with a repeated operation, a row per server and a row with the ratios to etcd. Medians; for the first
- * figure also the minimum and maximum.
- */
+/** The figures of repeated operations that are shown with their minimum and maximum. */
+const WITH_RANGE: readonly string[] = ['perSecond', 'p99Ms'];
+
+/** For each load with a repeated operation, a row per server and a row with the ratios to etcd. Medians. */
 export function workTable(summaries: readonly Summary[], figures: readonly Figure[]): Table {
   const cells = (spreads: Spreads, format: Format): string[] =>
-    figures.flatMap(({ name }, i) => {
+    figures.flatMap(({ name }) => {
       const spread = spreads[name];
-      return i === 0 ? [cell(spread, format), range(spread, format)] : [cell(spread, format)];
+      return WITH_RANGE.includes(name) ? [cell(spread, format), range(spread, format)] : [cell(spread, format)];
     });
   const rows = summaries
     .filter(({ work }) => work.length > 0)
@@ -29,7 +29,7 @@ export function workTable(summaries: readonly Summary[], figures: readonly Figur
         ),
       ].map((row, i) => [i === 0 ? title : '', ...row]),
     );
-  const head = figures.flatMap(({ title }, i) => (i === 0 ? [title, 'min-max'] : [title]));
+  const head = figures.flatMap(({ name, title }) => (WITH_RANGE.includes(name) ? [title, 'min-max'] : [title]));
   return { rows: [['load', 'server', ...head], ...rows], left: 2 };
 }
 
@@ -39,7 +39,7 @@ export function ownTable({ title, own, rows }: Summary): Table {
   const head = [title, ...rows.map(({ contestant }) => contestant), ...compared.map(ratioTitle)];
   const body = own.map(({ name, title: what, unit }) => [
     unit === undefined ? what : `${what}, ${unit}`,
-    ...rows.map(({ figures }) => cell(figures[name], figure)),
+    ...rows.map(({ figures }) => cellWithRange(figures[name], figure)),
     ...compared.map(({ ratios }) => cell(ratios?.[name], ratio)),
   ]);
   return { rows: [head, ...body], left: 1 };
@@ -56,7 +56,14 @@ function cell(spread: Spread | undefined, format: Format): string {
 }
 
 function range(spread: Spread | undefined, format: Format): string {
-  return spread === undefined || spread.min === spread.max ? '' : `${format(spread.min)}-${format(spread.max)}`;
+  if (spread === undefined) return '';
+  const [min, max] = [format(spread.min), format(spread.max)];
+  return min === max ? '' : `${min}-${max}`;
+}
+
+function cellWithRange(spread: Spread | undefined, format: Format): string {
+  const [median, ends] = [cell(spread, format), range(spread, format)];
+  return ends === '' ? median : `${median} (${ends})`;
 }
 
 export function limitsTable(limits: readonly Limit[]): Table {
