@@ -47,7 +47,7 @@ describe.each(['synced', 'unsynced'])('%s watchers', (state) => {
     history.readMs = 10;
     // Too large to be shared: each watcher reads them.
     const read = history.at.bind(history);
-    const at = vi.spyOn(history, 'at').mockImplementation((...args) => read(...args) && new Uint8Array(1000));
+    const at = vi.spyOn(history, 'at').mockImplementation((...args) => read(...args) && new Uint8Array(500));
     if (state === 'unsynced') deleteEach();
     const followers = [follow(), follow(prefix('k'))];
     if (state === 'synced') deleteEach();
