@@ -17,6 +17,7 @@ describe('the command line', () => {
       connections: 100,
       streams: 10,
       limits: true,
+      repeats: true,
     });
     expect(all.servers).toEqual(['kontiki', 'etcd']);
     const largest = ['largest-store', 'replace-member'];

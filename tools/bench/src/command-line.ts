@@ -14,6 +14,7 @@ export interface Arguments {
   readonly only: readonly Load[];
   readonly servers: readonly BenchKind[];
   readonly limits: boolean;
+  readonly repeats: boolean;
   readonly keys: number;
   readonly kills: number;
   readonly gigabytes?: number;
@@ -84,6 +85,7 @@ function command(): Command {
     .option('--streams <n>', 'requests in flight on each connection; lists always have one', count, 10)
     .option('--quick', 'few short runs, to check that everything works; the figures are meaningless', false)
     .option('--no-limits', 'do not measure the limits of disk, sockets and HTTP/2 on this machine')
+    .option('--no-repeats', 'only report runs that other processes disturbed, and do not repeat them')
     .option('--keys <n>', 'keys of the large store (default: 1,000,000, quick 20,000)', count)
     .option('--kills <n>', 'kills of the leader in fail-over (default: 50, quick 3)', count)
     .option(

@@ -8,6 +8,8 @@ export interface CompareOptions {
   readonly contestants: readonly BenchTarget[];
   /** The number of runs of each load on each server, unless the load limits it. */
   readonly runs: number;
+  /** Whether disturbed runs are repeated. */
+  readonly repeats: boolean;
   readonly shape: LoadSettings;
   readonly scratch: string;
   /** Called before each attempt; `again`: the reason for repeating it. */
@@ -69,10 +71,10 @@ export function stepsOf(loads: readonly Load[], contestants: readonly BenchTarge
 
 /** Runs everything, with one server at a time, each on a new directory. */
 export async function compare(options: CompareOptions): Promise<{ compared: Compared[]; failures: Failure[] }> {
-  const { loads, contestants, runs, shape, scratch, onStep } = options;
+  const { loads, contestants, runs, repeats, shape, scratch, onStep } = options;
   const compared = loads.map((load) => ({ load, runs: new Map(contestants.map(({ name }) => [name, [] as Run[]])) }));
   const steps = stepsOf(loads, contestants, runs);
-  const attempts = new Attempts(Math.ceil(steps.length / STEPS_PER_REPEAT));
+  const attempts = new Attempts(repeats ? Math.ceil(steps.length / STEPS_PER_REPEAT) : 0);
   const failures: Failure[] = [];
   for (const step of steps) {
     const { run, load, contestant } = step;

@@ -90,7 +90,8 @@ async function main(options: Arguments): Promise<number> {
   const machine = describeMachine(version, etcd);
   const limits = options.limits ? await measureLimits(shape, scratch) : [];
   const onStep = progressLine(stepsOf(only, contestants, runs).length);
-  const { compared, failures } = await compare({ loads: only, contestants, runs, shape, scratch, onStep });
+  const { repeats } = options;
+  const { compared, failures } = await compare({ loads: only, contestants, runs, repeats, shape, scratch, onStep });
   const report: Report = { startedAt, machine, shape, ...nodeOptions, limits, compared, failures };
   console.log(reportText(report));
   if (options.save) {
