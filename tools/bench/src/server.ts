@@ -48,8 +48,7 @@ export interface RestartTimes {
   readonly startMs: number;
 }
 
-/** Enough for a member that first receives gigabytes, on a busy machine. */
-const READY_MS = 1_800_000;
+const READY_MS = 600_000;
 /** As if the member had a machine of its own, where its start takes no CPU time from the others. */
 const RESTARTED_NICENESS = 19;
 
