@@ -1,7 +1,7 @@
 import { BackupError, damaged, isDamage, missing } from './errors.js';
 import { INDEX_PREFIX, indexName, parseDataName, parseIndexName } from './format/file-names.js';
 import { readFormat1 } from './format/format-1.js';
-import { checkFormat, FORMAT_FILE, readFormatFile } from './format/format-file.js';
+import { checkFormat, FORMAT, FORMAT_FILE, readFormatFile } from './format/format-file.js';
 import {
   decodeIndexRecord,
   type FullSnapshot,
@@ -91,7 +91,7 @@ async function read({ storage, scratch }: CatalogOptions, isEndEnough: boolean):
   }
   const format = await readFormatFile(storage);
   // Next to a sound index file of this format, a higher number is a flipped bit.
-  const isLater = typeof format === 'object' && format.format > 2;
+  const isLater = typeof format === 'object' && format.format > FORMAT;
   if (isLater && !records.some(({ sequence }) => sequence === lastSequence)) checkFormat(FORMAT_FILE, format.format);
   if (format === 'damaged' || isLater) note(damaged(FORMAT_FILE, 'the next `backup run` writes it again'));
   const last = records.at(-1);

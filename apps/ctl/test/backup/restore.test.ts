@@ -179,6 +179,26 @@ describe('damage', () => {
     },
   );
 
+  it('of the number of the format needs a sound last index file, or the operator, to be told from a later format', async () => {
+    const world = await backedUp();
+    world.cluster.put('b', '1');
+    await world.once();
+    world.place.alter('backup.json', (bytes) => Buffer.from(Buffer.from(bytes).toString().replace(': 2', ': 3')));
+    expect((await world.restore(LATEST)).revision).toBe(3);
+
+    world.flip(last(world, 'index'));
+    const names = world.place.names();
+    for (const command of [() => world.restore(at(2)), () => world.prune({ fulls: 1 }), () => world.once()]) {
+      await expect(command()).rejects.toThrow(/use a newer kontikictl.*remove backup.json/);
+    }
+    expect(world.place.names()).toEqual(names);
+
+    await world.place.storage().remove('backup.json');
+    expect((await world.restore(at(2))).revision).toBe(2);
+    await world.once();
+    expect((await world.restore(LATEST)).revision).toBe(3);
+  });
+
   it('of the last full snapshot costs no point, and prune keeps the sound one', async () => {
     const world = await backedUp();
     world.cluster.put('b', '1');

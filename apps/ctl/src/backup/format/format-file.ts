@@ -35,5 +35,7 @@ export async function readFormatFile(storage: Storage): Promise<FormatFile | 'mi
 export function checkFormat(name: string, format: number): void {
   if (format <= FORMAT) return;
   const message = `${name} has format ${format}, and this version reads up to ${FORMAT}: use a newer kontikictl`;
-  throw new BackupError('MISMATCH', message);
+  // Unlike an index file, it has no checksum.
+  const doubt = name === FORMAT_FILE ? `. If no newer one has written there, the file is damaged: remove ${name}` : '';
+  throw new BackupError('MISMATCH', message + doubt);
 }

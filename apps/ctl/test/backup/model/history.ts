@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { SeededRandom } from '@kontiki/std';
 import { isBackupError } from '../../../src/backup/errors.js';
+import { FORMAT, FORMAT_FILE, readFormatFile } from '../../../src/backup/format/format-file.js';
 import type { Keep } from '../../../src/backup/prune.js';
 import { findStretches, type RevisionRange } from '../../../src/backup/restorable.js';
 import { type ClusterState, emptyState } from './cluster-state.js';
@@ -285,13 +286,29 @@ class History {
     else this.#world.flip(name, share, this.#random.int(8));
     this.#troubles.damaged.add(name);
     this.steps.push(`  ${name}`);
-    const after = (await this.promises.verify())!;
+    await this.#removeDoubtfulFormatFile();
+    const after = (await this.promises.verify())?.ranges ?? [];
     const needed = findStretches(before.catalog).flatMap(({ fulls, segments }) => [fulls[0]!, ...segments]);
     const isNeeded = needed.some(({ file }) => file.name === name) || kind === 'index';
-    if (!isNeeded) assert.deepEqual(after.ranges, before.ranges);
+    if (!isNeeded) assert.deepEqual(after, before.ranges);
     await this.promises.checkLatest();
     // An operator who has not noticed it.
     if (kind === 'full' && this.#oneIn(2)) await this.#prune();
+  }
+
+  /** A flipped bit can name a later format. Without a sound last index file that is refused, and the operator does as told. */
+  async #removeDoubtfulFormatFile(): Promise<void> {
+    const { place } = this.#world;
+    const file = await readFormatFile(place.storage());
+    if (typeof file !== 'object' || file.format <= FORMAT) return;
+    const lastIndex = place
+      .names()
+      .filter((name) => name.startsWith('index'))
+      .sort()
+      .at(-1);
+    if (lastIndex !== undefined && !this.#troubles.damaged.has(lastIndex)) return;
+    await assert.rejects(this.#world.verify(), /remove backup.json/);
+    await place.storage().remove(FORMAT_FILE);
   }
 
   #pick<T>(choices: readonly T[]): T {
