@@ -36,5 +36,7 @@ describe('the command line', () => {
   it('uses short defaults with --quick, except for given options', () =>
     expect(parse('--quick', '--runs', '7')).toMatchObject({ runs: 7, seconds: 1, warmUp: 1 }));
 
+  it('turns off the repetition of disturbed runs', () => expect(parse('--no-repeats').repeats).toBe(false));
+
   it('accepts options of Node that begin with dashes', () => expect(parse('--node=--a --b').node).toBe('--a --b'));
 });

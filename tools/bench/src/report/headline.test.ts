@@ -34,12 +34,14 @@ it('says how many times better or worse the printed figures are, whether more or
     summaryOf('get', { kontiki: { perSecond: 100 }, etcd: { perSecond: 400 } }),
     summaryOf('watch', { kontiki: { perSecond: 1_000 }, etcd: { perSecond: 1_020 } }),
     summaryOf('kubernetes-20', { kontiki: { p50Ms: 2, p99Ms: 10.04 }, etcd: { p50Ms: 1, p99Ms: 2_000 } }),
+    summaryOf('kubernetes-500-tls', { kontiki: { p50Ms: 1, p99Ms: 4 }, etcd: { p50Ms: 1, p99Ms: 8 } }),
     summaryOf('large', { kontiki: { loadedMegabytes: 100 }, etcd: { loadedMegabytes: 150 } }),
   ];
   expect(headline([measurement(summaries)]).split('\n')).toEqual([
     '| one member on 2 cores unless stated, with fsync | Kontiki on Node 24 | etcd 3.7.4 | Kontiki is |',
     '| --- | --: | --: | --: |',
     '| Kubernetes, 20 writes/s, 3 members: p50; p99, ms | 2.00; 10.0 | 1.00; 2,000 | 2.0 times worse; 200 times better |',
+    '| Kubernetes, 500 writes/s, mTLS: p50; p99, ms | 1.00; 4.00 | 1.00; 8.00 | equal; 2.0 times better |',
     '| puts/s, 10 in flight; memory, MB | 900; 250 | 300; 100 | 3.0 times better; 2.5 times worse |',
     '| linearizable gets/s, 10 in flight | 100 | 400 | 4.0 times worse |',
     '| events/s to 1,000 watchers | 1,000 | 1,020 | equal |',

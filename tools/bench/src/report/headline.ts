@@ -26,6 +26,7 @@ const ROWS: readonly HeadlineRow[] = [
         names: ['memberCpuSeconds', 'memberPeakMegabytes'],
         title: ({ steadySeconds }) => `the same: CPU s of a member in ${steadySeconds} s; its peak MB`,
       },
+      { load: `${load}-tls`, names: ['p50Ms', 'p99Ms'], title: () => `${what}, mTLS: p50; p99, ms` },
     ];
   }),
   {
