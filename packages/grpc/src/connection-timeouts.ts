@@ -30,10 +30,14 @@ export class ConnectionTimeouts {
     this.#pingedMs = Number.POSITIVE_INFINITY;
   }
 
-  /** @param partial  whether a frame or header block is incomplete */
-  setPartial(partial: boolean, nowMs: number): void {
-    if (!partial) this.#partialSinceMs = Number.POSITIVE_INFINITY;
-    else if (this.#partialSinceMs === Number.POSITIVE_INFINITY) this.#partialSinceMs = nowMs;
+  /** The received bytes end within a frame or header block. */
+  frameIncomplete(nowMs: number): void {
+    this.#partialSinceMs = Math.min(this.#partialSinceMs, nowMs);
+  }
+
+  /** A frame or header block has ended. The next one has its own time, even if it begins in the same chunk. */
+  frameCompleted(): void {
+    this.#partialSinceMs = Number.POSITIVE_INFINITY;
   }
 
   /** The last open call has ended. */

@@ -154,7 +154,7 @@ export class Connection implements FrameHandlerHost {
     this.#nowMs = this.#frames.nowMs = nowMs;
     this.timeouts.seen(nowMs);
     this.#reader.read(chunk);
-    this.timeouts.setPartial(this.#reader.midFrame || this.#frames.midHeaderBlock, nowMs);
+    if (this.#reader.midFrame || this.#frames.midHeaderBlock) this.timeouts.frameIncomplete(nowMs);
   }
 
   /** The client has read some of the output. */

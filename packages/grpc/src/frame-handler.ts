@@ -123,6 +123,7 @@ export class FrameHandler implements FrameSink {
       default:
         this.#host.countSuspicious('idleFrames', 'maxIdleFrames');
     }
+    if (!this.midHeaderBlock) this.#timeouts.frameCompleted();
     return !this.#stopped;
   }
 

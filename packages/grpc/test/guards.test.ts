@@ -223,6 +223,39 @@ describe('timeouts', () => {
     expect(peer.connection.endedReason).toBe('limit frameMs');
   });
 
+  it('frameMs: the frames of a header block do not extend it', () => {
+    const { peer } = held({ frameMs: 5000 });
+    const slow = block(request(ECHO));
+    for (let at = 0; at < 5; at++) {
+      peer.send(frame(at === 0 ? FrameType.Headers : FrameType.Continuation, 0, 1, slow.subarray(at, at + 1)));
+      peer.wait(1000);
+    }
+    expect(peer.connection.endedReason).toBe('limit frameMs');
+  });
+
+  it('no timeout ends a client that keeps sending, wherever its chunks and frames end', () => {
+    const sent = message('x'.repeat(50));
+    const head = block(request(HOLD));
+    const round = (id: number): Buffer =>
+      Buffer.concat([
+        data(1, Buffer.concat([sent.subarray(20), sent.subarray(0, 20)]), 0),
+        frame(FrameType.Headers, 0, id, head.subarray(0, 10)),
+        frame(FrameType.Continuation, Flag.EndHeaders, id, head.subarray(10)),
+        data(id, sent),
+      ]);
+    const { length } = round(3);
+    const all = Buffer.concat(Array.from({ length: 10 }, (_, index) => round(3 + 2 * index)));
+    for (let offset = 1; offset <= length; offset++) {
+      const { peer, calls, streams } = held({ frameMs: 3000, messageMs: 3000 });
+      peer.send(headers(1, request('/t.T/Stream')), data(1, sent.subarray(0, 20), 0), all.subarray(0, offset));
+      for (let at = offset; at < all.length; at += length) {
+        peer.wait(1000);
+        peer.send(all.subarray(at, at + length));
+      }
+      expect([peer.connection.endedReason, calls.length, streams[0]!.cancelled]).toEqual([undefined, 10, false]);
+    }
+  });
+
   it('but not for a client from which reading is paused', () => {
     const { peer, calls } = held({ frameMs: 5000, messageMs: 8000 });
     peer.send(headers(1, request(HOLD)), data(1, message('x')).subarray(0, 12));
