@@ -120,6 +120,13 @@ export function sumLeaf(leaf: Leaf): void {
   leaf.newest = newest;
 }
 
+/** @returns the first entry from `from` on that has older versions or is deleted; the leaf's width if there is none */
+export function firstStaleFrom({ rows, history, width }: Leaf, from: number): number {
+  let at = from;
+  while (at < width && !history?.count(at) && !isTombstoneCode(rows[at * ROW + CODE]!)) at++;
+  return at;
+}
+
 export function sumBranch(branch: Branch): void {
   branch.live = 0;
   branch.stale = 0;

@@ -292,7 +292,7 @@ describe('BTree', () => {
           .map(([key]) => key)
           .toSorted();
         const found: string[] = [];
-        for (let next = name(start); tree.findStale(next); next = `${found.at(-1)}\0`)
+        for (let isFound = tree.findStale(name(start)); isFound; isFound = tree.findNextStale())
           found.push(tree.leaf.keys[tree.at]!);
         expect(found).toEqual(stale);
       }),

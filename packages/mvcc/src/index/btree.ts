@@ -18,6 +18,7 @@ import { lowerBound, upperBound } from './binary-search.js';
 import {
   addToSums,
   Branch,
+  firstStaleFrom,
   Leaf,
   MAX_WIDTH,
   mergeWithNext,
@@ -186,6 +187,13 @@ export class BTree {
     return false;
   }
 
+  /** Like {@link findStale}, for the keys above the current entry. Within a leaf it needs no search. */
+  findNextStale(): boolean {
+    const { leaf } = this;
+    this.at = firstStaleFrom(leaf, this.at + 1);
+    return this.at < leaf.width || this.findStale(`${leaf.keyAt(leaf.width - 1)}\0`);
+  }
+
   /** Adds a key with its first version, directly after a `find` that returned false. */
   insert(key: Key, main: number, code: number, created: number, version: number): void {
     if (this.leaf.keys.length === MAX_WIDTH) {
@@ -285,13 +293,9 @@ export class BTree {
     if (node.stale === 0) return false;
     if (level === this.#height) {
       const leaf = node as Leaf;
-      for (let at = start === null ? 0 : leaf.lowerBound(start); at < leaf.width; at++) {
-        if (!leaf.history?.count(at) && !isTombstoneCode(leaf.rows[at * ROW + CODE]!)) continue;
-        this.leaf = leaf;
-        this.at = at;
-        return true;
-      }
-      return false;
+      this.leaf = leaf;
+      this.at = firstStaleFrom(leaf, start === null ? 0 : leaf.lowerBound(start));
+      return this.at < leaf.width;
     }
     const branch = node as Branch;
     this.#path[level] = branch;

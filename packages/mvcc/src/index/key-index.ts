@@ -273,11 +273,10 @@ export class KeyIndex {
   ): Key | null {
     const tree = this.#tree;
     let spent = 0;
-    let next = start;
-    while (tree.findStale(next)) {
+    let isFound = tree.findStale(start);
+    while (isFound) {
       const { leaf, at } = tree;
-      const key = leaf.keyAt(at)!;
-      if (spent >= budget) return key;
+      if (spent >= budget) return leaf.keyAt(at)!;
       const { older, removed, isEmpty, isComplete } = compactGenerations(
         leaf.rows[at * ROW + MAIN]!,
         leaf.rows[at * ROW + CODE]!,
@@ -287,10 +286,13 @@ export class KeyIndex {
         (_main, code) => drop(ordinalOf(code), isTombstoneCode(code)),
       );
       if (removed > 0) tree.compact(older, removed);
-      if (isEmpty) tree.remove();
-      if (!isComplete) return key;
+      if (!isComplete) return leaf.keyAt(at)!;
       spent += removed + 1;
-      next = `${key}\0`;
+      if (isEmpty) {
+        const key = leaf.keyAt(at)!;
+        tree.remove();
+        isFound = tree.findStale(key);
+      } else isFound = tree.findNextStale();
     }
     return null;
   }
