@@ -64,10 +64,10 @@ describe('a step', () => {
     expect(reasons).toEqual([undefined]);
   });
 
-  it('fails if it fails twice', async () => {
-    const { run } = attempt(new Error('a'), disturbed(1), new Error('b'), new Error('c'));
-    const attempts = new Attempts(0);
-    expect(await attempts.of(run)).toEqual(disturbed(1));
-    expect(await attempts.of(run)).toEqual(new Error('c'));
+  it('fails if any attempt fails', async () => {
+    const { run } = attempt(new Error('a'), disturbed(1), new Error('b'));
+    const attempts = new Attempts(1);
+    expect(await attempts.of(run)).toEqual(new Error('a'));
+    expect(await attempts.of(run)).toEqual(new Error('b'));
   });
 });

@@ -29,7 +29,7 @@ export interface Run extends Measured {
   readonly run: number;
 }
 
-/** A step that failed twice. */
+/** A step that failed. */
 export interface Failure {
   readonly load: string;
   readonly contestant: string;
@@ -99,7 +99,7 @@ export async function compare(options: CompareOptions): Promise<{ compared: Comp
   return { compared, failures };
 }
 
-/** Repeats a failed step once, and disturbed ones within a limit. */
+/** Repeats disturbed steps within a limit. A failed one is not repeated: a second attempt would hide a rare fault. */
 export class Attempts {
   #repeats: number;
 
@@ -113,11 +113,11 @@ export class Attempts {
    */
   async of<T extends { readonly othersCores: number }>(attempt: (again?: string) => Promise<T>): Promise<T | Error> {
     const first = await settled(attempt());
-    if (first instanceof Error) return settled(attempt(`failed: ${first.message}`));
+    if (first instanceof Error) return first;
     if (first.othersCores <= DISTURBED_CORES || this.#repeats === 0) return first;
     this.#repeats--;
     const second = await settled(attempt(`others took ${first.othersCores.toFixed(1)} cores`));
-    return second instanceof Error || second.othersCores >= first.othersCores ? first : second;
+    return second instanceof Error || second.othersCores < first.othersCores ? second : first;
   }
 }
 

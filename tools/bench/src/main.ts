@@ -128,7 +128,7 @@ async function measureLimits({ connections, streams, seconds }: LoadSettings, sc
 function progressLine(all: number): (step: Step, again?: string) => void {
   let at = 0;
   return ({ run, load, contestant }, again) => {
-    const count = again === undefined ? `${++at}/${all}` : `${at}/${all} again (${again.split('\n')[0]})`;
+    const count = again === undefined ? `${++at}/${all}` : `${at}/${all} again (${again})`;
     process.stderr.write(`${count}: run ${run + 1}, ${load.name}, ${contestant.name}\n`);
   };
 }

@@ -81,7 +81,8 @@ export const replaceMember: Load = {
       connections: CONNECTIONS,
       file,
     });
-    await sleep(shape.warmUpSeconds * 1e3);
+    // The members still free the files of their logs, which would count as quiet.
+    await sleep((shape.warmUpSeconds + QUIET_FACTOR * shape.seconds) * 1e3);
     return {
       close: () => puts.close(),
       async run() {
