@@ -299,6 +299,26 @@ describe('BTree', () => {
       { numRuns: 50 },
     ));
 
+  it('goes on to the stale keys of other branches, and compacts them there', () => {
+    const keys = 3 * MAX_WIDTH ** 2;
+    fc.assert(
+      fc.property(fc.uniqueArray(fc.nat(keys - 1), { minLength: 2, maxLength: 30 }), (changed) => {
+        const tree = new BTree();
+        const model = new Map<string, Entry>();
+        for (const [i, key] of [...Array(keys).keys(), ...changed].entries())
+          apply(tree, model, { kind: 'change', key, dead: false }, i + 2);
+        const found: string[] = [];
+        for (let isFound = tree.findStale(''); isFound; isFound = tree.findNextStale()) {
+          found.push(tree.leaf.keys[tree.at]!);
+          tree.compact(undefined, 1);
+        }
+        expect(found).toEqual(changed.map(name).toSorted());
+        expect([...read(tree).values()].filter(({ versions }) => versions.length > 1)).toEqual([]);
+      }),
+      { numRuns: 10 },
+    );
+  });
+
   it('releases the history of a leaf with its last older version', () => {
     const tree = new BTree();
     const model = new Map<string, Entry>();

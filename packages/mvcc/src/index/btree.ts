@@ -187,11 +187,15 @@ export class BTree {
     return false;
   }
 
-  /** Like {@link findStale}, for the keys above the current entry. Within a leaf it needs no search. */
+  /** Like {@link findStale}, for the keys above the current entry. It compares no keys. */
   findNextStale(): boolean {
-    const { leaf } = this;
-    this.at = firstStaleFrom(leaf, this.at + 1);
-    return this.at < leaf.width || this.findStale(`${leaf.keyAt(leaf.width - 1)}\0`);
+    this.at = firstStaleFrom(this.leaf, this.at + 1);
+    if (this.at < this.leaf.width) return true;
+    for (let level = this.#height - 1; level >= 0; level--) {
+      if (this.#findStaleFromChild(level, this.#childIndexes[level]! + 1, null)) return true;
+    }
+    this.at = NO_ENTRY;
+    return false;
   }
 
   /** Adds a key with its first version, directly after a `find` that returned false. */
@@ -299,10 +303,15 @@ export class BTree {
     }
     const branch = node as Branch;
     this.#path[level] = branch;
-    const first = start === null ? 0 : upperBound(branch.bounds, start);
-    for (let i = first; i < branch.children.length; i++) {
+    return this.#findStaleFromChild(level, start === null ? 0 : upperBound(branch.bounds, start), start);
+  }
+
+  /** Searches the path's branch at `level`, from its child `first` on. */
+  #findStaleFromChild(level: number, first: number, start: Key | null): boolean {
+    const { children } = this.#path[level]!;
+    for (let i = first; i < children.length; i++) {
       this.#childIndexes[level] = i;
-      if (this.#findStaleBelow(branch.children[i]!, level + 1, i === first ? start : null)) return true;
+      if (this.#findStaleBelow(children[i]!, level + 1, i === first ? start : null)) return true;
     }
     return false;
   }
