@@ -8,8 +8,11 @@ import { LeafHistory } from './leaf-history.js';
 import { appendAll, type Older } from './older-versions.js';
 import { RowPool } from './row-pool.js';
 
-/** Older versions are always copied. A part that has a larger share of them is not worth keeping. */
-const MAX_KEPT_OLDER_SHARE = 1 / 8;
+/**
+ * Older versions are always copied. A part that has a larger share of them is not worth keeping. Their counts alone are
+ * a sixth of a leaf in which a single key has one.
+ */
+const MAX_KEPT_OLDER_SHARE = 1 / 3;
 
 /**
  * Decodes the parts of an `IndexEncoder`: see leaf-codec.ts.

@@ -196,6 +196,15 @@ describe('leaves that stay in their parts', () => {
     return scenario;
   };
 
+  it('stay there if each has a few older versions', () => {
+    const scenario = filled();
+    const leaves = load(scenario.index).inParts().length;
+    for (let i = 0; i < 600; i += 10) scenario.change(`k${1000 + i * 2}`, false);
+    const { index, inParts } = load(scenario.index);
+    expect(inParts().length).toBe(leaves);
+    expect(contentOf(index, 600, scenario.main)).toEqual(contentOf(scenario.index, 600, scenario.main));
+  });
+
   it('change like those that were never saved', () => {
     const runs = fc.array(fc.tuple(fc.nat(1200), fc.nat(150), fc.boolean()), { maxLength: 8 });
     const apply = (scenario: Scenario, list: [number, number, boolean][]): void => {
