@@ -94,7 +94,9 @@ export class Proposer {
     const id = ids.next();
     const data = encodeRequest({ ...request, header: headerOf(id, by) });
     const isRevocation = this.#options.prioritizesRevocation === true && request.leaseRevoke !== undefined;
-    if (this.#isOverloaded(term !== undefined || isRevocation ? OWN_WORK_FACTOR : 1))
+    // A member that replays its log is ready only after this request, and makes one at a time.
+    const isPublication = request.clusterMemberAttrSet !== undefined;
+    if (!isPublication && this.#isOverloaded(term !== undefined || isRevocation ? OWN_WORK_FACTOR : 1))
       return Promise.reject(new ServerError('RequestTooManyRequests'));
     if (data.length > maxRequestBytes) return Promise.reject(new ServerError('RequestTooLarge'));
     const startedMs = clock.monotonic();
