@@ -37,7 +37,11 @@ beforeAll(async () => {
   revoked = await authority.issue({ commonName: 'root', addresses: ['127.0.0.1'] });
   const list = await authority.revocationList([revoked.serial]);
   ports = await freePorts(4);
-  server = await InProcess.start(['--bcrypt-cost=4', ...tlsFlags(folder, ports, authority, own, list)]);
+  server = await InProcess.start([
+    '--bcrypt-cost=4',
+    '--client-cert-auth',
+    ...tlsFlags(folder, ports, authority, own, list),
+  ]);
   client = new Client(`127.0.0.1:${ports[0]}`, showing(await authority.issue()));
   await prepare(client);
   shown = await logIn(client);

@@ -90,7 +90,7 @@ async function start(values: Values, log: Logger, stopSteps: (() => unknown)[]):
   // Others than clients may reach that address, so it has no profiles.
   const metrics = new HttpServer({ ...httpOptions, routes });
   const handlers = {
-    grpc: (socket, { identity, onFirstRequest }) => grpc.accept(socket, { identity, onGreeted: onFirstRequest }),
+    grpc: (socket, { onFirstRequest }) => grpc.accept(socket, { onGreeted: onFirstRequest }),
     http: (socket, connection) => http.accept(socket, connection),
   } satisfies Parameters<typeof listen>[1];
 

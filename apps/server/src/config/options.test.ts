@@ -7,6 +7,7 @@ const NO_TLS = {
   trustedCaFile: undefined,
   crlFile: undefined,
   allowedNames: undefined,
+  identifiesUsers: false,
 };
 describe('defaults', () => {
   it('are those of etcd', () => {

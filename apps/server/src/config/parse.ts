@@ -9,7 +9,7 @@ import { helpText, type Runtime, versionText } from './help.js';
 import { merge } from './merge.js';
 import type { ServerOptions } from './options.js';
 import type { Settings, Warning } from './settings.js';
-import { plaintextWarnings } from './tls.js';
+import { certificateFlagWarnings } from './tls.js';
 import { JOURNAL, lacksAdvertisedUrls, retentionWarnings, validate } from './validate.js';
 
 export type { Environment } from './environment.js';
@@ -132,7 +132,12 @@ function run(
   return {
     kind: 'run',
     options,
-    warnings: [...warnings, ...plaintextWarnings(values), ...retentionWarnings(values), ...configWarnings(options)],
+    warnings: [
+      ...warnings,
+      ...certificateFlagWarnings(values),
+      ...retentionWarnings(values),
+      ...configWarnings(options),
+    ],
     hasDefaultLog: !given.has('log-format') && !given.has('log-outputs'),
   };
 }

@@ -7,6 +7,7 @@ const NO_TLS = {
   trustedCaFile: undefined,
   crlFile: undefined,
   allowedNames: undefined,
+  identifiesUsers: false,
 };
 describe('TLS', () => {
   const pair = ['--cert-file=c', '--key-file=k'];
@@ -24,6 +25,21 @@ describe('TLS', () => {
       allowedNames: { kind: 'hostname', names: ['a', 'b'] },
       checkAddress: false,
     });
+  });
+
+  it.each([
+    [[...pair], false],
+    [[...pair, '--client-crl-file=crl', '--client-cert-allowed-cn=root', '--peer-client-cert-auth'], false],
+    [[...pair, '--client-cert-auth'], true],
+    [[...pair, '--client-cert-auth', '--auto-tls'], true],
+    [['--client-cert-auth', '--auto-tls'], false],
+  ])('with a CA and %j, certificates are logins: %s', (argv, expected) => {
+    expect(options([...secure, '--trusted-ca-file=ca', ...argv]).tls.client.identifiesUsers).toBe(expected);
+  });
+
+  it('warns that certificates are no logins beside a self-signed one', () => {
+    const [warning] = warnings([...secure, '--trusted-ca-file=ca', '--client-cert-auth', '--auto-tls']);
+    expect(warning?.message).toMatch(/^client certificates are no logins with --auto-tls.*--cert-file/);
   });
 
   it('has separate options for peers, with another certificate for outgoing connections', () => {
@@ -45,6 +61,7 @@ describe('TLS', () => {
       crlFile: undefined,
       allowedNames: { kind: 'common name', names: ['m'] },
       checkAddress: false,
+      identifiesUsers: false,
     });
   });
 

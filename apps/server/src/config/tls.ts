@@ -49,8 +49,16 @@ function peerFlags(values: FlagValues): SideFlags {
   };
 }
 
+/** Warns of flags about client certificates that do less than they say. */
+export function certificateFlagWarnings(values: FlagValues): readonly Warning[] {
+  const { auth, auto, own, listens } = clientFlags(values);
+  const message = 'client certificates are no logins with --auto-tls, as in etcd: set --cert-file and --key-file';
+  const isIgnored = auth && auto && own[0] === '' && listens.some(isSecure);
+  return [...plaintextWarnings(values), ...(isIgnored ? [{ message, fields: {} }] : [])];
+}
+
 /** Warns if client certificates are required but no address uses TLS, so that none is ever checked. */
-export function plaintextWarnings(values: FlagValues): readonly Warning[] {
+function plaintextWarnings(values: FlagValues): readonly Warning[] {
   return [clientFlags(values), peerFlags(values)]
     .filter((given) => given.ca === '' && !given.listens.some(isSecure) && asksForCertificates(given))
     .map(({ name }) => ({

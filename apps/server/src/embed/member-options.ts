@@ -7,7 +7,7 @@ import { FLAGS, type FlagName, type FlagValues } from '../config/flags.js';
 import { merge } from '../config/merge.js';
 import type { ServerOptions } from '../config/options.js';
 import { addSetting, type Settings, type Warning } from '../config/settings.js';
-import { plaintextWarnings } from '../config/tls.js';
+import { certificateFlagWarnings } from '../config/tls.js';
 import { retentionWarnings, validate } from '../config/validate.js';
 
 type CamelCase<Name extends string> = Name extends `${infer First}-${infer Rest}`
@@ -72,7 +72,12 @@ export function parseMemberOptions(given: MemberOptions): {
   const options = buildOptions(values, merged.value.given);
   return {
     options,
-    warnings: [...warnings, ...plaintextWarnings(values), ...retentionWarnings(values), ...configWarnings(options)],
+    warnings: [
+      ...warnings,
+      ...certificateFlagWarnings(values),
+      ...retentionWarnings(values),
+      ...configWarnings(options),
+    ],
   };
 }
 

@@ -9,7 +9,7 @@ const BEARER = 'Bearer ';
 export interface CallCredentials {
   /** First value of a metadata key. */
   metadata(key: string): string | undefined;
-  /** Common name of the verified client certificate of the connection. */
+  /** The user that the client certificate of the connection logs in as. */
   readonly identity: string | undefined;
   /** Equal (`===`) for all calls of a connection. */
   readonly client?: unknown;

@@ -14,7 +14,7 @@ import { DEFAULT_PENDING_LIMITS, type PendingConnectionLimits, PendingConnection
 export interface ConnectionInfo {
   readonly secure: boolean;
   readonly protocol: 'http1' | 'http2';
-  /** The common name of the verified client certificate; `undefined` if there is none. */
+  /** The user that the client certificate logs in as; `undefined` if there is none, or certificates are no logins. */
   readonly identity: string | undefined;
   /** Must be called at the first complete request or HTTP/2 SETTINGS frame. Until then the connection is pending. */
   onFirstRequest(): void;
@@ -206,9 +206,9 @@ export class ConnectionMux {
       socket.destroy();
       return;
     }
-    const secured: HandshakeHandler['secured'] = (secure, certificate) => {
+    const secured: HandshakeHandler['secured'] = (secure, identity) => {
       secure.on('error', ignore);
-      const security = { secure: true, identity: certificate?.commonName };
+      const security = { secure: true, identity };
       detectProtocol(secure, (inner) => this.#dispatch(socket, inner, secure, security));
     };
     this.#handshakes.schedule(addressPrefix(socket.remoteAddress ?? ''), () => {

@@ -25,6 +25,17 @@ export function rejectionReason(
   return isAllowed ? undefined : `client certificate authentication failed: no allowed ${kind}`;
 }
 
+/**
+ * The user that an accepted certificate logs in as; `undefined` if it is none. Every way into a server gets the identity
+ * of a connection from here, and never sees the certificate.
+ */
+export function identityOf(
+  certificate: PeerCertificate | undefined,
+  { identifiesUsers }: Pick<TlsSide, 'identifiesUsers'>,
+): string | undefined {
+  return identifiesUsers ? certificate?.commonName : undefined;
+}
+
 /** @returns the first revoked serial number, if any */
 export function findRevoked(serials: readonly string[], revoked: ReadonlySet<string>): string | undefined {
   return revoked.size === 0 ? undefined : serials.find((serial) => revoked.has(serial));

@@ -123,9 +123,10 @@ export function tlsSide(given: SideFlags): Parsed<TlsSide> {
   if (secure !== undefined && asksForCertificates(given) && ca === '') {
     return { problem: `--${prefix}trusted-ca-file must name the CAs of the required certificates of ${name}s` };
   }
+  const certificate = certFile !== '' && !isIncomplete ? { certFile, keyFile } : auto ? 'self-signed' : undefined;
   return {
     value: {
-      certificate: certFile !== '' && !isIncomplete ? { certFile, keyFile } : auto ? 'self-signed' : undefined,
+      certificate,
       dialCertificate: dialCert === '' ? undefined : { certFile: dialCert, keyFile: dialKey },
       trustedCaFile: ca || undefined,
       crlFile: crl || undefined,
@@ -136,6 +137,8 @@ export function tlsSide(given: SideFlags): Parsed<TlsSide> {
             ? { kind: 'hostname', names: hostnames }
             : undefined,
       checkAddress,
+      // etcd ignores `--client-cert-auth` beside a self-signed certificate, and demands a password.
+      identifiesUsers: name === 'client' && given.auth && certificate !== 'self-signed',
     },
   };
 }

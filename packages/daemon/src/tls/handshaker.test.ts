@@ -53,9 +53,9 @@ class TestListener {
       socket.on('error', () => {});
       handshaker.accept(socket, {
         refused: (reason) => this.rejections.push(reason),
-        secured(secure, certificate) {
+        secured(secure, identity) {
           secure.on('error', () => {});
-          secure.write(certificate?.commonName ?? 'anonymous');
+          secure.write(identity ?? 'anonymous');
         },
       });
     });
@@ -85,7 +85,7 @@ class TestListener {
     };
     const credentials = await CredentialReloader.start(files, { clock, logger: noopLogger });
     const handshaker = new TlsHandshaker({
-      side: { allowedNames: undefined, checkAddress: false },
+      side: { allowedNames: undefined, checkAddress: false, identifiesUsers: true },
       credentials,
       versions: VERSIONS,
       protocols: ['h2', 'http/1.1'],
@@ -156,6 +156,13 @@ describe('a client', () => {
     expect(await greeting(listener.dial(await authority.issue()))).toBe('anonymous');
   });
 
+  it('needs a certificate but is not identified by it, unless certificates are logins', async () => {
+    const side = { allowedNames: undefined, checkAddress: false, identifiesUsers: false };
+    const listener = await TestListener.open({ side });
+    expect(await greeting(listener.dial(await authority.issue({ commonName: 'alice' })))).toBe('anonymous');
+    expect(await greeting(listener.dial())).toBe('closed');
+  });
+
   it('needs no certificate without a CA, and is not identified by one', async () => {
     const listener = await TestListener.open({ withoutCa: true });
     expect(await greeting(listener.dial())).toBe('anonymous');
@@ -203,7 +210,9 @@ describe('a client', () => {
   });
 
   it('must connect from an address of its certificate, if that is checked', async () => {
-    const listener = await TestListener.open({ side: { allowedNames: undefined, checkAddress: true } });
+    const listener = await TestListener.open({
+      side: { allowedNames: undefined, checkAddress: true, identifiesUsers: true },
+    });
     expect(await greeting(listener.dial(await authority.issue({ addresses: ['127.0.0.1'] })))).toBe('anonymous');
     expect(await greeting(listener.dial(await authority.issue({ addresses: ['10.0.0.1'] })))).toBe('closed');
     expect(listener.rejections).toEqual(['tls: certificate is not valid for 127.0.0.1']);
@@ -310,7 +319,7 @@ describe('a dialled server', () => {
 
   it('must have an allowed name and a certificate that is not revoked', async () => {
     const only = (name: string) =>
-      ({ allowedNames: { kind: 'common name', names: [name] }, checkAddress: false }) as const;
+      ({ allowedNames: { kind: 'common name', names: [name] }, checkAddress: false, identifiesUsers: true }) as const;
     expect(await greeting((await TestListener.open({ side: only('server') })).dialOut())).toBe('server');
     expect(await greeting((await TestListener.open({ side: only('member') })).dialOut())).toBe('closed');
     const own = await authority.issue(THIS_SIDE);

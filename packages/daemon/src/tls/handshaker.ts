@@ -12,14 +12,14 @@ import {
 import type { Clock, Logger } from '@kontiki/std';
 import { remoteAddressOf, unmapped } from '../address/remote-address.js';
 import { PeerCertificate } from './certificate.js';
-import { findRevoked, rejectionReason } from './certificate-policy.js';
+import { findRevoked, identityOf, rejectionReason } from './certificate-policy.js';
 import { checkPeerAddress, type NameService } from './check-peer-address.js';
 import { contextOptions } from './context.js';
 import type { CredentialReloader } from './credential-reloader.js';
 import type { TlsSide, TlsVersions } from './options.js';
 
 export interface TlsHandshakerOptions {
-  readonly side: Pick<TlsSide, 'allowedNames' | 'checkAddress'>;
+  readonly side: Pick<TlsSide, 'allowedNames' | 'checkAddress' | 'identifiesUsers'>;
   readonly credentials: CredentialReloader;
   readonly versions: TlsVersions;
   /** ALPN names, the preferred one first. Clients without ALPN may use any protocol. */
@@ -33,8 +33,8 @@ export interface TlsHandshakerOptions {
 
 /** The outcome of a handshake: one of these is called. */
 export interface HandshakeHandler {
-  /** The certificate, if any, is accepted. Nothing has been read from the socket yet. */
-  secured(socket: TLSSocket, certificate: PeerCertificate | undefined): void;
+  /** The certificate, if any, is accepted. Nothing has been read from the socket yet. @see identityOf */
+  secured(socket: TLSSocket, identity: string | undefined): void;
   /** The connection is closed. @param serverName  the name that the client requested (SNI) */
   refused(reason: string, serverName?: string): void;
 }
@@ -120,7 +120,7 @@ export class TlsHandshaker {
       }
       this.#track(secure, certificate);
     }
-    if (!secure.destroyed) secured(secure, certificate);
+    if (!secure.destroyed) secured(secure, identityOf(certificate, this.#options.side));
   }
 
   #rejectionReason(certificate: PeerCertificate): string | undefined {

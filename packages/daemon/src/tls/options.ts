@@ -30,6 +30,8 @@ export interface TlsSide {
   readonly allowedNames: { readonly kind: 'common name' | 'hostname'; readonly names: readonly string[] } | undefined;
   /** Whether the client's address must match the SANs of its certificate. */
   readonly checkAddress: boolean;
+  /** Whether the common name of a client's certificate is its user. If not, a certificate only admits the connection. */
+  readonly identifiesUsers?: boolean;
 }
 
 /** Both PEM. */

@@ -43,10 +43,10 @@ export const securityFlags: FlagTable<SecurityFlags> = {
     '3.4',
     'PEM file with the unencrypted private key of --cert-file; only the user of the server should be able to read it',
   ),
-  'client-cert-auth': toggle('3.4', 'Accept only clients with a certificate of --trusted-ca-file'),
+  'client-cert-auth': toggle('3.4', 'The common name of a client certificate is its user; needs --trusted-ca-file'),
   'trusted-ca-file': file(
     '3.4',
-    'PEM file with the CAs of client certificates; as in etcd, setting it enables --client-cert-auth',
+    'PEM file with the CAs of clients, which then need a certificate; it is a login only with --client-cert-auth',
   ),
   'client-crl-file': file('3.4', 'Certificate revocation list for clients, DER or PEM'),
   'client-cert-allowed-cn': list('Kontiki', 'Allowed common names of client certificates; empty allows any'),
@@ -60,10 +60,7 @@ export const securityFlags: FlagTable<SecurityFlags> = {
   'peer-cert-file': file('3.4', 'Certificate for connections with other members, incoming and outgoing'),
   'peer-key-file': file('3.4', 'The key of --peer-cert-file'),
   'peer-client-cert-auth': toggle('3.4', 'Accept only members with a certificate of --peer-trusted-ca-file'),
-  'peer-trusted-ca-file': file(
-    '3.4',
-    'PEM file with the CAs of members; as in etcd, setting it enables --peer-client-cert-auth',
-  ),
+  'peer-trusted-ca-file': file('3.4', 'PEM file with the CAs of members, which then need a certificate'),
   'peer-crl-file': file('3.4', 'Certificate revocation list for members'),
   'peer-cert-allowed-cn': list('3.4', 'Allowed common names of member certificates; empty allows any'),
   'peer-cert-allowed-hostname': list(
