@@ -16,7 +16,8 @@ it('spends no handshake on clients until they are served, and then keeps those t
   const parsed = parseCommandLine([...flags, ...urls], {}, () => '');
   if (parsed.kind !== 'run') throw new Error(JSON.stringify(parsed));
   const handshakes: Socket[] = [];
-  const client = { accept: (socket: Socket) => void handshakes.push(socket) } as unknown as TlsHandshaker;
+  const accept = (socket: Socket): void => void handshakes.push(socket);
+  const client = { accept, refresh: async () => {} } as unknown as TlsHandshaker;
   const logger = { named: () => noopLogger } as unknown as ServerLogger;
   const listeners = await openListeners(parsed.options, { client, peer: undefined }, logger);
   onTestFinished(() => listeners.close());

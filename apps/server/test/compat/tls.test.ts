@@ -104,6 +104,35 @@ describe.each<ServerKind>(['kontiki', 'etcd'])('%s behind TLS', (kind) => {
     expect(ctl('put', 'a', 'b')).toBe('OK\n');
     expect(ctl('get', 'a')).toBe('a\nb\n');
   });
+
+  const write = (name: string, content: string): void => writeFileSync(join(server.directory, name), content);
+  const servedName = async (): Promise<unknown> => {
+    const socket = connect({ host: '127.0.0.1', port: server.clientPort, ca: authority.certificate, ...client });
+    await once(socket, 'secureConnect');
+    const { CN } = socket.getPeerCertificate().subject;
+    socket.destroy();
+    return CN;
+  };
+
+  it.runIf(present)('uses a replaced certificate at the next handshake', async () => {
+    for (const commonName of ['second', 'third', 'fourth']) {
+      const { cert, key } = await authority.issue({ commonName, addresses: ['127.0.0.1'], names: ['localhost'] });
+      write('server.crt', cert);
+      write('server.key', key);
+      expect(await servedName()).toBe(commonName);
+    }
+  });
+
+  it.runIf(kind === 'kontiki')('serves with the previous certificate until the new pair is whole', async () => {
+    const before = await servedName();
+    const { cert, key } = await authority.issue({ commonName: 'whole', addresses: ['127.0.0.1'] });
+    for (const part of ['', cert.slice(0, 200), cert]) {
+      write('server.crt', part);
+      expect(await servedName()).toBe(before);
+    }
+    write('server.key', key);
+    expect(await servedName()).toBe('whole');
+  });
 });
 
 /** Members prove themselves to each other, too; the last one of some clusters is etcd's. */

@@ -211,9 +211,12 @@ export class ConnectionMux {
       const security = { secure: true, identity };
       detectProtocol(secure, (inner) => this.#dispatch(socket, inner, secure, security));
     };
-    this.#handshakes.schedule(addressPrefix(socket.remoteAddress ?? ''), () => {
-      if (!socket.destroyed) this.#tls!.accept(socket, { refused, secured });
-    });
+    const tls = this.#tls!;
+    const start = (): void => {
+      if (!socket.destroyed) tls.accept(socket, { refused, secured });
+    };
+    const address = addressPrefix(socket.remoteAddress ?? '');
+    void tls.refresh().then(() => this.#handshakes.schedule(address, start));
   }
 
   /** @param socket  carries the protocol: the accepted connection itself, or TLS on it */

@@ -1,22 +1,28 @@
 import { type Clock, type Logger, messageOf, type Timer } from '@kontiki/std';
 import type { KeyPair } from './context.js';
-import { type CredentialFiles, type Credentials, readCredentials, versionOf } from './credentials.js';
+import { type CredentialFiles, type Credentials, PARTS, type Part, readCredentials, versionOf } from './credentials.js';
 
 export interface CredentialReloaderOptions {
   readonly clock: Clock;
   readonly logger: Logger;
-  /** Interval in which the files are checked. Default 1 s. */
-  readonly intervalMs?: number;
 }
 
+/** Interval of the checks that nobody asks for. */
 const INTERVAL_MS = 1000;
+/**
+ * Changed files are read after this time, and count if they have not changed again. It bridges the steps of a writer,
+ * between which a chain or a list of CAs is valid but incomplete, and the resolution of the files' timestamps.
+ */
+const SETTLE_MS = 50;
+/** A check that takes longer, on a hanging file system for example, is not waited for. */
+const MAX_WAIT_MS = 1000;
 /** Remaining validity at which warnings begin. */
 const EXPIRES_SOON_MS = 7 * 86_400_000;
 const WARNING_INTERVAL_MS = 86_400_000;
 
 /**
- * Reloads certificate files when they change. New ones take effect when the files have not changed between two checks and
- * are all valid. Until then the previous ones stay in use, and the reason is logged.
+ * Reloads certificate files when they change. The key pairs, the CAs and the revocation list are each replaced when their
+ * files are valid. Until then the previous ones stay in use, and the reason is logged.
  */
 export class CredentialReloader {
   current: Credentials;
@@ -25,28 +31,28 @@ export class CredentialReloader {
   readonly #logger: Logger;
   readonly #onChange: (() => void)[] = [];
   readonly #timer: Timer;
-  /** Version of the files that were last loaded or rejected. */
-  #checkedVersion: string;
-  #lastVersion: string;
-  #reloading: Promise<void> | undefined;
+  /** Versions of the files that were last loaded or rejected. */
+  readonly #checked: Map<Part, string>;
+  /** Settles when the check in progress is complete or overdue. */
+  #running: Promise<void> | undefined;
+  /** The check after it, which all who ask in the meantime share. */
+  #next: Promise<void> | undefined;
   #warnedMs = Number.NEGATIVE_INFINITY;
 
   private constructor(
     files: CredentialFiles,
     current: Credentials,
-    version: string,
+    versions: Map<Part, string>,
     options: CredentialReloaderOptions,
   ) {
     this.current = current;
     this.#files = files;
     this.#clock = options.clock;
     this.#logger = options.logger;
-    this.#checkedVersion = version;
-    this.#lastVersion = version;
-    this.#timer = options.clock.every(options.intervalMs ?? INTERVAL_MS, () => {
-      this.#reloading ??= this.#check().finally(() => {
-        this.#reloading = undefined;
-      });
+    this.#checked = versions;
+    this.#timer = options.clock.every(INTERVAL_MS, () => {
+      this.#warnOfExpiry();
+      void this.refresh();
     });
     this.#warnOfExpiry();
   }
@@ -54,44 +60,74 @@ export class CredentialReloader {
   /** @throws Error if a file is invalid, see {@link readCredentials} */
   static async start(files: CredentialFiles, options: CredentialReloaderOptions): Promise<CredentialReloader> {
     // In this order, so that a change in between is detected.
-    const version = await versionOf(files);
-    return new CredentialReloader(files, await readCredentials(files), version, options);
+    const versions = new Map<Part, string>();
+    for (const part of PARTS) versions.set(part, await versionOf(part.paths(files)));
+    return new CredentialReloader(files, await readCredentials(files), versions, options);
   }
 
   onChange(callback: () => void): void {
     this.#onChange.push(callback);
   }
 
-  /** Resolves when the check in progress, if any, is complete. */
-  get idle(): Promise<void> {
-    return this.#reloading ?? Promise.resolve();
+  /**
+   * Resolves when {@link current} has all valid changes that were made before this call, or when the check is overdue.
+   * Never rejects. Without a change it costs one `stat` of each file, in other threads.
+   */
+  refresh(): Promise<void> {
+    if (this.#running === undefined) return this.#startCheck();
+    // The check in progress may have seen the files before the change.
+    this.#next ??= this.#running.then(() => {
+      this.#next = undefined;
+      return this.#running ?? this.#startCheck();
+    });
+    return this.#next;
   }
 
   stop(): void {
     this.#timer.cancel();
   }
 
-  async #check(): Promise<void> {
-    this.#warnOfExpiry();
-    const version = await versionOf(this.#files);
-    const isStable = version === this.#lastVersion;
-    this.#lastVersion = version;
-    if (isStable && version !== this.#checkedVersion) await this.#reload(version);
+  #startCheck(): Promise<void> {
+    this.#running = new Promise((resolve) => {
+      const overdue = this.#clock.after(MAX_WAIT_MS, resolve);
+      void this.#check().finally(() => {
+        overdue.cancel();
+        this.#running = undefined;
+        resolve();
+      });
+    });
+    return this.#running;
   }
 
-  async #reload(version: string): Promise<void> {
+  async #check(): Promise<void> {
+    const changes = (await Promise.all(PARTS.map((part) => this.#changeOf(part)))).filter((each) => each !== undefined);
+    if (changes.length === 0) return;
+    this.current = Object.assign({}, this.current, ...changes);
+    this.#logger.info('reloaded certificates', { 'valid-until': dateOf(this.current.own?.validUntilMs) });
     try {
-      const read = await readCredentials(this.#files);
-      if ((await versionOf(this.#files)) !== version) return;
-      this.current = read;
-      this.#logger.info('reloaded certificates', { 'valid-until': dateOf(read.own?.validUntilMs) });
       for (const callback of this.#onChange) callback();
     } catch (error) {
+      this.#logger.warn('failed to use the reloaded certificates', { error: messageOf(error) });
+    }
+  }
+
+  /** @returns `undefined` if the files are unchanged, invalid, or still being written */
+  async #changeOf(part: Part): Promise<Partial<Credentials> | undefined> {
+    const paths = part.paths(this.#files);
+    let version = await versionOf(paths);
+    for (let waitedMs = 0; version !== this.#checked.get(part) && waitedMs < MAX_WAIT_MS; waitedMs += SETTLE_MS) {
+      await new Promise<void>((resolve) => this.#clock.after(SETTLE_MS, resolve));
+      const [read] = await Promise.allSettled([part.read(this.#files)]);
+      const before = version;
+      version = await versionOf(paths);
+      if (version !== before) continue;
+      this.#checked.set(part, version);
+      if (read.status === 'fulfilled') return read.value;
       this.#logger.warn('certificate files have changed but are invalid; keeping the previous certificates', {
-        error: messageOf(error),
+        error: messageOf(read.reason),
       });
     }
-    this.#checkedVersion = version;
+    return undefined;
   }
 
   #warnOfExpiry(): void {

@@ -1,5 +1,6 @@
 import { generateKeyPairSync, type KeyObject, X509Certificate } from 'node:crypto';
 import {
+  appendFileSync,
   chmodSync,
   mkdirSync,
   mkdtempSync,
@@ -12,6 +13,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import { type Clock, type LogFields, type Logger, noopLogger } from '@kontiki/std';
 import { Authority, type Identity } from '@kontiki-tools/harness';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -242,16 +244,24 @@ function cut(name: string): void {
 describe('the credential reloader', () => {
   let check: () => Promise<void>;
   let nowMs: number;
+  /** Runs in place of each pause in which changed files settle. The pause ends when it resolves. */
+  let whileSettling: () => unknown;
+  let makeOverdue: () => void;
   const logged: string[] = [];
 
   async function start(): Promise<CredentialReloader> {
     nowMs = Date.now();
     logged.length = 0;
+    whileSettling = () => {};
     let callback: () => unknown = () => {};
     const clock: Clock = {
       now: () => nowMs,
       monotonic: () => nowMs,
-      after: () => ({ cancel() {} }),
+      after(ms, then) {
+        if (ms < 1000) void Promise.resolve(whileSettling()).then(then);
+        else makeOverdue = then;
+        return { cancel() {} };
+      },
       every: (_, each) => {
         callback = each;
         return { cancel() {} };
@@ -264,7 +274,7 @@ describe('the credential reloader', () => {
     const reloader = await CredentialReloader.start(files, { clock, logger });
     check = async () => {
       callback();
-      await reloader.idle;
+      await reloader.refresh();
     };
     return reloader;
   }
@@ -273,7 +283,7 @@ describe('the credential reloader', () => {
     for (let i = 0; i < count; i++) await check();
   };
 
-  it('loads new files when they have not changed between two checks', async () => {
+  it('loads new files at the next check, once', async () => {
     const reloader = await start();
     const changes: unknown[] = [];
     reloader.onChange(() => changes.push(reloader.current));
@@ -281,9 +291,7 @@ describe('the credential reloader', () => {
     await checks(3);
     expect(changes).toEqual([]);
     install(await authority.issue({ commonName: 'second' }));
-    await check();
-    expect(reloader.current).toBe(first);
-    await check();
+    await reloader.refresh();
     expect(reloader.current).not.toBe(first);
     await checks(3);
     expect(changes).toEqual([reloader.current]);
@@ -303,6 +311,68 @@ describe('the credential reloader', () => {
     writeFileSync(at('key'), second.key);
     await checks(2);
     expect(reloader.current.own?.key.toString()).toBe(second.key);
+  });
+
+  it('sees a change that is made while another check is in progress', async () => {
+    const reloader = await start();
+    const [second, list] = [await authority.issue(), await authority.revocationList(['0a'])];
+    install(second);
+    const later = new Promise<void>((resolve) => {
+      whileSettling = async () => {
+        whileSettling = () => {};
+        // The check has passed the list by then.
+        await setTimeout(20);
+        writeFileSync(at('crl'), list);
+        resolve(reloader.refresh());
+      };
+    });
+    void reloader.refresh();
+    await later;
+    expect([...reloader.current.revoked]).toEqual(['A']);
+  });
+
+  it('does not use a list of CAs that is valid but still being written', async () => {
+    const reloader = await start();
+    const seen: unknown[] = [];
+    reloader.onChange(() => seen.push(reloader.current.ca!.toString().match(/BEGIN/g)!.length));
+    const rest = [authority.certificate, (await Authority.create('third')).certificate];
+    writeFileSync(at('ca'), (await Authority.create('next')).certificate);
+    whileSettling = () => rest.length > 0 && appendFileSync(at('ca'), rest.pop()!);
+    await reloader.refresh();
+    expect(seen).toEqual([3]);
+  });
+
+  it.each([
+    ['crt', { own: false, ca: true, revoked: true }],
+    ['ca', { own: true, ca: false, revoked: true }],
+    ['crl', { own: true, ca: true, revoked: false }],
+  ])('replaces the other parts while the file %s is invalid', async (name, expected) => {
+    const reloader = await start();
+    const before = reloader.current;
+    install(await authority.issue());
+    writeFileSync(at('ca'), (await Authority.create('next')).certificate);
+    writeFileSync(at('crl'), await authority.revocationList(['0a']));
+    cut(name);
+    await reloader.refresh();
+    const { own, ca, revoked } = reloader.current;
+    expect({ own: own !== before.own, ca: ca !== before.ca, revoked: revoked !== before.revoked }).toEqual(expected);
+  });
+
+  it('lets nobody wait for a check that hangs, and uses its result when it ends', async () => {
+    const reloader = await start();
+    const first = reloader.current;
+    install(await authority.issue());
+    let resume = (): void => {};
+    whileSettling = () =>
+      new Promise<void>((resolve) => {
+        resume = resolve;
+        makeOverdue();
+      });
+    await Promise.all([reloader.refresh(), reloader.refresh()]);
+    await reloader.refresh();
+    expect(reloader.current).toBe(first);
+    resume();
+    await expect.poll(() => reloader.current).not.toBe(first);
   });
 
   it('detects replaced symbolic links, as in a mounted Kubernetes secret', async () => {

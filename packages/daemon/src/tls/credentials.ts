@@ -31,37 +31,58 @@ export interface CredentialFiles extends Pick<TlsSide, 'dialCertificate' | 'trus
 /** Curves that TLS clients accept in certificates, by their names in OpenSSL. */
 const CURVES: ReadonlySet<string | undefined> = new Set(['prime256v1', 'secp384r1', 'secp521r1']);
 
-/** @throws Error that names the file, the problem, and the remedy if it is not obvious */
-export async function readCredentials(files: CredentialFiles): Promise<Credentials> {
-  const { certificate, dialCertificate, trustedCaFile, crlFile, readableKeys, versions } = files;
-  const own = certificate && (await readPair(certificate, readableKeys));
-  const dial = dialCertificate === undefined ? own : await readPair(dialCertificate, readableKeys);
-  const ca = trustedCaFile === undefined ? undefined : Buffer.from(certificatesOf(await readPemFile(trustedCaFile)));
-  const revoked = crlFile === undefined ? undefined : await readBytes(crlFile);
-  // OpenSSL rejects further ones, for example with short keys.
-  if (own !== undefined) checkUsable(certificate!.certFile, () => contextOptions(own, undefined, versions));
-  if (dialCertificate !== undefined) {
-    checkUsable(dialCertificate.certFile, () => contextOptions(dial, undefined, versions));
-  }
-  if (ca !== undefined) checkUsable(trustedCaFile!, () => contextOptions(undefined, ca, versions));
-  return {
-    own,
-    dial,
-    ca,
-    revoked: revoked === undefined ? new Set() : inFile(crlFile!, () => revokedSerials(revoked)),
-  };
+/** Files that are replaced together. An invalid part does not hold back the others, least of all a revocation. */
+export interface Part {
+  paths(files: CredentialFiles): readonly (string | undefined)[];
+  read(files: CredentialFiles): Promise<Partial<Credentials>>;
 }
 
-/** A string that changes whenever one of the files does, also if a symbolic link is replaced. */
-export async function versionOf(files: CredentialFiles): Promise<string> {
-  const { certificate, dialCertificate, trustedCaFile, crlFile } = files;
-  const paths = [certificate, dialCertificate].flatMap((pair) => (pair ? [pair.certFile, pair.keyFile] : []));
-  const versions = [...paths, trustedCaFile, crlFile].map(async (path) => {
+export const PARTS: readonly Part[] = [
+  {
+    paths: (files) => [files.certificate, files.dialCertificate].flatMap((pair) => [pair?.certFile, pair?.keyFile]),
+    read: readPairs,
+  },
+  { paths: ({ trustedCaFile }) => [trustedCaFile], read: readAuthorities },
+  { paths: ({ crlFile }) => [crlFile], read: readRevocations },
+];
+
+/** @throws Error that names the file, the problem, and the remedy if it is not obvious */
+export async function readCredentials(files: CredentialFiles): Promise<Credentials> {
+  return { ...(await readPairs(files)), ...(await readAuthorities(files)), ...(await readRevocations(files)) };
+}
+
+/** A string that changes whenever one of the files does, also its owner or mode, or if a symbolic link is replaced. */
+export async function versionOf(paths: readonly (string | undefined)[]): Promise<string> {
+  const versions = paths.map(async (path) => {
     if (path === undefined) return '';
     const stats = await stat(path, { bigint: true }).catch(() => undefined);
-    return stats === undefined ? 'none' : `${stats.ino} ${stats.size} ${stats.mtimeNs} ${stats.mode}`;
+    return stats === undefined ? 'none' : `${stats.ino} ${stats.size} ${stats.mtimeNs} ${stats.ctimeNs} ${stats.mode}`;
   });
   return (await Promise.all(versions)).join();
+}
+
+async function readPairs(files: CredentialFiles): Promise<Pick<Credentials, 'own' | 'dial'>> {
+  const read = async (names: KeyPairFiles): Promise<KeyPair> => {
+    const pair = await readPair(names, files.readableKeys);
+    // OpenSSL rejects further ones, for example with short keys.
+    checkUsable(names.certFile, () => contextOptions(pair, undefined, files.versions));
+    return pair;
+  };
+  const own = files.certificate && (await read(files.certificate));
+  return { own, dial: files.dialCertificate === undefined ? own : await read(files.dialCertificate) };
+}
+
+async function readAuthorities({ trustedCaFile, versions }: CredentialFiles): Promise<Pick<Credentials, 'ca'>> {
+  if (trustedCaFile === undefined) return { ca: undefined };
+  const ca = Buffer.from(certificatesOf(await readPemFile(trustedCaFile)));
+  checkUsable(trustedCaFile, () => contextOptions(undefined, ca, versions));
+  return { ca };
+}
+
+async function readRevocations({ crlFile }: CredentialFiles): Promise<Pick<Credentials, 'revoked'>> {
+  if (crlFile === undefined) return { revoked: new Set() };
+  const bytes = await readBytes(crlFile);
+  return { revoked: inFile(crlFile, () => revokedSerials(bytes)) };
 }
 
 async function readPair({ certFile, keyFile }: KeyPairFiles, readableKeys: boolean | undefined): Promise<KeyPair> {

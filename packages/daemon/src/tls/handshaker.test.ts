@@ -4,7 +4,8 @@ import { createServer, type Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type ConnectionOptions, connect, createServer as createTlsServer, type TLSSocket } from 'node:tls';
-import { type Clock, noopLogger } from '@kontiki/std';
+import { noopLogger } from '@kontiki/std';
+import { systemClock } from '@kontiki/std/node';
 import { Authority, type CertificateOptions, type Identity } from '@kontiki-tools/harness';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { CredentialReloader } from './credential-reloader.js';
@@ -43,12 +44,10 @@ function install({ cert, key }: Identity): void {
 class TestListener {
   readonly handshaker: TlsHandshaker;
   readonly rejections: string[] = [];
-  readonly #reloadFiles: () => Promise<void>;
   readonly #server: Server;
 
-  private constructor(handshaker: TlsHandshaker, reloadFiles: () => Promise<void>) {
+  private constructor(handshaker: TlsHandshaker) {
     this.handshaker = handshaker;
-    this.#reloadFiles = reloadFiles;
     this.#server = createServer((socket) => {
       socket.on('error', () => {});
       handshaker.accept(socket, {
@@ -65,16 +64,7 @@ class TestListener {
   static async open(
     options: Partial<TlsHandshakerOptions> & { readonly withoutCa?: boolean } = {},
   ): Promise<TestListener> {
-    let callback: () => unknown = () => {};
-    const clock: Clock = {
-      now: () => Date.now(),
-      monotonic: () => Date.now(),
-      after: () => ({ cancel() {} }),
-      every: (_, each) => {
-        callback = each;
-        return { cancel() {} };
-      },
-    };
+    const clock = systemClock;
     const files = {
       certificate: { certFile: at('crt'), keyFile: at('key') },
       dialCertificate: undefined,
@@ -95,13 +85,8 @@ class TestListener {
       logger: noopLogger,
       ...options,
     });
-    const listener = new TestListener(handshaker, async () => {
-      // The first check detects the change, the second one that the files are stable.
-      for (let i = 0; i < 2; i++) {
-        callback();
-        await credentials.idle;
-      }
-    });
+    const listener = new TestListener(handshaker);
+    cleanups.push(() => credentials.stop());
     listener.#server.listen(0, '127.0.0.1');
     await once(listener.#server, 'listening');
     return listener;
@@ -109,7 +94,7 @@ class TestListener {
 
   /** Applies changes of the files. */
   reloadFiles(): Promise<void> {
-    return this.#reloadFiles();
+    return this.handshaker.refresh();
   }
 
   dial(identity: Partial<Identity> = {}, options: ConnectionOptions = {}): TLSSocket {

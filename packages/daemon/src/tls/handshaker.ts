@@ -74,7 +74,15 @@ export class TlsHandshaker {
     credentials.onChange(() => this.#onCredentialsChanged());
   }
 
-  /** Takes over an accepted connection. Bytes read from it must be back in the socket. The caller limits the time. */
+  /** Resolves when replaced files are in use. @see CredentialReloader.refresh */
+  refresh(): Promise<void> {
+    return this.#options.credentials.refresh();
+  }
+
+  /**
+   * Takes over an accepted connection. Bytes read from it must be back in the socket. The caller limits the time, and
+   * waits for {@link refresh} first.
+   */
   accept(socket: Socket, handler: HandshakeHandler): void {
     this.#handshakes.set(socket, handler);
     this.#server.emit('connection', socket);
@@ -83,6 +91,8 @@ export class TlsHandshaker {
   /** `tls.connect`, with the certificate policy applied to the server. */
   connect(options: ConnectionOptions): TLSSocket {
     const { verifyServers } = this.#options;
+    // The caller needs its socket now. If the server rejects a certificate that was just replaced, the next attempt succeeds.
+    void this.refresh();
     const secure = connect({
       ...options,
       secureContext: this.#dialContext,
