@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Installs etcd and its tools, the reference for the differential tests, into .setup/etcd: 3.7 with etcdctl and etcdutl into
-# bin/, and for mixed clusters the server of 3.6 into 3.6/bin/. Go builds them from their modules, with the versions pinned in
-# etcd/*/go.mod. If Go is missing or too old, Debian's newest packages (3.5) are unpacked there instead. Nothing outside of
-# .setup is changed.
+# bin/, and for mixed clusters the servers of 3.6 and 3.5 into 3.6/bin/ and 3.5/bin/. Go builds them from their modules, with the
+# versions pinned in etcd/*/go.mod. 3.5.19 is the last release whose database misses promotions of learners. If Go is missing or
+# too old, Debian's newest packages (3.5) are unpacked there instead. Nothing outside of .setup is changed.
 set -uo pipefail
 cd "$(dirname "$0")/../.."
 target="$PWD/.setup/etcd"
@@ -46,7 +46,9 @@ unpack_debian() {
 
 etcd=go.etcd.io/etcd
 if build 3.7 "$target/bin" $etcd/server/v3=etcd $etcd/etcdctl/v3=etcdctl $etcd/etcdutl/v3=etcdutl; then
-  build 3.6 "$target/3.6/bin" $etcd/server/v3=etcd || echo "could not build etcd 3.6: mixed clusters with it will say they were skipped"
+  for older in 3.6 3.5; do
+    build $older "$target/$older/bin" $etcd/server/v3=etcd || echo "could not build etcd $older: mixed clusters with it will say they were skipped"
+  done
 elif unpack_debian; then
   echo "there is no Go that builds etcd 3.7: what needs that version will say it was skipped"
 else
