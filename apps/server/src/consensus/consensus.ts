@@ -193,9 +193,9 @@ export class Consensus {
     // If this fails, the next write raises the alarm.
     if (this.isVoter) this.raiseAlarm(this.memberId, NOSPACE).catch(() => {});
   }
-  publish(name: string, clientUrls: readonly string[]): Promise<Reply> {
+  publish(name: string, clientUrls: readonly string[], memberID: bigint = this.memberId): Promise<Reply> {
     return this.#propose({
-      clusterMemberAttrSet: { memberID: this.memberId, memberAttributes: { name, clientUrls: [...clientUrls] } },
+      clusterMemberAttrSet: { memberID, memberAttributes: { name, clientUrls: [...clientUrls] } },
     });
   }
   /** Proposed only while this member leads in `term`: a deposed leader may not know the current version. */

@@ -2,7 +2,7 @@ import { type Member, Membership } from '@kontiki/cluster';
 import { noopLogger, SeededRandom } from '@kontiki/std';
 import { ManualClock } from '@kontiki/std/testing';
 import { expect, it } from 'vitest';
-import { publishMember } from './publish-member.js';
+import { publishMember, republishLostAttributes } from './publish-member.js';
 
 const noStore = { saveMember() {}, removeMember() {}, saveClusterVersion() {}, saveDowngrade() {} };
 const self: Member = { id: 7n, peerUrls: ['http://a:1'], isLearner: true, name: '', clientUrls: [] };
@@ -63,4 +63,25 @@ it('ends if the member stops before it has joined', async () => {
   end.abort();
   await over;
   expect(state.attempts).toBe(0);
+});
+
+it.each([
+  ['what the member says of itself is published', { name: 'm7', clientUrls: ['http://a:2'] }, false, 1],
+  ['a member that has never started stays unknown', {}, false, 0],
+  ['another member at its address is not believed', { id: 8n, name: 'm8', clientUrls: ['http://a:2'] }, false, 0],
+  ['a publication that was only not applied yet is not replaced', { name: 'm7', clientUrls: ['http://a:2'] }, true, 0],
+])('lost attributes: %s', async (_, said, isOnItsWay, count) => {
+  const membership = new Membership(1n, noStore, { members: [self], removed: [], clusterVersion: undefined });
+  const proposed: unknown[] = [];
+  await republishLostAttributes({
+    membership,
+    unpublished: [self],
+    membersOf: async () => [{ ...self, ...said }],
+    async readBarrier() {
+      if (isOnItsWay) membership.setAttributes(7n, 'm7', ['http://newer:2']);
+    },
+    propose: async (...attributes) => proposed.push(attributes),
+    logger: noopLogger,
+  });
+  expect(proposed).toEqual(Array(count).fill(['m7', ['http://a:2'], 7n]));
 });

@@ -1,4 +1,4 @@
-import type { Membership } from '@kontiki/cluster';
+import { hexId, type Member, type Membership } from '@kontiki/cluster';
 import { type Backoff, type Clock, type Logger, type Random, retry } from '@kontiki/std';
 
 export interface MemberAttributes {
@@ -49,6 +49,42 @@ export async function publishMember(options: PublicationOptions): Promise<void> 
   } catch (error) {
     if (!signal.aborted) throw error;
   }
+}
+
+export interface RepublicationOptions {
+  readonly membership: Membership;
+  /** The members of which the database had no client URLs when this member started. */
+  readonly unpublished: readonly Member[];
+  /** Asks a member for its list of members. Rejects if it does not respond. */
+  membersOf(member: Member): Promise<readonly (MemberAttributes & { readonly id: bigint })[]>;
+  /** Resolves when everything that was committed before the call is applied on this member. */
+  readBarrier(): Promise<void>;
+  propose(name: string, clientUrls: readonly string[], id: bigint): Promise<unknown>;
+  readonly logger: Logger;
+}
+
+/**
+ * Publishes again what other members have published and this member has lost: etcd 3.5 did not store it in its database, from which etcd 3.6 and
+ * earlier releases of Kontiki took their members. Only the member itself is believed, and nothing that is known is replaced.
+ */
+export async function republishLostAttributes(options: RepublicationOptions): Promise<void> {
+  const { membership, logger } = options;
+  const isLost = (id: bigint): boolean => membership.member(id)?.clientUrls.length === 0;
+  const republish = async (member: Member): Promise<void> => {
+    if (!isLost(member.id)) return;
+    const own = (await options.membersOf(member)).find(({ id }) => id === member.id);
+    if (own === undefined || own.clientUrls.length === 0) return;
+    // It may only just have started.
+    await options.readBarrier();
+    if (!isLost(member.id)) return;
+    await options.propose(own.name, own.clientUrls, member.id);
+    logger.info('published the attributes of a member again, which the database had lost', {
+      'member-id': hexId(member.id),
+      attributes: { name: own.name, clientURLs: own.clientUrls },
+    });
+  };
+  // A member that does not respond publishes itself when it starts; after other failures the next start tries again.
+  await Promise.allSettled(options.unpublished.map(republish));
 }
 
 /** Resolves when the applied membership contains this member. @throws the signal's reason */

@@ -12,7 +12,7 @@ import type { MemberPorts } from '../member/dependencies.js';
 import { type LocalMember, openLocalMember } from '../member/local-member.js';
 import { recordOptionMetrics, registerMemberGauges } from '../member/metrics-wiring.js';
 import type { MemberParts } from '../member-parts.js';
-import { publishMember } from '../membership/publish-member.js';
+import { publishMember, republishLostAttributes } from '../membership/publish-member.js';
 import { logAuthentication, logMembers } from '../observability/events.js';
 import { peerApiRoutes } from '../peers/routes.js';
 import { openRpc, type Rpc } from './open-rpc.js';
@@ -87,24 +87,34 @@ async function transferLeadershipBeforeStop(member: MemberParts, logger: ServerL
 /** Stores name and client URLs of this member in the cluster. Resolves then, and never if it stops first. */
 async function publish(
   { options, logger, onStop }: StartContext,
-  { clock, random }: MemberPorts,
+  { clock, random, remote }: MemberPorts,
   member: LocalMember,
 ): Promise<void> {
   const publishing = new AbortController();
   onStop(async () => publishing.abort());
   member.failed.catch(() => publishing.abort());
+  const { membership, consensus } = member;
+  const unpublished = membership.list().filter(({ clientUrls }) => clientUrls.length === 0);
   await publishMember({
-    memberId: member.consensus.memberId,
-    membership: member.membership,
+    memberId: consensus.memberId,
+    membership,
     name: options.member.name,
     clientUrls: options.advertise.clientUrls,
-    propose: (name, clientUrls) => member.consensus.publish(name, clientUrls),
+    propose: (name, clientUrls) => consensus.publish(name, clientUrls),
     clock,
     random,
     logger: logger.named('server'),
     signal: publishing.signal,
   });
   if (publishing.signal.aborted) await new Promise(() => {});
+  void republishLostAttributes({
+    membership,
+    unpublished,
+    membersOf: async ({ peerUrls }) => (await remote.members(peerUrls, CLUSTER_READY_MS)).members,
+    readBarrier: () => consensus.readBarrier(),
+    propose: (name, clientUrls, id) => consensus.publish(name, clientUrls, id),
+    logger: logger.named('server'),
+  });
 }
 
 /** Waits at most {@link CLUSTER_READY_MS}: a cluster that cannot elect a leader must still let operators inspect its members. */

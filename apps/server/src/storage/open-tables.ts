@@ -127,7 +127,11 @@ async function load(backend: Backend): Promise<{
         'start the version that wrote it',
     );
   }
-  const membership = await new MembersTable(backend).load();
+  const stored = await new MembersTable(backend).load();
+  // Earlier releases took the table in a snapshot of etcd 3.5 as it was, without the promotions.
+  const voters = new Set(new MetaTable(backend).confState()?.voters);
+  const members = stored.members.map((member) => (voters.has(member.id) ? { ...member, isLearner: false } : member));
+  const membership = { ...stored, members };
   if (membership.clusterVersion !== undefined) checkClusterVersion(membership.clusterVersion);
   const leases = (await new LeasesTable(backend).load()).map(({ ID, TTL, RemainingTTL }) => ({
     id: ID,

@@ -1,11 +1,13 @@
 import { storageVersionOf } from '@kontiki/cluster';
 import {
+  correctMembers,
   databaseDirOf,
   listDatabases,
   loadSnapshotFile,
   type MemberBackend,
   MetaTable,
   openSnapshotFile,
+  readMembers,
   type Sha256,
   sizeFromFront,
   unfinishedOf,
@@ -99,7 +101,7 @@ export class MemberSnapshots implements SnapshotStore {
    * @throws Error if the snapshot is invalid, or the disk has no space for it. All its files are removed then
    */
   async receive(
-    { snapshot: { meta } }: SnapshotMessage,
+    { snapshot: { meta, data } }: SnapshotMessage,
     body: AsyncIterable<Uint8Array>,
     sha256: () => Uint8Array | undefined,
   ): Promise<Uint8Array> {
@@ -109,7 +111,12 @@ export class MemberSnapshots implements SnapshotStore {
       const sizeBytes = await this.#receiveToFile(file, body, sha256);
       await timed(clock, [metrics.receivedSaveSeconds], async () => {
         const reader = await openSnapshotFile(file);
-        await this.#build(meta, (backend) => loadSnapshotFile(reader, backend));
+        await this.#build(meta, async (backend) => {
+          await loadSnapshotFile(reader, backend);
+          // The table of a leader of etcd 3.5 may be outdated.
+          const members = await readMembers(backend, { confState: meta.confState, v2Store: data, entries: [] });
+          await correctMembers(backend, members);
+        });
       });
       logger.info('received a snapshot from the leader', { 'snapshot-index': meta.index, 'size-bytes': sizeBytes });
     });

@@ -112,6 +112,26 @@ export class TestCluster {
     });
   }
 
+  /** Stops a member, and starts another program with its directory and ports. @param etcd  default: that of the cluster */
+  async exchange(name: string, kind: ServerKind, etcd?: string): Promise<void> {
+    const member = this.#member(name);
+    await member.server.stop();
+    const { clientPort, peerPort, directory } = member.server;
+    const initialCluster = (): string => this.initialCluster();
+    const server = this.#process({
+      name,
+      kind,
+      state: 'existing',
+      clientPort,
+      peerPort,
+      initialCluster,
+      directory,
+      etcd,
+    });
+    this.members.set(name, { ...member, server });
+    await server.startAgain();
+  }
+
   server(name: string): ServerProcess {
     return this.#member(name).server;
   }
@@ -227,13 +247,15 @@ export class TestCluster {
     readonly clientPort: number;
     readonly peerPort: number;
     readonly initialCluster: () => string;
+    readonly directory?: string;
+    readonly etcd?: string | undefined;
   }): ServerProcess {
-    const directory = join(this.#directory, `${as.name}-${this.#servers.length}`);
-    mkdirSync(directory);
+    const { directory = join(this.#directory, `${as.name}-${this.#servers.length}`), etcd = this.#etcd } = as;
+    mkdirSync(directory, { recursive: true });
     const certificates = this.#certificates;
     const server = ServerProcess.ofMember({
       kind: as.kind,
-      ...(this.#etcd !== undefined && { etcd: this.#etcd }),
+      ...(etcd !== undefined && { etcd }),
       ...(certificates && {
         tls: { ...certificates.member, ca: certificates.ca, clients: { ...certificates.client, ca: certificates.ca } },
         peerTls: { ...certificates.member, ca: certificates.ca },

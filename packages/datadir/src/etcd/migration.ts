@@ -14,6 +14,7 @@ import { checkRestoreFinished } from './leftovers.js';
 import { completeSwitch, migrationPaths, removeCopies, switchDirectories } from './migration-switch.js';
 import type { EtcdDatabase } from './read-database.js';
 import { isRemovedMember, openEtcdDirectory, openLoneDatabase } from './read-directory.js';
+import { correctMembers, type EtcdMembers, readMembers } from './read-members.js';
 import { commandsToGoBack, commandsToReplace, quoted } from './way-back.js';
 
 export interface EtcdMigrationOptions {
@@ -34,6 +35,7 @@ export interface EtcdMigrationOptions {
 interface Source {
   readonly database: EtcdDatabase;
   readonly log: RecoveredRaftLog | undefined;
+  readonly membership: EtcdMembers;
 }
 
 /**
@@ -57,17 +59,17 @@ export async function migrateFromEtcd(dataDir: DataDirPaths, options: EtcdMigrat
   logger.info('converting the data directory of etcd', { 'data-dir': dataDir.root });
   const source: Source =
     options.allowMissingLog === true && !(await hasLog(fileSystem, dataDir.wal))
-      ? { database: await openLoneDatabase(fileSystem, `${dataDir.snap}/db`), log: undefined }
+      ? await withoutLog(await openLoneDatabase(fileSystem, `${dataDir.snap}/db`))
       : await openEtcdDirectory(fileSystem, dataDir);
-  const { database, log } = source;
+  const { database, log, membership } = source;
+  const { members } = membership;
   logger.info('checked the files of etcd; writing the converted ones', {
     'applied-index': appliedIn(database.tables).index,
     'database-size-bytes': database.reader.sizeBytes,
   });
-  let members: readonly Member[];
   try {
-    if (log !== undefined && isRemovedMember({ log, database })) throw new MemberRemovedError();
-    members = await convert(source, dataDir, options);
+    if (log !== undefined && isRemovedMember({ log, database, membership })) throw new MemberRemovedError();
+    await convert(source, dataDir, options);
   } finally {
     await database.close();
   }
@@ -84,6 +86,11 @@ export async function migrateFromEtcd(dataDir: DataDirPaths, options: EtcdMigrat
         : `stop this server, then: ${await commandsToGoBack(fileSystem, paths, kept)}`,
     'to-remove-them': `when you will not go back: rm -r ${keptDirectories.map(quoted).join(' ')}`,
   });
+}
+
+async function withoutLog(database: EtcdDatabase): Promise<Source> {
+  const membership = await readMembers(database.tables, { confState: undefined, entries: [] });
+  return { database, log: undefined, membership };
 }
 
 /** Whether there are other members, or have been since the last snapshot. */
@@ -106,18 +113,15 @@ export async function checkNotRunning(
   throw new DataDirError(`${root} is in use: a running etcd has locked ${locked}. Nothing was changed. Stop it first`);
 }
 
-/** Writes the converted files, or none if it fails. @returns the members in the database */
-async function convert(
-  { database, log }: Source,
-  dataDir: DataDirPaths,
-  options: EtcdMigrationOptions,
-): Promise<readonly Member[]> {
+/** Writes the converted files, or none if it fails. */
+async function convert(source: Source, dataDir: DataDirPaths, options: EtcdMigrationOptions): Promise<void> {
+  const { database, log } = source;
   const { fileSystem, clock } = options;
   const paths = migrationPaths(dataDir);
   const { snap, wal } = paths;
   try {
     await fileSystem.makeDirectory(snap.converted);
-    const { members, applied } = await convertDatabase(database, `${snap.converted}/db`, options);
+    const applied = await convertDatabase(source, `${snap.converted}/db`, options);
     if (log !== undefined) {
       // etcd may have applied entries whose commit index it had not stored yet.
       const hardState = log.hardState && { ...log.hardState, commit: Math.max(log.hardState.commit, applied) };
@@ -126,7 +130,6 @@ async function convert(
     for (const parent of [snap.converted, snap.staging, snap.path]) await fileSystem.syncDirectory(parent);
     // It may have been started meanwhile.
     await checkNotRunning(dataDir, options);
-    return members;
   } catch (error) {
     await removeCopies(paths, options);
     if (!isDiskFull(error)) throw error;
@@ -138,30 +141,22 @@ async function convert(
   }
 }
 
+/** @returns the applied index */
 async function convertDatabase(
-  database: EtcdDatabase,
+  { database, membership }: Source,
   path: string,
   { openBackend }: EtcdMigrationOptions,
-): Promise<{ readonly members: readonly Member[]; readonly applied: number }> {
+): Promise<number> {
   const backend = await openBackend(path);
   try {
     await loadSnapshotFile(database.reader, backend);
     const meta = new MetaTable(backend);
-    const membersTable = new MembersTable(backend);
-    const { members, clusterVersion } = await membersTable.load();
-    // etcd 3.5 may not have stored that a learner was promoted; the configuration of raft has it.
-    const voters = new Set(meta.confState()?.voters);
-    const current = members.map((member) => ({ ...member, isLearner: member.isLearner && !voters.has(member.id) }));
-    for (const [i, member] of current.entries()) {
-      if (member.isLearner !== members[i]!.isLearner) membersTable.saveMember(member);
-    }
-    // After `etcdutl snapshot restore`, the stored configuration is that of the old cluster.
-    const idsOf = (isLearner: boolean): bigint[] =>
-      current.filter((member) => member.isLearner === isLearner).map(({ id }) => id);
-    if (current.length > 0) meta.saveConfState({ voters: idsOf(false), learners: idsOf(true) });
+    await correctMembers(backend, membership);
+    if (membership.members.length > 0) meta.saveConfState(membership.confState);
+    const { clusterVersion } = await new MembersTable(backend).load();
     if (meta.storageVersion() === undefined) meta.saveStorageVersion(storageVersionOf(clusterVersion));
     await backend.commit({ sync: true });
-    return { members: current, applied: meta.applied().index };
+    return meta.applied().index;
   } finally {
     await backend.close();
   }

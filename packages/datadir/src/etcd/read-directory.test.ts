@@ -88,13 +88,17 @@ it('a removed member is told by its database, or by an entry that was committed 
   const removal = { kind: 'change', data: encodeChange(encodeMemberChange(1n, { kind: 'remove', id: SELF })) } as const;
   const isRemoved = async (applied: number, commit: number, rows = {}): Promise<boolean> => {
     disk = new MemoryFileSystem();
-    const entries = [21, 22, 23].map((index): Entry => ({ index, term: 2, ...removal }));
+    const entries = [21, 22, 23].map(
+      (index): Entry => ({ index, term: 2, ...(index === 23 ? removal : { kind: 'normal', data: new Uint8Array() }) }),
+    );
     await writeLog({ entries, hardState: { term: 2, vote: 0n, commit } });
     await writeDatabase('db', applied, rows);
     return isRemovedMember(await openEtcdDirectory(disk, DIRECTORIES));
   };
   expect(await isRemoved(22, 23)).toBe(true);
   expect(await isRemoved(22, 22)).toBe(false);
-  expect(await isRemoved(22, 22, { 'members_removed/abc': 'removed' })).toBe(true);
+  expect(await isRemoved(23, 23, { 'members_removed/abc': 'removed' })).toBe(true);
+  // The tools of etcd 3.4 kept the removed members in a restore, which gives the same id to the same URL.
+  expect(await isRemoved(22, 22, { 'members_removed/abc': 'removed' })).toBe(false);
   expect(await isRemoved(22, 22, { 'members_removed/abd': 'removed' })).toBe(false);
 });

@@ -1,4 +1,4 @@
-import { checkClusterVersion, ETCD_VERSION, hexId, isReadableStorageVersion } from '@kontiki/cluster';
+import { checkClusterVersion, ETCD_VERSION, isReadableStorageVersion } from '@kontiki/cluster';
 import { decodeChange, stepsOf } from '@kontiki/raft';
 import type { FileSystem } from '@kontiki/std';
 import { WalError } from '@kontiki/wal';
@@ -9,11 +9,14 @@ import { DatabaseFile } from '../snapshot/database-file.js';
 import { appliedIn } from '../tables/meta.js';
 import { type EtcdDatabase, openEtcdDatabase } from './read-database.js';
 import { readEtcdLog } from './read-log.js';
+import { type EtcdMembers, readMembers } from './read-members.js';
+import { readMembersHistory } from './read-snapshot-file.js';
 
 /** The log and the database of a stopped etcd member. */
 export interface EtcdDirectory {
   readonly log: RecoveredRaftLog;
   readonly database: EtcdDatabase;
+  readonly membership: EtcdMembers;
 }
 
 const encoder = new TextEncoder();
@@ -36,7 +39,8 @@ export async function openEtcdDirectory(
     checkHasTerm(database);
     checkTogether(log, database, wal);
     await explained(unreadable(database.path), () => database.reader.check());
-    return { log, database };
+    const membership = await readMembers(database.tables, await readMembersHistory(fileSystem, snap, log));
+    return { log, database, membership };
   } catch (error) {
     await database.close();
     throw error;
@@ -68,9 +72,9 @@ export async function openLoneDatabase(fileSystem: FileSystem, path: string): Pr
 }
 
 /** Whether the member was removed from its cluster: by what its database has, or by a committed entry that etcd had not applied yet. */
-export function isRemovedMember({ log, database: { tables } }: EtcdDirectory): boolean {
+export function isRemovedMember({ log, database: { tables }, membership }: EtcdDirectory): boolean {
   const self = log.metadata.nodeId;
-  if (tables.get('members_removed', encoder.encode(hexId(self))) !== undefined) return true;
+  if (membership.removed.includes(self)) return true;
   const applied = appliedIn(tables).index;
   const committed = log.hardState?.commit ?? 0;
   return log.entries.some(

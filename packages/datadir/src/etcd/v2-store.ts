@@ -42,6 +42,34 @@ export function encodeV2Store({ members, removed, clusterVersion }: PersistedMem
   return new TextEncoder().encode(JSON.stringify(store));
 }
 
+/** The members in a store, and the removed ones; none if it is missing or invalid. */
+export function decodeV2Members(store: Uint8Array | undefined): Pick<PersistedMembership, 'members' | 'removed'> {
+  try {
+    const { Root } = JSON.parse(new TextDecoder().decode(store)) as { readonly Root: Node };
+    const below = (name: string): [string, Node][] =>
+      Object.entries(Root.Children!['0']!.Children![name]?.Children ?? {});
+    const members = below('members').map(([id, { Children }]): Member => {
+      const { peerURLs, isLearner } = JSON.parse(Children!['raftAttributes']!.Value) as Record<string, unknown>;
+      const { name, clientURLs } = JSON.parse(Children!['attributes']?.Value ?? '{}') as Record<string, unknown>;
+      return {
+        id: BigInt(`0x${id}`),
+        peerUrls: textsOf(peerURLs),
+        isLearner: isLearner === true,
+        name: typeof name === 'string' ? name : '',
+        clientUrls: textsOf(clientURLs),
+      };
+    });
+    return { members, removed: below('removed_members').map(([id]) => BigInt(`0x${id}`)) };
+  } catch {
+    // etcd 3.7 needs no store, so the table of members must do without one.
+    return { members: [], removed: [] };
+  }
+}
+
+function textsOf(value: unknown): readonly string[] {
+  return Array.isArray(value) ? value.filter((one) => typeof one === 'string') : [];
+}
+
 function attributesOf(member: Member): Folder {
   const { peerUrls, isLearner, name, clientUrls } = member;
   return {

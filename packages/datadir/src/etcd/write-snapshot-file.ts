@@ -16,12 +16,16 @@ export async function writeSnapshotFile(
 ): Promise<void> {
   const metadata = { index, term, confState: toConfState(confState) };
   const data = raft.Snapshot.encode({ data: encodeV2Store(membership), metadata }).finish();
-  const hex = (value: number): string => value.toString(16).padStart(16, '0');
-  const file = await fileSystem.open(`${directory}/${hex(term)}-${hex(index)}.snap`, 'create');
+  const file = await fileSystem.open(`${directory}/${snapshotFileName(metadata)}`, 'create');
   try {
     await file.write([snap.snapshot.encode({ crc: crc32c(data), data }).finish()], 0);
     await file.datasync();
   } finally {
     await file.close();
   }
+}
+
+export function snapshotFileName({ term, index }: Pick<SnapshotMark, 'term' | 'index'>): string {
+  const hex = (value: number): string => value.toString(16).padStart(16, '0');
+  return `${hex(term)}-${hex(index)}.snap`;
 }

@@ -84,6 +84,12 @@ export class MembersTable implements MemberStore {
     this.#backend.put(REMOVED, encodeId(id), value);
   }
 
+  /** Afterwards the id is neither that of a member nor that of a removed one. */
+  forget(id: bigint): void {
+    this.#backend.delete(MEMBERS, encodeId(id));
+    this.#backend.delete(REMOVED, encodeId(id));
+  }
+
   /** Updates the storage version in the same commit. */
   saveClusterVersion(version: string): void {
     this.#backend.put(CLUSTER, CLUSTER_VERSION, new TextEncoder().encode(version));
