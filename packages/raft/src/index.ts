@@ -32,6 +32,14 @@ export {
   stepsOf,
 } from './membership/change.js';
 export { decodeChange, encodeChange } from './membership/codec.js';
+export {
+  type ChangeRisk,
+  quorum,
+  riskOfAdding,
+  riskOfPromoting,
+  riskOfRemoving,
+  type VoterHealth,
+} from './membership/guards.js';
 export type {
   AppendMessage,
   AppendReplyMessage,

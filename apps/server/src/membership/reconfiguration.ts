@@ -1,5 +1,8 @@
 import { isStarted, type Member } from '@kontiki/cluster';
+import * as raft from '@kontiki/raft';
 import type { Condition } from '../errors.js';
+
+export { quorum } from '@kontiki/raft';
 
 /** Minimum time without an interruption after which a connection counts as healthy. */
 export const HEALTHY_MS = 5000;
@@ -19,34 +22,30 @@ export interface ClusterView {
  * when the change is applied: see `Membership`.
  */
 
-export function riskOfAdding(isLearner: boolean, { voters, ...view }: ClusterView): Condition | undefined {
-  const size = voters.length + 1;
-  const started = voters.filter(isStarted).length;
+export function riskOfAdding(isLearner: boolean, view: ClusterView): Condition | undefined {
+  const { voters } = view;
   // A cluster of one member can always grow.
-  const isSingleVoter = voters.length === 1;
-  if (!isLearner && !(isSingleVoter && started === 1) && started < quorum(size)) return 'MemberNotEnoughStarted';
-  // The new member counts as down.
-  return isSingleVoter || healthy(voters, view) >= quorum(size) ? undefined : 'Unhealthy';
+  if (voters.length === 1 && (isLearner || voters.every(isStarted))) return undefined;
+  return conditionOf(raft.riskOfAdding(healthOf(view), { isLearner }));
 }
 
-export function riskOfRemoving(id: bigint, { voters, ...view }: ClusterView): Condition | undefined {
-  if (!voters.some((voter) => voter.id === id)) return undefined;
-  const remaining = voters.filter((voter) => voter.id !== id);
-  if (remaining.filter(isStarted).length < quorum(remaining.length)) return 'MemberNotEnoughStarted';
-  // The removal of a disconnected member does not reduce the number of healthy ones.
-  if (id !== view.self && !view.isConnected(id)) return undefined;
-  return healthy(voters, view) - 1 >= quorum(remaining.length) ? undefined : 'Unhealthy';
+export function riskOfRemoving(id: bigint, view: ClusterView): Condition | undefined {
+  return conditionOf(raft.riskOfRemoving(healthOf(view), id));
 }
 
 export function riskOfPromoting({ voters }: Pick<ClusterView, 'voters'>): Condition | undefined {
-  const started = voters.filter(isStarted).length + 1;
-  return started >= quorum(voters.length + 1) ? undefined : 'MemberNotEnoughStarted';
+  return conditionOf(raft.riskOfPromoting(voters.map((voter) => ({ isStarted: isStarted(voter) }))));
 }
 
-function healthy(voters: readonly Member[], { self, isHealthy }: Omit<ClusterView, 'voters'>): number {
-  return voters.filter(({ id }) => id === self || isHealthy(id)).length;
+function healthOf(view: ClusterView): readonly raft.VoterHealth[] {
+  return view.voters.map((voter) => ({
+    id: voter.id,
+    isStarted: isStarted(voter),
+    isConnected: voter.id === view.self || view.isConnected(voter.id),
+    isHealthy: voter.id === view.self || view.isHealthy(voter.id),
+  }));
 }
 
-export function quorum(size: number): number {
-  return Math.floor(size / 2) + 1;
+function conditionOf(risk: raft.ChangeRisk | undefined): Condition | undefined {
+  return risk && ({ notEnoughStarted: 'MemberNotEnoughStarted', unhealthy: 'Unhealthy' } as const)[risk];
 }
