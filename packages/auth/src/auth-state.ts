@@ -1,4 +1,4 @@
-import { assert } from '@kontiki/std';
+import { assert, synchronous } from '@kontiki/std';
 import { AuthError } from './errors.js';
 import { KeyRanges, rangeOf } from './key-ranges.js';
 import { compareNames } from './names.js';
@@ -57,7 +57,7 @@ export class AuthState {
     if (root === undefined) throw new AuthError('ROOT_USER_MISSING', 'there is no user root');
     if (!isRoot(root)) throw new AuthError('ROOT_ROLE_MISSING', 'the user root does not have the role root');
     this.#enabled = true;
-    this.#store.saveState(true, this.#revision);
+    synchronous(this.#store.saveState(true, this.#revision), 'AuthStore.saveState');
     this.#notify();
   }
 
@@ -101,7 +101,7 @@ export class AuthState {
     if (this.#enabled && name === ROOT) throw new AuthError('INVALID_MANAGEMENT', 'the user root is needed');
     this.user(name);
     this.#users.delete(name);
-    this.#store.removeUser(name);
+    synchronous(this.#store.removeUser(name), 'AuthStore.removeUser');
     this.#changed();
   }
 
@@ -162,7 +162,7 @@ export class AuthState {
     if (this.#enabled && name === ROOT) throw new AuthError('INVALID_MANAGEMENT', 'the role root is needed');
     this.role(name);
     this.#roles.delete(name);
-    this.#store.removeRole(name);
+    synchronous(this.#store.removeRole(name), 'AuthStore.removeRole');
     for (const user of this.#users.values()) {
       if (user.roles.includes(name)) this.#saveUser(withoutRole(user, name));
     }
@@ -314,12 +314,12 @@ export class AuthState {
 
   #saveUser(user: User): void {
     this.#users.set(user.name, user);
-    this.#store.saveUser(user);
+    synchronous(this.#store.saveUser(user), 'AuthStore.saveUser');
   }
 
   #saveRole(role: Role): void {
     this.#roles.set(role.name, role);
-    this.#store.saveRole(role);
+    synchronous(this.#store.saveRole(role), 'AuthStore.saveRole');
   }
 
   #notify(): void {
@@ -329,7 +329,7 @@ export class AuthState {
   #changed(): void {
     this.#revision++;
     this.#rights.clear();
-    this.#store.saveState(this.#enabled, this.#revision);
+    synchronous(this.#store.saveState(this.#enabled, this.#revision), 'AuthStore.saveState');
     this.#notify();
   }
 }

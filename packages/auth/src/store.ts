@@ -1,3 +1,4 @@
+import type { Synchronous } from '@kontiki/std';
 import type { Role, User } from './types.js';
 
 /**
@@ -5,11 +6,11 @@ import type { Role, User } from './types.js';
  * its log entry, and may throw only if the disk fails.
  */
 export interface AuthStore {
-  saveUser(user: User): void;
-  removeUser(name: string): void;
-  saveRole(role: Role): void;
-  removeRole(name: string): void;
-  saveState(enabled: boolean, revision: number): void;
+  saveUser(user: User): Synchronous<void>;
+  removeUser(name: string): Synchronous<void>;
+  saveRole(role: Role): Synchronous<void>;
+  removeRole(name: string): Synchronous<void>;
+  saveState(enabled: boolean, revision: number): Synchronous<void>;
 }
 
 /** For who keeps nothing, or all at once. */

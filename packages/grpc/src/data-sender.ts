@@ -1,3 +1,4 @@
+import { synchronous } from '@kontiki/std';
 import { SendWindow } from './flow-control.js';
 import {
   DEFAULT_MAX_FRAME_BYTES,
@@ -126,7 +127,7 @@ export class DataSender<Stream extends OutgoingStream> {
     const length = message.byteLength;
     const start = output.reserve(FRAME_HEADER_BYTES + PREFIX_BYTES + length);
     const at = writeMessageHead(output.block, start, stream.id, length);
-    message.writeTo(output.block, at);
+    synchronous(message.writeTo(output.block, at), 'writeTo');
     output.at = at + length;
     this.chargeWindows(stream, length);
   }
@@ -196,7 +197,7 @@ export class DataSender<Stream extends OutgoingStream> {
       output.at = writeFrameHeader(output.block, output.at, prefixBytes + bytes, FrameType.Data, 0, stream.id);
       if (prefixBytes > 0) output.at = writePrefix(output.block, output.at, length);
       if (mustEncode) {
-        pieces.writeNext(output.block, output.at, bytes);
+        synchronous(pieces.writeNext(output.block, output.at, bytes), 'writeNext');
         output.at += bytes;
       } else output.appendUncopied(next);
       stream.window.available -= prefixBytes + bytes;

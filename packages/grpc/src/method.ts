@@ -1,3 +1,5 @@
+import type { Synchronous } from '@kontiki/std';
+
 /** What a handler can read about its call. */
 export interface CallInfo {
   /** As sent: `/package.Service/Method`. */
@@ -25,7 +27,7 @@ export interface CallInfo {
 export interface OutgoingMessage {
   readonly byteLength: number;
   /** Writes exactly `byteLength` bytes from `at`. Called once, during the method that received the message. */
-  writeTo(into: Uint8Array, at: number): void;
+  writeTo(into: Uint8Array, at: number): Synchronous<void>;
   /**
    * Encodes a long message in chunks, so that it is never in memory as a whole. Called instead of `writeTo`. Chunks are
    * requested as the client reads them, so the source data must not change. Must not throw.
@@ -41,7 +43,7 @@ export interface MessagePieces {
    */
   next(max: number): Uint8Array | number;
   /** Encodes exactly the next `bytes` bytes. */
-  writeNext(into: Uint8Array, at: number, bytes: number): void;
+  writeNext(into: Uint8Array, at: number, bytes: number): Synchronous<void>;
 }
 
 /** A call with one request and one response. */

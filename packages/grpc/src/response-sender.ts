@@ -1,4 +1,4 @@
-import { checkBytes } from '@kontiki/std';
+import { checkBytes, synchronous } from '@kontiki/std';
 import { DataSender } from './data-sender.js';
 import { DEFAULT_MAX_FRAME_BYTES, ErrorCode, Flag, FRAME_HEADER_BYTES, FrameType, writeFrameHeader } from './frame.js';
 import { FrameWriter } from './frame-writer.js';
@@ -96,7 +96,7 @@ export class ResponseSender {
     const length = message.byteLength;
     if (this.data.canWrite(call, length)) {
       const at = this.#beginResponse(call, length);
-      message.writeTo(this.writer.output.block, at);
+      synchronous(message.writeTo(this.writer.output.block, at), 'writeTo');
       return this.#endResponse(call, length, at + length);
     }
     const pieces = message.pieces?.();

@@ -1,3 +1,4 @@
+import { synchronous } from '@kontiki/std';
 import { PREFIX_BYTES, writePrefix } from './message.js';
 import type { MessagePieces, OutgoingMessage } from './method.js';
 import type { BlockPool, Output } from './output.js';
@@ -47,7 +48,7 @@ export class QueueEncoder {
     // A queue of short messages would take many times their size in blocks.
     const isShort = byteLength < MIN_POOLED_BYTES;
     const block = isShort ? Buffer.allocUnsafeSlow(byteLength) : this.#pool.acquire(byteLength);
-    message.writeTo(block, 0);
+    synchronous(message.writeTo(block, 0), 'writeTo');
     return isShort ? block : this.#trackBlock(block, byteLength);
   }
 
@@ -94,7 +95,7 @@ export class QueueEncoder {
       let next = pieces.next(remaining);
       if (typeof next === 'number') {
         const block = this.#pool.acquire(next);
-        pieces.writeNext(block, 0, next);
+        synchronous(pieces.writeNext(block, 0, next), 'writeNext');
         next = this.#trackBlock(block, next);
       }
       queue.push(next);

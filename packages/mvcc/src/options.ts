@@ -1,4 +1,4 @@
-import type { Clock, Logger } from '@kontiki/std';
+import type { Clock, Logger, Synchronous } from '@kontiki/std';
 import type { Backend } from './backend/backend.js';
 import type { MvccMetrics } from './metrics.js';
 import type { Key } from './types.js';
@@ -24,7 +24,7 @@ export interface MvccOptions {
   /** Memory limits of watching. */
   readonly watch?: WatchHubOptions;
   /** Called while the store opens, for every key that has a lease. */
-  readonly onAttached?: (key: Key, lease: bigint) => void;
+  readonly onAttached?: (key: Key, lease: bigint) => Synchronous<void>;
   /**
    * Must return every existing key with a lease. Called when the index is saved, so that the next open need not read all versions. The store
    * changes while the result is read: so that must be a copy, or tolerate changes like the iterator of a `Map`. Absent: the index is not
@@ -40,9 +40,9 @@ export interface ReplaceOptions {
    * Called for every key of the new state that has a lease, directly before the switch and in the same synchronous code. Must not use the
    * store. If it throws, nothing is replaced.
    */
-  readonly onAttached?: (key: Key, lease: bigint) => void;
+  readonly onAttached?: (key: Key, lease: bigint) => Synchronous<void>;
   /** Called once, directly after the switch and in the same synchronous code. Must not throw. */
-  readonly onSwitch?: () => void;
+  readonly onSwitch?: () => Synchronous<void>;
   /** Aborts with the signal's reason, if the switch was not made yet. Nothing has changed then. */
   readonly signal?: AbortSignal;
 }

@@ -1,4 +1,4 @@
-import { type AsyncClosable, assert, type Clock, checkOptions } from '@kontiki/std';
+import { type AsyncClosable, assert, type Clock, checkOptions, synchronous } from '@kontiki/std';
 import { assertBackend } from './backend/assert-backend.js';
 import type { Backend } from './backend/backend.js';
 import { CachedReads } from './cached-reads.js';
@@ -66,7 +66,8 @@ export class MvccStore implements AsyncClosable {
     const { backend, onAttached } = options;
     assertBackend('MvccStore.open', backend);
     const restored = await restore(backend, { useCachedIndex: options.attached !== undefined });
-    if (onAttached !== undefined) for (const [key, lease] of restored.leases) onAttached(key, lease);
+    if (onAttached !== undefined)
+      for (const [key, lease] of restored.leases) synchronous(onAttached(key, lease), 'onAttached');
     const store = new MvccStore(options, restored);
     store.#compactions.resume(restored);
     return store;
@@ -295,14 +296,15 @@ export class MvccStore implements AsyncClosable {
   }
 
   #switchTo(backend: Backend, restored: Restored, { onAttached, onSwitch }: ReplaceOptions): void {
-    if (onAttached !== undefined) for (const [key, lease] of restored.leases) onAttached(key, lease);
+    if (onAttached !== undefined)
+      for (const [key, lease] of restored.leases) synchronous(onAttached(key, lease), 'onAttached');
     const before = this.revision;
     this.#state = createStoreState(backend, restored, this.#options, this.#metrics);
     this.#hashes.clear();
     this.#hub.replaced(before);
     this.#updateGauges();
     this.#compactions.resume(restored);
-    onSwitch?.();
+    synchronous(onSwitch?.(), 'onSwitch');
   }
 
   /** Ends watchers, asynchronous reads, hashes and the running compaction, which continues after the next open. The backend stays open. */

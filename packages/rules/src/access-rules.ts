@@ -2,7 +2,7 @@
  * The authorization rule of each method. A method without a rule is a compile error, and a service without rules fails at the start.
  */
 import { election, health, kontiki, lock, type RequestOf, rpc, type ServiceDefinition } from '@kontiki/proto';
-import { assert } from '@kontiki/std';
+import { assert, type Synchronous, synchronous } from '@kontiki/std';
 import {
   type Caller,
   checkDeletePermission,
@@ -18,7 +18,11 @@ import { measuredRange } from './usage.js';
  * - `root`: users with the role `root`.
  * - a function: throws AuthError if the caller does not have the permission for the request.
  */
-export type AccessRule<Request = never> = 'anyone' | 'known' | 'root' | ((caller: Caller, request: Request) => void);
+export type AccessRule<Request = never> =
+  | 'anyone'
+  | 'known'
+  | 'root'
+  | ((caller: Caller, request: Request) => Synchronous<void>);
 
 type Rules<Definition extends ServiceDefinition> = {
   readonly [Name in keyof Definition['methods']]: AccessRule<RequestOf<Definition['methods'][Name]>>;
@@ -149,5 +153,5 @@ export function checkRule<Request>(rule: AccessRule<Request>, caller: Caller, re
   if (rule === 'anyone') return;
   if (rule === 'known') caller.mustBeKnown();
   else if (rule === 'root') caller.mustManage();
-  else rule(caller, request);
+  else synchronous(rule(caller, request), 'an access rule');
 }

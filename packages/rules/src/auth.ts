@@ -1,6 +1,6 @@
 import type { Credential } from '@kontiki/auth';
 import { auth, type internal, type rpc } from '@kontiki/proto';
-import { toLatin1 } from '@kontiki/std';
+import { synchronous, toLatin1 } from '@kontiki/std';
 import { fromProtoPermission, toProtoPermission } from './permission-conversion.js';
 import { RequestError } from './request-error.js';
 import type { Reply, Request, State } from './state.js';
@@ -26,16 +26,16 @@ function applyFields(request: Request, state: State, index: number): object | un
   if (request.authEnable !== undefined) users.enable();
   else if (request.authDisable !== undefined) {
     users.disable();
-    tokens.clear();
+    synchronous(tokens.clear(), 'TokenStore.clear');
   } else if (request.authUserAdd !== undefined) {
     users.addUser(request.authUserAdd.name, credentialOf(request.authUserAdd));
   } else if (request.authUserDelete !== undefined) {
     users.deleteUser(request.authUserDelete.name);
-    tokens.withdraw(request.authUserDelete.name);
+    synchronous(tokens.withdraw(request.authUserDelete.name), 'TokenStore.withdraw');
   } else if (request.authUserChangePassword !== undefined) {
     const { name, hashedPassword } = request.authUserChangePassword;
     users.changePassword(name, fromBase64(hashedPassword));
-    tokens.withdraw(name);
+    synchronous(tokens.withdraw(name), 'TokenStore.withdraw');
   } else if (request.authUserGrantRole !== undefined) {
     users.grantRole(request.authUserGrantRole.user, request.authUserGrantRole.role);
   } else if (request.authUserRevokeRole !== undefined) {
@@ -73,7 +73,7 @@ function login({ name, simpleToken }: internal.InternalAuthenticateRequest, stat
   if (!users.enabled) throw new RequestError('AuthNotEnabled');
   const user = users.find(name);
   if (user === undefined || user.noPassword) throw new RequestError('AuthFailed');
-  if (simpleToken !== '') tokens.issue(name, simpleToken, index);
+  if (simpleToken !== '') synchronous(tokens.issue(name, simpleToken, index), 'TokenStore.issue');
   return { token: simpleToken === '' ? '' : `${simpleToken}.${index}` };
 }
 

@@ -1,18 +1,19 @@
 import type { rpc } from '@kontiki/proto';
+import { synchronous } from '@kontiki/std';
 import { deleteKeys } from './kv.js';
 import type { State } from './state.js';
 import { revisionHeader } from './txn-conversion.js';
 
 export function applyLeaseGrant(request: rpc.LeaseGrantRequest, state: State): rpc.LeaseGrantResponse {
   const lease = state.leases.grant(request.ID, request.TTL, state.nowMs());
-  state.leaseStore.save(lease.id, lease.ttlSeconds);
+  synchronous(state.leaseStore.save(lease.id, lease.ttlSeconds), 'LeaseStore.save');
   return { header: revisionHeader(state.store.revision), ID: lease.id, TTL: lease.ttlSeconds, error: '' };
 }
 
 /** Deletes all keys of the lease in a single revision, in byte order. */
 export function applyLeaseRevoke(request: rpc.LeaseRevokeRequest, state: State): rpc.LeaseRevokeResponse {
   const keys = state.leases.revoke(request.ID);
-  state.leaseStore.remove(request.ID);
+  synchronous(state.leaseStore.remove(request.ID), 'LeaseStore.remove');
   const revision = keys.length === 0 ? state.store.revision : deleteKeys(keys, state);
   return { header: revisionHeader(revision) };
 }

@@ -2,23 +2,24 @@ import type { AuthState } from '@kontiki/auth';
 import type { LeaseTable } from '@kontiki/lease';
 import type { Change, MvccStore } from '@kontiki/mvcc';
 import type { internal, rpc } from '@kontiki/proto';
+import type { Synchronous } from '@kontiki/std';
 
 /** A request in the form of etcd's log entries. Exactly one operation is set. */
 export type Request = { readonly [Field in keyof internal.InternalRaftRequest]?: internal.InternalRaftRequest[Field] };
 
 /** The port for the persistence of leases. Must write in the same batch as the other effects of the request. */
 export interface LeaseStore {
-  save(id: bigint, ttlSeconds: number, remainingTtl?: number): void;
-  remove(id: bigint): void;
+  save(id: bigint, ttlSeconds: number, remainingTtl?: number): Synchronous<void>;
+  remove(id: bigint): Synchronous<void>;
 }
 
 /** The port for tokens. All members have the same tokens, but can expire them at different times. */
 export interface TokenStore {
   /** @param index of the log entry; a part of the token */
-  issue(user: string, digest: string, index: number): void;
+  issue(user: string, digest: string, index: number): Synchronous<void>;
   /** Revokes all tokens of the user. */
-  withdraw(user: string): void;
-  clear(): void;
+  withdraw(user: string): Synchronous<void>;
+  clear(): Synchronous<void>;
 }
 
 /** The replicated state that requests change. */

@@ -1,4 +1,4 @@
-import { assert, checkBytes, crc32c } from '@kontiki/std';
+import { assert, checkBytes, crc32c, synchronous } from '@kontiki/std';
 import {
   aligned,
   CRC_TYPE,
@@ -58,7 +58,7 @@ export class BatchEncoder {
         if (large === undefined) {
           const offset = dataOffset(start, type, length);
           if ('data' in record) buffer.set(record.data, offset);
-          else record.writeTo(buffer, offset);
+          else synchronous(record.writeTo(buffer, offset), 'writeTo');
           crc = crc32c(buffer, crc, offset, offset + length);
           const head = writeFrameHeader(buffer, start, type, crc, length);
           if (head < offset) buffer.copyWithin(head, offset, offset + length);

@@ -12,7 +12,7 @@
  * The length is stored twice, so a corrupt one is detected; a corrupt type can only be detected by the caller
  * (`WalOptions.check`).
  */
-import { VARINT_TRUNCATED, VarintReader, varintSize, writeVarint } from '@kontiki/std';
+import { type Synchronous, VARINT_TRUNCATED, VarintReader, varintSize, writeVarint } from '@kontiki/std';
 
 /** One record. Types other than {@link CRC_TYPE} are defined by the caller. */
 export interface WalRecord {
@@ -26,7 +26,7 @@ export interface WalRecordWriter {
   readonly type: number;
   readonly byteLength: number;
   /** Must write exactly `byteLength` bytes from `at` on, the same in every call. Must not throw. */
-  writeTo(into: Uint8Array, at: number): void;
+  writeTo(into: Uint8Array, at: number): Synchronous<void>;
 }
 
 export type NewRecord = WalRecord | WalRecordWriter;

@@ -1,4 +1,4 @@
-import { crc32c, type File } from '@kontiki/std';
+import { crc32c, type File, synchronous } from '@kontiki/std';
 import { CRC_TYPE, FrameHead, type WalRecord } from './frame.js';
 
 /** Size of the read buffer, unless a record is larger. */
@@ -120,7 +120,7 @@ export async function* readSegment(
       const isCollected = options.collect || head.type === options.collectType;
       if (isCollected || options.check !== undefined) {
         const record = { type: head.type, data: new Uint8Array(data) };
-        const problem = options.check?.(record);
+        const problem = synchronous(options.check?.(record), 'check');
         if (problem !== undefined) return stop('invalid', problem, true);
         if (isCollected) batch.push(record);
       }

@@ -6,6 +6,7 @@ import {
   type DirectoryLockedError,
   type FileSystem,
   noopLogger,
+  synchronous,
 } from '@kontiki/std';
 import { BatchEncoder } from './batch.js';
 import { join, listSegments, requireConsecutive, syncPath } from './directory.js';
@@ -169,7 +170,7 @@ export class Wal implements AsyncClosable {
     try {
       const { checkpoint } = examined;
       // An invalid one is reported when the records are read.
-      if (checkpoint !== undefined && options.check?.(checkpoint) === undefined) {
+      if (checkpoint !== undefined && synchronous(options.check?.(checkpoint), 'check') === undefined) {
         first = Math.max(first, segmentOf(segments, checkpoints!.position(checkpoint)));
       }
       const range: LogRange = { segments: segments.slice(first), end: examined.end.offset };

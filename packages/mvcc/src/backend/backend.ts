@@ -1,3 +1,5 @@
+import type { Synchronous } from '@kontiki/std';
+
 /** Some records of a table, in order of their keys. */
 export type Records = readonly (readonly [key: Uint8Array, value: Uint8Array])[];
 
@@ -105,9 +107,9 @@ export interface BackendContent {
 export interface Backend extends BackendContent {
   readonly history: VersionLog;
   get(table: string, key: Uint8Array): Uint8Array | undefined;
-  put(table: string, key: Uint8Array, value: Uint8Array): void;
+  put(table: string, key: Uint8Array, value: Uint8Array): Synchronous<void>;
   /** The key need not exist. */
-  delete(table: string, key: Uint8Array): void;
+  delete(table: string, key: Uint8Array): Synchronous<void>;
   /** Commits all pending writes. Resolves when they are written, and durable if `sync`. Calls resolve in order. */
   commit(options?: { readonly sync?: boolean }): Promise<void>;
   /** Uncommitted changes, including those of the commit in progress. */

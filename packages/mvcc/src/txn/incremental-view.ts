@@ -1,4 +1,4 @@
-import { toLatin1 } from '@kontiki/std';
+import { synchronous, toLatin1 } from '@kontiki/std';
 import { decodeKeyValue, withoutValue } from '../codec.js';
 import { packEntries } from '../encoded-leaf-cache.js';
 import type { Leaf } from '../index/btree-node.js';
@@ -193,7 +193,7 @@ export class IncrementalView {
         ordinal = ordinalAt(leaf, at, revision);
         if (ordinal < 0) continue;
         const key = keys[at]!;
-        const result = visit(key, value);
+        const result = synchronous(visit(key, value), 'visit');
         if (result === true && !(hasReadValues && this.#slices.isExpired)) continue;
         if (result !== false) next = typeof result === 'string' && result > key ? result : `${key}\0`;
         return false;
@@ -220,7 +220,8 @@ export class IncrementalView {
   ): Promise<void> {
     for (const [at, read] of reads.entries()) {
       // No spread: with a property after it, Node 20 makes a hidden class for each object.
-      if (!visit(await this.range(read.range, Object.assign({}, read, { revision })))) return;
+      const result = await this.range(read.range, Object.assign({}, read, { revision }));
+      if (!synchronous(visit(result), 'visit')) return;
       if (at % READS_STRIDE !== READS_STRIDE - 1) continue;
       await this.#slices.giveWay();
       this.#check();

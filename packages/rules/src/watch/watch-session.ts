@@ -9,7 +9,15 @@ import {
   type WatchConsumer,
 } from '@kontiki/mvcc';
 import { errors, rpc } from '@kontiki/proto';
-import type { Clock, Counter, Histogram, Random, Timer } from '@kontiki/std';
+import {
+  type Clock,
+  type Counter,
+  type Histogram,
+  type Random,
+  type Synchronous,
+  synchronous,
+  type Timer,
+} from '@kontiki/std';
 import type { AccessRule } from '../access-rules.js';
 import { EncodedParts } from '../encoded-parts.js';
 import { type HeaderSource, header } from '../header.js';
@@ -33,7 +41,7 @@ export interface WatchStream {
   /** Authorization of the client: for new requests and, synchronously, for continuing ones. Both throw AuthError. */
   readonly admission: {
     admit<Request>(rule: AccessRule<Request>, request: Request): Promise<void>;
-    mustStill<Request>(rule: AccessRule<Request>, request: Request): void;
+    mustStill<Request>(rule: AccessRule<Request>, request: Request): Synchronous<void>;
   };
   /** @returns false if the send buffer is full: wait for {@link drained} before the next response */
   write(response: rpc.WatchResponse | EncodedParts): boolean;
@@ -140,7 +148,7 @@ export class WatchSession implements WatchConsumer {
   recheckPermissions(): void {
     for (const [id, watcher] of [...this.#watchers]) {
       try {
-        this.#stream.admission.mustStill(mayRead, this.#storeWatchers.rangeOf(watcher));
+        synchronous(this.#stream.admission.mustStill(mayRead, this.#storeWatchers.rangeOf(watcher)), 'mustStill');
       } catch (error) {
         this.#storeWatchers.cancel(watcher);
         this.#remove(id, watcher);

@@ -1,3 +1,4 @@
+import { synchronous } from '@kontiki/std';
 import type { Operation } from '../history.js';
 
 /** The sequential specification of an object, against which a history is checked. All functions must be pure. */
@@ -144,7 +145,7 @@ class Search<Input, Output, State> {
     let open = 0;
     const advance = (number: number, at: number | undefined): boolean => {
       const { input, output } = this.#operations[number]!;
-      const next = this.#model.step(state, input, output);
+      const next = synchronous(this.#model.step(state, input, output), 'the step of a model');
       if (next === undefined) return false;
       const printed = this.#model.print(next.state);
       // An operation with unknown outcome that changes neither the state nor the effect of the next operation can be tried
