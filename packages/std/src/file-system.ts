@@ -23,7 +23,7 @@ export interface FileSystem {
   exists(path: string): Promise<boolean>;
   /** Makes created, renamed and removed names of this folder durable. */
   syncDirectory(directory: string): Promise<void>;
-  /** Bytes that this process can still write to the disk of this folder; infinite if there is no limit. Absent if that is unknown. */
+  /** Bytes that this process can still write to the disk of this folder; infinite if no limit is known. Absent if none ever is. */
   availableBytes?(directory: string): Promise<number>;
   /**
    * Locks the folder for this process until `release` or the end of the process, however it ends. Files in the folder whose

@@ -4,6 +4,7 @@ import { dirname } from 'node:path';
 import { Deferred } from '../deferred.js';
 import type { File, FileSystem } from '../file-system.js';
 import { lockDirectory } from './node-directory-lock.js';
+import { availableBytes } from './node-free-space.js';
 
 /**
  * Creates a directory with its parents, for its owner only. Node's own `recursive` never ends where the system refuses a new
@@ -59,11 +60,7 @@ export const nodeFileSystem: FileSystem = {
     }
   },
   syncDirectory: (directory) => syncDirectory(directory),
-  async availableBytes(directory) {
-    const { blocks, bavail, bsize } = await fs.statfs(directory);
-    // Some virtual file systems report no size.
-    return blocks === 0 ? Number.POSITIVE_INFINITY : bavail * bsize;
-  },
+  availableBytes,
   lock: lockDirectory,
 };
 
