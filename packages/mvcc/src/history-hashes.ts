@@ -32,13 +32,13 @@ export class HistoryHashes {
   }
 
   /** See `MvccStore.hash`. */
-  async hash(requested: number, compacting: boolean): Promise<HistoryHash> {
+  async hash(requested: number, compacting: boolean, ignoreStored: boolean): Promise<HistoryHash> {
     const { assertOpen, clock, hashSeconds } = this.#options;
     assertOpen();
     checkRevision(requested);
     const state = this.#options.state();
     const stored = this.#ofCompactions.find(({ hashRevision }) => hashRevision === requested);
-    if (stored !== undefined) return stored;
+    if (stored !== undefined && !ignoreStored) return stored;
     const { revision } = state;
     const { compactedRevision } = state.versions;
     if (requested > 0 && requested < compactedRevision) throw compactedError(requested, compactedRevision);

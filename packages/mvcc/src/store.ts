@@ -225,9 +225,13 @@ export class MvccStore implements AsyncClosable {
    * @param revision  0: the current one. Rejects with `COMPACTED`, `FUTURE_REVISION`.
    * @param options.asCompaction  the hash that a compaction at `revision` stores, and returns from then on. As in etcd, it
    *   differs if that revision deletes the last key.
+   * @param options.ignoreStored  computes the hash even if a compaction has stored one, as a store does that was opened since
    */
-  hash(revision = 0, options: { readonly asCompaction?: boolean } = {}): Promise<HistoryHash> {
-    return this.#hashes.hash(revision, options.asCompaction === true);
+  hash(
+    revision = 0,
+    options: { readonly asCompaction?: boolean; readonly ignoreStored?: boolean } = {},
+  ): Promise<HistoryHash> {
+    return this.#hashes.hash(revision, options.asCompaction === true, options.ignoreStored === true);
   }
 
   /** Throws `EMPTY_RANGE`. A compacted start revision is reported by the first batch; only a negative one throws `COMPACTED`. */

@@ -7,7 +7,7 @@ import type { StartContext } from './start-context.js';
 
 /** Time between two checkpoints of a lease, as in etcd. */
 const LEASE_CHECKPOINT_MS = 300_000;
-/** Compactions whose hashes are kept, to be compared with those of other members. */
+/** Compactions whose hashes are kept, as in etcd: `HashKV` at such a revision stays what it was. */
 const COMPACTION_HASHES = 10;
 
 /** The replicated state of a member, and its leases in memory. */
@@ -37,7 +37,7 @@ export async function loadTables(context: StartContext, storage: MemberStorage):
       logger: logger('mvcc'),
       compactionBatchLimit: options.compaction.batchLimit,
       compactionPauseMs: options.compaction.pauseMs,
-      compactionHashes: options.tuning.compactHashCheck ? COMPACTION_HASHES : 0,
+      compactionHashes: COMPACTION_HASHES,
       metrics: metrics.mvcc,
       rangeCacheBytes: dependencies.shares.rangeCache,
       watch: { backlogMaxBytes: dependencies.shares.events },

@@ -24,6 +24,7 @@ export function peerApiRoutes(
     | 'renewals'
     | 'members'
   >,
+  { compactHashCheck }: { readonly compactHashCheck: boolean },
 ): Routes {
   const { consensus, membership } = member;
   const { clusterId, memberId } = consensus;
@@ -42,7 +43,9 @@ export function peerApiRoutes(
       hashKvHandler({
         clusterId,
         memberId,
-        hash: (revision) => member.store.hash(revision),
+        // A stored hash has the compacted revision of before. A leader that hashes its current history could not compare
+        // it, as long as nothing is written after a compaction of the current revision.
+        hash: (revision) => member.store.hash(revision, { ignoreStored: !compactHashCheck }),
         revision: () => consensus.revision(),
       }),
     ],

@@ -69,7 +69,12 @@ export class Member implements State {
     // Never advances: the store uses time only to yield during long operations and for disk writes.
     const clock = new ManualClock();
     const backend = await openMemoryBackend({ clock });
-    const store = await MvccStore.open({ backend, clock, compactionBatchLimit: Number.POSITIVE_INFINITY });
+    const store = await MvccStore.open({
+      backend,
+      clock,
+      compactionBatchLimit: Number.POSITIVE_INFINITY,
+      compactionHashes: 10,
+    });
     return new Member(options, backend, store);
   }
 

@@ -111,6 +111,7 @@ describe('exceptions', () => {
     expect(compared(at, answer(1, 3), answer(1, 5))).toEqual({ used: ['remembered-hash'], left: 0 });
     expect(compared(at, answer(1, 3), gone)).toEqual({ used: ['remembered-hash'], left: 0 });
     expect(compared(at, answer(1, 3), answer(2, 5)).left).toBe(0);
+    expect(compared(at, answer(2, 5), answer(1, 3)).left).toBe(0);
     expect(compared(at, answer(1, 3), answer(1, 4)).left).toBe(1);
     expect(compared(at, answer(1, 3), answer(2, 3)).left).toBe(1);
     expect(compared(at, answer(1, 5), gone).left).toBeGreaterThan(0);

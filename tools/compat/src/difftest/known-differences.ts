@@ -64,22 +64,23 @@ export const knownDifferences: readonly KnownDifference[] = [
   {
     name: 'remembered-hash',
     reason:
-      'etcd answers HashKV at the revision of an earlier compaction from memory, with the hash and the compact revision ' +
-      'of before it; after a restart it computes it like any other: with the present compact revision, or "compacted"',
+      'both answer HashKV at the revision of an earlier compaction from memory, but only once that has ended, and if ' +
+      'the one before had ended when it began; until then one of them has the present compact revision, or "compacted"',
     normalize: ({ operation, left, right, resolve }) => {
-      if (operation.kind !== 'hashKv' || !isRecord(left.message)) return undefined;
+      if (operation.kind !== 'hashKv') return undefined;
       const asked = Number(resolve(operation.revision));
-      const remembered = left.message['compactRevision'];
-      if (asked <= 0 || typeof remembered !== 'number' || remembered >= asked) return undefined;
-      if (right.status === 11 && right.details === 'etcdserver: mvcc: required revision has been compacted') {
-        return { left, right: left };
-      }
-      if (!isRecord(right.message) || right.message['compactRevision'] !== asked) return undefined;
-      const { hash, compactRevision } = left.message;
-      return {
-        left,
-        right: { ...right, message: { ...right.message, hash: hash!, compactRevision: compactRevision! } },
+      /** The answer of `other` if it also remembered the hash. */
+      const asRemembered = (one: typeof left, other: typeof left): typeof left | undefined => {
+        if (!isRecord(one.message)) return undefined;
+        const { hash, compactRevision } = one.message;
+        if (asked <= 0 || typeof compactRevision !== 'number' || compactRevision >= asked) return undefined;
+        if (other.status === 11 && other.details === 'etcdserver: mvcc: required revision has been compacted')
+          return one;
+        if (!isRecord(other.message) || other.message['compactRevision'] !== asked) return undefined;
+        return { ...other, message: { ...other.message, hash: hash!, compactRevision } };
       };
+      const [newLeft, newRight] = [asRemembered(right, left), asRemembered(left, right)];
+      return (newLeft ?? newRight) && { left: newLeft ?? left, right: newRight ?? right };
     },
   },
   {
