@@ -23,7 +23,10 @@ export function quorum(voters: number): number {
 }
 
 /** For a member that is not running yet, and so counts as down. A learner is judged by the time of its promotion. */
-export function riskOfAdding(voters: readonly VoterHealth[], { isLearner = false } = {}): ChangeRisk | undefined {
+export function riskOfAdding(
+  voters: readonly VoterHealth[],
+  { isLearner = false }: { readonly isLearner?: boolean } = {},
+): ChangeRisk | undefined {
   const needed = quorum(voters.length + 1);
   if (!isLearner && count(voters, 'isStarted') < needed) return 'notEnoughStarted';
   return count(voters, 'isHealthy') >= needed ? undefined : 'unhealthy';
