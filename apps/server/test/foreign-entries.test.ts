@@ -63,7 +63,7 @@ describe('an entry of another member', () => {
     const { machine } = await openStateMachine();
     // Field 1303, with a header.
     const data = Uint8Array.of(0xba, 0x51, 0, 0xa2, 6, 2, 8, 7);
-    expect(() => machine.apply([entry(12, data)])).toThrow('entry 12 of the log holds a request');
+    expect(() => machine.apply([entry(1, data)])).toThrow('entry 1 of the log holds a request');
   });
 
   it('of a known kind, with fields that only a newer program knows, is applied without them', async () => {

@@ -44,6 +44,7 @@ export async function openStateMachine(
       nowMs: () => 0,
     },
     quota: new Quota(undefined, () => 0),
+    storedIndex: () => tables.meta.applied().index,
     saveApplied: (index, term) => tables.meta.saveApplied({ index, term }),
     saveConfState: (state) => tables.meta.saveConfState(state),
     restore: () => Promise.reject(new Error('no snapshot is sent here')),

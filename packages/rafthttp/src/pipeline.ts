@@ -1,6 +1,6 @@
 import type { Agent } from 'node:http';
 import type { Message } from '@kontiki/raft';
-import { messageOf } from '@kontiki/std';
+import { assert, messageOf } from '@kontiki/std';
 import type { PeerContext } from './context.js';
 import { requestTarget, type UrlPicker } from './dial.js';
 import { PeerError } from './errors.js';
@@ -63,6 +63,7 @@ export class Pipeline {
       const message = this.#waiting.shift();
       if (message === undefined) return;
       this.#waitingBytes -= estimateBytes(message);
+      assert(this.#waiting.length > 0 || this.#waitingBytes === 0, 'a message has changed while it waited');
       this.#post(message);
     }
   }

@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import { hexId } from '@kontiki/cluster';
 import { type HttpResponse, textResponse } from '@kontiki/daemon/http';
-import { messageOf } from '@kontiki/std';
+import { assert, messageOf } from '@kontiki/std';
 import type { PeerContext } from './context.js';
 import { PeerError } from './errors.js';
 import { validateSender } from './validate-sender.js';
@@ -80,6 +80,7 @@ export class SnapshotReceiver {
     } catch (error) {
       return this.#fail(500, `failed to save KV snapshot (${messageOf(error)})`, remote);
     }
+    assert(counted.isComplete(), 'a snapshot was accepted before its end');
     metrics.receivedBytes(remote).add(received.headBytes + counted.bytes());
     logger.info('received and saved database snapshot', { ...about, 'incoming-snapshot-size-bytes': counted.bytes() });
     events.receive({ ...message, snapshot: { meta: message.snapshot.meta, data } });
@@ -114,8 +115,9 @@ export function rejectionResponse(rejection: 'removed' | 'mismatch' | 'forged'):
 function countBytes(
   source: AsyncIterable<Uint8Array>,
   watchdog: Watchdog,
-): { readonly chunks: AsyncIterable<Uint8Array>; bytes(): number } {
+): { readonly chunks: AsyncIterable<Uint8Array>; bytes(): number; isComplete(): boolean } {
   let bytes = 0;
+  let isComplete = false;
   async function* chunks(): AsyncGenerator<Uint8Array> {
     for await (const chunk of source) {
       bytes += chunk.length;
@@ -125,6 +127,7 @@ function countBytes(
       watchdog.start();
     }
     watchdog.stop();
+    isComplete = true;
   }
-  return { chunks: chunks(), bytes: () => bytes };
+  return { chunks: chunks(), bytes: () => bytes, isComplete: () => isComplete };
 }

@@ -254,6 +254,14 @@ it('fails if the peer rejects it, and is not sent to the end', async () => {
   expect(source.released).toBe(1);
 });
 
+it('is not passed to raft if the store accepts it before its end', async () => {
+  const hasty: SnapshotPort = {
+    open: () => Promise.reject(new Error('this side receives')),
+    receive: async () => Uint8Array.of(1),
+  };
+  await failing(new Source(new Uint8Array(1000)), hasty);
+});
+
 it('is checked against the hash in the header, where older releases send it', async () => {
   const sink = new Sink();
   const two = await start(2n, { snapshots: sink });

@@ -1,6 +1,6 @@
 import { hexId } from '@kontiki/cluster';
 import type { Message } from '@kontiki/raft';
-import { concat, type Timer } from '@kontiki/std';
+import { assert, concat, type Timer } from '@kontiki/std';
 import type { PeerContext } from './context.js';
 import type { EndlessResponse } from './endless-response.js';
 import type { Traffic } from './metrics.js';
@@ -123,6 +123,7 @@ export class StreamWriter<M extends Message> {
     }
     if (count === this.#waiting.length) this.#waiting = [];
     else this.#waiting.splice(0, count);
+    assert(this.#waiting.length > 0 || this.#waitingBytes === 0, 'a message has changed while it waited');
     return frames.length === 1 ? frames[0]! : concat(frames);
   }
 
@@ -145,6 +146,7 @@ export class StreamWriter<M extends Message> {
     const idle = !this.#hasWritten && !this.#isFull;
     this.#hasWritten = false;
     if (idle && this.#response !== undefined) {
+      assert(this.#unwritten === undefined, 'a keepalive would be written into the middle of a frame');
       this.#write(this.#response, this.#encoder!.linkHeartbeat());
       this.#hasWritten = false;
     }

@@ -202,3 +202,9 @@ describe('the append stream', () => {
       { numRuns: 300 },
     ));
 });
+
+it('an append whose entries do not follow its previous index is not encoded', () => {
+  const entries = [6, 8].map((index) => ({ kind: 'normal', term: 1, index, data: new Uint8Array(0) }) as const);
+  const gapped = { type: 'append', from: 1n, to: 2n, term: 1, prevIndex: 5, prevTerm: 1, commit: 0, entries } as const;
+  expect(() => new AppendEncoder().encode(gapped)).toThrow('do not follow its previous index');
+});

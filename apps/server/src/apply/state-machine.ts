@@ -8,6 +8,7 @@ import type { Applied, ConfState, Entry, MembershipChange, Snapshot, StateMachin
 import { applyRequest, type Reply, type Request, RequestError, revisionHeader } from '@kontiki/rules';
 import { ServerError } from '../errors.js';
 import { applyAlarm } from './alarm.js';
+import { AppliedPosition } from './applied-position.js';
 import { applyChecks } from './apply-checks.js';
 import { applyClusterVersion, applyDowngrade, applyMemberChange, applyPublish, rejectionOf } from './cluster.js';
 import { applyLeaseCheckpoint } from './lease-checkpoint.js';
@@ -25,6 +26,8 @@ export type Outcome =
 export interface StateMachinePorts {
   readonly state: State;
   readonly quota: Quota;
+  /** The index that `saveApplied` or `restore` has stored last, also in an earlier process. */
+  storedIndex(): number;
   /** Must store the applied index in the same batch as the changes of the entries. */
   saveApplied(index: number, term: number): void;
   /** Must store the raft configuration in the same batch as the entry that changed it. */
@@ -60,9 +63,11 @@ export interface StateMachinePorts {
 export class ServerStateMachine implements StateMachine<Outcome> {
   readonly #ports: StateMachinePorts;
   readonly #puts: PutFastPath;
+  readonly #position: AppliedPosition;
 
   constructor(ports: StateMachinePorts) {
     this.#ports = ports;
+    this.#position = new AppliedPosition(() => ports.storedIndex());
     this.#puts = new PutFastPath({
       state: ports.state,
       quota: ports.quota,
@@ -72,6 +77,7 @@ export class ServerStateMachine implements StateMachine<Outcome> {
   }
 
   apply(entries: readonly Entry[]): readonly Applied<Outcome>[] {
+    this.#position.advance(entries);
     const applied: Applied<Outcome>[] = [];
     for (const { data, index } of entries) {
       // The first entry of each leader is empty.
@@ -97,6 +103,7 @@ export class ServerStateMachine implements StateMachine<Outcome> {
   }
 
   applyChange(entry: Entry, change: MembershipChange, confState: ConfState, effective: boolean): Applied<Outcome> {
+    this.#position.advance([entry]);
     const outcome = this.#toOutcome(() => applyMemberChange(change, effective, this.#ports.state));
     this.#ports.saveConfState(confState);
     this.#ports.saveApplied(entry.index, entry.term);
@@ -105,7 +112,7 @@ export class ServerStateMachine implements StateMachine<Outcome> {
   }
 
   restore(snapshot: Snapshot): Promise<void> {
-    return this.#ports.restore(snapshot);
+    return this.#position.restore(snapshot.meta, () => this.#ports.restore(snapshot));
   }
 
   #applyRequest(request: Request, index: number): Applied<Outcome> {

@@ -2,7 +2,7 @@ import { SimpleTokens } from '@kontiki/auth/node';
 import { CORRUPT, storageVersionOf } from '@kontiki/cluster';
 import type { RecoveredRaftLog } from '@kontiki/datadir';
 import { NO_NODE, RaftDriver, type RaftStatus } from '@kontiki/raft';
-import { assert, type Timer } from '@kontiki/std';
+import type { Timer } from '@kontiki/std';
 import { Quota } from '../apply/quota.js';
 import { type Outcome, ServerStateMachine, type StateMachinePorts } from '../apply/state-machine.js';
 import { Leadership } from '../consensus/leadership.js';
@@ -169,7 +169,6 @@ function createStateMachine(
 ): ServerStateMachine {
   const { store, leases, leaseStore, alarms, auth, membership, meta } = tables;
   const lastRecovered = storage.log.entries.at(-1)?.index ?? 0;
-  let saved = meta.applied().index;
   return new ServerStateMachine({
     state: {
       store,
@@ -183,20 +182,13 @@ function createStateMachine(
       nowMs: () => clock.monotonic(),
     },
     quota,
-    saveApplied(index, term) {
-      assert(index > saved, 'an entry that the database has is applied again');
-      saved = index;
-      meta.saveApplied({ index, term });
-    },
+    storedIndex: () => meta.applied().index,
+    saveApplied: (index, term) => meta.saveApplied({ index, term }),
     saveConfState: (state) => {
       meta.saveConfState(state);
       if (meta.storageVersion() === undefined) meta.saveStorageVersion(storageVersionOf(membership.clusterVersion));
     },
-    async restore({ meta: { index } }) {
-      await installer.install(index);
-      saved = meta.applied().index;
-      assert(saved === index, `the snapshot of entry ${index} has the state of entry ${saved}`);
-    },
+    restore: ({ meta: { index } }) => installer.install(index),
     onOverQuota,
     rejectsOnDamage(index) {
       // Other members would apply the entry, and this one may have applied and acknowledged it before it was restarted.

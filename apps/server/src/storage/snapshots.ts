@@ -14,7 +14,7 @@ import {
 } from '@kontiki/datadir';
 import type { ReadView } from '@kontiki/mvcc/files';
 import type { SnapshotMessage, SnapshotMeta, SnapshotStore } from '@kontiki/raft';
-import { type Clock, equals, type File, type FileSystem, type Histogram, type Logger } from '@kontiki/std';
+import { assert, type Clock, equals, type File, type FileSystem, type Histogram, type Logger } from '@kontiki/std';
 import type { SnapshotMetrics } from '../observability/metrics.js';
 import { OutgoingSnapshots, type PeerSnapshot } from './outgoing-snapshots.js';
 import type { SnapshotStream } from './snapshot-stream.js';
@@ -165,6 +165,7 @@ export class MemberSnapshots implements SnapshotStore {
         if (table.storageVersion() === undefined) table.saveStorageVersion(storageVersionOf(undefined));
         const { clock, metrics } = this.#options;
         await timed(clock, [metrics.receivedFsyncSeconds], () => backend.commit({ sync: true }));
+        assert(backend.pending.changes === 0, 'a database would get its name before it is written');
       } finally {
         await backend.close();
       }

@@ -13,6 +13,7 @@
  */
 import { entrySize, writeEntry } from '@kontiki/proto';
 import type { AppendMessage, Entry } from '@kontiki/raft';
+import { assert } from '@kontiki/std';
 import { ByteQueue, writeUint64 } from './byte-queue.js';
 import { checkNext, decodeEntry, decodeMessage, encodeMessage, malformed, typeOf } from './codec.js';
 import type { Emit, FrameDecoder, FrameEncoder } from './frames.js';
@@ -64,6 +65,12 @@ export class AppendEncoder implements FrameEncoder<AppendMessage> {
   encode(message: AppendMessage): Uint8Array {
     const { term, index } = this.#position;
     const { prevIndex, prevTerm, entries } = message;
+    // The next frame may leave out its position, which both sides then derive from the number of entries.
+    assert(
+      entries.length === 0 ||
+        (entries[0]!.index === prevIndex + 1 && entries.at(-1)!.index === prevIndex + entries.length),
+      'the entries of an append do not follow its previous index',
+    );
     const continues = prevIndex === index && prevTerm === term && message.term === term;
     this.#position = { term: message.term, index: prevIndex + entries.length };
     return continues ? this.#frames.encode(message) : encodeFullMessage(message);
@@ -210,6 +217,7 @@ function encodeContinuation(entries: readonly Entry[], commit: number): Uint8Arr
     writeUint64(frame, at, end - start);
     at = end;
   }
+  assert(at + LENGTH_BYTES === total, 'a frame would be sent with uninitialized memory, or cut off');
   writeUint64(frame, at, commit);
   return frame;
 }
