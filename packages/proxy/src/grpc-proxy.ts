@@ -110,7 +110,13 @@ async function start(values: Values, log: Logger, stopSteps: (() => unknown)[]):
     await Promise.all([grpc.drain(GRACE_MS), ...[http, metrics, ...listeners].map((each) => each.close(GRACE_MS))]);
   });
   log.info('listening for gRPC proxy client requests', { address: values['listen-addr'] });
-  listeners.push(await listen(metricsUrls, { http: (socket, info) => metrics.accept(socket, info) }, options));
+  listeners.push(
+    await listen(
+      metricsUrls,
+      { http: (socket, info) => metrics.accept(socket, info) },
+      { ...options, checkAddress: true },
+    ),
+  );
   log.info('started gRPC proxy', {
     address: listeners[0]!.urls.join(),
     endpoints: endpoints.map(({ address }) => address),

@@ -57,8 +57,11 @@ const lease: Rules<typeof rpc.LeaseDefinition> = {
   leaseLeases: 'known',
 };
 
+/** Health checks often have a certificate whose name is no user. As in etcd, it shows them the state of the cluster. */
+const monitoring = (caller: Caller): void => caller.mustBeKnown(true);
+
 const cluster: Rules<typeof rpc.ClusterDefinition> = {
-  memberList: 'known',
+  memberList: monitoring,
   memberAdd: 'root',
   memberRemove: 'root',
   memberUpdate: 'root',
@@ -68,10 +71,10 @@ const cluster: Rules<typeof rpc.ClusterDefinition> = {
 const READ = 0;
 const maintenance: Rules<typeof rpc.MaintenanceDefinition> = {
   alarm(caller, { action }) {
-    if (action === READ) caller.mustBeKnown();
+    if (action === READ) monitoring(caller);
     else caller.mustManage();
   },
-  status: 'known',
+  status: monitoring,
   defragment: 'root',
   hash: 'root',
   hashKV: 'root',

@@ -25,8 +25,8 @@ export interface Caller {
   readonly name: string | undefined;
   /** Requires the role `root`. */
   mustManage(): void;
-  /** Requires an authenticated user. */
-  mustBeKnown(): void;
+  /** Requires an authenticated user. @param mayBeMissing  whether a certificate with the name of no user is enough */
+  mustBeKnown(mayBeMissing?: boolean): void;
   /** Requires access to every key of the range. */
   mustMay(access: Access, range: KeyRange): void;
   /** Requires access to every key of the lease: without it a caller must not attach to, revoke or renew the lease. */
@@ -55,12 +55,12 @@ export class CallerPermissions implements Caller {
     this.#state.auth.checkAdmin(this.#identity);
   }
 
-  mustBeKnown(): void {
+  mustBeKnown(mayBeMissing = false): void {
     const { auth } = this.#state;
     if (this.#isSession) return auth.checkSession(this.#identity);
     auth.checkRevision(this.#identity);
     // A certificate can contain the name of an unknown user.
-    if (auth.enabled && auth.find(this.name!) === undefined)
+    if (auth.enabled && !mayBeMissing && auth.find(this.name!) === undefined)
       throw new AuthError('DENIED', `there is no user ${this.name}`);
   }
 

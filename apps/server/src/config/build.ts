@@ -62,6 +62,7 @@ export function buildOptions(flags: FlagValues, given: ReadonlySet<FlagName>): S
     tls: {
       versions: unwrapParsed(tlsVersions(flags)),
       ...unwrapParsed(tlsSides(flags)),
+      skipsMetricsAddressCheck: flags['skip-client-san-verification'],
       selfSignedYears: flags['self-signed-cert-validity'],
       readableKeys: flags['allow-readable-key-files'],
     },

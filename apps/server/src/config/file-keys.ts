@@ -19,6 +19,7 @@ export const BLOCKS: ReadonlyMap<string, ReadonlyMap<string, string>> = new Map(
       ['auto-tls', 'auto-tls'],
       ['allowed-cn', 'client-cert-allowed-cn'],
       ['allowed-hostname', 'client-cert-allowed-hostname'],
+      ['skip-client-san-verification', 'skip-client-san-verification'],
     ]),
   ],
   [

@@ -52,6 +52,7 @@ describe('defaults', () => {
         },
         client: { ...NO_TLS, checkAddress: false },
         peer: { ...NO_TLS, checkAddress: true },
+        skipsMetricsAddressCheck: false,
         selfSignedYears: 1,
         readableKeys: undefined,
       },

@@ -112,6 +112,7 @@ const valid: Record<Exclude<FlagName, 'config-file' | 'version' | 'help'>, fc.Ar
     'auto-tls': bool,
     'peer-client-cert-auth': bool,
     'peer-skip-client-san-verification': bool,
+    'skip-client-san-verification': bool,
     'peer-auto-tls': bool,
     'allow-readable-key-files': bool,
     'auth-token': fc.constantFrom(

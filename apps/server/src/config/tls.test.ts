@@ -42,6 +42,11 @@ describe('TLS', () => {
     expect(warning?.message).toMatch(/^client certificates are no logins with --auto-tls.*--cert-file/);
   });
 
+  it('warns that peers with self-signed certificates are rejected beside a CA', () => {
+    const argv = ['--listen-peer-urls=https://127.0.0.1:1', '--peer-auto-tls', '--peer-trusted-ca-file=ca'];
+    expect(warnings(argv)[0]?.message).toMatch(/^peers need a certificate of --peer-trusted-ca-file.*remove/);
+  });
+
   it('has separate options for peers, with another certificate for outgoing connections', () => {
     const { client, peer } = options([
       '--peer-cert-file=c',
@@ -132,11 +137,11 @@ describe('TLS', () => {
     ],
     [
       [...secure, ...pair, '--client-cert-auth'],
-      '--trusted-ca-file must name the CAs of the required certificates of clients',
+      '--trusted-ca-file must name the CAs of the required certificates of clients: set it, or remove the flags that demand, restrict or revoke these certificates',
     ],
     [
       ['--listen-peer-urls=https://127.0.0.1:1', '--peer-auto-tls', '--peer-crl-file=c'],
-      '--peer-trusted-ca-file must name the CAs of the required certificates of peers',
+      '--peer-trusted-ca-file must name the CAs of the required certificates of peers: set it, or remove the flags that demand, restrict or revoke these certificates',
     ],
     [
       ['--peer-cert-allowed-cn=a', '--peer-cert-allowed-hostname=b'],

@@ -49,12 +49,22 @@ function peerFlags(values: FlagValues): SideFlags {
   };
 }
 
-/** Warns of flags about client certificates that do less than they say. */
+/** Warns of flags about certificates that do not have the effect which their user may expect. */
 export function certificateFlagWarnings(values: FlagValues): readonly Warning[] {
-  const { auth, auto, own, listens } = clientFlags(values);
-  const message = 'client certificates are no logins with --auto-tls, as in etcd: set --cert-file and --key-file';
-  const isIgnored = auth && auto && own[0] === '' && listens.some(isSecure);
-  return [...plaintextWarnings(values), ...(isIgnored ? [{ message, fields: {} }] : [])];
+  const [client, peer] = [clientFlags(values), peerFlags(values)];
+  const isSelfSigned = ({ auto, own, listens }: SideFlags): boolean => auto && own[0] === '' && listens.some(isSecure);
+  const messages: string[] = [];
+  if (isSelfSigned(client) && client.auth) {
+    messages.push('client certificates are no logins with --auto-tls, as in etcd: set --cert-file and --key-file');
+  }
+  for (const side of [client, peer].filter((each) => isSelfSigned(each) && each.ca !== '')) {
+    const prefix = side === client ? '--' : '--peer-';
+    messages.push(
+      `${side.name}s need a certificate of ${prefix}trusted-ca-file, which etcd ignores beside ${prefix}auto-tls: ` +
+        'to admit all as etcd does, remove the flags about their certificates',
+    );
+  }
+  return [...plaintextWarnings(values), ...messages.map((message) => ({ message, fields: {} }))];
 }
 
 /** Warns if client certificates are required but no address uses TLS, so that none is ever checked. */

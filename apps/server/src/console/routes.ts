@@ -1,6 +1,7 @@
 import { gunzipSync } from 'node:zlib';
 import { KONTIKI_VERSION } from '@kontiki/cluster';
 import { type HttpHandler, NOT_FOUND, onlyGet, type Routes } from '@kontiki/daemon/http';
+import { withoutCertificateLogins } from '../gateway/certificate-logins.js';
 import type { ActivityRecorder } from './activity.js';
 import type { ConsoleFiles } from './files.js';
 import { type ConsoleKeysPorts, consoleKeysHandler } from './keys.js';
@@ -47,13 +48,13 @@ export interface ConsoleOptions {
 
 /** The web console below `/console/`. */
 export function consoleRoutes({ files, settings, activity, logs, members, keys }: ConsoleOptions): Routes {
+  const withLogin = new Map([['/console/keys.json', consoleKeysHandler(keys)], ...callLogRoutes(logs)]);
   return new Map([
     ['/console/', onlyGet(filesHandler(files))],
     ['/console/settings.json', onlyGet(settingsHandler(settings, logs.authorizer))],
     ['/console/members.json', consoleMembersHandler(members)],
-    ['/console/keys.json', consoleKeysHandler(keys)],
     ...activity.routes,
-    ...callLogRoutes(logs),
+    ...withoutCertificateLogins(withLogin, () => !logs.authorizer.isOpen),
   ]);
 }
 

@@ -5,13 +5,13 @@ import {
   type Routes,
   readingBody,
   type StreamedHttpResponse,
-  textResponse,
 } from '@kontiki/daemon/http';
 import type { Method, Status } from '@kontiki/grpc';
 import { errors } from '@kontiki/proto';
 import { messagesOf, methodsByHttpPath, toJson } from '@kontiki/proto/json';
 import type { Clock } from '@kontiki/std';
 import { type CallMetadata, InProcessStreamCall, InProcessUnaryCall, type Outcome } from '../rpc/in-process-call.js';
+import { withoutCertificateLogins } from './certificate-logins.js';
 import { metadataOf, timeoutMsOf } from './metadata.js';
 import { parseRequests, readNextRequests } from './parse-requests.js';
 
@@ -46,7 +46,7 @@ export function maxJsonBytes(maxReceiveBytes: number): number {
 /** etcd's JSON gateway: every gRPC method as a POST request below `/v3/`. */
 export function gatewayRoutes(options: GatewayOptions): Routes {
   const handler = new Gateway(options).handler;
-  return new Map([['/v3/', handler]]);
+  return withoutCertificateLogins(new Map([['/v3/', handler]]), options.authenticatesByCertificate);
 }
 
 class Gateway {
@@ -66,11 +66,7 @@ class Gateway {
   }
 
   #handle(request: HttpRequest): HttpResponse | Promise<HttpResponse | StreamedHttpResponse> {
-    const { methods, clock, authenticatesByCertificate } = this.#options;
-    if (request.identity !== undefined && authenticatesByCertificate()) {
-      const text = 'CommonName of client sending a request against gateway will be ignored and not used as expected';
-      return textResponse(400, text);
-    }
+    const { methods, clock } = this.#options;
     if (!this.#isAllowedOrigin(request))
       return errorResponse(GrpcCode.PermissionDenied, 'requests from web pages of this origin are not allowed');
     const path = this.#paths.get(request.path);

@@ -8,6 +8,8 @@ import { peerErrorText } from './remote-text.js';
 
 export interface PromotePorts {
   readonly clusterId: bigint;
+  /** Must reject unless the holder of the token may change members. Default: everybody may. */
+  authorize?(token: string | undefined): Promise<void>;
   /** Promotes a learner, as the leader. Resolves with all members; rejects with a ServerError if it is not possible. */
   promote(id: bigint): Promise<readonly Member[]>;
 }
@@ -17,15 +19,21 @@ export const PROMOTE_PATH = '/members/promote/';
 
 const MAX_ID = 2n ** 64n - 1n;
 
-/** Handles `/members/promote/<decimal id>`, with which members forward a promotion to the leader. */
+/**
+ * Handles `/members/promote/<decimal id>`, with which members forward a promotion to the leader. Those of etcd send the
+ * caller's token. Those of Kontiki have checked the caller, who may have a certificate instead of a token, and send the id
+ * of the cluster, which is also all that raft's messages need on this address.
+ */
 export function promoteHandler(ports: PromotePorts): HttpHandler {
   const headers = { 'X-Etcd-Cluster-ID': hexId(ports.clusterId) };
-  return async ({ method, path }): Promise<HttpResponse> => {
+  return async ({ method, path, headers: given }): Promise<HttpResponse> => {
     if (method !== 'POST') return textResponse(405, 'Method Not Allowed', { Allow: 'POST' });
     const text = path.slice(PROMOTE_PATH.length);
     const id = /^\d{1,20}$/.test(text) ? BigInt(text) : undefined;
     if (id === undefined || id > MAX_ID) return textResponse(404, `member ${text} not found in cluster`, headers);
     try {
+      const token = given.authorization || undefined;
+      if (token !== undefined || given['x-etcd-cluster-id'] !== hexId(ports.clusterId)) await ports.authorize?.(token);
       const members = await ports.promote(id);
       return { status: 200, headers: { ...headers, 'Content-Type': 'application/json' }, body: membersJson(members) };
     } catch (error) {

@@ -1,6 +1,7 @@
 import type { HttpHandler, Routes } from '@kontiki/daemon/http';
 import { downgradeHandler } from '../http/version.js';
 import type { Parts } from '../member-parts.js';
+import { CallAuthorization } from '../rpc/authorization.js';
 import { CORRUPT_PATH, corruptionReportHandler } from './corruption-report.js';
 import { hashKvHandler } from './hashkv.js';
 import { LEASE_BATCH_PATH, leaseBatchHandler } from './lease-batch.js';
@@ -23,17 +24,22 @@ export function peerApiRoutes(
     | 'rejoinReadiness'
     | 'renewals'
     | 'members'
+    | 'leases'
+    | 'auth'
+    | 'users'
   >,
   { compactHashCheck }: { readonly compactHashCheck: boolean },
 ): Routes {
   const { consensus, membership } = member;
   const { clusterId, memberId } = consensus;
+  const authorize = (token: string | undefined): Promise<void> =>
+    new CallAuthorization(member, { metadata: () => token, identity: undefined }).admit('root', undefined as never);
   return new Map<string, HttpHandler>([
     ['/members', membersHandler({ clusterId, membership })],
     [STATUS_PATH, statusHandler(clusterId, () => memberStatusOf(member))],
     [MAJORITY_PATH, majorityHandler(clusterId, (id) => member.clusterTrouble.reachesMajorityWithout(id))],
     ['/downgrade/enabled', downgradeHandler({ clusterId, membership, readBarrier: () => consensus.readBarrier() })],
-    [PROMOTE_PATH, promoteHandler({ clusterId, promote: (id) => member.members.promoteAsLeader(id) })],
+    [PROMOTE_PATH, promoteHandler({ clusterId, authorize, promote: (id) => member.members.promoteAsLeader(id) })],
     [
       CORRUPT_PATH,
       corruptionReportHandler({ clusterId, memberId, onContradicted: (at) => member.trouble.onContradicted(at) }),

@@ -37,7 +37,7 @@ export interface ServerListeners {
  * @throws Error with a human-readable message if an address cannot be bound; none stays bound then
  */
 export async function openListeners(
-  { listening }: ServerOptions,
+  { listening, tls: { skipsMetricsAddressCheck } }: ServerOptions,
   tls: Pick<ServerTls, 'client' | 'peer'>,
   logger: ServerLogger,
 ): Promise<ServerListeners> {
@@ -64,7 +64,8 @@ export async function openListeners(
         (socket, connection) => handlers[kind]!(socket, connection),
       ]),
     );
-    const mux = await listen(urls, protocols, { ...options, tls: handshaker, side });
+    const checkAddress = kinds.http === 'metrics' && skipsMetricsAddressCheck !== true;
+    const mux = await listen(urls, protocols, { ...options, tls: handshaker, side, checkAddress });
     opened.set(mux, Object.values(kinds));
     return mux.boundUrls;
   };

@@ -4,7 +4,7 @@
  */
 
 /** `read a/` is every key that begins with `a/`; `read ` is every key. */
-export type Need = 'no void token' | 'to be known' | 'to manage' | `read ${string}` | `write ${string}`;
+export type Need = 'no void token' | 'a login' | 'to be known' | 'to manage' | `read ${string}` | `write ${string}`;
 
 export interface Person {
   /** The caller's credentials: none, an invalid token, or valid ones. */
@@ -26,7 +26,7 @@ export function refusalOf({ shows, isMissing = false, rights }: Person, needs: r
   if (shows === 'a void token') return VOID;
   if (needs.every((need) => need === 'no void token')) return undefined;
   if (shows === 'nothing') return ANONYMOUS;
-  if (rights === 'root') return undefined;
+  if (rights === 'root' || needs.every((need) => need === 'a login')) return undefined;
   if (isMissing) return needs.includes('to manage') ? MISSING : DENIED;
   const lacks = needs.some((need) => need !== 'to be known' && !rights.some((right) => need.startsWith(right)));
   return lacks ? DENIED : undefined;

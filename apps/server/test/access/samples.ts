@@ -112,7 +112,7 @@ const lease: Samples<typeof rpc.LeaseDefinition> = {
 };
 
 const cluster: Samples<typeof rpc.ClusterDefinition> = {
-  memberList: one({}, 'to be known'),
+  memberList: one({}, 'a login'),
   memberAdd: one({ peerURLs: [] }, 'to manage'),
   memberRemove: one({ ID: 5n }, 'to manage'),
   memberUpdate: one({ ID: 5n, peerURLs: ['http://127.0.0.1:1'] }, 'to manage'),
@@ -134,10 +134,10 @@ const usage: Samples<typeof kontiki.UsageDefinition> = {
 
 const maintenance: Samples<typeof rpc.MaintenanceDefinition> = {
   alarm: [
-    { request: {}, needs: ['to be known'] },
+    { request: {}, needs: ['a login'] },
     { request: { action: 2, alarm: 1 }, needs: ['to manage'] },
   ],
-  status: one({}, 'to be known'),
+  status: one({}, 'a login'),
   defragment: one({}, 'to manage'),
   hash: one({}, 'to manage'),
   hashKV: one({}, 'to manage'),

@@ -14,7 +14,7 @@ export interface HttpRequest {
   readonly signal: AbortSignal;
   /** The client's address as host:port; empty for a unix socket. */
   readonly peer: string;
-  /** The common name of the verified client certificate of this connection. */
+  /** The user that the client certificate of this connection logs in as. */
   readonly identity: string | undefined;
 }
 
@@ -38,6 +38,8 @@ export interface HttpHandler {
   /** The response to a longer body, if it is not the server's. */
   readonly tooLarge?: HttpResponse;
   readonly supportsWebSocket?: true;
+  /** The response for a caller that the handler must not be called for. Such a caller gets no WebSocket either. */
+  readonly rejectionOf?: (identity: string | undefined) => HttpResponse | undefined;
 }
 
 /** Handlers by path. A path that ends in a slash matches everything below it that has no handler of its own. */

@@ -44,9 +44,10 @@ export function findRoute(routes: Routes, method: string, url: string): Route | 
   return handler === undefined ? NOT_FOUND : { handler, path: decoded(path), query: new URLSearchParams(search) };
 }
 
-export function acceptsWebSocket(routes: Routes, url: string): boolean {
+export function acceptsWebSocket(routes: Routes, url: string, identity: string | undefined): boolean {
   const path = parseTarget(url)?.path;
-  return path !== undefined && handlerOf(routes, routeNameOf(path))?.supportsWebSocket === true;
+  const handler = path === undefined ? undefined : handlerOf(routes, routeNameOf(path));
+  return handler?.supportsWebSocket === true && handler.rejectionOf?.(identity) === undefined;
 }
 
 /** The handler of the path itself, else of the longest prefix that ends in a slash. */

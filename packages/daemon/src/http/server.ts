@@ -201,14 +201,18 @@ export class HttpServer {
       socket.destroy();
       return;
     }
+    const { identity, onFirstRequest } = this.#sockets.get(request.socket) ?? {};
     const isWebSocket = request.headers.upgrade?.toLowerCase() === 'websocket';
-    if (!isWebSocket || !acceptsWebSocket(this.#options.routes, request.url ?? '') || !this.#isAdmitted(request)) {
+    if (
+      !isWebSocket ||
+      !acceptsWebSocket(this.#options.routes, request.url ?? '', identity) ||
+      !this.#isAdmitted(request)
+    ) {
       // Node has detached the connection: it gets the request again, without the header.
       socket.unshift(Buffer.concat([withoutUpgrade(request), head]));
       this.#server.emit('connection', socket);
       return;
     }
-    const { identity, onFirstRequest } = this.#sockets.get(request.socket) ?? {};
     onFirstRequest?.();
     const caller = { peer: remoteAddressOf(request.socket), identity, secure: 'encrypted' in request.socket };
     webSockets.open(request, socket, head, (message) => this.handle({ ...message, ...caller }));
@@ -235,7 +239,7 @@ export class HttpServer {
     request: Omit<HttpRequest, 'path' | 'query'>,
   ): Promise<HttpResponse | StreamedHttpResponse> {
     try {
-      const response = await handler({ ...request, path, query });
+      const response = handler.rejectionOf?.(request.identity) ?? (await handler({ ...request, path, query }));
       return { ...response, headers: { ...headers, ...response.headers } };
     } catch (error) {
       this.#options.logger.error('failed to answer an HTTP request', { path, error });

@@ -39,6 +39,8 @@ export interface ListenOptions extends BindOptions {
   readonly logger: Logger;
   /** Required if a URL is a secure one. */
   readonly tls?: TlsHandshaker | undefined;
+  /** Whether a client's address must match the SANs of its certificate, as etcd demands on addresses for metrics. */
+  readonly checkAddress?: boolean;
   readonly limits?: Partial<PendingConnectionLimits>;
   /** Connections beyond it are closed at once. Shared by the listeners of a process. Default: its file descriptors. */
   readonly connectionLimit?: ConnectionLimit;
@@ -87,6 +89,7 @@ export class ConnectionMux {
   readonly #clock: Clock;
   readonly #logger: Logger;
   readonly #tls: TlsHandshaker | undefined;
+  readonly #checkAddress: boolean;
   readonly #connectionLimit: ConnectionLimit;
   readonly #side: 'client' | 'peer';
   readonly #bindOptions: BindOptions;
@@ -109,6 +112,7 @@ export class ConnectionMux {
     this.#pendingConnections = new PendingConnections({ ...DEFAULT_PENDING_LIMITS, ...options.limits }, options.clock);
     this.#handshakes = new HandshakeScheduler(options.clock);
     this.#tls = options.tls;
+    this.#checkAddress = options.checkAddress ?? false;
     this.#side = options.side ?? 'client';
     this.#bindOptions = options;
     this.#connectionLimit = options.connectionLimit ?? ConnectionLimit.ofProcess();
@@ -213,7 +217,7 @@ export class ConnectionMux {
     };
     const tls = this.#tls!;
     const start = (): void => {
-      if (!socket.destroyed) tls.accept(socket, { refused, secured });
+      if (!socket.destroyed) tls.accept(socket, { refused, secured, checkAddress: this.#checkAddress });
     };
     const address = addressPrefix(socket.remoteAddress ?? '');
     void tls.refresh().then(() => this.#handshakes.schedule(address, start));

@@ -121,7 +121,10 @@ export function tlsSide(given: SideFlags): Parsed<TlsSide> {
     return { problem: `AllowedCNs and AllowedHostnames are mutually exclusive (${both})` };
   }
   if (secure !== undefined && asksForCertificates(given) && ca === '') {
-    return { problem: `--${prefix}trusted-ca-file must name the CAs of the required certificates of ${name}s` };
+    const remedy = 'set it, or remove the flags that demand, restrict or revoke these certificates';
+    return {
+      problem: `--${prefix}trusted-ca-file must name the CAs of the required certificates of ${name}s: ${remedy}`,
+    };
   }
   const certificate = certFile !== '' && !isIncomplete ? { certFile, keyFile } : auto ? 'self-signed' : undefined;
   return {

@@ -33,6 +33,8 @@ export interface TlsHandshakerOptions {
 
 /** The outcome of a handshake: one of these is called. */
 export interface HandshakeHandler {
+  /** Whether this client's address must match its certificate, although the side does not demand that. */
+  readonly checkAddress?: boolean;
   /** The certificate, if any, is accepted. Nothing has been read from the socket yet. @see identityOf */
   secured(socket: TLSSocket, identity: string | undefined): void;
   /** The connection is closed. @param serverName  the name that the client requested (SNI) */
@@ -118,11 +120,12 @@ export class TlsHandshaker {
     return secure;
   }
 
-  async #verify(secure: TLSSocket, { secured, refused }: HandshakeHandler): Promise<void> {
+  async #verify(secure: TLSSocket, handler: HandshakeHandler): Promise<void> {
+    const { secured, refused } = handler;
     const x509 = secure.getPeerX509Certificate();
     const certificate = x509 && new PeerCertificate(x509);
     if (certificate !== undefined) {
-      const reason = this.#rejectionReason(certificate) ?? (await this.#checkAddress(certificate, secure));
+      const reason = this.#rejectionReason(certificate) ?? (await this.#checkAddress(certificate, secure, handler));
       if (reason !== undefined) {
         refused(`tls: ${reason}`, serverNameOf(secure));
         secure.destroy();
@@ -142,10 +145,14 @@ export class TlsHandshaker {
     });
   }
 
-  async #checkAddress(certificate: PeerCertificate, { remoteAddress }: TLSSocket): Promise<string | undefined> {
+  async #checkAddress(
+    certificate: PeerCertificate,
+    { remoteAddress }: TLSSocket,
+    { checkAddress }: HandshakeHandler,
+  ): Promise<string | undefined> {
     const { side, dns } = this.#options;
     // A unix socket has no address: its clients are on this machine.
-    if (!side.checkAddress || remoteAddress === undefined) return undefined;
+    if (!(side.checkAddress || checkAddress) || remoteAddress === undefined) return undefined;
     return checkPeerAddress(certificate, unmapped(remoteAddress), dns);
   }
 

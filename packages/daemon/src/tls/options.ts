@@ -3,6 +3,8 @@ export interface TlsOptions {
   readonly versions: TlsVersions;
   readonly client: TlsSide;
   readonly peer: TlsSide;
+  /** Whether clients of the addresses for metrics may connect from an address that their certificate does not name. */
+  readonly skipsMetricsAddressCheck?: boolean;
   readonly selfSignedYears: number;
   /** Whether keys may be in files that every user can read; `undefined` allows it with a warning. */
   readonly readableKeys: boolean | undefined;

@@ -9,6 +9,7 @@ export interface SecurityFlags {
   readonly 'client-crl-file': string;
   readonly 'client-cert-allowed-cn': readonly string[];
   readonly 'client-cert-allowed-hostname': readonly string[];
+  readonly 'skip-client-san-verification': boolean;
   readonly 'client-cert-file': string;
   readonly 'client-key-file': string;
   readonly 'auto-tls': boolean;
@@ -53,6 +54,10 @@ export const securityFlags: FlagTable<SecurityFlags> = {
   'client-cert-allowed-hostname': list(
     '3.4',
     'Host names or IP addresses, one of which a client certificate must be valid for; empty allows any',
+  ),
+  'skip-client-san-verification': toggle(
+    'Kontiki',
+    'Do not compare the address of a client of --listen-metrics-urls with its certificate',
   ),
   'client-cert-file': file('3.5', 'Validated but not used: this server never connects to itself'),
   'client-key-file': file('3.5', 'The key of --client-cert-file'),
