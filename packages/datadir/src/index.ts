@@ -31,8 +31,10 @@ export {
   unfinishedOf,
 } from './layout/database-dirs.js';
 export { restrictDataDirectory } from './layout/file-permissions.js';
+export { claimDirectory, missingLog, upgradeFormat } from './layout/format.js';
 export { MemberRemovedError } from './layout/member-removed-error.js';
 export { endRejoin, findSetAside, recordRejoin, resumeRejoin } from './layout/rejoin.js';
+export { skipTo } from './log/fit-log.js';
 export { forceNewCluster } from './log/force-new-cluster.js';
 export { type BootstrapOptions, type Bootstrapped, bootstrap, type InitialClusterState } from './log/open-log.js';
 export { RaftLog, RaftLogError, type RecoveredRaftLog, recoverRaftLog } from './log/raft-log.js';

@@ -1,6 +1,7 @@
 import type { FileSystem } from '@kontiki/std';
 import { corruptDirectory, WalError } from './errors.js';
-import { parseSegment, type Segment, UNFINISHED } from './segment-name.js';
+import type { LogLocation } from './options.js';
+import { parseSegmentWith, type Segment, SUFFIX, UNFINISHED } from './segment-name.js';
 
 /** The files of a log. */
 export interface Listing {
@@ -11,9 +12,9 @@ export interface Listing {
 }
 
 /** @throws WalError `WAL_MISSING` if there is no segment */
-export async function listSegments(fileSystem: FileSystem, directory: string): Promise<Listing> {
+export async function listSegments({ fileSystem, directory, suffix = SUFFIX }: LogLocation): Promise<Listing> {
   const names = (await fileSystem.exists(directory)) ? await fileSystem.list(directory) : [];
-  const segments = names.map(parseSegment).filter((segment) => segment !== undefined);
+  const segments = names.flatMap((name) => parseSegmentWith(suffix, name) ?? []);
   if (segments.length === 0) throw new WalError('WAL_MISSING', `there is no log in ${directory}`);
   return {
     segments: segments.sort((a, b) => a.sequence - b.sequence),

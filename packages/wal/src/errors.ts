@@ -41,7 +41,7 @@ export class WalError extends Error {
 
 const REMEDY =
   'Keep the files for inspection. A member of a cluster: remove it, empty its data directory and add it again. ' +
-  'A single node: restore a backup.';
+  'A single node: restore a backup. If a copy was put back over the directory, put it into an empty one instead.';
 
 export function corrupt(file: string, offset: number, reason: string): WalError {
   return new WalError('WAL_CORRUPT', `${file} is corrupt at offset ${offset}: ${reason}. ${REMEDY}`, { file, offset });

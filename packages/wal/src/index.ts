@@ -5,13 +5,14 @@
  * @packageDocumentation
  */
 
+export { checkOneHistory } from './check-one-history.js';
 export { syncPath } from './directory.js';
 export { WalError, type WalErrorCode, type WalErrorOptions } from './errors.js';
 export type { NewRecord, WalRecord, WalRecordWriter } from './frame.js';
 // For authors of tools that read or write the files themselves.
 export { CRC_TYPE } from './frame.js';
 export type { WalOptions } from './options.js';
-export { readWal } from './read-wal.js';
+export { mayBeCutShort, readWal } from './read-wal.js';
 export type { LogCount } from './reader.js';
 export type { Repair } from './repair.js';
 export type { Segment } from './segment-name.js';

@@ -5,6 +5,8 @@ export interface WalOptions {
   readonly fileSystem: FileSystem;
   /** The folder of the log, for it alone. */
   readonly directory: string;
+  /** The end of the names of segments, which must end with `.wal`. Segments with another one are not part of this log. Default `.wal`. */
+  readonly suffix?: string;
   /**
    * Whether to lock the folder until the log is closed. Then `create` and `open` throw DirectoryLockedError if it is in use. Default
    * false: the caller must have locked it, or a folder above it, since two writers corrupt the log.
@@ -41,5 +43,8 @@ export interface WalOptions {
   /** Bytes written, including framing. */
   readonly writtenBytes?: Counter;
 }
+
+/** Where the files of a log are. */
+export type LogLocation = Pick<WalOptions, 'fileSystem' | 'directory' | 'suffix'>;
 
 export const SEGMENT_BYTES: number = 64 * 1024 * 1024;

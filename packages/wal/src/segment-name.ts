@@ -7,18 +7,26 @@ export interface Segment {
   readonly name: string;
 }
 
+/** The end of the names of segments, unless the options have another. */
+export const SUFFIX = '.wal';
+
 const hex = (value: number): string => value.toString(16).padStart(16, '0');
 
-export function makeSegment(sequence: number, position: number): Segment {
-  return { sequence, position, name: `${hex(sequence)}-${hex(position)}.wal` };
+export function makeSegment(sequence: number, position: number, suffix: string = SUFFIX): Segment {
+  return { sequence, position, name: `${hex(sequence)}-${hex(position)}${suffix}` };
 }
 
-const NAME = /^([0-9a-f]{16})-([0-9a-f]{16})\.wal$/;
+const NAME = /^([0-9a-f]{16})-([0-9a-f]{16})(.*)$/;
 
 /** @returns undefined if it is not the name of a segment */
 export function parseSegment(name: string): Segment | undefined {
+  return parseSegmentWith(SUFFIX, name);
+}
+
+/** @returns undefined if it is not the name of a segment with this suffix */
+export function parseSegmentWith(suffix: string, name: string): Segment | undefined {
   const match = NAME.exec(name);
-  if (match === null) return undefined;
+  if (match === null || match[3] !== suffix) return undefined;
   const sequence = Number.parseInt(match[1]!, 16);
   const position = Number.parseInt(match[2]!, 16);
   if (!Number.isSafeInteger(sequence) || !Number.isSafeInteger(position)) return undefined;

@@ -23,11 +23,11 @@ export interface WalProblem {
  * @throws WalError `WAL_MISSING`
  */
 export async function verifyWal(
-  options: Pick<WalOptions, 'fileSystem' | 'directory' | 'check'>,
+  options: Pick<WalOptions, 'fileSystem' | 'directory' | 'suffix' | 'check'>,
 ): Promise<readonly WalProblem[]> {
   checkOptions('verifyWal', options, { fileSystem: 'fileSystem', directory: 'path' });
   const { fileSystem, directory, check } = options;
-  const { segments } = await listSegments(fileSystem, directory);
+  const { segments } = await listSegments(options);
   const problems: WalProblem[] = [];
   /** The checksum at the end of the segment before; undefined if that is unknown. */
   let chain: number | undefined;

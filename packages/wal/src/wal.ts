@@ -18,7 +18,7 @@ import { type LogCount, type LogRange, readLog, recordsIn } from './reader.js';
 import { examineSegment, firstRecords, repairSegment } from './recovery.js';
 import type { Repair } from './repair.js';
 import { createSegment, type OpenSegment } from './segment-file.js';
-import { makeSegment, type Segment, segmentOf, UNFINISHED } from './segment-name.js';
+import { makeSegment, type Segment, SUFFIX, segmentOf, UNFINISHED } from './segment-name.js';
 import { type AppendOptions, Writer } from './writer.js';
 
 export interface CreateOptions extends WalOptions {
@@ -70,6 +70,7 @@ const IGNORED_NAMES = /^(LOCK\..*|.*\.tmp|.*\.removed-\d+|lost\+found)$/;
 /** Checks what the types say, before anything is created. */
 function checkWalOptions(caller: string, options: WalOptions): void {
   checkOptions(caller, options, { fileSystem: 'fileSystem', directory: 'path', clock: 'clock', head: 'function' });
+  assert(/^[\w.-]*\.wal$/.test(options.suffix ?? SUFFIX), 'suffix must be a part of a file name that ends with .wal');
 }
 
 /** Runs `open` with the lock that the options request, which it must release in the end. Releases it if that fails. */
@@ -127,7 +128,7 @@ export class Wal implements AsyncClosable {
     try {
       await removeUnfinishedLog(fileSystem, directory);
       await fileSystem.makeDirectory(directory);
-      const segment = makeSegment(0, 0);
+      const segment = makeSegment(0, 0, options.suffix);
       const head = [...headOf(options), ...(options.initial ?? [])];
       const current = await createSegment(fileSystem, directory, segment, 0, head, new BatchEncoder(), sync);
       try {
@@ -155,7 +156,7 @@ export class Wal implements AsyncClosable {
 
   static async #open(options: OpenOptions, lock: DirectoryLock | undefined): Promise<OpenedWal> {
     const { fileSystem, directory } = options;
-    const { segments, unfinished } = await listSegments(fileSystem, directory);
+    const { segments, unfinished } = await listSegments(options);
     const { from, checkpoints } = options;
     const position =
       typeof from === 'function' ? from(await firstRecords(fileSystem, join(directory, segments.at(-1)!.name))) : from;

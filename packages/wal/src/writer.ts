@@ -269,7 +269,7 @@ export class Writer {
     await this.#preallocation;
     if (this.#sync && old.durable < old.offset) await this.#datasync(old);
     await old.file.truncate(old.offset);
-    const segment = makeSegment(old.segment.sequence + 1, position);
+    const segment = makeSegment(old.segment.sequence + 1, position, this.#options.suffix);
     const { directory } = this.#options;
     try {
       this.#current = await createSegment(

@@ -62,8 +62,8 @@ describe.skipIf(findKontiki() === undefined)('a stopped member whose log is not 
       status: 0,
       stdout: expect.stringMatching(/^data\/ is sound: /),
     });
-    const [name] = readdirSync(join(member.directory, 'data/member/snap/db'));
-    const path = `data/member/snap/db/${name}`;
+    const [name] = readdirSync(join(member.directory, 'data/member/snap/kontiki-db'));
+    const path = `data/member/snap/kontiki-db/${name}`;
     const bytes = readFileSync(join(member.directory, path));
     bytes[bytes.length >> 1]! ^= 1;
     writeFileSync(join(member.directory, path), bytes);

@@ -51,7 +51,7 @@ export function createMemberDependencies(
     sha1,
     sha256,
     scheduler,
-    findBackend: (directory, onError) =>
+    findBackend: (directory, onError, canReplay) =>
       findFileBackend({
         fileSystem,
         ...(onError && { commitFileSystem: waitingFiles.fileSystem, onError, onCorrupt: onError }),
@@ -60,6 +60,7 @@ export function createMemberDependencies(
         commitIntervalMs: options.tuning.backendBatchIntervalMs,
         commitChanges: options.tuning.backendBatchLimit,
         cacheBytes: shares.valueCache,
+        ...(canReplay && { canReplay }),
         ...ports.limits?.files,
         logger: logger.named('mvcc/files'),
         commitSeconds: metrics.backend.commitSeconds,

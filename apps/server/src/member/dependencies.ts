@@ -3,7 +3,7 @@ import type { JwtTokens } from '@kontiki/auth/node';
 import type { Member as ClusterMember, KnownMember, Removal, Sha1 } from '@kontiki/cluster';
 import type { FoundDatabase, Sha256 } from '@kontiki/datadir';
 import type { MvccMetrics, MvccOptions } from '@kontiki/mvcc';
-import type { FileBackendOptions, ReadView } from '@kontiki/mvcc/files';
+import type { CanReplay, FileBackendOptions, ReadView } from '@kontiki/mvcc/files';
 import type { rpc } from '@kontiki/proto';
 import type { RaftOptions, Scheduler, Transport } from '@kontiki/raft';
 import type { PeerEvents } from '@kontiki/rafthttp';
@@ -91,7 +91,7 @@ export interface MemberDependencies extends Omit<MemberPorts, 'nextIteration'> {
    * @param onError  called when a commit has failed, or a read has found damage. Absent for a database that is being built: it can be removed, so its writes must fail
    *   on a full disk instead of waiting
    */
-  findBackend(directory: string, onError?: (error: unknown) => void): Promise<FoundDatabase>;
+  findBackend(directory: string, onError?: (error: unknown) => void, canReplay?: CanReplay): Promise<FoundDatabase>;
   /** Runs raft. Default: in the next event-loop iteration. */
   readonly scheduler?: Scheduler;
   readonly logger: (caller: string) => Logger;

@@ -15,7 +15,7 @@ import type { MemberDependencies } from './dependencies.js';
 import { openDatabase } from './recovery.js';
 
 const SNAP = '/data/member/snap';
-const OLD = `${SNAP}/db`;
+const OLD = `${SNAP}/kontiki-db`;
 const RECEIVED = databaseDirOf(SNAP, 10);
 /** Starts after the snapshot at index 10. */
 const LOG: RecoveredRaftLog = {

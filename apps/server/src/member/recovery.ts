@@ -16,8 +16,8 @@ import {
   type Bootstrapped,
   bootstrap,
   checkNoLeftover,
+  claimDirectory,
   type DataDir,
-  DataDirError,
   endRejoin,
   type FoundDatabases,
   findDatabase,
@@ -26,8 +26,11 @@ import {
   foundOnDatabase,
   listDatabases,
   type MemberBackend,
+  missingLog,
   type RecoveredRaftLog,
   resumeRejoin,
+  skipTo,
+  upgradeFormat,
 } from '@kontiki/datadir';
 import type { ServerOptions } from '../config/options.js';
 import { removeStaleSnapshots } from '../storage/snapshots.js';
@@ -61,7 +64,14 @@ export async function openStorage(
     world.logger('cluster/removal').warn('this member was removed and added anew; it joins again with empty data', {
       'kept-in': await findSetAside(world.fileSystem, dataDir),
     });
-  } else if (options.clustering.forceNewCluster) {
+  }
+  const isForced = rejoin === undefined && options.clustering.forceNewCluster;
+  const files = {
+    fileSystem: world.waitingFiles?.fileSystem ?? world.fileSystem,
+    logger: world.logger('storage/format'),
+  };
+  await upgradeFormat(dataDir, { ...files, allowMissingLog: isForced });
+  if (isForced) {
     await foundOnDatabase(dataDir, {
       fileSystem: world.fileSystem,
       clock: world.clock,
@@ -79,10 +89,23 @@ export async function openStorage(
     });
     const [databases] = found;
     found = [];
+    let opened: Pick<OpenedStorage, 'backend' | 'path'> | undefined;
     try {
       if (rejoin !== undefined) await endRejoin(world.fileSystem, dataDir);
-      return { ...log, ...(await openDatabase(world, dataDir, databases!)), hasRejoined: rejoin !== undefined };
+      await claimDirectory(dataDir, files);
+      opened = await openDatabase(world, dataDir, databases!);
+      if (databases!.log !== log.log) {
+        await skipTo(databases!.log, log.raftLog);
+        files.logger.warn(
+          'the database is ahead of the log, as in a copy of a running member; the log continues behind it',
+          {
+            'applied-index': databases!.inUse.applied,
+          },
+        );
+      }
+      return { ...log, ...opened, log: databases!.log, hasRejoined: rejoin !== undefined };
     } catch (error) {
+      await opened?.backend.close();
       await log.wal.close();
       throw error;
     }
@@ -191,12 +214,6 @@ async function checkNoOrphan(world: MemberDependencies, { snap, wal }: DataDir):
     const found = await findOne(world, path, () => {});
     const applied = appliedIn(found).index;
     await found.close();
-    if (applied > 0) {
-      throw new DataDirError(
-        `${wal} has no log, but the database has applied ${applied} entries: the log was ` +
-          'removed or --wal-dir points elsewhere. Put it back, restore the data directory from a backup, or found a new ' +
-          'cluster on the database alone with --force-new-cluster',
-      );
-    }
+    if (applied > 0) throw missingLog(wal, `the database has applied ${applied} entries`);
   }
 }

@@ -31,7 +31,7 @@ class Host {
   static async start(fileSystem: FileSystem = nodeFileSystem): Promise<Host> {
     const host = new Host();
     await nodeFileSystem.makeDirectory(host.directory);
-    const path = `${host.directory}/db`;
+    const path = `${host.directory}/kontiki-db`;
     host.slot = new SwappableBackend(await open(path));
     host.snapshots = new MemberSnapshots({
       fileSystem,
@@ -157,7 +157,7 @@ describe('a snapshot', () => {
           const old = to.slot.swap(backend);
           await old.close();
           await removeBefore();
-          expect(to.names()).toEqual(['db-0000000000000028']);
+          expect(to.names()).toEqual(['kontiki-db-0000000000000028']);
           await Promise.all([from.slot.close(), to.slot.close()]);
         },
       ),
@@ -192,9 +192,9 @@ describe('a snapshot', () => {
       throw new Error('the connection broke');
     })();
     await expect(to.snapshots.receive(messageOf(meta(9)), broken, () => hash)).rejects.toThrow('the connection broke');
-    expect(to.names()).toEqual(['db']);
+    expect(to.names()).toEqual(['kontiki-db']);
     await to.snapshots.receive(messageOf(meta(9)), inPieces(bytes), () => hash);
-    expect(to.names()).toEqual(['db', 'db-0000000000000009']);
+    expect(to.names()).toEqual(['kontiki-db', 'kontiki-db-0000000000000009']);
     await Promise.all([from.slot.close(), to.slot.close()]);
   });
 
@@ -226,10 +226,10 @@ describe('a snapshot', () => {
       `not enough disk space: a snapshot of ${sizeBytes} bytes needs ${2 * sizeBytes} bytes, ${availableBytes} are available`,
     );
     expect(received).toBeLessThan(10_000);
-    expect(to.names()).toEqual(['db']);
+    expect(to.names()).toEqual(['kontiki-db']);
     availableBytes++;
     await to.snapshots.receive(messageOf(meta(9)), counted(), () => undefined);
-    expect(to.names()).toEqual(['db', 'db-0000000000000009']);
+    expect(to.names()).toEqual(['kontiki-db', 'kontiki-db-0000000000000009']);
     await Promise.all([from.slot.close(), to.slot.close()]);
   });
 
@@ -237,7 +237,7 @@ describe('a snapshot', () => {
     const host = await Host.start();
     const file = await host.snapshots.export();
     expect(await bytesOf(file)).toHaveLength(file.sizeBytes);
-    expect(host.names()).toEqual(['db']);
+    expect(host.names()).toEqual(['kontiki-db']);
     await host.slot.close();
   });
 
@@ -248,10 +248,10 @@ describe('a snapshot', () => {
     const { backend, removeBefore } = await to.snapshots.openReceived(9);
     const before = to.slot.swap(backend);
     await to.snapshots.save(meta(12));
-    expect(to.names()).toEqual(['db', 'db-0000000000000009']);
+    expect(to.names()).toEqual(['kontiki-db', 'kontiki-db-0000000000000009']);
     await before.close();
     await Promise.all([removeBefore(), to.snapshots.save(meta(13))]);
-    expect(to.names()).toEqual(['db-0000000000000009']);
+    expect(to.names()).toEqual(['kontiki-db-0000000000000009']);
     await sent.release();
     await Promise.all([from.slot.close(), to.slot.close()]);
   });
@@ -261,9 +261,9 @@ describe('a snapshot', () => {
     const sent = await from.snapshots.open(await from.snapshots.capture(meta(9)));
     await to.snapshots.receive(messageOf(meta(9)), sent.chunks, sent.sha256);
     await to.snapshots.save(meta(8));
-    expect(to.names()).toEqual(['db', 'db-0000000000000009']);
+    expect(to.names()).toEqual(['kontiki-db', 'kontiki-db-0000000000000009']);
     await to.snapshots.save(meta(12));
-    expect(to.names()).toEqual(['db']);
+    expect(to.names()).toEqual(['kontiki-db']);
     await sent.release();
     await Promise.all([from.slot.close(), to.slot.close()]);
   });
@@ -272,13 +272,13 @@ describe('a snapshot', () => {
 describe('databases side by side', () => {
   it('those ahead of the log, and unfinished ones, are not for use', async () => {
     const directory = join(root, String(++folders));
-    for (const path of [`${directory}/db`, ...[5, 9, 12].map((index) => databaseDirOf(directory, index))]) {
+    for (const path of [`${directory}/kontiki-db`, ...[5, 9, 12].map((index) => databaseDirOf(directory, index))]) {
       await nodeFileSystem.makeDirectory(path);
     }
     const making = unfinishedOf(databaseDirOf(directory, 7));
     await nodeFileSystem.makeDirectory(making);
     expect(await databasesUpTo(nodeFileSystem, directory, 9)).toEqual({
-      candidates: [`${directory}/db`, databaseDirOf(directory, 5), databaseDirOf(directory, 9)],
+      candidates: [`${directory}/kontiki-db`, databaseDirOf(directory, 5), databaseDirOf(directory, 9)],
       unfinished: [databaseDirOf(directory, 12), making],
     });
   });
@@ -286,7 +286,7 @@ describe('databases side by side', () => {
   it('a new member has none and begins with the first', async () => {
     const directory = join(root, String(++folders));
     await nodeFileSystem.makeDirectory(directory);
-    expect((await databasesUpTo(nodeFileSystem, directory, 0)).candidates).toEqual([`${directory}/db`]);
-    expect(existsSync(`${directory}/db`)).toBe(false);
+    expect((await databasesUpTo(nodeFileSystem, directory, 0)).candidates).toEqual([`${directory}/kontiki-db`]);
+    expect(existsSync(`${directory}/kontiki-db`)).toBe(false);
   });
 });

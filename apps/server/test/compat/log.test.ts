@@ -39,7 +39,8 @@ it.skipIf(etcd === undefined)('etcd starts on nothing but a log made here, and h
     await ours.stop();
     const [from, to] = [ours, theirs].map((server) => join(server.dataDirectory, 'member', 'wal')) as [string, string];
     mkdirSync(to, { recursive: true, mode: 0o700 });
-    for (const file of readdirSync(from)) if (file.endsWith('.wal')) cpSync(join(from, file), join(to, file));
+    for (const file of readdirSync(from))
+      if (file.endsWith('.wal')) cpSync(join(from, file), join(to, file.replace('.kontiki', '')));
     await theirs.startAgain();
     expect(await everything()).toEqual(before);
   } finally {

@@ -72,8 +72,8 @@ describe('to other users of the machine', () => {
     expect(modes()).toEqual([]);
     await server.stop();
     chmodSync(server.dataDirectory, 0o755);
-    for (const name of readdirSync(join(server.dataDirectory, 'member', 'snap', 'db'))) {
-      chmodSync(join(server.dataDirectory, 'member', 'snap', 'db', name), 0o644);
+    for (const name of readdirSync(join(server.dataDirectory, 'member', 'snap', 'kontiki-db'))) {
+      chmodSync(join(server.dataDirectory, 'member', 'snap', 'kontiki-db', name), 0o644);
     }
     await server.startAgain();
     expect(modes()).toEqual([]);

@@ -59,7 +59,7 @@ class Member {
 
   /** Flips a bit of the victim's value in a complete file, which a start does not read. Twice mends it. */
   flip(): void {
-    const folder = join(this.snap, 'db');
+    const folder = join(this.snap, 'kontiki-db');
     const path = join(
       folder,
       readdirSync(folder)

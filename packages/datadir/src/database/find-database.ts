@@ -1,10 +1,13 @@
 import type { Backend } from '@kontiki/mvcc';
 import { MvccError } from '@kontiki/mvcc';
-import type { FileBackend } from '@kontiki/mvcc/files';
+import type { CanReplay, FileBackend } from '@kontiki/mvcc/files';
 import type { FileSystem, Logger } from '@kontiki/std';
+import { mayBeCutShort } from '@kontiki/wal';
 import { type DataDir, DataDirError } from '../layout/data-dir.js';
 import { databasesUpTo } from '../layout/database-dirs.js';
-import { checkApplied, isCovered } from '../log/open-log.js';
+import { NAMES, type Names } from '../layout/names.js';
+import { canContinue, fitLog } from '../log/fit-log.js';
+import { isCovered } from '../log/open-log.js';
 import type { RecoveredRaftLog } from '../log/raft-log.js';
 import { appliedIn } from '../tables/meta.js';
 
@@ -19,7 +22,8 @@ export interface FoundDatabase {
   close(): Promise<void>;
 }
 
-const REMEDY = 'restore the data directory from a backup, or remove the member and add it anew';
+const REMEDY =
+  'restore the data directory from a backup, into an empty directory, or remove the member and add it anew';
 
 export interface Candidate {
   readonly path: string;
@@ -30,6 +34,8 @@ export interface Candidate {
 /** The databases of a member, opened for reading only. */
 export interface FoundDatabases {
   readonly inUse: Candidate;
+  /** The log that continues it: see `fitLog`. */
+  readonly log: RecoveredRaftLog;
   /** Superseded, incomplete and corrupt databases. */
   readonly others: readonly string[];
 }
@@ -38,12 +44,13 @@ export interface FoundDatabases {
 export interface DatabaseDependencies {
   readonly fileSystem: FileSystem;
   /** Must read and check the database in `directory` without changing a file. */
-  findBackend(directory: string, onError?: (error: unknown) => void): Promise<FoundDatabase>;
+  findBackend(directory: string, onError?: (error: unknown) => void, canReplay?: CanReplay): Promise<FoundDatabase>;
   logger(name: string): Logger;
+  readonly limits?: { readonly wal?: { readonly segmentBytes?: number } };
 }
 
 /**
- * Finds the database with the highest applied index that the log covers.
+ * Finds the database with the highest applied index that the log covers; or else one that is ahead of it, as in a copy of a running member.
  *
  * A corrupt database is ignored if there is another one that the log covers: releases up to 0.1 removed databases file by file, and a crash could
  * leave some of the files. Replaying the log brings any covered database up to date.
@@ -55,32 +62,36 @@ export async function findDatabase(
   { snap, wal }: Pick<DataDir, 'snap' | 'wal'>,
   log: RecoveredRaftLog,
   fail: (error: unknown) => void,
+  names: Names = NAMES,
 ): Promise<FoundDatabases> {
-  const { candidates, unfinished } = await databasesUpTo(world.fileSystem, snap, log.snapshot?.index ?? 0);
+  const { fileSystem } = world;
+  const { candidates, unfinished } = await databasesUpTo(fileSystem, snap, log.snapshot?.index ?? 0, names);
   const readable: Candidate[] = [];
   const corrupt: unknown[] = [];
   try {
     for (const path of candidates) {
       try {
-        const found = await findOne(world, path, fail);
+        const found = await findOne(world, path, fail, (rows) => canContinue(log, appliedIn(rows)));
         readable.push({ path, found, applied: appliedIn(found).index });
       } catch (error) {
         if (!isCorruption(error)) throw error;
         corrupt.push(error);
       }
     }
-    const inUse = readable.reduce<Candidate | undefined>((a, b) => (a && a.applied > b.applied ? a : b), undefined);
+    readable.sort((a, b) => a.applied - b.applied);
+    const inUse = readable.findLast(({ applied }) => isCovered(log, applied)) ?? readable.at(-1);
     if (inUse === undefined || (corrupt.length > 0 && !isCovered(log, inUse.applied))) {
       throw corrupt[0] ?? new DataDirError(`no database in ${snap} belongs to the log in ${wal}; ${REMEDY}`);
     }
-    checkApplied(log, inUse.applied, wal);
+    const files = { ...world.limits?.wal, fileSystem, directory: wal, suffix: names.logSuffix };
+    const fitted = await fitLog(log, inUse.found, wal, () => mayBeCutShort(files));
     for (const one of readable) if (one !== inUse) await one.found.close();
     for (const error of corrupt) {
       world
         .logger('storage/database')
         .warn('an unused database is corrupt and will be removed', { error: String(error) });
     }
-    return { inUse, others: [...candidates, ...unfinished].filter((path) => path !== inUse.path) };
+    return { inUse, log: fitted, others: [...candidates, ...unfinished].filter((path) => path !== inUse.path) };
   } catch (error) {
     for (const { found } of readable) await found.close();
     throw error;
@@ -96,9 +107,10 @@ export async function findOne(
   world: Pick<DatabaseDependencies, 'findBackend'>,
   path: string,
   fail: (error: unknown) => void,
+  canReplay?: CanReplay,
 ): Promise<FoundDatabase> {
   try {
-    return await world.findBackend(path, fail);
+    return await world.findBackend(path, fail, canReplay);
   } catch (error) {
     const reason = error instanceof Error ? rootMessage(error) : String(error);
     throw new DataDirError(`the database in ${path} cannot be opened: ${reason}. Nothing was changed; ${REMEDY}`, {

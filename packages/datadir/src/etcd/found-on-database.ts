@@ -78,7 +78,7 @@ async function findOnlyDatabase(fileSystem: FileSystem, snap: string): Promise<s
       `--force-new-cluster: there is no log that tells which of ${paths.join(' and ')} is in use. Move all but one away`,
     );
   }
-  // `cp FILE member/snap/db` puts the file into the directory of that name.
+  // `cp FILE` onto the name of a directory puts the file into it.
   const foreign = (await listIfExists(fileSystem, path)).find((name) => !DATABASE_FILE.test(name));
   if (foreign === undefined) return path;
   throw new DataDirError(

@@ -9,8 +9,10 @@
  * The database is switched first, then the log. The move of etcd's `db` decides. After a crash before it, etcd's files are untouched and the
  * copies are removed; after a crash behind it, the next start completes the switch.
  */
-import type { FileSystem } from '@kontiki/std';
-import { DataDirError, type DataDirPaths, isDirectory, isFile } from '../layout/data-dir.js';
+import { assert, type FileSystem } from '@kontiki/std';
+import { DataDirError, type DataDirPaths } from '../layout/data-dir.js';
+import { hasEtcdDatabase, kindOfDb } from '../layout/format-file.js';
+import { freeName, moveAll } from '../layout/move-files.js';
 
 /** A directory whose files are replaced. */
 export interface SwitchedDirectory {
@@ -42,8 +44,8 @@ interface SwitchOptions {
   remove(directory: string): Promise<void>;
 }
 
-/** The database, snapshots, and their unfinished or rejected copies. */
-const ETCD_SNAP_FILE = /^db$|\.snap(\.db|\.broken)?$|^(db\.)?tmp/;
+/** The database, snapshots, and their unfinished or rejected copies. Also the data of Kontiki, if a copy of etcd's was put back over it. */
+const ETCD_SNAP_FILE = /^db(\.new|-.*)?$|^kontiki-db|\.snap(\.db|\.broken)?$|^(db\.)?tmp/;
 /** Segments, those being prepared, and the copies of repaired ones. */
 const ETCD_LOG_FILE = /\.wal$|^(?!etcd).*\.tmp$|\.broken$/;
 const KEPT = 'etcd';
@@ -90,22 +92,27 @@ export async function completeSwitch(paths: MigrationPaths, options: SwitchOptio
   const { root, snap, wal } = paths;
   const database = `${snap.path}/db`;
   let isCompleted = await completeEarlierSwitch(root, options);
-  if (await hasAny(fileSystem, snap.staging, ['original/db', 'ready'])) {
-    if (await isFile(fileSystem, database)) {
-      throw new DataDirError(
-        `a conversion of ${root} was interrupted after etcd's database had been moved to ${snap.staging}/original, and ` +
-          `there is a new ${database} since. Nothing was changed. If etcd has served from that file, remove ` +
-          `${snap.staging} and ${wal.staging}; otherwise remove the file`,
-      );
-    }
+  const isDecided = await hasAny(fileSystem, snap.staging, ['original/db', 'ready']);
+  const isLogMoved = await hasAny(fileSystem, wal.staging, ['original', 'ready']);
+  // While the converted files have not moved, the format file is not theirs.
+  const isOfCopy = (await fileSystem.exists(snap.converted)) && (await fileSystem.exists(database));
+  if ((isDecided && isOfCopy) || ((isDecided || isLogMoved) && (await hasEtcdDatabase(fileSystem, snap.path)))) {
+    throw new DataDirError(
+      `a conversion of ${root} was interrupted after etcd's database had been moved aside, and there is a new ${database} ` +
+        `since. Nothing was changed. If that file is of a copy that was put back, or etcd has served from it, remove ` +
+        `${snap.staging} and ${wal.staging}; otherwise remove the file`,
+    );
+  }
+  if (isDecided) {
     await switchFiles(snap, options);
     isCompleted = true;
   }
   if (await fileSystem.exists(wal.staging)) {
-    if (await isDirectory(fileSystem, database)) {
+    const kind = await kindOfDb(fileSystem, database);
+    if (!isOfCopy && (kind === 'format file' || kind === 'directory')) {
       await switchFiles(wal, options);
       isCompleted = true;
-    } else if (await hasAny(fileSystem, wal.staging, ['original', 'ready'])) {
+    } else if (isLogMoved) {
       throw new DataDirError(
         `${wal.staging} has the log of an interrupted conversion, but its converted database ${database} is missing. ` +
           `Nothing was changed. Start with the same --data-dir as then, or empty ${wal.path} to give up that log`,
@@ -123,6 +130,7 @@ export async function removeCopies(
 ): Promise<void> {
   for (const { path, staging } of [wal, snap]) {
     if (!(await fileSystem.exists(staging))) continue;
+    assert(!(await hasAny(fileSystem, staging, ['original/db', 'ready'])), 'the switch has not begun');
     await remove(staging);
     await fileSystem.syncDirectory(path);
   }
@@ -142,7 +150,7 @@ async function completeEarlierSwitch(root: string, { fileSystem, remove }: Switc
     return true;
   }
   // Without etcd's database they are what shows that this is not a new member.
-  if (!(await isFile(fileSystem, `${member}/snap/db`))) return false;
+  if (!(await hasEtcdDatabase(fileSystem, `${member}/snap`))) return false;
   for (const name of ['member.tmp', 'member.new.removed.tmp', 'member.new']) {
     if (names.includes(name)) await remove(`${root}/${name}`);
   }
@@ -167,27 +175,12 @@ async function switchFiles(directory: SwitchedDirectory, { fileSystem, remove }:
     await fileSystem.rename(original, kept);
     await fileSystem.syncDirectory(path);
   }
+  assert(!(await hasAny(fileSystem, staging, ['new', 'original'])), 'no data is left in the folder that is removed');
   await remove(staging);
   return kept;
-}
-
-async function moveAll(fileSystem: FileSystem, names: readonly string[], from: string, to: string): Promise<void> {
-  // An earlier move, perhaps of another process, must be durable before any of these.
-  await fileSystem.syncDirectory(to);
-  for (const name of names) await fileSystem.rename(`${from}/${name}`, `${to}/${name}`);
-  await fileSystem.syncDirectory(to);
-  await fileSystem.syncDirectory(from);
 }
 
 async function hasAny(fileSystem: FileSystem, directory: string, names: readonly string[]): Promise<boolean> {
   for (const name of names) if (await fileSystem.exists(`${directory}/${name}`)) return true;
   return false;
-}
-
-/** The path, or one with a number if it exists. */
-export async function freeName(fileSystem: FileSystem, path: string): Promise<string> {
-  for (let number = 1; ; number++) {
-    const candidate = number === 1 ? path : `${path}-${number}`;
-    if (!(await fileSystem.exists(candidate))) return candidate;
-  }
 }

@@ -3,8 +3,10 @@ import type { Backend } from '@kontiki/mvcc';
 import { decodeChange, stepsOf } from '@kontiki/raft';
 import type { Clock, FileSystem, Logger } from '@kontiki/std';
 import { setCorruptionMark } from '../layout/corruption-mark.js';
-import { DataDirError, type DataDirPaths, isFile } from '../layout/data-dir.js';
+import { DataDirError, type DataDirPaths } from '../layout/data-dir.js';
+import { hasEtcdDatabase, writeFormatFile } from '../layout/format-file.js';
 import { MemberRemovedError } from '../layout/member-removed-error.js';
+import { NAMES } from '../layout/names.js';
 import { hasLog } from '../log/open-log.js';
 import { createRaftLog, type RecoveredRaftLog } from '../log/raft-log.js';
 import { loadSnapshotFile } from '../snapshot/snapshot-file.js';
@@ -40,7 +42,7 @@ interface Source {
 
 /**
  * Converts the data directory of a stopped etcd member, which then continues as the same member. etcd's files are read and checked, converted beside
- * the originals, and then moved aside unchanged: see `etcd-migration-switch.ts`. Does nothing for other directories.
+ * the originals, and then moved aside unchanged: see `migration-switch.ts`. Does nothing for other directories.
  *
  * Call {@link checkNotRunning} before.
  *
@@ -55,7 +57,7 @@ export async function migrateFromEtcd(dataDir: DataDirPaths, options: EtcdMigrat
       'data-dir': dataDir.root,
     });
   }
-  if (!(await isFile(fileSystem, `${dataDir.snap}/db`))) return;
+  if (!(await hasEtcdDatabase(fileSystem, dataDir.snap))) return;
   logger.info('converting the data directory of etcd', { 'data-dir': dataDir.root });
   const source: Source =
     options.allowMissingLog === true && !(await hasLog(fileSystem, dataDir.wal))
@@ -107,7 +109,7 @@ export async function checkNotRunning(
   { root, snap, wal }: DataDirPaths,
   { fileSystem, findEtcdLock }: Pick<EtcdMigrationOptions, 'fileSystem' | 'findEtcdLock'>,
 ): Promise<void> {
-  if (!(await isFile(fileSystem, `${snap}/db`))) return;
+  if (!(await hasEtcdDatabase(fileSystem, snap))) return;
   const locked = await findEtcdLock(`${snap}/db`, wal);
   if (locked === undefined) return;
   throw new DataDirError(`${root} is in use: a running etcd has locked ${locked}. Nothing was changed. Stop it first`);
@@ -121,7 +123,8 @@ async function convert(source: Source, dataDir: DataDirPaths, options: EtcdMigra
   const { snap, wal } = paths;
   try {
     await fileSystem.makeDirectory(snap.converted);
-    const applied = await convertDatabase(source, `${snap.converted}/db`, options);
+    const applied = await convertDatabase(source, `${snap.converted}/${NAMES.database}`, options);
+    await writeFormatFile(fileSystem, `${snap.converted}/db`);
     if (log !== undefined) {
       // etcd may have applied entries whose commit index it had not stored yet.
       const hardState = log.hardState && { ...log.hardState, commit: Math.max(log.hardState.commit, applied) };

@@ -42,7 +42,7 @@ async function writeLog(content: Partial<RecoveredRaftLog> = {}): Promise<void> 
     return { index: 21 + i, term: 2, kind: 'normal', data: new Uint8Array(3) };
   });
   await createRaftLog(
-    { fileSystem: disk, clock: new ManualClock(), directory: DIRECTORIES.wal },
+    { fileSystem: disk, clock: new ManualClock(), directory: DIRECTORIES.wal, suffix: '.wal' },
     {
       metadata: { nodeId: SELF, clusterId: 5n },
       snapshot: { index: 20, term: 2, confState: { voters: [SELF], learners: [] } },

@@ -1,9 +1,10 @@
 import { checkClusterVersion, ETCD_VERSION, isReadableStorageVersion } from '@kontiki/cluster';
-import { decodeChange, stepsOf } from '@kontiki/raft';
+import { type ConfState, decodeChange, stepsOf } from '@kontiki/raft';
 import type { FileSystem } from '@kontiki/std';
-import { WalError } from '@kontiki/wal';
-import { DataDirError } from '../layout/data-dir.js';
-import { checkApplied } from '../log/open-log.js';
+import { mayBeCutShort, WalError } from '@kontiki/wal';
+import { DataDirError, listIfExists } from '../layout/data-dir.js';
+import { isSegmentName, NAMES } from '../layout/names.js';
+import { fitLog } from '../log/fit-log.js';
 import type { RecoveredRaftLog } from '../log/raft-log.js';
 import { DatabaseFile } from '../snapshot/database-file.js';
 import { appliedIn } from '../tables/meta.js';
@@ -19,6 +20,9 @@ export interface EtcdDirectory {
   readonly membership: EtcdMembers;
 }
 
+/** The size from which on etcd starts the next segment of its log. */
+const ETCD_SEGMENT_BYTES = 64_000_000;
+
 const encoder = new TextEncoder();
 
 /**
@@ -32,14 +36,19 @@ export async function openEtcdDirectory(
   fileSystem: FileSystem,
   { wal, snap }: { readonly wal: string; readonly snap: string },
 ): Promise<EtcdDirectory> {
-  const log = await readLog(fileSystem, wal);
-  const database = await openDatabaseFor(fileSystem, snap, log);
+  const written = await readLog(fileSystem, wal, snap);
+  const database = await openDatabaseFor(fileSystem, snap, written);
   try {
     checkVersion(database);
     checkHasTerm(database);
-    checkTogether(log, database, wal);
+    const log = await fitTogether(fileSystem, written, database, wal);
     await explained(unreadable(database.path), () => database.reader.check());
-    const membership = await readMembers(database.tables, await readMembersHistory(fileSystem, snap, log));
+    const membersBy = async (one: RecoveredRaftLog): Promise<EtcdMembers> =>
+      readMembers(database.tables, await readMembersHistory(fileSystem, snap, one));
+    let membership = await membersBy(written);
+    // The entries that a log lacks behind its end may have changed the members.
+    if (log !== written && !isSameConfState(membership.confState, log.snapshot!.confState))
+      membership = await membersBy(log);
     return { log, database, membership };
   } catch (error) {
     await database.close();
@@ -69,6 +78,11 @@ export async function openLoneDatabase(fileSystem: FileSystem, path: string): Pr
     await database.close();
     throw error;
   }
+}
+
+function isSameConfState(a: ConfState, b: ConfState): boolean {
+  const print = ({ voters, learners }: ConfState): string => `${voters.toSorted()} ${learners.toSorted()}`;
+  return print(a) === print(b);
 }
 
 /** Whether the member was removed from its cluster: by what its database has, or by a committed entry that etcd had not applied yet. */
@@ -120,9 +134,15 @@ function checkVersion(database: EtcdDatabase): void {
 }
 
 /** A snapshot may have been put in the place of the database. @throws DataDirError */
-function checkTogether(log: RecoveredRaftLog, database: EtcdDatabase, wal: string): void {
+async function fitTogether(
+  fileSystem: FileSystem,
+  log: RecoveredRaftLog,
+  database: EtcdDatabase,
+  wal: string,
+): Promise<RecoveredRaftLog> {
   try {
-    checkApplied(log, appliedIn(database.tables).index, wal);
+    const files = { fileSystem, directory: wal, segmentBytes: ETCD_SEGMENT_BYTES };
+    return await fitLog(log, database.tables, wal, () => mayBeCutShort(files));
   } catch (error) {
     const remedy = 'To found a new cluster on the database alone, move the log away and start with --force-new-cluster';
     throw new DataDirError(`${(error as Error).message}. ${remedy}`);
@@ -140,11 +160,18 @@ function checkHasTerm(database: EtcdDatabase): void {
   }
 }
 
-async function readLog(fileSystem: FileSystem, wal: string): Promise<RecoveredRaftLog> {
+async function readLog(fileSystem: FileSystem, wal: string, snap: string): Promise<RecoveredRaftLog> {
   try {
     return await readEtcdLog(fileSystem, wal);
   } catch (error) {
     const isMissing = error instanceof WalError && error.code === 'WAL_MISSING';
+    if (isMissing && (await listIfExists(fileSystem, wal)).some((name) => isSegmentName(name, NAMES))) {
+      throw new DataDirError(
+        `the log in ${wal} is of Kontiki, but ${snap}/db is not the file that Kontiki wrote. Nothing was changed. To go on ` +
+          'with the data of Kontiki, remove that file. To found a new cluster on it alone, move the log away and start ' +
+          'with --force-new-cluster',
+      );
+    }
     const hint = isMissing
       ? '. If etcd had a --wal-dir, start with the same. To found a new cluster on the database alone, start with --force-new-cluster'
       : '';

@@ -1,6 +1,8 @@
 import { hexId, type Member } from '@kontiki/cluster';
 import type { FileSystem } from '@kontiki/std';
-import { freeName, type KeptFiles, type MigrationPaths } from './migration-switch.js';
+import { freeName } from '../layout/move-files.js';
+import { NAMES } from '../layout/names.js';
+import type { KeptFiles, MigrationPaths } from './migration-switch.js';
 
 /** Shell commands with which a member that has no others returns to etcd's own files. What was written since is not in them. */
 export async function commandsToGoBack(
@@ -11,12 +13,12 @@ export async function commandsToGoBack(
   // One directory after the other: one of them always has data, so no server takes the member for a new one.
   const commands: string[] = [];
   for (const [path, ours, original] of [
-    [snap.path, 'db*', kept.snap],
-    [wal.path, '*.wal', kept.wal],
+    [snap.path, ['db', `${NAMES.database}*`], kept.snap],
+    [wal.path, ['*.wal'], kept.wal],
   ] as const) {
     if (original === undefined) continue;
     const [directory, aside] = [quoted(path), quoted(await freeName(fileSystem, `${path}/kontiki`))];
-    commands.push(`mkdir ${aside}`, `mv ${directory}/${ours} ${aside}/`);
+    commands.push(`mkdir ${aside}`, `mv ${ours.map((name) => `${directory}/${name}`).join(' ')} ${aside}/`);
     commands.push(`mv ${quoted(original)}/* ${directory}/`, `rmdir ${quoted(original)}`);
   }
   return commands.join(' && ');

@@ -15,15 +15,6 @@ it('two members never share a log directory, whichever of them it belongs to', a
   await second.release();
 });
 
-it('a database in LevelDB format is refused, and not changed', async () => {
-  const disk = new MemoryFileSystem();
-  disk.alter('/a/member/snap/db/CURRENT', () => Buffer.from('MANIFEST-000001\n'));
-  await expect(openDataDir(disk, '/a', undefined)).rejects.toThrow(
-    /^\/a\/member\/snap\/db is a LevelDB database.*kontikictl snapshot restore/,
-  );
-  expect(disk.paths().filter((path) => path.includes('/snap/'))).toEqual(['/a/member/snap/db/CURRENT']);
-});
-
 it('a directory that the system refuses is named, with the reason', async () => {
   for (const [code, reason] of [
     ['EACCES', /^cannot access data directory \/a: permission denied\. It must belong to the user/],

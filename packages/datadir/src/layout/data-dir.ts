@@ -1,6 +1,5 @@
 import type { DirectoryLock, FileSystem } from '@kontiki/std';
 import { syncPath } from '@kontiki/wal';
-import { levelDatabaseProblem } from './leveldb.js';
 import { unexpandedPathProblem } from './unexpanded-path.js';
 
 /** The directories in which a member stores its data. */
@@ -27,8 +26,8 @@ export class DataDirError extends Error {
 }
 
 /**
- * Locks the data directory for this process and creates missing directories. The layout is etcd's: `member/wal` and `member/snap`, with the
- * database in `member/snap/db`.
+ * Locks the data directory for this process and creates missing directories. The layout is etcd's: `member/wal` and `member/snap`. For
+ * the files in them see `format.ts`.
  *
  * The log directory has a separate lock, so that two members never write to the same log, whether `--wal-dir` names it or it is in one of the
  * data directories.
@@ -66,8 +65,6 @@ export async function openDataDir(
     // Opening the log makes its own path durable, and with it the names in `member` if it is there.
     if (wal !== `${root}/member/wal`) await syncPath(fileSystem, snap);
     if (!isWalSeparate) await lock(wal);
-    const problem = await levelDatabaseProblem(fileSystem, snap);
-    if (problem !== undefined) throw new DataDirError(problem);
     const lost = Promise.race(locks.map((lock) => lock.lost ?? new Promise<never>(() => {})));
     return { ...paths, lost, release };
   } catch (error) {

@@ -1,6 +1,8 @@
 import { chmod, lstat, readdir, realpath } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Logger } from '@kontiki/std';
+import { nodeFileSystem } from '@kontiki/std/node';
+import { hasEtcdDatabase } from './format-file.js';
 
 const FOLDER_MODE = 0o700;
 const FILE_MODE = 0o600;
@@ -24,9 +26,10 @@ export async function restrictDataDirectory(
   platform: NodeJS.Platform = process.platform,
 ): Promise<void> {
   if (platform === 'win32') return;
-  const database = await lstat(join(dataDirectory, 'member/snap/db')).catch(() => undefined);
+  // An error is left to the start, which explains it.
+  const isEtcd = await hasEtcdDatabase(nodeFileSystem, join(dataDirectory, 'member/snap')).catch(() => true);
   // The files of an etcd member stay as they are. They are converted, and then there are new ones.
-  if (database?.isFile() === true) return;
+  if (isEtcd) return;
   await restrictPermissions(dataDirectory, IN_DATA, logger);
   if (walDirectory !== undefined) await restrictPermissions(walDirectory, IN_LOG, logger);
 }

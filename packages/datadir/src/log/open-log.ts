@@ -1,8 +1,9 @@
 import { encodeMemberChange } from '@kontiki/cluster';
 import { type Entry, encodeChange, type HardState, NO_NODE } from '@kontiki/raft';
 import type { FileSystem } from '@kontiki/std';
-import { Wal, type WalOptions, type WalRecord } from '@kontiki/wal';
+import { checkOneHistory, Wal, type WalOptions, type WalRecord } from '@kontiki/wal';
 import { DataDirError } from '../layout/data-dir.js';
+import { NAMES } from '../layout/names.js';
 import { RaftLog, type RecoveredRaftLog, recoverRaftLog } from './raft-log.js';
 import {
   checkRecord,
@@ -30,7 +31,7 @@ export interface BootstrapOptions {
   readonly walDirectory: string;
   /** Called only if there is no log yet, before anything is created. */
   readonly founding: () => Promise<InitialClusterState>;
-  readonly wal: Omit<WalOptions, 'fileSystem' | 'directory' | 'head' | 'check'>;
+  readonly wal: Omit<WalOptions, 'fileSystem' | 'directory' | 'suffix' | 'head' | 'check'>;
   /** Log segments kept behind a snapshot; 0 keeps all. */
   readonly maxSegments: number;
   /** Called with the recovered log before any file is changed. If it rejects, so does `bootstrap`, and the log is unchanged. */
@@ -76,6 +77,7 @@ export async function bootstrap(options: BootstrapOptions): Promise<Bootstrapped
     ...options.wal,
     fileSystem,
     directory: walDirectory,
+    suffix: NAMES.logSuffix,
     check: checkRecord,
     head: () => [
       ...(current.metadata === undefined ? [] : [encodeMetadata(current.metadata)]),
@@ -91,6 +93,7 @@ export async function bootstrap(options: BootstrapOptions): Promise<Bootstrapped
     current.metadata = { nodeId: initial.memberId, clusterId: initial.clusterId };
     await (await Wal.create({ ...walOptions, initial: firstRecords(initial) })).close();
   }
+  await checkOneHistory(walOptions);
   let recovered: RecoveredRaftLog | undefined;
   const { wal, repaired } = await Wal.open({
     ...walOptions,
@@ -152,7 +155,7 @@ export function checkApplied(log: RecoveredRaftLog, applied: number, walDirector
     const { base, last } = boundsOf(log);
     throw new DataDirError(
       `the database has applied entry ${applied}, but the log in ${walDirectory} covers ${base + 1} to ${last}: they ` +
-        'are from different points in time. Restore both from one backup',
+        'are from different points in time. Restore both from one backup, into an empty directory',
     );
   }
 }
@@ -163,7 +166,8 @@ export function isCovered(log: RecoveredRaftLog, applied: number): boolean {
   return base <= applied && applied <= last;
 }
 
-function boundsOf(log: RecoveredRaftLog): { readonly base: number; readonly last: number } {
+/** The log has the entries behind `base`, up to `last`. */
+export function boundsOf(log: RecoveredRaftLog): { readonly base: number; readonly last: number } {
   const base = log.snapshot?.index ?? 0;
   return { base, last: log.entries.at(-1)?.index ?? base };
 }

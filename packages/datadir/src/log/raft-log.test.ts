@@ -102,6 +102,13 @@ async function close(started: Bootstrapped): Promise<void> {
   await started.wal.close();
 }
 
+/** The files that are read from now on, apart from one look at the last bytes of each. */
+function watchReads(disk: MemoryFileSystem): ReadonlySet<string> {
+  const [seen, read] = [new Set<string>(), new Set<string>()];
+  disk.before = ({ kind, path }) => void (kind === 'read' && (seen.has(path) ? read : seen).add(path));
+  return read;
+}
+
 describe('bootstrap', () => {
   it('founds a log once, with the first member in it, then only opens it', async () => {
     const disk = new MemoryFileSystem();
@@ -132,6 +139,7 @@ describe('bootstrap', () => {
         ...given.wal,
         fileSystem: disk,
         directory: given.walDirectory,
+        suffix: '.kontiki.wal',
         head: () => [],
       });
       const records: WalRecord[] = [];
@@ -211,10 +219,7 @@ describe('bootstrap', () => {
       await first.raftLog.append({ entries: [entry(index)], ...compacted, mustSync: true });
     }
     await close(first);
-    const read = new Set<string>();
-    disk.before = ({ kind, path }) => {
-      if (kind === 'read') read.add(path);
-    };
+    const read = watchReads(disk);
     const again = await bootstrap(options(disk, { maxSegments: 0 }));
     expect(again.log).toMatchObject({ snapshot: { index: 300 }, entries: [] });
     expect(again.wal.segments.length).toBeGreaterThan(5);
@@ -233,8 +238,7 @@ describe('bootstrap', () => {
       mustSync: true,
     });
     await wal.close();
-    const read = new Set<string>();
-    disk.before = ({ kind, path }) => void (kind === 'read' && read.add(path));
+    const read = watchReads(disk);
     const again = await bootstrap(options(disk, { maxSegments: 0 }));
     expect(again.log).toMatchObject({ snapshot: { index }, entries: [entry(index + 1)] });
     expect(read.size).toBe(1);

@@ -1,6 +1,7 @@
 import type { Entry, HardState, LogWriter, Persist, RecoveredLog } from '@kontiki/raft';
 import type { Logger } from '@kontiki/std';
 import { type NewRecord, Wal, type WalOptions, type WalRecord } from '@kontiki/wal';
+import { NAMES } from '../layout/names.js';
 import {
   decodeEntry,
   decodeHardState,
@@ -121,7 +122,7 @@ const APPENDED_BYTES = 1024 * 1024;
 
 /** Writes a new log with this content; all of it is durable when the promise resolves. */
 export async function createRaftLog(
-  options: Pick<WalOptions, 'fileSystem' | 'directory' | 'clock'>,
+  options: Pick<WalOptions, 'fileSystem' | 'directory' | 'suffix' | 'clock'>,
   { metadata, snapshot, entries, hardState }: RecoveredRaftLog,
 ): Promise<void> {
   const head = [
@@ -130,7 +131,7 @@ export async function createRaftLog(
     ...(snapshot === undefined ? [] : [encodeSnapshotMark(snapshot)]),
   ];
   const initial = snapshot === undefined ? [EMPTY_SNAPSHOT_MARK] : [];
-  const wal = await Wal.create({ ...options, head: () => head, initial });
+  const wal = await Wal.create({ suffix: NAMES.logSuffix, ...options, head: () => head, initial });
   try {
     let [records, bytes]: [NewRecord[], number] = [[], 0];
     for (const entry of entries) {

@@ -1,13 +1,16 @@
 /*
- * Data directories of etcd and Kontiki. Both keep their data in `member`; `member/snap/db` is a file of etcd, or a directory of Kontiki.
+ * Data directories of etcd and Kontiki. Both keep their data in `member`; `member/snap/db` tells which: see `layout/format.ts`.
  */
-import { type DirectoryLock, DirectoryLockedError } from '@kontiki/std';
+import { type DirectoryLock, DirectoryLockedError, type FileSystem } from '@kontiki/std';
 import { findLockHolder, nodeFileSystem } from '@kontiki/std/node';
 import { OfflineError } from '../errors.js';
 import { findEtcdLock } from '../etcd/etcd-lock.js';
 import { OccupiedError } from '../etcd/write-directory.js';
-import { isDirectory as isDirectoryOn, isFile } from '../layout/data-dir.js';
-import { isDatabaseName, listDatabases } from '../layout/database-dirs.js';
+import { DataDirError, type DataDirPaths, isDirectory as isDirectoryOn, listIfExists } from '../layout/data-dir.js';
+import { isDatabaseName } from '../layout/database-dirs.js';
+import { findFormat, NEW_FORMAT_FILE, namesIn } from '../layout/format.js';
+import { hasEtcdDatabase } from '../layout/format-file.js';
+import { ETCD_NAMES, type Names } from '../layout/names.js';
 import { nodeHost } from './host.js';
 
 export type DataDirectory =
@@ -15,29 +18,47 @@ export type DataDirectory =
   /** `database` is `member/snap/db`. */
   | { readonly kind: 'etcd'; readonly database: string };
 
-/** @throws OfflineError `OFFLINE_NOT_FOUND` */
+/** @throws OfflineError `OFFLINE_NOT_FOUND`, `OFFLINE_CORRUPT` */
 export async function findDataDirectory(path: string): Promise<DataDirectory> {
   const snap = `${path}/member/snap`;
   const database = `${snap}/db`;
-  if (await isFile(nodeFileSystem, database)) return { kind: 'etcd', database };
-  if (await isDirectory(snap)) {
-    for (const one of await listDatabases(nodeFileSystem, snap))
-      if (await isDirectory(one.path)) return { kind: 'kontiki' };
-  }
+  if (await hasEtcdDatabase(nodeFileSystem, snap).catch(throwAsCorrupt)) return { kind: 'etcd', database };
+  const names = await listIfExists(nodeFileSystem, snap);
+  for (const name of names.filter(isAnyDatabaseName))
+    if (await isDirectory(`${snap}/${name}`)) return { kind: 'kontiki' };
   throw new OfflineError('OFFLINE_NOT_FOUND', `stat ${database}: no such file or directory`);
 }
 
-/**
- * Finds the data directory of a Kontiki member by the path of its database, `member/snap/db`. That may be missing: after a snapshot of the
- * leader the database has another name.
- */
+/** Finds the data directory of a Kontiki member by the path of a database, or by `member/snap/db`, which stands for the one in use. */
 export async function findOwner(database: string): Promise<string | undefined> {
   const path = nodeHost.resolvePath(database);
   const [, parent = '', name = ''] = /^(.*)[\\/]member[\\/]snap[\\/]([^\\/]+)$/.exec(path) ?? [];
-  if (!isDatabaseName(name)) return undefined;
+  if (!isAnyDatabaseName(name)) return undefined;
   const dataDirectory = parent || '/';
   const found = await findDataDirectory(dataDirectory).catch(() => undefined);
   return found?.kind === 'kontiki' ? dataDirectory : undefined;
+}
+
+/** Whether a database of either format can have this name. */
+export function isAnyDatabaseName(name: string): boolean {
+  return isDatabaseName(name) || isDatabaseName(name, ETCD_NAMES);
+}
+
+/**
+ * The names of the valid files of a Kontiki member. Commands leave the format as it is.
+ * @throws OfflineError `OFFLINE_CORRUPT`
+ */
+export async function findNames(fileSystem: FileSystem, paths: Pick<DataDirPaths, 'snap' | 'wal'>): Promise<Names> {
+  const format = await findFormat(fileSystem, paths).catch(throwAsCorrupt);
+  if (format !== 'upgrading') return namesIn(format);
+  throw new OfflineError(
+    'OFFLINE_CORRUPT',
+    `${paths.snap}/${NEW_FORMAT_FILE} is left from an upgrade that did not finish: start and stop kontikid once`,
+  );
+}
+
+export function throwAsCorrupt(error: unknown): never {
+  throw error instanceof DataDirError ? new OfflineError('OFFLINE_CORRUPT', error.message, { cause: error }) : error;
 }
 
 export function isDirectory(path: string): Promise<boolean> {

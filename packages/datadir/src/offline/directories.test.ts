@@ -81,7 +81,7 @@ describe('a data directory of Kontiki', () => {
 
   it('has a database that is read and restored like a snapshot, in its place or copied', async () => {
     const copy = join(folder, 'copy.db');
-    cpSync(join(directory, 'member/snap/db'), copy, { recursive: true });
+    cpSync(join(directory, 'member/snap/kontiki-db'), copy, { recursive: true });
     const expected = { revision: served.hashRevision, totalKeys: 6, version: '3.7.0' };
     for (const [i, file] of [join(directory, 'member/snap/db'), copy].entries()) {
       expect(await hashKv({ path: file })).toEqual(served);
@@ -106,13 +106,13 @@ describe('a data directory of Kontiki', () => {
       for (const path of ['member/snap/db', './member/snap/db/', 'member/../member/snap/db'])
         expect(await hashKv({ path })).toEqual(served);
       const snap = join(directory, 'member/snap');
-      renameSync(join(snap, 'db'), join(snap, 'db-0000000000000000'));
+      renameSync(join(snap, 'kontiki-db'), join(snap, 'kontiki-db-0000000000000000'));
       expect(await hashKv({ path: 'member/snap/db' })).toEqual(served);
-      expect(await hashKv({ path: join(snap, 'db-0000000000000000') })).toEqual(served);
-      renameSync(join(snap, 'db-0000000000000000'), join(snap, 'db-0000000000000009'));
+      expect(await hashKv({ path: join(snap, 'kontiki-db-0000000000000000') })).toEqual(served);
+      renameSync(join(snap, 'kontiki-db-0000000000000000'), join(snap, 'kontiki-db-0000000000000009'));
       await expect(hashKv({ path: directory })).rejects.toThrow('no database in');
       expect((await snapshotStatus(join(snap, 'db'))).revision).toBe(served.hashRevision);
-      renameSync(join(snap, 'db-0000000000000009'), join(snap, 'db'));
+      renameSync(join(snap, 'kontiki-db-0000000000000009'), join(snap, 'kontiki-db'));
     } finally {
       vi.restoreAllMocks();
     }

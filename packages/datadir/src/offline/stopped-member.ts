@@ -6,12 +6,12 @@ import { findFileBackend } from '@kontiki/mvcc/files';
 import { type DirectoryLock, noopLogger } from '@kontiki/std';
 import { nodeFileSystem, stayAlive, systemClock } from '@kontiki/std/node';
 import { readWal, WalError, type WalRecord } from '@kontiki/wal';
-import { findDatabase } from '../database/find-database.js';
+import { type DatabaseDependencies, findDatabase } from '../database/find-database.js';
 import { OfflineError } from '../errors.js';
-import { levelDatabaseProblem } from '../layout/leveldb.js';
+import type { Names } from '../layout/names.js';
 import { type RecoveredRaftLog, recoverRaftLog } from '../log/raft-log.js';
 import { checkRecord, decodeEntry, decodeSnapshotMark, ENTRY, SNAPSHOT } from '../log/raft-records.js';
-import { isDirectory, lockDirectory } from './data-directory.js';
+import { findNames, isDirectory, lockDirectory } from './data-directory.js';
 import { nodeHost } from './host.js';
 
 export interface StoppedMember {
@@ -38,15 +38,13 @@ export async function openStoppedMember(
   };
   try {
     locks.push(await lockDirectory(dataDirectory));
-    const problem = await levelDatabaseProblem(nodeFileSystem, snap);
-    if (problem !== undefined) throw new OfflineError('OFFLINE_VERSION', problem);
     if (!(await isDirectory(walDirectory))) {
       const remedy = 'if the server was started with --wal-dir, it is needed here, too';
       throw new OfflineError('OFFLINE_NOT_FOUND', `open ${walDirectory}: no such file or directory: ${remedy}`);
     }
     locks.push(await lockDirectory(walDirectory));
-    const log = await readLog(walDirectory);
-    const backend = await openDatabase(snap, walDirectory, log);
+    const names = await findNames(nodeFileSystem, { snap, wal: walDirectory });
+    const { log, backend } = await openDatabase(snap, walDirectory, await readLog(walDirectory, names), names);
     return {
       log,
       backend,
@@ -66,9 +64,9 @@ export async function openStoppedMember(
 }
 
 /** Holds the entries after the last snapshot only: the segments before them may be large. */
-async function readLog(walDirectory: string): Promise<RecoveredRaftLog> {
+async function readLog(directory: string, { logSuffix: suffix }: Names): Promise<RecoveredRaftLog> {
   try {
-    const records = await readWal({ fileSystem: nodeFileSystem, directory: walDirectory, check: checkRecord });
+    const records = await readWal({ fileSystem: nodeFileSystem, directory, suffix, check: checkRecord });
     let snapshotIndex = 0;
     for await (const { type, data } of records) if (type === SNAPSHOT) snapshotIndex = decodeSnapshotMark(data).index;
     return await recoverRaftLog(entriesFrom(snapshotIndex, records));
@@ -85,15 +83,21 @@ async function* entriesFrom(index: number, records: AsyncIterable<WalRecord>): A
 }
 
 /** The database that a start would choose. */
-async function openDatabase(snap: string, wal: string, log: RecoveredRaftLog): Promise<Backend> {
-  const dependencies = {
+async function openDatabase(
+  snap: string,
+  wal: string,
+  written: RecoveredRaftLog,
+  names: Names,
+): Promise<Omit<StoppedMember, 'close'>> {
+  const dependencies: DatabaseDependencies = {
     fileSystem: nodeFileSystem,
     logger: () => noopLogger,
-    findBackend: (directory: string) => findFileBackend({ fileSystem: nodeFileSystem, directory, clock: systemClock }),
+    findBackend: (directory, _, canReplay) =>
+      findFileBackend({ fileSystem: nodeFileSystem, directory, clock: systemClock, ...(canReplay && { canReplay }) }),
   };
   try {
-    const { inUse } = await findDatabase(dependencies, { snap, wal }, log, () => {});
-    return await inUse.found.open();
+    const { inUse, log } = await findDatabase(dependencies, { snap, wal }, written, () => {}, names);
+    return { log, backend: await inUse.found.open() };
   } catch (error) {
     throw damaged(error);
   }

@@ -3,12 +3,15 @@
  */
 import type { Records } from '@kontiki/mvcc';
 import type { FileSystem } from '@kontiki/std';
+import { OfflineError } from '../errors.js';
 import type { DatabaseContent } from '../etcd/small-tables.js';
 import { isDirectory } from '../layout/data-dir.js';
 import { listDatabases } from '../layout/database-dirs.js';
+import { hasEtcdDatabase, kindOfDb, NOT_A_BACKUP } from '../layout/format-file.js';
+import { NAMES } from '../layout/names.js';
 import type { CommandOptions, Phase } from '../progress.js';
 import { DatabaseFile } from '../snapshot/database-file.js';
-import { findOwner, refuseRunningMember } from './data-directory.js';
+import { findNames, findOwner, refuseRunningMember, throwAsCorrupt } from './data-directory.js';
 import { DatabaseDirectory } from './database-directory.js';
 
 /** All methods throw OfflineError `OFFLINE_CORRUPT`. */
@@ -31,12 +34,17 @@ export async function openStoredDatabase(fileSystem: FileSystem, path: string): 
   if (owner !== undefined) await refuseRunningMember(owner);
   const newest = await newestFor(fileSystem, path);
   if (await isDirectory(fileSystem, newest)) return DatabaseDirectory.open(fileSystem, newest);
+  if ((await kindOfDb(fileSystem, path).catch(throwAsCorrupt)) === 'format file') {
+    throw new OfflineError('OFFLINE_NOT_FOUND', `${path} is no database. ${NOT_A_BACKUP}`);
+  }
   return DatabaseFile.open(fileSystem, path);
 }
 
-/** `snap/db` stands for the database of a member, which has another name from a snapshot of the leader until the member stops cleanly. */
+/** `snap/db` stands for the database of a member, whose name depends on the format, and changes with a snapshot of the leader. */
 async function newestFor(fileSystem: FileSystem, path: string): Promise<string> {
-  const [, snap] = /^((?:.*[\\/])?snap)[\\/]+db[\\/]*$/.exec(path) ?? [];
+  const [, snap, name] = /^((?:.*[\\/])?snap)[\\/]+(db|kontiki-db)[\\/]*$/.exec(path) ?? [];
   if (snap === undefined || !(await isDirectory(fileSystem, snap))) return path;
-  return (await listDatabases(fileSystem, snap)).at(-1)!.path;
+  const names = name === NAMES.database ? NAMES : await findNames(fileSystem, { snap, wal: `${snap}/../wal` });
+  if (name !== NAMES.database && (await hasEtcdDatabase(fileSystem, snap))) return path;
+  return (await listDatabases(fileSystem, snap, names)).at(-1)!.path;
 }

@@ -4,6 +4,7 @@ import { crc32c, type FileSystem } from '@kontiki/std';
 import { OfflineError } from '../errors.js';
 import { SmallTables } from '../etcd/small-tables.js';
 import { listDatabases } from '../layout/database-dirs.js';
+import type { Names } from '../layout/names.js';
 import { DatabaseFile } from '../snapshot/database-file.js';
 import { appliedIn } from '../tables/meta.js';
 import { AFTER_CRASH, type Findings, REPLACE_LOG } from './findings.js';
@@ -28,9 +29,10 @@ export async function verifyKontikiDatabases(
   snap: string,
   log: VerifiedLog | undefined,
   findings: Findings,
+  names: Names,
 ): Promise<VerifiedDatabase | undefined> {
   const databases = [];
-  for (const { path, index } of await listDatabases(fileSystem, snap)) {
+  for (const { path, index } of await listDatabases(fileSystem, snap, names)) {
     if (!(await fileSystem.exists(path))) continue;
     const { problems, tables } = await verifyFileBackend({ fileSystem, directory: path });
     // The log has no mark of a snapshot that was being received.
@@ -48,9 +50,9 @@ export async function verifyKontikiDatabases(
     }
   }
   if (inUse === undefined) {
-    const problem = `${snap}/db is missing`;
-    if (log?.base === 0) findings.repairable(`${snap}/db`, problem, 'The next start builds it again from the log');
-    else findings.damaged(`${snap}/db`, problem);
+    const path = `${snap}/${names.database}`;
+    if (log?.base === 0) findings.repairable(path, `${path} is missing`, 'The next start builds it again from the log');
+    else findings.damaged(path, `${path} is missing`);
   }
   // One that cannot be opened may be the later one.
   return isUsable || candidates.every(({ applied }) => applied >= 0) ? inUse : undefined;

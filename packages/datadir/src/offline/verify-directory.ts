@@ -5,6 +5,7 @@ import { migrationPaths } from '../etcd/migration-switch.js';
 import { isRestoreLeftover, UNFINISHED_LOG_MARK } from '../etcd/write-directory.js';
 import { readCorruptionMark } from '../layout/corruption-mark.js';
 import {
+  DataDirError,
   type DataDirPaths,
   dataDirPaths,
   isDirectory,
@@ -13,9 +14,10 @@ import {
   withoutEndSlash,
 } from '../layout/data-dir.js';
 import { isDatabaseName } from '../layout/database-dirs.js';
-import { levelDatabaseProblem } from '../layout/leveldb.js';
+import { findFormat, NEW_FORMAT_FILE, namesIn } from '../layout/format.js';
+import { hasFormatFileText } from '../layout/format-file.js';
+import { isSegmentName, NAMES, type Names } from '../layout/names.js';
 import { intentPath } from '../layout/rejoin.js';
-import { hasLog } from '../log/open-log.js';
 import { type CommandOptions, Meter, meteredFiles } from '../progress.js';
 import { withReads } from '../read-only-files.js';
 import { refuseRunningEtcd, refuseRunningMember } from './data-directory.js';
@@ -48,7 +50,7 @@ export interface VerifyResult {
  * Reads a whole data directory and reports each file that is damaged or missing. Changes nothing and takes no lock, so it works on a read-only
  * disk, and does not keep a member from starting: the check fails then.
  *
- * @throws OfflineError `OFFLINE_NOT_FOUND`, `OFFLINE_IN_USE`, `OFFLINE_VERSION`
+ * @throws OfflineError `OFFLINE_NOT_FOUND`, `OFFLINE_IN_USE`
  */
 export async function verifyDirectory(options: VerifyOptions): Promise<VerifyResult> {
   const paths = dataDirPaths(withoutEndSlash(options.dataDirectory), options.walDirectory);
@@ -80,37 +82,37 @@ export async function verifyFiles(
 ): Promise<VerifyResult> {
   const { root, snap, wal } = paths;
   const findings = new Findings();
-  const format = (await isFile(disk, `${snap}/db`)) ? 'etcd' : 'kontiki';
-  const sizes = await sizesOfFiles(disk, paths);
+  const names = await checkFormat(disk, paths, findings);
+  const isEtcd = names !== NAMES && (await isFile(disk, `${snap}/db`));
+  const format = isEtcd ? 'etcd' : 'kontiki';
+  const sizes = await sizesOfFiles(disk, paths, names);
   const sum = (part: string): number =>
     [...sizes].reduce((bytes, [path, size]) => bytes + (path.endsWith(part) ? size : 0), 0);
   const about = { format, files: sizes.size, sizeBytes: sum('') } as const;
   if (await findInterruption(disk, paths, findings)) return { ...about, findings: findings.all(), member: undefined };
   if (sizes.size === 0)
     throw new OfflineError('OFFLINE_NOT_FOUND', `${root} is no data directory: ${snap}/db is missing`);
-  const problem = await levelDatabaseProblem(disk, snap);
-  if (problem !== undefined) throw new OfflineError('OFFLINE_VERSION', problem);
 
   // The log is read twice.
   const meter = new Meter(options, 'check', sum('') + sum('.wal'));
   const fileSystem = withReportedErrors(meteredFiles(disk, meter), findings);
-  const isLogPresent = await hasLog(disk, wal);
+  const isLogPresent = [...sizes.keys()].some((path) => path.endsWith('.wal'));
   if (!isLogPresent) {
     const remedy = `If the member was started with --wal-dir, name that here too. Otherwise: ${REPLACE_LOG}`;
     findings.damaged(wal, `${wal} has no log`, remedy);
   }
-  const log = isLogPresent ? await verifyLog(fileSystem, wal, format, findings) : undefined;
+  const log = isLogPresent ? await verifyLog(fileSystem, wal, format, names, findings) : undefined;
   const verifyDatabase = format === 'etcd' ? verifyEtcdDatabase : verifyKontikiDatabases;
   const isSnapPresent = await disk.exists(snap);
   if (!isSnapPresent) findings.damaged(snap, `${snap} is missing`);
-  const database = isSnapPresent ? await verifyDatabase(fileSystem, snap, log, findings) : undefined;
+  const database = isSnapPresent ? await verifyDatabase(fileSystem, snap, log, findings, names) : undefined;
   if (log !== undefined && database !== undefined) verifyTogether(log, database, findings);
   const reason = format === 'kontiki' ? await readCorruptionMark(disk, snap) : undefined;
   if (reason !== undefined)
     findings.damaged(`${snap}/corrupt`, `${snap}/corrupt says that the data is corrupt: ${reason}`);
   meter.finish();
 
-  if (String([...sizes]) !== String([...(await sizesOfFiles(disk, paths))])) {
+  if (String([...sizes]) !== String([...(await sizesOfFiles(disk, paths, names))])) {
     throw new OfflineError('OFFLINE_IN_USE', `${root} was changed while it was read: stop the server first`);
   }
   const { nodeId: id = 0n, clusterId = 0n } = log?.log.metadata ?? {};
@@ -118,14 +120,46 @@ export async function verifyFiles(
   return { ...about, findings: findings.all(), member };
 }
 
+/** Checks the format file. @returns the names of the files that are to be checked */
+async function checkFormat(disk: FileSystem, paths: DataDirPaths, findings: Findings): Promise<Names> {
+  const path = `${paths.snap}/db`;
+  const format = await findFormat(disk, paths).catch((error: unknown) => {
+    if (!(error instanceof DataDirError)) throw error;
+    const [problem, remedy] = error.message.split('. Nothing was changed. ');
+    findings.damaged(path, problem!, remedy);
+  });
+  if (format === undefined) return NAMES;
+  const log = await listIfExists(disk, paths.wal);
+  const has = (names: Names): boolean => log.some((name) => isSegmentName(name, names));
+  if (!has(NAMES) || (format !== 'format 2' && has(namesIn(format)))) return namesIn(format);
+  if (format === 'etcd') {
+    findings.damaged(path, `${path} is not the file that Kontiki wrote`, 'Remove it. The next start writes it again');
+    return NAMES;
+  }
+  if (format === 'format 2' && !(await hasFormatFileText(disk, path))) {
+    findings.repairable(
+      path,
+      `${path} is missing or was changed`,
+      'It has no data. A start writes it if it is missing',
+    );
+  }
+  return namesIn(format);
+}
+
 /** Reports a restore, conversion or rebuild that did not finish. @returns whether there is one: the files are not in their places then */
 async function findInterruption(disk: FileSystem, paths: DataDirPaths, findings: Findings): Promise<boolean> {
   const { root, wal } = paths;
+  const before = findings.all().length;
   const names = await disk.list(root);
   const hasMember = (await listIfExists(disk, paths.snap)).length > 0;
   const restores = hasMember ? [] : names.filter(isRestoreLeftover).map((name) => `${root}/${name}`);
   const { snap: ofDatabase, wal: ofLog } = migrationPaths(paths);
-  const conversions = [ofDatabase.staging, ofLog.staging, ...(hasMember ? [] : [`${root}/member.new`])];
+  const conversions = [
+    ofDatabase.staging,
+    ofLog.staging,
+    `${paths.snap}/${NEW_FORMAT_FILE}`,
+    ...(hasMember ? [] : [`${root}/member.new`]),
+  ];
   for (const path of [...restores, `${wal}/${UNFINISHED_LOG_MARK}`]) {
     if (!(await disk.exists(path))) continue;
     findings.damaged(path, `${path} is left from a restore that did not finish`, 'Run the restore again');
@@ -136,24 +170,28 @@ async function findInterruption(disk: FileSystem, paths: DataDirPaths, findings:
     const problem = `${path} is left from a ${procedure} that did not finish, so nothing else was checked`;
     findings.repairable(path, problem, 'The next start finishes it');
   }
-  return findings.all().length > 0;
+  return findings.all().length > before;
 }
 
 /** By path, for the files that are checked. */
-async function sizesOfFiles(disk: FileSystem, { snap, wal }: DataDirPaths): Promise<ReadonlyMap<string, number>> {
+async function sizesOfFiles(
+  disk: FileSystem,
+  { snap, wal }: DataDirPaths,
+  names: Names,
+): Promise<ReadonlyMap<string, number>> {
   const sizes = new Map<string, number>();
-  const add = async (directory: string, pattern: RegExp): Promise<void> => {
+  const add = async (directory: string, pattern: Pick<RegExp, 'test'>): Promise<void> => {
     for (const name of await listIfExists(disk, directory)) {
       const path = `${directory}/${name}`;
-      if (directory === snap && isDatabaseName(name) && (await isDirectory(disk, path))) {
-        await add(path, /\.kvs$|^(index|kept|CURRENT)$/);
+      if (directory === snap && isDatabaseName(name, names) && (await isDirectory(disk, path))) {
+        await add(path, /\.kvs$|^(index|kept)$/);
       } else if (pattern.test(name)) {
         const file = await disk.open(path, 'read');
         sizes.set(path, await file.size().finally(() => file.close()));
       }
     }
   };
-  await add(wal, /\.wal$/);
+  await add(wal, { test: (name) => isSegmentName(name, names) });
   await add(snap, /^db$|\.snap$/);
   return sizes;
 }

@@ -1,6 +1,7 @@
 import { EMPTY, type FileSystem } from '@kontiki/std';
 import { readWal, verifyWal, type WalRecord } from '@kontiki/wal';
 import { recoverEtcdLog } from '../etcd/read-log.js';
+import { isSegmentName, type Names } from '../layout/names.js';
 import { RaftLogError, type RecoveredRaftLog, recoverRaftLog } from '../log/raft-log.js';
 import { checkRecord, decodeEntry, ENTRY, encodeEntry } from '../log/raft-records.js';
 import { AFTER_CRASH, type Findings, REPLACE_LOG } from './findings.js';
@@ -23,16 +24,17 @@ export async function verifyLog(
   fileSystem: FileSystem,
   directory: string,
   writer: 'etcd' | 'kontiki',
+  names: Names,
   findings: Findings,
 ): Promise<VerifiedLog | undefined> {
-  const options = { fileSystem, directory, check: checkRecord };
+  const options = { fileSystem, directory, suffix: names.logSuffix, check: checkRecord };
   const problems = await verifyWal(options);
   for (const { kind, file, message } of problems) {
     if (kind === 'torn') findings.repairable(file, message, AFTER_CRASH);
     else findings.damaged(file, message, REPLACE_LOG);
   }
   if (problems.some(({ kind }) => kind === 'corrupt')) return undefined;
-  const lastSegment = `${directory}/${(await fileSystem.list(directory)).findLast((name) => name.endsWith('.wal'))}`;
+  const lastSegment = `${directory}/${(await fileSystem.list(directory)).findLast((name) => isSegmentName(name, names))}`;
   const records = withoutData(await readWal(options));
   let log: RecoveredRaftLog;
   try {

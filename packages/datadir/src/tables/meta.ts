@@ -13,8 +13,17 @@ export interface Applied {
   readonly term: number;
 }
 
+/** The tables of a database, for reading. */
+export type Rows = Pick<Backend, 'get'>;
+
+/** The raft configuration as of the applied index; undefined if nothing was applied yet. */
+export function confStateIn(database: Rows): ConfState | undefined {
+  const bytes = database.get(TABLE, CONF_STATE);
+  return bytes === undefined ? undefined : parseConfState(new TextDecoder().decode(bytes));
+}
+
 /** Reads the last applied entry of a database. */
-export function appliedIn(database: { get(table: string, key: Uint8Array): Uint8Array | undefined }): Applied {
+export function appliedIn(database: Rows): Applied {
   const number = (name: Uint8Array): number => {
     const bytes = database.get(TABLE, name);
     if (bytes === undefined) return 0;
@@ -41,10 +50,8 @@ export class MetaTable {
     this.#backend.put(TABLE, TERM, uint64(applied.term));
   }
 
-  /** The raft configuration as of the applied index; undefined if nothing was applied yet. */
   confState(): ConfState | undefined {
-    const json = this.#text(CONF_STATE);
-    return json === undefined ? undefined : parseConfState(json);
+    return confStateIn(this.#backend);
   }
 
   saveConfState(state: ConfState): void {

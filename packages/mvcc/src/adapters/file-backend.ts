@@ -7,6 +7,7 @@ import { crc32 } from 'node:zlib';
 import { checkOptions, type DirectoryLock, type FileSystem, noopLogger, toLatin1 } from '@kontiki/std';
 import { lockBackend } from '../files/backend-lock.js';
 import { newSegment, prepareFile, publishFile } from '../files/create-segment.js';
+import { type CanReplay, inspectForReplay } from '../files/earlier-state.js';
 import { checkSizes, FileBackend, type FileBackendOptions } from '../files/file-backend.js';
 import type { BackendLocation } from '../files/location.js';
 import { readContent, type StoredContent } from '../files/read-content.js';
@@ -16,6 +17,7 @@ import { Tables } from '../files/tables.js';
 import { type FileProblem, type VerifiedBackend, verifyBackend } from '../files/verify.js';
 
 export type {
+  CanReplay,
   FileBackend,
   FileBackendOptions,
   FileProblem,
@@ -87,7 +89,7 @@ async function findBackend(options: FileBackendOptions, lock: DirectoryLock | un
   checkSizes(options);
   const fileSystem = options.commitFileSystem ?? options.fileSystem;
   const location = { fileSystem, directory: options.directory, checksum };
-  const inspection = await inspect(location);
+  const inspection = await (options.canReplay ? inspectForReplay(location, options.canReplay) : inspect(location));
   return {
     get: (table, key) => inspection.history?.last.tables.get(table)?.get(toLatin1(key)),
     open: () => open(options, location, inspection, lock),

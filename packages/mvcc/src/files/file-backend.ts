@@ -16,6 +16,7 @@ import { guardMetric } from '../metrics.js';
 import { TimeSlicer } from '../time-slicer.js';
 import { NAME_BYTES_MAX } from './commit.js';
 import { type CommitOptions, CommitWriter } from './commit-writer.js';
+import type { CanReplay } from './earlier-state.js';
 import { FILE_HEADER_BYTES } from './file-header.js';
 import { FileVersionLog } from './file-version-log.js';
 import type { Checksum } from './frame.js';
@@ -46,6 +47,11 @@ export interface FileBackendOptions {
   readonly cacheBytes?: number;
   /** Size at which a new file is started. Default 64 MiB. */
   readonly segmentBytes?: number;
+  /**
+   * For a program with a log of its changes. If the files are from different moments, as in a copy that was made or put back file by file, the
+   * backend opens with an earlier commit that this accepts, and removes what is later. Default: such files are `CORRUPT`.
+   */
+  readonly canReplay?: CanReplay;
   readonly logger?: Logger;
   /** Duration of a commit until it is in the file, and of the write alone. */
   readonly commitSeconds?: Histogram;

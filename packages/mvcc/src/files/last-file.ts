@@ -53,11 +53,19 @@ export interface LastFile {
   readonly hasSuccessor: boolean;
 }
 
-/** @returns undefined if the file has no commit. Throws `CORRUPT` and errors of the file system. */
-export async function readLastFile(file: File, checksum: Checksum): Promise<LastFile | undefined> {
+/**
+ * @param isUsable  the content ends with the last commit whose manifest it accepts. Default: all commits count
+ * @returns undefined if the file has no commit. Throws `CORRUPT` and errors of the file system.
+ */
+export async function readLastFile(
+  file: File,
+  checksum: Checksum,
+  isUsable?: (manifest: readonly ManifestEntry[]) => boolean,
+): Promise<LastFile | undefined> {
   const bytes = new Uint8Array(await file.size());
   await file.read(bytes, 0);
   const frames = validFrames(bytes, file.path, checksum);
+  if (isUsable !== undefined) frames.length = countUsable(bytes, frames, isUsable);
   const end = frames.findLastIndex(({ kind }) => kind === COMMIT || kind === FOOTER);
   if (end < 0) return undefined;
   const tables = new Tables();
@@ -104,7 +112,7 @@ export async function readLastFile(file: File, checksum: Checksum): Promise<Last
 }
 
 /** @returns all frames before the first damaged one. Throws `CORRUPT` if that one was durable. */
-function validFrames(bytes: Uint8Array, path: string, checksum: Checksum): readonly Frame[] {
+function validFrames(bytes: Uint8Array, path: string, checksum: Checksum): Frame[] {
   const frames: Frame[] = [];
   let at = 0;
   for (let frame = frameAt(bytes, 0, checksum); frame !== undefined; frame = frameAt(bytes, at, checksum)) {
@@ -118,6 +126,21 @@ function validFrames(bytes: Uint8Array, path: string, checksum: Checksum): reado
     throw corruptFile(path, `is damaged at byte ${at}, which was on the disk before: restore it from a copy or a peer`);
   }
   return frames;
+}
+
+/** The number of frames up to the last commit, or footer, with a usable manifest. */
+function countUsable(
+  bytes: Uint8Array,
+  frames: readonly Frame[],
+  isUsable: (manifest: readonly ManifestEntry[]) => boolean,
+): number {
+  let [count, isCurrentUsable] = [0, true];
+  for (const [i, frame] of frames.entries()) {
+    const manifest = frame.kind === MANIFEST ? decodeManifest(bytes, frame) : undefined;
+    if (manifest !== undefined) isCurrentUsable = isUsable(manifest);
+    if (isCurrentUsable && (frame.kind === COMMIT || frame.kind === FOOTER)) count = i + 1;
+  }
+  return count;
 }
 
 /** Finds the manifest that is valid after each commit. */

@@ -13,10 +13,11 @@ import { corruptFile, type MvccError } from '../errors.js';
 import { publishFile } from './create-segment.js';
 import type { DroppedVersions } from './dropped-versions.js';
 import { INDEX_CACHE_FILES, readIndexCacheVersion, UNFINISHED_INDEX_CACHE_FILE } from './index-cache.js';
-import { type LastFile, readLastFile } from './last-file.js';
+import type { LastFile } from './last-file.js';
 import { type BackendLocation, pathIn } from './location.js';
 import type { ManifestEntry } from './manifest.js';
 import { uint32At, uint64At } from './numbers.js';
+import { OpenFiles, type OpenLastFile } from './open-files.js';
 import { Segment } from './segment.js';
 import { decodeFooter, FOOTER_POINTER_BYTES } from './segment-footer.js';
 import {
@@ -51,6 +52,8 @@ export interface Recovered {
 export interface Inspection {
   /** Names of files that are not part of the history. */
   readonly leftovers: readonly string[];
+  /** Later commits are given up: see earlier-state.ts. */
+  readonly isEarlier?: boolean;
   /** Undefined if there is no commit. */
   readonly history: InspectedHistory | undefined;
 }
@@ -62,13 +65,11 @@ interface InspectedHistory {
   readonly predecessor: OpenLastFile | undefined;
 }
 
-interface OpenLastFile extends LastFile {
-  readonly name: SegmentName;
-  readonly file: File;
-}
-
-/** Throws `CORRUPT` and errors of the file system, and closes all files then. */
-export async function inspect(location: BackendLocation): Promise<Inspection> {
+/**
+ * Throws `CORRUPT` and errors of the file system, and closes all files then.
+ * @param hasLog  the caller can tell by its log whether commits are missing, so a cached index is no evidence of that
+ */
+export async function inspect(location: BackendLocation, hasLog = false): Promise<Inspection> {
   const { fileSystem, directory } = location;
   const names = (await fileSystem.exists(directory)) ? await fileSystem.list(directory) : [];
   const files = new OpenFiles(location);
@@ -80,7 +81,7 @@ export async function inspect(location: BackendLocation): Promise<Inspection> {
       names,
       found && [...complete!.map(({ name }) => name), found.last.name],
     );
-    await checkIndexCache(location, found?.last, complete ?? []);
+    if (!hasLog) await checkIndexCache(location, found?.last, complete ?? []);
     return { leftovers, history: found && { ...found, complete: complete! } };
   } catch (error) {
     await files.close();
@@ -101,7 +102,7 @@ export async function closeInspection({ history }: Inspection): Promise<void> {
  */
 export async function recover(
   location: BackendLocation,
-  { leftovers, history }: Inspection,
+  { leftovers, history, isEarlier }: Inspection,
   logger: Logger,
 ): Promise<Recovered | undefined> {
   const { fileSystem, directory } = location;
@@ -129,6 +130,13 @@ export async function recover(
       } else logger.info('removed an obsolete file', { file: name });
       await fileSystem.remove(pathIn(location, name));
     }
+    if (isEarlier === true) {
+      // New files will have the names of those that were removed.
+      await fileSystem.syncDirectory(directory);
+      logger.warn('the files are from different moments, as after a copy; continuing from the last whole state', {
+        file: history?.last.file.path,
+      });
+    }
   } catch (error) {
     for (const segment of segments) await segment.closeFile();
     throw error;
@@ -136,36 +144,6 @@ export async function recover(
   if (history === undefined) return undefined;
   const { tables, drops, next, isComplete, manifest, indexEpoch, indexChecksums } = history.last;
   return { segments, tables, drops, next, isComplete, hasManifest: manifest !== undefined, indexEpoch, indexChecksums };
-}
-
-/** Closes all opened files if one of them is corrupt. */
-class OpenFiles {
-  readonly #location: BackendLocation;
-  readonly #files = new Set<File>();
-
-  constructor(location: BackendLocation) {
-    this.#location = location;
-  }
-
-  async open(name: string, mode: 'read' | 'write'): Promise<File> {
-    const file = await this.#location.fileSystem.open(pathIn(this.#location, name), mode);
-    this.#files.add(file);
-    return file;
-  }
-
-  /** Reads the content of a possible last file. @returns undefined, and closes it, if it has no commit */
-  async readLast(name: SegmentName, path: string = printSegmentName(name)): Promise<OpenLastFile | undefined> {
-    const file = await this.open(path, 'write');
-    const content = await readLastFile(file, this.#location.checksum);
-    if (content !== undefined) return { ...content, name, file };
-    this.#files.delete(file);
-    await file.close();
-    return undefined;
-  }
-
-  async close(): Promise<void> {
-    for (const file of this.#files) await file.close();
-  }
 }
 
 /** @returns undefined if there is no commit */
@@ -201,7 +179,7 @@ async function findLast(
 }
 
 /** Opens the files before the last one. */
-async function openComplete(
+export async function openComplete(
   location: BackendLocation,
   names: readonly string[],
   last: OpenLastFile,
@@ -266,7 +244,7 @@ function listFiles(location: BackendLocation, names: readonly string[], last: Se
 }
 
 /** @returns names of replaced and unfinished files. Files with other names are ignored. */
-async function findLeftovers(
+export async function findLeftovers(
   location: BackendLocation,
   names: readonly string[],
   valid: readonly SegmentName[] = [],
@@ -306,7 +284,7 @@ async function checkIndexCache(
     throw corruptFile(
       last?.file.path ?? pathIn(location, printSegmentName({ first: 1, last: 1, rewrites: 0 })),
       `is ${last === undefined ? 'missing or damaged' : 'cut short or an older copy, or a later file is missing'}: ${proof}. ` +
-        'Restore all files from one copy, into an empty directory',
+        'Restore all files from one copy, into an empty directory; if this is one, remove that index',
     );
   }
 }

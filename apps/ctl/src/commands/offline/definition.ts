@@ -65,7 +65,7 @@ export const snapshotFileCommands: readonly Command[] = [
       {
         name: 'skip-hash-check',
         type: 'bool',
-        usage: 'accept a file without a checksum, such as a copied member/snap/db',
+        usage: 'accept a file without a checksum, such as a database copied from member/snap',
       },
       {
         name: 'initial-memory-map-size',

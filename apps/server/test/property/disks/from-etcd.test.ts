@@ -44,7 +44,8 @@ beforeAll(async () => {
   }
   await time.until(member.stop(), 'a stop');
   for (const path of disk.paths()) {
-    if (path.endsWith('.wal')) etcdFiles.set(path.replace('/data/member', ''), disk.contents(path));
+    if (path.endsWith('.wal'))
+      etcdFiles.set(path.replace('/data/member', '').replace('.kontiki', ''), disk.contents(path));
   }
 });
 
@@ -154,7 +155,7 @@ describe('after an interrupted conversion', () => {
 
 /** Does what the error asks for if the end of a database without a log is torn. */
 async function cutTornEnd(disk: MemoryFileSystem): Promise<void> {
-  const directory = '/data/member/snap/db';
+  const directory = '/data/member/snap/kontiki-db';
   if (!disk.paths().includes(`${directory}/00000001.kvs`)) return;
   await readFileBackend({ fileSystem: disk, directory }).catch(({ file, message }: MvccError) => {
     disk.alter(file!, (bytes) => bytes.slice(0, Number(/truncate -s (\d+)/.exec(message)![1])));
@@ -193,7 +194,7 @@ describe('a database without a log', () => {
     const disk = withChecksum();
     disk.alter('/data/member/snap/corrupt', () => new Uint8Array(0));
     await startAndStop(disk, forced);
-    expect(await disk.list('/data/member/snap')).toEqual(['db', 'etcd']);
+    expect(await disk.list('/data/member/snap')).toEqual(['db', 'etcd', 'kontiki-db']);
   });
 
   it('is refused if its checksum is wrong', async () => {
@@ -206,9 +207,9 @@ describe('a database without a log', () => {
     const disk = etcdDisk('/data/member/wal');
     await expectAllData(disk, OPTIONS);
     await disk.rename('/data/member/wal', '/lost');
-    disk.alter('/data/member/snap/db/snapshot.db', () => new Uint8Array(1));
+    disk.alter('/data/member/snap/kontiki-db/snapshot.db', () => new Uint8Array(1));
     await expect(start(disk, forced)).rejects.toThrow('snapshot.db is not a part of the database');
-    await disk.remove('/data/member/snap/db/snapshot.db');
+    await disk.remove('/data/member/snap/kontiki-db/snapshot.db');
     const last = disk.paths().findLast((path) => path.endsWith('.kvs'))!;
     disk.alter(last, (bytes) => Uint8Array.of(...bytes, 1));
     await expect(start(disk, forced)).rejects.toThrow(`${last} is damaged or incomplete`);
@@ -217,12 +218,12 @@ describe('a database without a log', () => {
   });
 });
 
-it('the database of a snapshot is named db again when the member stops', async () => {
+it('the database of a snapshot is named kontiki-db again when the member stops', async () => {
   const disk = etcdDisk('/data/member/wal');
   await startAndStop(disk, OPTIONS);
-  await disk.rename('/data/member/snap/db', '/data/member/snap/db-0000000000000000');
+  await disk.rename('/data/member/snap/kontiki-db', '/data/member/snap/kontiki-db-0000000000000000');
   await startAndStop(disk, OPTIONS);
-  expect(await disk.list('/data/member/snap')).toEqual(['db', 'etcd']);
+  expect(await disk.list('/data/member/snap')).toEqual(['db', 'etcd', 'kontiki-db']);
   await expectAllData(disk, OPTIONS);
 });
 

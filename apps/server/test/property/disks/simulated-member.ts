@@ -50,6 +50,8 @@ export interface Surroundings {
   connect(peers: PeerOptions): PeerTransportPort;
   /** Whether the log waits for space and its stalls are noticed, as in the server. Default: no. */
   readonly watchesDisk?: boolean;
+  /** Default: a few entries. */
+  readonly logSegmentBytes?: number;
   /** What other members answer; absent: nobody does. */
   readonly remote?: Partial<PeerClientPort>;
 }
@@ -86,9 +88,10 @@ export function openMember(options: ServerOptions, surroundings: Surroundings): 
     sha1,
     sha256,
     streamSnapshot: (view) => streamSnapshot(disk, view, sha256()),
-    findBackend: (directory, onError) =>
+    findBackend: (directory, onError, canReplay) =>
       findFileBackend({
         fileSystem: disk,
+        ...(canReplay && { canReplay }),
         directory,
         clock,
         commitIntervalMs: 3,
@@ -106,7 +109,7 @@ export function openMember(options: ServerOptions, surroundings: Surroundings): 
     jwt: undefined,
     logger: () => logger,
     metrics: createMemberMetrics(metrics, options, noopLogger),
-    limits: { wal: { segmentBytes: 3000 } },
+    limits: { wal: { segmentBytes: surroundings.logSegmentBytes ?? 3000 } },
   });
 }
 
@@ -122,6 +125,7 @@ export async function removeTree(disk: MemoryFileSystem, directory: string, rand
     else await removeTree(disk, path, random);
   }
   // This disk removes no directories: an empty one is moved away.
+  await disk.syncDirectory(directory);
   await disk.makeDirectory('/removed');
   await disk.rename(directory, `/removed/${++removed}`);
 }

@@ -71,7 +71,7 @@ const places = fc.tuple(fc.nat(), fc.nat(), fc.boolean()).map(([file, byte, isNe
 
 it('a sound directory has no findings, and the progress reaches its end', async () => {
   for (const kind of ['.wal', '.kvs']) expect(files.filter((path) => path.endsWith(kind)).length).toBeGreaterThan(2);
-  expect(files).toContain('/data/member/snap/db/index');
+  expect(files).toContain('/data/member/snap/kontiki-db/index');
   const reports: Progress[] = [];
   const result = await verifyFiles(copy(), PATHS, { onProgress: (report) => reports.push(report) });
   expect(result).toMatchObject({ findings: [], format: 'kontiki', files: files.length });
@@ -166,7 +166,8 @@ it('what a crash leaves is never called damage', async () => {
 it('a directory of etcd is checked, and an unfinished restore or conversion is named', async () => {
   const ofEtcd = (): MemoryFileSystem => {
     const disk = new MemoryFileSystem();
-    for (const path of files) if (path.endsWith('.wal')) disk.alter(path, () => stopped.contents(path));
+    for (const path of files)
+      if (path.endsWith('.wal')) disk.alter(path.replace('.kontiki', ''), () => stopped.contents(path));
     disk.alter('/data/member/snap/db', () => snapshot);
     return disk;
   };

@@ -3,6 +3,7 @@ import { MvccStore } from '@kontiki/mvcc';
 import { openFileBackend } from '@kontiki/mvcc/files';
 import { nodeFileSystem } from '@kontiki/std/node';
 import { ManualClock } from '@kontiki/std/testing';
+import { writeFormatFile } from '../../layout/format-file.js';
 import { bootstrap } from '../../log/open-log.js';
 import { MembersTable } from '../../tables/members.js';
 import { MetaTable } from '../../tables/meta.js';
@@ -26,7 +27,12 @@ export async function writeMemberDirectory<T>(path: string, fill: (store: MvccSt
     maxSegments: 0,
   });
   await wal.close();
-  const backend = await openFileBackend({ fileSystem: nodeFileSystem, directory: `${path}/member/snap/db`, clock });
+  const backend = await openFileBackend({
+    fileSystem: nodeFileSystem,
+    directory: `${path}/member/snap/kontiki-db`,
+    clock,
+  });
+  await writeFormatFile(nodeFileSystem, `${path}/member/snap/db`);
   const members = new MembersTable(backend);
   members.saveMember(member);
   members.saveClusterVersion('3.7.0');

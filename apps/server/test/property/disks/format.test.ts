@@ -1,0 +1,105 @@
+/** Directories of format 1 get format 2, and `member/snap/db` decides between the files of two formats or programs. */
+import { dataDirPaths } from '@kontiki/datadir';
+import { verifyFiles } from '@kontiki/datadir/testing';
+import { MemoryFileSystem } from '@kontiki/std/testing';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { asFormat1, copyAtOnce, type Files, putOver } from './copy-files.js';
+import { INTERRUPTIONS, interrupt, OPTIONS, photograph, start, startAndStop, time, withWal } from './lone-member.js';
+import { put } from './requests.js';
+
+const DB = '/data/member/snap/db';
+const options = { ...OPTIONS, member: { ...OPTIONS.member, maxWalFiles: 3 } };
+/** A stopped member at revision 41, and later at 81. */
+let [early, late]: Files[] = [];
+
+beforeAll(async () => {
+  const disk = new MemoryFileSystem();
+  const run = async (): Promise<Files> => {
+    const member = await start(disk, options);
+    for (let i = 0; i < 40; i++) await time.until(put(member, `k${i}`, 'x'.repeat(200)), 'a write');
+    await time.until(member.stop(), 'a stop');
+    return copyAtOnce(disk);
+  };
+  [early, late] = [await run(), await run()];
+});
+
+async function diskWith(...copies: readonly Files[]): Promise<MemoryFileSystem> {
+  const disk = new MemoryFileSystem();
+  for (const files of copies) await putOver(disk, files);
+  for (const directory of ['snap', 'wal']) await disk.makeDirectory(`/data/member/${directory}`);
+  return disk;
+}
+
+async function revisionOn(disk: MemoryFileSystem): Promise<number> {
+  const member = await start(disk, options);
+  const { revision } = member.store;
+  await time.until(member.stop(), 'a stop');
+  return revision;
+}
+
+async function expectRefusal(disk: MemoryFileSystem, text: string, given = options): Promise<void> {
+  const before = photograph(disk);
+  await expect(start(disk, given)).rejects.toThrow(text);
+  expect(photograph(disk)).toEqual(before);
+}
+
+/** As after a snapshot of the leader. */
+const withLaterName = (files: Files): Files =>
+  new Map([...files].map(([path, bytes]) => [path.replace('/db/', '/db-0000000000000001/'), bytes]));
+
+describe.each(INTERRUPTIONS)('a %s at any moment of an upgrade, also a second one, costs nothing', (how) => {
+  it.each([
+    ['in a directory of format 1', () => [asFormat1(early!)]],
+    ['with the database of a snapshot', () => [withLaterName(asFormat1(early!))]],
+    ['when format 1 was put back over format 2', () => [late!, asFormat1(early!)]],
+  ])('%s', async (_, copies) => {
+    let end = 1;
+    for (let isUpgraded = false; !isUpgraded; end++) {
+      const disk = await diskWith(...copies());
+      const once = (await interrupt(disk, how, end, () => startAndStop(disk, options)))!;
+      isUpgraded = once.paths().includes(DB);
+      const left = (await interrupt(once, how, 1 + ((end * 7) % 11), () => startAndStop(once, options))) ?? once;
+      expect([end, await revisionOn(left)]).toEqual([end, 41]);
+      expect([...copyAtOnce(left).keys()].filter((path) => !path.includes('kontiki'))).toEqual([DB]);
+    }
+    expect(end).toBeGreaterThan(8);
+  });
+});
+
+it('format 1 is checked as it is', async () => {
+  const result = await verifyFiles(await diskWith(asFormat1(early!)), dataDirPaths('/data', undefined), {});
+  expect(result).toMatchObject({ format: 'kontiki', findings: [], files: early!.size - 1 });
+});
+
+it('format 1 stays if --wal-dir is wrong', async () => {
+  await expectRefusal(await diskWith(asFormat1(early!)), '/log has no log', withWal('/log'));
+});
+
+it('a copy of format 1 that has not replaced the format file changes no data, or is refused', async () => {
+  const log = new Map([...asFormat1(early!)].filter(([path]) => path.endsWith('.wal')));
+  expect(await revisionOn(await diskWith(late!, log))).toBe(81);
+  const disk = await diskWith(late!, withLaterName(asFormat1(early!)));
+  await expectRefusal(disk, `If the copy is of the earlier release, remove ${DB}`);
+  await disk.remove(DB);
+  expect(await revisionOn(disk)).toBe(41);
+});
+
+it('the format file alone founds no empty cluster', async () => {
+  const forced = { ...options, clustering: { ...options.clustering, forceNewCluster: true } };
+  for (const given of [options, forced]) {
+    await expectRefusal(await diskWith(new Map([[DB, early!.get(DB)!]])), 'is no database', given);
+  }
+});
+
+it('a database that etcd has made in the place of the format file is refused, and can be removed', async () => {
+  const disk = await diskWith(early!, new Map([[DB, new Uint8Array(16_384)]]));
+  await expectRefusal(disk, 'To go on with the data of Kontiki, remove that file');
+  await disk.remove(DB);
+  expect(await revisionOn(disk)).toBe(41);
+  expect(disk.contents(DB)).toEqual(early!.get(DB));
+});
+
+it('a later format is refused', async () => {
+  const text = new TextEncoder().encode('Kontiki data directory, format 3\n');
+  await expectRefusal(await diskWith(early!, new Map([[DB, text]])), 'has format 3');
+});

@@ -1,0 +1,17 @@
+/** What the database and the segments of the log are called in a format of the data directory. */
+export interface Names {
+  /** The first database, in `member/snap`. Others begin with it. */
+  readonly database: string;
+  readonly logSuffix: string;
+}
+
+/** Those of etcd, which format 1 had too. */
+export const ETCD_NAMES: Names = { database: 'db', logSuffix: '.wal' };
+
+/** etcd ignores both. It takes the segments for a sign that the directory has a member, because they end with `.wal`. */
+export const NAMES: Names = { database: 'kontiki-db', logSuffix: '.kontiki.wal' };
+
+/** Whether this is a segment of a log with these names. */
+export function isSegmentName(name: string, { logSuffix }: Names): boolean {
+  return /^[0-9a-f]{16}-[0-9a-f]{16}(.*)$/.exec(name)?.[1] === logSuffix;
+}
