@@ -7,10 +7,11 @@ import type { Consensus } from './consensus/consensus.js';
 import type { LeaseForwarder } from './consensus/lease-forwarder.js';
 import type { UserAuthentication } from './consensus/user-authentication.js';
 import type { ClusterTrouble } from './maintenance/cluster-trouble.js';
+import type { Finding } from './maintenance/corruption-check.js';
 import type { MembershipChanges } from './membership/membership-changes.js';
 import type { Rebuilds, RejoinReadiness } from './membership/rebuilds.js';
 import type { MemoryGuard } from './memory/memory-guard.js';
-import type { Trouble } from './observability/trouble.js';
+import type { Trouble, TroubleKind } from './observability/trouble.js';
 import type { Database } from './storage/database.js';
 import type { MemberSnapshots } from './storage/snapshots.js';
 
@@ -42,6 +43,10 @@ export interface MemberParts {
   readonly members: MembershipChanges;
   readonly rebuilds: Rebuilds;
   readonly clusterTrouble: ClusterTrouble;
+  readonly autopilot: {
+    readonly reasonsToAvoid: readonly TroubleKind[];
+    notify(event: { readonly hasRefusedWrite?: true; readonly finding?: Finding }): void;
+  };
 }
 
 export type Parts<Name extends keyof MemberParts> = Pick<MemberParts, Name>;

@@ -10,7 +10,7 @@ export {
   resolveInitialMembers,
 } from './bootstrap.js';
 export { checkBootstrap, parseInitialCluster, resolveAll } from './initial-cluster.js';
-export { decodeMemberChange, describeMember, encodeMemberChange } from './member-change.js';
+export { decodeMemberChange, describeMember, encodeMemberChange, parseMember } from './member-change.js';
 export { clusterId, hexId, memberId, type Sha1 } from './member-id.js';
 export {
   type Downgrade,

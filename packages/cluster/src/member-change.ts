@@ -8,14 +8,33 @@ import type { Member, MemberChange } from './membership.js';
 import { decodeRebuild, encodeRebuild } from './rebuild.js';
 
 /** etcd's JSON of a member, without the id: keys in this order, empty values omitted. */
-interface MemberJson {
+interface MemberJson extends Marks {
   readonly peerURLs?: readonly string[] | null;
   readonly isLearner?: boolean;
   readonly name?: string;
   readonly clientURLs?: readonly string[];
   readonly isPromote?: boolean;
-  /** Only Kontiki has it. */
-  readonly autoPromote?: boolean;
+}
+
+/** The fields of a member that only Kontiki has. */
+const MARKS = ['autoPromote', 'promoteIfEven', 'wasAutoPromoted'] as const;
+type Marks = Pick<Member, (typeof MARKS)[number]>;
+
+function marksOf(source: Marks): Marks {
+  return Object.fromEntries(MARKS.filter((mark) => source[mark] === true).map((mark) => [mark, true]));
+}
+
+/** The inverse of {@link describeMember}. @throws SyntaxError if the text is not JSON */
+export function parseMember(id: bigint, text: string): Member {
+  const json = JSON.parse(text) as MemberJson;
+  return {
+    id,
+    peerUrls: json.peerURLs ?? [],
+    isLearner: json.isLearner ?? false,
+    name: json.name ?? '',
+    clientUrls: json.clientURLs ?? [],
+    ...marksOf(json),
+  };
 }
 
 /** Returns etcd's JSON of a member. */
@@ -25,7 +44,7 @@ export function describeMember(member: Member, more: { readonly isPromote?: true
     ...(member.isLearner && { isLearner: true }),
     ...(member.name !== '' && { name: member.name }),
     ...(member.clientUrls.length > 0 && { clientURLs: member.clientUrls }),
-    ...(member.autoPromote && { autoPromote: true }),
+    ...marksOf(member),
     ...more,
   };
   return `{"id":${member.id},${JSON.stringify(json).slice(1)}`;
@@ -47,8 +66,10 @@ export function encodeMemberChange(id: bigint, change: MemberChange): Membership
         change.member.id,
         describeMember(change.member),
       );
-    case 'promote':
-      return single('addVoter', change.id, describeMember({ ...empty, id: change.id }, { isPromote: true }));
+    case 'promote': {
+      const member: Member = { ...empty, id: change.id, ...(change.isUnasked && { wasAutoPromoted: true }) };
+      return single('addVoter', change.id, describeMember(member, { isPromote: true }));
+    }
     case 'remove':
       return single('remove', change.id, change.rebuild === undefined ? '' : encodeRebuild(change.rebuild));
     case 'update':
@@ -70,16 +91,7 @@ export function decodeMemberChange(change: MembershipChange): MemberChange | und
   }
   const json = JSON.parse(context) as MemberJson;
   if (action === 'update') return { kind: 'update', id, peerUrls: json.peerURLs ?? [] };
-  if (json.isPromote === true) return { kind: 'promote', id };
-  return {
-    kind: 'add',
-    member: {
-      id,
-      peerUrls: json.peerURLs ?? [],
-      isLearner: json.isLearner ?? false,
-      name: json.name ?? '',
-      clientUrls: json.clientURLs ?? [],
-      ...(json.autoPromote === true && { autoPromote: true }),
-    },
-  };
+  if (json.isPromote === true)
+    return { kind: 'promote', id, ...(json.wasAutoPromoted === true && { isUnasked: true }) };
+  return { kind: 'add', member: parseMember(id, context) };
 }

@@ -1,6 +1,6 @@
 import type { Condition } from '@kontiki/rules';
 import { assert } from '@kontiki/std';
-import type { Rebuild, RebuildPhase, RebuildPlan, RebuildState } from './rebuild.js';
+import { isRunning, type Rebuild, type RebuildPhase, type RebuildPlan, type RebuildState } from './rebuild.js';
 import { checkClusterVersion } from './version.js';
 
 /** Entry of the replicated membership. */
@@ -8,8 +8,12 @@ export interface Member {
   readonly id: bigint;
   readonly peerUrls: readonly string[];
   readonly isLearner: boolean;
-  /** Set for a learner that was added to become a voter. Members of etcd do not keep it. */
+  /** Set for a learner that was added to become a voter. Members of etcd keep none of these three marks. */
   readonly autoPromote?: true;
+  /** Set for another learner that was added beside an even number of voters, and so is no standby. */
+  readonly promoteIfEven?: true;
+  /** Set for a voter that a leader has promoted by itself. A request for that promotion still succeeds. */
+  readonly wasAutoPromoted?: true;
   /** `name` and `clientUrls` are empty until the member has started once and published them. */
   readonly name: string;
   readonly clientUrls: readonly string[];
@@ -19,7 +23,7 @@ export interface Member {
 export type MemberChange =
   | { readonly kind: 'add'; readonly member: Member }
   /** A learner becomes a voter. */
-  | { readonly kind: 'promote'; readonly id: bigint }
+  | { readonly kind: 'promote'; readonly id: bigint; readonly isUnasked?: true }
   | { readonly kind: 'remove'; readonly id: bigint; readonly rebuild?: RebuildPlan }
   | { readonly kind: 'update'; readonly id: bigint; readonly peerUrls: readonly string[] };
 
@@ -117,6 +121,12 @@ export class Membership {
     return [...this.#rebuilds.values()].map((rebuild) => ({ ...rebuild, phase: this.#phaseOf(rebuild) }));
   }
 
+  /** The ids of the replacements of voters that a rebuild has removed, until they vote. */
+  returningVoters(): readonly bigint[] {
+    const running = this.rebuilds().filter((rebuild) => rebuild.isVoter && isRunning(rebuild));
+    return running.map(({ replacementId }) => replacementId).filter((id) => this.member(id)?.isLearner !== false);
+  }
+
   /** The rebuild of a removed member; if its replacement was rebuilt in turn, the latest one. */
   rebuildOf(id: bigint): RebuildState | undefined {
     const rebuild = this.#rebuilds.get(id);
@@ -147,8 +157,8 @@ export class Membership {
         this.#save(change.member);
         break;
       case 'promote': {
-        const { autoPromote: _, ...member } = this.#members.get(change.id)!;
-        this.#save({ ...member, isLearner: false });
+        const { autoPromote: _, promoteIfEven: __, ...member } = this.#members.get(change.id)!;
+        this.#save({ ...member, isLearner: false, ...(change.isUnasked && { wasAutoPromoted: true }) });
         break;
       }
       case 'update':

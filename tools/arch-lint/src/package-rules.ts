@@ -91,7 +91,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       ['consensus/'],
       ['membership/', 'maintenance/'],
       ['member-parts.ts'],
-      ['rpc/'],
+      ['rpc/', 'autopilot/'],
       ['gateway/', 'http/'],
       ['peers/'],
       ['console/'],

@@ -44,6 +44,16 @@ beforeAll(async () => {
 
 afterAll(() => server?.dispose());
 
+it.each([
+  ['kontikictl', true],
+  ['etcdctl', undefined],
+])('a learner that is added under the name %s is meant to vote: %s', async (name, autoPromote) => {
+  const added = await ctl('member add standby --learner --peer-urls=http://127.0.0.1:1', { name });
+  const members = (await (await fetch(`${server.peerUrl}/members`)).json()) as Record<string, unknown>[];
+  await ctl(`member remove ${/Member +(\w+)/.exec(added.stdout)![1]}`);
+  expect(members.filter(({ isLearner }) => isLearner).map((learner) => learner['autoPromote'])).toEqual([autoPromote]);
+});
+
 describe('kv', () => {
   it('imports what it has exported, byte for byte', async () => {
     await ctl('put from/C:\\x64\udcff', { stdin: 'a\r\n\udcfe' });

@@ -1,5 +1,5 @@
 import type { Identity } from '@kontiki/auth';
-import { type Downgrade, type Membership, NOSPACE } from '@kontiki/cluster';
+import type { Downgrade, Membership } from '@kontiki/cluster';
 import { type EncodedOperation, rpc } from '@kontiki/proto';
 import { NO_NODE, type RaftDriver, type RaftStatus } from '@kontiki/raft';
 import type { CompactionReply, Reply, Request } from '@kontiki/rules';
@@ -187,11 +187,6 @@ export class Consensus {
   }
   endAlarm(memberID: bigint, alarm: rpc.AlarmType): Promise<rpc.AlarmResponse> {
     return this.alarm({ action: rpc.AlarmRequest_AlarmAction.DEACTIVATE, memberID, alarm });
-  }
-  /** The quota of a voter stops writes in the whole cluster, as in etcd. That of a learner concerns only itself. */
-  onOverQuota(): void {
-    // If this fails, the next write raises the alarm.
-    if (this.isVoter) this.raiseAlarm(this.memberId, NOSPACE).catch(() => {});
   }
   publish(name: string, clientUrls: readonly string[], memberID: bigint = this.memberId): Promise<Reply> {
     return this.#propose({

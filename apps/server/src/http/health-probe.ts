@@ -4,27 +4,38 @@ import type { Parts } from '../member-parts.js';
 import { toRpcError } from '../rpc/errors.js';
 import type { HealthProbe } from './health.js';
 
+/** Attempts of a second each: as long as etcd lets a read wait for a stalled disk by default. */
+const STALL_ATTEMPTS = 7;
+
 /** Checks the health of a member by reading one key, as a client would. */
-export function createHealthProbe(member: Parts<'consensus' | 'store' | 'alarms' | 'trouble'>): HealthProbe {
+export function createHealthProbe(
+  member: Parts<'consensus' | 'store' | 'alarms' | 'trouble' | 'autopilot'>,
+): HealthProbe {
+  const { consensus, autopilot } = member;
   const readOne = async (): Promise<void> => {
     // From the index alone: a liveness probe must not depend on the disk.
     member.store.range(single('\0'), { countOnly: true });
   };
+  // A member in trouble may not apply anything, and must still say why: at once if clients should avoid it.
+  const readInTrouble = (attempts: number): Promise<void> =>
+    consensus.promptReadBarrier().catch((error: unknown) => {
+      if (attempts === 1 || autopilot.reasonsToAvoid.length > 0) throw error;
+      return readInTrouble(attempts - 1);
+    });
   return {
     serializableRead: () => toClientError(readOne),
     linearizableRead: () =>
       toClientError(async () => {
-        // A member in trouble may not apply anything, and must still say why.
-        await (member.trouble.any ? member.consensus.promptReadBarrier() : member.consensus.readBarrier());
+        await (member.trouble.any ? readInTrouble(STALL_ATTEMPTS) : consensus.readBarrier());
         await readOne();
       }),
     alarms: () => [
       ...(member.alarms.has(NOSPACE) ? (['NOSPACE'] as const) : []),
       ...(member.alarms.has(CORRUPT) ? (['CORRUPT'] as const) : []),
     ],
-    trouble: (kind) => member.trouble.reasonOf(kind),
-    hasLeader: () => member.consensus.hasLeader,
-    isLearner: () => !member.consensus.servesClients,
+    trouble: (kind) => (autopilot.reasonsToAvoid.includes(kind) ? member.trouble.reasonOf(kind) : undefined),
+    hasLeader: () => consensus.hasLeader,
+    isLearner: () => !consensus.servesClients,
   };
 }
 

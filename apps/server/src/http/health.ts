@@ -19,7 +19,7 @@ export interface HealthProbe {
   linearizableRead(): Promise<void>;
   /** Alarms of all members. */
   alarms(): readonly AlarmName[];
-  /** Why this member has that trouble; `undefined` if it does not. */
+  /** Why clients should use another member for that trouble; `undefined` if they need not. */
   trouble(kind: TroubleKind): string | undefined;
   hasLeader(): boolean;
   isLearner(): boolean;
@@ -108,25 +108,23 @@ async function health(
   logger: Logger,
 ): Promise<HttpResponse> {
   const excluded = new Set(request.query.getAll('exclude'));
-  const reason = await whyUnhealthy(probe, excluded, request.query.get('serializable') === 'true');
-  const body = JSON.stringify({ health: reason === '' ? 'true' : 'false', reason });
-  if (reason === '') {
+  const problem = await whyUnhealthy(probe, excluded, request.query.get('serializable') === 'true');
+  const body = JSON.stringify({ health: String(problem === undefined), reason: problem?.reason ?? '' });
+  if (problem === undefined) {
     metrics.success.add();
     return { status: 200, headers: { 'Content-Type': TEXT }, body };
   }
   metrics.failure.add();
-  const [message, fields] = logMessageOf(reason);
-  logger.warn(message, fields);
+  logger.warn(problem.message, problem.fields);
   logger.warn('/health error', { output: body, 'status-code': 503 });
   return textResponse(503, body);
 }
 
-/** The message that etcd logs for a reason of {@link whyUnhealthy}. */
-function logMessageOf(reason: string): [message: string, fields?: Readonly<Record<string, string>>] {
-  if (reason.startsWith('TROUBLE')) return ['serving /health false due to trouble of this member', { reason }];
-  const [, alarm, error] = /^ALARM (.*)|^RANGE ERROR:(.*)/s.exec(reason) ?? [];
-  if (alarm !== undefined) return ['serving /health false due to an alarm', { alarm: `alarm:${alarm}` }];
-  return error === undefined ? ['serving /health false; no leader'] : ['serving /health false; Range fails', { error }];
+/** The reason in the response, and the line that etcd logs for it. */
+interface Problem {
+  readonly reason: string;
+  readonly message: string;
+  readonly fields?: Readonly<Record<string, string>>;
 }
 
 /** Each kind of trouble, and the name that excludes it from `/health`. */
@@ -136,21 +134,34 @@ const TROUBLES: readonly (readonly [TroubleKind, string])[] = [
   ['disk_stall', 'disk_stall'],
 ];
 
-/** @returns the first reason; empty if the member is healthy */
-async function whyUnhealthy(probe: HealthProbe, excluded: ReadonlySet<string>, serializable: boolean): Promise<string> {
+/** @returns the first problem; `undefined` if the member is healthy */
+async function whyUnhealthy(
+  probe: HealthProbe,
+  excluded: ReadonlySet<string>,
+  serializable: boolean,
+): Promise<Problem | undefined> {
   const alarm = probe.alarms().find((name) => !excluded.has(name));
-  if (alarm !== undefined) return `ALARM ${alarm}`;
+  if (alarm !== undefined) {
+    return {
+      reason: `ALARM ${alarm}`,
+      message: 'serving /health false due to an alarm',
+      fields: { alarm: `alarm:${alarm}` },
+    };
+  }
   // A restart mends none of these, and liveness probes ask for a serializable read.
-  const trouble = serializable
-    ? undefined
-    : TROUBLES.find(([kind, name]) => probe.trouble(kind) && !excluded.has(name));
-  if (trouble !== undefined) return `TROUBLE ${trouble[0]}`;
-  if (!serializable && !probe.hasLeader()) return 'RAFT NO LEADER';
+  const [kind] = TROUBLES.find(([each, name]) => !serializable && probe.trouble(each) && !excluded.has(name)) ?? [];
+  if (kind !== undefined) {
+    const reason = `TROUBLE ${kind}`;
+    return { reason, message: 'serving /health false due to trouble of this member', fields: { reason } };
+  }
+  if (!serializable && !probe.hasLeader())
+    return { reason: 'RAFT NO LEADER', message: 'serving /health false; no leader' };
   try {
     await (serializable ? probe.serializableRead() : probe.linearizableRead());
-    return '';
-  } catch (error) {
-    return `RANGE ERROR:${messageOf(error)}`;
+    return undefined;
+  } catch (cause) {
+    const error = messageOf(cause);
+    return { reason: `RANGE ERROR:${error}`, message: 'serving /health false; Range fails', fields: { error } };
   }
 }
 

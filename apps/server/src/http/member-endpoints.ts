@@ -8,7 +8,7 @@ import type { EndpointDependencies } from './routes.js';
 
 /** Connects the operational endpoints to a running member. */
 export function createEndpointDependencies(
-  member: Parts<'consensus' | 'store' | 'membership' | 'alarms' | 'trouble'>,
+  member: Parts<'consensus' | 'store' | 'membership' | 'alarms' | 'trouble' | 'autopilot'>,
   metrics: ServerMetrics,
   logger: Logger,
 ): EndpointDependencies {
@@ -25,7 +25,7 @@ export function createEndpointDependencies(
   };
 }
 
-function raftStatusOf(member: Parts<'consensus' | 'store' | 'membership' | 'alarms' | 'trouble'>): RaftStatus {
+function raftStatusOf(member: Parts<'consensus'>): RaftStatus {
   const { id, term, vote, leader, commit, applied, role, followers } = member.consensus.raft();
   const raftState = `State${role[0]!.toUpperCase()}${role.slice(1)}` as 'StateLeader';
   return { id, term, vote, commit, applied, lead: leader, raftState, followers };

@@ -1,5 +1,5 @@
 import type { Member, Membership } from '@kontiki/cluster';
-import type { Trouble, TroubleKind } from '../observability/trouble.js';
+import type { Trouble } from '../observability/trouble.js';
 
 export interface ClusterTroubleOptions {
   readonly memberId: bigint;
@@ -9,9 +9,6 @@ export interface ClusterTroubleOptions {
   request(member: Member, timeoutMs: number): Promise<readonly string[]>;
   readonly electionMs: number;
 }
-
-/** Whether a majority of the voters is free of a trouble. `unknown`: that depends on some that do not respond. */
-export type Majority = 'healthy' | 'troubled' | 'unknown';
 
 /** Asks members for their own trouble. Those of etcd and of earlier releases report none. */
 export class ClusterTrouble {
@@ -32,9 +29,17 @@ export class ClusterTrouble {
     return member && request(member, timeoutMs).catch(() => undefined);
   }
 
-  /** Whether a member responds and reports no trouble. */
+  /** {@link of}, without a trouble of the disk that every responding voter has: no member is better off then. */
+  async particularTo(id: bigint): Promise<readonly string[] | undefined> {
+    const kinds = await this.of(id);
+    if (kinds === undefined || kinds.length === 0) return kinds;
+    const reports = await Promise.all(this.#options.membership.voters().map((voter) => this.of(voter.id)));
+    return kinds.filter((kind) => kind === 'corruption' || reports.some((other) => other?.includes(kind) === false));
+  }
+
+  /** Whether a member responds and reports no trouble of its own. */
   async isHealthy(id: bigint): Promise<boolean> {
-    return (await this.of(id))?.length === 0;
+    return (await this.particularTo(id))?.length === 0;
   }
 
   /** The voters that report a trouble or do not respond. */
@@ -51,14 +56,5 @@ export class ClusterTrouble {
     const others = voters.filter(({ id }) => id !== excluded);
     const reports = await Promise.all(others.map(({ id }) => this.of(id, electionMs / 8)));
     return reports.filter((kinds) => kinds?.length === 0).length > voters.length / 2;
-  }
-
-  /** Asks all voters. Learners and read replicas do not count. */
-  async majority(kind: TroubleKind): Promise<Majority> {
-    const reports = await Promise.all(this.#options.membership.voters().map(({ id }) => this.of(id)));
-    const healthy = reports.filter((kinds) => kinds?.includes(kind) === false).length;
-    const silent = reports.filter((kinds) => kinds === undefined).length;
-    if (healthy > reports.length / 2) return 'healthy';
-    return healthy + silent > reports.length / 2 ? 'unknown' : 'troubled';
   }
 }

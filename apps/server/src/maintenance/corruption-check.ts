@@ -6,13 +6,17 @@ import { type Comparison, DataComparer, type DataComparerPorts, type LocalHash, 
 export interface CorruptionCheckPorts extends DataComparerPorts {
   /** Hashes of the latest compactions of this member. */
   compactionHashes(): readonly LocalHash[];
-  /** Tells a member, which may be this one, that a majority contradicts it. Rejects if it does not take note. */
-  reportCorrupt(id: bigint, revision: number): Promise<void>;
-  /** Raises the alarm CORRUPT. @param memberId  0 for the whole cluster */
-  raiseAlarm(memberId: bigint): Promise<unknown>;
   /** Whether the alarm of the whole cluster is active. */
   hasClusterAlarm(): boolean;
-  endClusterAlarm(): Promise<unknown>;
+  onFinding(finding: Finding): void;
+}
+
+/** The result of a comparison. A difference in it was found twice. */
+export interface Finding extends Comparison {
+  /** False if only the history up to a compaction was compared. */
+  readonly isWholeHistory: boolean;
+  /** Whether a flag asks for the alarm of a voter even beside a sound majority. */
+  readonly raisesAlarms: boolean;
 }
 
 export interface CorruptionCheckOptions {
@@ -35,11 +39,7 @@ export class CorruptDataError extends Error {
   override readonly name = 'CorruptDataError';
 }
 
-/**
- * Compares the data of all members at an interval while this one leads, and acts on a difference: a member that a
- * majority of the voters contradicts is told so. Without such a majority the alarm CORRUPT stops all writes until there
- * is one.
- */
+/** Compares the data of all members at an interval while this one leads. The autopilot acts on what it finds. */
 export class CorruptionCheck {
   readonly #ports: CorruptionCheckPorts;
   readonly #options: CorruptionCheckOptions;
@@ -50,7 +50,7 @@ export class CorruptionCheck {
   readonly #running = new Set<string>();
   /** Compactions up to this revision have been compared with all members. */
   #checkedCompactRevision = 0;
-  /** This leader has raised the alarm of the whole cluster, or found it active. */
+  /** This leader has found the voters split, or the alarm of the whole cluster active. */
   #isSplit = false;
 
   constructor(ports: CorruptionCheckPorts, options: CorruptionCheckOptions) {
@@ -70,7 +70,7 @@ export class CorruptionCheck {
     const isContradicted = ({ corrupt, isSplit }: Comparison): boolean => isSplit || corrupt.includes(memberId);
     let comparison = await compare();
     // Not the comparer's pause, which a change of the leader ends.
-    if (isContradicted(comparison)) comparison = await pause(clock, PAUSE_MS).then(compare);
+    if (isContradicted(comparison)) comparison = confirmedBy(comparison, await pause(clock, PAUSE_MS).then(compare));
     if (isContradicted(comparison)) {
       throw new CorruptDataError(
         `${hexId(memberId)} found data inconsistency with peers: its history differs from theirs. ` +
@@ -103,8 +103,7 @@ export class CorruptionCheck {
     this.#repeat('history', intervalMs, maxShare, checkHistory);
     this.#repeat('compactions', compactionIntervalMs, 1, () => this.#checkCompactions());
     this.#repeat('history', SPLIT_INTERVAL_MS, SPLIT_SHARE, async () => {
-      this.#isSplit &&= this.#ports.hasClusterAlarm();
-      if (this.#isSplit) await checkHistory();
+      if (this.#isSplit && this.#ports.hasClusterAlarm()) await checkHistory();
     });
   }
 
@@ -148,7 +147,7 @@ export class CorruptionCheck {
     logger.info('finished compaction hash check', { 'number-of-hashes-checked': checked });
   }
 
-  /** Compares and acts. @returns `undefined` if this member has stopped leading meanwhile */
+  /** Compares and reports. @returns `undefined` if this member has stopped leading meanwhile */
   async #check(
     subject: 'data' | 'compacted data',
     compare: () => Promise<Comparison>,
@@ -159,42 +158,23 @@ export class CorruptionCheck {
     if (differs(comparison) && generation === this.#generation) {
       // A difference counts only if it is found again, because a race must not take a member out of service.
       await this.#comparer.pause();
-      if (generation === this.#generation) comparison = await compare();
+      if (generation === this.#generation) comparison = confirmedBy(comparison, await compare());
     }
     if (generation !== this.#generation) return undefined;
-    if (differs(comparison)) await this.#blame(subject, comparison, raisesAlarms);
+    if (differs(comparison)) this.#logDifference(subject, comparison);
     else this.#log(`${subject} is equal on all members`, comparison);
-    if (subject === 'data') await this.#endClusterAlarm(comparison);
+    this.#isSplit ||= comparison.isSplit;
+    this.#ports.onFinding({ ...comparison, isWholeHistory: subject === 'data', raisesAlarms });
     return comparison;
   }
 
-  async #blame(subject: string, { revision, corrupt, isSplit }: Comparison, raisesAlarms: boolean): Promise<void> {
-    const { logger, voters, raiseAlarm, reportCorrupt } = this.#ports;
+  #logDifference(subject: string, { revision, corrupt, isSplit }: Comparison): void {
     const message =
       subject === 'data'
         ? 'found data inconsistency between members'
         : 'found different data compacted between members';
-    logger.error(message, { revision, 'corrupt-member-ids': (isSplit ? [WHOLE_CLUSTER] : corrupt).map(hexId) });
-    if (isSplit) {
-      await raiseAlarm(WHOLE_CLUSTER);
-      this.#isSplit = true;
-    }
-    // First, because this member hands over if it is among them.
-    if (raisesAlarms) for (const id of corrupt) if (voters().includes(id)) await raiseAlarm(id);
-    for (const id of corrupt) {
-      await reportCorrupt(id, revision).catch((error: unknown) => {
-        const fields = { 'remote-member-id': hexId(id), error: String(error) };
-        logger.error('a member with corrupt data goes on serving clients: stop it, and rebuild it', fields);
-      });
-    }
-  }
-
-  /** The voters are not split any more if a majority agrees and the state of each other one is known. */
-  async #endClusterAlarm({ sound, unknown, revision }: Comparison): Promise<void> {
-    const { hasClusterAlarm, endClusterAlarm, voters, logger } = this.#ports;
-    if (!hasClusterAlarm() || sound.length === 0 || unknown.some((id) => voters().includes(id))) return;
-    await endClusterAlarm();
-    logger.info('a majority of the voters has equal data: the alarm CORRUPT of the cluster has ended', { revision });
+    const ids = isSplit ? [WHOLE_CLUSTER] : corrupt;
+    this.#ports.logger.error(message, { revision, 'corrupt-member-ids': ids.map(hexId) });
   }
 
   /** Says that all is equal only if all was compared. */
@@ -212,4 +192,11 @@ export class CorruptionCheck {
 
 function differs({ corrupt, isSplit }: Comparison): boolean {
   return isSplit || corrupt.length > 0;
+}
+
+/** The second comparison, in which a member that has not differed in the first is unknown instead of corrupt. */
+function confirmedBy(first: Comparison, second: Comparison): Comparison {
+  const isNew = (id: bigint): boolean => !first.compared.includes(id) || first.sound.includes(id);
+  const corrupt = second.corrupt.filter((id) => !isNew(id));
+  return { ...second, corrupt, unknown: [...second.unknown, ...second.corrupt.filter(isNew)] };
 }

@@ -40,6 +40,8 @@ export interface DataComparerPorts {
   isKnownCorrupt(id: bigint): Promise<boolean>;
   /** Resolves when every entry committed before this call is applied on this member; rejects without a leader. */
   barrier(): Promise<void>;
+  /** Whether a key exists at a revision; true if that revision is compacted. */
+  hasKeys(revision: number): boolean;
   /** This member's current revision. */
   revision(): number;
 }
@@ -70,8 +72,10 @@ export class DataComparer {
   /** Compares one hash, and asks each member once. */
   async compare(own: LocalHash): Promise<Comparison> {
     const responses: Responses = new Map();
+    const isEmpty = !this.#ports.hasKeys(own.hashRevision);
     const knownCorrupt = await this.#request(this.#ports.peers(), own.hashRevision, responses, true);
     await this.#equateStored(own, responses);
+    if (isEmpty) dropUnstable(own, responses);
     return this.#conclude(own, responses, knownCorrupt, Number.POSITIVE_INFINITY);
   }
 
@@ -79,6 +83,7 @@ export class DataComparer {
   async compareHistory(): Promise<Comparison> {
     const { hash, peers, barrier, revision } = this.#ports;
     const own = await hash(0);
+    const isEmpty = !this.#ports.hasKeys(own.hashRevision);
     const responses: Responses = new Map();
     const knownCorrupt = await this.#request(peers(), own.hashRevision, responses, false);
     const missing = peers().filter((id) => !responses.has(id) && !knownCorrupt.includes(id));
@@ -88,6 +93,7 @@ export class DataComparer {
       knownCorrupt.push(...(await this.#request(missing, own.hashRevision, responses, true)));
     }
     await this.#equateStored(own, responses);
+    if (isEmpty) dropUnstable(own, responses);
     // After the barrier, this member has every revision that the others had when they responded.
     await barrier();
     return this.#conclude(own, responses, knownCorrupt, revision());
@@ -160,4 +166,12 @@ export class DataComparer {
     const unknown = peers().filter((id) => !comparison.compared.includes(id) && !knownCorrupt.includes(id));
     return { ...comparison, revision: own.hashRevision, knownCorrupt, unknown };
   }
+}
+
+/**
+ * Where no key exists, the hash of etcd includes the versions that its running compaction has not removed yet. So only
+ * an equal hash of an etcd says something then.
+ */
+function dropUnstable(own: LocalHash, responses: Responses): void {
+  for (const [id, { member, hash }] of responses) if (member === undefined && hash !== own.hash) responses.delete(id);
 }

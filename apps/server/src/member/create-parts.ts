@@ -1,6 +1,5 @@
 import type { Passwords } from '@kontiki/auth';
 import { Lessor } from '@kontiki/lease';
-import { rpc } from '@kontiki/proto';
 import { Consensus } from '../consensus/consensus.js';
 import { LeaseForwarder } from '../consensus/lease-forwarder.js';
 import { Proposer } from '../consensus/propose.js';
@@ -30,7 +29,7 @@ interface Inputs {
 }
 
 interface CreatedParts {
-  readonly member: MemberParts;
+  readonly parts: Omit<MemberParts, 'autopilot'>;
   readonly proposer: Proposer;
 }
 
@@ -77,13 +76,13 @@ export function createParts(context: StartContext, inputs: Inputs): CreatedParts
     request: async ({ peerUrls }, timeoutMs) => (await remote.status(peerUrls, timeoutMs)).trouble ?? [],
     electionMs: options.member.electionMs,
   });
-  const member: MemberParts = {
+  const parts: CreatedParts['parts'] = {
     ...{ consensus, store, leases, auth, membership, alarms, database, snapshots, quota, trouble, clusterTrouble },
     ...createProcedures(context, { ...inputs, consensus, clusterTrouble, proposer, passwords }),
     memory: dependencies.memory,
     rejoinReadiness: (sizeBytes) => rejoinReadiness(context, storage.dataDir, sizeBytes),
   };
-  return { member, proposer };
+  return { parts, proposer };
 }
 
 /**
@@ -133,7 +132,7 @@ function createProcedures(
     clock,
     timeoutMs,
     strict: options.clustering.strictReconfigCheck,
-    troubleOf: (id) => clusterTrouble.of(id),
+    troubleOf: (id) => clusterTrouble.particularTo(id),
     maxLagMs: options.member.electionMs,
     metrics: metrics.members,
     forwardPromotion: (leader, id, ms) => remote.promote(leader.peerUrls, id, ms),
@@ -195,11 +194,6 @@ function startRebuilds(
     isLeader: () => raft.leadership.isLeader,
     readBarrier: () => consensus.readBarrier(),
     change: (change) => proposer.proposeChange(change),
-    async endAlarmsOf(id) {
-      for (const { memberID, alarm } of tables.alarms.list(rpc.AlarmType.NONE)) {
-        if (memberID === id) await consensus.endAlarm(memberID, alarm);
-      }
-    },
     readinessOf: ({ peerUrls }) =>
       remote.rejoinReadiness(peerUrls, storage.database.sizeInUseBytes(), VERSION_TIMEOUT_MS),
     sha1,

@@ -8,14 +8,13 @@ import type { CorruptionCheck } from '../maintenance/corruption-check.js';
 import type { MemberParts } from '../member-parts.js';
 import { Trouble } from '../observability/trouble.js';
 import { corruptionIn } from '../storage/corruption.js';
+import { keepCorruptionMark } from './corruption-mark.js';
 import { createParts } from './create-parts.js';
 import type { MemberDependencies } from './dependencies.js';
-import { guardData, keepCorruptionMark } from './guard-data.js';
-import { guardSpace } from './guard-space.js';
-import { handOverInTrouble } from './hand-over-in-trouble.js';
 import { createSnapshots } from './install-snapshots.js';
 import { loadTables } from './load-tables.js';
 import { openMemberStorage } from './open-storage.js';
+import { startAutopilot } from './start-autopilot.js';
 import type { StartContext } from './start-context.js';
 import { startLeaderTasks } from './start-leader-tasks.js';
 import { startRaft } from './start-raft.js';
@@ -71,14 +70,16 @@ export async function openLocalMember(options: ServerOptions, dependencies: Memb
       tables,
       snapshots,
       claim: (idLow, idHigh) => proposer.claim(idLow, idHigh),
-      onOverQuota: () => member.consensus.onOverQuota(),
+      onOverQuota: () => member.autopilot.notify({ hasRefusedWrite: true }),
     });
-    const { member, proposer } = createParts(context, { storage, tables, snapshots, raft });
+    const { parts, proposer } = createParts(context, { storage, tables, snapshots, raft });
     const { driver, leadership } = raft;
+    const isSound = (): Promise<boolean> => checks.isSound();
+    // The first leader of a cluster has term 2.
+    const restoredIds = tables.meta.applied().term > 1 ? [] : tables.alarms.list(0).map(({ memberID }) => memberID);
+    const autopilot = startAutopilot(context, { ...parts, proposer, driver, restoredIds, isSound });
+    const member: MemberParts = { ...parts, autopilot };
     const checks = startLeaderTasks(context, member, leadership);
-    handOverInTrouble(context, member, raft);
-    guardSpace(context, member);
-    guardData(context, member, checks);
     const watching = dependencies.diskWatchdog?.start(dependencies.clock, trouble);
     context.onStop(async () => watching?.cancel());
     const measuring = dependencies.memory?.start();

@@ -1,18 +1,17 @@
 import { CORRUPT, ETCD_VERSION } from '@kontiki/cluster';
+import { all } from '@kontiki/mvcc';
 import { HeartbeatMonitor } from '../consensus/heartbeat-monitor.js';
 import { LeaderTasks } from '../consensus/leader-tasks.js';
 import type { Leadership } from '../consensus/leadership.js';
 import { AutoCompaction } from '../maintenance/auto-compaction.js';
 import { WHOLE_CLUSTER } from '../maintenance/compare-hashes.js';
 import { CorruptionCheck } from '../maintenance/corruption-check.js';
-import { orphanedAlarms } from '../maintenance/orphaned-alarms.js';
 import type { MemberParts } from '../member-parts.js';
 import {
   clusterVersionMonitor,
   downgradeMonitor,
   type VersionMonitorOptions,
 } from '../membership/cluster-version-monitor.js';
-import { learnerPromotion } from '../membership/learner-promotion.js';
 import { MemberVersions } from '../membership/member-versions.js';
 import type { StartContext } from './start-context.js';
 
@@ -47,22 +46,6 @@ export function startLeaderTasks(context: StartContext, member: MemberParts, lea
       clusterVersionMonitor(versions),
       downgradeMonitor(versions, options.clustering.downgradeCheckIntervalMs),
       corruptionCheck,
-      orphanedAlarms({
-        ...member,
-        keepsUp: async (id) => id === member.consensus.memberId || member.members.keepsUp(id),
-        recoversFromNoSpace: options.clustering.recoversFromNoSpace === true,
-        clock,
-        logger: logger('cluster/alarms'),
-      }),
-      learnerPromotion({
-        afterMs: options.clustering.promoteLearnersAfterMs ?? 0,
-        isExplicit: options.clustering.promotesAllLearners === true,
-        membership: member.membership,
-        isReady: (id) => member.members.isReadyToPromote(id),
-        promote: (id) => member.members.promoteAsLeader(id),
-        clock,
-        logger: logger('cluster/learners'),
-      }),
       new HeartbeatMonitor({
         everyMs: options.member.heartbeatMs,
         late: metrics.lateHeartbeats,
@@ -108,7 +91,7 @@ function versionOptions(
 
 function createCorruptionCheck({ options, dependencies }: StartContext, member: MemberParts): CorruptionCheck {
   const { clock, remote, logger } = dependencies;
-  const { consensus, membership, store, trouble } = member;
+  const { consensus, membership, store } = member;
   const { memberId } = consensus;
   const {
     corruptCheckIntervalMs,
@@ -132,16 +115,13 @@ function createCorruptionCheck({ options, dependencies }: StartContext, member: 
         return remote.hashKv(peerUrls(member, id), revision, HASH_TIMEOUT_MS);
       },
       isKnownCorrupt: async (id) => (await member.clusterTrouble.of(id))?.includes('corruption') === true,
-      async reportCorrupt(id, revision) {
-        if (id === memberId) trouble.onContradicted(revision);
-        else await remote.reportCorrupt(peerUrls(member, id), id, revision, HASH_TIMEOUT_MS);
-      },
       compactionHashes: () => store.compactionHashes,
       barrier: () => member.consensus.readBarrier(),
       revision: () => member.consensus.revision(),
-      raiseAlarm: (id) => member.consensus.raiseAlarm(id, CORRUPT),
+      hasKeys: (revision) =>
+        revision < store.compactedRevision || store.range(all(), { revision, countOnly: true }).count > 0,
       hasClusterAlarm: () => member.alarms.hasOf(WHOLE_CLUSTER, CORRUPT),
-      endClusterAlarm: () => member.consensus.endAlarm(WHOLE_CLUSTER, CORRUPT),
+      onFinding: (finding) => member.autopilot.notify({ finding }),
     },
     {
       ...(corruptCheckIntervalMs > 0

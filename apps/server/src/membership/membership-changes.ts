@@ -33,7 +33,7 @@ export interface MembershipChangesOptions extends LeaderCallOptions {
   readonly maxLagMs: number;
   /** Requests the promotion of a learner from the leader. */
   forwardPromotion(leader: Member, id: bigint, timeoutMs: number): Promise<readonly Member[]>;
-  /** The kinds of trouble that a member reports; `undefined` if it does not respond. */
+  /** The kinds of trouble that a member has, unless all voters do; `undefined` if it does not respond. */
   troubleOf(id: bigint): Promise<readonly string[] | undefined>;
   /** Asks a learner whether it stays one. Rejects if it does not respond. */
   isReadReplica(learner: Member): Promise<boolean>;
@@ -65,17 +65,18 @@ export class MembershipChanges {
     isLearner: boolean,
     autoPromote = false,
   ): Promise<{ member: Member; members: readonly Member[] }> {
-    const { sha1, clock } = this.#options;
+    const { sha1, clock, membership } = this.#options;
     const urls = checkedUrls(peerUrls);
     this.#checkRisk(riskOfAdding(isLearner, await this.#workingView()));
     const id = memberId(urls, String(Math.floor(clock.now() / MS)), sha1);
+    const isEven = (membership.voters().length + membership.returningVoters().length) % 2 === 0;
     const member: Member = {
       id,
       peerUrls: urls,
       isLearner,
       name: '',
       clientUrls: [],
-      ...(isLearner && autoPromote && { autoPromote: true }),
+      ...(isLearner && (autoPromote ? { autoPromote } : isEven && { promoteIfEven: true })),
     };
     return { member, members: await this.#change({ kind: 'add', member }) };
   }
@@ -111,10 +112,10 @@ export class MembershipChanges {
       return members;
     } catch (error) {
       const condition = error instanceof ServerError ? error.condition : 'other';
-      // An earlier attempt succeeded, but its response was lost.
-      if (condition === 'MemberNotLearner' && wasLearner && forwarded > 1) {
+      if (condition === 'MemberNotLearner') {
         await caughtUp();
-        return membership.list();
+        // An earlier attempt succeeded and its response was lost, or a leader was quicker than the caller.
+        if ((wasLearner && forwarded > 1) || membership.member(id)?.wasAutoPromoted) return membership.list();
       }
       metrics.notPromoted(condition).add();
       throw error;
@@ -128,6 +129,7 @@ export class MembershipChanges {
     // Only the current leader knows the progress of the learner.
     await readBarrier();
     if (!leadership.isLeader) throw new ServerError('NotLeader');
+    if (membership.member(id)?.wasAutoPromoted) return membership.list();
     const rejection = membership.rejectionOf({ kind: 'promote', id });
     if (rejection !== undefined) throw new ServerError(rejection);
     if (!(await this.isReadyToPromote(id))) throw new ServerError('LearnerNotReady');

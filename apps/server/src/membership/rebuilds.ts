@@ -30,7 +30,6 @@ export interface RebuildsOptions {
   /** Resolves when every entry committed before this call is applied on this member. */
   readBarrier(): Promise<void>;
   change(change: MemberChange): Promise<unknown>;
-  endAlarmsOf(id: bigint): Promise<void>;
   /** Asks a member. Rejects if it does not respond, or does not know the question. */
   readinessOf(member: Member): Promise<RejoinReadiness>;
   readonly sha1: Sha1;
@@ -139,13 +138,12 @@ export class Rebuilds {
   }
 
   async #addMissing(): Promise<void> {
-    const { membership, readBarrier, endAlarmsOf, change, logger } = this.#options;
+    const { membership, readBarrier, change, logger } = this.#options;
     // This member may be replaying a log in which the rebuild has ended long ago.
     await readBarrier();
     const rebuild = this.#missing();
     if (rebuild === undefined) return;
     const { id, replacementId, name, peerUrls, isVoter, autoPromote } = rebuild;
-    await endAlarmsOf(id);
     const member: Member = { id: replacementId, peerUrls, isLearner: true, name: '', clientUrls: [] };
     // If read replicas take all places for learners, a voter returns as a voter. The cluster is then as available as
     // with that member down.

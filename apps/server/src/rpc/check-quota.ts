@@ -8,11 +8,11 @@ import { lackOfMemory } from './errors.js';
  * @param needsMemory  false for a request that is served at the memory budget, too
  * @throws ServerError NoSpace, RpcError ResourceExhausted
  */
-export function checkQuota(member: Parts<'consensus' | 'quota' | 'memory'>, cost: number, needsMemory = true): void {
+export function checkQuota(member: Parts<'autopilot' | 'quota' | 'memory'>, cost: number, needsMemory = true): void {
   if (cost === 0) return;
   if (member.quota.isDiskFull()) throw new ServerError('NoSpace');
   if (needsMemory && member.memory?.admits('growth') === false) throw lackOfMemory();
   if (member.quota.admits(cost)) return;
-  member.consensus.onOverQuota();
+  member.autopilot.notify({ hasRefusedWrite: true });
   throw new ServerError('NoSpace');
 }

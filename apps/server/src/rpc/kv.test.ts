@@ -136,7 +136,8 @@ it('the quota applies to puts in nested transactions', () => {
     depth === 0 ? { failure: [op] } : { success: [{ request: { $case: 'requestTxn', value: within(op, depth - 1) } }] };
   const full = {
     ...member,
-    consensus: { ...member.consensus, submit() {}, onOverQuota() {} },
+    consensus: { ...member.consensus, submit() {} },
+    autopilot: { notify() {} },
     quota: { isDiskFull: () => false, admits: () => false },
   };
   const scheduler = immediateScheduler();

@@ -43,7 +43,7 @@ export interface KvOptions {
 }
 
 export function kvService(
-  member: Parts<'consensus' | 'store' | 'auth' | 'quota' | 'memory'>,
+  member: Parts<'consensus' | 'store' | 'auth' | 'quota' | 'autopilot' | 'memory'>,
   options: KvOptions,
 ): Service {
   const headers = new HeaderField(member.consensus);

@@ -19,7 +19,7 @@ export interface LeaseServiceOptions {
 }
 
 export function leaseService(
-  member: Parts<'consensus' | 'leases' | 'auth' | 'quota' | 'memory' | 'renewals'>,
+  member: Parts<'consensus' | 'leases' | 'auth' | 'quota' | 'autopilot' | 'memory' | 'renewals'>,
   options: LeaseServiceOptions,
 ): Service {
   const headers = new HeaderField(member.consensus);

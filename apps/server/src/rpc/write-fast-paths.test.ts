@@ -15,9 +15,9 @@ function world(room: number) {
     consensus: {
       clusterId: 5n,
       memberId: 7n,
-      onOverQuota: () => done.push('alarm'),
       submit: (operation: string, body: Uint8Array) => done.push([operation, [...body]]),
     },
+    autopilot: { notify: () => done.push('alarm') },
     quota: { isDiskFull: () => false, admits: (cost: number) => done.push(`${cost} bytes`) > 0 && cost < room },
   } as unknown as MemberParts;
   return {

@@ -11,7 +11,7 @@ import type { FastPath, UnaryCall } from './service.js';
  * is checked and proposed without decoding it. The regular handler handles all other requests.
  */
 export function writeFastPaths(
-  member: Parts<'consensus' | 'quota' | 'memory'>,
+  member: Parts<'consensus' | 'quota' | 'autopilot' | 'memory'>,
   waiterOf: (call: UnaryCall) => Waiter,
 ): { readonly put: FastPath; readonly txn: FastPath } {
   const put = new PutRequestView();

@@ -55,19 +55,29 @@ export class DiskWatchdog {
     };
   }
 
+  /** Whether an operation on another file than the log hangs at this moment, and none on the log. */
+  get isOnlyDatabaseHanging(): boolean {
+    const hanging = [...this.#pending].filter(({ path, ticks }) => ticks > this.#limitTicksOf(path));
+    return hanging.length > 0 && !hanging.some(({ path }) => path.startsWith(this.#logDirectory));
+  }
+
   /** Reports stalls until the timer is cancelled. */
   start(clock: Clock, trouble: Pick<Trouble, 'begin' | 'end'>): Timer {
     let ticksUntilRecovery = 0;
     return clock.every(TICK_MS, () => {
       for (const operation of this.#pending) {
         const { name, path } = operation;
-        const limitTicks = this.#limitTicks * (path.startsWith(this.#logDirectory) ? 1 : OTHER_FILES_FACTOR);
+        const limitTicks = this.#limitTicksOf(path);
         if (++operation.ticks <= limitTicks) continue;
         ticksUntilRecovery = RECOVERY_FACTOR * this.#limitTicks;
         trouble.begin('disk_stall', `${name} of ${path} has taken more than ${limitTicks * TICK_MS} ms`);
       }
       if (ticksUntilRecovery > 0 && --ticksUntilRecovery === 0) trouble.end('disk_stall');
     });
+  }
+
+  #limitTicksOf(path: string): number {
+    return this.#limitTicks * (path.startsWith(this.#logDirectory) ? 1 : OTHER_FILES_FACTOR);
   }
 
   #watchFile(file: File): File {

@@ -217,6 +217,28 @@ it('a leader whose disk hangs hands over, answers its probes, and catches up aft
   await acceptsWrites(leader);
 });
 
+it('members whose disks all hang keep their leader, stay ready, and accept a change of the members', async () => {
+  const members = await startVoters(3);
+  const [leader] = members;
+  const term = leader.running.consensus.term();
+  const hanging = new Deferred<void>();
+  resume = hanging;
+  for (const { disk } of members) disk.before = () => hanging.promise;
+  const put = leader.put('k', VALUE).catch(() => {});
+  await expect.poll(() => members.flatMap(troubleOf), PATIENCE).toHaveLength(3);
+  const probes = members.map(({ running }) => createHealthProbe(running));
+  const reads = Promise.all(probes.map((probe) => probe.linearizableRead()));
+  // Longer than a report needs to be confirmed.
+  await new Promise((resolve) => setTimeout(resolve, 1500));
+  hanging.resolve();
+  await Promise.all([put, reads]);
+  expect(members.flatMap(troubleOf)).toHaveLength(3);
+  expect(probes.map((probe) => probe.trouble('disk_stall'))).toEqual([undefined, undefined, undefined]);
+  expect(await leader.running.clusterTrouble.isHealthy(members[1].running.consensus.memberId)).toBe(true);
+  await expect.poll(() => members.flatMap(troubleOf), PATIENCE).toEqual([]);
+  expect(leader.running.consensus.term()).toBe(term);
+});
+
 it('the comparison of data before a start does not wait for members that do not respond', async () => {
   const [leader, ...others] = await startVoters(3);
   for (const member of others) await member.stop();

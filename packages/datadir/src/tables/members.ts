@@ -7,6 +7,7 @@ import {
   type Member,
   type MemberStore,
   type PersistedMembership,
+  parseMember,
   type Rebuild,
   storageVersionOf,
 } from '@kontiki/cluster';
@@ -20,14 +21,6 @@ const CLUSTER_VERSION = new TextEncoder().encode('clusterVersion');
 const DOWNGRADE = new TextEncoder().encode('downgrade');
 /** The value that etcd stores for the id of a removed member. It never reads it, so a rebuild takes its place. */
 const REMOVED_VALUE = new TextEncoder().encode('removed');
-
-interface StoredMember {
-  readonly peerURLs: readonly string[] | null;
-  readonly isLearner?: boolean;
-  readonly name?: string;
-  readonly clientURLs?: readonly string[];
-  readonly autoPromote?: boolean;
-}
 
 interface StoredDowngrade {
   readonly 'target-version': string;
@@ -53,7 +46,7 @@ export class MembersTable implements MemberStore {
     const gone = this.#backend.scan(REMOVED);
     const members: Member[] = [];
     for await (const chunk of present) {
-      for (const [key, value] of chunk) members.push(decodeMember(key, value));
+      for (const [key, value] of chunk) members.push(parseMember(decodeId(key), new TextDecoder().decode(value)));
     }
     const removed: bigint[] = [];
     const rebuilds: Rebuild[] = [];
@@ -118,16 +111,4 @@ function encodeId(id: bigint): Uint8Array {
 
 function decodeId(key: Uint8Array): bigint {
   return BigInt(`0x${new TextDecoder().decode(key)}`);
-}
-
-function decodeMember(key: Uint8Array, value: Uint8Array): Member {
-  const stored = JSON.parse(new TextDecoder().decode(value)) as StoredMember;
-  return {
-    id: decodeId(key),
-    peerUrls: stored.peerURLs ?? [],
-    isLearner: stored.isLearner ?? false,
-    name: stored.name ?? '',
-    clientUrls: stored.clientURLs ?? [],
-    ...(stored.autoPromote === true && { autoPromote: true }),
-  };
 }

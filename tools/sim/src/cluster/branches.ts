@@ -37,4 +37,6 @@ export const OBSERVED_BRANCHES: readonly string[] = [
   'permission denied',
   'backup restored',
   'minority in trouble',
+  'all disks stall',
+  'standby beside even voters',
 ];

@@ -44,6 +44,14 @@ export class Cluster {
       const blamed = this.hosts.find((each) => each.damagedId === undefined && each.member?.trouble.has('corruption'));
       if (blamed !== undefined) world.fail('equal members', `${blamed.name} has sound data, and counts as corrupt`);
     });
+    world.onBranch((_, branch) => {
+      const standby = this.members.find((member) => this.hostOf(member).isStandby);
+      if (branch !== 'members changed' || standby === undefined) return;
+      if (standby.wasAutoPromoted) world.fail('promotion', `the standby ${standby.name} was promoted unasked`);
+      // From now on it may be rebuilt as a voter.
+      if (!standby.isLearner) this.hostOf(standby).isStandby = false;
+      else if (this.voters.length % 2 === 0) world.count('branch standby beside even voters');
+    });
     world.lanes = () => this.hosts.map(({ lane }) => lane).join('');
   }
 

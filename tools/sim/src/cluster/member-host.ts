@@ -29,6 +29,8 @@ export class MemberHost {
   /** A process has ended with an error since the damage. */
   hasCrashed = false;
   isReplica = false;
+  /** A learner that was added beside the founders, whose number is odd. It votes only on request. */
+  isStandby = false;
   readonly #settings: Settings;
   readonly #checks: ClusterChecks;
   #running: MemberProcess | undefined;
@@ -109,6 +111,8 @@ export class MemberHost {
       () => '',
     );
     assert(parsed.kind === 'run', `the flags are wrong: ${'message' in parsed && parsed.message}`);
-    return parsed.options;
+    const { options } = parsed;
+    // Few runs last as long as the default.
+    return { ...options, clustering: { ...options.clustering, promoteLearnersAfterMs: 2000 } };
   }
 }

@@ -1,4 +1,5 @@
 import { election, health, kontiki, lock, rpc, type ServiceDefinition } from '@kontiki/proto';
+import { chance } from '@kontiki/sim';
 import { BRANCHES, OBSERVED_BRANCHES } from '../cluster/branches.js';
 import { Cluster } from '../cluster/cluster.js';
 import { dataFaults } from '../cluster/data-faults.js';
@@ -11,6 +12,7 @@ import { FAULTS } from '../world/aimed-faults.js';
 import { MAX_DRIFT } from '../world/faults.js';
 import type { Scenario } from '../world/scenario.js';
 import { Schedule } from '../world/schedule.js';
+import { checkCommonStalls } from './common-stalls.js';
 import { compareMembers, readEverywhere } from './equal-members.js';
 import { checkCleanStop, checkHealthyMajority, leftOver, missingForRecovery, RECOVERY_BOUND_MS } from './liveness.js';
 
@@ -38,6 +40,10 @@ export const CLUSTER: Scenario = {
     world.note('flags', settings.flags.join(' '));
     const recover = (): Promise<void> => world.await('recovery', RECOVERY_BOUND_MS, () => missingForRecovery(cluster));
     await recover();
+    if (chance(world.randomFor('stalls'), 120) && schedule.has('stalls')) {
+      await checkCommonStalls(cluster, schedule.conditions);
+      await recover();
+    }
 
     const [changing, working, onDuty] = [new AbortController(), new AbortController(), new AbortController()];
     const keeper = new User(cluster, 'on-call', onDuty.signal);

@@ -61,6 +61,7 @@ export async function addLearner(user: User): Promise<void> {
   // Members accept a change when they have been connected for five seconds.
   await pause(user.process.clock, 5500);
   await add(user, cluster.connect(user.process), pick(random, ['learner', 'replica'] as const));
+  cluster.hosts.at(-1)!.isStandby = !cluster.settings.flags.some((flag) => flag.startsWith('--promote-learners'));
 }
 
 async function add(user: User, client: Client, role: (typeof ROLES)[number]): Promise<void> {

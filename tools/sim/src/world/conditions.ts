@@ -41,6 +41,13 @@ export class Conditions {
     };
   }
 
+  /** @returns a function that lets the disks go on */
+  freeze(hosts: readonly Host[]): () => void {
+    return this.add(() => {
+      for (const host of hosts) this.frozen.add(host);
+    });
+  }
+
   /** To be called also when a host was added. */
   apply(): void {
     const { network } = this.#world.simulation;

@@ -219,6 +219,18 @@ export const MACHINE_FAULTS: Readonly<Record<string, Fault>> = {
     return `up to ${max} ms`;
   },
   'hanging disk': (strike) => lasting(strike, () => void strike.conditions.frozen.add(strike.target)),
+  'common stalls'(strike) {
+    if (strike.isConfined) return false;
+    const { world, conditions, random, signal } = strike;
+    let thaw: (() => void) | undefined;
+    signal.addEventListener('abort', () => thaw?.());
+    return repeating(strike, () => {
+      const wasFrozen = thaw !== undefined;
+      thaw?.();
+      thaw = wasFrozen ? undefined : conditions.freeze([...world.hosts.values()]);
+      return between(random, 500, 2500);
+    });
+  },
   'full disk': (strike) => limitSpace(strike, strike.random.int(3000)),
   'nearly full disk': (strike) => limitSpace(strike, 50 * 2 ** 20),
   'nearly full disks'(strike) {

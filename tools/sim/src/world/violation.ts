@@ -25,6 +25,7 @@ export type Rule =
   | 'no crash'
   // Liveness.
   | 'healthy majority'
+  | 'common trouble'
   | 'recovery'
   | 'calls end'
   | 'no leak';

@@ -20,7 +20,9 @@ export const add: Run = async (invocation) => {
   const peerUrls = flags.text('peer-urls');
   if (peerUrls === '') throw badArguments(NO_URLS);
   const isLearner = flags.isOn('learner');
-  const request = { peerURLs: splitUrls(peerUrls), isLearner, ...(isLearner && { autoPromote: true }) };
+  // A script that calls this program `etcdctl` may be adding a standby.
+  const autoPromote = isLearner && host.name !== 'etcdctl';
+  const request = { peerURLs: splitUrls(peerUrls), isLearner, ...(autoPromote && { autoPromote }) };
   await withSession(invocation, async ({ session, print, limited }) => {
     const response = await session.call(methods.memberAdd, request, limited).catch(exitWith());
     print.show('memberAdd', { response });

@@ -92,7 +92,7 @@ export const clusteringFlags: FlagTable<ClusteringFlags> = {
     type.duration,
     '1m',
     'Kontiki',
-    'Time for which a learner must keep up before the leader makes it a voter; 0 leaves that to member promote, as etcd does. Unless this flag is set, a learner that a tool of etcd has added is promoted only if the cluster then survives more failures',
+    'Time for which a learner must keep up before the leader makes it a voter; 0 leaves that to member promote, as etcd does. Unless this flag is set, a learner that a tool of etcd has added is promoted only if the number of voters was even then and still is',
   ),
   'read-replica': flag(
     'Clustering',

@@ -197,6 +197,29 @@ it.each([
   expect(cluster.roles).toContain(setting.votes ? learner.name : `${learner.name} learner`);
 });
 
+it('a standby stays a learner while a voter is missing, also under the next leader', async () => {
+  const [m1, m2, m3] = await grown(3);
+  const standby = await cluster.add({ isLearner: true });
+  await cluster.wait(m1.member!.members.remove(m3.member!.consensus.memberId));
+  await pass(70_000);
+  await cluster.wait(cluster.leader!.member!.members.moveLeader(m2.member!.consensus.memberId));
+  await pass(70_000);
+  expect(cluster.roles).toContain(`${standby.name} learner`);
+});
+
+it('a request for a promotion succeeds if the leader was quicker, and fails for any other voter', async () => {
+  const [m1] = await grown(1);
+  const { member } = await cluster.add({ isLearner: true, autoPromote: true });
+  const ids = [m1.member!.consensus.memberId, member!.consensus.memberId] as const;
+  await pass(70_000);
+  expect(cluster.roles).toEqual(['m1', 'm2']);
+  m1.kill();
+  m1.start();
+  await pass(10_000);
+  await expect(cluster.wait(cluster.leader!.member!.members.promote(ids[1]))).resolves.toHaveLength(2);
+  await expect(cluster.wait(cluster.leader!.member!.members.promote(ids[0]))).rejects.toThrow('MemberNotLearner');
+});
+
 it('a learner that is seconds behind is not promoted, however few entries that is', async () => {
   const [m1] = await grown(1, ['--promote-learners-after=5s']);
   for (let i = 0; i < 300; i++) await cluster.wait(put(m1.member!, 'history', 'value'));

@@ -5,8 +5,8 @@ import { systemClock } from '@kontiki/std/node';
 import { ManualClock } from '@kontiki/std/testing';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { CorruptionCheck } from '../maintenance/corruption-check.js';
-import { DataComparer } from '../maintenance/data-comparer.js';
+import { CorruptionCheck } from './corruption-check.js';
+import { DataComparer } from './data-comparer.js';
 
 type Change =
   | { readonly kind: 'put'; readonly key: string; readonly value: number }
@@ -85,9 +85,8 @@ async function compared(
       peers: () => [2n, 3n],
       voters: () => [1n, 2n, 3n],
       isKnownCorrupt: async () => false,
-      reportCorrupt: async (id) => void alarms.push(id),
+      hasKeys: () => true,
       hasClusterAlarm: () => false,
-      endClusterAlarm: async () => {},
       hash: async (revision, how) => {
         moveOn();
         return leader.hash(revision, how);
@@ -103,7 +102,7 @@ async function compared(
       // Entries that other members have applied are committed, so the leader applies them, too.
       barrier: async () => members[0]!.apply(Math.max(...members.map(({ applied }) => applied))),
       revision: () => leader.revision,
-      raiseAlarm: async (id) => alarms.push(id),
+      onFinding: ({ corrupt, isSplit }) => alarms.push(...(isSplit ? [0n] : corrupt)),
     },
     { intervalMs: 2000, compactionIntervalMs: 3000 },
   );
@@ -143,6 +142,7 @@ it('reports no corruption if the others have compacted at the deletion of the la
     hash: (revision, how) => members[0]!.store.hash(revision, how),
     peerHash: async (id, revision) => ({ ...(await members[Number(id)]!.store.hash(revision)), revision }),
     isKnownCorrupt: async () => false,
+    hasKeys: () => false,
     barrier: async () => {},
     revision: () => 3,
   });

@@ -1,8 +1,10 @@
+import { CORRUPT } from '@kontiki/cluster';
 import { noopLogger, pause } from '@kontiki/std';
 import { ManualClock } from '@kontiki/std/testing';
 import { describe, expect, it } from 'vitest';
-import { CorruptDataError, CorruptionCheck } from './corruption-check.js';
-import type { LocalHash, PeerHash } from './data-comparer.js';
+import { CorruptDataError, CorruptionCheck, type Finding } from '../maintenance/corruption-check.js';
+import type { LocalHash, PeerHash } from '../maintenance/data-comparer.js';
+import { decideAlarms } from './alarms.js';
 
 const SELF = 1n;
 
@@ -25,6 +27,7 @@ function cluster(
     revision: 10,
     requests: [] as number[],
     leads: true,
+    hasKeys: true,
     learners: [] as bigint[],
     knownCorrupt: [] as bigint[],
     onBarrier: () => {},
@@ -34,6 +37,20 @@ function cluster(
   const told: bigint[] = [];
   const lines: string[] = [];
   const line = (message: string): number => lines.push(message);
+  /** As the autopilot of a leader without trouble does. */
+  const act = (finding: Finding): void => {
+    const ids = [SELF, ...Object.keys(state.peers).map(BigInt)];
+    const facts = {
+      ...{ finding, self: SELF, trouble: [], disk: {}, office: {} },
+      members: ids.map((id) => ({ id, isLearner: state.learners.includes(id) })),
+      alarms: alarms.map((memberID) => ({ memberID, alarm: CORRUPT, activeMs: 5000 })),
+    };
+    for (const action of decideAlarms(facts as never)) {
+      if (action.kind === 'raise') alarms.push(action.id);
+      else if (action.kind === 'end') alarms.splice(alarms.indexOf(action.id), 1);
+      else if (action.kind === 'report-corrupt') told.push(action.id);
+    }
+  };
   const subject = new CorruptionCheck(
     {
       clock,
@@ -42,9 +59,8 @@ function cluster(
       peers: () => Object.keys(state.peers).map(BigInt),
       voters: () => [SELF, ...Object.keys(state.peers).map(BigInt)].filter((id) => !state.learners.includes(id)),
       isKnownCorrupt: async (id) => state.knownCorrupt.includes(id),
-      reportCorrupt: async (id) => void told.push(id),
       hasClusterAlarm: () => alarms.includes(0n),
-      endClusterAlarm: async () => alarms.splice(0, alarms.length, ...alarms.filter((id) => id !== 0n)),
+      hasKeys: () => state.hasKeys,
       async hash() {
         if (options.hashMs !== undefined) await pause(clock, options.hashMs);
         return state.own;
@@ -61,7 +77,7 @@ function cluster(
         state.onBarrier();
       },
       revision: () => state.revision,
-      raiseAlarm: async (id) => alarms.push(id),
+      onFinding: (finding) => act(finding),
     },
     {
       intervalMs: options.everyMs ?? 0,
@@ -188,6 +204,29 @@ describe('on the leader, complete histories', () => {
     state.peers['2'] = says(7);
     await clock.advance(2000);
     expect(alarms).toEqual([]);
+    subject.stop();
+  });
+
+  it('cause no alarm if each of two comparisons blames another member', async () => {
+    const { subject, clock, alarms, state } = cluster({ 2: says(8), 3: says(7) }, { everyMs: 5000 });
+    subject.start();
+    await clock.advance(5500);
+    state.peers = { 2: says(7), 3: says(8) };
+    await clock.advance(2000);
+    expect(alarms).toEqual([]);
+    subject.stop();
+  });
+
+  it('without any key blame no etcd, whose hash then depends on the progress of its compaction', async () => {
+    const { subject, clock, alarms, state } = cluster({ 2: says(8), 3: says(9) }, { everyMs: 5000 });
+    state.hasKeys = false;
+    await subject.initial();
+    subject.start();
+    await clock.advance(20_000);
+    expect(alarms).toEqual([]);
+    state.peers = { 2: says(7), 3: { ...says(9), member: '3' } };
+    await clock.advance(10_000);
+    expect(alarms).toEqual([3n]);
     subject.stop();
   });
 

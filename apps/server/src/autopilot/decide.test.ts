@@ -1,0 +1,157 @@
+/** Properties of the decision, for every combination of the conditions of up to five voters. */
+import { CORRUPT, NOSPACE } from '@kontiki/cluster';
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import type { TroubleKind } from '../observability/trouble.js';
+import { decide, reasonsToAvoid } from './decide.js';
+import type { Action, AlarmFacts, Facts, MemberFacts } from './facts.js';
+
+const CONDITIONS = ['healthy', 'low_space', 'corruption', 'disk_stall', 'silent'] as const;
+type Condition = (typeof CONDITIONS)[number];
+const LONG_MS = 1e6;
+
+/** Each list of conditions for 1 to 5 voters. The first voter leads. */
+function* clusters(): Iterable<readonly Condition[]> {
+  let lists: Condition[][] = [[]];
+  for (let size = 1; size <= 5; size++) {
+    lists = lists.flatMap((list) => CONDITIONS.map((condition) => [...list, condition]));
+    yield* lists.filter(([leader]) => leader !== 'silent');
+  }
+}
+
+const kindsOf = (condition: Condition): TroubleKind[] =>
+  condition === 'healthy' || condition === 'silent' ? [] : [condition];
+
+/** What a member knows of a cluster that has been in this state for a long time. Ids are positions, from 1. */
+function factsOf(all: readonly Condition[], self: number, alarms: readonly AlarmFacts[], more = {}): Facts {
+  const members = all.map(
+    (condition, i): MemberFacts => ({
+      ...{ id: BigInt(i + 1), isLearner: false, name: 'm', peerUrls: [], clientUrls: [], isRebuiltVoter: false },
+      ...{ match: 10, aheadMs: 0, triedAgoMs: LONG_MS },
+      report: { value: condition === 'silent' ? condition : kindsOf(condition), steadyMs: LONG_MS },
+      ...more,
+    }),
+  );
+  const isDiskLow = all[self] === 'low_space';
+  return {
+    ...{
+      electionMs: 1000,
+      recoversFromNoSpace: true,
+      keepsCorruptAlarm: false,
+      promoteLearnersAfterMs: 1,
+      promotesAllLearners: false,
+    },
+    ...{ self: BigInt(self + 1), members, returningVoters: 0, alarms, trouble: kindsOf(all[self]!) },
+    ...{ hasRefusedWrite: false, isDataMended: false, hasRaisedCorrupt: false, isOnlyDatabaseHanging: true },
+    disk: { availableBytes: isDiskLow ? 1 : 1e12, isDiskLow },
+    database: { sizeBytes: 1, inUseBytes: 1, quotaBytes: 100 },
+    office: self > 0 ? undefined : { commit: 10, commitWaitMs: 0, isHandingOver: false, steppedDownAgoMs: LONG_MS },
+  };
+}
+
+/** The members that run and whose disks can take an entry. */
+const acting = (all: readonly Condition[]): number[] =>
+  all.flatMap((condition, i) => (i === 0 || (condition !== 'silent' && condition !== 'disk_stall') ? [i] : []));
+const alarmOf = (i: number, alarm: AlarmFacts['alarm']): AlarmFacts => ({
+  ...{ memberID: BigInt(i + 1), alarm, activeMs: LONG_MS, owner: 'member' },
+});
+const ofKind = (actions: readonly Action[], ...kinds: string[]) => actions.filter(({ kind }) => kinds.includes(kind));
+
+it('a healthy majority accepts writes: no alarm comes, every alarm ends, and a healthy voter gets to lead', () => {
+  let count = 0;
+  for (const all of clusters()) {
+    if (2 * all.filter((condition) => condition === 'healthy').length <= all.length) continue;
+    count++;
+    const quiet = all.flatMap((_, i) => decide(factsOf(all, i, [])));
+    expect(ofKind(quiet, 'raise'), `${all}`).toEqual([]);
+    const successors = ofKind(quiet, 'hand-over').map((action) => all[Number((action as { id: bigint }).id) - 1]);
+    expect(successors, `${all}`).toEqual(all[0] === 'healthy' ? [] : ['healthy']);
+
+    const alarms = all.flatMap((condition, i) => [
+      alarmOf(i, NOSPACE),
+      ...(condition === 'corruption' ? [alarmOf(i, CORRUPT)] : []),
+    ]);
+    const actions = acting(all).flatMap((i) => decide(factsOf(all, i, alarms)));
+    const isEnded = ({ memberID, alarm }: AlarmFacts): boolean =>
+      actions.some((action) => action.kind === 'end' && action.id === memberID && action.alarm === alarm);
+    expect(
+      alarms.filter((alarm) => !isEnded(alarm)),
+      `${all}`,
+    ).toEqual([]);
+  }
+  expect(count).toBe(194);
+});
+
+it('trouble that all responding voters have changes neither the leader nor who is ready', () => {
+  for (const all of clusters()) {
+    const [common] = all;
+    if (!all.every((condition) => condition === common || condition === 'silent')) continue;
+    for (const [i, condition] of all.entries()) {
+      if (condition === 'silent') continue;
+      const facts = factsOf(all, i, []);
+      const stuck = { ...facts, office: facts.office && { ...facts.office, commitWaitMs: LONG_MS } };
+      expect(ofKind([...decide(facts), ...decide(stuck)], 'hand-over', 'step-down'), `${all}`).toEqual([]);
+      expect(reasonsToAvoid(facts), `${all}`).toEqual(common === 'corruption' ? [common] : []);
+      if (common === 'disk_stall') expect(decide(facts)).toEqual([]);
+    }
+  }
+});
+
+it('a member raises an alarm exactly if confirmed reports leave no majority without its trouble', () => {
+  for (const all of clusters()) {
+    const [own] = all;
+    const free = all.filter((condition) => condition !== own).length;
+    const isDue = (own === 'low_space' || own === 'corruption') && 2 * free <= all.length;
+    expect(ofKind(decide(factsOf(all, 0, [])), 'raise'), `${all}`).toHaveLength(Number(isDue));
+    // Its own measurement needs no confirmation, and suffices among one or two voters.
+    const once = factsOf(all, 0, [], { report: { value: kindsOf(own!), steadyMs: 0 } });
+    expect(ofKind(decide(once), 'raise'), `${all}`).toHaveLength(Number(isDue && all.length <= 2));
+  }
+});
+
+const observed = <T>(value: fc.Arbitrary<T>) =>
+  fc.option(fc.record({ value, steadyMs: fc.constantFrom(0, 500, LONG_MS) }), { nil: undefined });
+const timeMs = fc.constantFrom(0, 600, LONG_MS);
+const kinds = fc.subarray<TroubleKind>(['low_space', 'corruption', 'disk_stall']);
+const anyMember = fc.record({
+  ...{ isLearner: fc.boolean(), match: fc.constantFrom(undefined, 9, 10, 11), aheadMs: timeMs, triedAgoMs: timeMs },
+  ...{ keepsUp: observed(fc.boolean()), isReadyToVote: observed(fc.boolean()), hasOwnMajority: observed(fc.boolean()) },
+  report: observed(fc.oneof(kinds, fc.constant('silent' as const))),
+});
+const anyFacts = fc
+  .tuple(fc.array(anyMember, { minLength: 1, maxLength: 7 }), kinds, fc.boolean(), timeMs, observed(fc.boolean()))
+  .map(([members, trouble, leads, commitWaitMs, areLinksSlow]): Facts => {
+    const facts = factsOf(
+      members.map(() => 'healthy'),
+      0,
+      members.map((_, i) => alarmOf(i, CORRUPT)).slice(1),
+    );
+    return {
+      ...facts,
+      trouble,
+      disk: { availableBytes: 1, isDiskLow: trouble.includes('low_space') },
+      members: facts.members.map((member, i) => ({ ...member, ...members[i] })),
+      office: leads ? { ...facts.office!, commitWaitMs, areLinksSlow } : undefined,
+    };
+  });
+
+it('for any facts: learners have no say, no standby is promoted, and a successor is a current voter', () => {
+  fc.assert(
+    fc.property(anyFacts, (facts) => {
+      const actions = decide(facts);
+      const members = facts.members.filter(({ id, isLearner }) => !isLearner || id === facts.self);
+      expect(actions).toEqual(decide({ ...facts, members }));
+      expect(ofKind(actions, 'promote', 'end')).toEqual([]);
+      if (facts.members[0]!.isLearner) expect(ofKind(actions, 'raise')).toEqual([]);
+      const resignations = ofKind(actions, 'hand-over', 'step-down');
+      expect(resignations.length).toBeLessThanOrEqual(facts.office === undefined ? 0 : 1);
+      for (const action of resignations) {
+        if (action.kind !== 'hand-over') continue;
+        const { match, report } = facts.members.find(({ id }) => id === action.id)!;
+        expect(match).toBeGreaterThanOrEqual(10);
+        expect([[], 'silent']).toContainEqual(report?.value);
+      }
+    }),
+    { numRuns: 3000 },
+  );
+});

@@ -1,0 +1,26 @@
+import { NOSPACE } from '@kontiki/cluster';
+import { Autopilot } from '../autopilot/autopilot.js';
+import type { AutopilotParts } from '../autopilot/gatherer.js';
+import { SpaceMonitor } from '../maintenance/space-monitor.js';
+import type { MemberDependencies } from './dependencies.js';
+import type { StartContext } from './start-context.js';
+
+type Parts = Omit<AutopilotParts, keyof MemberDependencies | 'disk' | 'settings'>;
+
+export function startAutopilot({ options, dependencies, onStop }: StartContext, parts: Parts): Autopilot {
+  const { clock, fileSystem, waitingFiles } = dependencies;
+  const { consensus, alarms, database, quota, trouble } = parts;
+  const { electionMs, heartbeatMs, dataDirectory, walDirectory = dataDirectory } = options.member;
+  const { recoversFromNoSpace = false, promoteLearnersAfterMs = 0, promotesAllLearners = false } = options.clustering;
+  const keepsCorruptAlarm = options.tuning.corruptCheckIntervalMs > 0 || options.tuning.compactHashCheck;
+  const settings = { electionMs, recoversFromNoSpace, keepsCorruptAlarm, promoteLearnersAfterMs, promotesAllLearners };
+  const isOverOwnQuota = (): boolean => consensus.isLearner && database.sizeBytes() >= (quota.limitBytes ?? Infinity);
+  const ports = { fileSystem, directories: [dataDirectory, walDirectory], quota, trouble, isOverOwnQuota };
+  const disk = new SpaceMonitor(ports, alarms.hasOf(consensus.memberId, NOSPACE));
+  const measuring = clock.every(1000, () => void disk.check());
+  waitingFiles?.onFull(() => void disk.check());
+  onStop(async () => measuring.cancel());
+  const autopilot = new Autopilot({ ...dependencies, ...parts, disk, settings }, heartbeatMs);
+  onStop(async () => autopilot.stop());
+  return autopilot;
+}
