@@ -68,8 +68,12 @@ export class SimpleTokens implements Tokens {
    * @param logIndex index of the log entry with the digest
    */
   issue(user: string, digest: string, logIndex: number): void {
-    const secretDigest = digest.startsWith(DIGEST_PREFIX) ? digest : digestOf(digest);
-    this.#table.add(`${secretDigest}.${logIndex}`, user, this.#clock.monotonic());
+    const isSecret = !digest.startsWith(DIGEST_PREFIX);
+    const secretDigest = isSecret ? digestOf(digest) : digest;
+    // The token that a member of etcd hands out ends in the index of the entry before.
+    for (const index of isSecret ? [logIndex - 1, logIndex] : [logIndex]) {
+      this.#table.add(`${secretDigest}.${index}`, user, this.#clock.monotonic());
+    }
   }
 
   identify(token: string, currentRevision: number, connection?: object): Identity {
