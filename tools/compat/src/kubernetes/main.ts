@@ -1,15 +1,41 @@
 import { join } from 'node:path';
 import { runGuide } from '@kontiki-tools/acceptance/guides';
-import { findKubernetes, integerArgument, programOf, repositoryRoot, type ServerKind } from '@kontiki-tools/harness';
+import {
+  type EtcdRelease,
+  findEtcdOf,
+  findKubernetes,
+  integerArgument,
+  programOf,
+  repositoryRoot,
+  type ServerKind,
+} from '@kontiki-tools/harness';
 import { Argument, Command, Option } from 'commander';
 import { runChart, whyChartCannotRun } from './chart/run.js';
 import { BACKUP_PATIENCE, backUpAndRestore } from './control-plane/backup.js';
+import { exchangeMembers } from './control-plane/exchange.js';
 import { runControlPlane } from './control-plane/run.js';
 import { missingGo, runGoTests } from './go-test.js';
 import { PACKAGE_NAMES, type PackageName } from './packages.js';
 
+/** The etcd that a part begins with. */
+const OLD_RELEASES: Partial<Record<Scenario, EtcdRelease>> = {
+  'from-3.5': '3.5',
+  'from-3.6': '3.6',
+  'from-3.7': '3.7',
+};
+
 /** The parts that need Kubernetes' programs. */
-const SCENARIOS = ['control-plane', 'proxy', 'guide', 'backup', 'chart-ipv4', 'chart-ipv6'] as const;
+const SCENARIOS = [
+  'control-plane',
+  'proxy',
+  'guide',
+  'backup',
+  'from-3.5',
+  'from-3.6',
+  'from-3.7',
+  'chart-ipv4',
+  'chart-ipv6',
+] as const;
 type Scenario = (typeof SCENARIOS)[number];
 
 const DEFAULT_KILLS = 5;
@@ -62,7 +88,11 @@ async function runScenario(name: Scenario): Promise<boolean> {
   const report = (line: string): void => console.log(`${name}: ${line}`);
   const programs = findKubernetes();
   const isChart = name === 'chart-ipv4' || name === 'chart-ipv6';
-  const obstacle = isChart ? whyChartCannotRun() : undefined;
+  const release = OLD_RELEASES[name];
+  const oldEtcd = release && findEtcdOf(release);
+  const missingEtcd =
+    release && !oldEtcd ? `there is no etcd ${release} here: run tools/setup/install-etcd.sh` : undefined;
+  const obstacle = isChart ? whyChartCannotRun() : missingEtcd;
   if (programs === undefined || obstacle !== undefined) {
     report(`skipped, because ${obstacle ?? 'there is no Kubernetes here: run tools/setup/install-kubernetes.sh'}`);
     return selected.length === 0 && kills === undefined;
@@ -78,6 +108,7 @@ async function runScenario(name: Scenario): Promise<boolean> {
       const size = { objects: OBJECTS, kills: kills ?? DEFAULT_KILLS };
       const options = { ...server, ...size, kind: against, hasProxy: name === 'proxy', programs, report };
       if (name === 'backup') await runControlPlane({ ...options, ...BACKUP_PATIENCE }, backUpAndRestore);
+      else if (oldEtcd !== undefined) await runControlPlane({ ...options, oldEtcd }, exchangeMembers);
       else await runControlPlane(options);
     }
     report('passed');

@@ -3,12 +3,13 @@ import { join } from 'node:path';
 import {
   Authority,
   Client,
-  type ClientTls,
+  formerlyExperimental,
   freePorts,
   type Identity,
   type ProgramOptions,
   programOf,
   type Reply,
+  releaseOf,
   repositoryRoot,
   type ServerKind,
   ServerProcess,
@@ -20,6 +21,8 @@ export interface StoreOptions extends ProgramOptions {
   readonly kind: ServerKind;
   /** Whether clients connect to a `grpc-proxy` instead of the members. */
   readonly hasProxy: boolean;
+  /** The path of an etcd with which the cluster begins, as kubeadm makes it: one member, and two learners that are promoted. */
+  readonly oldEtcd?: string;
 }
 
 /** Paths of PEM files. The certificate serves on loopback, and is accepted as that of a client. */
@@ -30,11 +33,19 @@ export interface TlsFiles {
 }
 
 export interface Member {
-  readonly process: ServerProcess;
+  readonly name: string;
+  /** Another one after {@link Store.exchange}. */
+  process: ServerProcess;
   readonly client: Client;
 }
 
-const NAMES = ['m1', 'm2', 'm3'];
+/** `old` is {@link StoreOptions.oldEtcd}. */
+export type Generation = 'old' | 'new';
+
+const FOUNDERS = 3;
+const MAX_MEMBERS = 4;
+
+const nameOf = (index: number): string => `m${index + 1}`;
 
 /** @throws Error with the text of the status if the call has failed */
 export async function responseOf<T>(call: Promise<Reply<T>>): Promise<T> {
@@ -48,11 +59,12 @@ export async function responseOf<T>(call: Promise<Reply<T>>): Promise<T> {
  * `tools/nemesis` they could not tell that the process of a peer has ended.
  */
 export class Store {
-  readonly members: readonly Member[];
-  readonly tls: ClientTls;
+  readonly tls: Identity & { readonly ca: string };
   readonly files: TlsFiles;
   readonly #workspace: Workspace;
   readonly #options: StoreOptions;
+  readonly #members: Member[] = [];
+  readonly #ports: readonly number[];
   #proxyEndpoint: string | undefined;
 
   private constructor(
@@ -62,38 +74,13 @@ export class Store {
   ) {
     this.#workspace = workspace;
     this.#options = options;
-    const tls = { ...identity, ca };
-    this.tls = tls;
+    this.#ports = ports;
+    this.tls = { ...identity, ca };
     this.files = {
       ca: workspace.write('ca.crt', ca),
       cert: workspace.write('tls.crt', identity.cert),
       key: workspace.write('tls.key', identity.key),
     };
-    const peerUrl = (i: number): string => `https://127.0.0.1:${ports[i]}`;
-    this.members = NAMES.map((name, i) => {
-      const directory = join(workspace.directory, name);
-      mkdirSync(directory);
-      const process = ServerProcess.ofMember({
-        ...options,
-        readyMs: PATIENCE_MS,
-        tls: { ...tls, clients: tls },
-        peerTls: tls,
-        flags: [
-          '--watch-progress-notify-interval=5s',
-          ...(options.kind === 'kontiki' ? ['--promote-learners-after=2s'] : []),
-        ],
-        member: {
-          name,
-          peerPort: ports[i]!,
-          clientPort: ports[NAMES.length + i]!,
-          advertisedPeerUrl: peerUrl(i),
-          initialCluster: () => NAMES.map((each, j) => `${each}=${peerUrl(j)}`).join(),
-          initialClusterState: () => 'new',
-          directory,
-        },
-      });
-      return { process, client: new Client(process.endpoint, tls) };
-    });
   }
 
   /** Does not start it. */
@@ -101,8 +88,12 @@ export class Store {
     const authority = await Authority.create('control plane');
     // Without a common name, which a proxy must not have: its clients would all be that user.
     const identity = await authority.issue({ addresses: ['127.0.0.1'], names: ['localhost'] });
-    const ports = await freePorts(2 * NAMES.length);
+    const ports = await freePorts(2 * MAX_MEMBERS);
     return new Store(workspace, options, { ca: authority.certificate, identity, ports });
+  }
+
+  get members(): readonly Member[] {
+    return this.#members;
   }
 
   /** Where clients connect, as `host:port`. */
@@ -111,8 +102,35 @@ export class Store {
   }
 
   async start(): Promise<void> {
-    await Promise.all(this.members.map(({ process }) => process.startAgain()));
+    if (this.#options.oldEtcd === undefined) {
+      for (let i = 0; i < FOUNDERS; i++) this.#createMember('new');
+      await Promise.all(this.members.map(({ process }) => process.startAgain()));
+    } else {
+      await this.#createMember('old').process.startAgain();
+      while (this.members.length < FOUNDERS) await this.addVoter('old', { isLearnerFirst: true });
+    }
     if (this.#options.hasProxy) await this.#startProxy();
+  }
+
+  /** Adds a member and starts it. */
+  async addVoter(generation: Generation, { isLearnerFirst = false } = {}): Promise<void> {
+    const { cluster } = this.members[0]!.client;
+    const { process } = this.#createMember(generation);
+    // Members must have been connected for five seconds.
+    const { member } = await until('the cluster accepts a member', () =>
+      responseOf(cluster.memberAdd({ peerURLs: [process.peerUrl], isLearner: isLearnerFirst })),
+    );
+    process.launch();
+    if (isLearnerFirst)
+      await until('the learner is promoted', () => responseOf(cluster.memberPromote({ ID: member!.ID })));
+    await process.ready();
+  }
+
+  /** Stops a member, and starts the program of that generation with its flags and its directory. */
+  async exchange(member: Member, generation: Generation): Promise<void> {
+    await member.process.stop();
+    member.process = this.#createProcess(this.members.indexOf(member), generation);
+    await member.process.startAgain();
   }
 
   async stop(): Promise<void> {
@@ -149,6 +167,54 @@ export class Store {
     const { ca, cert, key } = this.files;
     const urls = this.#memberEndpoints.map((endpoint) => `https://${endpoint}`);
     return [`--endpoints=${urls.join()}`, `--cacert=${ca}`, `--cert=${cert}`, `--key=${key}`];
+  }
+
+  #createMember(generation: Generation): Member {
+    const index = this.members.length;
+    const process = this.#createProcess(index, generation);
+    const member = { name: nameOf(index), process, client: new Client(process.endpoint, this.tls) };
+    this.#members.push(member);
+    return member;
+  }
+
+  #createProcess(index: number, generation: Generation): ServerProcess {
+    const { tls } = this;
+    const { oldEtcd } = this.#options;
+    const peerUrl = (i: number): string => `https://127.0.0.1:${this.#ports[i]}`;
+    const directory = join(this.#workspace.directory, nameOf(index));
+    mkdirSync(directory, { recursive: true });
+    return ServerProcess.ofMember({
+      ...this.#options,
+      ...(generation === 'old' && { kind: 'etcd', etcd: oldEtcd }),
+      readyMs: PATIENCE_MS,
+      tls: { ...tls, clients: tls },
+      peerTls: tls,
+      flags: this.#flags,
+      member: {
+        name: nameOf(index),
+        peerPort: this.#ports[index]!,
+        clientPort: this.#ports[MAX_MEMBERS + index]!,
+        advertisedPeerUrl: peerUrl(index),
+        initialCluster: () => this.members.map(({ name }, i) => `${name}=${peerUrl(i)}`).join(),
+        initialClusterState: () => (index < (oldEtcd === undefined ? FOUNDERS : 1) ? 'new' : 'existing'),
+        directory,
+      },
+    });
+  }
+
+  get #flags(): readonly string[] {
+    const { kind, oldEtcd } = this.#options;
+    if (oldEtcd === undefined) {
+      return ['--watch-progress-notify-interval=5s', ...(kind === 'kontiki' ? ['--promote-learners-after=2s'] : [])];
+    }
+    // Those of kubeadm, for both programs. With its count of 10,000 a run would have no snapshot.
+    return [
+      `${formerlyExperimental('watch-progress-notify-interval', oldEtcd)}=5s`,
+      releaseOf(oldEtcd) === '3.5'
+        ? '--experimental-initial-corrupt-check=true'
+        : '--feature-gates=InitialCorruptCheck=true',
+      '--snapshot-count=500',
+    ];
   }
 
   async #startProxy(): Promise<void> {
