@@ -20,7 +20,9 @@ export function checkRange(request: rpc.RangeRequest): void {
 export function checkRangeStream(request: rpc.RangeRequest): void {
   checkRange(request);
   const { sortTarget, sortOrder } = request;
-  if (sortTarget !== rpc.RangeRequest_SortTarget.KEY || sortOrder === rpc.RangeRequest_SortOrder.DESCEND) {
+  const { NONE, ASCEND } = rpc.RangeRequest_SortOrder;
+  // A target without an order passes, as in etcd.
+  if (sortOrder !== NONE && (sortOrder !== ASCEND || sortTarget !== rpc.RangeRequest_SortTarget.KEY)) {
     throw new RequestError('RangeStreamSorted');
   }
   const { minModRevision, maxModRevision, minCreateRevision, maxCreateRevision } = request;

@@ -137,9 +137,27 @@ it('ends if its revision is compacted because the client is too slow', async () 
   await expect(query).rejects.toMatchObject({ code: 'COMPACTED' });
 });
 
+it('a sort target without an order gives what a range gives', async () => {
+  const requests = fc.record({
+    sortTarget: fc.constantFrom(1, 2, 3, 4),
+    limit: fc.nat(KEYS + 1),
+    keysOnly: fc.boolean(),
+    countOnly: fc.boolean(),
+  });
+  await fc.assert(
+    fc.asyncProperty(requests, async (options) => {
+      const request = rpc.RangeRequest.fromPartial({ key: bytes('k'), rangeEnd: bytes('l'), ...options });
+      expect(merged(await ask(request, 10_000))).toEqual(whole(request));
+    }),
+  );
+});
+
 it('rejects requests that need all keys in memory', async () => {
   const query = { key: bytes('k'), rangeEnd: bytes('l') };
   await expect(ask({ ...query, sortOrder: 2 })).rejects.toMatchObject({ condition: 'RangeStreamSorted' });
+  await expect(ask({ ...query, sortTarget: 3, sortOrder: 1 }, 10_000)).rejects.toMatchObject({
+    condition: 'RangeStreamSorted',
+  });
   await expect(ask({ ...query, sortTarget: 3 })).rejects.toMatchObject({ condition: 'RangeStreamSorted' });
   await expect(ask({ ...query, minModRevision: 1 })).rejects.toMatchObject({ condition: 'RangeStreamFiltered' });
   await expect(ask({ key: EMPTY })).rejects.toMatchObject({ condition: 'EmptyKey' });

@@ -1,6 +1,13 @@
 import { fromEtcd, type KeyRange, type PinnedRevision } from '@kontiki/mvcc';
-import { PreencodedRangeResponse, type rpc } from '@kontiki/proto';
-import { checkRangePermission, checkRangeStream, EncodedParts, type HeaderField } from '@kontiki/rules';
+import { PreencodedRangeResponse, rpc } from '@kontiki/proto';
+import {
+  checkRangePermission,
+  checkRangeStream,
+  EncodedParts,
+  type HeaderField,
+  RequestError,
+  toRangeOptions,
+} from '@kontiki/rules';
 import { type Clock, EMPTY } from '@kontiki/std';
 import type { Parts } from '../member-parts.js';
 import type { RangeScheduler } from './range-scheduler.js';
@@ -41,11 +48,38 @@ export async function streamRange(
   const pinned = member.store.pin(request.revision);
   const timer = clock.after(PIN_MS, () => pinned.release());
   try {
-    await sendChunks(options.scheduler, pinned, request, stream, { header, maxBytes });
+    const isSorted = request.sortTarget !== rpc.RangeRequest_SortTarget.KEY && !request.countOnly;
+    if (isSorted) await sendSorted(options, pinned, request, stream, { header, maxBytes });
+    else await sendChunks(options.scheduler, pinned, request, stream, { header, maxBytes });
   } finally {
     timer.cancel();
     pinned.release();
   }
+}
+
+/** A sort target without an order, which means ascending. etcd sorts each response, and so repeats or omits keys beyond its first. */
+async function sendSorted(
+  { member, scheduler }: RangeStreamOptions,
+  pinned: PinnedRevision,
+  request: rpc.RangeRequest,
+  stream: RangeStream,
+  { header, maxBytes }: { readonly header: Uint8Array; readonly maxBytes: number },
+): Promise<void> {
+  const range = fromEtcd(request.key, request.rangeEnd);
+  // Without an order, only the first keys and one more are sorted.
+  const limit = request.limit > 0 ? request.limit + 1 : Number.POSITIVE_INFINITY;
+  const result = await scheduler.run(stream.client, async (pause) => {
+    const { rest, kvs } = await pinned.rangePart(range, { limit, maxBytes }, undefined, pause);
+    if (rest !== undefined && kvs.length < limit) throw new RequestError('RangeStreamSorted');
+    return member.store.encoded.rangeInSlices(
+      range,
+      { ...toRangeOptions(request), revision: pinned.revision },
+      undefined,
+      pause,
+    );
+  });
+  stream.admission.mustStill(checkRangePermission, request);
+  stream.write(toStreamResponse(new PreencodedRangeResponse(header, result)));
 }
 
 async function sendChunks(

@@ -58,6 +58,9 @@ describe.skipIf(etcdPath === undefined)('since etcd 3.7', () => {
     ['nothing', { key: bytes('l'), rangeEnd: bytes('k') }],
     ['no key', {}],
     ['another order', { ...ALL, sortOrder: 2 }],
+    // Ten keys at most: etcd's answer has keys twice, or not at all, beyond that.
+    ['a sort target without an order', { key: bytes('k21'), rangeEnd: bytes('k219'), sortTarget: 2 }],
+    ['a sort target with an order', { ...ALL, sortTarget: 2, sortOrder: 1 }],
     ['an unknown order', { ...ALL, sortOrder: 7 as never }],
     ['a filter', { ...ALL, minModRevision: 5 }],
     ['a revision that is compacted', { ...ALL, revision: 50 }],
