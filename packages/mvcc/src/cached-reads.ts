@@ -38,7 +38,10 @@ export class CachedReads {
   /** Like `MvccStore.encoded.range`. */
   rangeEncoded(range: KeyRange, options: RangeOptions = {}): EncodedRangeResult | Promise<EncodedRangeResult> {
     this.#options.metrics.ranges.add();
-    return this.#run((source, revision) => new View(source, revision).rangeEncoded(range, options), MAX_FETCHES);
+    return this.run(
+      (source, revision) => new View(source, revision).rangeEncoded(range, options),
+      (result) => result,
+    );
   }
 
   /**
@@ -47,18 +50,27 @@ export class CachedReads {
    */
   async read(txn: Txn, checkBytes?: (bytes: number) => void): Promise<TxnResult> {
     assert(isReadOnly(txn), 'a read-only transaction has ranges and nothing else');
-    const result = await this.#run(
+    const result = await this.run(
       (source, revision) => runTxn(txn, checkBytes ? counting(source, checkBytes) : source, revision, undefined, {}),
-      MAX_FETCHES,
+      (result) => result,
     );
     countOperations(this.#options.metrics, result.results);
     return result;
   }
 
-  #run<T>(read: (source: VersionSource, revision: number) => T, fetches: number): T | Promise<T> {
+  /**
+   * Repeats `read` until it has found all that it loads.
+   * @param use  called once, with that result and in the same synchronous code
+   * @internal
+   */
+  run<T, U>(
+    read: (source: VersionSource, revision: number) => T,
+    use: (result: T) => U,
+    fetches: number = MAX_FETCHES,
+  ): U | Promise<U> {
     const state = this.#options.state();
     const { versions, revision } = state;
-    if (fetches === 0) return read(versions, revision);
+    if (fetches === 0) return use(read(versions, revision));
     const missing: number[] = [];
     const load = (ordinal: number): Uint8Array => {
       const cached = versions.loadCached(ordinal);
@@ -68,14 +80,14 @@ export class CachedReads {
     };
     try {
       const result = read({ index: versions.index, compactedRevision: versions.compactedRevision, load }, revision);
-      if (missing.length === 0) return result;
+      if (missing.length === 0) return use(result);
     } catch (error) {
       if (missing.length === 0) throw error;
     }
     const fetch = async (): Promise<void> => {
       for (let at = 0; at < missing.length; ) at = await versions.fetch(missing, at);
     };
-    return state.whileReading(fetch).then(() => this.#run(read, fetches - 1));
+    return state.whileReading(fetch).then(() => this.run(read, use, fetches - 1));
   }
 }
 

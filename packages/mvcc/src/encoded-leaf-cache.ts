@@ -6,7 +6,7 @@ import type { KvFields } from './types.js';
 
 /** Copying larger entries costs more than it saves. */
 const LARGE_BYTES = 2048;
-const MAX_BYTES = 32 * 1024 * 1024;
+export const DEFAULT_CACHE_BYTES: number = 32 * 1024 * 1024;
 const MAX_LEAF_BYTES: number = MAX_WIDTH * LARGE_BYTES;
 /** Fewer entries than this are not packed. */
 const MIN_PACKED_ENTRIES = 512;
@@ -30,7 +30,7 @@ export class EncodedLeafCache {
   #bytes = 0;
 
   /** @param load  returns `undefined` for a version that is not in memory, whose leaf is then not encoded */
-  constructor(load: (ordinal: number) => Uint8Array | undefined, maxBytes: number = MAX_BYTES) {
+  constructor(load: (ordinal: number) => Uint8Array | undefined, maxBytes: number = DEFAULT_CACHE_BYTES) {
     this.#load = load;
     this.#maxBytes = maxBytes;
   }

@@ -2,7 +2,12 @@ import { copy } from '@kontiki/std';
 import type { Backend, VersionCursor } from './backend/backend.js';
 import { latin1Between, readFields } from './codec.js';
 import type { StoreState } from './store-state.js';
-import type { Key, StoredChange } from './types.js';
+import { runBlocking } from './txn/steps.js';
+import type { Event, Key, StoredChange } from './types.js';
+import { DeleteRunFolder } from './watch/delete-runs.js';
+import { EventCursor } from './watch/event-cursor.js';
+import type { PlannedEvents } from './watch/planned-events.js';
+import { eventOf } from './watch/shared-event.js';
 import type { WatchHistory } from './watch/watch-history.js';
 
 /** Size of one read, which takes an event-loop iteration. More than is written in one, so that watchers catch up under any load. */
@@ -13,8 +18,11 @@ const PART_CHANGES = 500;
 /** The changes of a store, for watchers that catch up. */
 export class HistoryReader implements WatchHistory {
   readonly #state: () => StoreState;
+  readonly #plannedDeletes: number;
 
-  constructor(state: () => StoreState) {
+  /** @param plannedDeletes  see `WatchHubOptions` */
+  constructor(state: () => StoreState, plannedDeletes: number = Number.POSITIVE_INFINITY) {
+    this.#plannedDeletes = plannedDeletes;
     this.#state = state;
   }
 
@@ -30,7 +38,7 @@ export class HistoryReader implements WatchHistory {
     const state = this.#state();
     state.acquire();
     try {
-      yield* readChanges(state.backend, fromRevision, toRevision);
+      yield* readChanges(state.backend, fromRevision, toRevision, this.#plannedDeletes);
     } finally {
       state.release();
     }
@@ -41,19 +49,30 @@ export class HistoryReader implements WatchHistory {
     const found = revision < versions.compactedRevision ? undefined : versions.index.at(key, revision);
     return found && (versions.history.readOnce?.(found.ordinal) ?? versions.load(found.ordinal));
   }
+
+  read(planned: PlannedEvents): Event[] {
+    const cursor = new EventCursor(this.#state().versions, planned);
+    const events: Event[] = [];
+    for (; runBlocking(cursor.fill()); cursor.advance()) {
+      const { type, encodedKv, encodedPrevKv } = cursor.peek()!;
+      events.push(eventOf(type, encodedKv, encodedPrevKv && copy(encodedPrevKv)));
+    }
+    return events;
+  }
 }
 
 async function* readChanges(
   { history }: Backend,
   fromRevision: number,
   toRevision: number,
+  plannedDeletes: number,
 ): AsyncGenerator<readonly StoredChange[]> {
-  let read: StoredChange[] = [];
+  const folder = new DeleteRunFolder(plannedDeletes);
+  const read = folder.changes;
   /** Index of the first change of the last revision, which may continue in the next chunk. */
   let last = 0;
   const takeComplete = (): StoredChange[] => {
-    const complete = read;
-    read = complete.splice(last);
+    const complete = read.splice(0, last);
     last = 0;
     return complete;
   };
@@ -64,7 +83,7 @@ async function* readChanges(
       if (isPastEnd) break;
       const change = toChange(versions);
       if (read.length > 0 && read[read.length - 1]!.revision.main !== change.revision.main) last = read.length;
-      read.push(change);
+      folder.add(change, versions.ordinal);
       if (last >= PART_CHANGES) yield takeComplete();
     }
     if (isPastEnd) break;

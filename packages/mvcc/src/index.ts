@@ -34,16 +34,22 @@ export { MvccError, type MvccErrorCode } from './errors.js';
 export type { HistoryHash } from './hash.js';
 export type { MvccMetrics } from './metrics.js';
 export type { MvccOptions, ReplaceOptions } from './options.js';
+export type { PlannedReads, PlanReader } from './planned-reads.js';
 export { all, between, contains, folderOf, from, fromEtcd, isEmpty, prefix, single } from './range.js';
 export { decodeRevision, encodeRevision, isTombstone } from './revision.js';
 export type { Scans } from './scans.js';
 export { MvccStore } from './store.js';
 export type { Compare } from './txn/compare.js';
+export type { Selection } from './txn/plan.js';
+export type { MeasuredRange, MeasureOptions, RangeItem } from './txn/range-cursor.js';
+export type { Cursor, Steps } from './txn/steps.js';
 export {
   type DeleteOp,
   isReadOnly,
   type Op,
+  type OpOutcome,
   type OpResult,
+  type PlannedTxnResult,
   type PutOp,
   type RangeOp,
   type Txn,
@@ -74,5 +80,7 @@ export type {
   VisitKey,
 } from './types.js';
 export type { Amount, Usage, UsageEntry, UsageOptions } from './usage/types.js';
+export type { EventItem } from './watch/event-cursor.js';
+export type { PlannedEvents } from './watch/planned-events.js';
 export type { WatchHubOptions, WatchStatus } from './watch/watch-hub.js';
 export type { NumberedWatchers, WatchBatch, WatchConsumer, Watcher, WatchOptions } from './watch/watcher.js';

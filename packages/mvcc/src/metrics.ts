@@ -9,7 +9,6 @@ import {
   noopHistogram,
   noopLogger,
 } from '@kontiki/std';
-import type { OpResult } from './txn/txn.js';
 import type { StoredChange } from './types.js';
 
 export interface MvccMetrics {
@@ -77,11 +76,17 @@ export function countChanges(metrics: MvccMetrics, changes: readonly StoredChang
   if (putBytes > 0) metrics.putBytes.add(putBytes);
 }
 
+/** What a transaction has run. */
+export type Operations = readonly (
+  | { readonly kind: 'range' | 'put' | 'delete' }
+  | { readonly kind: 'txn'; readonly results: Operations }
+)[];
+
 /** Counts what a transaction ran, which may have changed nothing. */
-export function countOperations(metrics: MvccMetrics, results: readonly OpResult[]): void {
+export function countOperations(metrics: MvccMetrics, results: Operations): void {
   let operations = 0;
   let ranges = 0;
-  const count = (each: readonly OpResult[]): void => {
+  const count = (each: Operations): void => {
     for (const result of each) {
       if (result.kind === 'txn') count(result.results);
       else operations++;

@@ -56,6 +56,11 @@ export class StoreState {
     this.#nextOrdinal = this.versions.history.next;
   }
 
+  /** Whether the store has switched to another state. */
+  get isRetired(): boolean {
+    return this.#retired;
+  }
+
   /** An asynchronous read begins. */
   acquire(): void {
     this.#readers++;

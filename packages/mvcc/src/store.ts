@@ -9,14 +9,23 @@ import { MvccError } from './errors.js';
 import type { HistoryHash } from './hash.js';
 import { HistoryHashes } from './history-hashes.js';
 import { HistoryReader } from './history-reader.js';
-import { countChanges, countOperations, type MvccMetrics, withDefaults } from './metrics.js';
+import { countChanges, countOperations, type MvccMetrics, type Operations, withDefaults } from './metrics.js';
 import type { MvccOptions, ReplaceOptions } from './options.js';
+import { PlannedReads } from './planned-reads.js';
 import { type Restored, restore } from './restore.js';
 import { Scans } from './scans.js';
 import { SlicedReads } from './sliced-reads.js';
 import { createStoreState, type StoreState } from './store-state.js';
 import { TimeSlicer } from './time-slicer.js';
-import { isReadOnly, runTxn, type Txn, type TxnCheck, type TxnResult } from './txn/txn.js';
+import {
+  isReadOnly,
+  type PlannedTxnResult,
+  planTxn,
+  runTxn,
+  type Txn,
+  type TxnCheck,
+  type TxnResult,
+} from './txn/txn.js';
 import { View } from './txn/view.js';
 import { Write } from './txn/write.js';
 import type {
@@ -49,6 +58,8 @@ export class MvccStore implements AsyncClosable {
   readonly scan: Scans;
   /** Reads that do not block on the disk. */
   readonly cached: CachedReads;
+  /** Reads whose results may be larger than the memory. */
+  readonly planned: PlannedReads;
   readonly #options: Omit<MvccOptions, 'backend'>;
   readonly #clock: Clock;
   readonly #hub: WatchHub;
@@ -87,6 +98,7 @@ export class MvccStore implements AsyncClosable {
     this.encoded = new EncodedReads({ state: openState, sliced: this.#reads, ranges });
     this.scan = new Scans(this.#reads);
     this.cached = new CachedReads({ state: openState, metrics: this.#metrics });
+    this.planned = new PlannedReads({ state: openState, cached: this.cached, clock, metrics: this.#metrics });
     this.#hashes = new HistoryHashes({ ...access, clock, hashSeconds, maxStored });
     this.#compactions = new Compactions({
       ...access,
@@ -94,7 +106,7 @@ export class MvccStore implements AsyncClosable {
       hashes: this.#hashes,
       compactRevision,
     });
-    this.#hub = new WatchHub(new HistoryReader(() => this.#state), clock, options.watch);
+    this.#hub = new WatchHub(new HistoryReader(() => this.#state, options.watch?.plannedDeletes), clock, options.watch);
     this.#updateGauges();
   }
 
@@ -155,11 +167,24 @@ export class MvccStore implements AsyncClosable {
    * Throws `LEASE_NOT_FOUND`, `KEY_NOT_FOUND`, `COMPACTED`, `FUTURE_REVISION`.
    */
   txn(txn: Txn, check: TxnCheck = NO_CHECK): TxnResult {
+    return this.#write(runTxn, txn, check);
+  }
+
+  /** Like {@link txn}, but the ranges and previous values of the result are not read: see {@link planned}. */
+  plannedTxn(txn: Txn, check: TxnCheck = NO_CHECK): PlannedTxnResult {
+    return this.#write(planTxn, txn, check);
+  }
+
+  #write<Result extends { readonly results: Operations }>(
+    run: (...args: Parameters<typeof runTxn>) => Result,
+    txn: Txn,
+    check: TxnCheck,
+  ): Result {
     const { versions, revision } = this.#state;
     const write = this.#begin();
-    let result: TxnResult;
+    let result: Result;
     try {
-      result = runTxn(txn, versions, revision, write, check);
+      result = run(txn, versions, revision, write, check);
     } catch (error) {
       write.rollback();
       this.#state.written();
@@ -361,7 +386,7 @@ export class MvccStore implements AsyncClosable {
     this.#state.written();
     countChanges(this.#metrics, changes);
     this.#updateGauges();
-    this.#hub.publish(this.revision, changes);
+    this.#hub.publish(this.revision, changes, this.#state.versions.history.next - changes.length);
     this.#state.indexSaver.onWrite();
   }
 

@@ -141,6 +141,15 @@ export interface StoredChange {
   /** A put: the KeyValue. A delete: a KeyValue with only the key. */
   readonly encoded: Uint8Array;
   readonly revision: Revision;
+  /** If this delete stands for many. */
+  readonly run?: DeleteRun;
+}
+
+/** Consecutive deletes of ascending keys in one revision. The index has them, unless a later revision is compacted. */
+export interface DeleteRun {
+  lastKey: Key;
+  readonly firstOrdinal: number;
+  endOrdinal: number;
 }
 
 /** A change as watchers receive it. All watchers receive the same object, so it can be used as a key of a cache. */

@@ -65,6 +65,13 @@ export interface VersionLog {
    */
   fetch?(ordinals: readonly number[], from: number): Promise<number>;
   /**
+   * Like `fetch`, for a read that is larger than the cache: into buffers that later calls overwrite. Optional, together
+   * with `readPassing`.
+   */
+  fetchPassing?(ordinals: readonly number[], from: number): Promise<void>;
+  /** @returns a version from those buffers, valid until the synchronous code ends; `undefined` if they do not have it */
+  readPassing?(ordinal: number): Uint8Array | undefined;
+  /**
    * Yields the versions that may be much longer than most, in chunks that take little time and no read. The log may
    * change between two of them. Optional: it makes the estimates of `scan.usage` more precise.
    */

@@ -6,6 +6,7 @@ import type { Extent } from './extent.js';
 import { ExtentCache } from './extent-cache.js';
 import type { Checksum } from './frame.js';
 import { longVersionsOf } from './long-versions.js';
+import { PASSING_FETCH_BYTES, PassingBuffers } from './passing-buffers.js';
 import { acquireSegments, HistoryScan, type SegmentSnapshot, scanBounds } from './scan.js';
 import type { Segment } from './segment.js';
 import { TailWriter } from './tail-writer.js';
@@ -28,6 +29,9 @@ const MAX_FETCH_EXTENTS = 64;
 const MAX_FETCH_VERSIONS = 4096;
 /** What it reads must still be in the cache when it is used. */
 const FETCH_CACHE_SHARE = 1 / 16;
+/** The buffers of large reads take this share of the cache's size, but hold two values of the usual maximum. */
+const PASSING_SHARE = 1 / 8;
+const MIN_PASSING_BYTES = 4 * 2 ** 20;
 
 /** All versions, in segments. New versions are appended to the last one. */
 export class FileVersionLog implements VersionLog {
@@ -35,6 +39,7 @@ export class FileVersionLog implements VersionLog {
   readonly #checksum: Checksum;
   readonly #cache: ExtentCache;
   readonly #uncached: UncachedReader;
+  readonly #passing: PassingBuffers;
   readonly #maxFetchBytes: number;
   /** Extents that another thread is reading. */
   readonly #fetching = new Map<Extent, Promise<void>>();
@@ -54,6 +59,7 @@ export class FileVersionLog implements VersionLog {
     this.#next = next;
     this.#cache = new ExtentCache(cacheBytes);
     this.#uncached = new UncachedReader(checksum);
+    this.#passing = new PassingBuffers(Math.max(MIN_PASSING_BYTES, PASSING_SHARE * cacheBytes), checksum);
     this.#maxFetchBytes = FETCH_CACHE_SHARE * cacheBytes;
     this.#checksum = checksum;
     this.#host = host;
@@ -151,6 +157,32 @@ export class FileVersionLog implements VersionLog {
     );
     this.#fetching.set(extent, fetch);
     return fetch;
+  }
+
+  readPassing(ordinal: number): Uint8Array | undefined {
+    const extent = this.#segmentOf(ordinal)?.extentOf(ordinal);
+    return extent && this.#passing.blockOf(extent)?.find(ordinal);
+  }
+
+  async fetchPassing(ordinals: readonly number[], from: number): Promise<void> {
+    this.#host.assertUsable();
+    const extents = new Map<Extent, Segment>();
+    const end = Math.min(ordinals.length, from + MAX_FETCH_VERSIONS);
+    for (let at = from, bytes = 0; at < end && extents.size < MAX_FETCH_EXTENTS; at++) {
+      const segment = this.#segmentOf(ordinals[at]!);
+      const extent = segment?.extentOf(ordinals[at]!);
+      if (extent === undefined || extent.block !== undefined || extents.has(extent)) continue;
+      bytes += extent.bytes;
+      if (bytes > PASSING_FETCH_BYTES && extents.size > 0) break;
+      extents.set(extent, segment!);
+    }
+    if (extents.size === 0) return;
+    try {
+      await this.#passing.fetch([...extents].sort(([a], [b]) => a.ordinal - b.ordinal));
+    } catch (error) {
+      this.#host.onReadError(error);
+      throw error;
+    }
   }
 
   longVersions(): Iterable<readonly LongVersion[]> {

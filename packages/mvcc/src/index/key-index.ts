@@ -145,9 +145,9 @@ export class KeyIndex {
   }
 
   /** Like {@link findVersion}, for a key. */
-  #exists(key: Key, revision: number): boolean {
+  #exists(key: Key, revision: number, endOrdinal = 0): boolean {
     const tree = this.#tree;
-    return tree.find(key) && findVersion(tree.leaf, tree.at, revision);
+    return tree.find(key) && findVersion(tree.leaf, tree.at, revision, endOrdinal);
   }
 
   /** Appends the ordinals of the range's versions at `revision` to `hits`, in key order, until that has `limit` elements. */
@@ -198,16 +198,20 @@ export class KeyIndex {
     range: KeyRange,
     revision: number,
     visit: (leaf: Leaf, from: number, to: number) => boolean,
+    backwards = false,
   ): KeyRange | null {
     let rest: KeyRange | null = null;
-    this.#tree.walk(range.start, range.end, {
+    const visitor: Visitor = {
       enter: (node) => node.newest > revision || node.live > 0,
       visit: (leaf, from, to) => {
-        const mayContinue = visit(leaf, from, to);
-        if (!mayContinue) rest = { start: `${leaf.keyAt(to - 1)}\0`, end: range.end, single: false };
-        return mayContinue;
+        if (visit(leaf, from, to)) return true;
+        rest = backwards
+          ? { start: range.start, end: leaf.keyAt(from)!, single: false }
+          : { start: `${leaf.keyAt(to - 1)}\0`, end: range.end, single: false };
+        return false;
       },
-    });
+    };
+    this.#tree.walk(range.start, range.end, visitor, backwards);
     return rest;
   }
 
@@ -221,9 +225,14 @@ export class KeyIndex {
     return this.countStep(range, revision, Number.POSITIVE_INFINITY).count;
   }
 
-  /** Like {@link count}, but stops after about `budget` keys were counted one by one. */
-  countStep(range: KeyRange, revision: number, budget: number): { count: number; rest: KeyRange | null } {
-    if (range.single) return { count: this.#exists(range.start, revision) ? 1 : 0, rest: null };
+  /** Like {@link count}, but stops after about `budget` keys were counted one by one. @param endOrdinal  see {@link ordinalAt} */
+  countStep(
+    range: KeyRange,
+    revision: number,
+    budget: number,
+    endOrdinal = 0,
+  ): { count: number; rest: KeyRange | null } {
+    if (range.single) return { count: this.#exists(range.start, revision, endOrdinal) ? 1 : 0, rest: null };
     let visited = 0;
     let rest: KeyRange | null = null;
     let count = 0;
@@ -238,7 +247,7 @@ export class KeyIndex {
         return false;
       }
       visited += to - from;
-      for (let at = from; at < to; at++) if (findVersion(leaf, at, revision)) count++;
+      for (let at = from; at < to; at++) if (findVersion(leaf, at, revision, endOrdinal)) count++;
       return true;
     };
     this.#tree.walk(range.start, range.end, { enter, visit });
@@ -311,36 +320,46 @@ function headOf(leaf: Leaf, at: number): Head | undefined {
   };
 }
 
-/** Appends the ordinals of up to `limit` versions at `revision` to `hits`, from the entries `from` to before `to` of a leaf. */
-export function collectFromLeaf(
-  leaf: Leaf,
-  from: number,
-  to: number,
-  revision: number,
-  limit: number,
-  hits: number[],
-): void {
-  const end = hits.length + limit;
-  for (let at = from; at < to && hits.length < end; at++) {
-    if (findVersion(leaf, at, revision)) hits.push(ordinalOf(foundCode));
-  }
+/**
+ * @param endOrdinal  versions of the next revision count too if their ordinal is below it: the changes of a transaction so far
+ * @returns the ordinal of an entry's version at `revision`; -1 if it did not exist
+ */
+export function ordinalAt(leaf: Leaf, at: number, revision: number, endOrdinal = 0): number {
+  return findVersion(leaf, at, revision, endOrdinal) ? ordinalOf(foundCode) : -1;
 }
 
-/** @returns the ordinal of an entry's version at `revision`; -1 if it did not exist */
-export function ordinalAt(leaf: Leaf, at: number, revision: number): number {
-  return findVersion(leaf, at, revision) ? ordinalOf(foundCode) : -1;
+/** The version that {@link ordinalAt} has just found. Unless it is the head, `createRevision` and `version` are unknown, and 0. */
+export function countersAt(
+  { rows }: Leaf,
+  at: number,
+): { ordinal: number; modRevision: number; createRevision: number; version: number } {
+  const row = at * ROW;
+  const isHead = rows[row + CODE] === foundCode;
+  return {
+    ordinal: ordinalOf(foundCode),
+    modRevision: foundMain,
+    createRevision: isHead ? rows[row + CREATED]! : 0,
+    version: isHead ? rows[row + VERSION]! : 0,
+  };
+}
+
+/** Whether the entry's last version below `endOrdinal` is a tombstone from `firstOrdinal` on. */
+export function isDeletedBetween(leaf: Leaf, at: number, firstOrdinal: number, endOrdinal: number): boolean {
+  return !findVersion(leaf, at, 0, endOrdinal) && ordinalOf(foundCode) >= firstOrdinal;
 }
 
 let foundMain = 0;
 let foundCode = 0;
 
-/** @returns whether the entry exists at `revision`. If so, `foundMain` and `foundCode` are set to its version. */
-function findVersion(leaf: Leaf, at: number, revision: number): boolean {
+/** @returns whether the entry exists at `revision`. `foundMain` and `foundCode` are set to its version or tombstone; the code is -1 without either. */
+function findVersion(leaf: Leaf, at: number, revision: number, endOrdinal = 0): boolean {
   foundMain = leaf.rows[at * ROW + MAIN]!;
   foundCode = leaf.rows[at * ROW + CODE]!;
-  if (foundMain > revision) {
+  if (foundMain > revision && foundCode >= codeOf(endOrdinal, false)) {
     const { history } = leaf;
-    const position = history?.find(at, revision) ?? NOT_FOUND;
+    const position =
+      (endOrdinal === 0 ? history?.find(at, revision) : history?.findBelow(at, codeOf(endOrdinal, false))) ?? NOT_FOUND;
+    foundCode = -1;
     if (position === NOT_FOUND) return false;
     foundMain = history!.mainAt(at, position);
     foundCode = history!.codeAt(at, position);

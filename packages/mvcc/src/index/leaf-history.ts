@@ -92,6 +92,15 @@ export class LeafHistory {
     return node === NO_NODE ? NOT_FOUND : node;
   }
 
+  /** Like {@link find}, for the newest version whose code is below `code`. */
+  findBelow(at: number, code: number): number {
+    const long = this.#long?.[at];
+    if (long !== undefined) return Math.max(newestOlder(long, code - 1, 1), NOT_FOUND);
+    let node = this.#newest[at]!;
+    while (node !== NO_NODE && this.#node(node, NODE_CODE) >= code) node = this.#node(node, NEXT_OLDER);
+    return node === NO_NODE ? NOT_FOUND : node;
+  }
+
   mainAt(at: number, position: number): number {
     const long = this.#long?.[at];
     return long === undefined ? this.#node(position, NODE_MAIN) : valueAt(long, position);

@@ -140,14 +140,15 @@ export function replaceOldest(older: Older, length: number, values: readonly num
 
 /**
  * Finds the newest version at or below main revision `revision`.
+ * @param column  1: `revision` is compared with the codes, which ascend as well
  * @returns the index of its pair in `older`; -2 if all are newer
  */
-export function newestOlder(older: Older, revision: number): number {
+export function newestOlder(older: Older, revision: number, column: 0 | 1 = 0): number {
   let low = 0;
   let high = older.length / 2;
   while (low < high) {
     const middle = (low + high) >>> 1;
-    if (valueAt(older, middle * 2) <= revision) low = middle + 1;
+    if (valueAt(older, middle * 2 + column) <= revision) low = middle + 1;
     else high = middle;
   }
   return (low - 1) * 2;

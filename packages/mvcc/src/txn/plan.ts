@@ -8,7 +8,16 @@
 import { assert, compare } from '@kontiki/std';
 import { compactedError, futureRevisionError } from '../errors.js';
 import { checkRevision } from '../revision.js';
-import type { KeyValue, RangeOptions } from '../types.js';
+import type { KeyRange, KeyValue, RangeOptions } from '../types.js';
+
+/** What filters look at. */
+export type Counters = Pick<KeyValue, 'createRevision' | 'modRevision' | 'version'>;
+
+/** A sort by another field than the key. Equal entries stay in the order of their keys. */
+export interface Order {
+  readonly target: keyof Counters | 'value';
+  readonly sign: 1 | -1;
+}
 
 export interface Plan {
   /** The revision to read. */
@@ -19,14 +28,31 @@ export interface Plan {
   /** Reads in descending order of the keys. */
   readonly backwards: boolean;
   /** Undefined: no filter. */
-  readonly filter: ((kv: KeyValue) => boolean) | undefined;
+  readonly filter: ((kv: Counters) => boolean) | undefined;
   /** Undefined: in the order of reading. */
-  readonly sort: ((a: KeyValue, b: KeyValue) => number) | undefined;
+  readonly order: Order | undefined;
+  /** The filter or the order needs `createRevision` or `version`. */
+  readonly needsGeneration: boolean;
   readonly keysOnly: boolean;
   readonly countOnly: boolean;
 }
 
+/** The result of a range read, before any of it is read. It stays the same as long as `revision` is not compacted. */
+export interface Selection {
+  readonly range: KeyRange;
+  readonly plan: Plan;
+  /** The state as of this revision, and of those versions of the next one whose ordinal is below `endOrdinal`. */
+  readonly revision: number;
+  readonly endOrdinal: number;
+}
+
 const NO_LIMIT = Number.POSITIVE_INFINITY;
+const TARGETS = { version: 'version', create: 'createRevision', mod: 'modRevision', value: 'value' } as const;
+
+/** @param endOrdinal  if the plan reads the revision of a transaction in progress: the ordinal of its next change */
+export function selectionOf(range: KeyRange, plan: Plan, endOrdinal = 0): Selection {
+  return { range, plan, revision: endOrdinal === 0 ? plan.revision : plan.revision - 1, endOrdinal };
+}
 
 /** @param compacted  the oldest revision that can be read. Throws `COMPACTED`, `FUTURE_REVISION`. */
 export function planRange(options: RangeOptions, current: number, compacted: number): Plan {
@@ -50,7 +76,12 @@ export function planRange(options: RangeOptions, current: number, compacted: num
     limit,
     backwards: byKey && sortOrder === 'descend',
     filter,
-    sort: byKey ? undefined : comparison(sortTarget, sortOrder === 'descend' ? -1 : 1),
+    order: byKey ? undefined : { target: TARGETS[sortTarget], sign: sortOrder === 'descend' ? -1 : 1 },
+    needsGeneration:
+      sortTarget === 'version' ||
+      sortTarget === 'create' ||
+      (options.minCreateRevision ?? 0) !== 0 ||
+      (options.maxCreateRevision ?? 0) !== 0,
     keysOnly: options.keysOnly === true,
     countOnly: options.countOnly === true,
   };
@@ -76,16 +107,7 @@ function within(min: number, max: number): (revision: number) => boolean {
   return (revision) => (min === 0 || revision >= min) && (max === 0 || revision <= max);
 }
 
-/** For a stable sort: equal entries stay in the order of their keys. */
-function comparison(target: Exclude<RangeOptions['sortTarget'], 'key' | undefined>, sign: 1 | -1): Plan['sort'] {
-  switch (target) {
-    case 'version':
-      return (a, b) => sign * (a.version - b.version);
-    case 'create':
-      return (a, b) => sign * (a.createRevision - b.createRevision);
-    case 'mod':
-      return (a, b) => sign * (a.modRevision - b.modRevision);
-    case 'value':
-      return (a, b) => sign * compare(a.value, b.value);
-  }
+/** For a stable sort. */
+export function compareEntries({ target, sign }: Order, a: KeyValue, b: KeyValue): number {
+  return sign * (target === 'value' ? compare(a.value, b.value) : a[target] - b[target]);
 }

@@ -6,8 +6,10 @@
 import { assert, unreachable } from '@kontiki/std';
 import { decodeKeyValue } from '../codec.js';
 import { compactedError, futureRevisionError, MvccError } from '../errors.js';
+import { checkRange, single } from '../range.js';
 import type { Key, KeyRange, KeyValue, RangeOptions, RangeResult } from '../types.js';
 import { type Compare, holds } from './compare.js';
+import { planRange, type Selection, selectionOf } from './plan.js';
 import { type VersionSource, View } from './view.js';
 import type { Change, Write } from './write.js';
 
@@ -72,6 +74,25 @@ export interface TxnResult {
   readonly changes: readonly Change[];
 }
 
+/** An {@link OpResult} in which each read is a `Read`. `previous` is the read of the keys before their change, if requested. */
+export type OpOutcome<Read> =
+  | { readonly kind: 'range'; readonly revision: number; readonly read: Read }
+  | { readonly kind: 'put'; readonly revision: number; readonly previous: Read | undefined }
+  | {
+      readonly kind: 'delete';
+      readonly revision: number;
+      readonly deleted: number;
+      readonly previous: Read | undefined;
+    }
+  | { readonly kind: 'txn'; readonly succeeded: boolean; readonly results: readonly OpOutcome<Read>[] };
+
+/** A {@link TxnResult} for which nothing was read. */
+export interface PlannedTxnResult extends Omit<TxnResult, 'results'> {
+  readonly results: readonly OpOutcome<Selection>[];
+  /** For `PlannedReads.reader`. */
+  readonly oldestRevision: number;
+}
+
 /** Checks that the store cannot make itself. */
 export interface TxnCheck {
   /** Absent: every lease exists. */
@@ -99,11 +120,71 @@ export function runTxn(
   write: Write | undefined,
   check: TxnCheck,
 ): TxnResult {
+  const { succeeded, results } = execute(txn, source, base, write, check, (range, options) =>
+    (write ?? new View(source, base)).range(range, options),
+  );
+  return {
+    revision: write?.revision ?? base,
+    succeeded,
+    results: results.map(toResult),
+    changes: write?.changes ?? [],
+  };
+}
+
+/** Like {@link runTxn}, with the same errors and changes. It loads values only to compare them or to keep them in a put. */
+export function planTxn(
+  txn: Txn,
+  source: VersionSource,
+  base: number,
+  write: Write | undefined,
+  check: TxnCheck,
+): PlannedTxnResult {
+  let oldestRevision = base;
+  const { succeeded, results } = execute(txn, source, base, write, check, (range, options) => {
+    const plan = planRange(options, write?.revision ?? base, source.compactedRevision);
+    checkRange(range);
+    oldestRevision = Math.min(oldestRevision, plan.revision);
+    return selectionOf(range, plan, plan.revision > base ? write!.nextOrdinal : 0);
+  });
+  return { revision: write?.revision ?? base, succeeded, results, changes: write?.changes ?? [], oldestRevision };
+}
+
+/** Reads a range, with the changes of the transaction so far. */
+type ReadRange<Read> = (range: KeyRange, options: RangeOptions) => Read;
+
+function execute<Read>(
+  txn: Txn,
+  source: VersionSource,
+  base: number,
+  write: Write | undefined,
+  check: TxnCheck,
+  read: ReadRange<Read>,
+): { succeeded: boolean; results: OpOutcome<Read>[] } {
   const path = chooseBranches(txn, source);
   // As in etcd, all checks are made before the first change, and the first failed one determines the error.
   new Checks(source, base, check, path).branch(txn);
-  const results = new Execution(source, base, write, path).branch(txn);
-  return { revision: write?.revision ?? base, succeeded: path[0]!, results, changes: write?.changes ?? [] };
+  return { succeeded: path[0]!, results: new Execution(read, base, write, path).branch(txn) };
+}
+
+function toResult(outcome: OpOutcome<RangeResult>): OpResult {
+  switch (outcome.kind) {
+    case 'range':
+      return { kind: 'range', result: outcome.read };
+    case 'put': {
+      const { revision } = outcome;
+      const prevKv = outcome.previous?.kvs[0];
+      return prevKv === undefined ? { kind: 'put', revision } : { kind: 'put', revision, prevKv };
+    }
+    case 'delete':
+      return {
+        kind: 'delete',
+        revision: outcome.revision,
+        deleted: outcome.deleted,
+        prevKvs: outcome.previous?.kvs ?? [],
+      };
+    case 'txn':
+      return { kind: 'txn', succeeded: outcome.succeeded, results: outcome.results.map(toResult) };
+  }
 }
 
 /** Checks at run time what the type says: all three lists are required, and may be empty. */
@@ -178,26 +259,30 @@ class Checks extends BranchVisitor {
   }
 }
 
-class Execution extends BranchVisitor {
-  readonly #source: VersionSource;
+class Execution<Read> extends BranchVisitor {
+  readonly #read: ReadRange<Read>;
   readonly #base: number;
   readonly #write: Write | undefined;
 
-  constructor(source: VersionSource, base: number, write: Write | undefined, path: Path) {
+  constructor(read: ReadRange<Read>, base: number, write: Write | undefined, path: Path) {
     super(path);
-    this.#source = source;
+    this.#read = read;
     this.#base = base;
     this.#write = write;
   }
 
-  branch(txn: Txn): OpResult[] {
+  branch(txn: Txn): OpOutcome<Read>[] {
     return this.chosen(txn).map((op) => this.#op(op));
   }
 
-  #op(op: Op): OpResult {
+  #op(op: Op): OpOutcome<Read> {
     switch (op.kind) {
       case 'range':
-        return { kind: 'range', result: this.#view().range(op.range, op.options ?? {}) };
+        return {
+          kind: 'range',
+          revision: this.#write?.revision ?? this.#base,
+          read: this.#read(op.range, op.options ?? {}),
+        };
       case 'put':
         return this.#put(op, this.#writing());
       case 'delete':
@@ -211,32 +296,26 @@ class Execution extends BranchVisitor {
     }
   }
 
-  #put(op: PutOp, write: Write): OpResult {
-    const { key, ignoreValue = false, ignoreLease = false, prevKv = false } = op;
+  #put(op: PutOp, write: Write): OpOutcome<Read> {
+    const { key, ignoreValue = false, ignoreLease = false } = op;
     let { value, lease = 0n } = op;
-    if (!ignoreValue && !ignoreLease && !prevKv) {
-      write.put(key, value, lease);
-      return { kind: 'put', revision: write.revision };
+    if (ignoreValue || ignoreLease) {
+      const stored = write.current(key);
+      // The checks have passed, but an earlier operation may have deleted the key.
+      if (stored === undefined) throw keyNotFound();
+      const before = decodeKeyValue(stored);
+      if (ignoreValue) value = before.value;
+      if (ignoreLease) lease = before.lease;
     }
-    const stored = write.current(key);
-    const before = stored && decodeKeyValue(stored);
-    // The checks have passed, but an earlier operation may have deleted the key.
-    if ((ignoreValue || ignoreLease) && before === undefined) throw keyNotFound();
-    if (ignoreValue && before !== undefined) value = before.value;
-    if (ignoreLease && before !== undefined) lease = before.lease;
+    const previous = op.prevKv === true ? this.#read(single(key), {}) : undefined;
     write.put(key, value, lease);
-    const { revision } = write;
-    return prevKv && before !== undefined ? { kind: 'put', revision, prevKv: before } : { kind: 'put', revision };
+    return { kind: 'put', revision: write.revision, previous };
   }
 
-  #delete(op: DeleteOp, write: Write): OpResult {
-    const prevKvs = op.prevKv === true ? write.range(op.range, {}).kvs : [];
+  #delete(op: DeleteOp, write: Write): OpOutcome<Read> {
+    const previous = op.prevKv === true ? this.#read(op.range, {}) : undefined;
     const deleted = write.deleteRange(op.range);
-    return { kind: 'delete', revision: write.revision, deleted, prevKvs };
-  }
-
-  #view(): { range(range: KeyRange, options: RangeOptions): RangeResult } {
-    return this.#write ?? new View(this.#source, this.#base);
+    return { kind: 'delete', revision: write.revision, deleted, previous };
   }
 
   #writing(): Write {

@@ -1,5 +1,5 @@
 import type { Backend, VersionLog } from '../backend/backend.js';
-import { EncodedLeafCache } from '../encoded-leaf-cache.js';
+import { DEFAULT_CACHE_BYTES, EncodedLeafCache } from '../encoded-leaf-cache.js';
 import type { KeyIndex } from '../index/key-index.js';
 import type { VersionSource } from './view.js';
 
@@ -9,13 +9,16 @@ export class VersionReader implements VersionSource {
   compactedRevision: number;
   readonly history: VersionLog;
   readonly encodedLeaves: EncodedLeafCache;
+  /** Larger reads do not fill the caches. */
+  readonly cacheBytes: number;
 
   constructor(
     { history }: Backend,
     state: { readonly index: KeyIndex; readonly compactedRevision: number },
-    cacheBytes?: number,
+    cacheBytes: number = DEFAULT_CACHE_BYTES,
   ) {
     this.history = history;
+    this.cacheBytes = cacheBytes;
     this.index = state.index;
     this.compactedRevision = state.compactedRevision;
     this.encodedLeaves = new EncodedLeafCache((ordinal) => this.loadCached(ordinal), cacheBytes);

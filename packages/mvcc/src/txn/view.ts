@@ -3,7 +3,7 @@ import { decodeKeyValue, withoutValue } from '../codec.js';
 import type { KeyIndex } from '../index/key-index.js';
 import { checkRange } from '../range.js';
 import type { EncodedRangeResult, KeyRange, KeyValue, RangeOptions, RangeResult } from '../types.js';
-import { limitEntries, type Plan, planRange } from './plan.js';
+import { compareEntries, limitEntries, type Plan, planRange } from './plan.js';
 
 /** The versions that reads and transactions use. */
 export interface VersionSource {
@@ -15,12 +15,12 @@ export interface VersionSource {
 }
 
 /** A decoded entry. */
-export interface Entry {
+interface Entry {
   readonly kv: KeyValue;
   readonly bytes: Uint8Array;
 }
 
-export function withoutKvValue(kv: KeyValue): KeyValue {
+function withoutKvValue(kv: KeyValue): KeyValue {
   return { ...kv, value: EMPTY };
 }
 
@@ -67,14 +67,14 @@ export class View {
     // Fewer entries than requested are the complete range.
     const complete = !plan.countOnly && hits.length < plan.readLimit;
     const count = complete ? hits.length : index.count(range, plan.revision);
-    const bytes = this.#load(hits, plan.filter === undefined && plan.sort === undefined ? plan.limit : plan.readLimit);
-    if (plan.filter === undefined && plan.sort === undefined) {
+    const bytes = this.#load(hits, plan.filter === undefined && plan.order === undefined ? plan.limit : plan.readLimit);
+    if (plan.filter === undefined && plan.order === undefined) {
       return { count, more: hits.length > bytes.length, entries: bytes };
     }
     let entries: Entry[] = bytes.map((one) => ({ kv: decodeKeyValue(one), bytes: one }));
-    const { filter, sort } = plan;
+    const { filter, order } = plan;
     if (filter !== undefined) entries = entries.filter(({ kv }) => filter(kv));
-    if (sort !== undefined) entries.sort((a, b) => sort(a.kv, b.kv));
+    if (order !== undefined) entries.sort((a, b) => compareEntries(order, a.kv, b.kv));
     return { count, ...limitEntries(plan, entries) };
   }
 

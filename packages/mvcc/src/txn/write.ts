@@ -42,6 +42,11 @@ export class Write {
     return this.stored.length === 0 ? this.#base : this.#base + 1;
   }
 
+  /** The ordinal of the next change. */
+  get nextOrdinal(): number {
+    return this.#first + this.stored.length;
+  }
+
   put(key: Key, value: Uint8Array, lease: bigint): void {
     const main = this.#base + 1;
     const sub = this.stored.length;

@@ -1,12 +1,14 @@
 import type { Clock } from '@kontiki/std';
 import type { Event } from '../types.js';
-import type { EventBatch, SharedEvent } from './shared-event.js';
+import type { EventBatch, SharedEvent, UnreadBatch } from './shared-event.js';
 import type { WatchHistory } from './watch-history.js';
 
 /** Limits of one batch. A batch holds at least one whole revision, whatever its size. */
 export interface BatchLimits {
   readonly batchMaxRevisions: number;
   readonly batchMaxBytes: number;
+  /** A revision with more bytes of previous values is left unread. */
+  readonly plannedBytes: number;
 }
 
 /**
@@ -33,7 +35,7 @@ export class BatchBuilder {
   }
 
   /** @returns a batch of whole revisions, from `buffered[start]` on */
-  build(buffered: readonly SharedEvent[], start: number, prevKv: boolean): EventBatch {
+  build(buffered: readonly SharedEvent[], start: number, prevKv: boolean): EventBatch | UnreadBatch {
     if (!prevKv) return this.#collect(buffered, start, false, 0);
     const startedMs = this.#clock.monotonic();
     const batch = this.#collect(buffered, start, true, startedMs + READ_SLICE_MS);
@@ -46,14 +48,23 @@ export class BatchBuilder {
   }
 
   /** @param deadlineMs  applies only with `prevKv` */
-  #collect(buffered: readonly SharedEvent[], start: number, prevKv: boolean, deadlineMs: number): EventBatch {
-    if (start === buffered.length - 1) return buffered[start]!.alone(prevKv, this.#history);
-    const { batchMaxRevisions, batchMaxBytes } = this.#limits;
+  #collect(
+    buffered: readonly SharedEvent[],
+    start: number,
+    prevKv: boolean,
+    deadlineMs: number,
+  ): EventBatch | UnreadBatch {
+    if (start === buffered.length - 1 && buffered[start]!.run === undefined)
+      return buffered[start]!.alone(prevKv, this.#history);
+    const { batchMaxRevisions, batchMaxBytes, plannedBytes } = this.#limits;
     const events: Event[] = [];
     let { revision } = buffered[start]!;
     let revisions = 1;
     let bytes = 0;
     let previousBytes = 0;
+    /** Where the current revision begins. */
+    let first = start;
+    let previousBytesBefore = 0;
     for (let i = start; i < buffered.length; i++) {
       const shared = buffered[i]!;
       if (shared.revision !== revision) {
@@ -61,6 +72,13 @@ export class BatchBuilder {
         if (prevKv && (previousBytes >= batchMaxBytes || this.#clock.monotonic() >= deadlineMs)) break;
         revisions++;
         revision = shared.revision;
+        first = i;
+        previousBytesBefore = previousBytes;
+      }
+      if (shared.run !== undefined || previousBytes - previousBytesBefore > plannedBytes) {
+        if (first > start)
+          return { kind: 'events', revision: buffered[first - 1]!.revision, events: events.slice(0, first - start) };
+        return { kind: 'unread', revision, events: buffered.slice(start, indexOfRevision(buffered, revision + 1)) };
       }
       const event = shared.event(prevKv, this.#history);
       events.push(event);

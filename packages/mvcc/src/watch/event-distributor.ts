@@ -1,3 +1,4 @@
+import { overlapOf } from './delete-runs.js';
 import { RangeIndex } from './range-index.js';
 import type { SharedEvent } from './shared-event.js';
 import type { UnsyncedWatcher } from './unsynced-watcher.js';
@@ -98,10 +99,18 @@ export class EventDistributor {
       previous = event.revision;
       if (event.revision >= this.#countFrom) this.changes++;
       this.#event = event;
-      this.#index.forEachAt(event.key, this.#deliver);
+      if (event.run === undefined) this.#index.forEachAt(event.key, this.#deliver);
+      else this.#deliverRun(event.key, event.run.lastKey);
     }
     this.#advance(last + 1);
     return true;
+  }
+
+  /** A watcher whose range lies between two keys of the run finds no event in it. */
+  #deliverRun(firstKey: string, lastKey: string): void {
+    for (const watcher of new Set(this.participants())) {
+      if (overlapOf(watcher.range, firstKey, lastKey) !== undefined) this.#deliver(watcher);
+    }
   }
 
   readonly #deliver = (watcher: UnsyncedWatcher): void => {

@@ -2,7 +2,7 @@ import type { PagedArray } from '@kontiki/std';
 import { type BatchBuilder, indexOfRevision } from './event-batch.js';
 import type { EventBufferBudget, EventBufferOwner } from './event-buffer-budget.js';
 import type { NotificationSource } from './notification-batcher.js';
-import type { EventBatch, SharedEvent } from './shared-event.js';
+import type { EventBatch, SharedEvent, UnreadBatch } from './shared-event.js';
 import type { WatchHistory } from './watch-history.js';
 import type { WatcherGroups } from './watcher-groups.js';
 import { NOTIFICATION_SCHEDULED, NOTIFY_ON_DATA, type WatcherTable } from './watcher-table.js';
@@ -43,7 +43,7 @@ export class GroupEventQueue implements EventBufferOwner, NotificationSource {
   #bytes = 0;
   #membersBehind = 0;
   /** The batch that was taken last, for other members at the same revision, and what it was made for. */
-  #cachedBatch: EventBatch | undefined = undefined;
+  #cachedBatch: EventBatch | UnreadBatch | undefined = undefined;
   #cachedStart = 0;
   #cachedCompactedRevision = 0;
 
@@ -58,6 +58,10 @@ export class GroupEventQueue implements EventBufferOwner, NotificationSource {
     const { bufferMaxEvents, bufferMaxBytes } = this.#shared.limits;
     if (this.#events.length < bufferMaxEvents && this.#bytes < bufferMaxBytes) return true;
     return this.#events[0]!.revision === event.revision;
+  }
+
+  endsWith(event: SharedEvent): boolean {
+    return this.#events.at(-1) === event;
   }
 
   push(event: SharedEvent): void {
@@ -92,7 +96,7 @@ export class GroupEventQueue implements EventBufferOwner, NotificationSource {
   }
 
   /** @returns the next batch for a member, which must have events */
-  take(member: number, history: WatchHistory): EventBatch {
+  take(member: number, history: WatchHistory): EventBatch | UnreadBatch {
     const { table, budget } = this.#shared;
     const batch = this.#batchFrom(indexOfRevision(this.#events, table.nextRevision[member]!), history);
     const { length } = batch.events;
@@ -155,7 +159,7 @@ export class GroupEventQueue implements EventBufferOwner, NotificationSource {
     this.#shared.budget.release(event);
   }
 
-  #batchFrom(start: number, history: WatchHistory): EventBatch {
+  #batchFrom(start: number, history: WatchHistory): EventBatch | UnreadBatch {
     const prevKv = this.#shared.groups.hasPrevKv(this.#group);
     // A previous value is not shown once it is compacted, even if the batch was made before.
     const compactedRevision = prevKv ? history.compactedRevision : 0;

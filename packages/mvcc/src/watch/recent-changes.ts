@@ -55,6 +55,8 @@ export class RecentChanges {
       this.#last = main;
       if (this.#first > main) this.#first = main;
     }
+    // A slot cannot hold a run.
+    if (change.run !== undefined) this.#first = main + 1;
     const slots = this.#blocks.length;
     if (this.#end - this.#head === slots) this.#resize(slots * 2);
     const slot = this.#slotOf(this.#end++);
@@ -82,7 +84,7 @@ export class RecentChanges {
       while (this.#head < this.#end && this.#revisions[this.#slotOf(this.#head)] === revision) {
         this.#removeSlot(this.#slotOf(this.#head++));
       }
-      this.#first = revision + 1;
+      this.#first = Math.max(this.#first, revision + 1);
     }
     this.#releaseTaken();
     const slots = this.#blocks.length;

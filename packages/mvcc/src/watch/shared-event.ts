@@ -1,6 +1,7 @@
 import { copy } from '@kontiki/std';
 import { decodeKeyValue, encodeDeleted, readFields } from '../codec.js';
-import type { Event, Key, KeyValue, StoredChange } from '../types.js';
+import type { DeleteRun, Event, Key, KeyValue, StoredChange } from '../types.js';
+import type { PlannedChange } from './planned-events.js';
 import type { WatchHistory } from './watch-history.js';
 
 /** The variant of `WatchBatch` with events. */
@@ -8,6 +9,13 @@ export interface EventBatch {
   readonly kind: 'events';
   readonly revision: number;
   readonly events: readonly Event[];
+}
+
+/** All buffered changes of one revision whose events are too many or too large to be held. */
+export interface UnreadBatch {
+  readonly kind: 'unread';
+  readonly revision: number;
+  readonly events: readonly SharedEvent[];
 }
 
 /** Estimated memory of an event besides its key and stored bytes. */
@@ -24,10 +32,11 @@ export function memoryBytes({ key, encoded }: StoredChange): number {
  * One change, shared by all watchers that receive it. Its {@link Event}, the variant with `prevKv`, and the batches with only this event
  * are created when first taken, and kept for other watchers.
  */
-export class SharedEvent {
+export class SharedEvent implements PlannedChange {
   readonly key: Key;
   readonly type: Event['type'];
   readonly revision: number;
+  readonly run: DeleteRun | undefined;
   /** Estimated memory. */
   readonly bytes: number;
   /** Number of buffers that hold it; written by `EventBufferBudget`. */
@@ -42,8 +51,17 @@ export class SharedEvent {
     this.key = change.key;
     this.type = change.type;
     this.revision = change.revision.main;
+    this.run = change.run;
     this.bytes = memoryBytes(change);
     this.#encoded = change.encoded;
+  }
+
+  get isCreation(): boolean {
+    return this.type === 'put' && readFields(this.#encoded).createRevision === this.revision;
+  }
+
+  withoutPrevious(): Event {
+    return this.#event();
   }
 
   /** @param prevKv  with the previous value, if there is one and it is not compacted */
@@ -88,10 +106,15 @@ export class SharedEvent {
   /** The value as of the revision before this one, so that a put after a delete in the same write, a creation, has none. */
   #readPrevious(history: WatchHistory): Event {
     const event = this.#event();
-    if (event.type === 'put' && readFields(this.#encoded).createRevision === this.revision) return event;
+    if (this.isCreation) return event;
     const previous = history.at(this.key, this.revision - 1);
     return previous === undefined ? event : new EventWithPrevious(event, previous);
   }
+}
+
+export function eventOf(type: Event['type'], encodedKv: Uint8Array, encodedPrevKv: Uint8Array | undefined): Event {
+  const event = new PlainEvent(type, encodedKv);
+  return encodedPrevKv === undefined ? event : new EventWithPrevious(event, encodedPrevKv);
 }
 
 function batchOf(revision: number, event: Event): EventBatch {

@@ -17,13 +17,18 @@ export class SyncedWatchers {
     this.#notifications = notifications;
   }
 
-  /** Queues the changes of a write for the groups they match. Watchers that do not keep up become unsynced. */
-  publish(changes: readonly StoredChange[]): void {
+  /**
+   * Queues the changes of a write for the groups they match. Watchers that do not keep up become unsynced.
+   * @param folded  the same changes, with runs in place of their deletes
+   */
+  publish(changes: readonly StoredChange[], folded: readonly StoredChange[]): void {
     const { groups } = this.#shared;
-    for (const change of changes) {
+    let at = 0;
+    for (const change of folded) {
       this.#recent.push(change);
       this.#change = change;
-      groups.forEachAt(change.key, this.#queueForGroup);
+      const end = at + (change.run === undefined ? 1 : change.run.endOrdinal - change.run.firstOrdinal);
+      for (; at < end; at++) groups.forEachAt(changes[at]!.key, this.#queueForGroup);
     }
     this.#recent.trim();
     this.enforceBufferLimit();
@@ -35,6 +40,7 @@ export class SyncedWatchers {
     const event = this.#recent.share(this.#change);
     if (!groups.accepts(group, event)) return;
     const existing = queues.get(group);
+    if (event.run !== undefined && existing?.endsWith(event) === true) return;
     if (existing?.hasRoomFor(event) === false) existing.dropOlderHalf();
     // That may have made all members unsynced, or removed the queue.
     if (groups.memberCount(group) === 0) return;

@@ -1,7 +1,7 @@
 import type { KeyRange } from '../types.js';
 import type { BatchBuilder, BatchLimits } from './event-batch.js';
 import type { EventBufferBudget, EventBufferOwner } from './event-buffer-budget.js';
-import type { EventBatch, SharedEvent } from './shared-event.js';
+import type { EventBatch, SharedEvent, UnreadBatch } from './shared-event.js';
 import type { WatchHistory } from './watch-history.js';
 import type { WatchBatch } from './watcher.js';
 import type { WatcherGroups } from './watcher-groups.js';
@@ -112,16 +112,17 @@ export class UnsyncedWatcher implements EventBufferOwner {
     this.#budget.pendingEvents++;
   }
 
-  take(history: WatchHistory): EventBatch | undefined {
+  take(history: WatchHistory): EventBatch | UnreadBatch | undefined {
     const buffered = this.#events;
     if (buffered === undefined) return undefined;
-    const { events, revision: last } = this.#batches.build(buffered, 0, this.#groups.hasPrevKv(this.#group));
+    const batch = this.#batches.build(buffered, 0, this.#groups.hasPrevKv(this.#group));
+    const { events, revision: last } = batch;
     this.#budget.takenEvents += events.length;
     if (this.nextRevision <= last) this.nextRevision = last + 1;
     this.discard();
     // Previous values may have ended the batch early.
     for (let i = events.length; i < buffered.length; i++) this.push(buffered[i]!);
-    return { kind: 'events', revision: history.revision, events };
+    return { ...batch, revision: history.revision };
   }
 
   /** Discards the buffered events and goes back to the first of them. */

@@ -1,4 +1,5 @@
-import type { Key, StoredChange } from '../types.js';
+import type { Event, Key, StoredChange } from '../types.js';
+import type { PlannedEvents } from './planned-events.js';
 
 /**
  * The history of a store, as the {@link WatchHub} reads it. A store that replaces its whole history by a longer one must call
@@ -17,4 +18,6 @@ export interface WatchHistory {
   scan(fromRevision: number, toRevision: number): AsyncIterable<readonly StoredChange[]>;
   /** Stored bytes of the key as of `revision`; undefined if it did not exist or is compacted. */
   at(key: Key, revision: number): Uint8Array | undefined;
+  /** Reads all events of a plan. Needed only with the option `plannedDeletes` or `plannedBytes`. */
+  read?(planned: PlannedEvents): Event[];
 }

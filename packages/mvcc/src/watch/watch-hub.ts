@@ -1,6 +1,7 @@
 import { assert, type Clock, PagedArray } from '@kontiki/std';
 import type { StoredChange } from '../types.js';
 import { CatchUp } from './catch-up.js';
+import { DeleteRunFolder } from './delete-runs.js';
 import { BatchBuilder } from './event-batch.js';
 import { EventBufferBudget } from './event-buffer-budget.js';
 import { NotificationBatcher } from './notification-batcher.js';
@@ -27,6 +28,12 @@ export interface WatchHubOptions {
   /** Size of one batch, and as many bytes again of previous values. A single revision always fits. Default 1000 revisions, 1 MiB. */
   readonly batchMaxRevisions?: number;
   readonly batchMaxBytes?: number;
+  /**
+   * So many deletes of ascending keys in one revision are not buffered, and a revision with more bytes of previous values
+   * is not read at once: `NumberedWatchers.takePlanned` returns a plan for it. Default: no limits.
+   */
+  readonly plannedDeletes?: number;
+  readonly plannedBytes?: number;
   /** The latest changes, for watchers that are a little behind. Default 8192 changes, 4 MiB. */
   readonly recentMaxEvents?: number;
   readonly recentMaxBytes?: number;
@@ -61,10 +68,13 @@ export class WatchHub {
   readonly #recent: RecentChanges;
   readonly #synced: SyncedWatchers;
   readonly #catchUp: CatchUp;
+  readonly #plannedDeletes: number;
 
   constructor(history: WatchHistory, clock: Clock, options: WatchHubOptions = {}) {
     this.#history = history;
+    this.#plannedDeletes = options.plannedDeletes ?? Number.POSITIVE_INFINITY;
     const limits = {
+      plannedBytes: options.plannedBytes ?? Number.POSITIVE_INFINITY,
       bufferMaxEvents: options.bufferMaxEvents ?? 4096,
       bufferMaxBytes: options.bufferMaxBytes ?? 4 * MIB,
       batchMaxRevisions: options.batchMaxRevisions ?? 1000,
@@ -127,10 +137,14 @@ export class WatchHub {
   /**
    * Publishes the changes of a write. Must be called when the store's revision has become `revision`, before anything else happens.
    * Consumers are notified in a microtask.
+   * @param firstOrdinal  that of the first change
    */
-  publish(revision: number, changes: readonly StoredChange[]): void {
+  publish(revision: number, changes: readonly StoredChange[], firstOrdinal = 0): void {
     assert(revision === this.#history.revision, 'a revision is published when it has become the current one');
-    this.#synced.publish(changes);
+    if (changes.length < this.#plannedDeletes) return this.#synced.publish(changes, changes);
+    const folder = new DeleteRunFolder(this.#plannedDeletes);
+    for (let at = 0; at < changes.length; at++) folder.add(changes[at]!, firstOrdinal + at);
+    this.#synced.publish(changes, folder.changes);
   }
 
   /**

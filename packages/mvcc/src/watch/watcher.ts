@@ -1,4 +1,5 @@
 import type { Event, KeyRange } from '../types.js';
+import type { PlannedEvents } from './planned-events.js';
 
 /** What to watch, from where, and in which form. */
 export interface WatchOptions {
@@ -76,6 +77,8 @@ export interface NumberedWatchers {
   open(options: WatchOptions): number;
   /** See {@link Watcher.take}. */
   take(watcher: number): WatchBatch | undefined;
+  /** Like `take`, but a revision beyond `plannedDeletes` or `plannedBytes` of the store's options is returned as a plan. */
+  takePlanned(watcher: number): WatchBatch | PlannedEvents | undefined;
   /** See {@link Watcher.synced}. */
   isSynced(watcher: number): boolean;
   rangeOf(watcher: number): KeyRange;

@@ -5,6 +5,8 @@ import { checkRevision } from '../revision.js';
 import type { KeyRange } from '../types.js';
 import type { CatchUp } from './catch-up.js';
 import type { NotificationBatcher } from './notification-batcher.js';
+import type { PlannedEvents } from './planned-events.js';
+import type { UnreadBatch } from './shared-event.js';
 import type { SyncedWatchers } from './synced-watchers.js';
 import type { UnsyncedWatcher, UnsyncedWatcherHost } from './unsynced-watcher.js';
 import type { WatchHistory } from './watch-history.js';
@@ -99,6 +101,30 @@ export class Watchers implements NumberedWatchers, UnsyncedWatcherHost {
   }
 
   take(watcher: number): WatchBatch | undefined {
+    for (;;) {
+      const batch = this.takePlanned(watcher);
+      if (batch?.kind !== 'planned') return batch;
+      const events = this.#history.read!(batch);
+      if (events.length > 0) return { kind: 'events', revision: batch.revision, events };
+    }
+  }
+
+  takePlanned(watcher: number): WatchBatch | PlannedEvents | undefined {
+    const batch = this.#take(watcher);
+    if (batch?.kind !== 'unread') return batch;
+    const { revision, events: changes } = batch;
+    const eventRevision = changes[0]!.revision;
+    const { compactedRevision } = this.#history;
+    if (eventRevision < compactedRevision) {
+      this.#cancel(watcher, eventRevision);
+      return { kind: 'compacted', compactRevision: compactedRevision };
+    }
+    const prevKv = this.#groups.hasPrevKv(this.#table.group[watcher]!) && eventRevision > compactedRevision;
+    const oldestRevision = prevKv ? eventRevision - 1 : eventRevision;
+    return { kind: 'planned', revision, eventRevision, oldestRevision, range: this.rangeOf(watcher), prevKv, changes };
+  }
+
+  #take(watcher: number): WatchBatch | UnreadBatch | undefined {
     this.#table.set(watcher, NOTIFY_ON_DATA);
     const unsynced = this.#fromHistory.get(watcher);
     if (unsynced !== undefined) return this.#takeFromHistory(watcher, unsynced);
@@ -111,7 +137,7 @@ export class Watchers implements NumberedWatchers, UnsyncedWatcherHost {
     return batch;
   }
 
-  #takeFromHistory(watcher: number, unsynced: UnsyncedWatcher): WatchBatch | undefined {
+  #takeFromHistory(watcher: number, unsynced: UnsyncedWatcher): WatchBatch | UnreadBatch | undefined {
     const batch = unsynced.take(this.#history);
     if (batch !== undefined) this.#table.unset(watcher, WAITING_FOR_START);
     if (this.#table.has(watcher, SYNCED) && unsynced.isEmpty) this.#fromHistory.delete(watcher);
@@ -130,8 +156,10 @@ export class Watchers implements NumberedWatchers, UnsyncedWatcherHost {
   }
 
   cancel(watcher: number): void {
-    if (this.hasEnded(watcher)) return;
-    const next = this.nextRevisionOf(watcher);
+    if (!this.hasEnded(watcher)) this.#cancel(watcher, this.nextRevisionOf(watcher));
+  }
+
+  #cancel(watcher: number, next: number): void {
     const unsynced = this.#fromHistory.get(watcher);
     if (this.#table.has(watcher, SYNCED)) this.#synced.remove(watcher);
     else {

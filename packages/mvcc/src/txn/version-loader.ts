@@ -1,0 +1,57 @@
+import type { Steps } from './steps.js';
+import type { VersionReader } from './version-reader.js';
+
+/**
+ * Loads the versions of one read. A read that is larger than the caches goes past them: it would only evict what others
+ * need, and turn all that it reads into garbage.
+ */
+export class VersionLoader {
+  readonly #source: VersionReader;
+  readonly #expectedVersions: number;
+  #isPassing: boolean;
+  #loadedVersions = 0;
+  #loadedBytes = 0;
+  /** A version that was evicted between its fetch and its use. */
+  #held: { readonly ordinal: number; readonly bytes: Uint8Array } | undefined;
+
+  /** @param expectedVersions  how many will be loaded; absent: the caches are never filled */
+  constructor(source: VersionReader, expectedVersions?: number) {
+    this.#source = source;
+    this.#expectedVersions = expectedVersions ?? 0;
+    this.#isPassing = expectedVersions === undefined;
+  }
+
+  /** Whether the read goes past the caches. Loaded bytes are then valid only until the synchronous code ends. */
+  get isPassing(): boolean {
+    return this.#isPassing;
+  }
+
+  /** @returns `undefined` if the version is not in memory */
+  peek(ordinal: number): Uint8Array | undefined {
+    const source = this.#source;
+    const bytes =
+      source.loadCached(ordinal) ??
+      (this.#isPassing ? source.history.readPassing?.(ordinal) : undefined) ??
+      (this.#held?.ordinal === ordinal ? this.#held.bytes : undefined);
+    if (bytes === undefined) return undefined;
+    this.#loadedVersions++;
+    this.#loadedBytes += bytes.length;
+    return bytes;
+  }
+
+  /** Loads `ordinals[at]`, and fetches the next ones with it. {@link peek} then returns it, too. Throws `CORRUPT`. */
+  *load(ordinals: readonly number[], at: number): Steps<Uint8Array> {
+    const source = this.#source;
+    const { history } = source;
+    const ordinal = ordinals[at]!;
+    this.#held = undefined;
+    const expectedBytes = (this.#loadedBytes / Math.max(1, this.#loadedVersions)) * this.#expectedVersions;
+    this.#isPassing ||= expectedBytes > source.cacheBytes;
+    yield () => (this.#isPassing ? history.fetchPassing?.(ordinals, at) : undefined) ?? source.fetch(ordinals, at);
+    const fetched = this.peek(ordinal);
+    if (fetched !== undefined) return fetched;
+    // The system still has it in memory.
+    this.#held = { ordinal, bytes: history.readOnce?.(ordinal) ?? source.load(ordinal) };
+    return this.#held.bytes;
+  }
+}
