@@ -119,7 +119,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: Member {{ $labels.instance }} refuses requests for lack of memory
-          description: Read large ranges in pages, delete keys and compact, or give all members more memory.
+          description: Delete keys and compact, or give all members more memory.
           guide: docs/reference/overload.md#memory
       - alert: KontikiSlowDisk
         # As long as a heartbeat interval: elections are near.

@@ -12,5 +12,6 @@ export { PeerClient } from './peers/peer-client.js';
 export type { PeerHttpPort, PeerHttpRequest, PeerHttpResponse } from './peers/peer-http-client.js';
 export { PeerRequestError } from './peers/peer-request-error.js';
 export { InProcessStreamCall, InProcessUnaryCall } from './rpc/in-process-call.js';
+export { LargeResponse } from './rpc/large-response.js';
 export { type ServingMember, startServingMember } from './server/serving-member.js';
 export { streamSnapshot } from './storage/snapshot-stream.js';

@@ -45,15 +45,13 @@ afterAll(async () => {
   await server?.dispose();
 });
 
-it('refuses large ranges before writes, also in a transaction and at the gateway', async () => {
-  await use(0.85);
-  expect(await client.kv.range(large)).toMatchObject(REFUSED);
-  expect(await client.kv.txn({ success: [{ request: { $case: 'requestRange', value: large } }] })).toMatchObject(
-    REFUSED,
-  );
+it('serves large ranges, also in a transaction and at the gateway', async () => {
+  await use(0.95);
+  expect((await ok(client.kv.range(large))).kvs).toHaveLength(24);
+  await ok(client.kv.txn({ success: [{ request: { $case: 'requestRange', value: large } }] }));
   const body = JSON.stringify({ key: btoa('large/'), range_end: btoa('large0') });
-  expect((await fetch(`http://${server.endpoint}/v3/kv/range`, { method: 'POST', body })).status).toBe(429);
-  await ok(client.kv.put({ key }));
+  const response = await fetch(`http://${server.endpoint}/v3/kv/range`, { method: 'POST', body });
+  expect(await response.json()).toMatchObject({ count: '24' });
 });
 
 it('refuses what grows, proposes nothing, and says so', async () => {

@@ -3,7 +3,7 @@ import { ErrorCode, FrameType } from './frame.js';
 import { Budget, type SuspiciousKind } from './guards.js';
 import type { GrpcLimits } from './limits.js';
 import type { MessageOptions } from './message.js';
-import type { OutgoingMessage } from './method.js';
+import type { MessageSource, OutgoingMessage } from './method.js';
 import type { PlainHttpHandler, PlainHttpResponse } from './plain-http.js';
 import { PlainHttpStream } from './plain-http-stream.js';
 import { RecentStreams } from './recent-streams.js';
@@ -33,6 +33,8 @@ export interface CallTableHost {
   /** @returns whether the limit was exceeded and the connection closed */
   countSuspicious(kind: SuspiciousKind, limit: keyof GrpcLimits): boolean;
   closeForLimit(limit: keyof GrpcLimits, code: ErrorCode): void;
+  /** Ends the connection and all its calls. */
+  close(reason: string): void;
 }
 
 const EXPIRED: Status = { code: StatusCode.DeadlineExceeded, details: 'context deadline exceeded' };
@@ -298,6 +300,10 @@ export class CallTable implements CallConnection {
     if (this.#checkQueueLimit()) this.sender.sendMessage(call, message);
   }
 
+  sendFrom(call: ServerStream, source: MessageSource): Promise<boolean> {
+    return this.sender.sources.send(call, source);
+  }
+
   respondHttp(call: ServerStream, response: PlainHttpResponse): void {
     if (this.#checkQueueLimit()) this.sender.respondHttp(call, response);
   }
@@ -308,6 +314,10 @@ export class CallTable implements CallConnection {
 
   finish(call: ServerStream, status: Status): void {
     checkStatus(status);
+    // gRPC for Go turns any status after a part of a message into Internal. A lost connection is Unavailable there too.
+    if (call.isMidMessage && call instanceof UnaryStream && status.code === StatusCode.Unavailable) {
+      return this.#host.close(status.details);
+    }
     this.sender.finish(call, status);
   }
 
@@ -322,7 +332,7 @@ export class CallTable implements CallConnection {
 
   expire(call: ServerStream): void {
     if (call.closed || call.status !== undefined) return;
-    if (call.queuedBytes === 0) return this.abort(call, EXPIRED);
+    if (call.queuedBytes === 0 && !call.isMidMessage) return this.abort(call, EXPIRED);
     this.sender.writer.numberFrame(FrameType.RstStream, call.id, ErrorCode.Cancel);
     call.cancel();
     this.#close(call, true);

@@ -91,6 +91,7 @@ export class Connection implements FrameHandlerHost {
       onEmpty: () => this.#onNoOpenCalls(),
       countSuspicious: (kind, limit) => this.countSuspicious(kind, limit),
       closeForLimit: (limit, code) => this.closeForLimit(limit, code),
+      close: (reason) => this.fail(ErrorCode.NoError, reason),
     });
     this.#sender = this.calls.sender;
     this.#frames = new FrameHandler(this, limits, shared.methods, nowMs);

@@ -156,6 +156,13 @@ export class DataSender<Stream extends OutgoingStream> {
     this.#send(stream);
   }
 
+  /** Queues a part of a message, from the beginning of a pool block. */
+  queueBlock(stream: Stream, block: Buffer, length: number): void {
+    this.#encoder.queueBlock(stream, block, length);
+    this.queued.reserve(length);
+    this.#send(stream);
+  }
+
   /** @returns the message as a part for {@link queueParts} */
   encode(message: OutgoingMessage): Uint8Array {
     return this.#encoder.encode(message);

@@ -1,6 +1,6 @@
 import { GrpcError } from './errors.js';
 import { compact, MessageReader } from './message.js';
-import type { OutgoingMessage, StreamCall } from './method.js';
+import type { MessageSource, OutgoingMessage, StreamCall } from './method.js';
 import type { RequestHead } from './request-headers.js';
 import { type CallConnection, ServerStream } from './server-stream.js';
 import { StatusCode } from './status.js';
@@ -60,15 +60,19 @@ export class DuplexStream extends ServerStream {
   }
 
   write(parts: readonly Uint8Array[]): boolean {
-    if (!this.canRespond) return true;
+    if (!this.canWrite) return true;
     this.connection.sendParts(this, parts);
     return this.closed || !this.connection.isQueueFull(this.queuedBytes);
   }
 
   writeWith(message: OutgoingMessage): boolean {
-    if (!this.canRespond) return true;
+    if (!this.canWrite) return true;
     this.connection.sendMessage(this, message);
     return this.closed || !this.connection.isQueueFull(this.queuedBytes);
+  }
+
+  async writeFrom(source: MessageSource): Promise<boolean> {
+    return this.canWrite && this.connection.sendFrom(this, source);
   }
 
   drained(): Promise<void> {
@@ -247,6 +251,10 @@ class StreamCallHandle implements StreamCall {
 
   writeWith(message: OutgoingMessage): boolean {
     return this.#stream.writeWith(message);
+  }
+
+  writeFrom(source: MessageSource): Promise<boolean> {
+    return this.#stream.writeFrom(source);
   }
 
   drained(): Promise<void> {

@@ -10,7 +10,15 @@ export { GrpcServer, type GrpcServerOptions } from './driver/server.js';
 export type { AcceptOptions } from './driver/server-socket.js';
 export { GrpcError, type GrpcErrorCode } from './errors.js';
 export { DEFAULT_LIMITS, type GrpcLimits } from './limits.js';
-export type { CallInfo, MessagePieces, Method, OutgoingMessage, StreamCall, UnaryCall } from './method.js';
+export type {
+  CallInfo,
+  MessagePieces,
+  MessageSource,
+  Method,
+  OutgoingMessage,
+  StreamCall,
+  UnaryCall,
+} from './method.js';
 export type { PlainHttpHandler, PlainHttpRequest, PlainHttpResponse } from './plain-http.js';
 export type { ConnectionObserver } from './server-context.js';
 export { type Status, StatusCode } from './status.js';

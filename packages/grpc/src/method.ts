@@ -46,6 +46,18 @@ export interface MessagePieces {
   writeNext(into: Uint8Array, at: number, bytes: number): Synchronous<void>;
 }
 
+/** A message of known length whose bytes are produced as the client reads them, so that it is never in memory. */
+export interface MessageSource {
+  /** Below 4 GiB. */
+  readonly byteLength: number;
+  /**
+   * Must write the next bytes to the beginning of `into`, which is not longer than the rest, and must not use it afterwards.
+   * Called again only after the last call has settled.
+   * @returns their number, at least 1
+   */
+  read(into: Uint8Array): Promise<number>;
+}
+
 /** A call with one request and one response. */
 export interface UnaryCall extends CallInfo {
   /** Not changed afterwards, so it may be kept. A small message may keep a larger buffer in memory. */
@@ -57,6 +69,12 @@ export interface UnaryCall extends CallInfo {
   respond(...parts: Uint8Array[]): void;
   /** Like {@link respond}. The fastest way for a message with many small fields. */
   respondWith(message: OutgoingMessage): void;
+  /**
+   * Like {@link respond}. `fail` may be called meanwhile, and must be if this rejects: the client then gets that status
+   * after a part of the message. `Unavailable` closes the connection instead, so that every client retries.
+   * @returns true when the last bytes are queued; false if the call has ended before. Rejects with the error of `read`.
+   */
+  respondFrom(source: MessageSource): Promise<boolean>;
   /** @param trailers  sent with the status; names in lower case */
   fail(code: number, details: string, trailers?: Readonly<Record<string, string>>): void;
 }
@@ -81,6 +99,11 @@ export interface StreamCall extends CallInfo {
   write(...parts: Uint8Array[]): boolean;
   /** Like {@link write}. */
   writeWith(message: OutgoingMessage): boolean;
+  /**
+   * Sends one message, as {@link UnaryCall.respondFrom} does. Until that is complete, a write throws `GRPC_MISUSED`, and
+   * `end` truncates the message; its status is then not OK.
+   */
+  writeFrom(source: MessageSource): Promise<boolean>;
   /** Resolves when the queue is short enough, or the call is cancelled. */
   drained(): Promise<void>;
   /** Ends the call after all written messages. The default code is 0 (OK). */

@@ -12,6 +12,7 @@ import type { BlockPool } from './output.js';
 import { PeerSettings } from './peer-settings.js';
 import type { PlainHttpResponse } from './plain-http.js';
 import type { ServerStream } from './server-stream.js';
+import { SourceSender } from './source-sender.js';
 import { encodeMessage, type Status, StatusCode } from './status.js';
 
 /** Largest size of a response without its message: frame headers, headers, trailers and prefix. */
@@ -42,6 +43,7 @@ export interface ResponseSenderOptions {
 export class ResponseSender {
   readonly writer: FrameWriter;
   readonly data: DataSender<ServerStream>;
+  readonly sources: SourceSender;
   readonly settings: PeerSettings = new PeerSettings();
   readonly #options: ResponseSenderOptions;
   readonly #encoder = new ResponseEncoder();
@@ -66,8 +68,10 @@ export class ResponseSender {
       onQueueEmpty: (call) => {
         if (call.status !== undefined) this.#writeTrailers(call, call.status, 200);
         else call.onDrain();
+        call.resumeSource();
       },
     });
+    this.sources = new SourceSender(this.data, options.pool);
   }
 
   /** To be called after `settings` has changed. */
@@ -154,7 +158,7 @@ export class ResponseSender {
 
   /** Ends the call after its queued messages. */
   finish(call: ServerStream, status: Status): void {
-    call.setStatus(status);
+    call.setStatus(call.isMidMessage && status.code === StatusCode.Ok ? TRUNCATED : status);
     this.data.finish(call);
   }
 
@@ -259,4 +263,5 @@ const HTTP_STATUSES: ReadonlyMap<number, string> = new Map([
   [StatusCode.ResourceExhausted, '413'],
 ]);
 const EMPTY: Uint8Array = new Uint8Array(0);
+const TRUNCATED: Status = { code: StatusCode.Internal, details: 'grpc: the call ended within a message' };
 const OK: Status = { code: StatusCode.Ok, details: '' };

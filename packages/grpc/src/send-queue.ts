@@ -52,6 +52,12 @@ export class QueueEncoder {
     return isShort ? block : this.#trackBlock(block, byteLength);
   }
 
+  /** Appends the beginning of a pool block, which is returned to the pool once it was sent. */
+  queueBlock(stream: SendQueue, block: Buffer, length: number): void {
+    (stream.queue ??= []).push(this.#trackBlock(block, length));
+    stream.queuedBytes += length;
+  }
+
   /** Appends the last `bytes` of a message. Nothing may be queued after it. */
   queueRest(stream: SendQueue, pieces: MessagePieces, bytes: number): void {
     stream.unencoded = { pieces, bytes };

@@ -1,9 +1,10 @@
 import { assert } from '@kontiki/std';
 import type { OutgoingStream } from './data-sender.js';
 import type { Expiring } from './deadlines.js';
+import { GrpcError } from './errors.js';
 import { ReceiveWindow, SendWindow } from './flow-control.js';
 import type { MessageOptions, MessageReader } from './message.js';
-import type { CallInfo, OutgoingMessage } from './method.js';
+import type { CallInfo, MessageSource, OutgoingMessage } from './method.js';
 import type { PlainHttpResponse } from './plain-http.js';
 import { metadataOf, type RequestHead } from './request-headers.js';
 import { type Status, StatusCode } from './status.js';
@@ -25,6 +26,7 @@ export interface CallConnection {
   /** Sends one of several messages. */
   sendParts(call: ServerStream, parts: readonly Uint8Array[]): void;
   sendMessage(call: ServerStream, message: OutgoingMessage): void;
+  sendFrom(call: ServerStream, source: MessageSource): Promise<boolean>;
   /** Responds to a request that is not gRPC. */
   respondHttp(call: ServerStream, response: PlainHttpResponse): void;
   /** Sends a chunk of a streamed body, after the previous one was written. `finish` ends the body. */
@@ -78,6 +80,8 @@ export abstract class ServerStream implements CallInfo, OutgoingStream, Expiring
 
   /** Written by the `ResponseSender` only, as is the queue below. */
   headersSent = false;
+  /** A message from a source is incomplete. */
+  isMidMessage = false;
 
   queue: Uint8Array[] | undefined = undefined;
   queueOffset = 0;
@@ -91,6 +95,7 @@ export abstract class ServerStream implements CallInfo, OutgoingStream, Expiring
   protected reader: MessageReader | undefined = undefined;
   protected heldBytes = 0;
   #headerBytes = 0;
+  #resumeSource: (() => void) | undefined = undefined;
   #receiveWindow: ReceiveWindow | undefined = undefined;
   #cancelCallbacks: (() => void)[] | undefined = undefined;
 
@@ -163,6 +168,25 @@ export abstract class ServerStream implements CallInfo, OutgoingStream, Expiring
     return !this.#cancelled && this.#status === undefined;
   }
 
+  /** Whether the handler may begin a message. @throws GrpcError GRPC_MISUSED within another one */
+  protected get canWrite(): boolean {
+    if (!this.canRespond) return false;
+    if (this.isMidMessage) throw new GrpcError('GRPC_MISUSED', `${this.path} is sending a message from a source`);
+    return true;
+  }
+
+  /** Resolves when all that is queued was written, or the call ends. */
+  queueEmptied(): Promise<void> {
+    return new Promise((resolve) => {
+      this.#resumeSource = resolve;
+    });
+  }
+
+  resumeSource(): void {
+    this.#resumeSource?.();
+    this.#resumeSource = undefined;
+  }
+
   /** @returns false if the client has sent more than allowed */
   takeWindow(bytes: number, endStream: boolean): boolean {
     if (this.#receiveWindow === undefined) {
@@ -218,6 +242,7 @@ export abstract class ServerStream implements CallInfo, OutgoingStream, Expiring
   setStatus(status: Status): void {
     assert(this.#status === undefined && !this.#closed, 'a call gets one status, before it closes');
     this.#status = status;
+    this.resumeSource();
   }
 
   /** Called by the connection when it has processed the frame with END_STREAM. */
@@ -243,6 +268,7 @@ export abstract class ServerStream implements CallInfo, OutgoingStream, Expiring
     this.queue = undefined;
     this.detach();
     this.onDrain();
+    this.resumeSource();
   }
 
   /** The handler no longer takes part: drops received bytes, and notifies a cancelled handler. */

@@ -1,5 +1,5 @@
 import { compact, isWholeMessage, MessageReader, PREFIX_BYTES } from './message.js';
-import type { Method, OutgoingMessage, UnaryCall } from './method.js';
+import type { MessageSource, Method, OutgoingMessage, UnaryCall } from './method.js';
 import type { RequestHead } from './request-headers.js';
 import { type CallConnection, ServerStream } from './server-stream.js';
 import { StatusCode } from './status.js';
@@ -27,11 +27,17 @@ export class UnaryStream extends ServerStream implements UnaryCall {
   }
 
   respond(...parts: Uint8Array[]): void {
-    if (this.canRespond) this.connection.respond(this, parts);
+    if (this.canWrite) this.connection.respond(this, parts);
   }
 
   respondWith(message: OutgoingMessage): void {
-    if (this.canRespond) this.connection.respondWith(this, message);
+    if (this.canWrite) this.connection.respondWith(this, message);
+  }
+
+  async respondFrom(source: MessageSource): Promise<boolean> {
+    const isSent = this.canWrite && (await this.connection.sendFrom(this, source)) && this.canRespond;
+    if (isSent) this.connection.finish(this, { code: StatusCode.Ok, details: '' });
+    return isSent;
   }
 
   fail(code: number, details: string, trailers?: Readonly<Record<string, string>>): void {

@@ -1,4 +1,4 @@
-/** A message is sent completely, or its stream is reset: no status follows a part of a message. */
+/** A message in memory is sent completely, or its stream is reset: no status follows a part of a message. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ErrorCode, Flag, FrameType } from '../src/frame.js';

@@ -38,7 +38,15 @@ export * as wal from './gen/wal.js';
 
 export type { DeepPartial, MessageFns } from './message.js';
 export { type EntryContent, entrySize, writeEntry } from './preencoded/entry.js';
-export { idFieldBytes, numberFieldBytes, putFieldHead, putIdField, putNumberField } from './preencoded/fields.js';
+export {
+  bytesFieldBytes,
+  idFieldBytes,
+  numberFieldBytes,
+  putBytesField,
+  putFieldHead,
+  putIdField,
+  putNumberField,
+} from './preencoded/fields.js';
 export { KeepAliveResponseFields } from './preencoded/keep-alive-response.js';
 export {
   type EncodedOperation,

@@ -130,8 +130,7 @@ export function errorReference(): string {
     'Texts and codes are those of etcd, because client libraries distinguish errors by them. `@kontiki/client` has',
     '[codes of its own](../../packages/client/README.md#errors), which also say whether a call can be repeated.',
     '',
-    "Two errors are Kontiki's own, with the code `ResourceExhausted`: `the member is at its memory budget` and",
-    '`the range has more than … bytes`. See [memory](overload.md#memory).',
+    "Kontiki's own errors concern [memory](overload.md#memory) and [large responses](overload.md#large-responses).",
   ];
   for (const { title, errors } of SECTIONS) {
     lines.push('', `## ${title}`, '', '| Text | gRPC code | What to do |', '|---|---|---|');

@@ -26,6 +26,7 @@ export {
 } from './deprecated.js';
 export { EncodedParts } from './encoded-parts.js';
 export { clusterHeader, HeaderField, type HeaderSource, header } from './header.js';
+export { applyWrite, type WriteReply } from './kv.js';
 export { fromProtoPermission, toProtoPermission } from './permission-conversion.js';
 export {
   type Caller,
@@ -36,6 +37,8 @@ export {
   type PermissionState,
 } from './permissions.js';
 export { type Condition, RequestError, statusOf } from './request-error.js';
+export { type KvOutcome, type KvResponseOptions, measureResponse } from './response/kv-response.js';
+export { PlannedMessage, type WholeMessage } from './response/planned-message.js';
 export type { CompactionReply, LeaseStore, Reply, Request, State, TokenStore } from './state.js';
 export { fromProtoTxn, fromRangeResult, revisionHeader, toProtoTxnResponse, toRangeOptions } from './txn-conversion.js';
 export { measuredRange } from './usage.js';
@@ -44,5 +47,6 @@ export {
   checkGetViewPermission,
   checkPutViewPermission,
 } from './view-permissions.js';
-export type { WatchSendSeconds, WatchSource, WatchStream } from './watch/watch-session.js';
+export type { PlannedResponses } from './watch/planned-responses.js';
+export type { WatchSendSeconds, WatchSource, WatchStream } from './watch/watch-ports.js';
 export { WatchStreams, type WatchStreamsOptions } from './watch/watch-streams.js';

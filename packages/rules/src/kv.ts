@@ -1,7 +1,8 @@
-import { single } from '@kontiki/mvcc';
+import { type Op, single, type Txn } from '@kontiki/mvcc';
 import type { rpc } from '@kontiki/proto';
 import { assert } from '@kontiki/std';
-import { type CompactionReply, followChanges, type State } from './state.js';
+import type { KvOutcome } from './response/kv-response.js';
+import { type CompactionReply, followChanges, type Reply, type Request, type State } from './state.js';
 import {
   fromDelete,
   fromProtoTxn,
@@ -11,6 +12,32 @@ import {
   toProtoTxnResponse,
   toPut,
 } from './txn-conversion.js';
+
+/** The result of a put, delete or transaction, of which no range and no previous value was read. */
+export interface WriteReply extends Reply {
+  readonly header: rpc.ResponseHeader;
+  /** For `measureResponse`. */
+  readonly outcome: KvOutcome;
+  /** For the store's `planned.reader`. */
+  readonly oldestRevision: number;
+}
+
+/**
+ * Like `applyRequest` for a put, delete or transaction, with the same effects and errors. Its cost does not depend on the
+ * size of the response.
+ * @returns undefined for other requests, which have no effect
+ */
+export function applyWrite({ put, txn, deleteRange }: Request, state: State): WriteReply | undefined {
+  const only = (op: Op): Txn => ({ compares: [], success: [op], failure: [] });
+  const asTxn = put ? only(toPut(put)) : txn ? fromProtoTxn(txn) : deleteRange && only(toDelete(deleteRange));
+  if (asTxn === undefined) return undefined;
+  const { revision, succeeded, results, changes, oldestRevision } = state.store.plannedTxn(asTxn, {
+    leaseExists: (id) => state.leases.has(id),
+  });
+  followChanges(changes, state.leases);
+  const outcome: KvOutcome = put === undefined && txn !== undefined ? { kind: 'txn', succeeded, results } : results[0]!;
+  return { header: revisionHeader(revision), outcome, oldestRevision };
+}
 
 export function applyPut(put: rpc.PutRequest, state: State): rpc.PutResponse {
   const result = write([toPut(put)], state);

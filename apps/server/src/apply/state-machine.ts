@@ -3,9 +3,16 @@ import { ETCD_VERSION } from '@kontiki/cluster';
 import { decodeRequest } from '@kontiki/datadir';
 import { LeaseError } from '@kontiki/lease';
 import { MvccError } from '@kontiki/mvcc';
-import type { EncodedOperation } from '@kontiki/proto';
 import type { Applied, ConfState, Entry, MembershipChange, Snapshot, StateMachine } from '@kontiki/raft';
-import { applyRequest, type Reply, type Request, RequestError, revisionHeader } from '@kontiki/rules';
+import {
+  applyRequest,
+  applyWrite,
+  type Reply,
+  type Request,
+  RequestError,
+  revisionHeader,
+  type WriteReply,
+} from '@kontiki/rules';
 import { ServerError } from '../errors.js';
 import { applyAlarm } from './alarm.js';
 import { AppliedPosition } from './applied-position.js';
@@ -15,7 +22,7 @@ import { applyLeaseCheckpoint } from './lease-checkpoint.js';
 import { type FastPathOperation, PutFastPath } from './put-fast-path.js';
 import { costOfLease, costOfPut, costOfTxn, type Quota } from './quota.js';
 import type { State } from './state.js';
-import { fieldsOf, type Waiter } from './waiter.js';
+import type { Waiter } from './waiter.js';
 
 /** Result of an applied request, for its proposer. */
 export type Outcome =
@@ -129,11 +136,10 @@ export class ServerStateMachine implements StateMachine<Outcome> {
    * raft driver.
    */
   #notifyWaiter(id: bigint, request: Request, outcome: Outcome): void {
-    const operation = operationOf(request);
-    if (operation === undefined) return;
+    if (request.put === undefined && request.txn === undefined && request.deleteRange === undefined) return;
     const waiter = this.#ports.claim?.(Number(id & 0xffff_ffffn), Number(id >> 32n));
     if (waiter === undefined) return;
-    if (outcome.ok) waiter.applied(outcome.reply.header?.revision ?? 0, fieldsOf(operation, outcome.reply));
+    if (outcome.ok) waiter.applied(outcome.reply.header?.revision ?? 0, outcome.reply as WriteReply);
     else waiter.failed(outcome.error);
   }
 
@@ -179,12 +185,6 @@ function isDamage(error: unknown): boolean {
   return error instanceof MvccError && error.code === 'CORRUPT';
 }
 
-function operationOf(request: Request): EncodedOperation | undefined {
-  if (request.put !== undefined) return 'put';
-  if (request.txn !== undefined) return 'txn';
-  return request.deleteRange === undefined ? undefined : 'deleteRange';
-}
-
 function costOf(request: Request): number {
   if (request.put !== undefined) return costOfPut(request.put);
   if (request.txn !== undefined) return costOfTxn(request.txn);
@@ -193,7 +193,7 @@ function costOf(request: Request): number {
 }
 
 function handle(request: Request, state: State, index: number): Reply {
-  const reply = applyRequest(request, state, index);
+  const reply = applyWrite(request, state) ?? applyRequest(request, state, index);
   if (reply !== undefined) return reply;
   if (request.leaseCheckpoint !== undefined) return applyLeaseCheckpoint(request.leaseCheckpoint, state);
   if (request.alarm !== undefined) return applyAlarm(request.alarm, state);

@@ -1,5 +1,4 @@
-import { type EncodedOperation, rpc } from '@kontiki/proto';
-import type { Reply } from '@kontiki/rules';
+import type { WriteReply } from '@kontiki/rules';
 
 /** The encoded fields of a response without its header. Stays valid after the callback. */
 export interface ResponseFields {
@@ -16,19 +15,11 @@ export interface Waiter {
   /**
    * The operation is applied on this member.
    * @param revision  for the header of the response
+   * @param result  a reply names versions, which must be read or pinned before this returns
    */
-  applied(revision: number, fields: ResponseFields): void;
+  applied(revision: number, result: ResponseFields | WriteReply): void;
   /** The operation failed. After a timeout it may still be applied later. */
   failed(error: unknown): void;
 }
 
-const RESPONSES = { put: rpc.PutResponse, deleteRange: rpc.DeleteRangeResponse, txn: rpc.TxnResponse } as const;
-
 export const NO_FIELDS: ResponseFields = { byteLength: 0, writeTo() {} };
-
-/** Encodes a reply without its header. */
-export function fieldsOf(operation: EncodedOperation, reply: Reply): ResponseFields {
-  if (operation === 'put' && (reply as rpc.PutResponse).prevKv === undefined) return NO_FIELDS;
-  const encoded = RESPONSES[operation].encode({ ...reply, header: undefined } as never).finish();
-  return { byteLength: encoded.length, writeTo: (into, at) => into.set(encoded, at) };
-}

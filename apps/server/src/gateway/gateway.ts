@@ -11,7 +11,9 @@ import { errors } from '@kontiki/proto';
 import { messagesOf, methodsByHttpPath, toJson } from '@kontiki/proto/json';
 import type { Clock } from '@kontiki/std';
 import { type CallMetadata, InProcessStreamCall, InProcessUnaryCall, type Outcome } from '../rpc/in-process-call.js';
+import { LargeResponse } from '../rpc/large-response.js';
 import { withoutCertificateLogins } from './certificate-logins.js';
+import { encodedChunks, jsonChunks } from './large-body.js';
 import { metadataOf, timeoutMsOf } from './metadata.js';
 import { parseRequests, readNextRequests } from './parse-requests.js';
 
@@ -106,14 +108,18 @@ class Gateway {
     metadata: CallMetadata,
     messages: Iterator<Uint8Array>,
     { headers: { accept }, signal }: HttpRequest,
-  ): Promise<HttpResponse> {
+  ): Promise<HttpResponse | StreamedHttpResponse> {
     const message = (messages.next().value as Uint8Array | undefined) ?? EMPTY_MESSAGE;
     const tooLarge = this.#tooLarge(message);
     if (tooLarge !== undefined) return errorResponse(tooLarge.code, tooLarge.details);
-    const outcome = await new Promise<Outcome>((resolve) => {
-      const call = new InProcessUnaryCall(metadata, message, (result) => {
+    const outcome = await new Promise<Outcome | LargeResponse>((resolve) => {
+      const settle = (result: Outcome): void => {
         stopWaiting();
         resolve(result);
+      };
+      const call = new InProcessUnaryCall(metadata, message, settle, (large) => {
+        large.sent.then(stopWaiting, stopWaiting);
+        resolve(large);
       });
       const stopWaiting = this.#onCancelled(metadata, signal, (status) => {
         call.cancel();
@@ -121,9 +127,15 @@ class Gateway {
       });
       method.handle(call);
     });
+    const type = messagesOf(metadata.path).response;
+    if (outcome instanceof LargeResponse) {
+      return accept === PROTOBUF
+        ? { status: 200, headers: { 'Content-Type': PROTOBUF }, body: encodedChunks(outcome) }
+        : { status: 200, headers: SUCCESS_HEADERS, body: jsonChunks(type, outcome) };
+    }
     if (!(outcome instanceof Uint8Array)) return errorResponse(outcome.code, outcome.details, outcome.trailers);
     if (accept === PROTOBUF) return { status: 200, headers: { 'Content-Type': PROTOBUF }, body: outcome };
-    const body = JSON.stringify(toJson(messagesOf(metadata.path).response, outcome));
+    const body = JSON.stringify(toJson(type, outcome));
     return { status: 200, headers: SUCCESS_HEADERS, body };
   }
 
@@ -137,17 +149,21 @@ class Gateway {
     const call = new InProcessStreamCall(metadata, messages, more && (() => readNextRequests(type, more)));
     const stopWaiting = this.#onCancelled(metadata, signal, (status) => call.cancel(status));
     method.open(call);
-    const first = await call.next();
-    if (!(first instanceof Uint8Array) && first.code !== GrpcCode.OK) {
+    const first = await call.nextUnread();
+    if ('code' in first && first.code !== GrpcCode.OK) {
       stopWaiting();
       return { status: errors.httpStatus(first.code), headers: HEADERS, body: errorLine(first) };
     }
     const { response } = messagesOf(metadata.path);
     async function* lines(): AsyncGenerator<Uint8Array> {
       try {
-        for (let next = first; ; next = await call.next()) {
+        for (let next = first; ; next = await call.nextUnread()) {
           if (next instanceof Uint8Array) yield line({ result: toJson(response, next) });
-          else {
+          else if (next instanceof LargeResponse) {
+            yield Buffer.from('{"result":');
+            yield* jsonChunks(response, next);
+            yield Buffer.from('}\n');
+          } else {
             if (next.code !== GrpcCode.OK) yield errorLine(next);
             return;
           }

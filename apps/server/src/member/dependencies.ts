@@ -73,6 +73,8 @@ export interface MemberLimits {
   readonly wal?: Pick<WalOptions, 'segmentBytes'>;
   readonly files?: Pick<FileBackendOptions, 'segmentBytes' | 'cacheBytes'>;
   readonly mvcc?: Pick<MvccOptions, 'watch' | 'indexSaveVersions'>;
+  /** See `PlanSenderOptions`. */
+  readonly responses?: { readonly maxWholeBytes: number; readonly maxStallMs: number };
 }
 
 /** The ports, and what is built on them before the member starts. */

@@ -1,5 +1,6 @@
 import { LeaseTable } from '@kontiki/lease';
 import { logAlarm } from '../observability/events.js';
+import { MAX_WHOLE_BYTES } from '../rpc/plan-sender.js';
 import { openTables, type Tables } from '../storage/open-tables.js';
 import type { MemberStorage } from './open-storage.js';
 import { removalError } from './removal.js';
@@ -9,6 +10,8 @@ import type { StartContext } from './start-context.js';
 const LEASE_CHECKPOINT_MS = 300_000;
 /** Compactions whose hashes are kept, as in etcd: `HashKV` at such a revision stays what it was. */
 const COMPACTION_HASHES = 10;
+/** The events of so many deletes are not buffered for watchers, but read from the index. */
+const PLANNED_DELETES = 1024;
 
 /** The replicated state of a member, and its leases in memory. */
 export interface MemberTables extends Tables {
@@ -40,8 +43,13 @@ export async function loadTables(context: StartContext, storage: MemberStorage):
       compactionHashes: COMPACTION_HASHES,
       metrics: metrics.mvcc,
       rangeCacheBytes: dependencies.shares.rangeCache,
-      watch: { backlogMaxBytes: dependencies.shares.events },
       ...dependencies.limits?.mvcc,
+      watch: {
+        backlogMaxBytes: dependencies.shares.events,
+        plannedDeletes: PLANNED_DELETES,
+        plannedBytes: dependencies.limits?.responses?.maxWholeBytes ?? MAX_WHOLE_BYTES,
+        ...dependencies.limits?.mvcc?.watch,
+      },
     },
     onAlarm(alarm, raised) {
       metrics.alarm(alarm, raised);

@@ -69,10 +69,11 @@ export class MemoryGuard {
     onRefused();
     if (nowMs < this.#logAtMs) return false;
     this.#logAtMs = nowMs + LOG_MS;
-    logger.warn(
-      'requests are refused for lack of memory: read large ranges in pages, compact, delete keys, or raise the budget',
-      { refused: work, 'used-bytes': this.#usedBytes, 'memory-budget': budgetBytes },
-    );
+    logger.warn('requests are refused for lack of memory: compact, delete keys, or raise the budget', {
+      refused: work,
+      'used-bytes': this.#usedBytes,
+      'memory-budget': budgetBytes,
+    });
     return false;
   }
 

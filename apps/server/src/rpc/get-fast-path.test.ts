@@ -6,7 +6,7 @@ import fc from 'fast-check';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Reader } from '../consensus/read-barrier.js';
 import type { MemberParts } from '../member-parts.js';
-import { immediateScheduler } from '../testing/immediate-scheduler.js';
+import { immediatePlans, immediateScheduler } from '../testing/immediate-scheduler.js';
 import { kvService } from './kv.js';
 import type { OutgoingMessage, UnaryCall, UnaryHandler } from './service.js';
 
@@ -57,6 +57,7 @@ function world(situation: string, message: Uint8Array) {
   } as Partial<UnaryCall> as UnaryCall;
   const { fastPaths, handlers } = kvService(member, {
     maxTxnOps: 128,
+    plans: immediatePlans(),
     clock: new ManualClock(),
     scheduler: immediateScheduler(),
     rangeSeconds: (success) => ({ observe: () => done.push(`measured: ${success}`) }),

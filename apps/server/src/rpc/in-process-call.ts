@@ -1,6 +1,7 @@
-import type { CallInfo, OutgoingMessage, Status, StreamCall, UnaryCall } from '@kontiki/grpc';
+import type { CallInfo, MessageSource, OutgoingMessage, Status, StreamCall, UnaryCall } from '@kontiki/grpc';
 import { errors } from '@kontiki/proto';
 import { concat } from '@kontiki/std';
+import { LargeResponse } from './large-response.js';
 
 /** Properties of the request that the call belongs to. */
 export interface CallMetadata {
@@ -59,12 +60,23 @@ export type Outcome = Uint8Array | Status;
 export class InProcessUnaryCall extends InProcessCall implements UnaryCall {
   readonly message: Uint8Array;
   readonly #settle: (outcome: Outcome) => void;
+  readonly #onLarge: ((response: LargeResponse) => void) | undefined;
+  #large: LargeResponse | undefined;
 
-  /** @param settle  called once, unless the call is cancelled. The response is only valid until it returns */
-  constructor(metadata: CallMetadata, message: Uint8Array, settle: (outcome: Outcome) => void) {
+  /**
+   * @param settle  called once, unless the call is cancelled. The response is only valid until it returns
+   * @param onLarge  called in its place for a response from a source. Absent: that is read into memory
+   */
+  constructor(
+    metadata: CallMetadata,
+    message: Uint8Array,
+    settle: (outcome: Outcome) => void,
+    onLarge?: (response: LargeResponse) => void,
+  ) {
     super(metadata);
     this.message = message;
     this.#settle = settle;
+    this.#onLarge = onLarge;
   }
 
   respond(...parts: Uint8Array[]): void {
@@ -75,8 +87,22 @@ export class InProcessUnaryCall extends InProcessCall implements UnaryCall {
     if (!this.cancelled) this.#settle(encodeMessage(message));
   }
 
+  async respondFrom(source: MessageSource): Promise<boolean> {
+    if (this.cancelled) return false;
+    const large = (this.#large = new LargeResponse(source));
+    if (this.#onLarge !== undefined) this.#onLarge(large);
+    else void large.readWhole().then((outcome) => this.cancelled || this.#settle(outcome));
+    return large.sent;
+  }
+
   fail(code: number, details: string, trailers?: Status['trailers']): void {
-    if (!this.cancelled) this.#settle({ code, details, trailers });
+    if (this.#large !== undefined) this.#large.abort({ code, details, trailers });
+    else if (!this.cancelled) this.#settle({ code, details, trailers });
+  }
+
+  override cancel(): void {
+    super.cancel();
+    this.#large?.abort(CANCELLED);
   }
 }
 
@@ -92,7 +118,8 @@ type Requests = Iterator<Uint8Array, undefined>;
 export class InProcessStreamCall extends InProcessCall implements StreamCall {
   #requests: Requests;
   readonly #more: (() => Promise<Requests | undefined>) | undefined;
-  #responses: Uint8Array[] = [];
+  #responses: (Uint8Array | LargeResponse)[] = [];
+  #large: LargeResponse | undefined;
   #waitingBytes = 0;
   #status: Status | undefined;
   /** Resolves the promise of {@link next}, and those of {@link drained}. */
@@ -133,6 +160,16 @@ export class InProcessStreamCall extends InProcessCall implements StreamCall {
     return this.#send(encodeMessage(message));
   }
 
+  async writeFrom(source: MessageSource): Promise<boolean> {
+    if (this.#isOver) return false;
+    this.#large = new LargeResponse(source);
+    this.#responses.push(this.#large);
+    this.#wake?.();
+    return this.#large.sent.finally(() => {
+      this.#large = undefined;
+    });
+  }
+
   drained(): Promise<void> {
     if (this.#isOver || this.#waitingBytes < HIGH_WATER_BYTES) return Promise.resolve();
     return new Promise((resolve) => this.#draining.push(resolve));
@@ -140,18 +177,26 @@ export class InProcessStreamCall extends InProcessCall implements StreamCall {
 
   end(code: number = errors.GrpcCode.OK, details = ''): void {
     this.#status ??= { code, details };
+    this.#large?.abort(this.#status);
     this.#wake?.();
   }
 
   override cancel(status: Status = CANCELLED): void {
     this.#status ??= status;
     super.cancel();
+    this.#large?.abort(this.#status);
     this.#wake?.();
     this.#drained();
   }
 
   /** Resolves with the next response, and after the last one with the status. */
   async next(): Promise<Outcome> {
+    const next = await this.nextUnread();
+    return next instanceof LargeResponse ? next.readWhole() : next;
+  }
+
+  /** Like {@link next}, but a response from a source is left to the caller, who must read it to its end. */
+  async nextUnread(): Promise<Outcome | LargeResponse> {
     while (this.#responses.length === 0) {
       if (this.#status !== undefined) return this.#status;
       await new Promise<void>((resolve) => {
@@ -159,6 +204,7 @@ export class InProcessStreamCall extends InProcessCall implements StreamCall {
       });
     }
     const response = this.#responses.shift()!;
+    if (response instanceof LargeResponse) return response;
     this.#waitingBytes -= response.length;
     if (this.#waitingBytes < HIGH_WATER_BYTES) this.#drained();
     return response;

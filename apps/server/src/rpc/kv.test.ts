@@ -6,9 +6,9 @@ import { EMPTY, noopHistogram } from '@kontiki/std';
 import { ManualClock } from '@kontiki/std/testing';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { fieldsOf, type Waiter } from '../apply/waiter.js';
+import type { Waiter } from '../apply/waiter.js';
 import type { MemberParts } from '../member-parts.js';
-import { immediateScheduler } from '../testing/immediate-scheduler.js';
+import { immediatePlans, immediateScheduler } from '../testing/immediate-scheduler.js';
 import { kvService } from './kv.js';
 import type { OutgoingMessage, UnaryCall, UnaryHandler } from './service.js';
 
@@ -53,6 +53,7 @@ afterAll(() => store.close());
 async function answer(method: 'range' | 'put', request: unknown): Promise<Uint8Array> {
   const { handlers } = kvService(member, {
     maxTxnOps: 128,
+    plans: immediatePlans(),
     clock: new ManualClock(),
     scheduler: immediateScheduler(),
     rangeSeconds: () => noopHistogram,
@@ -122,7 +123,8 @@ describe('a response from stored bytes is equal to an encoded one', () => {
       fc.asyncProperty(revision, fc.uint8Array(), async (revision, value) => {
         const prevKv = { key: bytes('k'), value, createRevision: 1, modRevision: 2, version: 3, lease: 4n };
         const answered = answer('put', rpc.PutRequest.create({ key: bytes('k') }));
-        waiter!.applied(revision, fieldsOf('put', rpc.PutResponse.create({ prevKv })));
+        const fields = rpc.PutResponse.encode({ header: undefined, prevKv }).finish();
+        waiter!.applied(revision, { byteLength: fields.length, writeTo: (into, at) => into.set(fields, at) });
         const response = { header: header(member.consensus, revision), prevKv };
         expect(hex(await answered)).toBe(hex(rpc.PutResponse.encode(response).finish()));
       }),
@@ -141,7 +143,13 @@ it('the quota applies to puts in nested transactions', () => {
     quota: { isDiskFull: () => false, admits: () => false },
   };
   const scheduler = immediateScheduler();
-  const options = { maxTxnOps: 128, clock: new ManualClock(), scheduler, rangeSeconds: () => noopHistogram };
+  const options = {
+    maxTxnOps: 128,
+    plans: immediatePlans(),
+    clock: new ManualClock(),
+    scheduler,
+    rangeSeconds: () => noopHistogram,
+  };
   const { handlers } = kvService(full as unknown as MemberParts, options);
   const txn = (op: typeof put | typeof get, depth: number): unknown =>
     (handlers['txn'] as UnaryHandler<unknown, unknown>)(rpc.TxnRequest.fromPartial(within(op, depth)), {} as UnaryCall);

@@ -1,4 +1,4 @@
-import { fromEtcd, MvccError, type PackedRangeResult } from '@kontiki/mvcc';
+import { type EncodedRangeResult, fromEtcd, MvccError } from '@kontiki/mvcc';
 import { PreencodedRangeResponse, rpc } from '@kontiki/proto';
 import {
   checkDelete,
@@ -8,8 +8,10 @@ import {
   fromProtoTxn,
   HeaderField,
   header,
-  toProtoTxnResponse,
+  type KvOutcome,
+  measureResponse,
   toRangeOptions,
+  type WriteReply,
 } from '@kontiki/rules';
 import { type Clock, EMPTY, type Histogram, toLatin1 } from '@kontiki/std';
 import { costOfPut, costOfTxn } from '../apply/quota.js';
@@ -19,7 +21,7 @@ import { ServerError } from '../errors.js';
 import type { Parts } from '../member-parts.js';
 import { checkQuota } from './check-quota.js';
 import { getFastPath } from './get-fast-path.js';
-import { RangeMemory } from './range-memory.js';
+import type { PlannedResponse, PlanSender } from './plan-sender.js';
 import type { Pause, RangeScheduler } from './range-scheduler.js';
 import { type RangeStreamOptions, streamRange } from './range-stream.js';
 import { ResponseWithHeader } from './response-with-header.js';
@@ -34,10 +36,7 @@ export interface KvOptions {
   readonly clock: Clock;
   /** Decides when reads of several keys may use a time slice. */
   readonly scheduler: RangeScheduler;
-  /** The limit of a range. Default: none. */
-  readonly maxRangeBytes?: number;
-  /** Responses that clients have not read. */
-  readonly queuedBytes?: () => number;
+  readonly plans: PlanSender;
   /** Duration of range reads, without the read barrier and without those of transactions. */
   rangeSeconds(success: boolean): Histogram;
 }
@@ -47,14 +46,9 @@ export function kvService(
   options: KvOptions,
 ): Service {
   const headers = new HeaderField(member.consensus);
-  const { clock, scheduler, rangeSeconds: seconds, maxRangeBytes: maxBytes = Number.POSITIVE_INFINITY } = options;
-  const rangeMemory = new RangeMemory({
-    maxBytes,
-    queuedBytes: options.queuedBytes,
-    hasRoom: () => member.memory?.admits('range') !== false,
-  });
-  const ranges: RangeDependencies = { member, headers, scheduler, rangeMemory, clock, seconds };
-  const { put, txn } = writeFastPaths(member, (call) => new Operation(headers, call));
+  const { clock, scheduler, plans, rangeSeconds: seconds } = options;
+  const ranges: RangeDependencies = { member, headers, scheduler, plans, clock, seconds };
+  const { put, txn } = writeFastPaths(member, (call) => new Operation(ranges, call));
   const handlers: Handlers<rpc.KVDefinition> = {
     range(request, call) {
       if (!request.serializable && !member.consensus.servesClients) throw new ServerError('NotSupportedForLearner');
@@ -72,21 +66,21 @@ export function kvService(
     put(request, call) {
       checkQuota(member, costOfPut(request));
       checkPut(request);
-      member.consensus.submit('put', call.message, new Operation(headers, call), call.by);
+      member.consensus.submit('put', call.message, new Operation(ranges, call), call.by);
       return undefined;
     },
 
     deleteRange(request, call) {
       checkDelete(request);
-      member.consensus.submit('deleteRange', call.message, new Operation(headers, call), call.by);
+      member.consensus.submit('deleteRange', call.message, new Operation(ranges, call), call.by);
       return undefined;
     },
 
     txn(request, call) {
       checkQuota(member, costOfTxn(request), !precedesCompaction(request));
       checkTxn(request, options.maxTxnOps);
-      if (isReadOnly(request)) return readTxn(ranges, request, call);
-      member.consensus.submit('txn', call.message, new Operation(headers, call), call.by);
+      if (isReadOnly(request)) readTxn(ranges, request, call).catch((error) => call.fail(error));
+      else member.consensus.submit('txn', call.message, new Operation(ranges, call), call.by);
       return undefined;
     },
 
@@ -112,7 +106,7 @@ export function kvService(
 class RangeResponse extends PreencodedRangeResponse {
   readonly summary: { readonly count: number };
 
-  constructor(header: Uint8Array, result: PackedRangeResult) {
+  constructor(header: Uint8Array, result: EncodedRangeResult) {
     super(header, result);
     this.summary = { count: result.count };
   }
@@ -120,7 +114,7 @@ class RangeResponse extends PreencodedRangeResponse {
 
 /** Dependencies of all range reads. */
 interface RangeDependencies extends RangeStreamOptions {
-  readonly rangeMemory: RangeMemory;
+  readonly plans: PlanSender;
   readonly seconds: KvOptions['rangeSeconds'];
 }
 
@@ -152,7 +146,7 @@ class Range implements Reader {
         fromEtcd(this.#request.key, EMPTY),
         toRangeOptions(this.#request),
       );
-      if (result instanceof Promise) void this.#respondLater(() => result);
+      if (result instanceof Promise) void this.#respondLater(result);
       else this.#respond(result);
     } catch (error) {
       this.#fail(error);
@@ -160,22 +154,33 @@ class Range implements Reader {
   }
 
   async #readInSlices(pause: Pause): Promise<void> {
-    if (this.#call.cancelled) return;
-    this.#startedMs = this.#ranges.member.consensus.nowMs();
-    const { key, rangeEnd } = this.#request;
-    await this.#respondLater(() => {
-      this.#call.reauthorize();
-      const options = toRangeOptions(this.#request);
-      const { member, rangeMemory } = this.#ranges;
-      return rangeMemory.run(pause, (signal, countingPause) =>
-        member.store.encoded.rangeInSlices(fromEtcd(key, rangeEnd), options, signal, countingPause),
+    const { member, plans } = this.#ranges;
+    const call = this.#call;
+    if (call.cancelled) return;
+    this.#startedMs = member.consensus.nowMs();
+    try {
+      call.reauthorize();
+      const read = member.store.planned.range(
+        fromEtcd(this.#request.key, this.#request.rangeEnd),
+        toRangeOptions(this.#request),
       );
-    });
+      const { revision } = member.store;
+      const response = planResponse(this.#ranges, { kind: 'range', revision, read }, revision, read.revision);
+      response.onMeasured = () => {
+        // Permissions may have changed during the read.
+        call.reauthorize();
+        this.#measure(true);
+      };
+      response.onFailed = () => this.#measure(false);
+      await plans.respondInTurn(call, response, pause);
+    } catch (error) {
+      this.#fail(error);
+    }
   }
 
-  async #respondLater(read: () => Promise<PackedRangeResult>): Promise<void> {
+  async #respondLater(reading: Promise<EncodedRangeResult>): Promise<void> {
     try {
-      const result = await read();
+      const result = await reading;
       // Permissions may have changed during the read.
       this.#call.reauthorize();
       this.#respond(result);
@@ -188,14 +193,10 @@ class Range implements Reader {
     this.#call.fail(error);
   }
 
-  #respond(result: PackedRangeResult): void {
-    const { headers, scheduler, rangeMemory } = this.#ranges;
+  #respond(result: EncodedRangeResult): void {
     const { revision } = result;
-    const response = new RangeResponse(headers.encode(revision), result);
-    rangeMemory.checkResponse(response.byteLength);
     this.#measure(true);
-    if (this.#request.rangeEnd.length > 0) scheduler.responded(this.#call.client, response.byteLength);
-    this.#call.respond(response, revision);
+    this.#call.respond(new RangeResponse(this.#ranges.headers.encode(revision), result), revision);
   }
 
   #fail(error: unknown): void {
@@ -211,16 +212,19 @@ class Range implements Reader {
 
 /** Responds to a call when its proposed operation is applied. */
 class Operation implements Waiter {
-  readonly #headers: HeaderField;
+  readonly #ranges: RangeDependencies;
   readonly #call: UnaryCall;
 
-  constructor(headers: HeaderField, call: UnaryCall) {
-    this.#headers = headers;
+  constructor(ranges: RangeDependencies, call: UnaryCall) {
+    this.#ranges = ranges;
     this.#call = call;
   }
 
-  applied(revision: number, fields: ResponseFields): void {
-    this.#call.respond(new ResponseWithHeader(this.#headers, this.#headers.shown(revision), fields), revision);
+  applied(revision: number, result: ResponseFields | WriteReply): void {
+    const { headers, plans } = this.#ranges;
+    if ('outcome' in result)
+      plans.respond(this.#call, planResponse(this.#ranges, result.outcome, revision, result.oldestRevision));
+    else this.#call.respond(new ResponseWithHeader(headers, headers.shown(revision), result), revision);
   }
 
   failed(error: unknown): void {
@@ -228,17 +232,28 @@ class Operation implements Waiter {
   }
 }
 
-async function readTxn(
-  { member, rangeMemory }: RangeDependencies,
-  request: rpc.TxnRequest,
-  call: UnaryCall,
-): Promise<rpc.TxnResponse> {
+/** Must be called in the synchronous code that has planned the outcome. */
+function planResponse(
+  { member, headers, plans }: RangeDependencies,
+  outcome: KvOutcome,
+  revision: number,
+  oldestRevision: number,
+): PlannedResponse {
+  const reader = member.store.planned.reader(oldestRevision);
+  const options = { reader, header: headers.encode(revision), maxWholeBytes: plans.maxWholeBytes };
+  return { reader, revision, measurement: measureResponse(outcome, options) };
+}
+
+async function readTxn(ranges: RangeDependencies, request: rpc.TxnRequest, call: UnaryCall): Promise<void> {
+  const { member, plans } = ranges;
   if (!isSerializable(request)) await member.consensus.readBarrier();
   call.reauthorize();
-  const response = toProtoTxnResponse(await member.store.cached.read(fromProtoTxn(request), rangeMemory.check));
-  // The read may have waited for the disk.
-  call.reauthorize();
-  return { ...response, header: header(member.consensus, response.header?.revision) };
+  await member.store.planned.read(fromProtoTxn(request), ({ succeeded, results, revision, oldestRevision }) => {
+    const response = planResponse(ranges, { kind: 'txn', succeeded, results }, revision, oldestRevision);
+    // The read may have waited for the disk.
+    response.onMeasured = () => call.reauthorize();
+    plans.respond(call, response);
+  });
 }
 
 /** An API server of Kubernetes compacts only after it has written the revision to this key. Compacting frees memory. */

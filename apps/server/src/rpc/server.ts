@@ -43,8 +43,6 @@ export interface RpcServer {
   readonly methods: ReadonlyMap<string, Method>;
   /** Number of unary calls that wait for their response. */
   readonly openCalls: number;
-  /** Responses that clients have not read. */
-  readonly queuedBytes: number;
   /** Whether received data waits, because more arrives than can be processed. */
   readonly isBusy: boolean;
   /** Whether a flood is slowed down in favour of quiet clients. */
@@ -56,6 +54,9 @@ export interface RpcServer {
 }
 
 const MAX_STREAMS = 2 ** 31 - 1;
+const MEMORY_LIMITS: ReadonlySet<string> = new Set(['maxQueuedBytes', 'maxQueuedBytesOfAll', 'maxReceivedBytesOfAll']);
+const CLOSED_FOR_MEMORY =
+  'closed a connection for lack of memory: it held the most unread responses or incomplete requests';
 /** A late renewal loses a lease, and a late health check a member, although both are little work. */
 const URGENT_PATHS: ReadonlySet<string> = new Set([
   rpc.LeaseDefinition.methods.leaseKeepAlive.path,
@@ -82,10 +83,14 @@ export function createRpcServer(options: RpcServerOptions): RpcServer {
     clock: options.clock,
     logger: options.logger,
     ...(options.nextIteration && { nextIteration: options.nextIteration }),
+    observe: {
+      guardTripped(remote, limit) {
+        if (MEMORY_LIMITS.has(limit)) options.logger.warn(CLOSED_FOR_MEMORY, { remote, limit });
+      },
+    },
     limits: {
       maxReceiveBytes: options.maxReceiveBytes,
       maxReceivedBytesOfAll: Math.max(shares.requests, 4 * options.maxReceiveBytes),
-      // More than ranges may fill, so that they are refused before a connection is closed.
       maxQueuedBytesOfAll: shares.responses + 4 * options.maxReceiveBytes,
       maxPooledBytes: shares.freeBuffers,
       maxUnaryCallsOfAll: MAX_OPEN_CALLS,
@@ -102,9 +107,6 @@ export function createRpcServer(options: RpcServerOptions): RpcServer {
     methods,
     get openCalls() {
       return server.openUnaryCalls;
-    },
-    get queuedBytes() {
-      return server.queuedBytes;
     },
     get isPacing() {
       return server.isPacing;

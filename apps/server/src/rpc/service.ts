@@ -1,5 +1,6 @@
 /** The interface between services and transports: a service is a set of handlers for decoded messages. */
 import type { Identity } from '@kontiki/auth';
+import type { MessageSource } from '@kontiki/grpc';
 import type { AnyMethodDefinition, RequestOf, ResponseOf, ServiceDefinition } from '@kontiki/proto';
 import type { Caller, EncodedParts } from '@kontiki/rules';
 import type { CallAuthorization } from './authorization.js';
@@ -54,6 +55,8 @@ export interface UnaryCall extends Call {
    * @param revision  in the header of the response
    */
   respond(response: OutgoingMessage, revision: number): void;
+  /** Like {@link respond}, as the client reads. `fail` may be called meanwhile. Resolves when the source is not used any more. */
+  respondFrom(response: MessageSource & Pick<OutgoingMessage, 'summary'>, revision: number): Promise<void>;
   /** @param error  converted to a status as if the handler had thrown it */
   fail(error: unknown): void;
 }
@@ -72,6 +75,8 @@ export interface StreamCall<Request, Response> extends Call {
   write(response: Response | EncodedParts): boolean;
   /** {@link write} for a response that is encoded immediately, so that its data can be reused. */
   writeWith(response: OutgoingMessage): boolean;
+  /** Sends a response as the client reads it; nothing else may be written meanwhile. @returns false if the call has ended before */
+  writeFrom(response: MessageSource): Promise<boolean>;
   /** Resolves when the next response can be written, or the call is cancelled. */
   drained(): Promise<void>;
 }

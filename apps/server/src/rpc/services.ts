@@ -2,7 +2,6 @@ import type { Clock, Logger, Random } from '@kontiki/std';
 import { clientLimitsOf } from '../config/client-limits.js';
 import type { ServerOptions } from '../config/options.js';
 import type { MemberParts } from '../member-parts.js';
-import { sharesOf } from '../memory/shares.js';
 import type { ServerMetrics } from '../observability/metrics.js';
 import { authService } from './auth.js';
 import type { BackgroundReads } from './background-reads.js';
@@ -16,6 +15,7 @@ import { leaseService } from './lease.js';
 import { limitUsage } from './limit-usage.js';
 import { lockService } from './lock.js';
 import { maintenanceService } from './maintenance.js';
+import type { PlanSender } from './plan-sender.js';
 import type { RangeScheduler } from './range-scheduler.js';
 import { rebuildsService } from './rebuilds.js';
 import type { RecentRevisions } from './recent-revisions.js';
@@ -32,6 +32,7 @@ const FREE_WATCHERS = 1000;
 export interface ServiceDependencies {
   readonly clock: Clock;
   readonly scheduler: RangeScheduler;
+  readonly plans: PlanSender;
   readonly usageReads: BackgroundReads;
   readonly recentRevisions: RecentRevisions;
   readonly random: Random;
@@ -40,8 +41,6 @@ export interface ServiceDependencies {
   methods(): Methods;
   /** Number of unary calls that wait for their response. */
   openCalls(): number;
-  /** Responses that clients have not read. */
-  queuedBytes(): number;
   readonly metrics: Pick<ServerMetrics, 'service' | 'watch' | 'lease'>;
 }
 
@@ -51,7 +50,7 @@ export function createServices(
   options: ServerOptions,
   dependencies: ServiceDependencies,
 ): Service[] {
-  const { clock, scheduler, recentRevisions, random, logger, metrics, methods, openCalls } = dependencies;
+  const { clock, scheduler, plans, recentRevisions, random, logger, metrics, methods, openCalls } = dependencies;
   const status = new ServingStatus();
   const followTrouble = (): void => {
     status.isOutOfService = member.consensus.isOutOfService;
@@ -65,11 +64,11 @@ export function createServices(
       maxTxnOps: options.limits.maxTxnOps,
       clock,
       scheduler,
-      queuedBytes: dependencies.queuedBytes,
-      maxRangeBytes: sharesOf(options.limits.memoryBudgetBytes).responses,
+      plans,
       rangeSeconds: metrics.service.rangeSeconds,
     }),
     watchService(member, {
+      plans,
       progressNotifyMs: options.tuning.watchProgressNotifyIntervalMs,
       fragmentBytes: options.limits.maxRequestBytes + RPC_OVERHEAD_BYTES,
       clock,

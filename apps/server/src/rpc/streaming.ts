@@ -1,6 +1,6 @@
 import type { Identity } from '@kontiki/auth';
 import { decode, encode, joinIfMany } from '@kontiki/daemon/grpc';
-import type { Method, StreamCall as RawStream } from '@kontiki/grpc';
+import type { MessageSource, Method, StreamCall as RawStream } from '@kontiki/grpc';
 import { type AnyMethodDefinition, errors, type ServiceDefinition } from '@kontiki/proto';
 import { type AccessRule, EncodedParts, ruleOf } from '@kontiki/rules';
 import type { Clock } from '@kontiki/std';
@@ -176,6 +176,13 @@ class GrpcStreamCall extends GrpcCall implements StreamCall<unknown, unknown>, S
     this.#method.counts.messagesSent.add();
     this.#method.metrics.sentBytes.add(response.byteLength);
     return this.#raw.writeWith(response);
+  }
+
+  async writeFrom(response: MessageSource): Promise<boolean> {
+    if (this.cancelled || !(await this.#raw.writeFrom(response))) return false;
+    this.#method.counts.messagesSent.add();
+    this.#method.metrics.sentBytes.add(response.byteLength);
+    return true;
   }
 
   drained(): Promise<void> {

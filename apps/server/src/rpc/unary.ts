@@ -1,6 +1,6 @@
 import type { Identity } from '@kontiki/auth';
-import { decode, encode } from '@kontiki/daemon/grpc';
-import type { Method, UnaryCall as RawCall } from '@kontiki/grpc';
+import { decode, encode, RpcError } from '@kontiki/daemon/grpc';
+import type { MessageSource, Method, UnaryCall as RawCall } from '@kontiki/grpc';
 import { type AnyMethodDefinition, errors, type ServiceDefinition } from '@kontiki/proto';
 import { type AccessRule, type Reply, ruleOf } from '@kontiki/rules';
 import type { Clock } from '@kontiki/std';
@@ -77,6 +77,7 @@ class GrpcUnaryCall extends GrpcCall implements UnaryCall {
   /** The fast path that the request matches. */
   #fastPath: FastPath | undefined;
   #isValid = false;
+  #hasFailed = false;
   /** `undefined` while authentication is disabled. */
   #authorization: CallAuthorization | undefined;
 
@@ -167,7 +168,21 @@ class GrpcUnaryCall extends GrpcCall implements UnaryCall {
     if (this.#isSlow(tookMs)) this.#logSlow(tookMs, message.byteLength, message.summary ?? contentOf(message, method));
   }
 
+  async respondFrom(source: MessageSource & Pick<OutgoingMessage, 'summary'>, revision: number): Promise<void> {
+    const { metrics, counts } = this.#method;
+    try {
+      if (!(await this.#raw.respondFrom(source))) throw new RpcError(errors.GrpcCode.Canceled, 'context canceled');
+    } catch (error) {
+      return this.#hasFailed ? undefined : this.fail(error);
+    }
+    metrics.sentBytes.add(source.byteLength);
+    counts.messagesSent.add();
+    const tookMs = this.#finished(errors.GrpcCode.OK, revision);
+    if (this.#isSlow(tookMs)) this.#logSlow(tookMs, source.byteLength, source.summary);
+  }
+
   fail(error: unknown): void {
+    this.#hasFailed = true;
     const { code, message } = toRpcError(error);
     this.#raw.fail(code, message, this.#method.errorTrailers?.get(message));
     const tookMs = this.#finished(code, undefined);

@@ -7,6 +7,7 @@ import { concat, SeededRandom } from '@kontiki/std';
 import { ManualClock } from '@kontiki/std/testing';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { MemberParts } from '../member-parts.js';
+import { immediatePlans } from '../testing/immediate-scheduler.js';
 import type { StreamCall, StreamHandler } from './service.js';
 import { watchService } from './watch.js';
 
@@ -83,6 +84,7 @@ beforeEach(async () => {
     auth: new AuthState(),
   } as unknown as MemberParts;
   const { handlers } = watchService(member, {
+    plans: immediatePlans(),
     progressNotifyMs: PROGRESS_MS,
     fragmentBytes: 1_500_000,
     clock,

@@ -1,14 +1,18 @@
 import { rpc } from '@kontiki/proto';
 import { WatchStreams, type WatchStreamsOptions } from '@kontiki/rules';
 import type { Parts } from '../member-parts.js';
-import { type Service, service } from './service.js';
+import type { PlanSender } from './plan-sender.js';
+import { type Service, type StreamCall, service } from './service.js';
 
 export function watchService(
   { consensus, store, auth }: Parts<'consensus' | 'store' | 'auth'>,
-  options: WatchStreamsOptions,
+  { plans, ...options }: WatchStreamsOptions & { readonly plans: PlanSender },
 ): Service {
   const { clusterId, memberId } = consensus;
   const source = { clusterId, memberId, term: () => consensus.term(), revision: () => store.revision, store, auth };
-  const streams = new WatchStreams(source, options);
+  const streams = new WatchStreams(source, {
+    ...options,
+    writePlanned: (stream, responses) => plans.write(stream as StreamCall<never, never>, responses),
+  });
   return service(rpc.WatchDefinition, { watch: (stream) => streams.serve(stream) });
 }

@@ -4,7 +4,7 @@ import { ManualClock } from '@kontiki/std/testing';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { MemberParts } from '../member-parts.js';
-import { immediateScheduler } from '../testing/immediate-scheduler.js';
+import { immediatePlans, immediateScheduler } from '../testing/immediate-scheduler.js';
 import { kvService } from './kv.js';
 import type { UnaryCall, UnaryHandler } from './service.js';
 
@@ -24,6 +24,7 @@ function world(room: number) {
     done,
     service: kvService(member, {
       maxTxnOps: 128,
+      plans: immediatePlans(),
       clock: new ManualClock(),
       scheduler: immediateScheduler(),
       rangeSeconds: () => noopHistogram,

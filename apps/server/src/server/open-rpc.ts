@@ -12,6 +12,7 @@ import { createAuthorizer } from '../rpc/authorization.js';
 import { BackgroundReads } from '../rpc/background-reads.js';
 import { countClient, refuseOnLearner } from '../rpc/interceptors.js';
 import { refuseOutOfService } from '../rpc/out-of-service.js';
+import { PlanSender } from '../rpc/plan-sender.js';
 import { RangeScheduler } from '../rpc/range-scheduler.js';
 import { RecentRevisions } from '../rpc/recent-revisions.js';
 import { requireLeader } from '../rpc/require-leader.js';
@@ -37,7 +38,7 @@ const SCANS = { burstMs: 400, share: 1 / 5 };
 /** Creates the gRPC services. */
 export function openRpc(
   { options, logger, metrics, onStopped }: StartContext,
-  { clock, random, nextIteration, tracing }: MemberPorts,
+  { clock, random, nextIteration, tracing, limits }: MemberPorts,
   member: LocalMember,
   eventLoop: EventLoop,
 ): Rpc {
@@ -59,6 +60,7 @@ export function openRpc(
   const services = createServices(member, options, {
     clock,
     scheduler,
+    plans: new PlanSender({ scheduler, clock, logger: logger.named('rpc'), ...limits?.responses }),
     usageReads: scanReads,
     recentRevisions,
     random,
@@ -66,7 +68,6 @@ export function openRpc(
     logger: logger.named('rpc'),
     methods: () => server.methods,
     openCalls: () => server.openCalls,
-    queuedBytes: () => server.queuedBytes,
   });
   for (const { definition } of services) metrics.grpc.register(definition);
   const callMetrics = rpcMetrics(metrics);

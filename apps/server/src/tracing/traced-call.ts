@@ -1,4 +1,4 @@
-import type { CallInfo, OutgoingMessage, StreamCall, UnaryCall } from '@kontiki/grpc';
+import type { CallInfo, MessageSource, OutgoingMessage, StreamCall, UnaryCall } from '@kontiki/grpc';
 
 const CANCELLED = 1;
 
@@ -71,6 +71,12 @@ export class TracedUnaryCall extends TracedCall<UnaryCall> implements UnaryCall 
     this.finish(0, '');
   }
 
+  async respondFrom(source: MessageSource): Promise<boolean> {
+    const isSent = await this.call.respondFrom(source);
+    if (isSent) this.finish(0, '');
+    return isSent;
+  }
+
   fail(code: number, details: string, trailers?: Readonly<Record<string, string>>): void {
     this.call.fail(code, details, trailers);
     this.finish(code, details);
@@ -92,6 +98,10 @@ export class TracedStreamCall extends TracedCall<StreamCall> implements StreamCa
 
   writeWith(message: OutgoingMessage): boolean {
     return this.call.writeWith(message);
+  }
+
+  writeFrom(source: MessageSource): Promise<boolean> {
+    return this.call.writeFrom(source);
   }
 
   drained(): Promise<void> {

@@ -1,4 +1,3 @@
-import { errors } from '@kontiki/proto';
 import { Client, ok, ServerProcess } from '@kontiki-tools/harness';
 import { expect, it, onTestFinished } from 'vitest';
 import { sharesOf } from '../../src/memory/shares.js';
@@ -6,7 +5,7 @@ import { sharesOf } from '../../src/memory/shares.js';
 const VALUE_BYTES = 128 * 1024;
 const bytes = (text: string): Uint8Array => Buffer.from(text);
 
-it('a member with the smallest budget refuses a range that is too large, and serves its pages', async () => {
+it('a member with the smallest budget serves a range that is larger than its memory for responses, and its pages', async () => {
   const server = await ServerProcess.start({ kind: 'kontiki', flags: ['--memory-budget=192MiB'] });
   onTestFinished(() => server.dispose());
   const client = new Client(server.endpoint);
@@ -19,12 +18,9 @@ it('a member with the smallest budget refuses a range that is too large, and ser
   }
 
   const all = { key: bytes('k/'), rangeEnd: bytes('k0') };
-  const refused = {
-    code: errors.GrpcCode.ResourceExhausted,
-    details: expect.stringMatching(/read it in pages|at its memory budget/),
-  };
-  expect(await client.kv.range(all)).toMatchObject(refused);
-  expect(await client.kv.txn({ success: [{ request: { $case: 'requestRange', value: all } }] })).toMatchObject(refused);
+  expect((await ok(client.kv.range(all))).kvs).toHaveLength(keys);
+  const { responses } = await ok(client.kv.txn({ success: [{ request: { $case: 'requestRange', value: all } }] }));
+  expect(responses).toMatchObject([{ response: { value: { count: keys } } }]);
 
   let read = 0;
   for (let key = all.key, more = true; more; ) {

@@ -21,7 +21,7 @@ import { kvService } from '../../src/rpc/kv.js';
 import type { FastPath, UnaryHandler } from '../../src/rpc/service.js';
 import { SlowRequestLog } from '../../src/rpc/slow-request-log.js';
 import { unary } from '../../src/rpc/unary.js';
-import { immediateScheduler } from '../../src/testing/immediate-scheduler.js';
+import { immediatePlans, immediateScheduler } from '../../src/testing/immediate-scheduler.js';
 
 const KEYS = ['a', 'b', 'c'];
 const USERS = ['ann', 'bob'];
@@ -139,6 +139,7 @@ async function run({ granted, isEnabled, signsTokens, isAudited, steps }: Scenar
   const member = { auth, leases, users, store, consensus, quota } as unknown as MemberParts;
   const { handlers, fastPaths } = kvService(member, {
     maxTxnOps: 128,
+    plans: immediatePlans(),
     clock,
     scheduler: immediateScheduler(),
     rangeSeconds: () => noopHistogram,

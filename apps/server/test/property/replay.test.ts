@@ -3,7 +3,8 @@ import type { LeaseTable } from '@kontiki/lease';
 import { all } from '@kontiki/mvcc';
 import { kv, rpc } from '@kontiki/proto';
 import type { Entry } from '@kontiki/raft';
-import type { Request } from '@kontiki/rules';
+import { measureResponse, type Request, type WholeMessage, type WriteReply } from '@kontiki/rules';
+import { EMPTY } from '@kontiki/std';
 import { MemoryFileSystem } from '@kontiki/std/testing';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -34,11 +35,10 @@ class Replica {
   static async open(disk: MemoryFileSystem = new MemoryFileSystem()): Promise<Replica> {
     const told = new Map<bigint, string>();
     const { tables, leases, machine } = await openStateMachine(disk, (low, high) => ({
-      applied: (revision, fields) =>
-        void told.set(
-          (BigInt(high) << 32n) | BigInt(low),
-          `${revision} ${Buffer.from(written(fields)).toString('hex')}`,
-        ),
+      applied(revision, result) {
+        const fields = 'outcome' in result ? fieldsOf(tables, result) : result;
+        told.set((BigInt(high) << 32n) | BigInt(low), `${revision} ${Buffer.from(written(fields)).toString('hex')}`);
+      },
       failed: (error) => void told.set((BigInt(high) << 32n) | BigInt(low), `${error}`),
     }));
     return new Replica(tables, leases, machine, told);
@@ -70,6 +70,16 @@ class Replica {
       version: membership.clusterVersion,
     };
   }
+}
+
+/** The response without its header. */
+function fieldsOf({ store }: Tables, { outcome, oldestRevision }: WriteReply): WholeMessage {
+  const steps = measureResponse(outcome, {
+    reader: store.planned.reader(oldestRevision),
+    header: EMPTY,
+    maxWholeBytes: 2 ** 30,
+  });
+  for (let step = steps.next(); ; step = steps.next()) if (step.done === true) return step.value as WholeMessage;
 }
 
 function describeOutcome(outcome: Outcome): string {

@@ -35,9 +35,11 @@ class Member {
     return this.server.stop();
   }
 
-  /** @returns `OK` or the error */
-  async put(key: Uint8Array = Buffer.from('other'), prevKv = false): Promise<string> {
-    const reply = await this.client.kv.put({ key, value: VALUE, prevKv }, { timeoutMs: 5000 });
+  /** @param ignoreValue  the entry needs the stored value. @returns `OK` or the error */
+  async put(key: Uint8Array = Buffer.from('other'), ignoreValue = false): Promise<string> {
+    const reply = await this.client.kv.put(ignoreValue ? { key, ignoreValue } : { key, value: VALUE }, {
+      timeoutMs: 5000,
+    });
     return reply.ok ? 'OK' : reply.details;
   }
 

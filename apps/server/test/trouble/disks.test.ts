@@ -6,6 +6,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { createHealthProbe } from '../../src/http/health-probe.js';
 import { kvService } from '../../src/rpc/kv.js';
 import { maintenanceService } from '../../src/rpc/maintenance.js';
+import { immediatePlans } from '../../src/testing/immediate-scheduler.js';
 import { MemoryCluster, type MemoryMember } from '../memory-cluster.js';
 
 const MIB = 2 ** 20;
@@ -141,6 +142,7 @@ describe('a member whose commits wait for space', () => {
     const member = await startFull();
     const options = {
       maxTxnOps: 1,
+      plans: immediatePlans(),
       clock: systemClock,
       scheduler: undefined as never,
       rangeSeconds: () => noopHistogram,

@@ -17,7 +17,8 @@ const LINE_END = 0x0a;
 
 /**
  * WebSocket endpoint compatible with etcd's gateway. Client messages form the lines of a POST body; each line of the
- * response is sent as one message. Browsers cannot set headers on WebSockets, so the token is passed as a subprotocol:
+ * response is sent as one message, which has a frame for each chunk of the line.
+ * Browsers cannot set headers on WebSockets, so the token is passed as a subprotocol:
  * `new WebSocket(url, ['Bearer', token])`.
  */
 export class WebSocketGateway {
@@ -61,16 +62,23 @@ async function serve(client: WebSocket, { url = '', headers }: IncomingMessage, 
   if (first.done === true) return;
   const request = { method: 'POST', url, headers: { ...bearerTokenOf(headers), ...headers }, body: first.value, more };
   const { body } = await handle({ ...request, signal: disconnected.signal });
-  if (typeof body === 'string' || body instanceof Uint8Array) await send(client, Buffer.from(body));
-  else for await (const line of body) await send(client, line);
+  if (typeof body === 'string' || body instanceof Uint8Array) await send(client, Buffer.from(body), true);
+  else {
+    let endsLine = true;
+    for await (const chunk of body) {
+      endsLine = chunk.at(-1) === LINE_END;
+      await send(client, chunk, endsLine);
+    }
+    if (!endsLine) await send(client, new Uint8Array(0), true);
+  }
   client.close(1000);
 }
 
-/** Resolves when the message is written to the socket. */
-function send(client: WebSocket, line: Uint8Array): Promise<void> {
+/** Resolves when the bytes are written to the socket. @param fin  whether they end their message */
+function send(client: WebSocket, line: Uint8Array, fin: boolean): Promise<void> {
   const text = line.at(-1) === LINE_END ? line.subarray(0, -1) : line;
   return new Promise((resolve, reject) => {
-    client.send(text, { binary: false }, (error) => (error == null ? resolve() : reject(error)));
+    client.send(text, { binary: false, fin }, (error) => (error == null ? resolve() : reject(error)));
   });
 }
 

@@ -10,9 +10,9 @@ import { EncodedParts } from '../encoded-parts.js';
 import type { HeaderField } from '../header.js';
 import type { WatchId } from './watch-id-table.js';
 
-const FRAGMENT: Uint8Array = Uint8Array.of(WatchResponseTag.fragment, 1);
+export const FRAGMENT: Uint8Array = Uint8Array.of(WatchResponseTag.fragment, 1);
 const PUT = 0;
-const DELETE = 1;
+export const DELETE = 1;
 
 /** From so many events or bytes on, a batch that several watchers get is encoded once for all of them. */
 const MIN_SHARED_EVENTS = 4;
@@ -78,6 +78,11 @@ export class WatchResponseEncoder {
 
   constructor(headers: HeaderField) {
     this.#headers = headers;
+  }
+
+  /** The fields before the events. */
+  head(watchId: Uint8Array, revision: number): Uint8Array[] {
+    return [this.#headers.encode(revision), watchId];
   }
 
   /** One response with all the events. */

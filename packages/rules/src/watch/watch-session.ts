@@ -1,91 +1,31 @@
-import { AuthError, type AuthState } from '@kontiki/auth';
+import { AuthError } from '@kontiki/auth';
 import {
   fromEtcd,
   type KeyRange,
   MvccError,
-  type MvccStore,
   type NumberedWatchers,
+  type PlannedEvents,
   type WatchBatch,
   type WatchConsumer,
 } from '@kontiki/mvcc';
 import { errors, rpc } from '@kontiki/proto';
-import {
-  type Clock,
-  type Counter,
-  type Histogram,
-  type Random,
-  type Synchronous,
-  synchronous,
-  type Timer,
-} from '@kontiki/std';
-import type { AccessRule } from '../access-rules.js';
+import { synchronous, type Timer } from '@kontiki/std';
 import { EncodedParts } from '../encoded-parts.js';
-import { type HeaderSource, header } from '../header.js';
+import { header } from '../header.js';
 import type { Caller } from '../permissions.js';
 import { statusOf } from '../request-error.js';
-import { ACTIVE, FRAGMENTS, PROGRESS, toWatchId, type WatchId, type WatchIdTable } from './watch-id-table.js';
-import { EventsResponse, type WatchResponseEncoder, watchIdField } from './watch-response-encoder.js';
+import { PlannedResponses } from './planned-responses.js';
+import { ACTIVE, FRAGMENTS, PROGRESS, toWatchId, type WatchId } from './watch-id-table.js';
+import type { WatchSessionOptions, WatchSource, WatchStream } from './watch-ports.js';
+import { EventsResponse, watchIdField } from './watch-response-encoder.js';
 
-/** The member whose store is watched. */
-export interface WatchSource extends HeaderSource {
-  readonly store: MvccStore;
-  readonly auth: Pick<AuthState, 'enabled' | 'onChange'>;
-}
-
-/** The port for the stream of one client. */
-export interface WatchStream {
-  /** Must call back once, when the client has disconnected. */
-  onCancel(callback: () => void): void;
-  /** Must pass each request to `take`, and wait for its promise before the next one. Must reject with the error of `take`. */
-  receive(take: (request: rpc.WatchRequest) => void | Promise<void>): Promise<void>;
-  /** Authorization of the client: for new requests and, synchronously, for continuing ones. Both throw AuthError. */
-  readonly admission: {
-    admit<Request>(rule: AccessRule<Request>, request: Request): Promise<void>;
-    mustStill<Request>(rule: AccessRule<Request>, request: Request): Synchronous<void>;
-  };
-  /** @returns false if the send buffer is full: wait for {@link drained} before the next response */
-  write(response: rpc.WatchResponse | EncodedParts): boolean;
-  /** Like {@link write}, for a response that copies itself into the send buffer. Optional: it saves a copy. */
-  writeWith?(response: { readonly byteLength: number; writeTo(into: Uint8Array, at: number): void }): boolean;
-  /** Resolves when the send buffer has space again, or the client has disconnected. */
-  drained(): Promise<void>;
-}
-
-type Response = rpc.WatchResponse | EncodedParts | EventsResponse;
+type Response = rpc.WatchResponse | EncodedParts | EventsResponse | PlannedResponses;
 
 /** The id in responses without a watcher: a failed create, or the progress of the whole stream. */
 const NO_WATCHER = -1n;
 const NOPUT = rpc.WatchCreateRequest_FilterType.NOPUT;
 const NODELETE = rpc.WatchCreateRequest_FilterType.NODELETE;
 const ZERO_KEY = Uint8Array.of(0);
-
-/** Duration of the send loop per response, in seconds. */
-export interface WatchSendSeconds {
-  /** Responses with events. */
-  readonly events: Histogram;
-  /** Responses with events, divided by the number of events. */
-  readonly perEvent: Histogram;
-  /** Responses to requests of the client. */
-  readonly control: Histogram;
-  /** Rounds of progress notifications. */
-  readonly progress: Histogram;
-}
-
-export interface WatchSessionOptions {
-  /** Interval of progress notifications for idle watchers. */
-  readonly progressNotifyMs: number;
-  /** Size above which responses are split for watchers that accept fragments. */
-  readonly fragmentBytes: number;
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly encoder: WatchResponseEncoder;
-  readonly watchIds: WatchIdTable;
-  /** Number of events sent. */
-  readonly events: Counter;
-  readonly sendSeconds?: WatchSendSeconds;
-  /** Why no further watcher may be created now; `undefined` if one may. */
-  readonly refusal?: () => string | undefined;
-}
 
 /**
  * The watchers of one stream.
@@ -298,8 +238,9 @@ export class WatchSession implements WatchConsumer {
     const startedMs = this.#options.clock.monotonic();
     try {
       for (let response = this.#next(); response !== undefined; response = this.#next()) {
-        if (this.#send(response)) continue;
-        void this.#stream.drained().then(() => {
+        const sent = this.#send(response);
+        if (sent === undefined) continue;
+        void sent.then(() => {
           this.#writing = false;
           this.#write();
         });
@@ -314,9 +255,15 @@ export class WatchSession implements WatchConsumer {
     this.#writing = false;
   }
 
-  #send(response: Response): boolean {
-    if (!(response instanceof EventsResponse)) return this.#stream.write(response);
-    return this.#stream.writeWith?.(response) ?? this.#stream.write(new EncodedParts([response.encode()]));
+  /** @returns a promise if the next response must wait for it */
+  #send(response: Response): Promise<void> | undefined {
+    const stream = this.#stream;
+    if (response instanceof PlannedResponses) return this.#options.writePlanned!(stream, response);
+    const hasRoom =
+      response instanceof EventsResponse
+        ? (stream.writeWith?.(response) ?? stream.write(new EncodedParts([response.encode()])))
+        : stream.write(response);
+    return hasRoom ? undefined : stream.drained();
   }
 
   #measure(startedMs: number): void {
@@ -362,10 +309,11 @@ export class WatchSession implements WatchConsumer {
     return undefined;
   }
 
-  #take(watcher: number): WatchBatch | undefined {
-    const { watchIds } = this.#options;
+  #take(watcher: number): WatchBatch | PlannedEvents | undefined {
+    const { watchIds, writePlanned } = this.#options;
     try {
-      const batch = this.#storeWatchers.take(watcher);
+      const batch =
+        writePlanned === undefined ? this.#storeWatchers.take(watcher) : this.#storeWatchers.takePlanned(watcher);
       if (batch?.kind === 'compacted') this.#remove(watchIds.idOf(watcher), watcher);
       else if (batch !== undefined) watchIds.setFlag(watcher, ACTIVE);
       return batch;
@@ -376,7 +324,7 @@ export class WatchSession implements WatchConsumer {
   }
 
   /** @returns the response; undefined if it was split into {@link #fragments} */
-  #respond(watcher: number, batch: WatchBatch): Response | undefined {
+  #respond(watcher: number, batch: WatchBatch | PlannedEvents): Response | undefined {
     const { encoder, fragmentBytes, watchIds } = this.#options;
     const id = watchIds.idOf(watcher);
     if (batch.kind === 'compacted') {
@@ -387,6 +335,14 @@ export class WatchSession implements WatchConsumer {
         watchId: BigInt(id),
         canceled: true,
         compactRevision: batch.compactRevision,
+      });
+    }
+    if (batch.kind === 'planned') {
+      return new PlannedResponses(batch, {
+        reader: this.#source.store.planned.reader(batch.oldestRevision),
+        head: encoder.head(watchIdField(id), batch.revision),
+        fragmentBytes: watchIds.has(watcher, FRAGMENTS) ? fragmentBytes : Number.POSITIVE_INFINITY,
+        count: (events) => this.#count(events),
       });
     }
     const { revision, events } = batch;

@@ -1,7 +1,8 @@
 import { HeaderField } from '../header.js';
 import { WatchIdTable } from './watch-id-table.js';
+import type { WatchSessionOptions, WatchSource, WatchStream } from './watch-ports.js';
 import { WatchResponseEncoder } from './watch-response-encoder.js';
-import { WatchSession, type WatchSessionOptions, type WatchSource, type WatchStream } from './watch-session.js';
+import { WatchSession } from './watch-session.js';
 
 export interface WatchStreamsOptions extends Omit<WatchSessionOptions, 'encoder' | 'watchIds'> {
   /** Gauge of the open streams. */

@@ -1,0 +1,55 @@
+import type { MessageSource, Status } from '@kontiki/grpc';
+import { Deferred } from '@kontiki/std';
+
+/** A response from a source, for a caller in this process. */
+export class LargeResponse {
+  readonly byteLength: number;
+  readonly #source: MessageSource;
+  readonly #sent = new Deferred<boolean>();
+  readonly #aborted = new Deferred<Status>();
+  #status: Status | undefined;
+  #remainingBytes: number;
+
+  constructor(source: MessageSource) {
+    this.#source = source;
+    this.byteLength = this.#remainingBytes = source.byteLength;
+  }
+
+  /** For the handler: see `UnaryCall.respondFrom` of `@kontiki/grpc`. */
+  get sent(): Promise<boolean> {
+    return this.#sent.promise;
+  }
+
+  /** The call has ended. */
+  abort(status: Status): void {
+    this.#status ??= status;
+    this.#aborted.resolve(status);
+    this.#sent.resolve(false);
+  }
+
+  /** Reads the next bytes into `into`. @returns their number, 0 at the end; the status if the call has failed before that */
+  async read(into: Uint8Array): Promise<number | Status> {
+    if (this.#remainingBytes === 0) return 0;
+    if (this.#status !== undefined) return this.#status;
+    try {
+      const bytes = await this.#source.read(into.subarray(0, this.#remainingBytes));
+      this.#remainingBytes -= bytes;
+      if (this.#remainingBytes === 0) this.#sent.resolve(true);
+      return bytes;
+    } catch (error) {
+      // The handler ends the call with the status for it.
+      this.#sent.reject(error);
+      return this.#aborted.promise;
+    }
+  }
+
+  async readWhole(): Promise<Uint8Array | Status> {
+    const whole = new Uint8Array(this.byteLength);
+    for (let at = 0; at < whole.length; ) {
+      const bytes = await this.read(whole.subarray(at));
+      if (typeof bytes !== 'number') return bytes;
+      at += bytes;
+    }
+    return whole;
+  }
+}

@@ -1,0 +1,208 @@
+import { RpcError } from '@kontiki/daemon/grpc';
+import type { MessageSource } from '@kontiki/grpc';
+import type { PlanReader, Steps } from '@kontiki/mvcc';
+import { errors } from '@kontiki/proto';
+import { PlannedMessage, type PlannedResponses } from '@kontiki/rules';
+import type { Clock, Logger, Timer } from '@kontiki/std';
+import type { Pause, RangeScheduler } from './range-scheduler.js';
+import type { Call, OutgoingMessage, StreamCall, UnaryCall } from './service.js';
+
+/** A response with more bytes of entries or previous values is sent from the files. */
+export const MAX_WHOLE_BYTES: number = 1024 * 1024;
+/** For this long in all, a compaction waits while a response waits for its client. */
+const MAX_STALL_MS = 30_000;
+const STALL_CHECK_MS = 1000;
+/** A response that takes longer to measure takes turns with the ranges. */
+const IMMEDIATE_MS = 0.5;
+/** The prefix of a gRPC message has four bytes for its length. */
+const MAX_MESSAGE_BYTES = 2 ** 32 - 1;
+
+export interface PlanSenderOptions {
+  readonly scheduler: RangeScheduler;
+  readonly clock: Clock;
+  readonly logger: Logger;
+  /** Default: {@link MAX_WHOLE_BYTES}. */
+  readonly maxWholeBytes?: number | undefined;
+  /** Default: {@link MAX_STALL_MS}. */
+  readonly maxStallMs?: number | undefined;
+}
+
+type Measurement = Steps<OutgoingMessage | PlannedMessage>;
+
+/** The response to a unary call. */
+export interface PlannedResponse {
+  readonly reader: PlanReader;
+  readonly measurement: Measurement;
+  /** In its header. */
+  readonly revision: number;
+  /** Called before the first byte is sent. May throw to fail the call. */
+  onMeasured?(): void;
+  /** Called if the call fails before that. */
+  onFailed?(): void;
+}
+
+/**
+ * Sends the responses whose entries are plans. Their versions stay pinned while they are measured and sent; the work is
+ * done in the client's turns of the scheduler. No method rejects: an error ends the call.
+ */
+export class PlanSender {
+  readonly maxWholeBytes: number;
+  readonly #options: PlanSenderOptions;
+
+  constructor(options: PlanSenderOptions) {
+    this.#options = options;
+    this.maxWholeBytes = options.maxWholeBytes ?? MAX_WHOLE_BYTES;
+  }
+
+  /** Responds synchronously if that takes little time and no read. Must be called in the code that has made the plan. */
+  respond(call: UnaryCall, response: PlannedResponse): void {
+    const { clock, scheduler } = this.#options;
+    const { reader, measurement } = response;
+    const untilMs = clock.monotonic() + IMMEDIATE_MS;
+    try {
+      for (;;) {
+        const step = measurement.next();
+        if (step.done === true) return this.#send(call, response, step.value);
+        if (step.value === undefined && clock.monotonic() < untilMs) continue;
+        const rest = resume(step.value, measurement);
+        reader.pin();
+        return void scheduler.run(call.client, (pause) =>
+          this.respondInTurn(call, { ...response, measurement: rest }, pause),
+        );
+      }
+    } catch (error) {
+      this.#fail(call, response, error);
+    }
+  }
+
+  /** Like {@link respond}, during a read of the scheduler. Resolves when the response is measured. */
+  async respondInTurn(call: UnaryCall, response: PlannedResponse, pause: Pause): Promise<void> {
+    const { reader, measurement } = response;
+    reader.pin();
+    try {
+      const message = await reader.run(measurement, pause, () => checkWanted(call));
+      if (!(message instanceof PlannedMessage)) this.#options.scheduler.responded(call.client, message.byteLength);
+      this.#send(call, response, message);
+    } catch (error) {
+      this.#fail(call, response, error);
+    }
+  }
+
+  /** See `WatchStreamsOptions.writePlanned`. */
+  async write(stream: StreamCall<never, never>, responses: PlannedResponses): Promise<void> {
+    const { reader } = responses;
+    reader.pin();
+    const transfer = new Transfer(stream, reader, this.#options, (error) => stream.stream!.end(error));
+    try {
+      for (
+        let next = await transfer.run(responses.next());
+        next !== undefined;
+        next = await transfer.run(responses.next())
+      ) {
+        if (next.byteLength > MAX_MESSAGE_BYTES) throw tooLarge(next, 'watch with the option fragment');
+        if (!(await stream.writeFrom(transfer.sourceOf(next)))) return;
+      }
+    } catch (error) {
+      stream.stream!.end(error);
+    } finally {
+      transfer.end();
+    }
+  }
+
+  #send(
+    call: UnaryCall,
+    { reader, revision, onMeasured }: PlannedResponse,
+    message: OutgoingMessage | PlannedMessage,
+  ): void {
+    if (!(message instanceof PlannedMessage)) {
+      onMeasured?.();
+      reader.release();
+      return call.respond(message, revision);
+    }
+    if (message.byteLength > MAX_MESSAGE_BYTES) throw tooLarge(message, 'read it in pages, with a limit');
+    onMeasured?.();
+    reader.pin();
+    const transfer = new Transfer(call, reader, this.#options, (error) => call.fail(error));
+    void call.respondFrom(transfer.sourceOf(message), revision).finally(() => transfer.end());
+  }
+
+  #fail(call: UnaryCall, { reader, onFailed }: PlannedResponse, error: unknown): void {
+    reader.release();
+    onFailed?.();
+    call.fail(error);
+  }
+}
+
+/** The reads for one call that has a pin. It ends the call if the client keeps a compaction waiting for too long. */
+class Transfer {
+  readonly #call: Call;
+  readonly #reader: PlanReader;
+  readonly #scheduler: RangeScheduler;
+  readonly #timer: Timer;
+  #isReading = false;
+
+  constructor(
+    call: Call,
+    reader: PlanReader,
+    { scheduler, clock, logger, maxStallMs = MAX_STALL_MS }: PlanSenderOptions,
+    fail: (error: unknown) => void,
+  ) {
+    this.#call = call;
+    this.#reader = reader;
+    this.#scheduler = scheduler;
+    let stalledMs = 0;
+    this.#timer = clock.every(STALL_CHECK_MS, () => {
+      if (reader.isInTheWay && !this.#isReading) stalledMs += STALL_CHECK_MS;
+      if (stalledMs < maxStallMs) return;
+      logger.warn('ended a response that its client read too slowly: a compaction was waiting for it', {
+        remote: call.peer,
+      });
+      this.end();
+      fail(
+        new RpcError(
+          errors.GrpcCode.Unavailable,
+          'the response was read too slowly, and its revision is compacted: try again',
+        ),
+      );
+    });
+  }
+
+  /** @param bytes  what the steps produce for the socket */
+  async run<T>(steps: Steps<T>, bytes = 0): Promise<T> {
+    const call = this.#call;
+    this.#isReading = true;
+    try {
+      return await this.#scheduler.run(call.client, async (pause) => {
+        const result = await this.#reader.run(steps, pause, () => checkWanted(call));
+        this.#scheduler.responded(call.client, bytes);
+        return result;
+      });
+    } finally {
+      this.#isReading = false;
+    }
+  }
+
+  sourceOf(message: PlannedMessage): MessageSource & Pick<OutgoingMessage, 'summary'> {
+    const { byteLength, summary } = message;
+    return { byteLength, summary, read: (into) => this.run(message.read(into), into.length) };
+  }
+
+  end(): void {
+    this.#timer.cancel();
+    this.#reader.release();
+  }
+}
+
+function* resume<T>(step: (() => Promise<unknown>) | undefined, steps: Steps<T>): Steps<T> {
+  yield step;
+  return yield* steps;
+}
+
+function checkWanted(call: Call): void {
+  if (call.cancelled) throw new RpcError(errors.GrpcCode.Canceled, 'context canceled');
+}
+
+function tooLarge({ byteLength }: PlannedMessage, remedy: string): RpcError {
+  const cause = `the response has ${byteLength} bytes, and a gRPC message has at most ${MAX_MESSAGE_BYTES}`;
+  return new RpcError(errors.GrpcCode.ResourceExhausted, `${cause}: ${remedy}`);
+}

@@ -1,0 +1,213 @@
+/*
+ * The responses of the KV service, from plans of the store. One pass finds their length. If they are small, that pass
+ * keeps the entries; otherwise they are read again while they are sent.
+ */
+import type { MeasuredRange, OpOutcome, PlanReader, RangeItem, Selection, Steps } from '@kontiki/mvcc';
+import {
+  bytesFieldBytes,
+  numberFieldBytes,
+  PreencodedRangeResponse,
+  putBytesField,
+  putFieldHead,
+  putNumberField,
+} from '@kontiki/proto';
+import {
+  DeleteRangeResponseTag,
+  PutResponseTag,
+  RangeResponseTag,
+  ResponseHeaderTag,
+  ResponseOpTag,
+  TxnResponseTag,
+} from '@kontiki/proto/tags';
+import { EMPTY } from '@kontiki/std';
+import {
+  type ChunkWriter,
+  type Piece,
+  PlannedMessage,
+  type StoredFields,
+  type WholeMessage,
+} from './planned-message.js';
+
+/** What a request has read and changed: one operation, or the transaction with its operations. */
+export type KvOutcome = OpOutcome<Selection>;
+
+export interface KvResponseOptions {
+  readonly reader: PlanReader;
+  /** The encoded header, with tag and length. */
+  readonly header: Uint8Array;
+  /** A response with more bytes of entries is not kept in memory. */
+  readonly maxWholeBytes: number;
+}
+
+const OP_TAGS = {
+  range: ResponseOpTag.responseRange,
+  put: ResponseOpTag.responsePut,
+  delete: ResponseOpTag.responseDeleteRange,
+  txn: ResponseOpTag.responseTxn,
+} as const;
+
+/** Measures the response to a request. Throws `CORRUPT`. */
+export function* measureResponse(outcome: KvOutcome, options: KvResponseOptions): Steps<WholeMessage | PlannedMessage> {
+  const builder = new ResponseBuilder(options);
+  const summary = yield* builder.add(outcome, options.header);
+  const { parts, byteLength, isWhole } = builder;
+  if (!isWhole)
+    return new PlannedMessage(
+      parts.map((part) => toPiece(part, options.reader)),
+      summary,
+    );
+  if (outcome.kind !== 'range') return new WholeResponse(parts, byteLength, summary);
+  const { kvs, more, count } = (parts[1] as Entries).measured;
+  return new WholeRangeResponse(options.header, { kvs: kvs!, more, count });
+}
+
+/** Encoded bytes; a number or the length of a message, with its tag; or the entries of a read. */
+type Part = Uint8Array | FieldHead | Entries;
+
+interface FieldHead {
+  readonly tag: number;
+  value: number;
+}
+
+interface Entries {
+  readonly tag: number;
+  readonly selection: Selection;
+  readonly measured: MeasuredRange;
+}
+
+class ResponseBuilder {
+  readonly parts: Part[] = [];
+  byteLength = 0;
+  /** Of the entries. */
+  heldBytes = 0;
+  readonly #options: KvResponseOptions;
+
+  constructor(options: KvResponseOptions) {
+    this.#options = options;
+  }
+
+  get isWhole(): boolean {
+    return this.heldBytes <= this.#options.maxWholeBytes;
+  }
+
+  /** Adds the fields of a response. @returns the response without its entries, for logs */
+  *add(outcome: KvOutcome, header: Uint8Array): Steps<object> {
+    this.parts.push(header);
+    this.byteLength += header.length;
+    switch (outcome.kind) {
+      case 'range': {
+        const { more, count } = yield* this.#entries(RangeResponseTag.kvs, outcome.read);
+        this.#number(RangeResponseTag.more, more ? 1 : 0);
+        this.#number(RangeResponseTag.count, count);
+        return { count };
+      }
+      case 'put':
+        if (outcome.previous !== undefined) yield* this.#entries(PutResponseTag.prevKv, outcome.previous);
+        return {};
+      case 'delete':
+        this.#number(DeleteRangeResponseTag.deleted, outcome.deleted);
+        if (outcome.previous !== undefined) yield* this.#entries(DeleteRangeResponseTag.prevKvs, outcome.previous);
+        return { deleted: outcome.deleted };
+      case 'txn': {
+        this.#number(TxnResponseTag.succeeded, outcome.succeeded ? 1 : 0);
+        const responses: object[] = [];
+        for (const result of outcome.results) responses.push(yield* this.#operation(result));
+        return { succeeded: outcome.succeeded, responses };
+      }
+    }
+  }
+
+  /** As in etcd, inner responses have a header with only the revision, and nested transactions an empty one. */
+  *#operation(outcome: KvOutcome): Steps<object> {
+    const outer: FieldHead = { tag: TxnResponseTag.responses, value: 0 };
+    const inner: FieldHead = { tag: OP_TAGS[outcome.kind], value: 0 };
+    const revision = outcome.kind === 'txn' ? 0 : outcome.revision;
+    const header = new Uint8Array(bytesFieldBytes(numberFieldBytes(revision)));
+    putNumberField(
+      header,
+      putFieldHead(header, 0, TxnResponseTag.header, header.length - 2),
+      ResponseHeaderTag.revision,
+      revision,
+    );
+    this.parts.push(outer, inner);
+    const start = this.byteLength;
+    const value = yield* this.add(outcome, header);
+    inner.value = this.byteLength - start;
+    outer.value = bytesFieldBytes(inner.value);
+    this.byteLength = start + bytesFieldBytes(outer.value);
+    return { response: { $case: ResponseOpTag[inner.tag], value } };
+  }
+
+  #number(tag: number, value: number): void {
+    if (value > 0) this.parts.push({ tag, value });
+    this.byteLength += numberFieldBytes(value);
+  }
+
+  *#entries(tag: number, selection: Selection): Steps<MeasuredRange> {
+    const { reader, maxWholeBytes: maxHeldBytes } = this.#options;
+    const measured = yield* reader.measure(selection, {
+      packs: tag === RangeResponseTag.kvs,
+      held: this,
+      maxHeldBytes,
+    });
+    this.parts.push({ tag, selection, measured });
+    this.byteLength += measured.byteLength;
+    return measured;
+  }
+}
+
+function toPiece(part: Part, reader: PlanReader): Piece {
+  if (part instanceof Uint8Array) return part;
+  if ('value' in part) {
+    const bytes = new Uint8Array(bytesFieldBytes(part.value) - part.value);
+    putFieldHead(bytes, 0, part.tag, part.value);
+    return bytes;
+  }
+  const { tag, selection } = part;
+  const { byteLength } = part.measured;
+  if (byteLength === 0) return EMPTY;
+  const fields: StoredFields<RangeItem> = {
+    byteLength,
+    open: () => reader.entries(selection, { packs: tag === RangeResponseTag.kvs }),
+    encode: (item, chunk: ChunkWriter) =>
+      item instanceof Uint8Array ? chunk.field(tag, item) : chunk.bytes(item.fields),
+  };
+  return fields;
+}
+
+class WholeRangeResponse extends PreencodedRangeResponse {
+  readonly summary: { readonly count: number };
+
+  constructor(header: Uint8Array, range: { kvs: readonly RangeItem[]; more: boolean; count: number }) {
+    super(header, range);
+    this.summary = { count: range.count };
+  }
+}
+
+class WholeResponse implements WholeMessage {
+  readonly byteLength: number;
+  readonly summary: object;
+  readonly #parts: readonly Part[];
+
+  constructor(parts: readonly Part[], byteLength: number, summary: object) {
+    this.#parts = parts;
+    this.byteLength = byteLength;
+    this.summary = summary;
+  }
+
+  writeTo(into: Uint8Array, start: number): void {
+    let at = start;
+    const put = (bytes: Uint8Array): number => {
+      into.set(bytes, at);
+      return at + bytes.length;
+    };
+    for (const part of this.#parts) {
+      if (part instanceof Uint8Array) at = put(part);
+      else if ('value' in part) at = putFieldHead(into, at, part.tag, part.value);
+      else {
+        for (const kv of part.measured.kvs!)
+          at = kv instanceof Uint8Array ? putBytesField(into, at, part.tag, kv) : put(kv.fields);
+      }
+    }
+  }
+}

@@ -1,0 +1,68 @@
+import type { Cursor, EventItem, PlannedEvents, PlanReader, Steps } from '@kontiki/mvcc';
+import { bytesFieldBytes, numberFieldBytes } from '@kontiki/proto';
+import { EventTag, WatchResponseTag } from '@kontiki/proto/tags';
+import { EMPTY } from '@kontiki/std';
+import { type ChunkWriter, PlannedMessage, type StoredFields } from '../response/planned-message.js';
+import { DELETE, FRAGMENT } from './watch-response-encoder.js';
+
+export interface PlannedResponsesOptions {
+  readonly reader: PlanReader;
+  /** The encoded fields before the events: header and id. */
+  readonly head: readonly Uint8Array[];
+  /** As for `WatchResponseEncoder.fragments`; infinite for a watcher that accepts no fragments. */
+  readonly fragmentBytes: number;
+  /** Called with the number of events of each response. */
+  count(events: number): void;
+}
+
+/** The responses with the events of one large revision: a single one, or its fragments. */
+export class PlannedResponses {
+  readonly reader: PlanReader;
+  readonly #options: PlannedResponsesOptions;
+  /** The first is one response ahead of the second. */
+  readonly #measured: Cursor<EventItem>;
+  readonly #sent: Cursor<EventItem>;
+
+  constructor(planned: PlannedEvents, options: PlannedResponsesOptions) {
+    this.reader = options.reader;
+    this.#options = options;
+    this.#measured = options.reader.events(planned);
+    this.#sent = options.reader.events(planned);
+  }
+
+  /** Measures the next response. The one before must have been read completely. @returns `undefined` at the end */
+  *next(): Steps<PlannedMessage | undefined> {
+    const { head, fragmentBytes, count } = this.#options;
+    const maxBytes = head.reduce((room, { length }) => room - length, fragmentBytes);
+    const cursor = this.#measured;
+    let byteLength = 0;
+    let events = 0;
+    let isFragment = false;
+    while (!isFragment && (yield* cursor.fill())) {
+      for (let event = cursor.peek(); event !== undefined; event = cursor.peek()) {
+        const bytes = bytesFieldBytes(lengthOf(event));
+        isFragment = events > 0 && byteLength + bytes >= maxBytes;
+        if (isFragment) break;
+        byteLength += bytes;
+        events++;
+        cursor.advance();
+      }
+    }
+    if (events === 0) return undefined;
+    count(events);
+    const fields: StoredFields<EventItem> = { byteLength, open: () => this.#sent, encode };
+    return new PlannedMessage([...head, isFragment ? FRAGMENT : EMPTY, fields]);
+  }
+}
+
+function lengthOf({ type, encodedKv, encodedPrevKv }: EventItem): number {
+  const previousBytes = encodedPrevKv === undefined ? 0 : bytesFieldBytes(encodedPrevKv.length);
+  return (type === 'put' ? 0 : numberFieldBytes(DELETE)) + bytesFieldBytes(encodedKv.length) + previousBytes;
+}
+
+function encode(event: EventItem, chunk: ChunkWriter): void {
+  chunk.fieldHead(WatchResponseTag.events, lengthOf(event));
+  if (event.type === 'delete') chunk.fieldHead(EventTag.type, DELETE);
+  chunk.field(EventTag.kv, event.encodedKv);
+  if (event.encodedPrevKv !== undefined) chunk.field(EventTag.prevKv, event.encodedPrevKv);
+}

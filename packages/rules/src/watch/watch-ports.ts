@@ -1,0 +1,68 @@
+import type { AuthState } from '@kontiki/auth';
+import type { MvccStore } from '@kontiki/mvcc';
+import type { rpc } from '@kontiki/proto';
+import type { Clock, Counter, Histogram, Random, Synchronous } from '@kontiki/std';
+import type { AccessRule } from '../access-rules.js';
+import type { EncodedParts } from '../encoded-parts.js';
+import type { HeaderSource } from '../header.js';
+import type { PlannedResponses } from './planned-responses.js';
+import type { WatchIdTable } from './watch-id-table.js';
+import type { WatchResponseEncoder } from './watch-response-encoder.js';
+
+/** The member whose store is watched. */
+export interface WatchSource extends HeaderSource {
+  readonly store: MvccStore;
+  readonly auth: Pick<AuthState, 'enabled' | 'onChange'>;
+}
+
+/** The port for the stream of one client. */
+export interface WatchStream {
+  /** Must call back once, when the client has disconnected. */
+  onCancel(callback: () => void): void;
+  /** Must pass each request to `take`, and wait for its promise before the next one. Must reject with the error of `take`. */
+  receive(take: (request: rpc.WatchRequest) => void | Promise<void>): Promise<void>;
+  /** Authorization of the client: for new requests and, synchronously, for continuing ones. Both throw AuthError. */
+  readonly admission: {
+    admit<Request>(rule: AccessRule<Request>, request: Request): Promise<void>;
+    mustStill<Request>(rule: AccessRule<Request>, request: Request): Synchronous<void>;
+  };
+  /** @returns false if the send buffer is full: wait for {@link drained} before the next response */
+  write(response: rpc.WatchResponse | EncodedParts): boolean;
+  /** Like {@link write}, for a response that copies itself into the send buffer. Optional: it saves a copy. */
+  writeWith?(response: { readonly byteLength: number; writeTo(into: Uint8Array, at: number): void }): boolean;
+  /** Resolves when the send buffer has space again, or the client has disconnected. */
+  drained(): Promise<void>;
+}
+
+/** Duration of the send loop per response, in seconds. */
+export interface WatchSendSeconds {
+  /** Responses with events. */
+  readonly events: Histogram;
+  /** Responses with events, divided by the number of events. */
+  readonly perEvent: Histogram;
+  /** Responses to requests of the client. */
+  readonly control: Histogram;
+  /** Rounds of progress notifications. */
+  readonly progress: Histogram;
+}
+
+export interface WatchSessionOptions {
+  /** Interval of progress notifications for idle watchers. */
+  readonly progressNotifyMs: number;
+  /** Size above which responses are split for watchers that accept fragments. */
+  readonly fragmentBytes: number;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly encoder: WatchResponseEncoder;
+  readonly watchIds: WatchIdTable;
+  /** Number of events sent. */
+  readonly events: Counter;
+  readonly sendSeconds?: WatchSendSeconds;
+  /**
+   * Sends the events of a revision that the store has not read. Must pin their reader at once, release it in the end, and
+   * end the stream on an error instead of rejecting. Absent: all events are read into memory.
+   */
+  writePlanned?(stream: WatchStream, responses: PlannedResponses): Promise<void>;
+  /** Why no further watcher may be created now; `undefined` if one may. */
+  readonly refusal?: () => string | undefined;
+}
