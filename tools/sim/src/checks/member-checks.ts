@@ -4,6 +4,7 @@ import type { Applied, Entry, LogWriter, Message, RecoveredLog, StateMachine } f
 import type { LocalMember } from 'kontiki/internal';
 import type { Process } from '../world/host.js';
 import type { ClusterChecks } from './cluster-checks.js';
+import { bytesIn } from './held-bytes.js';
 
 /** Follows one process of a member through its ports, and tells the checks of the cluster what it does. */
 export class MemberChecks {
@@ -81,6 +82,9 @@ export class MemberChecks {
     const known = entries.filter(({ index }) => index <= raft.committed.last);
     for (const entry of known) raft.applied(this.#id, entry, term);
     const applied = known.length > 0 ? [...machine.apply(known)] : [];
+    const builtBytes = bytesIn(applied);
+    if (builtBytes > 0)
+      world.fail('bounded memory', `${this.#process.host.name} builds results of ${builtBytes} bytes in apply`);
     const errors = applied.flatMap(({ outcome }) => errorOf(outcome) ?? []).join();
     const expected = known.flatMap(({ index }) => results[index]!.error ?? []).join();
     if (errors !== expected) {

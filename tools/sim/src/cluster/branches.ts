@@ -22,6 +22,7 @@ export const BRANCHES: ReadonlyMap<string, string> = new Map([
   ['this member was removed and added anew; it joins again with empty data', 'rejoin'],
   ['finished compaction hash check', 'hashes compared'],
   ['timed out waiting for the cluster to be ready; clients are served anyway', 'serves without a cluster'],
+  ['ended a response that its client read too slowly: a compaction was waiting for it', 'slow reader ended'],
   ['an endpoint does not serve clients', 'proxy leaves a member'],
 ]);
 

@@ -26,3 +26,5 @@ export interface ServerFrame {
 export const CLIENT_PORT = 2379;
 /** Bytes of a stream that may be sent and not taken yet. Small, so that slow readers hold up their streams. */
 export const WINDOW_BYTES = 512;
+/** Metadata of a unary call: its client stops reading a large response for so many milliseconds. */
+export const READ_PAUSE = 'read-pause';

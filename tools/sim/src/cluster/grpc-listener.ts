@@ -1,12 +1,12 @@
-import type { Method } from '@kontiki/grpc';
+import type { Method, Status } from '@kontiki/grpc';
 import { StatusCode } from '@kontiki/grpc/client';
 import { chance, pick } from '@kontiki/sim';
 import { Deferred, pause } from '@kontiki/std';
-import { InProcessStreamCall, InProcessUnaryCall } from 'kontiki/internal';
+import { InProcessStreamCall, InProcessUnaryCall, LargeResponse } from 'kontiki/internal';
 import type { Process } from '../world/host.js';
 import { Inbox } from '../world/inbox.js';
 import { Socket } from '../world/socket.js';
-import { CLIENT_PORT, type ClientFrame, type ServerFrame, WINDOW_BYTES } from './grpc-frames.js';
+import { CLIENT_PORT, type ClientFrame, READ_PAUSE, type ServerFrame, WINDOW_BYTES } from './grpc-frames.js';
 
 type Connection = Socket<ClientFrame | ServerFrame>;
 
@@ -28,6 +28,8 @@ export class GrpcListener {
   #methods: ReadonlyMap<string, Method> | undefined;
   #isClosing = false;
   onEnd: (path: string, details: string) => void = () => {};
+  /** Called with each response that was built in memory. */
+  onWhole: (path: string, message: Uint8Array) => void = () => {};
 
   constructor(process: Process) {
     this.#process = process;
@@ -97,8 +99,16 @@ export class GrpcListener {
       if (calls.delete(id)) connection.send({ id, ...last });
     };
     if (method.kind === 'unary') {
-      const call = new InProcessUnaryCall(about, frame.message!, (outcome) =>
-        end(outcome instanceof Uint8Array ? { message: new Uint8Array(outcome), status: OK } : { status: outcome }),
+      const settle = (outcome: Uint8Array | Status): void =>
+        end(outcome instanceof Uint8Array ? { message: new Uint8Array(outcome), status: OK } : { status: outcome });
+      const call = new InProcessUnaryCall(
+        about,
+        frame.message!,
+        (outcome) => {
+          if (outcome instanceof Uint8Array) this.onWhole(path, outcome);
+          settle(outcome);
+        },
+        (large) => void this.#read(large, Number(frame.metadata[READ_PAUSE] ?? 0)).then(settle),
       );
       calls.set(id, { isUnary: true, take() {}, cancel: () => call.cancel() });
       return void method.handle(call);
@@ -122,7 +132,9 @@ export class GrpcListener {
     // The streams of a connection overtake each other.
     const maxLagMs = pick(host.random, [0, 0, 0, 10, 100]);
     const forward = async (): Promise<void> => {
-      for (let next = await call.next(); calls.has(id); next = await call.next()) {
+      for (let unread = await call.nextUnread(); calls.has(id); unread = await call.nextUnread()) {
+        if (unread instanceof Uint8Array) this.onWhole(path, unread);
+        const next = unread instanceof LargeResponse ? await this.#read(unread, 0) : unread;
         if (!(next instanceof Uint8Array)) return end({ status: next });
         const message = new Uint8Array(next);
         if (maxLagMs > 0 && chance(host.random, 300)) await pause(clock, host.random.int(maxLagMs));
@@ -134,5 +146,18 @@ export class GrpcListener {
     };
     void forward();
     method.open(call);
+  }
+
+  /** Reads a response as flow control would: in chunks, between which the member goes on. @param stopMs  after the first */
+  async #read(response: LargeResponse, stopMs: number): Promise<Uint8Array | Status> {
+    const { clock, host } = this.#process;
+    const message = new Uint8Array(response.byteLength);
+    for (let at = 0; at < message.length; ) {
+      const bytes = await response.read(message.subarray(at, at + 1 + host.random.int(8 * WINDOW_BYTES)));
+      if (typeof bytes !== 'number') return bytes;
+      if (at + bytes < message.length) await pause(clock, at === 0 && stopMs > 0 ? stopMs : host.random.int(5));
+      at += bytes;
+    }
+    return message;
   }
 }

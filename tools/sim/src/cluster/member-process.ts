@@ -7,6 +7,7 @@ import {
   type ServerOptions,
   startServingMember,
 } from 'kontiki/internal';
+import { excessOf } from '../checks/held-bytes.js';
 import type { MemberChecks } from '../checks/member-checks.js';
 import type { Process } from '../world/host.js';
 import { loggerOf } from '../world/logger.js';
@@ -81,6 +82,10 @@ export class MemberProcess {
       },
       close: () => this.#closeListeners(),
     });
+    this.clients.onWhole = (path, message) => {
+      const excess = excessOf(path, message, limits.responses!.maxWholeBytes);
+      if (excess !== undefined) process.host.world.fail('bounded memory', `${process.host.name} holds ${excess}`);
+    };
     this.clients.serve(rpc.server.methods);
     this.isServing = true;
     return member.failed;

@@ -37,7 +37,7 @@ export function drawSettings(random: Random): Settings {
     ...(chance(random, 400) && { 'promote-learners-after': '2s' }),
   };
   const events = one(4, 64, 4096);
-  return {
+  const settings = {
     voters: one(1, 3, 3, 3, 3, 3, 3, 5),
     electionMs,
     flags: Object.entries(flags).map(([name, value]) => `--${name}=${value}`),
@@ -53,4 +53,8 @@ export function drawSettings(random: Random): Settings {
     hasProxy: chance(random, 300),
     hasLearner: chance(random, 200),
   };
+  const { limits } = settings;
+  const responses = { maxWholeBytes: one(0, 100, 2000, MIB), maxStallMs: one(2000, 30_000) };
+  const watch = { ...limits.mvcc.watch, plannedDeletes: one(2, 8, 1024) };
+  return { ...settings, limits: { ...limits, responses, mvcc: { ...limits.mvcc, watch } } };
 }

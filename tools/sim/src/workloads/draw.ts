@@ -1,6 +1,7 @@
 import { chance } from '@kontiki/sim';
 import type { Random } from '@kontiki/std';
 import { backup } from './backup.js';
+import { bulkRequests } from './bulk.js';
 import { compactions, keyRequests, readers, typedPuts } from './keys.js';
 import { leases, lockServices, recipes, renewals } from './leases.js';
 import { maintenance } from './maintenance.js';
@@ -30,6 +31,7 @@ export function drawWorkloads(random: Random, clocksDrift: boolean): ReadonlyMap
     [300, { runbook: maintenance }],
     [400, { operator }],
     [80, { backup }],
+    [200, { bulk: bulkRequests }],
   ];
   return new Map(groups.flatMap(([perMille, users]) => (chance(random, perMille) ? Object.entries(users) : [])));
 }

@@ -23,6 +23,7 @@ export type Rule =
   | 'promotion'
   | 'equal members'
   | 'no crash'
+  | 'bounded memory'
   // Liveness.
   | 'healthy majority'
   | 'common trouble'
