@@ -1,0 +1,24 @@
+/** Another client, in a process of its own. It gets one key again and again, and answers each message with its p99 since the last. */
+import { setTimeout } from 'node:timers/promises';
+import { Client, ok } from '@kontiki-tools/harness';
+
+const client = new Client(process.argv[2]!);
+let latenciesMs: number[] = [];
+/** A get that is still waiting counts too. */
+let startedMs: number | undefined;
+
+process.on('disconnect', () => process.exit());
+process.on('message', () => {
+  if (startedMs !== undefined) latenciesMs.push(performance.now() - startedMs);
+  latenciesMs.sort((a, b) => a - b);
+  process.send!({ p99Ms: latenciesMs[Math.floor(latenciesMs.length * 0.99)] ?? 0, maxMs: latenciesMs.at(-1) ?? 0 });
+  latenciesMs = [];
+});
+
+for (;;) {
+  startedMs = performance.now();
+  await ok(client.kv.range({ key: Buffer.from('probe') }, { timeoutMs: 600_000 }));
+  latenciesMs.push(performance.now() - startedMs);
+  startedMs = undefined;
+  await setTimeout(1);
+}
