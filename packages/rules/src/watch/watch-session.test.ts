@@ -4,7 +4,8 @@ import { rpc } from '@kontiki/proto';
 import { concat, Deferred, noopCounter, SeededRandom } from '@kontiki/std';
 import { ManualClock } from '@kontiki/std/testing';
 import { expect, it } from 'vitest';
-import { WatchSession, type WatchStream } from './watch-session.js';
+import type { WatchStream } from './watch-ports.js';
+import { WatchSession } from './watch-session.js';
 import { WatchStreams } from './watch-streams.js';
 
 it.each([
