@@ -40,12 +40,25 @@ export class Window {
     for (let at = start; at < end; ) {
       const bytes = (await this.bytes(at, 1)).subarray(0, end - at);
       if (bytes.length === 0) break;
-      // A plain loop: etcd's segments have up to 64 MB of zeros, and a callback for each byte takes several times as long.
-      let length = bytes.length;
-      while (length > 0 && bytes[length - 1] === 0) length--;
+      const length = lengthWithoutZeros(bytes);
       if (length > 0) contentEnd = at + length;
       at += bytes.length;
     }
     return contentEnd;
   }
+}
+
+/** By words, in a function of its own: etcd's segments end with up to 64 MB of zeros, which every conversion reads. */
+function lengthWithoutZeros(bytes: Uint8Array): number {
+  const { buffer, byteOffset } = bytes;
+  let length = bytes.length;
+  if (byteOffset % 4 === 0 && length % 4 === 0) {
+    const words = new Int32Array(buffer, byteOffset, length / 4);
+    let count = words.length;
+    while (count >= 4 && (words[count - 1]! | words[count - 2]! | words[count - 3]! | words[count - 4]!) === 0)
+      count -= 4;
+    length = count * 4;
+  }
+  while (length > 0 && bytes[length - 1] === 0) length--;
+  return length;
 }
