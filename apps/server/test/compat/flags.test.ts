@@ -1,42 +1,22 @@
-import { type ExecFileSyncOptionsWithStringEncoding, execFileSync } from 'node:child_process';
 import { gatewayFlags, grpcProxyFlags, type ProxyFlags, parseArguments } from '@kontiki/proxy';
 import { findEtcdOf } from '@kontiki-tools/harness';
 import { describe, expect, it } from 'vitest';
 import { FEATURE_GATES } from '../../src/config/feature-gates.js';
 import { findFlag } from '../../src/config/flags.js';
 import { parseCommandLine } from '../../src/config/parse.js';
+import { defaultsOfEtcd, helpOf } from './etcd-help.js';
 
 const etcd = findEtcdOf('3.7');
-const OUTPUT: ExecFileSyncOptionsWithStringEncoding = { encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] };
-
-/** Every flag in the help text of the real etcd with its default; `undefined` if the text has none. */
-function flagsOfEtcd(): readonly (readonly [name: string, defaultValue: string | undefined])[] {
-  const help = execFileSync(etcd!, ['--help'], OUTPUT);
-  const body = help.slice(help.indexOf('\nMember:'));
-  return [...body.matchAll(/^ {2}--([a-z0-9-]+)(?: (?:'(.*)'|(\S+)))?$/gm)].map((match) => [
-    match[1]!,
-    match[2] ?? match[3],
-  ]);
-}
-
-/** Defaults that the help text describes instead of naming them, and `--initial-cluster`, which follows from other flags. */
-const DESCRIBED: Readonly<Record<string, string>> = {
-  'data-dir': '',
-  'max-concurrent-streams': '4294967295',
-  'backend-batch-interval': '0s',
-  'initial-cluster': '',
-};
 
 describe.skipIf(etcd === undefined)('each flag of etcd --help', () => {
-  const flags = etcd === undefined ? [] : flagsOfEtcd();
+  const flags = etcd === undefined ? [] : defaultsOfEtcd(etcd);
 
   it('is found in the text', () => {
     expect(flags.length).toBeGreaterThan(100);
   });
 
-  it.each(flags)('--%s is known here, and its default starts a server', (name, defaultValue) => {
+  it.each(flags)('--%s is known here, and its default starts a server', (name, value) => {
     const known = findFlag(name);
-    const value = DESCRIBED[name] ?? defaultValue;
     // The text still has two flags that the program itself rejects.
     if (known?.kind === 'removed') return expect(['discovery', 'discovery-proxy']).toContain(name);
     if (known?.kind !== 'flag') throw new Error(`--${name} is not in the table of flags`);
@@ -49,7 +29,7 @@ describe.skipIf(etcd === undefined)('each flag of etcd --help', () => {
   });
 
   it('has its feature gates here with stage and default', () => {
-    const help = execFileSync(etcd!, ['--help'], OUTPUT);
+    const help = helpOf(etcd!);
     const gates = [...help.matchAll(/^ +(\w+)=true\|false \((ALPHA|BETA) - default=(true|false)\)$/gm)]
       .map(([, name, stage, on]) => `${name} ${stage} ${on}`)
       .filter((gate) => !gate.startsWith('All'));
@@ -63,7 +43,7 @@ describe.skipIf(etcd === undefined).each<[string, ProxyFlags]>([
   ['grpc-proxy', grpcProxyFlags],
 ])('each flag of etcd %s start', (name, flags) => {
   it('has the same default here', () => {
-    const help = execFileSync(etcd!, [name, 'start', '--help'], OUTPUT);
+    const help = helpOf(etcd!, name, 'start');
     const listed = [...help.matchAll(/^ {6}--([a-z-]+)(?: (\w+))? {2}.*?(?:\(default \[?"?([^\s"\])]+)"?\]?\))?$/gm)];
     expect(listed.length).toBeGreaterThan(6);
     for (const [, flag = '', , defaultValue] of listed) {
