@@ -145,11 +145,21 @@ it('a sort target without an order gives what a range gives', async () => {
     countOnly: fc.boolean(),
   });
   await fc.assert(
-    fc.asyncProperty(requests, async (options) => {
+    fc.asyncProperty(requests, fc.constantFrom(1, 100, 10_000), async (options, maxBytes) => {
       const request = rpc.RangeRequest.fromPartial({ key: bytes('k'), rangeEnd: bytes('l'), ...options });
-      expect(merged(await ask(request, 10_000))).toEqual(whole(request));
+      expect(merged(await ask(request, maxBytes))).toEqual(whole(request));
     }),
   );
+});
+
+it('a compaction does not wait for the slow client of a sorted range', async () => {
+  const query = ask({ key: bytes('k'), rangeEnd: bytes('l'), sortTarget: 3 }, 100, async () => {
+    store.put('k00', EMPTY);
+    const { done } = store.compact(store.revision);
+    await clock.advance(30_000);
+    await done;
+  });
+  await expect(query).rejects.toMatchObject({ condition: 'Compacted' });
 });
 
 it('rejects requests that need all keys in memory', async () => {
@@ -158,7 +168,6 @@ it('rejects requests that need all keys in memory', async () => {
   await expect(ask({ ...query, sortTarget: 3, sortOrder: 1 }, 10_000)).rejects.toMatchObject({
     condition: 'RangeStreamSorted',
   });
-  await expect(ask({ ...query, sortTarget: 3 })).rejects.toMatchObject({ condition: 'RangeStreamSorted' });
   await expect(ask({ ...query, minModRevision: 1 })).rejects.toMatchObject({ condition: 'RangeStreamFiltered' });
   await expect(ask({ key: EMPTY })).rejects.toMatchObject({ condition: 'EmptyKey' });
 });

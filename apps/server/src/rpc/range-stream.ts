@@ -1,4 +1,4 @@
-import { fromEtcd, type KeyRange, type PinnedRevision } from '@kontiki/mvcc';
+import { type Cursor, fromEtcd, type KeyRange, type PinnedRevision, type RangeItem, type Steps } from '@kontiki/mvcc';
 import { PreencodedRangeResponse, rpc } from '@kontiki/proto';
 import {
   checkRangePermission,
@@ -8,7 +8,7 @@ import {
   RequestError,
   toRangeOptions,
 } from '@kontiki/rules';
-import { type Clock, EMPTY } from '@kontiki/std';
+import { type Clock, copy, EMPTY } from '@kontiki/std';
 import type { Parts } from '../member-parts.js';
 import type { RangeScheduler } from './range-scheduler.js';
 import type { StreamCall } from './service.js';
@@ -45,12 +45,12 @@ export async function streamRange(
   if (!request.serializable) await member.consensus.readBarrier();
   if (member.auth.enabled) await stream.admission.admit(checkRangePermission, request);
   const header = options.headers.encode(member.consensus.revision());
+  if (request.sortTarget !== rpc.RangeRequest_SortTarget.KEY)
+    return sendSorted(options, request, stream, { header, maxBytes });
   const pinned = member.store.pin(request.revision);
   const timer = clock.after(PIN_MS, () => pinned.release());
   try {
-    const isSorted = request.sortTarget !== rpc.RangeRequest_SortTarget.KEY && !request.countOnly;
-    if (isSorted) await sendSorted(options, pinned, request, stream, { header, maxBytes });
-    else await sendChunks(options.scheduler, pinned, request, stream, { header, maxBytes });
+    await sendChunks(options.scheduler, pinned, request, stream, { header, maxBytes });
   } finally {
     timer.cancel();
     pinned.release();
@@ -59,27 +59,54 @@ export async function streamRange(
 
 /** A sort target without an order, which means ascending. etcd sorts each response, and so repeats or omits keys beyond its first. */
 async function sendSorted(
-  { member, scheduler }: RangeStreamOptions,
-  pinned: PinnedRevision,
+  { member, scheduler, clock }: RangeStreamOptions,
   request: rpc.RangeRequest,
   stream: RangeStream,
   { header, maxBytes }: { readonly header: Uint8Array; readonly maxBytes: number },
 ): Promise<void> {
-  const range = fromEtcd(request.key, request.rangeEnd);
-  // Without an order, only the first keys and one more are sorted.
-  const limit = request.limit > 0 ? request.limit + 1 : Number.POSITIVE_INFINITY;
-  const result = await scheduler.run(stream.client, async (pause) => {
-    const { rest, kvs } = await pinned.rangePart(range, { limit, maxBytes }, undefined, pause);
-    if (rest !== undefined && kvs.length < limit) throw new RequestError('RangeStreamSorted');
-    return member.store.encoded.rangeInSlices(
-      range,
-      { ...toRangeOptions(request), revision: pinned.revision },
-      undefined,
-      pause,
-    );
+  const { planned } = member.store;
+  const selection = planned.range(fromEtcd(request.key, request.rangeEnd), toRangeOptions(request));
+  const reader = planned.reader(selection.revision);
+  reader.pin();
+  let isCompacted = false;
+  const timer = clock.every(PIN_MS, () => {
+    isCompacted ||= reader.isInTheWay;
+    if (isCompacted) reader.release();
   });
-  stream.admission.mustStill(checkRangePermission, request);
-  stream.write(toStreamResponse(new PreencodedRangeResponse(header, result)));
+  const check = (): void => {
+    if (isCompacted) throw new RequestError('Compacted');
+  };
+  const run = <T>(steps: Steps<T>): Promise<T> =>
+    scheduler.run(stream.client, (pause) => reader.run(steps, pause, check));
+  const send = (response: PreencodedRangeResponse): boolean => {
+    stream.admission.mustStill(checkRangePermission, request);
+    return stream.write(toStreamResponse(response));
+  };
+  try {
+    const measuring = reader.measure(selection, { packs: false, held: { heldBytes: 0 }, maxHeldBytes: maxBytes });
+    const { kvs, more, count } = await run(measuring);
+    const cursor = kvs === undefined ? reader.entries(selection, { packs: false }) : undefined;
+    while (cursor !== undefined) {
+      const part = await run(nextEntries(cursor, maxBytes));
+      if (part.length === 0) break;
+      if (!send(new PreencodedRangeResponse(EMPTY, { kvs: part, more: false, count: 0 }))) await stream.drained();
+      if (stream.cancelled) return;
+    }
+    send(new PreencodedRangeResponse(header, { kvs: kvs ?? [], more, count }));
+  } finally {
+    timer.cancel();
+    reader.release();
+  }
+}
+
+/** Copies entries until they have `maxBytes`. @param cursor  of entries that are not packed */
+function* nextEntries(cursor: Cursor<RangeItem>, maxBytes: number): Steps<readonly Uint8Array[]> {
+  const kvs: Uint8Array[] = [];
+  for (let bytes = 0; bytes < maxBytes && (yield* cursor.fill()); cursor.advance()) {
+    kvs.push(copy(cursor.peek() as Uint8Array));
+    bytes += kvs.at(-1)!.length;
+  }
+  return kvs;
 }
 
 async function sendChunks(
