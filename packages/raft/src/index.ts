@@ -12,6 +12,8 @@ export { RaftDriver } from './driver/driver.js';
 export type { RaftDriverOptions } from './driver/options.js';
 export type {
   Applied,
+  AsyncStateMachine,
+  LogOverflow,
   LogWriter,
   ProposalBatch,
   RecoveredLog,

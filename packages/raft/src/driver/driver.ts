@@ -1,5 +1,6 @@
 import { checkBytes, checkOptions, type Logger, noopLogger, type Timer, Watermark } from '@kontiki/std';
 import { RaftError } from '../errors.js';
+import { ExtendedLog } from '../log/extended-log.js';
 import { MemoryLog } from '../log/memory-log.js';
 import type { MembershipChange } from '../membership/change.js';
 import type { Message } from '../message.js';
@@ -9,6 +10,7 @@ import type { Ready } from '../ready.js';
 import type { RaftStatus } from '../status.js';
 import type { LogIndex, NodeId, Term } from '../types.js';
 import { NO_NODE } from '../types.js';
+import { AppendGate } from './append-gate.js';
 import { Applier } from './applier.js';
 import type { RaftDriverOptions } from './options.js';
 import type { ProposalBatch, Scheduler } from './ports.js';
@@ -51,6 +53,7 @@ export class RaftDriver<Outcome> {
   readonly #promises: ProposalPromises<Outcome>;
   readonly #executor: ReadyExecutor<Outcome>;
   readonly #reads: ReadIndexBatcher;
+  readonly #gate: AppendGate | undefined;
   readonly #electionTicks: number;
   readonly #waitTicks: number;
   readonly #readRetryTicks: number;
@@ -78,7 +81,7 @@ export class RaftDriver<Outcome> {
   }
 
   private constructor(options: RaftDriverOptions<Outcome>) {
-    const { applied, raft, random } = options;
+    const { applied, raft, random, overflow, maxUnappliedBytes } = options;
     const { hardState, snapshot, entries } = options.log;
     const { electionTicks, id } = resolveOptions(raft);
     const log = new MemoryLog(snapshot ?? { index: 0, term: 0 }, entries);
@@ -86,7 +89,7 @@ export class RaftDriver<Outcome> {
     this.#node = new RawNode({
       raft,
       random,
-      log,
+      log: overflow === undefined ? log : new ExtendedLog(overflow, log),
       ...(hardState && { hardState }),
       confState: options.confState,
       applied,
@@ -111,6 +114,7 @@ export class RaftDriver<Outcome> {
       fail: (error) => this.#fail(error),
     });
     this.#reads = new ReadIndexBatcher(id, random, options.maxWaitingReads ?? 65_536);
+    this.#gate = maxUnappliedBytes === undefined ? undefined : new AppendGate(this.#node, maxUnappliedBytes);
     this.#electionTicks = electionTicks;
     this.#waitTicks = options.waitTicks ?? 7 * electionTicks;
     this.#readRetryTicks = options.readRetryTicks ?? Math.max(1, Math.floor(electionTicks / 2));
@@ -160,14 +164,15 @@ export class RaftDriver<Outcome> {
    * Proposes a membership change. Resolves with the outcome that the state machine's `applyChange` returns for `id`.
    * When the leader changes, it waits for one more election timeout, in which the next leader may commit it.
    *
+   * @param term as in {@link proposeInTerm}
    * @throws as {@link propose}, and RaftError CHANGE_PENDING, INVALID_CHANGE (only if this member leads; elsewhere a
    *   rejected change times out)
    */
-  proposeChange(id: bigint, change: MembershipChange, signal?: AbortSignal): Promise<Outcome> {
+  proposeChange(id: bigint, change: MembershipChange, signal?: AbortSignal, term?: Term): Promise<Outcome> {
     if (this.#options.stateMachine.applyChange === undefined) {
       return Promise.reject(new RaftError('INVALID_CHANGE', 'the state machine has no applyChange'));
     }
-    return this.#submit(id, change, { signal });
+    return this.#submit(id, change, { signal, ...(term !== undefined && { term }) });
   }
 
   /**
@@ -209,7 +214,8 @@ export class RaftDriver<Outcome> {
 
   /** Processes a message from another member, as its driver passed it to the transport. */
   receive(message: Message): void {
-    this.#deliver(() => this.#node.step(message));
+    const gate = this.#gate;
+    this.#deliver(() => (gate && message.type === 'append' ? gate.step(message) : this.#node.step(message)));
   }
 
   /**

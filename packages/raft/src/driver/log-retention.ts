@@ -1,6 +1,8 @@
 import type { MemoryLog } from '../log/memory-log.js';
 import type { RawNode } from '../raw-node.js';
+import type { FollowerStatus } from '../status.js';
 import type { LogIndex, NodeId } from '../types.js';
+import type { LogOverflow } from './ports.js';
 
 /** Applied entries that stay in memory between two snapshots, at least. A single member keeps no more. */
 const MIN_ENTRIES = 1000;
@@ -25,6 +27,7 @@ export class LogRetention {
   readonly #log: MemoryLog;
   readonly #node: Pick<RawNode, 'isAlone' | 'status'>;
   readonly #limits: RetentionLimits;
+  readonly #overflow: LogOverflow | undefined;
   /** Members that were sent a snapshot, and have not come within `catchUpEntries` and `catchUpBytes` since. */
   #receivers = new Set<NodeId>();
   /** The index of the snapshot that is being captured. */
@@ -33,10 +36,16 @@ export class LogRetention {
   #dueIndex = 0;
   #dueBytes = 0;
 
-  constructor(log: MemoryLog, node: Pick<RawNode, 'isAlone' | 'status'>, limits: RetentionLimits) {
+  constructor(
+    log: MemoryLog,
+    node: Pick<RawNode, 'isAlone' | 'status'>,
+    limits: RetentionLimits,
+    overflow?: LogOverflow,
+  ) {
     this.#log = log;
     this.#node = node;
     this.#limits = limits;
+    this.#overflow = overflow;
   }
 
   /** A snapshot up to `index` is saved: what is further behind than `catchUpEntries` gets one. */
@@ -84,6 +93,16 @@ export class LogRetention {
     }
     this.#receivers = receivers;
     const first = log.firstWithin(index, keepEntries, catchUpBytes);
-    log.compact(Math.min(first, log.firstWithin(index, neededEntries, afterSnapshotBytes)) - 1);
+    const last = Math.min(first, log.firstWithin(index, neededEntries, afterSnapshotBytes)) - 1;
+    if (this.#overflow !== undefined) this.#spill(this.#overflow, last, followers);
+    log.compact(last);
+  }
+
+  /** Followers keep entries too: one of them may lead when the member that lacks them returns. */
+  #spill(overflow: LogOverflow, last: LogIndex, followers: readonly FollowerStatus[]): void {
+    const log = this.#log;
+    if (last < log.first || this.#node.isAlone) return;
+    const entries = log.entries(log.first, last + 1, Number.MAX_SAFE_INTEGER);
+    overflow.add(entries, log.term(log.first - 1)!, Math.min(...followers.map(({ match }) => match + 1)));
   }
 }

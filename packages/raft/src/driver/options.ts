@@ -1,7 +1,16 @@
 import type { Clock, Logger, Random } from '@kontiki/std';
 import type { RaftOptions } from '../options.js';
 import type { ConfState, LogIndex, SoftState, Term } from '../types.js';
-import type { LogWriter, RecoveredLog, Scheduler, SnapshotStore, StateMachine, Transport } from './ports.js';
+import type {
+  AsyncStateMachine,
+  LogOverflow,
+  LogWriter,
+  RecoveredLog,
+  Scheduler,
+  SnapshotStore,
+  StateMachine,
+  Transport,
+} from './ports.js';
 
 export interface RaftDriverOptions<Outcome> {
   readonly raft: RaftOptions;
@@ -18,7 +27,7 @@ export interface RaftDriverOptions<Outcome> {
   readonly tickMs?: number;
   readonly writer: LogWriter;
   readonly transport: Transport;
-  readonly stateMachine: StateMachine<Outcome>;
+  readonly stateMachine: StateMachine<Outcome> | AsyncStateMachine<Outcome>;
   readonly snapshots: SnapshotStore;
   /** Applied entries after which a snapshot is saved and the log before it dropped. Default 10,000. */
   readonly snapshotEveryEntries?: number;
@@ -30,6 +39,10 @@ export interface RaftDriverOptions<Outcome> {
   readonly catchUpBytes?: number;
   /** Limit of the entries that stay for a member that was sent a snapshot, until it has caught up. Default `catchUpBytes`. */
   readonly afterSnapshotBytes?: number;
+  /** Receives the applied entries that leave the memory. Default: they are dropped. */
+  readonly overflow?: LogOverflow;
+  /** Bytes of entries that wait for the state machine, above which a follower accepts no more. Default: no limit. */
+  readonly maxUnappliedBytes?: number;
   /** Maximum number of pending proposals; more fail with TOO_MANY_WAITING. Default 65,536. */
   readonly maxWaitingProposals?: number;
   /** Maximum bytes of proposals that no leader has accepted yet; more fail with TOO_MANY_WAITING. Default 64 MiB. */

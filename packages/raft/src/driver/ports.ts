@@ -1,8 +1,9 @@
 import type { RaftError } from '../errors.js';
+import type { LogReader } from '../log/log-reader.js';
 import type { MembershipChange } from '../membership/change.js';
 import type { Message } from '../message.js';
 import type { Persist } from '../ready.js';
-import type { ConfState, Entry, HardState, Snapshot, SnapshotMeta } from '../types.js';
+import type { ConfState, Entry, HardState, LogIndex, Snapshot, SnapshotMeta, Term } from '../types.js';
 
 /** The log as read back after a restart. */
 export interface RecoveredLog {
@@ -98,6 +99,28 @@ export interface StateMachine<Outcome> {
   applyChange?(entry: Entry, change: MembershipChange, confState: ConfState, effective: boolean): Applied<Outcome>;
   /** Replaces the whole state, durably, by a snapshot from the leader; `apply` continues after `snapshot.meta.index`. */
   restore(snapshot: Snapshot): Promise<void>;
+}
+
+/**
+ * A state machine whose `apply` may take time, for example to write to a disk. No other method of it or of the
+ * {@link SnapshotStore} is called until the promise has resolved. Set `maxUnappliedBytes` with it.
+ */
+export interface AsyncStateMachine<Outcome> extends Omit<StateMachine<Outcome>, 'apply'> {
+  apply(entries: readonly Entry[]): readonly Applied<Outcome>[] | Promise<readonly Applied<Outcome>[]>;
+}
+
+/**
+ * Keeps applied entries that have left the memory, for followers that are far behind. It need not be durable, and may drop
+ * its oldest entries, or all of them, between two calls of the driver: a follower that needs them gets a snapshot.
+ */
+export interface LogOverflow extends LogReader {
+  /**
+   * Adds consecutive entries. If they do not follow `last`, they replace all others. Must not throw.
+   *
+   * @param termBefore of the entry before them
+   * @param needed the first index that a follower is known to lack; Infinity if none does
+   */
+  add(entries: readonly Entry[], termBefore: Term, needed: LogIndex): void;
 }
 
 /** Makes snapshots of the state machine. Both methods are called between two calls of `apply`. */

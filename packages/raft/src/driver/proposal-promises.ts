@@ -135,7 +135,7 @@ export class ProposalPromises<Outcome> {
     const isChange = !(content instanceof Uint8Array);
     if (!isChange && this.#openBatch !== undefined && this.#openBatch.term === term) return this.#openBatch;
     const batch = new Batch<Outcome>(term, this.#onTaken, this.#settle);
-    this.#queue.add(batch, tick, isChange ? { change: content } : { term });
+    this.#queue.add(batch, tick, isChange ? { change: content, term } : { term });
     this.#openBatch = isChange ? undefined : batch;
     return batch;
   }

@@ -41,6 +41,8 @@ export class ReadyExecutor<Outcome> {
   readonly #scheduler: Scheduler;
   readonly #writes: OrderedTaskQueue;
   readonly #restores: OrderedTaskQueue;
+  /** At most one: the node returns no entries while earlier ones are being applied. */
+  readonly #applies: OrderedTaskQueue;
   /** Saves and captures; no entry waits for them. */
   readonly #snapshotTasks: OrderedTaskQueue;
   readonly #snapshotTrigger: SnapshotTrigger;
@@ -48,6 +50,8 @@ export class ReadyExecutor<Outcome> {
   readonly #maxWritesInFlight: number;
   /** Messages that leave before all later ones, at the latest in the next event-loop iteration. */
   #postponed: Message[] = [];
+  /** A member needs a snapshot, which is captured when the state machine has finished its batch. */
+  #isCaptureDue = false;
   #closed = false;
 
   constructor(options: RaftDriverOptions<Outcome>, context: ExecutorContext<Outcome>) {
@@ -57,6 +61,7 @@ export class ReadyExecutor<Outcome> {
     this.#scheduler = options.scheduler ?? eventLoop;
     this.#writes = this.#taskQueue('STORAGE_FAILED', 'writing the log failed');
     this.#restores = this.#taskQueue('APPLY_FAILED', 'restoring a snapshot failed');
+    this.#applies = new OrderedTaskQueue((error) => context.fail(error));
     this.#snapshotTasks = this.#taskQueue('STORAGE_FAILED', 'saving a snapshot failed');
     this.#snapshotTrigger = new SnapshotTrigger(options.snapshots, {
       everyEntries: options.snapshotEveryEntries ?? 10_000,
@@ -64,7 +69,12 @@ export class ReadyExecutor<Outcome> {
       saved: options.log.snapshot?.index ?? 0,
     });
     const { catchUpEntries = 5_000, catchUpBytes = 64 * 1024 * 1024, afterSnapshotBytes = catchUpBytes } = options;
-    this.#retention = new LogRetention(context.log, context.node, { catchUpEntries, catchUpBytes, afterSnapshotBytes });
+    this.#retention = new LogRetention(
+      context.log,
+      context.node,
+      { catchUpEntries, catchUpBytes, afterSnapshotBytes },
+      options.overflow,
+    );
     this.#maxWritesInFlight = options.maxWritesInFlight ?? 16;
   }
 
@@ -82,13 +92,15 @@ export class ReadyExecutor<Outcome> {
     if (persist !== undefined || messagesAfterPersist.length > 0) this.#write(persist, messagesAfterPersist);
     if (restore !== undefined) this.#restore(restore);
     if (committed.length > 0) this.#apply(committed);
-    if (snapshotWanted) this.#capture();
+    if (snapshotWanted && this.#applies.pending > 0) this.#isCaptureDue = true;
+    else if (snapshotWanted) this.#capture();
   }
 
   /** Resolves when the ports have finished their work. */
   async close(): Promise<void> {
     this.#closed = true;
-    await Promise.all([this.#writes.close(), this.#restores.close(), this.#snapshotTasks.close()]);
+    this.#context.applier.close();
+    await Promise.all([this.#writes, this.#applies, this.#restores, this.#snapshotTasks].map((queue) => queue.close()));
   }
 
   #sendSoon(messages: readonly Message[]): void {
@@ -129,13 +141,20 @@ export class ReadyExecutor<Outcome> {
   }
 
   #apply(entries: readonly Entry[]): void {
-    const { node, applier, applied } = this.#context;
-    applier.apply(entries);
+    const { applier, deliver } = this.#context;
+    const applying = applier.apply(entries);
+    if (applying === undefined) this.#onApplied(entries);
+    else this.#applies.push(applying, () => deliver(() => this.#onApplied(entries)));
+  }
+
+  #onApplied(entries: readonly Entry[]): void {
+    const { node, applied } = this.#context;
     const { index } = entries.at(-1)!;
     node.applied(index);
     applied.raise(index);
     this.#retention.applied(index);
     if (this.#snapshotTrigger.addApplied(entries)) this.#save(this.#appliedMeta());
+    if (this.#isCaptureDue) this.#capture();
   }
 
   #restore(snapshot: Snapshot): void {
@@ -164,6 +183,7 @@ export class ReadyExecutor<Outcome> {
   #capture(): void {
     const { node, deliver } = this.#context;
     const meta = this.#appliedMeta();
+    this.#isCaptureDue = false;
     const end = (report: () => void): void =>
       deliver(() => {
         report();
