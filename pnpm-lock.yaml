@@ -39,6 +39,9 @@ catalogs:
     '@types/ws':
       specifier: 8.18.2
       version: 8.18.2
+    abstract-level:
+      specifier: 3.1.1
+      version: 3.1.1
     age-encryption:
       specifier: 0.3.1
       version: 0.3.1
@@ -585,6 +588,15 @@ importers:
       '@kontiki/wal':
         specifier: workspace:^
         version: link:../wal
+      abstract-level:
+        specifier: 'catalog:'
+        version: 3.1.1
+      esbuild:
+        specifier: 'catalog:'
+        version: 0.27.7
+      level:
+        specifier: 'catalog:'
+        version: 10.0.0
 
   packages/rafthttp:
     dependencies:
@@ -849,6 +861,9 @@ importers:
       '@kontiki/proto':
         specifier: workspace:^
         version: link:../../packages/proto
+      '@kontiki/raft':
+        specifier: workspace:^
+        version: link:../../packages/raft
       '@kontiki/sim':
         specifier: workspace:^
         version: link:../../packages/sim
@@ -858,6 +873,9 @@ importers:
       commander:
         specifier: 'catalog:'
         version: 14.0.3
+      level:
+        specifier: 'catalog:'
+        version: 10.0.0
 
   tools/setup/runtimes:
     devDependencies:

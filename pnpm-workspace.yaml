@@ -18,6 +18,7 @@ catalog:
   "@types/cli-progress": 3.11.6
   "@types/node": 20.19.43
   "@types/ws": 8.18.2
+  abstract-level: 3.1.1
   age-encryption: 0.3.1
   bcryptjs: 3.0.3
   cli-progress: 3.12.0

@@ -1,3 +1,3 @@
 import { library } from '@kontiki-tools/build/tsup';
 
-export default library('src/index.ts', 'src/node/index.ts', 'src/testing/index.ts');
+export default library('src/index.ts', 'src/node/index.ts', 'src/level/index.ts', 'src/testing/index.ts');

@@ -17,7 +17,9 @@ export type RaftErrorCode =
   | 'APPLY_FAILED'
   | 'COMMAND_TOO_LARGE'
   | 'RESULT_UNKNOWN'
-  | 'MEMBER_REMOVED';
+  | 'MEMBER_REMOVED'
+  | 'CLUSTER_MISMATCH'
+  | 'UNSAFE_CHANGE';
 
 export class RaftError extends Error {
   override readonly name = 'RaftError';

@@ -1,8 +1,11 @@
 import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { freePorts } from '@kontiki-tools/harness';
 import ts from 'typescript';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import type { RaftErrorCode } from '../src/index.js';
 
 const readme = readFileSync(new URL('../README.md', import.meta.url), 'utf8');
@@ -28,16 +31,27 @@ describe('the README', () => {
       COMMAND_TOO_LARGE: true,
       MEMBER_REMOVED: true,
       RESULT_UNKNOWN: true,
+      CLUSTER_MISMATCH: true,
+      UNSAFE_CHANGE: true,
     };
     for (const each of Object.keys(codes)) expect(readme).toMatch(new RegExp(`\\n\\| \`${each}\` +\\|`));
   });
 
-  it('has an example of the driver that prints what it says', () => {
-    const [, code, output] = /## The driver[\s\S]*?```ts\n([\s\S]*?)```\n\n```text\n([\s\S]*?)```/.exec(readme)!;
-    const { ES2022: target } = ts.ScriptTarget;
-    const script = ts.transpile(code!, { target, module: ts.ModuleKind.ES2022 });
-    const args = ['--conditions=@kontiki/source', '--import=tsx', '--input-type=module', '--eval', script];
-    const cwd = fileURLToPath(new URL('..', import.meta.url));
-    expect(execFileSync(process.execPath, args, { cwd, encoding: 'utf8' })).toBe(output);
-  });
+  it.each(['The driver', 'A replicated `level` database'])(
+    'has an example "%s" that prints what it says',
+    async (title) => {
+      const section = readme.slice(readme.indexOf(`## ${title}`));
+      const [, printed, output] = /```ts\n([\s\S]*?)```\n\n```text\n([\s\S]*?)```/.exec(section)!;
+      const ports = await freePorts(3);
+      const code = printed!.replace(/710([123])/g, (_, id) => String(ports[id - 1]));
+      const { ES2022: target } = ts.ScriptTarget;
+      const script = ts.transpile(code, { target, module: ts.ModuleKind.ES2022 });
+      const args = ['--conditions=@kontiki/source', '--import=tsx', '--input-type=module', '--eval', script];
+      const cwd = fileURLToPath(new URL('..', import.meta.url));
+      const folder = mkdtempSync(join(tmpdir(), 'raft-readme-'));
+      onTestFinished(() => rmSync(folder, { recursive: true }));
+      const env = { ...process.env, TMPDIR: folder, FORCE_COLOR: '0' };
+      expect(execFileSync(process.execPath, args, { cwd, env, encoding: 'utf8' })).toBe(output);
+    },
+  );
 });

@@ -39,8 +39,9 @@ function entryPointsOf(folder: string, name: string): readonly string[] {
   const manifest = readFileSync(join(folder, 'node_modules', name, 'package.json'), 'utf8');
   const { exports } = JSON.parse(manifest) as { exports: Readonly<Record<string, unknown>> };
   const entryPoints = Object.keys(exports).map((entry) => `${name}${entry.slice(1)}`);
-  // These are for programs that have grpc-js, which is an optional peer dependency.
-  return entryPoints.filter((entry) => entry !== '@kontiki/proto/grpc' && entry !== '@kontiki/client/grpc-js');
+  // These are for programs that have grpc-js or abstract-level, which are optional peer dependencies.
+  const optional = ['@kontiki/proto/grpc', '@kontiki/client/grpc-js', '@kontiki/raft/level'];
+  return entryPoints.filter((entry) => !optional.includes(entry));
 }
 
 /** Runs a program. @returns all that it prints, and how it failed */

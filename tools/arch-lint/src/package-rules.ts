@@ -38,7 +38,11 @@ export const PACKAGES: Readonly<Record<string, PackageRules>> = {
   std: { internal: [], external: {}, ioAllowed: LIBRARY_IO },
   sim: { internal: ['std'], external: {}, ioAllowed: [] },
   // `@kontiki/raft/node` is a whole member for programs that have no log of their own; the algorithm and its driver know none.
-  raft: { ...independent(), optional: { wal: ['node/'] }, ioAllowed: [...LIBRARY_IO, 'node/'] },
+  raft: {
+    ...independent({ 'abstract-level': ['level/'] }),
+    optional: { wal: ['node/'] },
+    ioAllowed: [...LIBRARY_IO, 'node/'],
+  },
   wal: independent(),
   lease: independent(),
   auth: independent({ bcryptjs: ['adapters/'], jose: ['adapters/'] }),

@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
-import { startRaftNode } from './raft-node.js';
+import { startRaftNode } from './start-node.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-options-'));
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
@@ -14,13 +14,18 @@ const valid = {
   stateMachine: { apply: () => 0, snapshot: () => new Uint8Array(0), restore: async () => {} },
 };
 
-it.each([
+it.each<readonly [object, unknown]>([
   [{ id: 1 }, 'the id of a member must be a bigint such as 1n, is 1 (number)'],
   [{ peers: undefined }, "peers must have the address of every member, such as { 1: '10.0.0.1:7101' }"],
   [{ directory: undefined }, "directory must be a path, is 'undefined'"],
   [{ directory: '' }, "directory must be a path, is ''"],
   [{ stateMachine: undefined }, 'stateMachine must have the method apply'],
   [{ stateMachine: { apply: () => 0 } }, 'stateMachine must have the method snapshot'],
+  [{ stateMachine: { applyBatch: async () => [] } }, 'stateMachine must have the method open'],
+  [
+    { stateMachine: { ...valid.stateMachine, apply: async () => 0 } },
+    expect.stringMatching(/^stateMachine.apply must be synchronous.*applyBatch/),
+  ],
   [{ timeoutMs: Number.NaN }, 'timeoutMs must be a number of at least 0, is NaN'],
   [{ snapshotEveryEntries: '100' }, 'snapshotEveryEntries must be a number of at least 0, is 100'],
 ])('a node does not start with %o, and creates no file', async (wrong, message) => {

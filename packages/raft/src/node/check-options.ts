@@ -1,6 +1,9 @@
 import { invalid } from '../options.js';
 import type { NodeId } from '../types.js';
-import type { RaftNodeOptions } from './options.js';
+import type { AnyNodeOptions, DiskRaftNodeOptions } from './options.js';
+import { isOnDisk } from './replicated-state-machine.js';
+
+export const ASYNC_REMEDY = 'a state machine with asynchronous work has the methods open and applyBatch in its place';
 
 const NUMBERS = [
   'timeoutMs',
@@ -11,13 +14,15 @@ const NUMBERS = [
   'maxWaitingProposals',
   'maxWaitingBytes',
   'maxWaitingReads',
+  'maxUnappliedBytes',
+  'catchUpDiskBytes',
 ] as const;
 
 /**
  * Checks what the types say, before a file is created: callers may have none, or read the options from a configuration.
  * Throws RaftError INVALID_OPTIONS.
  */
-export function checkNodeOptions<Result>(options: RaftNodeOptions<Result>): void {
+export function checkNodeOptions<Result>(options: AnyNodeOptions<Result>): void {
   if (typeof options !== 'object' || options === null) {
     throw invalid('startRaftNode needs an object with the options id, peers, directory, stateMachine');
   }
@@ -26,12 +31,18 @@ export function checkNodeOptions<Result>(options: RaftNodeOptions<Result>): void
   if (typeof peers !== 'object' || peers === null) {
     throw invalid("peers must have the address of every member, such as { 1: '10.0.0.1:7101' }");
   }
-  if (typeof directory !== 'string' || directory === '') throw invalid(`directory must be a path, is '${directory}'`);
-  for (const name of ['apply', 'snapshot', 'restore'] as const) {
-    if (typeof stateMachine?.[name] !== 'function') throw invalid(`stateMachine must have the method ${name}`);
+  checkPath('directory', directory);
+  const hasStorage = typeof stateMachine === 'object' && stateMachine !== null && isOnDisk(stateMachine);
+  const methods = (stateMachine ?? {}) as unknown as Readonly<Record<string, unknown>>;
+  for (const name of [...(hasStorage ? ['open', 'applyBatch'] : ['apply']), 'snapshot', 'restore']) {
+    if (typeof methods[name] !== 'function') throw invalid(`stateMachine must have the method ${name}`);
+  }
+  // Found here, it harms nobody; found at the first command, it stops every member.
+  if (Object.prototype.toString.call(methods.apply) === '[object AsyncFunction]') {
+    throw invalid(`stateMachine.apply must be synchronous, but is an async function: ${ASYNC_REMEDY}`);
   }
   for (const name of NUMBERS) {
-    const value: unknown = options[name];
+    const value: unknown = (options as DiskRaftNodeOptions<Result>)[name];
     if (value !== undefined && !(typeof value === 'number' && value >= 0)) {
       throw invalid(`${name} must be a number of at least 0, is ${String(value)}`);
     }
@@ -42,4 +53,9 @@ export function checkNodeOptions<Result>(options: RaftNodeOptions<Result>): void
 export function checkNodeId(id: NodeId): void {
   if (typeof id !== 'bigint')
     throw invalid(`the id of a member must be a bigint such as 1n, is ${String(id)} (${typeof id})`);
+}
+
+/** Throws RaftError INVALID_OPTIONS. */
+export function checkPath(name: string, path: string): void {
+  if (typeof path !== 'string' || path === '') throw invalid(`${name} must be a path, is '${path}'`);
 }

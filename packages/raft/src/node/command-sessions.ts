@@ -30,6 +30,11 @@ export class CommandSessions {
   /** The least recently used first. */
   readonly #sessions = new Map<bigint, Session>();
 
+  /** Whether no command was ever applied. */
+  get isEmpty(): boolean {
+    return this.#sessions.size === 0;
+  }
+
   /** @returns false if the command was applied before */
   add({ session: id, sequence, pendingFrom }: CommandId): boolean {
     const session = this.#sessions.get(id) ?? { pendingFrom: 0, applied: new Set() };

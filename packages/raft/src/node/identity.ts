@@ -1,27 +1,47 @@
 import type { FileSystem, Random } from '@kontiki/std';
 import { RaftError } from '../errors.js';
 import type { NodeId } from '../types.js';
-import type { PeerIntroduction } from './tcp-transport.js';
+import { type ClusterIdentity, type Run, randomId } from './histories.js';
+import { readFile, writeFile } from './text-file.js';
 
 const FORMAT = 1;
 /** Peers that are remembered; further ones are refused. Without TLS any program can introduce itself. */
 const MAX_PEERS = 1000;
+/** Starts that are remembered. */
+const MAX_RUNS = 32;
+/** Clusters before a recovery whose members are told to stop; those of earlier ones are only refused. */
+const MAX_PREDECESSORS = 16;
+
+/** A peer as of its last handshake. */
+export interface KnownPeer {
+  /** Of its directory. */
+  readonly identity: string;
+  readonly address: string;
+  /** Absent if it had version 1 of the protocol. */
+  readonly run?: Run | undefined;
+}
 
 interface IdentityFile {
   readonly format: number;
   readonly id: string;
+  /** The name. */
   readonly cluster: string;
-  /** Made with the directory. */
+  /** Made with the directory, and again by a recovery. */
   readonly identity: string;
-  /** The members with which the cluster began; empty for a member that joined later. */
+  /** The first `identity`, if there was a recovery. */
+  readonly owner?: string;
+  /** The members with which the log begins; empty for a member that joined later. */
   readonly firstMembers: readonly string[];
-  /** The identity and the last address of each peer. */
-  readonly peers: Readonly<Record<string, { readonly identity: string; readonly address: string }>>;
+  readonly peers: Readonly<Record<string, KnownPeer>>;
+  readonly clusterIdentity?: ClusterIdentity;
+  readonly runs?: readonly Run[];
+  /** A procedure that has begun to change the directory. */
+  readonly unfinished?: 'recovery' | 'restore' | undefined;
 }
 
 /**
- * Whose directory this is, and which directories the peers have. A member whose directory was lost has forgotten its votes and
- * the entries it acknowledged, so the others refuse it.
+ * Whose directory this is, of which cluster, and which directories the peers have. A change is visible at once, and durable when
+ * its promise resolves.
  */
 export class Identity {
   readonly #fileSystem: FileSystem;
@@ -29,32 +49,23 @@ export class Identity {
   #content: IdentityFile;
   /** Serializes writes. */
   #writing: Promise<void> = Promise.resolve();
-  /** Whether the file has the content. */
-  #isDurable = true;
+  /** The content of the file. */
+  #durable: string | undefined;
 
-  /**
-   * Reads the identity of a directory. Returns undefined if it has none.
-   * @throws RaftError INVALID_OPTIONS if the directory belongs to another member
-   */
-  static async read(
-    fileSystem: FileSystem,
-    directory: string,
-    { id, cluster }: { readonly id: NodeId; readonly cluster: string },
-  ): Promise<Identity | undefined> {
+  /** Reads the identity of a directory. Returns undefined if it has none. @throws RaftError LOG_LOST */
+  static async read(fileSystem: FileSystem, directory: string): Promise<Identity | undefined> {
     const path = pathIn(directory);
     if (!(await fileSystem.exists(path))) return undefined;
-    const content = await readFile(fileSystem, path);
-    if (content.format !== FORMAT || content.id !== String(id) || content.cluster !== cluster) {
-      throw new RaftError(
-        'INVALID_OPTIONS',
-        `${directory} belongs to member ${content.id} of cluster '${content.cluster}' (format ${content.format}), not to member ${id} of cluster '${cluster}'`,
-      );
+    const text = await readFile(fileSystem, path);
+    try {
+      return new Identity(fileSystem, path, JSON.parse(text) as IdentityFile);
+    } catch (error) {
+      throw new RaftError('LOG_LOST', `${path} is corrupt`, { cause: error });
     }
-    return new Identity(fileSystem, path, content);
   }
 
-  /** Gives a new identity to a directory. */
-  static async create(
+  /** A new identity for a directory, which is written with its first change. */
+  static create(
     fileSystem: FileSystem,
     directory: string,
     member: {
@@ -63,17 +74,14 @@ export class Identity {
       readonly firstMembers: readonly NodeId[];
       readonly random: Random;
     },
-  ): Promise<Identity> {
-    const identity = new Identity(fileSystem, pathIn(directory), {
-      format: FORMAT,
-      id: String(member.id),
-      cluster: member.cluster,
-      identity: `${member.random.bits64()}-${member.random.bits64()}`,
-      firstMembers: member.firstMembers.map(String),
-      peers: {},
+  ): Identity {
+    const { id, cluster, random } = member;
+    const firstMembers = member.firstMembers.map(String);
+    return new Identity(fileSystem, pathIn(directory), {
+      ...{ format: FORMAT, id: String(id), cluster, identity: randomIdentity(random), firstMembers, peers: {} },
+      // A single founder needs nobody's consent, and must not take the id of a cluster that finds it.
+      ...(firstMembers.length === 1 && { clusterIdentity: { id: randomId(random), founders: firstMembers } }),
     });
-    await identity.#write();
-    return identity;
   }
 
   private constructor(fileSystem: FileSystem, path: string, content: IdentityFile) {
@@ -86,39 +94,104 @@ export class Identity {
     return this.#content.identity;
   }
 
+  /** Never changes, unlike `own`. */
+  get owner(): string {
+    return this.#content.owner ?? this.own;
+  }
+
+  get memberId(): NodeId {
+    return BigInt(this.#content.id);
+  }
+
   get firstMembers(): readonly NodeId[] {
     return this.#content.firstMembers.map(BigInt);
   }
 
-  /** The last address that a peer told. */
-  addressOf(id: NodeId): string | undefined {
-    return this.#content.peers[String(id)]?.address;
+  get cluster(): ClusterIdentity {
+    const { clusterIdentity, firstMembers } = this.#content;
+    return clusterIdentity ?? (firstMembers.length > 0 ? { founders: firstMembers } : {});
   }
 
-  /** Remembers a peer, durably. Throws RaftError LOG_LOST if it had another directory before. */
-  async admit({ from, identity, address }: PeerIntroduction): Promise<void> {
+  get runs(): readonly Run[] {
+    return this.#content.runs ?? [];
+  }
+
+  get unfinished(): IdentityFile['unfinished'] {
+    return this.#content.unfinished;
+  }
+
+  get hasPeers(): boolean {
+    return Object.keys(this.#content.peers).length > 0;
+  }
+
+  peer(id: NodeId): KnownPeer | undefined {
+    return this.#content.peers[String(id)];
+  }
+
+  /** @throws RaftError INVALID_OPTIONS if the directory belongs to another member */
+  checkMember(directory: string, id: NodeId, cluster: string = this.#content.cluster): void {
+    const content = this.#content;
+    if (content.format === FORMAT && content.id === String(id) && content.cluster === cluster) return;
+    throw new RaftError(
+      'INVALID_OPTIONS',
+      `${directory} belongs to member ${content.id} of cluster '${content.cluster}' (format ${content.format}), not to member ${id} of cluster '${cluster}'`,
+    );
+  }
+
+  /** @throws RaftError CLUSTER_MISMATCH if the log names another cluster than this one and its predecessors */
+  checkLog(clusterId: string | undefined): void {
+    const { id, replaces } = this.cluster;
+    if (clusterId === undefined || id === undefined || clusterId === id || replaces !== undefined) return;
+    throw new RaftError('CLUSTER_MISMATCH', `the log is of cluster ${clusterId}, but ${this.#path} of cluster ${id}`);
+  }
+
+  /** Counts a start. */
+  beginRun(random: Random): Promise<void> {
+    const run = { count: (this.runs.at(-1)?.count ?? 0) + 1, id: randomId(random) };
+    return this.#update({ runs: [...this.runs, run].slice(-MAX_RUNS) });
+  }
+
+  /** Takes what is not known yet of the cluster; what is known never changes. */
+  learn(cluster: ClusterIdentity): Promise<void> {
+    return this.#update({ clusterIdentity: { ...cluster, ...this.cluster } });
+  }
+
+  remember(id: NodeId, peer: KnownPeer): Promise<void> {
     const { peers } = this.#content;
-    const known = peers[String(from)];
-    if (known !== undefined && known.identity !== identity) {
-      throw new RaftError(
-        'LOG_LOST',
-        `member ${from} has another directory than before, so it has forgotten its votes and its log: remove it from the cluster, and add it with another id`,
-      );
-    }
-    if (known?.address === address && this.#isDurable) return;
-    if (known === undefined && Object.keys(peers).length >= MAX_PEERS) {
+    if (this.peer(id) === undefined && Object.keys(peers).length >= MAX_PEERS) {
       throw new RaftError('INVALID_OPTIONS', `there are more than ${MAX_PEERS} members`);
     }
-    this.#content = { ...this.#content, peers: { ...peers, [String(from)]: { identity, address } } };
-    await this.#write();
+    return this.#update({ peers: { ...peers, [String(id)]: peer } });
   }
 
-  #write(): Promise<void> {
-    this.#isDurable = false;
+  /** Makes this the single founder of a cluster that succeeds another one, and forgets the peers. */
+  succeed(predecessor: string, unfinished: 'recovery' | 'restore', random: Random): Promise<void> {
+    const replaces = [...(this.cluster.replaces ?? []), predecessor].slice(-MAX_PREDECESSORS);
+    const clusterIdentity = { id: randomId(random), founders: [this.#content.id], replaces };
+    return this.#update({
+      identity: randomIdentity(random),
+      owner: this.owner,
+      peers: {},
+      clusterIdentity,
+      unfinished,
+    });
+  }
+
+  finish(): Promise<void> {
+    return this.#update({ unfinished: undefined });
+  }
+
+  /** Resolves when no write is running. */
+  settled(): Promise<void> {
+    return this.#writing;
+  }
+
+  #update(change: Partial<IdentityFile>): Promise<void> {
+    this.#content = { ...this.#content, ...change };
     const written = this.#writing.then(async () => {
-      const content = this.#content;
-      await writeFile(this.#fileSystem, this.#path, `${JSON.stringify(content, undefined, 2)}\n`);
-      if (content === this.#content) this.#isDurable = true;
+      const text = `${JSON.stringify(this.#content, undefined, 2)}\n`;
+      if (text !== this.#durable) await writeFile(this.#fileSystem, this.#path, text);
+      this.#durable = text;
     });
     this.#writing = written.catch(() => {});
     return written;
@@ -129,30 +202,6 @@ function pathIn(directory: string): string {
   return `${directory}/identity.json`;
 }
 
-async function readFile(fileSystem: FileSystem, path: string): Promise<IdentityFile> {
-  const file = await fileSystem.open(path, 'read');
-  try {
-    const bytes = new Uint8Array(await file.size());
-    await file.read(bytes, 0);
-    return JSON.parse(new TextDecoder().decode(bytes)) as IdentityFile;
-  } catch (error) {
-    throw new RaftError('LOG_LOST', `${path} is corrupt`, { cause: error });
-  } finally {
-    await file.close();
-  }
-}
-
-/** Replaces the file atomically and durably. */
-async function writeFile(fileSystem: FileSystem, path: string, text: string): Promise<void> {
-  const incomplete = `${path}.new`;
-  if (await fileSystem.exists(incomplete)) await fileSystem.remove(incomplete);
-  const file = await fileSystem.open(incomplete, 'create');
-  try {
-    await file.write([new TextEncoder().encode(text)], 0);
-    await file.datasync();
-  } finally {
-    await file.close();
-  }
-  await fileSystem.rename(incomplete, path);
-  await fileSystem.syncDirectory(path.slice(0, path.lastIndexOf('/')));
+function randomIdentity(random: Random): string {
+  return `${random.bits64()}-${random.bits64()}`;
 }

@@ -1,67 +1,91 @@
-import { concat } from '@kontiki/std';
-import type { Applied, StateMachine } from '../driver/ports.js';
+import { synchronous } from '@kontiki/std';
+import type { Applied, AsyncStateMachine } from '../driver/ports.js';
 import { RaftError } from '../errors.js';
 import { type MembershipChange, stepsOf } from '../membership/change.js';
-import type { ConfState, Entry, NodeId, Snapshot } from '../types.js';
+import type { ConfState, Entry, LogIndex, Snapshot } from '../types.js';
+import { BlockReader } from './blocks.js';
 import { ByteReader, ByteWriter } from './bytes.js';
-import { type CommandId, CommandSessions } from './command-sessions.js';
-import { type ReplicatedStateMachine, type SnapshotChunks, SnapshotContent } from './replicated-state-machine.js';
+import { CapturedSnapshot } from './captured-snapshot.js';
+import { ASYNC_REMEDY } from './check-options.js';
+import type { CommandId } from './command-sessions.js';
+import type { DiskState } from './disk-state.js';
+import type { Stopwatch } from './metrics.js';
+import { NodeRecords } from './node-records.js';
+import {
+  type CommittedCommand,
+  type DiskStateMachine,
+  type ReplicatedStateMachine,
+  SnapshotContent,
+} from './replicated-state-machine.js';
 
 export interface NodeStateMachineOptions<Result> {
-  readonly stateMachine: ReplicatedStateMachine<Result>;
+  readonly stateMachine: ReplicatedStateMachine<Result> | DiskStateMachine<Result>;
+  /** Must be set if, and only if, the state machine is on disk. */
+  readonly disk?: DiskState<Result> | undefined;
   /** Called for every command that is applied for the first time. */
   readonly onResult: (id: CommandId, result: Result) => void;
-  /** Called when the members or their addresses have changed. */
+  /** Called when the members, their addresses or the id of the cluster have changed. */
   readonly onMembers: () => void;
   /** The stored content of a snapshot that was received. */
   readonly read: (snapshot: Snapshot) => AsyncIterable<Uint8Array>;
+  readonly applyTime?: Stopwatch;
 }
 
 /**
- * The state machine of a node: that of the caller, and what the node itself replicates: which commands were applied, the
- * addresses of members that were added, and the ids of removed ones.
+ * The state machine of a node: that of the caller, and the node's own records.
  *
- * An entry consists of session, sequence, `pendingFrom` and the command. A snapshot is the length of the node's own part in 4
- * bytes, that part, and the caller's snapshot.
+ * An entry consists of session, sequence, `pendingFrom` and the command. The records are rebuilt from the log at each start,
+ * also for a state on disk, which is spared the commands that it has.
  */
-export class NodeStateMachine<Result> implements StateMachine<unknown> {
+export class NodeStateMachine<Result> implements AsyncStateMachine<unknown> {
   /** Resolves when the state is whole again; undefined unless a snapshot is being restored. */
   restoring: Promise<void> | undefined;
+  records: NodeRecords = new NodeRecords();
+  /** The last entry that the records contain. */
+  index: LogIndex = 0;
+  /** Snapshots that were restored. */
+  restored = 0;
   readonly #options: NodeStateMachineOptions<Result>;
-  readonly #sessions = new CommandSessions();
-  /** By id; only of members that were added with an address. */
-  readonly addresses: Map<NodeId, string> = new Map();
-  /** Never used again: a member that returns with an empty disk could break its promises. */
-  readonly removed: Set<NodeId> = new Set();
+  readonly #captured = new Set<CapturedSnapshot>();
+  #applying: Promise<unknown> | undefined;
+  #isClosed = false;
 
   constructor(options: NodeStateMachineOptions<Result>) {
     this.#options = options;
   }
 
-  apply(entries: readonly Entry[]): readonly Applied<unknown>[] {
-    const { stateMachine, onResult } = this.#options;
-    return entries.map(({ index, data }) => {
-      if (data.length === 0) return { id: undefined, outcome: undefined };
-      const { id, command } = decodeCommand(data);
-      if (this.#sessions.add(id)) onResult(id, stateMachine.apply(command, index));
-      return { id: proposalId(id), outcome: undefined };
-    });
+  apply(entries: readonly Entry[]): readonly Applied<unknown>[] | Promise<readonly Applied<unknown>[]> {
+    const { disk, onResult, applyTime } = this.#options;
+    if (disk !== undefined) {
+      const applying = this.#applyOnDisk(entries, disk);
+      this.#applying = applying;
+      return applying;
+    }
+    const stateMachine = this.#options.stateMachine as ReplicatedStateMachine<Result>;
+    const stop = applyTime?.start();
+    const applied = this.#forEachNew(entries, (id, command, index) =>
+      onResult(id, synchronous(stateMachine.apply(command, index) as Result, 'stateMachine.apply', ASYNC_REMEDY)),
+    );
+    stop?.();
+    return applied;
   }
 
   /** An id is never used again after its member was removed. */
   admits(change: MembershipChange): boolean {
-    return !stepsOf(change).some(({ action, node }) => action !== 'remove' && this.removed.has(node));
+    return !stepsOf(change).some(({ action, node }) => action !== 'remove' && this.records.removed.has(node));
   }
 
   /** The outcome is whether the change took effect. */
-  applyChange(_: Entry, change: MembershipChange, __: ConfState, effective: boolean): Applied<unknown> {
+  applyChange({ index }: Entry, change: MembershipChange, _: ConfState, effective: boolean): Applied<unknown> {
+    const { removed, addresses } = this.records;
+    this.index = index;
     if (effective) {
       for (const { action, node } of stepsOf(change)) {
         if (action === 'remove') {
-          this.removed.add(node);
-          this.addresses.delete(node);
+          removed.add(node);
+          addresses.delete(node);
         } else if (change.context.length > 0) {
-          this.addresses.set(node, new TextDecoder().decode(change.context));
+          addresses.set(node, new TextDecoder().decode(change.context));
         }
       }
       this.#options.onMembers();
@@ -69,22 +93,28 @@ export class NodeStateMachine<Result> implements StateMachine<unknown> {
     return { id: change.kind === 'change' ? change.id : undefined, outcome: effective };
   }
 
-  /** The whole state as of this call, in chunks. */
-  snapshot(): AsyncIterable<Uint8Array> {
-    const own = new ByteWriter();
-    this.#sessions.write(own);
-    own.number(this.addresses.size);
-    for (const [id, address] of this.addresses) own.id(id).text(address);
-    own.ids([...this.removed]);
-    const head = own.finish();
-    const length = new Uint8Array(4);
-    new DataView(length.buffer).setUint32(0, head.length, true);
-    const content = started(this.#options.stateMachine.snapshot());
-    return (async function* () {
-      yield length;
-      yield head;
-      yield* content;
-    })();
+  /** Calls `query` when no snapshot is being restored. */
+  async query<T>(query: () => T): Promise<T> {
+    const { disk } = this.#options;
+    while (this.restoring !== undefined) await this.restoring;
+    return disk === undefined ? query() : disk.query(query);
+  }
+
+  /** Calls `action` between two batches. */
+  async whenIdle<T>(action: () => T): Promise<T> {
+    while ((this.restoring ?? this.#applying) !== undefined) await (this.restoring ?? this.#applying);
+    return action();
+  }
+
+  /** The whole state as of this call, which must be between two batches. */
+  snapshot(): CapturedSnapshot {
+    const { stateMachine, disk } = this.#options;
+    if (this.#isClosed) throw stopped();
+    if (disk !== undefined && disk.index > this.index) throw new Error('the log is being read again after a start');
+    const content = synchronous(stateMachine.snapshot(), 'stateMachine.snapshot', 'make it an async generator');
+    const captured = new CapturedSnapshot(this.records.encode(), content, () => void this.#captured.delete(captured));
+    this.#captured.add(captured);
+    return captured;
   }
 
   restore(snapshot: Snapshot): Promise<void> {
@@ -95,56 +125,73 @@ export class NodeStateMachine<Result> implements StateMachine<unknown> {
     return this.restoring;
   }
 
-  async #restore(snapshot: Snapshot): Promise<void> {
-    const chunks = this.#options.read(snapshot)[Symbol.asyncIterator]();
-    let bytes: Uint8Array = new Uint8Array(0);
-    const take = async (count: number): Promise<Uint8Array> => {
-      while (bytes.length < count) {
-        const next = await chunks.next();
-        if (next.done === true) throw new RaftError('LOG_LOST', 'the snapshot has no content');
-        bytes = concat([bytes, next.value]);
-      }
-      const taken = bytes.subarray(0, count);
-      bytes = bytes.subarray(count);
-      return taken;
-    };
-    const length = await take(4);
-    this.#readOwn(await take(new DataView(length.buffer, length.byteOffset).getUint32(0, true)));
-    const rest = async function* (): AsyncGenerator<Uint8Array, void, undefined> {
-      if (bytes.length > 0) yield bytes;
-      yield* { [Symbol.asyncIterator]: () => chunks };
-    };
-    await this.#options.stateMachine.restore(new SnapshotContent(rest()));
-    // Closes the file if the caller has not read all of it.
-    await chunks.return?.();
-    this.#options.onMembers();
+  /** Ends the snapshots that are being read or restored. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    await Promise.all([...this.#captured].map((captured) => captured.release()));
   }
 
-  #readOwn(bytes: Uint8Array): void {
-    const from = new ByteReader(bytes);
-    this.#sessions.read(from);
-    this.addresses.clear();
-    for (let count = from.number(); count > 0; count--) this.addresses.set(from.id(), from.text());
-    this.removed.clear();
-    for (const id of from.ids()) this.removed.add(id);
-    from.end();
+  #forEachNew(
+    entries: readonly Entry[],
+    visit: (id: CommandId, command: Uint8Array, index: LogIndex) => void,
+  ): readonly Applied<unknown>[] {
+    this.index = entries.at(-1)!.index;
+    return entries.map(({ index, data }) => {
+      if (data.length === 0) return { id: undefined, outcome: undefined };
+      const { id, command } = decodeCommand(data);
+      if (this.records.sessions.add(id)) visit(id, command, index);
+      return { id: proposalId(id), outcome: undefined };
+    });
+  }
+
+  async #applyOnDisk(entries: readonly Entry[], disk: DiskState<Result>): Promise<readonly Applied<unknown>[]> {
+    const { onResult, applyTime } = this.#options;
+    await Promise.all([...this.#captured].map(({ begun }) => begun));
+    const ids: CommandId[] = [];
+    const commands: CommittedCommand[] = [];
+    const applied = this.#forEachNew(entries, (id, command, index) => {
+      if (index <= disk.index) return;
+      ids.push(id);
+      commands.push({ command, index });
+    });
+    if (commands.length > 0) {
+      const stop = applyTime?.start();
+      const results = await disk.apply(commands);
+      stop?.();
+      for (const [at, id] of ids.entries()) onResult(id, results[at]!);
+    }
+    this.#applying = undefined;
+    return applied;
+  }
+
+  async #restore(snapshot: Snapshot): Promise<void> {
+    const { stateMachine, disk, read, onMembers } = this.#options;
+    const { index } = snapshot.meta;
+    const blocks = new BlockReader(this.#untilClosed(read(snapshot)));
+    try {
+      // A view of a state on disk need not survive its replacement.
+      if (disk !== undefined) await Promise.all([...this.#captured].map((captured) => captured.release()));
+      this.records = NodeRecords.decode(await blocks.read());
+      this.index = index;
+      const content = new SnapshotContent(blocks.rest());
+      await (disk ?? stateMachine).restore(content, index);
+    } finally {
+      await blocks.close();
+    }
+    this.restored++;
+    onMembers();
+  }
+
+  async *#untilClosed(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void, undefined> {
+    for await (const chunk of chunks) {
+      if (this.#isClosed) throw stopped();
+      yield chunk;
+    }
   }
 }
 
-/** Asks for the first chunk now. A generator would otherwise look at the state only when more commands have been applied. */
-function started(content: SnapshotChunks): AsyncIterable<Uint8Array> {
-  const chunks = content instanceof Uint8Array ? [content] : content;
-  const iterator = Symbol.asyncIterator in chunks ? chunks[Symbol.asyncIterator]() : chunks[Symbol.iterator]();
-  const first = Promise.resolve(iterator.next());
-  // It is awaited when the file is open.
-  first.catch(() => {});
-  return (async function* () {
-    try {
-      for (let next = await first; next.done !== true; next = await iterator.next()) yield next.value;
-    } finally {
-      await iterator.return?.();
-    }
-  })();
+function stopped(): RaftError {
+  return new RaftError('STOPPED', 'the member has stopped');
 }
 
 export function encodeCommand({ session, sequence, pendingFrom }: CommandId, command: Uint8Array): Uint8Array {

@@ -1,4 +1,4 @@
-import { type Clock, type FileSystem, type Logger, noopLogger, type Random } from '@kontiki/std';
+import { type Clock, equals, type FileSystem, type Logger, noopLogger, type Random } from '@kontiki/std';
 import { bootstrap } from '../bootstrap.js';
 import type { LogWriter, RecoveredLog } from '../driver/ports.js';
 import { RaftError } from '../errors.js';
@@ -6,7 +6,10 @@ import type { Persist } from '../ready.js';
 import type { ConfState, NodeId } from '../types.js';
 import { FileLog } from './file-log.js';
 import { Identity } from './identity.js';
+import { Stopwatch } from './metrics.js';
+import { finishRecovery } from './recovered-log.js';
 import { SnapshotFiles } from './snapshot-files.js';
+import { readFile, writeFile } from './text-file.js';
 
 export interface NodeStorageOptions {
   readonly fileSystem: FileSystem;
@@ -17,15 +20,18 @@ export interface NodeStorageOptions {
   readonly cluster: string;
   /** The members with which the cluster begins; empty if this one joins it. Used at the first start only. */
   readonly firstMembers: readonly NodeId[];
+  readonly segmentBytes?: number | undefined;
   readonly logger?: Logger;
 }
 
 /**
  * The files of a node:
  *
- *   identity.json   whose directory this is, and the peers it knows
+ *   identity.json   whose directory this is, its cluster, and the peers it knows
  *   log/            entries, votes and the positions of snapshots
  *   snapshots/      the states from which the log continues
+ *   overflow/       applied entries for members that are behind, with a state machine on disk
+ *   refused.txt     why the member has stopped for good, if it has
  */
 export class NodeStorage implements LogWriter {
   readonly identity: Identity;
@@ -33,22 +39,40 @@ export class NodeStorage implements LogWriter {
   readonly recovered: RecoveredLog;
   /** Whether the directory was new. */
   readonly isNew: boolean;
+  /** Whether the log had a command at the start, or a snapshot that may contain one. */
+  readonly hasCommands: boolean;
+  readonly directory: string;
+  readonly syncTime: Stopwatch;
   readonly #log: FileLog;
+  readonly #fileSystem: FileSystem;
   readonly #logger: Logger;
 
   /** @throws as `startRaftNode` */
   static async open(options: NodeStorageOptions): Promise<NodeStorage> {
-    const { fileSystem, clock, directory, logger = noopLogger } = options;
-    const log = await FileLog.open({ fileSystem, clock, directory: `${directory}/log`, logger });
+    const { fileSystem, clock, directory, segmentBytes, logger = noopLogger } = options;
+    const log = await FileLog.open({
+      fileSystem,
+      clock,
+      directory: `${directory}/log`,
+      logger,
+      ...(segmentBytes && { segmentBytes }),
+    });
     try {
       let { recovered } = log;
-      let identity = await Identity.read(fileSystem, directory, options);
+      let identity = await Identity.read(fileSystem, directory);
+      identity?.checkMember(directory, options.id, options.cluster);
+      await checkNotRefused(fileSystem, directory);
       const isNew = identity === undefined;
       const isEmpty = recovered.hardState === undefined;
       if (identity === undefined) {
         // The identity is written last: without one, no peer has seen this member yet.
-        if (isEmpty && options.firstMembers.length > 0) recovered = await writeFirstEntries(log, options.firstMembers);
-        identity = await Identity.create(fileSystem, directory, options);
+        recovered = await beginLog(log, options);
+        identity = Identity.create(fileSystem, directory, options);
+      } else if (identity.unfinished !== undefined) {
+        if (identity.unfinished === 'restore') {
+          throw new RaftError('LOG_LOST', `the restore into ${directory} was interrupted: call restoreRaftNode again`);
+        }
+        recovered = await finishRecovery(log, identity);
       } else if (isEmpty && identity.firstMembers.length > 0) {
         throw new RaftError(
           'LOG_LOST',
@@ -56,9 +80,9 @@ export class NodeStorage implements LogWriter {
         );
       }
       const snapshots = await SnapshotFiles.open(fileSystem, `${directory}/snapshots`, recovered.snapshot?.index);
-      // The log is going to name files in that folder.
-      await fileSystem.syncDirectory(directory);
-      return new NodeStorage(log, recovered, { identity, snapshots, isNew, logger });
+      // This also makes the name of that folder durable, in which the log is going to name files.
+      await identity.beginRun(options.random);
+      return new NodeStorage(log, options, { recovered, identity, snapshots, isNew });
     } catch (error) {
       await log.close();
       throw error;
@@ -67,15 +91,21 @@ export class NodeStorage implements LogWriter {
 
   private constructor(
     log: FileLog,
-    recovered: RecoveredLog,
-    parts: Pick<NodeStorage, 'identity' | 'snapshots' | 'isNew'> & { readonly logger: Logger },
+    { fileSystem, clock, directory, logger = noopLogger }: NodeStorageOptions,
+    { recovered, identity, snapshots, isNew }: Pick<NodeStorage, 'recovered' | 'identity' | 'snapshots' | 'isNew'>,
   ) {
     this.#log = log;
-    this.#logger = parts.logger;
+    this.#fileSystem = fileSystem;
+    this.#logger = logger;
+    this.directory = directory;
+    this.syncTime = new Stopwatch(clock);
     this.recovered = recovered;
-    this.identity = parts.identity;
-    this.snapshots = parts.snapshots;
-    this.isNew = parts.isNew;
+    this.identity = identity;
+    this.snapshots = snapshots;
+    this.isNew = isNew;
+    this.hasCommands =
+      recovered.snapshot !== undefined ||
+      recovered.entries.some(({ kind, data }) => kind === 'normal' && data.length > 0);
   }
 
   /** The members as of the beginning of the log. */
@@ -84,7 +114,9 @@ export class NodeStorage implements LogWriter {
   }
 
   async append(batch: Persist): Promise<void> {
+    const stop = batch.mustSync ? this.syncTime.start() : undefined;
     await this.#log.append(batch);
+    stop?.();
     const mark = batch.compacted ?? batch.snapshot?.meta;
     if (mark === undefined) return;
     await this.snapshots
@@ -92,13 +124,47 @@ export class NodeStorage implements LogWriter {
       .catch((error: unknown) => this.#logger.warn('cannot remove old snapshots', { error: String(error) }));
   }
 
-  close(): Promise<void> {
-    return this.#log.close();
+  /** Keeps the member from starting again: a supervisor would let it serve its history between the refusals. */
+  markRefused({ code, message }: RaftError): Promise<void> {
+    return writeFile(this.#fileSystem, refusalIn(this.directory), `${code}: ${message}\n`);
+  }
+
+  async close(): Promise<void> {
+    await this.identity.settled();
+    await this.#log.close();
   }
 }
 
-async function writeFirstEntries(log: FileLog, members: readonly NodeId[]): Promise<RecoveredLog> {
-  const { entries, hardState } = bootstrap(members.map((id) => ({ id })));
+export function refusalIn(directory: string): string {
+  return `${directory}/refused.txt`;
+}
+
+async function checkNotRefused(fileSystem: FileSystem, directory: string): Promise<void> {
+  const path = refusalIn(directory);
+  if (!(await fileSystem.exists(path))) return;
+  const text = (await readFile(fileSystem, path)).trim();
+  throw new RaftError(
+    text.startsWith('LOG_LOST') ? 'LOG_LOST' : 'CLUSTER_MISMATCH',
+    `this member was refused (${text}). If the mistake was on the other side, correct it there and remove ${path}`,
+  );
+}
+
+/** The log of a directory without an identity: empty, or as an interrupted first start has left it. */
+async function beginLog(log: FileLog, { firstMembers, directory }: NodeStorageOptions): Promise<RecoveredLog> {
+  const { recovered } = log;
+  const first = bootstrap(firstMembers.map((id) => ({ id })));
+  const isOwn = recovered.entries.every(
+    ({ data }, at) => at < first.entries.length && equals(data, first.entries[at]!.data),
+  );
+  const isComplete = recovered.hardState !== undefined;
+  if (!isOwn || recovered.snapshot !== undefined || (isComplete && recovered.entries.length < first.entries.length)) {
+    throw new RaftError(
+      'LOG_LOST',
+      `${directory} has a log that does not fit the options, and no identity.json: put that file back, or use an empty directory`,
+    );
+  }
+  if (isComplete || firstMembers.length === 0) return recovered;
+  const { entries, hardState } = first;
   await log.append({ entries, hardState, mustSync: true });
   return { entries, hardState };
 }

@@ -3,7 +3,7 @@ import type { RaftDriverOptions } from '../driver/options.js';
 import type { Scheduler } from '../driver/ports.js';
 import type { RaftOptions } from '../options.js';
 import type { NodeId } from '../types.js';
-import type { ReplicatedStateMachine } from './replicated-state-machine.js';
+import type { DiskStateMachine, ReplicatedStateMachine } from './replicated-state-machine.js';
 import type { TransportTls } from './sockets.js';
 import type { TcpTransport, TcpTransportOptions } from './tcp-transport.js';
 
@@ -21,8 +21,8 @@ export type NodeDriverOptions = Pick<
   | 'onState'
 >;
 
-/** What a node needs of a {@link TcpTransport}. */
-export type NodeTransport = Omit<TcpTransport, 'isSendingSnapshot'>;
+/** What a node needs of a {@link TcpTransport}. Without `probe`, every member counts as healthy in a change of the members. */
+export type NodeTransport = Omit<TcpTransport, 'isSendingSnapshot' | 'probe'> & Partial<Pick<TcpTransport, 'probe'>>;
 
 /** Everything through which a node touches the world. */
 export interface NodePorts {
@@ -32,6 +32,11 @@ export interface NodePorts {
   readonly scheduler: Scheduler;
   /** Must behave as `TcpTransport.listen`. */
   listen(options: TcpTransportOptions): Promise<NodeTransport>;
+}
+
+export interface CallOptions {
+  /** Rejects the call with the signal's reason; a command may still be applied. */
+  readonly signal?: AbortSignal;
 }
 
 export interface RaftNodeOptions<Result> extends NodeDriverOptions {
@@ -64,3 +69,13 @@ export interface RaftNodeOptions<Result> extends NodeDriverOptions {
   /** Replaces files, time, randomness and TCP, for simulations. */
   readonly ports?: NodePorts;
 }
+
+export interface DiskRaftNodeOptions<Result> extends Omit<RaftNodeOptions<Result>, 'stateMachine'> {
+  readonly stateMachine: DiskStateMachine<Result>;
+  /** Bytes of commands that wait for the state machine, above which a member accepts no more. Default 16 MiB. */
+  readonly maxUnappliedBytes?: number;
+  /** Maximum bytes of applied commands on disk for a member that is behind, so that it needs no snapshot. Default 1 GiB. */
+  readonly catchUpDiskBytes?: number;
+}
+
+export type AnyNodeOptions<Result> = RaftNodeOptions<Result> | DiskRaftNodeOptions<Result>;

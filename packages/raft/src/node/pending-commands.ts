@@ -23,6 +23,10 @@ export class PendingCommands<Result> {
     return { id: { session: this.#session, sequence, pendingFrom }, result: result.promise };
   }
 
+  get size(): number {
+    return this.#pending.size;
+  }
+
   isPending({ sequence }: CommandId): boolean {
     return this.#pending.has(sequence);
   }

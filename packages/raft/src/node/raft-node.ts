@@ -1,127 +1,31 @@
-import { checkBytes, Deferred, noopLogger } from '@kontiki/std';
-import { nodeFileSystem, systemClock, systemRandom } from '@kontiki/std/node';
+import { checkBytes, Deferred } from '@kontiki/std';
 import { RaftDriver } from '../driver/driver.js';
-import { eventLoop } from '../driver/scheduler.js';
+import type { RaftDriverOptions } from '../driver/options.js';
 import { RaftError, type RaftErrorCode } from '../errors.js';
-import type { ChangeStep } from '../membership/change.js';
-import { resolveOptions } from '../options.js';
 import type { RaftStatus } from '../status.js';
-import type { NodeId } from '../types.js';
-import { checkNodeId, checkNodeOptions } from './check-options.js';
-import { encodeCommand, NodeStateMachine, proposalId } from './node-state-machine.js';
-import { NodeStorage } from './node-storage.js';
-import type { NodePorts, NodeTransport, RaftNodeOptions } from './options.js';
-import { PendingCommands } from './pending-commands.js';
+import type { LogIndex, NodeId } from '../types.js';
+import { Admission } from './admission.js';
+import { checkPath } from './check-options.js';
+import type { CommandWindow } from './command-window.js';
+import { randomId } from './histories.js';
+import { type Leadership, type LeadershipEvents, LeadershipTracker } from './leadership.js';
+import { type ChangeOptions, MemberChanges } from './member-changes.js';
+import { MemberLinks, type NodeMember } from './member-links.js';
+import { metricsOf, type NodeMetrics, type Stopwatch } from './metrics.js';
+import { setClusterId } from './node-records.js';
+import type { NodeSnapshots } from './node-snapshots.js';
+import { encodeCommand, type NodeStateMachine, proposalId } from './node-state-machine.js';
+import type { NodeStorage } from './node-storage.js';
+import type { AnyNodeOptions, CallOptions, NodePorts, NodeTransport } from './options.js';
+import type { OverflowFiles } from './overflow-files.js';
+import type { PendingCommands } from './pending-commands.js';
 import { type Attempt, repeatUntilTimeout } from './repeat-until-timeout.js';
-import { parseAddress } from './sockets.js';
-import { TcpTransport } from './tcp-transport.js';
+import { writeSavedSnapshot } from './saved-snapshot.js';
+import type { TcpTransportOptions } from './tcp-transport.js';
 
-export interface CallOptions {
-  /** Rejects the call with the signal's reason; a command may still be applied. */
-  readonly signal?: AbortSignal;
-}
-
-export interface NodeMember {
-  readonly id: NodeId;
-  /** `host:port`; undefined while it is unknown, which ends when the member connects. */
-  readonly address: string | undefined;
-  /** Learners receive the log, and do not vote. */
-  readonly learner: boolean;
-}
-
-const NOTHING = new Uint8Array(0);
-
-const SYSTEM: NodePorts = {
-  fileSystem: nodeFileSystem,
-  clock: systemClock,
-  random: systemRandom,
-  scheduler: eventLoop,
-  listen: (options) => TcpTransport.listen(options),
-};
-
-/**
- * Starts a member with its files and connections. Resolves when it has read its files and listens; `ready` tells when it serves
- * calls.
- *
- * @throws RaftError INVALID_OPTIONS, LOG_LOST; DirectoryLockedError if another process uses the directory; WalError if the log is
- *   corrupt; the error of the socket, such as EADDRINUSE
- */
-export async function startRaftNode<Result>(options: RaftNodeOptions<Result>): Promise<RaftNode<Result>> {
-  checkNodeOptions(options);
-  const { id, peers, directory, join = false, cluster = '', logger = noopLogger, raft, ports = SYSTEM } = options;
-  const { electionTicks } = resolveOptions({ ...raft, id });
-  const addresses = parsePeers(peers);
-  const ownAddress = addresses.get(id);
-  if (ownAddress === undefined) {
-    throw new RaftError('INVALID_OPTIONS', `peers must have the address of every member; that of ${id} is missing`);
-  }
-  const firstMembers = join ? [] : [...addresses.keys()].sort((a, b) => (a < b ? -1 : 1));
-  const storage = await NodeStorage.open({
-    ...ports,
-    directory,
-    id,
-    cluster,
-    firstMembers,
-    logger,
-  });
-  let transport: NodeTransport | undefined;
-  try {
-    // Set before any of these callbacks runs.
-    let node: RaftNode<Result> | undefined;
-    const commands = new PendingCommands<Result>(ports.random);
-    const stateMachine = new NodeStateMachine<Result>({
-      stateMachine: options.stateMachine,
-      onResult: (command, result) => commands.resolve(command, result),
-      onMembers: () => node?.connectMembers(),
-      read: ({ meta }) => storage.snapshots.readSaved(meta.index),
-    });
-    const { snapshot } = storage.recovered;
-    if (snapshot !== undefined) await stateMachine.restore({ meta: snapshot, data: NOTHING });
-    transport = await ports.listen({
-      id,
-      cluster,
-      logger,
-      identity: storage.identity.own,
-      listen: options.listen ?? ownAddress,
-      ...(options.listen !== undefined && { address: ownAddress }),
-      ...(options.tls !== undefined && { tls: options.tls }),
-      maxMessageBytes: Math.max(64 * 1024 * 1024, 2 * (options.maxCommandBytes ?? 0)),
-      snapshots: {
-        read: ({ meta }) => storage.snapshots.readOutgoing(meta.index),
-        write: async (meta, chunks) => {
-          await storage.snapshots.save(meta.index, chunks);
-          return NOTHING;
-        },
-      },
-      admit: async (peer) => {
-        if (stateMachine.removed.has(peer.from)) {
-          throw new RaftError('MEMBER_REMOVED', `member ${peer.from} was removed from the cluster`);
-        }
-        await storage.identity.admit(peer);
-        node?.peerConnected();
-      },
-      onRefused: (_, code, reason) => node?.refused(code, reason),
-    });
-    node = new RaftNode(options, { storage, transport, ports, commands, stateMachine, addresses, electionTicks });
-    return node;
-  } catch (error) {
-    await transport?.close();
-    await storage.close();
-    throw error;
-  }
-}
-
-/** Throws RaftError INVALID_OPTIONS. */
-function parsePeers(peers: Readonly<Record<string, string>>): ReadonlyMap<NodeId, string> {
-  return new Map(
-    Object.entries(peers).map(([key, address]) => {
-      if (!/^[1-9]\d{0,19}$/.test(key)) {
-        throw new RaftError('INVALID_OPTIONS', `the keys of peers must be the ids of members, above 0: '${key}'`);
-      }
-      parseAddress(address);
-      return [BigInt(key), address];
-    }),
-  );
+/** What the parts that exist before a node call in it. */
+export interface NodeHandlers extends Required<Pick<TcpTransportOptions, 'describe' | 'admit' | 'onRefused'>> {
+  onMembers(): void;
 }
 
 interface NodeParts<Result> {
@@ -130,9 +34,16 @@ interface NodeParts<Result> {
   readonly ports: NodePorts;
   readonly commands: PendingCommands<Result>;
   readonly stateMachine: NodeStateMachine<Result>;
+  readonly snapshots: NodeSnapshots;
+  readonly applyTime: Stopwatch;
+  /** Both for a state machine on disk only. */
+  readonly overflow: OverflowFiles | undefined;
+  readonly window: CommandWindow | undefined;
+  readonly handlers: Partial<NodeHandlers>;
   /** Of the `peers` option. */
   readonly addresses: ReadonlyMap<NodeId, string>;
   readonly electionTicks: number;
+  readonly limits: Pick<RaftDriverOptions<unknown>, 'raft'>;
 }
 
 /** A running member of a cluster. Each call may be made on any member, which forwards it to the leader. */
@@ -151,56 +62,74 @@ export class RaftNode<Result> {
    */
   readonly closed: Promise<'closed' | 'removed'>;
 
-  readonly #options: RaftNodeOptions<Result>;
+  readonly #options: AnyNodeOptions<Result>;
   readonly #parts: NodeParts<Result>;
   readonly #driver: RaftDriver<unknown>;
+  readonly #links: MemberLinks;
+  readonly #changes: MemberChanges;
   readonly #end = new Deferred<'closed' | 'removed'>();
-  /** Removed members whose connections are still open. */
-  readonly #leaving = new Set<NodeId>();
-  readonly #leadership = { hasLeader: false, changes: 0 };
+  readonly #leadership = new LeadershipTracker();
   #stopping: Promise<void> | undefined;
 
   /** @internal Use {@link startRaftNode}. */
-  constructor(options: RaftNodeOptions<Result>, parts: NodeParts<Result>) {
-    const { storage, transport, ports, stateMachine, electionTicks } = parts;
-    const { id, raft, logger } = options;
+  constructor(options: AnyNodeOptions<Result>, parts: NodeParts<Result>) {
+    const { storage, transport, stateMachine, snapshots, addresses, electionTicks } = parts;
+    const { clock, random, scheduler } = parts.ports;
+    const { id, tickMs = 100 } = options;
     this.id = id;
     this.address = transport.address;
     this.closed = this.#end.promise;
     this.#options = options;
     this.#parts = parts;
-    this.#driver = RaftDriver.start<unknown>({
+    const driver = RaftDriver.start<unknown>({
       ...options,
-      raft: { ...raft, id },
+      ...parts.limits,
+      ...{ transport, stateMachine, snapshots, clock, random, scheduler, writer: storage },
       confState: storage.confState,
       log: storage.recovered,
       applied: storage.recovered.snapshot?.index ?? 0,
       // Then the call is repeated: the message to the leader may be lost.
       waitTicks: 3 * electionTicks,
-      writer: storage,
-      transport,
-      stateMachine,
-      snapshots: {
-        save: (meta) => storage.snapshots.save(meta.index, stateMachine.snapshot()),
-        capture: async (meta) => {
-          await storage.snapshots.saveOutgoing(meta.index, () => stateMachine.snapshot());
-          return NOTHING;
-        },
-      },
-      clock: ports.clock,
-      random: ports.random,
-      scheduler: ports.scheduler,
-      ...(logger !== undefined && { logger }),
       onState: (state) => {
-        this.#leadership.hasLeader = state.leader !== 0n;
-        if (this.#leadership.hasLeader) this.#leadership.changes++;
+        this.#leadership.update(state);
+        if (state.role === 'leader') this.#proposeClusterId(this.#leadership.own!);
         options.onState?.(state);
       },
       onFatal: (error) => this.#stop(() => this.#end.reject(error)),
     });
-    transport.attach(this.#driver);
+    this.#driver = driver;
+    // The driver has its own list of them.
+    (storage.recovered.entries as unknown[]).length = 0;
+    const context = { id, transport, clock, electionMs: electionTicks * tickMs, records: () => stateMachine.records };
+    const links = new MemberLinks({
+      ...context,
+      identity: storage.identity,
+      addresses,
+      confState: () => driver.status().confState,
+    });
+    this.#links = links;
+    this.#changes = new MemberChanges({
+      ...{ ...context, driver, links, random },
+      catchUp: (signal) => this.#reachReadIndex(signal),
+      call: (attempt, signal) => this.#call(attempt, 'PROPOSAL_TIMED_OUT', signal),
+    });
+    const admission = new Admission({
+      ...{ ...context, storage, links },
+      status: () => driver.status(),
+      stop: (error) => this.#stopForGood(error),
+    });
+    Object.assign(parts.handlers, {
+      describe: (peer) => admission.describe(peer),
+      admit: async (peer) => {
+        if (this.#stopping !== undefined) throw new RaftError('STOPPED', `member ${id} stops`);
+        await admission.admit(peer);
+        this.peerConnected();
+      },
+      onRefused: (peer, code, reason) => admission.heeds(peer, code) && this.refused(code, reason),
+      onMembers: () => this.connectMembers(),
+    } satisfies NodeHandlers);
+    transport.attach(driver);
     this.connectMembers();
-    if (storage.confState.voters.length === 1) this.#driver.campaign();
     this.ready = this.#catchUp();
     // It is an option to wait for it.
     this.ready.catch(() => {});
@@ -220,10 +149,18 @@ export class RaftNode<Result> {
       const message = `the command has ${command.length} bytes, more than ${maxCommandBytes}`;
       return Promise.reject(new RaftError('COMMAND_TOO_LARGE', message));
     }
-    const { commands } = this.#parts;
+    const { commands, window } = this.#parts;
     const { id, result } = commands.add();
     const data = encodeCommand(id, command);
+    let turn: Promise<void> | undefined;
+    try {
+      turn = window?.enter(data.length, result);
+    } catch (error) {
+      commands.reject(id, error);
+      return result;
+    }
     const propose: Attempt<void> = async (aborted) => {
+      if (turn !== undefined) await turn;
       if (commands.isPending(id)) await this.#driver.propose(proposalId(id), data, aborted);
       if (!commands.isPending(id)) return;
       // What was applied here was a copy.
@@ -234,42 +171,81 @@ export class RaftNode<Result> {
   }
 
   /**
-   * Calls `query` when the state on this member has everything that any member acknowledged before: a linearizable read.
+   * Calls `query` when the state on this member has everything that any member acknowledged before: a linearizable read. With a
+   * state on disk, later commands are applied while the promise of a query is pending, but no snapshot is restored.
    *
-   * @throws RaftError NO_LEADER, LEADER_CHANGED, TOO_MANY_WAITING, STOPPED; the error of `query`
+   * @throws RaftError NO_LEADER, TOO_MANY_WAITING, STOPPED; the error of `query`
    */
   async read<T>(query: () => T, { signal }: CallOptions = {}): Promise<T> {
     await this.#call((aborted) => this.#reachReadIndex(aborted), 'NO_LEADER', signal);
-    return query();
-  }
-
-  /** Adds a member that does not vote. Then start it, with `join: true`; when it is `ready`, add it as a voter. */
-  addLearner(id: NodeId, address: string, options?: CallOptions): Promise<void> {
-    return this.#change({ action: 'addLearner', node: id }, address, options);
+    return this.#parts.stateMachine.query(query);
   }
 
   /**
-   * Makes a learner a voter, or adds a new one.
+   * Adds a member that does not vote, or corrects the address of one that has never connected. Then start it, with `join: true`;
+   * when it is `ready`, add it as a voter.
    *
-   * @param address not needed for a learner
    * @throws RaftError INVALID_CHANGE, CHANGE_PENDING, and as {@link propose}
    */
-  async addVoter(id: NodeId, address = '', options?: CallOptions): Promise<void> {
-    checkNodeId(id);
-    if (address === '' && this.#addressOf(id) === undefined) {
-      // This member may not have applied yet that it was added as a learner.
-      await this.read(() => {}, options);
-      if (this.#addressOf(id) === undefined) {
-        const remedy = 'pass its address, or add it as a learner first';
-        throw new RaftError('INVALID_CHANGE', `member ${id} is unknown, and nobody could reach it: ${remedy}`);
-      }
-    }
-    return this.#change({ action: 'addVoter', node: id }, address, options);
+  addLearner(id: NodeId, address: string, options?: ChangeOptions): Promise<void> {
+    return this.#changes.make({ action: 'addLearner', node: id }, address, options);
   }
 
-  /** Removes a member. If it runs, it ends; its id cannot be used again. */
-  removeMember(id: NodeId, options?: CallOptions): Promise<void> {
-    return this.#change({ action: 'remove', node: id }, '', options);
+  /**
+   * Makes a learner a voter when it has caught up, or adds a new voter.
+   *
+   * @param address not needed for a learner
+   * @throws RaftError UNSAFE_CHANGE, and as {@link addLearner}
+   */
+  addVoter(id: NodeId, address = '', options?: ChangeOptions): Promise<void> {
+    return this.#changes.make({ action: 'addVoter', node: id }, address, options);
+  }
+
+  /** Removes a member. If it runs, it ends; its id cannot be used again. @throws as {@link addVoter} */
+  removeMember(id: NodeId, options?: ChangeOptions): Promise<void> {
+    return this.#changes.make({ action: 'remove', node: id }, '', options);
+  }
+
+  /**
+   * Writes the state to a file for `restoreRaftNode`, with everything that was acknowledged before. The file appears, or is
+   * replaced, when it is complete and durable. Commands are applied meanwhile.
+   *
+   * @throws as {@link read}; the error of the file system
+   */
+  async saveSnapshot(path: string, { signal }: CallOptions = {}): Promise<{ readonly index: LogIndex }> {
+    const { stateMachine, ports } = this.#parts;
+    checkPath('the file of a snapshot', path);
+    await this.#call((aborted) => this.#reachReadIndex(aborted), 'NO_LEADER', signal);
+    const { index, snapshot } = await stateMachine.whenIdle(() => ({
+      index: stateMachine.index,
+      snapshot: stateMachine.snapshot(),
+    }));
+    const release = (): Promise<void> => snapshot.release();
+    signal?.addEventListener('abort', release);
+    try {
+      signal?.throwIfAborted();
+      await writeSavedSnapshot(ports.fileSystem, { path, unique: randomId(ports.random) }, index, snapshot);
+      return { index };
+    } catch (error) {
+      throw signal?.aborted === true ? signal.reason : error;
+    } finally {
+      signal?.removeEventListener('abort', release);
+      await release();
+    }
+  }
+
+  /**
+   * Calls `listener` at each such event. A listener for `leadershipGained` is also called if the member leads already.
+   *
+   * @returns a function that removes the listener
+   */
+  on(event: keyof LeadershipEvents, listener: (leadership: Leadership) => void): () => void {
+    return this.#leadership.on(event, listener);
+  }
+
+  /** Whether this member leads, as far as it knows. */
+  get isLeader(): boolean {
+    return this.#leadership.own !== undefined;
   }
 
   /** Asks the leader to transfer its leadership to a voter. `onState` reports the success. */
@@ -279,15 +255,23 @@ export class RaftNode<Result> {
 
   /** The members as of the last change that was applied here. */
   get members(): readonly NodeMember[] {
-    const { voters, learners, votersOutgoing = [], learnersNext = [] } = this.#driver.status().confState;
-    const votes = new Set([...voters, ...votersOutgoing]);
-    return [...new Set([...votes, ...learners, ...learnersNext])]
-      .sort((a, b) => (a < b ? -1 : 1))
-      .map((id) => ({ id, address: this.#addressOf(id), learner: !votes.has(id) }));
+    return this.#links.members;
   }
 
   status(): RaftStatus {
     return this.#driver.status();
+  }
+
+  metrics(): NodeMetrics {
+    const { storage, commands, stateMachine, applyTime } = this.#parts;
+    return metricsOf(this.status(), {
+      clusterId: storage.identity.cluster.id,
+      leaderChanges: this.#leadership.changes,
+      pendingCommands: commands.size,
+      snapshotsRestored: stateMachine.restored,
+      logSync: storage.syncTime.timing,
+      apply: applyTime.timing,
+    });
   }
 
   /** Stops the member and closes its files and connections. Pending calls fail with STOPPED. */
@@ -299,21 +283,17 @@ export class RaftNode<Result> {
     return this.close();
   }
 
-  /** @internal The members have changed: connects to new ones, and disconnects from removed ones. */
+  /** @internal The members or the id of the cluster have changed. */
   connectMembers(): void {
-    const { transport, stateMachine, electionTicks } = this.#parts;
-    for (const { id, address } of this.members) {
-      if (id !== this.id && address !== undefined && !transport.isKnown(id)) transport.connect(id, address);
-    }
-    for (const id of stateMachine.removed) {
-      if (!transport.isKnown(id) || this.#leaving.has(id)) continue;
-      this.#leaving.add(id);
-      // A removed leader first transfers its leadership.
-      this.#parts.ports.clock.after(2 * electionTicks * (this.#options.tickMs ?? 100), () => {
-        this.#leaving.delete(id);
-        transport.disconnect(id);
-      });
-    }
+    const { storage, stateMachine } = this.#parts;
+    const { clusterId } = stateMachine.records;
+    if (this.#stopping !== undefined) return;
+    storage.identity.checkLog(clusterId);
+    // If this fails, the next start finds the id in the log again.
+    if (clusterId !== undefined && storage.identity.cluster.id === undefined)
+      storage.identity.learn({ id: clusterId }).catch(() => {});
+    this.#links.update();
+    if (this.status().confState.voters.join() === String(this.id)) this.#driver.campaign();
   }
 
   /** @internal In a new cluster the first member does not wait for its election timeout, but for its peers. */
@@ -327,36 +307,20 @@ export class RaftNode<Result> {
   /** @internal A peer does not accept this member. */
   refused(code: string, reason: string): void {
     if (code === 'MEMBER_REMOVED') void this.#stop(() => this.#end.resolve('removed'));
-    if (code === 'LOG_LOST') void this.#stop(() => this.#end.reject(new RaftError(code, reason)));
+    if (code === 'LOG_LOST' || code === 'CLUSTER_MISMATCH') this.#stopForGood(new RaftError(code, reason));
   }
 
-  #addressOf(id: NodeId): string | undefined {
-    const { transport, stateMachine, addresses, storage } = this.#parts;
-    if (id === this.id) return this.address;
-    return (
-      transport.addressOf(id) ?? addresses.get(id) ?? storage.identity.addressOf(id) ?? stateMachine.addresses.get(id)
-    );
-  }
-
-  async #change(step: ChangeStep, address: string, { signal }: CallOptions = {}): Promise<void> {
-    checkNodeId(step.node);
-    if (address !== '') parseAddress(address);
-    const change = {
-      kind: 'change',
-      id: this.#parts.ports.random.bits64(),
-      step,
-      context: Buffer.from(address),
-    } as const;
-    const effective = await this.#call(
-      (aborted) => this.#driver.proposeChange(change.id, change, aborted),
-      'PROPOSAL_TIMED_OUT',
-      signal,
-    );
-    if (effective === true) return;
-    throw new RaftError(
-      'INVALID_CHANGE',
-      `the cluster rejected the change (${step.action} ${step.node}): it would leave no voter, or the id was used by a removed member`,
-    );
+  /** The first leader fixes the id. It has applied all entries of earlier terms by then, so only one id is ever committed. */
+  #proposeClusterId({ term, signal }: Leadership): void {
+    const { storage, stateMachine, ports } = this.#parts;
+    if (stateMachine.records.clusterId !== undefined) return;
+    const change = setClusterId(storage.identity.cluster.id ?? randomId(ports.random), ports.random.bits64());
+    // It fails when the leadership ends, and the next leader takes over.
+    this.#repeatForEver(async () => {
+      await this.#reachReadIndex(signal);
+      if (stateMachine.records.clusterId === undefined)
+        await this.#driver.proposeChange(change.id, change, signal, term);
+    }, signal).catch(() => {});
   }
 
   async #reachReadIndex(signal?: AbortSignal): Promise<void> {
@@ -366,14 +330,22 @@ export class RaftNode<Result> {
   }
 
   async #catchUp(): Promise<void> {
-    const { clock } = this.#parts.ports;
-    const forEver = {
+    await this.#repeatForEver(() => this.#reachReadIndex());
+    const strangers = [...this.#parts.addresses.keys()].filter((peer) => !this.members.some(({ id }) => id === peer));
+    if (strangers.length === 0) return;
+    const message = 'peers names ids that are not members: after the first start, only addLearner adds a member';
+    this.#options.logger?.warn(message, { ids: strangers.join() });
+  }
+
+  #repeatForEver(attempt: Attempt<void>, signal?: AbortSignal): Promise<void> {
+    const [{ clock }, timeoutMs] = [this.#parts.ports, Number.POSITIVE_INFINITY];
+    return repeatUntilTimeout(attempt, {
       clock,
-      timeoutMs: Number.POSITIVE_INFINITY,
+      timeoutMs,
+      signal,
       timedOut: 'NO_LEADER',
       leadership: this.#leadership,
-    } as const;
-    await repeatUntilTimeout(() => this.#reachReadIndex(), forEver);
+    });
   }
 
   /** Repeats a call while it fails for lack of a leader, and ends it at the timeout. */
@@ -383,18 +355,28 @@ export class RaftNode<Result> {
     return repeatUntilTimeout(attempt, { clock, timeoutMs, signal, timedOut, leadership: this.#leadership });
   }
 
+  #stopForGood(error: RaftError): void {
+    if (this.#stopping === undefined) this.#options.logger?.error('the member stops', { error: error.message });
+    void this.#stop(() => this.#end.reject(error), error);
+  }
+
   /** @param report settles `closed` */
-  #stop(report: () => void): Promise<void> {
-    this.#stopping ??= this.#close().finally(report);
+  #stop(report: () => void, refusal?: RaftError): Promise<void> {
+    this.#stopping ??= this.#close(refusal).finally(report);
     return this.#stopping;
   }
 
-  async #close(): Promise<void> {
-    const { transport, storage } = this.#parts;
-    await this.#driver.stop();
+  async #close(refusal: RaftError | undefined): Promise<void> {
+    const { transport, storage, stateMachine, snapshots, overflow } = this.#parts;
+    const warn = (message: string) => (error: unknown) => this.#options.logger?.warn(message, { error: String(error) });
+    const stopped = Promise.all([this.#driver.stop(), stateMachine.close()]);
+    this.#leadership.resign();
+    this.#links.close();
+    snapshots.dropUnread();
+    if (refusal !== undefined) await storage.markRefused(refusal).catch(warn('cannot record the refusal'));
+    await stopped;
     await transport.close();
-    await storage.close().catch((error: unknown) => {
-      this.#options.logger?.warn('cannot close the log', { error: String(error) });
-    });
+    await overflow?.close();
+    await storage.close().catch(warn('cannot close the log'));
   }
 }

@@ -1,4 +1,4 @@
-import { concat } from '@kontiki/std';
+import { concat, type Synchronous } from '@kontiki/std';
 import type { LogIndex } from '../types.js';
 
 /**
@@ -9,10 +9,11 @@ export interface ReplicatedStateMachine<Result> {
   /**
    * Applies a command and returns its result, with which `propose` resolves.
    * - Must be synchronous and deterministic: the same commands in the same order give the same state on every member. So it reads
-   *   no clock and no random numbers; the caller puts them into the command.
+   *   no clock and no random numbers; the caller puts them into the command. If it returns a promise, the member stops:
+   *   a state on disk is a {@link DiskStateMachine}.
    * - Must not throw: a command cannot be skipped, so the member stops. Return errors as results.
    */
-  apply(command: Uint8Array, index: LogIndex): Result;
+  apply(command: Uint8Array, index: LogIndex): Synchronous<Result>;
   /**
    * Returns the whole state as of this call, at once or in chunks. Must not change afterwards: copy what later commands change.
    * A generator runs until its first `yield` or `await` during this call, and must make that copy before.
@@ -20,6 +21,55 @@ export interface ReplicatedStateMachine<Result> {
   snapshot(): SnapshotChunks;
   /** Replaces the whole state by a snapshot. No command is applied until it has resolved. */
   restore(snapshot: SnapshotContent): Promise<void> | void;
+}
+
+/** A command in the log. */
+export interface CommittedCommand {
+  readonly command: Uint8Array;
+  readonly index: LogIndex;
+}
+
+/**
+ * A state that has its own storage, and may be larger than the memory. It stores the index of the last command together with
+ * its data, so after a restart it gets only the later commands.
+ *
+ * `applyBatch`, `snapshot` and `restore` are called one at a time. If one of the methods rejects, the member stops; only a
+ * failed `snapshot` is tried again.
+ */
+export interface DiskStateMachine<Result> {
+  /**
+   * Called once, before the other methods. Returns the stored index; 0 for an empty state.
+   *
+   * @param owner the same at every start of a member, and different for all others. Should be stored, and the storage of
+   *   another owner rejected.
+   */
+  open(owner: string): Promise<LogIndex> | LogIndex;
+  /**
+   * Applies commands in their order, and returns a result for each.
+   * - Must store its changes and `index` atomically: after a crash, the state is that of the index which `open` returns.
+   * - Must be deterministic, however the commands are divided into batches. Return errors as results.
+   * - Must make the changes durable before it resolves, unless there is a `flush`.
+   */
+  applyBatch(commands: readonly CommittedCommand[], index: LogIndex): Promise<readonly Result[]>;
+  /** Makes everything durable that was applied or restored before the call. The log is shortened afterwards. */
+  flush?(): Promise<void>;
+  /**
+   * Returns the whole state in chunks, for a member that is far behind or for `saveSnapshot`. Commands are applied again once
+   * the first chunk is there, so the chunks must come from a view that does not change, such as a read transaction.
+   */
+  snapshot(): SnapshotChunks;
+  /**
+   * Replaces the whole state by a snapshot. Must store `index` last, when all the rest is durable: after a crash before that,
+   * `restore` is called again before any other use of the state.
+   */
+  restore(snapshot: SnapshotContent, index: LogIndex): Promise<void>;
+}
+
+/** Whether a state machine is of the kind that has its own storage. */
+export function isOnDisk<Result>(
+  stateMachine: ReplicatedStateMachine<Result> | DiskStateMachine<Result>,
+): stateMachine is DiskStateMachine<Result> {
+  return 'applyBatch' in stateMachine && !('apply' in stateMachine);
 }
 
 export type SnapshotChunks = Uint8Array | Iterable<Uint8Array> | AsyncIterable<Uint8Array>;

@@ -1,20 +1,18 @@
 import type { FileSystem } from '@kontiki/std';
 import type { LogIndex } from '../types.js';
-import { FrameReader, frame } from './frames.js';
+import { readFramedFile, writeFramedFile } from './framed-file.js';
 
-/** Size of the chunks in which files are written, read and sent. A larger chunk of the state machine is divided. */
-const CHUNK_BYTES: number = 256 * 1024;
-
-const STATE = /^state-(\d+)$/;
+const STATE = /^(?:state|mark)-(\d+)$/;
 
 /**
  * Snapshots of a state machine as files of one folder.
  *
  *   state-<index>      saved here or received from the leader; the log begins after the latest
+ *   mark-<index>       saved here in place of that, if the state machine has its own storage
  *   outgoing-<index>   for members that are far behind
  *   *.new              incomplete
  *
- * A file is a sequence of frames that ends with an empty one. It appears under its name when it is complete and durable.
+ * A file appears under its name when it is complete and durable.
  */
 export class SnapshotFiles {
   readonly #fileSystem: FileSystem;
@@ -35,7 +33,7 @@ export class SnapshotFiles {
   static async open(fileSystem: FileSystem, directory: string, latest: LogIndex | undefined): Promise<SnapshotFiles> {
     await fileSystem.makeDirectory(directory);
     for (const name of await fileSystem.list(directory)) {
-      if (name !== `state-${latest}`) await fileSystem.remove(`${directory}/${name}`);
+      if (name !== `state-${latest}` && name !== `mark-${latest}`) await fileSystem.remove(`${directory}/${name}`);
     }
     return new SnapshotFiles(fileSystem, directory);
   }
@@ -43,6 +41,17 @@ export class SnapshotFiles {
   /** Stores the state as of `index`, durably. */
   save(index: LogIndex, chunks: AsyncIterable<Uint8Array>): Promise<void> {
     return this.#write(`state-${index}`, chunks);
+  }
+
+  /** Stores what the node itself replicates as of `index`, durably. */
+  saveMark(index: LogIndex, chunks: AsyncIterable<Uint8Array>): Promise<void> {
+    return this.#write(`mark-${index}`, chunks);
+  }
+
+  /** @returns undefined if the snapshot of `index` is a whole state */
+  async readMark(index: LogIndex): Promise<AsyncIterable<Uint8Array> | undefined> {
+    const name = `mark-${index}`;
+    return (await this.#fileSystem.exists(`${this.#directory}/${name}`)) ? this.#read(name) : undefined;
   }
 
   /** Stores the state as of `index` for other members; it replaces the last one. */
@@ -76,24 +85,7 @@ export class SnapshotFiles {
     const fileSystem = this.#fileSystem;
     const path = `${this.#directory}/${name}`;
     const incomplete = `${path}.${++this.#writes}.new`;
-    const file = await fileSystem.open(incomplete, 'create');
-    let complete = false;
-    try {
-      let position = 0;
-      const write = async (content: Uint8Array): Promise<void> => {
-        const bytes = frame(content);
-        await file.write([bytes], position);
-        position += bytes.length;
-      };
-      for await (const chunk of divided(chunks)) await write(chunk);
-      await write(new Uint8Array(0));
-      await file.datasync();
-      complete = true;
-    } finally {
-      await file.close();
-      // The sender of a received snapshot may disconnect at any time.
-      if (!complete) await fileSystem.remove(incomplete);
-    }
+    await writeFramedFile(fileSystem, incomplete, chunks);
     await fileSystem.rename(incomplete, path);
     await fileSystem.syncDirectory(this.#directory);
     this.#outdated.delete(name);
@@ -102,23 +94,7 @@ export class SnapshotFiles {
   async *#read(name: string): AsyncGenerator<Uint8Array, void, undefined> {
     this.#readers.set(name, (this.#readers.get(name) ?? 0) + 1);
     try {
-      const path = `${this.#directory}/${name}`;
-      const file = await this.#fileSystem.open(path, 'read');
-      try {
-        const frames = new FrameReader(CHUNK_BYTES);
-        for (let position = 0; ; ) {
-          const buffer = new Uint8Array(CHUNK_BYTES);
-          const count = await file.read(buffer, position);
-          if (count === 0) throw new Error(`the snapshot ${path} is incomplete`);
-          position += count;
-          for (const content of frames.read(buffer.subarray(0, count))) {
-            if (content.length === 0) return;
-            yield content;
-          }
-        }
-      } finally {
-        await file.close();
-      }
+      yield* readFramedFile(this.#fileSystem, `${this.#directory}/${name}`);
     } finally {
       const readers = this.#readers.get(name)! - 1;
       if (readers > 0) this.#readers.set(name, readers);
@@ -133,12 +109,5 @@ export class SnapshotFiles {
     this.#outdated.delete(name);
     const path = `${this.#directory}/${name}`;
     if (await this.#fileSystem.exists(path)) await this.#fileSystem.remove(path);
-  }
-}
-
-/** The same bytes in chunks of at most {@link CHUNK_BYTES}, none of them empty. */
-async function* divided(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void, undefined> {
-  for await (const chunk of chunks) {
-    for (let at = 0; at < chunk.length; at += CHUNK_BYTES) yield chunk.subarray(at, at + CHUNK_BYTES);
   }
 }

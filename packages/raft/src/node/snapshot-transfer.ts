@@ -1,15 +1,12 @@
-import { once } from 'node:events';
 import type { Socket } from 'node:net';
-import { type Clock, concat } from '@kontiki/std';
+import { concat } from '@kontiki/std';
 import { RaftError } from '../errors.js';
 import type { SnapshotMessage } from '../message.js';
 import type { Snapshot } from '../types.js';
 import { ByteWriter, invalid } from './bytes.js';
 import { writeMessage } from './encode-message.js';
+import { type Exchange, exchange, nextContent, nextReply } from './exchange.js';
 import { frame } from './frames.js';
-import { decodeReply, encodeHello, type Hello } from './hello.js';
-import { ACCEPT_MS, MAX_REPLY_BYTES } from './peer-link.js';
-import { dial, SocketReader, type TransportTls } from './sockets.js';
 
 /*
  * A snapshot has a connection for itself, so that it delays no other message. After the hello:
@@ -24,49 +21,21 @@ const END = 0;
 const DATA = 1;
 const CHUNK_BYTES = 256 * 1024;
 
-export interface SnapshotConnection {
-  readonly address: string;
-  readonly tls: TransportTls | undefined;
-  readonly hello: Hello;
-  readonly clock: Clock;
-  readonly signal: AbortSignal;
-}
-
 /** Resolves when the peer has stored the snapshot. */
-export async function sendSnapshot(
-  message: SnapshotMessage,
-  chunks: AsyncIterable<Uint8Array>,
-  { address, tls, hello, clock, signal }: SnapshotConnection,
-): Promise<void> {
-  signal.throwIfAborted();
-  const socket = dial(address, tls, () => socket.write(frame(encodeHello(hello))));
-  const abort = (): void => void socket.destroy();
-  signal.addEventListener('abort', abort);
-  const reader = new SocketReader(socket, MAX_REPLY_BYTES);
-  const timeout = clock.after(ACCEPT_MS, () => socket.destroy(new Error('the peer does not accept the connection')));
-  const accepted = async (): Promise<void> => {
-    const content = await nextContent(reader.contents);
-    if (content === undefined) throw reader.error ?? new Error('the connection was closed');
-    const reply = decodeReply(content);
-    if (!reply.accepted) throw new Error(reply.reason);
-  };
-  try {
-    await accepted();
-    timeout.cancel();
-    const ping = reader.keepAlive(clock);
+export function sendSnapshot(message: SnapshotMessage, chunks: AsyncIterable<Uint8Array>, to: Exchange): Promise<void> {
+  return exchange(to, async (socket, reader) => {
+    const ping = reader.keepAlive(to.clock);
     try {
-      const stored = accepted();
+      const stored = nextReply(reader).then((reply) => {
+        if (!reply.accepted) throw new Error(reply.reason);
+      });
       // The peer may refuse the snapshot while it is being sent.
       await Promise.race([stored, sendChunks(socket, message, chunks)]);
       await stored;
     } finally {
       ping.cancel();
     }
-  } finally {
-    timeout.cancel();
-    signal.removeEventListener('abort', abort);
-    socket.destroy();
-  }
+  });
 }
 
 async function sendChunks(socket: Socket, message: SnapshotMessage, chunks: AsyncIterable<Uint8Array>): Promise<void> {
@@ -79,7 +48,7 @@ async function sendChunks(socket: Socket, message: SnapshotMessage, chunks: Asyn
       const part = chunk.subarray(at, at + CHUNK_BYTES);
       const content = new ByteWriter(part.length + 1).byte(DATA).raw(part);
       if (socket.write(frame(content.finish()))) continue;
-      await Promise.race([once(socket, 'drain'), once(socket, 'close')]);
+      await drained(socket);
     }
     // The reply, or its absence, has the reason.
     if (socket.destroyed) return;
@@ -87,15 +56,16 @@ async function sendChunks(socket: Socket, message: SnapshotMessage, chunks: Asyn
   socket.write(frame(Uint8Array.of(END)));
 }
 
-/** Returns the next frame that is not a ping; undefined at the end. */
-export async function nextContent(
-  frames: AsyncGenerator<Uint8Array, void, undefined>,
-): Promise<Uint8Array | undefined> {
-  for (;;) {
-    const next = await frames.next();
-    if (next.done === true) return undefined;
-    if (next.value.length > 0) return next.value;
-  }
+/** Resolves when the socket accepts more, or is closed. */
+function drained(socket: Socket): Promise<void> {
+  return new Promise((resolve) => {
+    const end = (): void => {
+      socket.off('drain', end).off('close', end);
+      resolve();
+    };
+    if (socket.destroyed) resolve();
+    else socket.on('drain', end).on('close', end);
+  });
 }
 
 /** The data of a snapshot as it arrives. Throws RaftError INVALID_MESSAGE; Error if the connection ends too early. */

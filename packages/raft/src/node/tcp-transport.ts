@@ -1,4 +1,4 @@
-import { once } from 'node:events';
+import { once, setMaxListeners } from 'node:events';
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
 import { createServer as createTlsServer, type TLSSocket } from 'node:tls';
 import { type Clock, type Logger, noopLogger, type Random } from '@kontiki/std';
@@ -9,10 +9,11 @@ import type { Message, SnapshotMessage } from '../message.js';
 import type { NodeId, Snapshot, SnapshotMeta } from '../types.js';
 import { ByteWriter, invalid } from './bytes.js';
 import { decodeMessage, writeMessage } from './encode-message.js';
+import { type Exchange, exchange, nextContent } from './exchange.js';
 import { frame } from './frames.js';
-import { decodeHello, encodeReply, type Hello } from './hello.js';
+import { decodeHello, encodeAcceptance, encodeReply, type Hello } from './hello.js';
 import { ACCEPT_MS, PeerLink } from './peer-link.js';
-import { chunksInMemory, collect, nextContent, receivedChunks, sendSnapshot } from './snapshot-transfer.js';
+import { chunksInMemory, collect, receivedChunks, sendSnapshot } from './snapshot-transfer.js';
 import { formatAddress, parseAddress, pem, SocketReader, type TransportTls } from './sockets.js';
 
 /** The part of a `RaftDriver` that a transport calls. */
@@ -32,7 +33,7 @@ export interface SnapshotStreams {
 }
 
 /** A peer as it introduced itself. */
-export type PeerIntroduction = Pick<Hello, 'from' | 'identity' | 'address'>;
+export type PeerIntroduction = Pick<Hello, 'from' | 'identity' | 'address' | 'description'>;
 
 export interface TcpTransportOptions {
   readonly id: NodeId;
@@ -52,6 +53,8 @@ export interface TcpTransportOptions {
   readonly maxQueuedBytes?: number;
   /** Default: the data of snapshots is in memory, at most `maxMessageBytes`. */
   readonly snapshots?: SnapshotStreams;
+  /** What this member tells a peer in each handshake, for its `admit` and its `probe`. Default: nothing. */
+  readonly describe?: (peer: NodeId) => string;
   /** Decides about a peer that connects; if it rejects, the peer is refused with the message of the error. */
   readonly admit?: (peer: PeerIntroduction) => Promise<void>;
   /** Called when a peer refuses this member; `code` is that of a RaftError, or empty. */
@@ -116,6 +119,8 @@ export class TcpTransport implements Transport {
     this.#logger = options.logger ?? noopLogger;
     this.#server = server;
     this.address = address;
+    // One for each probe and snapshot.
+    setMaxListeners(0, this.#closing.signal);
     server.on(options.tls === undefined ? 'connection' : 'secureConnection', (socket: Socket) => this.#accept(socket));
     server.on('connection', (socket: Socket) => {
       this.#connections.add(socket.on('close', () => this.#connections.delete(socket)));
@@ -167,6 +172,19 @@ export class TcpTransport implements Transport {
     return this.#links.get(id)?.address;
   }
 
+  /**
+   * Makes a handshake with a member on a connection of its own.
+   *
+   * @returns what its `describe` says; undefined if it has none
+   * @throws Error with the reason, if it refuses this member or does not answer in time
+   */
+  probe(id: NodeId, address: string, timeoutMs: number): Promise<string | undefined> {
+    return exchange(
+      { ...this.#exchange('messages', id, address), timeoutMs },
+      async (_, __, description) => description,
+    );
+  }
+
   /** Whether a snapshot is on its way to a peer. */
   isSendingSnapshot(id: NodeId): boolean {
     return this.#snapshotsTo.has(id);
@@ -209,8 +227,14 @@ export class TcpTransport implements Transport {
   }
 
   #hello(purpose: Hello['purpose'], to: NodeId): Hello {
-    const { id, cluster = '', identity = '' } = this.#options;
-    return { purpose, cluster, from: id, to, identity, address: this.address };
+    const { id, cluster = '', identity = '', describe } = this.#options;
+    return { purpose, cluster, from: id, to, identity, address: this.address, description: describe?.(to) };
+  }
+
+  #exchange(purpose: Hello['purpose'], to: NodeId, address: string): Exchange {
+    const hello = this.#hello(purpose, to);
+    const { tls } = this.#options;
+    return { address, tls, hello, clock: this.#clock, timeoutMs: ACCEPT_MS, signal: this.#closing.signal };
   }
 
   async #sendSnapshot(message: SnapshotMessage): Promise<void> {
@@ -223,13 +247,7 @@ export class TcpTransport implements Transport {
     try {
       if (address === undefined) throw new Error('its address is unknown');
       const chunks = this.#options.snapshots?.read(snapshot) ?? chunksInMemory(snapshot);
-      await sendSnapshot(message, chunks, {
-        address,
-        tls: this.#options.tls,
-        hello: this.#hello('snapshot', to),
-        clock: this.#clock,
-        signal: this.#closing.signal,
-      });
+      await sendSnapshot(message, chunks, this.#exchange('snapshot', to, address));
       delivered = true;
     } catch (error) {
       if (!this.#closing.signal.aborted) {
@@ -289,7 +307,7 @@ export class TcpTransport implements Transport {
       await admit?.(hello);
       this.#sockets.set(socket, hello.from);
       this.connect(hello.from, hello.address);
-      socket.write(frame(encodeReply()));
+      socket.write(frame(encodeAcceptance(this.#options.describe?.(hello.from))));
       return hello;
     } finally {
       this.#pending--;

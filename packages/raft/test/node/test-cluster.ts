@@ -19,6 +19,7 @@ export interface TestMember {
 export class TestCluster {
   readonly running: Map<bigint, TestMember> = new Map();
   readonly #directory: string;
+  readonly #nodes: Pick<RaftNode<unknown>, 'close'>[] = [];
   readonly #peers: Record<string, string>;
 
   /** Creates a cluster of members 1 to `size`, none of which runs. */
@@ -33,19 +34,31 @@ export class TestCluster {
     this.#peers = peers;
   }
 
+  /** The `peers` option with these members. */
+  peersOf(...ids: readonly number[]): Record<string, string> {
+    return Object.fromEntries(ids.map((id) => [id, this.#peers[id]!]));
+  }
+
+  /** A path in the folder of the cluster; that of an id is the directory of the member. */
+  path(name: string | bigint): string {
+    return join(this.#directory, String(name));
+  }
+
+  /** The options of a member, without its state machine. */
+  optionsOf(id: bigint): Omit<RaftNodeOptions<never>, 'stateMachine'> {
+    const limits = { tickMs: 60, timeoutMs: 60_000, snapshotEveryEntries: 20, catchUpEntries: 5 };
+    return { id, peers: this.#peers, directory: this.path(id), ...limits };
+  }
+
+  /** Closes it with the cluster. */
+  keep<Node extends Pick<RaftNode<unknown>, 'close'>>(node: Node): Node {
+    this.#nodes.push(node);
+    return node;
+  }
+
   async start(id: bigint, options: Partial<RaftNodeOptions<number>> = {}): Promise<TestMember> {
     const list = new WordList();
-    const node = await startRaftNode({
-      id,
-      peers: this.#peers,
-      directory: join(this.#directory, String(id)),
-      stateMachine: list,
-      tickMs: 60,
-      timeoutMs: 60_000,
-      snapshotEveryEntries: 20,
-      catchUpEntries: 5,
-      ...options,
-    });
+    const node = this.keep(await startRaftNode({ ...this.optionsOf(id), stateMachine: list, ...options }));
     const member = { node, list };
     this.running.set(id, member);
     return member;
@@ -63,7 +76,7 @@ export class TestCluster {
   }
 
   async close(): Promise<void> {
-    for (const id of [...this.running.keys()]) await this.stop(id);
+    for (const node of this.#nodes) await node.close();
     await rm(this.#directory, { recursive: true });
   }
 }

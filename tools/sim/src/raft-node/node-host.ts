@@ -1,49 +1,77 @@
 import { RaftError } from '@kontiki/raft';
-import { type NodeDriverOptions, type RaftNode, type ReplicatedStateMachine, startRaftNode } from '@kontiki/raft/node';
+import { type DiskRaftNodeOptions, type NodeDriverOptions, type RaftNode, startRaftNode } from '@kontiki/raft/node';
 import { chance, pick } from '@kontiki/sim';
-import { fromLatin1, pause, toLatin1 } from '@kontiki/std';
-import type { ElectionSafety } from '../checks/raft/election-safety.js';
+import { fromLatin1 } from '@kontiki/std';
 import { Host, type Process } from '../world/host.js';
 import { loggerOf } from '../world/logger.js';
 import type { World } from '../world/world.js';
+import type { History } from './history.js';
+import { type ListKind, listStateMachine } from './lists.js';
 import { NODE_PORT, SimulatedTransport } from './transport.js';
 
 /** What all nodes of a run share. */
 export interface NodeCluster {
   readonly world: World;
-  readonly founders: readonly bigint[];
-  readonly options: NodeDriverOptions;
-  readonly elections: ElectionSafety;
-  /** The commands in the order in which they were first applied anywhere. */
-  readonly commands: string[];
-  /** Commands whose error has promised that they are never applied. */
-  readonly refused: Set<string>;
+  readonly options: NodeDriverOptions & Pick<DiskRaftNodeOptions<number>, 'maxUnappliedBytes' | 'catchUpDiskBytes'>;
+  readonly kinds: readonly ListKind[];
+  /** All of them, also those that belong to other histories. */
+  readonly hosts: NodeHost[];
+  /** That of the cluster which the operator means. */
+  history: History;
   isWorking: boolean;
 }
 
-export const CALL_TIMEOUT_MS = 3000;
+/** How the operator has set up a node. */
+export interface NodeSetup {
+  readonly id: bigint;
+  /** Of its machine. Default: `n` and the id. */
+  readonly name?: string;
+  /** The other members in its `peers`, each with its address; undefined if it joins. */
+  readonly peers?: Readonly<Record<string, string>>;
+  /** Default: that of the cluster. */
+  readonly history?: History;
+  readonly kind?: ListKind;
+}
 
-export function addressOf(id: bigint): string {
-  return `n${id}:${NODE_PORT}`;
+export const CALL_TIMEOUT_MS = 3000;
+export const DIRECTORY = '/data';
+
+export function addressOf(machine: bigint | string): string {
+  return `${typeof machine === 'string' ? machine : `n${machine}`}:${NODE_PORT}`;
+}
+
+export function peersOf(ids: readonly bigint[]): Readonly<Record<string, string>> {
+  return Object.fromEntries(ids.map((id) => [id, addressOf(id)]));
 }
 
 /** A program as users write it on `@kontiki/raft/node`: its state is a list, to which it appends and which it reads. */
 export class NodeHost {
   readonly id: bigint;
   readonly host: Host;
+  readonly kind: ListKind;
+  peers: NodeSetup['peers'];
+  history: History;
+  /** Runs before each start, until it has succeeded once. */
+  prepare: ((process: Process) => Promise<unknown>) | undefined;
   /** Of the running process. */
   state: string[] = [];
   openCalls = 0;
+  /** Whether it has stopped, or was not started, because it does not belong to the cluster. */
+  isRefused = false;
   #node: { readonly process: Process; readonly node: RaftNode<number> } | undefined;
   readonly #cluster: NodeCluster;
   #commands = 0;
 
-  constructor(cluster: NodeCluster, id: bigint) {
+  constructor(cluster: NodeCluster, { id, name = `n${id}`, peers, history = cluster.history, kind }: NodeSetup) {
     this.id = id;
+    this.peers = peers;
+    this.history = history;
     this.#cluster = cluster;
-    this.host = new Host(cluster.world, `n${id}`, 'member', (process) => {
-      this.#run(process).catch((error: unknown) => this.host.crash(process, error));
+    this.host = new Host(cluster.world, name, 'member', (process) => {
+      this.#run(process).catch((error: unknown) => this.#ended(process, error));
     });
+    this.kind = kind ?? pick(this.host.random, cluster.kinds);
+    cluster.hosts.push(this);
   }
 
   get node(): RaftNode<number> | undefined {
@@ -52,9 +80,11 @@ export class NodeHost {
 
   /** Appends a command, and checks what becomes of it. @returns whether it was acknowledged */
   append(node: RaftNode<number>): Promise<boolean> {
-    const { world, commands, refused } = this.#cluster;
+    const { world } = this.#cluster;
+    const { commands, refused, proposed } = this.history;
     const { process } = this.host;
     const [command, before] = [`${this.host.name}#${++this.#commands}`, commands.length];
+    proposed.add(command);
     return this.#call('propose', async () => {
       const position = await node.propose(fromLatin1(command)).catch((error: RaftError) => {
         if (error.code === 'NO_LEADER' || error.code === 'TOO_MANY_WAITING') refused.add(command);
@@ -70,8 +100,8 @@ export class NodeHost {
   }
 
   #read(node: RaftNode<number>): Promise<boolean> {
-    const { world, commands } = this.#cluster;
-    const before = commands.length;
+    const { world } = this.#cluster;
+    const before = this.history.commands.length;
     return this.#call('read', async () => {
       const length = await node.read(() => this.state.length);
       if (length < before)
@@ -95,25 +125,33 @@ export class NodeHost {
   }
 
   async #run(process: Process): Promise<void> {
-    const { id, host } = this;
-    const { world, founders, options, elections } = this.#cluster;
+    const { id, host, peers, history } = this;
+    const { world, options } = this.#cluster;
     const { clock, random, life } = process;
     [this.state, this.openCalls] = [[], 0];
-    const join = !founders.includes(id);
+    await this.prepare?.(process);
+    this.prepare = undefined;
     const node = await startRaftNode({
       ...options,
-      ...{ id, join, directory: '/data', timeoutMs: CALL_TIMEOUT_MS, logger: loggerOf(process, new Map()) },
-      peers: Object.fromEntries((join ? [id] : founders).map((each) => [each, addressOf(each)])),
-      stateMachine: this.#stateMachine(process),
+      ...{ id, directory: DIRECTORY, timeoutMs: CALL_TIMEOUT_MS, logger: loggerOf(process, new Map()) },
+      join: peers === undefined,
+      peers: { ...peers, [String(id)]: addressOf(host.name) },
+      stateMachine: listStateMachine(this.kind, {
+        process,
+        history,
+        state: this.state,
+      }) as DiskRaftNodeOptions<number>['stateMachine'],
       onState({ role, term }) {
         if (role !== 'leader' || !life.alive) return;
         world.note(host.name, `leads term ${term}`);
-        world.guard('election safety', () => elections.leads(id, term));
+        world.guard('election safety', () => history.elections.leads(id, term));
         world.reach(host, 'new leader');
       },
       ports: { ...process, listen: async (listening) => new SimulatedTransport(process, listening) },
     });
     this.#node = { process, node };
+    // Only the first start may depend on them.
+    if (peers !== undefined && chance(random, 200)) this.peers = { ...peers, 99: addressOf('nowhere') };
     const thinkMs = pick(random, [60, 300, 1000]);
     const timer = clock.every(thinkMs, () => {
       if (this.#cluster.isWorking) void (chance(random, 600) ? this.append(node) : this.#read(node));
@@ -125,34 +163,15 @@ export class NodeHost {
     host.end('kill', 'removed');
   }
 
-  #stateMachine({ life, clock, random }: Process): ReplicatedStateMachine<number> {
-    const { world, commands } = this.#cluster;
-    const { host, state } = this;
-    const check = (position: number): void => {
-      const command = state[position]!;
-      if (position === commands.length && commands.includes(command))
-        world.fail('at most once', `${command} is applied twice`);
-      if ((commands[position] ??= command) === command) return;
-      world.fail('state machine safety', `${host.name} has ${command} at ${position}, others ${commands[position]}`);
-    };
-    return {
-      apply(command) {
-        const position = state.push(toLatin1(command)) - 1;
-        if (life.alive && position === commands.length) host.onCommit?.();
-        if (life.alive) check(position);
-        world.record('applied', host.name, position);
-        return position;
-      },
-      snapshot: () => fromLatin1(state.join()),
-      async restore(snapshot) {
-        const isReceived = state.length > 0;
-        const text = await snapshot.text();
-        // It takes time, in which no read may see the state.
-        state.length = 0;
-        await pause(clock, random.int(50));
-        for (const command of text === '' ? [] : text.split(',')) check(state.push(command) - 1);
-        world.reach(host, isReceived ? 'snapshot installed' : 'snapshot loaded');
-      },
-    };
+  #ended(process: Process, error: unknown): void {
+    const { world, history } = this.#cluster;
+    if (!process.life.alive) return;
+    const isRefusal = error instanceof RaftError && (REFUSALS.has(error.code) || error.message.includes('synchronous'));
+    if (!isRefusal || this.history === history) return this.host.crash(process, error);
+    this.isRefused = this.host.isDisabled = true;
+    world.count(`branch stranger ends with ${error.code}`);
+    this.host.end('kill', error.message);
   }
 }
+
+const REFUSALS: ReadonlySet<string> = new Set(['CLUSTER_MISMATCH', 'LOG_LOST', 'INVALID_OPTIONS']);

@@ -1,19 +1,20 @@
 import { type Message, type NodeId, RaftError, type SnapshotMessage } from '@kontiki/raft';
 import type { MessageReceiver, NodeTransport, PeerIntroduction, TcpTransportOptions } from '@kontiki/raft/node';
-import { backoffMs, messageOf, type Timer } from '@kontiki/std';
+import { backoffMs, Deferred, messageOf, type Timer } from '@kontiki/std';
 import type { Process } from '../world/host.js';
 import { Socket } from '../world/socket.js';
 import { receiveTransfer, sendTransfer } from '../world/transfer.js';
 
 interface Hello extends PeerIntroduction {
+  readonly to: NodeId;
   readonly snapshot?: SnapshotMessage;
 }
 
 /** The answer to a hello. */
-type Answer = 'accepted' | { readonly code: string; readonly reason: string };
+type Answer = { readonly description: string } | { readonly code: string; readonly reason: string };
 
 interface Link {
-  readonly address: string;
+  address: string;
   socket?: Socket | undefined;
   isAccepted: boolean;
   failures: number;
@@ -30,6 +31,8 @@ export class SimulatedTransport implements NodeTransport {
   readonly #process: Process;
   readonly #options: TcpTransportOptions;
   readonly #links = new Map<NodeId, Link>();
+  /** The connections of peers that were admitted. */
+  readonly #admitted = new WeakSet<object>();
   #receiver: MessageReceiver | undefined;
   #isClosed = false;
 
@@ -47,6 +50,7 @@ export class SimulatedTransport implements NodeTransport {
   connect(id: NodeId, address: string): void {
     if (id === this.#options.id || this.#isClosed) return;
     const link = this.#links.get(id) ?? { address, isAccepted: false, failures: 0 };
+    link.address = address;
     this.#links.set(id, link);
     this.#dial(id, link, false);
   }
@@ -63,7 +67,22 @@ export class SimulatedTransport implements NodeTransport {
     this.#links.get(id)?.retry?.cancel();
     this.#links.get(id)?.socket?.close();
     this.#links.delete(id);
-    for (const socket of [...this.#process.sockets]) if ((socket.hello as Hello).from === id) socket.close();
+    for (const socket of [...this.#process.sockets]) {
+      if (this.#admitted.has(socket) && (socket.hello as Hello).from === id) socket.close();
+    }
+  }
+
+  probe(id: NodeId, address: string, timeoutMs: number): Promise<string> {
+    const socket = Socket.connect<Answer>(this.#process, address, { ...LIMITS, hello: this.#helloTo(id) });
+    const answered = new Deferred<string>();
+    const timer = this.#process.clock.after(timeoutMs, () => answered.reject(new Error('no answer')));
+    socket.onMessage = (answer) =>
+      'code' in answer ? answered.reject(new Error(answer.reason)) : answered.resolve(answer.description);
+    socket.onClose = (reason) => answered.reject(new Error(`connection ${reason}`));
+    return answered.promise.finally(() => {
+      timer.cancel();
+      socket.close();
+    });
   }
 
   send(messages: readonly Message[]): void {
@@ -83,19 +102,28 @@ export class SimulatedTransport implements NodeTransport {
     for (const socket of this.#process.sockets) socket.reset();
   }
 
-  get #hello(): Hello {
-    return { from: this.#options.id, identity: this.#options.identity!, address: this.address };
+  #helloTo(to: NodeId): Hello {
+    const { id, identity, describe } = this.#options;
+    return { from: id, to, identity: identity!, address: this.address, description: describe!(to) };
+  }
+
+  async #admit(socket: Socket): Promise<void> {
+    const { id, admit } = this.#options;
+    const hello = socket.hello as Hello;
+    if (hello.to !== id) throw new RaftError('INVALID_OPTIONS', `this is member ${id}, and not ${hello.to}`);
+    await admit!(hello);
+    this.#admitted.add(socket);
   }
 
   /** @param wasUp  a refusal then shows that the peer's process has ended */
   #dial(id: NodeId, link: Link, wasUp: boolean): void {
     if (link.socket !== undefined) return;
-    const socket = Socket.connect(this.#process, link.address, { ...LIMITS, hello: this.#hello });
+    const socket = Socket.connect(this.#process, link.address, { ...LIMITS, hello: this.#helloTo(id) });
     link.retry?.cancel();
     link.socket = socket;
     socket.onMessage = (message) => {
       const answer = message as Answer;
-      if (answer === 'accepted') [link.isAccepted, link.failures] = [true, 0];
+      if ('description' in answer) [link.isAccepted, link.failures] = [true, 0];
       else this.#options.onRefused!(id, answer.code, answer.reason);
     };
     socket.onClose = (reason) => {
@@ -109,21 +137,21 @@ export class SimulatedTransport implements NodeTransport {
 
   async #accept(socket: Socket): Promise<void> {
     const hello = socket.hello as Hello;
-    const { admit, snapshots } = this.#options;
+    const { describe, snapshots } = this.#options;
     const { snapshot: message } = hello;
     if (message !== undefined) {
       return receiveTransfer(socket, async (chunks) => {
-        await admit!(hello);
+        await this.#admit(socket);
         const { meta } = message.snapshot;
         const data = await snapshots!.write(meta, chunks);
         this.#receiver?.receive({ ...message, snapshot: { meta, data } });
       });
     }
     try {
-      await admit!(hello);
+      await this.#admit(socket);
       this.connect(hello.from, hello.address);
       socket.onMessage = (received) => this.#receiver?.receive(received as Message);
-      socket.send('accepted' satisfies Answer);
+      socket.send({ description: describe!(hello.from) } satisfies Answer);
     } catch (error) {
       socket.send({ code: error instanceof RaftError ? error.code : '', reason: messageOf(error) } satisfies Answer);
       socket.close();
@@ -132,7 +160,7 @@ export class SimulatedTransport implements NodeTransport {
 
   async #sendSnapshot(snapshot: SnapshotMessage, address: string): Promise<void> {
     const chunks = this.#options.snapshots!.read(snapshot.snapshot);
-    const sending = sendTransfer(this.#process, address, { ...this.#hello, snapshot }, chunks);
+    const sending = sendTransfer(this.#process, address, { ...this.#helloTo(snapshot.to), snapshot }, chunks);
     const isDelivered = await sending.then(
       () => true,
       () => false,

@@ -1,22 +1,30 @@
-import { RaftError } from '@kontiki/raft';
 import { chance, pick, shuffle } from '@kontiki/sim';
-import { ElectionSafety } from '../checks/raft/election-safety.js';
-import { addressOf, CALL_TIMEOUT_MS, type NodeCluster, NodeHost } from '../raft-node/node-host.js';
+import { strikeDisaster } from '../raft-node/disasters.js';
+import { History } from '../raft-node/history.js';
+import { LIST_KINDS } from '../raft-node/lists.js';
+import { CALL_TIMEOUT_MS, type NodeCluster, NodeHost, peersOf } from '../raft-node/node-host.js';
+import { awaitRecovery, awaitWrite, leaderOf, Operator } from '../raft-node/operator.js';
+import { CALM_SLIPS, SLIPS } from '../raft-node/slips.js';
 import { FAULTS } from '../world/aimed-faults.js';
 import type { Scenario } from '../world/scenario.js';
 import { Schedule } from '../world/schedule.js';
-import type { World } from '../world/world.js';
 
-const MAX_NODES = 7;
-const WRITE_BOUND_MS = 15_000;
-const RECOVERY_BOUND_MS = 30_000;
+/** A member then proposes two commands at a time. */
+const FEW_BYTES = 200;
 
-/** Programs on `@kontiki/raft/node` that append and read, while members come and go. */
+/** Programs on `@kontiki/raft/node` that append and read, while an operator changes the members and makes slips. */
 export const RAFT_NODE: Scenario = {
   labels: [
     ...Object.keys(FAULTS).map((kind) => `fault ${kind}`),
     ...['propose', 'read', 'addLearner', 'addVoter', 'removeMember'].map((method) => `call ${method}`),
-    ...['new leader', 'snapshot installed', 'snapshot loaded', 'removed member ends'].map((name) => `branch ${name}`),
+    ...Object.keys({ ...SLIPS, ...CALM_SLIPS }).map((name) => `fault slip: ${name}`),
+    ...['new leader', 'snapshot installed', 'snapshot loaded', 'snapshot installed on disk', 'restore interrupted'].map(
+      (name) => `branch ${name}`,
+    ),
+    ...['removed member ends', 'recovery', 'restore', 'unsafe change refused'].map((name) => `branch ${name}`),
+    ...['CLUSTER_MISMATCH', 'LOG_LOST', 'INVALID_OPTIONS', 'APPLY_FAILED'].map(
+      (code) => `branch stranger ends with ${code}`,
+    ),
   ],
 
   async run(world, plan) {
@@ -24,31 +32,45 @@ export const RAFT_NODE: Scenario = {
     const random = world.randomFor('settings');
     const drawn = pick(random, [1, 3, 3, 3, 5]);
     const founders = Array.from({ length: plan.members ?? drawn }, (_, i) => BigInt(i + 1));
-    const options = { snapshotEveryEntries: pick(random, [5, 30, 10_000]), catchUpEntries: pick(random, [0, 3, 50]) };
-    const [elections, refused] = [new ElectionSafety(), new Set<string>()];
-    const cluster: NodeCluster = { world, founders, options, elections, commands: [], refused, isWorking: true };
-    const nodes = founders.map((id) => new NodeHost(cluster, id));
+    const options = {
+      snapshotEveryEntries: pick(random, [5, 30, 10_000]),
+      catchUpEntries: pick(random, [0, 3, 50]),
+      catchUpDiskBytes: pick(random, [0, 500, 100_000]),
+      maxUnappliedBytes: pick(random, [FEW_BYTES, 100_000]),
+    };
+    const kinds = pick(random, [['memory'], ['disk', 'disk with flush'], LIST_KINDS] as const);
+    const cluster: NodeCluster = { world, options, kinds, hosts: [], history: new History(), isWorking: true };
+    const nodes = cluster.hosts;
+    for (const id of founders) new NodeHost(cluster, { id, peers: peersOf(founders) });
     world.lanes = () =>
       nodes.map(({ node }) => (node === undefined ? '.' : node.status().role === 'leader' ? 'L' : 'f')).join('');
     schedule.conditions.apply();
     for (const { host } of nodes) host.start();
 
+    const operator = new Operator(cluster, schedule.conditions);
+    const [hasDisaster, hasOperator, hasSlips] = [chance(random, 200), chance(random, 500), chance(random, 500)];
+    if (hasDisaster && schedule.has('disaster')) await strikeDisaster(operator);
     const changes = new AbortController();
-    if (chance(random, 500) && schedule.has('operator')) changeMembers(cluster, nodes, schedule, changes.signal);
-    await schedule.runChaos(() => leaderOf(nodes)?.host);
+    if ((hasOperator || hasDisaster) && schedule.has('operator')) {
+      operator.changeMembers(hasSlips && schedule.has('slips') ? SLIPS : {}, changes.signal);
+    }
+    await schedule.runChaos(() => leaderOf(cluster)?.host);
     changes.abort();
-    await world.await('recovery', RECOVERY_BOUND_MS, () => missingForRecovery(cluster, nodes));
-    await checkHealthyMajority(world, nodes, schedule);
+    await awaitRecovery(cluster);
+    await checkHealthyMajority(cluster, schedule);
+    await awaitRecovery(cluster);
+    await operator.awaitRefusals();
+    if (chance(random, 500) && schedule.has('calm slip')) await operator.slipCalmly(CALM_SLIPS);
 
     cluster.isWorking = false;
-    await world.await('recovery', RECOVERY_BOUND_MS, () => missingForRecovery(cluster, nodes));
+    await awaitRecovery(cluster);
     const isCalling = ({ node, openCalls }: NodeHost): boolean => node !== undefined && openCalls > 0;
     await world.await(
       'calls end',
       CALL_TIMEOUT_MS + 100,
       () => nodes.filter(isCalling).map(({ id }) => `a call of n${id} is open`)[0],
     );
-    const applied = cluster.commands.find((command) => refused.has(command));
+    const applied = cluster.history.commands.find((command) => cluster.history.refused.has(command));
     if (applied !== undefined)
       world.fail('at most once', `${applied} is applied, although its error has said otherwise`);
     await world.settle('no leak', 10_000, 'closing', Promise.all(nodes.map(({ node }) => node?.close())));
@@ -57,76 +79,21 @@ export const RAFT_NODE: Scenario = {
   },
 };
 
-/** Of the highest term. */
-function leaderOf(nodes: readonly NodeHost[]): NodeHost | undefined {
-  const leaders = nodes.filter(({ node }) => node?.status().role === 'leader');
-  return leaders.sort((a, b) => b.node!.status().term - a.node!.status().term)[0];
-}
-
-function membersOf(nodes: readonly NodeHost[]): readonly NodeHost[] {
-  const members = leaderOf(nodes)?.node?.members ?? [];
-  return nodes.filter((each) => members.some(({ id }) => id === each.id));
-}
-
-function missingForRecovery({ commands, isWorking }: NodeCluster, nodes: readonly NodeHost[]): string | undefined {
-  const leader = leaderOf(nodes);
-  if (leader === undefined) return 'there is no leader';
-  const isWell = ({ node, state }: NodeHost): boolean =>
-    node?.status().leader === leader.id && (isWorking || state.length === commands.length);
-  return membersOf(nodes).flatMap((each) => (isWell(each) ? [] : `n${each.id} does not keep up`))[0];
-}
-
-async function checkHealthyMajority(world: World, nodes: readonly NodeHost[], schedule: Schedule): Promise<void> {
-  const voters = (): string => leaderOf(nodes)?.node?.status().confState.voters.join() ?? '';
+async function checkHealthyMajority(cluster: NodeCluster, schedule: Schedule): Promise<void> {
+  const { world, hosts, history } = cluster;
+  const voters = (): string => leaderOf(cluster)?.node?.status().confState.voters.join() ?? '';
   const before = voters();
-  const healthy = shuffle(world.randomFor('minority'), nodes).filter(({ id }) =>
-    before.split(',').includes(String(id)),
+  const healthy = shuffle(world.randomFor('minority'), hosts).filter(
+    (each) => each.history === history && before.split(',').includes(String(each.id)),
   );
   const victims = healthy.splice(0, Math.floor((healthy.length - 1) / 2));
   world.note('phase', `only ${victims.map(({ host }) => host.name).join() || 'nobody'} may suffer`);
-  schedule.afflict(victims.map(({ host }) => host));
+  schedule.afflict(
+    victims.map(({ host }) => host),
+    cluster.options.maxUnappliedBytes !== FEW_BYTES,
+  );
   await world.pass(1000);
-  let isWritten = false;
-  await world.await('healthy majority', WRITE_BOUND_MS, () => {
-    for (const each of healthy)
-      if (each.node !== undefined) void each.append(each.node).then((ok) => (isWritten ||= ok));
-    return isWritten || ![before, ''].includes(voters()) ? undefined : 'no command is acknowledged';
-  });
+  await awaitWrite(cluster, healthy, () => ![before, ''].includes(voters()));
   schedule.heal();
   world.note('phase', 'all faults have ended');
-}
-
-/** Changes are made through any node. At least two voters stay. */
-function changeMembers(cluster: NodeCluster, nodes: NodeHost[], schedule: Schedule, signal: AbortSignal): void {
-  const { world } = cluster;
-  const random = world.randomFor('operator');
-  const leaving = new Set<bigint>();
-  const step = (): void => {
-    if (signal.aborted) return;
-    world.after(random.int(2500), step);
-    const { node } = pick(random, nodes);
-    if (node === undefined || node.members.length === 0) return;
-    const { id, learner } = pick(random, node.members);
-    const staying = node.members.filter((each) => !each.learner && !leaving.has(each.id));
-    const change = (method: string, of: bigint, calling: Promise<void>): void => {
-      world.note('operator', `${method} n${of}`);
-      calling.then(
-        () => world.count(`call ${method}`),
-        (error: unknown) => error instanceof RaftError || Promise.reject(error),
-      );
-    };
-    if (learner && !leaving.has(id)) change('addVoter', id, node.addVoter(id));
-    else if (staying.length >= 3 && chance(random, 500)) {
-      leaving.add(id);
-      change('removeMember', id, node.removeMember(id));
-    } else if (chance(random, 300)) node.transferLeadership(id);
-    else if (nodes.length < MAX_NODES) {
-      const added = new NodeHost(cluster, BigInt(nodes.length + 1));
-      nodes.push(added);
-      schedule.conditions.apply();
-      added.host.start();
-      change('addLearner', added.id, node.addLearner(added.id, addressOf(added.id)));
-    }
-  };
-  world.after(random.int(2500), step);
 }

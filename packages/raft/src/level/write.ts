@@ -1,0 +1,50 @@
+/* The commands of a replicated database, and their byte form. */
+import { ByteReader, ByteWriter } from '../node/bytes.js';
+
+/** A key with its value; undefined if the key is absent, or to be deleted. */
+export interface Pair {
+  readonly key: Uint8Array;
+  readonly value: Uint8Array | undefined;
+}
+
+/** Requires a key to be absent, to have a value, or with `true` to have any value. */
+export interface Requirement {
+  readonly key: Uint8Array;
+  readonly value: Uint8Array | undefined | true;
+}
+
+/** Changes that are made together, if all requirements are met. */
+export interface Write {
+  readonly requirements: readonly Requirement[];
+  readonly changes: readonly Pair[];
+}
+
+const FORMAT = 1;
+const [ABSENT, VALUE, ANY] = [0, 1, 2];
+
+export function encodeWrite({ requirements, changes }: Write): Uint8Array {
+  const to = new ByteWriter().byte(FORMAT);
+  for (const list of [requirements, changes]) {
+    to.number(list.length);
+    for (const { key, value } of list) {
+      to.bytes(key).byte(value === undefined ? ABSENT : value === true ? ANY : VALUE);
+      if (value !== undefined && value !== true) to.bytes(value);
+    }
+  }
+  return to.finish();
+}
+
+/** @throws Error if the bytes are no such command. It cannot be skipped: a member of a later release may understand it. */
+export function decodeWrite(bytes: Uint8Array): Write {
+  const from = new ByteReader(bytes);
+  const format = from.byte();
+  if (format !== FORMAT) throw new Error(`the command has the format ${format}, which this release does not know`);
+  const readList = (): readonly Requirement[] =>
+    Array.from({ length: from.number() }, () => {
+      const [key, kind] = [from.bytes(), from.byte()];
+      return { key, value: kind === ABSENT ? undefined : kind === ANY ? true : from.bytes() };
+    });
+  const write = { requirements: readList(), changes: readList() as readonly Pair[] };
+  from.end();
+  return write;
+}

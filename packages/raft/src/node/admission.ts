@@ -1,0 +1,155 @@
+import { RaftError } from '../errors.js';
+import type { RaftStatus } from '../status.js';
+import type { NodeId } from '../types.js';
+import {
+  continues,
+  type Description,
+  isSameCluster,
+  nameOf,
+  parseDescription,
+  type Receiver,
+  whoMustStop,
+} from './histories.js';
+import type { MemberLinks } from './member-links.js';
+import type { NodeRecords } from './node-records.js';
+import type { NodeStorage } from './node-storage.js';
+import type { NodeTransport } from './options.js';
+import type { PeerIntroduction } from './tcp-transport.js';
+
+/** Time for a member to answer at its earlier address. */
+const PROBE_MS = 1000;
+const REPLACE = 'remove it from the cluster, and add it with another id';
+const JOIN = 'To add it to that cluster, call addLearner there, and start it with an empty directory and join: true';
+
+export interface AdmissionContext {
+  readonly id: NodeId;
+  readonly storage: NodeStorage;
+  readonly transport: NodeTransport;
+  readonly links: MemberLinks;
+  records(): NodeRecords;
+  status(): RaftStatus;
+  /** This member must not go on. */
+  stop(error: RaftError): void;
+}
+
+/**
+ * Decides which peers may send messages to this member: those of its cluster, each with the directory that it had before. A
+ * member that has lost its directory, or runs on an old copy, has forgotten its votes and the entries it acknowledged.
+ *
+ * The code of a refusal tells the peer to stop, unless it is INVALID_OPTIONS.
+ */
+export class Admission {
+  readonly #context: AdmissionContext;
+
+  constructor(context: AdmissionContext) {
+    this.#context = context;
+  }
+
+  describe(peer: NodeId): string {
+    const { storage, links, status } = this.#context;
+    const { cluster, runs } = storage.identity;
+    const hasMet = storage.identity.peer(peer) !== undefined;
+    return JSON.stringify({
+      cluster,
+      hasCommands: this.#hasCommands,
+      hasMet,
+      runs,
+      applied: status().applied,
+      addresses: links.founders,
+    } satisfies Description);
+  }
+
+  /** Resolves when the peer is remembered durably. @throws RaftError with the reason of the refusal */
+  async admit(peer: PeerIntroduction): Promise<void> {
+    const { storage, transport, links, status } = this.#context;
+    const { identity } = storage;
+    const { from, address } = peer;
+    const sender = peer.description === undefined ? undefined : parseDescription(peer.description);
+    const run = sender?.runs.at(-1);
+    const known = identity.peer(from);
+    const hasMoved = known?.run !== undefined && known.address !== address && known.run.id !== run?.id;
+    this.#check(peer, sender);
+    if (hasMoved) {
+      const answer = await transport.probe?.(from, known.address, PROBE_MS).catch(() => undefined);
+      if (answer !== undefined && parseDescription(answer).runs.at(-1)!.id === known.run.id) {
+        throw new RaftError(
+          'LOG_LOST',
+          `member ${from} runs at ${known.address}, so this is a copy of its directory: give a new member an empty directory and another id`,
+        );
+      }
+      this.#check(peer, sender);
+      // If the earlier process does run, it has to introduce itself again, and is refused.
+      transport.disconnect(from);
+    }
+    // A member with entries from a leader believes only a peer that it knows; otherwise its log tells it.
+    const believes = sender !== undefined && (known !== undefined || status().term <= 1);
+    await Promise.all([
+      identity.remember(from, { identity: peer.identity, address, run }),
+      believes && identity.learn(sender.cluster),
+    ]);
+    if (sender !== undefined) links.hear(sender.addresses);
+  }
+
+  /** Whether a refusal by this peer says something about this member. A mistyped address may lead to any other cluster. */
+  heeds(peer: NodeId, code: string): boolean {
+    const { identity } = this.#context.storage;
+    const isKnown = identity.peer(peer) !== undefined || identity.cluster.founders?.includes(String(peer)) === true;
+    return isKnown || code === 'CLUSTER_MISMATCH';
+  }
+
+  get #hasCommands(): boolean {
+    return this.#context.storage.hasCommands || !this.#context.records().sessions.isEmpty;
+  }
+
+  #check(peer: PeerIntroduction, sender: Description | undefined): void {
+    const { id, storage, records } = this.#context;
+    const { from } = peer;
+    const known = storage.identity.peer(from);
+    if (sender !== undefined) this.#checkCluster(peer, sender);
+    if (records().removed.has(from))
+      throw new RaftError('MEMBER_REMOVED', `member ${from} was removed from the cluster`);
+    if (sender === undefined && storage.identity.cluster.replaces !== undefined) {
+      throw new RaftError(
+        'INVALID_OPTIONS',
+        `the cluster of member ${id} was recovered, and accepts no member of an earlier release`,
+      );
+    }
+    if (known !== undefined && known.identity !== peer.identity) {
+      throw new RaftError(
+        'LOG_LOST',
+        `member ${from} has another directory than before, so it has forgotten its votes and its log: ${REPLACE}`,
+      );
+    }
+    if (known?.run !== undefined && sender !== undefined && !continues(sender.runs, known.run)) {
+      throw new RaftError(
+        'LOG_LOST',
+        `member ${from} runs on an outdated copy of its directory: start it with the original, or ${REPLACE}`,
+      );
+    }
+  }
+
+  #checkCluster({ from, identity: directory, address }: PeerIntroduction, sender: Description): void {
+    const { id, storage, status, stop } = this.#context;
+    const { identity } = storage;
+    const known = identity.peer(from);
+    const { voters, learners } = status().confState;
+    const receiver: Receiver = {
+      id: String(id),
+      cluster: identity.cluster,
+      hasCommands: this.#hasCommands,
+      isAlone: !identity.hasPeers && voters.length + learners.length === 1,
+      senderDirectory: known === undefined ? 'unknown' : known.identity === directory ? 'same' : 'other',
+    };
+    if (isSameCluster(receiver, sender)) return;
+    const [own, theirs] = [nameOf(receiver.cluster), nameOf(sender.cluster)];
+    const loser = whoMustStop(receiver, sender);
+    if (loser === 'receiver') {
+      const problem = `member ${id} has founded ${own}, but member ${from} at ${address} expects it in ${theirs}`;
+      stop(new RaftError('CLUSTER_MISMATCH', `${problem}. ${JOIN}`));
+    }
+    const problem = `member ${from} belongs to ${theirs}, but member ${id} to ${own}`;
+    if (loser !== 'sender') throw new RaftError('INVALID_OPTIONS', `${problem}: check peers, join and the addresses`);
+    const cause = receiver.cluster.replaces === undefined ? '' : ', which a recovery or a restore has made';
+    throw new RaftError('CLUSTER_MISMATCH', `${problem}${cause}. Member ${from} stops. ${JOIN}`);
+  }
+}

@@ -1,0 +1,188 @@
+import { type Clock, messageOf, pause, type Random } from '@kontiki/std';
+import type { RaftDriver } from '../driver/driver.js';
+import { RaftError } from '../errors.js';
+import type { ChangeStep } from '../membership/change.js';
+import { riskOfAdding, riskOfPromoting, riskOfRemoving, type VoterHealth } from '../membership/guards.js';
+import type { LogIndex, NodeId } from '../types.js';
+import { checkNodeId } from './check-options.js';
+import { parseDescription } from './histories.js';
+import type { MemberLinks } from './member-links.js';
+import type { NodeRecords } from './node-records.js';
+import type { CallOptions, NodeTransport } from './options.js';
+import type { Attempt } from './repeat-until-timeout.js';
+import { parseAddress } from './sockets.js';
+
+export interface ChangeOptions extends CallOptions {
+  /** Makes the change although it may cost the cluster its quorum. Default false. */
+  readonly force?: boolean;
+}
+
+export interface MemberChangesContext {
+  readonly id: NodeId;
+  readonly driver: RaftDriver<unknown>;
+  readonly transport: NodeTransport;
+  readonly links: MemberLinks;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly electionMs: number;
+  records(): NodeRecords;
+  /** Resolves when this member has applied everything that was committed before. */
+  catchUp(signal: AbortSignal | undefined): Promise<void>;
+  /** Repeats the attempt until the timeout. */
+  call<T>(attempt: Attempt<T>, signal: AbortSignal | undefined): Promise<T>;
+}
+
+/** What a probe has found out. */
+interface Health extends VoterHealth {
+  readonly problem: string | undefined;
+}
+
+/** Why a change is not safe now. */
+interface Risk {
+  readonly reason: string;
+  /** Whether a learner is catching up, which is worth the whole timeout. */
+  readonly isPassing: boolean;
+}
+
+/** Election timeouts for which a change waits for members that do not answer. */
+const PATIENCE = 3;
+
+/** Changes the members, one change at a time, and only if a majority of the voters after it answers and has caught up. */
+export class MemberChanges {
+  readonly #context: MemberChangesContext;
+  /** Ends with the last attempt that has begun. */
+  #turn: Promise<unknown> = Promise.resolve();
+
+  constructor(context: MemberChangesContext) {
+    this.#context = context;
+  }
+
+  /** @throws RaftError UNSAFE_CHANGE, INVALID_CHANGE, INVALID_OPTIONS, and as `propose` */
+  async make(step: ChangeStep, address: string, { signal, force = false }: ChangeOptions = {}): Promise<void> {
+    const { driver, clock, random, electionMs, catchUp, call } = this.#context;
+    checkNodeId(step.node);
+    if (step.node <= 0n) throw new RaftError('INVALID_OPTIONS', 'the id of a member must be above 0');
+    if (address !== '') parseAddress(address);
+    const change = { kind: 'change', id: random.bits64(), step, context: new TextEncoder().encode(address) } as const;
+    let risk: Risk | undefined;
+    let [isProposed, isOver] = [false, false];
+    const attempt: Attempt<unknown> = async (aborted) => {
+      await catchUp(aborted);
+      const [target, startMs] = [driver.applied.value, clock.monotonic()];
+      for (;;) {
+        this.#checkValid(step, address, force);
+        if (force) break;
+        const before = driver.status().confState.voters.join();
+        risk = await this.#riskOf(step, address, target);
+        if (risk !== undefined && !risk.isPassing && clock.monotonic() - startMs >= PATIENCE * electionMs) {
+          throw isProposed
+            ? new RaftError('PROPOSAL_TIMED_OUT', 'the change may still take effect')
+            : unsafe(step, risk);
+        }
+        if (risk !== undefined) await pause(clock, electionMs / 10);
+        // Another member may have made a change in the meantime.
+        await catchUp(aborted);
+        if (isOver || (risk === undefined && before === driver.status().confState.voters.join())) break;
+      }
+      if (isOver) return false;
+      isProposed = true;
+      return driver.proposeChange(change.id, change, aborted);
+    };
+    try {
+      if (
+        (await call((aborted) => this.#inTurn(() => (isOver ? Promise.resolve(false) : attempt(aborted))), signal)) ===
+        true
+      )
+        return;
+    } catch (error) {
+      const hasTimedOut = error instanceof RaftError && error.code === 'PROPOSAL_TIMED_OUT';
+      throw hasTimedOut && !isProposed && risk !== undefined ? unsafe(step, risk) : error;
+    } finally {
+      isOver = true;
+    }
+    throw rejected(step, 'it would leave no voter, or the id was used by a removed member');
+  }
+
+  /** A learner that catches up holds back the other changes of this member, which would alter the verdict on it. */
+  #inTurn<T>(attempt: () => Promise<T>): Promise<T> {
+    const result = this.#turn.then(attempt);
+    this.#turn = result.catch(() => {});
+    return result;
+  }
+
+  #checkValid(step: ChangeStep, address: string, force: boolean): void {
+    const { links, records } = this.#context;
+    const { action, node } = step;
+    const voters = links.members.filter(({ learner }) => !learner).map(({ id }) => id);
+    if (action === 'remove') {
+      if (voters.length === 1 && voters[0] === node) throw rejected(step, 'it would leave no voter');
+    } else if (records().removed.has(node)) {
+      throw rejected(step, 'the id was used by a removed member; choose a new one');
+    } else if (action === 'addVoter' && address === '' && links.addressOf(node) === undefined) {
+      throw rejected(
+        step,
+        `member ${node} is unknown, and nobody could reach it: pass its address, or add it as a learner first`,
+      );
+    } else if (action === 'addLearner' && voters.includes(node) && !force) {
+      throw rejected(step, `member ${node} is a voter; choose a new id, or pass force: true to take its vote away`);
+    }
+  }
+
+  /** @param target the index that a healthy member has applied */
+  async #riskOf({ action, node }: ChangeStep, address: string, target: LogIndex): Promise<Risk | undefined> {
+    const { members } = this.#context.links;
+    const member = members.find(({ id }) => id === node);
+    const isVoter = member?.learner === false;
+    if (action === 'addLearner' || isVoter === (action === 'addVoter')) return undefined;
+    const [voters, added] = await Promise.all([
+      Promise.all(members.filter(({ learner }) => !learner).map(({ id }) => this.#probe(id, '', target))),
+      // A member that was not added yet has no entries.
+      action === 'addVoter' ? this.#probe(node, address, member === undefined ? 0 : target) : undefined,
+    ]);
+    if (member !== undefined && added?.problem !== undefined)
+      return { reason: added.problem, isPassing: added.isConnected };
+    const risk =
+      added === undefined
+        ? riskOfRemoving(voters, node)
+        : added.isHealthy
+          ? riskOfPromoting(voters)
+          : riskOfAdding(voters);
+    if (risk === undefined) return undefined;
+    const problems = [...voters, added].flatMap((each) => each?.problem ?? []);
+    return { reason: `too few voters would be healthy (${problems.join('; ')})`, isPassing: false };
+  }
+
+  async #probe(id: NodeId, given: string, target: LogIndex): Promise<Health> {
+    const { transport, links, electionMs } = this.#context;
+    const address = given === '' ? links.addressOf(id) : given;
+    const health = (isConnected: boolean, problem?: string): Health => {
+      const isHealthy = problem === undefined;
+      return { id, isConnected, isHealthy, isStarted: isHealthy, problem: problem && `member ${id} ${problem}` };
+    };
+    if (id === this.#context.id || transport.probe === undefined) return health(true);
+    if (address === undefined) return health(false, 'has never connected');
+    try {
+      const answer = await transport.probe(id, address, electionMs);
+      // A member with version 1 of the protocol does not tell how far it is.
+      const applied = answer === undefined ? target : parseDescription(answer).applied;
+      return health(true, applied < target ? `has applied ${applied} of ${target} entries` : undefined);
+    } catch (error) {
+      return health(false, `is not reached at ${address}: ${messageOf(error)}`);
+    }
+  }
+}
+
+function unsafe({ action, node }: ChangeStep, { reason }: Risk): RaftError {
+  const remedy =
+    action === 'remove'
+      ? 'Remove the members that are down first'
+      : 'Add it as a learner with its right address, start it with join: true, and wait until it is ready';
+  return new RaftError(
+    'UNSAFE_CHANGE',
+    `the change (${action} ${node}) could cost the cluster its quorum: ${reason}. ${remedy}, or pass force: true`,
+  );
+}
+
+function rejected({ action, node }: ChangeStep, reason: string): RaftError {
+  return new RaftError('INVALID_CHANGE', `the cluster rejected the change (${action} ${node}): ${reason}`);
+}

@@ -1,0 +1,147 @@
+import { noopLogger } from '@kontiki/std';
+import { nodeFileSystem, systemClock, systemRandom } from '@kontiki/std/node';
+import type { RaftDriverOptions } from '../driver/options.js';
+import { eventLoop } from '../driver/scheduler.js';
+import { RaftError } from '../errors.js';
+import { resolveOptions } from '../options.js';
+import type { NodeId } from '../types.js';
+import { checkNodeOptions } from './check-options.js';
+import { CommandWindow } from './command-window.js';
+import { DiskState } from './disk-state.js';
+import { Stopwatch } from './metrics.js';
+import { NodeSnapshots } from './node-snapshots.js';
+import { NodeStateMachine } from './node-state-machine.js';
+import { NodeStorage } from './node-storage.js';
+import type { AnyNodeOptions, DiskRaftNodeOptions, NodePorts, NodeTransport, RaftNodeOptions } from './options.js';
+import { OverflowFiles } from './overflow-files.js';
+import { PendingCommands } from './pending-commands.js';
+import { type NodeHandlers, RaftNode } from './raft-node.js';
+import { isOnDisk } from './replicated-state-machine.js';
+import { parseAddress } from './sockets.js';
+import { TcpTransport } from './tcp-transport.js';
+
+const MIB = 1024 * 1024;
+/** A state on disk is often large, and saving a mark costs little: less of the log is in memory, and read at a start. */
+const DISK_LOG_BYTES = 16 * MIB;
+
+const SYSTEM: NodePorts = {
+  fileSystem: nodeFileSystem,
+  clock: systemClock,
+  random: systemRandom,
+  scheduler: eventLoop,
+  listen: (options) => TcpTransport.listen(options),
+};
+
+/** Starts a member whose state is on disk; otherwise like one whose state is in memory. */
+export function startRaftNode<Result>(options: DiskRaftNodeOptions<Result>): Promise<RaftNode<Result>>;
+/**
+ * Starts a member with its files and connections. Resolves when it has read its files and listens; `ready` tells when it serves
+ * calls.
+ *
+ * @throws RaftError INVALID_OPTIONS, LOG_LOST, CLUSTER_MISMATCH; DirectoryLockedError if another process uses the directory;
+ *   WalError if the log is corrupt; the error of the socket, such as EADDRINUSE
+ */
+export function startRaftNode<Result>(options: RaftNodeOptions<Result>): Promise<RaftNode<Result>>;
+export async function startRaftNode<Result>(options: AnyNodeOptions<Result>): Promise<RaftNode<Result>> {
+  checkNodeOptions(options);
+  const { id, peers, directory, join = false, cluster = '', logger = noopLogger, raft, ports = SYSTEM } = options;
+  const { electionTicks } = resolveOptions({ ...raft, id });
+  const addresses = parsePeers(peers);
+  const ownAddress = addresses.get(id);
+  if (ownAddress === undefined) {
+    throw new RaftError('INVALID_OPTIONS', `peers must have the address of every member; that of ${id} is missing`);
+  }
+  const firstMembers = join ? [] : [...addresses.keys()].sort((a, b) => (a < b ? -1 : 1));
+  const onDisk = isOnDisk(options.stateMachine) ? (options as DiskRaftNodeOptions<Result>) : undefined;
+  const segmentBytes = onDisk && DISK_LOG_BYTES;
+  const storage = await NodeStorage.open({ ...ports, directory, id, cluster, firstMembers, segmentBytes, logger });
+  let transport: NodeTransport | undefined;
+  let overflow: OverflowFiles | undefined;
+  try {
+    // The node sets them before the transport calls one.
+    const handlers: Partial<NodeHandlers> = {};
+    const commands = new PendingCommands<Result>(ports.random);
+    const applyTime = new Stopwatch(ports.clock);
+    const disk = onDisk && (await DiskState.open(onDisk.stateMachine, storage.identity.owner));
+    const stateMachine = new NodeStateMachine<Result>({
+      ...{ stateMachine: options.stateMachine, disk, applyTime },
+      onResult: (command, result) => commands.resolve(command, result),
+      onMembers: () => handlers.onMembers?.(),
+      read: ({ meta }) => storage.snapshots.readSaved(meta.index),
+    });
+    const snapshots = new NodeSnapshots({
+      storage,
+      stateMachine: stateMachine as NodeStateMachine<unknown>,
+      disk,
+      clock: ports.clock,
+    });
+    await snapshots.load();
+    storage.identity.checkLog(stateMachine.records.clusterId);
+    if (onDisk !== undefined) {
+      const maxBytes = onDisk.catchUpDiskBytes ?? 1024 * MIB;
+      overflow = await OverflowFiles.open({ ...ports, directory: `${directory}/overflow`, maxBytes, logger });
+    }
+    transport = await ports.listen({
+      ...{ id, cluster, logger, snapshots },
+      identity: storage.identity.own,
+      listen: options.listen ?? ownAddress,
+      ...(options.listen !== undefined && { address: ownAddress }),
+      ...(options.tls !== undefined && { tls: options.tls }),
+      maxMessageBytes: Math.max(64 * MIB, 2 * (options.maxCommandBytes ?? 0)),
+      describe: (peer) => handlers.describe!(peer),
+      admit: (peer) => handlers.admit!(peer),
+      onRefused: (peer, code, reason) => handlers.onRefused?.(peer, code, reason),
+    });
+    const limits = limitsOf(options, overflow);
+    const window = onDisk && new CommandWindow(limits.maxUnappliedBytes! / 4, options.maxWaitingBytes ?? 64 * MIB);
+    return new RaftNode(options, {
+      ...{ storage, transport, ports, commands, stateMachine, snapshots, overflow, window, applyTime },
+      ...{ handlers, addresses, electionTicks, limits },
+    });
+  } catch (error) {
+    await transport?.close();
+    await overflow?.close();
+    await storage.close();
+    throw error;
+  }
+}
+
+/** The settings of the driver whose defaults depend on the kind of the state machine. */
+function limitsOf<Result>(
+  options: AnyNodeOptions<Result>,
+  overflow: OverflowFiles | undefined,
+): Pick<RaftDriverOptions<unknown>, 'raft' | 'overflow' | 'maxUnappliedBytes' | 'snapshotEveryBytes' | 'catchUpBytes'> {
+  const { id, raft = {} } = options;
+  if (overflow === undefined) return { raft: { ...raft, id } };
+  const {
+    maxUnappliedBytes = DISK_LOG_BYTES,
+    snapshotEveryBytes = DISK_LOG_BYTES,
+    catchUpBytes = DISK_LOG_BYTES / 2,
+  } = options as DiskRaftNodeOptions<Result>;
+  const atLeast = (bytes: number): number =>
+    Math.max(raft.maxMessageBytes ?? MIB, Math.ceil(Math.min(bytes, 1024 * MIB)));
+  return {
+    ...{ overflow, maxUnappliedBytes, snapshotEveryBytes, catchUpBytes },
+    raft: {
+      ...raft,
+      id,
+      // The windows of eight members fit. What a leader drops is proposed again only after a timeout.
+      maxUncommittedBytes: raft.maxUncommittedBytes ?? atLeast(2 * maxUnappliedBytes),
+      maxInflightBytes: raft.maxInflightBytes ?? atLeast(maxUnappliedBytes / 4),
+      maxApplyBytes: raft.maxApplyBytes ?? 2 * MIB,
+    },
+  };
+}
+
+/** Throws RaftError INVALID_OPTIONS. */
+function parsePeers(peers: Readonly<Record<string, string>>): ReadonlyMap<NodeId, string> {
+  return new Map(
+    Object.entries(peers).map(([key, address]) => {
+      if (!/^[1-9]\d{0,19}$/.test(key)) {
+        throw new RaftError('INVALID_OPTIONS', `the keys of peers must be the ids of members, above 0: '${key}'`);
+      }
+      parseAddress(address);
+      return [BigInt(key), address];
+    }),
+  );
+}

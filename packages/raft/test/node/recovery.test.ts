@@ -1,0 +1,106 @@
+import { readFile, writeFile } from 'node:fs/promises';
+import { SeededRandom } from '@kontiki/std';
+import { systemClock } from '@kontiki/std/node';
+import { MemoryFileSystem } from '@kontiki/std/testing';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { eventLoop } from '../../src/index.js';
+import { type NodePorts, recoverRaftNode, restoreRaftNode, TcpTransport } from '../../src/node/index.js';
+import { encode, TestCluster } from './test-cluster.js';
+
+let cluster: TestCluster;
+beforeEach(async () => {
+  cluster = await TestCluster.create(4);
+});
+afterEach(() => cluster.close());
+
+const WORDS = Array.from({ length: 30 }, (_, i) => `${i}`);
+
+it('a cluster is recovered from one directory, stops its old members, and grows again', async () => {
+  const peers = cluster.peersOf(1, 2, 3);
+  const [, two] = await Promise.all([1n, 2n, 3n].map((id) => cluster.start(id, { peers })));
+  for (const word of WORDS) await two!.node.propose(encode(word));
+  const member = { id: 2n, directory: cluster.path(2n) };
+  await expect(recoverRaftNode(member)).rejects.toThrow('in use');
+  for (const id of [1n, 2n, 3n]) await cluster.stop(id);
+  await expect(recoverRaftNode({ ...member, id: 1n })).rejects.toThrow('belongs to member 2');
+  await expect(recoverRaftNode({ ...member, directory: cluster.path('none') })).rejects.toThrow('nothing to recover');
+  expect(await recoverRaftNode({ ...member, dryRun: true })).toEqual(await recoverRaftNode(member));
+
+  const { node, list } = await cluster.start(2n, { peers });
+  expect(await node.propose(encode('after'))).toBe(31);
+  for (const id of [1n, 3n]) {
+    await expect((await cluster.start(id, { peers })).node.closed).rejects.toThrow('a recovery or a restore');
+  }
+  await node.addLearner(4n, cluster.peersOf(4)[4]!);
+  const four = await cluster.start(4n, { join: true, peers: cluster.peersOf(4) });
+  await node.addVoter(4n);
+  expect(node.members.map(({ id }) => id)).toEqual([2n, 4n]);
+  expect([list.words, await four.node.read(() => four.list.words)]).toEqual(Array(2).fill([...WORDS, 'after']));
+});
+
+it('a new cluster begins with a saved snapshot, but not with a damaged one or in a used directory', async () => {
+  const { node } = await cluster.start(1n, { peers: cluster.peersOf(1) });
+  for (const word of WORDS) await node.propose(encode(word));
+  const snapshot = cluster.path('saved');
+  const { index } = await node.saveSnapshot(snapshot);
+  await node.propose(encode('later'));
+  await cluster.stop(1n);
+  await expect(restoreRaftNode({ snapshot, id: 1n, directory: cluster.path(1n) })).rejects.toThrow('empty directory');
+
+  const member = { id: 2n, directory: cluster.path(2n) };
+  await writeFile(cluster.path('cut'), (await readFile(snapshot)).subarray(0, -20));
+  await expect(restoreRaftNode({ ...member, snapshot: cluster.path('cut') })).rejects.toThrow('incomplete');
+  await expect(cluster.start(2n, { peers: cluster.peersOf(2) })).rejects.toThrow('call restoreRaftNode again');
+  expect(await restoreRaftNode({ ...member, snapshot })).toEqual({ index });
+
+  const two = await cluster.start(2n, { peers: cluster.peersOf(2) });
+  await two.node.addLearner(3n, cluster.peersOf(3)[3]!);
+  const three = await cluster.start(3n, { join: true, peers: cluster.peersOf(3) });
+  expect(await three.node.read(() => three.list.words)).toEqual(WORDS);
+  expect(three.node.metrics().clusterId).not.toBe(node.metrics().clusterId);
+});
+
+it('a power cut at any step of a recovery or a restore is mended by calling it again', async () => {
+  const random = new SeededRandom(1);
+  const portsOf = (fileSystem: MemoryFileSystem): NodePorts => ({
+    fileSystem,
+    random,
+    clock: systemClock,
+    scheduler: eventLoop,
+    listen: TcpTransport.listen,
+  });
+  const start = (disk: MemoryFileSystem, directory: string) =>
+    cluster.start(1n, { peers: cluster.peersOf(1), directory, tickMs: 5, ports: portsOf(disk) });
+  const lostQuorum = async (): Promise<MemoryFileSystem> => {
+    const disk = new MemoryFileSystem();
+    const { node } = await start(disk, '/old');
+    await node.propose(encode('a'));
+    await node.saveSnapshot('/old/saved');
+    await node.addVoter(2n, cluster.peersOf(2)[2]!, { force: true });
+    await node.close();
+    return disk;
+  };
+
+  const procedures = {
+    '/old': (on: MemoryFileSystem) => recoverRaftNode({ id: 1n, directory: '/old', ports: portsOf(on) }),
+    '/new': (on: MemoryFileSystem) =>
+      restoreRaftNode({ id: 1n, directory: '/new', snapshot: '/old/saved', ports: portsOf(on) }),
+  };
+  for (const [directory, procedure] of Object.entries(procedures)) {
+    for (let steps = 0, isComplete = false; !isComplete; steps++) {
+      const running = await lostQuorum();
+      let [left, cut]: [number, MemoryFileSystem | undefined] = [steps, undefined];
+      running.before = () => {
+        if (left-- === 0) cut = running.powerCut(random);
+      };
+      await procedure(running).catch((error: unknown) => expect(cut, String(error)).toBeDefined());
+      running.before = () => {};
+      isComplete = cut === undefined;
+      if (cut !== undefined)
+        await procedure(cut).catch((error: Error) => expect(error.message).toContain('belongs to a member'));
+      const { node, list } = await start(cut ?? running, directory);
+      expect(await node.read(() => list.words)).toEqual(['a']);
+      await node.close();
+    }
+  }
+});
