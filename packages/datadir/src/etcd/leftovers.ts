@@ -5,8 +5,8 @@ import type { FileSystem } from '@kontiki/std';
 import { DataDirError, type DataDirPaths, listIfExists } from '../layout/data-dir.js';
 import { isRestoreLeftover, UNFINISHED_LOG_MARK } from './write-directory.js';
 
-/** What a conversion writes and keeps in `member/snap` and beside the log. */
-const OF_CONVERSION = /^etcd(-db\.tmp|\.tmp|-\d+)?$/;
+/** What a conversion, or the start on a copy, writes and keeps in `member/snap` and beside the log. */
+const OF_CONVERSION = /^(etcd(-db\.tmp|\.tmp)|(etcd|replaced)(-\d+)?)$/;
 /** What the conversion of earlier releases wrote and kept beside `member`. */
 const OF_EARLIER_CONVERSION = /^member\.(tmp|new(\.removed\.tmp)?|etcd(-\d+)?)$/;
 

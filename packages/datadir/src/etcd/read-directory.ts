@@ -9,7 +9,7 @@ import type { RecoveredRaftLog } from '../log/raft-log.js';
 import { DatabaseFile } from '../snapshot/database-file.js';
 import { appliedIn } from '../tables/meta.js';
 import { type EtcdDatabase, openEtcdDatabase } from './read-database.js';
-import { readEtcdLog } from './read-log.js';
+import { ETCD_SEGMENT_BYTES, readEtcdLog } from './read-log.js';
 import { type EtcdMembers, readMembers } from './read-members.js';
 import { readMembersHistory } from './read-snapshot-file.js';
 
@@ -19,9 +19,6 @@ export interface EtcdDirectory {
   readonly database: EtcdDatabase;
   readonly membership: EtcdMembers;
 }
-
-/** The size from which on etcd starts the next segment of its log. */
-const ETCD_SEGMENT_BYTES = 64_000_000;
 
 const encoder = new TextEncoder();
 

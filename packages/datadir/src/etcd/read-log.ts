@@ -12,6 +12,9 @@ import {
   STATE,
 } from '../log/raft-records.js';
 
+/** The size from which on etcd starts the next segment of its log. */
+export const ETCD_SEGMENT_BYTES = 64_000_000;
+
 /**
  * Reads the write-ahead log of a stopped etcd member as etcd does on a restart, and changes no file. An incomplete write at the end is ignored,
  * as etcd would truncate it.

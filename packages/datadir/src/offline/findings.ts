@@ -18,7 +18,7 @@ const REPLACE_MEMBER: string =
 export const REPLACE_LOG: string = `${REPLACE_MEMBER}, or the database alone if that is sound ("snapshot restore --skip-hash-check")`;
 
 export const AFTER_CRASH: string =
-  'After a crash this is an interrupted write, which the next start removes. If the member was stopped cleanly, it is damage: rebuild the member';
+  'After a crash, or in a copy of a running member, the next start repairs this. If the member was stopped cleanly, it is damage: rebuild the member';
 
 /** Collects one finding for each path: the first of the highest severity. */
 export class Findings {

@@ -3,10 +3,12 @@ import { snap as snapshots } from '@kontiki/proto';
 import { crc32c, type FileSystem } from '@kontiki/std';
 import { OfflineError } from '../errors.js';
 import { SmallTables } from '../etcd/small-tables.js';
+import { DataDirError } from '../layout/data-dir.js';
 import { listDatabases } from '../layout/database-dirs.js';
 import type { Names } from '../layout/names.js';
+import { canContinue, fitLog } from '../log/fit-log.js';
 import { DatabaseFile } from '../snapshot/database-file.js';
-import { appliedIn } from '../tables/meta.js';
+import { appliedIn, type Rows } from '../tables/meta.js';
 import { AFTER_CRASH, type Findings, REPLACE_LOG } from './findings.js';
 import type { VerifiedLog } from './verify-log.js';
 
@@ -14,9 +16,12 @@ import type { VerifiedLog } from './verify-log.js';
 export interface VerifiedDatabase {
   readonly path: string;
   readonly applied: number;
+  readonly tables: Rows | undefined;
 }
 
 const UNUSED = 'It is not in use. The next start removes it';
+const IN_COPY =
+  'In a copy of a running member, the next start continues from the database. Otherwise it is damage: rebuild the member';
 const CACHE = 'It is only a cache, which the next start builds again. Look at the health of the disk';
 
 /**
@@ -34,19 +39,31 @@ export async function verifyKontikiDatabases(
   const databases = [];
   for (const { path, index } of await listDatabases(fileSystem, snap, names)) {
     if (!(await fileSystem.exists(path))) continue;
-    const { problems, tables } = await verifyFileBackend({ fileSystem, directory: path });
+    const { problems, tables } = await verifyFileBackend({
+      fileSystem,
+      directory: path,
+      ...(log && { canReplay: (rows) => canContinue(log.log, appliedIn(rows)) }),
+    });
     // The log has no mark of a snapshot that was being received.
     const isCandidate = log === undefined || index <= log.base;
-    databases.push({ path, problems, isCandidate, applied: tables === undefined ? -1 : appliedIn(tables).index });
+    databases.push({
+      path,
+      problems,
+      tables,
+      isCandidate,
+      applied: tables === undefined ? -1 : appliedIn(tables).index,
+    });
   }
   const candidates = databases.filter(({ isCandidate }) => isCandidate).sort((a, b) => a.applied - b.applied);
-  const inUse = candidates.at(-1);
+  const inUse =
+    candidates.findLast(({ applied }) => log && log.base <= applied && applied <= log.last) ?? candidates.at(-1);
   const isUsable = log !== undefined && inUse !== undefined && inUse.applied >= log.base;
   for (const database of databases) {
     for (const { kind, file, message } of database.problems) {
-      if (isUsable && database !== inUse) findings.repairable(file, message, UNUSED);
-      else if (kind === 'corrupt') findings.damaged(file, message.replace(/[.:] (Put|[Rr]estore) .*$/, ''));
-      else findings.repairable(file, message, kind === 'torn' ? AFTER_CRASH : CACHE);
+      const problem = message.replace(/[.:] (Put|[Rr]estore) .*$/, '');
+      if (isUsable && database !== inUse) findings.repairable(file, problem, UNUSED);
+      else if (kind === 'corrupt') findings.damaged(file, problem);
+      else findings.repairable(file, problem, kind === 'torn' ? AFTER_CRASH : CACHE);
     }
   }
   if (inUse === undefined) {
@@ -78,18 +95,25 @@ export async function verifyEtcdDatabase(
 }
 
 /** Checks that the log has the entries that the database needs. */
-export function verifyTogether(
-  { base, last, lastSegment }: VerifiedLog,
-  { path, applied }: VerifiedDatabase,
+export async function verifyTogether(
+  { log, base, last, lastSegment, mayBeCutShort }: VerifiedLog,
+  { path, applied, tables }: VerifiedDatabase,
   findings: Findings,
-): void {
+): Promise<void> {
+  const fits =
+    tables !== undefined && (await fitLog(log, tables, lastSegment, mayBeCutShort).catch(ignoreRefusal)) !== undefined;
   if (applied > last) {
     const problem = `${lastSegment} ends at entry ${last}, but the database has applied ${applied}`;
-    findings.damaged(lastSegment, `${problem}: it is cut short or older, or a later file is missing`, REPLACE_LOG);
+    if (fits) findings.repairable(lastSegment, problem, IN_COPY);
+    else findings.damaged(lastSegment, `${problem}: it is cut short or older, or a later file is missing`, REPLACE_LOG);
   } else if (applied < base) {
     const problem = `${path} has applied entry ${applied}, but the log begins behind ${base}`;
     findings.damaged(path, `${problem}: its last file is cut short, older or missing`);
-  }
+  } else if (!fits) findings.damaged(path, `${path} and the log have different entries at index ${applied}`);
+}
+
+function ignoreRefusal(error: unknown): undefined {
+  if (!(error instanceof DataDirError)) throw error;
 }
 
 async function verifyFile(
@@ -100,7 +124,8 @@ async function verifyFile(
   const file = await DatabaseFile.open(fileSystem, path);
   try {
     await file.check({});
-    return { path, applied: appliedIn(await file.read({}, 'check', SmallTables.read)).index };
+    const tables = await file.read({}, 'check', SmallTables.read);
+    return { path, tables, applied: appliedIn(tables).index };
   } catch (error) {
     if (!(error instanceof OfflineError)) throw error;
     findings.damaged(path, `${path} is damaged: ${((error.cause ?? error) as Error).message}`);

@@ -106,7 +106,7 @@ export async function verifyFiles(
   const isSnapPresent = await disk.exists(snap);
   if (!isSnapPresent) findings.damaged(snap, `${snap} is missing`);
   const database = isSnapPresent ? await verifyDatabase(fileSystem, snap, log, findings, names) : undefined;
-  if (log !== undefined && database !== undefined) verifyTogether(log, database, findings);
+  if (log !== undefined && database !== undefined) await verifyTogether(log, database, findings);
   const reason = format === 'kontiki' ? await readCorruptionMark(disk, snap) : undefined;
   if (reason !== undefined)
     findings.damaged(`${snap}/corrupt`, `${snap}/corrupt says that the data is corrupt: ${reason}`);

@@ -1,6 +1,6 @@
 import { EMPTY, type FileSystem } from '@kontiki/std';
-import { readWal, verifyWal, type WalRecord } from '@kontiki/wal';
-import { recoverEtcdLog } from '../etcd/read-log.js';
+import { mayBeCutShort, readWal, verifyWal, type WalRecord } from '@kontiki/wal';
+import { ETCD_SEGMENT_BYTES, recoverEtcdLog } from '../etcd/read-log.js';
 import { isSegmentName, type Names } from '../layout/names.js';
 import { RaftLogError, type RecoveredRaftLog, recoverRaftLog } from '../log/raft-log.js';
 import { checkRecord, decodeEntry, ENTRY, encodeEntry } from '../log/raft-records.js';
@@ -14,6 +14,7 @@ export interface VerifiedLog {
   readonly base: number;
   readonly last: number;
   readonly lastSegment: string;
+  readonly mayBeCutShort: () => Promise<boolean>;
 }
 
 /**
@@ -50,7 +51,8 @@ export async function verifyLog(
   if (commit > last) {
     findings.damaged(lastSegment, `${lastSegment} ends at entry ${last}, but ${commit} are committed`, REPLACE_LOG);
   }
-  return { log, base, last, lastSegment };
+  const full = writer === 'etcd' && { segmentBytes: ETCD_SEGMENT_BYTES };
+  return { log, base, last, lastSegment, mayBeCutShort: () => mayBeCutShort({ ...options, ...full }) };
 }
 
 /** The entries since the last snapshot are kept in memory, and may be large. Can be iterated again, like `records`. */

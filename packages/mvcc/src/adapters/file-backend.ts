@@ -79,10 +79,10 @@ export function readFileBackend(options: Pick<FileBackendOptions, 'fileSystem' |
  * other process writes to the directory.
  */
 export function verifyFileBackend(
-  options: Pick<FileBackendOptions, 'fileSystem' | 'directory'>,
+  options: Pick<FileBackendOptions, 'fileSystem' | 'directory' | 'canReplay'>,
 ): Promise<VerifiedBackend> {
   checkOptions('verifyFileBackend', options, { fileSystem: 'fileSystem', directory: 'path' });
-  return verifyBackend({ fileSystem: options.fileSystem, directory: options.directory, checksum });
+  return verifyBackend({ fileSystem: options.fileSystem, directory: options.directory, checksum }, options.canReplay);
 }
 
 async function findBackend(options: FileBackendOptions, lock: DirectoryLock | undefined): Promise<FoundBackend> {

@@ -4,6 +4,7 @@
  */
 import { toLatin1 } from '@kontiki/std';
 import { corruptFile, MvccError } from '../errors.js';
+import { type CanReplay, inspectForReplay } from './earlier-state.js';
 import { frameAt } from './frame.js';
 import { INDEX_CACHE_FILES, readIndexCache, readIndexCacheVersion } from './index-cache.js';
 import { readLastFile } from './last-file.js';
@@ -17,7 +18,8 @@ import { currentSegments, printSegmentName } from './segment-name.js';
 export interface FileProblem {
   /**
    * - `corrupt`: durable data is damaged or missing.
-   * - `torn`: the last file ends with bytes that are no whole commit. A crash leaves such bytes, and opening removes them.
+   * - `torn`: the last file ends with bytes that are no whole commit, as after a crash; or `canReplay` accepts an earlier state. Opening
+   *   removes what follows.
    * - `cache`: the cached index is damaged. Opening builds it again.
    */
   readonly kind: 'corrupt' | 'torn' | 'cache';
@@ -34,18 +36,18 @@ export interface VerifiedBackend {
 }
 
 /** Throws errors of the file system. */
-export async function verifyBackend(writable: BackendLocation): Promise<VerifiedBackend> {
+export async function verifyBackend(writable: BackendLocation, canReplay?: CanReplay): Promise<VerifiedBackend> {
   const location = readOnly(writable);
   const problems = new Map<string, FileProblem>();
   const report = (problem: FileProblem): void =>
     void (problems.has(problem.file) || problems.set(problem.file, problem));
-  const attempt = <T>(work: Promise<T>): Promise<T | undefined> =>
+  const attempt = <T>(work: Promise<T>, kind: FileProblem['kind'] = 'corrupt'): Promise<T | undefined> =>
     work.catch((error: unknown) => {
       if (!(error instanceof MvccError) || error.code !== 'CORRUPT') throw error;
-      return void report({ kind: 'corrupt', file: error.file ?? location.directory, message: error.message });
+      return void report({ kind, file: error.file ?? location.directory, message: error.message });
     });
 
-  const inspection = await attempt(inspect(location));
+  const inspection = await attempt(canReplay ? inspectForReplay(location, canReplay) : inspect(location));
   if (inspection !== undefined) await closeInspection(inspection);
   const history = inspection?.history;
   const names = await location.fileSystem.list(location.directory);
@@ -60,7 +62,12 @@ export async function verifyBackend(writable: BackendLocation): Promise<Verified
     for (const { file, sizeBytes } of history.complete)
       await attempt(checkCompleteFile(location, file.path, sizeBytes));
     const { file, committedBytes, bytes } = history.last;
-    if (committedBytes < bytes.length) {
+    if (inspection?.isEarlier === true) {
+      // The file that keeps the later state from being opened, if there is one.
+      await attempt(inspect(location, true).then(closeInspection), 'torn');
+      const message = `${file.path} is the last file of a copy, and later ones are beside it`;
+      if (problems.size === 0) report({ kind: 'torn', file: file.path, message });
+    } else if (committedBytes < bytes.length) {
       const message = `${file.path} has an incomplete or damaged commit from byte ${committedBytes} on`;
       report({ kind: 'torn', file: file.path, message });
     }

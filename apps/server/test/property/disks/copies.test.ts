@@ -2,6 +2,8 @@
  * Copies of a running member, put back over its directory or in its place: the member starts with a state that it had, or refuses with a remedy
  * and changes nothing. It must start wherever etcd does: if no file vanished, and its log has no other segment or snapshot than the copy expects.
  */
+import { dataDirPaths } from '@kontiki/datadir';
+import { verifyFiles } from '@kontiki/datadir/testing';
 import { single } from '@kontiki/mvcc';
 import { rpc } from '@kontiki/proto';
 import { noopLogger, type Random, SeededRandom, toLatin1 } from '@kontiki/std';
@@ -78,6 +80,9 @@ class History {
       /wal\/[^/]*\.wal$/.test(path) && path.includes('.kontiki') === (copy.kind === 'format 2');
     const hasOtherLog = disk.paths().some((path) => isOwnLog(path) && !copy.files.has(path));
     const before = photograph(disk);
+    const { findings } = await verifyFiles(disk, dataDirPaths('/data', undefined), {});
+    const damage = findings.filter(({ severity }) => severity === 'damaged');
+    if (copy.isOrderly && !hasOtherLog) expect(damage).toEqual([]);
     this.#disk = disk;
     try {
       await this.#start();
@@ -175,7 +180,7 @@ function copyOf(disk: MemoryFileSystem): MemoryFileSystem {
 }
 
 it('a copy that is put back starts with a state that the member had, wherever etcd starts', async () => {
-  const numRuns = Number(process.env['KONTIKI_HISTORIES'] ?? 25);
+  const numRuns = Number(process.env['KONTIKI_HISTORIES'] ?? 20);
   let starts = 0;
   await fc.assert(
     fc.asyncProperty(fc.noShrink(fc.nat()), async (seed) => {

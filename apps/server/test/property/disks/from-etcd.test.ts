@@ -142,15 +142,18 @@ describe('after an interrupted conversion', () => {
     }
   });
 
-  it.each(['/data/member.tmp', '/data/member.etcd', '/data/member/snap/etcd', '/data/member/wal/etcd'])(
-    'no cluster is founded beside %s',
-    async (leftover) => {
-      const disk = new MemoryFileSystem();
-      disk.alter(`${leftover}/db`, () => new Uint8Array(1));
-      await expect(start(disk)).rejects.toThrow(`${leftover} is left from the conversion`);
-      expect(disk.paths()).toEqual([`${leftover}/db`]);
-    },
-  );
+  it.each([
+    '/data/member.tmp',
+    '/data/member.etcd',
+    '/data/member/snap/etcd',
+    '/data/member/wal/etcd',
+    '/data/member/wal/replaced',
+  ])('no cluster is founded beside %s', async (leftover) => {
+    const disk = new MemoryFileSystem();
+    disk.alter(`${leftover}/db`, () => new Uint8Array(1));
+    await expect(start(disk)).rejects.toThrow(`${leftover} is left from the conversion`);
+    expect(disk.paths()).toEqual([`${leftover}/db`]);
+  });
 });
 
 /** Does what the error asks for if the end of a database without a log is torn. */

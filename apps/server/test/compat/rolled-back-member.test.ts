@@ -1,0 +1,35 @@
+/** One member of three returns to a copy of its directory. It has forgotten entries that it acknowledged. */
+import { execFileSync } from 'node:child_process';
+import { poll } from '@kontiki-tools/harness';
+import { afterEach, expect, it } from 'vitest';
+import { missing } from './etcdctl.js';
+import { TestCluster } from './test-cluster.js';
+
+let c: TestCluster;
+afterEach(() => c?.dispose());
+
+/** Also waits until `m3` has applied it. */
+async function put(value: string): Promise<void> {
+  const isDone = async (): Promise<boolean> => (await c.ctl('m3', 'put', 'key', value)).code === 0;
+  expect(await poll(isDone, { timeoutMs: 30_000 })).toBe(true);
+}
+
+it.skipIf(missing)('it stops while the leader counts on those entries, and catches up under the next one', async () => {
+  c = await TestCluster.found({ kinds: ['kontiki', 'kontiki', 'kontiki'] });
+  await c.lead('m1');
+  const server = c.server('m3');
+  const [data, copy] = [server.dataDirectory, `${server.directory}/copy`];
+  await put('early');
+  execFileSync('cp', ['-r', data, copy]);
+  await put('late');
+  await server.stop();
+  execFileSync('cp', ['-r', `${copy}/.`, data]);
+
+  server.launch();
+  expect((await server.exited).code).toBe(1);
+  expect(server.log()).toContain('remove the member and add it anew');
+
+  await c.lead('m2');
+  await server.startAgain();
+  expect((await c.ctl('m3', 'get', 'key', '--print-value-only')).stdout).toBe('late\n');
+});
