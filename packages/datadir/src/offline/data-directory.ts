@@ -40,7 +40,7 @@ export async function findOwner(database: string): Promise<string | undefined> {
 }
 
 /** Whether a database of either format can have this name. */
-export function isAnyDatabaseName(name: string): boolean {
+function isAnyDatabaseName(name: string): boolean {
   return isDatabaseName(name) || isDatabaseName(name, ETCD_NAMES);
 }
 
