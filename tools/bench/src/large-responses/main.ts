@@ -17,6 +17,7 @@ const MB = 1e6;
 const MAX_GROWTH_BYTES = 64 * MB;
 /** etcd needs several times the size of a response. */
 const MAX_ETCD_MEGABYTES = 200;
+const LARGE_PRIME = 1_000_003;
 const KV = rpc.KVDefinition.methods;
 const { watch } = rpc.WatchDefinition.methods;
 
@@ -43,8 +44,9 @@ const options = new Command('npm run bench:large --')
     [100, 1000],
   )
   .option('--value-bytes <bytes>', 'the size of each value', integerArgument(1, 1_000_000), 10_000)
+  .option('--shuffle', 'write the keys in another order than they are listed')
   .parse()
-  .opts<{ megabytes: number[]; valueBytes: number }>();
+  .opts<{ megabytes: number[]; valueBytes: number; shuffle?: boolean }>();
 
 const keyOf = (index: number): Buffer => Buffer.from(`data/${String(index).padStart(9, '0')}`);
 
@@ -53,10 +55,14 @@ async function load(server: ServerProcess, keys: number): Promise<number> {
   const client = new Client(server.endpoint);
   const noise = createCipheriv('aes-128-ctr', Buffer.alloc(16), Buffer.alloc(16));
   const perTxn = Math.min(128, Math.floor(MB / options.valueBytes));
+  const stride = options.shuffle === true ? LARGE_PRIME : 1;
   let revision = 0;
   for (let first = 0; first < keys; first += perTxn) {
     const success = Array.from({ length: Math.min(perTxn, keys - first) }, (_, i) => {
-      const value = { key: keyOf(first + i), value: noise.update(Buffer.alloc(options.valueBytes)) };
+      const value = {
+        key: keyOf(((first + i) * stride) % keys),
+        value: noise.update(Buffer.alloc(options.valueBytes)),
+      };
       return { request: { $case: 'requestPut', value } } as const;
     });
     revision = (await ok(client.kv.txn({ success }, { timeoutMs: 60_000 }))).header!.revision;
