@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { type ClientHttp2Session, connect } from 'node:http2';
+import { connect } from 'node:http2';
 import { rpc } from '@kontiki/proto';
 import { toJson } from '@kontiki/proto/json';
 import { type Client, ok } from '@kontiki-tools/harness';
@@ -20,6 +20,9 @@ const numbersOf = (kvs: readonly ({ value: Uint8Array } | undefined)[]): unknown
   kvs.map((kv) => kv?.value.length === VALUE_BYTES && kv.value[0]);
 const NUMBERS = Array.from({ length: KEYS }, (_, i) => 10 + i);
 
+const CLOSED = expect.stringContaining('closed a connection for lack of memory');
+const warnings = (): string[] => server.lines.filter(({ level }) => level === 'warn').map(({ message }) => message);
+
 let server: InProcess;
 let client: Client;
 
@@ -36,7 +39,7 @@ beforeEach(async () => {
   for (const number of NUMBERS.filter((each) => !present.has(`k/${each}`))) {
     await ok(client.kv.put({ key: bytes(`k/${number}`), value: new Uint8Array(VALUE_BYTES).fill(number) }));
   }
-});
+}, 120_000);
 
 afterAll(async () => {
   client?.close();
@@ -44,7 +47,7 @@ afterAll(async () => {
 });
 
 /** Sends requests on a connection of their own, and reads no response. */
-function stall(request: Partial<rpc.RangeRequest>, count: number): ClientHttp2Session {
+function stall(request: Partial<rpc.RangeRequest>, count: number): void {
   const session = connect(`http://${server.endpoint}`).on('error', () => {});
   onTestFinished(() => session.destroy());
   const message = rpc.RangeRequest.encode(rpc.RangeRequest.fromPartial(request)).finish();
@@ -57,11 +60,10 @@ function stall(request: Partial<rpc.RangeRequest>, count: number): ClientHttp2Se
     const stream = session.request({ ...headers, te: 'trailers' }).on('error', () => {});
     stream.pause().end(Buffer.concat([Uint8Array.of(0, 0, 0, 0, message.length), message]));
   }
-  return session;
 }
 
 it('serves a page and a sorted range of any size, beside clients that do not read', async () => {
-  const stalled = stall(all, 4);
+  stall(all, 4);
   expect(numbersOf((await ok(client.kv.range({ ...all, limit: 10_000 }))).kvs)).toEqual(NUMBERS);
   const { DESCEND } = rpc.RangeRequest_SortOrder;
   const { MOD, VALUE } = rpc.RangeRequest_SortTarget;
@@ -69,7 +71,7 @@ it('serves a page and a sorted range of any size, beside clients that do not rea
   expect(numbersOf(newest.kvs)).toEqual(NUMBERS.slice(-1));
   const byValue = await ok(client.kv.range({ ...all, sortTarget: VALUE, sortOrder: DESCEND }));
   expect(numbersOf(byValue.kvs)).toEqual(NUMBERS.toReversed());
-  expect(stalled.destroyed || stalled.closed).toBe(false);
+  expect(warnings()).not.toContainEqual(CLOSED);
 });
 
 it('sends the JSON of the message, also over WebSocket, and the message to a client that accepts it', async () => {
@@ -113,9 +115,17 @@ it('sends the previous values of a large delete to its client, and to watchers w
   expect(watchers.map(({ length }) => length - 1)).toEqual([1, Math.ceil(KEYS / 4)]);
 });
 
-it('logs a connection that it closes because small responses fill the memory', async () => {
+it('closes no connection on which many small ranges wait', async () => {
+  const small = { key: bytes('k/10'), rangeEnd: bytes('k/12') };
+  // One after the other, so that each could be built in memory.
+  for (let i = 0; i < 60; i++) {
+    stall(small, 1);
+    expect(numbersOf((await ok(client.kv.range(small))).kvs)).toEqual([10, 11]);
+  }
+  expect(warnings()).not.toContainEqual(CLOSED);
+});
+
+it('logs a connection that it closes because gets fill the memory', async () => {
   for (let i = 0; i < 4; i++) stall({ key: bytes('k/10') }, 60);
-  await expect
-    .poll(() => server.lines.filter(({ level }) => level === 'warn').map(({ message }) => message), { timeout: 20_000 })
-    .toContainEqual(expect.stringContaining('closed a connection for lack of memory'));
+  await expect.poll(warnings).toContainEqual(CLOSED);
 });

@@ -240,7 +240,8 @@ function planResponse(
   oldestRevision: number,
 ): PlannedResponse {
   const reader = member.store.planned.reader(oldestRevision);
-  const options = { reader, header: headers.encode(revision), maxWholeBytes: plans.maxWholeBytes };
+  const { maxWholeBytes, fillsCaches } = plans.limits;
+  const options = { reader, header: headers.encode(revision), maxWholeBytes, fillsCaches };
   return { reader, revision, measurement: measureResponse(outcome, options) };
 }
 

@@ -2,13 +2,17 @@ import { RpcError } from '@kontiki/daemon/grpc';
 import type { MessageSource } from '@kontiki/grpc';
 import type { PlanReader, Steps } from '@kontiki/mvcc';
 import { errors } from '@kontiki/proto';
-import { PlannedMessage, type PlannedResponses } from '@kontiki/rules';
+import { type KvResponseOptions, PlannedMessage, type PlannedResponses } from '@kontiki/rules';
 import type { Clock, Logger, Timer } from '@kontiki/std';
 import type { Pause, RangeScheduler } from './range-scheduler.js';
 import type { Call, OutgoingMessage, StreamCall, UnaryCall } from './service.js';
 
 /** A response with more bytes of entries or previous values is sent from the files. */
 export const MAX_WHOLE_BYTES: number = 1024 * 1024;
+/** The same while memory for responses is short: as much as a call holds that is sent from the files. */
+const SHORT_WHOLE_BYTES = 16 * 1024;
+/** Memory is short while so many responses are being measured, each of which may keep its entries and fill the caches. */
+const MAX_KEEPING = 8;
 /** For this long in all, a compaction waits while a response waits for its client. */
 const MAX_STALL_MS = 30_000;
 const STALL_CHECK_MS = 1000;
@@ -21,6 +25,8 @@ export interface PlanSenderOptions {
   readonly scheduler: RangeScheduler;
   readonly clock: Clock;
   readonly logger: Logger;
+  /** Whether many responses wait in memory for their clients. Default: no. */
+  isQueueLong?(): boolean;
   /** Default: {@link MAX_WHOLE_BYTES}. */
   readonly maxWholeBytes?: number | undefined;
   /** Default: {@link MAX_STALL_MS}. */
@@ -46,12 +52,20 @@ export interface PlannedResponse {
  * done in the client's turns of the scheduler. No method rejects: an error ends the call.
  */
 export class PlanSender {
-  readonly maxWholeBytes: number;
   readonly #options: PlanSenderOptions;
+  /** Measurements that have begun and not ended. */
+  #measuring = 0;
 
   constructor(options: PlanSenderOptions) {
     this.#options = options;
-    this.maxWholeBytes = options.maxWholeBytes ?? MAX_WHOLE_BYTES;
+  }
+
+  /** What the next measurement may keep in memory. */
+  get limits(): Required<Pick<KvResponseOptions, 'maxWholeBytes' | 'fillsCaches'>> {
+    const { maxWholeBytes = MAX_WHOLE_BYTES } = this.#options;
+    const fillsCaches = this.#measuring < MAX_KEEPING;
+    const isShort = !fillsCaches || this.#options.isQueueLong?.() === true;
+    return { maxWholeBytes: isShort ? Math.min(maxWholeBytes, SHORT_WHOLE_BYTES) : maxWholeBytes, fillsCaches };
   }
 
   /** Responds synchronously if that takes little time and no read. Must be called in the code that has made the plan. */
@@ -66,9 +80,11 @@ export class PlanSender {
         if (step.value === undefined && clock.monotonic() < untilMs) continue;
         const rest = resume(step.value, measurement);
         reader.pin();
-        return void scheduler.run(call.client, (pause) =>
-          this.respondInTurn(call, { ...response, measurement: rest }, pause),
-        );
+        this.#measuring++;
+        return void scheduler.run(call.client, (pause) => {
+          this.#measuring--;
+          return this.respondInTurn(call, { ...response, measurement: rest }, pause);
+        });
       }
     } catch (error) {
       this.#fail(call, response, error);
@@ -79,12 +95,15 @@ export class PlanSender {
   async respondInTurn(call: UnaryCall, response: PlannedResponse, pause: Pause): Promise<void> {
     const { reader, measurement } = response;
     reader.pin();
+    this.#measuring++;
     try {
       const message = await reader.run(measurement, pause, () => checkWanted(call));
       if (!(message instanceof PlannedMessage)) this.#options.scheduler.responded(call.client, message.byteLength);
       this.#send(call, response, message);
     } catch (error) {
       this.#fail(call, response, error);
+    } finally {
+      this.#measuring--;
     }
   }
 

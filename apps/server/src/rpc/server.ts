@@ -43,6 +43,8 @@ export interface RpcServer {
   readonly methods: ReadonlyMap<string, Method>;
   /** Number of unary calls that wait for their response. */
   readonly openCalls: number;
+  /** Responses that clients have not read. */
+  readonly queuedBytes: number;
   /** Whether received data waits, because more arrives than can be processed. */
   readonly isBusy: boolean;
   /** Whether a flood is slowed down in favour of quiet clients. */
@@ -107,6 +109,9 @@ export function createRpcServer(options: RpcServerOptions): RpcServer {
     methods,
     get openCalls() {
       return server.openUnaryCalls;
+    },
+    get queuedBytes() {
+      return server.queuedBytes;
     },
     get isPacing() {
       return server.isPacing;

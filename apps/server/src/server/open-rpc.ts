@@ -57,10 +57,17 @@ export function openRpc(
   const scanReads = inBackground(SCANS);
   const recentRevisions = new RecentRevisions(member.store, clock);
   onStopped(async () => recentRevisions.close());
+  const shares = sharesOf(options.limits.memoryBudgetBytes);
   const services = createServices(member, options, {
     clock,
     scheduler,
-    plans: new PlanSender({ scheduler, clock, logger: logger.named('rpc'), ...limits?.responses }),
+    plans: new PlanSender({
+      scheduler,
+      clock,
+      logger: logger.named('rpc'),
+      isQueueLong: () => server.queuedBytes > shares.responses / 4,
+      ...limits?.responses,
+    }),
     usageReads: scanReads,
     recentRevisions,
     random,
@@ -98,7 +105,7 @@ export function openRpc(
     errorTrailers: limitTrailersOf(clientLimitsOf(options)),
     maxReceiveBytes: maxReceiveBytes(options),
     maxConcurrentStreams: options.limits.maxConcurrentStreams,
-    shares: sharesOf(options.limits.memoryBudgetBytes),
+    shares,
     floodPauseMs: options.limits.floodPauseMs,
     keepsArrivalOrder: options.limits.keepsArrivalOrder === true,
     keepalive: options.limits.grpcKeepAlive,

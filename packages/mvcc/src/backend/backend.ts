@@ -68,7 +68,7 @@ export interface VersionLog {
    * Like `fetch`, for a read that is larger than the cache: into buffers that later calls overwrite. Optional, together
    * with `readPassing`.
    */
-  fetchPassing?(ordinals: readonly number[], from: number): Promise<void>;
+  fetchPassing?(ordinals: readonly number[], from: number): Promise<number>;
   /** @returns a version from those buffers, valid until the synchronous code ends; `undefined` if they do not have it */
   readPassing?(ordinal: number): Uint8Array | undefined;
   /**

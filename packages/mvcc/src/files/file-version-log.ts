@@ -164,11 +164,12 @@ export class FileVersionLog implements VersionLog {
     return extent && this.#passing.blockOf(extent)?.find(ordinal);
   }
 
-  async fetchPassing(ordinals: readonly number[], from: number): Promise<void> {
+  async fetchPassing(ordinals: readonly number[], from: number): Promise<number> {
     this.#host.assertUsable();
     const extents = new Map<Extent, Segment>();
     const end = Math.min(ordinals.length, from + MAX_FETCH_VERSIONS);
-    for (let at = from, bytes = 0; at < end && extents.size < MAX_FETCH_EXTENTS; at++) {
+    let at = from;
+    for (let bytes = 0; at < end && extents.size < MAX_FETCH_EXTENTS; at++) {
       const segment = this.#segmentOf(ordinals[at]!);
       const extent = segment?.extentOf(ordinals[at]!);
       if (extent === undefined || extent.block !== undefined || extents.has(extent)) continue;
@@ -176,9 +177,9 @@ export class FileVersionLog implements VersionLog {
       if (bytes > PASSING_FETCH_BYTES && extents.size > 0) break;
       extents.set(extent, segment!);
     }
-    if (extents.size === 0) return;
     try {
-      await this.#passing.fetch([...extents].sort(([a], [b]) => a.ordinal - b.ordinal));
+      if (extents.size > 0) await this.#passing.fetch([...extents].sort(([a], [b]) => a.ordinal - b.ordinal));
+      return at;
     } catch (error) {
       this.#host.onReadError(error);
       throw error;

@@ -32,6 +32,8 @@ export interface MeasureOptions {
   readonly held: HeldBytes;
   /** Once `held` has passed this size, no entries are kept. */
   readonly maxHeldBytes: number;
+  /** Whether a read that fits the caches may fill them. Default true. */
+  readonly fillsCaches?: boolean | undefined;
 }
 
 export interface MeasuredRange {
@@ -49,7 +51,7 @@ export function* measureRange(
   selection: Selection,
   options: MeasureOptions,
 ): Steps<MeasuredRange> {
-  const { packs, held, maxHeldBytes } = options;
+  const { packs, held, maxHeldBytes, fillsCaches = true } = options;
   const { plan, revision, endOrdinal } = selection;
   let count = 0;
   for (let rest: KeyRange | null = selection.range; rest !== null; ) {
@@ -59,7 +61,7 @@ export function* measureRange(
     if (rest !== null) yield;
   }
   if (plan.countOnly || count === 0) return { count, more: false, byteLength: 0, kvs: [] };
-  const cursor = new RangeCursor(source, selection, packs, Math.min(count, plan.limit));
+  const cursor = new RangeCursor(source, selection, packs, fillsCaches ? Math.min(count, plan.limit) : undefined);
   const kvs: RangeItem[] = [];
   let single: Uint8Array[] = [];
   const pack = (): void => {

@@ -11,6 +11,8 @@ export class VersionLoader {
   #isPassing: boolean;
   #loadedVersions = 0;
   #loadedBytes = 0;
+  /** The versions of the last fetch. */
+  #fetched: readonly number[] = [];
   /** A version that was evicted between its fetch and its use. */
   #held: { readonly ordinal: number; readonly bytes: Uint8Array } | undefined;
 
@@ -42,16 +44,21 @@ export class VersionLoader {
   /** Loads `ordinals[at]`, and fetches the next ones with it. {@link peek} then returns it, too. Throws `CORRUPT`. */
   *load(ordinals: readonly number[], at: number): Steps<Uint8Array> {
     const source = this.#source;
-    const { history } = source;
     const ordinal = ordinals[at]!;
     this.#held = undefined;
-    const expectedBytes = (this.#loadedBytes / Math.max(1, this.#loadedVersions)) * this.#expectedVersions;
-    this.#isPassing ||= expectedBytes > source.cacheBytes;
-    yield () => (this.#isPassing ? history.fetchPassing?.(ordinals, at) : undefined) ?? source.fetch(ordinals, at);
+    // What other reads have evicted is not fetched again, since they could evict it again. The system still has it in memory.
+    yield this.#fetched.includes(ordinal) ? undefined : () => this.#fetch(ordinals, at);
     const fetched = this.peek(ordinal);
     if (fetched !== undefined) return fetched;
-    // The system still has it in memory.
-    this.#held = { ordinal, bytes: history.readOnce?.(ordinal) ?? source.load(ordinal) };
+    this.#held = { ordinal, bytes: source.history.readOnce?.(ordinal) ?? source.load(ordinal) };
     return this.#held.bytes;
+  }
+
+  async #fetch(ordinals: readonly number[], from: number): Promise<void> {
+    const source = this.#source;
+    const expectedBytes = (this.#loadedBytes / Math.max(1, this.#loadedVersions)) * this.#expectedVersions;
+    this.#isPassing ||= expectedBytes > source.cacheBytes;
+    const passing = this.#isPassing ? source.history.fetchPassing?.(ordinals, from) : undefined;
+    this.#fetched = ordinals.slice(from, await (passing ?? source.fetch(ordinals, from)));
   }
 }

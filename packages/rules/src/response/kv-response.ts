@@ -37,6 +37,8 @@ export interface KvResponseOptions {
   readonly header: Uint8Array;
   /** A response with more bytes of entries is not kept in memory. */
   readonly maxWholeBytes: number;
+  /** Whether the caches of the store may be filled. Default true. */
+  readonly fillsCaches?: boolean;
 }
 
 const OP_TAGS = {
@@ -144,11 +146,12 @@ class ResponseBuilder {
   }
 
   *#entries(tag: number, selection: Selection): Steps<MeasuredRange> {
-    const { reader, maxWholeBytes: maxHeldBytes } = this.#options;
+    const { reader, maxWholeBytes: maxHeldBytes, fillsCaches } = this.#options;
     const measured = yield* reader.measure(selection, {
       packs: tag === RangeResponseTag.kvs,
       held: this,
       maxHeldBytes,
+      fillsCaches,
     });
     this.parts.push({ tag, selection, measured });
     this.byteLength += measured.byteLength;

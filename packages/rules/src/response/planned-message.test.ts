@@ -201,6 +201,25 @@ it('a key with many versions is read at each point of a transaction', async () =
   expect(await twins.respond({ kind: 'txn', succeeded: true, results }, oldestRevision, 0)).toBe(hex(expected));
 });
 
+it('many readers that evict what the others have fetched get their own bytes', async () => {
+  const twins = await Twins.open({ cacheBytes: 0, maxWholeBytes: 0, chunkBytes: 50_000, meanwhile: [] });
+  const { store, model, clock } = twins;
+  const READERS = 40;
+  for (let i = 0; i < 30 * READERS; i++)
+    twins.write(only({ kind: 'put', key: keyOf(i), value: new Uint8Array(7000).fill(i) }));
+  for (let i = 0; i < 10; i++) await clock.advance(100);
+  const reading = Array.from({ length: READERS }, async (_, i) => {
+    const range = between(keyOf(30 * i), keyOf(30 * i + 30));
+    const read = store.planned.range(range);
+    const expected = rpc.RangeResponse.encode({ ...fromRangeResult(model.range(range)), header: undefined });
+    return (
+      (await twins.respond({ kind: 'range', revision: read.revision, read }, read.revision, 0)) ===
+      hex(expected.finish())
+    );
+  });
+  expect(await Promise.all(reading)).toEqual(new Array(READERS).fill(true));
+});
+
 const watches = fc.record({
   range: ranges.filter(({ start, end }) => start !== end),
   prevKv: fc.boolean(),
