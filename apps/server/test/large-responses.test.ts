@@ -28,7 +28,7 @@ let client: Client;
 
 beforeAll(async () => {
   // The process also runs the clients.
-  vi.spyOn(processMemory, 'residentBytes').mockReturnValue(0);
+  vi.spyOn(processMemory, 'ownBytes').mockReturnValue(0);
   server = await InProcess.start(['--memory-budget=192MiB']);
   client = server.client();
 });

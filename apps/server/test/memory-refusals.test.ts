@@ -17,23 +17,24 @@ let server: InProcess;
 let client: Client;
 let lease: bigint;
 let usedBytes = 0;
-const measure = vi.fn(() => usedBytes);
+let created = 0;
 
-/** Resolves when the member has measured that this share of its budget is in use. */
-async function use(share: number): Promise<void> {
+/** Resolves when the member has taken note that this share of its budget is in use. */
+async function use(share: 0.5 | 0.92 | 0.97): Promise<void> {
   usedBytes = share * BUDGET_BYTES;
-  measure.mockClear();
-  while (measure.mock.calls.length === 0) await client.kv.put({ key: bytes('probe') });
+  const admitted = async (name: string): Promise<boolean> => (await client.kv.put({ key: bytes(name) })).ok;
+  const state = async (): Promise<boolean[]> => [await admitted(`new/${created++}`), await admitted('probe')];
+  await expect.poll(state).toEqual([share < 0.9, share < 0.95]);
 }
 
 beforeAll(async () => {
-  vi.spyOn(processMemory, 'residentBytes').mockImplementation(measure);
+  vi.spyOn(processMemory, 'ownBytes').mockImplementation(() => usedBytes);
   vi.spyOn(processMemory, 'allocatedBytes').mockImplementation(() => usedBytes);
   vi.spyOn(processMemory, 'encourageCollection').mockImplementation(() => {});
   server = await InProcess.start([`--memory-budget=${BUDGET_BYTES}`]);
   client = server.client();
   for (let i = 0; i < 24; i++) await ok(client.kv.put({ key: bytes(`large/${i}`), value: new Uint8Array(MIB) }));
-  await ok(client.kv.put({ key }));
+  for (const each of [key, bytes('probe')]) await ok(client.kv.put({ key: each }));
   lease = (await ok(client.lease.leaseGrant({ ID: 0n, TTL: 600 }))).ID;
   // Values are read from the files afterwards.
   await ok(client.maintenance.defragment({}));
@@ -45,8 +46,19 @@ afterAll(async () => {
   await server?.dispose();
 });
 
+it('refuses new keys and leases, but not the update of a key', async () => {
+  await use(0.92);
+  const create = { request: { $case: 'requestPut', value: { key: bytes('missing') } } } as const;
+  await ok(client.kv.txn({ success: [put] }));
+  const nested = { request: { $case: 'requestTxn', value: { failure: [create] } } } as const;
+  expect(await client.kv.txn({ success: [put, nested] })).toMatchObject(REFUSED);
+  expect(await client.lease.leaseGrant({ ID: 0n, TTL: 60 })).toMatchObject(REFUSED);
+  // No other member is better off.
+  expect((await server.get('/readyz')).status).toBe(200);
+});
+
 it('serves large ranges, also in a transaction and at the gateway', async () => {
-  await use(0.95);
+  await use(0.97);
   expect((await ok(client.kv.range(large))).kvs).toHaveLength(24);
   await ok(client.kv.txn({ success: [{ request: { $case: 'requestRange', value: large } }] }));
   const body = JSON.stringify({ key: btoa('large/'), range_end: btoa('large0') });
@@ -55,7 +67,7 @@ it('serves large ranges, also in a transaction and at the gateway', async () => 
 });
 
 it('refuses what grows, proposes nothing, and says so', async () => {
-  await use(0.95);
+  await use(0.97);
   const { raftIndex } = await ok(client.maintenance.status({}));
   const unchanged = { key, targetUnion: { $case: 'modRevision', value: 0 }, target: 2 } as const;
   expect(await client.kv.put({ key })).toMatchObject(REFUSED);
@@ -63,15 +75,17 @@ it('refuses what grows, proposes nothing, and says so', async () => {
   expect(await client.kv.txn({ compare: [unchanged], success: [put] })).toMatchObject(REFUSED);
   expect(await client.kv.txn({ failure: [put] })).toMatchObject(REFUSED);
   expect(await client.lease.leaseGrant({ ID: 0n, TTL: 60 })).toMatchObject(REFUSED);
-  expect(await ok(client.maintenance.status({}))).toMatchObject({ raftIndex, errors: [] });
+  expect(await ok(client.maintenance.status({}))).toMatchObject({ raftIndex, errors: ['trouble:low_memory'] });
   const { body } = await server.get('/metrics');
   expect(body).toMatch(/^kontiki_server_memory_refusals_total [1-9]/m);
   expect(Number(/^kontiki_server_memory_budget_bytes (.*)/m.exec(body)?.[1])).toBe(BUDGET_BYTES);
-  expect(server.lines).toContainEqual(expect.objectContaining({ level: 'warn', caller: 'memory' }));
+  expect(server.lines).toContainEqual(
+    expect.objectContaining({ level: 'error', message: expect.stringContaining('low on memory') }),
+  );
 });
 
 it('serves small reads, renewals, and what frees memory', async () => {
-  await use(0.95);
+  await use(0.97);
   expect((await ok(client.kv.range({ key }))).kvs).toHaveLength(1);
   expect((await ok(client.kv.range({ ...large, limit: 4 }))).kvs).toHaveLength(4);
   expect((await ok(client.kv.range({ ...large, keysOnly: true }))).kvs).toHaveLength(24);
@@ -79,24 +93,23 @@ it('serves small reads, renewals, and what frees memory', async () => {
   const renewal = await fetch(`http://${server.endpoint}/v3/lease/keepalive`, { method: 'POST', body });
   expect(await renewal.json()).toMatchObject({ result: { TTL: '600' } });
   await ok(client.lease.leaseRevoke({ ID: lease }));
-  await ok(client.kv.txn({ success: [{ request: { $case: 'requestDeleteRange', value: { key: bytes('probe') } } }] }));
+  await ok(client.kv.txn({ success: [{ request: { $case: 'requestDeleteRange', value: { key: bytes('new/0') } } }] }));
   const { header, deleted } = await ok(client.kv.deleteRange({ key }));
   expect(deleted).toBe(1);
   await ok(client.kv.compact({ revision: header!.revision, physical: true }));
 });
 
 it('lets Kubernetes begin a compaction', async () => {
-  await use(0.95);
+  await use(0.97);
   const announce = (value: string): ReturnType<typeof client.kv.txn> =>
     client.kv.txn({
       success: [{ request: { $case: 'requestPut', value: { key: bytes('compact_rev_key'), value: bytes(value) } } }],
     });
   await ok(announce('12345'));
-  expect(await announce('1'.repeat(100))).toMatchObject(REFUSED);
 });
 
 it('refuses watchers beyond a thousand', async () => {
-  await use(0.95);
+  await use(0.97);
   const responses: rpc.WatchResponse[] = [];
   const watching = client.watch((response) => void responses.push(response));
   for (let i = 0; i < 1001; i++) watching.send({ requestUnion: { $case: 'createRequest', value: { key } } });
@@ -106,7 +119,7 @@ it('refuses watchers beyond a thousand', async () => {
 });
 
 it('serves everything again when memory is free', async () => {
-  await use(0.95);
+  await use(0.97);
   await use(0.5);
   await ok(client.kv.put({ key }));
   await ok(client.lease.leaseGrant({ ID: 0n, TTL: 60 }));

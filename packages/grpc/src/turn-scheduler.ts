@@ -16,6 +16,8 @@ export interface TurnSchedulerOptions {
   readonly maxIterationMs: number;
   /** See `GrpcLimits`. */
   readonly floodPauseMs: number;
+  /** See `GrpcServerOptions`. */
+  readonly pauseMs?: (() => number) | undefined;
   /** Calls back in the next event-loop iteration, after all sockets were read. */
   nextIteration(callback: () => void): void;
 }
@@ -145,7 +147,8 @@ export class TurnScheduler {
   #arm(): void {
     if (this.#isArmed) return;
     this.#isArmed = true;
-    if (this.#isPacing) this.#options.clock.after(this.#options.floodPauseMs, this.#awaitIteration);
+    const pauseMs = Math.max(this.#isPacing ? this.#options.floodPauseMs : 0, this.#options.pauseMs?.() ?? 0);
+    if (pauseMs > 0) this.#options.clock.after(pauseMs, this.#awaitIteration);
     else this.#awaitIteration();
   }
 }

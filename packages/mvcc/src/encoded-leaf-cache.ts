@@ -52,6 +52,12 @@ export class EncodedLeafCache {
     return undefined;
   }
 
+  clear(): void {
+    for (const leaf of this.#leaves) leaf.encoded = undefined;
+    this.#leaves.clear();
+    this.#bytes = 0;
+  }
+
   #encode(leaf: Leaf): EncodedLeaf | undefined {
     const { width, rows } = leaf;
     const ends: number[] = [];

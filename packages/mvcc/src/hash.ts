@@ -9,7 +9,7 @@
  *   exist, since etcd stops at its tombstone.
  * - A tombstone at the compacted revision is never included: some versions of etcd remove it and some do not.
  */
-import { crc32c, fromLatin1, LargeSet } from '@kontiki/std';
+import { crc32c, fromLatin1 } from '@kontiki/std';
 import type { Backend, VersionCursor } from './backend/backend.js';
 import { latin1Between, readFields } from './codec.js';
 import type { KeyIndex } from './index/key-index.js';
@@ -74,25 +74,23 @@ export async function isSameBeforeCompaction(job: HashJob): Promise<boolean> {
 }
 
 /** Whether etcd finds an existing key at the requested revision. For a key with a tombstone of that revision it stops there. */
-async function hasKeys({ backend, index, revision, compacting }: HashJob): Promise<boolean> {
-  const deleted = await deletedAt(backend, revision);
+async function hasKeys({ backend, index, revision, compacting, slices, check }: HashJob): Promise<boolean> {
   const existing = index.count(all(), revision);
-  if (compacting) return existing > 0 || deleted.size > 0;
-  let recreated = 0;
-  for (const key of deleted) if (index.at(key, revision) !== undefined) recreated++;
-  return existing > recreated;
-}
-
-/** @returns keys with a tombstone of exactly this revision, including those that the same write has put again */
-async function deletedAt({ history }: Backend, revision: number): Promise<LargeSet<Key>> {
-  const keys = new LargeSet<Key>();
-  for await (const versions of history.scan({ fromMain: revision, chunkBytes: 1, passing: true })) {
+  // No more than one request has put, however many keys it has deleted.
+  const recreated = new Set<Key>();
+  let processed = 0;
+  for await (const versions of backend.history.scan({ fromMain: revision, chunkBytes: 1, passing: true })) {
     while (versions.next()) {
-      if (versions.main > revision) return keys;
-      if (versions.tombstone) keys.add(keyOf(versions));
+      if (versions.main > revision) return existing > recreated.size;
+      if (!versions.tombstone) continue;
+      if (compacting) return true;
+      if (index.at(keyOf(versions), revision) !== undefined) recreated.add(keyOf(versions));
+      if (++processed % STRIDE !== 0 || !slices.isExpired) continue;
+      await slices.yield();
+      check();
     }
   }
-  return keys;
+  return existing > recreated.size;
 }
 
 function isIncluded(index: KeyIndex, version: VersionCursor, shownAt: number, compactedRevision: number): boolean {

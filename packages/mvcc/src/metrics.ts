@@ -65,12 +65,14 @@ export function withDefaults(metrics: Partial<MvccMetrics> = {}, logger: Logger 
 export function countChanges(metrics: MvccMetrics, changes: readonly StoredChange[]): void {
   let puts = 0;
   let putBytes = 0;
-  for (const { type, encoded } of changes) {
+  let count = 0;
+  for (const { type, encoded, run } of changes) {
+    count += run === undefined ? 1 : run.endOrdinal - run.firstOrdinal;
     if (type !== 'put') continue;
     puts++;
     putBytes += encoded.length;
   }
-  const deletes = changes.length - puts;
+  const deletes = count - puts;
   if (puts > 0) metrics.puts.add(puts);
   if (deletes > 0) metrics.deletes.add(deletes);
   if (putBytes > 0) metrics.putBytes.add(putBytes);

@@ -35,6 +35,8 @@ const CHUNK_BYTES = 4 << 20;
 
 /** Versions are sorted by key before they are added to the index, so that consecutive ones are in the same node. */
 const BATCH_VERSIONS = 200_000;
+/** Fewer if their keys are long: a key is a string for each of its versions in the batch. */
+const BATCH_KEY_BYTES = 4 << 20;
 /** The same after a cached index. Its leaves exist already, so that a larger batch only makes more keys outlive a garbage collection. */
 const REPLAY_BATCH_VERSIONS = 20_000;
 
@@ -79,7 +81,7 @@ export async function restore(
       batch.add(key, main, versions.ordinal, versions.tombstone, fields.createRevision, fields.version);
       if (fields.hasLease) leases.set(key, fields.lease());
       else if (leases.size > 0) leases.delete(key);
-      if (batch.size < batchSize) continue;
+      if (batch.size < batchSize && batch.keyBytes < BATCH_KEY_BYTES) continue;
       batch.addTo(index);
       batch = new Batch();
       await yieldIfDue?.();
@@ -107,6 +109,7 @@ export async function restore(
 
 /** Collects versions in order of revision, and adds them to the index in order of their keys. */
 class Batch {
+  keyBytes = 0;
   readonly #keys: Key[] = [];
   #numbers = new Float64Array(1000 * COLUMNS);
 
@@ -124,6 +127,7 @@ class Batch {
     numbers[at + 3] = createRevision;
     numbers[at + 4] = version;
     this.#keys.push(key);
+    this.keyBytes += key.length;
   }
 
   #grow(): void {

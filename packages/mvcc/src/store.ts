@@ -12,6 +12,7 @@ import { HistoryReader } from './history-reader.js';
 import { countChanges, countOperations, type MvccMetrics, type Operations, withDefaults } from './metrics.js';
 import type { MvccOptions, ReplaceOptions } from './options.js';
 import { PlannedReads } from './planned-reads.js';
+import { single } from './range.js';
 import { type Restored, restore } from './restore.js';
 import { Scans } from './scans.js';
 import { SlicedReads } from './sliced-reads.js';
@@ -27,8 +28,9 @@ import {
   type TxnResult,
 } from './txn/txn.js';
 import { View } from './txn/view.js';
-import { Write } from './txn/write.js';
+import { keysOfRun, Write } from './txn/write.js';
 import type {
+  DeleteRun,
   EncodedRangeResult,
   Key,
   KeyRange,
@@ -41,6 +43,9 @@ import type {
 } from './types.js';
 import { WatchHub, type WatchStatus } from './watch/watch-hub.js';
 import type { NumberedWatchers, Watcher, WatchOptions } from './watch/watcher.js';
+
+/** Beside its key: its record in the log, the older version in the index, and what a rollback needs. */
+const TOMBSTONE_OVERHEAD_BYTES = 128;
 
 const NO_OPTIONS: RangeOptions = {};
 const NO_CHECK: TxnCheck = {};
@@ -67,6 +72,7 @@ export class MvccStore implements AsyncClosable {
   readonly #reads: SlicedReads;
   readonly #hashes: HistoryHashes;
   readonly #compactions: Compactions;
+  readonly #keysOfRun = (run: DeleteRun): Iterable<Key> => keysOfRun(this.#state.versions, run);
   #state: StoreState;
   #replacing = false;
   #closed = false;
@@ -125,6 +131,19 @@ export class MvccStore implements AsyncClosable {
     return this.#state.versions.index.live;
   }
 
+  /** The memory that a delete of all keys would take until its commit, if the option `watch.plannedDeletes` is set. */
+  get deletionBytes(): number {
+    const { live, size, keyBytes } = this.#state.versions.index;
+    return live === 0 ? 0 : live * (keyBytes / size + TOMBSTONE_OVERHEAD_BYTES);
+  }
+
+  /** Empties the caches of values and of encoded ranges. */
+  clearCaches(): void {
+    const { history, encodedLeaves } = this.#state.versions;
+    history.clearCache?.();
+    encodedLeaves.clear();
+  }
+
   /** @returns the revision of the last change of a key; 0 if it does not exist */
   modRevision(key: Key): number {
     return this.#state.versions.index.head(key)?.main ?? 0;
@@ -167,30 +186,37 @@ export class MvccStore implements AsyncClosable {
    * Throws `LEASE_NOT_FOUND`, `KEY_NOT_FOUND`, `COMPACTED`, `FUTURE_REVISION`.
    */
   txn(txn: Txn, check: TxnCheck = NO_CHECK): TxnResult {
-    return this.#write(runTxn, txn, check);
+    return this.#transact(runTxn, txn, check);
   }
 
   /** Like {@link txn}, but the ranges and previous values of the result are not read: see {@link planned}. */
   plannedTxn(txn: Txn, check: TxnCheck = NO_CHECK): PlannedTxnResult {
-    return this.#write(planTxn, txn, check);
+    return this.#transact(planTxn, txn, check);
   }
 
-  #write<Result extends { readonly results: Operations }>(
+  #transact<Result extends { readonly results: Operations }>(
     run: (...args: Parameters<typeof runTxn>) => Result,
     txn: Txn,
     check: TxnCheck,
   ): Result {
+    const result = this.#write((write) => run(txn, this.#state.versions, this.revision, write, check));
+    countOperations(this.#metrics, result.results);
+    return result;
+  }
+
+  #write<Result>(run: (write: Write) => Result): Result {
+    this.#assertOpen();
+    this.#state.assertOnlyWriter();
     const { versions, revision } = this.#state;
-    const write = this.#begin();
+    const write = new Write(versions, versions.history, revision, this.#options.watch?.plannedDeletes ?? Infinity);
     let result: Result;
     try {
-      result = run(txn, versions, revision, write, check);
+      result = run(write);
     } catch (error) {
       write.rollback();
       this.#state.written();
       throw error;
     }
-    countOperations(this.#metrics, result.results);
     if (write.stored.length > 0) this.#publish(write.stored);
     return result;
   }
@@ -217,8 +243,16 @@ export class MvccStore implements AsyncClosable {
   }
 
   deleteRange(range: KeyRange): { readonly revision: number; readonly deleted: number } {
-    const { revision, changes } = this.txn({ compares: [], success: [{ kind: 'delete', range }], failure: [] });
-    return { revision, deleted: changes.length };
+    const deleted = this.#write((write) => write.deleteRange(range));
+    return { revision: this.revision, deleted };
+  }
+
+  /** Deletes those of the keys that exist, in one revision. Ascending keys take the least memory. */
+  deleteKeys(keys: Iterable<Key>): { readonly revision: number } {
+    this.#write((write) => {
+      for (const key of keys) write.deleteRange(single(key));
+    });
+    return { revision: this.revision };
   }
 
   /**
@@ -374,19 +408,12 @@ export class MvccStore implements AsyncClosable {
     return this.scan.keys(...args);
   }
 
-  #begin(): Write {
-    this.#assertOpen();
-    this.#state.assertOnlyWriter();
-    const { versions, revision } = this.#state;
-    return new Write(versions, versions.history, revision);
-  }
-
   #publish(changes: readonly StoredChange[]): void {
     this.#state.revision++;
     this.#state.written();
     countChanges(this.#metrics, changes);
     this.#updateGauges();
-    this.#hub.publish(this.revision, changes, this.#state.versions.history.next - changes.length);
+    this.#hub.publish(this.revision, changes, this.#keysOfRun);
     this.#state.indexSaver.onWrite();
   }
 

@@ -25,9 +25,9 @@ export function isWithoutLeader({ message }: GrpcCallError): boolean {
   return message === NoLeader.message;
 }
 
-/** The disk of this server is full, or the database of all. The write may have been applied. */
+/** The disk or the memory of this server is full, or the database of all. The write may have been applied. */
 export function isWithoutSpace({ message }: GrpcCallError): boolean {
-  return message === NoSpace.message;
+  return message === NoSpace.message || message.startsWith('the member is at its memory budget');
 }
 
 /** Whether the cause may be the server instead of the request. Clients cancel calls that take too long. */

@@ -1,4 +1,4 @@
-import { type Op, single, type Txn } from '@kontiki/mvcc';
+import type { Op, Txn } from '@kontiki/mvcc';
 import type { rpc } from '@kontiki/proto';
 import { assert } from '@kontiki/std';
 import type { KvOutcome } from './response/kv-response.js';
@@ -64,14 +64,6 @@ export function applyCompaction(request: rpc.CompactionRequest, state: State): C
   // Requests with `physical` wait for it. The store reports its failures.
   done.catch(() => {});
   return { header: revisionHeader(state.store.revision), deleted: done };
-}
-
-/** Deletes keys in order, in a single revision. */
-export function deleteKeys(keys: readonly string[], state: State): number {
-  return write(
-    keys.map((key) => ({ kind: 'delete', range: single(key) })),
-    state,
-  ).revision;
 }
 
 function write(ops: Parameters<State['store']['txn']>[0]['success'], state: State): ReturnType<State['store']['txn']> {

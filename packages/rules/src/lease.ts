@@ -1,6 +1,5 @@
 import type { rpc } from '@kontiki/proto';
 import { synchronous } from '@kontiki/std';
-import { deleteKeys } from './kv.js';
 import type { State } from './state.js';
 import { revisionHeader } from './txn-conversion.js';
 
@@ -14,6 +13,6 @@ export function applyLeaseGrant(request: rpc.LeaseGrantRequest, state: State): r
 export function applyLeaseRevoke(request: rpc.LeaseRevokeRequest, state: State): rpc.LeaseRevokeResponse {
   const keys = state.leases.revoke(request.ID);
   synchronous(state.leaseStore.remove(request.ID), 'LeaseStore.remove');
-  const revision = keys.length === 0 ? state.store.revision : deleteKeys(keys, state);
+  const revision = state.store.deleteKeys(keys).revision;
   return { header: revisionHeader(revision) };
 }

@@ -44,7 +44,7 @@ export interface CompactionReply extends Reply {
 }
 
 /** Updates the keys of leases after a transaction: a put attaches or detaches its key, a delete detaches it. */
-export function followChanges(changes: readonly Change[], leases: LeaseTable): void {
+export function followChanges(changes: Iterable<Change>, leases: LeaseTable): void {
   for (const change of changes) {
     if (change.kind === 'put' && change.lease !== 0n) leases.attach(change.lease, change.key);
     else leases.detach(change.key);

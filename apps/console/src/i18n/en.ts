@@ -64,6 +64,8 @@ export const en = {
   'trouble.corruptionRemedy': 'Rebuild it with kontikictl member rebuild. A single member is restored from a backup.',
   'trouble.disk_stall': 'disk hangs',
   'trouble.disk_stallRemedy': 'It cannot write. Look at its disk; it continues by itself when that responds.',
+  'trouble.low_memory': 'low on memory',
+  'trouble.low_memoryRemedy': 'It refuses new keys. Delete keys and compact, or give all members more memory.',
   'trouble.low_space': 'low on space',
   'trouble.low_spaceRemedy': 'Free space on its disk, or raise its quota; its log says which. It continues by itself.',
   'upload.explained': 'The bytes of the file become the value, as they are.',

@@ -9,8 +9,8 @@ export function decide(facts: Facts): readonly Action[] {
 }
 
 /**
- * The trouble for which clients should use another member. Corrupt data always counts; a disk only while a majority
- * of the voters is better off, because clients need a member even if all disks stall or are full.
+ * The trouble for which clients should use another member. Corrupt data always counts; other trouble only while a
+ * majority of the voters is better off, because clients need a member even if all stall or are full.
  */
 export function reasonsToAvoid(facts: Facts): Facts['trouble'] {
   return facts.trouble.filter((kind) => kind === 'corruption' || majority(facts, kind) === 'healthy');

@@ -3,6 +3,7 @@
  */
 import { PerformanceObserver } from 'node:perf_hooks';
 import { getHeapSpaceStatistics, setFlagsFromString } from 'node:v8';
+import { processMemory } from '../member/process-memory.js';
 import { sharesOf } from '../memory/shares.js';
 
 /** The young generation stays so small unless it is collected more often than {@link BUSY_COLLECTIONS} times in {@link BUSY_MS}. */
@@ -31,7 +32,7 @@ export function configureHeap(budgetBytes: number): void {
 function limitGrowth(budgetBytes: number): void {
   let percent: number | undefined;
   nowAndAfterCollections(() => {
-    const wanted = GROWING_PERCENT[process.memoryUsage.rss() < NEAR_BUDGET * budgetBytes ? 'usual' : 'nearBudget'];
+    const wanted = GROWING_PERCENT[processMemory.ownBytes() < NEAR_BUDGET * budgetBytes ? 'usual' : 'nearBudget'];
     if (wanted !== percent) setFlagsFromString(`--heap-growing-percent=${wanted}`);
     percent = wanted;
   });

@@ -15,9 +15,9 @@ describe('--memory-budget', () => {
   });
 
   it('has a minimum, which a forgotten unit misses', () => {
-    expect(budgetOf(['--memory-budget=192MiB'])).toBe(192 * MIB);
-    for (const text of [`${192 * MIB - 1}`, '192MB', '512'])
-      expect(budgetOf([`--memory-budget=${text}`])).toContain('--memory-budget must be at least 192MiB');
+    expect(budgetOf(['--memory-budget=128MiB'])).toBe(128 * MIB);
+    for (const text of [`${128 * MIB - 1}`, '128MB', '512'])
+      expect(budgetOf([`--memory-budget=${text}`])).toContain('--memory-budget must be at least 128MiB');
   });
 
   it('may be a number of YAML', () => {

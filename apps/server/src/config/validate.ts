@@ -17,7 +17,7 @@ const HOUR_MS = 3_600_000;
 const MAX_ELECTION_MS = 50_000;
 const MAX_FLOOD_PAUSE_MS = 100;
 
-const MIN_BUDGET_MEBIBYTES = 192;
+const MIN_BUDGET_MEBIBYTES = 128;
 
 /** Checks flags against each other. @returns the first problem, with etcd's text if it has one */
 export function validate({ values }: Merged): string | undefined {
@@ -63,7 +63,7 @@ function floodPauseProblem({ 'flood-pause': pauseMs }: FlagValues): string | und
 function memoryProblem({ 'memory-budget': bytes }: FlagValues): string | undefined {
   return bytes === 0 || bytes >= MIN_BUDGET_MEBIBYTES * 2 ** 20
     ? undefined
-    : `--memory-budget must be at least ${MIN_BUDGET_MEBIBYTES}MiB, half of which Node.js takes; it is ${bytes} bytes`;
+    : `--memory-budget must be at least ${MIN_BUDGET_MEBIBYTES}MiB, a third of which Node.js takes; it is ${bytes} bytes`;
 }
 
 function urlProblem(values: FlagValues): string | undefined {

@@ -125,6 +125,7 @@ describe('trouble of this member', () => {
     ['low_space', 'disk_space', 'NOSPACE'],
     ['corruption', 'data_corruption', 'CORRUPT'],
     ['disk_stall', 'disk_stall', 'disk_stall'],
+    ['low_memory', 'memory', 'low_memory'],
   ] as const)('%s fails /readyz and /health, but no liveness probe', async (kind, check, name) => {
     member.troubles = [kind];
     expect(await get('/readyz')).toMatchObject({
@@ -151,7 +152,7 @@ describe('/livez and /readyz', () => {
     expect((await get('/livez?verbose')).body).toBe('[+]serializable_read ok\nok\n');
     expect((await get('/readyz?verbose=false')).body).toBe(
       '[+]serializable_read ok\n[+]data_corruption ok\n[+]linearizable_read ok\n[+]non_learner ok\n' +
-        '[+]disk_space ok\n[+]disk_stall ok\nok\n',
+        '[+]disk_space ok\n[+]disk_stall ok\n[+]memory ok\nok\n',
     );
     expect(counted).toContain('readyz linearizable_read true');
   });
@@ -170,6 +171,7 @@ describe('/livez and /readyz', () => {
         '[-]non_learner failed: not supported for learner',
         '[+]disk_space ok',
         '[+]disk_stall ok',
+        '[+]memory ok',
         '',
         '',
       ].join('\n'),
@@ -195,7 +197,7 @@ describe('/livez and /readyz', () => {
   it('skip excluded checks, and log those that do not exist', async () => {
     member.linear = TIMED_OUT;
     expect((await get('/readyz?verbose&exclude=linearizable_read&exclude=non_learner&exclude=odd')).body).toBe(
-      '[+]serializable_read ok\n[+]data_corruption ok\n[+]disk_space ok\n[+]disk_stall ok\nok\n',
+      '[+]serializable_read ok\n[+]data_corruption ok\n[+]disk_space ok\n[+]disk_stall ok\n[+]memory ok\nok\n',
     );
     expect(logged).toEqual([['some health checks cannot be excluded', { 'missing-health-checks': ['odd'] }]]);
     expect((await get('/livez?verbose&exclude=serializable_read')).body).toBe('ok\n');

@@ -98,6 +98,7 @@ function checksOf(probe: HealthProbe): readonly Check[] {
       },
     },
     { name: 'disk_stall', on: ['readyz'], run: async () => checkTrouble('disk_stall') },
+    { name: 'memory', on: ['readyz'], run: async () => checkTrouble('low_memory') },
   ];
 }
 
@@ -132,6 +133,7 @@ const TROUBLES: readonly (readonly [TroubleKind, string])[] = [
   ['low_space', 'NOSPACE'],
   ['corruption', 'CORRUPT'],
   ['disk_stall', 'disk_stall'],
+  ['low_memory', 'low_memory'],
 ];
 
 /** @returns the first problem; `undefined` if the member is healthy */

@@ -29,7 +29,7 @@ export class ClusterTrouble {
     return member && request(member, timeoutMs).catch(() => undefined);
   }
 
-  /** {@link of}, without a trouble of the disk that every responding voter has: no member is better off then. */
+  /** {@link of}, without a trouble that every responding voter has too, unless that is corrupt data. */
   async particularTo(id: bigint): Promise<readonly string[] | undefined> {
     const kinds = await this.of(id);
     if (kinds === undefined || kinds.length === 0) return kinds;

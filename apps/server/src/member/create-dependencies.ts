@@ -3,7 +3,6 @@ import { dataDirPaths, sha1, sha256 } from '@kontiki/datadir';
 import { findFileBackend } from '@kontiki/mvcc/files';
 import type { Scheduler } from '@kontiki/raft';
 import type { ServerOptions } from '../config/options.js';
-import { MemoryGuard } from '../memory/memory-guard.js';
 import { sharesOf } from '../memory/shares.js';
 import type { ServerMetrics } from '../observability/metrics.js';
 import { DiskWatchdog } from '../storage/disk-watchdog.js';
@@ -30,21 +29,10 @@ export function createMemberDependencies(
   const waitingFiles = new SpaceWaitingFiles({ fileSystem, clock, logger: logger.named('storage/space') });
   const { memoryBudgetBytes: budgetBytes } = options.limits;
   const shares = sharesOf(budgetBytes);
-  const memory =
-    budgetBytes === undefined || ports.processMemory === undefined
-      ? undefined
-      : new MemoryGuard({
-          budgetBytes,
-          memory: ports.processMemory,
-          clock,
-          logger: logger.named('memory'),
-          onRefused: () => metrics.service.memoryRefusals.add(),
-        });
   metrics.service.memoryBudgetBytes.set(budgetBytes ?? 0);
   return {
     ...ports,
     shares,
-    memory,
     fileSystem,
     waitingFiles,
     diskWatchdog,
@@ -60,6 +48,7 @@ export function createMemberDependencies(
         commitIntervalMs: options.tuning.backendBatchIntervalMs,
         commitChanges: options.tuning.backendBatchLimit,
         cacheBytes: shares.valueCache,
+        segmentBytes: shares.replay,
         ...(canReplay && { canReplay }),
         ...ports.limits?.files,
         logger: logger.named('mvcc/files'),

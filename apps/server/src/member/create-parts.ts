@@ -10,6 +10,7 @@ import { ClusterTrouble } from '../maintenance/cluster-trouble.js';
 import type { MemberParts, Parts } from '../member-parts.js';
 import { MembershipChanges } from '../membership/membership-changes.js';
 import { Rebuilds } from '../membership/rebuilds.js';
+import type { MemoryGuard } from '../memory/memory-guard.js';
 import type { MemberSnapshots } from '../storage/snapshots.js';
 import type { MemberTables } from './load-tables.js';
 import type { MemberStorage } from './open-storage.js';
@@ -26,6 +27,7 @@ interface Inputs {
   readonly tables: MemberTables;
   readonly snapshots: MemberSnapshots;
   readonly raft: StartedRaft;
+  readonly memory?: MemoryGuard | undefined;
 }
 
 interface CreatedParts {
@@ -79,7 +81,7 @@ export function createParts(context: StartContext, inputs: Inputs): CreatedParts
   const parts: CreatedParts['parts'] = {
     ...{ consensus, store, leases, auth, membership, alarms, database, snapshots, quota, trouble, clusterTrouble },
     ...createProcedures(context, { ...inputs, consensus, clusterTrouble, proposer, passwords }),
-    memory: dependencies.memory,
+    memory: inputs.memory,
     rejoinReadiness: (sizeBytes) => rejoinReadiness(context, storage.dataDir, sizeBytes),
   };
   return { parts, proposer };

@@ -17,7 +17,7 @@ import type { PeerHash } from '../maintenance/data-comparer.js';
 import type { Links } from '../membership/membership-changes.js';
 import type { PeerLinks } from '../membership/peer-synchronizer.js';
 import type { RejoinReadiness } from '../membership/rebuilds.js';
-import type { MemoryGuard, ProcessMemory } from '../memory/memory-guard.js';
+import type { ProcessMemory } from '../memory/memory-guard.js';
 import type { MemoryShares } from '../memory/shares.js';
 import type { MemberChangeMetrics, SnapshotMetrics } from '../observability/metrics.js';
 import type { MemberStatus } from '../peers/status.js';
@@ -84,8 +84,6 @@ export interface MemberDependencies extends Omit<MemberPorts, 'nextIteration'> {
   /** Watches the operations of `fileSystem`. Absent if stalls of the disk are not detected. */
   readonly diskWatchdog?: DiskWatchdog;
   readonly shares: MemoryShares;
-  /** Absent without a budget. */
-  readonly memory?: MemoryGuard | undefined;
   readonly sha1: Sha1;
   sha256(): Sha256;
   /**
@@ -151,6 +149,7 @@ export interface MemberMetrics {
   readonly snapshots: SnapshotMetrics;
   readonly reads: ReadBarrierMetrics;
   readonly leaseExpired: Counter;
+  readonly memoryRefusals: Counter;
   readonly lateHeartbeats: Counter;
   readonly members: MemberChangeMetrics;
   /** Called for each applied request. */

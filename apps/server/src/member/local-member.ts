@@ -6,6 +6,7 @@ import type { Leadership } from '../consensus/leadership.js';
 import type { Proposer } from '../consensus/propose.js';
 import type { CorruptionCheck } from '../maintenance/corruption-check.js';
 import type { MemberParts } from '../member-parts.js';
+import { MemoryGuard } from '../memory/memory-guard.js';
 import { Trouble } from '../observability/trouble.js';
 import { corruptionIn } from '../storage/corruption.js';
 import { keepCorruptionMark } from './corruption-mark.js';
@@ -59,9 +60,12 @@ export async function openLocalMember(options: ServerOptions, dependencies: Memb
     },
   };
   try {
+    // First, because loading the index makes garbage too.
+    const memory = guardMemory(context);
     const storage = await openMemberStorage(context);
     await keepCorruptionMark(context, storage);
     const tables = await loadTables(context, storage);
+    memory?.follow(tables.store);
     const snapshots = createSnapshots(context, storage);
     // Raft applies its first entry in the next event-loop iteration and then needs `proposer` and `member`: no `await`
     // from here on.
@@ -72,7 +76,7 @@ export async function openLocalMember(options: ServerOptions, dependencies: Memb
       claim: (idLow, idHigh) => proposer.claim(idLow, idHigh),
       onOverQuota: () => member.autopilot.notify({ hasRefusedWrite: true }),
     });
-    const { parts, proposer } = createParts(context, { storage, tables, snapshots, raft });
+    const { parts, proposer } = createParts(context, { storage, tables, snapshots, raft, memory });
     const { driver, leadership } = raft;
     const isSound = (): Promise<boolean> => checks.isSound();
     // The first leader of a cluster has term 2.
@@ -82,11 +86,19 @@ export async function openLocalMember(options: ServerOptions, dependencies: Memb
     const checks = startLeaderTasks(context, member, leadership);
     const watching = dependencies.diskWatchdog?.start(dependencies.clock, trouble);
     context.onStop(async () => watching?.cancel());
-    const measuring = dependencies.memory?.start();
-    context.onStop(async () => measuring?.cancel());
     return { ...member, driver, proposer, leadership, checks, failed: failure.promise, stop };
   } catch (error) {
     await stop();
     throw error;
   }
+}
+
+function guardMemory({ options, dependencies, trouble, onStop }: StartContext): MemoryGuard | undefined {
+  const { processMemory: memory, clock, metrics } = dependencies;
+  const budgetBytes = options.limits.memoryBudgetBytes;
+  if (budgetBytes === undefined || memory === undefined) return undefined;
+  const guard = new MemoryGuard({ budgetBytes, memory, trouble, clock, onRefused: () => metrics.memoryRefusals.add() });
+  const measuring = guard.start();
+  onStop(async () => measuring.cancel());
+  return guard;
 }

@@ -47,6 +47,7 @@ export function createMemberMetrics(metrics: ServerMetrics, options: ServerOptio
     database: metrics.backend,
     snapshots: metrics.snapshot,
     reads: { failed: metrics.raft.readIndexesFailed, timedOut: metrics.raft.readIndexesSlow },
+    memoryRefusals: metrics.service.memoryRefusals,
     leaseExpired: metrics.lease.expired,
     lateHeartbeats: metrics.raft.lateHeartbeats,
     members: metrics.members,

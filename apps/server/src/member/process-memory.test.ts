@@ -4,27 +4,30 @@ import { expect, it } from 'vitest';
 
 const COLLECTIONS = 5;
 
-/** As a member that refuses all work: it measures often, and makes no garbage. Prints the number of full collections. */
+/** As a member that refuses all work: it measures often, and makes no garbage. Prints what it has seen. */
 const REFUSING = `
   import { constants, PerformanceObserver } from 'node:perf_hooks';
   import { setTimeout as delay } from 'node:timers/promises';
   import { processMemory } from ${JSON.stringify(new URL('process-memory.ts', import.meta.url).href)};
   globalThis.alive = Array.from({ length: 300_000 }, (_, i) => ({ text: 'x' + i }));
   await delay(0);
-  let collections = 0;
+  let [collections, lowest] = [0, Infinity];
   new PerformanceObserver((list) => {
     collections += list.getEntries().filter(({ detail }) => detail.kind === constants.NODE_PERFORMANCE_GC_MAJOR).length;
   }).observe({ type: 'gc' });
   for (let i = 0; i < 1000 && collections < ${COLLECTIONS}; i++) {
     if (i % 20 === 0) processMemory.encourageCollection();
     await delay(5);
-    processMemory.allocatedBytes();
+    lowest = Math.min(lowest, processMemory.allocatedBytes());
   }
-  console.log(collections);
+  console.log(JSON.stringify({ collections, lowest, last: processMemory.allocatedBytes() }));
 `;
 
 it('garbage is collected again and again on request, also while the memory is being measured', async () => {
   const flags = ['--import=tsx', '--input-type=module', `--eval=${REFUSING}`];
   const { stdout } = await promisify(execFile)(process.execPath, flags);
-  expect(Number(stdout)).toBeGreaterThanOrEqual(COLLECTIONS);
+  const { collections, lowest, last } = JSON.parse(stdout);
+  expect(collections).toBeGreaterThanOrEqual(COLLECTIONS);
+  // The buffers that cause them are never counted, and never subtracted twice.
+  expect(Math.abs(last - lowest)).toBeLessThan(60 * 2 ** 20);
 });

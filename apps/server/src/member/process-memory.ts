@@ -1,4 +1,7 @@
+import { readFileSync } from 'node:fs';
 import { totalmem } from 'node:os';
+import { MessageChannel, type MessagePort } from 'node:worker_threads';
+import { containerLimitBytes } from '../memory/container-limit.js';
 import type { ProcessMemory } from '../memory/memory-guard.js';
 
 /** V8 begins a collection, in small steps, when buffers have grown by so much, or by as much as is in use. */
@@ -7,26 +10,43 @@ const MAX_PRESSURE_BYTES = 2 ** 30;
 
 /** Of the buffers that exist for this purpose alone. They are never written, so that they take no memory. */
 let pressureBytes = 0;
-/** Not a `WeakRef`: reading one during a collection keeps its buffer alive, and then nothing causes the next collection. */
-const pressure = new FinalizationRegistry<number>((bytes) => {
-  pressureBytes -= bytes;
+/** A closed port frees what is transferred to it. */
+let drain: MessagePort | undefined;
+/** Frees each of them after the next full collection. If that did it, they would still be counted for some time. */
+const pressure = new FinalizationRegistry<ArrayBuffer>((buffer) => {
+  pressureBytes -= buffer.byteLength;
+  drain ??= new MessageChannel().port1;
+  drain.close();
+  drain.postMessage(undefined, [buffer]);
 });
 
-/** The limit of the container, or else the memory of the machine. */
+function readIfPossible(path: string): string | undefined {
+  try {
+    return readFileSync(path, 'utf8');
+  } catch {
+    // Another system than Linux, or a group without this file.
+    return undefined;
+  }
+}
+
+/** The hard limit of the container, or else the memory of the machine. */
 export function availableMemoryBytes(): number {
-  // Without a limit Node reports nothing, 0 or a huge number.
-  return Math.min(process.constrainedMemory() || Number.POSITIVE_INFINITY, totalmem());
+  return Math.min(containerLimitBytes(readIfPossible), totalmem());
 }
 
 export const processMemory: ProcessMemory = {
-  residentBytes: () => process.memoryUsage.rss(),
+  ownBytes() {
+    const status = process.platform === 'linux' ? readIfPossible('/proc/self/status') : undefined;
+    const kibibytes = /^RssAnon:\s*(\d+)/m.exec(status ?? '')?.[1];
+    return kibibytes === undefined ? process.memoryUsage.rss() : 1024 * Number(kibibytes);
+  },
   allocatedBytes() {
     const { heapTotal, arrayBuffers } = process.memoryUsage();
     return heapTotal + arrayBuffers - pressureBytes;
   },
   encourageCollection() {
     const bytes = Math.min(Math.max(MIN_PRESSURE_BYTES, this.allocatedBytes()), MAX_PRESSURE_BYTES);
-    pressure.register(new ArrayBuffer(bytes), bytes);
+    pressure.register({}, new ArrayBuffer(bytes));
     pressureBytes += bytes;
   },
 };

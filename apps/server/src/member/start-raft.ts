@@ -116,6 +116,7 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
     stateMachine: tracing?.stateMachine(stateMachine) ?? stateMachine,
     snapshots,
     snapshotEveryEntries: options.member.snapshotEveryEntries,
+    snapshotEveryBytes: dependencies.shares.replay,
     catchUpEntries: options.member.snapshotCatchUpEntries,
     catchUpBytes: dependencies.shares.logTail,
     afterSnapshotBytes: dependencies.shares.logAfterSnapshot,
@@ -135,6 +136,8 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
       fail(error);
     },
   });
+  // Raft has a list of its own, from which it releases them.
+  (log.entries as unknown[]).length = 0;
   if (options.member.initialElectionTickAdvance) campaignIfSingleVoter(driver, log);
   onStop(() => {
     const stopped = driver.stop();

@@ -232,7 +232,9 @@ export class MembershipChanges {
     const { voters, isConnected } = this.#view();
     const asked = strict ? voters.filter(({ id }) => isConnected(id)) : [];
     const reports = await Promise.all(asked.map(({ id }) => troubleOf(id)));
-    const stuck = new Set(asked.filter((_, i) => reports[i]?.some((kind) => kind !== 'low_space')).map(({ id }) => id));
+    const stuck = new Set(
+      asked.filter((_, i) => reports[i]?.some((kind) => !kind.startsWith('low_'))).map(({ id }) => id),
+    );
     const view = this.#view();
     return {
       ...view,

@@ -1,107 +1,92 @@
 import { noopLogger } from '@kontiki/std';
 import { ManualClock } from '@kontiki/std/testing';
-import { describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
+import { Trouble } from '../observability/trouble.js';
 import { MemoryGuard } from './memory-guard.js';
 
 const MIB = 2 ** 20;
 
-/** A guard with a budget of 1000 MiB. */
+/** A guard with a budget of 1000 MiB, which confirms a level in 4 s. */
 function setUp() {
   const clock = new ManualClock();
-  const seen = { measurements: 0, collections: 0, refusals: 0, warnings: 0 };
-  let bytes = { resident: 0, allocated: 0 };
-  const guard = new MemoryGuard({
-    budgetBytes: 1000 * MIB,
-    clock,
-    memory: {
-      residentBytes() {
-        seen.measurements++;
-        return bytes.resident;
-      },
-      allocatedBytes: () => bytes.allocated,
-      encourageCollection: () => void seen.collections++,
-    },
-    logger: { ...noopLogger, warn: () => void seen.warnings++ },
-    onRefused: () => void seen.refusals++,
-  });
-  const use = (resident: number, allocated = resident): Promise<void> => {
-    bytes = { resident: resident * MIB, allocated: allocated * MIB };
-    return clock.advance(100);
+  const trouble = new Trouble(noopLogger);
+  const seen = { measurements: 0, collections: 0, refusals: 0, clearings: 0 };
+  const store = { deletionBytes: 0, clearCaches: () => void seen.clearings++ };
+  let bytes = { own: 0, allocated: 0 };
+  const memory = {
+    ownBytes: () => ++seen.measurements && bytes.own,
+    allocatedBytes: () => bytes.allocated,
+    encourageCollection: () => void seen.collections++,
   };
-  /** What is admitted a moment after the process has reached so many MiB. */
-  const admittedAt = async (resident: number, allocated = resident): Promise<string[]> => {
-    await use(resident, allocated);
-    return (['range', 'growth'] as const).filter((work) => guard.admits(work));
+  const onRefused = (): void => void seen.refusals++;
+  const guard = new MemoryGuard({ budgetBytes: 1000 * MIB, clock, memory, trouble, onRefused });
+  guard.follow(store);
+  guard.start();
+  /** What is admitted after the process has had so many MiB for some time. */
+  const admittedAt = async (own: number, { allocated = own, ms = 5000 } = {}): Promise<string[]> => {
+    bytes = { own: own * MIB, allocated: allocated * MIB };
+    await clock.advance(ms);
+    return (['entry', 'version'] as const).filter((growth) => guard.admits(growth));
   };
-  return { guard, clock, seen, use, admittedAt };
+  return { guard, store, trouble, seen, admittedAt };
 }
+const ALL = ['entry', 'version'];
 
-describe('MemoryGuard', () => {
-  it('refuses ranges first, then growth, and admits both again', async () => {
-    const { admittedAt, seen } = setUp();
-    expect(await admittedAt(100)).toEqual(['range', 'growth']);
-    expect(await admittedAt(799)).toEqual(['range', 'growth']);
-    expect(await admittedAt(800)).toEqual(['growth']);
-    expect(await admittedAt(899)).toEqual(['growth']);
-    expect(await admittedAt(900)).toEqual([]);
-    expect(await admittedAt(500)).toEqual(['range', 'growth']);
-    expect(seen.refusals).toBe(4);
-  });
+it('refuses new entries first, then new versions, and is in trouble until clearly less is in use', async () => {
+  const { admittedAt, trouble, seen } = setUp();
+  expect(await admittedAt(899)).toEqual(ALL);
+  expect(trouble.kinds).toEqual([]);
+  expect(await admittedAt(900)).toEqual(['version']);
+  expect(trouble.reasonOf('low_memory')).toContain('delete keys and compact');
+  expect(await admittedAt(950)).toEqual([]);
+  expect(await admittedAt(860)).toEqual(['version']);
+  expect(await admittedAt(849, { ms: 100 })).toEqual(ALL);
+  expect([trouble.kinds, seen.refusals]).toEqual([[], 4]);
+});
 
-  it('counts neither what the allocator keeps for reuse, nor buffers that were never written', async () => {
-    const { admittedAt } = setUp();
-    expect(await admittedAt(990, 300)).toEqual(['range', 'growth']);
-    expect(await admittedAt(750, 2000)).toEqual(['range', 'growth']);
-  });
+it('collects garbage, empties caches and slows clients down before it refuses', async () => {
+  const { admittedAt, guard, seen } = setUp();
+  await admittedAt(500);
+  expect([seen.collections, seen.clearings, guard.pauseMs()]).toEqual([0, 0, 0]);
+  await admittedAt(720);
+  expect([seen.collections, seen.clearings, guard.pauseMs()]).toEqual([1, 0, 0]);
+  await admittedAt(820, { ms: 100 });
+  expect([seen.collections, seen.clearings, guard.pauseMs()]).toEqual([2, 1, 0]);
+  for (let i = 0; i < 10; i++) {
+    expect(await admittedAt(990, { ms: 3000 })).toEqual(ALL);
+    expect(guard.pauseMs()).toBeGreaterThan(100);
+    await admittedAt(700, { ms: 100 });
+  }
+});
 
-  it('counts Node itself beside what is allocated', async () => {
-    expect(await setUp().admittedAt(990, 890)).toEqual([]);
-  });
+it('leaves room for a delete of all keys, which is no reason to slow clients down for long', async () => {
+  const { admittedAt, guard, store } = setUp();
+  store.deletionBytes = 320 * MIB;
+  await admittedAt(600, { ms: 1000 });
+  expect(guard.pauseMs()).toBeGreaterThan(0);
+  expect(await admittedAt(600)).toEqual(['version']);
+  expect(guard.pauseMs()).toBe(0);
+});
 
-  it('measures once for many requests', async () => {
-    const { guard, seen } = setUp();
-    for (let i = 0; i < 1000; i++) guard.admits('growth');
-    expect(seen.measurements).toBe(1);
-  });
+it('counts Node itself, but neither what the allocator keeps for reuse nor buffers that were never written', async () => {
+  expect(await setUp().admittedAt(990, { allocated: 300 })).toEqual(ALL);
+  expect(await setUp().admittedAt(750, { allocated: 2000 })).toEqual(ALL);
+  expect(await setUp().admittedAt(990, { allocated: 630 })).toEqual(['version']);
+});
 
-  it('asks for collections before it refuses, with pauses between them', async () => {
-    const { admittedAt, clock, seen } = setUp();
-    await admittedAt(500);
-    expect(seen.collections).toBe(0);
-    for (const resident of [720, 740, 760]) await admittedAt(resident);
-    expect(seen).toMatchObject({ collections: 1, refusals: 0 });
-    await clock.advance(10_000);
-    await admittedAt(780);
-    expect(seen.collections).toBe(2);
-  });
+it('measures once for many requests', () => {
+  const { guard, seen } = setUp();
+  for (let i = 0; i < 1000; i++) guard.pauseMs();
+  expect(seen.measurements).toBe(1);
+});
 
-  it('asks for collections without any request, but only while memory grows', async () => {
-    const { guard, clock, seen, use } = setUp();
-    const timer = guard.start();
-    const collectionsAt = async (resident: number): Promise<number> => {
-      await use(resident);
-      await clock.advance(60_000);
-      return seen.collections;
-    };
-    const counts = [];
-    for (const resident of [500, 850, 855, 750, 770]) counts.push(await collectionsAt(resident));
-    expect(counts).toEqual([0, 1, 1, 1, 2]);
-    timer.cancel();
-    expect(await collectionsAt(990)).toBe(2);
-  });
-
-  it('goes on asking for collections while it refuses', async () => {
-    const { admittedAt, clock, seen } = setUp();
-    for (let i = 0; i < 3; i++) await clock.advance(10_000).then(() => admittedAt(950));
-    expect(seen.collections).toBe(3);
-  });
-
-  it('warns once for many refusals, and again if they last', async () => {
-    const { admittedAt, clock, seen } = setUp();
-    for (let i = 0; i < 10; i++) await admittedAt(950);
-    expect(seen).toMatchObject({ warnings: 1, refusals: 20 });
-    await clock.advance(60_000);
-    await admittedAt(950);
-    expect(seen.warnings).toBe(2);
-  });
+it('asks for collections only while memory grows, or growth is refused', async () => {
+  const { admittedAt, seen } = setUp();
+  const counts = [];
+  for (const own of [500, 870, 875, 750, 770]) counts.push(await admittedAt(own).then(() => seen.collections));
+  expect(counts).toEqual([0, 1, 1, 1, 2]);
+  await admittedAt(950);
+  const before = seen.collections;
+  await admittedAt(950, { ms: 40_000 });
+  expect(seen.collections - before).toBe(10);
 });

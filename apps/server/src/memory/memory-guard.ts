@@ -1,99 +1,136 @@
-import type { Clock, Logger, Timer } from '@kontiki/std';
+import type { Clock, Timer } from '@kontiki/std';
+import type { Trouble } from '../observability/trouble.js';
 
 /** The port for the memory of the process. */
 export interface ProcessMemory {
-  /** Must be cheap. */
-  residentBytes(): number;
+  /** What the kernel cannot take back, and would kill for: no pages of files. Must be cheap. */
+  ownBytes(): number;
   /** The heap and all buffers, garbage included. */
   allocatedBytes(): number;
   /** Must make a collection of garbage likely soon, and must not block. */
   encourageCollection(): void;
 }
 
-/** What can be refused. A range can take any amount of memory for a moment, so it is refused first. */
-export type Work = 'range' | 'growth';
+/** `entry`: a new key, lease or watcher. `version`: a put of a key that exists, which takes memory until a compaction. */
+export type Growth = 'entry' | 'version';
 
-/** The share of the budget in use from which each is refused. */
-const LEVELS: Readonly<Record<Work, number>> = { range: 0.8, growth: 0.9 };
-/** From this share on, garbage may not wait for its usual collection. */
+/** Shares of the budget. From each on: garbage may not wait, caches are emptied, clients are slowed down. */
 const COLLECT_LEVEL = 0.7;
-/** Unless less than this share was allocated since the last one. */
+const SHRINK_LEVEL = 0.8;
+const PACE_LEVEL = 0.85;
+/** If all that leaves so much in use, this growth does not fit. The refusal ends below the level before. */
+const FULL_LEVELS: Readonly<Record<Growth, readonly [begin: number, end: number]>> = {
+  entry: [0.9, PACE_LEVEL],
+  version: [0.95, 0.9],
+};
+/** The pause between two rounds of requests when the whole budget is in use. */
+const MAX_PAUSE_MS = 150;
+/** No collection is asked for while less than this share was allocated since the last one, and everything fits. */
 const COLLECT_GROWTH = 0.01;
 /** What Node takes beside the heap and buffers. */
-const NODE_BYTES = 80 * 2 ** 20;
+const NODE_BYTES = 24 * 2 ** 20;
 /** What the allocator needs for each allocated byte, with the gaps between blocks. */
 const FRAGMENTATION = 1.4;
-/** The use is measured again after this time, or ten times as late while it is far below all levels. */
-const MEASURE_MS = 5;
-/** It is also measured so often when nothing asks. */
+/** The use is measured so often, and under load after a tenth of that time unless it is far below all levels. */
 const WATCH_MS = 100;
 /** The pause between two requests for a collection. V8 begins one at every second or third. */
 const COLLECT_MS_PER_BYTE = 0.5 / 2 ** 20;
-const LOG_MS = 10_000;
+/** A level must last for so many of these pauses, and at least for this time, to be more than garbage. */
+const CONFIRM = { pauses: 8, minMs: 2000 };
+
+interface Store {
+  readonly deletionBytes: number;
+  clearCaches(): void;
+}
 
 export interface MemoryGuardOptions {
   readonly budgetBytes: number;
   readonly memory: ProcessMemory;
+  readonly trouble: Pick<Trouble, 'begin' | 'end'>;
   readonly clock: Pick<Clock, 'monotonic' | 'every'>;
-  readonly logger: Logger;
   onRefused(): void;
 }
 
-/** Decides whether a member takes on work that needs memory, and has garbage collected near the budget. */
+/**
+ * Keeps a member within its budget, with room for a delete of all keys. It has garbage collected, empties caches and
+ * slows clients down. Only if that does not help, the member has the trouble `low_memory` and refuses to grow.
+ */
 export class MemoryGuard {
   readonly #options: MemoryGuardOptions;
-  #usedBytes = 0;
-  /** The least that was allocated, and whether work was refused, since the last request for a collection. */
+  /** Since when each level has lasted, and whether that growth is refused. */
+  readonly #levels = { entry: { sinceMs: Infinity, isFull: false }, version: { sinceMs: Infinity, isFull: false } };
+  #store: Store | undefined;
+  #pauseMs = 0;
+  /** The least that was allocated since the last request for a collection. */
   #lowestBytes = 0;
-  #hasRefused = false;
   #measureAtMs = Number.NEGATIVE_INFINITY;
-  #collectAtMs = Number.NEGATIVE_INFINITY;
-  #logAtMs = Number.NEGATIVE_INFINITY;
+  #collectedMs = Number.NEGATIVE_INFINITY;
 
   constructor(options: MemoryGuardOptions) {
     this.#options = options;
   }
 
-  /** Work that is never refused makes garbage too, such as gets and the entries that a follower applies. */
   start(): Timer {
-    const { clock } = this.#options;
-    return clock.every(WATCH_MS, () => this.#measure(clock.monotonic()));
+    return this.#options.clock.every(WATCH_MS, () => this.#measure());
   }
 
-  admits(work: Work): boolean {
-    const { budgetBytes, clock, logger, onRefused } = this.#options;
-    const nowMs = clock.monotonic();
-    this.#measure(nowMs);
-    if (this.#usedBytes < LEVELS[work] * budgetBytes) return true;
-    this.#hasRefused = true;
-    onRefused();
-    if (nowMs < this.#logAtMs) return false;
-    this.#logAtMs = nowMs + LOG_MS;
-    logger.warn('requests are refused for lack of memory: compact, delete keys, or raise the budget', {
-      refused: work,
-      'used-bytes': this.#usedBytes,
-      'memory-budget': budgetBytes,
-    });
+  /** To be called when the store is open. */
+  follow(store: Store): void {
+    this.#store = store;
+  }
+
+  /** Whether {@link admits} may refuse. */
+  get isLow(): boolean {
+    return this.#levels.entry.isFull;
+  }
+
+  admits(growth: Growth): boolean {
+    if (!this.#levels[growth].isFull) return true;
+    this.#options.onRefused();
     return false;
   }
 
-  #measure(nowMs: number): void {
-    if (nowMs < this.#measureAtMs) return;
-    const { budgetBytes, memory } = this.#options;
-    const resident = memory.residentBytes();
-    this.#usedBytes = resident;
-    this.#measureAtMs = nowMs + (resident < budgetBytes / 4 ? 10 : 1) * MEASURE_MS;
-    if (resident < COLLECT_LEVEL * budgetBytes) return;
-    const allocated = memory.allocatedBytes();
+  /** How long the server should wait between two rounds of requests. */
+  pauseMs(): number {
+    if (this.#options.clock.monotonic() >= this.#measureAtMs) this.#measure();
+    return this.#pauseMs;
+  }
+
+  #measure(): void {
+    const { budgetBytes, memory, trouble, clock } = this.#options;
+    const nowMs = clock.monotonic();
+    const [own, reserve] = [memory.ownBytes(), Math.ceil(this.#store?.deletionBytes ?? 0)];
+    const isNear = own + reserve >= COLLECT_LEVEL * budgetBytes;
+    const allocated = isNear ? memory.allocatedBytes() : Number.POSITIVE_INFINITY;
     // The allocator keeps freed memory, and uses it again before the process grows.
-    this.#usedBytes = Math.min(resident, NODE_BYTES + FRAGMENTATION * allocated);
+    const used = Math.min(own, Math.ceil(NODE_BYTES + FRAGMENTATION * allocated));
+    const share = (used + reserve) / budgetBytes;
+    this.#measureAtMs = nowMs + (share < 1 / 4 ? WATCH_MS : WATCH_MS / 10);
+    if (share >= SHRINK_LEVEL) this.#store?.clearCaches();
+    if (share >= COLLECT_LEVEL) this.#collectIfDue(allocated, share, nowMs);
+    const confirmMs = Math.max(CONFIRM.minMs, CONFIRM.pauses * COLLECT_MS_PER_BYTE * budgetBytes);
+    for (const growth of ['entry', 'version'] as const) {
+      const [level, [begin, end]] = [this.#levels[growth], FULL_LEVELS[growth]];
+      level.sinceMs = share >= begin ? Math.min(level.sinceMs, nowMs) : Number.POSITIVE_INFINITY;
+      level.isFull = level.isFull ? share >= end : nowMs - level.sinceMs >= confirmMs;
+    }
+    // The reserve is a reason to wait only until it is known whether more fits.
+    const pressure = !this.isLow && share >= FULL_LEVELS.entry[0] ? share : used / budgetBytes;
+    this.#pauseMs = MAX_PAUSE_MS * Math.min(1, Math.max(0, pressure - PACE_LEVEL) / (1 - PACE_LEVEL)) ** 2;
+    if (!this.isLow) return trouble.end('low_memory');
+    const sizes = `${used} of ${budgetBytes} bytes are in use, and ${reserve} are reserved for deleting keys`;
+    trouble.begin('low_memory', `${sizes}: delete keys and compact, or give all members more memory`);
+  }
+
+  #collectIfDue(allocated: number, share: number, nowMs: number): void {
+    const { budgetBytes, memory } = this.#options;
     this.#lowestBytes = Math.min(this.#lowestBytes, allocated);
-    if (this.#usedBytes < COLLECT_LEVEL * budgetBytes || nowMs < this.#collectAtMs) return;
-    // Without new garbage a collection helps only if work is refused: what was in use then may have been released.
-    if (!this.#hasRefused && allocated < this.#lowestBytes + COLLECT_GROWTH * budgetBytes) return;
+    const hasGrown = allocated >= this.#lowestBytes + COLLECT_GROWTH * budgetBytes;
+    // Without growth a collection matters only for a refusal: what was in use may have been released.
+    if (!hasGrown && !this.isLow && share < FULL_LEVELS.entry[0]) return;
+    const pauses = !hasGrown && this.isLow ? CONFIRM.pauses : 1;
+    if (nowMs < this.#collectedMs + pauses * COLLECT_MS_PER_BYTE * budgetBytes) return;
     memory.encourageCollection();
-    this.#collectAtMs = nowMs + COLLECT_MS_PER_BYTE * budgetBytes;
-    this.#lowestBytes = allocated;
-    this.#hasRefused = false;
+    [this.#collectedMs, this.#lowestBytes] = [nowMs, allocated];
   }
 }

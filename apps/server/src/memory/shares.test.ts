@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { type MemoryShares, sharesOf } from './shares.js';
 
 const MIB = 2 ** 20;
-const budgets = fc.oneof(fc.integer({ min: 192 * MIB, max: 4096 * MIB }), fc.integer({ min: 192 * MIB, max: 2 ** 40 }));
+const budgets = fc.oneof(fc.integer({ min: 128 * MIB, max: 4096 * MIB }), fc.integer({ min: 128 * MIB, max: 2 ** 40 }));
 const NAMES = Object.keys(sharesOf()) as (keyof MemoryShares)[];
 
 describe('the shares of a budget', () => {
@@ -20,7 +20,7 @@ describe('the shares of a budget', () => {
   });
 
   it('fit into it together', () => {
-    for (let budget = 192 * MIB; budget < 2 ** 36; budget = Math.ceil(budget * 1.01)) {
+    for (let budget = 128 * MIB; budget < 2 ** 36; budget = Math.ceil(budget * 1.01)) {
       const shares = sharesOf(budget);
       expect(NAMES.reduce((sum, name) => sum + shares[name], 0)).toBeLessThanOrEqual(budget);
     }

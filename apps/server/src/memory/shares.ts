@@ -12,6 +12,8 @@ export interface MemoryShares {
   readonly logTail: number;
   /** The same for a follower that was sent a snapshot: what is written while it receives and loads a large database. */
   readonly logAfterSnapshot: number;
+  /** Entries between two snapshots, and one file of the database: a start has so much of each in memory. */
+  readonly replay: number;
   /** Requests that have arrived and are not handled yet. */
   readonly requests: number;
   /** Responses that clients have not read. */
@@ -23,7 +25,7 @@ export interface MemoryShares {
 }
 
 /**
- * Divides a budget. Node and the program take about 100 MiB of it, and the index of keys what it needs. Caches stop growing where the
+ * Divides a budget. Node, the program and garbage take about 60 MiB of it, and the index of keys what it needs. Caches stop growing where the
  * page cache does as well.
  */
 export function sharesOf(budgetBytes: number = Number.POSITIVE_INFINITY): MemoryShares {
@@ -35,6 +37,7 @@ export function sharesOf(budgetBytes: number = Number.POSITIVE_INFINITY): Memory
     events: share(32, 2, 64),
     logTail: share(32, 4, 64),
     logAfterSnapshot: share(8, 4, 1024),
+    replay: share(16, 8, 64, 0),
     requests: share(4, 32, 512),
     // Clients can keep it full, and writes must go on beside it.
     responses: share(2, 32, 1024, 192 * MIB),

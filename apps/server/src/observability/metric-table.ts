@@ -98,7 +98,11 @@ export const METRICS: readonly MetricSpec[] = [
     ['kontiki_server_rebuilds', 'Rebuilds of members that have not ended'],
     ['kontiki_server_flood_paced', '1 while a flood of requests is slowed down in favour of quiet clients'],
     ['kontiki_server_memory_budget_bytes', 'The memory budget: that of the flag, the container or the machine'],
-    ['kontiki_server_trouble', '1 while this member has a trouble: low_space, corruption or disk_stall', ['kind']],
+    [
+      'kontiki_server_trouble',
+      '1 while this member has a trouble: low_space, corruption, disk_stall, low_memory',
+      ['kind'],
+    ],
     ['os_fd_limit', 'Limit of file descriptors of the process'],
     ['os_fd_used', 'Open file descriptors of the process'],
   ),

@@ -1,12 +1,13 @@
 import type { Logger } from '@kontiki/std';
 
 /** The names are those of the log, the metric and the status. */
-export const TROUBLE_KINDS = ['low_space', 'corruption', 'disk_stall'] as const;
+export const TROUBLE_KINDS = ['low_space', 'corruption', 'disk_stall', 'low_memory'] as const;
 export type TroubleKind = (typeof TROUBLE_KINDS)[number];
 
 const MESSAGES: Readonly<Record<TroubleKind, readonly [begun: string, ended: string]>> = {
   low_space: ['this member is low on space', 'this member has space again'],
   corruption: ['the data of this member is corrupt', 'the data of this member is sound again'],
+  low_memory: ['this member is low on memory, and refuses to grow', 'this member has memory again'],
   disk_stall: ['the disk of this member hangs', 'the disk of this member responds again'],
 };
 

@@ -6,7 +6,7 @@ import { statusOf } from '@kontiki/rules';
 export function lackOfMemory(): RpcError {
   return new RpcError(
     errors.GrpcCode.ResourceExhausted,
-    'the member is at its memory budget: try again later, compact or delete keys, or give it more memory',
+    'the member is at its memory budget: delete keys and compact, or give it more memory',
   );
 }
 

@@ -13,12 +13,13 @@ import {
   toRangeOptions,
   type WriteReply,
 } from '@kontiki/rules';
-import { type Clock, EMPTY, type Histogram, toLatin1 } from '@kontiki/std';
+import { type Clock, EMPTY, type Histogram } from '@kontiki/std';
 import { costOfPut, costOfTxn } from '../apply/quota.js';
 import type { ResponseFields, Waiter } from '../apply/waiter.js';
 import type { Reader } from '../consensus/read-barrier.js';
 import { ServerError } from '../errors.js';
 import type { Parts } from '../member-parts.js';
+import { checkMemory, keysPutBy } from './check-memory.js';
 import { checkQuota } from './check-quota.js';
 import { getFastPath } from './get-fast-path.js';
 import type { PlannedResponse, PlanSender } from './plan-sender.js';
@@ -27,8 +28,6 @@ import { type RangeStreamOptions, streamRange } from './range-stream.js';
 import { ResponseWithHeader } from './response-with-header.js';
 import { type Handlers, type Service, service, type UnaryCall } from './service.js';
 import { writeFastPaths } from './write-fast-paths.js';
-
-const MAX_REVISION_DIGITS = 19;
 
 export interface KvOptions {
   /** Limit for the compares, and for the operations of each branch. */
@@ -65,6 +64,7 @@ export function kvService(
 
     put(request, call) {
       checkQuota(member, costOfPut(request));
+      if (member.memory?.isLow) checkMemory(member, [request.key]);
       checkPut(request);
       member.consensus.submit('put', call.message, new Operation(ranges, call), call.by);
       return undefined;
@@ -77,7 +77,8 @@ export function kvService(
     },
 
     txn(request, call) {
-      checkQuota(member, costOfTxn(request), !precedesCompaction(request));
+      checkQuota(member, costOfTxn(request));
+      if (member.memory?.isLow) checkMemory(member, keysPutBy(request));
       checkTxn(request, options.maxTxnOps);
       if (isReadOnly(request)) readTxn(ranges, request, call).catch((error) => call.fail(error));
       else member.consensus.submit('txn', call.message, new Operation(ranges, call), call.by);
@@ -255,13 +256,6 @@ async function readTxn(ranges: RangeDependencies, request: rpc.TxnRequest, call:
     response.onMeasured = () => call.reauthorize();
     plans.respond(call, response);
   });
-}
-
-/** An API server of Kubernetes compacts only after it has written the revision to this key. Compacting frees memory. */
-function precedesCompaction({ success, failure }: rpc.TxnRequest): boolean {
-  const puts = [...success, ...failure].filter((op) => op.request?.$case !== 'requestRange');
-  const put = puts.length === 1 && puts[0]!.request?.$case === 'requestPut' ? puts[0]!.request.value : undefined;
-  return put !== undefined && put.value.length <= MAX_REVISION_DIGITS && toLatin1(put.key) === 'compact_rev_key';
 }
 
 /** As in etcd, a nested transaction is proposed even if it only reads. */

@@ -7,6 +7,7 @@ import { LEASE_NOT_FOUND_TTL } from '../consensus/lease-forwarder.js';
 import { RenewalStream } from '../consensus/renewal-stream.js';
 import type { Parts } from '../member-parts.js';
 import { checkQuota } from './check-quota.js';
+import { lackOfMemory } from './errors.js';
 import { ResponseWithHeader } from './response-with-header.js';
 import { type Service, service } from './service.js';
 
@@ -26,6 +27,7 @@ export function leaseService(
   return service(rpc.LeaseDefinition, {
     async leaseGrant(request) {
       checkQuota(member, costOfLease());
+      if (member.memory?.admits('entry') === false) throw lackOfMemory();
       const reply = await member.consensus.leaseGrant(
         request.ID === 0n ? { ...request, ID: unusedId(member) } : request,
       );

@@ -35,6 +35,7 @@ export interface RpcServerOptions extends UnaryOptions, StreamingOptions {
   readonly clock: Clock;
   readonly logger: Logger;
   /** Calls back in the next event-loop iteration, after all sockets were read. Default: `setImmediate`. */
+  readonly pauseMs?: () => number;
   readonly nextIteration?: (callback: () => void) => void;
 }
 
@@ -85,6 +86,7 @@ export function createRpcServer(options: RpcServerOptions): RpcServer {
     clock: options.clock,
     logger: options.logger,
     ...(options.nextIteration && { nextIteration: options.nextIteration }),
+    ...(options.pauseMs && { pauseMs: options.pauseMs }),
     observe: {
       guardTripped(remote, limit) {
         if (MEMORY_LIMITS.has(limit)) options.logger.warn(CLOSED_FOR_MEMORY, { remote, limit });

@@ -74,7 +74,7 @@ export function createServices(
       clock,
       random,
       refusal: () =>
-        member.store.watchStatus.watchers < FREE_WATCHERS || member.memory?.admits('growth') !== false
+        member.store.watchStatus.watchers < FREE_WATCHERS || member.memory?.admits('entry') !== false
           ? undefined
           : lackOfMemory().message,
       streams: metrics.watch.streams,

@@ -3,6 +3,7 @@ import { checkConditionalPutViewPermission, checkPutViewPermission } from '@kont
 import { costOfKey } from '../apply/quota.js';
 import type { Waiter } from '../apply/waiter.js';
 import type { Parts } from '../member-parts.js';
+import { checkMemory } from './check-memory.js';
 import { checkQuota } from './check-quota.js';
 import type { FastPath, UnaryCall } from './service.js';
 
@@ -11,7 +12,7 @@ import type { FastPath, UnaryCall } from './service.js';
  * is checked and proposed without decoding it. The regular handler handles all other requests.
  */
 export function writeFastPaths(
-  member: Parts<'consensus' | 'quota' | 'autopilot' | 'memory'>,
+  member: Parts<'consensus' | 'quota' | 'autopilot' | 'memory' | 'store'>,
   waiterOf: (call: UnaryCall) => Waiter,
 ): { readonly put: FastPath; readonly txn: FastPath } {
   const put = new PutRequestView();
@@ -25,6 +26,7 @@ export function writeFastPaths(
       },
       handle(call) {
         checkQuota(member, costOf(put));
+        if (member.memory?.isLow) checkMemory(member, [call.message.subarray(put.keyStart, put.keyEnd)]);
         member.consensus.submit('put', call.message, waiterOf(call), call.by);
       },
     },
@@ -37,6 +39,7 @@ export function writeFastPaths(
       },
       handle(call) {
         checkQuota(member, costOf(txn.put));
+        if (member.memory?.isLow) checkMemory(member, [call.message.subarray(txn.put.keyStart, txn.put.keyEnd)]);
         member.consensus.submit('txn', call.message, waiterOf(call), call.by);
       },
     },

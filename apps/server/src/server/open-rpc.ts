@@ -106,6 +106,7 @@ export function openRpc(
     maxReceiveBytes: maxReceiveBytes(options),
     maxConcurrentStreams: options.limits.maxConcurrentStreams,
     shares,
+    pauseMs: () => member.memory?.pauseMs() ?? 0,
     floodPauseMs: options.limits.floodPauseMs,
     keepsArrivalOrder: options.limits.keepsArrivalOrder === true,
     keepalive: options.limits.grpcKeepAlive,

@@ -25,6 +25,8 @@ export interface GrpcServerOptions {
   readonly clock: Clock;
   readonly logger?: Logger;
   readonly observe?: ConnectionObserver;
+  /** Slows clients down: the time to wait after each `maxIterationMs` of work, for example while memory is short. */
+  readonly pauseMs?: () => number;
   /** Calls back in the next event-loop iteration, after all sockets were read. Default: `setImmediate`. */
   readonly nextIteration?: (callback: () => void) => void;
 }
@@ -94,6 +96,7 @@ export class GrpcServer {
       turns: new TurnScheduler({
         clock: options.clock,
         maxIterationMs: limits.maxIterationMs,
+        pauseMs: options.pauseMs,
         floodPauseMs: limits.floodPauseMs ?? 0,
         nextIteration: options.nextIteration ?? ((callback) => void setImmediate(callback)),
       }),

@@ -56,6 +56,8 @@ export interface VersionLog {
   read(ordinal: number): Uint8Array;
   /** Like `read`, for a version that will hardly be read again, and so is not worth caching. Optional. */
   readOnce?(ordinal: number): Uint8Array;
+  /** Frees the memory of versions that can be read from the disk. Optional. */
+  clearCache?(): void;
   /** Like `read`, but `undefined` instead of a wait for the disk. Optional, together with `fetch`. */
   readCached?(ordinal: number): Uint8Array | undefined;
   /**

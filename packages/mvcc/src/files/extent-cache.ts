@@ -47,6 +47,13 @@ export class ExtentCache {
     if (this.#readBytes > this.#halfBytes) this.#evict();
   }
 
+  clear(): void {
+    for (const extent of [...this.#written.slice(this.#firstWritten), ...this.#read]) extent.block = undefined;
+    [this.#written, this.#read] = [[], []];
+    this.#firstWritten = this.#writtenBytes = this.#readBytes = 0;
+    this.#maxWrittenBytes = Math.min(MIN_WRITTEN_BYTES, this.#halfBytes);
+  }
+
   #evict(): void {
     const used = this.#read.filter((extent) => extent.used);
     const usedBytes = used.reduce((sum, { bytes }) => sum + bytes, 0);

@@ -186,6 +186,10 @@ export class FileVersionLog implements VersionLog {
     }
   }
 
+  clearCache(): void {
+    this.#cache.clear();
+  }
+
   longVersions(): Iterable<readonly LongVersion[]> {
     return longVersionsOf(this.#segments);
   }

@@ -4,7 +4,14 @@ import { lowerBound } from './binary-search.js';
 import type { EncodedLeaf } from './encoded-leaf.js';
 import { CODE, CREATED, isTombstoneCode, MAIN, ROW, VERSION } from './generations.js';
 import { LeafHistory } from './leaf-history.js';
-import { hasPackedKeyAt, type PackedKeys, packedKeyAt, packedLowerBound, unpackKeys } from './packed-keys.js';
+import {
+  hasPackedKeyAt,
+  lengthBetween,
+  type PackedKeys,
+  packedKeyAt,
+  packedLowerBound,
+  unpackKeys,
+} from './packed-keys.js';
 
 /** Maximum number of entries of a leaf, and of children of a branch. */
 export const MAX_WIDTH = 64;
@@ -28,7 +35,18 @@ export class Leaf {
     this.#packed = packed;
   }
 
-  /** Unpacks all keys. Looking for one of them, or changing its versions, needs only the methods below. */
+  /** All keys, for a read: packed ones stay packed. */
+  readKeys(): readonly Key[] {
+    return this.#packed === undefined ? this.#keys : unpackKeys(this.#packed);
+  }
+
+  /** The length of all keys together. */
+  get keyBytes(): number {
+    const packed = this.#packed;
+    return packed ? lengthBetween(packed, 0, packed.count) : this.#keys.reduce((sum, key) => sum + key.length, 0);
+  }
+
+  /** Unpacks all keys for good, to add or remove one. Looking for one of them, or changing its versions, needs only the methods below. */
   get keys(): Key[] {
     if (this.#packed !== undefined) {
       this.#keys = unpackKeys(this.#packed);

@@ -48,9 +48,15 @@ export interface Undo {
 
 export class KeyIndex {
   readonly #tree: BTree;
+  #keyBytes = 0;
 
   constructor(tree: BTree = new BTree()) {
     this.#tree = tree;
+    const visit = (leaf: Leaf): boolean => {
+      this.#keyBytes += leaf.keyBytes;
+      return true;
+    };
+    tree.walk('', null, { enter: () => true, visit });
   }
 
   /** Decodes the parts of an {@link encoder}. */
@@ -77,6 +83,11 @@ export class KeyIndex {
     return this.#tree.size;
   }
 
+  /** The length of these keys together. */
+  get keyBytes(): number {
+    return this.#keyBytes;
+  }
+
   /** Upper bound of the versions that a compaction can remove. */
   get stale(): number {
     return this.#tree.root.stale;
@@ -88,6 +99,7 @@ export class KeyIndex {
     let version = 1;
     if (!tree.find(key)) {
       tree.insert(key, main, codeOf(ordinal, false), main, 1);
+      this.#keyBytes += key.length;
       return { main, ordinal, createRevision, version, undo: { key, inserted: true, createRevision: 0, version: 0 } };
     }
     const { rows } = tree.leaf;
@@ -116,7 +128,7 @@ export class KeyIndex {
   /** Reverts the last change of a key. */
   revert(undo: Undo): void {
     assert(this.#tree.find(undo.key), 'a changed key exists');
-    if (undo.inserted) this.#tree.remove();
+    if (undo.inserted) this.#remove(undo.key);
     else this.#tree.pop(undo.createRevision, undo.version);
   }
 
@@ -129,8 +141,10 @@ export class KeyIndex {
     const created = tombstone ? 0 : createRevision;
     const puts = tombstone ? 0 : version;
     const tree = this.#tree;
-    if (!tree.findNext(key)) tree.insert(key, main, code, created, puts);
-    else if (tree.leaf.rows[tree.at * ROW + CODE]! < code) tree.push(main, code, created, puts);
+    if (!tree.findNext(key)) {
+      tree.insert(key, main, code, created, puts);
+      this.#keyBytes += key.length;
+    } else if (tree.leaf.rows[tree.at * ROW + CODE]! < code) tree.push(main, code, created, puts);
   }
 
   head(key: Key): Head | undefined {
@@ -259,9 +273,10 @@ export class KeyIndex {
     this.#tree.walk(range.start, range.end, {
       enter: (node) => node.live > 0,
       visit: (leaf, from, to) => {
+        const keys = leaf.readKeys();
         for (let at = from; at < to; at++) {
           const head = headOf(leaf, at);
-          if (head !== undefined && !visit(leaf.keys[at]!, head)) return false;
+          if (head !== undefined && !visit(keys[at]!, head)) return false;
         }
         return true;
       },
@@ -299,11 +314,17 @@ export class KeyIndex {
       spent += removed + 1;
       if (isEmpty) {
         const key = leaf.keyAt(at)!;
-        tree.remove();
+        this.#remove(key);
         isFound = tree.findStale(key);
       } else isFound = tree.findNextStale();
     }
     return null;
+  }
+
+  /** @param key  of the current entry */
+  #remove(key: Key): void {
+    this.#tree.remove();
+    this.#keyBytes -= key.length;
   }
 }
 

@@ -68,7 +68,7 @@ export function packedLowerBound(packed: PackedKeys, key: Key): number {
 }
 
 /** @returns the length of the keys from `from` to before `to` together */
-function lengthBetween({ lengths, lengthsAt }: PackedKeys, from: number, to: number): number {
+export function lengthBetween({ lengths, lengthsAt }: PackedKeys, from: number, to: number): number {
   let sum = 0;
   for (let i = from; i < to; i++) sum += lengths[lengthsAt + i]!;
   return sum;

@@ -123,7 +123,7 @@ export class IncrementalView {
     /** Where to continue in the index; `undefined` at the end. */
     let next: Key | undefined = range.start;
     const visitLeaf = (leaf: Leaf, from: number, to: number): boolean => {
-      const { keys } = leaf;
+      const keys = leaf.readKeys();
       for (let at = from; at < to; at++) {
         ordinal = ordinalAt(leaf, at, revision);
         if (ordinal < 0) continue;

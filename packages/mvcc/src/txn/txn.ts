@@ -87,7 +87,9 @@ export type OpOutcome<Read> =
   | { readonly kind: 'txn'; readonly succeeded: boolean; readonly results: readonly OpOutcome<Read>[] };
 
 /** A {@link TxnResult} for which nothing was read. */
-export interface PlannedTxnResult extends Omit<TxnResult, 'results'> {
+export interface PlannedTxnResult extends Omit<TxnResult, 'results' | 'changes'> {
+  /** Can be read once, until the synchronous code that has run the transaction ends. */
+  readonly changes: Iterable<Change>;
   readonly results: readonly OpOutcome<Selection>[];
   /** For `PlannedReads.reader`. */
   readonly oldestRevision: number;
@@ -127,7 +129,7 @@ export function runTxn(
     revision: write?.revision ?? base,
     succeeded,
     results: results.map(toResult),
-    changes: write?.changes ?? [],
+    changes: [...(write?.changes() ?? [])],
   };
 }
 
@@ -146,7 +148,7 @@ export function planTxn(
     oldestRevision = Math.min(oldestRevision, plan.revision);
     return selectionOf(range, plan, plan.revision > base ? write!.nextOrdinal : 0);
   });
-  return { revision: write?.revision ?? base, succeeded, results, changes: write?.changes ?? [], oldestRevision };
+  return { revision: write?.revision ?? base, succeeded, results, changes: write?.changes() ?? [], oldestRevision };
 }
 
 /** Reads a range, with the changes of the transaction so far. */

@@ -2,14 +2,18 @@
  * A write transaction in progress. Every change gets the next sub revision of one main revision, and the next ordinal. Later reads of the
  * transaction see it.
  *
- * Invariants: `stored[i].revision` is (base + 1, i), its ordinal `first + i`; the changes of the index above `base` are exactly those in
- * `stored`.
+ * One request can delete millions of keys. So a long run of deletes has no object for each key: they are read back from the log, which has
+ * them in memory until the next commit.
+ *
+ * Invariants: change `i` has the revision (base + 1, i) and the ordinal `first + i`; the changes of the index above `base` are exactly these.
  */
 import type { VersionLog } from '../backend/backend.js';
-import { encodePut, encodeTombstone } from '../codec.js';
+import { decodeKey, encodePut, encodeTombstone, readFields } from '../codec.js';
 import type { Undo } from '../index/key-index.js';
+import { appendOlder, type Older, valueAt } from '../index/older-versions.js';
 import { checkRange } from '../range.js';
-import type { Key, KeyRange, RangeOptions, RangeResult, StoredChange } from '../types.js';
+import type { DeleteRun, Key, KeyRange, RangeOptions, RangeResult, StoredChange } from '../types.js';
+import { DeleteRunFolder } from '../watch/delete-runs.js';
 import { type VersionSource, View } from './view.js';
 
 /** A change of a key, for the caller that manages the leases. */
@@ -19,6 +23,11 @@ export type Change =
 
 export type VersionSink = Pick<VersionLog, 'next' | 'add' | 'drop'>;
 
+/** So many keys of a deleted range are strings at a time. */
+const DELETE_BATCH_KEYS = 256;
+/** In place of the version of a key that had none. */
+const INSERTED = -1;
+
 export class Write {
   readonly #source: VersionSource;
   readonly #sink: VersionSink;
@@ -26,59 +35,59 @@ export class Write {
   readonly #base: number;
   /** Ordinal of the first change. */
   readonly #first: number;
-  readonly #undo: Undo[] = [];
-  readonly stored: StoredChange[] = [];
-  readonly changes: Change[] = [];
+  /** For each change, the create revision and the version of its key before it. */
+  #undo: Older = [];
+  readonly #folder: DeleteRunFolder;
 
-  constructor(source: VersionSource, sink: VersionSink, base: number) {
+  /** @param minRunDeletes  so many deletes of ascending keys become one of {@link stored} */
+  constructor(source: VersionSource, sink: VersionSink, base: number, minRunDeletes: number) {
     this.#source = source;
     this.#sink = sink;
     this.#base = base;
     this.#first = sink.next;
+    this.#folder = new DeleteRunFolder(minRunDeletes);
+  }
+
+  get stored(): readonly StoredChange[] {
+    return this.#folder.changes;
   }
 
   /** Of the state after the last change; the previous revision if there is none. */
   get revision(): number {
-    return this.stored.length === 0 ? this.#base : this.#base + 1;
+    return this.#count === 0 ? this.#base : this.#base + 1;
   }
 
   /** The ordinal of the next change. */
   get nextOrdinal(): number {
-    return this.#first + this.stored.length;
+    return this.#first + this.#count;
+  }
+
+  get #count(): number {
+    return this.#undo.length / 2;
   }
 
   put(key: Key, value: Uint8Array, lease: bigint): void {
     const main = this.#base + 1;
-    const sub = this.stored.length;
-    const { createRevision, version, undo } = this.#source.index.put(key, main, this.#first + sub);
-    this.#undo.push(undo);
-    const encoded = encodePut(key, createRevision, main, version, value, lease, this.#allocatePut);
-    this.stored.push({ key, type: 'put', encoded, revision: { main, sub } });
-    this.changes.push({ kind: 'put', key, lease });
+    const { createRevision, version, undo } = this.#source.index.put(key, main, this.nextOrdinal);
+    this.#add(undo, 'put', () => encodePut(key, createRevision, main, version, value, lease, this.#allocatePut));
   }
 
   /** Deletes the existing keys of the range, in order. @returns their number */
   deleteRange(range: KeyRange): number {
     checkRange(range);
     const { index } = this.#source;
-    const keys: Key[] = [];
+    const before = this.#count;
     if (range.single) {
-      if (index.head(range.start) !== undefined) keys.push(range.start);
-    } else {
-      index.forEachHead(range, (key) => {
-        keys.push(key);
-        return true;
-      });
+      if (index.head(range.start) !== undefined) this.#delete(range.start);
+      return this.#count - before;
     }
-    const main = this.#base + 1;
-    for (const key of keys) {
-      const sub = this.stored.length;
-      this.#undo.push(index.tombstone(key, main, this.#first + sub));
-      const encoded = encodeTombstone(key, this.#allocateTombstone);
-      this.stored.push({ key, type: 'delete', encoded, revision: { main, sub } });
-      this.changes.push({ kind: 'delete', key });
+    for (let start: Key | undefined = range.start; start !== undefined; ) {
+      const keys: Key[] = [];
+      index.forEachHead({ ...range, start }, (key) => keys.push(key) < DELETE_BATCH_KEYS);
+      for (const key of keys) this.#delete(key);
+      start = keys[DELETE_BATCH_KEYS - 1];
     }
-    return keys.length;
+    return this.#count - before;
   }
 
   range(range: KeyRange, options: RangeOptions): RangeResult {
@@ -89,6 +98,15 @@ export class Write {
   current(key: Key): Uint8Array | undefined {
     const head = this.#source.index.head(key);
     return head && this.load(head.ordinal);
+  }
+
+  /** All changes, in order. They can be read until the synchronous code of the write ends. */
+  *changes(): Generator<Change> {
+    for (const { type, key, encoded, run } of this.stored) {
+      if (type === 'put') yield { kind: 'put', key, lease: readFields(encoded).lease() };
+      else if (run === undefined) yield { kind: 'delete', key };
+      else for (const each of keysOfRun(this, run)) yield { kind: 'delete', key: each };
+    }
   }
 
   // The members of a `VersionSource` that includes the changes of this write.
@@ -102,20 +120,50 @@ export class Write {
   }
 
   load(ordinal: number): Uint8Array {
-    return ordinal >= this.#first ? this.stored[ordinal - this.#first]!.encoded : this.#source.load(ordinal);
+    return this.#source.load(ordinal);
   }
 
   /** Reverts all changes. */
   rollback(): void {
-    for (let undo = this.#undo.pop(); undo !== undefined; undo = this.#undo.pop()) this.#source.index.revert(undo);
+    for (let i = this.#count - 1; i >= 0; i--) {
+      const key = decodeKey(this.load(this.#first + i));
+      const [createRevision, version] = [valueAt(this.#undo, 2 * i), valueAt(this.#undo, 2 * i + 1)];
+      this.#source.index.revert({ key, inserted: version === INSERTED, createRevision, version });
+    }
     for (let ordinal = this.#first; ordinal < this.#sink.next; ordinal++) this.#sink.drop(ordinal);
-    this.stored.length = 0;
-    this.changes.length = 0;
+    this.#undo = [];
+    this.#folder.changes.length = 0;
   }
 
-  readonly #allocatePut = (length: number): Uint8Array =>
-    this.#sink.add(this.#base + 1, this.stored.length, false, length);
+  #delete(key: Key): void {
+    const undo = this.#source.index.tombstone(key, this.#base + 1, this.nextOrdinal);
+    this.#add(undo, 'delete', () => encodeTombstone(key, this.#allocateTombstone));
+  }
+
+  /** Completes a change that the index has. */
+  #add(undo: Undo, type: StoredChange['type'], encode: () => Uint8Array): void {
+    let encoded: Uint8Array;
+    try {
+      encoded = encode();
+    } catch (error) {
+      this.#source.index.revert(undo);
+      throw error;
+    }
+    const main = this.#base + 1;
+    // V8 learns from large transactions that such objects live long, and would keep those of a run until a full collection.
+    if (type === 'put' || !this.#folder.extendRun(undo.key, main, this.nextOrdinal)) {
+      this.#folder.add({ key: undo.key, type, encoded, revision: { main, sub: this.#count } }, this.nextOrdinal);
+    }
+    this.#undo = appendOlder(this.#undo, undo.createRevision, undo.inserted ? INSERTED : undo.version);
+  }
+
+  readonly #allocatePut = (length: number): Uint8Array => this.#sink.add(this.#base + 1, this.#count, false, length);
 
   readonly #allocateTombstone = (length: number): Uint8Array =>
-    this.#sink.add(this.#base + 1, this.stored.length, true, length);
+    this.#sink.add(this.#base + 1, this.#count, true, length);
+}
+
+/** The keys of a run that is not committed yet. */
+export function* keysOfRun(source: Pick<VersionSource, 'load'>, run: DeleteRun): Generator<Key> {
+  for (let ordinal = run.firstOrdinal; ordinal < run.endOrdinal; ordinal++) yield decodeKey(source.load(ordinal));
 }

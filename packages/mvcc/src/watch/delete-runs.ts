@@ -16,7 +16,17 @@ export class DeleteRunFolder {
     this.#minDeletes = minDeletes;
   }
 
+  /** Adds a delete to the run with which the changes end, without an object for it. @returns false if it is not part of one */
+  extendRun(key: string, main: number, ordinal: number): boolean {
+    const last = this.changes.at(-1);
+    if (last?.run === undefined || last.revision.main !== main || last.run.lastKey >= key) return false;
+    last.run.lastKey = key;
+    last.run.endOrdinal = ordinal + 1;
+    return true;
+  }
+
   add(change: StoredChange, ordinal: number): void {
+    if (change.type === 'delete' && this.extendRun(change.key, change.revision.main, ordinal)) return;
     const { changes } = this;
     const last = changes.at(-1);
     const continues =
@@ -24,11 +34,6 @@ export class DeleteRunFolder {
       last?.type === 'delete' &&
       last.revision.main === change.revision.main &&
       (last.run?.lastKey ?? last.key) < change.key;
-    if (continues && last.run !== undefined) {
-      last.run.lastKey = change.key;
-      last.run.endOrdinal = ordinal + 1;
-      return;
-    }
     changes.push(change);
     if (!continues) {
       this.#deletes = 0;

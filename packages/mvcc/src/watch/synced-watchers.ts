@@ -1,4 +1,4 @@
-import type { StoredChange } from '../types.js';
+import type { DeleteRun, Key, StoredChange } from '../types.js';
 import { type EventQueueDependencies, GroupEventQueue } from './group-event-queue.js';
 import type { NotificationBatcher } from './notification-batcher.js';
 import type { RecentChanges } from './recent-changes.js';
@@ -17,18 +17,14 @@ export class SyncedWatchers {
     this.#notifications = notifications;
   }
 
-  /**
-   * Queues the changes of a write for the groups they match. Watchers that do not keep up become unsynced.
-   * @param folded  the same changes, with runs in place of their deletes
-   */
-  publish(changes: readonly StoredChange[], folded: readonly StoredChange[]): void {
+  /** Queues the changes of a write for the groups they match. Watchers that do not keep up become unsynced. */
+  publish(changes: readonly StoredChange[], keysOf?: (run: DeleteRun) => Iterable<Key>): void {
     const { groups } = this.#shared;
-    let at = 0;
-    for (const change of folded) {
+    for (const change of changes) {
       this.#recent.push(change);
       this.#change = change;
-      const end = at + (change.run === undefined ? 1 : change.run.endOrdinal - change.run.firstOrdinal);
-      for (; at < end; at++) groups.forEachAt(changes[at]!.key, this.#queueForGroup);
+      if (change.run === undefined) groups.forEachAt(change.key, this.#queueForGroup);
+      else for (const key of keysOf!(change.run)) groups.forEachAt(key, this.#queueForGroup);
     }
     this.#recent.trim();
     this.enforceBufferLimit();

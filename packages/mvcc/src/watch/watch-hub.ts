@@ -1,7 +1,6 @@
 import { assert, type Clock, PagedArray } from '@kontiki/std';
-import type { StoredChange } from '../types.js';
+import type { DeleteRun, Key, StoredChange } from '../types.js';
 import { CatchUp } from './catch-up.js';
-import { DeleteRunFolder } from './delete-runs.js';
 import { BatchBuilder } from './event-batch.js';
 import { EventBufferBudget } from './event-buffer-budget.js';
 import { NotificationBatcher } from './notification-batcher.js';
@@ -68,11 +67,9 @@ export class WatchHub {
   readonly #recent: RecentChanges;
   readonly #synced: SyncedWatchers;
   readonly #catchUp: CatchUp;
-  readonly #plannedDeletes: number;
 
   constructor(history: WatchHistory, clock: Clock, options: WatchHubOptions = {}) {
     this.#history = history;
-    this.#plannedDeletes = options.plannedDeletes ?? Number.POSITIVE_INFINITY;
     const limits = {
       plannedBytes: options.plannedBytes ?? Number.POSITIVE_INFINITY,
       bufferMaxEvents: options.bufferMaxEvents ?? 4096,
@@ -137,14 +134,11 @@ export class WatchHub {
   /**
    * Publishes the changes of a write. Must be called when the store's revision has become `revision`, before anything else happens.
    * Consumers are notified in a microtask.
-   * @param firstOrdinal  that of the first change
+   * @param keysOf  needed if one of the changes is a run
    */
-  publish(revision: number, changes: readonly StoredChange[], firstOrdinal = 0): void {
+  publish(revision: number, changes: readonly StoredChange[], keysOf?: (run: DeleteRun) => Iterable<Key>): void {
     assert(revision === this.#history.revision, 'a revision is published when it has become the current one');
-    if (changes.length < this.#plannedDeletes) return this.#synced.publish(changes, changes);
-    const folder = new DeleteRunFolder(this.#plannedDeletes);
-    for (let at = 0; at < changes.length; at++) folder.add(changes[at]!, firstOrdinal + at);
-    this.#synced.publish(changes, folder.changes);
+    this.#synced.publish(changes, keysOf);
   }
 
   /**

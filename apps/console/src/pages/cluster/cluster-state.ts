@@ -1,6 +1,6 @@
 import type { Gateway } from '../../api/gateway.js';
 
-const TROUBLE_KINDS = ['low_space', 'corruption', 'disk_stall'] as const;
+const TROUBLE_KINDS = ['low_space', 'corruption', 'disk_stall', 'low_memory'] as const;
 export type TroubleKind = (typeof TROUBLE_KINDS)[number];
 
 export interface MemberState {

@@ -139,7 +139,7 @@ export const memberFlags: FlagTable<MemberFlags> = {
     type.size,
     '0',
     'Kontiki',
-    'Memory of the process, such as 512MiB: caches and buffers are sized from it, and near it requests are refused; 0 means the limit of the container, or all memory',
+    'Memory of the process, such as 512MiB: caches and buffers are sized from it, and keys that do not fit are refused; 0 means the hard limit of the container, or all memory',
   ),
   'flood-pause': flag(
     'Member',

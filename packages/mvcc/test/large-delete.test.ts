@@ -1,0 +1,94 @@
+import { ManualClock } from '@kontiki/std/testing';
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { KeyIndex } from '../src/index/key-index.js';
+import { all, MvccStore, prefix, type Txn } from '../src/index.js';
+import { openMemoryBackend } from '../src/testing/index.js';
+import { TimeSlicer } from '../src/time-slicer.js';
+import { IncrementalView } from '../src/txn/incremental-view.js';
+import { Write } from '../src/txn/write.js';
+
+const VALUE = Uint8Array.of(1);
+const keysOf = (count: number): string[] => Array.from({ length: count }, (_, i) => `k/${1000 + i}`);
+
+async function storeWith(keys: readonly string[], plannedDeletes = Number.POSITIVE_INFINITY): Promise<MvccStore> {
+  const clock = new ManualClock();
+  const store = await MvccStore.open({ backend: await openMemoryBackend({ clock }), clock, watch: { plannedDeletes } });
+  for (const key of keys) store.put(key, VALUE);
+  return store;
+}
+
+it('a write keeps one object for a long run of deletes', async () => {
+  const { history } = await openMemoryBackend({ clock: new ManualClock() });
+  const source = { index: new KeyIndex(), compactedRevision: -1, load: (ordinal: number) => history.read(ordinal) };
+  const filling = new Write(source, history, 1, 8);
+  for (const key of keysOf(2000)) filling.put(key, VALUE, 0n);
+  const write = new Write(source, history, 2, 8);
+  expect(write.deleteRange(all())).toBe(2000);
+  expect(write.stored).toHaveLength(1);
+  expect([...write.changes()]).toEqual(keysOf(2000).map((key) => ({ kind: 'delete', key })));
+});
+
+it('runs of deletes have the effects of single ones, also in a transaction that is rolled back', async () => {
+  const op = fc.oneof(
+    fc.constantFrom('k/', 'k/10', 'k/12', 'k/1004').map((start) => ({ kind: 'delete', range: prefix(start) }) as const),
+    fc.record({
+      ...{
+        kind: fc.constant('put' as const),
+        key: fc.constantFrom('k/1004', 'k/1200', 'new'),
+        ignoreValue: fc.boolean(),
+      },
+      ...{ value: fc.constant(VALUE), lease: fc.constantFrom(0n, 7n) },
+    }),
+  );
+  await fc.assert(
+    fc.asyncProperty(fc.constantFrom(5, 256, 600), fc.array(fc.array(op, { maxLength: 4 })), async (count, txns) => {
+      const outcomeOf = async (store: MvccStore) => {
+        const run = (success: Txn['success']): unknown => {
+          try {
+            return store.txn({ compares: [], success, failure: [] });
+          } catch (error) {
+            return String(error);
+          }
+        };
+        return [txns.map(run), store.range(all()), store.deletionBytes, await store.hash()];
+      };
+      expect(await outcomeOf(await storeWith(keysOf(count), 3))).toEqual(
+        await outcomeOf(await storeWith(keysOf(count))),
+      );
+    }),
+    { numRuns: 50 },
+  );
+});
+
+it('the memory for a delete follows the number and the length of the keys that exist', async () => {
+  const store = await storeWith(['a'.repeat(1000), 'b'.repeat(3000)]);
+  const both = store.deletionBytes;
+  expect(both).toBeGreaterThan(4000);
+  expect(store.deleteKeys(['b'.repeat(3000), 'missing'])).toEqual({ revision: 4 });
+  expect(store.deletionBytes).toBe(both / 2);
+  store.deleteRange(all());
+  expect(store.deletionBytes).toBe(0);
+});
+
+it('reads and deletes leave packed keys packed', async () => {
+  const { history } = await openMemoryBackend({ clock: new ManualClock() });
+  const index = new KeyIndex();
+  const source = { index, compactedRevision: -1, load: (ordinal: number) => history.read(ordinal) };
+  const filling = new Write(source, history, 1, 8);
+  for (const key of keysOf(500)) filling.put(key, VALUE, 0n);
+  // Encoding packs the leaves.
+  for (const encoder = index.encoder(); encoder.next() !== undefined; );
+  const packed: boolean[] = [];
+  const view = new IncrementalView(source as never, {
+    revision: 2,
+    oldest: -1,
+    slices: new TimeSlicer(new ManualClock()),
+    check() {},
+  });
+  await view.visitKeys(all(), () => true, {});
+  new Write(source, history, 2, 8).deleteRange(all());
+  index.walk(all(), { enter: () => true, visit: (leaf) => packed.push(leaf.packed !== undefined) > 0 });
+  expect(new Set(packed)).toEqual(new Set([true]));
+  expect(index.keyBytes).toBe(500 * 6);
+});
