@@ -1,6 +1,8 @@
 import { crc32c, type File } from '@kontiki/std';
 
 const CHUNK = 64 * 1024;
+/** Each read waits for an event-loop iteration, which is long while the peers of a starting member keep connecting. */
+const SCAN_BYTES = 2 * 1024 * 1024;
 
 /** Random access to a file through a single bounded buffer, for the analysis of its end. */
 export class Window {
@@ -37,8 +39,9 @@ export class Window {
   /** The offset after the last nonzero byte in `[start, end)`; `start` if there is none. */
   async contentEnd(start: number, end: number): Promise<number> {
     let contentEnd = start;
+    const buffer = new Uint8Array(Math.max(0, Math.min(end - start, SCAN_BYTES)));
     for (let at = start; at < end; ) {
-      const bytes = (await this.bytes(at, 1)).subarray(0, end - at);
+      const bytes = buffer.subarray(0, await this.#file.read(buffer.subarray(0, end - at), at));
       if (bytes.length === 0) break;
       const length = lengthWithoutZeros(bytes);
       if (length > 0) contentEnd = at + length;
