@@ -12,6 +12,11 @@ import type { PeerOptions, PeerTransportPort } from './dependencies.js';
 
 /** Added to the election timeout for establishing a connection to a peer, as in etcd. */
 const DIAL_MS = 1000;
+/**
+ * How long a request of raft waits for its 503 while this member recovers. Peers ask again at once, each time with a TLS handshake, which would
+ * take the CPU that the recovery needs. Well below their timeout of five seconds.
+ */
+const HOLD_MS = 2000;
 
 /** Connections and HTTP requests to the other members, and the handler for their requests. */
 export class PeerNetwork {
@@ -24,6 +29,8 @@ export class PeerNetwork {
   /** `undefined` until {@link connect}. Responses of other clusters are rejected from then on. */
   #clusterId: bigint | undefined;
   #isOpen = false;
+  /** Each answers a request that waits for raft. */
+  readonly #held = new Set<() => void>();
 
   constructor(options: ServerOptions, logger: ServerLogger, metrics: ServerMetrics, dialer: Dialer) {
     this.#options = options;
@@ -52,6 +59,7 @@ export class PeerNetwork {
     });
     this.#transport = transport;
     this.#clusterId = options.clusterId;
+    for (const answer of this.#held) answer();
     return transport;
   }
 
@@ -69,7 +77,27 @@ export class PeerNetwork {
   take(request: IncomingMessage, response: ServerResponse): boolean {
     if (this.#transport?.handle(request, response) === true) return true;
     if (this.#isOpen) return false;
-    response.writeHead(503, { Connection: 'close' }).end();
+    // Members that bootstrap a cluster ask each other for other paths, and must not wait.
+    if (/^\/raft(\/stream\/|$)/.test(request.url ?? '')) this.#hold(response);
+    else refuse(response);
     return true;
   }
+
+  #hold(response: ServerResponse): void {
+    const forget = (): void => {
+      timer.cancel();
+      this.#held.delete(answer);
+    };
+    const answer = (): void => {
+      forget();
+      refuse(response);
+    };
+    const timer = systemClock.after(HOLD_MS, answer);
+    this.#held.add(answer);
+    response.once('close', forget);
+  }
+}
+
+function refuse(response: ServerResponse): void {
+  response.writeHead(503, { Connection: 'close' }).end();
 }
