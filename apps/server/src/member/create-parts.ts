@@ -138,6 +138,9 @@ function createProcedures(
     maxLagMs: options.member.electionMs,
     metrics: metrics.members,
     forwardPromotion: (leader, id, ms) => remote.promote(leader.peerUrls, id, ms),
+    isAuthEnabled: () => auth.enabled,
+    // Members of etcd and of Kontiki answer this after a read barrier.
+    readAt: ({ peerUrls }, ms) => remote.isDowngrading(peerUrls, ms),
     isReadReplica: async ({ peerUrls }) => (await remote.version(peerUrls, VERSION_TIMEOUT_MS)).isReadReplica === true,
     caughtUp: () => consensus.caughtUp(),
     readBarrier,

@@ -33,6 +33,9 @@ export interface MembershipChangesOptions extends LeaderCallOptions {
   readonly maxLagMs: number;
   /** Requests the promotion of a learner from the leader. */
   forwardPromotion(leader: Member, id: bigint, timeoutMs: number): Promise<readonly Member[]>;
+  isAuthEnabled(): boolean;
+  /** Has another member make a linearizable read. Rejects if that takes longer. */
+  readAt(member: Member, timeoutMs: number): Promise<unknown>;
   /** The kinds of trouble that a member has, unless all voters do; `undefined` if it does not respond. */
   troubleOf(id: bigint): Promise<readonly string[] | undefined>;
   /** Asks a learner whether it stays one. Rejects if it does not respond. */
@@ -93,17 +96,19 @@ export class MembershipChanges {
   }
 
   /**
-   * Makes a learner a voter. The leader decides whether it is ready.
+   * Makes a learner a voter.
    * @throws ServerError MemberNotFound, MemberNotLearner, LearnerNotReady, MemberNotEnoughStarted
    */
   async promote(id: bigint): Promise<readonly Member[]> {
-    const { metrics, forwardPromotion, membership, caughtUp } = this.#options;
+    const { metrics, forwardPromotion, isAuthEnabled, membership, caughtUp } = this.#options;
     const wasLearner = membership.member(id)?.isLearner === true;
     let forwarded = 0;
     try {
       const members = await callLeader(this.#options, {
         local: () => asLeader(() => this.promoteAsLeader(id)),
-        forward(leader, timeoutMs) {
+        forward: (leader, timeoutMs) => {
+          // A leader would want a token that it knows. The caller may have a certificate, and an etcd knows only its own.
+          if (isAuthEnabled()) return this.#promoteIfReady(id);
           forwarded++;
           return forwardPromotion(leader, id, timeoutMs);
         },
@@ -124,11 +129,13 @@ export class MembershipChanges {
 
   /** Handles a promotion that another member may have forwarded. @throws as {@link promote}; ServerError NotLeader */
   async promoteAsLeader(id: bigint): Promise<readonly Member[]> {
-    const { membership, leadership, strict, readBarrier } = this.#options;
-    if (!leadership.isLeader) throw new ServerError('NotLeader');
-    // Only the current leader knows the progress of the learner.
+    if (!this.#options.leadership.isLeader) throw new ServerError('NotLeader');
+    return this.#promoteIfReady(id);
+  }
+
+  async #promoteIfReady(id: bigint): Promise<readonly Member[]> {
+    const { membership, strict, readBarrier } = this.#options;
     await readBarrier();
-    if (!leadership.isLeader) throw new ServerError('NotLeader');
     if (membership.member(id)?.wasAutoPromoted) return membership.list();
     const rejection = membership.rejectionOf({ kind: 'promote', id });
     if (rejection !== undefined) throw new ServerError(rejection);
@@ -137,7 +144,7 @@ export class MembershipChanges {
     return this.#change({ kind: 'promote', id });
   }
 
-  /** On the leader: whether a learner has started, keeps up, is not in trouble, and is no read replica. */
+  /** Whether a learner has started, keeps up, is not in trouble, and is no read replica. */
   async isReadyToPromote(id: bigint): Promise<boolean> {
     const { membership, isReadReplica, troubleOf } = this.#options;
     const member = membership.member(id);
@@ -147,11 +154,18 @@ export class MembershipChanges {
   }
 
   /**
-   * On the leader: whether another member has what is committed now within `maxLagMs`. A number of entries says
+   * Whether another member has what is committed now within `maxLagMs`. A number of entries says
    * nothing: behind a slow link ten of them can take minutes.
    */
   async keepsUp(id: bigint): Promise<boolean> {
-    const { driver, clock, maxLagMs } = this.#options;
+    const { driver, clock, maxLagMs, leadership, membership, readAt } = this.#options;
+    const member = membership.member(id);
+    // Only the leader knows the progress of others.
+    if (member !== undefined && !leadership.isLeader)
+      return readAt(member, maxLagMs).then(
+        () => true,
+        () => false,
+      );
     const { commit } = driver.status();
     const deadlineMs = clock.monotonic() + maxLagMs;
     for (;;) {

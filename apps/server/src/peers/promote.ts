@@ -19,11 +19,7 @@ export const PROMOTE_PATH = '/members/promote/';
 
 const MAX_ID = 2n ** 64n - 1n;
 
-/**
- * Handles `/members/promote/<decimal id>`, with which members forward a promotion to the leader. Those of etcd send the
- * caller's token. Those of Kontiki have checked the caller, who may have a certificate instead of a token, and send the id
- * of the cluster, which is also all that raft's messages need on this address.
- */
+/** Handles `/members/promote/<decimal id>`, with which members forward a promotion, and the caller's token, to the leader. */
 export function promoteHandler(ports: PromotePorts): HttpHandler {
   const headers = { 'X-Etcd-Cluster-ID': hexId(ports.clusterId) };
   return async ({ method, path, headers: given }): Promise<HttpResponse> => {
@@ -32,8 +28,7 @@ export function promoteHandler(ports: PromotePorts): HttpHandler {
     const id = /^\d{1,20}$/.test(text) ? BigInt(text) : undefined;
     if (id === undefined || id > MAX_ID) return textResponse(404, `member ${text} not found in cluster`, headers);
     try {
-      const token = given.authorization || undefined;
-      if (token !== undefined || given['x-etcd-cluster-id'] !== hexId(ports.clusterId)) await ports.authorize?.(token);
+      await ports.authorize?.(given.authorization || undefined);
       const members = await ports.promote(id);
       return { status: 200, headers: { ...headers, 'Content-Type': 'application/json' }, body: membersJson(members) };
     } catch (error) {

@@ -1,11 +1,11 @@
-import { findEtcdctl, findEtcdOf } from '@kontiki-tools/harness';
+import { findEtcdctl, findEtcdOf, until } from '@kontiki-tools/harness';
 import { expect, it, onTestFinished } from 'vitest';
 import { TestCluster } from './test-cluster.js';
 
 const etcd = findEtcdOf('3.7');
 
 it.runIf(etcd !== undefined && findEtcdctl() !== undefined)(
-  'with authentication, a leader of Kontiki takes the promotions of root from followers of both kinds',
+  'with authentication, root promotes through followers of both kinds, under leaders of both kinds',
   async () => {
     const flags = (): readonly string[] => ['--bcrypt-cost=4'];
     const cluster = await TestCluster.found({ kinds: ['kontiki', 'kontiki', 'etcd'], flags, etcd: etcd! });
@@ -15,10 +15,19 @@ it.runIf(etcd !== undefined && findEtcdctl() !== undefined)(
       await cluster.ctl('m1', ...command.split(' '));
     }
     for (const follower of ['m2', 'm3']) {
-      // Only the leader says that, after it has admitted the request.
       const promote = (...login: string[]) => cluster.ctl(follower, ...login, 'member', 'promote', '1');
       expect((await promote('--user=root:secret')).stderr).toContain('member not found');
       expect((await promote()).stderr).toContain('user name is empty');
     }
+
+    const asRoot = (name: string, ...words: string[]) => cluster.ctl(name, '--user=root:secret', ...words);
+    await asRoot('m1', 'move-leader', cluster.id('m3'));
+    const learner = await cluster.member('m4', 'etcd', 'existing');
+    const add = () => asRoot('m1', 'member', 'add', 'm4', '--learner', `--peer-urls=${learner.peerUrl}`);
+    const id = await until(async () => /Member +(\w+) added/.exec((await add()).stdout)?.[1]);
+    expect((await asRoot('m2', 'member', 'promote', id)).stderr).toContain('in sync with leader');
+    learner.launch();
+    await until(async () => (await asRoot('m2', 'member', 'promote', id)).code === 0);
+    expect((await asRoot('m3', 'endpoint', 'status')).stdout).toMatch(/, true, false, /);
   },
 );

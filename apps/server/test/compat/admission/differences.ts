@@ -74,14 +74,4 @@ export const DIFFERENCES: readonly Difference[] = [
       );
     },
   },
-  {
-    title: 'a promotion that a member forwards needs no token, like the raft messages on that address',
-    serves: true,
-    explains: ({ way, login, etcd, kontiki, etcdAt }) =>
-      way === 'peer promote as a member' &&
-      login === 'none' &&
-      etcd === 'HTTP 500 Internal Server Error' &&
-      kontiki === SERVED &&
-      etcdAt('peer /raft') !== NO_CONNECTION,
-  },
 ];
