@@ -37,6 +37,15 @@ describe('the alarm NOSPACE', () => {
     expect(await alarmsAfter(member, { free: 130 })).toEqual([]);
   });
 
+  it('is not raised again for the same lack of space when an operator has disarmed it', async () => {
+    const member = new PilotedMember([]);
+    expect(await alarmsAfter(member, { free: 50 })).toEqual([1n]);
+    member.alarms.deactivate(1n, NOSPACE);
+    expect(await alarmsAfter(member, { free: 100 })).toEqual([]);
+    await alarmsAfter(member, { free: 200 });
+    expect(await alarmsAfter(member, { free: 50 })).toEqual([1n]);
+  });
+
   it('follows the majority of the voters, and stays as it is while that is unknown', async () => {
     const member = new PilotedMember(peers([], []));
     const withReport = (reports: Peer['reports']): Promise<bigint[]> => {

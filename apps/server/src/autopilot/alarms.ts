@@ -34,7 +34,7 @@ function* ownSpace(facts: Facts): Iterable<Action> {
     yield { kind: 'defragment' };
   }
   const space = disk.isDiskLow ? majority(facts, 'low_space') : 'healthy';
-  if (isVoter && space === 'troubled') {
+  if (isVoter && space === 'troubled' && !facts.alarmed.includes('low_space')) {
     yield raise(self, NOSPACE, 'no majority of the voters has space on its disk: writes are rejected until one has');
   } else if (!isVoter || (isBelowQuota && space === 'healthy')) {
     // A learner has an alarm only from an earlier release.
@@ -50,8 +50,7 @@ function* ownData(facts: Facts): Iterable<Action> {
   const data = majority(facts, 'corruption');
   if (data === 'healthy' && !facts.keepsCorruptAlarm) {
     yield end(self, CORRUPT, 'a majority of the voters has sound data: the alarm CORRUPT has ended');
-  } else if (data === 'troubled' && !facts.hasRaisedCorrupt) {
-    // Only once, so that an operator can overrule it.
+  } else if (data === 'troubled' && !facts.alarmed.includes('corruption')) {
     yield raise(self, CORRUPT, 'no majority of the voters has sound data: writes are rejected');
   }
 }

@@ -1,13 +1,17 @@
-import { CORRUPT, hexId } from '@kontiki/cluster';
+import { CORRUPT, hexId, NOSPACE } from '@kontiki/cluster';
 import type { Timer } from '@kontiki/std';
 import { decide, reasonsToAvoid } from './decide.js';
-import type { Action, Facts } from './facts.js';
+import { type Action, type Facts, majority } from './facts.js';
 import { type AutopilotParts, Gatherer } from './gatherer.js';
 
 /** Delay before an action that has failed, or a defragmentation, is repeated. */
 const REPEAT_MS = 1000;
 const REPORT_TIMEOUT_MS = 30_000;
 
+const ALARMS = [
+  ['low_space', NOSPACE],
+  ['corruption', CORRUPT],
+] as const;
 const STILL_SERVES = 'a member with corrupt data goes on serving clients: stop it, and rebuild it';
 const MESSAGES: Partial<Record<Action['kind'], string>> = {
   'hand-over': 'this leader is in trouble, and hands over to another member',
@@ -25,7 +29,7 @@ export class Autopilot {
   /** The last hand-over to each member, and under `undefined` the last step-down. */
   readonly #resigned = new Map<bigint | undefined, { readonly term: number; readonly atMs: number }>();
   #events: Pick<Facts, 'hasRefusedWrite' | 'finding'> = { hasRefusedWrite: false };
-  #hasRaisedCorrupt = false;
+  #alarmed: Facts['alarmed'] = [];
   #facts: Facts | undefined;
   #state: 'stopped' | 'waiting' | 'scheduled' = 'waiting';
 
@@ -59,13 +63,12 @@ export class Autopilot {
   }
 
   #run(): void {
-    const { clock, consensus, trouble } = this.#parts;
+    const { clock, consensus, trouble, alarms } = this.#parts;
     const nowMs = clock.monotonic();
     this.#state = 'waiting';
-    this.#hasRaisedCorrupt &&= trouble.has('corruption');
     const facts = this.#gatherer.gather({
       ...this.#events,
-      hasRaisedCorrupt: this.#hasRaisedCorrupt,
+      alarmed: this.#alarmed,
       resignedAgoMs: (id) => {
         const last = this.#resigned.get(id);
         return last && (id === undefined || last.term === consensus.term())
@@ -74,13 +77,14 @@ export class Autopilot {
       },
     });
     [this.#facts, this.#events] = [facts, { hasRefusedWrite: false }];
-    const hasAlarm = facts.alarms.some(({ memberID, alarm }) => memberID === facts.self && alarm === CORRUPT);
-    if (hasAlarm) this.#hasRaisedCorrupt = true;
+    this.#alarmed = ALARMS.filter(([kind]) => trouble.has(kind) && majority(facts, kind) !== 'healthy')
+      .filter(([kind, alarm]) => this.#alarmed.includes(kind) || alarms.hasOf(facts.self, alarm))
+      .map(([kind]) => kind);
     for (const [key, atMs] of this.#repeatAtMs) if (atMs <= nowMs) this.#repeatAtMs.delete(key);
     for (const action of decide(facts)) void this.#perform(action, facts);
   }
 
-  async #perform(action: Action, { self, trouble }: Facts): Promise<void> {
+  async #perform(action: Action, { trouble }: Facts): Promise<void> {
     const { clock, consensus } = this.#parts;
     const logger = this.#parts.logger('autopilot');
     const { kind } = action;
@@ -95,7 +99,7 @@ export class Autopilot {
     let delayMs = kind === 'defragment' ? REPEAT_MS : 0;
     try {
       await perform(action, this.#parts);
-      if (alarm === CORRUPT && id === self) this.#hasRaisedCorrupt = kind === 'raise';
+      if (kind === 'raise') this.#schedule();
       const message = 'message' in action ? action.message : MESSAGES[kind];
       if (message !== undefined) logger[resigns || kind === 'raise' ? 'warn' : 'info'](message, fields);
     } catch (error) {

@@ -42,7 +42,7 @@ function factsOf(all: readonly Condition[], self: number, alarms: readonly Alarm
       promotesAllLearners: false,
     },
     ...{ self: BigInt(self + 1), members, returningVoters: 0, alarms, trouble: kindsOf(all[self]!) },
-    ...{ hasRefusedWrite: false, isDataMended: false, hasRaisedCorrupt: false, isOnlyDatabaseHanging: true },
+    ...{ hasRefusedWrite: false, isDataMended: false, alarmed: [], isOnlyDatabaseHanging: true },
     disk: { availableBytes: isDiskLow ? 1 : 1e12, isDiskLow },
     database: { sizeBytes: 1, inUseBytes: 1, quotaBytes: 100 },
     office: self > 0 ? undefined : { commit: 10, commitWaitMs: 0, isHandingOver: false, steppedDownAgoMs: LONG_MS },

@@ -58,6 +58,8 @@ export interface Facts extends Settings {
   readonly returningVoters: number;
   readonly alarms: readonly AlarmFacts[];
   readonly trouble: readonly TroubleKind[];
+  /** The trouble for which this member has had an alarm. It is not raised again, so that an operator can overrule it. */
+  readonly alarmed: readonly TroubleKind[];
 
   /** `availableBytes` is absent before the first measurement. */
   readonly disk: { readonly availableBytes: number | undefined; readonly isDiskLow: boolean };
@@ -72,8 +74,6 @@ export interface Facts extends Settings {
   readonly finding?: Finding | undefined;
   /** Whether data that was found corrupt could be read whole, and equals that of a majority. */
   readonly isDataMended: boolean;
-  /** Whether this member has raised the alarm CORRUPT during its present trouble. */
-  readonly hasRaisedCorrupt: boolean;
 
   /** Absent unless this member leads. */
   readonly office?: Office | undefined;

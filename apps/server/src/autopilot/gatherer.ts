@@ -25,7 +25,7 @@ export interface AutopilotParts extends Omit<MemberParts, 'autopilot'> {
 }
 
 /** The facts that only the driver knows. */
-export interface History extends Pick<Facts, 'hasRefusedWrite' | 'finding' | 'hasRaisedCorrupt'> {
+export interface History extends Pick<Facts, 'hasRefusedWrite' | 'finding' | 'alarmed'> {
   /** Time since the last hand-over to a member in this term; without an id, since the last step-down. */
   resignedAgoMs(id?: bigint): number;
 }

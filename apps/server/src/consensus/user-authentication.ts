@@ -6,6 +6,8 @@ import type { Clock } from '@kontiki/std';
 import { ServerError } from '../errors.js';
 
 export interface UserAuthenticationOptions {
+  /** Must not reject. Default: no. */
+  hasEtcdMember?(): Promise<boolean>;
   readonly auth: AuthState;
   readonly passwords: Passwords;
   readonly tokens: SimpleTokens;
@@ -71,12 +73,16 @@ export class UserAuthentication {
     for (;;) {
       const identity = await this.#authenticator.authenticate(name, password, address);
       const draft = tokens.createPending();
-      const authenticate = { name, password: '', simpleToken: jwt === undefined ? draft.digest : '' };
+      // A member of etcd knows only tokens whose secret is in the log.
+      const isShared = jwt === undefined && (await this.#options.hasEtcdMember?.()) === true;
+      const logged = isShared ? draft.secret : draft.digest;
+      const authenticate = { name, password: '', simpleToken: jwt === undefined ? logged : '' };
       const reply = (await this.#proposeTwice({ authenticate })) as rpc.AuthenticateResponse;
       // The password may have changed while it was being checked.
       if (identity.revision !== auth.revision) continue;
       if (jwt !== undefined) return { token: await jwt.issue(identity), reply };
-      return { token: `${draft.secret}${reply.token.slice(draft.digest.length)}`, reply };
+      // The tokens of etcd end in the index of the entry before.
+      return { token: `${draft.secret}.${SimpleTokens.logIndexOf(reply.token)! - Number(isShared)}`, reply };
     }
   }
 

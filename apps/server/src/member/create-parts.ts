@@ -8,6 +8,7 @@ import { UniformTimeout } from '../consensus/uniform-timeout.js';
 import { UserAuthentication } from '../consensus/user-authentication.js';
 import { ClusterTrouble } from '../maintenance/cluster-trouble.js';
 import type { MemberParts, Parts } from '../member-parts.js';
+import { EtcdMembers } from '../membership/etcd-members.js';
 import { MembershipChanges } from '../membership/membership-changes.js';
 import { Rebuilds } from '../membership/rebuilds.js';
 import type { MemoryGuard } from '../memory/memory-guard.js';
@@ -113,7 +114,14 @@ function createProcedures(
   const { leases, membership, auth } = tables;
   const timeoutMs = options.limits.requestTimeoutMs;
   const readBarrier = (): Promise<void> => consensus.readBarrier();
+  const etcdMembers = new EtcdMembers({
+    others: () => membership.list().filter(({ id }) => id !== storage.memberId),
+    isEtcd: async ({ peerUrls }) =>
+      (await remote.status(peerUrls, options.member.electionMs)).version.startsWith('etcd'),
+    clock,
+  });
   const users = new UserAuthentication({
+    hasEtcdMember: () => etcdMembers.any(),
     auth,
     passwords,
     tokens,

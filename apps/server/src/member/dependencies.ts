@@ -119,7 +119,7 @@ export interface PeerClientPort {
     peerUrls: readonly string[],
     timeoutMs: number,
   ): Promise<{ readonly server: string; readonly cluster: string; readonly isReadReplica?: boolean }>;
-  status(peerUrls: readonly string[], timeoutMs: number): Promise<Pick<MemberStatus, 'trouble'>>;
+  status(peerUrls: readonly string[], timeoutMs: number): Promise<Pick<MemberStatus, 'trouble' | 'version'>>;
   reachesMajority(peerUrls: readonly string[], without: bigint, timeoutMs: number): Promise<boolean>;
   isDowngrading(peerUrls: readonly string[], timeoutMs: number): Promise<boolean>;
   renewLease(peerUrls: readonly string[], id: bigint, timeoutMs: number, signal?: AbortSignal): Promise<number>;

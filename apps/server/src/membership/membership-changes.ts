@@ -107,7 +107,7 @@ export class MembershipChanges {
       const members = await callLeader(this.#options, {
         local: () => asLeader(() => this.promoteAsLeader(id)),
         forward: (leader, timeoutMs) => {
-          // A leader would want a token that it knows. The caller may have a certificate, and an etcd knows only its own.
+          // A leader would want a token, and the caller may have a certificate instead.
           if (isAuthEnabled()) return this.#promoteIfReady(id);
           forwarded++;
           return forwardPromotion(leader, id, timeoutMs);
