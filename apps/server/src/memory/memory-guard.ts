@@ -1,5 +1,4 @@
 import type { Clock, Timer } from '@kontiki/std';
-import type { Trouble } from '../observability/trouble.js';
 
 /** The port for the memory of the process. */
 export interface ProcessMemory {
@@ -46,7 +45,7 @@ interface Store {
 export interface MemoryGuardOptions {
   readonly budgetBytes: number;
   readonly memory: ProcessMemory;
-  readonly trouble: Pick<Trouble, 'begin' | 'end'>;
+  readonly trouble: { begin(kind: 'low_memory', reason: string): void; end(kind: 'low_memory'): void };
   readonly clock: Pick<Clock, 'monotonic' | 'every'>;
   onRefused(): void;
 }

@@ -1,12 +1,12 @@
 import { encodeDeleted } from '../codec.js';
 import type { Leaf } from '../index/btree-node.js';
 import { isDeletedBetween, ordinalAt } from '../index/key-index.js';
+import { overlapOf } from '../txn/delete-runs.js';
 import { INDEX_STRIDE } from '../txn/matches.js';
 import type { Cursor, Steps } from '../txn/steps.js';
 import { VersionLoader } from '../txn/version-loader.js';
 import type { VersionReader } from '../txn/version-reader.js';
 import type { DeleteRun, Event, KeyRange } from '../types.js';
-import { overlapOf } from './delete-runs.js';
 import type { PlannedEvents } from './planned-events.js';
 
 export type EventItem = Pick<Event, 'type' | 'encodedKv' | 'encodedPrevKv'>;

@@ -1,4 +1,4 @@
-import { overlapOf } from './delete-runs.js';
+import { overlapOf } from '../txn/delete-runs.js';
 import { RangeIndex } from './range-index.js';
 import type { SharedEvent } from './shared-event.js';
 import type { UnsyncedWatcher } from './unsynced-watcher.js';
