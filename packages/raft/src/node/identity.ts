@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { FileSystem, Random } from '@kontiki/std';
 import { RaftError } from '../errors.js';
 import type { NodeId } from '../types.js';
@@ -49,8 +50,8 @@ export class Identity {
   #content: IdentityFile;
   /** Serializes writes. */
   #writing: Promise<void> = Promise.resolve();
-  /** The content of the file. */
-  #durable: string | undefined;
+  /** As last written in this run. */
+  #durable: IdentityFile | undefined;
 
   /** Reads the identity of a directory. Returns undefined if it has none. @throws RaftError LOG_LOST */
   static async read(fileSystem: FileSystem, directory: string): Promise<Identity | undefined> {
@@ -153,7 +154,10 @@ export class Identity {
 
   /** Takes what is not known yet of the cluster; what is known never changes. */
   learn(cluster: ClusterIdentity): Promise<void> {
-    return this.#update({ clusterIdentity: { ...cluster, ...this.cluster } });
+    const clusterIdentity = { ...cluster, ...this.cluster };
+    return this.#isStored(clusterIdentity, (file) => file.clusterIdentity)
+      ? Promise.resolve()
+      : this.#update({ clusterIdentity });
   }
 
   remember(id: NodeId, peer: KnownPeer): Promise<void> {
@@ -161,6 +165,7 @@ export class Identity {
     if (this.peer(id) === undefined && Object.keys(peers).length >= MAX_PEERS) {
       throw new RaftError('INVALID_OPTIONS', `there are more than ${MAX_PEERS} members`);
     }
+    if (this.#isStored(peer, (file) => file.peers[String(id)])) return Promise.resolve();
     return this.#update({ peers: { ...peers, [String(id)]: peer } });
   }
 
@@ -186,12 +191,18 @@ export class Identity {
     return this.#writing;
   }
 
+  /** A peer that connects again must not wait for the write of another one: a leader whose disk hangs needs all followers. */
+  #isStored(value: object, select: (file: IdentityFile) => object | undefined): boolean {
+    return [this.#content, this.#durable].every((file) => file !== undefined && isDeepStrictEqual(select(file), value));
+  }
+
   #update(change: Partial<IdentityFile>): Promise<void> {
     this.#content = { ...this.#content, ...change };
     const written = this.#writing.then(async () => {
-      const text = `${JSON.stringify(this.#content, undefined, 2)}\n`;
-      if (text !== this.#durable) await writeFile(this.#fileSystem, this.#path, text);
-      this.#durable = text;
+      const content = this.#content;
+      if (content === this.#durable) return;
+      await writeFile(this.#fileSystem, this.#path, `${JSON.stringify(content, undefined, 2)}\n`);
+      this.#durable = content;
     });
     this.#writing = written.catch(() => {});
     return written;

@@ -21,6 +21,7 @@ import type { OverflowFiles } from './overflow-files.js';
 import type { PendingCommands } from './pending-commands.js';
 import { type Attempt, repeatUntilTimeout } from './repeat-until-timeout.js';
 import { writeSavedSnapshot } from './saved-snapshot.js';
+import { CHECKS_PER_ELECTION, StuckLeader } from './stuck-leader.js';
 import type { TcpTransportOptions } from './tcp-transport.js';
 
 /** What the parts that exist before a node call in it. */
@@ -92,7 +93,7 @@ export class RaftNode<Result> {
       waitTicks: 3 * electionTicks,
       onState: (state) => {
         this.#leadership.update(state);
-        if (state.role === 'leader') this.#proposeClusterId(this.#leadership.own!);
+        if (state.role === 'leader') this.#beginToLead(this.#leadership.own!, electionTicks * tickMs);
         options.onState?.(state);
       },
       onFatal: (error) => this.#stop(() => this.#end.reject(error)),
@@ -308,6 +309,15 @@ export class RaftNode<Result> {
   refused(code: string, reason: string): void {
     if (code === 'MEMBER_REMOVED') void this.#stop(() => this.#end.resolve('removed'));
     if (code === 'LOG_LOST' || code === 'CLUSTER_MISMATCH') this.#stopForGood(new RaftError(code, reason));
+  }
+
+  #beginToLead(leadership: Leadership, electionMs: number): void {
+    const stuck = new StuckLeader();
+    const timer = this.#parts.ports.clock.every(electionMs / CHECKS_PER_ELECTION, () => {
+      if (stuck.check(this.status())) this.#driver.stepDown();
+    });
+    leadership.signal.addEventListener('abort', () => timer.cancel());
+    this.#proposeClusterId(leadership);
   }
 
   /** The first leader fixes the id. It has applied all entries of earlier terms by then, so only one id is ever committed. */
