@@ -17,6 +17,7 @@ import { completeSwitch, migrationPaths, removeCopies, switchDirectories } from 
 import type { EtcdDatabase } from './read-database.js';
 import { isRemovedMember, openEtcdDirectory, openLoneDatabase } from './read-directory.js';
 import { correctMembers, type EtcdMembers, readMembers } from './read-members.js';
+import { hasReplacedDatabase, openReplacedDatabase } from './replaced-database.js';
 import { commandsToGoBack, commandsToReplace, quoted } from './way-back.js';
 
 export interface EtcdMigrationOptions {
@@ -42,7 +43,8 @@ interface Source {
 
 /**
  * Converts the data directory of a stopped etcd member, which then continues as the same member. etcd's files are read and checked, converted beside
- * the originals, and then moved aside unchanged: see `migration-switch.ts`. Does nothing for other directories.
+ * the originals, and then moved aside unchanged: see `migration-switch.ts`. So is a database of etcd beside a log of Kontiki: see
+ * `replaced-database.ts`. Does nothing for other directories.
  *
  * Call {@link checkNotRunning} before.
  *
@@ -58,11 +60,14 @@ export async function migrateFromEtcd(dataDir: DataDirPaths, options: EtcdMigrat
     });
   }
   if (!(await hasEtcdDatabase(fileSystem, dataDir.snap))) return;
-  logger.info('converting the data directory of etcd', { 'data-dir': dataDir.root });
+  const isReplaced = await hasReplacedDatabase(fileSystem, dataDir);
+  logger.info(isReplaced ? 'converting the database file beside the log' : 'converting the data directory of etcd', {
+    'data-dir': dataDir.root,
+  });
   const source: Source =
     options.allowMissingLog === true && !(await hasLog(fileSystem, dataDir.wal))
       ? await withoutLog(await openLoneDatabase(fileSystem, `${dataDir.snap}/db`))
-      : await openEtcdDirectory(fileSystem, dataDir);
+      : await (isReplaced ? openReplacedDatabase : openEtcdDirectory)(fileSystem, dataDir);
   const { database, log, membership } = source;
   const { members } = membership;
   logger.info('checked the files of etcd; writing the converted ones', {
@@ -79,6 +84,15 @@ export async function migrateFromEtcd(dataDir: DataDirPaths, options: EtcdMigrat
   await setCorruptionMark(fileSystem, dataDir.snap, undefined);
   const kept = await switchDirectories(paths, options);
   const keptDirectories = [kept.snap, ...(kept.wal === undefined ? [] : [kept.wal])];
+  if (isReplaced) {
+    logger.warn(
+      'a file was put in the place of member/snap/db and is the database now; the replaced files can be removed',
+      {
+        'kept-in': keptDirectories,
+      },
+    );
+    return;
+  }
   const self = members.find(({ id }) => id === log?.metadata.nodeId);
   logger.info("converted the data directory of etcd; etcd's files are kept unchanged", {
     'kept-in': keptDirectories,

@@ -2,8 +2,7 @@ import { checkClusterVersion, ETCD_VERSION, isReadableStorageVersion } from '@ko
 import { type ConfState, decodeChange, stepsOf } from '@kontiki/raft';
 import type { FileSystem } from '@kontiki/std';
 import { mayBeCutShort, WalError } from '@kontiki/wal';
-import { DataDirError, listIfExists } from '../layout/data-dir.js';
-import { isSegmentName, NAMES } from '../layout/names.js';
+import { DataDirError } from '../layout/data-dir.js';
 import { fitLog } from '../log/fit-log.js';
 import type { RecoveredRaftLog } from '../log/raft-log.js';
 import { DatabaseFile } from '../snapshot/database-file.js';
@@ -33,20 +32,14 @@ export async function openEtcdDirectory(
   fileSystem: FileSystem,
   { wal, snap }: { readonly wal: string; readonly snap: string },
 ): Promise<EtcdDirectory> {
-  const written = await readLog(fileSystem, wal, snap);
+  const written = await readLog(fileSystem, wal);
   const database = await openDatabaseFor(fileSystem, snap, written);
   try {
     checkVersion(database);
     checkHasTerm(database);
     const log = await fitTogether(fileSystem, written, database, wal);
     await explained(unreadable(database.path), () => database.reader.check());
-    const membersBy = async (one: RecoveredRaftLog): Promise<EtcdMembers> =>
-      readMembers(database.tables, await readMembersHistory(fileSystem, snap, one));
-    let membership = await membersBy(written);
-    // The entries that a log lacks behind its end may have changed the members.
-    if (log !== written && !isSameConfState(membership.confState, log.snapshot!.confState))
-      membership = await membersBy(log);
-    return { log, database, membership };
+    return { log, database, membership: await findMembers(fileSystem, snap, database, { written, log }) };
   } catch (error) {
     await database.close();
     throw error;
@@ -75,6 +68,22 @@ export async function openLoneDatabase(fileSystem: FileSystem, path: string): Pr
     await database.close();
     throw error;
   }
+}
+
+/** The members as of the applied index. @param logs  the log as it was read, and as it continues the database */
+export async function findMembers(
+  fileSystem: FileSystem,
+  snap: string,
+  database: EtcdDatabase,
+  { written, log }: { readonly written: RecoveredRaftLog; readonly log: RecoveredRaftLog },
+): Promise<EtcdMembers> {
+  const membersBy = async (one: RecoveredRaftLog): Promise<EtcdMembers> =>
+    readMembers(database.tables, await readMembersHistory(fileSystem, snap, one));
+  const membership = await membersBy(written);
+  // The entries that a log lacks behind its end may have changed the members.
+  return log === written || isSameConfState(membership.confState, log.snapshot!.confState)
+    ? membership
+    : membersBy(log);
 }
 
 function isSameConfState(a: ConfState, b: ConfState): boolean {
@@ -157,18 +166,11 @@ function checkHasTerm(database: EtcdDatabase): void {
   }
 }
 
-async function readLog(fileSystem: FileSystem, wal: string, snap: string): Promise<RecoveredRaftLog> {
+async function readLog(fileSystem: FileSystem, wal: string): Promise<RecoveredRaftLog> {
   try {
     return await readEtcdLog(fileSystem, wal);
   } catch (error) {
     const isMissing = error instanceof WalError && error.code === 'WAL_MISSING';
-    if (isMissing && (await listIfExists(fileSystem, wal)).some((name) => isSegmentName(name, NAMES))) {
-      throw new DataDirError(
-        `the log in ${wal} is of Kontiki, but ${snap}/db is not the file that Kontiki wrote. Nothing was changed. To go on ` +
-          'with the data of Kontiki, remove that file. To found a new cluster on it alone, move the log away and start ' +
-          'with --force-new-cluster',
-      );
-    }
     const hint = isMissing
       ? '. If etcd had a --wal-dir, start with the same. To found a new cluster on the database alone, start with --force-new-cluster'
       : '';

@@ -47,7 +47,7 @@ async function lastSnapshotIndex(records: AsyncIterable<WalRecord>): Promise<num
 }
 
 /** The records that count after a restart from the snapshot at `index`: its own entry is included, to tell where the snapshot came from. */
-async function* sinceSnapshot(records: AsyncIterable<WalRecord>, index: number): AsyncGenerator<WalRecord> {
+export async function* sinceSnapshot(records: AsyncIterable<WalRecord>, index: number): AsyncGenerator<WalRecord> {
   let metadata: Uint8Array | undefined;
   for await (const record of records) {
     const { type, data } = record;

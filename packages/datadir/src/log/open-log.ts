@@ -52,7 +52,7 @@ export interface Bootstrapped {
 const MIN_AVAILABLE_BYTES = 1024 ** 2;
 
 /** Term of the bootstrap entries. Elections use higher terms. */
-const BOOTSTRAP_TERM = 1;
+export const BOOTSTRAP_TERM = 1;
 
 /** A member with data waits for space to keep what it has acknowledged. A new one has nothing to keep. */
 async function checkSpace(fileSystem: FileSystem, directory: string): Promise<void> {
@@ -136,7 +136,7 @@ export async function bootstrap(options: BootstrapOptions): Promise<Bootstrapped
 }
 
 /** @throws DataDirError if committed entries are missing */
-function checkEnd(log: RecoveredRaftLog, walDirectory: string): void {
+export function checkEnd(log: RecoveredRaftLog, walDirectory: string): void {
   const { last } = boundsOf(log);
   const committed = log.hardState?.commit ?? 0;
   if (committed <= last) return;

@@ -2,6 +2,7 @@ import type { FileSystem } from '@kontiki/std';
 import { nodeFileSystem, stayAlive } from '@kontiki/std/node';
 import { OfflineError } from '../errors.js';
 import { migrationPaths } from '../etcd/migration-switch.js';
+import { hasReplacedDatabase, openReplacedDatabase } from '../etcd/replaced-database.js';
 import { isRestoreLeftover, UNFINISHED_LOG_MARK } from '../etcd/write-directory.js';
 import { readCorruptionMark } from '../layout/corruption-mark.js';
 import {
@@ -82,14 +83,16 @@ export async function verifyFiles(
 ): Promise<VerifyResult> {
   const { root, snap, wal } = paths;
   const findings = new Findings();
-  const names = await checkFormat(disk, paths, findings);
+  const replaced = await verifyReplaced(disk, paths, findings);
+  const names = replaced ? NAMES : await checkFormat(disk, paths, findings);
   const isEtcd = names !== NAMES && (await isFile(disk, `${snap}/db`));
   const format = isEtcd ? 'etcd' : 'kontiki';
   const sizes = await sizesOfFiles(disk, paths, names);
   const sum = (part: string): number =>
     [...sizes].reduce((bytes, [path, size]) => bytes + (path.endsWith(part) ? size : 0), 0);
   const about = { format, files: sizes.size, sizeBytes: sum('') } as const;
-  if (await findInterruption(disk, paths, findings)) return { ...about, findings: findings.all(), member: undefined };
+  if ((await findInterruption(disk, paths, findings)) || replaced === 'starts')
+    return { ...about, findings: findings.all(), member: undefined };
   if (sizes.size === 0)
     throw new OfflineError('OFFLINE_NOT_FOUND', `${root} is no data directory: ${snap}/db is missing`);
 
@@ -120,6 +123,29 @@ export async function verifyFiles(
   return { ...about, findings: findings.all(), member };
 }
 
+/** Checks a file that has replaced the format file. @returns undefined if there is none */
+async function verifyReplaced(
+  disk: FileSystem,
+  paths: DataDirPaths,
+  findings: Findings,
+): Promise<'starts' | 'refused' | undefined> {
+  const path = `${paths.snap}/db`;
+  // `checkFormat` reports a format that is unknown.
+  if ((await findFormat(disk, paths).catch(() => undefined)) !== 'etcd') return undefined;
+  if (!(await hasReplacedDatabase(disk, paths))) return undefined;
+  const problem = `${path} is not the file that Kontiki wrote`;
+  try {
+    await (await openReplacedDatabase(disk, paths)).database.close();
+    findings.repairable(path, problem, 'It fits the log. The next start makes it the database');
+    return 'starts';
+  } catch (error) {
+    if (!(error instanceof DataDirError)) throw error;
+    const [reason, remedy] = error.message.split('. Nothing was changed. ');
+    findings.damaged(path, `${problem}: ${reason}`, remedy);
+    return 'refused';
+  }
+}
+
 /** Checks the format file. @returns the names of the files that are to be checked */
 async function checkFormat(disk: FileSystem, paths: DataDirPaths, findings: Findings): Promise<Names> {
   const path = `${paths.snap}/db`;
@@ -132,10 +158,6 @@ async function checkFormat(disk: FileSystem, paths: DataDirPaths, findings: Find
   const log = await listIfExists(disk, paths.wal);
   const has = (names: Names): boolean => log.some((name) => isSegmentName(name, names));
   if (!has(NAMES) || (format !== 'format 2' && has(namesIn(format)))) return namesIn(format);
-  if (format === 'etcd') {
-    findings.damaged(path, `${path} is not the file that Kontiki wrote`, 'Remove it. The next start writes it again');
-    return NAMES;
-  }
   if (format === 'format 2' && !(await hasFormatFileText(disk, path))) {
     findings.repairable(
       path,
