@@ -38,7 +38,7 @@ export class ControlPlane {
   /** Resolves when the API server is ready. The workspace ends the processes. */
   static async start(
     workspace: Workspace,
-    store: Pick<Store, 'endpoints' | 'files' | 'tls'>,
+    store: Pick<Store, 'endpoints' | 'files'> & { readonly tls: { readonly ca: string } },
     options: ControlPlaneOptions,
   ): Promise<ControlPlane> {
     const { programs, compactionSeconds = 10, renewSeconds = 60, serviceRange = '10.96.0.0/16' } = options;
