@@ -34,7 +34,8 @@ export async function openDialTls(flags: DialFlags, dependencies: CredentialRelo
     },
     dependencies,
   );
-  const options: ConnectionOptions = { rejectUnauthorized: !skipsVerification };
+  // As in etcd, every certificate of the CA file is a trust anchor.
+  const options: ConnectionOptions = { rejectUnauthorized: !skipsVerification, allowPartialTrustChain: cacert !== '' };
   /** @returns why the files cannot be used; the options are unchanged then */
   const takeFiles = (): string | undefined => {
     const { dial, ca } = reloader.current;

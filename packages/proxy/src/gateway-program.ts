@@ -19,7 +19,7 @@ export async function startGateway(
 ): Promise<() => Promise<void>> {
   const caFile = values['trusted-ca-file'];
   const url = listenUrl(values['listen-addr'], false);
-  const tls = caFile === '' ? {} : { ca: await readBytes(caFile) };
+  const tls = caFile === '' ? {} : { ca: await readBytes(caFile), allowPartialTrustChain: true };
   const endpoints = await resolveEndpoints(values, tls, logger.named('gateway'));
   const own = await OwnAddress.of(values['listen-addr']);
   await own.checkEndpoints(endpoints, logger.named('gateway'));

@@ -73,6 +73,8 @@ export function readTls(flags: TlsFlags): ConnectionOptions | undefined {
   checkPem(files, flags);
   return {
     ...files,
+    // As for etcdctl, every certificate of the CA file is a trust anchor.
+    ...(ca === '' ? {} : { allowPartialTrustChain: true }),
     ...(serverName === undefined ? {} : { servername: serverName }),
     ...(skipsVerification ? { rejectUnauthorized: false } : {}),
   };

@@ -104,7 +104,8 @@ async function tlsMaterial({ tls }: RegistryOptions): Promise<ConnectionOptions>
   const read = async (name: keyof ConnectionOptions, path: string | undefined): Promise<ConnectionOptions> =>
     path === undefined ? {} : { [name]: await readBytes(path) };
   const files = await Promise.all([read('cert', certFile), read('key', keyFile), read('ca', caFile)]);
-  return { ...Object.assign({}, ...files), rejectUnauthorized: verify };
+  // As in etcd, every certificate of the CA file is a trust anchor.
+  return { ...Object.assign({}, ...files), rejectUnauthorized: verify, allowPartialTrustChain: caFile !== undefined };
 }
 
 function textOf(bytes: Uint8Array): string {

@@ -13,16 +13,12 @@ export class PeerCertificate {
   readonly hasAddresses: boolean;
   readonly #certificate: X509Certificate;
 
-  constructor(certificate: X509Certificate) {
+  /** @param issuers  of its verified chain, which a resumed session does not present */
+  constructor(certificate: X509Certificate, issuers: readonly X509Certificate[] = []) {
     const { subject } = certificate.toLegacyObject();
     const names = [subject?.CN ?? []].flat();
     this.commonName = names.at(-1) || undefined;
-    const serials: string[] = [];
-    // A root is its own issuer.
-    for (let link: X509Certificate | undefined = certificate; link !== undefined; link = issuerOf(link)) {
-      serials.push(serialOf(link.serialNumber));
-    }
-    this.serials = serials;
+    this.serials = [...presentedWith(certificate), ...issuers].map(({ serialNumber }) => serialOf(serialNumber));
     const alternatives = alternativesOf(certificate.subjectAltName ?? '');
     this.hostnames = alternatives.filter(({ kind }) => kind === 'DNS').map(({ value }) => value);
     this.hasAddresses = alternatives.some(({ kind }) => kind === 'IP Address');
@@ -43,9 +39,12 @@ export class PeerCertificate {
   }
 }
 
-function issuerOf(certificate: X509Certificate): X509Certificate | undefined {
-  const issuer = certificate.issuerCertificate;
-  return issuer === undefined || issuer.fingerprint256 === certificate.fingerprint256 ? undefined : issuer;
+/** The certificate of `getPeerX509Certificate` and those that were sent with it. Node links them as sent, unverified. */
+export function presentedWith(certificate: X509Certificate): readonly X509Certificate[] {
+  const all: X509Certificate[] = [];
+  for (let link: X509Certificate | undefined = certificate; link && !all.includes(link); link = link.issuerCertificate)
+    all.push(link);
+  return all;
 }
 
 /** Parses `DNS:a.example, IP Address:10.0.0.1`. Node quotes values that contain special characters. */

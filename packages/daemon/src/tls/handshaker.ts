@@ -1,4 +1,3 @@
-import { X509Certificate } from 'node:crypto';
 import type { Socket } from 'node:net';
 import {
   type ConnectionOptions,
@@ -7,12 +6,14 @@ import {
   createServer,
   type SecureContext,
   type Server,
-  type TLSSocket,
+  TLSSocket,
 } from 'node:tls';
 import type { Clock, Logger } from '@kontiki/std';
 import { remoteAddressOf, unmapped } from '../address/remote-address.js';
-import { PeerCertificate } from './certificate.js';
+import { PeerCertificate, presentedWith } from './certificate.js';
+import type { Purpose } from './certificate-fields.js';
 import { findRevoked, identityOf, rejectionReason } from './certificate-policy.js';
+import { ChainVerifier } from './chain-verifier.js';
 import { checkPeerAddress, type NameService } from './check-peer-address.js';
 import { contextOptions } from './context.js';
 import type { CredentialReloader } from './credential-reloader.js';
@@ -41,14 +42,23 @@ export interface HandshakeHandler {
   refused(reason: string, serverName?: string): void;
 }
 
+/** What is made of the credentials. */
+interface Contexts {
+  readonly listen: SecureContext;
+  readonly dial: SecureContext;
+  /** `undefined` without a CA file. */
+  readonly verifier: ChainVerifier | undefined;
+}
+
 /**
  * Performs TLS handshakes on accepted and dialled connections and verifies the peer certificate. If a certificate is revoked
  * later, its connections are closed.
  */
 export class TlsHandshaker {
   readonly #options: TlsHandshakerOptions;
+  /** For clients that need no certificate. */
   readonly #server: Server;
-  #dialContext: SecureContext;
+  #contexts: Contexts;
   readonly #handshakes = new Map<Socket, HandshakeHandler>();
   /** Open connections with a certificate, and the serial numbers of its chain. */
   readonly #serialsBySocket = new Map<TLSSocket, readonly string[]>();
@@ -56,21 +66,15 @@ export class TlsHandshaker {
   constructor(options: TlsHandshakerOptions) {
     this.#options = options;
     const { credentials, protocols } = options;
-    const verifyClients = credentials.current.ca !== undefined;
-    this.#dialContext = this.#createDialContext();
-    this.#server = createServer({
-      ...this.#listenContext(),
-      ALPNProtocols: [...protocols],
-      requestCert: verifyClients,
-      rejectUnauthorized: verifyClients,
-    });
+    this.#contexts = this.#createContexts();
+    this.#server = createServer({ ...this.#listenContext(), ALPNProtocols: [...protocols] });
     this.#server.on('secureConnection', (secure) => {
       const handler = this.#takeHandler(secure);
       if (handler === undefined) secure.destroy();
-      else void this.#verify(secure, handler);
+      else handler.secured(secure, undefined);
     });
     this.#server.on('tlsClientError', (error, secure) => {
-      this.#takeHandler(secure)?.refused(reasonOf(error, secure), serverNameOf(secure));
+      this.#takeHandler(secure)?.refused(reasonOf(error), serverNameOf(secure));
       secure.destroy();
     });
     credentials.onChange(() => this.#onCredentialsChanged());
@@ -86,6 +90,7 @@ export class TlsHandshaker {
    * waits for {@link refresh} first.
    */
   accept(socket: Socket, handler: HandshakeHandler): void {
+    if (this.#contexts.verifier !== undefined) return this.#acceptWithCertificate(socket, handler);
     this.#handshakes.set(socket, handler);
     this.#server.emit('connection', socket);
   }
@@ -97,43 +102,70 @@ export class TlsHandshaker {
     void this.refresh();
     const secure = connect({
       ...options,
-      secureContext: this.#dialContext,
-      rejectUnauthorized: verifyServers,
-      checkServerIdentity: (host, { raw }) =>
-        new PeerCertificate(new X509Certificate(raw)).isFor(host)
-          ? undefined
-          : new Error(`tls: certificate is not valid for ${host}`),
+      secureContext: this.#contexts.dial,
+      // OpenSSL verifies the chains of public CAs. All else, and the name, is verified below.
+      rejectUnauthorized: verifyServers && this.#contexts.verifier === undefined,
+      checkServerIdentity: () => undefined,
     });
     secure.once('error', (error: Error & { readonly reason?: string }) => {
       // OpenSSL's own text has addresses and source lines instead of an explanation.
       if (error.reason !== undefined) error.message = handshakeProblem(error.reason);
     });
-    // The first listener: runs before the caller can send anything.
+    if (!verifyServers) return secure;
+    // The first listener: runs before anything is sent.
     secure.once('secureConnect', () => {
-      const x509 = secure.getPeerX509Certificate();
-      if (!verifyServers || x509 === undefined) return;
-      const certificate = new PeerCertificate(x509);
-      const reason = this.#rejectionReason(certificate);
-      if (reason === undefined) this.#track(secure, certificate);
-      else secure.destroy(new Error(`tls: ${reason}`));
+      const host = options.servername || options.host || 'localhost';
+      const certificate = this.#certificateOf(secure, 'server');
+      if (typeof certificate === 'string') secure.destroy(new Error(`tls: ${certificate}`));
+      else if (!certificate.isFor(host)) secure.destroy(new Error(`tls: certificate is not valid for ${host}`));
+      else this.#track(secure, certificate);
     });
     return secure;
   }
 
-  async #verify(secure: TLSSocket, handler: HandshakeHandler): Promise<void> {
-    const { secured, refused } = handler;
-    const x509 = secure.getPeerX509Certificate();
-    const certificate = x509 && new PeerCertificate(x509);
-    if (certificate !== undefined) {
-      const reason = this.#rejectionReason(certificate) ?? (await this.#checkAddress(certificate, secure, handler));
-      if (reason !== undefined) {
-        refused(`tls: ${reason}`, serverNameOf(secure));
-        secure.destroy();
-        return;
-      }
+  /**
+   * A `tls.Server` either closes connections by OpenSSL's verdict, or does not tell a client that it lacks a certificate.
+   * A socket of its own sends that alert, and leaves the chain to its owner.
+   */
+  #acceptWithCertificate(socket: Socket, handler: HandshakeHandler): void {
+    const secure = new TLSSocket(socket, {
+      isServer: true,
+      secureContext: this.#contexts.listen,
+      ALPNProtocols: [...this.#options.protocols],
+      requestCert: true,
+      rejectUnauthorized: true,
+    });
+    let isPending = true;
+    const fail = (reason: string): void => {
+      if (!isPending) return;
+      isPending = false;
+      handler.refused(reason, serverNameOf(secure));
+      secure.destroy();
+    };
+    secure.on('error', (error) => fail(reasonOf(error)));
+    secure.once('close', () => fail('tls: socket hang up'));
+    secure.once('secure', async () => {
+      const certificate = this.#certificateOf(secure, 'client');
+      if (typeof certificate === 'string') return fail(`tls: ${certificate}`);
+      // Before the wait, so that no revocation is missed.
       this.#track(secure, certificate);
-    }
-    if (!secure.destroyed) secured(secure, identityOf(certificate, this.#options.side));
+      const reason = await this.#checkAddress(certificate, secure, handler);
+      if (reason !== undefined) return fail(`tls: ${reason}`);
+      if (!isPending || secure.destroyed) return;
+      isPending = false;
+      handler.secured(secure, identityOf(certificate, this.#options.side));
+    });
+  }
+
+  /** @returns the certificate of the other side, or why it is rejected */
+  #certificateOf(secure: TLSSocket, purpose: Purpose): PeerCertificate | string {
+    const x509 = secure.getPeerX509Certificate();
+    if (x509 === undefined) return `${purpose} didn't provide a certificate`;
+    const options = { purpose, nowMs: this.#options.clock.now(), isResumed: secure.isSessionReused() };
+    const verdict = this.#contexts.verifier?.verify(presentedWith(x509), options);
+    if (verdict?.kind === 'rejected') return `failed to verify certificate: x509: ${verdict.reason}`;
+    const certificate = new PeerCertificate(x509, verdict?.intermediates);
+    return this.#rejectionReason(certificate) ?? certificate;
   }
 
   #rejectionReason(certificate: PeerCertificate): string | undefined {
@@ -166,7 +198,7 @@ export class TlsHandshaker {
   #onCredentialsChanged(): void {
     const { credentials, logger } = this.#options;
     this.#server.setSecureContext(this.#listenContext());
-    this.#dialContext = this.#createDialContext();
+    this.#contexts = this.#createContexts();
     for (const [secure, serials] of this.#serialsBySocket) {
       const serial = findRevoked(serials, credentials.current.revoked);
       if (serial === undefined) continue;
@@ -184,10 +216,15 @@ export class TlsHandshaker {
     return contextOptions(own, ca, versions);
   }
 
-  #createDialContext(): SecureContext {
+  #createContexts(): Contexts {
     const { credentials, versions } = this.#options;
     const { dial, ca } = credentials.current;
-    return createSecureContext(contextOptions(dial, ca, versions));
+    return {
+      // OpenSSL resumes a session with a client certificate only in a context that has an id.
+      listen: createSecureContext({ ca: [], ...this.#listenContext(), sessionIdContext: 'kontiki' }),
+      dial: createSecureContext(contextOptions(dial, ca, versions)),
+      verifier: ca && new ChainVerifier(ca),
+    };
   }
 
   #takeHandler(secure: TLSSocket): HandshakeHandler | undefined {
@@ -204,20 +241,7 @@ function serverNameOf({ servername }: TLSSocket): string {
   return (servername as string | false | undefined) || '';
 }
 
-/** Go's texts by OpenSSL's code for an invalid certificate. */
-const CERTIFICATE_ERRORS: Readonly<Record<string, string>> = {
-  CERT_HAS_EXPIRED: 'certificate has expired or is not yet valid',
-  CERT_NOT_YET_VALID: 'certificate has expired or is not yet valid',
-  INVALID_PURPOSE: 'certificate specifies an incompatible key usage',
-  UNABLE_TO_VERIFY_LEAF_SIGNATURE: 'certificate signed by unknown authority',
-  UNABLE_TO_GET_ISSUER_CERT: 'certificate signed by unknown authority',
-  UNABLE_TO_GET_ISSUER_CERT_LOCALLY: 'certificate signed by unknown authority',
-  SELF_SIGNED_CERT_IN_CHAIN: 'certificate signed by unknown authority',
-  CERT_SIGNATURE_FAILURE: 'certificate signed by unknown authority',
-  DEPTH_ZERO_SELF_SIGNED_CERT: 'certificate signed by unknown authority',
-};
-
-/** Go's texts by OpenSSL's reason for other failures. */
+/** Go's texts by OpenSSL's reason for a failure. */
 const HANDSHAKE_ERRORS: Readonly<Record<string, string>> = {
   'peer did not return a certificate': "tls: client didn't provide a certificate",
   'unsupported protocol': 'tls: client offered only unsupported versions',
@@ -229,9 +253,7 @@ const HANDSHAKE_ERRORS: Readonly<Record<string, string>> = {
   'sslv3 alert handshake failure': 'remote error: tls: handshake failure',
 };
 
-function reasonOf(error: Error, { authorizationError }: TLSSocket): string {
-  const code = authorizationError as unknown as string | null | undefined;
-  if (code) return `tls: failed to verify certificate: x509: ${CERTIFICATE_ERRORS[code] ?? code}`;
+function reasonOf(error: Error): string {
   return handshakeProblem((error as { readonly reason?: string }).reason ?? error.message);
 }
 
