@@ -200,6 +200,9 @@ importers:
       '@kontiki/client':
         specifier: workspace:^
         version: link:../../packages/client
+      '@kontiki/daemon':
+        specifier: workspace:^
+        version: link:../../packages/daemon
       '@kontiki/datadir':
         specifier: workspace:^
         version: link:../../packages/datadir

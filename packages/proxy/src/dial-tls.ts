@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import { type ConnectionOptions, DEFAULT_CIPHERS } from 'node:tls';
-import { CredentialReloader, type CredentialReloaderOptions, PeerCertificate } from '@kontiki/daemon/tls';
+import { CredentialReloader, type CredentialReloaderOptions, PeerCertificate, trustOnly } from '@kontiki/daemon/tls';
 
 export interface DialFlags {
   readonly cert: string;
@@ -34,8 +34,7 @@ export async function openDialTls(flags: DialFlags, dependencies: CredentialRelo
     },
     dependencies,
   );
-  // As in etcd, every certificate of the CA file is a trust anchor.
-  const options: ConnectionOptions = { rejectUnauthorized: !skipsVerification, allowPartialTrustChain: cacert !== '' };
+  const options: ConnectionOptions = { rejectUnauthorized: !skipsVerification };
   /** @returns why the files cannot be used; the options are unchanged then */
   const takeFiles = (): string | undefined => {
     const { dial, ca } = reloader.current;
@@ -46,7 +45,7 @@ export async function openDialTls(flags: DialFlags, dependencies: CredentialRelo
         'the user of that name: use a certificate without one'
       );
     }
-    Object.assign(options, dial && { cert: dial.cert, key: dial.key }, ca && { ca });
+    Object.assign(options, dial && { cert: dial.cert, key: dial.key }, ca && trustOnly(ca));
     return undefined;
   };
   const problem = takeFiles();

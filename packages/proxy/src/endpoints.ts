@@ -1,6 +1,7 @@
 import type { SrvRecord } from 'node:dns';
 import { isIP } from 'node:net';
 import { type ConnectionOptions, checkServerIdentity, connect } from 'node:tls';
+import type { DialTlsOptions } from '@kontiki/daemon/tls';
 import type { Logger } from '@kontiki/std';
 import { lookUpSrv } from '@kontiki/std/node';
 
@@ -96,11 +97,11 @@ export function parseEndpoint(text: string, isSecure: boolean): ProxiedEndpoint 
  * Whether a server has a valid certificate for the domain. One for its own name is enough if the CAs were named:
  * whoever forges a record chooses that name, and can get a public certificate for it.
  */
-function isVerified({ address, secure }: ProxiedEndpoint, domain: string, tls: ConnectionOptions): Promise<boolean> {
+function isVerified({ address, secure }: ProxiedEndpoint, domain: string, tls: DialTlsOptions): Promise<boolean> {
   if (!secure) return Promise.resolve(false);
   const { host, port } = splitAddress(address);
   return new Promise((resolve) => {
-    const socket = connect({
+    const options: ConnectionOptions = {
       ...tls,
       host,
       port,
@@ -111,12 +112,13 @@ function isVerified({ address, secure }: ProxiedEndpoint, domain: string, tls: C
         const error = checkServerIdentity(domain, certificate);
         return error === undefined || tls.ca === undefined ? error : checkServerIdentity(host, certificate);
       },
-    });
+    };
+    const socket = tls.createConnection?.(options) ?? connect(options);
     const end = (isValid: boolean): void => {
       socket.destroy();
       resolve(isValid);
     };
-    socket.once('secureConnect', () => end(true));
+    socket.once('secureConnect', () => end(!socket.destroyed));
     socket.once('error', () => end(false));
     socket.once('timeout', () => end(false));
   });

@@ -1,7 +1,7 @@
 import type { EndpointUrl } from '@kontiki/daemon/flags';
 import type { ServerLogger } from '@kontiki/daemon/log';
 import { bindTo, ConnectionLimit } from '@kontiki/daemon/net';
-import { readBytes } from '@kontiki/daemon/tls';
+import { readBytes, trustOnly } from '@kontiki/daemon/tls';
 import { systemClock } from '@kontiki/std/node';
 import type { ValuesOf } from './arguments.js';
 import { resolveEndpoints, splitAddress } from './endpoints.js';
@@ -19,7 +19,7 @@ export async function startGateway(
 ): Promise<() => Promise<void>> {
   const caFile = values['trusted-ca-file'];
   const url = listenUrl(values['listen-addr'], false);
-  const tls = caFile === '' ? {} : { ca: await readBytes(caFile), allowPartialTrustChain: true };
+  const tls = caFile === '' ? {} : trustOnly(await readBytes(caFile));
   const endpoints = await resolveEndpoints(values, tls, logger.named('gateway'));
   const own = await OwnAddress.of(values['listen-addr']);
   await own.checkEndpoints(endpoints, logger.named('gateway'));

@@ -57,10 +57,12 @@ export function proxyRoutes({ upstream, tls, watches, cache }: ProxyRoutesOption
 
 /** The metrics of the server in use, as they are. */
 async function metricsOf({ address, secure }: ProxiedEndpoint, tls: ConnectionOptions): Promise<HttpResponse> {
-  const target = { ...splitAddress(address), path: '/metrics', timeout: TIMEOUT_MS, agent: false };
+  const target = { ...splitAddress(address), path: '/metrics', timeout: TIMEOUT_MS };
+  // An agent would make the connection itself.
+  const agent = secure && 'createConnection' in tls ? undefined : false;
   return new Promise((resolve) => {
     const failed = (): void => resolve(textResponse(500, 'Internal server error'));
-    const request = secure ? requestSecure({ ...tls, ...target }) : requestPlain(target);
+    const request = secure ? requestSecure({ ...tls, ...target, agent }) : requestPlain({ ...target, agent });
     request.once('error', failed);
     request.once('timeout', () => request.destroy(new Error('timeout')));
     request.once('response', async (response) => {

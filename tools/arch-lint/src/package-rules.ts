@@ -126,7 +126,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
     ],
   },
   ctl: {
-    internal: ['std', 'proto', 'client', 'datadir', 'transfer'],
+    internal: ['std', 'proto', 'client', 'daemon', 'datadir', 'transfer'],
     internalInTests: ['bbolt'],
     external: {
       '@aws-sdk/client-s3': ['backup/storage/s3-client.ts', 'backup/storage/s3-storage.ts'],

@@ -1,4 +1,5 @@
 import { type ConnectionOptions, createSecureContext } from 'node:tls';
+import { trustOnly } from '@kontiki/daemon/tls';
 import { readSmallFileSync } from '@kontiki/std/node';
 import type { Invocation } from '../command-line/command.js';
 import type { Flags } from '../command-line/flag.js';
@@ -73,8 +74,7 @@ export function readTls(flags: TlsFlags): ConnectionOptions | undefined {
   checkPem(files, flags);
   return {
     ...files,
-    // As for etcdctl, every certificate of the CA file is a trust anchor.
-    ...(ca === '' ? {} : { allowPartialTrustChain: true }),
+    ...(files.ca && trustOnly(files.ca)),
     ...(serverName === undefined ? {} : { servername: serverName }),
     ...(skipsVerification ? { rejectUnauthorized: false } : {}),
   };

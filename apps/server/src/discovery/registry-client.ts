@@ -1,5 +1,5 @@
 import type { ConnectionOptions } from 'node:tls';
-import { readBytes } from '@kontiki/daemon/tls';
+import { readBytes, trustOnly } from '@kontiki/daemon/tls';
 import { GrpcCallError, GrpcChannel, StatusCode } from '@kontiki/grpc/client';
 import { type MethodDefinition, rpc } from '@kontiki/proto';
 import { type Clock, prefixEnd } from '@kontiki/std';
@@ -103,9 +103,9 @@ async function tlsMaterial({ tls }: RegistryOptions): Promise<ConnectionOptions>
   const { certFile, keyFile, caFile, verify } = tls;
   const read = async (name: keyof ConnectionOptions, path: string | undefined): Promise<ConnectionOptions> =>
     path === undefined ? {} : { [name]: await readBytes(path) };
-  const files = await Promise.all([read('cert', certFile), read('key', keyFile), read('ca', caFile)]);
-  // As in etcd, every certificate of the CA file is a trust anchor.
-  return { ...Object.assign({}, ...files), rejectUnauthorized: verify, allowPartialTrustChain: caFile !== undefined };
+  const files = await Promise.all([read('cert', certFile), read('key', keyFile)]);
+  const trust = caFile === undefined ? {} : trustOnly(await readBytes(caFile));
+  return { ...Object.assign({}, ...files), ...trust, rejectUnauthorized: verify };
 }
 
 function textOf(bytes: Uint8Array): string {

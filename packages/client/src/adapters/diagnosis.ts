@@ -78,6 +78,7 @@ export async function diagnose(endpoint: Endpoint, failure: unknown): Promise<st
     const names = cert === undefined ? 'other addresses' : cert.subjectaltname;
     return `the server's certificate is for ${names ?? 'no address'}: connect to one that is in it, or have one made for this address`;
   }
+  if (code === 'CERT_REJECTED') return `the server's certificate is refused (${message}): have it issued anew`;
   const known = CERTIFICATE_ERRORS[code] ?? ALERTS[alertOf(message) ?? ''];
   if (known !== undefined) return known;
   if (UNREACHABLE.has(code)) return undefined;

@@ -1,9 +1,11 @@
 import { generateKeyPairSync, type KeyObject, sign } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer as createHttpsServer, get } from 'node:https';
 import { type AddressInfo, createServer, type Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
 import { type ConnectionOptions, connect, createServer as createTlsServer } from 'node:tls';
 import { noopLogger } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
@@ -11,6 +13,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { CredentialReloader } from './credential-reloader.js';
 import { der, derInteger, derObjectId, derTime, Tag } from './der.js';
 import { TlsHandshaker } from './handshaker.js';
+import { trustOnly } from './trust-only.js';
 
 interface Issued {
   readonly name: Buffer;
@@ -239,6 +242,19 @@ describe.each(CASES)('%s', (_, expected, chain) => {
     socket.write('request');
     expect(await once(socket, 'data').then(String, String)).toMatch(expected);
   });
+
+  it(`of a server that a tool calls: ${expected.source}`, async () => {
+    const server = createHttpsServer(identityOf(chain), (_, response) => response.end('admitted'));
+    const request = get({ ...(await listen(server)), ...trustOnly(Buffer.from(pemOf(chain.trusted))) });
+    const answer = once(request, 'response').then(([response]) => text(response), String);
+    expect(await answer).toMatch(expected);
+  });
+});
+
+it('a tool verifies the name of a trusted server', async () => {
+  const address = await listen(createHttpsServer(identityOf(ofRoot([]))));
+  const request = get({ ...address, ...trustOnly(Buffer.from(root.pem)), servername: 'other.test' });
+  expect(await once(request, 'error')).toMatchObject([{ code: 'ERR_TLS_CERT_ALTNAME_INVALID' }]);
 });
 
 describe.each(['TLSv1.2', 'TLSv1.3'] as const)('a resumed session of %s', (maxVersion) => {

@@ -36,7 +36,8 @@ export class ChainVerifier {
 
   /** @param ca  PEM. As in etcd, a certificate with a malformed extension is trusted for nothing. */
   constructor(ca: Buffer) {
-    this.#anchors = pemBlocks(ca.toString('latin1')).flatMap(({ text }) => {
+    this.#anchors = pemBlocks(ca.toString('latin1')).flatMap(({ label, text }) => {
+      if (label !== 'CERTIFICATE') return [];
       try {
         return [readFields(new X509Certificate(text))];
       } catch {

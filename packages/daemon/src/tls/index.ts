@@ -7,3 +7,4 @@ export { TlsHandshaker } from './handshaker.js';
 export { checkPermissions, isReadableByAll } from './key-permissions.js';
 export type { TlsOptions, TlsSide } from './options.js';
 export { privateKeyOf, publicKeyOf, readBytes, readPemFile } from './pem-file.js';
+export { type DialTlsOptions, trustOnly } from './trust-only.js';

@@ -1,0 +1,46 @@
+import { isIP } from 'node:net';
+import { type ConnectionOptions, checkServerIdentity, connect, type TLSSocket } from 'node:tls';
+import { presentedWith } from './certificate.js';
+import { ChainVerifier } from './chain-verifier.js';
+
+/** Options of `tls.connect`, and the function to call in its place. gRPC channels and `https.request` take both. */
+export interface DialTlsOptions extends ConnectionOptions {
+  readonly createConnection?: (options: object) => TLSSocket;
+}
+
+/**
+ * Options with which servers are verified against a CA file by the rules of etcd, unless `rejectUnauthorized` is false.
+ * The socket of a rejected server is destroyed before anything is sent, and before other listeners get `secureConnect`.
+ *
+ * @param ca  PEM
+ */
+export function trustOnly(ca: Buffer): DialTlsOptions {
+  let verifier: ChainVerifier | undefined;
+  const createConnection = (options: ConnectionOptions): TLSSocket => {
+    const name = options.servername || options.host || 'localhost';
+    const secure = connect({
+      ...options,
+      ...(isIP(name) === 0 && { servername: name }),
+      rejectUnauthorized: false,
+      checkServerIdentity: () => undefined,
+    });
+    if (options.rejectUnauthorized === false) return secure;
+    return secure.once('secureConnect', () => {
+      verifier ??= new ChainVerifier(ca);
+      // First, because Node 20 forgets the chain in `getPeerX509Certificate`.
+      const described = secure.getPeerCertificate(true);
+      const x509 = secure.getPeerX509Certificate();
+      const presented = x509 === undefined ? [] : presentedWith(x509);
+      const verdict = verifier.verify(presented, { purpose: 'server', nowMs: Date.now(), isResumed: false });
+      const error =
+        verdict.kind === 'trusted'
+          ? (options.checkServerIdentity ?? checkServerIdentity)(name, described)
+          : Object.assign(new Error(`tls: failed to verify certificate: x509: ${verdict.reason}`), {
+              // Callers choose their advice by OpenSSL's code.
+              code: secure.authorizationError || 'CERT_REJECTED',
+            });
+      if (error !== undefined) secure.destroy(error);
+    });
+  };
+  return { ca, allowPartialTrustChain: true, createConnection };
+}
