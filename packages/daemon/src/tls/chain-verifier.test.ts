@@ -251,6 +251,12 @@ describe.each(CASES)('%s', (_, expected, chain) => {
   });
 });
 
+it('a tool learns that the CA is unknown, whatever else OpenSSL objects to', async () => {
+  const address = await listen(createHttpsServer(identityOf(ofRoot([usages('2.5.29.37.0')]))));
+  const request = get({ ...address, ...trustOnly(Buffer.from(sister.pem)) });
+  expect(await once(request, 'error')).toMatchObject([{ code: 'UNABLE_TO_GET_ISSUER_CERT' }]);
+});
+
 it('a tool verifies the name of a trusted server', async () => {
   const address = await listen(createHttpsServer(identityOf(ofRoot([]))));
   const request = get({ ...address, ...trustOnly(Buffer.from(root.pem)), servername: 'other.test' });

@@ -20,7 +20,7 @@ const MAX_CANDIDATES = 100;
 const MAX_REMEMBERED_INTERMEDIATES = 1000;
 const MIN_RSA_BITS = 1024;
 const CURVES: ReadonlySet<string | undefined> = new Set(['secp224r1', 'prime256v1', 'secp384r1', 'secp521r1']);
-const UNKNOWN_AUTHORITY = 'certificate signed by unknown authority';
+export const UNKNOWN_AUTHORITY = 'certificate signed by unknown authority';
 
 type Path = readonly CertificateFields[];
 

@@ -1,7 +1,7 @@
 import { isIP } from 'node:net';
 import { type ConnectionOptions, checkServerIdentity, connect, type TLSSocket } from 'node:tls';
 import { presentedWith } from './certificate.js';
-import { ChainVerifier } from './chain-verifier.js';
+import { ChainVerifier, UNKNOWN_AUTHORITY } from './chain-verifier.js';
 
 /** Options of `tls.connect`, and the function to call in its place. gRPC channels and `https.request` take both. */
 export interface DialTlsOptions extends ConnectionOptions {
@@ -36,11 +36,17 @@ export function trustOnly(ca: Buffer): DialTlsOptions {
         verdict.kind === 'trusted'
           ? (options.checkServerIdentity ?? checkServerIdentity)(name, described)
           : Object.assign(new Error(`tls: failed to verify certificate: x509: ${verdict.reason}`), {
-              // Callers choose their advice by OpenSSL's code.
-              code: secure.authorizationError || 'CERT_REJECTED',
+              code: codeOf(verdict.reason, secure),
             });
       if (error !== undefined) secure.destroy(error);
     });
   };
   return { ca, allowPartialTrustChain: true, createConnection };
+}
+
+/** Callers choose their advice by Node's codes. OpenSSL's own is that of its last error, which may be none in etcd. */
+function codeOf(reason: string, { authorizationError }: TLSSocket): string {
+  const code = String(authorizationError);
+  if (['CERT_HAS_EXPIRED', 'CERT_NOT_YET_VALID', 'DEPTH_ZERO_SELF_SIGNED_CERT'].includes(code)) return code;
+  return reason === UNKNOWN_AUTHORITY ? 'UNABLE_TO_GET_ISSUER_CERT' : 'CERT_REJECTED';
 }
