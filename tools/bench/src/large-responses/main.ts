@@ -99,7 +99,7 @@ async function measure(server: ServerProcess, name: string, run: () => Promise<D
     return { name, digests, seconds, cpuSeconds, growthBytes: peak - before, calm, beside: await latency() };
   } finally {
     clearInterval(sampler);
-    probe.disconnect();
+    if (probe.kill()) await once(probe, 'exit');
   }
 }
 
