@@ -131,7 +131,7 @@ class Gateway {
     if (outcome instanceof LargeResponse) {
       return accept === PROTOBUF
         ? { status: 200, headers: { 'Content-Type': PROTOBUF }, body: encodedChunks(outcome) }
-        : { status: 200, headers: SUCCESS_HEADERS, body: jsonChunks(type, outcome) };
+        : { status: 200, headers: SUCCESS_HEADERS, body: jsonChunks(type, outcome, this.#options.clock) };
     }
     if (!(outcome instanceof Uint8Array)) return errorResponse(outcome.code, outcome.details, outcome.trailers);
     if (accept === PROTOBUF) return { status: 200, headers: { 'Content-Type': PROTOBUF }, body: outcome };
@@ -155,13 +155,14 @@ class Gateway {
       return { status: errors.httpStatus(first.code), headers: HEADERS, body: errorLine(first) };
     }
     const { response } = messagesOf(metadata.path);
+    const { clock } = this.#options;
     async function* lines(): AsyncGenerator<Uint8Array> {
       try {
         for (let next = first; ; next = await call.nextUnread()) {
           if (next instanceof Uint8Array) yield line({ result: toJson(response, next) });
           else if (next instanceof LargeResponse) {
             yield Buffer.from('{"result":');
-            yield* jsonChunks(response, next);
+            yield* jsonChunks(response, next, clock);
             yield Buffer.from('}\n');
           } else {
             if (next.code !== GrpcCode.OK) yield errorLine(next);

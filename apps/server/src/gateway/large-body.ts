@@ -1,12 +1,13 @@
 import { RpcError } from '@kontiki/daemon/grpc';
 import { JsonTranscoder } from '@kontiki/proto/json';
+import { type Clock, pause } from '@kontiki/std';
 import type { LargeResponse } from '../rpc/large-response.js';
 
 /** Its conversion blocks the event loop for about a millisecond, and its JSON is a young object for V8. */
 const CHUNK_BYTES = 64 * 1024;
 
 /** The JSON of a response, as the client reads it. @throws RpcError if the call fails meanwhile: the body is incomplete */
-export async function* jsonChunks(type: string, response: LargeResponse): AsyncGenerator<Uint8Array> {
+export async function* jsonChunks(type: string, response: LargeResponse, clock: Clock): AsyncGenerator<Uint8Array> {
   const transcoder = new JsonTranscoder(type, response.byteLength);
   const buffer = new Uint8Array(CHUNK_BYTES);
   let length = 0;
@@ -18,6 +19,8 @@ export async function* jsonChunks(type: string, response: LargeResponse): AsyncG
     buffer.copyWithin(0, usedBytes, length);
     length -= usedBytes;
     if (text !== '') yield Buffer.from(text);
+    // The scheduler of the reads does not count the conversion, and would allow many chunks in one event-loop iteration.
+    await pause(clock, 0);
   }
 }
 

@@ -151,7 +151,8 @@ class ResponseBuilder {
       packs: tag === RangeResponseTag.kvs,
       held: this,
       maxHeldBytes,
-      fillsCaches,
+      // The values of a deleted range are hardly read again.
+      fillsCaches: tag === DeleteRangeResponseTag.prevKvs && !selection.range.single ? false : fillsCaches,
     });
     this.parts.push({ tag, selection, measured });
     this.byteLength += measured.byteLength;
