@@ -17,11 +17,13 @@ import { canceled, unlessAborted } from './cancellation.js';
 import { DURATION, type Duration, toMs } from './duration.js';
 import type { EndpointPool, PooledEndpoint } from './endpoint-pool.js';
 import { codeOf, EtcdError } from './errors.js';
+import { History } from './history.js';
+import { createProbe, PROBE } from './history-probe.js';
 import type { CallEnd, Observer } from './observer.js';
 import { type Backoff, decideRetry, type Failure, outcomeOf, waitMs } from './policy/retry.js';
+import { ResponseCheck } from './response-check.js';
 import { type Credentials, Token } from './token.js';
 import type { CallOptions, MessageStream } from './transport.js';
-import { revisionOf } from './wire/header.js';
 
 /** Options of every call. */
 export interface RequestOptions {
@@ -45,6 +47,8 @@ export interface Method {
   readonly needsNoToken?: boolean;
   /** The response header has a revision. */
   readonly hasRevision?: boolean;
+  /** The response reflects every write that ended before the call. */
+  readonly isLinearizable?: boolean;
   /** It reads an existing revision. A member that reports it as a future one lags behind, so another one is called. */
   readonly readsExistingRevision?: boolean;
 }
@@ -99,13 +103,13 @@ const USUAL_RENEWALS = 2;
  */
 export class CallExecutor {
   readonly options: CallsOptions;
+  readonly history: History = new History();
+  readonly responses: ResponseCheck;
   readonly #endpoints: EndpointPool;
   readonly #token: Token | undefined;
   readonly #metadata: CallMetadata;
   /** Why the latest authentication had to be retried, for the calls that wait for it. */
   #authenticationFailure: FailedAttempt | undefined;
-  /** Latest revision in any response. Used only if `isMonotonic` is set. */
-  #latestRevision = 0;
   readonly #sleepers: Set<(error?: EtcdError) => void> = new Set();
   #closed = false;
 
@@ -114,6 +118,9 @@ export class CallExecutor {
     this.#endpoints = endpointPool;
     this.#token = credentials && new Token(credentials, (message) => this.unary(AUTHENTICATE, message));
     this.#metadata = new CallMetadata(options.metadata, options.requireLeader);
+    this.responses = new ResponseCheck(this.history, options.isMonotonic, (limits) =>
+      createProbe((message) => this.unary(PROBE, message, limits)),
+    );
   }
 
   /**
@@ -216,13 +223,17 @@ export class CallExecutor {
       // A server that hangs must not use up the whole time of a read if there are others.
       const attemptTimeoutMs = attempts === 1 && endpoints > 1 && method.isRepeatable ? leftMs / 2 : leftMs;
       let failure: Failure & { readonly cause?: unknown };
+      const mark = this.history.mark();
       try {
         const answer = await target.transport.unary(
           method.path,
           message,
           callOptions(this.#metadata.ofAttempt(metadata, token, !method.worksWithoutLeader), attemptTimeoutMs, signal),
         );
-        if (this.options.isMonotonic && method.hasRevision) this.#checkRevision(answer, method.isRepeatable);
+        if (method.hasRevision || method.isLinearizable) {
+          const verify = this.responses.check(method, mark, message, answer);
+          if (verify) await verify({ signal, timeout: Math.max(1, timeoutMs - (clock.monotonic() - startedMs)) });
+        }
         this.#endpoints.succeeded(target);
         if (trace !== undefined) Object.assign(trace, { endpoint: target.endpoint, attempts });
         return answer;
@@ -302,15 +313,6 @@ export class CallExecutor {
       end({ error, endpoint, attempts, responseBytes: 0 });
       throw error;
     }
-  }
-
-  /** @throws Error if the response is older than an earlier one, which counts as a failure of the server */
-  #checkRevision(answer: Uint8Array, isRead: boolean): void {
-    const revision = revisionOf(answer);
-    if (isRead && revision < this.#latestRevision) {
-      throw new Error(`the server is at revision ${revision}, and ${this.#latestRevision} was seen already`);
-    }
-    this.#latestRevision = Math.max(this.#latestRevision, revision);
   }
 
   async #ensureToken(signal: AbortSignal | undefined, leftMs?: number): Promise<void> {

@@ -8,8 +8,21 @@ import { Auth } from './admin/auth.js';
 import { Cluster } from './admin/cluster.js';
 import { callWrite, MEMBER_OPTIONS, type MemberOptions } from './admin/invoke.js';
 import { Maintenance } from './admin/maintenance.js';
-import { COUNT, check, checkOptions, checkProperties, FLAG, isBytes, type Kind, NAME, required } from './arguments.js';
+import {
+  CALLBACK,
+  COUNT,
+  check,
+  checkOptions,
+  checkProperties,
+  FLAG,
+  isBytes,
+  type Kind,
+  NAME,
+  oneOf,
+  required,
+} from './arguments.js';
 import { CallExecutor, REQUEST_OPTIONS, type RequestOptions } from './call-executor.js';
+import { callListener } from './call-listener.js';
 import { toMs } from './duration.js';
 import { type Endpoint, endpointOf } from './endpoint.js';
 import { EndpointPool } from './endpoint-pool.js';
@@ -100,6 +113,18 @@ export class Client extends Namespace implements AsyncClosable {
   /** The endpoints in use. */
   get endpoints(): readonly string[] {
     return this.#endpointPool.endpoints;
+  }
+
+  /**
+   * Calls `observer` when the client finds that the cluster was restored or replaced. Revisions and fencing tokens from
+   * before are void then.
+   *
+   * @returns a function that removes it
+   */
+  on(event: 'reset', observer: (error: EtcdError) => void): () => void {
+    check('event', event, oneOf('reset'));
+    check('observer', observer, CALLBACK);
+    return this.connection.calls.history.onChange((error) => callListener(observer, error));
   }
 
   /** Discards all revisions before this one: reading or watching them fails with `COMPACTED`. */

@@ -1,7 +1,9 @@
 import { isFinal } from './call-errors.js';
 import type { CallExecutor, OpenStream, StreamEnd } from './call-executor.js';
 import { EtcdError } from './errors.js';
+import type { Mark } from './history.js';
 import { waitMs } from './policy/retry.js';
+import { headerOf } from './wire/header.js';
 
 /** Callbacks of the owner of a stream. */
 export interface StreamCallbacks {
@@ -31,6 +33,8 @@ export class ReconnectingStream {
     this.#calls = calls;
     this.#path = path;
     this.#callbacks = callbacks;
+    // The server of the stream may still have the old history.
+    calls.history.onChange(() => this.reopen());
   }
 
   get isOpen(): boolean {
@@ -70,6 +74,14 @@ export class ReconnectingStream {
     stream.cancel();
   }
 
+  async #verify(open: OpenStream, mark: Mark): Promise<void> {
+    const calls = this.#calls;
+    while (this.#open === open && !(await calls.responses.verify(mark))) {
+      // Rejects if the client is closed. The next attempt then fails with `CLOSED`.
+      await calls.sleep(calls.options.backoff.maxMs).catch(() => undefined);
+    }
+  }
+
   /** Never throws: errors are passed to the callbacks. */
   async #run(): Promise<void> {
     this.#isLooping = true;
@@ -99,12 +111,19 @@ export class ReconnectingStream {
     const open = await this.#calls.stream(this.#path).catch((error: EtcdError) => error);
     if (open instanceof Error) return { error: open, isFinal: isFinal(open), hasReceived };
     const { stream } = open;
+    const { history } = this.#calls;
+    const mark = history.mark();
     try {
       this.#open = open;
       this.#callbacks.opened();
       this.release();
       for (let messages = await stream.receive(); messages !== undefined; messages = await stream.receive()) {
         if (!hasReceived) open.succeeded();
+        const last = messages.at(-1);
+        const isSuspect = last !== undefined && history.received(mark, headerOf(last), false);
+        if (mark.generation !== history.generation) throw new Error('the history of the cluster has changed');
+        // In the background: usually the member only lags behind, and renewals of leases must not wait.
+        if (isSuspect && !hasReceived) void this.#verify(open, mark);
         hasReceived = true;
         this.#callbacks.received(messages);
       }

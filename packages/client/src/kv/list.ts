@@ -2,6 +2,7 @@ import { BinaryReader, BinaryWriter } from '@kontiki/proto';
 import { COUNT, type KindsOf, POSITIVE } from '../arguments.js';
 import { type CallExecutor, type Method, REQUEST_OPTIONS, type RequestOptions } from '../call-executor.js';
 import { isEtcdError } from '../errors.js';
+import { historyChanged } from '../history.js';
 import type { Key, WireRange } from '../key.js';
 import type { KeyValue } from '../key-value.js';
 import { type ListQuery, Paging } from '../policy/paging.js';
@@ -17,8 +18,13 @@ import {
 } from '../wire/range-request.js';
 import { isSkipped, type Page } from '../wire/reader.js';
 
-export const RANGE: Method = { path: '/etcdserverpb.KV/Range', isRepeatable: true, hasRevision: true };
-export const LOCAL_RANGE: Method = { ...RANGE, worksWithoutLeader: true };
+export const RANGE: Method = {
+  path: '/etcdserverpb.KV/Range',
+  isRepeatable: true,
+  hasRevision: true,
+  isLinearizable: true,
+};
+export const LOCAL_RANGE: Method = { ...RANGE, worksWithoutLeader: true, isLinearizable: false };
 /** A further page, possibly from a member that lags behind the first one. */
 const NEXT_PAGE: Method = { ...LOCAL_RANGE, readsExistingRevision: true };
 
@@ -85,7 +91,7 @@ export class List<V, K extends Key> implements AsyncIterable<KeyValue<V, K>> {
         }
         return { ...whole!, kvs };
       } catch (error) {
-        if (this.#hasRevision || !isEtcdError(error, 'COMPACTED')) throw error;
+        if (this.#hasRevision || !isEtcdError(error, 'COMPACTED', 'HISTORY_CHANGED')) throw error;
       }
     }
   }
@@ -103,6 +109,7 @@ export function list<V, In, K extends Key, A extends CodecOrName | undefined>(
     const paging = new Paging(span, query, query.pageSize);
     let revision = query.revision ?? 0;
     let total: number | undefined;
+    let generation: number | undefined;
     for (let request = paging.next(); request !== undefined; request = paging.next()) {
       const writer = new BinaryWriter();
       const fields: RangeFields = { ...query, ...request, revision };
@@ -110,6 +117,8 @@ export function list<V, In, K extends Key, A extends CodecOrName | undefined>(
       const isFirst = total === undefined;
       const method = query.serializable ? (isFirst ? LOCAL_RANGE : NEXT_PAGE) : RANGE;
       const message = await calls.unary(method, writer.finish(), query);
+      generation ??= calls.history.generation;
+      if (generation !== calls.history.generation) throw historyChanged();
       const page = reader.entries(new BinaryReader(message), message.length);
       revision ||= page.revision;
       total ??= page.count;

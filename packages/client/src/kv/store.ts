@@ -32,8 +32,9 @@ import { LIST_OPTIONS, type List, type ListOptions, LOCAL_RANGE, list, RANGE } f
 const NO_OPTIONS = {};
 /** Interval of progress requests while a caller waits for a revision. */
 const PROGRESS_INTERVAL_MS = 100;
-const PUT: Method = { path: '/etcdserverpb.KV/Put', isRepeatable: false, hasRevision: true };
-const DELETE: Method = { path: '/etcdserverpb.KV/DeleteRange', isRepeatable: false, hasRevision: true };
+const WRITE = { isRepeatable: false, hasRevision: true, isLinearizable: true };
+const PUT: Method = { path: '/etcdserverpb.KV/Put', ...WRITE };
+const DELETE: Method = { path: '/etcdserverpb.KV/DeleteRange', ...WRITE };
 
 /** Options of `get`. */
 export interface GetOptions<A extends CodecOrName | undefined = undefined> extends ReadOptions, RequestOptions {
@@ -197,7 +198,10 @@ export class Store<V, In = V, K extends Key = string> {
     const span = this.format.scope.span(target);
     const relist = (signal: AbortSignal): Promise<Page<ValueAs<A, V>, K>> =>
       retryRead(calls, signal, () => list(calls, this.format, span, { as: options.as, signal }).all());
-    return new Watch({ stream, span, values: this.format.as(options.as as A), relist }, options);
+    return new Watch(
+      { stream, history: calls.history, span, values: this.format.as(options.as as A), relist },
+      options,
+    );
   }
 
   /** Reads a range and keeps a copy in memory up to date with a watch. */
@@ -215,7 +219,7 @@ export class Store<V, In = V, K extends Key = string> {
       watches.requestProgress();
       return calls.sleep(PROGRESS_INTERVAL_MS);
     };
-    return new RangeCache(watch, page, options, requestProgress);
+    return new RangeCache(watch, page, options, requestProgress, calls.history);
   }
 
   async #put(key: Key, fields: PutFields, options: RequestOptions): Promise<PutResult<V, K>> {

@@ -38,7 +38,7 @@ const LEASE_OPTIONS: KindsOf<LeaseOptions> = { ...REQUEST_OPTIONS, ttl: required
 const STATUS_OPTIONS: KindsOf<StatusOptions> = { ...REQUEST_OPTIONS, keys: FLAG };
 
 // All are idempotent: the client chooses the id, and a lease ends only once.
-const GRANT: Method = { path: '/etcdserverpb.Lease/LeaseGrant', isRepeatable: true };
+const GRANT: Method = { path: '/etcdserverpb.Lease/LeaseGrant', isRepeatable: true, isLinearizable: true };
 const REVOKE: Method = { path: '/etcdserverpb.Lease/LeaseRevoke', isRepeatable: true };
 const TIME_TO_LIVE: Method = { path: '/etcdserverpb.Lease/LeaseTimeToLive', isRepeatable: true };
 

@@ -22,7 +22,7 @@ export interface TrackedLease {
  *
  * - There is one `AbortController` for each lease. Handles, sessions, locks and elections follow its signal.
  * - A lease leaves `#tracked` only in {@link end}, which aborts its signal: after a revocation by this client, a
- *   response with TTL 0, a missed deadline, or when the client is closed.
+ *   response with TTL 0, a missed deadline, a new history of the cluster, or when the client is closed.
  * - A tracked lease always has a deadline in `#schedule`, and `#timer` is set to the earliest one. Deadlines count from
  *   when a request was sent, so none is later than the server's.
  * - After `close` nothing is tracked: a lease granted by a late response has ended already.
@@ -58,6 +58,11 @@ export class LeaseStream {
         this.#schedule.disconnected();
         this.#setTimer();
       },
+    });
+    // A restored cluster may have the lease, but other keys on it, and other holders of its locks.
+    calls.history.onChange((cause) => {
+      const error = new EtcdError('LEASE_LOST', cause.message, { cause });
+      for (const id of [...this.#tracked.keys()]) this.end(id, error);
     });
   }
 

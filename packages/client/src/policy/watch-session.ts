@@ -58,6 +58,11 @@ export class WatchSession<W> {
     return [...this.#states.keys()];
   }
 
+  /** The watches that continue from a revision. The others start at whichever is the latest. */
+  get positioned(): readonly W[] {
+    return [...this.#states.values()].filter(({ next }) => next > 0).map(({ watch }) => watch);
+  }
+
   /** @param next  the first revision wanted; 0: the one after the latest */
   add(watch: W, next: number): void {
     this.#states.set(watch, {

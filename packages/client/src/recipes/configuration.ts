@@ -48,6 +48,7 @@ export class Configuration<S extends Settings> implements AsyncClosable {
   #onInvalid: (error: EtcdError) => void;
   readonly #values: Map<string, unknown> = new Map();
   readonly #observers: Set<(name: keyof S) => void> = new Set();
+  readonly #resetObservers: Set<() => void> = new Set();
   readonly #watch: Watch<KeyEvent<Uint8Array> | ResetEvent<Uint8Array>>;
 
   /** @internal */
@@ -87,11 +88,15 @@ export class Configuration<S extends Settings> implements AsyncClosable {
   }
 
   /** Calls `observer` with the name of each changed setting. @returns a function that removes it */
-  on(event: 'change', observer: (name: keyof S) => void): () => void {
-    check('event', event, oneOf('change'));
+  on(event: 'change', observer: (name: keyof S) => void): () => void;
+  /** Calls `observer` when all settings were loaded again because the cluster was restored or replaced. */
+  on(event: 'reset', observer: () => void): () => void;
+  on(event: 'change' | 'reset', observer: (name: keyof S) => void): () => void {
+    check('event', event, oneOf('change', 'reset'));
     check('observer', observer, CALLBACK);
-    this.#observers.add(observer);
-    return () => void this.#observers.delete(observer);
+    const observers = event === 'change' ? this.#observers : this.#resetObservers;
+    observers.add(observer as () => void);
+    return () => void observers.delete(observer as () => void);
   }
 
   /** Stops following changes. */
@@ -113,6 +118,7 @@ export class Configuration<S extends Settings> implements AsyncClosable {
     for await (const event of this.#watch) {
       if (event.type === 'reset') this.#all(event.kvs);
       else this.#changed(event.key, event.type === 'put' ? event.kv : undefined);
+      if (event.type === 'reset' && event.isNewHistory) for (const each of this.#resetObservers) callListener(each);
     }
   }
 

@@ -130,15 +130,16 @@ export class Election {
     if (end.aborted) return;
     end.addEventListener('abort', () => void keys.close(), { once: true });
     const changes = keys.changes();
-    let seen: number | undefined = 0;
+    // Compared by identity: in a new history, another leader can have the same revision.
+    let seen: object | undefined = {};
     for (;;) {
       // Requested before the state is read, so that no change is missed.
       const change = changes.next();
       // Errors are handled below, when the reader continues.
       change.catch(() => undefined);
       const leader = oldest([...keys.values()].filter((kv) => this.#candidates.has(kv)));
-      if (leader?.modRevision !== seen) {
-        seen = leader?.modRevision;
+      if (leader !== seen) {
+        seen = leader;
         yield leader && this.#candidates.toText(leader);
       }
       if ((await change).done) return;

@@ -59,6 +59,7 @@ export class QueuedKey {
     this.#ownsSession = ownsSession;
     this.#end = new LinkedAbortController(session.signal);
     this.key = session.reserveKeyName(name);
+    space.connection.calls.history.readableKey = space.format.scope.span(this.key).key;
     this.#creation = this.#create(value);
     // Handled by `wait`, unless the caller stops waiting before.
     this.#creation.catch(() => undefined);

@@ -1,5 +1,6 @@
 import { toLatin1 } from '@kontiki/std';
 import { EtcdError } from '../errors.js';
+import { historyChanged } from '../history.js';
 import type { Key, Range } from '../key.js';
 import type { Namespace } from '../kv/namespace.js';
 import type { Store } from '../kv/store.js';
@@ -71,6 +72,7 @@ export async function waitUntilFewerThan<K extends Key>(
   const watch = store.watch(range, { from: revision + 1, only: 'delete', as: 'none', onCompacted: 'resync', signal });
   for await (const event of watch) {
     if (event.type === 'reset') {
+      if (event.isNewHistory) throw historyChanged();
       // A key with a later create revision was deleted in between.
       const old = event.kvs.filter(({ createRevision }) => createRevision <= revision).map(({ key }) => idOf(key));
       for (const key of left) if (!old.includes(key)) left.delete(key);

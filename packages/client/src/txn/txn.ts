@@ -31,7 +31,7 @@ interface Branches<Then, Else> {
   readonly failure: Else;
 }
 
-const TXN: Method = { path: '/etcdserverpb.KV/Txn', isRepeatable: false, hasRevision: true };
+const TXN: Method = { path: '/etcdserverpb.KV/Txn', isRepeatable: false, hasRevision: true, isLinearizable: true };
 const READING_TXN: Method = { path: '/etcdserverpb.KV/Txn', isRepeatable: true, hasRevision: true };
 
 const CONDITIONS = listOf(made('a condition such as t.mod(key).eq(revision)', 'write'));

@@ -11,8 +11,10 @@ import {
   oneOf,
   SIGNAL,
 } from '../arguments.js';
+import { callListener } from '../call-listener.js';
 import { canceled } from '../cancellation.js';
 import { EtcdError, isEtcdError } from '../errors.js';
+import { type History, historyChanged } from '../history.js';
 import { interruptible } from '../interruptible.js';
 import type { Key } from '../key.js';
 import type { KeyValue } from '../key-value.js';
@@ -75,6 +77,10 @@ export class RangeCache<V = string, K extends Key = string, Name extends string 
   /** For each consumer of {@link changes}, the latest unread event of each key. */
   readonly #followers: Set<Map<string, KeyEvent<V, K>>> = new Set();
   readonly #ended: AbortController = new AbortController();
+  readonly #observers: Set<() => void> = new Set();
+  readonly #history: History;
+  /** Of the history that `#revision` belongs to. */
+  #generation: number;
   #revision: number;
 
   /** @internal */
@@ -83,7 +89,10 @@ export class RangeCache<V = string, K extends Key = string, Name extends string 
     page: Page<V, K>,
     { indexes = {} as Indexes<V, K, Name>, includes = () => true }: ReplicaOptions<CodecOrName | undefined, V, K, Name>,
     requestProgress: () => Promise<void>,
+    history: History,
   ) {
+    this.#history = history;
+    this.#generation = history.generation;
     this.#watch = watch;
     this.#indexes = indexes;
     this.#indexName = oneOf(...Object.keys(indexes));
@@ -113,6 +122,18 @@ export class RangeCache<V = string, K extends Key = string, Name extends string 
 
   get size(): number {
     return this.#kvs.size;
+  }
+
+  /**
+   * Calls `observer` when the copy was loaded again because the cluster was restored or replaced.
+   *
+   * @returns a function that removes it
+   */
+  on(event: 'reset', observer: () => void): () => void {
+    check('event', event, oneOf('reset'));
+    check('observer', observer, CALLBACK);
+    this.#observers.add(observer);
+    return () => void this.#observers.delete(observer);
   }
 
   /** Returns `undefined` if the key does not exist. */
@@ -147,18 +168,21 @@ export class RangeCache<V = string, K extends Key = string, Name extends string 
   /**
    * Resolves when the copy includes the revision, such as that of your own write.
    *
-   * @throws EtcdError if the cache is closed before, or `CANCELED`
+   * @throws EtcdError if the cache is closed before, `HISTORY_CHANGED` or `CANCELED`
    */
   async waitForRevision(revision: number, options: { readonly signal?: AbortSignal | undefined } = {}): Promise<void> {
     check('revision', revision, COUNT);
     checkOptions(options, { signal: SIGNAL });
     const { signal } = options;
-    if (this.#revision >= revision) return;
+    const { generation } = this.#history;
+    const isReached = (): boolean => this.#generation === generation && this.#revision >= revision;
+    if (isReached()) return;
     // Also wakes other waiters, which check their revision again.
     const look = (): void => this.#wake();
     signal?.addEventListener('abort', look);
     try {
-      while (this.#revision < revision) {
+      while (!isReached()) {
+        if (generation !== this.#history.generation) throw historyChanged();
         if (signal?.aborted) throw canceled(signal);
         this.#ended.signal.throwIfAborted();
         await Promise.race([this.#nextChange(), this.#requestProgress()]);
@@ -228,17 +252,21 @@ export class RangeCache<V = string, K extends Key = string, Name extends string 
     }
     this.#revision = revision;
     this.#wake();
+    const [first] = events;
+    if (first?.type !== 'reset' || !first.isNewHistory) return;
+    this.#generation = this.#history.generation;
+    for (const observer of this.#observers) callListener(observer);
   }
 
   /** Converts a new state to events for consumers of {@link changes}. */
-  #reset({ revision, kvs }: ResetEvent<V, K>): void {
+  #reset({ revision, kvs, isNewHistory }: ResetEvent<V, K>): void {
     const removed = new Map(this.#kvs);
     for (const kv of kvs) {
       const id = idOf(kv.key);
       const known = removed.get(id);
       if (!this.#includes(kv)) continue;
       removed.delete(id);
-      if (known?.modRevision === kv.modRevision) continue;
+      if (!isNewHistory && known?.modRevision === kv.modRevision) continue;
       this.#changed({ type: 'put', key: kv.key, revision: kv.modRevision, kv, prev: undefined }, kv);
     }
     for (const { key } of removed.values())

@@ -43,6 +43,12 @@ export class WatchStream {
       },
       closed: (error, isFinal) => this.#onStreamClosed(error, isFinal),
     });
+    calls.history.onChange((error) => {
+      for (const consumer of this.#session.positioned) {
+        this.remove(consumer);
+        consumer.ended(error);
+      }
+    });
   }
 
   /** @param next  the first revision wanted; 0: the one after the latest */

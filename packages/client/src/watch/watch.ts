@@ -3,6 +3,7 @@ import { CALLBACK, COUNT, check, FLAG, type KindsOf, oneOf, orInfinity, SIGNAL }
 import { callListener } from '../call-listener.js';
 import { canceled } from '../cancellation.js';
 import { EtcdError, isEtcdError } from '../errors.js';
+import type { History } from '../history.js';
 import type { Key, WireRange } from '../key.js';
 import type { KeyValue } from '../key-value.js';
 import { AS, type CodecOrName } from '../typed/codec.js';
@@ -16,12 +17,17 @@ export interface ResetEvent<V = string, K extends Key = string> {
   readonly type: 'reset';
   readonly revision: number;
   readonly kvs: readonly KeyValue<V, K>[];
+  /** Present if the cluster was restored or replaced. Revisions cannot be compared with earlier ones then. */
+  readonly isNewHistory?: true;
 }
 
 /** `connecting`: not created yet; `live`; `resuming`: reconnecting, without losing events; `closed`. */
 export type WatchStatus = 'connecting' | 'live' | 'resuming' | 'closed';
 
-/** What to do if missed revisions are compacted: end with `COMPACTED`, or continue with a `reset` event. */
+/**
+ * What to do if missed revisions are compacted, or the cluster has a new history: end with `COMPACTED` or
+ * `HISTORY_CHANGED`, or continue with a `reset` event.
+ */
 export type OnCompacted = 'throw' | 'resync';
 
 /** Options of a watch. */
@@ -59,6 +65,7 @@ export const WATCH_OPTIONS: KindsOf<WatchOptions<CodecOrName, OnCompacted>> = {
 /** The dependencies of a watch. */
 export interface WatchSource<V, K extends Key> {
   readonly stream: WatchStream;
+  readonly history: History;
   readonly span: WireRange;
   readonly values: Reader<V, K>;
   /** Lists the range, and retries until it succeeds. */
@@ -87,6 +94,8 @@ export class Watch<E extends { readonly revision: number }> implements AsyncIter
   #status: WatchStatus = 'connecting';
   #createdRevision: number | undefined;
   #revision = 0;
+  /** Of the history that the queued events belong to. */
+  #generation: number;
   readonly #end: AbortController = new AbortController();
   /** The error that ended the watch, until it was thrown to the reader. */
   #error: EtcdError | undefined;
@@ -97,12 +106,15 @@ export class Watch<E extends { readonly revision: number }> implements AsyncIter
   constructor(source: WatchSource<unknown, Key>, options: WatchOptions<CodecOrName | undefined, OnCompacted>) {
     this.#source = source;
     this.#options = options;
+    this.#generation = source.history.generation;
+    source.history.readableKey = source.span.key;
     const { only, prevKv = false, progress = false, signal, from = 0 } = options;
     this.#consumer = {
       span: source.span,
       fields: { only, prevKv, progressNotify: progress },
       created: (revision) => {
         this.#createdRevision ??= revision;
+        this.#generation = source.history.generation;
         this.#setStatus('live');
       },
       events: (message, head, next) => this.#events(message, head, next),
@@ -114,7 +126,8 @@ export class Watch<E extends { readonly revision: number }> implements AsyncIter
         this.#setStatus(this.#createdRevision === undefined ? 'connecting' : 'resuming', error);
       },
       ended: (error) => {
-        if (options.onCompacted === 'resync' && isEtcdError(error, 'COMPACTED')) void this.#resync(error);
+        if (options.onCompacted === 'resync' && isEtcdError(error, 'COMPACTED', 'HISTORY_CHANGED'))
+          void this.#resync(error);
         else this.#finish(error);
       },
     };
@@ -259,12 +272,16 @@ export class Watch<E extends { readonly revision: number }> implements AsyncIter
     }
   }
 
-  /** Missed events are compacted: lists the range, and continues from its revision. */
+  /** Missed events are gone: lists the range, and continues from its revision. */
   async #resync(error: EtcdError): Promise<void> {
+    this.#fragments = [];
     this.#setStatus('resuming', error);
     try {
       const { revision, kvs } = await this.#source.relist(this.#end.signal);
-      this.#push({ revision, events: [{ type: 'reset', revision, kvs } as unknown as E] });
+      const { generation } = this.#source.history;
+      const reset = { type: 'reset', revision, kvs, ...(generation !== this.#generation && { isNewHistory: true }) };
+      this.#generation = generation;
+      this.#push({ revision, events: [reset as unknown as E] });
       this.#source.stream.add(this.#consumer, revision + 1);
     } catch (failure) {
       this.#finish(failure as EtcdError);

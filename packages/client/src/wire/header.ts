@@ -14,8 +14,25 @@ export function readRevision(reader: BinaryReader): number {
   return revision;
 }
 
-/** The revision of an encoded response; 0 without a header, which is the same first field in all. */
-export function revisionOf(message: Uint8Array): number {
+/** The fields of a ResponseHeader that identify a state. 0 if absent. */
+export interface Header {
+  readonly clusterId: bigint;
+  readonly revision: number;
+}
+
+/** The header of an encoded response, which is the same first field in all. */
+export function headerOf(message: Uint8Array): Header {
   const reader = new BinaryReader(message);
-  return reader.pos < reader.end && reader.tag() === RangeResponseTag.header ? readRevision(reader) : 0;
+  let clusterId = 0n;
+  let revision = 0;
+  if (reader.pos < reader.end && reader.tag() === RangeResponseTag.header) {
+    reader.enter(reader.length());
+    while (reader.pos < reader.end) {
+      const tag = reader.tag();
+      if (tag === ResponseHeaderTag.revision) revision = reader.int64Number();
+      else if (tag === ResponseHeaderTag.clusterId) clusterId = reader.uint64();
+      else reader.skip(tag);
+    }
+  }
+  return { clusterId, revision };
 }

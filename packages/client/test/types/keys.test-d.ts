@@ -294,6 +294,7 @@ async function watches(): Promise<void> {
         event.kv;
         break;
       default:
+        expectTypeOf(event.isNewHistory).toEqualTypeOf<true | undefined>();
         expectTypeOf(event.kvs).toEqualTypeOf<readonly KeyValue<Uint8Array>[]>();
     }
     expectTypeOf(event.revision).toBeNumber();
@@ -330,6 +331,8 @@ async function replicas(): Promise<void> {
   expectTypeOf([view.size, view.revision]).toEqualTypeOf<number[]>();
   expectTypeOf([...view.entries()]).toEqualTypeOf<[string, KeyValue<{ zone: string }>][]>();
   expectTypeOf([...view.values()]).toEqualTypeOf<KeyValue<{ zone: string }>[]>();
+  view.on('reset', () => undefined);
+  client.on('reset', (error) => expectTypeOf(error).toEqualTypeOf<EtcdError>());
   expectTypeOf(view.signal).toEqualTypeOf<AbortSignal>();
   if (view.has('a') && view.status === 'live') await view.waitForRevision(7, { signal: AbortSignal.timeout(50) });
   for await (const event of view.changes()) expectTypeOf(event).toEqualTypeOf<KeyEvent<{ zone: string }>>();

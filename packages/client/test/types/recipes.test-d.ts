@@ -246,6 +246,7 @@ async function settings(schema: StandardSchema<unknown, 'on' | 'off'>): Promise<
   expectTypeOf(config.get('port')).toEqualTypeOf<number>();
   expectTypeOf(config.get('light')).toEqualTypeOf<'on' | 'off'>();
   config.on('change', (name) => expectTypeOf(name).toEqualTypeOf<'port' | 'light'>());
+  config.on('reset', () => undefined);
   await config.set('light', 'on', { timeout: '1s' } satisfies RequestOptions);
   // @ts-expect-error there is no such setting
   config.get('door');
