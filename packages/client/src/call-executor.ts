@@ -150,6 +150,7 @@ export class CallExecutor {
         const { endpoint } = target;
         if (this.#closed) return { error: closed(), isFinal: true };
         if (signal?.aborted) return { error: canceled(signal, { endpoint, attempts: 1 }), isFinal: true };
+        this.#endpoints.events.failed(target, failure);
         const obstacle = failure.notProcessed
           ? await this.#endpoints.obstacle(target, failure.cause, only === undefined)
           : undefined;
@@ -247,6 +248,7 @@ export class CallExecutor {
       if (this.#closed) throw closed();
       if (signal?.aborted) throw canceled(signal, { endpoint: target.endpoint, attempts });
       leftMs = timeoutMs - (clock.monotonic() - startedMs);
+      this.#endpoints.events.failed(target, failure);
       const outcome = outcomeOf(failure);
       if (failure.notProcessed && !target.isReached && leftMs > 0) {
         const obstacle = await this.#obstacle(target, failure, only === undefined, signal, leftMs);

@@ -23,6 +23,7 @@ import {
 } from './arguments.js';
 import { CallExecutor, REQUEST_OPTIONS, type RequestOptions } from './call-executor.js';
 import { callListener } from './call-listener.js';
+import type { ConnectionEvent } from './connection-events.js';
 import { toMs } from './duration.js';
 import { type Endpoint, endpointOf } from './endpoint.js';
 import { EndpointPool } from './endpoint-pool.js';
@@ -121,10 +122,15 @@ export class Client extends Namespace implements AsyncClosable {
    *
    * @returns a function that removes it
    */
-  on(event: 'reset', observer: (error: EtcdError) => void): () => void {
-    check('event', event, oneOf('reset'));
+  on(event: 'reset', observer: (error: EtcdError) => void): () => void;
+  /** Calls `observer` when a call or a stream finds that an endpoint has begun or ceased to respond. */
+  on(event: 'connection', observer: (event: ConnectionEvent) => void): () => void;
+  on(event: 'reset' | 'connection', observer: (event: never) => void): () => void {
+    check('event', event, oneOf('reset', 'connection'));
     check('observer', observer, CALLBACK);
-    return this.connection.calls.history.onChange((error) => callListener(observer, error));
+    const listener = observer as (event: EtcdError | ConnectionEvent) => void;
+    if (event === 'connection') return this.#endpointPool.events.on(listener);
+    return this.connection.calls.history.onChange((error) => callListener(listener, error));
   }
 
   /** Discards all revisions before this one: reading or watching them fails with `COMPACTED`. */

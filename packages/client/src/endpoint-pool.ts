@@ -1,3 +1,4 @@
+import { ConnectionEvents } from './connection-events.js';
 import { EndpointBalancer } from './policy/endpoint-balancer.js';
 import type { Transport } from './transport.js';
 
@@ -13,6 +14,7 @@ export interface PooledEndpoint {
 
 /** The endpoints of a cluster. Each is connected with its first call. */
 export class EndpointPool {
+  readonly events: ConnectionEvents = new ConnectionEvents();
   readonly #connect: (endpoint: string) => Transport;
   readonly #endpoints: Map<string, PooledEndpoint> = new Map();
   readonly #balancer: EndpointBalancer<PooledEndpoint> = new EndpointBalancer();
@@ -64,6 +66,7 @@ export class EndpointPool {
   succeeded(target: PooledEndpoint): void {
     target.isReached = true;
     this.#balancer.succeeded(target);
+    this.events.succeeded(target);
   }
 
   /**

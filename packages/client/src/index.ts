@@ -16,11 +16,11 @@ export type { RequestOptions } from './call-executor.js';
 export type { Metadata } from './call-metadata.js';
 /** The client. */
 export { type Client, type CompactOptions, createClient } from './client.js';
+export type { ConnectionEvent } from './connection-events.js';
 export { type As, type Created, type Named, Replica, type Term, type Updated } from './deprecated.js';
 export type { Duration } from './duration.js';
 /** For custom transports. */
 export type { Endpoint } from './endpoint.js';
-
 /** Errors and observers. */
 export { EtcdError, type EtcdErrorCode, type EtcdErrorDetails, isEtcdError } from './errors.js';
 export { type LeaseId, type LeaseRef, leaseId, type MemberId, memberId } from './ids.js';
@@ -29,7 +29,15 @@ export type { Key, Range, Target } from './key.js';
 export type { KeyValue } from './key-value.js';
 export type { List, ListOptions } from './kv/list.js';
 export type { Namespace, StoreOptions } from './kv/namespace.js';
-export type { CreateOptions, CreateResult, GetOptions, Store, UpdateOptions, UpdateResult } from './kv/store.js';
+export type {
+  CreateOptions,
+  CreateResult,
+  GetOptions,
+  Store,
+  StorePutOptions,
+  UpdateOptions,
+  UpdateResult,
+} from './kv/store.js';
 /** Leases. */
 export type { Lease, LeaseOptions, LeaseStatus, StatusOptions as LeaseStatusOptions } from './lease/lease.js';
 export type { Leases } from './lease/leases.js';

@@ -2,10 +2,12 @@ import { BinaryReader, BinaryWriter } from '@kontiki/proto';
 import { RangeRequestTag } from '@kontiki/proto/tags';
 import { CHECKED, COUNT, checkOptions, type KindsOf, required } from '../arguments.js';
 import { type CallExecutor, type Method, REQUEST_OPTIONS, type RequestOptions } from '../call-executor.js';
-import { isEtcdError } from '../errors.js';
+import { type Duration, toMs } from '../duration.js';
+import { EtcdError, isEtcdError } from '../errors.js';
 import { LEASE, LEASE_OR_KEEP, type LeaseRef } from '../ids.js';
 import { checkRange, type Key, type Range, type Target } from '../key.js';
 import type { KeyValue } from '../key-value.js';
+import { grantLease, TTL } from '../lease/lease.js';
 import { Conditions } from '../txn/condition.js';
 import {
   DELETE_OPTIONS,
@@ -19,6 +21,7 @@ import {
 } from '../txn/op.js';
 import { Txn } from '../txn/txn.js';
 import { AS, type CodecOrName } from '../typed/codec.js';
+import { warnOnce } from '../warning.js';
 import { RangeCache, REPLICA_OPTIONS, type ReplicaOptions } from '../watch/range-cache.js';
 import { type OnCompacted, type ResetEvent, WATCH_OPTIONS, Watch, type WatchOptions } from '../watch/watch.js';
 import type { Format, ValueAs } from '../wire/format.js';
@@ -40,6 +43,12 @@ const DELETE: Method = { path: '/etcdserverpb.KV/DeleteRange', ...WRITE };
 export interface GetOptions<A extends CodecOrName | undefined = undefined> extends ReadOptions, RequestOptions {
   /** Decodes the value as `'bytes'`, `'json'`, `'none'` (revisions only), or with a codec. */
   readonly as?: A | undefined;
+}
+
+/** Options of `put` outside a transaction. */
+export interface StorePutOptions extends PutOptions, RequestOptions {
+  /** Time after which the key is deleted, a second or more. The key gets a lease of its own that nobody renews. */
+  readonly ttl?: Duration | undefined;
 }
 
 /** Options of `create`. */
@@ -69,7 +78,7 @@ const GET: KindsOf<GetOptions<CodecOrName>> = { ...REQUEST_OPTIONS, ...READ_OPTI
 const RANGE_PARTS = { prefix: CHECKED, start: CHECKED, end: CHECKED };
 const LISTING = { ...RANGE_PARTS, ...LIST_OPTIONS };
 const COUNTING = { ...RANGE_PARTS, ...REQUEST_OPTIONS, ...READ_OPTIONS };
-const PUTTING: KindsOf<PutOptions & RequestOptions> = { ...REQUEST_OPTIONS, ...PUT_OPTIONS };
+const PUTTING: KindsOf<StorePutOptions> = { ...REQUEST_OPTIONS, ...PUT_OPTIONS, ttl: TTL };
 const TOUCHING: KindsOf<TouchOptions & RequestOptions> = { ...REQUEST_OPTIONS, ...TOUCH_OPTIONS };
 const DELETING: KindsOf<DeleteOptions & RequestOptions> = { ...REQUEST_OPTIONS, ...DELETE_OPTIONS };
 const CREATE_OPTIONS: KindsOf<CreateOptions> = { ...REQUEST_OPTIONS, lease: LEASE };
@@ -116,11 +125,15 @@ export class Store<V, In = V, K extends Key = string> {
     return this.format.as(options.as as A).first(message);
   }
 
-  /** Creates the key or replaces its value. Without `lease`, the key no longer has one. */
-  async put(key: Key, value: In, options: PutOptions & RequestOptions = NO_OPTIONS): Promise<PutResult<V, K>> {
+  /** Creates the key or replaces its value. Without `lease` or `ttl`, the key no longer has a lease. */
+  async put(key: Key, value: In, options: StorePutOptions = NO_OPTIONS): Promise<PutResult<V, K>> {
     this.format.scope.check(key);
     if (options !== NO_OPTIONS) checkOptions(options, PUTTING);
-    return this.#put(key, putFields(this.format.encode(key, value), options), options);
+    const fields = putFields(this.format.encode(key, value), options);
+    if (options.ttl === undefined) return this.#put(key, fields, options);
+    if (options.lease === undefined) return this.#putWithTtl(key, fields, options.ttl, options);
+    warnOnce('KONTIKI_UNKNOWN_OPTION', '@kontiki/client ignores the option "ttl" of a put with a lease: give only one');
+    return this.#put(key, fields, options);
   }
 
   /** Puts the key with its current value: changes its revision, and its lease. `KEY_NOT_FOUND` if it does not exist. */
@@ -220,6 +233,20 @@ export class Store<V, In = V, K extends Key = string> {
       return calls.sleep(PROGRESS_INTERVAL_MS);
     };
     return new RangeCache(watch, page, options, requestProgress, calls.history);
+  }
+
+  /** If the put fails, the lease expires without a key. */
+  async #putWithTtl(key: Key, fields: PutFields, ttl: Duration, options: RequestOptions): Promise<PutResult<V, K>> {
+    const { calls, leases } = this.connection;
+    const { clock, timeoutMs } = calls.options;
+    const { signal, timeout = timeoutMs } = options;
+    const deadlineMs = clock.monotonic() + toMs(timeout, 'timeout');
+    const { id } = await grantLease(calls, leases, { ttl, keepAlive: false, signal, timeout });
+    // Its timer would keep the process alive.
+    leases.end(id, new EtcdError('CLOSED', 'nothing relies on the lease'));
+    const leftMs = deadlineMs - clock.monotonic();
+    if (leftMs <= 0) throw new EtcdError('DEADLINE_EXCEEDED', 'there was no lease for the ttl in time');
+    return this.#put(key, { ...fields, lease: id }, { signal, timeout: leftMs });
   }
 
   async #put(key: Key, fields: PutFields, options: RequestOptions): Promise<PutResult<V, K>> {

@@ -29,7 +29,7 @@ export interface LeaseStatus {
   readonly keys: readonly Uint8Array[];
 }
 
-const TTL: Kind = {
+export const TTL: Kind = {
   description: "a second or more, as milliseconds or text such as '15s'",
   accepts: (value) =>
     DURATION.accepts(value) && toMs(value as Duration, 'ttl') >= 1_000 && value !== Number.POSITIVE_INFINITY,

@@ -9,6 +9,7 @@ import {
   type Comparable,
   type Condition,
   type Conditions,
+  type ConnectionEvent,
   type CreateOptions,
   type CreateResult,
   createClient,
@@ -54,6 +55,7 @@ import {
   type StandardSchema,
   type Store,
   type StoreOptions,
+  type StorePutOptions,
   type Target,
   type TouchOptions,
   type Txn,
@@ -121,6 +123,8 @@ async function entries(): Promise<void> {
 }
 
 async function writes(lease: LeaseId): Promise<void> {
+  const expiring: StorePutOptions = { ttl: '1m' };
+  await client.put('a', '1', expiring);
   const before: PutOptions = { prevKv: true, lease: 'keep' };
   const put = await client.put('a', 'b', before);
   expectTypeOf(put).toEqualTypeOf<PutResult>();
@@ -331,6 +335,11 @@ async function replicas(): Promise<void> {
   expectTypeOf([view.size, view.revision]).toEqualTypeOf<number[]>();
   expectTypeOf([...view.entries()]).toEqualTypeOf<[string, KeyValue<{ zone: string }>][]>();
   expectTypeOf([...view.values()]).toEqualTypeOf<KeyValue<{ zone: string }>[]>();
+  client.on('connection', (event) => {
+    expectTypeOf(event).toEqualTypeOf<ConnectionEvent>();
+    expectTypeOf(event.status).toEqualTypeOf<'connected' | 'disconnected'>();
+    expectTypeOf([event.endpoint, event.error?.message]).toEqualTypeOf<(string | undefined)[]>();
+  });
   view.on('reset', () => undefined);
   client.on('reset', (error) => expectTypeOf(error).toEqualTypeOf<EtcdError>());
   expectTypeOf(view.signal).toEqualTypeOf<AbortSignal>();
