@@ -178,6 +178,7 @@ beforeAll(async () => {
     'Tx.entry': [tx, 'a'],
     'Tx.put': [tx, 'a', '1', options],
     'Tx.delete': [tx, 'a'],
+    schedule: [undefined, client, 'job', { nextRun: () => null }, nothing, options],
     whileLeader: [undefined, client, 'task', nothing, options],
     'web createClient': [undefined, { endpoints: 'http://127.0.0.1:1' }],
     'grpc-js createClient': [undefined, { endpoints: 'http://127.0.0.1:1' }],

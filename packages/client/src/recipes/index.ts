@@ -29,6 +29,7 @@ export type { AcquireOptions } from './queued-key.js';
 export { type RateLimit, type RateLimiter, rateLimiter } from './rate-limiter.js';
 export { discover, type Instance, type RegisterOptions, type Registration, register } from './registry.js';
 export { readLock, writeLock } from './rwlock.js';
+export { type Occurrence, type ScheduleOptions, schedule, type Timetable } from './schedule.js';
 export { type SemaphoreOptions, semaphore } from './semaphore.js';
 export { openSession, type Session, type SessionOptions, type SessionOrTtl } from './session.js';
 export { type Isolation, type StmOptions, stm, type Tx } from './stm.js';

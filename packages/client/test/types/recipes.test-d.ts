@@ -37,6 +37,7 @@ import {
   type Leadership,
   type Lock,
   lock,
+  type Occurrence,
   openSession,
   type PutElementOptions,
   type Queue,
@@ -49,6 +50,7 @@ import {
   rateLimiter,
   readLock,
   register,
+  type ScheduleOptions,
   type SemaphoreOptions,
   type Session,
   type SessionOptions,
@@ -56,8 +58,10 @@ import {
   type Setting,
   type Settings,
   type StmOptions,
+  schedule,
   semaphore,
   stm,
+  type Timetable,
   type Tx,
   type Values,
   type WaitOptions,
@@ -257,7 +261,21 @@ async function settings(schema: StandardSchema<unknown, 'on' | 'off'>): Promise<
   await config.close();
 }
 
+async function schedules(): Promise<void> {
+  const timetable: Timetable = { nextRun: (after) => new Date(after.getTime() + 1) };
+  const options: ScheduleOptions = { maxDelay: '1h', signal: AbortSignal.timeout(5_000) };
+  const task = (occurrence: Occurrence): void => {
+    expectTypeOf(occurrence.time).toEqualTypeOf<Date>();
+    expectTypeOf(occurrence.fencingToken).toBeNumber();
+    expectTypeOf(occurrence.isLatest).toEqualTypeOf<Condition>();
+  };
+  await schedule(client, 'a', timetable, task, options);
+  // @ts-expect-error a timetable is synchronous
+  await schedule(client, 'a', { nextRun: async () => null }, task);
+}
+
 export const promises: readonly unknown[] = [
+  schedules,
   holding,
   held,
   sessions,

@@ -1,0 +1,75 @@
+import { SeededRandom } from '@kontiki/std';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { TestEnvironment } from '../../test/support/environment.js';
+import { type ScheduleOptions, schedule, type Timetable } from './schedule.js';
+
+let environment: TestEnvironment;
+beforeEach(() => {
+  environment = new TestEnvironment();
+});
+afterEach(() => environment.close());
+
+const every = (ms: number): Timetable => ({ nextRun: (after) => new Date((Math.floor(+after / ms) + 1) * ms) });
+
+/** Starts an instance that adds its runs to a list. @returns a function that kills it */
+function start(runs: [number, number][], periodMs: number, options?: ScheduleOptions): () => Promise<void> {
+  const client = environment.client();
+  const running = schedule(client, 'job', every(periodMs), (run) => runs.push([+run.time, run.fencingToken]), options);
+  const ended = running.catch((error: unknown) => error);
+  return async () => {
+    await client.close();
+    expect(await ended).toMatchObject({ code: 'CLOSED' });
+  };
+}
+
+const gapsOf = (runs: [number, number][], at: 0 | 1): number[] => runs.slice(1).map((run, n) => run[at] - runs[n]![at]);
+
+it('five instances run each occurrence once, also if the response to a claim is lost', async () => {
+  const runs: [number, number][] = [];
+  for (let n = 0; n < 5; n++) start(runs, 1_000);
+  await environment.clock.advance(3_500);
+  environment.etcd.faults.loseAnswers(1, { path: '/etcdserverpb.KV/Txn' });
+  await environment.clock.advance(7_000);
+  expect(gapsOf(runs, 0)).toEqual(Array(9).fill(1_000));
+});
+
+it('through kills and lost messages no occurrence runs twice, and tokens increase with the times', async () => {
+  const random = new SeededRandom(7);
+  const runs: [number, number][] = [];
+  const kills = Array.from({ length: 5 }, () => start(runs, 1_000));
+  const { faults } = environment.etcd;
+  for (let step = 0; step < 200; step++) {
+    const at = random.int(5);
+    if (at === 0) faults.loseAnswers(random.int(6) + 1);
+    if (at === 1) faults.loseRequests(random.int(6) + 1);
+    faults.delay(random.int(3) * 200);
+    if (random.int(4) === 0) {
+      await kills[at]!();
+      kills[at] = start(runs, 1_000);
+    }
+    await environment.clock.advance(random.int(1_200));
+  }
+  runs.sort(([a], [b]) => a - b);
+  expect(runs.length).toBeGreaterThan(60);
+  expect(Math.min(...gapsOf(runs, 0), ...gapsOf(runs, 1))).toBeGreaterThan(0);
+});
+
+it.each([
+  ['1h', 1],
+  ['1s', 0],
+] as const)('after an outage, with a maxDelay of %s, %i missed occurrence is run', async (maxDelay, count) => {
+  const runs: [number, number][] = [];
+  const kill = start(runs, 10_000);
+  await environment.clock.advance(15_000 - (environment.clock.now() % 10_000));
+  await kill();
+  await environment.clock.advance(50_000);
+  start(runs, 10_000, { maxDelay });
+  await environment.clock.advance(100);
+  expect(gapsOf(runs, 0)).toEqual(Array(count).fill(50_000));
+});
+
+it('a foreign value in the key is left alone', async () => {
+  const client = environment.client();
+  await client.put('job/last', '1');
+  await expect(schedule(client, 'job', every(1_000), () => {})).rejects.toMatchObject({ code: 'INVALID_VALUE' });
+});
