@@ -302,7 +302,9 @@ export class CallExecutor {
     const listeners = observers.map((observer) => callListener(observer, start, metadata));
     const end = (result: Omit<CallEnd, 'durationMs'>): void => {
       const durationMs = clock.monotonic() - startedMs;
-      for (const listener of listeners) if (listener !== undefined) callListener(listener, { ...result, durationMs });
+      // An `async` observer returns a promise, and is not told of the end.
+      for (const listener of listeners)
+        if (typeof listener === 'function') callListener(listener, { ...result, durationMs });
     };
     const trace: Trace = { metadata, endpoint: '', attempts: 0 };
     try {

@@ -22,6 +22,6 @@ export interface CallEnd {
  * Called for each unary call: for logs, metrics and traces. Must not throw: that is an uncaught exception, and has no effect on the call.
  *
  * @param metadata  headers that the observer adds to the call, such as `traceparent`. The client always passes it.
- * @returns a function to be called at the end, if needed
+ * @returns a function to be called at the end, if needed. A promise is not awaited.
  */
 export type Observer = (start: CallStart, metadata?: Record<string, string>) => ((end: CallEnd) => void) | undefined;

@@ -232,7 +232,13 @@ export class Store<V, In = V, K extends Key = string> {
       watches.requestProgress();
       return calls.sleep(PROGRESS_INTERVAL_MS);
     };
-    return new RangeCache(watch, page, options, requestProgress, calls.history);
+    try {
+      return new RangeCache(watch, page, options, requestProgress, calls.history);
+    } catch (error) {
+      // An index has failed.
+      await watch.close();
+      throw error;
+    }
   }
 
   /** If the put fails, the lease expires without a key. */

@@ -28,7 +28,7 @@ it('five instances run each occurrence once, also if the response to a claim is 
   const runs: [number, number][] = [];
   for (let n = 0; n < 5; n++) start(runs, 1_000);
   await environment.clock.advance(3_500);
-  environment.etcd.faults.loseAnswers(1, { path: '/etcdserverpb.KV/Txn' });
+  environment.etcd.faults.loseAnswers(1, { method: 'Txn' });
   await environment.clock.advance(7_000);
   expect(gapsOf(runs, 0)).toEqual(Array(9).fill(1_000));
 });

@@ -1,4 +1,4 @@
-import { type AsyncClosable, toLatin1 } from '@kontiki/std';
+import { type AsyncClosable, synchronous, toLatin1 } from '@kontiki/std';
 import {
   BYTES,
   CALLBACK,
@@ -300,7 +300,7 @@ export class RangeCache<V = string, K extends Key = string, Name extends string 
         found?.delete(id);
         if (found?.size === 0) terms.delete(term);
       }
-      for (const term of kv === undefined ? [] : [valuesOf(kv)].flat()) {
+      for (const term of kv === undefined ? [] : [synchronous(valuesOf(kv), `the index ${name}`)].flat()) {
         const found = terms.get(term) ?? new Map<string, KeyValue<V, K>>();
         terms.set(term, found.set(id, kv!));
       }
