@@ -19,11 +19,11 @@ it('an async index is an error instead of an index that finds nothing', async ()
 it('an async observer sees the start of calls, and causes no uncaught exception', async () => {
   const { etcd, clock } = environment;
   let calls = 0;
-  // @ts-expect-error an observer is synchronous
   await using client = createClient({
     endpoints: 'a',
     transport: etcd.connect,
     clock,
+    // @ts-expect-error an observer is synchronous
     observers: [async () => calls++],
   });
   await client.put('a', '1');
