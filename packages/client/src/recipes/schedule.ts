@@ -112,7 +112,7 @@ export async function schedule(
 
 function timeOf(kv: KeyValue | undefined): number | undefined {
   if (kv === undefined) return undefined;
-  const timeMs = /^\S+Z [0-9a-f]+$/.test(kv.value) ? Date.parse(kv.value.split(' ')[0]!) : Number.NaN;
+  const timeMs = /^\S+Z [0-9a-f]+$/.test(kv.value) ? new Date(kv.value.split(' ')[0]!).getTime() : Number.NaN;
   if (!Number.isNaN(timeMs)) return timeMs;
   const { key, modRevision } = kv;
   const message = `${key} was not written by a schedule: delete the key, or use another name`;
