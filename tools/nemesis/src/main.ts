@@ -2,6 +2,7 @@ import { Cluster, findEtcdctl, integerArgument, type ServerKind, serverKindArgum
 import { Command } from 'commander';
 import { runBackups } from './backups/run.js';
 import { runClients } from './clients/run.js';
+import { runSchedules } from './clients/run-schedules.js';
 import { NEMESES, runNemesis } from './faults/run.js';
 import { runLocks } from './locks/run.js';
 import { runRebuilds } from './rebuilds/run.js';
@@ -49,6 +50,11 @@ const SCENARIOS: readonly Scenario[] = [
     name: 'locks',
     description: 'faults of leaders on three clusters at a time; no lock may have two holders; --rounds',
     run: runLocks,
+  },
+  {
+    name: 'schedules',
+    description: 'five instances with a job each second, through faults; no occurrence may run twice; --minutes',
+    run: runSchedules,
   },
   {
     name: 'rebuilds',
