@@ -14,7 +14,12 @@ export interface TracedSpan {
     readonly traceId: string;
     readonly spanId: string;
     readonly traceFlags: number;
-    readonly traceState?: { serialize(): string } | undefined;
+    readonly traceState?:
+      | {
+          /** The value of the header `tracestate`. */
+          serialize(): string;
+        }
+      | undefined;
   };
   /** Adds attributes. */
   setAttributes(attributes: Record<string, string | number>): unknown;

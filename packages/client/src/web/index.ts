@@ -4,6 +4,7 @@
  * @packageDocumentation
  */
 
+export type { CommonOptions } from '../common-options.js';
 export { EtcdError, type EtcdErrorCode, isEtcdError } from '../errors.js';
 export { type LeaseId, leaseId } from '../ids.js';
 export { bytes, type Codec, json, none, text } from '../typed/codec.js';
