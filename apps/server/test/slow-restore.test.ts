@@ -27,7 +27,7 @@ beforeEach(async () => {
   [restoring, released] = [new Deferred(), new Deferred()];
   learner.disk.before = ({ kind, path }) => {
     // The database of the snapshot, under the name it has once it is complete.
-    if (kind !== 'read' || !/\/db-[0-9a-f]{16}\//.test(path)) return;
+    if (kind !== 'read' || !/\/kontiki-db-[0-9a-f]{16}\//.test(path)) return;
     restoring.resolve();
     return released.promise;
   };

@@ -225,12 +225,13 @@ describe('leaves that stay in their parts', () => {
     );
   });
 
-  it('leave them when they were read and are saved again', () => {
+  it('stay there when they are read and saved again', () => {
     const { index, inParts } = load(filled().index);
-    expect(inParts().length).toBeGreaterThan(8);
+    const leaves = inParts().length;
+    expect(leaves).toBeGreaterThan(8);
     index.forEachHead(all(), () => true);
     decode(index.encoder());
-    expect(inParts()).toEqual([]);
+    expect(inParts().length).toBe(leaves);
   });
 
   it('are copied if most of a part is history', () => {
