@@ -27,6 +27,7 @@ export class GrpcListener {
   readonly #waiting: (() => void)[] = [];
   #methods: ReadonlyMap<string, Method> | undefined;
   #isClosing = false;
+  /** Called when the member ends a stream. Flow control may hold back the status for any time after that. */
   onEnd: (path: string, details: string) => void = () => {};
   /** Called with each response that was built in memory. */
   onWhole: (path: string, message: Uint8Array) => void = () => {};
@@ -95,7 +96,6 @@ export class GrpcListener {
       deadlineMs: this.#process.clock.monotonic() + timeoutMs,
     };
     const end = (last: Omit<ServerFrame, 'id'>): void => {
-      this.onEnd(path, last.status?.details ?? '');
       if (calls.delete(id)) connection.send({ id, ...last });
     };
     if (method.kind === 'unary') {
@@ -115,6 +115,11 @@ export class GrpcListener {
     }
     const requests = new Inbox<Uint8Array>();
     const call = new InProcessStreamCall(about, [].values(), async () => (await requests.take())?.values());
+    const endCall = call.end.bind(call);
+    call.end = (code, details = '') => {
+      this.onEnd(path, details);
+      endCall(code, details);
+    };
     let [windowBytes, opened] = [WINDOW_BYTES, new Deferred<void>()];
     calls.set(id, {
       isUnary: false,
