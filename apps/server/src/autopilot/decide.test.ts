@@ -97,6 +97,14 @@ it('trouble that all responding voters have changes neither the leader nor who i
   }
 });
 
+it('a leader that still commits stays, unless a majority has disks that can store a vote in time', () => {
+  for (const all of clusters()) {
+    const quick = all.filter((condition) => condition !== 'silent' && condition !== 'disk_stall');
+    if (2 * quick.length > all.length) continue;
+    expect(ofKind(decide(factsOf(all, 0, [])), 'hand-over', 'step-down'), `${all}`).toEqual([]);
+  }
+});
+
 it('a member raises an alarm exactly if confirmed reports leave no majority without its trouble', () => {
   for (const all of clusters()) {
     const [own] = all;

@@ -54,7 +54,22 @@ describe('a leader in trouble', () => {
 
 describe('a leader whose disk hangs', () => {
   it.each([healthy, silent])('hands over to a voter that has written what it could not', async (peer) => {
-    expect(await leaderWith('disk_stall', peer({ match: 11 })).after(700)).toEqual(['hand-over 2']);
+    const leader = leaderWith('disk_stall', peer({ match: 11 }), peer({ match: 11 }));
+    expect((await leader.after(700))[0]).toBe('hand-over 2');
+  });
+
+  it.each<readonly [string, Peer]>([
+    ['is down', silent()],
+    ['has a slow disk too', { reports: ['disk_stall'] }],
+    ['is an etcd with a slow disk', healthy()],
+  ])('stays while it writes at times, if the third voter %s', async (_, third) => {
+    const leader = leaderWith('disk_stall', healthy(), third);
+    for (let durable = 10; durable < 20; durable++) {
+      leader.log = () => ({ durable, commit: durable });
+      [leader.peers[0]!.match, leader.peers[1]!.match] = [durable + 1, durable];
+      expect(await leader.after(1500)).toEqual([]);
+    }
+    expect(await leader.after(4000)).toEqual(['hand-over 2']);
   });
 
   it('stays beside members that report nothing, as those of etcd, and write no more than it does', async () => {
@@ -68,17 +83,17 @@ describe('a leader whose disk hangs', () => {
   });
 
   it('stays beside a voter that has written one entry more before its disk stalled too', async () => {
-    const leader = leaderWith('disk_stall', healthy({ match: 11 }));
+    const leader = leaderWith('disk_stall', healthy({ match: 11 }), healthy({ match: 11 }));
     leader.log = () => ({ durable: 10, commit: 10, last: 15 });
     expect(await leader.after(5000)).toEqual([]);
-    leader.peers[0]!.match = 12;
-    expect(await leader.after(200)).toEqual(['hand-over 2']);
+    for (const peer of leader.peers) peer.match = 12;
+    expect((await leader.after(200))[0]).toBe('hand-over 2');
   });
 
   it('hands over if only its database hangs', async () => {
-    const leader = leaderWith('disk_stall', healthy());
+    const leader = leaderWith('disk_stall', healthy(), healthy());
     leader.isOnlyDatabaseHanging = true;
-    expect(await leader.after(2000)).toEqual(['hand-over 2']);
+    expect((await leader.after(2000))[0]).toBe('hand-over 2');
   });
 });
 

@@ -20,7 +20,9 @@ export function decideLeadership(facts: Facts): readonly Action[] {
     .filter(({ match = -1, triedAgoMs }) => match >= office.commit && triedAgoMs >= RETRY_ELECTIONS * electionMs)
     .filter((each) => (isBlocked ? isHealthy(each) && each.match! > office.commit : isBetterOff(facts, each)))
     .sort((a, b) => Number(isHealthy(b)) - Number(isHealthy(a)) || b.match! - a.match!);
-  if (successor !== undefined) return [{ kind: 'hand-over', id: successor.id }];
+  if (successor !== undefined && (canElect(facts) || isStuck(facts, office, successor))) {
+    return [{ kind: 'hand-over', id: successor.id }];
+  }
   // Heartbeats get through slow links, so raft would keep this leader. A successor could not catch up over them in time.
   const resigns =
     confirmed(office.areLinksSlow) === true &&
@@ -37,6 +39,28 @@ function isBetterOff({ trouble, isOnlyDatabaseHanging, electionMs }: Facts, othe
   // A member of etcd cannot report that its disk hangs too, and another may not have noticed a short stall.
   if (trouble.every((kind) => kind === 'disk_stall') && !isOnlyDatabaseHanging) return false;
   return isHealthy(other) && other.report!.steadyMs >= NOTICE_MS;
+}
+
+/**
+ * A vote counts once it is on disk. If a majority needs a slow disk for that, each election times out, whereas this
+ * leader would still commit slowly.
+ */
+function canElect(facts: Facts): boolean {
+  const { self, trouble, isOnlyDatabaseHanging, electionMs } = facts;
+  const isStalled = trouble.includes('disk_stall');
+  const voters = votersOf(facts);
+  const quick = voters.filter(({ id, report, aheadMs }) => {
+    if (id === self) return !isStalled;
+    const kinds = report?.value ?? 'silent';
+    if (kinds !== 'silent' && kinds.includes('disk_stall')) return false;
+    return aheadMs >= electionMs / 2 || (kinds !== 'silent' && (!isStalled || isOnlyDatabaseHanging));
+  });
+  return 2 * quick.length > voters.length;
+}
+
+/** Then nothing is lost by a try: the successor may reach voters that this leader does not. */
+function isStuck({ electionMs }: Facts, { commitWaitMs }: Office, successor: MemberFacts): boolean {
+  return Math.max(commitWaitMs, successor.aheadMs) >= STUCK_ELECTIONS * electionMs;
 }
 
 /**
