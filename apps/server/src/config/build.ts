@@ -64,6 +64,7 @@ export function buildOptions(flags: FlagValues, given: ReadonlySet<FlagName>): S
       ...unwrapParsed(tlsSides(flags)),
       skipsMetricsAddressCheck: flags['skip-client-san-verification'],
       selfSignedYears: flags['self-signed-cert-validity'],
+      keepsAuthorities: !flags['reload-trusted-ca'],
       readableKeys: flags['allow-readable-key-files'],
     },
     auth: {

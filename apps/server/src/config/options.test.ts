@@ -54,6 +54,7 @@ describe('defaults', () => {
         peer: { ...NO_TLS, checkAddress: true },
         skipsMetricsAddressCheck: false,
         selfSignedYears: 1,
+        keepsAuthorities: false,
         readableKeys: undefined,
       },
       auth: { bcryptCost: 10, tokenTtlSeconds: 300, jwt: undefined },

@@ -115,6 +115,7 @@ const valid: Record<Exclude<FlagName, 'config-file' | 'version' | 'help'>, fc.Ar
     'skip-client-san-verification': bool,
     'peer-auto-tls': bool,
     'allow-readable-key-files': bool,
+    'reload-trusted-ca': bool,
     'auth-token': fc.constantFrom(
       'simple',
       'jwt,sign-method=ES256,pub-key=a',

@@ -44,6 +44,7 @@ export async function createTlsHandshaker(options: CreateHandshakerOptions): Pro
       ...side,
       certificate: side.certificate === 'self-signed' ? await makeCertificate(options) : side.certificate,
       readableKeys: tls.readableKeys,
+      keepsAuthorities: tls.keepsAuthorities,
       versions: tls.versions,
     },
     { clock, logger },

@@ -298,6 +298,17 @@ describe('the credential reloader', () => {
     expect(logged.slice(1)).toEqual(['reloaded certificates']);
   });
 
+  it.each([true, false])('with keepsAuthorities=%s renews the certificate, and the CAs otherwise', async (keeps) => {
+    files = { ...files, keepsAuthorities: keeps };
+    const reloader = await start();
+    const first = reloader.current;
+    writeFileSync(at('ca'), (await Authority.create('next root')).certificate);
+    install(await authority.issue({ commonName: 'second' }));
+    await reloader.refresh();
+    expect(reloader.current.own).not.toEqual(first.own);
+    expect(reloader.current.ca!.equals(first.ca!)).toBe(keeps);
+  });
+
   it('keeps the previous certificates while the new ones are invalid, and logs it once', async () => {
     const reloader = await start();
     const first = reloader.current;

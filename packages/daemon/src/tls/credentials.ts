@@ -24,6 +24,8 @@ export interface CredentialFiles extends Pick<TlsSide, 'dialCertificate' | 'trus
   readonly certificate: KeyPairFiles | undefined;
   /** See `TlsOptions`. */
   readonly readableKeys: boolean | undefined;
+  /** See `TlsOptions`. */
+  readonly keepsAuthorities?: boolean | undefined;
   /** The certificates must be usable with these. */
   readonly versions: TlsVersions;
 }
@@ -42,7 +44,7 @@ export const PARTS: readonly Part[] = [
     paths: (files) => [files.certificate, files.dialCertificate].flatMap((pair) => [pair?.certFile, pair?.keyFile]),
     read: readPairs,
   },
-  { paths: ({ trustedCaFile }) => [trustedCaFile], read: readAuthorities },
+  { paths: (files) => (files.keepsAuthorities ? [] : [files.trustedCaFile]), read: readAuthorities },
   { paths: ({ crlFile }) => [crlFile], read: readRevocations },
 ];
 

@@ -25,21 +25,27 @@ export interface Element {
 export function readDer(bytes: Uint8Array): readonly Element[] {
   const elements: Element[] = [];
   for (let at = 0; at < bytes.length; ) {
-    const tag = bytes[at]!;
-    let length = bytes[at + 1] ?? Number.NaN;
-    at += 2;
-    if (length >= 0x80) {
-      const digits = length - 0x80;
-      // 0 is the indefinite form, which DER does not allow; more than 4 is longer than any file.
-      if (digits === 0 || digits > 4) throw new Error('malformed DER: invalid length');
-      length = 0;
-      for (let i = 0; i < digits; i++) length = length * 256 + (bytes[at++] ?? Number.NaN);
-    }
-    if (!(at + length <= bytes.length)) throw new Error('malformed DER: truncated');
-    elements.push({ tag, contents: bytes.subarray(at, at + length) });
-    at += length;
+    const { element, end } = readElement(bytes, at);
+    elements.push(element);
+    at = end;
   }
   return elements;
+}
+
+/** Decodes the value at an offset. @throws Error if it is malformed or truncated */
+export function readElement(bytes: Uint8Array, start: number): { readonly element: Element; readonly end: number } {
+  let length = bytes[start + 1] ?? Number.NaN;
+  let at = start + 2;
+  if (length >= 0x80) {
+    const digits = length - 0x80;
+    // 0 is the indefinite form, which DER does not allow; more than 4 is longer than any file.
+    if (digits === 0 || digits > 4) throw new Error('malformed DER: invalid length');
+    length = 0;
+    for (let i = 0; i < digits; i++) length = length * 256 + (bytes[at++] ?? Number.NaN);
+  }
+  const end = at + length;
+  if (!(end <= bytes.length)) throw new Error('malformed DER: truncated');
+  return { element: { tag: bytes[start]!, contents: bytes.subarray(at, end) }, end };
 }
 
 export function der(tag: number, ...parts: readonly Uint8Array[]): Buffer {

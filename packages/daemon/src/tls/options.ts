@@ -5,6 +5,8 @@ export interface TlsOptions {
   readonly peer: TlsSide;
   /** Whether clients of the addresses for metrics may connect from an address that their certificate does not name. */
   readonly skipsMetricsAddressCheck?: boolean;
+  /** Whether the trusted CAs stay those of the start, as in etcd. */
+  readonly keepsAuthorities?: boolean;
   readonly selfSignedYears: number;
   /** Whether keys may be in files that every user can read; `undefined` allows it with a warning. */
   readonly readableKeys: boolean | undefined;

@@ -21,6 +21,16 @@ describe('a revocation list', () => {
     expect(revokedSerials(none).size).toBe(0);
   });
 
+  it('in DER counts whatever follows it, and so does a second list', async () => {
+    const [one, other] = [await authority.revocationList(['0a']), await authority.revocationList(['0b'])];
+    fc.assert(
+      fc.property(fc.uint8Array(), fc.constantFrom('', '\n', '\r\n'), (rest, between) => {
+        expect([...revokedSerials(Buffer.concat([one, rest]))]).toEqual(['A']);
+        expect([...revokedSerials(Buffer.concat([one, Buffer.from(between), other, rest]))]).toEqual(['A', 'B']);
+      }),
+    );
+  });
+
   it('contains the serial numbers of issued certificates', async () => {
     const { serial } = await authority.issue();
     expect(revokedSerials(await authority.revocationList([serial])).has(serialOf(serial))).toBe(true);

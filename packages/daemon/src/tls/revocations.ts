@@ -1,17 +1,17 @@
 import { decodeAsciiText } from '../flags/text-file.js';
-import { readDer, Tag } from './der.js';
+import { readDer, readElement, Tag } from './der.js';
 import { pemBlocks } from './pem.js';
 
 /**
- * Reads the serial numbers of certificate revocation lists: one list in DER, or any number in PEM. Like etcd, it ignores
- * issuers and signatures: the file itself is trusted.
+ * Reads the serial numbers of certificate revocation lists, in DER or PEM. Like etcd, it ignores issuers and
+ * signatures: the file itself is trusted.
  *
  * @returns in the form of {@link serialOf}
  * @throws Error if the file is not a revocation list
  * @see RFC 5280 §5.1
  */
 export function revokedSerials(file: Uint8Array): ReadonlySet<string> {
-  const lists = file[0] === Tag.Sequence ? [file] : listsOf(decodeAsciiText(file));
+  const lists = file[0] === Tag.Sequence ? derListsOf(file) : listsOf(decodeAsciiText(file));
   if (lists.length === 0) throw new Error('contains no certificate revocation list');
   const serials = new Set<string>();
   for (const list of lists) {
@@ -22,6 +22,24 @@ export function revokedSerials(file: Uint8Array): ReadonlySet<string> {
     }
   }
   return serials;
+}
+
+/** As in etcd, what follows the first list cannot invalidate it. Further lists count too. */
+function derListsOf(file: Uint8Array): readonly Uint8Array[] {
+  const lists: Uint8Array[] = [];
+  for (let at = 0; at < file.length; ) {
+    try {
+      const list = file.subarray(at, readElement(file, at).end);
+      entriesOf(list);
+      lists.push(list);
+      at += list.length;
+    } catch (error) {
+      if (at === 0) throw error;
+      break;
+    }
+    while (file[at] === 0x0a || file[at] === 0x0d) at++;
+  }
+  return lists;
 }
 
 function listsOf(pem: string): readonly Uint8Array[] {

@@ -26,6 +26,7 @@ export interface SecurityFlags {
   readonly 'peer-auto-tls': boolean;
   readonly 'self-signed-cert-validity': number;
   readonly 'allow-readable-key-files': boolean | undefined;
+  readonly 'reload-trusted-ca': boolean;
   readonly 'cipher-suites': readonly string[];
   readonly 'tls-min-version': string;
   readonly 'tls-max-version': string;
@@ -95,6 +96,13 @@ export const securityFlags: FlagTable<SecurityFlags> = {
     '',
     'Kontiki',
     'Whether private keys may be readable by every user of the machine; empty accepts them with a warning',
+  ),
+  'reload-trusted-ca': flag(
+    'Security',
+    type.boolean,
+    'true',
+    'Kontiki',
+    'Whether a replaced --trusted-ca-file or --peer-trusted-ca-file applies without a restart',
   ),
   'cipher-suites': flag(
     'Security',
