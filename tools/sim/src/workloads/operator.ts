@@ -51,7 +51,9 @@ export async function promote(user: User, client: Client, learner: Member): Prom
   const committed = checks.raft.committed.last;
   await call(client, CLUSTER.memberPromote, { ID: learner.id }, anyVoter(user));
   const last = checks.raft.lastOf(learner.id);
-  if (last >= committed) return;
+  // The call also succeeds if the leader was quicker, by any time.
+  if (last >= committed || user.cluster.members.some(({ id, wasAutoPromoted }) => id === learner.id && wasAutoPromoted))
+    return;
   world.fail('promotion', `${learner.name} votes with ${last} of the ${committed} entries from before its promotion`);
 }
 

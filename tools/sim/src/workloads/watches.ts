@@ -65,7 +65,12 @@ export async function watchRequests(user: User): Promise<void> {
 export async function typedWatch(user: User): Promise<void> {
   const client = user.connect();
   let watcher: Watcher | undefined;
-  user.expectations.push(() => watcher?.missing);
+  // The operator may have removed all members that the client knows.
+  const { cluster } = user;
+  const isRemoved = (url: string): boolean =>
+    cluster.hosts.some((host) => host.clientUrl === url) &&
+    cluster.members.every((member) => cluster.hostOf(member).clientUrl !== url);
+  user.expectations.push(() => (client.endpoints.every(isRemoved) ? undefined : watcher?.missing));
   const follow = async (): Promise<void> => {
     while (!user.signal.aborted) {
       await attempt(watchOnce(user, client, (created) => (watcher = created)));
