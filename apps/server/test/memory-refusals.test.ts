@@ -125,3 +125,12 @@ it('serves everything again when memory is free', async () => {
   await ok(client.lease.leaseGrant({ ID: 0n, TTL: 60 }));
   expect((await ok(client.kv.range(large))).kvs).toHaveLength(24);
 });
+
+it('an empty store accepts one write, so that a compaction can free the last deletes', async () => {
+  await use(0.97);
+  const { header } = await ok(client.kv.deleteRange({ key: bytes('\0'), rangeEnd: bytes('\0') }));
+  expect(await client.kv.put({ key })).toMatchObject(REFUSED);
+  await ok(client.kv.compact({ revision: header!.revision, physical: true }));
+  await ok(client.kv.put({ key }));
+  expect(await client.kv.put({ key })).toMatchObject(REFUSED);
+});

@@ -11,7 +11,7 @@ function setUp() {
   const clock = new ManualClock();
   const trouble = new Trouble(noopLogger);
   const seen = { measurements: 0, collections: 0, refusals: 0, clearings: 0 };
-  const store = { deletionBytes: 0, clearCaches: () => void seen.clearings++ };
+  const store = { deletionBytes: 0, compactedRevision: -1, clearCaches: () => void seen.clearings++ };
   let bytes = { own: 0, allocated: 0 };
   const memory = {
     ownBytes: () => ++seen.measurements && bytes.own,
@@ -42,6 +42,16 @@ it('refuses new entries first, then new versions, and is in trouble until clearl
   expect(await admittedAt(860)).toEqual(['version']);
   expect(await admittedAt(849, { ms: 100 })).toEqual(ALL);
   expect([trouble.kinds, seen.refusals]).toEqual([[], 4]);
+});
+
+it('after a compaction the refusal ends as soon as growth fits', async () => {
+  const { admittedAt, store } = setUp();
+  await admittedAt(900);
+  store.compactedRevision = 7;
+  expect(await admittedAt(900)).toEqual(['version']);
+  expect(await admittedAt(890, { ms: 100 })).toEqual(ALL);
+  await admittedAt(900);
+  expect(await admittedAt(890)).toEqual(['version']);
 });
 
 it('collects garbage, empties caches and slows clients down before it refuses', async () => {

@@ -39,6 +39,7 @@ const CONFIRM = { pauses: 8, minMs: 2000 };
 
 interface Store {
   readonly deletionBytes: number;
+  readonly compactedRevision: number;
   clearCaches(): void;
 }
 
@@ -59,6 +60,8 @@ export class MemoryGuard {
   /** Since when each level has lasted, and whether that growth is refused. */
   readonly #levels = { entry: { sinceMs: Infinity, isFull: false }, version: { sinceMs: Infinity, isFull: false } };
   #store: Store | undefined;
+  /** The compacted revision when the refusal began. After a later compaction it ends as soon as growth fits. */
+  #refusedAtCompaction: number | undefined;
   #pauseMs = 0;
   /** The least that was allocated since the last request for a collection. */
   #lowestBytes = 0;
@@ -108,10 +111,12 @@ export class MemoryGuard {
     if (share >= SHRINK_LEVEL) this.#store?.clearCaches();
     if (share >= COLLECT_LEVEL) this.#collectIfDue(allocated, share, nowMs);
     const confirmMs = Math.max(CONFIRM.minMs, CONFIRM.pauses * COLLECT_MS_PER_BYTE * budgetBytes);
+    if (!this.isLow) this.#refusedAtCompaction = this.#store?.compactedRevision;
+    const hasCompacted = this.#refusedAtCompaction !== this.#store?.compactedRevision;
     for (const growth of ['entry', 'version'] as const) {
       const [level, [begin, end]] = [this.#levels[growth], FULL_LEVELS[growth]];
       level.sinceMs = share >= begin ? Math.min(level.sinceMs, nowMs) : Number.POSITIVE_INFINITY;
-      level.isFull = level.isFull ? share >= end : nowMs - level.sinceMs >= confirmMs;
+      level.isFull = level.isFull ? share >= (hasCompacted ? begin : end) : nowMs - level.sinceMs >= confirmMs;
     }
     // The reserve is a reason to wait only until it is known whether more fits.
     const pressure = !this.isLow && share >= FULL_LEVELS.entry[0] ? share : used / budgetBytes;

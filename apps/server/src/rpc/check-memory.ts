@@ -11,6 +11,8 @@ const COMPACTION_KEY = 'compact_rev_key';
  * @throws RpcError ResourceExhausted
  */
 export function checkMemory({ memory, store }: Parts<'memory' | 'store'>, keys: Iterable<Uint8Array>): void {
+  // A compaction keeps the deletes of its own revision. To free them takes a later one, which only a put can make here.
+  if (store.size === 0 && store.revision === store.compactedRevision) return;
   for (const bytes of keys) {
     const key = toLatin1(bytes);
     if (key === COMPACTION_KEY) continue;
