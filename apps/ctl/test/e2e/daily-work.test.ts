@@ -48,7 +48,8 @@ it.each([
   ['kontikictl', true],
   ['etcdctl', undefined],
 ])('a learner that is added under the name %s is meant to vote: %s', async (name, autoPromote) => {
-  const added = await ctl('member add standby --learner --peer-urls=http://127.0.0.1:1', { name });
+  // As in etcd, one address gives one id within a second, and that of a removed member is refused.
+  const added = await ctl(`member add standby --learner --peer-urls=http://127.0.0.1:${autoPromote ? 1 : 2}`, { name });
   const members = (await (await fetch(`${server.peerUrl}/members`)).json()) as Record<string, unknown>[];
   await ctl(`member remove ${/Member +(\w+)/.exec(added.stdout)![1]}`);
   expect(members.filter(({ isLearner }) => isLearner).map((learner) => learner['autoPromote'])).toEqual([autoPromote]);
