@@ -8,6 +8,8 @@ import type { ProposalQueue, ProposalQueueLimits } from './proposal-queue.js';
 interface PendingProposal<Outcome> {
   readonly id: bigint;
   readonly batch: Batch<Outcome>;
+  /** Its place in the batch. */
+  at: number;
   settled: boolean;
   readonly resolve: (outcome: Outcome) => void;
   readonly reject: (error: unknown) => void;
@@ -40,7 +42,7 @@ class Batch<Outcome> implements ProposalBatch {
   }
 
   add(proposal: PendingProposal<Outcome>, data: Uint8Array): void {
-    this.#proposals.push(proposal);
+    proposal.at = this.#proposals.push(proposal) - 1;
     this.#entries.push(data);
     this.bytes += data.length;
     this.pendingCount++;
@@ -53,8 +55,14 @@ class Batch<Outcome> implements ProposalBatch {
       const proposals = this.#proposals;
       this.#entries = this.#entries.filter((_, at) => !proposals[at]!.settled);
       this.#proposals = proposals.filter(({ settled }) => !settled);
+      for (const [at, proposal] of this.#proposals.entries()) proposal.at = at;
     }
     return this.#entries;
+  }
+
+  /** The queue may have taken the batch, and wait for a leader. It then sends an empty entry, which has no effect. */
+  withdraw({ at }: PendingProposal<Outcome>): void {
+    this.#entries[at] = NO_DATA;
   }
 
   fail(error: unknown, from: number, to: number): void {
@@ -104,6 +112,7 @@ export class ProposalPromises<Outcome> {
       const proposal: PendingProposal<Outcome> = {
         id,
         batch,
+        at: 0,
         settled: false,
         resolve,
         reject,
@@ -116,6 +125,7 @@ export class ProposalPromises<Outcome> {
       if (signal === undefined) return;
       proposal.onAbort = () => {
         this.#settle(proposal);
+        batch.withdraw(proposal);
         reject(signal.reason);
       };
       signal.addEventListener('abort', proposal.onAbort, { once: true });

@@ -18,7 +18,8 @@ import type { PeerIntroduction } from './tcp-transport.js';
 
 /** Time for a member to answer at its earlier address. */
 const PROBE_MS = 1000;
-const REPLACE = 'remove it from the cluster, and add it with another id';
+const REPLACE =
+  'remove it from the cluster, and add it with another id. If a majority is lost, call recoverRaftNode for a member that has the history';
 const JOIN = 'To add it to that cluster, call addLearner there, and start it with an empty directory and join: true';
 
 export interface AdmissionContext {
@@ -48,11 +49,10 @@ export class Admission {
   describe(peer: NodeId): string {
     const { storage, links, status } = this.#context;
     const { cluster, runs } = storage.identity;
-    const hasMet = storage.identity.peer(peer) !== undefined;
     return JSON.stringify({
       cluster,
       hasCommands: this.#hasCommands,
-      hasMet,
+      met: storage.identity.peer(peer)?.identity,
       runs,
       applied: status().applied,
       addresses: links.founders,
@@ -71,7 +71,9 @@ export class Admission {
     this.#check(peer, sender);
     if (hasMoved) {
       const answer = await transport.probe?.(from, known.address, PROBE_MS).catch(() => undefined);
-      if (answer !== undefined && parseDescription(answer).runs.at(-1)!.id === known.run.id) {
+      const runs = answer === undefined ? undefined : parseDescription(answer).runs;
+      // The original may have restarted since it was last seen, and the sender may be reached at both addresses.
+      if (runs !== undefined && continues(runs, known.run) && runs.at(-1)!.id !== run?.id) {
         throw new RaftError(
           'LOG_LOST',
           `member ${from} runs at ${known.address}, so this is a copy of its directory: give a new member an empty directory and another id`,
@@ -135,6 +137,7 @@ export class Admission {
     const { voters, learners } = status().confState;
     const receiver: Receiver = {
       id: String(id),
+      directory: identity.own,
       cluster: identity.cluster,
       hasCommands: this.#hasCommands,
       isAlone: !identity.hasPeers && voters.length + learners.length === 1,
@@ -150,6 +153,9 @@ export class Admission {
     const problem = `member ${from} belongs to ${theirs}, but member ${id} to ${own}`;
     if (loser !== 'sender') throw new RaftError('INVALID_OPTIONS', `${problem}: check peers, join and the addresses`);
     const cause = receiver.cluster.replaces === undefined ? '' : ', which a recovery or a restore has made';
-    throw new RaftError('CLUSTER_MISMATCH', `${problem}${cause}. Member ${from} stops. ${JOIN}`);
+    // Its id has voted with the earlier directory, and must not return with an empty one.
+    const remedy =
+      receiver.senderDirectory === 'other' ? `It has lost its files and founded a cluster again: ${REPLACE}` : JOIN;
+    throw new RaftError('CLUSTER_MISMATCH', `${problem}${cause}. Member ${from} stops. ${remedy}`);
   }
 }

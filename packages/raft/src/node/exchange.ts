@@ -5,6 +5,9 @@ import { decodeReply, encodeHello, type Hello, type HelloReply, needsVersion1 } 
 import { MAX_REPLY_BYTES } from './peer-link.js';
 import { dial, SocketReader, type TransportTls } from './sockets.js';
 
+/** The timeout is counted in so many timers: a pause of this process is only one of them, and not blamed on the peer. */
+const TIMEOUT_STEPS = 10;
+
 /** A connection for one purpose. */
 export interface Exchange {
   readonly address: string;
@@ -31,7 +34,10 @@ export async function exchange<T>(
   const abort = (): void => void socket.destroy();
   signal.addEventListener('abort', abort);
   const reader = new SocketReader(socket, MAX_REPLY_BYTES);
-  const timeout = clock.after(timeoutMs, () => socket.destroy(new Error('the peer does not accept the connection')));
+  let steps = 0;
+  const timeout = clock.every(timeoutMs / TIMEOUT_STEPS, () => {
+    if (++steps === TIMEOUT_STEPS) socket.destroy(new Error('the peer does not accept the connection'));
+  });
   try {
     const reply = await nextReply(reader);
     timeout.cancel();

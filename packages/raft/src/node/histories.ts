@@ -25,8 +25,8 @@ export interface Description {
   readonly cluster: ClusterIdentity;
   /** Whether its log has ever had a command. */
   readonly hasCommands: boolean;
-  /** Whether it has admitted this peer before. */
-  readonly hasMet: boolean;
+  /** The directory with which it has admitted this peer before, if it has. */
+  readonly met?: string | undefined;
   /** Its last starts; the present one is the last. */
   readonly runs: readonly Run[];
   readonly applied: LogIndex;
@@ -37,6 +37,7 @@ export interface Description {
 /** The member that receives a hello. */
 export interface Receiver extends Pick<Description, 'cluster' | 'hasCommands'> {
   readonly id: string;
+  readonly directory: string;
   /** Whether it has founded a cluster by itself, and never had a peer. */
   readonly isAlone: boolean;
   /** The sender's directory, compared with that of an earlier handshake. */
@@ -83,8 +84,10 @@ export function whoMustStop(receiver: Receiver, sender: Description): 'sender' |
   if (own.replaces?.includes(theirs.id ?? '') === true) return 'sender';
   const isCofounder = theirs.founders?.includes(receiver.id) === true;
   // The sender has founded a cluster with a member that already had one: by wrong `peers`, or after the loss of its files.
-  const hasFoundedAgain = (receiver.hasCommands && !sender.hasCommands) || receiver.senderDirectory === 'other';
-  if (isCofounder && !sender.hasMet && hasFoundedAgain) return 'sender';
+  const isLate = receiver.hasCommands && !sender.hasCommands && sender.met === undefined;
+  // If the sender knows another directory of the receiver as well, either may be the new one.
+  const isNew = receiver.senderDirectory === 'other' && (sender.met ?? receiver.directory) === receiver.directory;
+  if (isCofounder && (isLate || isNew)) return 'sender';
   if (own.replaces !== undefined || own.founders?.includes(receiver.id) !== true) return undefined;
   // The receiver was to join.
   return receiver.isAlone || (!isCofounder && !receiver.hasCommands) ? 'receiver' : undefined;

@@ -44,7 +44,7 @@ interface Risk {
   readonly isPassing: boolean;
 }
 
-/** Election timeouts for which a change waits for members that do not answer. */
+/** Election timeouts for which a change waits for members that do not answer, and the least number of probes. */
 const PATIENCE = 3;
 
 /** Changes the members, one change at a time, and only if a majority of the voters after it answers and has caught up. */
@@ -69,12 +69,13 @@ export class MemberChanges {
     const attempt: Attempt<unknown> = async (aborted) => {
       await catchUp(aborted);
       const [target, startMs] = [driver.applied.value, clock.monotonic()];
-      for (;;) {
+      for (let round = 1; ; round++) {
         this.#checkValid(step, address, force);
         if (force) break;
         const before = driver.status().confState.voters.join();
         risk = await this.#riskOf(step, address, target);
-        if (risk !== undefined && !risk.isPassing && clock.monotonic() - startMs >= PATIENCE * electionMs) {
+        const hasWaited = round >= PATIENCE && clock.monotonic() - startMs >= PATIENCE * electionMs;
+        if (risk !== undefined && !risk.isPassing && hasWaited) {
           throw isProposed
             ? new RaftError('PROPOSAL_TIMED_OUT', 'the change may still take effect')
             : unsafe(step, risk);

@@ -7,12 +7,12 @@ import type { LogIndex, NodeId } from '../types.js';
 import { Admission } from './admission.js';
 import { checkPath } from './check-options.js';
 import type { CommandWindow } from './command-window.js';
+import { Founding } from './founding.js';
 import { randomId } from './histories.js';
 import { type Leadership, type LeadershipEvents, LeadershipTracker } from './leadership.js';
 import { type ChangeOptions, MemberChanges } from './member-changes.js';
 import { MemberLinks, type NodeMember } from './member-links.js';
 import { metricsOf, type NodeMetrics, type Stopwatch } from './metrics.js';
-import { setClusterId } from './node-records.js';
 import type { NodeSnapshots } from './node-snapshots.js';
 import { encodeCommand, type NodeStateMachine, proposalId } from './node-state-machine.js';
 import type { NodeStorage } from './node-storage.js';
@@ -68,6 +68,7 @@ export class RaftNode<Result> {
   readonly #driver: RaftDriver<unknown>;
   readonly #links: MemberLinks;
   readonly #changes: MemberChanges;
+  readonly #founding: Founding;
   readonly #end = new Deferred<'closed' | 'removed'>();
   readonly #leadership = new LeadershipTracker();
   #stopping: Promise<void> | undefined;
@@ -82,6 +83,7 @@ export class RaftNode<Result> {
     this.closed = this.#end.promise;
     this.#options = options;
     this.#parts = parts;
+    this.#founding = new Founding({ identity: storage.identity, random, records: () => stateMachine.records });
     const driver = RaftDriver.start<unknown>({
       ...options,
       ...parts.limits,
@@ -94,6 +96,7 @@ export class RaftNode<Result> {
       onState: (state) => {
         this.#leadership.update(state);
         if (state.role === 'leader') this.#beginToLead(this.#leadership.own!, electionTicks * tickMs);
+        else this.#founding.follow(state.leader);
         options.onState?.(state);
       },
       onFatal: (error) => this.#stop(() => this.#end.reject(error)),
@@ -111,7 +114,7 @@ export class RaftNode<Result> {
     this.#links = links;
     this.#changes = new MemberChanges({
       ...{ ...context, driver, links, random },
-      catchUp: (signal) => this.#reachReadIndex(signal),
+      catchUp: (signal) => this.#becomeCurrent(signal),
       call: (attempt, signal) => this.#call(attempt, 'PROPOSAL_TIMED_OUT', signal),
     });
     const admission = new Admission({
@@ -168,7 +171,12 @@ export class RaftNode<Result> {
       throw new RaftError('RESULT_UNKNOWN', 'the command is applied, but this member got it within a snapshot');
     };
     this.#call(propose, 'PROPOSAL_TIMED_OUT', signal).catch((error: unknown) => commands.reject(id, error));
-    return result;
+    const founded = this.#founding.pending;
+    if (founded === undefined) return result;
+    const waited = this.#call(() => founded, 'PROPOSAL_TIMED_OUT', signal);
+    // The error of the command comes first: it may promise that the command is not applied.
+    waited.catch(() => {});
+    return result.then((value) => waited.then(() => value));
   }
 
   /**
@@ -178,7 +186,7 @@ export class RaftNode<Result> {
    * @throws RaftError NO_LEADER, TOO_MANY_WAITING, STOPPED; the error of `query`
    */
   async read<T>(query: () => T, { signal }: CallOptions = {}): Promise<T> {
-    await this.#call((aborted) => this.#reachReadIndex(aborted), 'NO_LEADER', signal);
+    await this.#call((aborted) => this.#becomeCurrent(aborted), 'NO_LEADER', signal);
     return this.#parts.stateMachine.query(query);
   }
 
@@ -216,7 +224,7 @@ export class RaftNode<Result> {
   async saveSnapshot(path: string, { signal }: CallOptions = {}): Promise<{ readonly index: LogIndex }> {
     const { stateMachine, ports } = this.#parts;
     checkPath('the file of a snapshot', path);
-    await this.#call((aborted) => this.#reachReadIndex(aborted), 'NO_LEADER', signal);
+    await this.#call((aborted) => this.#becomeCurrent(aborted), 'NO_LEADER', signal);
     const { index, snapshot } = await stateMachine.whenIdle(() => ({
       index: stateMachine.index,
       snapshot: stateMachine.snapshot(),
@@ -286,13 +294,8 @@ export class RaftNode<Result> {
 
   /** @internal The members or the id of the cluster have changed. */
   connectMembers(): void {
-    const { storage, stateMachine } = this.#parts;
-    const { clusterId } = stateMachine.records;
     if (this.#stopping !== undefined) return;
-    storage.identity.checkLog(clusterId);
-    // If this fails, the next start finds the id in the log again.
-    if (clusterId !== undefined && storage.identity.cluster.id === undefined)
-      storage.identity.learn({ id: clusterId }).catch(() => {});
+    this.#founding.update();
     this.#links.update();
     if (this.status().confState.voters.join() === String(this.id)) this.#driver.campaign();
   }
@@ -311,26 +314,23 @@ export class RaftNode<Result> {
     if (code === 'LOG_LOST' || code === 'CLUSTER_MISMATCH') this.#stopForGood(new RaftError(code, reason));
   }
 
-  #beginToLead(leadership: Leadership, electionMs: number): void {
+  #beginToLead({ term, signal }: Leadership, electionMs: number): void {
     const stuck = new StuckLeader();
     const timer = this.#parts.ports.clock.every(electionMs / CHECKS_PER_ELECTION, () => {
       if (stuck.check(this.status())) this.#driver.stepDown();
     });
-    leadership.signal.addEventListener('abort', () => timer.cancel());
-    this.#proposeClusterId(leadership);
-  }
-
-  /** The first leader fixes the id. It has applied all entries of earlier terms by then, so only one id is ever committed. */
-  #proposeClusterId({ term, signal }: Leadership): void {
-    const { storage, stateMachine, ports } = this.#parts;
-    if (stateMachine.records.clusterId !== undefined) return;
-    const change = setClusterId(storage.identity.cluster.id ?? randomId(ports.random), ports.random.bits64());
+    signal.addEventListener('abort', () => timer.cancel());
+    if (this.#parts.stateMachine.records.clusterId !== undefined) return;
     // It fails when the leadership ends, and the next leader takes over.
     this.#repeatForEver(async () => {
       await this.#reachReadIndex(signal);
-      if (stateMachine.records.clusterId === undefined)
-        await this.#driver.proposeChange(change.id, change, signal, term);
+      await this.#founding.propose(this.#driver, term, signal);
     }, signal).catch(() => {});
+  }
+
+  async #becomeCurrent(signal?: AbortSignal): Promise<void> {
+    await this.#reachReadIndex(signal);
+    if (this.#founding.pending !== undefined) await this.#founding.pending;
   }
 
   async #reachReadIndex(signal?: AbortSignal): Promise<void> {
@@ -340,7 +340,7 @@ export class RaftNode<Result> {
   }
 
   async #catchUp(): Promise<void> {
-    await this.#repeatForEver(() => this.#reachReadIndex());
+    await this.#repeatForEver(() => this.#becomeCurrent());
     const strangers = [...this.#parts.addresses.keys()].filter((peer) => !this.members.some(({ id }) => id === peer));
     if (strangers.length === 0) return;
     const message = 'peers names ids that are not members: after the first start, only addLearner adds a member';
@@ -381,6 +381,7 @@ export class RaftNode<Result> {
     const warn = (message: string) => (error: unknown) => this.#options.logger?.warn(message, { error: String(error) });
     const stopped = Promise.all([this.#driver.stop(), stateMachine.close()]);
     this.#leadership.resign();
+    this.#founding.close(new RaftError('STOPPED', 'the member has stopped'));
     this.#links.close();
     snapshots.dropUnread();
     if (refusal !== undefined) await storage.markRefused(refusal).catch(warn('cannot record the refusal'));

@@ -44,3 +44,13 @@ it('repeats after a change of the leader, and not after other errors', async () 
   await call.clock.advance(1);
   expect([call.outcome, attempts]).toEqual(['STOPPED', 3]);
 });
+
+it.each([
+  ['NO_LEADER', 'TOO_MANY_WAITING'],
+  ['LEADER_CHANGED', 'PROPOSAL_TIMED_OUT'],
+] as const)('a repetition after %s that finds no room ends with %s', async (first, code) => {
+  let attempts = 0;
+  const call = start(() => Promise.reject(new RaftError(attempts++ === 0 ? first : 'TOO_MANY_WAITING', '')), true);
+  await call.clock.advance(1);
+  expect(call.outcome).toBe(code);
+});

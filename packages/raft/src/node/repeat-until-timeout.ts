@@ -19,6 +19,9 @@ const RETRIED: ReadonlySet<string> = new Set(['NO_LEADER', 'LEADER_CHANGED', 'PR
 /** Until another change of the members is tried again. */
 const CHANGE_RETRY_MS = 10;
 
+const isRefusal = (error: unknown): boolean =>
+  error instanceof RaftError && (error.code === 'TOO_MANY_WAITING' || error.code === 'PROPOSAL_DROPPED');
+
 /**
  * Repeats a call while it fails for lack of a leader. It ends at the timeout, whatever an attempt waits for: with
  * `NO_LEADER` if no leader can have got the request.
@@ -38,6 +41,10 @@ export function repeatUntilTimeout<T>(attempt: Attempt<T>, options: RepeatOption
       try {
         return await attempt(aborted);
       } catch (error) {
+        // A repetition that is not accepted says nothing about the attempt before it.
+        if (answer !== undefined && timedOut === 'PROPOSAL_TIMED_OUT' && isRefusal(error)) {
+          throw new RaftError(timedOut, 'the call could not be repeated: it may still take effect', { cause: error });
+        }
         if (isOver || !(error instanceof RaftError && RETRIED.has(error.code))) throw error;
         if (error.code !== 'NO_LEADER') answer = error;
         if (error.code === 'CHANGE_PENDING') await pause(clock, CHANGE_RETRY_MS);

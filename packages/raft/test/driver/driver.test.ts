@@ -704,6 +704,19 @@ describe('limits and signals', () => {
     expect(cluster.host(1n).list).toEqual([]);
   });
 
+  it('a proposal that is aborted while it waits for a leader with others is never applied', async () => {
+    const cluster = new DriverCluster(3);
+    const controller = new AbortController();
+    cluster.propose(1n, 'a');
+    cluster.propose(1n, 'b', controller.signal);
+    cluster.propose(1n, 'c');
+    await cluster.settle();
+    controller.abort();
+    await cluster.elect(2n);
+    await cluster.settle();
+    expect(cluster.host(1n).list).toEqual(['a', 'c']);
+  });
+
   it('the number of pending calls is limited', async () => {
     const cluster = new DriverCluster(1, { maxWaitingProposals: 2, maxWaitingReads: 2 });
     const kept = [cluster.propose(1n, 'a'), cluster.propose(1n, 'b'), cluster.read(1n), cluster.read(1n)];

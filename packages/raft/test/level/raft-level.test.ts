@@ -11,7 +11,7 @@ import {
 import { LevelStateMachine } from '../../src/level/level-state-machine.js';
 import { encodeWrite } from '../../src/level/write.js';
 import { restoreRaftNode, SnapshotContent } from '../../src/node/index.js';
-import { encode, TestCluster } from '../node/test-cluster.js';
+import { encode, STEADY, TestCluster } from '../node/test-cluster.js';
 
 let cluster: TestCluster;
 beforeEach(async () => {
@@ -28,7 +28,7 @@ async function start(
   options: Partial<RaftLevelOptions<string, number>> = {},
 ): Promise<RaftLevel<string, number>> {
   const store = options.store ?? storeOf(`store-${id}`);
-  const db = await startRaftLevel({ ...cluster.optionsOf(BigInt(id)), store, ...options });
+  const db = await startRaftLevel({ ...cluster.optionsOf(BigInt(id)), ...STEADY, store, ...options });
   cluster.keep(db.node);
   return db;
 }
@@ -50,6 +50,8 @@ it('behaves like one map, also on a member that returns by a snapshot', async ()
     if (step === 10) await members.pop()!.close();
     if (step === 50) await members[members.push(await start(3, options)) - 1]!.node.ready;
     const db = any();
+    // A member that is behind could get its own commands within a snapshot, and so no results.
+    await db.get('a');
     // These are applied in one batch, in which each sees those before it.
     const checks = Array.from({ length: 4 }, async () => {
       const [operations, conditions] = [[operation(), operation()], Array.from({ length: random.int(3) }, condition)];

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { type Leadership, startRaftNode } from '../../src/node/index.js';
-import { encode, TestCluster, type TestMember } from './test-cluster.js';
+import { encode, STEADY, TestCluster, type TestMember } from './test-cluster.js';
 import { WordList } from './word-list.js';
 
 let cluster: TestCluster;
@@ -70,7 +70,9 @@ it('a promise from apply is a type error, and stops the member', async () => {
 });
 
 it('tells who gains and loses the leadership, and has figures for monitoring', async () => {
-  const members = await startAll(1, 2);
+  const members = await Promise.all(
+    [1n, 2n].map((id) => cluster.start(id, { peers: cluster.peersOf(1, 2), ...STEADY })),
+  );
   await members[0]!.node.propose(encode('a'));
   const { node: first } = members.find(({ node }) => node.isLeader)!;
   const { node: second } = members.find(({ node }) => node !== first)!;
@@ -84,6 +86,7 @@ it('tells who gains and loses the leadership, and has figures for monitoring', a
   expect(metrics).toMatchObject({ leader: String(first.id), role: 'leader', followers: [{ id: String(second.id) }] });
   expect(metrics.logSync.count * metrics.logSync.totalMs).toBeGreaterThan(0);
 
+  await second.ready;
   first.transferLeadership(second.id);
   await vi.waitFor(() => expect(second.isLeader).toBe(true), { timeout: 20_000 });
   await second.close();

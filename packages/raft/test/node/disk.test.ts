@@ -2,7 +2,7 @@ import { Deferred } from '@kontiki/std';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { type DiskRaftNodeOptions, type RaftNode, startRaftNode } from '../../src/node/index.js';
 import { StoredList } from './stored-list.js';
-import { encode, TestCluster } from './test-cluster.js';
+import { encode, STEADY, TestCluster } from './test-cluster.js';
 
 let cluster: TestCluster;
 let lists: StoredList[];
@@ -18,7 +18,7 @@ const wordsUpTo = (count: number): string[] => Array.from({ length: count }, (_,
 
 async function start(id: number, options: Options = {}): Promise<RaftNode<number>> {
   return cluster.keep(
-    await startRaftNode({ ...cluster.optionsOf(BigInt(id)), stateMachine: lists[id - 1]!, ...options }),
+    await startRaftNode({ ...cluster.optionsOf(BigInt(id)), ...STEADY, stateMachine: lists[id - 1]!, ...options }),
   );
 }
 
@@ -74,7 +74,7 @@ it('a restore that was interrupted is repeated at the next start', async () => {
   lists[2]!.gate = undefined;
   expect(await (await start(3)).read(() => lists[2]!.words)).toEqual(wordsUpTo(100));
   expect(lists[2]!.calls.restores).toBe(2);
-  expect(lists.map(({ calls }) => calls.openSnapshots)).toEqual([0, 0, 0]);
+  await expect.poll(() => lists.map(({ calls }) => calls.openSnapshots)).toEqual([0, 0, 0]);
 });
 
 it('slow applying holds proposals back, and rejects those beyond the limit', async () => {
@@ -93,7 +93,7 @@ it('slow applying holds proposals back, and rejects those beyond the limit', asy
 });
 
 it('a slow follower holds no more than its limit, and stops nobody', async () => {
-  const options = { maxUnappliedBytes: 20_000, raft: { maxMessageBytes: 4000 } };
+  const options = { maxUnappliedBytes: 20_000, raft: { ...STEADY.raft, maxMessageBytes: 4000 } };
   const nodes = await Promise.all([1, 2, 3].map((id) => start(id, options)));
   await Promise.all(nodes.map(({ ready }) => ready));
   const slow = nodes.findIndex(({ isLeader }) => !isLeader);

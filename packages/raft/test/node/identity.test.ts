@@ -20,6 +20,7 @@ async function startThree(): Promise<[TestMember, TestMember, TestMember]> {
   const members = await Promise.all([start(1, 1, 2, 3), start(2, 1, 2, 3), start(3, 1, 2, 3)]);
   await members[0].node.propose(encode('a'));
   for (const { node } of members) await node.read(() => {});
+  await cluster.acquainted(1, 2, 3);
   return members;
 }
 
@@ -52,6 +53,15 @@ it('a single member that restarts with more peers keeps its history, and the new
   expect(await wordsOf(one)).toEqual(['a']);
 });
 
+it('no call has a result before the member knows the id of its cluster', async () => {
+  const calls = [1, 2, 3].map(async (id) => {
+    const { node } = await start(id, 1, 2, 3);
+    const results = [node.ready, node.read(() => {}), node.propose(encode('a'))];
+    return Promise.all(results.map((result) => result.then(() => node.metrics().clusterId)));
+  });
+  expect([...new Set((await Promise.all(calls)).flat())]).toEqual([expect.any(String)]);
+});
+
 it('a founder with other peers stops, and the others go on', async () => {
   const [one, , three] = await Promise.all([start(1, 1, 2, 3), start(2, 1, 2, 3), start(3, 1, 2, 3, 4)]);
   const stopped = expect(three.node.closed).rejects.toMatchObject(MISMATCH);
@@ -67,7 +77,8 @@ it('members that lose their files and found the cluster again stop when one with
   const again = await Promise.all([start(2, 1, 2, 3), start(3, 1, 2, 3)]);
   await again[0].node.propose(encode('other'));
   await again[1].node.read(() => {});
-  const stopped = again.map(({ node }) => expect(node.closed).rejects.toMatchObject(MISMATCH));
+  const message = expect.stringMatching(/another id.*recoverRaftNode/);
+  const stopped = again.map(({ node }) => expect(node.closed).rejects.toMatchObject({ ...MISMATCH, message }));
   const one = await start(1, 1, 2, 3);
   await Promise.all(stopped);
   expect(one.list.words).not.toContain('other');
@@ -98,6 +109,7 @@ it('a copy of a directory is refused beside the original, and after it', async (
   await cp(cluster.path(3n), cluster.path('copy'), { recursive: true });
   const three = await start(3, 1, 2, 3);
   await three.node.ready;
+  await cluster.acquainted(1, 2, 3);
   await cp(cluster.path(3n), cluster.path('live'), { recursive: true, filter: (path) => !path.includes('LOCK') });
 
   const elsewhere = { ...cluster.peersOf(1, 2), 3: cluster.peersOf(5)[5]! };

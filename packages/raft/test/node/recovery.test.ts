@@ -19,6 +19,7 @@ it('a cluster is recovered from one directory, stops its old members, and grows 
   const peers = cluster.peersOf(1, 2, 3);
   const [, two] = await Promise.all([1n, 2n, 3n].map((id) => cluster.start(id, { peers })));
   for (const word of WORDS) await two!.node.propose(encode(word));
+  for (const { node } of cluster.running.values()) await node.ready;
   const member = { id: 2n, directory: cluster.path(2n) };
   await expect(recoverRaftNode(member)).rejects.toThrow('in use');
   for (const id of [1n, 2n, 3n]) await cluster.stop(id);

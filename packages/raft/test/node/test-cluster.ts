@@ -1,7 +1,8 @@
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { freePorts } from '@kontiki-tools/harness';
+import { expect } from 'vitest';
 import { type RaftNode, type RaftNodeOptions, startRaftNode } from '../../src/node/index.js';
 import { WordList } from './word-list.js';
 
@@ -9,6 +10,9 @@ import { WordList } from './word-list.js';
 export async function freeAddresses(count: number): Promise<string[]> {
   return (await freePorts(count)).map((port) => `127.0.0.1:${port}`);
 }
+
+/** For tests that need one leader throughout, also on a busy machine. The first member is elected without a timeout. */
+export const STEADY = { raft: { electionTicks: 100 } } as const;
 
 export interface TestMember {
   readonly node: RaftNode<number>;
@@ -68,6 +72,16 @@ export class TestCluster {
     const { node } = this.running.get(id)!;
     this.running.delete(id);
     await node.close();
+  }
+
+  /** Resolves when each of these members has stored the present start of all the others. */
+  async acquainted(...ids: readonly number[]): Promise<void> {
+    const read = async (id: number) => JSON.parse(await readFile(join(this.path(`${id}`), 'identity.json'), 'utf8'));
+    for (const id of ids) {
+      const run = (await read(id)).runs.at(-1);
+      for (const other of ids)
+        if (other !== id) await expect.poll(async () => (await read(other)).peers[id]?.run).toEqual(run);
+    }
   }
 
   /** Loses the files of a member that is not running. */

@@ -41,6 +41,8 @@ it.skipIf(!hasRelease)(
     const members = new Map<number, TestMember>();
     const words: string[] = [];
     const write = async (id: number, count: number): Promise<void> => {
+      // A member that is behind could get its own command within a snapshot, and so no result.
+      await members.get(id)!.node.read(() => {});
       for (let i = 0; i < count; i++)
         await members.get(id)!.node.propose(encode(words[words.push(`${words.length}`) - 1]!));
     };
