@@ -26,7 +26,7 @@ interface Copy {
   readonly files: Files;
   /** The revision when the copy began. */
   readonly revision: number;
-  /** Whether no file vanished, and the member began no segment of its log and saved no snapshot meanwhile. */
+  /** Whether no file was damaged or vanished, and the member began no segment of its log and saved no snapshot meanwhile. */
   readonly isOrderly: boolean;
 }
 
@@ -37,6 +37,8 @@ class History {
   /** Every state that the member has had. */
   readonly #states = new Set<string>();
   readonly #copies: Copy[] = [];
+  /** Segments from before the last snapshot that a copy has cut short. A start does not read them, and later copies have them too. */
+  #damagedPaths: readonly string[] = [];
   #disk = new MemoryFileSystem();
   #member!: LocalMember;
   #peers!: PeerOptions;
@@ -89,12 +91,15 @@ class History {
     } catch (error) {
       if (copy.isOrderly && !hasOtherLog) throw error;
       const { message, cause } = error as Error;
+      // The check takes no segment of this test's size for a full one.
+      if (!message.includes('different points in time')) expect(damage, message).not.toEqual([]);
       expect(`${message} ${cause}`).toMatch(/\/data\/member.*([Rr]estore|[Pp]ut) |[Rr]estore/);
       // An upgrade changes names only.
       if (copy.kind !== 'format 1') expect(photograph(disk)).toEqual(before);
       return false;
     }
     this.starts++;
+    this.#damagedPaths = damage.map(({ path }) => path.replace(/(\.kontiki)?\.wal$/, '.kontiki.wal'));
     expect(this.#states, `${copy.kind}, in place: ${isInPlace}`).toContain(this.#state());
     if (!hasOtherLog && copy.isOrderly) expect(this.#member.store.revision).toBeGreaterThanOrEqual(copy.revision);
     return true;
@@ -148,6 +153,7 @@ class History {
     const { revision } = this.#member.store;
     const logOf = (): string => `${disk.paths().filter((path) => path.includes('.wal'))} ${this.#snapshots}`;
     const logBefore = logOf();
+    const isSound = !disk.paths().some((path) => this.#damagedPaths.includes(path));
     const kind = (['format 2', 'format 2', 'format 2', 'format 1', 'etcd'] as const)[random.int(5)]!;
     if (kind === 'etcd') {
       const early = copyAtOnce(disk);
@@ -155,7 +161,7 @@ class History {
       await this.#work(random.int(3));
       const files =
         random.int(2) === 0 ? asEtcd(early, await exportSnapshot(this.#peers)) : asEtcd(copyAtOnce(disk), snapshot);
-      return { kind, files, revision, isOrderly: logOf() === logBefore };
+      return { kind, files, revision, isOrderly: isSound && logOf() === logBefore };
     }
     const files: Files = new Map();
     const steps = copyStepwise(disk, '/data', files, random);
@@ -168,7 +174,7 @@ class History {
     disk.before = () => {};
     // A snapshot may be under way.
     await time.clock.advance(10);
-    const isOrderly = step.value && logOf() === logBefore;
+    const isOrderly = isSound && step.value && logOf() === logBefore;
     return { kind, files: kind === 'format 1' ? asFormat1(files) : files, revision, isOrderly };
   }
 }
