@@ -1,4 +1,4 @@
-import type { Clock } from '@kontiki/std';
+import type { Clock, Timer } from '@kontiki/std';
 
 /** A completed unary call, without values. */
 export interface SlowRequest {
@@ -24,7 +24,7 @@ export class SlowestRequests {
   #minutes: SlowRequest[][] = [[]];
   /** Faster calls are not among the slowest of this minute. */
   #floorMs = 0;
-  #isMinuteEnding = false;
+  #endOfMinute: Timer | undefined;
 
   constructor(clock: Clock) {
     this.#clock = clock;
@@ -41,13 +41,16 @@ export class SlowestRequests {
     minute.splice(at < 0 ? minute.length : at, 0, request);
     if (minute.length > MAX_PER_MINUTE) minute.pop();
     if (minute.length === MAX_PER_MINUTE) this.#floorMs = minute.at(-1)!.tookMs;
-    if (this.#isMinuteEnding) return;
-    this.#isMinuteEnding = true;
-    this.#clock.after(MINUTE_MS, () => {
-      this.#isMinuteEnding = false;
+    this.#endOfMinute ??= this.#clock.after(MINUTE_MS, () => {
+      this.#endOfMinute = undefined;
       this.#floorMs = 0;
       this.#minutes = [...this.#minutes.slice(1 - MINUTES), []];
     });
+  }
+
+  /** To be called when no more calls can end. */
+  stop(): void {
+    this.#endOfMinute?.cancel();
   }
 
   /** Slowest first. */

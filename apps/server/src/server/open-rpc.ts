@@ -83,6 +83,7 @@ export function openRpc(
   onStopped(async () => audit?.close());
   const authorizer = createAuthorizer(member);
   const slowest = new SlowestRequests(clock);
+  onStopped(async () => slowest.stop());
   const server = createRpcServer({
     services,
     authorizer,

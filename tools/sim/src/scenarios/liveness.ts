@@ -14,8 +14,8 @@ import type { Schedule } from '../world/schedule.js';
 const NOTICE_MS = 2500;
 /** A connection is silent for 5 s and dialled for 2 s; then an election, a snapshot, or the end of an alarm. */
 const WRITE_BOUND_MS = 15_000;
-/** Timers that fire once need not be cancelled. The longest takes a minute, on a clock that may be slow. */
-const LONGEST_TIMER_MS = 70_000;
+/** Timers that fire once need not be cancelled. */
+const LONGEST_TIMER_MS = 61_000;
 export const RECOVERY_BOUND_MS = 90_000;
 
 /** Gives a minority of the voters, and any learners, faults that do not end. The others must accept a write. */

@@ -51,10 +51,11 @@ export async function promote(user: User, client: Client, learner: Member): Prom
   const committed = checks.raft.committed.last;
   await call(client, CLUSTER.memberPromote, { ID: learner.id }, anyVoter(user));
   const last = checks.raft.lastOf(learner.id);
-  // The call also succeeds if the leader was quicker, by any time.
-  if (last >= committed || user.cluster.members.some(({ id, wasAutoPromoted }) => id === learner.id && wasAutoPromoted))
-    return;
-  world.fail('promotion', `${learner.name} votes with ${last} of the ${committed} entries from before its promotion`);
+  // The call also succeeds if the leader was quicker, by any time since the addition.
+  const wasQuicker = user.cluster.members.some(({ id, wasAutoPromoted }) => id === learner.id && wasAutoPromoted);
+  const needed = wasQuicker ? Math.min(committed, checks.raft.committed.indexOfAddition(learner.id)) : committed;
+  if (last >= needed) return;
+  world.fail('promotion', `${learner.name} votes with ${last} of the ${needed} entries from before its promotion`);
 }
 
 /** Adds a learner or a read replica before any fault. */

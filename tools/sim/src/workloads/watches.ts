@@ -63,14 +63,19 @@ export async function watchRequests(user: User): Promise<void> {
 
 /** A watch of the typed client, which resumes by itself. Its reader must not notice that. */
 export async function typedWatch(user: User): Promise<void> {
-  const client = user.connect();
-  let watcher: Watcher | undefined;
-  // The operator may have removed all members that the client knows.
   const { cluster } = user;
+  let client = user.connect();
+  let watcher: Watcher | undefined;
+  user.expectations.push(() => watcher?.missing);
   const isRemoved = (url: string): boolean =>
     cluster.hosts.some((host) => host.clientUrl === url) &&
     cluster.members.every((member) => cluster.hostOf(member).clientUrl !== url);
-  user.expectations.push(() => (client.endpoints.every(isRemoved) ? undefined : watcher?.missing));
+  // A program whose members were all removed is started again, with the addresses of the new ones.
+  user.process.clock.every(1000, () => {
+    if (!client.endpoints.every(isRemoved)) return;
+    void client.close();
+    client = user.connect();
+  });
   const follow = async (): Promise<void> => {
     while (!user.signal.aborted) {
       await attempt(watchOnce(user, client, (created) => (watcher = created)));

@@ -1,4 +1,4 @@
-import type { Entry, NodeId } from '@kontiki/raft';
+import { decodeChange, type Entry, type NodeId, stepsOf } from '@kontiki/raft';
 import { assert, equals } from '@kontiki/std';
 
 /** The entry that was first applied at an index. */
@@ -24,6 +24,13 @@ export class CommittedLog {
     assert(index === this.last + 1, `${id} is the first to apply entry ${index}, yet nobody applied ${this.last + 1}`);
     this.#entries[index] = { ...entry, knownIn: currentTerm };
     this.last = index;
+  }
+
+  /** The index of the first change that names this node; -1 if there is none. */
+  indexOfAddition(id: NodeId): number {
+    return this.#entries.findIndex(
+      (entry) => entry && entry.kind !== 'normal' && stepsOf(decodeChange(entry)).some(({ node }) => node === id),
+    );
   }
 
   at(index: number): Committed | undefined {
