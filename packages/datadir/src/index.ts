@@ -30,8 +30,9 @@ export {
   restoreDatabaseName,
   unfinishedOf,
 } from './layout/database-dirs.js';
+export { removeBlankDatabase } from './layout/etcd-database.js';
 export { restrictDataDirectory } from './layout/file-permissions.js';
-export { claimDirectory, missingLog, upgradeFormat } from './layout/format.js';
+export { missingLog, upgradeFormat } from './layout/format.js';
 export { MemberRemovedError } from './layout/member-removed-error.js';
 export { endRejoin, findSetAside, recordRejoin, resumeRejoin } from './layout/rejoin.js';
 export { skipTo } from './log/fit-log.js';

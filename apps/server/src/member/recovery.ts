@@ -16,7 +16,6 @@ import {
   type Bootstrapped,
   bootstrap,
   checkNoLeftover,
-  claimDirectory,
   type DataDir,
   endRejoin,
   type FoundDatabases,
@@ -28,6 +27,7 @@ import {
   type MemberBackend,
   missingLog,
   type RecoveredRaftLog,
+  removeBlankDatabase,
   resumeRejoin,
   skipTo,
   upgradeFormat,
@@ -92,7 +92,7 @@ export async function openStorage(
     let opened: Pick<OpenedStorage, 'backend' | 'path'> | undefined;
     try {
       if (rejoin !== undefined) await endRejoin(world.fileSystem, dataDir);
-      await claimDirectory(dataDir, files);
+      await removeBlankDatabase(dataDir.snap, files);
       opened = await openDatabase(world, dataDir, databases!);
       if (databases!.log !== log.log) {
         await skipTo(databases!.log, log.raftLog);

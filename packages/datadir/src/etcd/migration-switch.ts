@@ -10,8 +10,8 @@
  * copies are removed; after a crash behind it, the next start completes the switch.
  */
 import { assert, type FileSystem } from '@kontiki/std';
-import { DataDirError, type DataDirPaths } from '../layout/data-dir.js';
-import { hasEtcdDatabase, kindOfDb } from '../layout/format-file.js';
+import { DataDirError, type DataDirPaths, isFile, listIfExists } from '../layout/data-dir.js';
+import { isAnyDatabaseName } from '../layout/database-dirs.js';
 import { freeName, moveAll } from '../layout/move-files.js';
 
 /** A directory whose files are replaced. */
@@ -45,7 +45,7 @@ interface SwitchOptions {
 }
 
 /** The database, snapshots, and their unfinished or rejected copies. Also the data of Kontiki, if a copy of etcd's was put back over it. */
-const ETCD_SNAP_FILE = /^db(\.new|-.*)?$|^kontiki-db|\.snap(\.db|\.broken)?$|^(db\.)?tmp/;
+const ETCD_SNAP_FILE = /^db(-.*)?$|^kontiki-(db|upgrade)|\.snap(\.db|\.broken)?$|^(db\.)?tmp/;
 /** Segments, those being prepared, and the copies of repaired ones. */
 const ETCD_LOG_FILE = /\.wal$|^(?!etcd).*\.tmp$|\.broken$/;
 const KEPT = 'etcd';
@@ -94,9 +94,9 @@ export async function completeSwitch(paths: MigrationPaths, options: SwitchOptio
   let isCompleted = await completeEarlierSwitch(root, options);
   const isDecided = await hasAny(fileSystem, snap.staging, ['original/db', 'ready']);
   const isLogMoved = await hasAny(fileSystem, wal.staging, ['original', 'ready']);
-  // While the converted files have not moved, the format file is not theirs.
-  const isOfCopy = (await fileSystem.exists(snap.converted)) && (await fileSystem.exists(database));
-  if ((isDecided && isOfCopy) || ((isDecided || isLogMoved) && (await hasEtcdDatabase(fileSystem, snap.path)))) {
+  // While the converted files have not moved, a directory `db` is not theirs.
+  const isOfCopy = isDecided && (await fileSystem.exists(snap.converted)) && (await fileSystem.exists(database));
+  if (isOfCopy || ((isDecided || isLogMoved) && (await isFile(fileSystem, database)))) {
     throw new DataDirError(
       `a conversion of ${root} was interrupted after etcd's database had been moved aside, and there is a new ${database} ` +
         `since. Nothing was changed. If that file is of a copy that was put back, or etcd has served from it, remove ` +
@@ -108,13 +108,13 @@ export async function completeSwitch(paths: MigrationPaths, options: SwitchOptio
     isCompleted = true;
   }
   if (await fileSystem.exists(wal.staging)) {
-    const kind = await kindOfDb(fileSystem, database);
-    if (!isOfCopy && (kind === 'format file' || kind === 'directory')) {
+    const isPending = (await fileSystem.exists(snap.converted)) || (await isFile(fileSystem, database));
+    if (!isPending && (await listIfExists(fileSystem, snap.path)).some(isAnyDatabaseName)) {
       await switchFiles(wal, options);
       isCompleted = true;
     } else if (isLogMoved) {
       throw new DataDirError(
-        `${wal.staging} has the log of an interrupted conversion, but its converted database ${database} is missing. ` +
+        `${wal.staging} has the log of an interrupted conversion, but its converted database in ${snap.path} is missing. ` +
           `Nothing was changed. Start with the same --data-dir as then, or empty ${wal.path} to give up that log`,
       );
     }
@@ -150,7 +150,7 @@ async function completeEarlierSwitch(root: string, { fileSystem, remove }: Switc
     return true;
   }
   // Without etcd's database they are what shows that this is not a new member.
-  if (!(await hasEtcdDatabase(fileSystem, `${member}/snap`))) return false;
+  if (!(await isFile(fileSystem, `${member}/snap/db`))) return false;
   for (const name of ['member.tmp', 'member.new.removed.tmp', 'member.new']) {
     if (names.includes(name)) await remove(`${root}/${name}`);
   }

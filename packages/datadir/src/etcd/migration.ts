@@ -3,8 +3,9 @@ import type { Backend } from '@kontiki/mvcc';
 import { decodeChange, stepsOf } from '@kontiki/raft';
 import type { Clock, FileSystem, Logger } from '@kontiki/std';
 import { setCorruptionMark } from '../layout/corruption-mark.js';
-import { DataDirError, type DataDirPaths } from '../layout/data-dir.js';
-import { hasEtcdDatabase, writeFormatFile } from '../layout/format-file.js';
+import { DataDirError, type DataDirPaths, isFile } from '../layout/data-dir.js';
+import { isDatabaseName } from '../layout/database-dirs.js';
+import { hasEtcdDatabase } from '../layout/etcd-database.js';
 import { MemberRemovedError } from '../layout/member-removed-error.js';
 import { NAMES } from '../layout/names.js';
 import { hasLog } from '../log/open-log.js';
@@ -82,6 +83,7 @@ export async function migrateFromEtcd(dataDir: DataDirPaths, options: EtcdMigrat
   }
   // A mark is about the database that this file has replaced.
   await setCorruptionMark(fileSystem, dataDir.snap, undefined);
+  const hadOwn = (await fileSystem.list(dataDir.snap)).some((name) => isDatabaseName(name));
   const kept = await switchDirectories(paths, options);
   const keptDirectories = [kept.snap, ...(kept.wal === undefined ? [] : [kept.wal])];
   if (isReplaced) {
@@ -92,6 +94,13 @@ export async function migrateFromEtcd(dataDir: DataDirPaths, options: EtcdMigrat
       },
     );
     return;
+  }
+  if (hadOwn) {
+    logger.warn(
+      'the directory had files of both etcd and Kontiki; those of etcd are used. To start from a copy of Kontiki instead, put that ' +
+        'copy into an empty directory',
+      { 'kept-in': keptDirectories },
+    );
   }
   const self = members.find(({ id }) => id === log?.metadata.nodeId);
   logger.info("converted the data directory of etcd; etcd's files are kept unchanged", {
@@ -123,7 +132,7 @@ export async function checkNotRunning(
   { root, snap, wal }: DataDirPaths,
   { fileSystem, findEtcdLock }: Pick<EtcdMigrationOptions, 'fileSystem' | 'findEtcdLock'>,
 ): Promise<void> {
-  if (!(await hasEtcdDatabase(fileSystem, snap))) return;
+  if (!(await isFile(fileSystem, `${snap}/db`))) return;
   const locked = await findEtcdLock(`${snap}/db`, wal);
   if (locked === undefined) return;
   throw new DataDirError(`${root} is in use: a running etcd has locked ${locked}. Nothing was changed. Stop it first`);
@@ -138,7 +147,6 @@ async function convert(source: Source, dataDir: DataDirPaths, options: EtcdMigra
   try {
     await fileSystem.makeDirectory(snap.converted);
     const applied = await convertDatabase(source, `${snap.converted}/${NAMES.database}`, options);
-    await writeFormatFile(fileSystem, `${snap.converted}/db`);
     if (log !== undefined) {
       // etcd may have applied entries whose commit index it had not stored yet.
       const hardState = log.hardState && { ...log.hardState, commit: Math.max(log.hardState.commit, applied) };

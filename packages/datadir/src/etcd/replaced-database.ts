@@ -1,5 +1,5 @@
 /*
- * A database of etcd beside a log of Kontiki: a snapshot was copied over `member/snap/db`, or etcd's data directory was put back without the
+ * A database of etcd beside a log of Kontiki: a snapshot was copied to `member/snap/db`, or etcd's data directory was put back without the
  * directory of its log. The two are converted like a directory of etcd, if the file is of the cluster and the history of the log.
  */
 import { hexId } from '@kontiki/cluster';
@@ -8,7 +8,7 @@ import { type FileSystem, messageOf } from '@kontiki/std';
 import { checkOneHistory, mayBeCutShort, readWal } from '@kontiki/wal';
 import { DataDirError, type DataDirPaths, listIfExists } from '../layout/data-dir.js';
 import { isDatabaseName } from '../layout/database-dirs.js';
-import { hasEtcdDatabase } from '../layout/format-file.js';
+import { hasEtcdDatabase } from '../layout/etcd-database.js';
 import { ETCD_NAMES, isSegmentName, NAMES } from '../layout/names.js';
 import { canContinue, fitLog } from '../log/fit-log.js';
 import { BOOTSTRAP_TERM, boundsOf, checkEnd } from '../log/open-log.js';

@@ -13,12 +13,12 @@ export async function commandsToGoBack(
   // One directory after the other: one of them always has data, so no server takes the member for a new one.
   const commands: string[] = [];
   for (const [path, ours, original] of [
-    [snap.path, ['db', `${NAMES.database}*`], kept.snap],
-    [wal.path, ['*.wal'], kept.wal],
+    [snap.path, `${NAMES.database}*`, kept.snap],
+    [wal.path, '*.wal', kept.wal],
   ] as const) {
     if (original === undefined) continue;
     const [directory, aside] = [quoted(path), quoted(await freeName(fileSystem, `${path}/kontiki`))];
-    commands.push(`mkdir ${aside}`, `mv ${ours.map((name) => `${directory}/${name}`).join(' ')} ${aside}/`);
+    commands.push(`mkdir ${aside}`, `mv ${directory}/${ours} ${aside}/`);
     commands.push(`mv ${quoted(original)}/* ${directory}/`, `rmdir ${quoted(original)}`);
   }
   return commands.join(' && ');

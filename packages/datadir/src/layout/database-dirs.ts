@@ -1,5 +1,5 @@
 import { assert, type FileSystem, type Logger } from '@kontiki/std';
-import { NAMES, type Names } from './names.js';
+import { ETCD_NAMES, NAMES, type Names } from './names.js';
 
 /**
  * One database of a member. `kontiki-db` is the initial one; `kontiki-db-<index>` was created from a snapshot that the leader sent. One is in use; another exists
@@ -24,6 +24,11 @@ export function databaseDirOf(directory: string, index: number): string {
 /** Whether a complete database can have this name. */
 export function isDatabaseName(name: string, names: Names = NAMES): boolean {
   return name === names.database || indexIn(name, names) !== undefined;
+}
+
+/** Whether a database of either format can have this name. */
+export function isAnyDatabaseName(name: string): boolean {
+  return isDatabaseName(name) || isDatabaseName(name, ETCD_NAMES);
 }
 
 /** @returns undefined unless the database was created from a snapshot */

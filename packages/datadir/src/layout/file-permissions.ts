@@ -2,7 +2,7 @@ import { chmod, lstat, readdir, realpath } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Logger } from '@kontiki/std';
 import { nodeFileSystem } from '@kontiki/std/node';
-import { hasEtcdDatabase } from './format-file.js';
+import { hasEtcdDatabase } from './etcd-database.js';
 
 const FOLDER_MODE = 0o700;
 const FILE_MODE = 0o600;

@@ -1,5 +1,5 @@
 /*
- * Data directories of etcd and Kontiki. Both keep their data in `member`; `member/snap/db` tells which: see `layout/format.ts`.
+ * Data directories of etcd and Kontiki. Both keep their data in `member`: see `layout/format.ts`.
  */
 import { type DirectoryLock, DirectoryLockedError, type FileSystem } from '@kontiki/std';
 import { findLockHolder, nodeFileSystem } from '@kontiki/std/node';
@@ -7,10 +7,10 @@ import { OfflineError } from '../errors.js';
 import { findEtcdLock } from '../etcd/etcd-lock.js';
 import { OccupiedError } from '../etcd/write-directory.js';
 import { DataDirError, type DataDirPaths, isDirectory as isDirectoryOn, listIfExists } from '../layout/data-dir.js';
-import { isDatabaseName } from '../layout/database-dirs.js';
-import { findFormat, NEW_FORMAT_FILE, namesIn } from '../layout/format.js';
-import { hasEtcdDatabase } from '../layout/format-file.js';
-import { ETCD_NAMES, type Names } from '../layout/names.js';
+import { isAnyDatabaseName } from '../layout/database-dirs.js';
+import { hasEtcdDatabase } from '../layout/etcd-database.js';
+import { findFormat, namesIn, UPGRADE_MARK } from '../layout/format.js';
+import type { Names } from '../layout/names.js';
 import { nodeHost } from './host.js';
 
 export type DataDirectory =
@@ -22,7 +22,7 @@ export type DataDirectory =
 export async function findDataDirectory(path: string): Promise<DataDirectory> {
   const snap = `${path}/member/snap`;
   const database = `${snap}/db`;
-  if (await hasEtcdDatabase(nodeFileSystem, snap).catch(throwAsCorrupt)) return { kind: 'etcd', database };
+  if (await hasEtcdDatabase(nodeFileSystem, snap)) return { kind: 'etcd', database };
   const names = await listIfExists(nodeFileSystem, snap);
   for (const name of names.filter(isAnyDatabaseName))
     if (await isDirectory(`${snap}/${name}`)) return { kind: 'kontiki' };
@@ -39,11 +39,6 @@ export async function findOwner(database: string): Promise<string | undefined> {
   return found?.kind === 'kontiki' ? dataDirectory : undefined;
 }
 
-/** Whether a database of either format can have this name. */
-function isAnyDatabaseName(name: string): boolean {
-  return isDatabaseName(name) || isDatabaseName(name, ETCD_NAMES);
-}
-
 /**
  * The names of the valid files of a Kontiki member. Commands leave the format as it is.
  * @throws OfflineError `OFFLINE_CORRUPT`
@@ -53,7 +48,7 @@ export async function findNames(fileSystem: FileSystem, paths: Pick<DataDirPaths
   if (format !== 'upgrading') return namesIn(format);
   throw new OfflineError(
     'OFFLINE_CORRUPT',
-    `${paths.snap}/${NEW_FORMAT_FILE} is left from an upgrade that did not finish: start and stop kontikid once`,
+    `${paths.snap}/${UPGRADE_MARK} is left from an upgrade that did not finish: start and stop kontikid once`,
   );
 }
 

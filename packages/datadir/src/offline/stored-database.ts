@@ -3,15 +3,14 @@
  */
 import type { Records } from '@kontiki/mvcc';
 import type { FileSystem } from '@kontiki/std';
-import { OfflineError } from '../errors.js';
 import type { DatabaseContent } from '../etcd/small-tables.js';
 import { isDirectory } from '../layout/data-dir.js';
 import { listDatabases } from '../layout/database-dirs.js';
-import { hasEtcdDatabase, kindOfDb, NOT_A_BACKUP } from '../layout/format-file.js';
+import { hasEtcdDatabase } from '../layout/etcd-database.js';
 import { NAMES } from '../layout/names.js';
 import type { CommandOptions, Phase } from '../progress.js';
 import { DatabaseFile } from '../snapshot/database-file.js';
-import { findNames, findOwner, refuseRunningMember, throwAsCorrupt } from './data-directory.js';
+import { findNames, findOwner, refuseRunningMember } from './data-directory.js';
 import { DatabaseDirectory } from './database-directory.js';
 
 /** All methods throw OfflineError `OFFLINE_CORRUPT`. */
@@ -34,9 +33,6 @@ export async function openStoredDatabase(fileSystem: FileSystem, path: string): 
   if (owner !== undefined) await refuseRunningMember(owner);
   const newest = await newestFor(fileSystem, path);
   if (await isDirectory(fileSystem, newest)) return DatabaseDirectory.open(fileSystem, newest);
-  if ((await kindOfDb(fileSystem, path).catch(throwAsCorrupt)) === 'format file') {
-    throw new OfflineError('OFFLINE_NOT_FOUND', `${path} is no database. ${NOT_A_BACKUP}`);
-  }
   return DatabaseFile.open(fileSystem, path);
 }
 

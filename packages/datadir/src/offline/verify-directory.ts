@@ -15,8 +15,7 @@ import {
   withoutEndSlash,
 } from '../layout/data-dir.js';
 import { isDatabaseName } from '../layout/database-dirs.js';
-import { findFormat, NEW_FORMAT_FILE, namesIn } from '../layout/format.js';
-import { hasFormatFileText } from '../layout/format-file.js';
+import { findFormat, namesIn, UPGRADE_MARK } from '../layout/format.js';
 import { isSegmentName, NAMES, type Names } from '../layout/names.js';
 import { intentPath } from '../layout/rejoin.js';
 import { type CommandOptions, Meter, meteredFiles } from '../progress.js';
@@ -123,17 +122,15 @@ export async function verifyFiles(
   return { ...about, findings: findings.all(), member };
 }
 
-/** Checks a file that has replaced the format file. @returns undefined if there is none */
+/** Checks a database file beside the log of Kontiki. @returns undefined if there is none */
 async function verifyReplaced(
   disk: FileSystem,
   paths: DataDirPaths,
   findings: Findings,
 ): Promise<'starts' | 'refused' | undefined> {
   const path = `${paths.snap}/db`;
-  // `checkFormat` reports a format that is unknown.
-  if ((await findFormat(disk, paths).catch(() => undefined)) !== 'etcd') return undefined;
   if (!(await hasReplacedDatabase(disk, paths))) return undefined;
-  const problem = `${path} is not the file that Kontiki wrote`;
+  const problem = `${path} was not written by Kontiki`;
   try {
     await (await openReplacedDatabase(disk, paths)).database.close();
     findings.repairable(path, problem, 'It fits the log. The next start makes it the database');
@@ -146,7 +143,7 @@ async function verifyReplaced(
   }
 }
 
-/** Checks the format file. @returns the names of the files that are to be checked */
+/** @returns the names of the files that are to be checked */
 async function checkFormat(disk: FileSystem, paths: DataDirPaths, findings: Findings): Promise<Names> {
   const path = `${paths.snap}/db`;
   const format = await findFormat(disk, paths).catch((error: unknown) => {
@@ -154,18 +151,7 @@ async function checkFormat(disk: FileSystem, paths: DataDirPaths, findings: Find
     const [problem, remedy] = error.message.split('. Nothing was changed. ');
     findings.damaged(path, problem!, remedy);
   });
-  if (format === undefined) return NAMES;
-  const log = await listIfExists(disk, paths.wal);
-  const has = (names: Names): boolean => log.some((name) => isSegmentName(name, names));
-  if (!has(NAMES) || (format !== 'format 2' && has(namesIn(format)))) return namesIn(format);
-  if (format === 'format 2' && !(await hasFormatFileText(disk, path))) {
-    findings.repairable(
-      path,
-      `${path} is missing or was changed`,
-      'It has no data. A start writes it if it is missing',
-    );
-  }
-  return namesIn(format);
+  return format === undefined ? NAMES : namesIn(format);
 }
 
 /** Reports a restore, conversion or rebuild that did not finish. @returns whether there is one: the files are not in their places then */
@@ -179,7 +165,7 @@ async function findInterruption(disk: FileSystem, paths: DataDirPaths, findings:
   const conversions = [
     ofDatabase.staging,
     ofLog.staging,
-    `${paths.snap}/${NEW_FORMAT_FILE}`,
+    `${paths.snap}/${UPGRADE_MARK}`,
     ...(hasMember ? [] : [`${root}/member.new`]),
   ];
   for (const path of [...restores, `${wal}/${UNFINISHED_LOG_MARK}`]) {

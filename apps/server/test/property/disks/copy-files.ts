@@ -46,7 +46,7 @@ export function copyAtOnce(disk: MemoryFileSystem): Files {
 /** The same files under the names that earlier releases gave them. */
 export function asFormat1(files: Files): Files {
   const renamed = (path: string): string => path.replace('/kontiki-db', '/db').replace('.kontiki.wal', '.wal');
-  return new Map([...files].filter(([path]) => path !== DB).map(([path, bytes]) => [renamed(path), bytes]));
+  return new Map([...files].map(([path, bytes]) => [renamed(path), bytes]));
 }
 
 /** A snapshot has the format of etcd's database, and the log that of etcd's log. */

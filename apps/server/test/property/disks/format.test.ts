@@ -1,4 +1,4 @@
-/** Directories of format 1 get format 2, and `member/snap/db` decides between the files of two formats or programs. */
+/** Directories of format 1 get format 2, and files of format 1 or etcd count beside those of format 2. */
 import { dataDirPaths } from '@kontiki/datadir';
 import { verifyFiles } from '@kontiki/datadir/testing';
 import { MemoryFileSystem } from '@kontiki/std/testing';
@@ -57,10 +57,10 @@ describe.each(INTERRUPTIONS)('a %s at any moment of an upgrade, also a second on
     for (let isUpgraded = false; !isUpgraded; end++) {
       const disk = await diskWith(...copies());
       const once = (await interrupt(disk, how, end, () => startAndStop(disk, options)))!;
-      isUpgraded = once.paths().includes(DB);
+      isUpgraded = !once.paths().some((path) => /snap\/(db|kontiki-upgrade)/.test(path));
       const left = (await interrupt(once, how, 1 + ((end * 7) % 11), () => startAndStop(once, options))) ?? once;
       expect([end, await revisionOn(left)]).toEqual([end, 41]);
-      expect([...copyAtOnce(left).keys()].filter((path) => !path.includes('kontiki'))).toEqual([DB]);
+      expect([...copyAtOnce(left).keys()].filter((path) => !path.includes('kontiki'))).toEqual([]);
     }
     expect(end).toBeGreaterThan(8);
   });
@@ -68,38 +68,34 @@ describe.each(INTERRUPTIONS)('a %s at any moment of an upgrade, also a second on
 
 it('format 1 is checked as it is', async () => {
   const result = await verifyFiles(await diskWith(asFormat1(early!)), dataDirPaths('/data', undefined), {});
-  expect(result).toMatchObject({ format: 'kontiki', findings: [], files: early!.size - 1 });
+  expect(result).toMatchObject({ format: 'kontiki', findings: [], files: early!.size });
 });
 
 it('format 1 stays if --wal-dir is wrong', async () => {
   await expectRefusal(await diskWith(asFormat1(early!)), '/log has no log', withWal('/log'));
 });
 
-it('a copy of format 1 that has not replaced the format file changes no data, or is refused', async () => {
+it('a member has no file that a script could take for the database of etcd', () => {
+  expect([...late!.keys()].filter((path) => path.startsWith(DB))).toEqual([]);
+});
+
+it('a log of format 1 without its database is refused, and a whole copy counts', async () => {
   const log = new Map([...asFormat1(early!)].filter(([path]) => path.endsWith('.wal')));
-  expect(await revisionOn(await diskWith(late!, log))).toBe(81);
-  const disk = await diskWith(late!, withLaterName(asFormat1(early!)));
-  await expectRefusal(disk, `If the copy is of the earlier release, remove ${DB}`);
-  await disk.remove(DB);
-  expect(await revisionOn(disk)).toBe(41);
+  await expectRefusal(await diskWith(late!, log), 'move the log away that is not to be used');
+  expect(await revisionOn(await diskWith(late!, withLaterName(asFormat1(early!))))).toBe(41);
 });
 
-it('the format file alone founds no empty cluster', async () => {
-  const forced = { ...options, clustering: { ...options.clustering, forceNewCluster: true } };
-  for (const given of [options, forced]) {
-    await expectRefusal(await diskWith(new Map([[DB, early!.get(DB)!]])), 'is no database', given);
-  }
-});
-
-it('a database that etcd has made in the place of the format file is refused, and can be removed', async () => {
+it('a file db that is no database is refused, and can be removed', async () => {
   const disk = await diskWith(early!, new Map([[DB, new Uint8Array(16_384)]]));
   await expectRefusal(disk, 'To go on with the data of Kontiki, remove that file');
   await disk.remove(DB);
   expect(await revisionOn(disk)).toBe(41);
-  expect(disk.contents(DB)).toEqual(early!.get(DB));
 });
 
-it('a later format is refused', async () => {
-  const text = new TextEncoder().encode('Kontiki data directory, format 3\n');
-  await expectRefusal(await diskWith(early!, new Map([[DB, text]])), 'has format 3');
+it('an empty file db is removed beside the data of Kontiki, and founds no cluster without it', async () => {
+  const empty = new Map([[DB, new Uint8Array(0)]]);
+  const disk = await diskWith(early!, empty);
+  expect(await revisionOn(disk)).toBe(41);
+  expect(disk.paths()).not.toContain(DB);
+  await expectRefusal(await diskWith(empty), 'cannot read the log of etcd');
 });

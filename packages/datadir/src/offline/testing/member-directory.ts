@@ -3,7 +3,6 @@ import { MvccStore } from '@kontiki/mvcc';
 import { openFileBackend } from '@kontiki/mvcc/files';
 import { nodeFileSystem } from '@kontiki/std/node';
 import { ManualClock } from '@kontiki/std/testing';
-import { writeFormatFile } from '../../layout/format-file.js';
 import { bootstrap } from '../../log/open-log.js';
 import { MembersTable } from '../../tables/members.js';
 import { MetaTable } from '../../tables/meta.js';
@@ -32,7 +31,6 @@ export async function writeMemberDirectory<T>(path: string, fill: (store: MvccSt
     directory: `${path}/member/snap/kontiki-db`,
     clock,
   });
-  await writeFormatFile(nodeFileSystem, `${path}/member/snap/db`);
   const members = new MembersTable(backend);
   members.saveMember(member);
   members.saveClusterVersion('3.7.0');
