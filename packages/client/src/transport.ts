@@ -51,6 +51,12 @@ export interface MessageStream {
    * @throws a {@link TransportFailure}
    */
   receive(): Promise<readonly Uint8Array[] | undefined>;
+  /**
+   * Like {@link receive}, for messages that are too large to hold: returns their bytes as they arrive, and an empty part
+   * at the end of each message. The first call must precede the first response, and replaces `receive` for the stream.
+   * The default transport has it; others need not.
+   */
+  receiveParts?(): Promise<readonly Uint8Array[] | undefined>;
 }
 
 /** The error of a failed call. Must be an `Error`. */

@@ -106,8 +106,11 @@ export class MessageReader {
     this.#end = end;
   }
 
-  /** @returns the next complete message; `undefined` if there is none; a status if the message is rejected */
-  next(): Uint8Array | Status | undefined {
+  /**
+   * @param inParts  returns what has arrived of a message, unless it is compressed; {@link midMessage} tells if more follows
+   * @returns the next complete message; `undefined` if there is none; a status if the message is rejected
+   */
+  next(inParts = false): Uint8Array | Status | undefined {
     while (this.#prefixBytes < PREFIX_BYTES) {
       if (this.#at === this.#end) {
         // An idle stream must not keep the socket chunk in memory.
@@ -125,6 +128,7 @@ export class MessageReader {
       }
     }
     const left = this.#end - this.#at;
+    if (inParts && this.#flag !== COMPRESSED && left < this.#length) return this.#takePart(left);
     if (this.#bodyBytes === 0 && left >= this.#length) {
       const { buffer, byteOffset } = this.#bytes;
       const whole = new Uint8Array(buffer, byteOffset + this.#at, this.#length);
@@ -146,6 +150,16 @@ export class MessageReader {
     this.#body = EMPTY;
     this.#bodyBytes = 0;
     return this.#finish(whole);
+  }
+
+  /** What remains of the message is then read like a shorter one. */
+  #takePart(length: number): Uint8Array | undefined {
+    const part = new Uint8Array(this.#bytes.buffer, this.#bytes.byteOffset + this.#at, length);
+    this.#length -= length;
+    this.#wireBytes += length;
+    this.#bytes = EMPTY;
+    this.#at = this.#end = 0;
+    return length === 0 ? undefined : part;
   }
 
   #finish(whole: Uint8Array): Uint8Array | Status {

@@ -409,3 +409,37 @@ it.each<[string, string, object]>([
 ])('refuses what cannot be sent: %s', async (details, path, options) => {
   expect(await outcome(new Client().unary(path, 'x', options))).toBe(`3 unsent: ${details}`);
 });
+
+describe('a stream that receives parts', () => {
+  it('returns bytes as they arrive, an empty part after each message, and compressed messages whole', async () => {
+    const bytes = Buffer.concat([message('first'), message(''), message(gzipSync('packed'), 1), message('last')]);
+    for (let size = 1; size <= bytes.length; size++) {
+      const client = greeted();
+      const stream = client.stream(PATH);
+      const parts: string[] = [];
+      const reading = (async () => {
+        for (let next = await stream.receiveParts(); next !== undefined; next = await stream.receiveParts()) {
+          parts.push(...next.map((part) => Buffer.from(part).toString() || '|'));
+        }
+      })();
+      client.taken();
+      client.serve(headers(3, [...HEAD, ['grpc-encoding', 'gzip']]));
+      for (let at = 0; at < bytes.length; at += size) client.serve(data(3, bytes.subarray(at, at + size), 0));
+      client.serve(trailers(3));
+      await reading;
+      expect(parts.join('')).toBe('first||packed|last|');
+      if (size === 1) expect(parts.slice(0, 3)).toEqual(['f', 'i', 'r']);
+    }
+  });
+
+  it('fails if the last message is incomplete, or whole messages are waiting', async () => {
+    const client = greeted();
+    const [cut, late] = [client.stream(PATH), client.stream(PATH)];
+    const first = cut.receiveParts();
+    client.taken();
+    client.serve(Buffer.concat([head(3), data(3, message('first').subarray(0, 7), 0), trailers(3), answer(5)]));
+    expect(await first).toHaveLength(1);
+    await expect(cut.receiveParts()).rejects.toMatchObject({ grpcCode: 13 });
+    await expect(late.receiveParts()).rejects.toMatchObject({ code: 'GRPC_MISUSED' });
+  });
+});

@@ -39,6 +39,11 @@ export function uniqueName(): string {
 
 const WORDS = 8;
 
+/** Of an encoded `mvccpb.KeyValue`, for {@link KeyDigest.remove}. */
+export function hashVersion(version: Uint8Array): string {
+  return hash('sha256', version, 'binary');
+}
+
 /**
  * Identifies a set of keys with their values, revisions and leases, and follows its changes: the sum of the SHA-256 of
  * each encoded `mvccpb.KeyValue`.
@@ -47,11 +52,11 @@ export class KeyDigest {
   readonly #sum = new Uint32Array(WORDS);
 
   add(version: Uint8Array): void {
-    this.#change(version, 1);
+    this.#change(hashVersion(version), 1);
   }
 
-  remove(version: Uint8Array): void {
-    this.#change(version, -1);
+  remove(versionHash: string): void {
+    this.#change(versionHash, -1);
   }
 
   /**
@@ -62,8 +67,7 @@ export class KeyDigest {
     return sha256Hex(this.#sum.join());
   }
 
-  #change(version: Uint8Array, sign: number): void {
-    const bytes = hash('sha256', version, 'binary');
+  #change(bytes: string, sign: number): void {
     for (let word = 0; word < WORDS; word++) {
       let value = 0;
       for (let at = 4 * word; at < 4 * word + 4; at++) value = (value << 8) | bytes.charCodeAt(at);

@@ -97,6 +97,31 @@ describe.each([
     }
   });
 
+  it.runIf(isThere && process.platform === 'linux')('does not hold the previous values of a large delete', async () => {
+    const member = await ServerProcess.start({ kind });
+    const metrics = `127.0.0.1:${(await freePorts(1))[0]}`;
+    const words = ['backup', 'run', `--to=${kind}-delete`, `--listen-metrics=${metrics}`];
+    const env = { ETCDCTL_ENDPOINTS: member.endpoint };
+    const writer = spawn(process.execPath, [program, ...words], { cwd: folder, env, stdio: 'ignore' });
+    const newest = async (): Promise<string | undefined> =>
+      /^kontiki_backup_newest_point_revision (\d+)/m.exec(await (await fetch(`http://${metrics}/metrics`)).text())?.[1];
+    const peakMegabytes = (): number =>
+      Number(/^VmHWM:\s*(\d+)/m.exec(readFileSync(`/proc/${writer.pid}/status`, 'utf8'))![1]) / 1000;
+    try {
+      await expect.poll(newest, PATIENCE).toBe('1');
+      await using client = createClient({ endpoints: member.clientUrl, timeout: PATIENCE.timeout });
+      for (let i = 0; i < 100; i++) await client.put(`large/${i}`, new Uint8Array(1e6));
+      await expect.poll(newest, PATIENCE).toBe('101');
+      const before = peakMegabytes();
+      await succeeds(ctl(env, 'del', '--prefix', 'large/'));
+      await expect.poll(newest, PATIENCE).toBe('102');
+      expect(peakMegabytes() - before).toBeLessThan(75);
+    } finally {
+      writer.kill('SIGKILL');
+      await member.dispose();
+    }
+  });
+
   it.skipIf(!isThere)('tells a member that has kept running from one that was restarted or restored', async () => {
     const member = await ServerProcess.start({ kind });
     const run = (words: string): Promise<Outcome> => ctl({ ETCDCTL_ENDPOINTS: member.endpoint }, ...words.split(' '));

@@ -1,4 +1,4 @@
-import { checkBytes } from '@kontiki/std';
+import { checkBytes, EMPTY } from '@kontiki/std';
 import { GrpcError } from '../errors.js';
 import { compact, isWholeMessage, PREFIX_BYTES } from '../message.js';
 import { queueMessage } from '../send-queue.js';
@@ -26,6 +26,12 @@ export interface ClientStream {
    * @throws GrpcCallError after the messages that arrived before the error
    */
   receive(): Promise<readonly Uint8Array[] | undefined>;
+  /**
+   * Like {@link receive}, for messages that are too large to hold: returns their bytes as they arrive, and an empty part
+   * at the end of each message. The first call must precede the first response, and replaces `receive` for the stream.
+   * Every stream of a `GrpcChannel` has it.
+   */
+  receiveParts?(): Promise<readonly Uint8Array[] | undefined>;
 }
 
 const HIGH_WATER_BYTES = 256 * 1024;
@@ -37,6 +43,7 @@ export class StreamCall extends ClientCall implements ClientStream {
   /** Index of the first message that may still keep a larger buffer in memory. */
   #compacted = 0;
   #deliveryScheduled = false;
+  #inParts = false;
   #resolve: ((messages: readonly Uint8Array[] | undefined) => void) | undefined;
   #reject: ((error: GrpcCallError) => void) | undefined;
   #failure: GrpcCallError | undefined;
@@ -79,12 +86,21 @@ export class StreamCall extends ClientCall implements ClientStream {
     });
   }
 
+  receiveParts(): Promise<readonly Uint8Array[] | undefined> {
+    if (!this.#inParts && (this.midMessage || this.#inbox.length > 0)) {
+      return Promise.reject(new GrpcError('GRPC_MISUSED', `${this.path} has received whole messages already`));
+    }
+    this.#inParts = true;
+    return this.receive();
+  }
+
   data(bytes: Buffer, start: number, end: number): Status | undefined {
     if (!this.#deliveryScheduled) {
       this.#deliveryScheduled = true;
       this.connection!.scheduleDelivery(this);
     }
-    if (!this.midMessage && isWholeMessage(bytes, start, end, this.connection!.messages.maxReceiveBytes)) {
+    const inParts = this.#inParts;
+    if (!inParts && !this.midMessage && isWholeMessage(bytes, start, end, this.connection!.messages.maxReceiveBytes)) {
       this.#inbox.push(
         new Uint8Array(bytes.buffer, bytes.byteOffset + start + PREFIX_BYTES, end - start - PREFIX_BYTES),
       );
@@ -93,9 +109,10 @@ export class StreamCall extends ClientCall implements ClientStream {
     }
     const reader = this.read(bytes, start, end);
     const before = reader.wireBytes;
-    for (let next = reader.next(); next !== undefined; next = reader.next()) {
+    for (let next = reader.next(inParts); next !== undefined; next = reader.next(inParts)) {
       if (!(next instanceof Uint8Array)) return next;
-      this.#inbox.push(next);
+      if (!inParts || next.length > 0) this.#inbox.push(next);
+      if (inParts && !reader.midMessage) this.#inbox.push(EMPTY);
     }
     this.#inboxWireBytes += reader.wireBytes - before;
     this.releaseWindow(this.#inboxWireBytes);

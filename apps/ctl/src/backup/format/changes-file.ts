@@ -56,7 +56,7 @@ export interface CheckEntry extends Findings {
 
 export type Entry = ChangesEntry | CheckEntry;
 
-export function encodeChanges(timeMs: number, events: readonly kv.Event[]): Uint8Array {
+export function encodeChanges(timeMs: number, events: readonly Omit<kv.Event, 'prevKv'>[]): Uint8Array {
   const withoutPrevious = events.map(({ type, kv }) => ({ type, kv, prevKv: undefined }));
   const response = rpc.WatchResponse.encode({ ...rpc.WatchResponse.create(), events: withoutPrevious }).finish();
   const time = Buffer.alloc(TIME_BYTES);
@@ -69,7 +69,7 @@ export function encodeCheck(check: Check, findings: Findings): Uint8Array {
 }
 
 /** @returns the last revision; undefined unless the events are whole revisions that follow `revision` without a gap */
-export function revisionAfter(revision: number, events: readonly kv.Event[]): number | undefined {
+export function revisionAfter(revision: number, events: readonly Pick<kv.Event, 'kv'>[]): number | undefined {
   let last = revision;
   for (const { kv } of events) {
     const next = kv?.modRevision;

@@ -1,9 +1,12 @@
-import { type DeepPartial, type kv, type MethodDefinition, rpc } from '@kontiki/proto';
+import type { MessageStream } from '@kontiki/client';
+import { type DeepPartial, type MethodDefinition, rpc } from '@kontiki/proto';
+import { EMPTY } from '@kontiki/std';
 import { CallError, toCallError } from '../../session/call-error.js';
 import type { Metrics } from '../../session/metrics.js';
 import type { Session } from '../../session/session.js';
 import { BackupError } from '../errors.js';
-import type { BackupSource, ClusterStatus, SourceConnection } from './source.js';
+import type { BackupSource, Change, ClusterStatus, SourceConnection } from './source.js';
+import { readChanges } from './watch-changes.js';
 
 const { path: WATCH } = rpc.WatchDefinition.methods.watch;
 const { path: SNAPSHOT, requestType, responseType } = rpc.MaintenanceDefinition.methods.snapshot;
@@ -94,14 +97,14 @@ class MemberConnection implements SourceConnection {
     for await (const message of this.#stream(SNAPSHOT, request)) yield responseType.decode(message).blob;
   }
 
-  async *watch(fromRevision: number): AsyncGenerator<readonly kv.Event[], void, undefined> {
+  async *watch(fromRevision: number): AsyncGenerator<readonly Change[], void, undefined> {
     const value = { key: NUL, rangeEnd: NUL, startRevision: fromRevision, prevKv: true };
     const request = rpc.WatchRequest.create({ requestUnion: { $case: 'createRequest', value } });
-    for await (const message of this.#stream(WATCH, rpc.WatchRequest.encode(request).finish())) {
-      const { canceled, cancelReason, compactRevision, events } = rpc.WatchResponse.decode(message);
-      if (compactRevision > 0) throw new Error(`the cluster has compacted revision ${compactRevision}`);
-      if (canceled) rethrow(new CallError(cancelReason));
-      if (events.length > 0) yield events;
+    try {
+      yield* readChanges(this.#stream(WATCH, rpc.WatchRequest.encode(request).finish()));
+    } catch (error) {
+      if (error instanceof CallError) rethrow(error);
+      throw error;
     }
   }
 
@@ -129,13 +132,15 @@ class MemberConnection implements SourceConnection {
     return response;
   }
 
+  /** Yields the messages of a snapshot whole, and those of a watch in parts. */
   async *#stream(path: string, request: Uint8Array): AsyncGenerator<Uint8Array, void, undefined> {
     try {
       const stream = await this.#session.client.stream(path, { signal: this.#signal, endpoint: this.#endpoint });
       try {
         stream.send(request);
         if (path === SNAPSHOT) stream.end();
-        for (let messages = await stream.receive(); messages !== undefined; messages = await stream.receive()) {
+        const receive = () => (path === WATCH ? receiveParts(stream) : stream.receive());
+        for (let messages = await receive(); messages !== undefined; messages = await receive()) {
           this.#signal.throwIfAborted();
           yield* messages;
         }
@@ -147,6 +152,10 @@ class MemberConnection implements SourceConnection {
       rethrow(error);
     }
   }
+}
+
+async function receiveParts(stream: MessageStream): Promise<readonly Uint8Array[] | undefined> {
+  return stream.receiveParts?.() ?? (await stream.receive())?.flatMap((message) => [message, EMPTY]);
 }
 
 function rethrow(error: unknown): never {

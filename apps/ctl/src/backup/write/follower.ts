@@ -4,7 +4,7 @@ import type { KeyDigest } from '../hashes.js';
 import { base64, type ClusterSnapshot } from './cluster-snapshot.js';
 import { LeaseTracker } from './lease-tracker.js';
 import type { Recorder } from './recorder.js';
-import type { SourceConnection } from './source.js';
+import type { Change, SourceConnection } from './source.js';
 
 /** Longest time between two checks. */
 const CHECK_MS = 5_000;
@@ -113,7 +113,7 @@ export class Follower {
     if (status.authRevision !== known.authRevision || status.isAuthEnabled !== known.isAuthEnabled) return undefined;
     while (this.#recorder.revision < status.revision) {
       onRevision(this.#recorder.revision, status.revision);
-      if (!(await this.#watch.wait(STALL_MS))) throw new Error('the member does not deliver its changes');
+      if (!(await this.#watch.waitUnlessStalled(STALL_MS))) throw new Error('the member does not deliver its changes');
       await this.#record(status.revision);
     }
     onRevision(status.revision, status.revision);
@@ -137,10 +137,10 @@ export class Follower {
     if (events.length === 0) throw new Error(`the member has left out changes up to revision ${upTo}`);
     for (const event of events) {
       const isPut = event.type === kv.Event_EventType.PUT;
-      if (event.prevKv !== undefined) this.#digest.remove(kv.KeyValue.encode(event.prevKv).finish());
-      else if (!isPut || event.kv!.version > 1)
+      if (event.previous !== undefined) this.#digest.remove(event.previous.hash);
+      else if (!isPut || event.kv.version > 1)
         throw new Error('the cluster has compacted a revision that was not recorded yet');
-      if (isPut) this.#digest.add(kv.KeyValue.encode(event.kv!).finish());
+      if (isPut) this.#digest.add(kv.KeyValue.encode(event.kv).finish());
       this.#leases.observe(event);
     }
     await this.#recorder.change(timeMs, events);
@@ -150,14 +150,16 @@ export class Follower {
 
 /** Reads one chunk of a watch ahead, so that it can be waited for with a limit. */
 class Watch {
-  readonly #chunks: AsyncIterator<readonly kv.Event[]>;
+  readonly #chunks: AsyncIterator<readonly Change[]>;
   readonly #clock: Clock;
-  #events: readonly kv.Event[] = [];
+  #events: readonly Change[] = [];
   #timeMs = 0;
   #failure: { readonly error: unknown } | undefined;
   #wake = (): void => undefined;
+  /** Chunks that have arrived, including empty ones. */
+  #received = 0;
 
-  constructor(chunks: AsyncIterable<readonly kv.Event[]>, clock: Clock) {
+  constructor(chunks: AsyncIterable<readonly Change[]>, clock: Clock) {
     this.#chunks = chunks[Symbol.asyncIterator]();
     this.#clock = clock;
     void this.#receive();
@@ -181,9 +183,18 @@ class Watch {
     return this.#events.length > 0;
   }
 
+  /** Like {@link wait}, and goes on while a large revision is arriving. */
+  async waitUnlessStalled(stallMs: number): Promise<boolean> {
+    for (;;) {
+      const received = this.#received;
+      if (await this.wait(stallMs)) return true;
+      if (this.#received === received) return false;
+    }
+  }
+
   /** The events that have arrived, up to a revision, and when they have. */
-  take(upTo: number): { readonly timeMs: number; readonly events: readonly kv.Event[] } {
-    const events = this.#events.filter(({ kv }) => kv!.modRevision <= upTo);
+  take(upTo: number): { readonly timeMs: number; readonly events: readonly Change[] } {
+    const events = this.#events.filter(({ kv }) => kv.modRevision <= upTo);
     this.#events = this.#events.slice(events.length);
     if (this.#events.length === 0) void this.#receive();
     return { timeMs: this.#timeMs, events };
@@ -191,9 +202,12 @@ class Watch {
 
   async #receive(): Promise<void> {
     try {
-      const { done, value } = await this.#chunks.next();
-      if (done) throw new Error('the member has ended the watch');
-      [this.#events, this.#timeMs] = [value, this.#clock.now()];
+      do {
+        const { done, value } = await this.#chunks.next();
+        if (done) throw new Error('the member has ended the watch');
+        [this.#events, this.#timeMs] = [value, this.#clock.now()];
+        this.#received++;
+      } while (this.#events.length === 0);
     } catch (error) {
       this.#failure = { error };
     }

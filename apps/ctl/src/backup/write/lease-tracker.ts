@@ -1,6 +1,5 @@
-import type { kv } from '@kontiki/proto';
 import type { Findings } from '../format/changes-file.js';
-import type { SourceConnection } from './source.js';
+import type { Change, SourceConnection } from './source.js';
 
 /** Leases that are asked for at the same time. */
 const MAX_CALLS = 100;
@@ -20,8 +19,8 @@ export class LeaseTracker {
     this.#known = new Map(leases.map(([id, ttlSeconds]) => [BigInt(id), ttlSeconds]));
   }
 
-  observe({ kv, prevKv }: kv.Event): void {
-    const [before, after] = [prevKv?.lease ?? 0n, kv!.lease];
+  observe({ kv, previous }: Change): void {
+    const [before, after] = [previous?.lease ?? 0n, kv.lease];
     if (before === after) return;
     if (before !== 0n) this.#touched.add(before);
     if (after !== 0n) this.#touched.add(after);

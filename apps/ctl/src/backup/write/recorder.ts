@@ -60,7 +60,7 @@ export class Recorder implements AsyncDisposable {
   }
 
   /** @param timeMs  0 if it is not known. @throws Error unless they continue the previous ones */
-  async change(timeMs: number, events: readonly kv.Event[]): Promise<void> {
+  async change(timeMs: number, events: readonly Omit<kv.Event, 'prevKv'>[]): Promise<void> {
     const revision = revisionAfter(this.#revision, events);
     if (revision === undefined) throw new Error(`the member has left out changes after revision ${this.#revision}`);
     await this.#append(encodeChanges(timeMs, events));

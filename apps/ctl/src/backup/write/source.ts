@@ -11,6 +11,14 @@ export interface ClusterStatus {
   readonly isAuthEnabled: boolean;
 }
 
+/** An event, with what a backup needs of the previous version of its key. */
+export interface Change {
+  readonly type: kv.Event['type'];
+  readonly kv: kv.KeyValue;
+  /** `undefined` if there was none, or it is compacted. The hash is that of `hashVersion`. */
+  readonly previous: { readonly hash: string; readonly lease: bigint } | undefined;
+}
+
 /**
  * The port for the cluster that is backed up. Whatever fails but could succeed later may throw any error; what will always fail must throw a
  * BackupError `REFUSED`.
@@ -34,8 +42,11 @@ export interface SourceConnection {
   witnesses(): Promise<readonly string[]>;
   /** The chunks of a snapshot file, as `snapshot save` writes it. It must have everything that `status` has reported. */
   snapshot(): AsyncIterable<Uint8Array>;
-  /** All changes from a revision on, with the previous versions, in chunks of whole revisions. Fails if they are compacted. */
-  watch(fromRevision: number): AsyncIterable<readonly kv.Event[]>;
+  /**
+   * All changes from a revision on, in chunks of whole revisions. An empty chunk says that a large revision is arriving.
+   * Fails if they are compacted.
+   */
+  watch(fromRevision: number): AsyncIterable<readonly Change[]>;
   leases(): Promise<readonly bigint[]>;
   /** The granted TTL in seconds; 0 if the lease has ended. */
   leaseTtl(id: bigint): Promise<number>;

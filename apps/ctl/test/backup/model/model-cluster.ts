@@ -1,6 +1,7 @@
 import { kv } from '@kontiki/proto';
 import type { Clock } from '@kontiki/std';
-import type { BackupSource, SourceConnection } from '../../../src/backup/write/source.js';
+import type { BackupSource, Change, SourceConnection } from '../../../src/backup/write/source.js';
+import { toChange } from '../../../src/backup/write/watch-changes.js';
 import { ALARM, type ClusterState, emptyState, keysOf, snapshotOf, toKeyValue, type Version } from './cluster-state.js';
 
 /** Revisions in one response of a watch. */
@@ -180,7 +181,7 @@ export class ModelCluster implements BackupSource {
     this.meanwhile();
   }
 
-  async *#watch(alive: () => ClusterState, fromRevision: number): AsyncGenerator<readonly kv.Event[], void, undefined> {
+  async *#watch(alive: () => ClusterState, fromRevision: number): AsyncGenerator<readonly Change[], void, undefined> {
     for (let next = fromRevision; ; ) {
       const { history, compacted, revision } = alive();
       if (next < compacted) throw new Error('compacted');
@@ -191,11 +192,12 @@ export class ModelCluster implements BackupSource {
       const end = Math.min(next + BATCH_REVISIONS, revision + 1);
       const versions = history.filter(({ modRevision }) => next <= modRevision && modRevision < end);
       next = end;
+      if (versions.length > 1) yield [];
       yield versions.map((version) => {
         const before = history.filter(({ modRevision }) => modRevision < version.modRevision);
         const previous = version.modRevision > compacted ? keysOf(before).get(version.key) : undefined;
         const type = version.version > 0 ? kv.Event_EventType.PUT : kv.Event_EventType.DELETE;
-        return { type, kv: toKeyValue(version), prevKv: previous && toKeyValue(previous) };
+        return toChange({ type, kv: toKeyValue(version), prevKv: previous && toKeyValue(previous) });
       });
     }
   }
