@@ -20,6 +20,7 @@ catalog:
   "@types/ws": 8.18.2
   abstract-level: 3.1.1
   age-encryption: 0.3.1
+  agent-base: 9.0.1
   bcryptjs: 3.0.3
   cli-progress: 3.12.0
   cli-table3: 0.6.5
@@ -28,6 +29,8 @@ catalog:
   esbuild: 0.27.7
   etcd3: 1.1.2
   fast-check: 4.10.2
+  http-proxy-agent: 9.1.1
+  https-proxy-agent: 9.1.1
   jose: 6.3.1
   level: 10.0.0
   playwright-core: 1.66.1

@@ -5,5 +5,8 @@ export default {
   ...preset('src/main.ts'),
   // Its own packages are part of it, each once: that is what makes it start quickly.
   ...bundled,
-  external: ['@aws-sdk/client-s3', '@smithy/core', 'age-encryption', 'cli-progress', 'cli-table3', 'yaml'],
+  external: [
+    ...['@aws-sdk/client-s3', '@smithy/core', 'age-encryption', 'cli-progress', 'cli-table3', 'yaml'],
+    ...['agent-base', 'http-proxy-agent', 'https-proxy-agent'],
+  ],
 } satisfies Options;

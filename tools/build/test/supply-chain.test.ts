@@ -44,6 +44,8 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
     ),
     ...['@smithy/core', '@smithy/credential-provider-imds', '@smithy/fetch-http-handler', '@smithy/node-http-handler'],
     ...['@smithy/signature-v4', '@smithy/types', '@aws/lambda-invoke-store', 'bowser', 'tslib'],
+    // Loaded for s3:// through a proxy only.
+    ...['agent-base', 'debug', 'http-proxy-agent', 'https-proxy-agent', 'ms', 'proxy-agent-negotiate'],
     // Loaded for encryption only.
     ...['age-encryption', '@noble/ciphers', '@noble/curves', '@noble/hashes', '@noble/post-quantum', '@scure/base'],
   ],

@@ -9,34 +9,47 @@ import {
   GetObjectCommand,
   ListObjectsV2Command,
   PutObjectCommand,
-  type S3Client,
   type S3ServiceException,
   UploadPartCommand,
 } from '@aws-sdk/client-s3';
+import type { Logger } from '@kontiki/std';
 import { BackupError, isBackupError, missing } from '../errors.js';
 import { Checksum } from '../hashes.js';
-import { SILENCE_MS } from './s3-client.js';
-import type { Chunks, ListOptions, Storage, StoredFile } from './storage.js';
+import { type S3Sender, SILENCE_MS } from './s3-client.js';
+import { type Chunks, type ListOptions, listAll, type Storage, type StoredFile } from './storage.js';
 
 /** Two parts are in memory. With the 10,000 parts that S3 takes, a file can have 80 GB. */
 const PART_BYTES = 8 << 20;
 /** How often a download is continued without that a byte arrives. */
 const MAX_FRUITLESS_READS = 5;
+/** Files up to this size are read back where writes are not conditional. Larger ones of a backup have unique names. */
+const MAX_SMALL_BYTES = 64 << 10;
+const IF_ABSENT = { IfNoneMatch: '*' } as const;
+
+/** Sends the request that makes an object appear. */
+type Write = (condition: Partial<typeof IF_ABSENT>) => Promise<unknown>;
+
+/** What the service does with `If-None-Match`. */
+type ConditionSupport = 'unknown' | 'enforced' | 'ignored' | 'rejected';
 
 export interface S3Options {
   readonly bucket: string;
   /** Of all keys: empty, or with a slash at its end. */
   readonly prefix: string;
   readonly partBytes?: number;
+  /** Is told once if the service has no conditional writes. */
+  readonly logger?: Pick<Logger, 'warn'>;
 }
 
 /** Objects in a bucket of S3, or of a service with its API. The client repeats the requests that the service says can be repeated. */
 export class S3Storage implements Storage {
-  readonly #client: S3Client;
-  readonly #options: Required<S3Options>;
+  readonly #client: S3Sender;
+  readonly #options: S3Options & { readonly partBytes: number };
+  /** Some services know the condition only for uploads in one request. */
+  readonly #support: Record<'single' | 'multipart', ConditionSupport> = { single: 'unknown', multipart: 'unknown' };
   readonly location: string;
 
-  constructor(client: S3Client, options: S3Options) {
+  constructor(client: S3Sender, options: S3Options) {
     this.#client = client;
     this.#options = { partBytes: PART_BYTES, ...options };
     this.location = `s3://${options.bucket}/${options.prefix}`.slice(0, -1);
@@ -96,8 +109,10 @@ export class S3Storage implements Storage {
         checksum.add(bytes);
         const body = { ...object, Body: bytes, ContentMD5: hash('md5', bytes, 'base64') };
         if (isLast && uploadId === undefined) {
-          const put = this.#client.send(new PutObjectCommand({ ...body, IfNoneMatch: '*' }));
-          return await this.#commit(name, put, checksum);
+          const put: Write = (condition) => this.#client.send(new PutObjectCommand({ ...body, ...condition }));
+          await this.#commit(name, 'single', put, checksum);
+          if (bytes.length <= MAX_SMALL_BYTES) await this.#confirm(name, put, checksum);
+          return;
         }
         uploadId ??= (await this.#client.send(new CreateMultipartUploadCommand(object)).catch(this.#fail)).UploadId;
         await sending;
@@ -109,8 +124,10 @@ export class S3Storage implements Storage {
         sending.catch(() => undefined);
       }
       await sending;
-      const complete = { ...object, UploadId: uploadId, MultipartUpload: { Parts: parts }, IfNoneMatch: '*' };
-      await this.#commit(name, this.#client.send(new CompleteMultipartUploadCommand(complete)), checksum);
+      const complete = { ...object, UploadId: uploadId, MultipartUpload: { Parts: parts } };
+      const write: Write = (condition) =>
+        this.#client.send(new CompleteMultipartUploadCommand({ ...complete, ...condition }));
+      await this.#commit(name, 'multipart', write, checksum);
     } catch (error) {
       if (uploadId === undefined) throw error;
       // The first error is the one to report. Parts that stay are left to the lifecycle rule of the bucket.
@@ -128,27 +145,76 @@ export class S3Storage implements Storage {
     });
   }
 
-  /** Waits for the request that makes an object appear. If its response was lost, the repetition finds our own object. */
-  async #commit(name: string, request: Promise<unknown>, checksum: Checksum): Promise<void> {
+  /** Makes an object appear, unless it exists. If a response was lost, the repetition finds our own object. */
+  async #commit(name: string, kind: 'single' | 'multipart', write: Write, checksum: Checksum): Promise<void> {
+    if (this.#support[kind] !== 'enforced') {
+      const listed = await listAll(this, { prefix: name });
+      if (listed.some((file) => file.name === name)) throw this.#exists(name);
+    }
     try {
-      await request;
+      if (this.#support[kind] === 'rejected') return void (await write({}));
+      await write(IF_ABSENT).catch(async (error: S3ServiceException) => {
+        if (!mayRejectCondition(error)) throw error;
+        await write({});
+        this.#lacksConditions(kind, 'rejected');
+      });
     } catch (error) {
       const { name: code, $metadata: { httpStatusCode, attempts = 1 } = {} } = error as S3ServiceException;
       const isTaken = httpStatusCode === 412;
-      if (attempts > 1 && (isTaken || code === 'NoSuchUpload') && (await this.#has(name, checksum.hex()))) return;
-      throw isTaken ? new BackupError('EXISTS', `${this.location}/${name} exists`) : this.#explain(error);
+      const mayBeOurs = attempts > 1 && (isTaken || code === 'NoSuchUpload');
+      if (mayBeOurs && (await this.#sha256Of(name)) === checksum.hex()) return;
+      throw isTaken ? this.#exists(name) : this.#explain(error);
     }
   }
 
-  async #has(name: string, sha256: string): Promise<boolean> {
+  /**
+   * Reads a new object back, unless the service enforces the condition. To find that out, the first object is written
+   * again with the same bytes, which needs no other permission and leaves nothing behind.
+   * @throws BackupError `EXISTS` if another writer has replaced it
+   */
+  async #confirm(name: string, write: Write, checksum: Checksum): Promise<void> {
+    if (this.#support.single === 'unknown') {
+      await write(IF_ABSENT).then(
+        () => this.#lacksConditions('single', 'ignored'),
+        ({ $metadata }: Partial<S3ServiceException>) => {
+          // A locked bucket forbids the replacement. After other failures the next file tries again.
+          if ([403, 412].includes($metadata?.httpStatusCode ?? 0)) this.#support.single = 'enforced';
+        },
+      );
+    }
+    if (this.#support.single === 'enforced' || this.#support.single === 'unknown') return;
+    const stored = await this.#sha256Of(name).catch((error: unknown) => {
+      // `snapshot save` needs no permission to read.
+      if (!isBackupError(error, 'REFUSED')) throw error;
+    });
+    if (stored !== undefined && stored !== checksum.hex()) throw this.#exists(name);
+  }
+
+  #lacksConditions(kind: 'single' | 'multipart', support: 'ignored' | 'rejected'): void {
+    const isNews = Object.values(this.#support).every((known) => known === 'unknown' || known === 'enforced');
+    this.#support[kind] = support;
+    if (!isNews) return;
+    this.#options.logger?.warn('the object store has no conditional writes', {
+      location: this.location,
+      reason: `If-None-Match is ${support}${kind === 'multipart' ? ' for multipart uploads' : ''}`,
+      hint: 'two processes that write at the same moment can replace a file of the other unnoticed: run only one',
+    });
+  }
+
+  /** @returns undefined if there is no such object */
+  async #sha256Of(name: string): Promise<string | undefined> {
     const stored = new Checksum();
     try {
       for await (const chunk of this.read(name)) stored.add(chunk);
     } catch (error) {
-      if (isBackupError(error, 'MISSING')) return false;
+      if (isBackupError(error, 'MISSING')) return undefined;
       throw error;
     }
-    return stored.hex() === sha256;
+    return stored.hex();
+  }
+
+  #exists(name: string): BackupError {
+    return new BackupError('EXISTS', `${this.location}/${name} exists`);
   }
 
   #object(name: string): { readonly Bucket: string; readonly Key: string } {
@@ -156,9 +222,10 @@ export class S3Storage implements Storage {
   }
 
   #explain(cause: unknown): BackupError {
+    if (cause instanceof BackupError) return cause;
     const { name, message, code, $metadata } = cause as S3ServiceException & { readonly code?: string };
     const status = $metadata?.httpStatusCode;
-    const remedy = remedyOf(name, status);
+    const remedy = remedyOf(status === undefined ? (code ?? name) : name, status);
     const reason = status === undefined ? message || code : `${status} ${name}: ${message}`;
     if (remedy === undefined) return new BackupError('STORAGE', `${this.location}: ${reason}`, { cause });
     return new BackupError('REFUSED', `${this.location}: ${reason}: ${remedy}`, { cause });
@@ -169,14 +236,26 @@ export class S3Storage implements Storage {
   };
 }
 
+/** Other errors with the status 400, such as an expired token, must not switch the condition off. */
+function mayRejectCondition({ name, $metadata }: S3ServiceException): boolean {
+  const isAboutRequest = /NotImplemented|NotSupported|Unsupported|Invalid(Argument|Header|Request)|BadRequest/;
+  return $metadata?.httpStatusCode === 501 || ($metadata?.httpStatusCode === 400 && isAboutRequest.test(name));
+}
+
 /** @returns undefined if the request may succeed later */
 function remedyOf(error: string, status: number | undefined): string | undefined {
   if (error === 'CredentialsProviderError') {
     return 'set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, AWS_PROFILE or AWS_WEB_IDENTITY_TOKEN_FILE, or give --s3-metadata-service';
   }
-  if (error === 'NoSuchBucket') return 'create the bucket, or check --s3-endpoint';
+  if (/SELF_SIGNED_CERT|^UNABLE_TO_(GET_ISSUER_CERT|VERIFY_LEAF)/.test(error)) {
+    return 'name a file with the certificate of its CA in AWS_CA_BUNDLE';
+  }
+  if (/PathStyle|VirtualHost|SecondLevelDomain/.test(error)) return 'give --s3-addressing-style virtual';
+  if (error === 'NoSuchBucket') return 'create the bucket, or check --s3-endpoint and --s3-addressing-style';
   if (status === 301 || error === 'AuthorizationHeaderMalformed') return 'set AWS_REGION to the region of the bucket';
-  if (status === 401 || status === 403) return 'check the credentials, and that they may list, read and write there';
+  if (status === 401 || status === 403) {
+    return 'check the credentials, and that they may list, read, write and delete there';
+  }
   return undefined;
 }
 

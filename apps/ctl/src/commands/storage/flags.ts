@@ -8,6 +8,11 @@ export const s3Flags: readonly Flag[] = [
     usage: 'URL of the service for s3:// (default: AWS_ENDPOINT_URL, or Amazon S3)',
   },
   {
+    name: 's3-addressing-style',
+    type: 'string',
+    usage: 'where requests name the bucket: path, or virtual for the host name (default: that of the profile, or auto)',
+  },
+  {
     name: 's3-metadata-service',
     type: 'bool',
     usage: 'ask the metadata service of this machine or container for credentials',

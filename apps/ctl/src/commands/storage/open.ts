@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname } from 'node:path';
+import type { Logger } from '@kontiki/std';
 import { nodeFileSystem, systemClock } from '@kontiki/std/node';
 import { BackupError } from '../../backup/errors.js';
 import type { ReaderOptions } from '../../backup/read/backup-reader.js';
@@ -11,6 +12,8 @@ import type { ScratchSpace } from '../../backup/storage/scratch.js';
 import type { Storage } from '../../backup/storage/storage.js';
 import type { Flags } from '../../command-line/flag.js';
 import { badArguments } from '../../exit.js';
+import { Log } from '../../log.js';
+import { s3Flags } from './flags.js';
 
 /* What the flags of backups name. The libraries for S3 and age are loaded only when they are needed. */
 
@@ -19,11 +22,14 @@ export function isUrl(location: string): boolean {
   return /^[a-z][a-z\d+.-]+:\/\//i.test(location);
 }
 
-/** @throws Exit, BackupError */
-export async function openStorage(flags: Flags, location: string): Promise<Storage> {
+/**
+ * @param logger  is told once what an object store cannot do
+ * @throws Exit, BackupError
+ */
+export async function openStorage(flags: Flags, location: string, logger: Logger = stderrLog()): Promise<Storage> {
   if (location === '') throw badArguments('the place of the backup is empty: name a directory, or s3://bucket/prefix');
   if (!isUrl(location)) {
-    const unused = ['s3-endpoint', 's3-metadata-service'].find((name) => flags.isSet(name));
+    const unused = s3Flags.find(({ name }) => flags.isSet(name))?.name;
     if (unused !== undefined) throw badArguments(`--${unused} is for s3://bucket/prefix, and ${location} is a path`);
     return new DirectoryStorage(nodeFileSystem, location);
   }
@@ -38,8 +44,16 @@ export async function openStorage(flags: Flags, location: string): Promise<Stora
   }
   const { createS3Client } = await import('../../backup/storage/s3-client.js');
   const { S3Storage } = await import('../../backup/storage/s3-storage.js');
-  const client = await createS3Client({ endpoint, usesMetadataService: flags.isOn('s3-metadata-service') });
-  return new S3Storage(client, { bucket, prefix: folders.map((folder) => `${folder}/`).join('') });
+  const client = await createS3Client({
+    endpoint,
+    addressingStyle: flags.text('s3-addressing-style'),
+    usesMetadataService: flags.isOn('s3-metadata-service'),
+  });
+  return new S3Storage(client, { bucket, prefix: folders.map((folder) => `${folder}/`).join(''), logger });
+}
+
+function stderrLog(): Logger {
+  return new Log({ write: (text) => void process.stderr.write(text), isTerminal: process.stderr.isTTY });
 }
 
 /** @throws BackupError `KEY` */
