@@ -49,6 +49,12 @@ export class Block {
   }
 }
 
+/** One of the `PassingBuffers`, with the extents that follow each other in it. */
+export interface PassingBuffer {
+  readonly bytes: Uint8Array;
+  readonly extents: readonly Extent[];
+}
+
 /** Some consecutive versions in a file, about 16 KiB. They are read together. */
 export class Extent {
   /** Ordinal and main revision of the first version. */
@@ -68,6 +74,8 @@ export class Extent {
   block: Block | undefined = undefined;
   /** The block was read since the last eviction of the `ExtentCache`. */
   used = false;
+  /** Has its bytes for a large read. */
+  passing: PassingBuffer | undefined = undefined;
 
   constructor(ordinal: number, main: number) {
     this.ordinal = ordinal;

@@ -1,5 +1,5 @@
 import { Deferred } from '@kontiki/std';
-import { type Block, checkFrames, createBlock, type Extent } from './extent.js';
+import { type Block, checkFrames, createBlock, type Extent, type PassingBuffer } from './extent.js';
 import type { Checksum } from './frame.js';
 import type { Segment } from './segment.js';
 
@@ -18,9 +18,13 @@ export type PlacedExtents = readonly (readonly [extent: Extent, segment: Segment
 export class PassingBuffers {
   readonly #maxBytes: number;
   readonly #checksum: Checksum;
-  readonly #blocks = new Map<Extent, Block>();
+  /**
+   * Those that were read since the last fetch began. Blocks that lived as long as their buffer would reach V8's old
+   * generation, and the heap would grow with the size of the read until the next full collection.
+   */
+  #blocks = new Map<Extent, Block>();
   /** Oldest first. */
-  readonly #filled: { readonly buffer: Uint8Array; readonly extents: PlacedExtents }[] = [];
+  readonly #filled: PassingBuffer[] = [];
   #filledBytes = 0;
   #fetches = 0;
   readonly #waiting: Deferred<void>[] = [];
@@ -32,7 +36,16 @@ export class PassingBuffers {
 
   /** @returns the versions of an extent, valid until the synchronous code ends */
   blockOf(extent: Extent): Block | undefined {
-    return this.#blocks.get(extent);
+    const { passing } = extent;
+    if (passing === undefined) return undefined;
+    let block = this.#blocks.get(extent);
+    if (block === undefined) {
+      let at = 0;
+      for (let i = 0; passing.extents[i] !== extent; i++) at += passing.extents[i]!.bytes;
+      block = createBlock(extent, passing.bytes.subarray(at, at + extent.bytes));
+      this.#blocks.set(extent, block);
+    }
+    return block;
   }
 
   /** Reads extents in another thread. Rejects with `CORRUPT` and errors of the file system. */
@@ -66,25 +79,27 @@ export class PassingBuffers {
       reads.push(segment.file.read(bytes, position).then((read) => void bytes.fill(0, read)));
     }
     for (const read of await Promise.allSettled(reads)) if (read.status === 'rejected') throw read.reason;
-    this.#filled.push({ buffer, extents });
+    const filled = { bytes: buffer, extents: extents.map(([extent]) => extent) };
+    this.#filled.push(filled);
     this.#filledBytes += buffer.length;
     let at = 0;
     for (const [extent, { file }] of extents) {
       const bytes = buffer.subarray(at, (at += extent.bytes));
       checkFrames(bytes, file.path, extent.position, this.#checksum);
-      this.#blocks.set(extent, createBlock(extent, bytes));
+      extent.passing = filled;
     }
   }
 
   #takeBuffer(minBytes: number): Uint8Array {
+    this.#blocks = new Map();
     while (this.#filledBytes + minBytes > this.#maxBytes && this.#filled.length > 0) {
-      const { buffer, extents } = this.#filled.shift()!;
-      this.#filledBytes -= buffer.length;
-      for (const [extent] of extents) {
+      const oldest = this.#filled.shift()!;
+      this.#filledBytes -= oldest.bytes.length;
+      for (const extent of oldest.extents) {
         // Two reads may have fetched an extent at the same time.
-        if (this.#blocks.get(extent)?.bytes.buffer === buffer.buffer) this.#blocks.delete(extent);
+        if (extent.passing === oldest) extent.passing = undefined;
       }
-      if (buffer.length >= minBytes) return buffer;
+      if (oldest.bytes.length >= minBytes) return oldest.bytes;
     }
     return new Uint8Array(Math.ceil(minBytes / PASSING_FETCH_BYTES) * PASSING_FETCH_BYTES);
   }

@@ -5,8 +5,8 @@ import { toJson } from './to-json.js';
 
 const VARINT = 0;
 const LENGTH_DELIMITED = 2;
-/** Longer messages and bytes are converted in parts. */
-const WHOLE_FIELD_BYTES = 16 * 1024;
+/** Longer messages and bytes are converted in parts, which also spares their base64 the copy by `JSON.stringify`. */
+const WHOLE_FIELD_BYTES = 2 * 1024;
 
 /** A message, or a field of bytes, whose end has not arrived. */
 interface Frame {
