@@ -10,6 +10,8 @@ export interface BenchTarget {
   readonly kind: BenchKind;
   /** The path of etcd; default: see `findEtcd`. */
   readonly etcd?: string;
+  /** The `main.js` of Kontiki; default: see `findKontiki`. */
+  readonly kontiki?: string;
   /** The Node binary that runs Kontiki; default: that of this process. */
   readonly node?: string;
   /** The NODE_OPTIONS of Kontiki. */

@@ -21,6 +21,8 @@ export interface Arguments {
   /** Whether to replace the figures of these loads in `docs/benchmarks`. */
   readonly save: boolean;
   readonly etcd?: string;
+  /** The `main.js` of another build of Kontiki. */
+  readonly baseline?: string;
   /** The NODE_OPTIONS of Kontiki. */
   readonly node?: string;
   /** Versions or paths, beside the Node of the image. */
@@ -99,6 +101,12 @@ function command(): Command {
       false,
     )
     .option('--etcd <path>', 'the path of etcd')
+    .addOption(
+      new Option(
+        '--baseline <path>',
+        'the main.js of another build of Kontiki, which runs alternately with this one',
+      ).conflicts(['save', 'profile', 'clients', 'steps']),
+    )
     .option('--node <options>', "NODE_OPTIONS for Kontiki, as '--max-semi-space-size=64'")
     .option(
       '--node-version <versions>',

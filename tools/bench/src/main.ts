@@ -1,5 +1,5 @@
 import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { nodeBinary, repositoryRoot } from '@kontiki-tools/harness';
 import type { BenchTarget } from './bench-target.js';
 import { compareClients } from './clients/clients.js';
@@ -103,7 +103,7 @@ async function main(options: Arguments): Promise<number> {
   return failures.length === 0 ? 0 : 1;
 }
 
-function contestantsOf({ servers, etcd, nodeVersion = [] }: Arguments, kontiki: BenchTarget): BenchTarget[] {
+function contestantsOf({ servers, etcd, baseline, nodeVersion = [] }: Arguments, kontiki: BenchTarget): BenchTarget[] {
   return servers.flatMap((kind): BenchTarget[] => {
     if (kind === 'etcd') return [{ name: kind, kind, ...(etcd === undefined ? {} : { etcd }) }];
     if (kind === 'kine') return [{ name: `Kine ${kineVersion()}`, kind }];
@@ -112,7 +112,11 @@ function contestantsOf({ servers, etcd, nodeVersion = [] }: Arguments, kontiki: 
       name: `kontiki, Node ${version.slice(1)}`,
       node: path,
     }));
-    return [kontiki, ...others];
+    return [kontiki, ...others].flatMap((target) =>
+      baseline === undefined
+        ? [target]
+        : [target, { ...target, name: `${target.name}, baseline`, kontiki: resolve(baseline) }],
+    );
   });
 }
 

@@ -76,10 +76,11 @@ export class BenchServer {
 
   /** Starts it and waits until it serves. */
   static async start({ contestant, setup = {}, env }: BenchServerOptions): Promise<BenchServer> {
-    const { kind, etcd, node, nodeOptions } = contestant;
+    const { kind, etcd, kontiki, node, nodeOptions } = contestant;
     const options: ServerOptions = {
       kind: kind === 'kontiki' ? kind : 'etcd',
       ...(kind === 'kine' ? { etcd: KINE_LAUNCHER } : etcd === undefined ? {} : { etcd }),
+      ...(kontiki === undefined ? {} : { kontiki }),
       ...(node === undefined ? {} : { node }),
       flags: ['--log-level=warn', ...(setup.flags ?? [])],
       env: {

@@ -8,7 +8,15 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
 import { type AnyMethodDefinition, rpc } from '@kontiki/proto';
-import { Client, findEtcd, integerArgument, ok, type ServerKind, ServerProcess } from '@kontiki-tools/harness';
+import {
+  Client,
+  findEtcd,
+  integerArgument,
+  nodeBinary,
+  ok,
+  type ServerKind,
+  ServerProcess,
+} from '@kontiki-tools/harness';
 import { Command } from 'commander';
 import { parseStatusBytes, usageOf } from '../process-usage.js';
 import { type Digest, TRANSPORTS, type Transport } from './transports.js';
@@ -45,8 +53,10 @@ const options = new Command('npm run bench:large --')
   )
   .option('--value-bytes <bytes>', 'the size of each value', integerArgument(1, 1_000_000), 10_000)
   .option('--shuffle', 'write the keys in another order than they are listed')
+  .option('--node <version>', 'the version or path of the Node that runs the member', process.execPath)
   .parse()
-  .opts<{ megabytes: number[]; valueBytes: number; shuffle?: boolean }>();
+  .opts<{ megabytes: number[]; valueBytes: number; shuffle?: boolean; node: string }>();
+const node = nodeBinary(options.node).path;
 
 const keyOf = (index: number): Buffer => Buffer.from(`data/${String(index).padStart(9, '0')}`);
 
@@ -104,7 +114,12 @@ async function measure(server: ServerProcess, name: string, run: () => Promise<D
 }
 
 async function* measureAll(kind: ServerKind, transport: Transport, keys: number): AsyncGenerator<Measurement> {
-  const server = await ServerProcess.start({ kind, flags: ['--quota-backend-bytes=8000000000'], readyMs: 300_000 });
+  const server = await ServerProcess.start({
+    kind,
+    node,
+    flags: ['--quota-backend-bytes=8000000000'],
+    readyMs: 300_000,
+  });
   const open = (method: AnyMethodDefinition, request: object, count = 1): AsyncGenerator<Digest, void> =>
     transport(
       server.endpoint,
