@@ -27,6 +27,7 @@ export { ADMINISTRATOR, Certificates, USER } from './cluster/certificates.js';
 export { Cluster, statusOf } from './cluster/cluster.js';
 export type { ClusterMember } from './cluster/member.js';
 export { PeerProxy } from './cluster/proxy.js';
+export { Container } from './container.js';
 export { freePorts } from './free-ports.js';
 export { publishedLibraries } from './libraries.js';
 export { nodeBinary } from './node-binary.js';

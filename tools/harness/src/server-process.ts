@@ -3,6 +3,7 @@ import { closeSync, existsSync, mkdtempSync, openSync, readFileSync, rmSync, wri
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Program, type ProgramOptions, programOf, type ServerKind } from './binaries.js';
+import type { Container } from './container.js';
 import { freePorts } from './free-ports.js';
 import { type ClientTls, RawClient } from './raw-client.js';
 import { poll } from './wait.js';
@@ -27,6 +28,8 @@ export interface ServerOptions extends ProgramOptions {
   readonly tls?: ServerTls;
   /** TLS for peers, whose certificates must be of the same CA; without it the server uses plain text. */
   readonly peerTls?: ClientTls & Required<Pick<ClientTls, 'cert' | 'key'>> & Revoking;
+  /** Limits the memory of the server. */
+  readonly container?: Container | undefined;
   /** The settings of a cluster member; without them the server is a cluster of one. */
   readonly member?: MemberOptions;
 }
@@ -104,7 +107,7 @@ export class ServerProcess {
   private constructor(options: ServerOptions, program: Program, ports: readonly [number, number]) {
     this.kind = options.kind;
     this.#options = options;
-    this.#program = program;
+    this.#program = options.container?.wrap(program) ?? program;
     [this.clientPort, this.peerPort] = ports;
     const given = options.member?.directory;
     this.directory = given ?? mkdtempSync(join(tmpdir(), `kontiki-harness-${options.kind}-`));
@@ -207,6 +210,7 @@ export class ServerProcess {
       child.once('exit', (code, signal) => end({ code, signal }));
       child.once('error', () => end({ code: null, signal: null }));
     });
+    this.#options.container?.supervise(child, this.#exited);
   }
 
   /** Waits until the running server answers a linearizable read. @throws Error with the end of its log */

@@ -1,10 +1,12 @@
 import { join } from 'node:path';
 import { runGuide } from '@kontiki-tools/acceptance/guides';
 import {
+  Container,
   type EtcdRelease,
   findEtcdOf,
   findKubernetes,
   integerArgument,
+  nodeBinary,
   programOf,
   repositoryRoot,
   type ServerKind,
@@ -14,6 +16,7 @@ import { runChart, whyChartCannotRun } from './chart/run.js';
 import { BACKUP_PATIENCE, backUpAndRestore } from './control-plane/backup.js';
 import { exchangeMembers } from './control-plane/exchange.js';
 import { runControlPlane } from './control-plane/run.js';
+import { outgrowMemory, SMALL_CONTAINERS } from './control-plane/small-containers.js';
 import { missingGo, runGoTests } from './go-test.js';
 import { PACKAGE_NAMES, type PackageName } from './packages.js';
 
@@ -30,6 +33,7 @@ const SCENARIOS = [
   'proxy',
   'guide',
   'backup',
+  'small-containers',
   'from-3.5',
   'from-3.6',
   'from-3.7',
@@ -45,6 +49,7 @@ const GUIDE_MS = 300_000;
 interface Arguments {
   readonly against: ServerKind;
   readonly etcd?: string;
+  readonly node?: string;
   readonly run?: string;
   readonly minutes: number;
   readonly kills?: number;
@@ -57,6 +62,7 @@ const program = new Command('kubernetes')
     new Option('--against <server>', 'what stores the objects').choices(['kontiki', 'etcd']).default('kontiki'),
   )
   .option('--etcd <path>', 'the path of etcd')
+  .option('--node <version>', 'the version or path of the Node that runs the members')
   .option('--run <pattern>', 'only tests whose name matches, as in `go test -run`')
   .option('--minutes <n>', 'time limit for each package', integerArgument(1), 60)
   .option(
@@ -69,8 +75,8 @@ const program = new Command('kubernetes')
 process.once('SIGINT', () => process.exit(130));
 process.once('SIGTERM', () => process.exit(143));
 
-const { against, etcd, run, minutes, kills } = program.opts<Arguments>();
-const server = etcd === undefined ? {} : { etcd };
+const { against, etcd, node, run, minutes, kills } = program.opts<Arguments>();
+const server = { etcd, ...(node !== undefined && { node: nodeBinary(node).path }) };
 const selected = program.processedArgs[0] as readonly (Scenario | PackageName)[];
 
 /** Options that belong to some parts select them. The guide and the chart are about Kontiki only. */
@@ -92,7 +98,9 @@ async function runScenario(name: Scenario): Promise<boolean> {
   const oldEtcd = release && findEtcdOf(release);
   const missingEtcd =
     release && !oldEtcd ? `there is no etcd ${release} here: run tools/setup/install-etcd.sh` : undefined;
-  const obstacle = isChart ? whyChartCannotRun() : missingEtcd;
+  const missingContainer =
+    name === 'small-containers' && !Container.isPossible() ? '`unshare` cannot create namespaces here' : undefined;
+  const obstacle = isChart ? whyChartCannotRun() : (missingEtcd ?? missingContainer);
   if (programs === undefined || obstacle !== undefined) {
     report(`skipped, because ${obstacle ?? 'there is no Kubernetes here: run tools/setup/install-kubernetes.sh'}`);
     return selected.length === 0 && kills === undefined;
@@ -108,6 +116,7 @@ async function runScenario(name: Scenario): Promise<boolean> {
       const size = { objects: OBJECTS, kills: kills ?? DEFAULT_KILLS };
       const options = { ...server, ...size, kind: against, hasProxy: name === 'proxy', programs, report };
       if (name === 'backup') await runControlPlane({ ...options, ...BACKUP_PATIENCE }, backUpAndRestore);
+      else if (name === 'small-containers') await runControlPlane({ ...options, ...SMALL_CONTAINERS }, outgrowMemory);
       else if (oldEtcd !== undefined) await runControlPlane({ ...options, oldEtcd }, exchangeMembers);
       else await runControlPlane(options);
     }

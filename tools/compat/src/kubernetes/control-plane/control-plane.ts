@@ -79,11 +79,21 @@ export class ControlPlane {
   }
 
   /** Waits until the API server's own checks pass. @throws Error if a program has ended */
-  async ready(): Promise<void> {
-    await until('the API server is ready', async () => {
-      for (const daemon of this.#daemons) daemon.checkRuns();
-      return (await this.api.text('GET', '/readyz')) === 'ok';
-    });
+  async ready(timeoutMs?: number): Promise<void> {
+    await until(
+      'the API server is ready',
+      async () => {
+        for (const daemon of this.#daemons) daemon.checkRuns();
+        return (await this.api.text('GET', '/readyz')) === 'ok';
+      },
+      timeoutMs,
+    );
+  }
+
+  /** Kills the API server, and resolves when the next one is ready. */
+  async restartApiServer(timeoutMs: number): Promise<void> {
+    await this.#daemons[0]!.restart();
+    await this.ready(timeoutMs);
   }
 
   apiServerLog(): string {

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import {
   Authority,
   Client,
+  Container,
   formerlyExperimental,
   freePorts,
   type Identity,
@@ -23,6 +24,8 @@ export interface StoreOptions extends ProgramOptions {
   readonly hasProxy: boolean;
   /** The path of an etcd with which the cluster begins, as kubeadm makes it: one member, and two learners that are promoted. */
   readonly oldEtcd?: string;
+  /** The memory limit of each member. Default: none. */
+  readonly containerMebibytes?: number;
 }
 
 /** Paths of PEM files. The certificate serves on loopback, and is accepted as that of a client. */
@@ -37,6 +40,7 @@ export interface Member {
   /** Another one after {@link Store.exchange}. */
   process: ServerProcess;
   readonly client: Client;
+  readonly container: Container | undefined;
 }
 
 /** `old` is {@link StoreOptions.oldEtcd}. */
@@ -129,7 +133,7 @@ export class Store {
   /** Stops a member, and starts the program of that generation with its flags and its directory. */
   async exchange(member: Member, generation: Generation): Promise<void> {
     await member.process.stop();
-    member.process = this.#createProcess(this.members.indexOf(member), generation);
+    member.process = this.#createProcess(this.members.indexOf(member), generation, member.container);
     await member.process.startAgain();
   }
 
@@ -171,13 +175,15 @@ export class Store {
 
   #createMember(generation: Generation): Member {
     const index = this.members.length;
-    const process = this.#createProcess(index, generation);
-    const member = { name: nameOf(index), process, client: new Client(process.endpoint, this.tls) };
+    const { containerMebibytes } = this.#options;
+    const container = containerMebibytes === undefined ? undefined : new Container(containerMebibytes);
+    const process = this.#createProcess(index, generation, container);
+    const member = { name: nameOf(index), process, container, client: new Client(process.endpoint, this.tls) };
     this.#members.push(member);
     return member;
   }
 
-  #createProcess(index: number, generation: Generation): ServerProcess {
+  #createProcess(index: number, generation: Generation, container: Container | undefined): ServerProcess {
     const { tls } = this;
     const { oldEtcd } = this.#options;
     const peerUrl = (i: number): string => `https://127.0.0.1:${this.#ports[i]}`;
@@ -186,6 +192,7 @@ export class Store {
     return ServerProcess.ofMember({
       ...this.#options,
       ...(generation === 'old' && { kind: 'etcd', etcd: oldEtcd }),
+      container,
       readyMs: PATIENCE_MS,
       tls: { ...tls, clients: tls },
       peerTls: tls,

@@ -10,7 +10,11 @@ export class FinalError extends Error {}
  * Repeats a check until it resolves with something other than `false` or `undefined`.
  * @throws Error with the last error of the check if that does not happen in time; a FinalError at once
  */
-export async function until<T>(what: string, check: () => Promise<T | false | undefined> | T | false): Promise<T> {
+export async function until<T>(
+  what: string,
+  check: () => Promise<T | false | undefined> | T | false,
+  timeoutMs: number = PATIENCE_MS,
+): Promise<T> {
   let last = '';
   const attempt = async (): Promise<T | false | undefined> => {
     try {
@@ -21,7 +25,7 @@ export async function until<T>(what: string, check: () => Promise<T | false | un
       return false;
     }
   };
-  const result = await poll(attempt, { timeoutMs: PATIENCE_MS, intervalMs: 200 });
+  const result = await poll(attempt, { timeoutMs, intervalMs: 200 });
   if (result === undefined) throw new Error(`waited in vain until ${what}${last}`);
   return result;
 }

@@ -11,6 +11,8 @@ export interface Daemon {
   log(): string;
   /** @throws FinalError with the end of its log if it has ended */
   checkRuns(): void;
+  /** Kills it, and starts it again with the same arguments. */
+  restart(): Promise<void>;
 }
 
 const COMMAND_TIMEOUT_MS = 360_000;
@@ -41,13 +43,22 @@ export class Workspace {
 
   start(name: string, command: string, args: readonly string[]): Daemon {
     const file = join(this.directory, `${name}.log`);
-    const output = openSync(file, 'a');
-    const child = spawn(command, args, { ...this.#context, stdio: ['ignore', output, output] });
-    closeSync(output);
-    this.#track(child);
+    const launch = (): ChildProcess => {
+      const output = openSync(file, 'a');
+      const child = spawn(command, args, { ...this.#context, stdio: ['ignore', output, output] });
+      closeSync(output);
+      this.#track(child);
+      return child;
+    };
+    let child = launch();
     const log = (): string => readFileSync(file, 'utf8');
     return {
       log,
+      restart: async () => {
+        child.kill('SIGKILL');
+        await this.#running.get(child);
+        child = launch();
+      },
       checkRuns: () => {
         if (!this.#running.has(child)) throw new FinalError(`${name} has ended:\n${log().slice(-2000)}`);
       },
