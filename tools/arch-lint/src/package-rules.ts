@@ -148,6 +148,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       'session/',
       'backup/hashes.ts',
       'backup/metrics.ts',
+      'backup/storage/age-program.ts',
       'backup/storage/s3-client.ts',
       'backup/storage/s3-proxy.ts',
       'backup/storage/s3-storage.ts',

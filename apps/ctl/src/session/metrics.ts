@@ -12,7 +12,7 @@ export async function fetchMetrics(endpoint: string, tls: Settings['tls'], timeo
   const url = `${/^https?:/.test(endpoint) ? '' : isTls ? 'https://' : 'http://'}${endpoint}/metrics`;
   const signal = timeoutMs === undefined ? undefined : AbortSignal.timeout(timeoutMs);
   const text = await new Promise<string>((resolve, reject) => {
-    const request = isTls ? requestTls(url, { ...tls, defaultPort: 443, signal }) : requestPlain(url, { signal });
+    const request = isTls ? requestTls(url, { ...tls?.(), defaultPort: 443, signal }) : requestPlain(url, { signal });
     request.on('error', reject);
     request.on('response', (response) => {
       const chunks: Buffer[] = [];

@@ -9,5 +9,5 @@ it('a discovered server needs a certificate for the domain, with --insecure-disc
   const flags = new Flags(inheritedFlags(findCommand(commandTree('ctl'), ['get']).resolved));
   flags.set(flags.find('discovery-srv')!, 'cluster.test');
   flags.set(flags.find('insecure-discovery')!, 'false');
-  expect(readTls(tlsFlagsOf(flags))).toEqual({ servername: 'cluster.test' });
+  expect(readTls(tlsFlagsOf(flags))?.()).toEqual({ servername: 'cluster.test' });
 });

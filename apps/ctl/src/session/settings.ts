@@ -1,3 +1,4 @@
+import { statSync } from 'node:fs';
 import { type ConnectionOptions, createSecureContext } from 'node:tls';
 import { trustOnly } from '@kontiki/daemon/tls';
 import { readSmallFileSync } from '@kontiki/std/node';
@@ -8,8 +9,8 @@ import { badArguments } from '../exit.js';
 /** How to reach a cluster, and as whom. */
 export interface Settings {
   readonly endpoints: readonly string[];
-  /** For every endpoint that does not say `http://`; undefined: they are spoken to in plain text. */
-  readonly tls: ConnectionOptions | undefined;
+  /** Called for each connection to an endpoint that does not say `http://`; undefined: they have plain text. */
+  readonly tls: (() => ConnectionOptions) | undefined;
   readonly credentials: Credentials | undefined;
   readonly dialTimeoutMs: number;
   readonly keepalive: { readonly timeMs: number; readonly timeoutMs: number };
@@ -59,14 +60,46 @@ export function tlsFlagsOf(flags: Flags): TlsFlags {
   };
 }
 
-/** @throws Exit when a file cannot be read, or is missing */
-export function readTls(flags: TlsFlags): ConnectionOptions | undefined {
+/**
+ * The result reads the files again when they have changed. While they cannot be used, as between the renewal of a
+ * certificate and that of its key, it keeps the earlier ones.
+ * @throws Exit when a file cannot be read, or is missing
+ */
+export function readTls(flags: TlsFlags): Settings['tls'] {
   const { cert, key, ca, serverName, isInsecure, skipsVerification = false } = flags;
   const hasFiles = [cert, key, ca, serverName ?? ''].some((text) => text !== '');
   if (!hasFiles && isInsecure && !skipsVerification) return undefined;
   if ((cert === '') !== (key === '')) {
     throw badArguments(`KeyFile and CertFile must both be present[key: ${key}, cert: ${cert}]`);
   }
+  const paths = [cert, key, ca].filter((path) => path !== '');
+  let version = versionOf(paths);
+  let options = readOptions(flags);
+  return () => {
+    const latest = versionOf(paths);
+    try {
+      if (latest !== undefined && latest !== version) [version, options] = [latest, readOptions(flags)];
+    } catch {
+      // The next connection tries again.
+    }
+    return options;
+  };
+}
+
+/** @returns undefined if a file is missing, or is a pipe, which can be read only once */
+function versionOf(paths: readonly string[]): string | undefined {
+  try {
+    const all = paths.map((path) => statSync(path));
+    return all.every((each) => each.isFile())
+      ? all.map(({ ino, size, ctimeMs }) => [ino, size, ctimeMs]).join()
+      : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function readOptions(flags: TlsFlags): ConnectionOptions {
+  const { cert, key, ca, serverName, skipsVerification } = flags;
   const files = {
     ...(cert === '' ? {} : { cert: readFile(cert), key: readFile(key) }),
     ...(ca === '' ? {} : { ca: readFile(ca) }),

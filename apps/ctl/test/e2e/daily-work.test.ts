@@ -173,7 +173,7 @@ describe('edit and diff', () => {
 it('takes a certificate in UTF-16', () => {
   const ca = join(server.directory, 'ca.pem');
   writeFileSync(ca, `\ufeff${rootCertificates[0]!.replaceAll('\n', '\r\n')}`, 'utf16le');
-  expect(String(readTls({ ca, cert: '', key: '', isInsecure: true })?.ca)).toBe(rootCertificates[0]);
+  expect(String(readTls({ ca, cert: '', key: '', isInsecure: true })?.().ca)).toBe(rootCertificates[0]);
 });
 
 describe('on a terminal', () => {

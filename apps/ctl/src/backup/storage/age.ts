@@ -3,7 +3,10 @@
  */
 import { Decrypter, Encrypter, identityToRecipient } from 'age-encryption';
 import { BackupError, damaged } from '../errors.js';
+import { decryptByProgram } from './age-program.js';
 import type { Decryptor, Encryptor } from './encryption.js';
+
+const PLUGIN_PREFIX = 'AGE-PLUGIN-';
 
 /** @throws BackupError `KEY` */
 export function ageEncryptor(publicKeys: readonly string[]): Encryptor {
@@ -16,8 +19,10 @@ export function ageEncryptor(publicKeys: readonly string[]): Encryptor {
     try {
       encrypter.addRecipient(recipient);
     } catch (cause) {
-      const message = `--recipient ${recipient} is not a public key of age, which \`age-keygen -y\` prints as age1…`;
-      throw new BackupError('KEY', message, { cause });
+      const reason = /^age1(?!tag|pq1)[a-z0-9-]+1/.test(recipient)
+        ? 'needs a plugin to encrypt: give the form age1tag1… of that hardware key'
+        : 'is not a public key of age, which `age-keygen -y` prints as age1…';
+      throw new BackupError('KEY', `--recipient ${recipient} ${reason}`, { cause });
     }
   }
   return {
@@ -32,7 +37,7 @@ export function ageEncryptor(publicKeys: readonly string[]): Encryptor {
 }
 
 /**
- * @param text  of a file as `age-keygen` writes it: secret keys, one in each line, and comments
+ * @param text  of a file as `age-keygen` or a plugin writes it: secret keys, one in each line, and comments
  * @throws BackupError `KEY`
  */
 export async function ageDecryptor(path: string, text: string): Promise<Decryptor> {
@@ -41,7 +46,7 @@ export async function ageDecryptor(path: string, text: string): Promise<Decrypto
   const remedy = 'name the file that `age-keygen` has written, without a passphrase';
   for (const [i, line] of text.split('\n').entries()) {
     const identity = line.trim();
-    if (identity === '' || identity.startsWith('#')) continue;
+    if (identity === '' || identity.startsWith('#') || identity.startsWith(PLUGIN_PREFIX)) continue;
     try {
       decrypter.addIdentity(identity);
       recipients.push(await identityToRecipient(identity));
@@ -49,6 +54,9 @@ export async function ageDecryptor(path: string, text: string): Promise<Decrypto
       // The cause may quote the key.
       throw new BackupError('KEY', `line ${i + 1} of ${path} is not a secret key of age: ${remedy}`);
     }
+  }
+  if (text.split('\n').some((line) => line.trim().startsWith(PLUGIN_PREFIX))) {
+    return pluginDecryptor(path, text, recipients);
   }
   if (recipients.length === 0) throw new BackupError('KEY', `${path} has no secret key: ${remedy}`);
   return {
@@ -62,6 +70,19 @@ export async function ageDecryptor(path: string, text: string): Promise<Decrypto
             ? new BackupError('KEY', `${name} is not encrypted for a key in ${path}: name another --identity-file`)
             : damaged(name, `it cannot be decrypted (${message})`),
       ),
+  };
+}
+
+/** The public key of a plugin's identity cannot be computed. Plugins note it in a comment. @throws BackupError `KEY` */
+function pluginDecryptor(path: string, text: string, others: readonly string[]): Decryptor {
+  const noted = text.match(/\bage1[a-z0-9]+/g) ?? [];
+  if (noted.length === 0) {
+    const remedy = 'add the line `# public key: age1tag1…` with the recipient of the backup';
+    throw new BackupError('KEY', `${path} has the key of a plugin without its public key: ${remedy}`);
+  }
+  return {
+    recipients: [...new Set([...others, ...noted])],
+    decrypt: (name, encrypted) => decryptByProgram(path, name, encrypted),
   };
 }
 
