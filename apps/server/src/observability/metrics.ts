@@ -19,6 +19,7 @@ import { METRICS, PROCESS_METRICS } from './metric-table.js';
 
 /** A gauge that can also be incremented, or read from a callback at each scrape. */
 export interface LiveGauge extends Gauge, Counter {
+  readonly value: number;
   readFrom(source: () => number): void;
 }
 
@@ -108,7 +109,7 @@ export interface ServiceMetrics {
   /** @param apiVersion  as reported by the client, or `unknown`. After 64 different ones, `other` is counted */
   clientRequests(type: 'unary' | 'stream', apiVersion: string): Counter;
   streamFailures(type: 'send' | 'receive', api: 'watch' | 'lease-keepalive'): Counter;
-  readonly receivedBytes: Counter;
+  readonly receivedBytes: LiveGauge;
   readonly sentBytes: Counter;
 }
 

@@ -5,6 +5,7 @@ import { errors } from '@kontiki/proto';
 import { type KvResponseOptions, PlannedMessage, type PlannedResponses } from '@kontiki/rules';
 import type { Clock, Logger, Timer } from '@kontiki/std';
 import type { Pause, RangeScheduler } from './range-scheduler.js';
+import type { ReadPacer } from './read-pacer.js';
 import type { Call, OutgoingMessage, StreamCall, UnaryCall } from './service.js';
 
 /** A response with more bytes of entries or previous values is sent from the files. */
@@ -23,6 +24,8 @@ const MAX_MESSAGE_BYTES = 2 ** 32 - 1;
 
 export interface PlanSenderOptions {
   readonly scheduler: RangeScheduler;
+  /** Absent: responses are read at full speed. */
+  readonly pacer?: ReadPacer;
   readonly clock: Clock;
   readonly logger: Logger;
   /** Whether many responses wait in memory for their clients. Default: no. */
@@ -97,7 +100,8 @@ export class PlanSender {
     reader.pin();
     this.#measuring++;
     try {
-      const message = await reader.run(measurement, pause, () => checkWanted(call));
+      const paced = this.#options.pacer?.forResponse()(pause) ?? pause;
+      const message = await reader.run(measurement, paced, () => checkWanted(call));
       if (!(message instanceof PlannedMessage)) this.#options.scheduler.responded(call.client, message.byteLength);
       this.#send(call, response, message);
     } catch (error) {
@@ -157,18 +161,20 @@ class Transfer {
   readonly #call: Call;
   readonly #reader: PlanReader;
   readonly #scheduler: RangeScheduler;
+  readonly #pace: ((pause: Pause) => Pause) | undefined;
   readonly #timer: Timer;
   #isReading = false;
 
   constructor(
     call: Call,
     reader: PlanReader,
-    { scheduler, clock, logger, maxStallMs = MAX_STALL_MS }: PlanSenderOptions,
+    { scheduler, pacer, clock, logger, maxStallMs = MAX_STALL_MS }: PlanSenderOptions,
     fail: (error: unknown) => void,
   ) {
     this.#call = call;
     this.#reader = reader;
     this.#scheduler = scheduler;
+    this.#pace = pacer?.forResponse();
     let stalledMs = 0;
     this.#timer = clock.every(STALL_CHECK_MS, () => {
       if (reader.isInTheWay && !this.#isReading) stalledMs += STALL_CHECK_MS;
@@ -192,7 +198,7 @@ class Transfer {
     this.#isReading = true;
     try {
       return await this.#scheduler.run(call.client, async (pause) => {
-        const result = await this.#reader.run(steps, pause, () => checkWanted(call));
+        const result = await this.#reader.run(steps, this.#pace?.(pause) ?? pause, () => checkWanted(call));
         this.#scheduler.responded(call.client, bytes);
         return result;
       });

@@ -14,6 +14,7 @@ import { countClient, refuseOnLearner } from '../rpc/interceptors.js';
 import { refuseOutOfService } from '../rpc/out-of-service.js';
 import { PlanSender } from '../rpc/plan-sender.js';
 import { RangeScheduler } from '../rpc/range-scheduler.js';
+import { ReadPacer } from '../rpc/read-pacer.js';
 import { RecentRevisions } from '../rpc/recent-revisions.js';
 import { requireLeader } from '../rpc/require-leader.js';
 import { createRpcServer, type RpcServer } from '../rpc/server.js';
@@ -63,6 +64,7 @@ export function openRpc(
     scheduler,
     plans: new PlanSender({
       scheduler,
+      pacer: new ReadPacer(clock, () => metrics.service.receivedBytes.value),
       clock,
       logger: logger.named('rpc'),
       isQueueLong: () => server.queuedBytes > shares.responses / 4,

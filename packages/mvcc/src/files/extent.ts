@@ -14,12 +14,13 @@ export class Block {
   readonly #offset: number;
   readonly #first: number;
   /** Offset of each KeyValue in `bytes`. */
-  readonly starts: number[] = [];
+  readonly starts: number[];
   /** Ordinal for each of `starts`; undefined as long as they are consecutive. */
   #ordinals: number[] | undefined;
 
-  constructor(bytes: Uint8Array, first: number) {
+  constructor(bytes: Uint8Array, first: number, starts: number[] = []) {
     this.bytes = bytes;
+    this.starts = starts;
     this.#buffer = bytes.buffer;
     this.#offset = bytes.byteOffset;
     this.#first = first;
@@ -122,9 +123,12 @@ export function checkFrames(bytes: Uint8Array, path: string, position: number, c
   }
 }
 
-/** @param bytes  of the extent */
-export function createBlock(extent: Extent, bytes: Uint8Array): Block {
-  const block = new Block(bytes, extent.ordinal);
+/**
+ * @param bytes  of the extent
+ * @param starts  an empty array for the block to fill
+ */
+export function createBlock(extent: Extent, bytes: Uint8Array, starts?: number[]): Block {
+  const block = new Block(bytes, extent.ordinal, starts);
   const versions = new FileVersionCursor(bytes, 0, bytes.length);
   while (versions.next()) block.add(versions.ordinal, versions.start);
   return block;

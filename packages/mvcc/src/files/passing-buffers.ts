@@ -42,7 +42,8 @@ export class PassingBuffers {
     if (block === undefined) {
       let at = 0;
       for (let i = 0; passing.extents[i] !== extent; i++) at += passing.extents[i]!.bytes;
-      block = createBlock(extent, passing.bytes.subarray(at, at + extent.bytes));
+      // V8 learns from cached blocks that their arrays live long, and would keep this one until a full collection.
+      block = createBlock(extent, passing.bytes.subarray(at, at + extent.bytes), []);
       this.#blocks.set(extent, block);
     }
     return block;

@@ -6,7 +6,7 @@ import { INDEX_STRIDE } from '../txn/matches.js';
 import type { Cursor, Steps } from '../txn/steps.js';
 import { VersionLoader } from '../txn/version-loader.js';
 import type { VersionReader } from '../txn/version-reader.js';
-import type { DeleteRun, Event, KeyRange } from '../types.js';
+import type { DeleteRun, Event, Key, KeyRange } from '../types.js';
 import type { PlannedEvents } from './planned-events.js';
 
 export type EventItem = Pick<Event, 'type' | 'encodedKv' | 'encodedPrevKv'>;
@@ -22,8 +22,8 @@ export class EventCursor implements Cursor<EventItem> {
   #nextChange = 0;
   /** The run whose keys are being read from the index, and those that are left. */
   #current: { readonly run: DeleteRun; readonly rest: KeyRange } | undefined;
-  /** The current batch, and the ordinal of the previous value of each event. */
-  #events: EventItem[] = [];
+  /** The current batch, and the ordinal of the previous value of each event. A delete of a run is only its key. */
+  #events: (EventItem | Key)[] = [];
   #previous: number[] = [];
   #at = 0;
 
@@ -35,9 +35,12 @@ export class EventCursor implements Cursor<EventItem> {
 
   peek(): EventItem | undefined {
     const event = this.#events[this.#at];
-    if (event === undefined || this.#previous[this.#at] === NO_VERSION) return event;
+    if (event === undefined) return undefined;
+    if (this.#previous[this.#at] === NO_VERSION) return this.#itemOf(event);
     const encodedPrevKv = this.#loader.peek(this.#previous[this.#at]!);
-    return encodedPrevKv && { type: event.type, encodedKv: event.encodedKv, encodedPrevKv };
+    if (encodedPrevKv === undefined) return undefined;
+    const { type, encodedKv } = this.#itemOf(event);
+    return { type, encodedKv, encodedPrevKv };
   }
 
   advance(): void {
@@ -60,6 +63,11 @@ export class EventCursor implements Cursor<EventItem> {
       0,
     );
     return true;
+  }
+
+  #itemOf(event: EventItem | Key): EventItem {
+    if (typeof event !== 'string') return event;
+    return { type: 'delete', encodedKv: encodeDeleted(event, this.#planned.eventRevision) };
   }
 
   /** Adds single changes, up to the next run. */
@@ -85,7 +93,7 @@ export class EventCursor implements Cursor<EventItem> {
     const visit = (leaf: Leaf, from: number, to: number): boolean => {
       for (let at = from; at < to && leaf.newest >= eventRevision; at++) {
         if (!isDeletedBetween(leaf, at, run.firstOrdinal, run.endOrdinal)) continue;
-        this.#events.push({ type: 'delete', encodedKv: encodeDeleted(leaf.keyAt(at)!, eventRevision) });
+        this.#events.push(leaf.keyAt(at)!);
         this.#previous.push(prevKv ? ordinalAt(leaf, at, eventRevision - 1) : NO_VERSION);
       }
       visited += to - from;

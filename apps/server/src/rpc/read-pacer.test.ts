@@ -1,0 +1,29 @@
+import { ManualClock } from '@kontiki/std/testing';
+import { expect, it } from 'vitest';
+import { ReadPacer } from './read-pacer.js';
+
+/** @returns the time on the clock that the reads take, if the disk takes none */
+async function durationOf(reads: number, bytesPerRead: number, responses = 1): Promise<number> {
+  const clock = new ManualClock();
+  let receivedBytes = 1;
+  const pacer = new ReadPacer(clock, () => receivedBytes);
+  const startedMs = clock.monotonic();
+  const read = async (): Promise<void> => {
+    const pause = pacer.forResponse()(async (waiting) => void (await waiting));
+    for (let i = 0; i < reads; i++, receivedBytes += bytesPerRead) await pause(Promise.resolve());
+  };
+  let isDone = false;
+  void Promise.all(Array.from({ length: responses }, read)).then(() => (isDone = true));
+  for (await clock.advance(0); !isDone; ) await clock.advance(0.5);
+  return clock.monotonic() - startedMs;
+}
+
+it('large responses share one rate of reads while other requests arrive', async () => {
+  expect(await durationOf(516, 1)).toBe(750);
+  expect(await durationOf(266, 1, 2)).toBe(750);
+});
+
+it('a small response never rests, and a large one only until the other clients are idle', async () => {
+  expect(await durationOf(16, 1)).toBe(0);
+  expect(await durationOf(516, 0)).toBeLessThan(102);
+});

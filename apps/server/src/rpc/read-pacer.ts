@@ -1,0 +1,46 @@
+import type { Clock } from '@kontiki/std';
+import type { Pause } from './range-scheduler.js';
+
+/** So many reads from the files a response makes at full speed: about 4 MB, if its values lie together. */
+const FREE_READS = 16;
+/** Further reads, of all responses together, end at least this far apart. The main thread needs half of that for each. */
+const READ_MS = 1.5;
+/** Other clients count as active for this long after a request. */
+const ACTIVE_MS = 100;
+
+/**
+ * Slows large responses down while other requests arrive. From the page cache a response is read as fast as the main
+ * thread can check and send it, so that every other request would wait for the thread, or for a core.
+ */
+export class ReadPacer {
+  readonly #clock: Clock;
+  readonly #receivedBytes: () => number;
+  #lastBytes = 0;
+  #activeUntilMs = Number.NEGATIVE_INFINITY;
+  #lastEndMs = Number.NEGATIVE_INFINITY;
+
+  /** @param receivedBytes  of all requests so far */
+  constructor(clock: Clock, receivedBytes: () => number) {
+    this.#clock = clock;
+    this.#receivedBytes = receivedBytes;
+  }
+
+  /** @returns a function for one response, which adds the rests to each of its pauses */
+  forResponse(): (pause: Pause) => Pause {
+    let reads = 0;
+    return (pause) => (waiting) => {
+      if (waiting === undefined || !this.#areOthersActive() || ++reads <= FREE_READS) return pause(waiting);
+      const nowMs = this.#clock.monotonic();
+      this.#lastEndMs = Math.max(this.#lastEndMs, nowMs) + READ_MS;
+      // The timer keeps the process alive: a store that closes waits for its reads.
+      const rest = new Promise<void>((resolve) => this.#clock.after(this.#lastEndMs - nowMs, resolve).ref?.());
+      return pause(Promise.allSettled([waiting, rest]));
+    };
+  }
+
+  #areOthersActive(): boolean {
+    const [bytes, nowMs] = [this.#receivedBytes(), this.#clock.monotonic()];
+    if (bytes !== this.#lastBytes) [this.#lastBytes, this.#activeUntilMs] = [bytes, nowMs + ACTIVE_MS];
+    return nowMs < this.#activeUntilMs;
+  }
+}
