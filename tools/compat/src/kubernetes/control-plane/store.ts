@@ -159,7 +159,7 @@ export class Store {
   /** For Node. */
   get kontikictlArguments(): readonly string[] {
     const main = join(repositoryRoot, 'apps', 'ctl', 'dist', 'main.js');
-    const patience = ['--dial-timeout=20s', '--command-timeout=120s'];
+    const patience = ['--dial-timeout=20s', '--command-timeout=300s'];
     return [main, ...this.#clientFlags, ...patience];
   }
 
