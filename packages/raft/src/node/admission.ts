@@ -29,6 +29,7 @@ export interface AdmissionContext {
   readonly links: MemberLinks;
   records(): NodeRecords;
   status(): RaftStatus;
+  isStopping(): boolean;
   /** This member must not go on. */
   stop(error: RaftError): void;
 }
@@ -104,7 +105,9 @@ export class Admission {
   }
 
   #check(peer: PeerIntroduction, sender: Description | undefined): void {
-    const { id, storage, records } = this.#context;
+    const { id, storage, records, isStopping } = this.#context;
+    // Also after a probe, which the stop has ended without an answer.
+    if (isStopping()) throw new RaftError('STOPPED', `member ${id} stops`);
     const { from } = peer;
     const known = storage.identity.peer(from);
     if (sender !== undefined) this.#checkCluster(peer, sender);

@@ -36,6 +36,8 @@ interface IdentityFile {
   readonly peers: Readonly<Record<string, KnownPeer>>;
   readonly clusterIdentity?: ClusterIdentity;
   readonly runs?: readonly Run[];
+  /** Learners that this member makes voters when they have caught up. */
+  readonly promotions?: readonly string[];
   /** A procedure that has begun to change the directory. */
   readonly unfinished?: 'recovery' | 'restore' | undefined;
 }
@@ -129,6 +131,16 @@ export class Identity {
     return this.#content.peers[String(id)];
   }
 
+  isToPromote(id: NodeId): boolean {
+    return this.#content.promotions?.includes(String(id)) === true;
+  }
+
+  setToPromote(id: NodeId, isToPromote: boolean): Promise<void> {
+    if (!isToPromote && !this.isToPromote(id)) return Promise.resolve();
+    const others = (this.#content.promotions ?? []).filter((each) => each !== String(id));
+    return this.#update({ promotions: isToPromote ? [...others, String(id)] : others });
+  }
+
   /** @throws RaftError INVALID_OPTIONS if the directory belongs to another member */
   checkMember(directory: string, id: NodeId, cluster: string = this.#content.cluster): void {
     const content = this.#content;
@@ -177,6 +189,7 @@ export class Identity {
       identity: randomIdentity(random),
       owner: this.owner,
       peers: {},
+      promotions: [],
       clusterIdentity,
       unfinished,
     });

@@ -1,4 +1,4 @@
-import { type Clock, messageOf, pause, type Random } from '@kontiki/std';
+import { type Clock, type Logger, messageOf, pause, type Random } from '@kontiki/std';
 import type { RaftDriver } from '../driver/driver.js';
 import { RaftError } from '../errors.js';
 import type { ChangeStep } from '../membership/change.js';
@@ -6,6 +6,7 @@ import { riskOfAdding, riskOfPromoting, riskOfRemoving, type VoterHealth } from 
 import type { LogIndex, NodeId } from '../types.js';
 import { checkNodeId } from './check-options.js';
 import { parseDescription } from './histories.js';
+import type { Identity } from './identity.js';
 import type { MemberLinks } from './member-links.js';
 import type { NodeRecords } from './node-records.js';
 import type { CallOptions, NodeTransport } from './options.js';
@@ -22,6 +23,8 @@ export interface MemberChangesContext {
   readonly driver: RaftDriver<unknown>;
   readonly transport: NodeTransport;
   readonly links: MemberLinks;
+  readonly identity: Identity;
+  readonly logger: Logger | undefined;
   readonly clock: Clock;
   readonly random: Random;
   readonly electionMs: number;
@@ -47,34 +50,78 @@ interface Risk {
 /** Election timeouts for which a change waits for members that do not answer, and the least number of probes. */
 const PATIENCE = 3;
 
-/** Changes the members, one change at a time, and only if a majority of the voters after it answers and has caught up. */
+/**
+ * Changes the members, one change at a time, and only if a majority of the voters after it answers and has caught up.
+ *
+ * A single voter cannot do without a second one, so a new voter that does not run yet becomes a learner. This member stores the
+ * intent, and promotes the learner when it has connected and caught up.
+ */
 export class MemberChanges {
   readonly #context: MemberChangesContext;
   /** Ends with the last attempt that has begun. */
   #turn: Promise<unknown> = Promise.resolve();
+  /** The learners that are being promoted, with the number of their connections. */
+  readonly #promoting = new Map<NodeId, number>();
 
   constructor(context: MemberChangesContext) {
     this.#context = context;
   }
 
   /** @throws RaftError UNSAFE_CHANGE, INVALID_CHANGE, INVALID_OPTIONS, and as `propose` */
-  async make(step: ChangeStep, address: string, { signal, force = false }: ChangeOptions = {}): Promise<void> {
-    const { driver, clock, random, electionMs, catchUp, call } = this.#context;
+  async make(step: ChangeStep, address: string, options: ChangeOptions = {}): Promise<void> {
+    const { identity } = this.#context;
     checkNodeId(step.node);
     if (step.node <= 0n) throw new RaftError('INVALID_OPTIONS', 'the id of a member must be above 0');
     if (address !== '') parseAddress(address);
-    const change = { kind: 'change', id: random.bits64(), step, context: new TextEncoder().encode(address) } as const;
+    const made = await this.#change(step, address, options);
+    if (made.action === step.action) return identity.setToPromote(step.node, false);
+    const message = 'the new voter does not run: it is a learner until it has connected and caught up';
+    this.#context.logger?.warn(message, { id: String(step.node), address });
+    if (identity.peer(step.node) !== undefined) void this.promoteIfDue(step.node);
+  }
+
+  /** Must be called whenever a peer connects. Never rejects. */
+  async promoteIfDue(id: NodeId): Promise<void> {
+    const { identity, clock, electionMs } = this.#context;
+    if (!identity.isToPromote(id)) return;
+    const connections = this.#promoting.get(id);
+    this.#promoting.set(id, (connections ?? 0) + 1);
+    if (connections !== undefined) return;
+    for (let isDue = true; isDue && identity.isToPromote(id); ) {
+      const before = this.#promoting.get(id);
+      isDue = await this.make({ action: 'addVoter', node: id }, '').then(
+        () => false,
+        async (error: unknown) => {
+          if (!(error instanceof RaftError) || error.code === 'STOPPED' || error.code === 'INVALID_CHANGE')
+            return false;
+          await pause(clock, electionMs / 10);
+          return (await this.#probe(id, '', 0)).isConnected || this.#promoting.get(id) !== before;
+        },
+      );
+    }
+    this.#promoting.delete(id);
+  }
+
+  /** @returns the step that was made for it */
+  async #change(step: ChangeStep, address: string, { signal, force = false }: ChangeOptions): Promise<ChangeStep> {
+    const { driver, identity, clock, random, electionMs, catchUp, call } = this.#context;
+    const [id, context] = [random.bits64(), new TextEncoder().encode(address)];
     let risk: Risk | undefined;
-    let [isProposed, isOver] = [false, false];
+    let [made, isProposed, isOver] = [step, false, false];
     const attempt: Attempt<unknown> = async (aborted) => {
       await catchUp(aborted);
       const [target, startMs] = [driver.applied.value, clock.monotonic()];
       for (let round = 1; ; round++) {
-        this.#checkValid(step, address, force);
+        const hasWaited = round >= PATIENCE && clock.monotonic() - startMs >= PATIENCE * electionMs;
+        // Another member may be about to promote a learner.
+        const mustWait = !hasWaited && this.#leavesNoVoter(step) && this.#context.links.members.length > 1;
+        if (force || !mustWait) this.#checkValid(step, address, force);
         if (force) break;
         const before = driver.status().confState.voters.join();
         risk = await this.#riskOf(step, address, target);
-        const hasWaited = round >= PATIENCE && clock.monotonic() - startMs >= PATIENCE * electionMs;
+        const isDeferred = risk !== undefined && this.#mayDefer(step, address);
+        made = isDeferred ? { action: 'addLearner', node: step.node } : step;
+        if (isDeferred) risk = undefined;
         if (risk !== undefined && !risk.isPassing && hasWaited) {
           throw isProposed
             ? new RaftError('PROPOSAL_TIMED_OUT', 'the change may still take effect')
@@ -85,16 +132,14 @@ export class MemberChanges {
         await catchUp(aborted);
         if (isOver || (risk === undefined && before === driver.status().confState.voters.join())) break;
       }
+      if (!isOver && made !== step) await identity.setToPromote(step.node, true);
       if (isOver) return false;
       isProposed = true;
-      return driver.proposeChange(change.id, change, aborted);
+      return driver.proposeChange(id, { kind: 'change', id, step: made, context }, aborted);
     };
     try {
-      if (
-        (await call((aborted) => this.#inTurn(() => (isOver ? Promise.resolve(false) : attempt(aborted))), signal)) ===
-        true
-      )
-        return;
+      const inTurn: Attempt<unknown> = (aborted) => this.#inTurn(async () => !isOver && attempt(aborted));
+      if ((await call(inTurn, signal)) === true) return made;
     } catch (error) {
       const hasTimedOut = error instanceof RaftError && error.code === 'PROPOSAL_TIMED_OUT';
       throw hasTimedOut && !isProposed && risk !== undefined ? unsafe(step, risk) : error;
@@ -102,6 +147,21 @@ export class MemberChanges {
       isOver = true;
     }
     throw rejected(step, 'it would leave no voter, or the id was used by a removed member');
+  }
+
+  /** The caller of `addLearner` has taken the promotion upon itself, and is told if the learner is not fit for it. */
+  #mayDefer({ action, node }: ChangeStep, address: string): boolean {
+    const { links, identity } = this.#context;
+    const isNew = identity.isToPromote(node) || !links.members.some(({ id }) => id === node);
+    return action === 'addVoter' && address !== '' && isNew && this.#voters.length === 1;
+  }
+
+  get #voters(): readonly NodeId[] {
+    return this.#context.links.members.filter(({ learner }) => !learner).map(({ id }) => id);
+  }
+
+  #leavesNoVoter({ action, node }: ChangeStep): boolean {
+    return action === 'remove' && this.#voters.join() === String(node);
   }
 
   /** A learner that catches up holds back the other changes of this member, which would alter the verdict on it. */
@@ -114,9 +174,8 @@ export class MemberChanges {
   #checkValid(step: ChangeStep, address: string, force: boolean): void {
     const { links, records } = this.#context;
     const { action, node } = step;
-    const voters = links.members.filter(({ learner }) => !learner).map(({ id }) => id);
     if (action === 'remove') {
-      if (voters.length === 1 && voters[0] === node) throw rejected(step, 'it would leave no voter');
+      if (this.#leavesNoVoter(step)) throw rejected(step, 'it would leave no voter');
     } else if (records().removed.has(node)) {
       throw rejected(step, 'the id was used by a removed member; choose a new one');
     } else if (action === 'addVoter' && address === '' && links.addressOf(node) === undefined) {
@@ -124,7 +183,7 @@ export class MemberChanges {
         step,
         `member ${node} is unknown, and nobody could reach it: pass its address, or add it as a learner first`,
       );
-    } else if (action === 'addLearner' && voters.includes(node) && !force) {
+    } else if (action === 'addLearner' && this.#voters.includes(node) && !force) {
       throw rejected(step, `member ${node} is a voter; choose a new id, or pass force: true to take its vote away`);
     }
   }

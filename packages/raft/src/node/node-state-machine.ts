@@ -64,7 +64,7 @@ export class NodeStateMachine<Result> implements AsyncStateMachine<unknown> {
     const stateMachine = this.#options.stateMachine as ReplicatedStateMachine<Result>;
     const stop = applyTime?.start();
     const applied = this.#forEachNew(entries, (id, command, index) =>
-      onResult(id, synchronous(stateMachine.apply(command, index) as Result, 'stateMachine.apply', ASYNC_REMEDY)),
+      onResult(id, synchronous(stateMachine.apply(command, index), 'stateMachine.apply', ASYNC_REMEDY)),
     );
     stop?.();
     return applied;

@@ -113,21 +113,22 @@ export class RaftNode<Result> {
     });
     this.#links = links;
     this.#changes = new MemberChanges({
-      ...{ ...context, driver, links, random },
+      ...{ ...context, driver, links, random, identity: storage.identity, logger: options.logger },
       catchUp: (signal) => this.#becomeCurrent(signal),
       call: (attempt, signal) => this.#call(attempt, 'PROPOSAL_TIMED_OUT', signal),
     });
     const admission = new Admission({
       ...{ ...context, storage, links },
       status: () => driver.status(),
+      isStopping: () => this.#stopping !== undefined,
       stop: (error) => this.#stopForGood(error),
     });
     Object.assign(parts.handlers, {
       describe: (peer) => admission.describe(peer),
       admit: async (peer) => {
-        if (this.#stopping !== undefined) throw new RaftError('STOPPED', `member ${id} stops`);
         await admission.admit(peer);
         this.peerConnected();
+        void this.#changes.promoteIfDue(peer.from);
       },
       onRefused: (peer, code, reason) => admission.heeds(peer, code) && this.refused(code, reason),
       onMembers: () => this.connectMembers(),
@@ -201,7 +202,8 @@ export class RaftNode<Result> {
   }
 
   /**
-   * Makes a learner a voter when it has caught up, or adds a new voter.
+   * Makes a learner a voter when it has caught up, or adds a new voter. Beside a single voter, a new one that does not run yet is
+   * a learner until it has caught up; this member then promotes it.
    *
    * @param address not needed for a learner
    * @throws RaftError UNSAFE_CHANGE, and as {@link addLearner}

@@ -2,6 +2,16 @@ import { concat, type Synchronous } from '@kontiki/std';
 import type { LogIndex } from '../types.js';
 
 /**
+ * `Synchronous<Result>` if the type is known, and `unknown` in generic code, where nothing could be assigned to that conditional
+ * type. While the key cannot be evaluated, its branch with `any` is left out of its constraint.
+ */
+type SynchronousIfKnown<Result> = {
+  generic: unknown;
+  [known: number]: unknown extends Result ? unknown : Synchronous<Result>;
+  // biome-ignore lint/suspicious/noExplicitAny: see above
+}[[Result] extends [never] ? 'generic' : any];
+
+/**
  * The state that all members replicate. It lives in memory: after a restart it is restored from the last snapshot, and the
  * commands since then are applied again.
  */
@@ -13,7 +23,9 @@ export interface ReplicatedStateMachine<Result> {
    *   a state on disk is a {@link DiskStateMachine}.
    * - Must not throw: a command cannot be skipped, so the member stops. Return errors as results.
    */
-  apply(command: Uint8Array, index: LogIndex): Synchronous<Result>;
+  apply(command: Uint8Array, index: LogIndex): Result;
+  /** An `async` method does not have this signature. */
+  apply(command: Uint8Array, index: LogIndex): SynchronousIfKnown<Result>;
   /**
    * Returns the whole state as of this call, at once or in chunks. Must not change afterwards: copy what later commands change.
    * A generator runs until its first `yield` or `await` during this call, and must make that copy before.

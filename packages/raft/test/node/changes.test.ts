@@ -26,7 +26,8 @@ it('a member at a wrong address gets no vote, until the address is corrected', a
     ...UNSAFE,
     message: expect.stringContaining(addressOf(5)),
   });
-  await expect(one.node.addVoter(3n, addressOf(5))).rejects.toMatchObject(UNSAFE);
+  await one.node.addVoter(3n, addressOf(5));
+  expect(votersOf(one)).toEqual([1n]);
   expect(await one.node.propose(encode('a'))).toBe(1);
 
   await one.node.addLearner(2n, addressOf(2));
@@ -34,6 +35,29 @@ it('a member at a wrong address gets no vote, until the address is corrected', a
   await two.node.ready;
   await one.node.addVoter(2n);
   expect(votersOf(one)).toEqual([1n, 2n]);
+});
+
+it('a single member adds a voter that starts later, also after its own restart', async () => {
+  const options = { peers: cluster.peersOf(1) };
+  const first = await cluster.start(1n, options);
+  await first.node.addVoter(2n, addressOf(5));
+  await first.node.addVoter(2n, addressOf(2));
+  await first.node.addVoter(3n, addressOf(3));
+  await first.node.addLearner(4n, addressOf(4));
+  await cluster.stop(1n);
+  const one = await cluster.start(1n, options);
+  expect(await one.node.propose(encode('a'))).toBe(1);
+  for (const id of [4, 2, 3])
+    await (await cluster.start(BigInt(id), { join: true, peers: cluster.peersOf(id) })).node.ready;
+  await expect.poll(() => votersOf(one)).toEqual([1n, 2n, 3n]);
+});
+
+it('a single member is replaced by a voter that was added before its start', async () => {
+  const one = await cluster.start(1n, { peers: cluster.peersOf(1) });
+  await one.node.addVoter(2n, addressOf(2));
+  const two = await cluster.start(2n, { join: true, peers: cluster.peersOf(2), ...STEADY });
+  await two.node.removeMember(1n);
+  expect(votersOf(two)).toEqual([2n]);
 });
 
 it('beside a member that is down, a live one is not removed and no absent voter is added', async () => {

@@ -156,7 +156,8 @@ export class Operator {
       node.transferLeadership(id);
     } else if (cluster.hosts.length < MAX_HOSTS) {
       const added = this.setUp({ id: this.newId() });
-      void this.change('addLearner', added.id, node.addLearner(added.id, addressOf(added.id)));
+      const method = chance(random, 300) ? 'addVoter' : 'addLearner';
+      void this.change(method, added.id, node[method](added.id, addressOf(added.id)));
     }
   }
 
