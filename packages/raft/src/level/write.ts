@@ -23,7 +23,8 @@ const FORMAT = 1;
 const [ABSENT, VALUE, ANY] = [0, 1, 2];
 
 export function encodeWrite({ requirements, changes }: Write): Uint8Array {
-  const to = new ByteWriter().byte(FORMAT);
+  const capacity = changes.reduce((sum, { key, value }) => sum + key.length + (value?.length ?? 0) + 8, 64);
+  const to = new ByteWriter(capacity).byte(FORMAT);
   for (const list of [requirements, changes]) {
     to.number(list.length);
     for (const { key, value } of list) {

@@ -63,7 +63,7 @@ export class Load {
     };
     const seen: (string | undefined)[] = [];
     this.#isStopped = false;
-    this.#running = Array.from({ length: CLIENTS }, (_, client) => repeat(() => this.#useRegister(client, seen), 20));
+    this.#running = Array.from({ length: CLIENTS }, (_, client) => repeat(() => this.#useRegister(client, seen), 40));
     this.#running.push(repeat(() => this.#writeBlock(), blockPauseMs));
   }
 

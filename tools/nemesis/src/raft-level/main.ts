@@ -1,5 +1,5 @@
 import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { integerArgument } from '@kontiki-tools/harness';
 import { Command } from 'commander';
@@ -17,7 +17,9 @@ const folder = mkdtempSync(join(tmpdir(), 'raft-level-'));
 process.once('SIGINT', () => process.exit(130));
 process.once('SIGTERM', () => process.exit(143));
 process.once('exit', () => rmSync(folder, { recursive: true, force: true, maxRetries: 3 }));
-const run = new RaftLevelRun({ ...options, folder, print: console.log });
+// Other work on the machine shows in all times.
+const print = (line: string): void => console.log(`${line} (load average ${loadavg()[0]!.toFixed(1)})`);
+const run = new RaftLevelRun({ ...options, folder, print });
 await run.run();
 for (const violation of run.violations) console.log(`VIOLATION: ${violation}`);
 console.log(`${run.violations.length} violations`);

@@ -47,6 +47,7 @@ function callsOf(db: RaftLevel<string, Buffer>) {
   return {
     ready: () => db.node.ready,
     metrics: async () => db.node.metrics(),
+    cpuMs: async () => (process.cpuUsage().user + process.cpuUsage().system) / 1000,
     get: async (key: string) => (await db.get(key))?.toString(),
     put: (key: string, value: string) => db.put(key, Buffer.from(value)),
     swap: (key: string, from: string | undefined, to: string) =>
@@ -67,7 +68,8 @@ function callsOf(db: RaftLevel<string, Buffer>) {
     async blocks() {
       const found: number[] = [];
       let expected: ReturnType<typeof entriesOf> = [];
-      for await (const [key, value] of db.iterator({ gt: 'block/', lt: 'block0' })) {
+      const range = { gt: 'block/', lt: 'block0', highWaterMarkBytes: 1024 * 1024 };
+      for await (const [key, value] of db.iterator(range)) {
         if (expected.length === 0) expected = entriesOf(found[found.push(Number(key.split('/')[1])) - 1]!);
         const entry = expected.shift()!;
         if (key !== entry.key || !value.equals(entry.value)) throw new Error(`${key} is wrong, or not ${entry.key}`);
@@ -79,8 +81,12 @@ function callsOf(db: RaftLevel<string, Buffer>) {
 }
 
 const { id, folder, peers, join } = setup;
-// LevelDB maps the files that it has open, and their pages count as resident.
-const store = new Level<string, Buffer>(`${folder}/store`, { valueEncoding: 'buffer', maxOpenFiles: 74 });
+// LevelDB maps the files that it has open, and their pages count as resident. It would try in vain to compress the values.
+const store = new Level<string, Buffer>(`${folder}/store`, {
+  valueEncoding: 'buffer',
+  maxOpenFiles: 74,
+  compression: false,
+});
 const db = await startRaftLevel({ id: BigInt(id), peers, join, directory: `${folder}/raft`, store });
 const calls = callsOf(db) as unknown as Record<string, (...args: unknown[]) => Promise<unknown>>;
 process.on('disconnect', () => process.exit(1));

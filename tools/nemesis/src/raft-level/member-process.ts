@@ -1,22 +1,8 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
+import { readFileSync } from 'node:fs';
 import { Deferred } from '@kontiki/std';
-import ts from 'typescript';
 import type { Calls, MemberSetup } from './member-main.js';
-
-/** The program without its types, in a folder from which it finds the packages. A loader would add to its memory and its start. */
-export function buildMember(): string {
-  const folder = fileURLToPath(new URL('../../node_modules/.cache', import.meta.url));
-  const source = readFileSync(new URL('member-main.ts', import.meta.url), 'utf8');
-  mkdirSync(folder, { recursive: true });
-  writeFileSync(
-    `${folder}/raft-level.mjs`,
-    ts.transpile(source, { target: ts.ScriptTarget.ES2022, module: ts.ModuleKind.ES2022 }),
-  );
-  return `${folder}/raft-level.mjs`;
-}
 
 /** Starts, calls and kills one member, and measures its memory. */
 export class MemberProcess {

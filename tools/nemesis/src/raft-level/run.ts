@@ -3,8 +3,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { recoverRaftNode } from '@kontiki/raft/node';
 import { SeededRandom } from '@kontiki/std';
 import { freePorts } from '@kontiki-tools/harness';
+import { buildProgram } from '../build-program.js';
 import { Load } from './load.js';
-import { buildMember, MemberProcess } from './member-process.js';
+import { MemberProcess } from './member-process.js';
 
 export interface RaftLevelRunOptions {
   readonly folder: string;
@@ -25,7 +26,7 @@ export class RaftLevelRun {
   readonly violations: string[] = [];
   readonly #options: RaftLevelRunOptions;
   readonly #random: SeededRandom;
-  readonly #program = buildMember();
+  readonly #program = buildProgram(new URL('member-main.ts', import.meta.url));
   readonly #members: MemberProcess[] = [];
   readonly #load: Load;
 
@@ -87,7 +88,7 @@ export class RaftLevelRun {
   /** Every second one is the leader. */
   async #killMembers(): Promise<void> {
     const { kills, print } = this.#options;
-    const [starts, readies]: [number[], number[]] = [[], []];
+    const [starts, readies, cpus]: [number[], number[], number[]] = [[], [], []];
     for (let kill = 0; kill < kills; kill++) {
       await sleep(this.#random.int(1500));
       const victim = kill % 2 === 0 ? await this.#leader() : this.#up[this.#random.int(3)]!;
@@ -95,11 +96,12 @@ export class RaftLevelRun {
       await sleep(this.#random.int(1500));
       starts.push(await timed(() => victim.start()));
       readies.push(starts.at(-1)! + (await timed(() => victim.call('ready'))));
+      cpus.push(await victim.call('cpuMs'));
       const { snapshotsRestored } = await victim.call('metrics');
       if (snapshotsRestored > 0) print(`member ${victim.setup.id} has needed a snapshot`);
     }
     print(
-      `${kills} kills: listening again after ${spread(starts)}, caught up after ${spread(readies)}; ${this.#memory()}`,
+      `${kills} kills: listening again after ${spread(starts)}, caught up after ${spread(readies)}, with ${spread(cpus)} of CPU time; ${this.#memory()}`,
     );
     this.#require(Math.max(...readies) <= MAX_RESTART_MS, `a restart has taken ${seconds(Math.max(...readies))}`);
   }
