@@ -1,10 +1,15 @@
 import { CLUSTER } from '../scenarios/cluster.js';
+import { LOST_HISTORY } from '../scenarios/lost-history.js';
 import { RAFT_NODE } from '../scenarios/raft-node.js';
 import type { Scenario } from '../world/scenario.js';
 import { World } from '../world/world.js';
 import type { Job, Result, WorldName } from './job.js';
 
-export const SCENARIOS: Readonly<Record<WorldName, Scenario>> = { cluster: CLUSTER, 'raft-node': RAFT_NODE };
+export const SCENARIOS: Readonly<Record<WorldName, Scenario>> = {
+  cluster: CLUSTER,
+  'raft-node': RAFT_NODE,
+  'lost-history': LOST_HISTORY,
+};
 
 /** Runs one history. Only one may run in a process at a time: a rejection that nobody handles is laid to it. */
 export async function runSeed({ world: name, seed, wantsNotes, ...plan }: Job): Promise<Result> {

@@ -32,6 +32,6 @@ export function readMutant(name: string): Mutant {
     if (patched === false) throw new Error(`${name}.patch does not apply to ${path} any more: make it again`);
     return [path, patched] as const;
   });
-  const world = name.startsWith('node-') ? 'raft-node' : 'cluster';
+  const world = name.startsWith('node-') ? 'raft-node' : name.startsWith('history-') ? 'lost-history' : 'cluster';
   return { name, fault: text.slice(0, text.indexOf('\n')), world, files: new Map(files) };
 }

@@ -30,6 +30,8 @@ it('whole clusters break no rule', () => expectClean('--seed 1 --seeds 25'), 15 
 
 it('raft nodes break no rule', () => expectClean('--world raft-node --seed 1 --seeds 25'));
 
+it('a client notices a lost history', () => expectClean('--world lost-history --seed 1 --seeds 10'));
+
 it('a seed has one trace, whatever ran before it', () => expectClean('--seed 81 --seeds 2 --twice'));
 
 it('a failure is shrunk, shown, and repeated by the line that it prints', async () => {
