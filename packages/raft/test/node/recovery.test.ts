@@ -72,15 +72,12 @@ it('a power cut at any step of a recovery or a restore is mended by calling it a
   });
   const start = (disk: MemoryFileSystem, directory: string) =>
     cluster.start(1n, { peers: cluster.peersOf(1), directory, tickMs: 5, ports: portsOf(disk) });
-  const lostQuorum = async (): Promise<MemoryFileSystem> => {
-    const disk = new MemoryFileSystem();
-    const { node } = await start(disk, '/old');
-    await node.propose(encode('a'));
-    await node.saveSnapshot('/old/saved');
-    await node.addVoter(2n, cluster.peersOf(2)[2]!, { force: true });
-    await node.close();
-    return disk;
-  };
+  const original = new MemoryFileSystem();
+  const { node: lost } = await start(original, '/old');
+  await lost.propose(encode('a'));
+  await lost.saveSnapshot('/old/saved');
+  await lost.addVoter(2n, cluster.peersOf(2)[2]!, { force: true });
+  await lost.close();
 
   const procedures = {
     '/old': (on: MemoryFileSystem) => recoverRaftNode({ id: 1n, directory: '/old', ports: portsOf(on) }),
@@ -89,7 +86,8 @@ it('a power cut at any step of a recovery or a restore is mended by calling it a
   };
   for (const [directory, procedure] of Object.entries(procedures)) {
     for (let steps = 0, isComplete = false; !isComplete; steps++) {
-      const running = await lostQuorum();
+      const running = new MemoryFileSystem();
+      for (const path of original.paths()) running.alter(path, () => original.contents(path).slice());
       let [left, cut]: [number, MemoryFileSystem | undefined] = [steps, undefined];
       running.before = () => {
         if (left-- === 0) cut = running.powerCut(random);
