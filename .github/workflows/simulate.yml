@@ -14,6 +14,7 @@ jobs:
         arguments:
           - --seeds 50000
           - --seeds 50000 --world raft-node
+          - --seeds 2000 --world lost-history
           - --seeds 1000 --twice
           - --mutants
     runs-on: ubuntu-24.04
