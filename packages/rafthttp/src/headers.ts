@@ -5,14 +5,19 @@ import { hexId } from '@kontiki/cluster';
 export interface LocalPeerInfo {
   readonly memberId: bigint;
   readonly clusterId: bigint;
+  /** Founders with different origins were restored from different data, and refuse each other. Default: none, which fits all. */
+  readonly origin?: string | undefined;
   /** The compatible etcd version, for example `3.6.14`. */
   readonly serverVersion: string;
   /** The oldest supported version of a peer, for example `3.0.0`. */
   readonly minClusterVersion: string;
 }
 
-/** Reason why a request is rejected. The texts are etcd's, because the sender recognizes them. */
-export type Mismatch = 'incompatible version' | 'cluster ID mismatch';
+/** Reason why a request is rejected. The first two texts are etcd's, because the sender recognizes them. */
+export type Mismatch = 'incompatible version' | 'cluster ID mismatch' | typeof OTHER_ORIGIN;
+
+const OTHER_ORIGIN =
+  'the members were restored from different points, or one was not restored; restore all of them from one point with the same flags';
 
 /** The sender of a request, as its headers describe it. */
 export interface SenderInfo {
@@ -34,6 +39,7 @@ export function requestHeaders(identity: LocalPeerInfo, ownPeerUrls: readonly st
     'X-Min-Cluster-Version': identity.minClusterVersion,
     'X-Etcd-Cluster-ID': hexId(identity.clusterId),
     'X-PeerURLs': ownPeerUrls.join(','),
+    ...(identity.origin !== undefined && { 'X-Kontiki-Origin': identity.origin }),
   };
 }
 
@@ -48,7 +54,9 @@ export function mismatchOf(headers: IncomingHttpHeaders, identity: LocalPeerInfo
   if (server === undefined || minCluster === undefined) return 'incompatible version';
   if (server < versionOf(identity.minClusterVersion)!) return 'incompatible version';
   if (minCluster > versionOf(identity.serverVersion)!) return 'incompatible version';
-  return isOurCluster(headers, identity) ? undefined : 'cluster ID mismatch';
+  if (!isOurCluster(headers, identity)) return 'cluster ID mismatch';
+  const origin = headers['x-kontiki-origin'];
+  return origin === undefined || origin === (identity.origin ?? origin) ? undefined : OTHER_ORIGIN;
 }
 
 /** Whether a response comes from a member of this cluster. Another process may have taken over the address. */

@@ -101,6 +101,7 @@ export interface MemberDependencies extends Omit<MemberPorts, 'nextIteration'> {
 export interface PeerOptions extends PeerEvents {
   readonly memberId: bigint;
   readonly clusterId: bigint;
+  readonly origin?: string | undefined;
   ownPeerUrls(): readonly string[];
   readonly snapshots: MemberSnapshots;
 }

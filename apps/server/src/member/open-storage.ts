@@ -9,6 +9,7 @@ import {
   MetaTable,
   migrateFromEtcd,
   openDataDir,
+  openOrigin,
   type RaftLog,
   type RecoveredRaftLog,
   restoreDatabaseName,
@@ -37,6 +38,8 @@ export interface MemberStorage {
   readonly raftLog: RaftLog;
   /** Members of the cluster that a new member joins; empty otherwise. */
   readonly knownMembers: readonly KnownMember[];
+  /** A checksum of the data with which this member has founded the cluster; undefined if it has joined. */
+  readonly origin: string | undefined;
   /** Whether this start has created the log. */
   readonly isNew: boolean;
 }
@@ -97,6 +100,7 @@ export async function openMemberStorage({ options, dependencies, onStop, fail }:
   return {
     memberId,
     clusterId,
+    origin: await openOrigin(fileSystem, dataDir.snap, opened.log),
     dataDir,
     backend,
     databasePath: opened.path,

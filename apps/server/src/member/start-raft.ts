@@ -69,6 +69,7 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
   const transport = dependencies.connect({
     memberId,
     clusterId,
+    origin: storage.origin,
     ownPeerUrls: () => membership.member(memberId)?.peerUrls ?? options.advertise.peerUrls,
     receive: (message) => {
       // Raft sends the entries again.

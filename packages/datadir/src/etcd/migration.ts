@@ -8,6 +8,7 @@ import { isDatabaseName } from '../layout/database-dirs.js';
 import { hasEtcdDatabase } from '../layout/etcd-database.js';
 import { MemberRemovedError } from '../layout/member-removed-error.js';
 import { NAMES } from '../layout/names.js';
+import { isRestored, OriginChecksum, writeOrigin } from '../layout/origin.js';
 import { hasLog } from '../log/open-log.js';
 import { createRaftLog, type RecoveredRaftLog } from '../log/raft-log.js';
 import { loadSnapshotFile } from '../snapshot/snapshot-file.js';
@@ -146,7 +147,9 @@ async function convert(source: Source, dataDir: DataDirPaths, options: EtcdMigra
   const { snap, wal } = paths;
   try {
     await fileSystem.makeDirectory(snap.converted);
-    const applied = await convertDatabase(source, `${snap.converted}/${NAMES.database}`, options);
+    const origin = log !== undefined && isRestored(log) ? new OriginChecksum() : undefined;
+    const applied = await convertDatabase(source, `${snap.converted}/${NAMES.database}`, origin, options);
+    if (origin !== undefined) await writeOrigin(fileSystem, snap.converted, String(origin));
     if (log !== undefined) {
       // etcd may have applied entries whose commit index it had not stored yet.
       const hardState = log.hardState && { ...log.hardState, commit: Math.max(log.hardState.commit, applied) };
@@ -170,11 +173,12 @@ async function convert(source: Source, dataDir: DataDirPaths, options: EtcdMigra
 async function convertDatabase(
   { database, membership }: Source,
   path: string,
+  origin: OriginChecksum | undefined,
   { openBackend }: EtcdMigrationOptions,
 ): Promise<number> {
   const backend = await openBackend(path);
   try {
-    await loadSnapshotFile(database.reader, backend);
+    await loadSnapshotFile(database.reader, backend, (table, records) => origin?.add(table, records));
     const meta = new MetaTable(backend);
     await correctMembers(backend, membership);
     if (membership.members.length > 0) meta.saveConfState(membership.confState);

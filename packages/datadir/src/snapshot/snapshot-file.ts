@@ -95,10 +95,15 @@ export async function openSnapshotFile(file: File): Promise<DatabaseReader> {
 }
 
 /** Copies all tables of a snapshot file into an empty backend, without an fsync at the end. */
-export async function loadSnapshotFile(reader: DatabaseReader, backend: Backend): Promise<void> {
+export async function loadSnapshotFile(
+  reader: DatabaseReader,
+  backend: Backend,
+  onRecords?: (table: string, records: Records) => void,
+): Promise<void> {
   for (const bucket of await reader.buckets()) {
     const table = new TextDecoder().decode(bucket);
     for await (const records of reader.records(bucket)) {
+      onRecords?.(table, records);
       putAll(backend, table, records);
       if (backend.pending.bytes > MAX_PENDING_BYTES) await backend.commit();
     }

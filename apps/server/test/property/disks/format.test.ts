@@ -68,7 +68,7 @@ describe.each(INTERRUPTIONS)('a %s at any moment of an upgrade, also a second on
 
 it('format 1 is checked as it is', async () => {
   const result = await verifyFiles(await diskWith(asFormat1(early!)), dataDirPaths('/data', undefined), {});
-  expect(result).toMatchObject({ format: 'kontiki', findings: [], files: early!.size });
+  expect(result).toMatchObject({ format: 'kontiki', findings: [], files: early!.size - 1 });
 });
 
 it('format 1 stays if --wal-dir is wrong', async () => {
