@@ -6,7 +6,7 @@ import {
   decodeIndexRecord,
   type FullSnapshot,
   type IndexRecord,
-  lastCheckOf,
+  lastPollOf,
   MAX_INDEX_BYTES,
 } from './format/index-record.js';
 import type { ScratchSpace } from './storage/scratch.js';
@@ -138,7 +138,7 @@ async function readIndex(storage: Storage, sequences: readonly number[], isEndEn
 /** A full snapshot is added after the changes that were recorded while it was stored. */
 function reachesFullSnapshot(records: readonly IndexRecord[]): boolean {
   const isBefore = (record: IndexRecord, full: FullSnapshot): boolean =>
-    record !== full && (record.chain < full.chain || lastCheckOf(record).number <= full.at.number);
+    record !== full && (record.chain < full.chain || lastPollOf(record).number <= full.at.number);
   const fulls = records.filter((record) => record.kind === 'full');
   return fulls.some((full) => records.some((record) => record.sequence < full.sequence && isBefore(record, full)));
 }

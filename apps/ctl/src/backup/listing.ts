@@ -1,5 +1,5 @@
 import type { Catalog } from './catalog.js';
-import { between, findStretches, type RevisionRange, rangesOf } from './restorable.js';
+import { between, findRecoveryWindows, type RevisionRange, rangesOf } from './restorable.js';
 
 export interface ListedSnapshot {
   readonly name: string;
@@ -24,15 +24,15 @@ export interface BackupListing {
 }
 
 export function listBackup(catalog: Catalog): BackupListing {
-  const stretches = findStretches(catalog);
-  const { restorable, keysOnly } = rangesOf(stretches);
-  const gaps = stretches.slice(1).map(({ chain, first }, i) => between(chain, stretches[i]!.last, first));
+  const windows = findRecoveryWindows(catalog);
+  const { restorable, keysOnly } = rangesOf(windows);
+  const gaps = windows.slice(1).map(({ chain, first }, i) => between(chain, windows[i]!.last, first));
   return {
     clusterId: catalog.records.at(-1)?.clusterId ?? '0',
     ranges: restorable,
     keysOnly,
     gaps: gaps.filter(({ firstRevision, lastRevision }) => firstRevision <= lastRevision),
-    fulls: stretches
+    fulls: windows
       .flatMap(({ fulls }) => fulls)
       .map(({ chain, at: { revision, timeMs }, file: { name, bytes } }) => ({ name, chain, revision, timeMs, bytes })),
     bytes: catalog.files.reduce((sum, { bytes }) => sum + bytes, 0),

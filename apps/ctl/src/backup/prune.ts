@@ -4,7 +4,7 @@ import { parseDataName, parseIndexName } from './format/file-names.js';
 import { FORMAT_1_CHAIN } from './format/format-1.js';
 import type { FullSnapshot, IndexRecord } from './format/index-record.js';
 import { BackupReader, type ReaderOptions } from './read/backup-reader.js';
-import { findStretches } from './restorable.js';
+import { findRecoveryWindows } from './restorable.js';
 import type { StoredFile } from './storage/storage.js';
 
 /** Which points stay restorable: the last `ageMs`, or everything from the oldest of the last `fulls` sound full snapshots on. */
@@ -34,7 +34,7 @@ export async function pruneBackup(options: PruneOptions): Promise<Pruned> {
   const reader = new BackupReader(options);
   const verified = new Set<string>();
   const pruned = await reader.despiteDamage(async (catalog) => {
-    const fulls = findStretches(catalog).flatMap((stretch) => stretch.fulls);
+    const fulls = findRecoveryWindows(catalog).flatMap((window) => window.fulls);
     if (fulls.length === 0) {
       const message = `${storage.location} has no sound full snapshot, so nothing is removed: run \`backup run\``;
       throw new BackupError('UNKNOWN_POINT', message);

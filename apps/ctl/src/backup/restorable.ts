@@ -3,10 +3,11 @@
  *
  *   segments   [1000 … 1999][2000 … 2999][ damaged ][4000 … 4999][5000 … 5999]
  *   full      999                                               4999
- *   stretches 999 ……………………………………………… 2999                       4999 …… 5999
+ *   windows 999 ……………………………………………… 2999                       4999 …… 5999
  */
 import type { Catalog } from './catalog.js';
-import type { Check, FullSnapshot, Segment } from './format/index-record.js';
+import type { FullSnapshot, Segment } from './format/index-record.js';
+import type { Poll } from './format/poll.js';
 import { formatTime } from './format-time.js';
 import { hashUsers } from './hashes.js';
 
@@ -14,13 +15,13 @@ import { hashUsers } from './hashes.js';
 const NO_USERS = hashUsers(false, 1, [], []);
 
 /** A sound full snapshot, and the sound files that continue it without a gap. */
-export interface Stretch {
+export interface RecoveryWindow {
   readonly chain: number;
-  /** The first one, and those that are within the stretch. */
+  /** The first one, and those that are within the window. */
   readonly fulls: readonly FullSnapshot[];
   readonly segments: readonly Segment[];
-  readonly first: Check;
-  readonly last: Check;
+  readonly first: Poll;
+  readonly last: Poll;
 }
 
 /** Revisions of one chain, with the times at which the cluster had the first and the last one. */
@@ -32,18 +33,21 @@ export interface RevisionRange {
   readonly lastTimeMs: number;
 }
 
-/** In the order of their chains, and within each in that of their checks. */
-export function findStretches({ records, damage }: Pick<Catalog, 'records' | 'damage'>): readonly Stretch[] {
+/** In the order of their chains, and within each in that of their polls. */
+export function findRecoveryWindows({
+  records,
+  damage,
+}: Pick<Catalog, 'records' | 'damage'>): readonly RecoveryWindow[] {
   const sound = records.filter(({ file }) => !damage.has(file.name));
   const fulls = sound.filter((record) => record.kind === 'full');
   const segments = sound.filter((record) => record.kind === 'changes');
   fulls.sort((a, b) => a.chain - b.chain || a.at.number - b.at.number);
   segments.sort((a, b) => a.chain - b.chain || a.from.number - b.from.number || a.to.number - b.to.number);
-  const stretches: (Stretch & { readonly fulls: FullSnapshot[] })[] = [];
+  const windows: (RecoveryWindow & { readonly fulls: FullSnapshot[] })[] = [];
   let next = 0;
   for (const full of fulls) {
     const { chain, at } = full;
-    const previous = stretches.at(-1);
+    const previous = windows.at(-1);
     if (previous?.chain === chain && at.number <= previous.last.number) {
       previous.fulls.push(full);
       continue;
@@ -53,32 +57,34 @@ export function findStretches({ records, damage }: Pick<Catalog, 'records' | 'da
     for (; next < segments.length && segments[next]!.chain <= chain; next++) {
       const segment = segments[next]!;
       if (segment.chain < chain || !goesBeyond(segment, last)) continue;
-      if (segment.from.number > last.number || segment.from.keys !== last.keys) break;
+      if (segment.from.number > last.number || segment.from.keysHash !== last.keysHash) break;
       following.push(segment);
       last = segment.to;
     }
-    stretches.push({ chain, fulls: [full], segments: following, first: at, last });
+    windows.push({ chain, fulls: [full], segments: following, first: at, last });
   }
-  return stretches;
+  return windows;
 }
 
-/** In format 1 checks are numbered by their revisions, so a later one can have the same number. */
-function goesBeyond({ to }: Segment, check: Check): boolean {
-  return to.number > check.number || (to.number === check.number && to.timeMs > check.timeMs);
+/** In format 1 polls are numbered by their revisions, so a later one can have the same number. */
+function goesBeyond({ to }: Segment, poll: Poll): boolean {
+  return to.number > poll.number || (to.number === poll.number && to.timeMs > poll.timeMs);
 }
 
 /** Whether users, roles or authentication have changed at an unknown moment between the two ends of a segment. */
 export function changesUsers({ from, to }: Segment): boolean {
-  return from.users !== to.users;
+  return from.usersHash !== to.usersHash;
 }
 
 /**
- * Whether a segment has revisions whose users are not known. Equal users at both ends prove nothing without a witness: a
+ * Whether a segment has revisions whose users are not known. Equal users at both ends prove nothing unless a member has stayed up: a
  * restore may have taken a change of them back, which was made again later.
  */
 export function hidesUsers(segment: Segment): boolean {
   const { from, to } = segment;
-  return to.revision - from.revision > 1 && (changesUsers(segment) || (!!to.isUnwitnessed && to.users !== NO_USERS));
+  return (
+    to.revision - from.revision > 1 && (changesUsers(segment) || (!!to.mayFollowRestore && to.usersHash !== NO_USERS))
+  );
 }
 
 export interface Ranges {
@@ -87,10 +93,10 @@ export interface Ranges {
   readonly keysOnly: readonly RevisionRange[];
 }
 
-export function rangesOf(stretches: readonly Stretch[]): Ranges {
+export function rangesOf(windows: readonly RecoveryWindow[]): Ranges {
   const restorable: RevisionRange[] = [];
   const keysOnly: RevisionRange[] = [];
-  for (const { chain, first, last, segments } of stretches) {
+  for (const { chain, first, last, segments } of windows) {
     let start = first;
     for (const segment of segments.filter((each) => changesUsers(each) || hidesUsers(each))) {
       const { from, to } = segment;
@@ -103,7 +109,7 @@ export function rangesOf(stretches: readonly Stretch[]): Ranges {
   return { restorable, keysOnly };
 }
 
-type Moment = Pick<Check, 'revision' | 'timeMs'>;
+type Moment = Pick<Poll, 'revision' | 'timeMs'>;
 
 function rangeOf(chain: number, first: Moment, last: Moment): RevisionRange {
   const revisions = { firstRevision: first.revision, lastRevision: last.revision };

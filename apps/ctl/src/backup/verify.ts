@@ -1,7 +1,7 @@
 import { type Catalog, readCatalog } from './catalog.js';
 import { isDamage } from './errors.js';
 import { BackupReader, type ReaderOptions, withDamage } from './read/backup-reader.js';
-import { findStretches, type RevisionRange, rangesOf } from './restorable.js';
+import { findRecoveryWindows, type RevisionRange, rangesOf } from './restorable.js';
 
 export interface Verification {
   /** With all damage. */
@@ -49,8 +49,8 @@ export async function verifyBackup(options: VerifyOptions): Promise<Verification
     }
   } while (isAnyGone);
   catalog = withDamage(catalog, found);
-  const ranges = rangesOf(findStretches(catalog)).restorable;
-  const whole = rangesOf(findStretches({ records: catalog.records, damage: new Map() })).restorable;
+  const ranges = rangesOf(findRecoveryWindows(catalog)).restorable;
+  const whole = rangesOf(findRecoveryWindows({ records: catalog.records, damage: new Map() })).restorable;
   return { catalog, ranges, lost: whole.flatMap((range) => subtract(range, ranges)) };
 }
 

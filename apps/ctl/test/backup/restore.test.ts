@@ -48,7 +48,7 @@ describe('what is outside of the history of keys', () => {
     await expect(world.restore(atTime(before + 50_000))).rejects.toThrow('The nearest points are revision 2 (');
   });
 
-  it('is not guessed for a revision between two checks with different users', async () => {
+  it('is not guessed for a revision between two polls with different users', async () => {
     const world = await backedUp();
     world.cluster.put('b', '1');
     world.cluster.administer('users', 'ann', 'secret');
@@ -75,7 +75,7 @@ describe('what is outside of the history of keys', () => {
   });
 });
 
-it('a lease that ends during the first check after its grant is restored with its keys', async () => {
+it('a lease that ends during the first poll after its grant is restored with its keys', async () => {
   const world = await backedUp();
   const { cluster } = world;
   const writer = world.start();
@@ -216,7 +216,7 @@ describe('damage', () => {
     }
     const { objects } = (world.place as BucketPlace).bucket;
     const unnoticed: string[] = [];
-    const check = async (what: string): Promise<unknown> =>
+    const poll = async (what: string): Promise<unknown> =>
       (await world.verify()).catalog.damage.size > 0 || unnoticed.push(what);
     for (const [name, bytes] of [...objects].filter(([each]) => each !== 'backup.json')) {
       for (let offset = 0; offset < bytes.length; offset += name.startsWith('full') ? 1511 : 11) {
@@ -225,7 +225,7 @@ describe('damage', () => {
         objects.set(name, bytes);
       }
       objects.delete(name);
-      await check(name);
+      await poll(name);
       objects.set(name, bytes);
     }
     expect(unnoticed.sort()).toEqual(['index-0000000001.json', 'index-0000000003.json']);

@@ -109,7 +109,7 @@ it('a writer goes on if an index file whose response it has missed is damaged be
   expect([await latest(world), await chains(world)]).toEqual([2, 1]);
 });
 
-describe('between two checks', () => {
+describe('between two polls', () => {
   /** With users, and three members. */
   async function backedUp(): Promise<World> {
     const world = inBucket();

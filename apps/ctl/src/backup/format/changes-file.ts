@@ -2,17 +2,18 @@
  * What the frames of a file of changes contain:
  *
  *   changes  time of receipt in milliseconds, 8 bytes | an etcdserverpb.WatchResponse with the events of whole revisions
- *   check    JSON: a check, and what it has found outside of the history of keys
+ *   poll     JSON: a poll, and what it has found outside of the history of keys
  *
- * Format 1 has no checks, and three other kinds: see format-1.ts.
+ * Format 1 has no polls, and three other kinds: see format-1.ts.
  */
 import { type kv, lease, rpc } from '@kontiki/proto';
 import { damaged } from '../errors.js';
 import type { Extent } from '../storage/scratch.js';
 import { encodeFrame, readFrames } from './frame.js';
-import type { Check, Segment } from './index-record.js';
+import type { Segment } from './index-record.js';
+import { fromStoredPoll, type Poll, type StoredPoll, toStoredPoll } from './poll.js';
 
-export const KIND = { header: 1, lease: 2, changes: 3, end: 4, check: 5 } as const;
+export const KIND = { header: 1, lease: 2, changes: 3, end: 4, poll: 5 } as const;
 const TIME_BYTES = 8;
 
 /** Of a table of the database: key and value, in base64. */
@@ -21,16 +22,16 @@ export type Row = readonly [key: string, value: string];
 /** The tables with users, roles, and whether authentication is on. */
 export const USER_TABLES: readonly string[] = ['auth', 'authRoles', 'authUsers'];
 
-/** What a check has found outside of the history of keys. */
+/** What a poll has found outside of the history of keys. */
 export interface Findings {
   /**
    * The rows of `USER_TABLES`. Only a check that has read a snapshot has them; its leases are complete then, and the
    * events before it have no times.
    */
   readonly users?: Readonly<Record<string, readonly Row[]>>;
-  /** Decimal id and granted TTL in seconds of those that are new or changed since the previous check; 0 if ended. */
+  /** Decimal id and granted TTL in seconds of those that are new or changed since the previous poll; 0 if ended. */
   readonly leases: readonly (readonly [id: string, ttlSeconds: number])[];
-  /** Leases that may have keys at this check, and had ended a moment later, before their TTL could be asked for. */
+  /** Leases that may have keys at this poll, and had ended a moment later, before their TTL could be asked for. */
   readonly missedLeases?: readonly string[];
   /** Each an encoded `etcdserverpb.AlarmMember`, in base64. */
   readonly alarms: readonly string[];
@@ -49,12 +50,12 @@ export interface ChangesEntry {
   readonly leases: readonly lease.Lease[];
 }
 
-export interface CheckEntry extends Findings {
-  readonly kind: 'check';
-  readonly check: Check;
+export interface PollEntry extends Findings {
+  readonly kind: 'poll';
+  readonly poll: Poll;
 }
 
-export type Entry = ChangesEntry | CheckEntry;
+export type Entry = ChangesEntry | PollEntry;
 
 export function encodeChanges(timeMs: number, events: readonly Omit<kv.Event, 'prevKv'>[]): Uint8Array {
   const withoutPrevious = events.map(({ type, kv }) => ({ type, kv, prevKv: undefined }));
@@ -64,8 +65,8 @@ export function encodeChanges(timeMs: number, events: readonly Omit<kv.Event, 'p
   return encodeFrame(KIND.changes, Buffer.concat([time, response]));
 }
 
-export function encodeCheck(check: Check, findings: Findings): Uint8Array {
-  return encodeFrame(KIND.check, Buffer.from(JSON.stringify({ check, ...findings })));
+export function encodePoll(poll: Poll, findings: Findings): Uint8Array {
+  return encodeFrame(KIND.poll, Buffer.from(JSON.stringify({ check: toStoredPoll(poll), ...findings })));
 }
 
 /** @returns the last revision; undefined unless the events are whole revisions that follow `revision` without a gap */
@@ -104,8 +105,9 @@ export async function* readEntries(
       last = next;
       yield { kind: 'changes', timeMs, events, revision: last, isBehind: (header?.revision ?? 0) > last, leases };
       leases = [];
-    } else if (kind === KIND.check) {
-      yield { ...(JSON.parse(Buffer.from(body).toString()) as CheckEntry), kind: 'check' };
+    } else if (kind === KIND.poll) {
+      const { check, ...findings } = JSON.parse(Buffer.from(body).toString()) as Findings & { check: StoredPoll };
+      yield { kind: 'poll', poll: fromStoredPoll(check), ...findings };
     } else if (kind === KIND.lease) leases.push(lease.Lease.decode(body));
     else if (kind !== KIND.header && kind !== KIND.end) throw damaged(name, `it has a frame of unknown kind ${kind}`);
   }

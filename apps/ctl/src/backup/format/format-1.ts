@@ -1,5 +1,5 @@
 /*
- * Describes the files of format 1 as index files would. That format has no checks: revisions stand in for their numbers,
+ * Describes the files of format 1 as index files would. That format has no polls: revisions stand in for their numbers,
  * and users are in full snapshots only. A file of changes has these frames beside its changes (numbers are big-endian):
  *
  *   header   format, 4 | whether it follows a gap, 1 | cluster id, 8 | first revision, 8
@@ -14,7 +14,8 @@ import { readUpTo, type Storage, type StoredFile } from '../storage/storage.js';
 import { isOpenFile, KIND, readEntries } from './changes-file.js';
 import { parseDataName } from './file-names.js';
 import { decodeFrame, frameBytes } from './frame.js';
-import type { Check, IndexRecord, Segment } from './index-record.js';
+import type { IndexRecord, Segment } from './index-record.js';
+import type { Poll } from './poll.js';
 
 export const FORMAT_1_CHAIN = 0;
 const HEADER_BYTES = 21;
@@ -50,7 +51,7 @@ export async function readFormat1(
     if (parsed?.sequence !== 0) continue;
     const common = { sequence: 0, chain: FORMAT_1_CHAIN, clusterId, file: { name, bytes, sha256: '', recipients: [] } };
     if (parsed.kind === 'full') {
-      records.push({ ...common, kind: 'full', at: checkAt(parsed.revision, parsed.timeMs) });
+      records.push({ ...common, kind: 'full', at: pollAt(parsed.revision, parsed.timeMs) });
       continue;
     }
     try {
@@ -60,8 +61,8 @@ export async function readFormat1(
       if (previous !== undefined && before === undefined && !summary.followsGap) {
         damage.push(missing(`changes-${String(previous.to.revision + 1).padStart(16, '0')}`));
       }
-      const from = before ?? checkAt(parsed.revision - 1, Math.min(parsed.timeMs, summary.firstTimeMs));
-      const to = checkAt(summary.lastRevision, summary.lastTimeMs);
+      const from = before ?? pollAt(parsed.revision - 1, Math.min(parsed.timeMs, summary.firstTimeMs));
+      const to = pollAt(summary.lastRevision, summary.lastTimeMs);
       previous = { ...common, kind: 'changes', from, to, earliestMs: from.timeMs, latestMs: to.timeMs, replaces: [] };
       records.push(previous);
       isEndUnknown = false;
@@ -75,8 +76,8 @@ export async function readFormat1(
   return { records, damage, isEndUnknown };
 }
 
-function checkAt(revision: number, timeMs: number): Check {
-  return { number: revision, revision, timeMs, keys: '', users: '', raftIndex: 0, witnesses: [] };
+function pollAt(revision: number, timeMs: number): Poll {
+  return { number: revision, revision, timeMs, keysHash: '', usersHash: '', raftIndex: 0, processes: [] };
 }
 
 /** @returns undefined for an open file without changes */

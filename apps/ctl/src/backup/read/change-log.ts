@@ -34,7 +34,7 @@ export function readLog(
   show: (changes: readonly LoggedChange[]) => Promise<void>,
 ): Promise<readonly string[]> {
   /** Where to go on after a file was found damaged or replaced. */
-  let done = { chain: -1, revision: 0, check: -1 };
+  let done = { chain: -1, revision: 0, poll: -1 };
   const isWanted = ({ revision, earliestMs, latestMs, event }: LoggedChange): boolean =>
     overlaps(filter, [revision, revision], [earliestMs, latestMs]) &&
     (filter.prefixes.length === 0 || (event !== undefined && hasPrefix(event.kv!.key, filter.prefixes)));
@@ -48,8 +48,8 @@ export function readLog(
     for (const { file } of segments) reader.checkKey(file);
     for (const segment of segments) {
       const { chain, from, to } = segment;
-      if (chain < done.chain || (chain === done.chain && to.number <= done.check)) continue;
-      if (chain > done.chain) done = { chain, revision: 0, check: -1 };
+      if (chain < done.chain || (chain === done.chain && to.number <= done.poll)) continue;
+      if (chain > done.chain) done = { chain, revision: 0, poll: -1 };
       for await (const entry of reader.entries(segment)) {
         if (entry.kind !== 'changes' || entry.revision <= done.revision) continue;
         const isLate = entry.timeMs === 0 || entry.isBehind;
@@ -60,7 +60,7 @@ export function readLog(
       }
       const users = { chain, revision: to.revision, earliestMs: from.timeMs, latestMs: to.timeMs, event: undefined };
       if (changesUsers(segment) && isWanted(users)) await show([users]);
-      done.check = to.number;
+      done.poll = to.number;
     }
     return [...damage.values()];
   });

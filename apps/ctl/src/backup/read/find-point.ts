@@ -1,24 +1,31 @@
 import type { Catalog } from '../catalog.js';
 import { BackupError } from '../errors.js';
 import { FORMAT_1_CHAIN } from '../format/format-1.js';
-import { type Check, type IndexRecord, lastCheckOf, type Segment } from '../format/index-record.js';
+import { type IndexRecord, lastPollOf, type Segment } from '../format/index-record.js';
+import type { Poll } from '../format/poll.js';
 import { formatTime } from '../format-time.js';
-import { findStretches, hasSeveralChains, type RevisionRange, rangesOf, type Stretch } from '../restorable.js';
+import {
+  findRecoveryWindows,
+  hasSeveralChains,
+  type RecoveryWindow,
+  type RevisionRange,
+  rangesOf,
+} from '../restorable.js';
 import type { BackupReader } from './backup-reader.js';
 import type { Point } from './point.js';
 
 /** A time is restored from what the backup has seen up to then, unless the last look was longer ago than this. */
 export const MAX_SILENCE_MS = 30_000;
 
-/** Why the points between two checks are in doubt, although both may have found the same. */
-export const NO_WITNESS = 'no member is known to have kept running, so the cluster may have been restored';
+/** Why the points between two polls are in doubt, although both may have found the same. */
+export const NO_SURVIVOR = 'no member is known to have kept running, so the cluster may have been restored';
 
 /** A state of the cluster that a backup has. */
 export interface Position {
-  readonly stretch: Stretch;
+  readonly window: RecoveryWindow;
   readonly revision: number;
   /** The number of the last check that counts. Several can have the same revision. */
-  readonly lastCheck: number;
+  readonly lastPoll: number;
   /** Format 1: no later full snapshot may be used, for its users. */
   readonly notAfterMs?: number;
   /** What the user should know about it. */
@@ -34,39 +41,39 @@ export interface Wanted {
 /** @throws BackupError `UNKNOWN_POINT` with the nearest points that can be restored; those of the reader */
 export async function findPosition(reader: BackupReader, catalog: Catalog, wanted: Wanted): Promise<Position> {
   const { point, chain } = wanted;
-  const all = findStretches(catalog);
-  const stretches = all.filter((stretch) => chain === undefined || stretch.chain === chain);
+  const all = findRecoveryWindows(catalog);
+  const windows = all.filter((window) => chain === undefined || window.chain === chain);
   const refuse = (reason: string, remedy = ''): BackupError => {
     const damage = [...catalog.damage.values()].slice(0, 3);
-    const nearest = stretches.length === 0 ? [] : [remedy || nearestPoints(stretches, point, hasSeveralChains(all))];
+    const nearest = windows.length === 0 ? [] : [remedy || nearestPoints(windows, point, hasSeveralChains(all))];
     return new BackupError('UNKNOWN_POINT', [reason, ...damage, ...nearest].join('. '));
   };
-  if (stretches.length === 0) {
+  if (windows.length === 0) {
     const place = `${chain === undefined ? '' : `chain ${chain} of `}${reader.options.storage.location}`;
     throw refuse(`${place} has no sound full snapshot`);
   }
   if (point.kind === 'latest') {
-    const position = findLatest(catalog, stretches.at(-1)!, chain);
+    const position = findLatest(catalog, windows.at(-1)!, chain);
     if (position === undefined) throw refuse('the latest point of the backup cannot be restored');
     return position;
   }
   const name = point.kind === 'time' ? formatTime(point.timeMs) : `revision ${point.revision}`;
   const found: (Position | Unseen)[] = [];
-  for (const [i, stretch] of stretches.entries()) {
+  for (const [i, window] of windows.entries()) {
     if (point.kind === 'time') {
-      // Of two checks in the same millisecond the later one counts.
-      const next = stretches[i + 1];
-      const isFollowed = next?.chain === stretch.chain && next.first.timeMs === stretch.last.timeMs;
-      if (!isFollowed || stretch.last.timeMs !== point.timeMs)
-        found.push(...(await findTime(reader, stretch, point.timeMs)));
-    } else if (stretch.first.revision <= point.revision && point.revision <= stretch.last.revision) {
-      found.push({ stretch, revision: point.revision, lastCheck: stretch.last.number, notes: [] });
+      // Of two polls in the same millisecond the later one counts.
+      const next = windows[i + 1];
+      const isFollowed = next?.chain === window.chain && next.first.timeMs === window.last.timeMs;
+      if (!isFollowed || window.last.timeMs !== point.timeMs)
+        found.push(...(await findTime(reader, window, point.timeMs)));
+    } else if (window.first.revision <= point.revision && point.revision <= window.last.revision) {
+      found.push({ window, revision: point.revision, lastPoll: window.last.number, notes: [] });
     }
   }
   const last = found.at(-1);
   if (last === undefined) throw refuse(`${name} is not in the backup`);
   // A chain that is damaged there has had the revision all the same.
-  const chains = new Set(found.map(({ stretch }) => stretch.chain));
+  const chains = new Set(found.map(({ window }) => window.chain));
   for (const record of catalog.records) if (chain === undefined && covers(record, point)) chains.add(record.chain);
   if (chains.size > 1) {
     const remedy = `Choose one with --chain ${[...chains].sort((a, b) => a - b).join(' or --chain ')}`;
@@ -85,7 +92,7 @@ export async function findPosition(reader: BackupReader, catalog: Catalog, wante
   if (!('before' in last)) return last;
   const moments = [last.before, last.after].map(describeMoment).join(' and ');
   throw refuse(
-    `the backup was not following the cluster at ${name}${last.after.isUnwitnessed ? `, and ${NO_WITNESS}` : ''}`,
+    `the backup was not following the cluster at ${name}${last.after.mayFollowRestore ? `, and ${NO_SURVIVOR}` : ''}`,
     `The nearest points are ${moments}; \`backup log\` shows the revisions between them`,
   );
 }
@@ -101,33 +108,33 @@ function covers(record: IndexRecord, point: Point): boolean {
   return record.from.revision < point.revision && point.revision <= record.to.revision;
 }
 
-/** @returns undefined if the backup is known or suspected to have gone on after the stretch */
+/** @returns undefined if the backup is known or suspected to have gone on after the window */
 function findLatest(
   { records, damage, isEndUnknown }: Catalog,
-  stretch: Stretch,
+  window: RecoveryWindow,
   chain?: number,
 ): Position | undefined {
-  const { last } = stretch;
+  const { last } = window;
   const later = records.filter((record) =>
-    record.chain === stretch.chain
-      ? lastCheckOf(record).number > last.number
-      : chain === undefined && record.chain > stretch.chain,
+    record.chain === window.chain
+      ? lastPollOf(record).number > last.number
+      : chain === undefined && record.chain > window.chain,
   );
   // A chain whose first snapshot is still being stored, or whose writer was killed at that, has never had a point.
   const isUnfinished =
-    damage.size === 0 && later.every((record) => record.chain > stretch.chain || record.chain === FORMAT_1_CHAIN);
+    damage.size === 0 && later.every((record) => record.chain > window.chain || record.chain === FORMAT_1_CHAIN);
   const isLastChain = chain === undefined || records.every((record) => record.chain <= chain);
   if ((isEndUnknown && isLastChain) || (later.length > 0 && !isUnfinished)) return undefined;
   const notes =
     later.length === 0 ? [] : ['Later changes are recorded, but the full snapshot that they need was not completed'];
-  return { stretch, revision: last.revision, lastCheck: last.number, notes };
+  return { window, revision: last.revision, lastPoll: last.number, notes };
 }
 
-type Moment = Pick<Check, 'revision' | 'timeMs' | 'isUnwitnessed'>;
+type Moment = Pick<Poll, 'revision' | 'timeMs' | 'mayFollowRestore'>;
 
 /** A time between two looks at the cluster, which may have changed in between. */
 interface Unseen {
-  readonly stretch: Stretch;
+  readonly window: RecoveryWindow;
   readonly before: Moment;
   readonly after: Moment;
 }
@@ -135,23 +142,23 @@ interface Unseen {
 /** One result for each time that the clock has shown it. */
 async function findTime(
   reader: BackupReader,
-  stretch: Stretch,
+  window: RecoveryWindow,
   timeMs: number,
 ): Promise<readonly (Position | Unseen)[]> {
-  if (stretch.chain === FORMAT_1_CHAIN) return findTimeInFormat1(reader, stretch, timeMs);
+  if (window.chain === FORMAT_1_CHAIN) return findTimeInFormat1(reader, window, timeMs);
   const found: (Position | Unseen)[] = [];
-  for (const segment of stretch.segments) {
+  for (const segment of window.segments) {
     if (timeMs < segment.earliestMs || segment.latestMs < timeMs) continue;
-    found.push(...(await findTimeIn(reader, stretch, segment, timeMs)));
+    found.push(...(await findTimeIn(reader, window, segment, timeMs)));
   }
-  const { last } = stretch;
-  if (last.timeMs === timeMs) found.push({ stretch, revision: last.revision, lastCheck: last.number, notes: [] });
+  const { last } = window;
+  if (last.timeMs === timeMs) found.push({ window, revision: last.revision, lastPoll: last.number, notes: [] });
   return found;
 }
 
 async function findTimeIn(
   reader: BackupReader,
-  stretch: Stretch,
+  window: RecoveryWindow,
   segment: Segment,
   timeMs: number,
 ): Promise<readonly (Position | Unseen)[]> {
@@ -166,15 +173,15 @@ async function findTimeIn(
       if (!isPast) received = entry.revision;
       continue;
     }
-    const after = entry.check;
+    const after = entry.poll;
     const isExact = before.timeMs === timeMs && after.timeMs !== timeMs;
     if (isExact || (before.timeMs < timeMs && timeMs < after.timeMs)) {
-      const position = { stretch, revision: before.revision, lastCheck: before.number, notes: [] };
+      const position = { window, revision: before.revision, lastPoll: before.number, notes: [] };
       const isRecent = timeMs - before.timeMs <= MAX_SILENCE_MS;
       // A restore may have taken changes back.
-      const hasSameKeys = before.revision === after.revision && !after.isUnwitnessed;
+      const hasSameKeys = before.revision === after.revision && !after.mayFollowRestore;
       const wasFollowing = entry.users === undefined;
-      if (isExact || (hasSameKeys && before.users === after.users)) found.push(position);
+      if (isExact || (hasSameKeys && before.usersHash === after.usersHash)) found.push(position);
       else if (isRecent && wasFollowing) {
         // Changes have no times of their own, and wait while the member or the storage is slow.
         const note =
@@ -187,7 +194,7 @@ async function findTimeIn(
           ...position,
           notes: [`Users or roles were changed between ${times}; these are the earlier ones`],
         });
-      } else found.push({ stretch, before, after });
+      } else found.push({ window, before, after });
     }
     [before, received, isPast] = [after, after.revision, false];
   }
@@ -197,15 +204,15 @@ async function findTimeIn(
 /** Its times never decrease. The revision of the cluster is known at changes that were not read from its history. */
 async function findTimeInFormat1(
   reader: BackupReader,
-  stretch: Stretch,
+  window: RecoveryWindow,
   timeMs: number,
 ): Promise<readonly (Position | Unseen)[]> {
-  if (timeMs < stretch.first.timeMs || timeMs > stretch.last.timeMs) return [];
-  let before: Moment = stretch.first;
-  let after: Moment = stretch.last;
+  if (timeMs < window.first.timeMs || timeMs > window.last.timeMs) return [];
+  let before: Moment = window.first;
+  let after: Moment = window.last;
   let wasFollowing = false;
-  const first = stretch.segments.findLastIndex(({ latestMs }) => latestMs <= timeMs);
-  search: for (const segment of stretch.segments.slice(Math.max(first, 0))) {
+  const first = window.segments.findLastIndex(({ latestMs }) => latestMs <= timeMs);
+  search: for (const segment of window.segments.slice(Math.max(first, 0))) {
     // Each run has begun a new file.
     wasFollowing = false;
     for await (const entry of reader.entries(segment)) {
@@ -219,17 +226,16 @@ async function findTimeInFormat1(
     }
   }
   const isKnown = before.timeMs === timeMs || before.revision === after.revision;
-  if (!isKnown && !(wasFollowing && after.timeMs - before.timeMs <= MAX_SILENCE_MS))
-    return [{ stretch, before, after }];
-  return [{ stretch, revision: before.revision, lastCheck: before.revision, notAfterMs: timeMs, notes: [] }];
+  if (!isKnown && !(wasFollowing && after.timeMs - before.timeMs <= MAX_SILENCE_MS)) return [{ window, before, after }];
+  return [{ window, revision: before.revision, lastPoll: before.revision, notAfterMs: timeMs, notes: [] }];
 }
 
 function describeMoment({ revision, timeMs }: Moment): string {
   return `revision ${revision} (${formatTime(timeMs)})`;
 }
 
-function nearestPoints(stretches: readonly Stretch[], point: Point, namesChains: boolean): string {
-  const ends = rangesOf(stretches).restorable.flatMap((range: RevisionRange) => [
+function nearestPoints(windows: readonly RecoveryWindow[], point: Point, namesChains: boolean): string {
+  const ends = rangesOf(windows).restorable.flatMap((range: RevisionRange) => [
     { chain: range.chain, revision: range.firstRevision, timeMs: range.firstTimeMs },
     { chain: range.chain, revision: range.lastRevision, timeMs: range.lastTimeMs },
   ]);

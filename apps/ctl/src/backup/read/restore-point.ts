@@ -3,14 +3,15 @@ import { type kv, lease } from '@kontiki/proto';
 import { compare, EMPTY, toLatin1 } from '@kontiki/std';
 import type { Catalog } from '../catalog.js';
 import { BackupError } from '../errors.js';
-import { type CheckEntry, type Entry, readSegment } from '../format/changes-file.js';
+import { type Entry, type PollEntry, readSegment } from '../format/changes-file.js';
 import { FORMAT_1_CHAIN } from '../format/format-1.js';
-import { type Check, type FullSnapshot, lastCheckOf, type Segment } from '../format/index-record.js';
+import { type FullSnapshot, lastPollOf, type Segment } from '../format/index-record.js';
+import type { Poll } from '../format/poll.js';
 import { formatTime } from '../format-time.js';
 import { changesUsers, hidesUsers } from '../restorable.js';
 import { type Extent, Scratch } from '../storage/scratch.js';
 import type { BackupReader } from './backup-reader.js';
-import { findPosition, NO_WITNESS, type Position, type Wanted } from './find-point.js';
+import { findPosition, NO_SURVIVOR, type Position, type Wanted } from './find-point.js';
 
 /** For a lease that had ended before its TTL could be asked for. */
 const DEFAULT_TTL_SECONDS = 60;
@@ -21,7 +22,7 @@ const MAX_NAMED_LEASES = 5;
 type Rows = (readonly [Uint8Array, Uint8Array])[];
 
 export interface PointOptions extends Wanted {
-  /** For a revision whose users are not known: those of which of the checks around it. Default: it is refused. */
+  /** For a revision whose users are not known: those of which of the polls around it. Default: it is refused. */
   readonly usersFrom?: 'before' | 'after' | undefined;
   /** Called before files are read, with their size. It may throw. */
   readonly onPlan?: (position: Position, bytes: number) => void;
@@ -70,14 +71,14 @@ export function openPoint(reader: BackupReader, options: PointOptions): Promise<
       const entries = async function* (): AsyncGenerator<Entry, void, undefined> {
         for (const [segment, extent] of copies) yield* readSegment(segment, extent);
       };
-      const { revision, stretch } = position;
-      const replay = stretch.chain === FORMAT_1_CHAIN ? replayFormat1 : replayChecks;
+      const { revision, window } = position;
+      const replay = window.chain === FORMAT_1_CHAIN ? replayFormat1 : replayPolls;
       const { tables, notes, ...state } = await replay(await leasesOf(snapshot), full, entries(), position, options);
       const read = (): AsyncIterable<RecordedChanges> => changesBetween(entries(), full.at.revision, revision);
       const damage = [...catalog.damage.values()].map((reason) => `Not needed for this point: ${reason}`);
       return {
         ...state,
-        chain: stretch.chain,
+        chain: window.chain,
         revision,
         full,
         snapshot: snapshot.file,
@@ -93,25 +94,25 @@ export function openPoint(reader: BackupReader, options: PointOptions): Promise<
   });
 }
 
-/** The last full snapshot before a position, and the changes from there through the next check. */
-function pathTo({ stretch, revision, lastCheck, notAfterMs = Number.POSITIVE_INFINITY }: Position): {
+/** The last full snapshot before a position, and the changes from there through the next poll. */
+function pathTo({ window, revision, lastPoll, notAfterMs = Number.POSITIVE_INFINITY }: Position): {
   readonly full: FullSnapshot;
   readonly segments: readonly Segment[];
 } {
-  const full = stretch.fulls.findLast(
-    ({ at }) => at.revision <= revision && at.number <= lastCheck && at.timeMs <= notAfterMs,
+  const full = window.fulls.findLast(
+    ({ at }) => at.revision <= revision && at.number <= lastPoll && at.timeMs <= notAfterMs,
   )!;
   const isNeeded = ({ from, to }: Segment): boolean =>
-    to.number > full.at.number && (from.revision < revision || (from.revision === revision && from.number < lastCheck));
-  return { full, segments: stretch.segments.filter(isNeeded) };
+    to.number > full.at.number && (from.revision < revision || (from.revision === revision && from.number < lastPoll));
+  return { full, segments: window.segments.filter(isNeeded) };
 }
 
 function checkUsers({ revision }: Position, last: Segment | undefined, { usersFrom }: PointOptions): void {
   if (last === undefined || !hidesUsers(last) || usersFrom !== undefined) return;
   const { from, to } = last;
   if (revision <= from.revision || revision >= to.revision) return;
-  const [before, after] = [from, to].map((check) => `revision ${check.revision} (${formatTime(check.timeMs)})`);
-  const reason = changesUsers(last) ? 'users, roles or authentication were changed' : NO_WITNESS;
+  const [before, after] = [from, to].map((poll) => `revision ${poll.revision} (${formatTime(poll.timeMs)})`);
+  const reason = changesUsers(last) ? 'users, roles or authentication were changed' : NO_SURVIVOR;
   throw new BackupError(
     'UNKNOWN_POINT',
     `the users at revision ${revision} are not known: ${reason} between the nearest ` +
@@ -124,7 +125,7 @@ function checkUsers({ revision }: Position, last: Segment | undefined, { usersFr
  * same number although the backup goes on between their restores.
  */
 function bumpBeyond({ records }: Catalog, revision: number): number {
-  const highest = records.reduce((most, record) => Math.max(most, lastCheckOf(record).revision), revision);
+  const highest = records.reduce((most, record) => Math.max(most, lastPollOf(record).revision), revision);
   return BUMP_STEP * (1 + Math.round((highest - revision) / BUMP_STEP));
 }
 
@@ -166,18 +167,18 @@ async function replayFormat1(
   return { leases, uncertainLeases: [], notes: [note] };
 }
 
-/** What is outside of the history of keys: as of the last check up to the position, and the leases of keys since. */
-async function replayChecks(
+/** What is outside of the history of keys: as of the last poll up to the position, and the leases of keys since. */
+async function replayPolls(
   leases: Map<bigint, number>,
   full: FullSnapshot,
   entries: AsyncIterable<Entry>,
-  { revision, lastCheck }: Position,
+  { revision, lastPoll }: Position,
   { usersFrom }: PointOptions,
 ): Promise<Replayed> {
   const tables = new Map<string, Rows>();
-  let before: Check = full.at;
-  let after: CheckEntry | undefined;
-  /** Keys that were attached to a lease that no check has seen since, and still are at the position. */
+  let before: Poll = full.at;
+  let after: PollEntry | undefined;
+  /** Keys that were attached to a lease that no poll has seen since, and still are at the position. */
   const attached = new Map<string, { readonly id: bigint; staysAttached: boolean }>();
   const follow = ({ key, modRevision, lease: id }: kv.KeyValue): void => {
     if (id === 0n && attached.size === 0) return;
@@ -190,11 +191,11 @@ async function replayChecks(
   };
   for await (const entry of entries) {
     if (entry.kind === 'changes') for (const event of entry.events) follow(event.kv!);
-    else if (entry.check.revision > revision || entry.check.number > lastCheck) {
+    else if (entry.poll.revision > revision || entry.poll.number > lastPoll) {
       after = entry;
       break;
     } else {
-      before = entry.check;
+      before = entry.poll;
       const missed = new Set(entry.missedLeases?.map(BigInt));
       for (const [key, { id }] of attached) {
         if (missed.has(id)) attached.set(key, { id, staysAttached: false });
@@ -208,11 +209,11 @@ async function replayChecks(
   const notes: string[] = [];
   const uncertain = new Set<bigint>();
   if (after !== undefined && before.revision < revision) {
-    const [earlier, later] = [before, after.check].map(({ timeMs }) => formatTime(timeMs));
-    notes.push(`Leases without keys and alarms are as of the last check before this point, at ${earlier}`);
+    const [earlier, later] = [before, after.poll].map(({ timeMs }) => formatTime(timeMs));
+    notes.push(`Leases without keys and alarms are as of the last poll before this point, at ${earlier}`);
     // A restored cluster may have had the same keys with another lease of the same id.
-    if (after.check.isUnwitnessed) for (const id of leases.keys()) uncertain.add(id);
-    if (before.users !== after.check.users || (after.check.isUnwitnessed && usersFrom !== undefined)) {
+    if (after.poll.mayFollowRestore) for (const id of leases.keys()) uncertain.add(id);
+    if (before.usersHash !== after.poll.usersHash || (after.poll.mayFollowRestore && usersFrom !== undefined)) {
       if (usersFrom === 'after') setUsers(tables, after);
       notes.push(`Users, roles and whether authentication is on are as of ${usersFrom === 'after' ? later : earlier}`);
     }
@@ -220,7 +221,7 @@ async function replayChecks(
   const laterLeases = new Map(leases);
   if (after !== undefined) applyLeases(laterLeases, after);
   for (const id of after?.missedLeases ?? []) laterLeases.delete(BigInt(id));
-  // An id can be granted again. It has not been, if one of its keys was attached until the next check.
+  // An id can be granted again. It has not been, if one of its keys was attached until the next poll.
   const certain = new Set([...attached.values()].flatMap(({ id, staysAttached }) => (staysAttached ? id : [])));
   for (const { id } of attached.values()) {
     const ttl = certain.has(id) ? laterLeases.get(id) : undefined;
@@ -234,7 +235,7 @@ async function replayChecks(
   return { tables, leases, uncertainLeases: [...uncertain], notes };
 }
 
-function applyLeases(leases: Map<bigint, number>, { users, leases: found }: CheckEntry): void {
+function applyLeases(leases: Map<bigint, number>, { users, leases: found }: PollEntry): void {
   if (users !== undefined) leases.clear();
   for (const [id, ttlSeconds] of found) {
     if (ttlSeconds === 0) leases.delete(BigInt(id));
@@ -242,7 +243,7 @@ function applyLeases(leases: Map<bigint, number>, { users, leases: found }: Chec
   }
 }
 
-function setUsers(tables: Map<string, Rows>, { users = {} }: CheckEntry): void {
+function setUsers(tables: Map<string, Rows>, { users = {} }: PollEntry): void {
   for (const [table, rows] of Object.entries(users)) {
     tables.set(
       table,
@@ -264,5 +265,5 @@ function sorted(rows: Rows): Rows {
 function describeUncertain(ids: readonly bigint[], leases: ReadonlyMap<bigint, number>): string {
   const named = ids.slice(0, MAX_NAMED_LEASES).map((id) => `${id.toString(16)} with ${leases.get(id)} s`);
   const more = ids.length > named.length ? ` and ${ids.length - named.length} more` : '';
-  return `No check has seen which TTL some leases had at this point. Restored: ${named.join(', ')}${more}`;
+  return `No poll has seen which TTL some leases had at this point. Restored: ${named.join(', ')}${more}`;
 }

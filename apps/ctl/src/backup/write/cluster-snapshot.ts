@@ -14,8 +14,8 @@ export interface ClusterSnapshot {
   readonly timeMs: number;
   readonly findings: Findings;
   /** Fingerprint of users, roles, and whether authentication is on. */
-  readonly users: string;
-  readonly witnesses: readonly string[];
+  readonly usersHash: string;
+  readonly processes: readonly string[];
   /** The raft log had no later entry with an effect on the snapshot. */
   readonly lastRaftIndex: number;
 }
@@ -32,14 +32,14 @@ export async function receiveSnapshot(
   options: ReceiveOptions,
 ): Promise<ClusterSnapshot> {
   const before = await connection.status();
-  const asking = connection.witnesses();
+  const asking = connection.processes();
   let timeMs: number | undefined;
   for await (const chunk of connection.snapshot()) {
     timeMs ??= options.clock.now();
     options.onBytes((await scratch.append([chunk])).end);
   }
-  const witnesses = await asking;
-  // The connection has lasted, so the witnesses are those of the cluster that has sent the snapshot.
+  const processes = await asking;
+  // The connection has lasted, so the processes are those of the cluster that has sent the snapshot.
   const { raftIndex: lastRaftIndex } = await connection.status();
   const reader = await SnapshotReader.open(scratch.file, options);
   const table = (name: string) => SnapshotReader.table(scratch.file, name);
@@ -64,8 +64,8 @@ export async function receiveSnapshot(
       leases: leases.map(({ ID, TTL }) => [String(ID), TTL]),
       alarms: (await table('alarm')).map(([key]) => base64(key)).sort(),
     },
-    users: hashUsers(isAuthEnabled, authRevision, users['authUsers'], users['authRoles']),
-    witnesses,
+    usersHash: hashUsers(isAuthEnabled, authRevision, users['authUsers'], users['authRoles']),
+    processes,
     lastRaftIndex,
   };
 }

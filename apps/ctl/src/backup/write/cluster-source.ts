@@ -14,8 +14,8 @@ const { authStatus: AUTH_STATUS } = rpc.AuthDefinition.methods;
 /** The first key there can be, and as the end of a range: none. */
 const NUL = Uint8Array.of(0);
 const TIMEOUT_MS = 10_000;
-/** For each question to a witness. A member that hangs delays a run by this much. */
-const WITNESS_TIMEOUT_MS = 5_000;
+/** For each question to a member. A member that hangs delays a run by this much. */
+const PROCESS_TIMEOUT_MS = 5_000;
 const NO_PERMISSION = /permission denied|user name is empty/;
 
 /** What a backup needs of a session. */
@@ -73,17 +73,17 @@ class MemberConnection implements SourceConnection {
     return { clusterId: header!.clusterId, revision: header!.revision, raftIndex, authRevision, isAuthEnabled };
   }
 
-  async witnesses(): Promise<readonly string[]> {
-    // A member that does not answer is no witness.
-    const asked = this.#session.client.endpoints.map((endpoint) => this.#witness(endpoint).catch(() => undefined));
+  async processes(): Promise<readonly string[]> {
+    // A member that does not answer is left out.
+    const asked = this.#session.client.endpoints.map((endpoint) => this.#processAt(endpoint).catch(() => undefined));
     return (await Promise.all(asked)).filter((name) => name !== undefined);
   }
 
   /** Only the metrics tell one process of a member from the next. They are read around a call that needs a quorum. */
-  async #witness(endpoint: string): Promise<string | undefined> {
-    const before = await this.#session.metrics(endpoint, WITNESS_TIMEOUT_MS);
-    const { header } = await this.#session.call(AUTH_STATUS, {}, { endpoint, timeoutMs: WITNESS_TIMEOUT_MS });
-    const after = await this.#session.metrics(endpoint, WITNESS_TIMEOUT_MS);
+  async #processAt(endpoint: string): Promise<string | undefined> {
+    const before = await this.#session.metrics(endpoint, PROCESS_TIMEOUT_MS);
+    const { header } = await this.#session.call(AUTH_STATUS, {}, { endpoint, timeoutMs: PROCESS_TIMEOUT_MS });
+    const after = await this.#session.metrics(endpoint, PROCESS_TIMEOUT_MS);
     const id = header!.memberId.toString(16);
     // A proxy or load balancer may send the metrics of another process.
     const [started, again] = [before, after].map((metrics) =>

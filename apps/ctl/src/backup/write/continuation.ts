@@ -5,9 +5,9 @@
  */
 import { isOfBackup, readCatalogEnd } from '../catalog.js';
 import { BackupError, isDamage } from '../errors.js';
-import { type IndexRecord, lastCheckOf } from '../format/index-record.js';
+import { type IndexRecord, lastPollOf } from '../format/index-record.js';
 import { BackupReader, type ReaderOptions } from '../read/backup-reader.js';
-import { findStretches } from '../restorable.js';
+import { findRecoveryWindows } from '../restorable.js';
 import type { ClusterSnapshot } from './cluster-snapshot.js';
 import type { ChainEnd } from './recorder.js';
 
@@ -53,12 +53,14 @@ export async function findBackupEnd(options: ContinuationOptions): Promise<Backu
     return { lastSequence, end: undefined, fullTimeMs: undefined, damage: [...damage.values()] };
   }
   const { chain, clusterId } = last;
-  const checks = records.filter((record) => record.chain === chain).map(lastCheckOf);
-  const check = checks.reduce((latest, each) => (each.number > latest.number ? each : latest));
-  const stretch = findStretches(catalog).findLast((each) => each.chain === chain && each.last.number === check.number);
-  const full = stretch?.fulls.at(-1);
+  const polls = records.filter((record) => record.chain === chain).map(lastPollOf);
+  const poll = polls.reduce((latest, each) => (each.number > latest.number ? each : latest));
+  const window = findRecoveryWindows(catalog).findLast(
+    (each) => each.chain === chain && each.last.number === poll.number,
+  );
+  const full = window?.fulls.at(-1);
   const path: readonly IndexRecord[] =
-    full === undefined ? [] : [full, ...stretch!.segments.filter(({ to }) => to.number > full.at.number)];
+    full === undefined ? [] : [full, ...window!.segments.filter(({ to }) => to.number > full.at.number)];
   let fullTimeMs = full?.at.timeMs;
   if (storage.open !== undefined || path.reduce((sum, { file }) => sum + file.bytes, 0) <= MAX_READ_BACK_BYTES) {
     try {
@@ -69,7 +71,7 @@ export async function findBackupEnd(options: ContinuationOptions): Promise<Backu
       fullTimeMs = undefined;
     }
   }
-  return { lastSequence, end: { chain, clusterId, check }, fullTimeMs, damage: [...damage.values()] };
+  return { lastSequence, end: { chain, clusterId, poll }, fullTimeMs, damage: [...damage.values()] };
 }
 
 /**
@@ -77,27 +79,27 @@ export async function findBackupEnd(options: ContinuationOptions): Promise<Backu
  * @returns why the snapshot does not continue the chain; undefined if it does
  */
 export async function findBreak(
-  { clusterId, check }: ChainEnd,
+  { clusterId, poll }: ChainEnd,
   { status, reader, lastRaftIndex }: ClusterSnapshot,
   fingerprintAt: (revision: number) => Promise<string>,
 ): Promise<string | undefined> {
   if (status.clusterId.toString(16) !== clusterId)
     return `the cluster is ${status.clusterId.toString(16)}, and was ${clusterId}`;
-  if (status.revision < check.revision)
-    return `the cluster is at revision ${status.revision}, and was at ${check.revision}`;
+  if (status.revision < poll.revision)
+    return `the cluster is at revision ${status.revision}, and was at ${poll.revision}`;
   // Each revision takes an entry. A restore begins a new log, and keeps the revision.
-  if (lastRaftIndex - check.raftIndex < status.revision - check.revision) {
-    return `the cluster has another raft log: revision ${check.revision} had index ${check.raftIndex}, and ${status.revision} has ${lastRaftIndex}`;
+  if (lastRaftIndex - poll.raftIndex < status.revision - poll.revision) {
+    return `the cluster has another raft log: revision ${poll.revision} had index ${poll.raftIndex}, and ${status.revision} has ${lastRaftIndex}`;
   }
-  if (reader.compactedRevision > check.revision) {
-    return `the cluster has compacted revision ${reader.compactedRevision}, and the backup ends at ${check.revision}`;
+  if (reader.compactedRevision > poll.revision) {
+    return `the cluster has compacted revision ${reader.compactedRevision}, and the backup ends at ${poll.revision}`;
   }
-  if ((await fingerprintAt(check.revision)) !== check.keys)
-    return `the cluster has other keys at revision ${check.revision}`;
+  if ((await fingerprintAt(poll.revision)) !== poll.keysHash)
+    return `the cluster has other keys at revision ${poll.revision}`;
   return undefined;
 }
 
 /** Whether a member has run from the end of the chain to the snapshot, which no member does through a restore. */
-export function isWitnessed({ check }: ChainEnd, { witnesses }: ClusterSnapshot): boolean {
-  return witnesses.some((witness) => check.witnesses.includes(witness));
+export function hasSurvivor({ poll }: ChainEnd, { processes }: ClusterSnapshot): boolean {
+  return processes.some((witness) => poll.processes.includes(witness));
 }

@@ -6,29 +6,29 @@ import { LeaseTracker } from './lease-tracker.js';
 import type { Recorder } from './recorder.js';
 import type { Change, SourceConnection } from './source.js';
 
-/** Longest time between two checks. */
-const CHECK_MS = 5_000;
+/** Longest time between two polls. */
+const POLL_MS = 5_000;
 /** Longest time between two files while nothing changes. They tell a quiet cluster from a backup that was not running. */
 const QUIET_MS = 60_000;
 /** A member without a leader delivers nothing, and keeps the connection. */
 const STALL_MS = 15_000;
-/** How often witnesses are looked for again, so that one is left after members were restarted in turn. */
-const WITNESS_MS = 15_000;
-/** The pause after a check is this many times as long as the cluster took to answer, however many leases it has. */
+/** How often processes are looked for again, so that one is left after members were restarted in turn. */
+const PROCESSES_MS = 15_000;
+/** The pause after a poll is this many times as long as the cluster took to answer, however many leases it has. */
 const PAUSE_FACTOR = 4;
 
 export interface FollowerOptions {
   readonly clock: Clock;
   /** Longest time that a change waits before it is stored. */
   readonly intervalMs: number;
-  /** Ends the following after one more check. */
+  /** Ends the following after one more poll. */
   readonly signal: AbortSignal;
-  /** Asked after each check. */
+  /** Asked after each poll. */
   isSnapshotDue(): boolean;
   onRevision(revision: number, clusterRevision: number): void;
 }
 
-/** Records the changes after a snapshot as they happen, with a check every few seconds. */
+/** Records the changes after a snapshot as they happen, with a poll every few seconds. */
 export class Follower {
   readonly #options: FollowerOptions;
   readonly #connection: SourceConnection;
@@ -38,8 +38,8 @@ export class Follower {
   readonly #leases: LeaseTracker;
   readonly #watch: Watch;
   #alarms: readonly string[];
-  #witnesses: readonly string[];
-  #witnessedMs: number;
+  #processes: readonly string[];
+  #processesMs: number;
   /** Whether something other than the time waits to be stored. */
   #hasNews = false;
 
@@ -58,8 +58,8 @@ export class Follower {
     this.#digest = digest;
     this.#leases = new LeaseTracker(snapshot.findings);
     this.#alarms = snapshot.findings.alarms;
-    this.#witnesses = snapshot.witnesses;
-    this.#witnessedMs = options.clock.monotonic();
+    this.#processes = snapshot.processes;
+    this.#processesMs = options.clock.monotonic();
     this.#watch = new Watch(connection.watch(recorder.revision + 1), options.clock);
   }
 
@@ -69,40 +69,40 @@ export class Follower {
    */
   async run(): Promise<void> {
     const { clock, intervalMs, signal, isSnapshotDue } = this.#options;
-    let checkedMs = clock.monotonic();
-    let storedMs = checkedMs;
+    let polledMs = clock.monotonic();
+    let storedMs = polledMs;
     let restMs = 0;
     do {
       while (!signal.aborted) {
-        const quietDueMs = checkedMs + CHECK_MS;
+        const quietDueMs = polledMs + POLL_MS;
         const dueMs = this.#hasNews ? Math.min(quietDueMs, storedMs + intervalMs) : quietDueMs;
-        const leftMs = Math.max(dueMs, checkedMs + restMs) - clock.monotonic();
+        const leftMs = Math.max(dueMs, polledMs + restMs) - clock.monotonic();
         if (leftMs <= 0) break;
         if (await this.#watch.wait(leftMs, signal)) await this.#record(Number.POSITIVE_INFINITY);
       }
-      const tookMs = await this.#check();
+      const tookMs = await this.#poll();
       if (tookMs === undefined) return;
-      checkedMs = clock.monotonic();
-      if (checkedMs - this.#witnessedMs >= WITNESS_MS) void this.#findWitnesses();
-      restMs = Math.min(PAUSE_FACTOR * tookMs, CHECK_MS);
-      if (checkedMs - storedMs < (this.#hasNews ? intervalMs : Math.max(intervalMs, QUIET_MS))) continue;
+      polledMs = clock.monotonic();
+      if (polledMs - this.#processesMs >= PROCESSES_MS) void this.#findProcesses();
+      restMs = Math.min(PAUSE_FACTOR * tookMs, POLL_MS);
+      if (polledMs - storedMs < (this.#hasNews ? intervalMs : Math.max(intervalMs, QUIET_MS))) continue;
       await this.#recorder.store();
-      storedMs = checkedMs;
+      storedMs = polledMs;
       this.#hasNews = false;
     } while (!signal.aborted && !isSnapshotDue());
   }
 
-  /** No check waits for this, since a member may hang. */
-  async #findWitnesses(): Promise<void> {
-    this.#witnessedMs = this.#options.clock.monotonic();
-    this.#witnesses = await this.#connection.witnesses();
+  /** No poll waits for this, since a member may hang. */
+  async #findProcesses(): Promise<void> {
+    this.#processesMs = this.#options.clock.monotonic();
+    this.#processes = await this.#connection.processes();
   }
 
   /** @returns how long the cluster took to tell its leases and alarms; undefined if its users have changed */
-  async #check(): Promise<number | undefined> {
+  async #poll(): Promise<number | undefined> {
     const { clock, onRevision } = this.#options;
     // They were found before the next call, which shows that this cluster was still running then.
-    const witnesses = this.#witnesses;
+    const processes = this.#processes;
     const status = await this.#connection.status();
     const timeMs = clock.now();
     const known = this.#snapshot.status;
@@ -118,15 +118,21 @@ export class Follower {
     }
     onRevision(status.revision, status.revision);
     const startedMs = clock.monotonic();
-    const found = await this.#leases.check(this.#connection, status.revision);
+    const found = await this.#leases.poll(this.#connection, status.revision);
     const alarms = (await this.#connection.alarms())
       .map((alarm) => base64(rpc.AlarmMember.encode(alarm).finish()))
       .sort();
     const tookMs = clock.monotonic() - startedMs;
     this.#hasNews ||= found.leases.length > 0 || alarms.join() !== this.#alarms.join();
     this.#alarms = alarms;
-    await this.#recorder.check(
-      { timeMs, keys: this.#digest.fingerprint, users: this.#snapshot.users, raftIndex: status.raftIndex, witnesses },
+    await this.#recorder.poll(
+      {
+        timeMs,
+        keysHash: this.#digest.fingerprint,
+        usersHash: this.#snapshot.usersHash,
+        raftIndex: status.raftIndex,
+        processes,
+      },
       { ...found, alarms },
     );
     return tookMs;

@@ -3,14 +3,14 @@ import type { Change, SourceConnection } from './source.js';
 
 /** Leases that are asked for at the same time. */
 const MAX_CALLS = 100;
-/** Known leases that each check asks for again, in turn: an id can be revoked and granted anew without any event. */
+/** Known leases that each poll asks for again, in turn: an id can be revoked and granted anew without any event. */
 const RECHECKED = 16;
 
 /** Follows the leases of a cluster, which no watch reports. */
 export class LeaseTracker {
   /** Granted TTLs by id, beginning with the one that was asked for the longest ago. */
   readonly #known: Map<bigint, number>;
-  /** Those that a key was attached to or detached from since the last check. */
+  /** Those that a key was attached to or detached from since the last poll. */
   readonly #touched = new Set<bigint>();
   /** Those that had ended when they were last looked for. */
   #ended: ReadonlySet<bigint> = new Set();
@@ -27,10 +27,10 @@ export class LeaseTracker {
   }
 
   /**
-   * Finds what has changed since the last check.
-   * @param revision  of this check, which the cluster has reported just now
+   * Finds what has changed since the last poll.
+   * @param revision  of this poll, which the cluster has reported just now
    */
-  async check(connection: SourceConnection, revision: number): Promise<Pick<Findings, 'leases' | 'missedLeases'>> {
+  async poll(connection: SourceConnection, revision: number): Promise<Pick<Findings, 'leases' | 'missedLeases'>> {
     const listed = new Set(await connection.leases());
     const asked = new Set(
       [...listed].filter((id) => !this.#known.has(id) || this.#touched.has(id) || this.#ended.has(id)),
@@ -53,7 +53,7 @@ export class LeaseTracker {
       }
     }
     const ended = [...this.#known.keys()].filter((id) => !listed.has(id));
-    // One that has ended after the revision may have keys at it. It is dropped by the next check.
+    // One that has ended after the revision may have keys at it. It is dropped by the next poll.
     const missed = [...this.#touched].filter((id) => !listed.has(id));
     const isQuiet = ended.length + missed.length === 0 || (await connection.status()).revision === revision;
     for (const id of ended.filter((each) => isQuiet || this.#ended.has(each))) {

@@ -1,8 +1,9 @@
 import type { kv } from '@kontiki/proto';
 import type { Clock, Logger } from '@kontiki/std';
 import { humanBytes } from '../../human-bytes.js';
-import { encodeChanges, encodeCheck, type Findings, revisionAfter } from '../format/changes-file.js';
-import type { Check, IndexRecord } from '../format/index-record.js';
+import { encodeChanges, encodePoll, type Findings, revisionAfter } from '../format/changes-file.js';
+import type { IndexRecord } from '../format/index-record.js';
+import type { Poll } from '../format/poll.js';
 import { Scratch, type ScratchSpace } from '../storage/scratch.js';
 import type { IndexWriter } from './index-writer.js';
 
@@ -15,7 +16,7 @@ const MAX_SEGMENT_MS = 60 * 60_000;
 export interface ChainEnd {
   readonly chain: number;
   readonly clusterId: string;
-  readonly check: Check;
+  readonly poll: Poll;
 }
 
 export interface RecorderOptions {
@@ -25,33 +26,33 @@ export interface RecorderOptions {
   readonly logger: Logger;
 }
 
-/** A check, and where its frame ends in the temporary file. */
+/** A poll, and where its frame ends in the temporary file. */
 interface Mark {
-  readonly check: Check;
+  readonly poll: Poll;
   readonly end: number;
 }
 
 /**
- * Continues a chain. Changes and checks are collected in a temporary file, and `store` adds those up to the last check
+ * Continues a chain. Changes and polls are collected in a temporary file, and `store` adds those up to the last poll
  * to the backup. Stored files cannot grow, so each call writes a small one; from time to time one replaces them all.
  */
 export class Recorder implements AsyncDisposable {
   readonly #options: RecorderOptions;
-  readonly #chain: Omit<ChainEnd, 'check'>;
+  readonly #chain: Omit<ChainEnd, 'poll'>;
   #scratch: Scratch | undefined;
   #startedMs = 0;
-  /** The first one is the check before the temporary file. */
+  /** The first one is the poll before the temporary file. */
   #marks: Mark[];
   /** The position in `#marks` up to which all is stored. */
   #stored = 0;
   #parts: IndexRecord[] = [];
   #revision: number;
 
-  constructor(options: RecorderOptions, { chain, clusterId, check }: ChainEnd) {
+  constructor(options: RecorderOptions, { chain, clusterId, poll }: ChainEnd) {
     this.#options = options;
     this.#chain = { chain, clusterId };
-    this.#marks = [{ check, end: 0 }];
-    this.#revision = check.revision;
+    this.#marks = [{ poll, end: 0 }];
+    this.#revision = poll.revision;
   }
 
   /** Of the last change. */
@@ -68,13 +69,13 @@ export class Recorder implements AsyncDisposable {
   }
 
   /** Notes the state of the cluster at the revision of the last change. */
-  async check(state: Omit<Check, 'number' | 'revision'>, findings: Findings): Promise<Check> {
-    const check = { number: this.#marks.at(-1)!.check.number + 1, revision: this.#revision, ...state };
-    this.#marks.push({ check, end: await this.#append(encodeCheck(check, findings)) });
-    return check;
+  async poll(state: Omit<Poll, 'number' | 'revision'>, findings: Findings): Promise<Poll> {
+    const poll = { number: this.#marks.at(-1)!.poll.number + 1, revision: this.#revision, ...state };
+    this.#marks.push({ poll, end: await this.#append(encodePoll(poll, findings)) });
+    return poll;
   }
 
-  /** Must follow a check directly. */
+  /** Must follow a poll directly. */
   async store(): Promise<void> {
     const isOld = this.#options.clock.monotonic() - this.#startedMs >= MAX_SEGMENT_MS;
     if (isOld || this.#parts.length + 1 >= MAX_PARTS || this.#marks.at(-1)!.end >= MAX_SEGMENT_BYTES)
@@ -82,21 +83,21 @@ export class Recorder implements AsyncDisposable {
     this.#parts.push(await this.#add(this.#stored, []));
   }
 
-  /** Stores all up to the last check as one file. Changes after that check are dropped. */
+  /** Stores all up to the last poll as one file. Changes after that poll are dropped. */
   async complete(): Promise<void> {
     const parts = this.#parts;
-    const { check } = this.#marks.at(-1)!;
+    const { poll } = this.#marks.at(-1)!;
     const isStored = this.#stored === this.#marks.length - 1 && parts.length <= 1;
     const record = isStored ? parts[0] : await this.#add(0, parts);
     if (!isStored) await this.#options.writer.remove(parts);
     if (record !== undefined) {
-      const after = this.#marks[0]!.check.revision;
-      const revisions = after === check.revision ? 'none' : `${after + 1}-${check.revision}`;
+      const after = this.#marks[0]!.poll.revision;
+      const revisions = after === poll.revision ? 'none' : `${after + 1}-${poll.revision}`;
       const { name, bytes } = record.file;
       this.#options.logger.info('completed changes', { file: name, revisions, size: humanBytes(bytes) });
     }
     await this[Symbol.asyncDispose]();
-    [this.#marks, this.#stored, this.#parts, this.#revision] = [[{ check, end: 0 }], 0, [], check.revision];
+    [this.#marks, this.#stored, this.#parts, this.#revision] = [[{ poll, end: 0 }], 0, [], poll.revision];
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -117,13 +118,13 @@ export class Recorder implements AsyncDisposable {
   async #add(position: number, replaced: readonly IndexRecord[]): Promise<IndexRecord> {
     const marks = this.#marks.slice(position);
     const [from, to] = [marks[0]!, marks.at(-1)!];
-    const times = marks.map(({ check }) => check.timeMs);
+    const times = marks.map(({ poll }) => poll.timeMs);
     const record = await this.#options.writer.add(
       {
         kind: 'changes',
         ...this.#chain,
-        from: from.check,
-        to: to.check,
+        from: from.poll,
+        to: to.poll,
         earliestMs: Math.min(...times),
         latestMs: Math.max(...times),
         replaces: replaced.map(({ sequence }) => sequence),

@@ -10,12 +10,12 @@
 import { type Clock, type Logger, pause } from '@kontiki/std';
 import { humanBytes } from '../../human-bytes.js';
 import { BackupError, isBackupError } from '../errors.js';
-import { type IndexRecord, lastCheckOf } from '../format/index-record.js';
+import { type IndexRecord, lastPollOf } from '../format/index-record.js';
 import type { Encryptor } from '../storage/encryption.js';
 import { Scratch, type ScratchSpace } from '../storage/scratch.js';
 import type { Storage } from '../storage/storage.js';
 import { digestAt, receiveSnapshot } from './cluster-snapshot.js';
-import { findBackupEnd, findBreak, isWitnessed } from './continuation.js';
+import { findBackupEnd, findBreak, hasSurvivor } from './continuation.js';
 import { Follower } from './follower.js';
 import { IndexWriter } from './index-writer.js';
 import { type ChainEnd, Recorder } from './recorder.js';
@@ -136,7 +136,7 @@ class BackupRun {
       const connection = await source.connect(ending.signal);
       const { snapshot, digest, chainEnd } = await this.#catchUp(connection, this.#writer, ending.signal);
       if (once) return;
-      // The follower ends by itself, after a last check.
+      // The follower ends by itself, after a last poll.
       this.#signal.removeEventListener('abort', end);
       await using recorder = new Recorder({ writer: this.#writer, scratch, clock, logger }, chainEnd);
       const options = {
@@ -188,11 +188,11 @@ class BackupRun {
         onProgress: ({ doneBytes, totalBytes }) =>
           say?.(`reading the snapshot: ${humanBytes(doneBytes)} of ${humanBytes(totalBytes)}`),
       });
-      const { reader, status, timeMs, users, witnesses, findings } = snapshot;
+      const { reader, status, timeMs, usersHash, processes, findings } = snapshot;
       const digest = await digestAt(reader, status.revision);
-      const state = { timeMs, keys: digest.fingerprint, users, raftIndex: status.raftIndex, witnesses };
+      const state = { timeMs, keysHash: digest.fingerprint, usersHash, raftIndex: status.raftIndex, processes };
       const fingerprintAt = async (revision: number): Promise<string> =>
-        revision === status.revision ? state.keys : (await digestAt(reader, revision)).fingerprint;
+        revision === status.revision ? state.keysHash : (await digestAt(reader, revision)).fingerprint;
       const reason = this.#end && (await findBreak(this.#end, snapshot, fingerprintAt));
       if (reason !== undefined) {
         logger.warn('the backup cannot be continued, and begins a new chain with a full snapshot', { reason });
@@ -203,17 +203,17 @@ class BackupRun {
       if (isFullDue) await reader.check();
       await writer.declareFormat(status.clusterId);
       if (this.#end === undefined) {
-        const check = { number: 0, revision: status.revision, ...state };
-        this.#end = { chain: writer.nextSequence, clusterId: status.clusterId.toString(16), check };
+        const poll = { number: 0, revision: status.revision, ...state };
+        this.#end = { chain: writer.nextSequence, clusterId: status.clusterId.toString(16), poll };
       } else {
         await using recorder = new Recorder({ writer, scratch: space, clock, logger }, this.#end);
         for await (const events of reader.changesAfter(recorder.revision)) await recorder.change(0, events);
         if (recorder.revision !== status.revision)
           throw new Error(`the snapshot has no changes after ${recorder.revision}`);
-        const isUnwitnessed = !isWitnessed(this.#end, snapshot);
-        if (isUnwitnessed)
-          logger.info('no member is known to have run since the last check', { witnesses: witnesses.join() });
-        await recorder.check(isUnwitnessed ? { ...state, isUnwitnessed } : state, findings);
+        const mayFollowRestore = !hasSurvivor(this.#end, snapshot);
+        if (mayFollowRestore)
+          logger.info('no member is known to have run since the last poll', { processes: processes.join() });
+        await recorder.poll(mayFollowRestore ? { ...state, mayFollowRestore } : state, findings);
         await recorder.complete();
       }
       isKept = isFullDue;
@@ -231,13 +231,13 @@ class BackupRun {
     return this.#fullTimeMs === undefined || Math.abs(clock.now() - this.#fullTimeMs) >= fullEveryMs;
   }
 
-  async #saveFull(writer: IndexWriter, { chain, clusterId, check }: ChainEnd, scratch: Scratch): Promise<void> {
+  async #saveFull(writer: IndexWriter, { chain, clusterId, poll }: ChainEnd, scratch: Scratch): Promise<void> {
     const { logger, onProgress } = this.#options;
     try {
       const onBytes = (bytes: number): void =>
         onProgress?.(`storing a full snapshot: ${humanBytes(bytes)} of ${humanBytes(scratch.end)}`);
-      const { file } = await writer.add({ kind: 'full', chain, clusterId, at: check }, scratch, onBytes);
-      logger.info('saved a full snapshot', { file: file.name, revision: check.revision, size: humanBytes(file.bytes) });
+      const { file } = await writer.add({ kind: 'full', chain, clusterId, at: poll }, scratch, onBytes);
+      logger.info('saved a full snapshot', { file: file.name, revision: poll.revision, size: humanBytes(file.bytes) });
     } catch (error) {
       this.#failed.abort(error);
     }
@@ -247,7 +247,7 @@ class BackupRun {
 
   #added(record: IndexRecord): void {
     if (record.kind === 'full') this.#fullTimeMs = record.at.timeMs;
-    else this.#end = { chain: record.chain, clusterId: record.clusterId, check: lastCheckOf(record) };
+    else this.#end = { chain: record.chain, clusterId: record.clusterId, poll: lastPollOf(record) };
     this.#report();
   }
 
@@ -258,7 +258,7 @@ class BackupRun {
 
   #report(): void {
     if (this.#fullTimeMs === undefined) return;
-    this.#health = { ...this.#health, newest: this.#end?.check, fullTimeMs: this.#fullTimeMs };
+    this.#health = { ...this.#health, newest: this.#end?.poll, fullTimeMs: this.#fullTimeMs };
     this.#options.onHealth?.(this.#health);
   }
 }

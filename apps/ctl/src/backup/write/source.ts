@@ -39,7 +39,7 @@ export interface SourceConnection {
    * Names the processes of members that are part of a quorum now, as far as it can tell; it never rejects. Two processes
    * must never have the same name.
    */
-  witnesses(): Promise<readonly string[]>;
+  processes(): Promise<readonly string[]>;
   /** The chunks of a snapshot file, as `snapshot save` writes it. It must have everything that `status` has reported. */
   snapshot(): AsyncIterable<Uint8Array>;
   /**

@@ -153,7 +153,7 @@ it is repeated with --apply. Keys that have changed since that dry run are left 
           name: 'users-from',
           type: 'string',
           choices: ['before', 'after'],
-          usage: 'for a revision whose users are not known: take those of the check before or after it',
+          usage: 'for a revision whose users are not known: take those of the poll before or after it',
         },
         ...newMemberFlags,
         {

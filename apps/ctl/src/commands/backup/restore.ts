@@ -61,8 +61,8 @@ async function restoreDirectory(invocation: Invocation): Promise<void> {
 }
 
 /** Flags that name the same point at any later time. */
-function fixedPoint(flags: Flags, { stretch, revision }: Position): string {
+function fixedPoint(flags: Flags, { window, revision }: Position): string {
   const point = pointOf(flags, 'at');
   const at = point.kind === 'time' ? formatTime(point.timeMs) : revision;
-  return `--at ${at}${stretch.chain > 1 ? ` --chain ${stretch.chain}` : ''}`;
+  return `--at ${at}${window.chain > 1 ? ` --chain ${window.chain}` : ''}`;
 }

@@ -3,7 +3,7 @@ import { SeededRandom } from '@kontiki/std';
 import { isBackupError } from '../../../src/backup/errors.js';
 import { FORMAT, FORMAT_FILE, readFormatFile } from '../../../src/backup/format/format-file.js';
 import type { Keep } from '../../../src/backup/prune.js';
-import { findStretches, type RevisionRange } from '../../../src/backup/restorable.js';
+import { findRecoveryWindows, type RevisionRange } from '../../../src/backup/restorable.js';
 import { type ClusterState, emptyState } from './cluster-state.js';
 import type { Write } from './model-cluster.js';
 import { BucketPlace, DirectoryPlace } from './places.js';
@@ -257,10 +257,10 @@ class History {
       if (error.message !== 'killed' && before.ranges.length > 0) throw error;
     });
     const after = pointsOf((await this.promises.verify())!.ranges);
-    const stretches = findStretches(before.catalog);
-    const oldest = 'fulls' in keep ? stretches.flatMap(({ fulls }) => fulls).slice(-keep.fulls)[0] : undefined;
+    const windows = findRecoveryWindows(before.catalog);
+    const oldest = 'fulls' in keep ? windows.flatMap(({ fulls }) => fulls).slice(-keep.fulls)[0] : undefined;
     const limitMs = 'ageMs' in keep ? this.#world.clock.now() - keep.ageMs : Number.POSITIVE_INFINITY;
-    const recent = stretches.flatMap(({ segments }) => segments).filter(({ latestMs }) => latestMs > limitMs);
+    const recent = windows.flatMap(({ segments }) => segments).filter(({ latestMs }) => latestMs > limitMs);
     const all = pointsOf(before.ranges);
     const isKept = ([chain, revision]: readonly [number, number]): boolean =>
       (oldest !== undefined && (chain - oldest.chain || revision - oldest.at.revision) >= 0) ||
@@ -288,7 +288,7 @@ class History {
     this.steps.push(`  ${name}`);
     await this.#removeDoubtfulFormatFile();
     const after = (await this.promises.verify())?.ranges ?? [];
-    const needed = findStretches(before.catalog).flatMap(({ fulls, segments }) => [fulls[0]!, ...segments]);
+    const needed = findRecoveryWindows(before.catalog).flatMap(({ fulls, segments }) => [fulls[0]!, ...segments]);
     const isNeeded = needed.some(({ file }) => file.name === name) || kind === 'index';
     if (!isNeeded) assert.deepEqual(after, before.ranges);
     await this.promises.checkLatest();

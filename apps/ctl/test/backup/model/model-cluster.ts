@@ -160,7 +160,7 @@ export class ModelCluster implements BackupSource {
     signal.addEventListener('abort', () => this.#notify());
     return {
       status: async () => ({ ...alive(), raftIndex: this.#raftIndex }),
-      witnesses: async () => (this.hasMetrics && !this.isDown ? this.processes.map(String) : []),
+      processes: async () => (this.hasMetrics && !this.isDown ? this.processes.map(String) : []),
       snapshot: () => this.#snapshot(alive),
       watch: (fromRevision) => this.#watch(alive, fromRevision),
       leases: async () => {

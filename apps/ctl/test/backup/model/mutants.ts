@@ -20,24 +20,22 @@ const MUTANTS: Readonly<Record<string, readonly Change[]>> = {
   'alarms are those of the full snapshot': [['restore-point.ts', "tables.set('alarm',", "new Map().set('alarm',"]],
   'leases are those of the full snapshot': [['restore-point.ts', 'applyLeases(leases, entry);', '']],
   'another history with the same revisions is continued': [
-    ['continuation.ts', '(await fingerprintAt(check.revision)) !== check.keys', 'false'],
+    ['continuation.ts', '(await fingerprintAt(poll.revision)) !== poll.keysHash', 'false'],
   ],
-  'a restart of all members counts as witnessed': [['run.ts', '!isWitnessed(this.#end, snapshot)', 'false']],
-  'a time is restored although no member has kept running': [['find-point.ts', ' && !after.isUnwitnessed', '']],
-  'equal users at two checks are taken for those between': [['restorable.ts', '!!to.isUnwitnessed', 'false']],
+  'a restart of all members is not noticed': [['run.ts', '!hasSurvivor(this.#end, snapshot)', 'false']],
+  'a time is restored although no member has kept running': [['find-point.ts', ' && !after.mayFollowRestore', '']],
+  'equal users at two polls are taken for those between': [['restorable.ts', '!!to.mayFollowRestore', 'false']],
   'the leases of a restored cluster are taken for the earlier ones': [
     ['restore-point.ts', 'for (const id of leases.keys()) uncertain.add(id)', ''],
   ],
-  'every run doubts the one before': [['run.ts', '!isWitnessed(this.#end, snapshot)', 'true']],
+  'every run doubts the one before': [['run.ts', '!hasSurvivor(this.#end, snapshot)', 'true']],
   'a time at which the backup was away gives an older point': [
-    ['find-point.ts', 'found.push({ stretch, before, after })', 'found.push(position)'],
+    ['find-point.ts', 'found.push({ window, before, after })', 'found.push(position)'],
   ],
   'damage is taken for the end': [['find-point.ts', '(later.length > 0 && !isUnfinished)', 'false']],
   'a damaged last index file is taken for the end': [['find-point.ts', '(isEndUnknown && isLastChain)', 'false']],
   'a snapshot that was stored late is taken for the end': [['catalog.ts', '[lastSequence, newest]', '[lastSequence]']],
-  'a time is reduced to its revision': [
-    ['find-point.ts', 'lastCheck: before.number', 'lastCheck: stretch.last.number'],
-  ],
+  'a time is reduced to its revision': [['find-point.ts', 'lastPoll: before.number', 'lastPoll: window.last.number']],
   'keys are told apart by a weak hash': [
     [
       'latest-versions.ts',

@@ -5,11 +5,11 @@ import assert from 'node:assert/strict';
 import { inspect } from 'node:util';
 import { readCatalog } from '../../../src/backup/catalog.js';
 import { isBackupError } from '../../../src/backup/errors.js';
-import { lastCheckOf } from '../../../src/backup/format/index-record.js';
+import { lastPollOf } from '../../../src/backup/format/index-record.js';
 import { listBackup } from '../../../src/backup/listing.js';
 import { MAX_SILENCE_MS } from '../../../src/backup/read/find-point.js';
 import type { PointOptions } from '../../../src/backup/read/restore-point.js';
-import { findStretches, type RevisionRange, rangesOf } from '../../../src/backup/restorable.js';
+import { findRecoveryWindows, type RevisionRange, rangesOf } from '../../../src/backup/restorable.js';
 import type { Verification } from '../../../src/backup/verify.js';
 import { type ClusterState, type Contents, contentsOf, lineageOf } from './cluster-state.js';
 import type { Moment } from './model-cluster.js';
@@ -75,15 +75,15 @@ export class Promises {
     if (damaged.size > 0 || before.replacements !== after.replacements || after.state.compacted > firstRevision) return;
     assert.equal(after.chain, before.chain, 'a new chain without a reason');
     if (contentsOf(before.state).users !== contentsOf(after.state).users) return;
-    const hasWitness =
+    const hasSurvivor =
       this.#world.cluster.hasMetrics && after.processes.some((each) => before.processes.includes(each));
-    if (hasWitness || (after.state.authRevision === 1 && !after.state.isAuthEnabled)) {
+    if (hasSurvivor || (after.state.authRevision === 1 && !after.state.isAuthEnabled)) {
       const { ranges } = listBackup(await readCatalog(this.#world.reading));
       const listed = ranges.filter(({ chain }) => chain === after.chain).flatMap(revisionsOf);
       const lost = revisionsOf({ firstRevision, lastRevision }).filter((revision) => !listed.includes(revision));
       assert.deepEqual(lost, [], `the revisions ${lost} are lost without a reason`);
     }
-    if (hasWitness && firstRevision === lastRevision && !hasClockJumped) {
+    if (hasSurvivor && firstRevision === lastRevision && !hasClockJumped) {
       await this.#checkTime(Math.floor((before.timeMs + after.timeMs) / 2), after.chain);
     }
   }
@@ -107,7 +107,7 @@ export class Promises {
     const { ranges, catalog } = verification;
     if (this.#troubles.damaged.size === 0)
       assert.deepEqual(listBackup(await readCatalog(this.#world.reading)).ranges, ranges);
-    const highest = Math.max(...catalog.records.map((record) => lastCheckOf(record).revision));
+    const highest = Math.max(...catalog.records.map((record) => lastPollOf(record).revision));
     for (const range of ranges) {
       // Of two ranges with the same revision the later one counts.
       const { lastTimeMs } = ranges.findLast(({ chain }) => chain === range.chain)!;
@@ -120,7 +120,7 @@ export class Promises {
       }
       for (const timeMs of new Set([range.firstTimeMs, range.lastTimeMs])) await this.#checkTime(timeMs, range.chain);
     }
-    for (const range of rangesOf(findStretches(catalog)).keysOnly) {
+    for (const range of rangesOf(findRecoveryWindows(catalog)).keysOnly) {
       const wanted = { point: { kind: 'revision', revision: range.firstRevision }, chain: range.chain } as const;
       await assert.rejects(this.#restore(wanted), /--users-from/);
       const restored = await this.#restore({ ...wanted, usersFrom: 'after' });
