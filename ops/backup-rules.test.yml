@@ -24,3 +24,19 @@ tests:
         eval_time: 35m
         exp_samples:
           - { labels: '{alertname="KontikiBackupAbsent"}', value: 1 }
+  - name: a new history, a gap and damage
+    interval: 1m
+    input_series:
+      - { series: 'kontiki_backup_new_history_timestamp_seconds{instance="emptied"}', values: 0+0x4 300+0x20 }
+      - { series: 'kontiki_backup_new_history_timestamp_seconds{instance="good"}', values: 0+0x25 }
+      - { series: 'kontiki_backup_last_gap_timestamp_seconds{instance="cron"}', values: 0+0x4 300+0x20 }
+      - { series: 'kontiki_backup_last_gap_timestamp_seconds{instance="good"}', values: 0+0x25 }
+      - { series: 'kontiki_backup_damaged_files{instance="rotten"}', values: 1+0x25 }
+      - { series: 'kontiki_backup_damaged_files{instance="good"}', values: 0+0x25 }
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples:
+          - { labels: '{alertname="KontikiBackupNewHistory", instance="emptied"}', value: 1 }
+          - { labels: '{alertname="KontikiBackupGap", instance="cron"}', value: 1 }
+          - { labels: '{alertname="KontikiBackupDamaged", instance="rotten"}', value: 1 }

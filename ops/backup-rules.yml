@@ -22,3 +22,25 @@ groups:
           summary: A backup reports no metrics
           description: Its process has ended, or Prometheus does not reach it.
           guide: docs/guides/back-up-and-restore.md#know-when-it-stops
+      - alert: KontikiBackupNewHistory
+        expr: time() - kontiki_backup_new_history_timestamp_seconds < 86400 and kontiki_backup_new_history_timestamp_seconds > 0
+        labels: { severity: critical }
+        annotations:
+          summary: The cluster that {{ $labels.instance }} backs up was restored or replaced
+          description: If nobody has restored it, it has lost its data. Restore the earlier chain before it is pruned.
+          guide: docs/guides/back-up-and-restore.md#know-when-it-stops
+      - alert: KontikiBackupGap
+        expr: time() - kontiki_backup_last_gap_timestamp_seconds < 3600 and kontiki_backup_last_gap_timestamp_seconds > 0
+        labels: { severity: warning }
+        annotations:
+          summary: Some changes are not in the backup of {{ $labels.instance }}
+          description: The cluster has compacted them before they were recorded. Run the backup as a service.
+          guide: docs/guides/back-up-and-restore.md#know-when-it-stops
+      - alert: KontikiBackupDamaged
+        expr: kontiki_backup_damaged_files > 0
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: Files in the backup of {{ $labels.instance }} are damaged or missing
+          description: Run `kontikictl backup verify` to see which points are lost, and look for what has changed the files.
+          guide: docs/guides/back-up-and-restore.md#know-when-it-stops

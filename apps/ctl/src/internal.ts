@@ -6,7 +6,7 @@
 export { readCatalog } from './backup/catalog.js';
 export { listBackup } from './backup/listing.js';
 export { BackupReader } from './backup/read/backup-reader.js';
-export { readPrefixes } from './backup/read/prefix-state.js';
+export { readKeys } from './backup/read/prefix-state.js';
 export { openPoint } from './backup/read/restore-point.js';
 export { DirectoryStorage } from './backup/storage/directory-storage.js';
 export { ClusterSource } from './backup/write/cluster-source.js';

@@ -32,9 +32,9 @@ export {
 } from './layout/database-dirs.js';
 export { removeBlankDatabase } from './layout/etcd-database.js';
 export { restrictDataDirectory } from './layout/file-permissions.js';
-export { openOrigin } from './layout/origin.js';
 export { missingLog, upgradeFormat } from './layout/format.js';
 export { MemberRemovedError } from './layout/member-removed-error.js';
+export { openOrigin } from './layout/origin.js';
 export { endRejoin, findSetAside, recordRejoin, resumeRejoin } from './layout/rejoin.js';
 export { skipTo } from './log/fit-log.js';
 export { forceNewCluster } from './log/force-new-cluster.js';

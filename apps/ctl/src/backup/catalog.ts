@@ -1,14 +1,17 @@
 import { BackupError, damaged, isDamage, missing } from './errors.js';
-import { INDEX_PREFIX, indexName, parseDataName, parseIndexName } from './format/file-names.js';
+import { MAX_JSON_BYTES } from './format/checksummed-json.js';
+import {
+  INDEX_PREFIX,
+  indexName,
+  isPruneName,
+  parseDataName,
+  parseIndexName,
+  parseRequestName,
+} from './format/file-names.js';
 import { readFormat1 } from './format/format-1.js';
 import { checkFormat, FORMAT, FORMAT_FILE, readFormatFile } from './format/format-file.js';
-import {
-  decodeIndexRecord,
-  type FullSnapshot,
-  type IndexRecord,
-  lastPollOf,
-  MAX_INDEX_BYTES,
-} from './format/index-record.js';
+import { decodeIndexRecord, type FullSnapshot, type IndexRecord, lastPollOf } from './format/index-record.js';
+import { isPruned, type PruneRecord, readPruneRecords } from './format/prune-record.js';
 import type { ScratchSpace } from './storage/scratch.js';
 import { listAll, readUpTo, type Storage, type StoredFile } from './storage/storage.js';
 
@@ -27,6 +30,7 @@ export interface Catalog {
   readonly isEndUnknown: boolean;
   /** Of the last index file; 0 if there is none. */
   readonly lastSequence: number;
+  readonly pruned: PruneRecord;
   /** All there are. */
   readonly files: readonly StoredFile[];
 }
@@ -35,6 +39,11 @@ export interface CatalogOptions {
   readonly storage: Storage;
   readonly scratch: ScratchSpace;
 }
+
+/** Index files that were read, by their numbers. It is changed, and has only those that still exist. */
+export type IndexCache = Map<number, IndexRecord>;
+
+type ListingOptions = CatalogOptions & { readonly cache?: IndexCache };
 
 /** @throws BackupError `MISMATCH` if there is no backup, or one of a later format */
 export async function readCatalog(options: CatalogOptions): Promise<Catalog> {
@@ -45,16 +54,24 @@ export async function readCatalog(options: CatalogOptions): Promise<Catalog> {
 }
 
 /** Only the records from the last full snapshot on, which a writer needs. There may be none. */
-export function readCatalogEnd(options: CatalogOptions): Promise<Catalog> {
+export function readCatalogEnd(options: ListingOptions): Promise<Catalog> {
   return readSteadily(options, true);
 }
 
+/** @returns undefined if there is none, or it is damaged */
+export async function readLastRecord(storage: Storage): Promise<IndexRecord | undefined> {
+  const files = await listAll(storage, { prefix: INDEX_PREFIX });
+  const last = files.flatMap(({ name }) => parseIndexName(name) ?? []).slice(-1);
+  return (await readIndex(storage, last, false, new Map())).records[0];
+}
+
 export function isOfBackup(name: string): boolean {
-  return name === FORMAT_FILE || parseIndexName(name) !== undefined || parseDataName(name) !== undefined;
+  const parsed = parseIndexName(name) ?? parseDataName(name) ?? parseRequestName(name);
+  return name === FORMAT_FILE || isPruneName(name) || parsed !== undefined;
 }
 
 /** A file that a writer or a prune removes during the listing looks like a missing one. */
-async function readSteadily(options: CatalogOptions, isEndEnough: boolean): Promise<Catalog> {
+async function readSteadily(options: ListingOptions, isEndEnough: boolean): Promise<Catalog> {
   let catalog = await read(options, isEndEnough);
   for (let listings = 1; catalog.damage.size > 0 && listings < MAX_LISTINGS; listings++) {
     const before = [...catalog.damage.keys()].join();
@@ -64,24 +81,29 @@ async function readSteadily(options: CatalogOptions, isEndEnough: boolean): Prom
   return catalog;
 }
 
-async function read({ storage, scratch }: CatalogOptions, isEndEnough: boolean): Promise<Catalog> {
+async function read({ storage, scratch, cache = new Map() }: ListingOptions, isEndEnough: boolean): Promise<Catalog> {
   // Index files first: the file that one names is older than it, so it is in the second listing.
   const indexFiles = await listAll(storage, { prefix: INDEX_PREFIX });
-  const sequences = indexFiles.flatMap(({ name }) => parseIndexName(name) ?? []);
   const files = await listAll(storage);
-  const { records, errors, firstSequence } = await readIndex(storage, sequences, isEndEnough);
-  const replaced = new Set(records.flatMap((record) => (record.kind === 'changes' ? record.replaces : [])));
   const damage = new Map<string, string>();
   const note = ({ file, message }: BackupError): void => void damage.set(file!, message);
-  const lastSequence = sequences.at(-1) ?? 0;
+  const pruned = await readPruneRecords(storage, files, note);
+  const sequences = indexFiles
+    .flatMap(({ name }) => parseIndexName(name) ?? [])
+    .filter((each) => !isPruned(each, pruned));
+  const { records, errors, firstSequence } = await readIndex(storage, sequences, isEndEnough, cache);
+  const replaced = new Set(records.flatMap((record) => (record.kind === 'changes' ? record.replaces : [])));
+  const lastSequence = Math.max(sequences.at(-1) ?? 0, pruned.below - 1);
   const present = new Set(sequences);
   for (const [sequence, error] of errors) if (!replaced.has(sequence)) note(error);
   // Those before the first one were pruned. One of each gap is named.
   for (const known of new Set([...sequences, ...replaced])) {
     const next = known + 1;
-    const isInside = known >= firstSequence && next < lastSequence;
+    const isInside = known >= firstSequence && next >= pruned.below && next < lastSequence;
     if (isInside && !present.has(next) && !replaced.has(next)) note(missing(indexName(next)));
   }
+  for (const kept of pruned.kept) if (!present.has(kept)) note(missing(indexName(kept)));
+  for (const sequence of cache.keys()) if (!present.has(sequence)) cache.delete(sequence);
   const current = records.filter(({ sequence }) => !replaced.has(sequence));
   const sizes = new Map(files.map(({ name, bytes }) => [name, bytes]));
   for (const { file } of current) {
@@ -97,7 +119,14 @@ async function read({ storage, scratch }: CatalogOptions, isEndEnough: boolean):
   const last = records.at(-1);
   const newest = (last?.kind === 'full' && last.overtakenBy) || lastSequence;
   const isLost = (sequence: number): boolean => sequence > 0 && !records.some((each) => each.sequence === sequence);
-  const catalog = { records: current, damage, isEndUnknown: [lastSequence, newest].some(isLost), lastSequence, files };
+  const catalog = {
+    records: current,
+    damage,
+    isEndUnknown: [lastSequence, newest].some(isLost),
+    lastSequence,
+    pruned,
+    files,
+  };
   if (isEndEnough) return catalog;
   const clusterId = typeof format === 'object' ? format.clusterId.toString(16) : '0';
   const older = await readFormat1(storage, scratch, files, clusterId);
@@ -115,12 +144,21 @@ interface Index {
 }
 
 /** Reads from the last file backwards. */
-async function readIndex(storage: Storage, sequences: readonly number[], isEndEnough: boolean): Promise<Index> {
+async function readIndex(
+  storage: Storage,
+  sequences: readonly number[],
+  isEndEnough: boolean,
+  cache: IndexCache,
+): Promise<Index> {
   const records: IndexRecord[] = [];
   const errors = new Map<number, BackupError>();
   const readOne = async (sequence: number): Promise<void> => {
     try {
-      records.push(decodeIndexRecord(sequence, await readUpTo(storage.read(indexName(sequence)), MAX_INDEX_BYTES)));
+      const record =
+        cache.get(sequence) ??
+        decodeIndexRecord(sequence, await readUpTo(storage.read(indexName(sequence)), MAX_JSON_BYTES));
+      cache.set(sequence, record);
+      records.push(record);
     } catch (error) {
       if (!isDamage(error)) throw error;
       errors.set(sequence, error);

@@ -1,5 +1,6 @@
 import type { Catalog } from './catalog.js';
-import { between, findRecoveryWindows, type RevisionRange, rangesOf } from './restorable.js';
+import { type Break, findBreaks } from './histories.js';
+import { findRecoveryWindows, type RevisionRange, rangesOf } from './restorable.js';
 
 export interface ListedSnapshot {
   readonly name: string;
@@ -18,6 +19,8 @@ export interface BackupListing {
   readonly keysOnly: readonly RevisionRange[];
   /** Revisions between two ranges of which nothing can be restored. */
   readonly gaps: readonly RevisionRange[];
+  /** Where the cluster was restored or replaced, each from the last revision before to the first one after. */
+  readonly newHistories: readonly RevisionRange[];
   readonly fulls: readonly ListedSnapshot[];
   /** Of all files. */
   readonly bytes: number;
@@ -26,12 +29,15 @@ export interface BackupListing {
 export function listBackup(catalog: Catalog): BackupListing {
   const windows = findRecoveryWindows(catalog);
   const { restorable, keysOnly } = rangesOf(windows);
-  const gaps = windows.slice(1).map(({ chain, first }, i) => between(chain, windows[i]!.last, first));
+  const breaks = findBreaks(catalog);
+  const ofKind = (wanted: Break['kind']): readonly RevisionRange[] =>
+    breaks.flatMap(({ kind, ...range }) => (kind === wanted ? range : []));
   return {
     clusterId: catalog.records.at(-1)?.clusterId ?? '0',
     ranges: restorable,
     keysOnly,
-    gaps: gaps.filter(({ firstRevision, lastRevision }) => firstRevision <= lastRevision),
+    gaps: ofKind('gap'),
+    newHistories: ofKind('new history'),
     fulls: windows
       .flatMap(({ fulls }) => fulls)
       .map(({ chain, at: { revision, timeMs }, file: { name, bytes } }) => ({ name, chain, revision, timeMs, bytes })),

@@ -1,10 +1,10 @@
 import { renameSync, writeFileSync } from 'node:fs';
-import type { BackupHealth } from './write/run.js';
+import type { BackupHealth } from './write/options.js';
 
 const { createServer } = process.getBuiltinModule('node:http');
 
 /** In the text format of Prometheus. What is not known is 0, so that an alert on its age fires. */
-export function formatMetrics({ newest, fullTimeMs, failures }: BackupHealth): string {
+export function formatMetrics({ newest, fullTimeMs, breaks, damagedFiles = 0, failures }: BackupHealth): string {
   const metrics = [
     [
       'newest_point_timestamp_seconds',
@@ -19,6 +19,19 @@ export function formatMetrics({ newest, fullTimeMs, failures }: BackupHealth): s
       'Time of the full snapshot that this point needs.',
       (fullTimeMs ?? 0) / 1000,
     ],
+    [
+      'last_gap_timestamp_seconds',
+      'gauge',
+      'Time of the last snapshot that followed a gap.',
+      (breaks?.gapMs ?? 0) / 1000,
+    ],
+    [
+      'new_history_timestamp_seconds',
+      'gauge',
+      'Time at which the cluster was last found restored or replaced.',
+      (breaks?.newHistoryMs ?? 0) / 1000,
+    ],
+    ['damaged_files', 'gauge', 'Recent files that are damaged or missing.', damagedFiles],
     ['failures_total', 'counter', 'Failures of the cluster and of the storage since the start.', failures],
   ] as const;
   const lines = metrics.flatMap(([suffix, type, help, value]) => {

@@ -1,27 +1,37 @@
 import type { Catalog } from './catalog.js';
 import { BackupError } from './errors.js';
-import { parseDataName, parseIndexName } from './format/file-names.js';
+import { encodeJson } from './format/checksummed-json.js';
+import { isPruneName, newPruneName, parseDataName, parseIndexName } from './format/file-names.js';
 import { FORMAT_1_CHAIN } from './format/format-1.js';
-import type { FullSnapshot, IndexRecord } from './format/index-record.js';
+import type { IndexRecord } from './format/index-record.js';
+import { isPruned, type PruneRecord } from './format/prune-record.js';
 import { BackupReader, type ReaderOptions } from './read/backup-reader.js';
-import { findRecoveryWindows } from './restorable.js';
+import { findRetained, isBefore, type Keep, type Retained } from './retention.js';
 import type { StoredFile } from './storage/storage.js';
-
-/** Which points stay restorable: the last `ageMs`, or everything from the oldest of the last `fulls` sound full snapshots on. */
-export type Keep = { readonly ageMs: number } | { readonly fulls: number };
 
 export interface PruneOptions extends ReaderOptions {
   readonly keep: Keep;
   readonly nowMs: number;
   /** Removes nothing. */
   readonly isDryRun: boolean;
+  /** Files that the caller has read and found sound. The snapshot that takes the place of those removed is read in any case. */
+  readonly isSound?: (name: string) => boolean;
   readonly onRemoved?: (files: number, total: number) => void;
 }
 
 export interface Pruned {
   readonly files: readonly StoredFile[];
+  /** Chains of earlier histories whose last point stays. */
+  readonly keptChains: readonly number[];
   /** What was noticed on the way. */
   readonly damage: readonly string[];
+}
+
+interface Plan {
+  /** In an order in which the rest is a sound backup after each removal. */
+  readonly files: readonly StoredFile[];
+  /** To be written first. */
+  readonly record?: PruneRecord;
 }
 
 /**
@@ -30,63 +40,62 @@ export interface Pruned {
  * @throws BackupError `MISMATCH`; `UNKNOWN_POINT` if there is no sound full snapshot
  */
 export async function pruneBackup(options: PruneOptions): Promise<Pruned> {
-  const { storage, keep, nowMs, isDryRun, onRemoved } = options;
+  const { storage, keep, nowMs, isDryRun, isSound, onRemoved } = options;
   const reader = new BackupReader(options);
   const verified = new Set<string>();
-  const pruned = await reader.despiteDamage(async (catalog) => {
-    const fulls = findRecoveryWindows(catalog).flatMap((window) => window.fulls);
-    if (fulls.length === 0) {
+  const { record, ...pruned } = await reader.despiteDamage(async (catalog) => {
+    const retained = findRetained(catalog, keep, nowMs);
+    if (retained === undefined) {
       const message = `${storage.location} has no sound full snapshot, so nothing is removed: run \`backup run\``;
       throw new BackupError('UNKNOWN_POINT', message);
     }
-    const counted = 'fulls' in keep ? fulls.slice(-keep.fulls) : [lastBefore(catalog, fulls, nowMs - keep.ageMs)];
-    const files = filesBefore(catalog, counted[0]!);
-    for (const full of files.length === 0 ? [] : counted) {
-      if (!verified.has(full.file.name)) await reader.verify(full);
-      verified.add(full.file.name);
+    const { oldest, counted, singles, keptChains } = retained;
+    const plan = oldest.chain === FORMAT_1_CHAIN ? planFormat1(catalog, retained) : planRemoval(catalog, retained);
+    // Singles were read by the prune that first kept them.
+    const others = [...counted, ...singles.filter(({ sequence }) => !catalog.pruned.kept.includes(sequence))];
+    for (const each of plan.files.length === 0 ? [] : [oldest, ...others.filter(({ file }) => !isSound?.(file.name))]) {
+      if (!verified.has(each.file.name)) await reader.verify(each);
+      verified.add(each.file.name);
     }
-    return { files, damage: [...catalog.damage.values()] };
+    return { ...plan, keptChains, damage: [...catalog.damage.values()] };
   });
-  for (const [i, { name }] of isDryRun ? [] : pruned.files.entries()) {
+  if (isDryRun) return pruned;
+  if (record !== undefined) await storage.create(newPruneName(), [encodeJson(record)]);
+  for (const [i, { name }] of pruned.files.entries()) {
     await storage.remove(name);
     onRemoved?.(i + 1, pruned.files.length);
   }
   return pruned;
 }
 
-/** The last snapshot that has no point after the limit before it. Clocks jump, so a later one can have an earlier time. */
-function lastBefore({ records }: Catalog, fulls: readonly FullSnapshot[], limitMs: number): FullSnapshot {
-  const recent = records.filter((record) => (record.kind === 'full' ? record.at.timeMs : record.latestMs) > limitMs);
-  const isTooLate = (full: FullSnapshot): boolean =>
-    full.at.timeMs > limitMs || recent.some((record) => isBefore(record, full));
-  const first = fulls.findIndex(isTooLate);
-  return fulls[first < 0 ? fulls.length - 1 : Math.max(0, first - 1)]!;
+function planFormat1({ records }: Catalog, { oldest, singles }: Retained): Plan {
+  // A writer of that format continues the last file of changes.
+  const last = records.findLast(({ kind, chain }) => kind === 'changes' && chain === FORMAT_1_CHAIN);
+  const unneeded = records.filter((record) => isBefore(record, oldest) && record !== last && !singles.includes(record));
+  const fullsFirst = unneeded.sort((a, b) => Number(b.kind === 'full') - Number(a.kind === 'full'));
+  return { files: fullsFirst.map(({ file: { name, bytes } }) => ({ name, bytes })) };
 }
 
-function isBefore(record: IndexRecord, { chain, at }: FullSnapshot): boolean {
-  if (record.chain !== chain) return record.chain < chain;
-  const { number, timeMs } = record.kind === 'full' ? record.at : record.to;
-  if (number !== at.number) return number < at.number;
-  return record.kind === 'full' ? timeMs < at.timeMs : timeMs <= at.timeMs;
-}
-
-/** In an order in which the rest is a sound backup after each removal. */
-function filesBefore({ records, files, lastSequence }: Catalog, oldest: FullSnapshot): readonly StoredFile[] {
-  const kept = records.filter((record) => !isBefore(record, oldest));
-  if (oldest.chain === FORMAT_1_CHAIN) {
-    // A writer of that format continues the last file of changes.
-    const last = records.findLast(({ kind, chain }) => kind === 'changes' && chain === FORMAT_1_CHAIN);
-    const unneeded = records.filter((record) => isBefore(record, oldest) && record !== last);
-    const fullsFirst = unneeded.sort((a, b) => Number(b.kind === 'full') - Number(a.kind === 'full'));
-    return fullsFirst.map(({ file: { name, bytes } }) => ({ name, bytes }));
-  }
-  // Index files have no gaps, so that a missing one is noticed.
-  const firstKept = kept.reduce((first, { sequence }) => Math.min(first, sequence), lastSequence);
-  const needed = new Set(records.filter(({ sequence }) => sequence >= firstKept).map(({ file }) => file.name));
-  const isOld = (sequence: number | undefined): boolean => sequence !== undefined && sequence < firstKept;
-  const index = files.filter(({ name }) => isOld(parseIndexName(name)));
+function planRemoval({ records, files, lastSequence, damage, pruned }: Catalog, { oldest, singles }: Retained): Plan {
+  // Index files have no gaps from here on, so that a missing one is noticed.
+  const first = records
+    .filter((record) => !isBefore(record, oldest))
+    .reduce((lowest, { sequence }) => Math.min(lowest, sequence), lastSequence);
+  const stays = (record: IndexRecord): boolean => record.sequence >= first || singles.includes(record);
+  const below = Math.max(first, pruned.below);
+  const kept = records.filter(stays).flatMap(({ sequence }) => (sequence > 0 && sequence < below ? sequence : []));
+  const needed = new Set(records.filter(stays).map(({ file }) => file.name));
+  const index = files.filter(({ name }) => isPruned(parseIndexName(name) ?? below, { below, kept }));
   // Also files that a writer has left when it was killed. One that is being added was begun after the last full snapshot.
-  const data = files.filter(({ name }) => isOld(parseDataName(name)?.sequence) && !needed.has(name));
+  const data = files.filter(({ name }) => (parseDataName(name)?.sequence ?? below) < below && !needed.has(name));
   const isFull = ({ name }: StoredFile): boolean => name.startsWith('full');
-  return [...index, ...data.filter(isFull), ...data.filter((file) => !isFull(file))];
+  const unneeded = [...index, ...data.filter(isFull), ...data.filter((file) => !isFull(file))];
+  const earlier = files.filter(({ name }) => isPruneName(name));
+  const isRecorded =
+    earlier.length === 1 &&
+    below === pruned.below &&
+    String(kept) === String(pruned.kept) &&
+    !damage.has(earlier[0]!.name);
+  const needsNone = earlier.length === 0 && (kept.length === 0 || unneeded.length === 0);
+  return isRecorded || needsNone ? { files: unneeded } : { files: [...unneeded, ...earlier], record: { below, kept } };
 }

@@ -3,15 +3,15 @@
  *
  *   segments   [1000 … 1999][2000 … 2999][ damaged ][4000 … 4999][5000 … 5999]
  *   full      999                                               4999
- *   windows 999 ……………………………………………… 2999                       4999 …… 5999
+ *   windows   999 ……………………………………………… 2999                       4999 …… 5999
  */
 import type { Catalog } from './catalog.js';
-import type { FullSnapshot, Segment } from './format/index-record.js';
+import type { FullSnapshot, IndexRecord, Segment } from './format/index-record.js';
 import type { Poll } from './format/poll.js';
 import { formatTime } from './format-time.js';
 import { hashUsers } from './hashes.js';
 
-/** Those of a cluster that has never had a user, a role or authentication: every change raises their revision. */
+/** The hash of users in a cluster that has never had a user, a role or authentication. No change leads back to it. */
 const NO_USERS = hashUsers(false, 1, [], []);
 
 /** A sound full snapshot, and the sound files that continue it without a gap. */
@@ -66,6 +66,12 @@ export function findRecoveryWindows({
   return windows;
 }
 
+/** The files that the last point of a window needs. */
+export function pathToEnd({ fulls, segments }: RecoveryWindow): readonly IndexRecord[] {
+  const full = fulls.at(-1)!;
+  return [full, ...segments.filter(({ to }) => to.number > full.at.number)];
+}
+
 /** In format 1 polls are numbered by their revisions, so a later one can have the same number. */
 function goesBeyond({ to }: Segment, poll: Poll): boolean {
   return to.number > poll.number || (to.number === poll.number && to.timeMs > poll.timeMs);
@@ -96,7 +102,11 @@ export interface Ranges {
 export function rangesOf(windows: readonly RecoveryWindow[]): Ranges {
   const restorable: RevisionRange[] = [];
   const keysOnly: RevisionRange[] = [];
-  for (const { chain, first, last, segments } of windows) {
+  for (const { chain, first, last, fulls, segments } of windows) {
+    const { keysSince } = fulls[0]!;
+    if (keysSince !== undefined && keysSince.revision < first.revision) {
+      keysOnly.push({ ...rangeOf(chain, keysSince, first), lastRevision: first.revision - 1 });
+    }
     let start = first;
     for (const segment of segments.filter((each) => changesUsers(each) || hidesUsers(each))) {
       const { from, to } = segment;

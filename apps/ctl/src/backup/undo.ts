@@ -1,13 +1,14 @@
 /*
  * Puts keys back into a running cluster. The plan compares the backup with one revision of the cluster, which the user has
- * seen in a dry run. A key is written only if it is still as at that revision, so the same command can be run again after
- * an interruption: it makes the same plan, and finds a part of it done.
+ * seen in a dry run. A key is written only if nobody has touched it since that revision, so the same command can be run again
+ * after an interruption: it makes the same plan, and finds a part of it done.
  */
-import { type DeepPartial, rpc } from '@kontiki/proto';
+import { type DeepPartial, type kv, rpc } from '@kontiki/proto';
 import { fromLatin1, toLatin1 } from '@kontiki/std';
 import { pagesOf } from '../session/pages.js';
 import type { CallOptions, Session } from '../session/session.js';
-import { hasPrefix, type KeyState } from './read/prefix-state.js';
+import { type KeySelector, outermost } from './read/key-selection.js';
+import type { KeyState } from './read/prefix-state.js';
 
 const { range: RANGE, txn: TXN } = rpc.KVDefinition.methods;
 const { leaseGrant: GRANT, leaseTimeToLive: TIME_TO_LIVE } = rpc.LeaseDefinition.methods;
@@ -39,18 +40,19 @@ export interface UndoPlan {
 }
 
 export interface UndoOptions {
-  readonly session: Session;
+  readonly session: Pick<Session, 'call'>;
   readonly limits: CallOptions;
-  readonly prefixes: readonly Uint8Array[];
+  readonly selectors: readonly KeySelector[];
   readonly endedLeases: EndedLeases;
 }
 
 /** @param revision  of the cluster; 0 for the latest. @throws CallError */
 export async function planUndo(
-  { session, limits, prefixes, endedLeases }: UndoOptions,
+  options: UndoOptions,
   wanted: ReadonlyMap<string, KeyState>,
   revision: number,
 ): Promise<UndoPlan> {
+  const { session, limits, selectors, endedLeases } = options;
   const ended = new Set<bigint>();
   for (const ID of new Set([...wanted.values()].map(({ lease }) => lease))) {
     if (ID !== 0n && (await session.call(TIME_TO_LIVE, { ID }, limits)).TTL < 0) ended.add(ID);
@@ -68,8 +70,8 @@ export async function planUndo(
   };
   const absent = new Set(wanted.keys());
   let readAt = revision;
-  for (const prefix of outermost(prefixes)) {
-    for await (const page of pagesOf(session, prefix, { revision: readAt }, limits)) {
+  for (const selector of outermost(selectors)) {
+    for await (const page of read(options, selector, readAt)) {
       readAt = page.revision;
       for (const { key, value, lease, modRevision } of page.kvs) {
         absent.delete(toLatin1(key));
@@ -81,20 +83,47 @@ export async function planUndo(
   return { revision: readAt, differences: differences.sort((a, b) => (a.key < b.key ? -1 : 1)), unchanged };
 }
 
+async function* read(
+  { session, limits }: UndoOptions,
+  { key, isPrefix }: KeySelector,
+  revision: number,
+): AsyncGenerator<{ readonly revision: number; readonly kvs: readonly kv.KeyValue[] }, void, undefined> {
+  if (isPrefix) return yield* pagesOf(session, key, { revision }, limits);
+  const { header, kvs } = await session.call(RANGE, { key, revision }, limits);
+  yield { revision: revision || header!.revision, kvs };
+}
+
 export interface ApplyOptions extends UndoOptions {
+  /** Must return the selected keys that were written or deleted after one revision, at least up to another, in latin1. */
+  touchedKeys(selectors: readonly KeySelector[], after: number, upTo: number): Promise<ReadonlySet<string>>;
   /** The TTL with which a lease that has ended is granted again. */
   ttlOf(id: bigint): number;
   onProgress?(done: number, total: number): void;
 }
 
-/** @returns the keys that somebody else has changed since the revision of the plan, and that are left alone. @throws CallError */
-export async function applyUndo(options: ApplyOptions, { differences }: UndoPlan): Promise<readonly string[]> {
-  const { session, limits, endedLeases, ttlOf, onProgress } = options;
-  const todo = differences.filter(({ action }) => action !== 'skip');
+/**
+ * @returns the keys that somebody else has changed since the revision of the plan, and that are left alone, also those that the plan
+ * has found equal
+ * @throws CallError
+ */
+export async function applyUndo(
+  options: ApplyOptions,
+  wanted: ReadonlyMap<string, KeyState>,
+  plan: UndoPlan,
+): Promise<readonly string[]> {
+  const { session, limits, selectors, endedLeases, ttlOf, onProgress } = options;
+  const current = await planUndo(options, wanted, 0);
+  // A key that is absent at both revisions may have been put back, and deleted again on purpose.
+  const touched = await options.touchedKeys(outermost(selectors), plan.revision, current.revision);
+  const shown = new Map(plan.differences.map((difference) => [difference.key, difference]));
+  const isAsShown = ({ key, action, modRevision }: Difference): boolean =>
+    !touched.has(key) && shown.get(key)?.modRevision === modRevision && shown.get(key)?.action === action;
+  const left = current.differences.filter(({ action }) => action !== 'skip');
+  const conflicts = left.filter((difference) => !isAsShown(difference)).map(({ key }) => key);
+  const todo = left.filter(isAsShown);
   // As they were created: Kubernetes deletes an object that appears before its owner.
   todo.sort((a, b) => (a.wanted?.createRevision ?? 0) - (b.wanted?.createRevision ?? 0));
   const granted = new Set<bigint>();
-  const conflicts: string[] = [];
   const write = async (batch: readonly Difference[]): Promise<boolean> =>
     (await session.call(TXN, { compare: batch.map(guardOf), success: batch.map(operationOf) }, limits)).succeeded;
   let done = 0;
@@ -125,12 +154,6 @@ type Contents = Pick<KeyState, 'value' | 'lease'>;
 
 function isSame(a: Contents | undefined, b: Contents | undefined): boolean {
   return a?.value === b?.value && a?.lease === b?.lease;
-}
-
-/** Without those whose keys another one has too. */
-function outermost(prefixes: readonly Uint8Array[]): readonly Uint8Array[] {
-  const byLength = prefixes.toSorted((a, b) => a.length - b.length);
-  return byLength.filter((prefix, i) => !hasPrefix(prefix, byLength.slice(0, i)));
 }
 
 function* batchesOf(differences: readonly Difference[]): Generator<readonly Difference[], void, undefined> {

@@ -1,5 +1,6 @@
 import { type Catalog, readCatalog } from './catalog.js';
 import { isDamage } from './errors.js';
+import type { IndexRecord } from './format/index-record.js';
 import { BackupReader, type ReaderOptions, withDamage } from './read/backup-reader.js';
 import { findRecoveryWindows, type RevisionRange, rangesOf } from './restorable.js';
 
@@ -25,33 +26,47 @@ export async function verifyBackup(options: VerifyOptions): Promise<Verification
     options.onProgress?.(doneBytes, totalBytes);
   };
   const reader = new BackupReader({ ...options, onRead });
-  const found = new Map<string, string>();
-  const read = new Set<string>();
-  let catalog: Catalog;
-  // A file that is gone may have been replaced by the writer, or pruned.
-  let isAnyGone: boolean;
-  do {
-    isAnyGone = false;
-    catalog = await readCatalog(options);
-    const { records, damage } = catalog;
-    const unread = records.filter(({ file }) => !read.has(file.name) && !damage.has(file.name));
-    if (options.decryptor !== undefined) for (const { file } of unread) reader.checkKey(file);
-    totalBytes += unread.reduce((sum, { file }) => sum + file.bytes, 0);
-    for (const record of unread) {
-      read.add(record.file.name);
-      try {
-        await reader.verify(record);
-      } catch (error) {
-        if (!isDamage(error)) throw error;
-        found.set(error.file, error.message);
-        isAnyGone ||= error.code === 'MISSING';
-      }
-    }
-  } while (isAnyGone);
-  catalog = withDamage(catalog, found);
+  const catalog = await readUnread(reader, new Map(), {
+    list: () => readCatalog(options),
+    select(unread) {
+      if (options.decryptor !== undefined) for (const { file } of unread) reader.checkKey(file);
+      totalBytes += unread.reduce((sum, { file }) => sum + file.bytes, 0);
+      return unread;
+    },
+  });
   const ranges = rangesOf(findRecoveryWindows(catalog)).restorable;
   const whole = rangesOf(findRecoveryWindows({ records: catalog.records, damage: new Map() })).restorable;
   return { catalog, ranges, lost: whole.flatMap((range) => subtract(range, ranges)) };
+}
+
+/** By the names of the files that were read: why one cannot be used, or undefined. */
+export type ReadResults = Map<string, string | undefined>;
+
+export interface ReadingPlan {
+  list(): Promise<Catalog>;
+  /** Chooses among the records whose files have no result yet. */
+  select(unread: readonly IndexRecord[]): readonly IndexRecord[];
+}
+
+/** Reads files completely, and adds to `results`. @returns the catalog with all damage */
+export async function readUnread(reader: BackupReader, results: ReadResults, plan: ReadingPlan): Promise<Catalog> {
+  for (;;) {
+    const catalog = await plan.list();
+    const unread = catalog.records.filter(({ file }) => !results.has(file.name) && !catalog.damage.has(file.name));
+    // A file that is gone may have been replaced by the writer, or pruned.
+    let isAnyGone = false;
+    for (const record of plan.select(unread)) {
+      try {
+        await reader.verify(record);
+        results.set(record.file.name, undefined);
+      } catch (error) {
+        if (!isDamage(error)) throw error;
+        results.set(record.file.name, error.message);
+        isAnyGone ||= error.code === 'MISSING';
+      }
+    }
+    if (!isAnyGone) return withDamage(catalog, results);
+  }
 }
 
 /** @param some  in order */

@@ -18,11 +18,11 @@ interface FlagOf<Type extends string, Value> {
   readonly takesKey?: true;
 }
 
-/** One flag of a command. Durations are milliseconds. */
+/** One flag of a command. Durations are milliseconds. Commas separate `strings`; a `stringArray` takes each value whole, as keys need it. */
 export type Flag =
   | FlagOf<'bool', boolean>
   | FlagOf<'string', string>
-  | FlagOf<'strings', readonly string[]>
+  | FlagOf<'strings' | 'stringArray', readonly string[]>
   | FlagOf<'int' | 'uint' | 'duration', number>;
 
 export type FlagValue = NonNullable<Flag['initial']>;
@@ -31,6 +31,7 @@ const ZERO: Readonly<Record<Flag['type'], FlagValue>> = {
   bool: false,
   string: '',
   strings: [],
+  stringArray: [],
   int: 0,
   uint: 0,
   duration: 0,
@@ -108,7 +109,7 @@ export function shownDefault(flag: Flag): string | undefined {
 
 function printValue({ type }: Flag, value: FlagValue): string {
   if (type === 'duration') return formatDuration(value as number);
-  return type === 'strings' ? `[${(value as readonly string[]).join(',')}]` : String(value);
+  return Array.isArray(value) ? `[${value.join(',')}]` : String(value);
 }
 
 function parseValue({ type }: Flag, text: string): Parsed<FlagValue> {
@@ -125,6 +126,8 @@ function parseValue({ type }: Flag, text: string): Parsed<FlagValue> {
     }
     case 'strings':
       return { value: splitList(text) };
+    case 'stringArray':
+      return { value: [text] };
     default:
       return { value: text };
   }

@@ -7,6 +7,7 @@ const TYPE_NAMES: Readonly<Record<Flag['type'], string>> = {
   bool: '',
   string: ' string',
   strings: ' strings',
+  stringArray: ' stringArray',
   int: ' int',
   uint: ' uint',
   duration: ' duration',

@@ -1,4 +1,5 @@
 import { formatTime } from '../backup/format-time.js';
+import { describeBreak } from '../backup/histories.js';
 import { type BackupListing, itemsOf } from '../backup/listing.js';
 import { hasSeveralChains } from '../backup/restorable.js';
 import { humanBytes } from '../human-bytes.js';
@@ -7,8 +8,13 @@ import { humanBytes } from '../human-bytes.js';
 export function backupLines(listing: BackupListing): readonly string[] {
   const items = itemsOf(listing);
   const namesChains = hasSeveralChains(items);
+  const startOf = (chain: number): readonly string[] =>
+    listing.newHistories.flatMap((range) =>
+      range.chain === chain ? describeBreak({ kind: 'new history', ...range }) : [],
+    );
   const lines = items.flatMap((item, i) => {
-    const heading = namesChains && item.chain !== items[i - 1]?.chain ? [`chain ${item.chain}:`] : [];
+    const heading =
+      namesChains && item.chain !== items[i - 1]?.chain ? [`chain ${item.chain}:`, ...startOf(item.chain)] : [];
     if (item.kind === 'full snapshot') {
       return [
         ...heading,

@@ -13,7 +13,7 @@ export interface Page {
 
 /** All keys with a prefix, a page at a time, all as of the revision of the first page. @throws CallError */
 export async function* pagesOf(
-  session: Session,
+  session: Pick<Session, 'call'>,
   prefix: Uint8Array,
   request: DeepPartial<rpc.RangeRequest> = {},
   options?: CallOptions,

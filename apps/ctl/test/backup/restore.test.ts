@@ -2,7 +2,7 @@ import { SeededRandom } from '@kontiki/std';
 import { describe, expect, it } from 'vitest';
 import { BackupReader } from '../../src/backup/read/backup-reader.js';
 import { type LogFilter, readLog } from '../../src/backup/read/change-log.js';
-import { readPrefixes } from '../../src/backup/read/prefix-state.js';
+import { readKeys } from '../../src/backup/read/prefix-state.js';
 import { openPoint, type PointOptions } from '../../src/backup/read/restore-point.js';
 import { contentsOf } from './model/cluster-state.js';
 import { BucketPlace } from './model/places.js';
@@ -183,7 +183,7 @@ describe('damage', () => {
     const world = await backedUp();
     world.cluster.put('b', '1');
     await world.once();
-    world.place.alter('backup.json', (bytes) => Buffer.from(Buffer.from(bytes).toString().replace(': 2', ': 3')));
+    world.place.alter('backup.json', (bytes) => Buffer.from(Buffer.from(bytes).toString().replace(': 3', ': 7')));
     expect((await world.restore(LATEST)).revision).toBe(3);
 
     world.flip(last(world, 'index'));
@@ -216,7 +216,7 @@ describe('damage', () => {
     }
     const { objects } = (world.place as BucketPlace).bucket;
     const unnoticed: string[] = [];
-    const poll = async (what: string): Promise<unknown> =>
+    const check = async (what: string): Promise<unknown> =>
       (await world.verify()).catalog.damage.size > 0 || unnoticed.push(what);
     for (const [name, bytes] of [...objects].filter(([each]) => each !== 'backup.json')) {
       for (let offset = 0; offset < bytes.length; offset += name.startsWith('full') ? 1511 : 11) {
@@ -225,7 +225,7 @@ describe('damage', () => {
         objects.set(name, bytes);
       }
       objects.delete(name);
-      await poll(name);
+      await check(name);
       objects.set(name, bytes);
     }
     expect(unnoticed.sort()).toEqual(['index-0000000001.json', 'index-0000000003.json']);
@@ -263,7 +263,7 @@ describe('the log', () => {
     await writer.stop();
     const log = async (filter: Partial<LogFilter>): Promise<readonly string[]> => {
       const lines: string[] = [];
-      await readLog(new BackupReader(world.reading), { prefixes: [], ...filter }, async (changes) => {
+      await readLog(new BackupReader(world.reading), { selectors: [], ...filter }, async (changes) => {
         for (const { revision, earliestMs, latestMs, event } of changes) {
           lines.push(
             `${revision} ${Buffer.from(event?.kv?.key ?? 'users')} ${earliestMs - startMs}-${latestMs - startMs}`,
@@ -273,10 +273,12 @@ describe('the log', () => {
       return lines;
     };
     expect(await log({})).toEqual(['3 app/1 0-1001', '3 users 0-1001', '4 app/1 3001-3001', '4 other 3001-3001']);
-    expect(await log({ prefixes: [Buffer.from('app/')], since: atTime(startMs + 2_000).point })).toEqual([
-      '4 app/1 3001-3001',
+    expect(
+      await log({ selectors: [{ key: Buffer.from('app/'), isPrefix: true }], since: atTime(startMs + 2_000).point }),
+    ).toEqual(['4 app/1 3001-3001']);
+    expect(await log({ selectors: [{ key: Buffer.from('app/'), isPrefix: true }], until: at(3).point })).toEqual([
+      '3 app/1 0-1001',
     ]);
-    expect(await log({ prefixes: [Buffer.from('app/')], until: at(3).point })).toEqual(['3 app/1 0-1001']);
   });
 });
 
@@ -286,6 +288,8 @@ it('the keys of a prefix are read up to a limit', async () => {
   world.cluster.put('b', '1');
   await world.once();
   await using point = await openPoint(new BackupReader(world.reading), LATEST);
-  expect([...(await readPrefixes(point, [Buffer.from('a')])).keys()]).toEqual(['a', 'ab']);
-  await expect(readPrefixes(point, [Buffer.from('a')], 1000)).rejects.toThrow('with longer prefixes');
+  expect([...(await readKeys(point, [{ key: Buffer.from('a'), isPrefix: true }])).keys()]).toEqual(['a', 'ab']);
+  await expect(readKeys(point, [{ key: Buffer.from('a'), isPrefix: true }], 1000)).rejects.toThrow(
+    'with longer prefixes',
+  );
 });

@@ -23,7 +23,8 @@ describe('a backup that follows its cluster', () => {
       await world.clock.advance(10_000);
       expect(world.health.newest?.revision).toBe(world.cluster.state.revision);
     }
-    expect(requests.get('ListObjectsV2')).toBe(310);
+    // Before each index file, for requests, and the pages of two listings a minute.
+    expect(requests.get('ListObjectsV2')).toBeLessThan(2 * 310 + 52 * 70);
     expect(requests.get('PutObject')).toBeLessThan(2 * 310 + 2);
     expect(world.place.names().length).toBeLessThan(30);
     await writer.stop();
@@ -75,16 +76,18 @@ describe('a backup that follows its cluster', () => {
   });
 
   it.each([false, true])(
-    'ends when another one writes to its bucket; conditions are ignored: %s',
+    'ends when another service writes to its bucket; conditions are ignored: %s',
     async (isIgnored) => {
       const world = inBucket();
       (world.place as BucketPlace).bucket.ignoresConditions = isIgnored;
       const first = world.start();
       await world.clock.advance(1_000);
-      await world.once();
+      const second = world.start();
+      await world.clock.advance(1);
       world.cluster.put('a', '1');
       await world.clock.advance(2_000);
       expect(await first.ended).toMatchObject({ code: 'IN_USE' });
+      await second.stop();
       await world.once();
       expect([await latest(world), (await world.verify()).catalog.damage.size]).toEqual([2, 0]);
     },
@@ -202,7 +205,7 @@ describe('a run', () => {
 
   it.each([
     ['notes.txt', 'x', 'has other files, such as notes.txt'],
-    ['backup.json', '{ "format": 3, "clusterId": "1" }', 'use a newer kontikictl'],
+    ['backup.json', '{ "format": 4, "clusterId": "1" }', 'use a newer kontikictl'],
   ])('refuses a place with %s', async (name, text, message) => {
     const world = inBucket();
     world.place.alter(name, () => Buffer.from(text));

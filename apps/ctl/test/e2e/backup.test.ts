@@ -122,6 +122,40 @@ describe.each([
     }
   });
 
+  it.skipIf(!isThere)('an undo takes keys whole, and names all that was changed since its dry run', async () => {
+    const member = await ServerProcess.start({ kind });
+    await using client = createClient({ endpoints: member.clientUrl });
+    const run = (...words: readonly string[]) => ctl({ ETCDCTL_ENDPOINTS: member.endpoint }, ...words);
+    try {
+      const keys = ['a', 'a,b/1', 'a,b/2', 'a,b/3', 'one', 'one-more'];
+      for (const key of keys) await client.put(key, 'good');
+      await succeeds(run('backup', 'run', '--once', `--to=${kind}-undo`));
+      for (const key of ['a', 'a,b/1', 'one', 'one-more']) await client.delete(key);
+      const undo = [
+        'backup',
+        'restore',
+        `--from=${kind}-undo`,
+        '--at=7',
+        '--into-cluster',
+        '--prefix=a,b/',
+        '--key=one',
+      ];
+      const plan = await succeeds(run(...undo));
+      expect(plan).toMatch(/^create {2}a,b\/1 .*\ncreate {2}one .*\nFrom/);
+      const apply = [...undo, '--apply=11'];
+      await client.delete('a,b/2');
+      expect(await run(...apply)).toMatchObject({
+        code: 1,
+        stdout: expect.stringContaining('meanwhile  a,b/2\n2 of 3'),
+      });
+      await client.delete('one');
+      expect(await run(...apply)).toMatchObject({ code: 1, stdout: expect.stringContaining('meanwhile  one\n1 of 3') });
+      expect(await succeeds(run('get', '', '--prefix', '--keys-only'))).toBe('a,b/1\n\na,b/3\n\n');
+    } finally {
+      await member.dispose();
+    }
+  });
+
   it.skipIf(!isThere)('tells a member that has kept running from one that was restarted or restored', async () => {
     const member = await ServerProcess.start({ kind });
     const run = (words: string): Promise<Outcome> => ctl({ ETCDCTL_ENDPOINTS: member.endpoint }, ...words.split(' '));
@@ -210,11 +244,13 @@ describe.skipIf(findKontiki() === undefined)('with a member', () => {
   });
 
   it.skipIf(age === undefined || etcd === undefined)(
-    'age decrypts a full snapshot, and etcdutl accepts it',
+    'age and gunzip open a full snapshot, and etcdutl accepts it',
     async () => {
       await succeeds(run('backup', 'run', '--once', '--to=encrypted', recipient));
       const full = readdirSync(join(folder, 'encrypted')).find((name) => name.startsWith('full'))!;
-      execFileSync(age!, ['--decrypt', '--identity=key', '--output=plain.db', `encrypted/${full}`], { cwd: folder });
+      execFileSync(age!, ['--decrypt', '--identity=key', '--output=plain.db.gz', `encrypted/${full}`], { cwd: folder });
+      execFileSync('gunzip', ['plain.db.gz'], { cwd: folder });
+      await succeeds(run('snapshot', 'restore', `encrypted/${full}`, '--identity-file=key', '--data-dir=from-full'));
       const status = execFileSync(join(dirname(etcd!), 'etcdutl'), ['snapshot', 'status', '-w=json', 'plain.db'], {
         cwd: folder,
       });

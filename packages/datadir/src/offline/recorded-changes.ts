@@ -31,6 +31,8 @@ const DEFAULT_TTL_SECONDS = 60;
 export interface ChangeSource {
   /** Must return the same changes at each call: every revision after that of the snapshot, in order and without gaps. */
   read(): AsyncIterable<RecordedChanges>;
+  /** Later versions in the snapshot are left out. It must not be compacted. Default: none are. */
+  readonly lastRevision?: number;
   /** All rows of tables that take the place of those of the snapshot, by name and in key order: users, leases, alarms. */
   readonly tables?: ReadonlyMap<string, Records>;
 }
@@ -47,7 +49,11 @@ export async function* appendChanges(
 ): AsyncGenerator<Records, void, undefined> {
   // An empty store is at revision 1.
   let latest = Math.max(1, compactedRevision);
-  for await (const records of history as AsyncIterable<Records>) {
+  const { lastRevision = Number.POSITIVE_INFINITY } = changes;
+  const isWanted = ([key]: Records[number]): boolean => decodeRevision(key).main <= lastRevision;
+  for await (const chunk of history as AsyncIterable<Records>) {
+    const records = isWanted(chunk.at(-1)!) ? chunk : chunk.filter(isWanted);
+    if (records.length === 0) break;
     latest = Math.max(latest, decodeRevision(records.at(-1)![0]).main);
     yield records;
   }

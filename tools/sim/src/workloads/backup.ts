@@ -7,7 +7,7 @@ import {
   listBackup,
   openPoint,
   readCatalog,
-  readPrefixes,
+  readKeys,
   runBackup,
 } from 'kontikictl/internal';
 import { call, type User } from './workload.js';
@@ -41,7 +41,9 @@ export async function backup(user: User): Promise<void> {
   for (const { chain, firstRevision, lastRevision } of ranges) {
     for (const revision of new Set([firstRevision + random.int(lastRevision - firstRevision + 1), lastRevision])) {
       await using point = await openPoint(new BackupReader(place), { point: { kind: 'revision', revision }, chain });
-      const restored = [...(await readPrefixes(point, [fromLatin1('')]))].sort(([a], [b]) => (a < b ? -1 : 1));
+      const restored = [...(await readKeys(point, [{ key: fromLatin1(''), isPrefix: true }]))].sort(([a], [b]) =>
+        a < b ? -1 : 1,
+      );
       const found = restored.map(([key, { value, lease, createRevision }]) => [key, value, lease, createRevision]);
       const expected = cluster.checks.model.keys
         .read({ start: '', end: '\uffff' }, revision)

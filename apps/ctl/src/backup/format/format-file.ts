@@ -5,7 +5,7 @@ import { BackupError, isBackupError } from '../errors.js';
 import { readUpTo, type Storage } from '../storage/storage.js';
 
 /** Of backups that this version writes, and the latest that it reads. */
-export const FORMAT = 2;
+export const FORMAT = 3;
 export const FORMAT_FILE = 'backup.json';
 const MAX_BYTES = 4096;
 

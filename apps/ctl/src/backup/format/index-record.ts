@@ -3,9 +3,8 @@
  * listed, verified and pruned on a machine that has only the public key.
  */
 import { damaged } from '../errors.js';
-import { sha256Hex } from '../hashes.js';
+import { decodeJson, encodeJson } from './checksummed-json.js';
 import { indexName } from './file-names.js';
-import { checkFormat, FORMAT } from './format-file.js';
 import { fromStoredPoll, type Poll, type StoredPoll, toStoredPoll } from './poll.js';
 
 export interface DataFile {
@@ -17,6 +16,12 @@ export interface DataFile {
   readonly recipients: readonly string[];
 }
 
+/** The times of the snapshots that have last begun a chain for each reason, also in earlier chains. */
+export interface Breaks {
+  readonly gapMs?: number;
+  readonly newHistoryMs?: number;
+}
+
 interface Indexed {
   /** The number of the index file; 0 in format 1. */
   readonly sequence: number;
@@ -25,6 +30,9 @@ interface Indexed {
   /** Hexadecimal. */
   readonly clusterId: string;
   readonly file: DataFile;
+  readonly breaks?: Breaks | undefined;
+  /** Its writer is a service, and was not stopping. */
+  readonly isService?: true;
 }
 
 export interface FullSnapshot extends Indexed {
@@ -32,6 +40,8 @@ export interface FullSnapshot extends Indexed {
   readonly at: Poll;
   /** The last index file with later changes, which were stored sooner than the snapshot; absent if there is none. */
   readonly overtakenBy?: number;
+  /** After a gap: the oldest revision in the snapshot's own history of keys, and a time before that. */
+  readonly keysSince?: Pick<Poll, 'revision' | 'timeMs'> | undefined;
 }
 
 /** A file with the changes and polls after one poll, up to a later one. */
@@ -48,8 +58,6 @@ export interface Segment extends Indexed {
 
 export type IndexRecord = FullSnapshot | Segment;
 
-export const MAX_INDEX_BYTES: number = 1 << 20;
-
 const POLL_FIELDS: readonly string[] = ['at', 'from', 'to'];
 
 export function firstPollOf(record: IndexRecord): Poll {
@@ -61,21 +69,15 @@ export function lastPollOf(record: IndexRecord): Poll {
 }
 
 export function encodeIndexRecord(record: IndexRecord): Uint8Array {
-  const text = JSON.stringify({ format: FORMAT, ...record }, (field, value: unknown) =>
-    POLL_FIELDS.includes(field) ? toStoredPoll(value as Poll) : value,
-  );
-  return Buffer.from(`{"sha256":"${sha256Hex(text)}","record":${text}}\n`);
+  return encodeJson(record, (field, value) => (POLL_FIELDS.includes(field) ? toStoredPoll(value as Poll) : value));
 }
 
 /** @throws BackupError `CORRUPT`; `MISMATCH` for a later format */
 export function decodeIndexRecord(sequence: number, bytes: Buffer): IndexRecord {
   const name = indexName(sequence);
-  const [, sha256, text] = /^\{"sha256":"([\da-f]{64})","record":(.*)\}\n$/.exec(bytes.toString()) ?? [];
-  if (text === undefined || sha256Hex(text) !== sha256) throw damaged(name, 'its checksum is wrong');
-  const { format, ...record } = JSON.parse(text, (field, value: unknown) =>
+  const record = decodeJson<IndexRecord>(name, bytes, (field, value) =>
     POLL_FIELDS.includes(field) ? fromStoredPoll(value as StoredPoll) : value,
-  ) as IndexRecord & { readonly format: number };
-  checkFormat(name, format);
+  );
   if (record.sequence !== sequence) throw damaged(name, `it is a copy of ${indexName(record.sequence)}`);
   return record;
 }

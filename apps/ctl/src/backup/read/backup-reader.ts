@@ -2,8 +2,10 @@ import { OfflineError, SnapshotReader } from '@kontiki/datadir/offline';
 import { type Catalog, type CatalogOptions, readCatalog } from '../catalog.js';
 import { BackupError, damaged, isBackupError, isDamage } from '../errors.js';
 import { type Entry, readSegment } from '../format/changes-file.js';
+import { isCompressedName } from '../format/file-names.js';
 import type { DataFile, FullSnapshot, IndexRecord, Segment } from '../format/index-record.js';
 import { Checksum } from '../hashes.js';
+import { decompress } from '../storage/compression.js';
 import type { Decryptor } from '../storage/encryption.js';
 import { chunksOf, type Extent, Scratch } from '../storage/scratch.js';
 
@@ -14,7 +16,7 @@ export interface ReaderOptions extends CatalogOptions {
 }
 
 /**
- * Reads the files of a backup, decrypted and verified. Methods throw a BackupError `CORRUPT` or `MISSING` with the name
+ * Reads the files of a backup, verified, decrypted and decompressed. Methods throw a BackupError `CORRUPT` or `MISSING` with the name
  * of a file that cannot be used.
  */
 export class BackupReader {
@@ -59,7 +61,7 @@ export class BackupReader {
   async open(record: IndexRecord): Promise<Extent & AsyncDisposable> {
     const { storage, scratch: space } = this.options;
     const { name, recipients } = record.file;
-    if (storage.open !== undefined && recipients.length === 0) {
+    if (storage.open !== undefined && recipients.length === 0 && !isCompressedName(name)) {
       const file = await storage.open(name);
       try {
         const extent = { file, start: 0, end: await file.size() };
@@ -116,7 +118,8 @@ export class BackupReader {
     this.checkKey(file);
     const stored = this.#verified(file, storage.read(file.name));
     try {
-      yield* file.recipients.length === 0 ? stored : decryptor!.decrypt(file.name, stored);
+      const plain = file.recipients.length === 0 ? stored : decryptor!.decrypt(file.name, stored);
+      yield* isCompressedName(file.name) ? decompress(file.name, plain) : plain;
     } catch (error) {
       // The key is the right one.
       throw isBackupError(error, 'KEY')
@@ -136,7 +139,7 @@ export class BackupReader {
 }
 
 /** Adds damage that was found by reading, as far as its files are still part of the backup. */
-export function withDamage(catalog: Catalog, found: ReadonlyMap<string, string>): Catalog {
+export function withDamage(catalog: Catalog, found: ReadonlyMap<string, string | undefined>): Catalog {
   const damage = new Map(catalog.damage);
   for (const { file } of catalog.records) {
     const reason = found.get(file.name);

@@ -1,13 +1,16 @@
+import { SnapshotReader } from '@kontiki/datadir/offline';
 import type { kv } from '@kontiki/proto';
-import type { Segment } from '../format/index-record.js';
+import type { Entry } from '../format/changes-file.js';
+import { firstPollOf, type IndexRecord, lastPollOf } from '../format/index-record.js';
+import { type Break, findBreaks } from '../histories.js';
 import { changesUsers } from '../restorable.js';
 import type { BackupReader } from './backup-reader.js';
+import { isSelected, type KeySelector } from './key-selection.js';
 import type { Point } from './point.js';
-import { hasPrefix } from './prefix-state.js';
 
 export interface LogFilter {
   /** None: all keys, and changes of users. */
-  readonly prefixes: readonly Uint8Array[];
+  readonly selectors: readonly KeySelector[];
   readonly since?: Point | undefined;
   readonly until?: Point | undefined;
   readonly chain?: number | undefined;
@@ -24,33 +27,38 @@ export interface LoggedChange {
   readonly event: kv.Event | undefined;
 }
 
-/**
- * Calls `show` with the recorded changes that may lie in a period, in order.
- * @returns why files could not be read, whose changes are left out
- */
+/** What a log leaves out in its period. */
+export interface Omissions {
+  readonly breaks: readonly Break[];
+  /** Why files could not be read. */
+  readonly damage: readonly string[];
+}
+
+/** Calls `show` with the recorded changes that may lie in a period, in order. After a gap, the first ones are those in a snapshot. */
 export function readLog(
   reader: BackupReader,
   filter: LogFilter,
   show: (changes: readonly LoggedChange[]) => Promise<void>,
-): Promise<readonly string[]> {
+): Promise<Omissions> {
   /** Where to go on after a file was found damaged or replaced. */
   let done = { chain: -1, revision: 0, poll: -1 };
   const isWanted = ({ revision, earliestMs, latestMs, event }: LoggedChange): boolean =>
     overlaps(filter, [revision, revision], [earliestMs, latestMs]) &&
-    (filter.prefixes.length === 0 || (event !== undefined && hasPrefix(event.kv!.key, filter.prefixes)));
-  return reader.despiteDamage(async ({ records, damage }) => {
-    const segments = records
-      .filter((record): record is Segment => record.kind === 'changes' && !damage.has(record.file.name))
-      .filter(({ chain }) => chain === (filter.chain ?? chain))
-      .filter(({ from, to, earliestMs, latestMs }) =>
-        overlaps(filter, [from.revision, to.revision], [earliestMs, latestMs]),
-      );
-    for (const { file } of segments) reader.checkKey(file);
-    for (const segment of segments) {
-      const { chain, from, to } = segment;
+    (filter.selectors.length === 0 || (event !== undefined && isSelected(event.kv!.key, filter.selectors)));
+  const isOfChain = ({ chain }: { readonly chain: number }): boolean => chain === (filter.chain ?? chain);
+  return reader.despiteDamage(async (catalog) => {
+    const { damage } = catalog;
+    const records = catalog.records
+      .filter((record) => isOfChain(record) && !damage.has(record.file.name))
+      .filter((record) => (record.kind === 'changes' || record.keysSince) && overlaps(filter, ...spansOf(record)))
+      .sort((a, b) => a.chain - b.chain || lastPollOf(a).number - lastPollOf(b).number);
+    for (const { file } of records) reader.checkKey(file);
+    for (const record of records) {
+      const { chain } = record;
+      const [from, to] = [startOf(record), lastPollOf(record)];
       if (chain < done.chain || (chain === done.chain && to.number <= done.poll)) continue;
       if (chain > done.chain) done = { chain, revision: 0, poll: -1 };
-      for await (const entry of reader.entries(segment)) {
+      for await (const entry of entriesOf(reader, record)) {
         if (entry.kind !== 'changes' || entry.revision <= done.revision) continue;
         const isLate = entry.timeMs === 0 || entry.isBehind;
         const times = { earliestMs: isLate ? from.timeMs : entry.timeMs, latestMs: entry.timeMs || to.timeMs };
@@ -59,11 +67,40 @@ export function readLog(
         done.revision = entry.revision;
       }
       const users = { chain, revision: to.revision, earliestMs: from.timeMs, latestMs: to.timeMs, event: undefined };
-      if (changesUsers(segment) && isWanted(users)) await show([users]);
+      if (record.kind === 'changes' && changesUsers(record) && isWanted(users)) await show([users]);
       done.poll = to.number;
     }
-    return [...damage.values()];
+    const breaks = findBreaks(catalog).filter(
+      ({ firstRevision, lastRevision, firstTimeMs, lastTimeMs, ...rest }) =>
+        isOfChain(rest) &&
+        overlaps(
+          filter,
+          [Math.min(firstRevision, lastRevision), Math.max(firstRevision, lastRevision)],
+          [firstTimeMs, lastTimeMs],
+        ),
+    );
+    return { breaks, damage: [...damage.values()] };
   });
+}
+
+function startOf(record: IndexRecord): { readonly revision: number; readonly timeMs: number } {
+  return (record.kind === 'full' && record.keysSince) || firstPollOf(record);
+}
+
+function spansOf(record: IndexRecord): readonly [revisions: Span, times: Span] {
+  const [from, to] = [startOf(record), lastPollOf(record)];
+  return [
+    [from.revision, to.revision],
+    record.kind === 'full' ? [from.timeMs, to.timeMs] : [record.earliestMs, record.latestMs],
+  ];
+}
+
+async function* entriesOf(reader: BackupReader, record: IndexRecord): AsyncGenerator<Entry, void, undefined> {
+  if (record.kind === 'changes') return yield* reader.entries(record);
+  await using opened = await reader.openSnapshot(record);
+  for await (const events of (await SnapshotReader.open(opened.file)).changesAfter(startOf(record).revision)) {
+    yield { kind: 'changes', timeMs: 0, events, revision: events.at(-1)!.kv!.modRevision, isBehind: false, leases: [] };
+  }
 }
 
 type Span = readonly [first: number, last: number];

@@ -4,6 +4,7 @@ import { FORMAT_1_CHAIN } from '../format/format-1.js';
 import { type IndexRecord, lastPollOf, type Segment } from '../format/index-record.js';
 import type { Poll } from '../format/poll.js';
 import { formatTime } from '../format-time.js';
+import { findHistories } from '../histories.js';
 import {
   findRecoveryWindows,
   hasSeveralChains,
@@ -40,7 +41,12 @@ export interface Wanted {
 
 /** @throws BackupError `UNKNOWN_POINT` with the nearest points that can be restored; those of the reader */
 export async function findPosition(reader: BackupReader, catalog: Catalog, wanted: Wanted): Promise<Position> {
-  const { point, chain } = wanted;
+  const { point } = wanted;
+  const exact = point.kind === 'revision' ? point.exact : undefined;
+  const chain = exact?.chain ?? wanted.chain;
+  if (chain !== (wanted.chain ?? chain)) {
+    throw new BackupError('UNKNOWN_POINT', `--at names chain ${chain}, and --chain another one: leave out --chain`);
+  }
   const all = findRecoveryWindows(catalog);
   const windows = all.filter((window) => chain === undefined || window.chain === chain);
   const refuse = (reason: string, remedy = ''): BackupError => {
@@ -55,7 +61,7 @@ export async function findPosition(reader: BackupReader, catalog: Catalog, wante
   if (point.kind === 'latest') {
     const position = findLatest(catalog, windows.at(-1)!, chain);
     if (position === undefined) throw refuse('the latest point of the backup cannot be restored');
-    return position;
+    return chain === undefined ? besideOtherHistories(position, all, catalog) : position;
   }
   const name = point.kind === 'time' ? formatTime(point.timeMs) : `revision ${point.revision}`;
   const found: (Position | Unseen)[] = [];
@@ -66,9 +72,14 @@ export async function findPosition(reader: BackupReader, catalog: Catalog, wante
       const isFollowed = next?.chain === window.chain && next.first.timeMs === window.last.timeMs;
       if (!isFollowed || window.last.timeMs !== point.timeMs)
         found.push(...(await findTime(reader, window, point.timeMs)));
-    } else if (window.first.revision <= point.revision && point.revision <= window.last.revision) {
-      found.push({ window, revision: point.revision, lastPoll: window.last.number, notes: [] });
+      continue;
     }
+    const { first, last, fulls } = window;
+    const { revision } = point;
+    const lastPoll = exact?.poll ?? last.number;
+    const hasRevision = (fulls[0]!.keysSince ?? first).revision <= revision && revision <= last.revision;
+    if (hasRevision && first.number <= lastPoll && lastPoll <= last.number)
+      found.push({ window, revision, lastPoll, notes: [] });
   }
   const last = found.at(-1);
   if (last === undefined) throw refuse(`${name} is not in the backup`);
@@ -94,6 +105,23 @@ export async function findPosition(reader: BackupReader, catalog: Catalog, wante
   throw refuse(
     `the backup was not following the cluster at ${name}${last.after.mayFollowRestore ? `, and ${NO_SURVIVOR}` : ''}`,
     `The nearest points are ${moments}; \`backup log\` shows the revisions between them`,
+  );
+}
+
+/** A cluster that has lost its data is backed up like any other, and must not be restored by mistake. */
+function besideOtherHistories(latest: Position, windows: readonly RecoveryWindow[], { records }: Catalog): Position {
+  const histories = findHistories(records);
+  const { chain } = latest.window;
+  const earlier = windows.filter((window) => histories.get(window.chain) !== histories.get(chain));
+  const further = earlier.findLast(({ last }) => last.revision > latest.revision);
+  const other = further ?? earlier.at(-1);
+  if (other === undefined) return latest;
+  const fact = `Chain ${other.chain} has an earlier history of the cluster, up to ${describeMoment(other.last)}`;
+  if (further === undefined) return { ...latest, notes: [...latest.notes, `${fact}; this is chain ${chain}`] };
+  throw new BackupError(
+    'UNKNOWN_POINT',
+    `the cluster has lost data or was restored: its latest point, in chain ${chain}, has only revision ${latest.revision}. ` +
+      `${fact}. Choose one with --chain ${other.chain} or --chain ${chain}`,
   );
 }
 

@@ -3,6 +3,7 @@ import { kv } from '@kontiki/proto';
 import { toLatin1 } from '@kontiki/std';
 import { humanBytes } from '../../human-bytes.js';
 import { BackupError } from '../errors.js';
+import { isSelected, type KeySelector } from './key-selection.js';
 import type { RestorePoint } from './restore-point.js';
 
 /** Of the keys and values under the prefixes, which are held in memory. */
@@ -18,20 +19,16 @@ export interface KeyState {
   readonly createRevision: number;
 }
 
-export function hasPrefix(key: Uint8Array, prefixes: readonly Uint8Array[]): boolean {
-  return prefixes.some((prefix) => prefix.length <= key.length && prefix.every((byte, i) => key[i] === byte));
-}
-
-/** The keys with one of the prefixes at a point, by their latin1 names. @throws BackupError `REFUSED` if they are too large */
-export async function readPrefixes(
-  { snapshot, full, changes }: RestorePoint,
-  prefixes: readonly Uint8Array[],
+/** The selected keys at a point, by their latin1 names. @throws BackupError `REFUSED` if they are too large */
+export async function readKeys(
+  { snapshot, full, revision, changes }: RestorePoint,
+  selectors: readonly KeySelector[],
   maxBytes: number = MAX_PREFIX_BYTES,
 ): Promise<ReadonlyMap<string, KeyState>> {
   const keys = new Map<string, KeyState>();
   let bytes = 0;
   const apply = ({ key, value, lease, createRevision }: kv.KeyValue, exists: boolean): void => {
-    if (!hasPrefix(key, prefixes)) return;
+    if (!isSelected(key, selectors)) return;
     const name = toLatin1(key);
     const before = keys.get(name);
     if (before !== undefined) bytes -= OVERHEAD_BYTES + key.length + before.value.length;
@@ -44,7 +41,7 @@ export async function readPrefixes(
       `the keys take more than ${humanBytes(maxBytes)}: put them back in parts, with longer prefixes`,
     );
   };
-  for await (const versions of (await SnapshotReader.open(snapshot)).versionsAt(full.at.revision)) {
+  for await (const versions of (await SnapshotReader.open(snapshot)).versionsAt(Math.min(full.at.revision, revision))) {
     for (const version of versions) apply(kv.KeyValue.decode(version), true);
   }
   for await (const { events } of changes.read()) {

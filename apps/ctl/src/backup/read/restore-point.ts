@@ -1,5 +1,5 @@
 import { type ChangeSource, type RecordedChanges, SnapshotReader } from '@kontiki/datadir/offline';
-import { type kv, lease } from '@kontiki/proto';
+import { kv, lease } from '@kontiki/proto';
 import { compare, EMPTY, toLatin1 } from '@kontiki/std';
 import type { Catalog } from '../catalog.js';
 import { BackupError } from '../errors.js';
@@ -16,7 +16,7 @@ import { findPosition, NO_SURVIVOR, type Position, type Wanted } from './find-po
 /** For a lease that had ended before its TTL could be asked for. */
 const DEFAULT_TTL_SECONDS = 60;
 /** The revision of a restored cluster is raised by a multiple of this. */
-const BUMP_STEP = 1_000_000_000;
+export const BUMP_STEP = 1_000_000_000;
 const MAX_NAMED_LEASES = 5;
 
 type Rows = (readonly [Uint8Array, Uint8Array])[];
@@ -32,6 +32,8 @@ export interface PointOptions extends Wanted {
 export interface RestorePoint extends AsyncDisposable {
   readonly chain: number;
   readonly revision: number;
+  /** The number of the last poll that counts. */
+  readonly poll: number;
   readonly full: FullSnapshot;
   readonly snapshot: Extent['file'];
   readonly changes: ChangeSource;
@@ -73,7 +75,10 @@ export function openPoint(reader: BackupReader, options: PointOptions): Promise<
       };
       const { revision, window } = position;
       const replay = window.chain === FORMAT_1_CHAIN ? replayFormat1 : replayPolls;
-      const { tables, notes, ...state } = await replay(await leasesOf(snapshot), full, entries(), position, options);
+      const { tables, notes, ...state } =
+        revision < full.at.revision
+          ? await lookBack(snapshot, full, revision)
+          : await replay(await leasesOf(snapshot), full, entries(), position, options);
       const read = (): AsyncIterable<RecordedChanges> => changesBetween(entries(), full.at.revision, revision);
       const damage = [...catalog.damage.values()].map((reason) => `Not needed for this point: ${reason}`);
       return {
@@ -82,7 +87,7 @@ export function openPoint(reader: BackupReader, options: PointOptions): Promise<
         revision,
         full,
         snapshot: snapshot.file,
-        changes: tables === undefined ? { read } : { read, tables },
+        changes: { read, lastRevision: revision, ...(tables && { tables }) },
         bumpRevision: bumpBeyond(catalog, revision),
         notes: [...position.notes, ...notes, ...damage],
         [Symbol.asyncDispose]: dispose,
@@ -99,6 +104,7 @@ function pathTo({ window, revision, lastPoll, notAfterMs = Number.POSITIVE_INFIN
   readonly full: FullSnapshot;
   readonly segments: readonly Segment[];
 } {
+  if (revision < window.first.revision) return { full: window.fulls[0]!, segments: [] };
   const full = window.fulls.findLast(
     ({ at }) => at.revision <= revision && at.number <= lastPoll && at.timeMs <= notAfterMs,
   )!;
@@ -107,7 +113,15 @@ function pathTo({ window, revision, lastPoll, notAfterMs = Number.POSITIVE_INFIN
   return { full, segments: window.segments.filter(isNeeded) };
 }
 
-function checkUsers({ revision }: Position, last: Segment | undefined, { usersFrom }: PointOptions): void {
+function checkUsers({ revision, window }: Position, last: Segment | undefined, { usersFrom }: PointOptions): void {
+  const { first } = window;
+  if (revision < first.revision && usersFrom !== 'after') {
+    throw new BackupError(
+      'UNKNOWN_POINT',
+      `the users at revision ${revision} are not known: the backup has a gap before it. The nearest point is revision ` +
+        `${first.revision} (${formatTime(first.timeMs)}). To take them from there, give --users-from=after`,
+    );
+  }
   if (last === undefined || !hidesUsers(last) || usersFrom !== undefined) return;
   const { from, to } = last;
   if (revision <= from.revision || revision >= to.revision) return;
@@ -121,8 +135,7 @@ function checkUsers({ revision }: Position, last: Segment | undefined, { usersFr
 }
 
 /**
- * Clients of a cluster that was restored before have seen its revisions too. Whole steps, so that all members get the
- * same number although the backup goes on between their restores.
+ * Clients of a cluster that was restored before have seen its revisions too.
  */
 function bumpBeyond({ records }: Catalog, revision: number): number {
   const highest = records.reduce((most, record) => Math.max(most, lastPollOf(record).revision), revision);
@@ -147,8 +160,23 @@ async function leasesOf({ file }: Extent): Promise<Map<bigint, number>> {
   return new Map(rows.map(([, value]) => lease.Lease.decode(value)).map(({ ID, TTL }) => [ID, TTL]));
 }
 
-interface Replayed extends Pick<RestorePoint, 'leases' | 'uncertainLeases' | 'notes'> {
+interface Replayed extends Pick<RestorePoint, 'poll' | 'leases' | 'uncertainLeases' | 'notes'> {
   readonly tables?: ReadonlyMap<string, Rows>;
+}
+
+/** For a revision in the snapshot's own history: all else is as in the snapshot, plus the leases that keys were attached to. */
+async function lookBack(snapshot: Extent, { at }: FullSnapshot, revision: number): Promise<Replayed> {
+  const leases = await leasesOf(snapshot);
+  const attached = new Set<bigint>();
+  for await (const versions of (await SnapshotReader.open(snapshot.file)).versionsAt(revision)) {
+    for (const version of versions) attached.add(kv.KeyValue.decode(version).lease);
+  }
+  attached.delete(0n);
+  for (const id of attached) leases.set(id, leases.get(id) ?? DEFAULT_TTL_SECONDS);
+  const notes = [`Users, roles, leases and alarms are as of ${formatTime(at.timeMs)}`];
+  if (attached.size > 0) notes.push(describeUncertain([...attached], leases));
+  const tables = new Map([['lease', sorted([...leases].map(leaseRow))]]);
+  return { poll: at.number, tables, leases, uncertainLeases: [...attached], notes };
 }
 
 async function replayFormat1(
@@ -164,7 +192,7 @@ async function replayFormat1(
   const note =
     'This point is in format 1, which has users, roles, whether authentication is on, alarms and leases without keys ' +
     `only as of the full snapshot of ${formatTime(at.timeMs)}: check them before clients connect`;
-  return { leases, uncertainLeases: [], notes: [note] };
+  return { poll: revision, leases, uncertainLeases: [], notes: [note] };
 }
 
 /** What is outside of the history of keys: as of the last poll up to the position, and the leases of keys since. */
@@ -206,9 +234,14 @@ async function replayPolls(
       tables.set('alarm', sorted(entry.alarms.map((alarm) => [Buffer.from(alarm, 'base64'), EMPTY])));
     }
   }
+  if (after !== undefined && after.poll.revision < revision) {
+    throw new BackupError('UNKNOWN_POINT', `poll ${lastPoll} is not the one before revision ${revision}: check --at`);
+  }
+  // At a poll, nothing may depend on whether the next one exists yet.
+  if (before.revision === revision) after = undefined;
   const notes: string[] = [];
   const uncertain = new Set<bigint>();
-  if (after !== undefined && before.revision < revision) {
+  if (after !== undefined) {
     const [earlier, later] = [before, after.poll].map(({ timeMs }) => formatTime(timeMs));
     notes.push(`Leases without keys and alarms are as of the last poll before this point, at ${earlier}`);
     // A restored cluster may have had the same keys with another lease of the same id.
@@ -232,7 +265,7 @@ async function replayPolls(
   if (uncertain.size > 0) notes.push(describeUncertain([...uncertain], leases));
   // The rows of the snapshot also have the time that was left.
   if (before !== full.at || attached.size > 0) tables.set('lease', sorted([...leases].map(leaseRow)));
-  return { tables, leases, uncertainLeases: [...uncertain], notes };
+  return { poll: before.number, tables, leases, uncertainLeases: [...uncertain], notes };
 }
 
 function applyLeases(leases: Map<bigint, number>, { users, leases: found }: PollEntry): void {

@@ -1,5 +1,6 @@
 import { type DirectoryLock, DirectoryLockedError, type File, type FileSystem } from '@kontiki/std';
 import { BackupError, diskError, isBackupError, missing } from '../errors.js';
+import { REQUEST_PREFIX } from '../format/file-names.js';
 import { uniqueName } from '../hashes.js';
 import { chunksOf } from './scratch.js';
 import type { Chunks, ListOptions, Storage, StoredFile } from './storage.js';
@@ -9,7 +10,7 @@ const TEMPORARY_SUFFIX = '.tmp';
 /** What is in the directory and is no file of the storage. */
 const HIDDEN = /^(?:LOCK\..*|lost\+found|.*\.tmp)$/;
 
-/** Files in a directory. Each is written under another name, synced and renamed. A process that creates files takes the lock first. */
+/** Files in a directory. Each is written under another name, synced and renamed. A writer of the backup takes the lock first. */
 export class DirectoryStorage implements Storage {
   readonly #fileSystem: FileSystem;
   readonly location: string;
@@ -28,8 +29,9 @@ export class DirectoryStorage implements Storage {
       const page: StoredFile[] = [];
       for (const name of names.slice(at, at + PAGE_FILES)) {
         try {
-          const file = await this.open(name);
-          page.push({ name, bytes: await file.size().finally(() => file.close()) });
+          // A request is empty, and may be of a user whose files this one cannot open.
+          const file = name.startsWith(REQUEST_PREFIX) ? undefined : await this.open(name);
+          page.push({ name, bytes: (await file?.size().finally(() => file.close())) ?? 0 });
         } catch (error) {
           // Another process may have removed it meanwhile.
           if (!isBackupError(error, 'MISSING')) this.#fail(error);
@@ -96,7 +98,8 @@ export class DirectoryStorage implements Storage {
     });
     try {
       const names = await this.#fileSystem.list(this.location);
-      const isLeftOver = (name: string): boolean => /^(?:backup|changes|full|index|scratch)\b.*\.tmp$/.test(name);
+      const isLeftOver = (name: string): boolean =>
+        /^(?:backup|changes|full|index|pruned|request|scratch)\b.*\.tmp$/.test(name);
       for (const name of names.filter(isLeftOver)) await this.remove(name);
       return lock;
     } catch (error) {

@@ -1,5 +1,6 @@
 import { type Clock, type Logger, pause } from '@kontiki/std';
 import { BackupError, isBackupError, isDamage } from '../errors.js';
+import { MAX_JSON_BYTES } from '../format/checksummed-json.js';
 import { type DataName, INDEX_PREFIX, indexName, newDataName, parseIndexName } from '../format/file-names.js';
 import { encodeFormatFile, FORMAT, FORMAT_FILE, readFormatFile } from '../format/format-file.js';
 import {
@@ -8,10 +9,10 @@ import {
   encodeIndexRecord,
   type FullSnapshot,
   type IndexRecord,
-  MAX_INDEX_BYTES,
   type Segment,
 } from '../format/index-record.js';
 import { Checksum } from '../hashes.js';
+import type { Compress } from '../storage/compression.js';
 import type { Encryptor } from '../storage/encryption.js';
 import { chunksOf, type Extent } from '../storage/scratch.js';
 import { listAll, readUpTo, type Storage } from '../storage/storage.js';
@@ -23,6 +24,7 @@ const LOG_EVERY = 12;
 export interface WriterOptions {
   readonly storage: Storage;
   readonly encryptor?: Encryptor | undefined;
+  readonly compress?: Compress | undefined;
   readonly clock: Clock;
   readonly logger: Logger;
   /** Ends the waiting for a storage that fails. */
@@ -81,7 +83,7 @@ export class IndexWriter {
     );
     const added = this.#queue.then(async () => {
       for (;;) {
-        const indexed = { sequence: this.nextSequence, ...record, ...this.#overtaking(record), file };
+        const indexed = { sequence: this.nextSequence, ...record, ...this.#overtaking(record), ...this.#mark(), file };
         const isIndexed = await this.#untilStored(() => this.#index(indexed));
         this.#lastSequence++;
         if (!isIndexed) continue;
@@ -109,6 +111,12 @@ export class IndexWriter {
     }
   }
 
+  /** The last file of a service that stops has no mark. */
+  #mark(): Pick<IndexRecord, 'isService'> {
+    const { once, signal } = this.#options;
+    return once || signal.aborted ? {} : { isService: true };
+  }
+
   #overtaking(record: NewRecord): Pick<FullSnapshot, 'overtakenBy'> {
     const last = this.#lastSegment;
     const isOvertaken = record.kind === 'full' && last?.chain === record.chain && last.to.number > record.at.number;
@@ -116,13 +124,15 @@ export class IndexWriter {
   }
 
   async #store(parts: DataName, contents: Extent, onBytes?: (bytes: number) => void): Promise<DataFile> {
-    const { storage, encryptor } = this.#options;
-    const name = newDataName(parts, encryptor !== undefined);
+    const { storage, encryptor, compress } = this.#options;
+    const name = newDataName(parts, { isCompressed: compress !== undefined, isEncrypted: encryptor !== undefined });
     const checksum = new Checksum();
     const plain = async function* (): AsyncGenerator<Uint8Array, void, undefined> {
+      let bytes = 0;
       for await (const chunk of chunksOf(contents)) {
-        onBytes?.(checksum.bytes);
-        yield chunk;
+        onBytes?.(bytes);
+        bytes += chunk.length;
+        yield compress === undefined ? chunk : await compress(chunk);
       }
     };
     await storage.create(name, checksum.of(encryptor?.encrypt(plain()) ?? plain()));
@@ -144,7 +154,7 @@ export class IndexWriter {
     }
     // An attempt that seemed to fail may have written it.
     if (later.every((file) => file.name === name)) {
-      const found = await readUpTo(storage.read(name), MAX_INDEX_BYTES);
+      const found = await readUpTo(storage.read(name), MAX_JSON_BYTES);
       if (found.equals(bytes)) return true;
       try {
         decodeIndexRecord(record.sequence, found);

@@ -2,7 +2,7 @@ import type { kv } from '@kontiki/proto';
 import type { Clock, Logger } from '@kontiki/std';
 import { humanBytes } from '../../human-bytes.js';
 import { encodeChanges, encodePoll, type Findings, revisionAfter } from '../format/changes-file.js';
-import type { IndexRecord } from '../format/index-record.js';
+import type { Breaks, IndexRecord } from '../format/index-record.js';
 import type { Poll } from '../format/poll.js';
 import { Scratch, type ScratchSpace } from '../storage/scratch.js';
 import type { IndexWriter } from './index-writer.js';
@@ -16,6 +16,7 @@ const MAX_SEGMENT_MS = 60 * 60_000;
 export interface ChainEnd {
   readonly chain: number;
   readonly clusterId: string;
+  readonly breaks: Breaks | undefined;
   readonly poll: Poll;
 }
 
@@ -48,9 +49,9 @@ export class Recorder implements AsyncDisposable {
   #parts: IndexRecord[] = [];
   #revision: number;
 
-  constructor(options: RecorderOptions, { chain, clusterId, poll }: ChainEnd) {
+  constructor(options: RecorderOptions, { poll, ...chain }: ChainEnd) {
     this.#options = options;
-    this.#chain = { chain, clusterId };
+    this.#chain = chain;
     this.#marks = [{ poll, end: 0 }];
     this.#revision = poll.revision;
   }

@@ -1,5 +1,5 @@
 import { rpc } from '@kontiki/proto';
-import fc from 'fast-poll';
+import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Change } from './source.js';
 import { readChanges, toChange } from './watch-changes.js';

@@ -15,13 +15,25 @@ const CHAIN: Flag = {
   type: 'uint',
   usage: 'only this chain of the backup, as `backup list` numbers them',
 };
+/** For `prune`, and for `run`, which then prunes by itself. */
+const KEEP: readonly Flag[] = [
+  { name: 'keep', type: 'string', usage: 'keep every point in time of this last period, such as 7d or 12h' },
+  {
+    name: 'keep-full',
+    type: 'uint',
+    usage: 'keep this number of sound full snapshots, and all changes since the oldest',
+  },
+  { name: 'keep-hourly', type: 'uint', usage: 'keep the last full snapshot of this many hours' },
+  { name: 'keep-daily', type: 'uint', usage: 'keep the last full snapshot of this many days (UTC)' },
+  { name: 'keep-weekly', type: 'uint', usage: 'keep the last full snapshot of this many weeks' },
+];
 const POINT = 'revision, time (2026-12-20T17:30:00Z, local without a zone)';
 
-const RUN_EXAMPLES = `  # Follow the cluster until the program is ended
-  kontikictl --endpoints=10.0.0.1:2379,10.0.0.2:2379 backup run --to /backups/main
+const RUN_EXAMPLES = `  # Follow the cluster until the program is ended, and keep a week
+  kontikictl --endpoints=10.0.0.1:2379,10.0.0.2:2379 backup run --to /backups/main --keep 7d
 
-  # Every few minutes by cron
-  kontikictl backup run --to /backups/main --once
+  # A full snapshot now; if a service runs, that takes it
+  kontikictl backup run --to /backups/main --once --full-every 1ms
 
   # Encrypted, in object storage
   kontikictl backup run --to s3://backups/main --recipient "$(cat backup-key.pub)"`;
@@ -49,13 +61,14 @@ export const backupCommand: Command = {
       summary: 'Takes full snapshots and records every change between them',
       description: `Takes a full snapshot, then records every change of the cluster until it is ended. It continues where it was if it is started again.
 
-At each start, and after each change of users, it reads a snapshot: that shows whether the cluster still has the same history. If not, it
-begins a new chain with a full snapshot. With authentication it needs a user with the role root.`,
+It reads each new file back, and with a --keep flag it prunes. With authentication it needs a user with the role root.`,
       examples: RUN_EXAMPLES,
       flags: [
         { name: 'to', type: 'string', isRequired: true, usage: 'the backup: a directory, or s3://bucket/prefix' },
         { name: 'full-every', type: 'duration', initial: 24 * 60 * 60_000, usage: 'time between full snapshots' },
-        { name: 'once', type: 'bool', usage: 'end when the backup is up to date' },
+        { name: 'once', type: 'bool', usage: 'end when the backup is up to date; asks the service if one runs' },
+        ...KEEP,
+        { name: 'compress', type: 'bool', initial: true, usage: 'compress files with gzip' },
         {
           name: 'interval',
           type: 'duration',
@@ -92,13 +105,14 @@ begins a new chain with a full snapshot. With authentication it needs a user wit
       use: 'log --from <place> [options]',
       summary: 'Prints the recorded changes, to find the revision of a mistake',
       description: `Prints revision, time, kind and key of the recorded changes. One that was made while the backup was not following has two times,
-between which it lies. USERS is a change of users, roles or authentication.`,
+between which it lies. USERS is a change of users, roles or authentication. Gaps and new histories are named on standard error.`,
       examples: LOG_EXAMPLES,
       flags: [
         ...FROM,
         IDENTITY_FILE,
         CHAIN,
-        { name: 'prefix', type: 'strings', usage: 'only keys with this prefix; can be repeated' },
+        { name: 'prefix', type: 'stringArray', usage: 'only keys with this prefix; can be repeated' },
+        { name: 'key', type: 'stringArray', usage: 'only this key; can be repeated' },
         { name: 'since', type: 'string', usage: `first ${POINT} or time ago (10m, 2d)` },
         { name: 'until', type: 'string', usage: 'last revision, time or time ago' },
         { name: 'values', type: 'bool', usage: 'print values too' },
@@ -115,17 +129,8 @@ between which it lies. USERS is a change of users, roles or authentication.`,
     },
     {
       use: 'prune --from <place> [options]',
-      summary: 'Removes what is older than a time, or than some full snapshots',
-      flags: [
-        ...FROM,
-        { name: 'keep', type: 'string', usage: 'keep every point in time of this last period, such as 7d or 12h' },
-        {
-          name: 'keep-full',
-          type: 'uint',
-          usage: 'keep this number of sound full snapshots, and all changes since the oldest',
-        },
-        { name: 'dry-run', type: 'bool', usage: 'print what would be removed' },
-      ],
+      summary: 'Removes what none of the --keep flags keeps',
+      flags: [...FROM, ...KEEP, { name: 'dry-run', type: 'bool', usage: 'print what would be removed' }],
       load: async () => (await import('./prune.js')).prune,
     },
     {
@@ -133,10 +138,10 @@ between which it lies. USERS is a change of users, roles or authentication.`,
       summary: 'Writes the data directory of a new cluster with the state at a revision or time',
       description: `Writes the data directory of a new cluster with the state at a revision or time. etcd and Kontiki start from it.
 
-By default a multiple of 1,000,000,000 is added to the revision, beyond all that the backup has seen, and all history counts as compacted:
-watches and caches of clients that have seen later revisions start anew instead of missing changes. --bump-revision=0 keeps revisions and history.
+By default 1,000,000,000 is added to the revision, and all history counts as compacted, so that watches and caches of clients start anew.
+--bump-revision=0 keeps revisions and history. It prints the flags that give the other members the same state.
 
-With --into-cluster it puts the keys of a prefix back into the running cluster instead. It prints the differences and writes nothing, until
+With --into-cluster it puts keys back into the running cluster instead. It prints the differences and writes nothing, until
 it is repeated with --apply. Keys that have changed since that dry run are left alone.`,
       examples: RESTORE_EXAMPLES,
       flags: [
@@ -147,7 +152,7 @@ it is repeated with --apply. Keys that have changed since that dry run are left 
           name: 'at',
           type: 'string',
           isRequired: true,
-          usage: `${POINT}, time ago (10m, 2d), or latest`,
+          usage: `${POINT}, time ago (10m, 2d), latest, or a point that a restore has printed`,
         },
         {
           name: 'users-from',
@@ -169,7 +174,12 @@ it is repeated with --apply. Keys that have changed since that dry run are left 
           usage: 'count all history as compacted; goes with --bump-revision',
         },
         { name: 'into-cluster', type: 'bool', usage: 'put keys back into the cluster at --endpoints' },
-        { name: 'prefix', type: 'strings', usage: 'with --into-cluster: the keys with this prefix; can be repeated' },
+        {
+          name: 'prefix',
+          type: 'stringArray',
+          usage: 'with --into-cluster: the keys with this prefix; can be repeated',
+        },
+        { name: 'key', type: 'stringArray', usage: 'with --into-cluster: this key; can be repeated' },
         {
           name: 'apply',
           type: 'uint',

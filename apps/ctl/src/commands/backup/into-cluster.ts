@@ -1,13 +1,15 @@
 import { fromLatin1 } from '@kontiki/std';
 import { isRelativePoint } from '../../backup/read/point.js';
-import { readPrefixes } from '../../backup/read/prefix-state.js';
+import { readKeys } from '../../backup/read/prefix-state.js';
+import { findTouchedKeys } from '../../backup/touched-keys.js';
 import { applyUndo, type Difference, type EndedLeases, planUndo, type UndoPlan } from '../../backup/undo.js';
 import type { Invocation } from '../../command-line/command.js';
 import { badArguments, Exit, ExitCode } from '../../exit.js';
 import { openProgress } from '../../progress.js';
-import { forCell, toBytes, toText } from '../../text.js';
+import { forCell, toText } from '../../text.js';
 import { withSession } from '../with-session.js';
 import { fetchPoint } from './fetch-point.js';
+import { selectorsOf } from './flag-values.js';
 
 const ENDED_LEASES: readonly EndedLeases[] = ['skip', 'grant', 'detach'];
 /** For a lease of format 1 that had ended before its TTL could be asked for. */
@@ -16,9 +18,11 @@ const DEFAULT_TTL_SECONDS = 60;
 /** `backup restore --into-cluster`: a dry run, or with `--apply` the writes. */
 export async function restoreIntoCluster(invocation: Invocation): Promise<void> {
   const { flags, host } = invocation;
-  const prefixes = flags.list('prefix').map(toBytes);
-  if (prefixes.length === 0 || prefixes.some(({ length }) => length === 0)) {
-    throw badArguments('--into-cluster needs a --prefix that is not empty; for all keys restore the cluster');
+  const selectors = selectorsOf(flags);
+  if (selectors.length === 0 || selectors.some(({ key }) => key.length === 0)) {
+    throw badArguments(
+      '--into-cluster needs a --prefix that is not empty, or a --key; for all keys restore the cluster',
+    );
   }
   const endedLeases = ENDED_LEASES.find((choice) => choice === flags.text('ended-leases'));
   if (endedLeases === undefined) {
@@ -30,9 +34,9 @@ export async function restoreIntoCluster(invocation: Invocation): Promise<void> 
   }
   await withSession(invocation, async ({ session, limited }) => {
     // Users are not put back, so it does not matter which they were.
-    await using point = await fetchPoint(invocation, { usersFrom: 'before' });
-    const wanted = await readPrefixes(point, prefixes);
-    const options = { session, limits: limited, prefixes, endedLeases };
+    await using point = await fetchPoint(invocation, { usersFrom: 'after' });
+    const wanted = await readKeys(point, selectors);
+    const options = { session, limits: limited, selectors, endedLeases };
     const plan = await planUndo(options, wanted, flags.number('apply')).catch((error: Error) => {
       if (!/required revision (?:has been compacted|is a future)/.test(error.message)) throw error;
       throw new Exit(ExitCode.Error, `${error.message}: repeat the dry run, without --apply`, { cause: error });
@@ -44,13 +48,14 @@ export async function restoreIntoCluster(invocation: Invocation): Promise<void> 
     const count = plan.differences.filter(({ action }) => action !== 'skip').length;
     if (count < plan.differences.length)
       line('To put back keys whose lease has ended, give --ended-leases=grant or detach');
-    if (count === 0) return line('There is nothing to write');
+    if (count === 0 && isDryRun) return line('There is nothing to write');
     if (isDryRun) {
       const at = `--at ${point.revision}${point.chain > 1 ? ` --chain ${point.chain}` : ''}`;
       return line(`Nothing was written. To write it, repeat the command with ${at} --apply ${plan.revision}`);
     }
     const bar = await openProgress(host, 'write');
-    const conflicts = await applyUndo({ ...options, ttlOf, onProgress: bar.update }, plan)
+    const touchedKeys = findTouchedKeys.bind(undefined, session);
+    const conflicts = await applyUndo({ ...options, ttlOf, touchedKeys, onProgress: bar.update }, wanted, plan)
       .finally(() => bar.close())
       .catch((error: Error) => {
         throw new Exit(ExitCode.Error, `${error.message}: a part may be written; the same command continues`, {
@@ -58,7 +63,10 @@ export async function restoreIntoCluster(invocation: Invocation): Promise<void> 
         });
       });
     for (const key of conflicts) line(`changed meanwhile  ${shown(key)}`);
-    line(`${count - conflicts.length} of ${count} keys are as at revision ${point.revision} again`);
+    const planned = plan.differences.flatMap(({ key, action }) => (action === 'skip' ? [] : key));
+    const total = new Set([...planned, ...conflicts]).size;
+    if (total === 0) return line('There is nothing to write');
+    line(`${total - conflicts.length} of ${total} keys are as at revision ${point.revision} again`);
     if (conflicts.length === 0) return;
     const remedy = 'they are left as they are. A new dry run shows them';
     throw new Exit(

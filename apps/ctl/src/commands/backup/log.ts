@@ -1,13 +1,15 @@
 import { kv } from '@kontiki/proto';
 import { formatTime } from '../../backup/format-time.js';
+import { describeBreak } from '../../backup/histories.js';
 import { BackupReader } from '../../backup/read/backup-reader.js';
 import { type LoggedChange, readLog } from '../../backup/read/change-log.js';
 import type { Run } from '../../command-line/command.js';
 import { badArguments, Exit, ExitCode } from '../../exit.js';
-import { forCell, toBytes, toText } from '../../text.js';
+import { forCell, toText } from '../../text.js';
 import { offlinePrinter } from '../offline/run-offline.js';
 import { chainOf, openBackup, pointOf } from '../storage/open.js';
 import { withReasons } from './exit-with.js';
+import { selectorsOf } from './flag-values.js';
 
 export const log: Run = withReasons(async (invocation) => {
   const { flags, host } = invocation;
@@ -16,10 +18,10 @@ export const log: Run = withReasons(async (invocation) => {
   if (format !== 'simple' && format !== 'json') throw badArguments(`backup log prints simple or json, not ${format}`);
   const [since, until] = ['since', 'until'].map((name) => (flags.isSet(name) ? pointOf(flags, name) : undefined));
   if (since?.kind === 'latest') throw badArguments('--since must be a revision, a time, or a time ago such as 10m');
-  const filter = { prefixes: flags.list('prefix').map(toBytes), since, until, chain: chainOf(flags) };
+  const filter = { selectors: selectorsOf(flags), since, until, chain: chainOf(flags) };
   const hasValues = flags.isOn('values');
   let chain = 1;
-  const damage = await readLog(new BackupReader(await openBackup(flags)), filter, async (changes) => {
+  const { breaks, damage } = await readLog(new BackupReader(await openBackup(flags)), filter, async (changes) => {
     let text = '';
     for (const change of changes) {
       if (format === 'simple' && change.chain !== chain) text += `chain ${change.chain}:\n`;
@@ -30,6 +32,7 @@ export const log: Run = withReasons(async (invocation) => {
     host.stdout.write(text);
     await host.stdout.flushed();
   });
+  for (const each of breaks) host.stderr.write(`${describeBreak(each)}\n`);
   if (damage.length > 0) throw new Exit(ExitCode.Error, `changes may be left out: ${damage.join('; ')}`);
 });
 

@@ -1,7 +1,8 @@
 import { restoreSnapshot } from '@kontiki/datadir/offline';
 import { formatTime } from '../../backup/format-time.js';
 import type { Position } from '../../backup/read/find-point.js';
-import { isRelativePoint } from '../../backup/read/point.js';
+import { formatExactPoint, isRelativePoint } from '../../backup/read/point.js';
+import { defaultBump } from '../../backup/read/revision-bump.js';
 import type { Invocation, Run } from '../../command-line/command.js';
 import type { Flags } from '../../command-line/flag.js';
 import { badArguments } from '../../exit.js';
@@ -13,7 +14,7 @@ import { withReasons } from './exit-with.js';
 import { fetchPoint } from './fetch-point.js';
 
 const DIRECTORY_FLAGS = [...newMemberFlags.map(({ name }) => name), 'bump-revision', 'mark-compacted', 'users-from'];
-const CLUSTER_FLAGS = ['prefix', 'apply', 'ended-leases'];
+const CLUSTER_FLAGS = ['prefix', 'key', 'apply', 'ended-leases'];
 
 export const restore: Run = withReasons(async (invocation) => {
   const { flags } = invocation;
@@ -34,14 +35,17 @@ async function restoreDirectory(invocation: Invocation): Promise<void> {
   if (usersFrom !== undefined && usersFrom !== 'before' && usersFrom !== 'after') {
     throw badArguments(`--users-from must be before or after, not ${usersFrom}`);
   }
+  const isOneOfSeveral = flags.text('initial-cluster').includes(',');
   const onPlan = (position: Position): void => {
-    if (!flags.text('initial-cluster').includes(',') || !isRelativePoint(flags.text('at'))) return;
+    if (!isOneOfSeveral || !isRelativePoint(flags.text('at'))) return;
     const reason = 'all members of a cluster must be restored at the same point';
     throw badArguments(`${reason}: use ${fixedPoint(flags, position)} for each, not --at ${flags.text('at')}`);
   };
   await using point = await fetchPoint(invocation, { usersFrom, onPlan }, besideDataDirectory(flags));
   const { revision, full, snapshot, changes, notes } = point;
-  const bumpRevision = flags.isSet('bump-revision') ? flags.number('bump-revision') : point.bumpRevision;
+  const bumpRevision = flags.isSet('bump-revision')
+    ? flags.number('bump-revision')
+    : defaultBump(point, isOneOfSeveral);
   const { dataDirectory } = await runOffline(invocation, 'restore', (options) =>
     restoreSnapshot({
       ...options,
@@ -58,6 +62,9 @@ async function restoreDirectory(invocation: Invocation): Promise<void> {
     host.stdout.write(`Its revision is ${revision + bumpRevision} now, and all history counts as compacted\n`);
   }
   for (const note of notes) host.stdout.write(`${note}\n`);
+  const exact = `--at ${formatExactPoint(revision, point)} --bump-revision ${bumpRevision}`;
+  const users = usersFrom === undefined ? '' : ` --users-from ${usersFrom}`;
+  host.stdout.write(`To restore other members to the same state: ${exact}${users}\n`);
 }
 
 /** Flags that name the same point at any later time. */

@@ -1,8 +1,10 @@
 import type { Logger } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
 import { serveMetrics, writeMetrics } from '../../backup/metrics.js';
+import { compress } from '../../backup/storage/compression.js';
 import { ClusterSource } from '../../backup/write/cluster-source.js';
-import { type BackupHealth, runBackup } from '../../backup/write/run.js';
+import type { BackupHealth } from '../../backup/write/options.js';
+import { runBackup } from '../../backup/write/run.js';
 import type { Run } from '../../command-line/command.js';
 import type { Flags } from '../../command-line/flag.js';
 import { badArguments, Exit, ExitCode } from '../../exit.js';
@@ -14,6 +16,7 @@ import { isUrl, openEncryptor, openStorage, scratchOf } from '../storage/open.js
 import { interruption } from '../utilities/interruption.js';
 import { prepare } from '../with-session.js';
 import { withReasons } from './exit-with.js';
+import { keepOf } from './flag-values.js';
 
 /** Longer than any timer of a backup. */
 const DAY_MS = 24 * 60 * 60_000;
@@ -32,6 +35,7 @@ export const run: Run = withReasons(async (invocation) => {
   if (intervalMs <= 0) throw badArguments('--interval must be more than 0');
   const unused = ['interval', 'listen-metrics'].find((name) => once && flags.isSet(name));
   if (unused !== undefined) throw badArguments(`--${unused} does not go with --once`);
+  const keep = keepOf(flags);
   const encryptor = await openEncryptor(flags);
   const storage = await openStorage(flags, location);
   const { settings } = await prepare(invocation);
@@ -60,6 +64,8 @@ export const run: Run = withReasons(async (invocation) => {
         metrics: (endpoint, timeoutMs) => fetchMetrics(endpoint, session.settings.tls, timeoutMs),
       }),
       encryptor,
+      compress: flags.isOn('compress') ? compress : undefined,
+      keep,
       changesRecipients: flags.isOn('change-recipients'),
       clock: systemClock,
       logger,

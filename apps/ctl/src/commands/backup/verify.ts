@@ -1,3 +1,4 @@
+import { describeBreak, findBreaks } from '../../backup/histories.js';
 import { describeRanges, hasSeveralChains } from '../../backup/restorable.js';
 import { verifyBackup } from '../../backup/verify.js';
 import type { Run } from '../../command-line/command.js';
@@ -13,6 +14,7 @@ export const verify: Run = withReasons(async ({ flags, host }) => {
   const { catalog, lost, ranges } = await verifyBackup({ ...backup, onProgress: bar.update }).finally(() =>
     bar.close(),
   );
+  for (const each of findBreaks(catalog)) host.stderr.write(`${describeBreak(each)}\n`);
   const namesChains = hasSeveralChains(catalog.records);
   const restorable =
     ranges.length === 0 ? 'nothing can be restored' : `can restore ${describeRanges(ranges, namesChains)}`;

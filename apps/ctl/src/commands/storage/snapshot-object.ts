@@ -1,9 +1,10 @@
 /*
- * `snapshot save` and `snapshot restore` of a file that is in object storage, or encrypted.
+ * `snapshot save` and `snapshot restore` of a file that is in object storage, encrypted or compressed.
  */
 import { basename, dirname } from 'node:path';
 import { nodeFileSystem } from '@kontiki/std/node';
 import { BackupError } from '../../backup/errors.js';
+import { decompressIfNeeded, isCompressed } from '../../backup/storage/compression.js';
 import { Scratch } from '../../backup/storage/scratch.js';
 import { listAll, readUpTo, type Storage } from '../../backup/storage/storage.js';
 import type { Invocation } from '../../command-line/command.js';
@@ -36,7 +37,7 @@ export function openSnapshotTarget(flags: Flags, path: string): Promise<Snapshot
   });
 }
 
-/** @returns a copy on this machine, decrypted; undefined if the file can be read as it is. @throws Exit */
+/** @returns a plain copy on this machine; undefined if the file can be read as it is. @throws Exit */
 export function fetchSnapshot({ flags, host }: Invocation, path: string): Promise<Scratch | undefined> {
   return explained(ExitCode.Error, async () => {
     const decryptor = await openDecryptor(flags);
@@ -44,8 +45,9 @@ export function fetchSnapshot({ flags, host }: Invocation, path: string): Promis
     const totalBytes = isUrl(path) ? await sizeOf(storage, name) : await localSizeOf(path);
     if (totalBytes === undefined && isUrl(path)) throw new BackupError('MISSING', `${path} does not exist`);
     if (totalBytes === undefined) return undefined;
-    const isEncrypted = (await readUpTo(storage.read(name), AGE_MAGIC.length)).toString() === AGE_MAGIC;
-    if (!isEncrypted && !isUrl(path)) return undefined;
+    const front = await readUpTo(storage.read(name), AGE_MAGIC.length);
+    const isEncrypted = front.toString() === AGE_MAGIC;
+    if (!isEncrypted && !isCompressed(front) && !isUrl(path)) return undefined;
     if (isEncrypted && decryptor === undefined) {
       throw new BackupError('KEY', `${path} is encrypted: name its secret key with --identity-file`);
     }
@@ -60,7 +62,7 @@ export function fetchSnapshot({ flags, host }: Invocation, path: string): Promis
     };
     try {
       const scratch = await Scratch.create(scratchOf(flags, besideDataDirectory(flags)));
-      await scratch.append(isEncrypted ? decryptor!.decrypt(path, stored()) : stored());
+      await scratch.append(decompressIfNeeded(path, isEncrypted ? decryptor!.decrypt(path, stored()) : stored()));
       return scratch;
     } finally {
       bar.close();

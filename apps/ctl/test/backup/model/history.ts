@@ -2,17 +2,20 @@ import assert from 'node:assert/strict';
 import { SeededRandom } from '@kontiki/std';
 import { isBackupError } from '../../../src/backup/errors.js';
 import { FORMAT, FORMAT_FILE, readFormatFile } from '../../../src/backup/format/format-file.js';
-import type { Keep } from '../../../src/backup/prune.js';
 import { findRecoveryWindows, type RevisionRange } from '../../../src/backup/restorable.js';
+import type { Keep } from '../../../src/backup/retention.js';
 import { type ClusterState, emptyState } from './cluster-state.js';
+import { compactBetweenRuns, type Operator, restoreThreeMembers, returnEmpty } from './incidents.js';
 import type { Write } from './model-cluster.js';
 import { BucketPlace, DirectoryPlace } from './places.js';
 import { Promises, revisionsOf, type Troubles } from './promise.js';
+import { checkUndo } from './undo.js';
 import { DAY_MS, World, type Writer } from './world.js';
 
 const STEPS = 45;
 const KEYS = [
   'a',
+  'a,b/',
   'b',
   'c',
   // A multiplicative hash of 64 bits confuses these two.
@@ -58,6 +61,7 @@ class History {
     const place = new (kind === 'directory' ? DirectoryPlace : BucketPlace)(this.#random.split());
     this.#world = new World(place, this.#oneIn(3));
     if (this.#oneIn(2)) this.#world.cluster.processes = [1, 2, 3];
+    this.#world.compresses = this.#oneIn(3);
     this.#world.cluster.hasMetrics = !this.#oneIn(8);
     this.promises = new Promises(this.#world, this.#troubles);
   }
@@ -110,6 +114,11 @@ class History {
       'kill the follower': [1, () => this.#writer?.kill(this.#random.int(20))],
       'wait for the follower': [3, () => this.#settle()],
       'switch the failure of the storage': [2, () => this.#lag(() => this.#setFailing(!this.#isFailing))],
+      'restore three members at different times': [1, () => this.#incident(restoreThreeMembers)],
+      'compact between two runs': [1, () => this.#incident(compactBetweenRuns)],
+      'return without data': [1, () => this.#incident(returnEmpty)],
+      'empty the place': [1, () => this.#emptyPlace()],
+      undo: [2, () => this.#undo()],
       prune: [3, () => this.#prune()],
       damage: [3, () => this.#damage()],
       'let the clock jump': [
@@ -183,6 +192,39 @@ class History {
     await this.#cron(DAY_MS);
   }
 
+  async #incident(steps: (operator: Operator) => Promise<void>): Promise<void> {
+    if (this.#writer?.isRunning || this.#isFailing || this.#troubles.damaged.size > 0) return;
+    const [world, random] = [this.#world, this.#random];
+    await steps({ world, random, write: () => this.#write(), cron: () => this.#cron(DAY_MS) });
+    this.promises.forgetLastRun();
+  }
+
+  async #undo(): Promise<void> {
+    const { ranges = [] } = (await this.promises.verify()) ?? {};
+    if (ranges.length === 0) return;
+    const range = this.#pick(ranges);
+    const point = { kind: 'revision', revision: this.#pick(revisionsOf(range)) } as const;
+    await checkUndo(this.#world, { point, chain: range.chain }, this.#random, () => this.#write());
+  }
+
+  /** As by a wrong command, or by a lifecycle rule that removes the large files. A service must notice it. */
+  async #emptyPlace(): Promise<void> {
+    const { place, clock, cluster } = this.#world;
+    if (!this.#writer?.isRunning || this.#isFailing || this.#troubles.damaged.size > 0) return;
+    cluster.meanwhile = () => undefined;
+    this.#writer.kill(Number.POSITIVE_INFINITY);
+    await clock.advance(6_000);
+    const isAll = this.#oneIn(2);
+    for (const name of place.names().filter((each) => isAll || each.startsWith('full'))) {
+      await place.storage().remove(name);
+      if (!isAll) this.#troubles.damaged.add(name);
+    }
+    this.promises.forgetLastRun();
+    this.#write();
+    await clock.advance(75_000);
+    await this.promises.checkHealth();
+  }
+
   #actMeanwhile(): void {
     const { cluster } = this.#world;
     const action = this.#pick([
@@ -221,7 +263,7 @@ class History {
     if (this.#writer?.isRunning) return;
     const writer = this.#world.start({ once: true, fullEveryMs: this.#pick([DAY_MS, 1]) });
     writer.kill(this.#random.int(this.#pick([25, 120])));
-    await writer.ended;
+    await this.#world.finish(writer);
     writer.kill(Number.POSITIVE_INFINITY);
   }
 
@@ -252,14 +294,17 @@ class History {
     const before = await this.promises.verify();
     if (before === undefined) return;
     this.promises.forgetLastRun();
-    const keep: Keep = this.#oneIn(2) ? { fulls: 1 + this.#random.int(2) } : { ageMs: this.#pick([0, 10_000, 40_000]) };
+    const keep: Keep = {
+      ...(this.#oneIn(2) ? { fulls: 1 + this.#random.int(2) } : { ageMs: this.#pick([0, 10_000, 40_000]) }),
+      ...(this.#oneIn(3) && { days: 3 }),
+    };
     await this.#world.prune(keep, this.#pick([1, 3, 1e9, 1e9])).catch((error: Error) => {
       if (error.message !== 'killed' && before.ranges.length > 0) throw error;
     });
     const after = pointsOf((await this.promises.verify())!.ranges);
     const windows = findRecoveryWindows(before.catalog);
-    const oldest = 'fulls' in keep ? windows.flatMap(({ fulls }) => fulls).slice(-keep.fulls)[0] : undefined;
-    const limitMs = 'ageMs' in keep ? this.#world.clock.now() - keep.ageMs : Number.POSITIVE_INFINITY;
+    const oldest = keep.fulls !== undefined ? windows.flatMap(({ fulls }) => fulls).slice(-keep.fulls)[0] : undefined;
+    const limitMs = keep.ageMs !== undefined ? this.#world.clock.now() - keep.ageMs : Number.POSITIVE_INFINITY;
     const recent = windows.flatMap(({ segments }) => segments).filter(({ latestMs }) => latestMs > limitMs);
     const all = pointsOf(before.ranges);
     const isKept = ([chain, revision]: readonly [number, number]): boolean =>

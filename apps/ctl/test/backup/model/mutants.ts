@@ -20,15 +20,15 @@ const MUTANTS: Readonly<Record<string, readonly Change[]>> = {
   'alarms are those of the full snapshot': [['restore-point.ts', "tables.set('alarm',", "new Map().set('alarm',"]],
   'leases are those of the full snapshot': [['restore-point.ts', 'applyLeases(leases, entry);', '']],
   'another history with the same revisions is continued': [
-    ['continuation.ts', '(await fingerprintAt(poll.revision)) !== poll.keysHash', 'false'],
+    ['continuation.ts', '(await fingerprintAt(poll.revision)) === poll.keysHash', 'true'],
   ],
-  'a restart of all members is not noticed': [['run.ts', '!hasSurvivor(this.#end, snapshot)', 'false']],
+  'a restart of all members is not noticed': [['backup-run.ts', '!hasSurvivor(this.#end, snapshot)', 'false']],
   'a time is restored although no member has kept running': [['find-point.ts', ' && !after.mayFollowRestore', '']],
   'equal users at two polls are taken for those between': [['restorable.ts', '!!to.mayFollowRestore', 'false']],
   'the leases of a restored cluster are taken for the earlier ones': [
     ['restore-point.ts', 'for (const id of leases.keys()) uncertain.add(id)', ''],
   ],
-  'every run doubts the one before': [['run.ts', '!hasSurvivor(this.#end, snapshot)', 'true']],
+  'every run doubts the one before': [['backup-run.ts', '!hasSurvivor(this.#end, snapshot)', 'true']],
   'a time at which the backup was away gives an older point': [
     ['find-point.ts', 'found.push({ window, before, after })', 'found.push(position)'],
   ],
@@ -46,9 +46,22 @@ const MUTANTS: Readonly<Record<string, readonly Change[]>> = {
       }, [0x9747b28c, 0x5bd1e995]))))`,
     ],
   ],
-  'prune trusts the names of files': [['backup/prune.ts', 'await reader.verify(full)', 'void 0']],
+  'prune trusts the names of files': [['backup/prune.ts', 'await reader.verify(each)', 'void 0']],
   'restore does not try an older snapshot': [['backup-reader.ts', '!isDamage(error) || found.has(error.file)', 'true']],
   'a second restore uses revisions again': [['restore-point.ts', 'Math.round((highest - revision) / BUMP_STEP)', '0']],
+  'a late member gets another revision': [['revision-bump.ts', '!isOneOfSeveral ||', 'true ||']],
+  'an exact point is reduced to its revision': [['find-point.ts', 'exact?.poll ?? last.number', 'last.number']],
+  'the history in a snapshot is not used': [['continuation.ts', 'isCompacted ? { revision,', 'false ? { revision,']],
+  'a comma splits a prefix': [
+    ['backup/definition.ts', "type: 'stringArray', usage: 'with --into-cluster: the keys", "type: 'strings', usage: '"],
+  ],
+  'an undo is silent about keys that changed after its dry run': [
+    ['backup/undo.ts', '!isAsShown(difference)', 'false'],
+  ],
+  'a second undo brings a deleted key back': [['backup/undo.ts', '!touched.has(key) &&', '']],
+  'the service does not notice that its files are gone': [['backup-run.ts', 'if (!isCurrent ||', 'if (true ||']],
+  'an empty cluster becomes the latest point': [['find-point.ts', 'if (further === undefined)', 'if (true)']],
+  'a count removes the last point of a history': [['retention.ts', '[...periodic, ...ends]', 'periodic']],
   'a lease id that is granted again keeps its TTL': [
     ['restore-point.ts', 'ttl ?? leases.get(id) ??', 'leases.get(id) ?? ttl ??'],
   ],

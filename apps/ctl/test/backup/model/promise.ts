@@ -133,6 +133,16 @@ export class Promises {
     await this.checkLatest();
   }
 
+  /** What a service reports as its newest point can be restored, whatever has happened to the files. */
+  async checkHealth(): Promise<void> {
+    const { newest } = this.#world.health;
+    if (newest === undefined) return;
+    const restored = await this.#restore({ point: { kind: 'latest' } }).catch(({ message }: Error) =>
+      assert.fail(`false health: ${message}`),
+    );
+    assert(restored.revision >= newest.revision, 'false health: an older point is the latest');
+  }
+
   /** It is not older than what a writer has reported, or is refused because of damage. */
   async checkLatest(): Promise<void> {
     const { newest } = this.#world.health;
@@ -193,7 +203,13 @@ export class Promises {
   }
 
   async #restore(options: PointOptions): Promise<Restored> {
-    return this.#world.restore(options, ++this.restores % 2 === 0);
+    const bump = ++this.restores % 2 === 0 ? 'single' : 0;
+    return this.#world.restore(options, bump).catch((error: Error) => {
+      // The operator knows that the cluster was restored, and wants the new history.
+      const [, chain] = /^the cluster has lost data .* or --chain (\d+)$/.exec(error.message) ?? [];
+      if (chain === undefined || this.#world.cluster.replacements === 0) throw error;
+      return this.#world.restore({ ...options, chain: Number(chain) }, bump);
+    });
   }
 }
 

@@ -1,13 +1,17 @@
+import { gzipSync } from 'node:zlib';
 import { nodeOfflineHost, restoreSnapshotOn } from '@kontiki/datadir/offline';
 import { noopLogger } from '@kontiki/std';
 import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
-import { type Keep, type Pruned, pruneBackup } from '../../../src/backup/prune.js';
+import { type Pruned, pruneBackup } from '../../../src/backup/prune.js';
 import { BackupReader, type ReaderOptions } from '../../../src/backup/read/backup-reader.js';
 import { openPoint, type PointOptions, type RestorePoint } from '../../../src/backup/read/restore-point.js';
+import { defaultBump } from '../../../src/backup/read/revision-bump.js';
+import type { Keep } from '../../../src/backup/retention.js';
 import type { Decryptor, Encryptor } from '../../../src/backup/storage/encryption.js';
 import type { ScratchSpace } from '../../../src/backup/storage/scratch.js';
 import { type Verification, verifyBackup } from '../../../src/backup/verify.js';
-import { type BackupHealth, type BackupOptions, runBackup } from '../../../src/backup/write/run.js';
+import type { BackupHealth, BackupOptions } from '../../../src/backup/write/options.js';
+import { runBackup } from '../../../src/backup/write/run.js';
 import { type Contents, readContents } from './cluster-state.js';
 import { ModelCluster } from './model-cluster.js';
 import type { Place } from './places.js';
@@ -41,7 +45,7 @@ export interface Writer {
 
 export interface Restored
   extends Contents,
-    Pick<RestorePoint, 'chain' | 'notes' | 'uncertainLeases' | 'bumpRevision'> {}
+    Pick<RestorePoint, 'chain' | 'poll' | 'notes' | 'uncertainLeases' | 'bumpRevision'> {}
 
 /** A cluster, its backup, and the commands of an operator, all in memory. */
 export class World {
@@ -50,6 +54,8 @@ export class World {
   readonly place: Place;
   readonly #cipher: typeof CIPHER | undefined;
   readonly #scratch: ScratchSpace = { fileSystem: new MemoryFileSystem(), directories: ['/'] };
+  /** Whether the next writer compresses. */
+  compresses = false;
   /** What writers have reported last. */
   health: BackupHealth = { newest: undefined, fullTimeMs: undefined, failures: 0 };
 
@@ -67,6 +73,7 @@ export class World {
     const stopping = new AbortController();
     let operationsLeft = Number.POSITIVE_INFINITY;
     let isRunning = true;
+    let hasReported = false;
     const { storage, kill: cutOff } = this.place.storageOfWriter(() => {
       if (operationsLeft-- <= 0) kill();
     });
@@ -81,6 +88,7 @@ export class World {
       scratch: this.#scratch,
       source: this.cluster,
       encryptor: this.#cipher,
+      compress: this.compresses ? async (chunk) => gzipSync(chunk, { level: 1 }) : undefined,
       clock: this.clock,
       logger: noopLogger,
       signal: stopping.signal,
@@ -88,7 +96,8 @@ export class World {
       intervalMs: 1_000,
       once: false,
       onHealth: (health) => {
-        this.health = { ...health, newest: health.newest ?? this.health.newest };
+        hasReported ||= health.newest !== undefined;
+        this.health = { ...health, newest: hasReported ? health.newest : this.health.newest };
       },
       ...options,
     })
@@ -116,9 +125,15 @@ export class World {
   /** A run by cron, a millisecond after what was before. @throws its error */
   async once(options: Partial<BackupOptions> = {}): Promise<void> {
     await this.clock.advance(1);
-    const error = await this.start({ ...options, once: true }).ended;
+    const error = await this.finish(this.start({ ...options, once: true }));
     await this.clock.advance(1);
     if (error !== undefined) throw error;
+  }
+
+  /** Lets the time pass that a run by cron waits for a service. @returns its error, or undefined */
+  async finish(writer: Writer): Promise<unknown> {
+    for (await this.clock.advance(0); writer.isRunning; ) await this.clock.advance(1_000);
+    return writer.ended;
   }
 
   /** Without the secret key. */
@@ -141,8 +156,8 @@ export class World {
     });
   }
 
-  /** Writes a data directory, and reads its database. */
-  async restore(options: PointOptions, isBumped = false): Promise<Restored> {
+  /** Writes a data directory, and reads its database. @param bump  the flag, or for whom the default is taken */
+  async restore(options: PointOptions, bump: number | 'single' | 'one of several' = 0): Promise<Restored> {
     await using point = await openPoint(new BackupReader(this.reading), options);
     const fileSystem = new MemoryFileSystem();
     const host = {
@@ -153,12 +168,12 @@ export class World {
       leadsElsewhere: async () => false,
       adoptOwner: async () => undefined,
     };
-    const { snapshot: opened, changes, chain, notes, uncertainLeases } = point;
-    const bumpRevision = isBumped ? point.bumpRevision : 0;
-    const member = { dataDirectory: '/restored', bumpRevision, markCompacted: isBumped };
+    const { snapshot: opened, changes, chain, poll, notes, uncertainLeases } = point;
+    const bumpRevision = typeof bump === 'number' ? bump : defaultBump(point, bump === 'one of several');
+    const member = { dataDirectory: '/restored', bumpRevision, markCompacted: bumpRevision > 0 };
     await restoreSnapshotOn(host, { file: point.full.file.name, opened, changes, ...member });
     const contents = await readContents(await fileSystem.open('/restored/member/snap/db', 'read'), bumpRevision);
-    return { ...contents, chain, notes, uncertainLeases, bumpRevision };
+    return { ...contents, chain, poll, notes, uncertainLeases, bumpRevision };
   }
 
   flip(name: string, share = 0.5, bit = 0): void {

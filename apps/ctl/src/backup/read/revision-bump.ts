@@ -1,0 +1,17 @@
+import { BackupError } from '../errors.js';
+import { BUMP_STEP, type RestorePoint } from './restore-point.js';
+
+/**
+ * What a restore adds to the revision if no flag says so. The backup may go on between the restores of two members, and see the cluster
+ * that the first ones have formed. So one of several members gets the first step or none.
+ * @throws BackupError `UNKNOWN_POINT`
+ */
+export function defaultBump({ revision, bumpRevision }: RestorePoint, isOneOfSeveral: boolean): number {
+  if (!isOneOfSeveral || bumpRevision === BUMP_STEP) return bumpRevision;
+  throw new BackupError(
+    'UNKNOWN_POINT',
+    `the backup has seen a cluster far beyond revision ${revision}, such as a restored one, and all members need the same ` +
+      `--bump-revision. To restore all members anew, give each --bump-revision ${bumpRevision}. If others were restored ` +
+      'before this one, give the flags that their restore has printed',
+  );
+}

@@ -1,0 +1,64 @@
+/*
+ * gzip, which every system can open. Each chunk becomes a gzip member of its own; a file of several is one valid gzip file.
+ */
+import { Readable } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
+import { promisify } from 'node:util';
+import { createGunzip, gzip } from 'node:zlib';
+import { damaged } from '../errors.js';
+
+export const COMPRESSED_SUFFIX = '.gz';
+/** Higher levels take twice the time for a few percent. */
+const LEVEL = 4;
+const CHUNK_BYTES = 256 << 10;
+
+/** The port for compressing: it must return one gzip member. */
+export type Compress = (chunk: Uint8Array) => Promise<Uint8Array>;
+
+export const compress: Compress = (chunk) => promisify(gzip)(chunk, { level: LEVEL, chunkSize: CHUNK_BYTES });
+
+export function isCompressed(front: Uint8Array): boolean {
+  return front[0] === 0x1f && front[1] === 0x8b;
+}
+
+/** Reads `compressed` to its end. @throws BackupError `CORRUPT`; what `compressed` throws */
+export async function* decompress(
+  name: string,
+  compressed: AsyncIterable<Uint8Array>,
+): AsyncGenerator<Uint8Array, void, undefined> {
+  const input = compressed[Symbol.asyncIterator]();
+  let failure: { readonly error: unknown } | undefined;
+  const next = (): Promise<IteratorResult<Uint8Array>> =>
+    input.next().catch((error: unknown) => {
+      failure = { error };
+      throw error;
+    });
+  const gunzip = createGunzip({ chunkSize: CHUNK_BYTES });
+  // Its errors reach the reader of `gunzip` too.
+  pipeline(Readable.from({ [Symbol.asyncIterator]: () => ({ next }) }, { objectMode: false }), gunzip).catch(() => {});
+  try {
+    yield* gunzip;
+    // zlib ends at a damaged header as at the end of the file. The caller's checksum needs the rest.
+    while ((await next()).done !== true);
+  } catch (error) {
+    failure ??= { error: damaged(name, `it cannot be decompressed (${(error as Error).message})`) };
+  } finally {
+    await input.return?.();
+  }
+  if (failure !== undefined) throw failure.error;
+}
+
+/** For a file that may be either. A database begins with zeros. */
+export async function* decompressIfNeeded(
+  name: string,
+  chunks: AsyncIterable<Uint8Array>,
+): AsyncGenerator<Uint8Array, void, undefined> {
+  const input = chunks[Symbol.asyncIterator]();
+  const first = await input.next();
+  if (first.done === true) return;
+  const all = async function* (): AsyncGenerator<Uint8Array, void, undefined> {
+    yield first.value;
+    yield* { [Symbol.asyncIterator]: () => input };
+  };
+  yield* isCompressed(first.value) ? decompress(name, all()) : all();
+}

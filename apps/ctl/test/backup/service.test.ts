@@ -1,0 +1,199 @@
+/** What the service does beside recording: it reads its files back, prunes, and serves requests. */
+import { gunzipSync } from 'node:zlib';
+import { SeededRandom } from '@kontiki/std';
+import { describe, expect, it } from 'vitest';
+import { listBackup } from '../../src/backup/listing.js';
+import { emptyState } from './model/cluster-state.js';
+import { BucketPlace, DirectoryPlace } from './model/places.js';
+import { CIPHER, DAY_MS, World } from './model/world.js';
+
+const HOUR_MS = 3_600_000;
+const inBucket = (): World => new World(new BucketPlace(new SeededRandom(1)));
+const latest = async (world: World): Promise<number> => (await world.restore({ point: { kind: 'latest' } })).revision;
+const named = (world: World, start: string): string[] => world.place.names().filter((name) => name.startsWith(start));
+const fullRevisions = async (world: World): Promise<number[]> => {
+  const { catalog } = await world.verify();
+  expect([...catalog.damage.values()]).toEqual([]);
+  return listBackup(catalog).fulls.map(({ revision }) => revision);
+};
+
+describe('the service', () => {
+  it('reads each of its files once, and none of an earlier process that it does not need', async () => {
+    const world = inBucket();
+    for (let i = 0; i < 3; i++) await world.once({ fullEveryMs: 1 });
+    const [unneeded] = named(world, 'full');
+    const storage = world.place.storage();
+    const reads: string[] = [];
+    const read = storage.read.bind(storage);
+    storage.read = (name, start) => {
+      reads.push(name);
+      return read(name, start);
+    };
+    const writer = world.start({ storage, intervalMs: 30_000 });
+    for (let i = 0; i < 10; i++) {
+      world.cluster.put('a', String(i));
+      await world.clock.advance(30_000);
+    }
+    const data = reads.filter((name) => /^(full|changes)/.test(name));
+    expect(data).toEqual([...new Set(data)]);
+    expect(data.length).toBeGreaterThan(8);
+    expect(data).not.toContain(unneeded);
+    await writer.stop();
+  });
+
+  it('takes a snapshot if a new file is damaged, and says so in its metrics', async () => {
+    const world = inBucket();
+    const writer = world.start();
+    await world.clock.advance(1_000);
+    world.cluster.put('a', '1');
+    await world.clock.advance(5_000);
+    world.flip(named(world, 'full')[0]!);
+    await world.clock.advance(54_001);
+    expect(world.health).toMatchObject({ damagedFiles: 1, failures: 1 });
+    await world.clock.advance(10_000);
+    expect([await latest(world), world.health.newest?.revision]).toEqual([2, 2]);
+    await writer.stop();
+  });
+
+  it('prunes by itself, and only if it is told what to keep', async () => {
+    const counts: number[] = [];
+    for (const keep of [undefined, { fulls: 2 }]) {
+      const world = inBucket();
+      const writer = world.start({ fullEveryMs: 100_000, keep });
+      await world.clock.advance(490_000);
+      await writer.stop();
+      counts.push((await fullRevisions(world)).length);
+    }
+    expect(counts).toEqual([5, 2]);
+  });
+});
+
+describe.each([BucketPlace, DirectoryPlace])('a single run beside the service, in a %o', (Place) => {
+  it('is served by it, with a full snapshot only if that is due', async () => {
+    const world = new World(new Place(new SeededRandom(1)));
+    const service = world.start({ intervalMs: 10 * 60_000 });
+    await world.clock.advance(1_000);
+    for (const [fullEveryMs, revisions] of [
+      [DAY_MS, [1]],
+      [1, [1, 3]],
+    ] as const) {
+      world.cluster.put('a', 'new');
+      await world.once({ fullEveryMs });
+      expect([await latest(world), await fullRevisions(world)]).toEqual([world.cluster.state.revision, revisions]);
+    }
+    expect([service.isRunning, named(world, 'request')]).toEqual([true, []]);
+    expect(await service.stop()).toBeUndefined();
+  });
+
+  it('fails if the service does not encrypt as asked', async () => {
+    const world = new World(new Place(new SeededRandom(1)));
+    const service = world.start();
+    await world.clock.advance(1_000);
+    await expect(world.once({ encryptor: CIPHER })).rejects.toThrow('--recipient of the service');
+    expect(await service.stop()).toBeUndefined();
+  });
+
+  it('does the work itself if the service was killed', async () => {
+    const world = new World(new Place(new SeededRandom(1)));
+    const service = world.start();
+    await world.clock.advance(1_000);
+    service.kill();
+    world.cluster.put('a', '1');
+    await world.once();
+    expect([await latest(world), named(world, 'request')]).toEqual([2, []]);
+  });
+});
+
+it('a service that was silent goes on behind the single run that has written meanwhile', async () => {
+  const world = inBucket();
+  let isCutOff = false;
+  const storage = (world.place as BucketPlace).bucket.storage(() => (isCutOff ? 'refused' : undefined));
+  const service = world.start({ storage });
+  await world.clock.advance(1_000);
+  isCutOff = true;
+  world.cluster.put('a', '1');
+  await world.once();
+  isCutOff = false;
+  world.cluster.put('a', '2');
+  await world.clock.advance(20_000);
+  expect([service.isRunning, await latest(world), await fullRevisions(world)]).toEqual([true, 3, [1]]);
+  await service.stop();
+});
+
+describe('retention', () => {
+  /** A snapshot every six hours from a Sunday's midnight on; the one of step `i` has revision `i + 1`. */
+  async function backedUp(steps: number, keep?: Parameters<World['prune']>[0]): Promise<World> {
+    const world = inBucket();
+    for (let i = 0; i < steps; i++) {
+      await world.once({ fullEveryMs: 1, keep });
+      world.cluster.put('a', String(i));
+      if (i < steps - 1) await world.clock.advance(6 * HOUR_MS);
+    }
+    return world;
+  }
+  const KEEP = { ageMs: 7 * HOUR_MS, days: 3, weeks: 3 };
+  const KEPT = [4, 32, 36, 38, 39, 40];
+
+  it('keeps the last snapshot of each period, whether it prunes once or at each run', async () => {
+    const world = await backedUp(40);
+    await world.prune(KEEP);
+    expect(await fullRevisions(world)).toEqual(KEPT);
+    expect(await fullRevisions(await backedUp(40, KEEP))).toEqual(KEPT);
+    expect((await world.restore({ point: { kind: 'revision', revision: 4 } })).revision).toBe(4);
+    expect((await world.prune(KEEP)).files).toEqual([]);
+  });
+
+  it('leaves a sound backup wherever it is killed, and notices a kept file that is gone', async () => {
+    const world = await backedUp(12);
+    const keep = { days: 3 };
+    while (await world.prune(keep, 3).then(() => false, Boolean))
+      expect(await fullRevisions(world)).toEqual([4, 8, 12]);
+    expect(named(world, 'pruned')).toHaveLength(1);
+    await world.place.storage().remove(named(world, 'index')[0]!);
+    expect([...(await world.verify()).catalog.damage.values()]).toEqual([expect.stringContaining('is missing')]);
+  });
+
+  it('removes the last point of a history only by its age', async () => {
+    const world = await backedUp(2);
+    world.cluster.replace(emptyState(world.cluster.state.clusterId));
+    for (let i = 0; i < 3; i++) {
+      await world.clock.advance(DAY_MS);
+      await world.once({ fullEveryMs: 1, keep: { fulls: 1, days: 1 } });
+    }
+    expect(await fullRevisions(world)).toEqual([2, 1]);
+    await world.clock.advance(DAY_MS);
+    await world.prune({ ageMs: DAY_MS });
+    expect(await fullRevisions(world)).toEqual([1]);
+  });
+});
+
+describe('a compressed snapshot', () => {
+  async function compressed(): Promise<World> {
+    const world = inBucket();
+    world.compresses = true;
+    world.cluster.put('a', 'x'.repeat(600_000));
+    await world.once();
+    return world;
+  }
+
+  it('is an ordinary gzip file', async () => {
+    const world = await compressed();
+    const [name] = named(world, 'full');
+    const stored = (world.place as BucketPlace).bucket.objects.get(name!)!;
+    expect([name!.endsWith('.db.gz'), stored.length < 60_000, gunzipSync(stored).length > 600_000]).toEqual([
+      true,
+      true,
+      true,
+    ]);
+  });
+
+  it('is refused if the header of a later gzip member is damaged, where zlib sees an end', async () => {
+    const world = await compressed();
+    world.place.alter(named(world, 'full')[0]!, (bytes) => {
+      const copy = Buffer.from(bytes);
+      copy[copy.indexOf(Buffer.of(0x1f, 0x8b, 8), 1)] = 0;
+      return copy;
+    });
+    await expect(latest(world)).rejects.toThrow('its SHA-256 is another one');
+  });
+});
