@@ -29,8 +29,20 @@ export class BackupProcess {
   #log = '';
   #starts = 0;
 
-  constructor(endpoints: readonly string[], directory: string, fullEvery: string) {
-    this.#args = [`--endpoints=${endpoints.join()}`, 'backup', 'run', '--to', directory, `--full-every=${fullEvery}`];
+  constructor(endpoints: readonly string[], directory: string, fullEvery: string, flags: readonly string[] = []) {
+    this.#args = [
+      `--endpoints=${endpoints.join()}`,
+      'backup',
+      'run',
+      '--to',
+      directory,
+      `--full-every=${fullEvery}`,
+      ...flags,
+    ];
+  }
+
+  get pid(): number | undefined {
+    return this.#child?.pid;
   }
 
   get starts(): number {
