@@ -138,7 +138,7 @@ describe.each([
         '--at=7',
         '--into-cluster',
         '--prefix=a,b/',
-        '--key=one',
+        '--exact-key=one',
       ];
       const plan = await succeeds(run(...undo));
       expect(plan).toMatch(/^create {2}a,b\/1 .*\ncreate {2}one .*\nFrom/);

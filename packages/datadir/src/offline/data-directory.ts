@@ -52,7 +52,7 @@ export async function findNames(fileSystem: FileSystem, paths: Pick<DataDirPaths
   );
 }
 
-export function throwAsCorrupt(error: unknown): never {
+function throwAsCorrupt(error: unknown): never {
   throw error instanceof DataDirError ? new OfflineError('OFFLINE_CORRUPT', error.message, { cause: error }) : error;
 }
 

@@ -112,7 +112,7 @@ between which it lies. USERS is a change of users, roles or authentication. Gaps
         IDENTITY_FILE,
         CHAIN,
         { name: 'prefix', type: 'stringArray', usage: 'only keys with this prefix; can be repeated' },
-        { name: 'key', type: 'stringArray', usage: 'only this key; can be repeated' },
+        { name: 'exact-key', type: 'stringArray', usage: 'only this key; can be repeated' },
         { name: 'since', type: 'string', usage: `first ${POINT} or time ago (10m, 2d)` },
         { name: 'until', type: 'string', usage: 'last revision, time or time ago' },
         { name: 'values', type: 'bool', usage: 'print values too' },
@@ -179,7 +179,7 @@ it is repeated with --apply. Keys that have changed since that dry run are left 
           type: 'stringArray',
           usage: 'with --into-cluster: the keys with this prefix; can be repeated',
         },
-        { name: 'key', type: 'stringArray', usage: 'with --into-cluster: this key; can be repeated' },
+        { name: 'exact-key', type: 'stringArray', usage: 'with --into-cluster: this key; can be repeated' },
         {
           name: 'apply',
           type: 'uint',

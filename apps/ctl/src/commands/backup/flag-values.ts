@@ -5,9 +5,9 @@ import type { Flags } from '../../command-line/flag.js';
 import { badArguments } from '../../exit.js';
 import { toBytes } from '../../text.js';
 
-/** The keys that `--prefix` and `--key` name. */
+/** The keys that `--prefix` and `--exact-key` name. */
 export function selectorsOf(flags: Flags): readonly KeySelector[] {
-  return ['prefix', 'key'].flatMap((name) =>
+  return ['prefix', 'exact-key'].flatMap((name) =>
     flags.list(name).map((text) => ({ key: toBytes(text), isPrefix: name === 'prefix' })),
   );
 }

@@ -21,7 +21,7 @@ export async function restoreIntoCluster(invocation: Invocation): Promise<void> 
   const selectors = selectorsOf(flags);
   if (selectors.length === 0 || selectors.some(({ key }) => key.length === 0)) {
     throw badArguments(
-      '--into-cluster needs a --prefix that is not empty, or a --key; for all keys restore the cluster',
+      '--into-cluster needs a --prefix that is not empty, or an --exact-key; for all keys restore the cluster',
     );
   }
   const endedLeases = ENDED_LEASES.find((choice) => choice === flags.text('ended-leases'));

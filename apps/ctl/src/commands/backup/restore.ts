@@ -14,7 +14,7 @@ import { withReasons } from './exit-with.js';
 import { fetchPoint } from './fetch-point.js';
 
 const DIRECTORY_FLAGS = [...newMemberFlags.map(({ name }) => name), 'bump-revision', 'mark-compacted', 'users-from'];
-const CLUSTER_FLAGS = ['prefix', 'key', 'apply', 'ended-leases'];
+const CLUSTER_FLAGS = ['prefix', 'exact-key', 'apply', 'ended-leases'];
 
 export const restore: Run = withReasons(async (invocation) => {
   const { flags } = invocation;

@@ -20,7 +20,7 @@ const CHOICES = [
   ['prefix', 'a'],
   ['prefix', 'a,b'],
   ['prefix', 'k/'],
-  ['key', 'a'],
+  ['exact-key', 'a'],
 ] as const;
 
 /** @param write  changes some keys */
@@ -29,7 +29,7 @@ export async function checkUndo(world: World, at: PointOptions, random: Random, 
   const [name, text] = CHOICES[random.int(CHOICES.length)]!;
   const flags = new Flags(backupCommand.commands!.find(({ use }) => use.startsWith('restore'))!.flags!);
   flags.set(flags.find(name)!, text);
-  const isMeant = (key: string): boolean => (name === 'key' ? key === text : key.startsWith(text));
+  const isMeant = (key: string): boolean => (name === 'exact-key' ? key === text : key.startsWith(text));
   const selectors = selectorsOf(flags);
   await using point = await openPoint(new BackupReader(world.reading), { ...at, usersFrom: 'after' });
   const wanted = await readKeys(point, selectors);
