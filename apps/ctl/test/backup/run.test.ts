@@ -98,9 +98,10 @@ it('a writer goes on if an index file whose response it has missed is damaged be
   const world = inBucket();
   const { bucket } = world.place as BucketPlace;
   const name = 'index-0000000002.json';
-  let puts = 0;
-  // After `backup.json`, the first index file and the changes. The snapshot is sent in parts.
-  const storage = bucket.storage((request) => (request === 'PutObject' && ++puts === 4 ? 'response lost' : undefined));
+  // The index file follows the file of changes.
+  const isNext = (): boolean =>
+    world.place.names().some((each) => each.startsWith('changes')) && !bucket.objects.has(name);
+  const storage = bucket.storage((request) => (request === 'PutObject' && isNext() ? 'response lost' : undefined));
   const writer = world.start({ storage });
   await world.clock.advance(1);
   world.cluster.put('a', '1');

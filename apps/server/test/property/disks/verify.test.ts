@@ -31,7 +31,8 @@ beforeAll(async () => {
   }
   snapshot = await exportSnapshot(peers);
   await time.until(member.stop(), 'a stop');
-  files = stopped.paths();
+  // The origin is a file without contents.
+  files = stopped.paths().filter((path) => !path.includes('origin'));
   // Of the zeros that a log reserves at its end, a few are enough.
   for (const path of files.filter((one) => one.endsWith('.wal'))) {
     stopped.alter(path, (bytes) => bytes.slice(0, bytes.findLastIndex((one) => one !== 0) + 600));
