@@ -1,11 +1,13 @@
 import { ManualClock } from '@kontiki/std/testing';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { decodeKey } from '../src/codec.js';
 import { KeyIndex } from '../src/index/key-index.js';
 import { all, MvccStore, prefix, type Txn } from '../src/index.js';
 import { openMemoryBackend } from '../src/testing/index.js';
 import { TimeSlicer } from '../src/time-slicer.js';
 import { IncrementalView } from '../src/txn/incremental-view.js';
+import { runBlocking } from '../src/txn/steps.js';
 import { Write } from '../src/txn/write.js';
 
 const VALUE = Uint8Array.of(1);
@@ -92,3 +94,27 @@ it('reads and deletes leave packed keys packed', async () => {
   expect(new Set(packed)).toEqual(new Set([true]));
   expect(index.keyBytes).toBe(500 * 6);
 });
+
+it.each([
+  [3, 300_000],
+  [200, 20_000],
+])(
+  'the events of a delete of %i keys of %i bytes are not buffered, and few are read at a time',
+  async (count, bytes) => {
+    const keys = keysOf(count).map((key) => key.padEnd(bytes, 'x'));
+    const store = await storeWith(keys, 1024);
+    const watcher = store.watchers.open({ range: all(), prevKv: false, consumer: { onReadable() {} } });
+    expect(store.deleteRange(all()).deleted).toBe(count);
+    expect(store.watchStatus.pendingEvents).toBe(1);
+    const planned = store.watchers.takePlanned(watcher);
+    if (planned?.kind !== 'planned') throw new Error('no plan');
+    const cursor = store.planned.reader(planned.oldestRevision).events(planned);
+    const batches: string[][] = [];
+    while (runBlocking(cursor.fill())) {
+      batches.push([]);
+      for (; cursor.peek() !== undefined; cursor.advance()) batches.at(-1)!.push(decodeKey(cursor.peek()!.encodedKv));
+    }
+    expect(batches.flat().join() === keys.join()).toBe(true);
+    expect(Math.max(...batches.map(({ length }) => length)) * bytes).toBeLessThan(64 * 1024 + bytes + 1);
+  },
+);

@@ -1,5 +1,8 @@
 import type { KeyRange, StoredChange } from '../types.js';
 
+/** A key counts as one more delete for each time that it has this length. */
+const LONG_KEY_BYTES = 256;
+
 /**
  * Collects changes in order, and replaces many deletes of ascending keys in one revision by one change with a `run`.
  * Those are what can make a revision larger than its request: a deleted range, or the keys of a lease.
@@ -11,6 +14,8 @@ export class DeleteRunFolder {
   /** The number of ascending deletes with which `changes` ends, and the ordinal of the first. */
   #deletes = 0;
   #firstOrdinal = 0;
+  /** Their number, with long keys counted several times. */
+  #weight = 0;
 
   constructor(minDeletes: number) {
     this.#minDeletes = minDeletes;
@@ -36,10 +41,13 @@ export class DeleteRunFolder {
       (last.run?.lastKey ?? last.key) < change.key;
     changes.push(change);
     if (!continues) {
-      this.#deletes = 0;
+      this.#deletes = this.#weight = 0;
       this.#firstOrdinal = ordinal;
     }
-    if (change.type !== 'delete' || ++this.#deletes < this.#minDeletes) return;
+    if (change.type !== 'delete') return;
+    this.#deletes++;
+    this.#weight += 1 + Math.floor(change.key.length / LONG_KEY_BYTES);
+    if (this.#weight < this.#minDeletes) return;
     const [first] = changes.splice(-this.#deletes);
     changes.push({
       ...first!,

@@ -23,8 +23,9 @@ export type Change =
 
 export type VersionSink = Pick<VersionLog, 'next' | 'add' | 'drop'>;
 
-/** So many keys of a deleted range are strings at a time. */
+/** So many keys of a deleted range, or keys of this length in all, are strings at a time. */
 const DELETE_BATCH_KEYS = 256;
+const DELETE_BATCH_BYTES = 256 * 1024;
 /** In place of the version of a key that had none. */
 const INSERTED = -1;
 
@@ -83,9 +84,15 @@ export class Write {
     }
     for (let start: Key | undefined = range.start; start !== undefined; ) {
       const keys: Key[] = [];
-      index.forEachHead({ ...range, start }, (key) => keys.push(key) < DELETE_BATCH_KEYS);
+      let bytes = 0;
+      const hasRoom = (): boolean => keys.length < DELETE_BATCH_KEYS && bytes < DELETE_BATCH_BYTES;
+      index.forEachHead({ ...range, start }, (key) => {
+        keys.push(key);
+        bytes += key.length;
+        return hasRoom();
+      });
       for (const key of keys) this.#delete(key);
-      start = keys[DELETE_BATCH_KEYS - 1];
+      start = hasRoom() ? undefined : keys.at(-1);
     }
     return this.#count - before;
   }

@@ -12,6 +12,8 @@ import type { PlannedEvents } from './planned-events.js';
 export type EventItem = Pick<Event, 'type' | 'encodedKv' | 'encodedPrevKv'>;
 
 const NO_VERSION = -1;
+/** A batch of deletes ends when its keys have this length. */
+const BATCH_KEY_BYTES = 64 * 1024;
 
 /** The events of a plan, in order. Its `oldestRevision` must stay pinned. */
 export class EventCursor implements Cursor<EventItem> {
@@ -90,16 +92,25 @@ export class EventCursor implements Cursor<EventItem> {
   #addDeletes(run: DeleteRun, range: KeyRange): void {
     const { eventRevision, prevKv } = this.#planned;
     let visited = 0;
+    let keyBytes = 0;
+    /** The key with which the batch ends within a leaf. */
+    let lastKey: string | undefined;
     const visit = (leaf: Leaf, from: number, to: number): boolean => {
       for (let at = from; at < to && leaf.newest >= eventRevision; at++) {
         if (!isDeletedBetween(leaf, at, run.firstOrdinal, run.endOrdinal)) continue;
-        this.#events.push(leaf.keyAt(at)!);
+        const key = leaf.keyAt(at)!;
+        this.#events.push(key);
         this.#previous.push(prevKv ? ordinalAt(leaf, at, eventRevision - 1) : NO_VERSION);
+        keyBytes += key.length;
+        if (keyBytes < BATCH_KEY_BYTES) continue;
+        lastKey = key;
+        return false;
       }
       visited += to - from;
       return visited < INDEX_STRIDE;
     };
     const rest = this.#source.index.leavesStep(range, eventRevision - 1, visit);
-    this.#current = rest === null ? undefined : { run, rest };
+    if (rest === null) this.#current = undefined;
+    else this.#current = { run, rest: lastKey === undefined ? rest : { ...rest, start: `${lastKey}\0` } };
   }
 }

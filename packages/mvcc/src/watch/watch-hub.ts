@@ -29,7 +29,8 @@ export interface WatchHubOptions {
   readonly batchMaxBytes?: number;
   /**
    * So many deletes of ascending keys in one revision are not buffered, and a revision with more bytes of previous values
-   * is not read at once: `NumberedWatchers.takePlanned` returns a plan for it. Default: no limits.
+   * is not read at once: `NumberedWatchers.takePlanned` returns a plan for it. A key counts once more for every 256 bytes.
+   * Default: no limits.
    */
   readonly plannedDeletes?: number;
   readonly plannedBytes?: number;
