@@ -23,7 +23,7 @@ import type { MemberChangeMetrics, SnapshotMetrics } from '../observability/metr
 import type { MemberStatus } from '../peers/status.js';
 import type { DatabaseMetrics } from '../storage/database.js';
 import type { DiskWatchdog } from '../storage/disk-watchdog.js';
-import type { SnapshotStream } from '../storage/snapshot-stream.js';
+import type { SnapshotStream, SpareMemory } from '../storage/snapshot-stream.js';
 import type { MemberSnapshots } from '../storage/snapshots.js';
 import type { SpaceWaitingFiles } from '../storage/space-waiting-files.js';
 import type { MemberTracing } from '../tracing/tracing.js';
@@ -47,7 +47,7 @@ export interface MemberPorts {
    */
   findEtcdLock?(database: string, walDirectory: string): Promise<string | undefined>;
   /** Generates a snapshot while it is read. */
-  streamSnapshot(view: ReadView): Promise<SnapshotStream>;
+  streamSnapshot(view: ReadView, memory?: SpareMemory): Promise<SnapshotStream>;
   /** @param cost  as for bcrypt */
   openPasswords(cost: number): Passwords;
   /** Signs user tokens; undefined if tokens are random. */

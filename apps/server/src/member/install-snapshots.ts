@@ -2,7 +2,7 @@ import type { Gauge, Logger } from '@kontiki/std';
 import type { Trouble } from '../observability/trouble.js';
 import { corruptionIn } from '../storage/corruption.js';
 import type { Tables } from '../storage/open-tables.js';
-import type { SnapshotStream } from '../storage/snapshot-stream.js';
+import type { SnapshotStream, SpareMemory } from '../storage/snapshot-stream.js';
 import { MemberSnapshots } from '../storage/snapshots.js';
 import type { MemberStorage } from './open-storage.js';
 import type { StartContext } from './start-context.js';
@@ -11,6 +11,7 @@ import type { StartContext } from './start-context.js';
 export function createSnapshots(
   { dependencies, trouble, fail }: StartContext,
   { dataDir, backend, databasePath }: MemberStorage,
+  memory?: SpareMemory,
 ): MemberSnapshots {
   return new MemberSnapshots({
     fileSystem: dependencies.fileSystem,
@@ -20,7 +21,7 @@ export function createSnapshots(
     createBackend: async (directory) => (await dependencies.findBackend(directory)).open(),
     openBackend: async (directory) => (await dependencies.findBackend(directory, fail)).open(),
     removeDatabase: (directory) => dependencies.removeDatabase(directory),
-    stream: (view) => streamIfSound(trouble, () => dependencies.streamSnapshot(view)),
+    stream: (view) => streamIfSound(trouble, () => dependencies.streamSnapshot(view, memory)),
     sha256: () => dependencies.sha256(),
     clock: dependencies.clock,
     logger: dependencies.logger('storage/snapshots'),

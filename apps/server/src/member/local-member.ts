@@ -66,7 +66,7 @@ export async function openLocalMember(options: ServerOptions, dependencies: Memb
     await keepCorruptionMark(context, storage);
     const tables = await loadTables(context, storage);
     memory?.follow(tables.store);
-    const snapshots = createSnapshots(context, storage);
+    const snapshots = createSnapshots(context, storage, memory);
     // Raft applies its first entry in the next event-loop iteration and then needs `proposer` and `member`: no `await`
     // from here on.
     const raft = startRaft(context, {

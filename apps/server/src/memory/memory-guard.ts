@@ -63,6 +63,8 @@ export class MemoryGuard {
   /** The compacted revision when the refusal began. After a later compaction it ends as soon as growth fits. */
   #refusedAtCompaction: number | undefined;
   #pauseMs = 0;
+  /** Of the budget, with the reserve. */
+  #share = 0;
   /** The least that was allocated since the last request for a collection. */
   #lowestBytes = 0;
   #measureAtMs = Number.NEGATIVE_INFINITY;
@@ -94,8 +96,18 @@ export class MemoryGuard {
 
   /** How long the server should wait between two rounds of requests. */
   pauseMs(): number {
-    if (this.#options.clock.monotonic() >= this.#measureAtMs) this.#measure();
+    this.#measureIfDue();
     return this.#pauseMs;
+  }
+
+  /** What may be taken for speed alone. Negative while memory is short. */
+  get spareBytes(): number {
+    this.#measureIfDue();
+    return (COLLECT_LEVEL - this.#share) * this.#options.budgetBytes;
+  }
+
+  #measureIfDue(): void {
+    if (this.#options.clock.monotonic() >= this.#measureAtMs) this.#measure();
   }
 
   #measure(): void {
@@ -107,6 +119,7 @@ export class MemoryGuard {
     // The allocator keeps freed memory, and uses it again before the process grows.
     const used = Math.min(own, Math.ceil(NODE_BYTES + FRAGMENTATION * allocated));
     const share = (used + reserve) / budgetBytes;
+    this.#share = share;
     this.#measureAtMs = nowMs + (share < 1 / 4 ? WATCH_MS : WATCH_MS / 10);
     if (share >= SHRINK_LEVEL) this.#store?.clearCaches();
     if (share >= COLLECT_LEVEL) this.#collectIfDue(allocated, share, nowMs);

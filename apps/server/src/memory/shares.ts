@@ -24,6 +24,11 @@ export interface MemoryShares {
   readonly youngGeneration: number;
 }
 
+/** How many snapshots clients get at a time. */
+export function maxSnapshotsOf(budgetBytes: number = Number.POSITIVE_INFINITY): number {
+  return Math.max(1, Math.floor(budgetBytes / (128 * MIB)));
+}
+
 /**
  * Divides a budget. Node, the program and garbage take about 60 MiB of it, and the index of keys what it needs. Caches stop growing where the
  * page cache does as well.

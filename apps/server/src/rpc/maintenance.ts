@@ -1,26 +1,32 @@
 import { ETCD_VERSION, storageVersionOf } from '@kontiki/cluster';
-import { BinaryWriter, rpc } from '@kontiki/proto';
+import { RpcError } from '@kontiki/daemon/grpc';
+import { BinaryWriter, errors, rpc } from '@kontiki/proto';
 import { SnapshotResponseTag } from '@kontiki/proto/tags';
 import { header } from '@kontiki/rules';
-import { type Clock, EMPTY, formatDuration, type Logger } from '@kontiki/std';
+import { type Clock, EMPTY, formatDuration, type Logger, Semaphore } from '@kontiki/std';
 import { ServerError } from '../errors.js';
 import type { Parts } from '../member-parts.js';
 import { Downgrades } from '../membership/downgrades.js';
 import { copyShared } from '../storage/copy-shared.js';
 import type { ServingStatus } from './health.js';
-import { type OutgoingMessage, type Service, service } from './service.js';
+import { type Call, type OutgoingMessage, type Service, service } from './service.js';
+import { SnapshotQueue } from './snapshot-queue.js';
 
 export interface MaintenanceOptions {
   readonly clock: Clock;
   readonly logger: Logger;
   /** Set to not serving during a defragmentation; `undefined` if health checks do not report it. */
   readonly status?: ServingStatus | undefined;
+  /** How many snapshots clients get at a time. Default: any number. */
+  readonly maxSnapshots?: number;
   /** The limits that clients can reach, and their usage. */
   limits(): rpc.Limit[];
 }
 
 /** Size of one message of a snapshot. Most clients accept up to 4 MB, and larger messages are not faster. */
 const CHUNK_BYTES = 256 * 1024;
+/** Each hash has 2 MiB of buffers, and more at a time would only share the main thread. */
+const MAX_HASHES = 2;
 
 export function maintenanceService(
   member: Parts<
@@ -35,13 +41,20 @@ export function maintenanceService(
     | 'trouble'
     | 'members'
   >,
-  { clock, logger, status, limits }: MaintenanceOptions,
+  { clock, logger, status, limits, maxSnapshots = Number.POSITIVE_INFINITY }: MaintenanceOptions,
 ): Service {
   const downgrades = new Downgrades({
     membership: member.membership,
     readBarrier: () => member.consensus.readBarrier(),
     setDowngrade: (downgrade) => member.consensus.setDowngrade(downgrade),
   });
+  const snapshots = new SnapshotQueue(maxSnapshots, clock, logger);
+  const hashes = new Semaphore(MAX_HASHES);
+  const hashFor = <T>(call: Call, compute: () => Promise<T>): Promise<T> =>
+    hashes.run(async () => {
+      if (call.cancelled) throw new RpcError(errors.GrpcCode.Canceled, 'context canceled');
+      return compute();
+    });
   return service(rpc.MaintenanceDefinition, {
     async alarm(request) {
       const reply = await member.consensus.alarm(request);
@@ -96,40 +109,42 @@ export function maintenanceService(
     },
 
     /** Sends a bbolt file in chunks and then its SHA-256, as etcd's tools expect. */
-    async snapshot(stream) {
-      const startedMs = clock.monotonic();
-      const snapshot = await member.snapshots.export();
-      const storageVersion = storageVersionOf(member.membership.clusterVersion);
-      const fields = { 'total-bytes': snapshot.sizeBytes, 'storage-version': storageVersion };
-      logger.info('sending database snapshot to client', fields);
-      try {
-        let remainingBytes = snapshot.sizeBytes;
-        const send = async (blob: Uint8Array): Promise<void> => {
-          if (member.auth.enabled) stream.admission.mustStill('root', undefined);
-          if (!stream.writeWith(new SnapshotChunk(remainingBytes, blob, storageVersion))) await stream.drained();
-        };
-        for await (const bytes of snapshot.chunks) {
-          for (let at = 0; at < bytes.length && !stream.cancelled; at += CHUNK_BYTES) {
-            const chunk = bytes.subarray(at, at + CHUNK_BYTES);
-            remainingBytes -= chunk.length;
-            await send(chunk);
+    snapshot: (stream) =>
+      snapshots.run(stream, async () => {
+        const startedMs = clock.monotonic();
+        const snapshot = await member.snapshots.export();
+        const storageVersion = storageVersionOf(member.membership.clusterVersion);
+        const fields = { 'total-bytes': snapshot.sizeBytes, 'storage-version': storageVersion };
+        logger.info('sending database snapshot to client', fields);
+        try {
+          let remainingBytes = snapshot.sizeBytes;
+          const send = async (blob: Uint8Array): Promise<void> => {
+            if (member.auth.enabled) stream.admission.mustStill('root', undefined);
+            if (!stream.writeWith(new SnapshotChunk(remainingBytes, blob, storageVersion)))
+              await snapshots.drained(stream);
+          };
+          for await (const bytes of snapshot.chunks) {
+            for (let at = 0; at < bytes.length && !stream.cancelled; at += CHUNK_BYTES) {
+              const chunk = bytes.subarray(at, at + CHUNK_BYTES);
+              remainingBytes -= chunk.length;
+              await send(chunk);
+            }
+            if (stream.cancelled) return;
           }
-          if (stream.cancelled) return;
+          await send(snapshot.sha256());
+          const took = formatDuration(clock.monotonic() - startedMs);
+          logger.info('successfully sent database snapshot to client', { ...fields, took });
+        } finally {
+          await snapshot.release();
         }
-        await send(snapshot.sha256());
-        const took = formatDuration(clock.monotonic() - startedMs);
-        logger.info('successfully sent database snapshot to client', { ...fields, took });
-      } finally {
-        await snapshot.release();
-      }
+      }),
+
+    async hash(_request, call) {
+      return { header: header(member.consensus), hash: await hashFor(call, () => member.database.hash()) };
     },
 
-    async hash() {
-      return { header: header(member.consensus), hash: await member.database.hash() };
-    },
-
-    async hashKV(request) {
-      const { hash, compactRevision, hashRevision } = await member.store.hash(request.revision);
+    async hashKV(request, call) {
+      const { hash, compactRevision, hashRevision } = await hashFor(call, () => member.store.hash(request.revision));
       return { header: header(member.consensus), hash, compactRevision, hashRevision };
     },
   });
@@ -168,11 +183,11 @@ class SnapshotChunk implements OutgoingMessage {
 
 /** As etcd writes them: its error's text, then each alarm in protobuf's text form. Then the member's own trouble. */
 function statusErrors(member: Parts<'consensus' | 'alarms' | 'trouble'>): string[] {
-  const errors = member.consensus.hasLeader ? [] : ['etcdserver: no leader'];
+  const texts = member.consensus.hasLeader ? [] : ['etcdserver: no leader'];
   for (const { memberID, alarm } of member.alarms.list(0)) {
     const kind = Object.entries(rpc.AlarmType).find(([, value]) => value === alarm)?.[0] ?? String(alarm);
     // A member of id 0 is left out, as zero fields are in that form.
-    errors.push(`${memberID === 0n ? '' : `memberID:${memberID} `}alarm:${kind}`);
+    texts.push(`${memberID === 0n ? '' : `memberID:${memberID} `}alarm:${kind}`);
   }
-  return [...errors, ...member.trouble.kinds.map((kind) => `trouble:${kind}`)];
+  return [...texts, ...member.trouble.kinds.map((kind) => `trouble:${kind}`)];
 }

@@ -2,6 +2,7 @@ import type { Clock, Logger, Random } from '@kontiki/std';
 import { clientLimitsOf } from '../config/client-limits.js';
 import type { ServerOptions } from '../config/options.js';
 import type { MemberParts } from '../member-parts.js';
+import { maxSnapshotsOf } from '../memory/shares.js';
 import type { ServerMetrics } from '../observability/metrics.js';
 import { authService } from './auth.js';
 import type { BackgroundReads } from './background-reads.js';
@@ -88,6 +89,7 @@ export function createServices(
     maintenanceService(member, {
       clock,
       logger,
+      maxSnapshots: maxSnapshotsOf(options.limits.memoryBudgetBytes),
       status: pausesForDefrag ? status : undefined,
       limits: () => limitUsage(limits, member, openCalls),
     }),

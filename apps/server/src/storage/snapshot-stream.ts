@@ -15,6 +15,11 @@ export interface SnapshotStream {
   release(): Promise<void>;
 }
 
+export interface SpareMemory {
+  /** What may be taken for speed alone. Negative while memory is short. */
+  readonly spareBytes: number;
+}
+
 /** Generates the snapshot in this thread. */
 export async function streamSnapshot(fileSystem: FileSystem, view: ReadView, hash: Sha256): Promise<SnapshotStream> {
   const content = await openReadView(fileSystem, view);
