@@ -53,6 +53,7 @@ export class CallTable implements CallConnection {
   readonly identity: string | undefined;
   readonly messages: MessageOptions;
   readonly streamWindowBytes: number;
+  readonly shared: ServerContext;
   readonly sender: ResponseSender;
   lastId = 0;
   /** The final GOAWAY was sent: later calls are ignored without an error. */
@@ -61,7 +62,6 @@ export class CallTable implements CallConnection {
   hasMadeUrgentCalls = false;
   hasMadeOtherCalls = false;
   readonly #host: CallTableHost;
-  readonly #shared: ServerContext;
   readonly #limits: GrpcLimits;
   readonly #received: Budget;
   readonly #unaryCalls: Budget;
@@ -79,7 +79,7 @@ export class CallTable implements CallConnection {
     this.messages = shared.messages;
     this.streamWindowBytes = shared.limits.streamWindowBytes;
     this.#host = host;
-    this.#shared = shared;
+    this.shared = shared;
     this.#limits = shared.limits;
     this.#received = new Budget(shared.limits.maxReceivedBytes, shared.received);
     this.#unaryCalls = new Budget(Number.POSITIVE_INFINITY, shared.unaryCalls);
@@ -126,22 +126,22 @@ export class CallTable implements CallConnection {
 
   // Frames of the client.
 
-  /** @param countRejection  whether the client already knows the limit of open calls */
-  open(id: number, head: RequestHead, endStream: boolean, nowMs: number, countRejection: boolean): void {
+  /** @param knowsSettings  whether the client already knows the limit of open calls and the size of their windows */
+  open(id: number, head: RequestHead, endStream: boolean, nowMs: number, knowsSettings: boolean): void {
     if (this.#open.size >= this.#limits.maxConcurrentStreams) {
-      this.#shared.observer.refusedStream?.(this.peer);
+      this.shared.observer.refusedStream?.(this.peer);
       this.sender.writer.numberFrame(FrameType.RstStream, id, ErrorCode.RefusedStream);
       this.#recent.add(id, true);
-      if (countRejection) this.#host.countSuspicious('resets', 'maxResets');
+      if (knowsSettings) this.#host.countSuspicious('resets', 'maxResets');
       return;
     }
     const { method } = head;
     if (method?.isUrgent === true) this.hasMadeUrgentCalls = true;
     else this.hasMadeOtherCalls = true;
     const windowBytes = this.sender.settings.initialWindowBytes;
-    const { httpHandler } = this.#host;
-    if (httpHandler !== undefined && !head.isGrpc) {
-      const request = new PlainHttpStream(this, id, head, nowMs, windowBytes, httpHandler);
+    if (this.#host.httpHandler !== undefined && !head.isGrpc) {
+      const request = new PlainHttpStream(this, id, head, nowMs, windowBytes, this.#host.httpHandler);
+      request.knowsSettings = knowsSettings;
       this.#open.add(request);
       request.receiveFrame(endStream);
       if (head.listBytes > UNCOUNTED_HEADER_BYTES && !request.reserveHeaders()) return;
@@ -151,7 +151,7 @@ export class CallTable implements CallConnection {
     if (method === undefined) {
       const call = new DuplexStream(this, id, head, nowMs, windowBytes);
       call.receiveFrame(endStream);
-      const status = head.rejection ?? this.#shared.unknownPath(head.path);
+      const status = head.rejection ?? this.shared.unknownPath(head.path);
       return this.sender.reject(call, status, head.rejection?.httpStatus ?? 200);
     }
     const call =
@@ -159,7 +159,7 @@ export class CallTable implements CallConnection {
         ? new UnaryStream(this, id, head, method, nowMs, windowBytes)
         : new DuplexStream(this, id, head, nowMs, windowBytes);
     if (call instanceof UnaryStream) {
-      const { unaryCalls, overloaded } = this.#shared;
+      const { unaryCalls, overloaded } = this.shared;
       if (this.#unaryCalls.used >= this.#limits.maxUnaryCallsOfAll - unaryCalls.used) {
         call.receiveFrame(endStream);
         return this.sender.reject(call, overloaded, 200);
@@ -167,8 +167,9 @@ export class CallTable implements CallConnection {
       this.#unaryCalls.reserve(1);
       call.isCounted = true;
     }
+    call.knowsSettings = knowsSettings;
     this.#open.add(call);
-    if (call.deadlineMs !== Number.POSITIVE_INFINITY) this.#shared.deadlines.add(call, nowMs);
+    if (call.deadlineMs !== Number.POSITIVE_INFINITY) this.shared.deadlines.add(call, nowMs);
     call.receiveFrame(endStream);
     if (head.listBytes > UNCOUNTED_HEADER_BYTES && !call.reserveHeaders()) return;
     if (endStream && (head.contentLength ?? 0) !== 0) return this.resetForError(id, ErrorCode.ProtocolError, call);
@@ -252,14 +253,13 @@ export class CallTable implements CallConnection {
 
   /** Reading is paused because the client does not read its responses, so a late message is not its fault. */
   restartMessageTimeouts(nowMs: number): void {
-    for (const call of this.#open.all()) {
-      if (call.messageSinceMs !== Number.POSITIVE_INFINITY) call.messageSinceMs = nowMs;
-    }
+    for (const call of this.#open.all()) call.messageSinceMs = Math.max(call.messageSinceMs, nowMs);
   }
 
   /** Aborts calls whose request message takes longer than `messageMs`. */
   expireMessages(nowMs: number): void {
     for (const call of this.#open.all()) {
+      if (call.awaitsAdmission) call.messageSinceMs = nowMs;
       if (nowMs - call.messageSinceMs < this.#limits.messageMs) continue;
       this.abort(call, { code: StatusCode.Cancelled, details: 'grpc: the request message took too long to arrive' });
     }
@@ -366,7 +366,7 @@ export class CallTable implements CallConnection {
   }
 
   handlerFailed(call: ServerStream, error: unknown): void {
-    this.#shared.onHandlerError(call.path, error);
+    this.shared.onHandlerError(call.path, error);
     if (call.canRespond) this.abort(call, { code: StatusCode.Internal, details: 'internal error' });
   }
 
@@ -384,7 +384,7 @@ export class CallTable implements CallConnection {
     if (call.closed) return;
     this.#open.delete(call.id);
     if (call instanceof UnaryStream && call.isCounted) this.#unaryCalls.release(1);
-    this.#shared.deadlines.remove(call);
+    this.shared.deadlines.remove(call);
     this.sender.data.discard(call);
     this.#recent.add(call.id, resetByUs);
     call.close();

@@ -24,7 +24,7 @@ export class SendWindow {
  * Invariant: `available + unreleased + released = size`, where `unreleased` bytes were received and are still in use.
  */
 export class ReceiveWindow {
-  readonly size: number;
+  size: number;
   #available: number;
   #released = 0;
 
@@ -37,10 +37,18 @@ export class ReceiveWindow {
     return this.#available;
   }
 
-  /** @returns false if the peer has sent more than allowed */
-  take(bytes: number): boolean {
+  /** @returns false if the peer has sent more than allowed, by more than `toleratedBytes` */
+  take(bytes: number, toleratedBytes = 0): boolean {
     this.#available -= bytes;
-    return this.#available >= 0;
+    return this.#available >= -toleratedBytes;
+  }
+
+  /** @returns the increment for a WINDOW_UPDATE frame */
+  growTo(size: number): number {
+    const increment = size - this.size;
+    this.size = size;
+    this.#available += increment;
+    return increment;
   }
 
   /**

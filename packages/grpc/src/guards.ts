@@ -94,6 +94,11 @@ export class Budget {
     return this.#used >= this.#max;
   }
 
+  /** Whether more than this part of the limit is used. */
+  isAbove(share: number): boolean {
+    return this.#used > share * this.#max;
+  }
+
   reserve(bytes: number): void {
     this.#used += bytes;
     this.#parent?.reserve(bytes);

@@ -63,6 +63,12 @@ export interface GrpcLimits {
    */
   readonly maxReceivedBytes: number;
   readonly maxReceivedBytesOfAll: number;
+  /**
+   * Requests longer than `streamWindowBytes` that all connections receive and handle at a time. Further ones wait under flow
+   * control, and connections take turns. While those that wait hold three quarters of `maxReceivedBytesOfAll`, further ones
+   * get the status `overloaded`. Default: no limit.
+   */
+  readonly maxLongRequestBytesOfAll?: number;
   /** Queued output of a streaming call above which `write` returns false. */
   readonly streamHighWaterBytes: number;
   /** Send buffers that are kept for reuse. Default 16 MiB. */
@@ -118,6 +124,7 @@ export const DEFAULT_LIMITS: GrpcLimits = Object.freeze({
   maxUnsentBytes: 1024 * 1024,
   maxReceivedBytes: 64 * 1024 * 1024,
   maxReceivedBytesOfAll: 512 * 1024 * 1024,
+  maxLongRequestBytesOfAll: Number.POSITIVE_INFINITY,
   streamHighWaterBytes: 256 * 1024,
   maxPooledBytes: 16 * 1024 * 1024,
   handshakeMs: 10_000,

@@ -6,7 +6,7 @@ import { type Status, StatusCode } from './status.js';
 export const PREFIX_BYTES = 5;
 const COMPRESSED = 1;
 const EMPTY: Buffer = Buffer.alloc(0);
-const FIRST_BODY_BYTES = 64 * 1024;
+const FIRST_BODY_BYTES = 16 * 1024;
 /** Messages that decompress to at most this length are not checked for their ratio: zeros compress very well. */
 const RATIO_FREE_BYTES = 256 * 1024;
 
@@ -92,6 +92,11 @@ export class MessageReader {
   /** Received bytes of the incomplete message. */
   get heldBytes(): number {
     return this.#bodyBytes;
+  }
+
+  /** Length of the incomplete message with its prefix; 0 if that is not known. */
+  get announcedBytes(): number {
+    return this.#prefixBytes === PREFIX_BYTES ? PREFIX_BYTES + this.#length : 0;
   }
 
   /** Length of all messages that were returned, as received: with prefixes, before decompression. */

@@ -38,7 +38,8 @@ export class PlainHttpStream extends ServerStream {
       this.#body.push(Uint8Array.prototype.slice.call(bytes, start, end));
       if (!this.setHeldBytes(this.payloadBytes)) return;
     }
-    this.releaseWindow();
+    const isLong = 2 * this.payloadBytes >= this.connection.streamWindowBytes;
+    this.releaseWindowFor(Math.min(this.head.contentLength ?? (isLong ? maxBodyBytes : 0), maxBodyBytes));
   }
 
   end(): void {

@@ -1,3 +1,4 @@
+import type { Admissions } from './admissions.js';
 import type { Deadlines } from './deadlines.js';
 import type { Budget } from './guards.js';
 import type { GrpcLimits } from './limits.js';
@@ -27,6 +28,8 @@ export interface ServerContext {
   readonly queued: Budget;
   readonly received: Budget;
   readonly unaryCalls: Budget;
+  /** `undefined` without `maxLongRequestBytesOfAll`. */
+  readonly admissions?: Admissions | undefined;
   /** For calls above `maxUnaryCallsOfAll`. */
   readonly overloaded: Status;
   readonly observer: ConnectionObserver;

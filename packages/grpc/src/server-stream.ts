@@ -1,13 +1,19 @@
 import { assert } from '@kontiki/std';
+import type { LongCall } from './admissions.js';
 import type { OutgoingStream } from './data-sender.js';
 import type { Expiring } from './deadlines.js';
 import { GrpcError } from './errors.js';
 import { ReceiveWindow, SendWindow } from './flow-control.js';
+import { DEFAULT_WINDOW_BYTES, LARGEST_WINDOW_BYTES } from './frame.js';
 import type { MessageOptions, MessageReader } from './message.js';
 import type { CallInfo, MessageSource, OutgoingMessage } from './method.js';
 import type { PlainHttpResponse } from './plain-http.js';
 import { metadataOf, type RequestHead } from './request-headers.js';
+import type { ServerContext } from './server-context.js';
 import { type Status, StatusCode } from './status.js';
+
+/** The part of `maxReceivedBytesOfAll` in which long requests wait. The rest is for those that are admitted, and for short ones. */
+const WAITING_SHARE = 0.75;
 
 /** A complete call whose handler has not run. */
 export interface Deferrable {
@@ -20,6 +26,7 @@ export interface CallConnection {
   readonly identity: string | undefined;
   readonly messages: MessageOptions;
   readonly streamWindowBytes: number;
+  readonly shared: Pick<ServerContext, 'admissions' | 'received' | 'overloaded'>;
   /** Sends a complete response with trailers. */
   respond(call: ServerStream, parts: readonly Uint8Array[]): void;
   respondWith(call: ServerStream, message: OutgoingMessage): void;
@@ -60,7 +67,7 @@ export interface CallConnection {
  * `cancelled` is set if it closes before the handler has set a status. Only its methods change this state, and each
  * asserts its transition.
  */
-export abstract class ServerStream implements CallInfo, OutgoingStream, Expiring {
+export abstract class ServerStream implements CallInfo, OutgoingStream, Expiring, LongCall {
   readonly id: number;
   readonly head: RequestHead;
   readonly deadlineMs: number;
@@ -92,6 +99,10 @@ export abstract class ServerStream implements CallInfo, OutgoingStream, Expiring
   payloadBytes = 0;
   /** When the incomplete message began; Infinity if there is none. */
   messageSinceMs: number;
+  /** Whether the client knew the size of the window when it opened the call. */
+  knowsSettings = true;
+  /** `undefined` unless the request is longer than its window. */
+  #admission: 'waiting' | 'admitted' | undefined = undefined;
   protected reader: MessageReader | undefined = undefined;
   protected heldBytes = 0;
   #headerBytes = 0;
@@ -189,12 +200,43 @@ export abstract class ServerStream implements CallInfo, OutgoingStream, Expiring
 
   /** @returns false if the client has sent more than allowed */
   takeWindow(bytes: number, endStream: boolean): boolean {
+    const { streamWindowBytes } = this.connection;
+    const toleratedBytes = this.knowsSettings ? 0 : Math.max(0, DEFAULT_WINDOW_BYTES - streamWindowBytes);
     if (this.#receiveWindow === undefined) {
       // Most calls have one frame, and need no window.
-      if (endStream) return bytes <= this.connection.streamWindowBytes;
-      this.#receiveWindow = new ReceiveWindow(this.connection.streamWindowBytes);
+      if (endStream) return bytes <= streamWindowBytes + toleratedBytes;
+      this.#receiveWindow = new ReceiveWindow(streamWindowBytes);
     }
-    return this.#receiveWindow.take(bytes);
+    return this.#receiveWindow.take(bytes, toleratedBytes);
+  }
+
+  /** Whether the client may not send the rest of its request yet. */
+  get awaitsAdmission(): boolean {
+    return this.#admission === 'waiting';
+  }
+
+  /** Allows the client to send more of a request of this length, unless that must wait for its admission. */
+  protected releaseWindowFor(requestBytes: number): void {
+    if (this.#endStreamReceived) return;
+    const { streamWindowBytes, shared } = this.connection;
+    if (this.#admission === undefined && requestBytes > streamWindowBytes && shared.admissions && this.canRespond) {
+      this.#admission = 'waiting';
+      shared.admissions.request(this, requestBytes);
+    }
+    if (!this.awaitsAdmission) this.releaseWindow();
+    else if (shared.received.isAbove(WAITING_SHARE)) this.connection.abort(this, shared.overloaded);
+  }
+
+  onAdmitted(requestBytes: number): void {
+    this.#admission = 'admitted';
+    if (this.#endStreamReceived || !this.canRespond) return;
+    this.connection.sendWindowUpdate(this, this.#receiveWindow!.growTo(Math.min(requestBytes, LARGEST_WINDOW_BYTES)));
+  }
+
+  #endAdmission(): void {
+    if (this.#admission === undefined) return;
+    this.#admission = 'admitted';
+    this.connection.shared.admissions!.release(this);
   }
 
   /** Allows the client to send more, except for `kept` bytes. */
@@ -242,6 +284,7 @@ export abstract class ServerStream implements CallInfo, OutgoingStream, Expiring
   setStatus(status: Status): void {
     assert(this.#status === undefined && !this.#closed, 'a call gets one status, before it closes');
     this.#status = status;
+    this.#endAdmission();
     this.resumeSource();
   }
 
@@ -249,6 +292,7 @@ export abstract class ServerStream implements CallInfo, OutgoingStream, Expiring
   endRemote(): void {
     assert(this.#endStreamReceived && !this.#remoteEnded, 'a request ends once, after END_STREAM');
     this.#remoteEnded = true;
+    if (this.awaitsAdmission) this.#endAdmission();
     this.end();
   }
 
@@ -274,6 +318,7 @@ export abstract class ServerStream implements CallInfo, OutgoingStream, Expiring
   /** The handler no longer takes part: drops received bytes, and notifies a cancelled handler. */
   detach(): void {
     this.reader = undefined;
+    this.#endAdmission();
     this.connection.releaseReceived(this.heldBytes);
     this.heldBytes = this.#headerBytes = 0;
     const callbacks = this.#cancelCallbacks;

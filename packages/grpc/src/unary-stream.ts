@@ -64,7 +64,7 @@ export class UnaryStream extends ServerStream implements UnaryCall {
       if (!this.endStreamReceived && !this.setHeldBytes(held)) return;
     }
     // The length of a message is limited, so the client may continue.
-    this.releaseWindow();
+    this.releaseWindowFor(this.reader?.announcedBytes ?? 0);
   }
 
   end(): void {

@@ -1,6 +1,7 @@
 /** A connection without a socket, and functions to play its client in frames. */
 
 import { readUint32 } from '@kontiki/std';
+import { Admissions } from '../src/admissions.js';
 import { Connection } from '../src/connection.js';
 import { Deadlines } from '../src/deadlines.js';
 import { nodeInflate } from '../src/driver/gunzip.js';
@@ -152,6 +153,8 @@ export class Peer {
       queued: new Budget(all.maxQueuedBytesOfAll),
       received: new Budget(all.maxReceivedBytesOfAll),
       unaryCalls: new Budget(all.maxUnaryCallsOfAll),
+      admissions:
+        limits.maxLongRequestBytesOfAll === undefined ? undefined : new Admissions(limits.maxLongRequestBytesOfAll),
       overloaded: { code: 8, details: 'overloaded' },
       observer,
       onHandlerError: (_path, error) => this.broken.push(error),
@@ -203,6 +206,7 @@ export class Peer {
       this.nowMs += Math.min(left, stepMs);
       this.shared.deadlines.advance(this.nowMs, (item) => (item as unknown as { expire(): void }).expire());
       this.connection.tick(this.nowMs);
+      this.shared.admissions?.tick(this.nowMs, false);
       frames.push(...this.taken());
     }
     return frames;

@@ -122,6 +122,44 @@ describe('a body', () => {
     expect(await post(port, '/slow', ['x'.repeat(20_000)])).toEqual({ status: 200, body: '20000' });
   });
 
+  it.each(['with', 'without'])('%s a length waits while the long ones in progress fill their limit', async (kind) => {
+    const handling = { now: 0, most: 0 };
+    const slow = readingBody(
+      async ({ body }) => {
+        handling.most = Math.max(handling.most, ++handling.now);
+        // Short ones do not wait. By their response the server has seen the others.
+        expect(await post(port, '/echo', ['short'])).toMatchObject({ status: 200 });
+        handling.now--;
+        return { status: 200, headers: {}, body: String(body.length) };
+      },
+      { maxBodyBytes: 300_000, tooLarge: { status: 413, headers: {}, body: '' } },
+    );
+    const routes = new Map([
+      ['/slow', slow],
+      ['/echo', echo],
+    ]);
+    const port = await serve(routes, { clock: new ManualClock(), limits: { maxAdmittedBodyBytes: 500_000 } });
+    const body = 'x'.repeat(300_000);
+    const send = async (): Promise<string> =>
+      kind === 'with'
+        ? (await fetch(`http://127.0.0.1:${port}/slow`, { method: 'POST', body })).text()
+        : (await post(port, '/slow', [body])).body;
+    expect(await Promise.all(Array.from({ length: 6 }, send))).toEqual(Array(6).fill('300000'));
+    expect(handling.most).toBe(1);
+  });
+
+  it('that stalls keeps no other long one waiting', async () => {
+    const clock = new ManualClock();
+    const port = await serve(new Map([['/echo', echo]]), { clock, limits: { maxAdmittedBodyBytes: 1 } });
+    const stalled = connect(port, '127.0.0.1').on('error', () => {});
+    cleanups.push(() => stalled.destroy());
+    stalled.write('POST /echo HTTP/1.1\r\nHost: a\r\nContent-Length: 50000\r\n\r\n');
+    while (clock.pending === 0) await new Promise(setImmediate);
+    const next = post(port, '/echo', ['x'.repeat(50_000)]);
+    await clock.advance(2000);
+    expect(await next).toMatchObject({ status: 200 });
+  });
+
   it('that is too slow is rejected', async () => {
     const clock = new ManualClock();
     const port = await serve(new Map([['/echo', echo]]), { clock, limits: { bodyTimeoutMs: 5000 } });

@@ -16,6 +16,8 @@ export interface MemoryShares {
   readonly replay: number;
   /** Requests that have arrived and are not handled yet. */
   readonly requests: number;
+  /** Long requests that are being received or handled. Each is copied several times on its way to the files. */
+  readonly longRequests: number;
   /** Responses that clients have not read. */
   readonly responses: number;
   /** Send buffers that are kept for reuse. */
@@ -44,6 +46,7 @@ export function sharesOf(budgetBytes: number = Number.POSITIVE_INFINITY): Memory
     logAfterSnapshot: share(8, 4, 1024),
     replay: share(16, 8, 64, 0),
     requests: share(4, 32, 512),
+    longRequests: share(32, 4, 64),
     // Clients can keep it full, and writes must go on beside it.
     responses: share(2, 32, 1024, 192 * MIB),
     freeBuffers: share(64, 2, 16),

@@ -3,7 +3,7 @@
  */
 import type { Socket } from 'node:net';
 import { RpcError, unknownPath } from '@kontiki/daemon/grpc';
-import { type AcceptOptions, GrpcServer, type Method, type Status } from '@kontiki/grpc';
+import { type AcceptOptions, type GrpcLimits, GrpcServer, type Method, type Status } from '@kontiki/grpc';
 import { type AnyMethodDefinition, errors, health, rpc } from '@kontiki/proto';
 import type { Clock, Logger } from '@kontiki/std';
 import { MAX_OPEN_CALLS } from '../config/client-limits.js';
@@ -57,6 +57,8 @@ export interface RpcServer {
 }
 
 const MAX_STREAMS = 2 ** 31 - 1;
+/** The first windows of so many calls fit into the memory for requests. Above that a request waits for its admission. */
+const WINDOWS = 2048;
 const MEMORY_LIMITS: ReadonlySet<string> = new Set(['maxQueuedBytes', 'maxQueuedBytesOfAll', 'maxReceivedBytesOfAll']);
 const CLOSED_FOR_MEMORY =
   'closed a connection for lack of memory: it held the most unread responses or incomplete requests';
@@ -94,7 +96,7 @@ export function createRpcServer(options: RpcServerOptions): RpcServer {
     },
     limits: {
       maxReceiveBytes: options.maxReceiveBytes,
-      maxReceivedBytesOfAll: Math.max(shares.requests, 4 * options.maxReceiveBytes),
+      ...receiveLimitsOf(shares, options.maxReceiveBytes),
       maxQueuedBytesOfAll: shares.responses + 4 * options.maxReceiveBytes,
       maxPooledBytes: shares.freeBuffers,
       maxUnaryCallsOfAll: MAX_OPEN_CALLS,
@@ -123,6 +125,20 @@ export function createRpcServer(options: RpcServerOptions): RpcServer {
     },
     accept: (socket, accepted) => server.accept(socket, accepted),
     drain: (graceMs) => server.drain(graceMs),
+  };
+}
+
+/** What an HTTP/2 server may hold of requests. */
+export function receiveLimitsOf(
+  { requests, longRequests }: MemoryShares,
+  maxRequestBytes: number,
+): Pick<GrpcLimits, 'streamWindowBytes' | 'maxReceivedBytes' | 'maxReceivedBytesOfAll' | 'maxLongRequestBytesOfAll'> {
+  const maxBytes = Math.max(requests, 4 * maxRequestBytes);
+  return {
+    streamWindowBytes: Math.floor(requests / WINDOWS),
+    maxReceivedBytes: maxBytes,
+    maxReceivedBytesOfAll: maxBytes,
+    maxLongRequestBytesOfAll: longRequests,
   };
 }
 

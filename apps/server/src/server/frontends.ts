@@ -1,4 +1,5 @@
 import { Http2Server, type HttpOptions, HttpServer } from '@kontiki/daemon/http';
+import type { GrpcLimits } from '@kontiki/grpc';
 import type { Clock, Logger } from '@kontiki/std';
 import type { ServerListeners } from './server-listeners.js';
 
@@ -25,15 +26,15 @@ export class Frontends {
   }
 
   /** Opens an HTTP/1.1 server. It gets connections by `accept`, or by {@link serveHttp}. */
-  openHttp(options: Pick<HttpOptions, 'routes' | 'access' | 'guard' | 'intercept'>): HttpServer {
+  openHttp(options: Pick<HttpOptions, 'routes' | 'access' | 'guard' | 'intercept' | 'limits' | 'pauseMs'>): HttpServer {
     const server = new HttpServer({ ...options, ...this.#shared });
     this.add((graceMs) => server.close(graceMs));
     return server;
   }
 
   /** Serves addresses that have no gRPC, over HTTP/1.1 and HTTP/2. */
-  serveHttp(kind: 'http' | 'metrics', http1: HttpServer, maxBodyBytes?: number): void {
-    const http2 = new Http2Server(http1, { maxBodyBytes, ...this.#shared });
+  serveHttp(kind: 'http' | 'metrics', http1: HttpServer, maxBodyBytes?: number, limits?: Partial<GrpcLimits>): void {
+    const http2 = new Http2Server(http1, { maxBodyBytes, limits, ...this.#shared });
     this.add((graceMs) => http2.close(graceMs));
     this.#listeners.serve(kind, (socket, connection) => {
       if (connection.protocol === 'http2') http2.accept(socket, connection);

@@ -8,9 +8,11 @@ import { limitsHandler } from '../http/limits.js';
 import { clientRoutes, type EndpointDependencies } from '../http/routes.js';
 import type { LocalMember } from '../member/local-member.js';
 import type { PreloadedModules } from '../member/preload.js';
+import { sharesOf } from '../memory/shares.js';
 import { logServing } from '../observability/events.js';
 import { kontikictlCommand } from '../observability/kontikictl-command.js';
 import { memberStatusOf } from '../peers/status.js';
+import { receiveLimitsOf } from '../rpc/server.js';
 import type { Network, PeerSide } from './open-network.js';
 import { maxReceiveBytes, type Rpc } from './open-rpc.js';
 import type { Listeners } from './serving-member.js';
@@ -48,7 +50,12 @@ export function serveClients(
       authenticatesByCertificate: () => member.auth.enabled,
       clock: systemClock,
     });
+  const maxBodyBytes = maxJsonBytes(maxReceiveBytes(options));
+  const shares = sharesOf(options.limits.memoryBudgetBytes);
+  const limits = receiveLimitsOf(shares, maxBodyBytes);
   const http = frontends.openHttp({
+    limits: { maxTotalBodyBytes: limits.maxReceivedBytesOfAll, maxAdmittedBodyBytes: shares.longRequests },
+    pauseMs: () => member.memory?.pauseMs() ?? 0,
     routes: new Map([
       ...clientRoutes(endpoints),
       ['/limits', limitsHandler(clientLimitsOf(options))],
@@ -60,14 +67,13 @@ export function serveClients(
       pageGuard &&
       createPageGuard({ ...pageGuard, urls: options.advertise.clientUrls, isActive: () => !member.auth.enabled }),
   });
-  const maxBodyBytes = maxJsonBytes(maxReceiveBytes(options));
   // On a shared TLS address, HTTP clients may negotiate HTTP/2 as gRPC clients do.
   const web = clientHttpUrls.length === 0 ? createHttp2Handler(http, true, maxBodyBytes) : undefined;
   frontends.add((graceMs) => rpc.drain(graceMs));
   listeners.serve('grpc', (socket, { secure, identity, onFirstRequest }) =>
     rpc.accept(socket, { identity, onGreeted: onFirstRequest, ...(secure && web && { web }) }),
   );
-  frontends.serveHttp('http', http, maxBodyBytes);
+  frontends.serveHttp('http', http, maxBodyBytes, limits);
   logger.named('server').info('ready to serve client requests', { urls: listeners.urls });
   logServing(options.listening, logger.named('server'));
 }

@@ -40,11 +40,14 @@ export class BodyBuffer {
     return this.#block.subarray(0, this.#length);
   }
 
-  /** @returns false if the budget is exceeded and the chunk was not appended */
-  append(chunk: Uint8Array): boolean {
+  /**
+   * @param totalBytes  the length of the whole body; 0 if it is not known
+   * @returns false if the budget is exceeded and the chunk was not appended
+   */
+  append(chunk: Uint8Array, totalBytes = 0): boolean {
     const length = this.#length + chunk.length;
     if (length > this.#block.length) {
-      const size = Math.max(length, 2 * this.#block.length, FIRST_BYTES);
+      const size = Math.max(length, Math.min(Math.max(2 * this.#block.length, FIRST_BYTES), totalBytes || Infinity));
       if (!this.#budget.allocate(size - this.#block.length)) return false;
       const grown = new Uint8Array(size);
       grown.set(this.bytes);

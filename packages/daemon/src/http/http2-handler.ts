@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net';
-import { GrpcServer, type PlainHttpHandler, type PlainHttpResponse, StatusCode } from '@kontiki/grpc';
+import { type GrpcLimits, GrpcServer, type PlainHttpHandler, type PlainHttpResponse, StatusCode } from '@kontiki/grpc';
 import type { Clock, Logger } from '@kontiki/std';
 import type { HttpResponse, StreamedHttpResponse } from './response.js';
 import type { HttpConnectionInfo, HttpServer } from './server.js';
@@ -36,7 +36,12 @@ export class Http2Server {
 
   constructor(
     http1: Http1Server,
-    options: { readonly maxBodyBytes?: number | undefined; readonly clock: Clock; readonly logger: Logger },
+    options: {
+      readonly maxBodyBytes?: number | undefined;
+      readonly limits?: Partial<GrpcLimits> | undefined;
+      readonly clock: Clock;
+      readonly logger: Logger;
+    },
   ) {
     this.#handlers = {
       secure: createHttp2Handler(http1, true, options.maxBodyBytes),
@@ -45,6 +50,7 @@ export class Http2Server {
     this.#server = new GrpcServer({
       methods: new Map(),
       unknownPath: () => ({ code: StatusCode.Unimplemented, details: 'this address serves HTTP, not gRPC' }),
+      limits: options.limits ?? {},
       clock: options.clock,
       logger: options.logger,
     });

@@ -6,6 +6,7 @@ import { type Clock, Deferred, type Logger } from '@kontiki/std';
 import { remoteAddressOf } from '../address/remote-address.js';
 import type { ConnectionInfo } from '../net/connection-mux.js';
 import { type AccessRequest, type AccessRules, checkAccess } from './access.js';
+import { BodyAdmission, SHORT_BODY_BYTES } from './body-admission.js';
 import { BodyBudget, BodyBuffer } from './body-buffer.js';
 import type { PageGuard } from './page-guard.js';
 import {
@@ -34,6 +35,8 @@ export interface HttpOptions {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly limits?: Partial<HttpLimits>;
+  /** Slows clients down: the time after a request with a long body until the next one is admitted. */
+  readonly pauseMs?: () => number;
 }
 
 export interface HttpLimits {
@@ -43,6 +46,8 @@ export interface HttpLimits {
   readonly maxBodyBytes: number;
   /** The limit of the bodies of all requests in progress. Response beyond it: 503. */
   readonly maxTotalBodyBytes: number;
+  /** The limit of the long bodies that are received and handled at a time. Further ones wait. */
+  readonly maxAdmittedBodyBytes: number;
   /** From the first byte of a request to the end of its headers. Response after it: 408. */
   readonly headersTimeoutMs: number;
   /** From the end of a request's headers to its last byte. Response after it: 408. */
@@ -59,6 +64,7 @@ const DEFAULT_LIMITS: HttpLimits = {
   maxHeaderBytes: 256 * 1024,
   maxBodyBytes: 64 * 1024,
   maxTotalBodyBytes: 256 * 1024 * 1024,
+  maxAdmittedBodyBytes: 64 * 1024 * 1024,
   headersTimeoutMs: 10_000,
   bodyTimeoutMs: 120_000,
   lingerTimeoutMs: 5000,
@@ -91,6 +97,7 @@ export class HttpServer {
   readonly #limits: HttpLimits;
   readonly #server: Server;
   readonly #bodyBudget: BodyBudget;
+  readonly #admission: BodyAdmission;
   readonly #sockets = new Map<Socket, HttpConnectionInfo>();
   /** Sockets with a request in progress. */
   readonly #busy = new WeakSet<Socket>();
@@ -100,6 +107,7 @@ export class HttpServer {
     this.#options = options;
     this.#limits = { ...DEFAULT_LIMITS, ...options.limits };
     this.#bodyBudget = new BodyBudget(this.#limits.maxTotalBodyBytes);
+    this.#admission = new BodyAdmission(this.#limits.maxAdmittedBodyBytes, options.clock, options.pauseMs);
     this.#server = createServer(
       {
         maxHeaderSize: this.#limits.maxHeaderBytes,
@@ -265,20 +273,28 @@ export class HttpServer {
       return;
     }
     const body = new BodyBuffer(this.#bodyBudget);
-    response.once('close', () => body.free());
+    const { maxBodyBytes = this.#limits.maxBodyBytes } = handler;
+    const length = Number(request.headers['content-length'] ?? 0);
+    let release = length > SHORT_BODY_BYTES ? this.#admission.admit(request, length, body) : undefined;
+    const free = (): void => {
+      body.free();
+      release?.();
+    };
+    response.once('close', free);
     let isRejected = false;
     const reject = (rejection: HttpResponse): void => {
       isRejected = true;
-      body.free();
+      free();
       this.#rejectEarly(request, response, rejection);
     };
     request.on('data', (chunk: Uint8Array) => {
       if (isRejected) return;
-      if (body.length + chunk.length > (handler.maxBodyBytes ?? this.#limits.maxBodyBytes)) reject(tooLarge(route));
-      else if (!body.append(chunk)) reject(withHeaders(TOO_MANY, headers));
+      if (body.length + chunk.length > maxBodyBytes) reject(tooLarge(route));
+      else if (!body.append(chunk, length)) reject(withHeaders(TOO_MANY, headers));
+      else if (body.length > SHORT_BODY_BYTES) release ??= this.#admission.admit(request, maxBodyBytes, body);
     });
     request.once('end', () => {
-      if (!isRejected) void respond(body.bytes);
+      if (!isRejected) void respond(body.bytes).then(release);
     });
   }
 
@@ -353,5 +369,3 @@ function withoutUpgrade({ method, url, httpVersion, rawHeaders }: IncomingMessag
   }
   return Buffer.from(`${lines.join('\r\n')}\r\n\r\n`, 'latin1');
 }
-
-/** The client's address in the form that gRPC calls have. */

@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net';
 import { type Clock, guardCallbacks, type Logger, noopLogger, type Timer } from '@kontiki/std';
+import { Admissions } from '../admissions.js';
 import { Deadlines, type Expiring } from '../deadlines.js';
 import { requireOptions } from '../errors.js';
 import { Budget } from '../guards.js';
@@ -54,6 +55,7 @@ export class GrpcServer {
   constructor(options: GrpcServerOptions) {
     requireOptions('new GrpcServer', options, { methods: 'object', unknownPath: 'function', clock: 'clock' });
     const limits = limitsOf(options.limits);
+    const { maxLongRequestBytesOfAll: maxLongBytes = Number.POSITIVE_INFINITY } = limits;
     const deadlines = new Deadlines();
     const deadlineTimer = new DeadlineTimer(options.clock, deadlines, expire);
     const logger = options.logger ?? noopLogger;
@@ -84,6 +86,7 @@ export class GrpcServer {
       queued: new Budget(limits.maxQueuedBytesOfAll),
       received: new Budget(limits.maxReceivedBytesOfAll),
       unaryCalls: new Budget(limits.maxUnaryCallsOfAll),
+      admissions: Number.isFinite(maxLongBytes) ? new Admissions(maxLongBytes) : undefined,
       overloaded: options.overloaded ?? { code: StatusCode.ResourceExhausted, details: 'grpc: too many open calls' },
       observer: guardCallbacks(options.observe ?? {}, ['opened', 'closed', 'refusedStream', 'guardTripped'], (error) =>
         logger.error('an observer of the gRPC server threw an exception, which is ignored', { error }),
@@ -213,6 +216,7 @@ export class GrpcServer {
   #tick(): void {
     const nowMs = this.#clock.monotonic();
     for (const socket of this.#sockets) socket.tick(nowMs);
+    this.#shared.admissions?.tick(nowMs, this.isBusy);
   }
 
   #socketClosed(socket: ServerSocket): void {
