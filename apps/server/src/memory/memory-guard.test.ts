@@ -100,3 +100,30 @@ it('asks for collections only while memory grows, or growth is refused', async (
   await admittedAt(950, { ms: 40_000 });
   expect(seen.collections - before).toBe(10);
 });
+
+it('memory is spare below the level at which garbage is collected, and the room for a delete is not', async () => {
+  const { admittedAt, guard, store } = setUp();
+  await admittedAt(500);
+  expect(guard.spareBytes).toBeCloseTo(200 * MIB);
+  store.deletionBytes = 300 * MIB;
+  await admittedAt(500);
+  expect(guard.spareBytes).toBeLessThan(0);
+});
+
+it('near the budget only a few more connections fit, and a refusal names them if they are many', async () => {
+  const { admittedAt, guard, trouble } = setUp();
+  const connections = { open: 0, hasRoom: () => true };
+  guard.limitConnections(connections);
+  const fits = (open: number): boolean => Object.assign(connections, { open }).hasRoom();
+  await admittedAt(930);
+  expect([fits(1999), fits(2000), guard.remedy]).toEqual([true, false, 'delete keys and compact']);
+  connections.open = 30_000;
+  await admittedAt(910);
+  // Much of what a connection takes is neither in the heap nor in buffers.
+  await admittedAt(930, { allocated: 300 });
+  expect([fits(30_499), fits(30_500)]).toEqual([true, false]);
+  await admittedAt(930);
+  expect(trouble.reasonOf('low_memory')).toContain('close some of the 30500 client connections');
+  await admittedAt(910, { ms: 100 });
+  expect(fits(40_000)).toBe(true);
+});

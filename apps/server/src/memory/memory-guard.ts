@@ -22,6 +22,12 @@ const FULL_LEVELS: Readonly<Record<Growth, readonly [begin: number, end: number]
   entry: [0.9, PACE_LEVEL],
   version: [0.95, 0.9],
 };
+/** From this share on, new connections of clients wait. Some always fit, or nobody could delete keys. */
+const CONNECTION_LEVEL = 0.92;
+/** One connection for so many bytes of the budget fits: in all, and beyond those that were open below that level. */
+const BYTES_PER_FREE_CONNECTION = { inAll: 2 ** 19, more: 2 ** 21 };
+/** The most that a connection takes beside the heap and buffers, with TLS. */
+const CONNECTION_BYTES = 32 * 1024;
 /** The pause between two rounds of requests when the whole budget is in use. */
 const MAX_PAUSE_MS = 150;
 /** No collection is asked for while less than this share was allocated since the last one, and everything fits. */
@@ -43,6 +49,12 @@ interface Store {
   clearCaches(): void;
 }
 
+interface Connections {
+  readonly open: number;
+  /** Is set by the guard. */
+  hasRoom(): boolean;
+}
+
 export interface MemoryGuardOptions {
   readonly budgetBytes: number;
   readonly memory: ProcessMemory;
@@ -62,6 +74,9 @@ export class MemoryGuard {
   #store: Store | undefined;
   /** The compacted revision when the refusal began. After a later compaction it ends as soon as growth fits. */
   #refusedAtCompaction: number | undefined;
+  #connections: Pick<Connections, 'open'> = { open: 0 };
+  /** How many were open when the share was last below their level. */
+  #fittingConnections = 0;
   #pauseMs = 0;
   /** Of the budget, with the reserve. */
   #share = 0;
@@ -81,6 +96,25 @@ export class MemoryGuard {
   /** To be called when the store is open. */
   follow(store: Store): void {
     this.#store = store;
+  }
+
+  /** To be called before clients are served. */
+  limitConnections(connections: Connections): void {
+    this.#connections = connections;
+    const { budgetBytes } = this.#options;
+    const { inAll, more } = BYTES_PER_FREE_CONNECTION;
+    connections.hasRoom = () => {
+      this.#measureIfDue();
+      const freeConnections = Math.max(budgetBytes / inAll, this.#fittingConnections + budgetBytes / more);
+      return this.#share < CONNECTION_LEVEL || connections.open < freeConnections;
+    };
+  }
+
+  /** What ends a refusal, beside more memory. */
+  get remedy(): string {
+    const { open } = this.#connections;
+    const areMany = open * CONNECTION_BYTES >= this.#options.budgetBytes / 2;
+    return `${areMany ? `close some of the ${open} client connections, ` : ''}delete keys and compact`;
   }
 
   /** Whether {@link admits} may refuse. */
@@ -116,10 +150,12 @@ export class MemoryGuard {
     const [own, reserve] = [memory.ownBytes(), Math.ceil(this.#store?.deletionBytes ?? 0)];
     const isNear = own + reserve >= COLLECT_LEVEL * budgetBytes;
     const allocated = isNear ? memory.allocatedBytes() : Number.POSITIVE_INFINITY;
+    const { open } = this.#connections;
     // The allocator keeps freed memory, and uses it again before the process grows.
-    const used = Math.min(own, Math.ceil(NODE_BYTES + FRAGMENTATION * allocated));
+    const used = Math.min(own, Math.ceil(NODE_BYTES + open * CONNECTION_BYTES + FRAGMENTATION * allocated));
     const share = (used + reserve) / budgetBytes;
     this.#share = share;
+    if (share < CONNECTION_LEVEL) this.#fittingConnections = open;
     this.#measureAtMs = nowMs + (share < 1 / 4 ? WATCH_MS : WATCH_MS / 10);
     if (share >= SHRINK_LEVEL) this.#store?.clearCaches();
     if (share >= COLLECT_LEVEL) this.#collectIfDue(allocated, share, nowMs);
@@ -136,7 +172,7 @@ export class MemoryGuard {
     this.#pauseMs = MAX_PAUSE_MS * Math.min(1, Math.max(0, pressure - PACE_LEVEL) / (1 - PACE_LEVEL)) ** 2;
     if (!this.isLow) return trouble.end('low_memory');
     const sizes = `${used} of ${budgetBytes} bytes are in use, and ${reserve} are reserved for deleting keys`;
-    trouble.begin('low_memory', `${sizes}: delete keys and compact, or give all members more memory`);
+    trouble.begin('low_memory', `${sizes}: ${this.remedy}, or give all members more memory`);
   }
 
   #collectIfDue(allocated: number, share: number, nowMs: number): void {

@@ -16,7 +16,7 @@ export function checkMemory({ memory, store }: Parts<'memory' | 'store'>, keys: 
   for (const bytes of keys) {
     const key = toLatin1(bytes);
     if (key === COMPACTION_KEY) continue;
-    if (memory?.admits(store.modRevision(key) === 0 ? 'entry' : 'version') === false) throw lackOfMemory();
+    if (memory?.admits(store.modRevision(key) === 0 ? 'entry' : 'version') === false) throw lackOfMemory(memory);
   }
 }
 

@@ -3,10 +3,10 @@ import { errors } from '@kontiki/proto';
 import { statusOf } from '@kontiki/rules';
 
 /** A request was refused, and has changed nothing. */
-export function lackOfMemory(): RpcError {
+export function lackOfMemory({ remedy }: { readonly remedy: string }): RpcError {
   return new RpcError(
     errors.GrpcCode.ResourceExhausted,
-    'the member is at its memory budget: delete keys and compact, or give it more memory',
+    `the member is at its memory budget: ${remedy}, or give it more memory`,
   );
 }
 

@@ -27,7 +27,7 @@ export function leaseService(
   return service(rpc.LeaseDefinition, {
     async leaseGrant(request) {
       checkQuota(member, costOfLease());
-      if (member.memory?.admits('entry') === false) throw lackOfMemory();
+      if (member.memory?.admits('entry') === false) throw lackOfMemory(member.memory);
       const reply = await member.consensus.leaseGrant(
         request.ID === 0n ? { ...request, ID: unusedId(member) } : request,
       );

@@ -77,7 +77,7 @@ export function createServices(
       refusal: () =>
         member.store.watchStatus.watchers < FREE_WATCHERS || member.memory?.admits('entry') !== false
           ? undefined
-          : lackOfMemory().message,
+          : lackOfMemory(member.memory).message,
       streams: metrics.watch.streams,
       events: metrics.watch.events,
       sendSeconds: metrics.watch.sendSeconds,

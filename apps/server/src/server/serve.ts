@@ -69,6 +69,7 @@ export function serveClients(
   });
   // On a shared TLS address, HTTP clients may negotiate HTTP/2 as gRPC clients do.
   const web = clientHttpUrls.length === 0 ? createHttp2Handler(http, true, maxBodyBytes) : undefined;
+  member.memory?.limitConnections(listeners.clients);
   frontends.add((graceMs) => rpc.drain(graceMs));
   listeners.serve('grpc', (socket, { secure, identity, onFirstRequest }) =>
     rpc.accept(socket, { identity, onGreeted: onFirstRequest, ...(secure && web && { web }) }),

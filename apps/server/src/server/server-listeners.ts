@@ -4,6 +4,7 @@ import {
   type ConnectionHandler,
   ConnectionLimit,
   type ConnectionMux,
+  ConnectionQueue,
   listen,
   type ProtocolHandlers,
 } from '@kontiki/daemon/net';
@@ -26,6 +27,8 @@ export interface ServerListeners {
   /** As bound: with the port that the system chose for port 0. */
   readonly urls: readonly string[];
   readonly bound: BoundUrls;
+  /** Of the client addresses. Members and monitoring never wait for memory. */
+  readonly clients: ConnectionQueue;
   serve(kind: Kind, handler: ConnectionHandler): void;
   close(): Promise<void>;
 }
@@ -50,6 +53,7 @@ export async function openListeners(
     reusePort: listening.reusePort ?? false,
     beside: [...listening.clientUrls, ...listening.clientHttpUrls, ...listening.peerUrls, ...listening.metricsUrls],
   };
+  const clients = new ConnectionQueue(systemClock);
   const opened = new Map<ConnectionMux, readonly Kind[]>();
   const open = async (
     urls: readonly EndpointUrl[],
@@ -65,7 +69,8 @@ export async function openListeners(
       ]),
     );
     const checkAddress = kinds.http === 'metrics' && skipsMetricsAddressCheck !== true;
-    const mux = await listen(urls, protocols, { ...options, tls: handshaker, side, checkAddress });
+    const queue = side === 'client' && kinds.http !== 'metrics' ? clients : undefined;
+    const mux = await listen(urls, protocols, { ...options, tls: handshaker, side, checkAddress, queue });
     opened.set(mux, Object.values(kinds));
     return mux.boundUrls;
   };
@@ -88,6 +93,7 @@ export async function openListeners(
   return {
     urls: [...opened.keys()].flatMap((mux) => mux.urls),
     bound,
+    clients,
     serve(kind, handler) {
       handlers[kind] = handler;
       for (const [mux, kinds] of opened) if (kinds.every((each) => handlers[each] !== undefined)) mux.release();

@@ -15,6 +15,7 @@ import { type EndpointUrl, parseUrls } from '../flags/urls.js';
 import { HttpServer } from '../http/server.js';
 import { ConnectionLimit } from './connection-limit.js';
 import { type ConnectionMux, listen, type ProtocolHandlers } from './connection-mux.js';
+import { ConnectionQueue } from './connection-queue.js';
 import type { PendingConnectionLimits } from './pending-connections.js';
 
 const PREFACE = 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n';
@@ -317,6 +318,33 @@ it('accepts no more connections than the limit that listeners share', async () =
   await dial(other.port);
   await until(() => other.mux.connections.all === 2);
   await closed(await dial(one.port));
+});
+
+it('new connections wait while there is no memory for them, and are closed with a warning only after 10 s', async () => {
+  const clock = new ManualClock();
+  const warnings: string[] = [];
+  const logger = { ...noopLogger, warn: (text: string) => void warnings.push(text) };
+  const queue = new ConnectionQueue(clock);
+  queue.hasRoom = () => queue.open < 1;
+  const mux = await listen(urls('http://127.0.0.1:0'), backends().protocols, { clock, logger, queue });
+  cleanups.push(() => mux.close(0));
+  const port = Number(mux.urls[0]!.split(':').at(-1));
+  const sockets: Socket[] = [];
+  for (const count of [1, 2, 3]) {
+    sockets.push(await dial(port));
+    await until(() => mux.connections.all === count);
+  }
+  expect(mux.connections.pending).toBe(1);
+  sockets[1]!.write('GET /hello HTTP/1.1\r\nHost: a\r\n\r\n');
+  sockets[0]!.destroy();
+  await until(() => queue.open === 0);
+  clock.advanceSync(100);
+  expect(String(await new Promise((resolve) => sockets[1]!.once('data', resolve)))).toContain('200');
+  clock.advanceSync(9800);
+  expect(warnings).toEqual([]);
+  clock.advanceSync(100);
+  await closed(sockets[2]!);
+  expect(warnings).toEqual([expect.stringContaining('lack of memory')]);
 });
 
 describe('closing', () => {

@@ -7,6 +7,7 @@ import { HandshakeScheduler } from '../tls/handshake-scheduler.js';
 import type { HandshakeHandler, TlsHandshaker } from '../tls/handshaker.js';
 import { type BindOptions, bindTo, boundUrl } from './bind.js';
 import { ConnectionLimit } from './connection-limit.js';
+import type { ConnectionQueue } from './connection-queue.js';
 import { detectProtocol, type Protocol } from './detect-protocol.js';
 import { DEFAULT_PENDING_LIMITS, type PendingConnectionLimits, PendingConnections } from './pending-connections.js';
 
@@ -44,6 +45,8 @@ export interface ListenOptions extends BindOptions {
   readonly limits?: Partial<PendingConnectionLimits>;
   /** Connections beyond it are closed at once. Shared by the listeners of a process. Default: its file descriptors. */
   readonly connectionLimit?: ConnectionLimit;
+  /** In which new connections wait while memory is short. Default: none wait. */
+  readonly queue?: ConnectionQueue | undefined;
   /** Whether connections wait, without a handshake and without a time limit, until {@link ConnectionMux.release}. */
   readonly isHeld?: boolean;
 }
@@ -91,6 +94,7 @@ export class ConnectionMux {
   readonly #tls: TlsHandshaker | undefined;
   readonly #checkAddress: boolean;
   readonly #connectionLimit: ConnectionLimit;
+  readonly #queue: ConnectionQueue | undefined;
   readonly #side: 'client' | 'peer';
   readonly #bindOptions: BindOptions;
   readonly #servers: Server[] = [];
@@ -113,6 +117,7 @@ export class ConnectionMux {
     this.#handshakes = new HandshakeScheduler(options.clock);
     this.#tls = options.tls;
     this.#checkAddress = options.checkAddress ?? false;
+    this.#queue = options.queue;
     this.#side = options.side ?? 'client';
     this.#bindOptions = options;
     this.#connectionLimit = options.connectionLimit ?? ConnectionLimit.ofProcess();
@@ -160,6 +165,7 @@ export class ConnectionMux {
     this.#closing = true;
     for (const server of this.#servers) server.close();
     this.#pendingConnections.closeAll();
+    this.#queue?.closeAll();
     for (const socket of this.#held?.keys() ?? []) socket.destroy();
     if (this.#sockets.size === 0) return;
     const timer = this.#clock.after(graceMs, () => {
@@ -191,6 +197,20 @@ export class ConnectionMux {
   }
 
   #admit(socket: Socket, security: PortSecurity): void {
+    const queue = this.#queue;
+    if (queue === undefined) return this.#serve(socket, security);
+    const refuse = (): void => {
+      const fields = { 'remote-addr': remoteAddressOf(socket), connections: queue.open };
+      this.#warnRateLimited(
+        'closed a new connection for lack of memory: close others, or give the member more',
+        fields,
+      );
+      socket.destroy();
+    };
+    queue.add(socket, () => this.#serve(socket, security), refuse);
+  }
+
+  #serve(socket: Socket, security: PortSecurity): void {
     const closed = this.#pendingConnections.add(socket);
     if (closed > 0) this.#warnRateLimited('too many silent connections; closed the oldest', { closed });
     detectProtocol(socket, (protocol) => {
