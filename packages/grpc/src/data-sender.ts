@@ -17,6 +17,9 @@ import { CHUNK_BYTES, MAX_COPIED_BYTES, QueueEncoder, queueMessage, type SendQue
 /** Longer frames are allowed by some peers, but would delay the other streams. */
 const MAX_DATA_BYTES = 64 * 1024;
 
+/** In place of `maxUnsentBytes` while memory is short: what a socket has not accepted counts for each, also if it is shared. */
+const CROWDED_UNSENT_BYTES = 16 * 1024;
+
 /** A stream that sends messages. */
 export interface OutgoingStream extends SendQueue {
   readonly id: number;
@@ -78,6 +81,22 @@ export class DataSender<Stream extends OutgoingStream> {
   /** Whether messages wait, for a window or for the socket. */
   get isBehind(): boolean {
     return this.#waiting.size > 0;
+  }
+
+  /**
+   * @param buffers  those of other connections; the buffers of the long parts that are queued here are added
+   * @returns by how much `queued` exceeds the memory of this queue, if each buffer counts once
+   */
+  sharedBytes(buffers: Set<ArrayBufferLike>): number {
+    let bytes = 0;
+    for (const { queue = [], queueOffset } of this.#waiting) {
+      for (const [at, { length, buffer }] of queue.entries()) {
+        if (length <= MAX_COPIED_BYTES) continue;
+        bytes += length - (at === 0 ? queueOffset : 0) - (buffers.has(buffer) ? 0 : buffer.byteLength);
+        buffers.add(buffer);
+      }
+    }
+    return bytes;
   }
 
   /** The peer's SETTINGS_MAX_FRAME_SIZE. */
@@ -299,6 +318,8 @@ export class DataSender<Stream extends OutgoingStream> {
   }
 
   #checkCongestion(): void {
-    if (this.#writer.output.bytes > this.#options.maxUnsentBytes) this.#congested = true;
+    const { bytes } = this.#writer.output;
+    if (bytes > this.#options.maxUnsentBytes || (bytes > CROWDED_UNSENT_BYTES && this.queued.isCrowded))
+      this.#congested = true;
   }
 }

@@ -76,6 +76,7 @@ export class Budget {
   readonly #max: number;
   readonly #parent: Budget | undefined;
   #used = 0;
+  #reservedInAll = 0;
 
   constructor(max: number, whole?: Budget) {
     this.#max = max;
@@ -94,6 +95,16 @@ export class Budget {
     return this.#used >= this.#max;
   }
 
+  /** The sum of all reservations so far. */
+  get reservedInAll(): number {
+    return this.#reservedInAll;
+  }
+
+  /** Whether all connections together use more than half of their limit. */
+  get isCrowded(): boolean {
+    return this.#parent?.isAbove(1 / 2) === true;
+  }
+
   /** Whether more than this part of the limit is used. */
   isAbove(share: number): boolean {
     return this.#used > share * this.#max;
@@ -101,6 +112,7 @@ export class Budget {
 
   reserve(bytes: number): void {
     this.#used += bytes;
+    this.#reservedInAll += bytes;
     this.#parent?.reserve(bytes);
   }
 

@@ -51,7 +51,8 @@ export interface GrpcLimits {
   readonly busyQueuedBytes: number;
   /**
    * Queued output above which a connection that adds more is closed. The limit for all connections includes bytes that
-   * sockets have not accepted; above it, the connection with the most is closed.
+   * sockets have not accepted, and counts a long part that several calls send once; above it, the connection with the most
+   * is closed.
    */
   readonly maxQueuedBytes: number;
   readonly maxQueuedBytesOfAll: number;

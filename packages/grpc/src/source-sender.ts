@@ -36,7 +36,8 @@ export class SourceSender {
       for (let start = PREFIX_BYTES; start > 0 || remaining > 0; start = 0) {
         while (call.canRespond && call.queuedBytes > 0) await call.queueEmptied();
         if (!call.canRespond) return false;
-        const room = Math.max(MIN_READ_BYTES, Math.min(call.window.available, Math.floor(READ_BYTES / this.#sources)));
+        const share = this.#data.queued.isCrowded ? 0 : Math.floor(READ_BYTES / this.#sources);
+        const room = Math.max(MIN_READ_BYTES, Math.min(call.window.available, share));
         const end = Math.min(room, start + remaining);
         const block = this.#pool.acquire(end);
         if (start > 0) writePrefix(block, 0, byteLength);

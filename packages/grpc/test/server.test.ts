@@ -273,6 +273,31 @@ describe('a client that never reads', () => {
     await other.until(ended(1));
   });
 
+  it('is not closed for a buffer that many connections send, which counts once', async () => {
+    const dropped: string[] = [];
+    const shared = Buffer.alloc(1_000_000);
+    let responses = 0;
+    const respond = (part: () => Buffer): Method =>
+      unary((each) => {
+        each.respond(part());
+        responses++;
+      });
+    const one = await serving(
+      { '/t.T/Shared': respond(() => shared), '/t.T/Own': respond(() => Buffer.alloc(1_500_000)) },
+      { limits: { maxQueuedBytesOfAll: 3_000_000 }, observe: { guardTripped: (_peer, limit) => dropped.push(limit) } },
+    );
+    const ask = async (path: string): Promise<void> => {
+      const before = responses;
+      new Raw(one.port).socket.write(Buffer.concat([HELLO, call(1, path)]));
+      await until(() => responses > before);
+    };
+    for (let i = 0; i < 10; i++) await ask('/t.T/Shared');
+    await ask('/t.T/Own');
+    expect(dropped).toEqual([]);
+    await ask('/t.T/Own');
+    await expect.poll(() => dropped).toEqual(['maxQueuedBytesOfAll']);
+  });
+
   it('is closed if all connections together use too much memory and it uses the most', async () => {
     const dropped: string[] = [];
     let responses = 0;

@@ -14,6 +14,8 @@ import type { WatchHistory } from './watch/watch-history.js';
 const CHUNK_BYTES = 512 * 1024;
 /** A chunk is passed on in parts that fit the batch of a watcher. What does not fit would have to be read again. */
 const PART_CHANGES = 500;
+/** Watchers that catch up in different scans share a version of this length, if the cache has it. */
+const LONG_VERSION_BYTES = 64 * 1024;
 
 /** The changes of a store, for watchers that catch up. */
 export class HistoryReader implements WatchHistory {
@@ -81,7 +83,7 @@ async function* readChanges(
     while (versions.next()) {
       isPastEnd = versions.main > toRevision;
       if (isPastEnd) break;
-      const change = toChange(versions);
+      const change = toChange(versions, history);
       if (read.length > 0 && read[read.length - 1]!.revision.main !== change.revision.main) last = read.length;
       folder.add(change, versions.ordinal);
       if (last >= PART_CHANGES) yield takeComplete();
@@ -92,9 +94,12 @@ async function* readChanges(
   if (read.length > 0) yield read;
 }
 
-function toChange({ bytes, start, end, main, sub, tombstone }: VersionCursor): StoredChange {
+function toChange(version: VersionCursor, history: Backend['history']): StoredChange {
+  const { bytes, start, end, main, sub, tombstone } = version;
+  const cached = end - start >= LONG_VERSION_BYTES ? history.readCached?.(version.ordinal) : undefined;
   // The memory of the chunk is reused.
-  const encoded = copy(bytes.subarray(start, end));
+  const encoded =
+    cached !== undefined && 2 * cached.length >= cached.buffer.byteLength ? cached : copy(bytes.subarray(start, end));
   const { keyStart, keyEnd } = readFields(encoded);
   const key = latin1Between(encoded, keyStart, keyEnd);
   return { key, type: tombstone ? 'delete' : 'put', encoded, revision: { main, sub } };

@@ -68,6 +68,7 @@ export {
   encodeEventField,
   encodeWatchResponse,
   eventFieldBytes,
+  eventFieldParts,
   putEventField,
 } from './preencoded/watch-response.js';
 export type { AnyMethodDefinition, MethodDefinition, RequestOf, ResponseOf, ServiceDefinition } from './service.js';

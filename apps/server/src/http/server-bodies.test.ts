@@ -148,6 +148,23 @@ describe('a body', () => {
     expect(handling.most).toBe(1);
   });
 
+  it('that waits is not read, also if much of it came with the first bytes of its connection', async () => {
+    const requests: IncomingMessage[] = [];
+    const port = await serve(new Map([['/echo', readingBody(echo, { maxBodyBytes: 4e6, tooLarge: { status: 413, headers: {}, body: '' } })]]), {
+      clock: new ManualClock(),
+      limits: { maxAdmittedBodyBytes: 1 },
+      intercept: (request) => requests.push(request) === 0,
+    });
+    for (const [before, body] of ['', 'x'.repeat(4e6)].entries()) {
+      const socket = connect(port, '127.0.0.1').on('error', () => {});
+      cleanups.push(() => socket.destroy());
+      socket.write(`POST /echo HTTP/1.1\r\nHost: a\r\nContent-Length: 4000000\r\n\r\n${body}`);
+      while (requests.length === before) await new Promise(setImmediate);
+    }
+    for (let i = 0; i < 10; i++) await post(port, '/echo', ['short']);
+    expect(requests[1]!.socket.bytesRead).toBeLessThan(512 * 1024);
+  });
+
   it('that stalls keeps no other long one waiting', async () => {
     const clock = new ManualClock();
     const port = await serve(new Map([['/echo', echo]]), { clock, limits: { maxAdmittedBodyBytes: 1 } });

@@ -36,6 +36,8 @@ export interface OutgoingMessage {
   readonly byteLength: number;
   /** Writes exactly `byteLength` bytes at `at`, the same in every call. Must not throw. */
   writeTo(into: Uint8Array, at: number): void;
+  /** The same bytes, if they are to be sent without a copy. They must not change. */
+  readonly parts?: readonly Uint8Array[] | undefined;
   /** Replaces a message that can be very long in the log of slow requests. */
   readonly summary?: unknown;
 }

@@ -161,7 +161,9 @@ class GrpcUnaryCall extends GrpcCall implements UnaryCall {
 
   respond(message: OutgoingMessage, revision: number): void {
     const { metrics, counts, method } = this.#method;
-    this.#raw.respondWith(message);
+    const { parts } = message;
+    if (parts === undefined) this.#raw.respondWith(message);
+    else this.#raw.respond(...parts);
     metrics.sentBytes.add(message.byteLength);
     counts.messagesSent.add();
     const tookMs = this.#finished(errors.GrpcCode.OK, revision);

@@ -143,6 +143,8 @@ export class HttpServer {
       if (this.#sockets.size === 0) this.#closing?.resolve();
     });
     this.#server.emit('connection', socket);
+    // Node 20 goes on reading a paused request if it began with so many bytes that were put back, unless the socket has a listener.
+    if (socket.readableLength >= SHORT_BODY_BYTES) socket.on('data', () => {});
   }
 
   /** Handles a request with the same rules and handlers as those over HTTP/1.1. Never rejects. */

@@ -46,6 +46,8 @@ export class GrpcServer {
   readonly #tickMs: number;
   #toFlush: ServerSocket[] = [];
   #toFlushLate: ServerSocket[] = [];
+  /** The queued output fits until so much was reserved in all. */
+  #queueFitsUntil = 0;
   #tickTimer: Timer | undefined;
   #draining: Promise<void> | undefined;
   #onEmpty: (() => void) | undefined;
@@ -201,7 +203,7 @@ export class GrpcServer {
   #dropLargest(limit: 'maxQueuedBytesOfAll' | 'maxReceivedBytesOfAll'): void {
     const isQueued = limit === 'maxQueuedBytesOfAll';
     const budget = isQueued ? this.#shared.queued : this.#shared.received;
-    while (budget.exhausted) {
+    while (budget.exhausted && !(isQueued && this.#queueFits())) {
       let largest: ServerSocket | undefined;
       let largestBytes = 0;
       for (const socket of this.#sockets) {
@@ -211,6 +213,17 @@ export class GrpcServer {
       if (largest === undefined) return;
       largest.drop(limit);
     }
+  }
+
+  /** Whether the queued output is within its limit if a buffer that many connections send counts once. */
+  #queueFits(): boolean {
+    const { queued, limits } = this.#shared;
+    if (queued.reservedInAll < this.#queueFitsUntil) return true;
+    const buffers = new Set<ArrayBufferLike>();
+    let freeBytes = limits.maxQueuedBytesOfAll - queued.used;
+    for (const { connection } of this.#sockets) freeBytes += connection.calls.sender.data.sharedBytes(buffers);
+    this.#queueFitsUntil = queued.reservedInAll + freeBytes;
+    return freeBytes > 0;
   }
 
   #tick(): void {

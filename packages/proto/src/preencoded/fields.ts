@@ -42,3 +42,16 @@ export function putBytesField(into: Uint8Array, start: number, tag: number, byte
   into.set(bytes, at);
   return at + bytes.length;
 }
+
+/** The bytes of {@link putFieldHead}. */
+export function fieldHead(tag: number, value: number): Uint8Array {
+  const head = new Uint8Array(11);
+  return head.subarray(0, putFieldHead(head, 0, tag, value));
+}
+
+const MIN_SHARED_BYTES = 32 * 1024;
+
+/** Whether many responses should refer to these bytes instead of copying them: they are long, and keep little else in memory. */
+export function isWorthSharing({ length, buffer }: Uint8Array): boolean {
+  return length >= MIN_SHARED_BYTES && 4 * length >= buffer.byteLength;
+}

@@ -1,7 +1,15 @@
 import { varintSize } from '@kontiki/std';
 import type { RangeResponse } from '../gen/rpc.js';
 import { RangeResponseTag, RangeStreamResponseTag } from '../gen/tags.js';
-import { bytesFieldBytes, numberFieldBytes, putBytesField, putFieldHead, putNumberField } from './fields.js';
+import {
+  bytesFieldBytes,
+  fieldHead,
+  isWorthSharing,
+  numberFieldBytes,
+  putBytesField,
+  putFieldHead,
+  putNumberField,
+} from './fields.js';
 
 /** A RangeResponse without header, with encoded keys. */
 export interface StoredRange extends Omit<RangeResponse, 'header' | 'kvs'> {
@@ -77,6 +85,13 @@ export class PreencodedGetResponse {
   /** What a log may say about the response. */
   get summary(): { readonly count: number } {
     return { count: this.#kv === undefined ? 0 : 1 };
+  }
+
+  /** The same bytes in parts, of which the entry is not a copy; `undefined` unless {@link isWorthSharing}. */
+  get parts(): readonly Uint8Array[] | undefined {
+    const kv = this.#kv;
+    if (kv === undefined || !isWorthSharing(kv)) return undefined;
+    return [this.#header, fieldHead(RangeResponseTag.kvs, kv.length), kv, fieldHead(RangeResponseTag.count, 1)];
   }
 
   /** Writes `byteLength` bytes from `start` on. */

@@ -2,7 +2,15 @@ import type { Event_EventType } from '../gen/kv.js';
 import { WatchResponse } from '../gen/rpc.js';
 import { EventTag, WatchResponseTag } from '../gen/tags.js';
 import { BinaryWriter } from '../wire/writer.js';
-import { bytesFieldBytes, numberFieldBytes, putBytesField, putFieldHead, putNumberField } from './fields.js';
+import {
+  bytesFieldBytes,
+  fieldHead,
+  isWorthSharing,
+  numberFieldBytes,
+  putBytesField,
+  putFieldHead,
+  putNumberField,
+} from './fields.js';
 
 /** A WatchResponse with encoded events, which can be shared by several watchers. */
 export interface EncodedWatchResponse extends Omit<WatchResponse, 'events'> {
@@ -55,6 +63,21 @@ export function putEventField(
   at = putNumberField(into, at, EventTag.type, type);
   at = putBytesField(into, at, EventTag.kv, kv);
   return prevKv === undefined ? at : putBytesField(into, at, EventTag.prevKv, prevKv);
+}
+
+/** The bytes of {@link encodeEventField} in parts, which refer to long entries; `undefined` if it has none. */
+export function eventFieldParts(type: Event_EventType, kv: Uint8Array, prevKv?: Uint8Array): Uint8Array[] | undefined {
+  if (!isWorthSharing(kv) && (prevKv === undefined || !isWorthSharing(prevKv))) return undefined;
+  const field = (tag: number, bytes: Uint8Array): Uint8Array[] => [
+    fieldHead(tag, bytes.length),
+    isWorthSharing(bytes) ? bytes : new Uint8Array(bytes),
+  ];
+  return [
+    fieldHead(WatchResponseTag.events, eventBytes(type, kv, prevKv)),
+    ...(type === 0 ? [] : [fieldHead(EventTag.type, type)]),
+    ...field(EventTag.kv, kv),
+    ...(prevKv === undefined ? [] : field(EventTag.prevKv, prevKv)),
+  ];
 }
 
 function eventBytes(type: Event_EventType, kv: Uint8Array, prevKv: Uint8Array | undefined): number {

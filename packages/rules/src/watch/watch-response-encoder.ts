@@ -3,7 +3,7 @@
  */
 
 import type { Event } from '@kontiki/mvcc';
-import { BinaryWriter, eventFieldBytes, putEventField } from '@kontiki/proto';
+import { BinaryWriter, encodeEventField, eventFieldBytes, eventFieldParts, putEventField } from '@kontiki/proto';
 import { WatchResponseTag } from '@kontiki/proto/tags';
 import { EMPTY } from '@kontiki/std';
 import { EncodedParts } from '../encoded-parts.js';
@@ -33,8 +33,12 @@ function encodeId(id: bigint): Uint8Array {
   return id === 0n ? EMPTY : new BinaryWriter().tag(WatchResponseTag.watchId).int64(id).finish().slice();
 }
 
-function bytesOf({ type, encodedKv, encodedPrevKv }: Event): number {
-  return eventFieldBytes(type === 'put' ? PUT : DELETE, encodedKv, encodedPrevKv);
+function typeOf({ type }: Event): typeof PUT | typeof DELETE {
+  return type === 'put' ? PUT : DELETE;
+}
+
+function bytesOf(event: Event): number {
+  return eventFieldBytes(typeOf(event), event.encodedKv, event.encodedPrevKv);
 }
 
 /** A response that is not encoded yet. */
@@ -62,6 +66,17 @@ export class EventsResponse {
     for (const { type, encodedKv, encodedPrevKv } of this.events) {
       at = putEventField(into, at, type === 'put' ? PUT : DELETE, encodedKv, encodedPrevKv);
     }
+  }
+
+  /** The response without a copy of its long entries, which other watchers get too; `undefined` if its events are short. */
+  withoutCopies(): EncodedParts | undefined {
+    if (this.byteLength < MIN_SHARED_BYTES * this.events.length) return undefined;
+    const fields = this.events.map((event) => eventFieldParts(typeOf(event), event.encodedKv, event.encodedPrevKv));
+    if (fields.every((parts) => parts === undefined)) return undefined;
+    const all = this.events.flatMap(
+      (event, at) => fields[at] ?? encodeEventField(typeOf(event), event.encodedKv, event.encodedPrevKv),
+    );
+    return new EncodedParts([...this.#head, ...all]);
   }
 
   encode(): Uint8Array {
@@ -94,6 +109,8 @@ export class WatchResponseEncoder {
       return new EncodedParts([header, watchId, fields]);
     }
     const response = new EventsResponse([header, watchId], events);
+    const parts = response.withoutCopies();
+    if (parts !== undefined) return parts;
     const isWorthSharing = events.length >= MIN_SHARED_EVENTS || response.byteLength >= MIN_SHARED_BYTES;
     if (isWorthSharing) this.#shared.set(events, undefined);
     return response;

@@ -288,7 +288,7 @@ export class WatchSession implements WatchConsumer {
       const fragment = this.#fragments?.next();
       if (fragment?.done === false) {
         this.#count(fragment.value.events.length);
-        return fragment.value;
+        return fragment.value.withoutCopies() ?? fragment.value;
       }
       this.#fragments = undefined;
       const control = this.#control.shift();
