@@ -35,6 +35,13 @@ export class CachedReads {
     return entry;
   }
 
+  /** @returns about how many bytes are read from the files for the entry of a key, if it is not in memory */
+  fetchBytes(key: Key): number {
+    const { index, history } = this.#options.state().versions;
+    const head = index.head(key);
+    return (head && history.fetchBytes?.(head.ordinal)) ?? 0;
+  }
+
   /** Like `MvccStore.encoded.range`. */
   rangeEncoded(range: KeyRange, options: RangeOptions = {}): EncodedRangeResult | Promise<EncodedRangeResult> {
     this.#options.metrics.ranges.add();

@@ -9,6 +9,18 @@ import { openMemoryBackend } from './testing/memory-backend.js';
 import type { Op } from './txn/txn.js';
 
 describe('HistoryReader', () => {
+  it('scans share a long version that is in memory', async () => {
+    const clock = new ManualClock();
+    const backend = await openMemoryBackend({ clock });
+    (await MvccStore.open({ backend, clock })).put('a', new Uint8Array(500_000));
+    const content = createStoreState(backend, await restore(backend), { clock }, withDefaults());
+    const buffers = new Set<ArrayBufferLike>();
+    for (let i = 0; i < 3; i++) {
+      for await (const [change] of new HistoryReader(() => content).scan(2, 2)) buffers.add(change!.encoded.buffer);
+    }
+    expect(buffers.size).toBe(1);
+  });
+
   it('reads chunks of complete revisions of any size', async () => {
     const clock = new ManualClock();
     const backend = await openMemoryBackend({ clock });

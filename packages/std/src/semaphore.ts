@@ -44,11 +44,11 @@ export class Semaphore {
     return request;
   }
 
-  /** Runs the work with a permit of weight 1: synchronously, if there is room. */
-  async run<T>(work: () => Promise<T>): Promise<T> {
+  /** Runs the work with a permit: synchronously, if there is room. */
+  async run<T>(work: () => Promise<T>, options?: PermitOptions): Promise<T> {
     let permit!: Permit;
     const granted = new Promise<void>((resolve) => {
-      permit = this.acquire(resolve);
+      permit = this.acquire(resolve, options);
     });
     try {
       if (!permit.isGranted) await granted;

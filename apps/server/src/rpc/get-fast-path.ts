@@ -5,11 +5,13 @@ import { type Histogram, toLatin1 } from '@kontiki/std';
 import type { Reader } from '../consensus/read-barrier.js';
 import { ServerError } from '../errors.js';
 import type { Parts } from '../member-parts.js';
+import type { PlanSender } from './plan-sender.js';
 import type { FastPath, UnaryCall } from './service.js';
 
 export interface GetDependencies {
   readonly member: Parts<'consensus' | 'store' | 'auth'>;
   readonly headers: HeaderField;
+  readonly plans: Pick<PlanSender, 'longReads'>;
   /** Duration of range reads, without the read barrier. */
   seconds(success: boolean): Histogram;
 }
@@ -58,8 +60,9 @@ class Get implements Reader {
       seconds(false).observe((member.consensus.nowMs() - startedMs) / 1000);
       return this.failed(error);
     }
-    if (entry === null) void this.#readFromDisk(startedMs);
-    else this.#respond(entry, member.consensus.revision(), startedMs);
+    if (entry !== null) return this.#respond(entry, member.consensus.revision(), startedMs);
+    const bytes = member.store.cached.fetchBytes(this.#key);
+    this.#dependencies.plans.longReads.run(this.#call.client, bytes, () => this.#readFromDisk(startedMs));
   }
 
   async #readFromDisk(startedMs: number): Promise<void> {

@@ -4,6 +4,7 @@ import type { PlanReader, Steps } from '@kontiki/mvcc';
 import { errors } from '@kontiki/proto';
 import { type KvResponseOptions, PlannedMessage, type PlannedResponses } from '@kontiki/rules';
 import type { Clock, Logger, Timer } from '@kontiki/std';
+import { LongReads } from './long-reads.js';
 import type { Pause, RangeScheduler } from './range-scheduler.js';
 import type { ReadPacer } from './read-pacer.js';
 import type { Call, OutgoingMessage, StreamCall, UnaryCall } from './service.js';
@@ -55,12 +56,15 @@ export interface PlannedResponse {
  * done in the client's turns of the scheduler. No method rejects: an error ends the call.
  */
 export class PlanSender {
+  /** For gets, which have no plan. */
+  readonly longReads: LongReads;
   readonly #options: PlanSenderOptions;
   /** Measurements that have begun and not ended. */
   #measuring = 0;
 
   constructor(options: PlanSenderOptions) {
     this.#options = options;
+    this.longReads = new LongReads(options.clock, () => options.isQueueLong?.() === true);
   }
 
   /** What the next measurement may keep in memory. */

@@ -73,6 +73,8 @@ export interface VersionLog {
   fetchPassing?(ordinals: readonly number[], from: number): Promise<number>;
   /** @returns a version from those buffers, valid until the synchronous code ends; `undefined` if they do not have it */
   readPassing?(ordinal: number): Uint8Array | undefined;
+  /** @returns about how many bytes `fetch` reads for a version that is not in memory */
+  fetchBytes?(ordinal: number): number;
   /**
    * Yields the versions that may be much longer than most, in chunks that take little time and no read. The log may
    * change between two of them. Optional: it makes the estimates of `scan.usage` more precise.

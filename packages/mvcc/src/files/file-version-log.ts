@@ -159,6 +159,10 @@ export class FileVersionLog implements VersionLog {
     return fetch;
   }
 
+  fetchBytes(ordinal: number): number {
+    return this.#segmentOf(ordinal)?.extentOf(ordinal)?.bytes ?? 0;
+  }
+
   readPassing(ordinal: number): Uint8Array | undefined {
     const extent = this.#segmentOf(ordinal)?.extentOf(ordinal);
     return extent && this.#passing.blockOf(extent)?.find(ordinal);

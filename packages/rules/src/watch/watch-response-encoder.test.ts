@@ -85,3 +85,16 @@ it('a long batch is encoded once for all but its first watcher, also if other ba
   const [second, third] = [fields(), fields()];
   expect(second.map((one, i) => one !== undefined && one === third[i])).toEqual([true, true]);
 });
+
+it('watchers share long values, also if each has a batch of its own', () => {
+  const entry = (length: number) => mvccpb.KeyValue.fromPartial({ key: Uint8Array.of(1), value: new Uint8Array(length) });
+  const eventOf = (type: Event['type'], kv: mvccpb.KeyValue, prevKv?: mvccpb.KeyValue): Event => ({
+    ...{ type, kv, encodedKv: mvccpb.KeyValue.encode(kv).finish().slice() },
+    ...(prevKv && { prevKv, encodedPrevKv: mvccpb.KeyValue.encode(prevKv).finish().slice() }),
+  });
+  const all = [eventOf('put', entry(50_000)), eventOf('put', entry(5)), eventOf('delete', entry(0), entry(60_000))];
+  const response = bytes.whole(watchIdField(3), 5, all);
+  const parts = response instanceof EventsResponse ? [] : response.parts;
+  expect([parts.includes(all[0]!.encodedKv), parts.includes(all[2]!.encodedPrevKv!)]).toEqual([true, true]);
+  expect(Buffer.from(concat(parts)).equals(rpc.WatchResponse.encode(general(3n, 5, all)).finish())).toBe(true);
+});
