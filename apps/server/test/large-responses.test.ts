@@ -47,16 +47,18 @@ afterAll(async () => {
 });
 
 /** Sends requests on a connection of their own, and reads no response. */
-function stall(request: Partial<rpc.RangeRequest>, count: number): void {
-  const session = connect(`http://${server.endpoint}`).on('error', () => {});
+function stall(request: Partial<rpc.RangeRequest>, count: number, keyOf = (_: number) => request.key): void {
+  const session = connect(`http://${server.endpoint}`, { settings: { initialWindowSize: 1024 } }).on('error', () => {});
   onTestFinished(() => session.destroy());
-  const message = rpc.RangeRequest.encode(rpc.RangeRequest.fromPartial(request)).finish();
   const headers = {
     ':method': 'POST',
     ':path': rpc.KVDefinition.methods.range.path,
     'content-type': 'application/grpc',
   };
   for (let i = 0; i < count; i++) {
+    const message = rpc.RangeRequest.encode(
+      rpc.RangeRequest.fromPartial({ ...request, key: keyOf(i) ?? bytes('') }),
+    ).finish();
     const stream = session.request({ ...headers, te: 'trailers' }).on('error', () => {});
     stream.pause().end(Buffer.concat([Uint8Array.of(0, 0, 0, 0, message.length), message]));
   }
@@ -126,6 +128,7 @@ it('closes no connection on which many small ranges wait', async () => {
 });
 
 it('logs a connection that it closes because gets fill the memory', async () => {
-  for (let i = 0; i < 4; i++) stall({ key: bytes('k/10') }, 60);
+  // Of different values, since a value is in memory once for all its clients.
+  for (let first = 10; first < 10 + KEYS; first += 30) stall({}, 30, (i) => bytes(`k/${first + i}`));
   await expect.poll(warnings).toContainEqual(CLOSED);
 });

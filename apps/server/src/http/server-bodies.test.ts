@@ -150,11 +150,14 @@ describe('a body', () => {
 
   it('that waits is not read, also if much of it came with the first bytes of its connection', async () => {
     const requests: IncomingMessage[] = [];
-    const port = await serve(new Map([['/echo', readingBody(echo, { maxBodyBytes: 4e6, tooLarge: { status: 413, headers: {}, body: '' } })]]), {
-      clock: new ManualClock(),
-      limits: { maxAdmittedBodyBytes: 1 },
-      intercept: (request) => requests.push(request) === 0,
-    });
+    const port = await serve(
+      new Map([['/echo', readingBody(echo, { maxBodyBytes: 4e6, tooLarge: { status: 413, headers: {}, body: '' } })]]),
+      {
+        clock: new ManualClock(),
+        limits: { maxAdmittedBodyBytes: 1 },
+        intercept: (request) => requests.push(request) === 0,
+      },
+    );
     for (const [before, body] of ['', 'x'.repeat(4e6)].entries()) {
       const socket = connect(port, '127.0.0.1').on('error', () => {});
       cleanups.push(() => socket.destroy());

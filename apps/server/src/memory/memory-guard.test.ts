@@ -111,7 +111,7 @@ it('memory is spare below the level at which garbage is collected, and the room 
 });
 
 it('near the budget only a few more connections fit, and a refusal names them if they are many', async () => {
-  const { admittedAt, guard, trouble } = setUp();
+  const { admittedAt, guard } = setUp();
   const connections = { open: 0, hasRoom: () => true };
   guard.limitConnections(connections);
   const fits = (open: number): boolean => Object.assign(connections, { open }).hasRoom();
@@ -122,8 +122,7 @@ it('near the budget only a few more connections fit, and a refusal names them if
   // Much of what a connection takes is neither in the heap nor in buffers.
   await admittedAt(930, { allocated: 300 });
   expect([fits(30_499), fits(30_500)]).toEqual([true, false]);
-  await admittedAt(930);
-  expect(trouble.reasonOf('low_memory')).toContain('close some of the 30500 client connections');
+  expect(guard.remedy).toContain('close some of the 30500 client connections');
   await admittedAt(910, { ms: 100 });
   expect(fits(40_000)).toBe(true);
 });

@@ -45,7 +45,7 @@ export function sharesOf(budgetBytes: number = Number.POSITIVE_INFINITY): Memory
     logTail: share(32, 4, 64),
     logAfterSnapshot: share(8, 4, 1024),
     replay: share(16, 8, 64, 0),
-    requests: share(4, 32, 512),
+    requests: share(5, 32, 512),
     longRequests: share(32, 4, 64),
     // Clients can keep it full, and writes must go on beside it.
     responses: share(2, 32, 1024, 192 * MIB),

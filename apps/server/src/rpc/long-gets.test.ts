@@ -15,12 +15,13 @@ const KEYS = Array.from({ length: 10 }, (_, i) => `k${i}`);
 /** A store with values of 1 MB, which are not in memory. */
 async function setUp() {
   const [fileSystem, clock] = [new MemoryFileSystem(), new ManualClock()];
-  const open = async (): Promise<MvccStore> =>
-    MvccStore.open({ backend: await openFileBackend({ fileSystem, clock, directory: '/db' }), clock });
-  const filled = await clock.until(open());
+  const open = () => clock.until(openFileBackend({ fileSystem, clock, directory: '/db' }));
+  const first = await open();
+  const filled = await clock.until(MvccStore.open({ backend: first, clock }));
   for (const key of KEYS) filled.put(key, new Uint8Array(1e6));
   await clock.until(filled.close());
-  const store = await clock.until(open());
+  await clock.until(first.close());
+  const store = await clock.until(MvccStore.open({ backend: await open(), clock }));
   store.clearCaches();
   const queue = { isLong: false };
   const isQueueLong = (): boolean => queue.isLong;
@@ -33,7 +34,11 @@ async function setUp() {
     const request = rpc.RangeRequest.create({ key: Buffer.from(key), serializable: true });
     const message = rpc.RangeRequest.encode(request).finish();
     path.matches(message);
-    path.handle({ message, reauthorize() {}, respond: (response: OutgoingMessage) => responses.push(response) } as never);
+    path.handle({
+      message,
+      reauthorize() {},
+      respond: (response: OutgoingMessage) => responses.push(response),
+    } as never);
   };
   return { clock, queue, responses, get };
 }

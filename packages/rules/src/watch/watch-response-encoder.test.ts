@@ -87,7 +87,8 @@ it('a long batch is encoded once for all but its first watcher, also if other ba
 });
 
 it('watchers share long values, also if each has a batch of its own', () => {
-  const entry = (length: number) => mvccpb.KeyValue.fromPartial({ key: Uint8Array.of(1), value: new Uint8Array(length) });
+  const entry = (length: number) =>
+    mvccpb.KeyValue.fromPartial({ key: Uint8Array.of(1), value: new Uint8Array(length) });
   const eventOf = (type: Event['type'], kv: mvccpb.KeyValue, prevKv?: mvccpb.KeyValue): Event => ({
     ...{ type, kv, encodedKv: mvccpb.KeyValue.encode(kv).finish().slice() },
     ...(prevKv && { prevKv, encodedPrevKv: mvccpb.KeyValue.encode(prevKv).finish().slice() }),
