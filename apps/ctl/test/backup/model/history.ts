@@ -200,6 +200,7 @@ class History {
   }
 
   async #undo(): Promise<void> {
+    this.#writer?.kill(Number.POSITIVE_INFINITY);
     const { ranges = [] } = (await this.promises.verify()) ?? {};
     if (ranges.length === 0) return;
     const range = this.#pick(ranges);
