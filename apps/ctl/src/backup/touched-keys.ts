@@ -1,5 +1,5 @@
 import { rpc } from '@kontiki/proto';
-import { toLatin1 } from '@kontiki/std';
+import { type Clock, toLatin1 } from '@kontiki/std';
 import { CallError, toCallError } from '../session/call-error.js';
 import type { Session } from '../session/session.js';
 import { type KeySelector, rangeOf } from './read/key-selection.js';
@@ -12,6 +12,7 @@ const SILENCE_MS = 30_000;
 /** The selected keys that were written or deleted after one revision, at least up to another, in latin1. @throws CallError */
 export async function findTouchedKeys(
   { client }: Pick<Session, 'client'>,
+  clock: Clock,
   selectors: readonly KeySelector[],
   after: number,
   upTo: number,
@@ -25,11 +26,11 @@ export async function findTouchedKeys(
     send({ $case: 'createRequest', value: { ...rangeOf(selector), startRevision: after + 1 } });
   }
   let silentMs = 0;
-  const timer = setInterval(() => {
+  const timer = clock.every(ASK_MS, () => {
     silentMs += ASK_MS;
     if (silentMs < SILENCE_MS) send({ $case: 'progressRequest', value: {} });
     else stream.cancel();
-  }, ASK_MS);
+  });
   try {
     for (let messages = await stream.receive(); messages !== undefined; messages = await stream.receive()) {
       for (const message of messages) {
@@ -44,7 +45,7 @@ export async function findTouchedKeys(
   } catch (error) {
     if (silentMs < SILENCE_MS) throw error instanceof CallError ? error : toCallError(error);
   } finally {
-    clearInterval(timer);
+    timer.cancel();
     stream.cancel();
   }
   throw new CallError('the cluster does not tell which keys have changed since the dry run');

@@ -15,6 +15,7 @@ import { formatTime } from '../format-time.js';
 import { uniqueName } from '../hashes.js';
 import { COMPRESSED_SUFFIX } from '../storage/compression.js';
 import { ENCRYPTED_SUFFIX } from '../storage/encryption.js';
+import { REQUEST_PREFIX } from '../storage/storage.js';
 
 export const INDEX_PREFIX = 'index-';
 
@@ -69,8 +70,6 @@ export function newPruneName(): string {
 export function isPruneName(name: string): boolean {
   return /^pruned-[\da-f]{8}\.json$/.test(name);
 }
-
-export const REQUEST_PREFIX = 'request-';
 
 /** @param fullEveryMs  a full snapshot is wanted if the last one has this age */
 export function newRequestName(fullEveryMs: number): string {

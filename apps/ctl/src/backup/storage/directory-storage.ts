@@ -1,9 +1,8 @@
 import { type DirectoryLock, DirectoryLockedError, type File, type FileSystem } from '@kontiki/std';
 import { BackupError, diskError, isBackupError, missing } from '../errors.js';
-import { REQUEST_PREFIX } from '../format/file-names.js';
 import { uniqueName } from '../hashes.js';
 import { chunksOf } from './scratch.js';
-import type { Chunks, ListOptions, Storage, StoredFile } from './storage.js';
+import { type Chunks, type ListOptions, REQUEST_PREFIX, type Storage, type StoredFile } from './storage.js';
 
 const PAGE_FILES = 1000;
 const TEMPORARY_SUFFIX = '.tmp';

@@ -1,5 +1,8 @@
 import type { DirectoryLock, File } from '@kontiki/std';
 
+/** Files whose names begin with this are empty. */
+export const REQUEST_PREFIX = 'request-';
+
 export interface StoredFile {
   readonly name: string;
   readonly bytes: number;

@@ -1,6 +1,6 @@
 import { type Clock, type Logger, pause } from '@kontiki/std';
-import { parseRequestName, REQUEST_PREFIX } from '../format/file-names.js';
-import { listAll, type Storage } from '../storage/storage.js';
+import { parseRequestName } from '../format/file-names.js';
+import { listAll, REQUEST_PREFIX, type Storage } from '../storage/storage.js';
 
 const MIN_LOOK_MS = 1_000;
 const MAX_LOOK_MS = 10_000;

@@ -1,4 +1,5 @@
 import { fromLatin1 } from '@kontiki/std';
+import { systemClock } from '@kontiki/std/node';
 import { isRelativePoint } from '../../backup/read/point.js';
 import { readKeys } from '../../backup/read/prefix-state.js';
 import { findTouchedKeys } from '../../backup/touched-keys.js';
@@ -54,7 +55,7 @@ export async function restoreIntoCluster(invocation: Invocation): Promise<void> 
       return line(`Nothing was written. To write it, repeat the command with ${at} --apply ${plan.revision}`);
     }
     const bar = await openProgress(host, 'write');
-    const touchedKeys = findTouchedKeys.bind(undefined, session);
+    const touchedKeys = findTouchedKeys.bind(undefined, session, systemClock);
     const conflicts = await applyUndo({ ...options, ttlOf, touchedKeys, onProgress: bar.update }, wanted, plan)
       .finally(() => bar.close())
       .catch((error: Error) => {

@@ -5,8 +5,8 @@
  */
 import type { Records } from '@kontiki/mvcc';
 import { crc32c, type FileSystem } from '@kontiki/std';
-import { BOOTSTRAP_TERM } from '../log/open-log.js';
-import type { RecoveredRaftLog } from '../log/raft-log.js';
+import { BOOTSTRAP_TERM } from './open-log.js';
+import type { RecoveredRaftLog } from './raft-log.js';
 
 const PREFIX = 'kontiki-origin-';
 const NO_DATA = 'empty';
