@@ -118,11 +118,11 @@ it('near the budget only a few more connections fit, and a refusal names them if
   await admittedAt(930);
   expect([fits(1999), fits(2000), guard.remedy]).toEqual([true, false, 'delete keys and compact']);
   connections.open = 30_000;
-  await admittedAt(910);
+  await admittedAt(790);
   // Much of what a connection takes is neither in the heap nor in buffers.
-  await admittedAt(930, { allocated: 300 });
+  await admittedAt(810, { allocated: 300 });
   expect([fits(30_499), fits(30_500)]).toEqual([true, false]);
   expect(guard.remedy).toContain('close some of the 30500 client connections');
-  await admittedAt(910, { ms: 100 });
+  await admittedAt(790, { ms: 100 });
   expect(fits(40_000)).toBe(true);
 });

@@ -106,15 +106,23 @@ export class MemoryGuard {
     connections.hasRoom = () => {
       this.#measureIfDue();
       const freeConnections = Math.max(budgetBytes / inAll, this.#fittingConnections + budgetBytes / more);
-      return this.#share < CONNECTION_LEVEL || connections.open < freeConnections;
+      return this.#share < this.#connectionLevel || connections.open < freeConnections;
     };
   }
 
   /** What ends a refusal, beside more memory. */
   get remedy(): string {
     const { open } = this.#connections;
-    const areMany = open * CONNECTION_BYTES >= this.#options.budgetBytes / 2;
-    return `${areMany ? `close some of the ${open} client connections, ` : ''}delete keys and compact`;
+    return `${this.#hasManyConnections ? `close some of the ${open} client connections, ` : ''}delete keys and compact`;
+  }
+
+  get #hasManyConnections(): boolean {
+    return this.#connections.open * CONNECTION_BYTES >= this.#options.budgetBytes / 2;
+  }
+
+  /** Connections are objects in the heap, and a collection that moves many of them needs room. */
+  get #connectionLevel(): number {
+    return this.#hasManyConnections ? SHRINK_LEVEL : CONNECTION_LEVEL;
   }
 
   /** Whether {@link admits} may refuse. */
@@ -155,7 +163,7 @@ export class MemoryGuard {
     const used = Math.min(own, Math.ceil(NODE_BYTES + open * CONNECTION_BYTES + FRAGMENTATION * allocated));
     const share = (used + reserve) / budgetBytes;
     this.#share = share;
-    if (share < CONNECTION_LEVEL) this.#fittingConnections = open;
+    if (share < this.#connectionLevel) this.#fittingConnections = open;
     this.#measureAtMs = nowMs + (share < 1 / 4 ? WATCH_MS : WATCH_MS / 10);
     if (share >= SHRINK_LEVEL) this.#store?.clearCaches();
     if (share >= COLLECT_LEVEL) this.#collectIfDue(allocated, share, nowMs);
