@@ -148,9 +148,9 @@ describe('a point', () => {
     const { cluster } = world;
     cluster.put('b', '1');
     await world.once();
-    cluster.replace(cluster.state, (await world.restore(at(3), true)).bumpRevision);
+    cluster.replace(cluster.state, (await world.restore(at(3), 'single')).bumpRevision);
     await world.once();
-    expect((await world.restore(at(2), true)).bumpRevision).toBe(2_000_000_000);
+    expect((await world.restore(at(2), 'single')).bumpRevision).toBe(2_000_000_000);
   });
 
   it('names a missing or wrong key before it reads anything', async () => {

@@ -1,6 +1,6 @@
 /** etcd's programs and runbooks, tried on a directory of Kontiki: they fail or do no harm. */
 import { spawnSync } from 'node:child_process';
-import { cpSync, existsSync } from 'node:fs';
+import { cpSync, existsSync, rmSync } from 'node:fs';
 import { hashKv } from '@kontiki/datadir/offline';
 import { findEtcd, findEtcdOf, ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -40,6 +40,37 @@ describe.skipIf(missingUtl)('a directory of Kontiki', () => {
     expect(existsSync(database)).toBe(false);
     await server.stop();
   });
+
+  it.each(['forgotten', 'removed'])(
+    'is not replaced by the empty cluster that etcd founds if the log is %s',
+    async (how) => {
+      const log = `${server.directory}/${how}`;
+      const prepare = (data: string): void => {
+        cpSync(server.dataDirectory, data, { recursive: true });
+        cpSync(`${data}/member/wal`, log, { recursive: true });
+        rmSync(`${data}/member/wal`, { recursive: true });
+      };
+      const etcd = await ServerProcess.start({ kind: 'etcd', prepare });
+      await runEtcdctl(etcd.endpoint, ['put', 'stray', 'key']);
+      await etcd.stop();
+      const start = (change: (data: string) => void, flags: readonly string[]): Promise<ServerProcess> =>
+        ServerProcess.start({
+          kind: 'kontiki',
+          flags,
+          prepare: (data) => {
+            cpSync(etcd.dataDirectory, data, { recursive: true });
+            change(data);
+          },
+        });
+      const flags = [`--wal-dir=${log}`];
+      await expect(start(() => {}, how === 'forgotten' ? flags : [])).rejects.toThrow('may have started without data');
+      const mended = await start((data) => {
+        for (const path of ['snap/db', 'wal']) rmSync(`${data}/member/${path}`, { recursive: true });
+      }, flags);
+      expect((await runEtcdctl(mended.endpoint, ['get', '', '--prefix'])).stdout).toBe('colour\ngreen\n');
+      for (const each of [etcd, mended]) await each.dispose();
+    },
+  );
 
   it('is refused by etcdutl', async () => {
     expect(await runEtcdutl(['defrag', `--data-dir=${server.dataDirectory}`])).toMatchObject({ code: 1 });

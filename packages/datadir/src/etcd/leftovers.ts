@@ -3,6 +3,9 @@
  */
 import type { FileSystem } from '@kontiki/std';
 import { DataDirError, type DataDirPaths, listIfExists } from '../layout/data-dir.js';
+import { isDatabaseName } from '../layout/database-dirs.js';
+import { hasEtcdDatabase } from '../layout/etcd-database.js';
+import { ETCD_NAMES, isSegmentName, NAMES, type Names } from '../layout/names.js';
 import { isRestoreLeftover, UNFINISHED_LOG_MARK } from './write-directory.js';
 
 /** What a conversion, or the start on a copy, writes and keeps in `member/snap` and beside the log. */
@@ -42,5 +45,23 @@ export async function checkRestoreFinished(fileSystem: FileSystem, { root, wal }
   throw new DataDirError(
     `${wal}/${UNFINISHED_LOG_MARK} is left from a restore that did not finish. Empty ${wal} and ${root}, and run the ` +
       'restore again',
+  );
+}
+
+/**
+ * etcd founds an empty cluster where it sees no log: if that was removed, or its `--wal-dir` was forgotten. Such files have the ids of the
+ * member, and must not take the place of Kontiki's database. A copy that is put back leaves Kontiki's log, and adds none elsewhere.
+ * @throws DataDirError
+ */
+export async function checkNotFoundedBeside(fileSystem: FileSystem, { root, snap, wal }: DataDirPaths): Promise<void> {
+  if (!(await hasEtcdDatabase(fileSystem, snap))) return;
+  const own = (await fileSystem.list(snap)).find((name) => isDatabaseName(name));
+  const has = async (directory: string, names: Names): Promise<boolean> =>
+    (await listIfExists(fileSystem, directory)).some((name) => isSegmentName(name, names));
+  const etcdLog = (await has(wal, ETCD_NAMES)) ? wal : `${root}/member/wal`;
+  if (own === undefined || !(await has(etcdLog, ETCD_NAMES)) || (await has(etcdLog, NAMES))) return;
+  throw new DataDirError(
+    `${snap}/db and the log in ${etcdLog} are of etcd, which may have started without data beside the database ${snap}/${own}. ` +
+      `Nothing was changed. To go on with the data of Kontiki, move those files of etcd away; to go on with etcd's, move ${own} away`,
   );
 }

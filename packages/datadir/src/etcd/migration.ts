@@ -14,7 +14,7 @@ import { createRaftLog, type RecoveredRaftLog } from '../log/raft-log.js';
 import { loadSnapshotFile } from '../snapshot/snapshot-file.js';
 import { MembersTable } from '../tables/members.js';
 import { appliedIn, MetaTable } from '../tables/meta.js';
-import { checkRestoreFinished } from './leftovers.js';
+import { checkNotFoundedBeside, checkRestoreFinished } from './leftovers.js';
 import { completeSwitch, migrationPaths, removeCopies, switchDirectories } from './migration-switch.js';
 import type { EtcdDatabase } from './read-database.js';
 import { isRemovedMember, openEtcdDirectory, openLoneDatabase } from './read-directory.js';
@@ -62,6 +62,7 @@ export async function migrateFromEtcd(dataDir: DataDirPaths, options: EtcdMigrat
     });
   }
   if (!(await hasEtcdDatabase(fileSystem, dataDir.snap))) return;
+  await checkNotFoundedBeside(fileSystem, dataDir);
   const isReplaced = await hasReplacedDatabase(fileSystem, dataDir);
   logger.info(isReplaced ? 'converting the database file beside the log' : 'converting the data directory of etcd', {
     'data-dir': dataDir.root,

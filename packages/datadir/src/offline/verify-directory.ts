@@ -1,6 +1,7 @@
 import type { FileSystem } from '@kontiki/std';
 import { nodeFileSystem, stayAlive } from '@kontiki/std/node';
 import { OfflineError } from '../errors.js';
+import { checkNotFoundedBeside } from '../etcd/leftovers.js';
 import { migrationPaths } from '../etcd/migration-switch.js';
 import { hasReplacedDatabase, openReplacedDatabase } from '../etcd/replaced-database.js';
 import { isRestoreLeftover, UNFINISHED_LOG_MARK } from '../etcd/write-directory.js';
@@ -82,6 +83,11 @@ export async function verifyFiles(
 ): Promise<VerifyResult> {
   const { root, snap, wal } = paths;
   const findings = new Findings();
+  await checkNotFoundedBeside(disk, paths).catch((error: unknown) => {
+    if (!(error instanceof DataDirError)) throw error;
+    const [problem, remedy] = error.message.split('. Nothing was changed. ');
+    findings.damaged(`${snap}/db`, problem!, remedy);
+  });
   const replaced = await verifyReplaced(disk, paths, findings);
   const names = replaced ? NAMES : await checkFormat(disk, paths, findings);
   const isEtcd = names !== NAMES && (await isFile(disk, `${snap}/db`));

@@ -76,6 +76,8 @@ export class ServiceRequest implements AsyncDisposable {
     if (fullTimeMs !== undefined && end?.clusterId === clusterId.toString(16) && end.poll.revision >= revision) {
       return found;
     }
+    const [damage] = fullTimeMs === undefined ? found.damage.values() : [];
+    if (damage !== undefined) throw new BackupError('CORRUPT', `${damage}: add --full-every=1ms for a new snapshot`);
     throw new BackupError(
       'IN_USE',
       `the service that writes to ${storage.location} has not stored revision ${revision} of this cluster for these recipients: ` +
