@@ -23,15 +23,23 @@ persistence:
   # Default: the storage class of the cluster. Every write waits for this disk: take a local SSD if you can.
   storageClass: ""
 
-# A job that adds all changes since the last one to a backup, verifies that, and prunes it. `kontikictl backup` lists and restores it.
+# Records every change, and prunes. `kontikictl backup` lists and restores the backup.
 backup:
-  # When it runs, such as "*/10 * * * *". Without it, there is no backup.
+  # Runs the backup as a service.
+  enabled: false
+  # Instead of the service: a job at these times, such as "*/10 * * * *". It misses what was compacted between its runs.
   schedule: ""
   # The last period whose points stay restorable.
   keep: 7d
   # Public keys of age (age1…) for which the backup is encrypted. The secret key does not belong in this cluster.
   recipients: []
-  # With monitoring.rules: the alert fires when the job has not succeeded for this long. It needs kube-state-metrics.
+  # Further flags of `kontikictl backup run` without the dashes, such as keep-weekly: 8.
+  flags: {}
+  # Further environment variables, such as HTTPS_PROXY, as in the specification of a container.
+  env: []
+  # As in a container.
+  resources: {}
+  # With schedule and monitoring.rules: the alert fires when the job has not succeeded for this long. It needs kube-state-metrics.
   alertAfterSeconds: 3600
   s3:
     # Such as s3://backups/main. Without it, the backup is in a volume of its own.
@@ -40,7 +48,11 @@ backup:
     endpoint: ""
     # A secret whose keys become variables: AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_REGION.
     credentialsSecret: ""
-    # Instead of that secret: a service account with a web identity.
+    # Instead: a secret with the files `credentials` and, optionally, `config` of AWS's tools. It is renewed without a restart.
+    profileSecret: ""
+    # A secret whose key ca.crt has the CA of the store.
+    caSecret: ""
+    # Instead of credentials: a service account with a web identity.
     serviceAccount: ""
     # Whether the metadata service of the node or the pod may be asked for credentials.
     metadataService: false

@@ -68,9 +68,38 @@ capabilities: { drop: [ALL] }
 {{ include "kontiki.clientScheme" . }}://$(POD_NAME).{{ include "kontiki.domain" . }}:2379
 {{- end -}}
 
+{{/* The address of each member. */}}
+{{- define "kontiki.memberUrls" -}}
+{{- $urls := list -}}
+{{- range $i := until (int .Values.members) -}}
+{{- $urls = append $urls (printf "%s://%s-%d.%s:2379" (include "kontiki.clientScheme" $) (include "kontiki.name" $) $i (include "kontiki.domain" $)) -}}
+{{- end -}}
+{{- join "," $urls -}}
+{{- end -}}
+
+{{/* Not those of the members, whose services and disruption budget would include the pod. */}}
+{{- define "kontiki.backupSelector" -}}
+app.kubernetes.io/name: {{ .Chart.Name }}-backup
+app.kubernetes.io/instance: {{ .Release.Name }}
+{{- end -}}
+
+{{/* Arguments from a map of flags. */}}
+{{- define "kontiki.flags" -}}
+{{- range $flag, $value := . }}
+{{- /* Helm reads large integers as floating point numbers. */}}
+{{- if and (kindIs "float64" $value) (eq $value (floor $value)) }}{{ $value = int64 $value }}{{ end }}
+- {{ printf "--%s=%v" $flag $value | quote }}
+{{- end }}
+{{- end -}}
+
 {{/* What the pods of all jobs have in common. */}}
 {{- define "kontiki.jobPod" -}}
 restartPolicy: Never
+{{ include "kontiki.clientPod" . }}
+{{- end -}}
+
+{{/* What all pods but the members have in common. */}}
+{{- define "kontiki.clientPod" -}}
 automountServiceAccountToken: false
 enableServiceLinks: false
 securityContext: {{- toYaml .Values.podSecurityContext | nindent 2 }}

@@ -1,8 +1,10 @@
-{{- if .Values.backup.schedule }}
+{{- if or .Values.backup.enabled .Values.backup.schedule }}
+{{- if and .Values.backup.enabled .Values.backup.schedule }}
+{{- fail "backup.enabled runs a service in place of the job of backup.schedule: set backup.schedule to \"\". The service continues the same backup" }}
+{{- end }}
 {{- $s3 := .Values.backup.s3 }}
-{{- $place := default "/backup" $s3.url }}
 {{- if not $s3.url }}
-{{- if or $s3.endpoint $s3.credentialsSecret $s3.serviceAccount $s3.metadataService }}
+{{- if or $s3.endpoint $s3.credentialsSecret $s3.profileSecret $s3.caSecret $s3.serviceAccount $s3.metadataService }}
 {{- fail "the values of backup.s3 need backup.s3.url" }}
 {{- end }}
 apiVersion: v1
@@ -22,6 +24,7 @@ spec:
     requests:
       storage: {{ .Values.backup.size }}
 ---
+{{- if .Values.backup.schedule }}
 # Most storage classes bind a claim only when a pod uses it, and `helm install --wait` waits until it is bound.
 {{- $pod := include "kontiki.backupVolumePod" . }}
 apiVersion: batch/v1
@@ -35,6 +38,39 @@ spec:
     spec: {{- $pod | nindent 6 }}
 ---
 {{- end }}
+{{- end }}
+{{- if .Values.backup.enabled }}
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: {{ include "kontiki.name" . }}-backup
+  labels: {{- include "kontiki.labels" . | nindent 4 }}
+spec:
+  # A backup has one writer. The new pod records what has happened since the old one has ended.
+  replicas: 1
+  strategy: { type: Recreate }
+  selector:
+    matchLabels: {{- include "kontiki.backupSelector" . | nindent 6 }}
+  template:
+    metadata:
+      labels: {{- include "kontiki.backupSelector" . | nindent 8 }}
+    spec:
+      terminationGracePeriodSeconds: 60
+      {{- include "kontiki.backupPod" . | nindent 6 }}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ include "kontiki.name" . }}-backup
+  labels:
+    {{- include "kontiki.labels" . | nindent 4 }}
+    app.kubernetes.io/component: backup
+spec:
+  clusterIP: None
+  selector: {{- include "kontiki.backupSelector" . | nindent 4 }}
+  ports:
+    - { name: metrics, port: 2382, targetPort: metrics }
+{{- else }}
 apiVersion: batch/v1
 kind: CronJob
 metadata:
@@ -48,40 +84,9 @@ spec:
       backoffLimit: 2
       template:
         spec:
-          {{- include "kontiki.jobPod" . | nindent 10 }}
-          {{- with $s3.serviceAccount }}
-          serviceAccountName: {{ . }}
-          {{- end }}
-          # Each runs only if the one before it has succeeded.
-          initContainers:
-            - name: run
-              {{- include "kontiki.backupContainer" . | nindent 14 }}
-              args:
-                {{- include "kontiki.backupArguments" (list "run" (printf "--to=%s" $place) $s3) | nindent 16 }}
-                - --once
-                {{- range .Values.backup.recipients }}
-                - --recipient={{ . }}
-                {{- end }}
-            - name: verify
-              {{- include "kontiki.backupContainer" . | nindent 14 }}
-              args:
-                {{- include "kontiki.backupArguments" (list "verify" (printf "--from=%s" $place) $s3) | nindent 16 }}
-          containers:
-            - name: prune
-              {{- include "kontiki.backupContainer" . | nindent 14 }}
-              args:
-                {{- include "kontiki.backupArguments" (list "prune" (printf "--from=%s" $place) $s3) | nindent 16 }}
-                - {{ printf "--keep=%s" .Values.backup.keep | quote }}
-          volumes:
-            - name: temporary
-              emptyDir: {}
-            {{- if not $s3.url }}
-            - name: backup
-              persistentVolumeClaim: { claimName: {{ include "kontiki.name" . }}-backup }
-            {{- end }}
-            {{- if .Values.tls.client.secret }}
-            {{- include "kontiki.clientTlsVolume" . | nindent 12 }}
-            {{- end }}
+          restartPolicy: Never
+          {{- include "kontiki.backupPod" . | nindent 10 }}
+{{- end }}
 {{- end }}
 
 {{- define "kontiki.backupVolumePod" -}}
@@ -99,45 +104,120 @@ volumes:
     persistentVolumeClaim: { claimName: {{ include "kontiki.name" . }}-backup }
 {{- end -}}
 
-{{- define "kontiki.backupArguments" -}}
-{{- $s3 := index . 2 -}}
-- kontikictl
-- backup
-- {{ index . 0 }}
-- {{ index . 1 | quote }}
-- --temp-dir=/tmp
-{{- with $s3.endpoint }}
-- {{ printf "--s3-endpoint=%s" . | quote }}
+{{/* Of the service, or of the job. */}}
+{{- define "kontiki.backupPod" -}}
+{{- $s3 := .Values.backup.s3 -}}
+{{ include "kontiki.clientPod" . }}
+{{- with $s3.serviceAccount }}
+serviceAccountName: {{ . }}
 {{- end }}
-{{- if $s3.metadataService }}
-- --s3-metadata-service
-{{- end }}
-{{- end -}}
-
-{{- define "kontiki.backupContainer" -}}
-image: {{ include "kontiki.image" . }}
-imagePullPolicy: {{ .Values.image.pullPolicy }}
-securityContext: {{- include "kontiki.containerSecurity" . | nindent 2 }}
-env:
-  - name: ETCDCTL_ENDPOINTS
-    value: {{ include "kontiki.serviceUrl" . }}
-  {{- if .Values.auth.rootPasswordSecret }}
-  - name: ETCDCTL_USER
-    value: root
-  - name: ETCDCTL_PASSWORD
-    valueFrom: { secretKeyRef: { name: {{ .Values.auth.rootPasswordSecret }}, key: password } }
+containers:
+  - name: run
+    image: {{ include "kontiki.image" . }}
+    imagePullPolicy: {{ .Values.image.pullPolicy }}
+    securityContext: {{- include "kontiki.containerSecurity" . | nindent 6 }}
+    args: {{- include "kontiki.backupArguments" .Values.backup | nindent 6 }}
+    env: {{- include "kontiki.backupEnvironment" . | nindent 6 }}
+    {{- with $s3.credentialsSecret }}
+    envFrom:
+      - secretRef: { name: {{ . }} }
+    {{- end }}
+    {{- with .Values.backup.resources }}
+    resources: {{- toYaml . | nindent 6 }}
+    {{- end }}
+    {{- if .Values.backup.enabled }}
+    ports:
+      - { name: metrics, containerPort: 2382 }
+    # Only whether the process answers. A restart would not mend a cluster or a store that fails: alerts tell of those.
+    readinessProbe:
+      httpGet: { path: /metrics, port: metrics }
+      periodSeconds: 5
+      timeoutSeconds: 5
+    livenessProbe:
+      httpGet: { path: /metrics, port: metrics }
+      periodSeconds: 30
+      timeoutSeconds: 20
+      failureThreshold: 10
+    {{- end }}
+    volumeMounts:
+      - { name: temporary, mountPath: /tmp }
+      {{- if not $s3.url }}
+      - { name: backup, mountPath: /backup }
+      {{- end }}
+      {{- if $s3.profileSecret }}
+      - { name: s3-profile, mountPath: /etc/kontiki/s3-profile, readOnly: true }
+      {{- end }}
+      {{- if $s3.caSecret }}
+      - { name: s3-ca, mountPath: /etc/kontiki/s3-ca, readOnly: true }
+      {{- end }}
+      {{- if .Values.tls.client.secret }}
+      {{- include "kontiki.clientTlsMount" . | nindent 6 }}
+      {{- end }}
+volumes:
+  - name: temporary
+    emptyDir: {}
+  {{- if not $s3.url }}
+  - name: backup
+    persistentVolumeClaim: { claimName: {{ include "kontiki.name" . }}-backup }
   {{- end }}
-  {{- include "kontiki.clientEnvironment" . | nindent 2 }}
-{{- with .Values.backup.s3.credentialsSecret }}
-envFrom:
-  - secretRef: { name: {{ . }} }
-{{- end }}
-volumeMounts:
-  - { name: temporary, mountPath: /tmp }
-  {{- if not .Values.backup.s3.url }}
-  - { name: backup, mountPath: /backup }
+  {{- with $s3.profileSecret }}
+  - name: s3-profile
+    secret: { secretName: {{ . }}, defaultMode: 0440 }
+  {{- end }}
+  {{- with $s3.caSecret }}
+  - name: s3-ca
+    secret: { secretName: {{ . }}, defaultMode: 0440 }
   {{- end }}
   {{- if .Values.tls.client.secret }}
-  {{- include "kontiki.clientTlsMount" . | nindent 2 }}
+  {{- include "kontiki.clientTlsVolume" . | nindent 2 }}
   {{- end }}
+{{- end -}}
+
+{{- define "kontiki.backupArguments" -}}
+- kontikictl
+- backup
+- run
+- {{ printf "--to=%s" (default "/backup" .s3.url) | quote }}
+- {{ if .enabled }}--listen-metrics=:2382{{ else }}--once{{ end }}
+- {{ printf "--keep=%s" .keep | quote }}
+- --temp-dir=/tmp
+{{- range .recipients }}
+- --recipient={{ . }}
+{{- end }}
+{{- with .s3.endpoint }}
+- {{ printf "--s3-endpoint=%s" . | quote }}
+{{- end }}
+{{- if .s3.metadataService }}
+- --s3-metadata-service
+{{- end }}
+{{- include "kontiki.flags" .flags }}
+{{- end -}}
+
+{{- define "kontiki.backupEnvironment" -}}
+# Not the Service: only a member that is known to have stayed up shows that the cluster was not restored.
+- name: ETCDCTL_ENDPOINTS
+  value: {{ include "kontiki.memberUrls" . }}
+# The members may still be starting.
+- name: ETCDCTL_DIAL_TIMEOUT
+  value: 1m
+{{- if .Values.auth.rootPasswordSecret }}
+- name: ETCDCTL_USER
+  value: root
+- name: ETCDCTL_PASSWORD
+  valueFrom: { secretKeyRef: { name: {{ .Values.auth.rootPasswordSecret }}, key: password } }
+{{- end }}
+{{- include "kontiki.clientEnvironment" . }}
+{{- if .Values.backup.s3.profileSecret }}
+- name: AWS_SHARED_CREDENTIALS_FILE
+  value: /etc/kontiki/s3-profile/credentials
+- name: AWS_CONFIG_FILE
+  value: /etc/kontiki/s3-profile/config
+{{- end }}
+{{- if .Values.backup.s3.caSecret }}
+- name: AWS_CA_BUNDLE
+  value: /etc/kontiki/s3-ca/ca.crt
+{{- end }}
+{{- with .Values.backup.env }}
+{{ toYaml . }}
+{{- end }}
 {{- end -}}

@@ -30,14 +30,38 @@ metadata:
 spec: {{- $.Files.Get "files/rules.yml" | nindent 2 }}
 ---
 {{- end }}
-{{- if and .rules $.Values.backup.schedule }}
-{{- $job := printf "{namespace=%q, cronjob=\"%s-backup\"}" $.Release.Namespace (include "kontiki.name" $) }}
+{{- if and .serviceMonitor $.Values.backup.enabled }}
+apiVersion: monitoring.coreos.com/v1
+kind: ServiceMonitor
+metadata:
+  name: {{ include "kontiki.name" $ }}-backup
+  labels: {{- include "kontiki.labels" $ | nindent 4 }}
+    {{- with .labels }}{{ toYaml . | nindent 4 }}{{ end }}
+spec:
+  selector:
+    matchLabels:
+      {{- include "kontiki.selector" $ | nindent 6 }}
+      app.kubernetes.io/component: backup
+  endpoints:
+    - port: metrics
+      # Without the name and address of the pod: a replaced pod would count as a backup that has stopped.
+      relabelings:
+        - { targetLabel: job, replacement: kontiki-backup }
+        - { targetLabel: instance, replacement: {{ $.Release.Namespace }}/{{ include "kontiki.name" $ }} }
+        - { action: labeldrop, regex: pod }
+---
+{{- end }}
+{{- if and .rules (or $.Values.backup.enabled $.Values.backup.schedule) }}
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
   name: {{ include "kontiki.name" $ }}-backup
   labels: {{- include "kontiki.labels" $ | nindent 4 }}
     {{- with .labels }}{{ toYaml . | nindent 4 }}{{ end }}
+{{- if $.Values.backup.enabled }}
+spec: {{- $.Files.Get "files/backup-rules.yml" | nindent 2 }}
+{{- else }}
+{{- $job := printf "{namespace=%q, cronjob=\"%s-backup\"}" $.Release.Namespace (include "kontiki.name" $) }}
 spec:
   groups:
     - name: kontiki-backup-job
@@ -48,9 +72,10 @@ spec:
               > {{ int $.Values.backup.alertAfterSeconds }}
           labels: { severity: critical }
           annotations:
-            summary: The backup of {{ $.Release.Namespace }}/{{ include "kontiki.name" $ }} is not written, or is damaged
-            description: The log of the last job has the reason, in the container run or verify.
+            summary: The backup of {{ $.Release.Namespace }}/{{ include "kontiki.name" $ }} is not written
+            description: The log of the last job has the reason.
             guide: docs/guides/back-up-and-restore.md#know-when-it-stops
+{{- end }}
 ---
 {{- end }}
 {{- if .dashboard }}

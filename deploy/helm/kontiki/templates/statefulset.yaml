@@ -87,10 +87,8 @@ spec:
             - --peer-client-cert-auth
             - --peer-trusted-ca-file=/etc/kontiki/peer/ca.crt
             {{- end }}
-            {{- range $flag, $value := .Values.flags }}
-            {{- /* Helm reads large integers as floating point numbers. */}}
-            {{- if and (kindIs "float64" $value) (eq $value (floor $value)) }}{{ $value = int64 $value }}{{ end }}
-            - {{ printf "--%s=%v" $flag $value | quote }}
+            {{- with .Values.flags }}
+            {{- include "kontiki.flags" . | trim | nindent 12 }}
             {{- end }}
           env:
             - name: POD_NAME

@@ -70,21 +70,56 @@ describe.skipIf(!canCheckManifests && !hasHelm)('the chart', () => {
     expect(find(objects, 'PrometheusRule').spec.groups).toHaveLength(2);
   });
 
-  it('verifies a backup before it prunes, in a volume or encrypted in object storage', () => {
-    const s3 = { url: 's3://backups/main', endpoint: 'https://s3.example.com', credentialsSecret: 'keys' };
-    for (const backup of [{}, { s3, recipients: ['age1abc'] }]) {
-      const objects = renderChart({ backup: { schedule: '0 * * * *', ...backup } });
-      const { initContainers, containers } = find(objects, 'CronJob').spec.jobTemplate.spec.template.spec;
-      const steps: readonly string[][] = [...initContainers, ...containers].map(({ args }) => args);
-      const place = 's3' in backup ? s3.url : '/backup';
-      expect(steps.map((args) => args.slice(2, 4).join(' '))).toEqual([
-        `run --to=${place}`,
-        `verify --from=${place}`,
-        `prune --from=${place}`,
-      ]);
-      expect(steps[0]!.includes('--recipient=age1abc')).toBe('s3' in backup);
-      expect(find(objects, 'PersistentVolumeClaim') === undefined).toBe('s3' in backup);
-    }
+  it.each([{ enabled: true }, { schedule: '0 * * * *' }])(
+    'has one container back up each member and prune, to a volume or to object storage, with %j',
+    (mode) => {
+      const secrets = { credentialsSecret: 'keys', profileSecret: 'profile', caSecret: 'ca' };
+      const s3 = { url: 's3://backups/main', endpoint: 'https://s3.example.com', ...secrets };
+      const more = {
+        flags: { 'keep-weekly': 8 },
+        env: [{ name: 'NO_PROXY', value: 'svc' }],
+        resources: { limits: { memory: '1Gi' } },
+      };
+      for (const backup of [{}, { s3, recipients: ['age1abc'], ...more }]) {
+        const objects = renderChart({ ...EVERYTHING, backup: { ...mode, ...backup } });
+        const { template } = find(objects, 'Deployment')?.spec ?? find(objects, 'CronJob').spec.jobTemplate.spec;
+        const { initContainers = [], containers } = template.spec;
+        expect([...initContainers, ...containers]).toHaveLength(1);
+        const [{ args, env }] = containers;
+        const members = [0, 1, 2].map((i) => `https://kontiki-${i}.kontiki-headless.default.svc.cluster.local:2379`);
+        expect(env).toContainEqual({ name: 'ETCDCTL_ENDPOINTS', value: members.join() });
+        const place = 's3' in backup ? [`--to=${s3.url}`, '--recipient=age1abc', '--keep-weekly=8'] : ['--to=/backup'];
+        expect(args).toEqual(expect.arrayContaining([...place, '--keep=7d']));
+        expect(args.includes('--once')).toBe('schedule' in mode);
+        const help = spawnSync(join(bin, 'kontikictl'), [...args.slice(1), '--help'], { encoding: 'utf8' });
+        expect(help.status, help.stderr).toBe(0);
+        expect(find(objects, 'PersistentVolumeClaim') === undefined).toBe('s3' in backup);
+      }
+    },
+  );
+
+  it('runs one backup service at a time, which is monitored and is not taken for a member', () => {
+    const objects = renderChart({ ...EVERYTHING, backup: { enabled: true } });
+    const specOf = (kind: string, name: string): KubernetesObject['spec'] =>
+      objects.find((object) => object.kind === kind && object.metadata.name === name)!.spec;
+    const { template, ...deployment } = specOf('Deployment', 'kontiki-backup');
+    expect(deployment).toMatchObject({ replicas: 1, strategy: { type: 'Recreate' } });
+    expect(template.metadata.labels).not.toMatchObject(specOf('Service', 'kontiki').selector);
+    expect(template.metadata.labels).toMatchObject(specOf('Service', 'kontiki-backup').selector);
+    expect(specOf('ServiceMonitor', 'kontiki-backup').endpoints).toMatchObject([{ port: 'metrics' }]);
+    expect(specOf('PrometheusRule', 'kontiki-backup').groups).toMatchObject([{ name: 'kontiki-backup' }]);
+    expect(() => renderChart({ backup: { enabled: true, schedule: '0 * * * *' } })).toThrow('in place of the job');
+  });
+
+  it('renders the values of an earlier chart, as `helm upgrade --reuse-values` gives them', () => {
+    const unknown = {
+      enabled: null,
+      flags: null,
+      env: null,
+      resources: null,
+      s3: { profileSecret: null, caSecret: null },
+    };
+    expect(find(renderChart({ backup: { schedule: '0 * * * *', ...unknown } }), 'CronJob')).toBeDefined();
   });
 
   it('mounts the volume for backups at once, since `helm install --wait` waits until it is bound', () => {

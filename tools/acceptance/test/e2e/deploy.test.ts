@@ -57,20 +57,22 @@ it.skipIf(actionlint === undefined)('actionlint has no objections to the workflo
   expect({ status, stdout }).toEqual({ status: 0, stdout: '' });
 });
 
-it('systemd restarts the member however often it fails', () => {
-  const unit = readFileSync(join(repositoryRoot, 'deploy', 'systemd', 'kontikid.service'), 'utf8');
+const UNITS = ['kontikid.service', 'kontiki-backup.service'];
+
+it.each(UNITS)('systemd restarts %s however often it fails', (name) => {
+  const unit = readFileSync(join(repositoryRoot, 'deploy', 'systemd', name), 'utf8');
   // By default it gives up after 5 starts in 10 seconds.
   expect(5 * Number(/^RestartSec=(\d+)$/m.exec(unit)![1])).toBeGreaterThan(10);
 });
 
 const analyze = findProgram('systemd-analyze', 'it comes with systemd');
 
-it.skipIf(analyze === undefined)('systemd understands every line of the unit', () => {
+it.skipIf(analyze === undefined).each(UNITS)('systemd understands every line of %s', (name) => {
   const folder = mkdtempSync(join(tmpdir(), 'kontiki-unit-'));
   try {
-    const unit = readFileSync(join(repositoryRoot, 'deploy', 'systemd', 'kontikid.service'), 'utf8');
-    const file = join(folder, 'kontikid.service');
-    writeFileSync(file, unit.replace(/^ExecStart=kontikid$/m, 'ExecStart=/bin/true'));
+    const unit = readFileSync(join(repositoryRoot, 'deploy', 'systemd', name), 'utf8');
+    const file = join(folder, name);
+    writeFileSync(file, unit.replace(/^ExecStart=\w+/m, 'ExecStart=/bin/true'));
     const { status, stderr } = spawnSync(analyze!, ['verify', '--man=no', file], { encoding: 'utf8' });
     expect({ status, problems: stderr.split('\n').filter((line) => line.includes(file)) }).toEqual({
       status: 0,

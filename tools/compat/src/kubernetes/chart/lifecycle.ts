@@ -8,9 +8,9 @@ import type { Kubelet } from './kubelet.js';
 import { CORE, NAMESPACE } from './objects.js';
 import { Writer } from './writer.js';
 
-const CHART = join(repositoryRoot, 'deploy', 'helm', 'kontiki');
+export const CHART: string = join(repositoryRoot, 'deploy', 'helm', 'kontiki');
 const SERVICE = `kontiki.${NAMESPACE}.svc`;
-const DOMAIN = `kontiki-headless.${NAMESPACE}.svc.cluster.local`;
+export const DOMAIN: string = `kontiki-headless.${NAMESPACE}.svc.cluster.local`;
 const PASSWORD = 'secret';
 const PATIENCE = ['--dial-timeout=1m', '--command-timeout=1m'];
 
@@ -34,7 +34,7 @@ const REFUSED: Readonly<Record<string, RegExp>> = {
   'persistence.storageClass=other': /persistence cannot be changed/,
 };
 
-interface Context {
+export interface Context {
   readonly plane: ControlPlane;
   readonly kubelet: Kubelet;
   readonly workspace: Workspace;
@@ -112,9 +112,19 @@ export async function exerciseChart({ plane, kubelet, workspace, step }: Context
     return verify(3);
   });
   await step('a rolling upgrade to another image', () => upgrade(3, '--set=image.tag=next'));
-  await step('the job makes a backup, verifies and prunes it', async () => {
+  await step('the job makes a backup, and prunes it', async () => {
     await kubectl('create', 'job', 'backup', '--from=cronjob/kontiki-backup');
     await kubectl('wait', 'job/backup', '--for=condition=Complete', '--timeout=2m');
+  });
+  await step('the backup service replaces the job, and continues its backup', async () => {
+    await helm('upgrade', '--wait', '--set=image.tag=next,backup.schedule=,backup.enabled=true');
+    const service = kubelet.workers.findLast(({ pod }) => pod.metadata.name.startsWith('kontiki-backup-'))!;
+    const backup = (...args: readonly string[]): Promise<string> =>
+      service.exec('kontikictl', 'backup', ...args, '--from=/backup');
+    await kontikictl('put', 'after-the-job', 'yes');
+    await until('it has recorded a change', async () => (await backup('log')).includes('after-the-job'));
+    assert.doesNotMatch(await backup('list'), /^chain |keys only/m);
+    assert.equal(service.restarts, 0);
   });
   await writer.stop();
 }
