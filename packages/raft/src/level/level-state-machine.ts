@@ -2,7 +2,12 @@ import { concat, EMPTY, equals, fromLatin1, toLatin1 } from '@kontiki/std';
 import type { AbstractLevel } from 'abstract-level';
 import { BlockReader, block } from '../node/blocks.js';
 import { ByteReader, ByteWriter } from '../node/bytes.js';
-import type { CommittedCommand, DiskStateMachine, SnapshotContent } from '../node/replicated-state-machine.js';
+import type {
+  CommittedCommand,
+  DiskStateMachine,
+  SnapshotContent,
+  StateHistory,
+} from '../node/replicated-state-machine.js';
 import { invalid } from '../options.js';
 import type { LogIndex } from '../types.js';
 import { decodeWrite, type Pair } from './write.js';
@@ -17,6 +22,8 @@ const DATA_PREFIX = fromLatin1(`!${DATA}!`);
 const BYTES = { keyEncoding: 'view', valueEncoding: 'view' } as const;
 const ALL_DATA = { ...BYTES, gte: DATA_PREFIX, lt: fromLatin1(`!${DATA}"`) };
 const OWNER = fromLatin1('!raft!owner');
+/** Absent until the first recovery. */
+const HISTORY = fromLatin1('!raft!history');
 const INDEX = fromLatin1('!raft!index');
 /** Entries in one block of a snapshot, at most. */
 const BLOCK_ENTRIES = 1000;
@@ -38,9 +45,9 @@ export class LevelStateMachine implements DiskStateMachine<boolean> {
     this.#store = store;
   }
 
-  async open(owner: string): Promise<LogIndex> {
+  async open(owner: string, history: StateHistory): Promise<LogIndex> {
     await this.#store.open();
-    const [storedOwner, index] = await this.#store.getMany([OWNER, INDEX], BYTES);
+    const [storedOwner, storedHistory, storedIndex] = await this.#store.getMany([OWNER, HISTORY, INDEX], BYTES);
     if (storedOwner === undefined) {
       if ((await this.#store.keys({ ...BYTES, limit: 1 }).all()).length > 0) {
         throw invalid('the store has keys that were not replicated: start with an empty one, and copy them with batch');
@@ -51,7 +58,15 @@ export class LevelStateMachine implements DiskStateMachine<boolean> {
         'the store was used with another directory: use the two that belong together, or an empty store with a new directory',
       );
     }
-    return index === undefined ? 0 : Number(toLatin1(index));
+    const index = storedIndex === undefined ? 0 : Number(toLatin1(storedIndex));
+    const writtenIn = storedHistory === undefined ? owner : toLatin1(storedHistory);
+    if (index > 0 && !history.includes(writtenIn, index)) {
+      throw invalid(
+        'the store has writes of another history than the directory, which a recovery has separated: use the two that belong together',
+      );
+    }
+    if (writtenIn !== history.id) await this.#write([{ key: HISTORY, value: fromLatin1(history.id) }]);
+    return index;
   }
 
   async applyBatch(commands: readonly CommittedCommand[], index: LogIndex): Promise<readonly boolean[]> {

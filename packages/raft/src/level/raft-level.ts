@@ -8,7 +8,7 @@ import { encodeWrite, type Pair, type Requirement } from './write.js';
 
 export interface RaftLevelOptions<K, V> extends Omit<DiskRaftNodeOptions<boolean>, 'stateMachine'> {
   /**
-   * Empty at the first start, and for this member alone: nothing else may write to it. Its `keyEncoding` and `valueEncoding` are
+   * Persistent, empty at the first start, and for this member alone: nothing else may write to it. Its `keyEncoding` and `valueEncoding` are
    * those of the database, and must be the same on all members.
    */
   readonly store: LevelStore<K, V>;
@@ -37,10 +37,13 @@ export interface RangeOptions<K> extends CallOptions {
   readonly limit?: number;
 }
 
+/** The stores of members that start or run. */
+const storesInUse: WeakSet<object> = new WeakSet();
+
 /**
  * Starts a member whose state is a `level` database.
  *
- * @throws as `startRaftNode`; the error of the store. The store is not closed then
+ * @throws as `startRaftNode`; the error of the store. The store is closed then, unless another member uses it
  */
 export async function startRaftLevel<K = string, V = string>(
   options: RaftLevelOptions<K, V>,
@@ -48,6 +51,20 @@ export async function startRaftLevel<K = string, V = string>(
   const store = options?.store;
   if (typeof store?.sublevel !== 'function')
     throw invalid('store must be an abstract-level database, such as new Level(path)');
+  const isShared = storesInUse.has(store);
+  storesInUse.add(store);
+  try {
+    return await startOn(store, options);
+  } catch (error) {
+    if (isShared) throw error;
+    storesInUse.delete(store);
+    // The error of the start says more than one of the store.
+    await store.close().catch(() => {});
+    throw error;
+  }
+}
+
+async function startOn<K, V>(store: LevelStore<K, V>, options: RaftLevelOptions<K, V>): Promise<RaftLevel<K, V>> {
   if (store.supports.implicitSnapshots !== true) {
     throw invalid(
       'the iterators of the store must read from a snapshot (supports.implicitSnapshots), as from abstract-level 3 on',
@@ -65,6 +82,7 @@ export class RaftLevel<K = string, V = string> {
   /** For members, leadership, snapshots and monitoring. */
   readonly node: Omit<RaftNode<boolean>, 'propose'>;
   readonly #node: RaftNode<boolean>;
+  readonly #propose: RaftNode<boolean>['propose'];
   readonly #store: LevelStore<K, V>;
   readonly #data: LevelStore<K, V>;
 
@@ -72,6 +90,10 @@ export class RaftLevel<K = string, V = string> {
   constructor(node: RaftNode<boolean>, store: LevelStore<K, V>) {
     this.node = node;
     this.#node = node;
+    this.#propose = node.propose.bind(node);
+    // Types do not stop JavaScript, and a committed command that is no write would stop every member at every start.
+    node.propose = () =>
+      Promise.reject(new TypeError('a replicated database takes no commands: use put, del or batch'));
     this.#store = store;
     const encodings = { keyEncoding: store.keyEncoding(), valueEncoding: store.valueEncoding() };
     this.#data = store.sublevel<K, V>(DATA, encodings) as unknown as LevelStore<K, V>;
@@ -105,7 +127,7 @@ export class RaftLevel<K = string, V = string> {
     if (!Array.isArray(operations)) throw new TypeError('batch needs an array of operations');
     const requirements = (options.conditions ?? []).map((condition) => this.#requirementOf(condition));
     const changes = operations.map((operation) => this.#changeOf(operation));
-    return this.#node.propose(encodeWrite({ requirements, changes }), options);
+    return this.#propose(encodeWrite({ requirements, changes }), options);
   }
 
   iterator(options: RangeOptions<K> = {}): RaftLevelIterator<[K, V]> {
@@ -123,6 +145,7 @@ export class RaftLevel<K = string, V = string> {
   /** Closes the member, and then the store. */
   async close(): Promise<void> {
     await this.#node.close();
+    storesInUse.delete(this.#store);
     await this.#store.close();
   }
 

@@ -18,9 +18,12 @@ import type { PeerIntroduction } from './tcp-transport.js';
 
 /** Time for a member to answer at its earlier address. */
 const PROBE_MS = 1000;
+/** Time for an answer that nothing waits for. */
+const ASK_MS = 30_000;
 const REPLACE =
   'remove it from the cluster, and add it with another id. If a majority is lost, call recoverRaftNode for a member that has the history';
-const JOIN = 'To add it to that cluster, call addLearner there, and start it with an empty directory and join: true';
+const JOIN =
+  'To add it to that cluster, call addLearner there, and start it with an empty directory, an empty state and join: true';
 
 export interface AdmissionContext {
   readonly id: NodeId;
@@ -54,6 +57,8 @@ export class Admission {
       cluster,
       hasCommands: this.#hasCommands,
       met: storage.identity.peer(peer)?.identity,
+      isStranger: storage.removed.includes(peer) || !links.members.some(({ id }) => id === peer),
+      hasPeers: storage.identity.hasPeers,
       runs,
       applied: status().applied,
       addresses: links.founders,
@@ -91,6 +96,21 @@ export class Admission {
       believes && identity.learn(sender.cluster),
     ]);
     if (sender !== undefined) links.hear(sender.addresses);
+  }
+
+  /**
+   * After a restore or a recovery, asks who is at the addresses of `peers` that are no members. If the procedure was made there
+   * too, this member stops: callers would take the two clusters for one.
+   */
+  askStrangers(strangers: readonly NodeId[]): void {
+    const { storage, transport, links, stop } = this.#context;
+    if (storage.identity.cluster.replaces === undefined || storage.identity.hasPeers) return;
+    for (const peer of strangers) {
+      transport.probe?.(peer, links.addressOf(peer)!, ASK_MS).catch(({ code, message }: RaftError) => {
+        // Usually nobody is there.
+        if (code === 'CLUSTER_MISMATCH') stop(new RaftError(code, message));
+      });
+    }
   }
 
   /** Whether a refusal by this peer says something about this member. A mistyped address may lead to any other cluster. */
@@ -155,7 +175,8 @@ export class Admission {
     }
     const problem = `member ${from} belongs to ${theirs}, but member ${id} to ${own}`;
     if (loser !== 'sender') throw new RaftError('INVALID_OPTIONS', `${problem}: check peers, join and the addresses`);
-    const cause = receiver.cluster.replaces === undefined ? '' : ', which a recovery or a restore has made';
+    const once = sender.cluster.replaces === undefined ? '' : ': restore or recover one member only';
+    const cause = receiver.cluster.replaces === undefined ? '' : `, which a recovery or a restore has made${once}`;
     // Its id has voted with the earlier directory, and must not return with an empty one.
     const remedy =
       receiver.senderDirectory === 'other' ? `It has lost its files and founded a cluster again: ${REPLACE}` : JOIN;

@@ -1,5 +1,6 @@
 import { RaftError } from '../errors.js';
 import type { LogIndex } from '../types.js';
+import type { Identity } from './identity.js';
 import type { CommittedCommand, DiskStateMachine, SnapshotContent } from './replicated-state-machine.js';
 
 /**
@@ -14,8 +15,11 @@ export class DiskState<Result> {
   readonly #queries = new Set<Promise<unknown>>();
 
   /** @throws RaftError INVALID_OPTIONS; the error of the state machine */
-  static async open<Result>(stateMachine: DiskStateMachine<Result>, owner: string): Promise<DiskState<Result>> {
-    const index = await stateMachine.open(owner);
+  static async open<Result>(
+    stateMachine: DiskStateMachine<Result>,
+    { owner, history }: Pick<Identity, 'owner' | 'history'>,
+  ): Promise<DiskState<Result>> {
+    const index = await stateMachine.open(owner, history);
     if (Number.isSafeInteger(index) && index >= 0) return new DiskState(stateMachine, index);
     throw new RaftError('INVALID_OPTIONS', `stateMachine.open must return the stored index or 0, not ${String(index)}`);
   }

@@ -22,7 +22,7 @@ export interface Exchange {
 /**
  * Connects to a peer, calls `use` when it has accepted the hello, and closes the connection afterwards.
  *
- * @throws Error if the peer refuses the hello, or does not answer
+ * @throws Error with the `code` of the refusal if the peer refuses the hello; Error if it does not answer
  */
 export async function exchange<T>(
   options: Exchange,
@@ -42,7 +42,8 @@ export async function exchange<T>(
     const reply = await nextReply(reader);
     timeout.cancel();
     if (reply.accepted) return await use(socket, reader, reply.description);
-    if (!needsVersion1(reply) || hello.description === undefined) throw new Error(reply.reason);
+    if (!needsVersion1(reply) || hello.description === undefined)
+      throw Object.assign(new Error(reply.reason), { code: reply.code });
   } finally {
     timeout.cancel();
     signal.removeEventListener('abort', abort);

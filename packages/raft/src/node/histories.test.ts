@@ -19,3 +19,9 @@ it.each([
     expect(whoMustStop(receiver, { ...common('b'), met, runs: [], applied: 9, addresses: {} })).toBe(who);
   },
 );
+
+it('a member of an earlier cluster does not stop a founder whose cluster has removed it', () => {
+  const common = (id: string) => ({ cluster: { id, founders: ['1', '2', '3'] }, hasCommands: true });
+  const stale = { ...common('a'), id: '3', directory: 'old', isAlone: false, senderDirectory: 'other' } as const;
+  expect(whoMustStop(stale, { ...common('b'), isStranger: true, runs: [], applied: 9, addresses: {} })).toBeUndefined();
+});

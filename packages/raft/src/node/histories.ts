@@ -27,6 +27,10 @@ export interface Description {
   readonly hasCommands: boolean;
   /** The directory with which it has admitted this peer before, if it has. */
   readonly met?: string | undefined;
+  /** Whether this peer is no member of its cluster, for example after a removal. */
+  readonly isStranger?: boolean;
+  /** Whether it has had a peer since its cluster began. */
+  readonly hasPeers?: boolean;
   /** Its last starts; the present one is the last. */
   readonly runs: readonly Run[];
   readonly applied: LogIndex;
@@ -82,6 +86,11 @@ export function isSameCluster(receiver: Receiver, sender: Description): boolean 
 export function whoMustStop(receiver: Receiver, sender: Description): 'sender' | 'receiver' | undefined {
   const [own, theirs] = [receiver.cluster, sender.cluster];
   if (own.replaces?.includes(theirs.id ?? '') === true) return 'sender';
+  if (sender.isStranger === true) {
+    // One cluster was restored or recovered on both.
+    const isSibling = own.replaces !== undefined && own.replaces.at(-1) === theirs.replaces?.at(-1);
+    return isSibling && receiver.isAlone && sender.hasPeers === false ? 'sender' : undefined;
+  }
   const isCofounder = theirs.founders?.includes(receiver.id) === true;
   // The sender has founded a cluster with a member that already had one: by wrong `peers`, or after the loss of its files.
   const isLate = receiver.hasCommands && !sender.hasCommands && sender.met === undefined;

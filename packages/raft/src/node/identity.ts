@@ -1,8 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { FileSystem, Random } from '@kontiki/std';
 import { RaftError } from '../errors.js';
-import type { NodeId } from '../types.js';
+import type { LogIndex, NodeId } from '../types.js';
 import { type ClusterIdentity, type Run, randomId } from './histories.js';
+import type { StateHistory } from './replicated-state-machine.js';
 import { readFile, writeFile } from './text-file.js';
 
 const FORMAT = 1;
@@ -31,6 +32,8 @@ interface IdentityFile {
   readonly identity: string;
   /** The first `identity`, if there was a recovery. */
   readonly owner?: string;
+  /** Each earlier `identity`, oldest first, with the last entry that the recovery has kept of its log. */
+  readonly recoveries?: readonly { readonly identity: string; readonly index: LogIndex }[];
   /** The members with which the log begins; empty for a member that joined later. */
   readonly firstMembers: readonly string[];
   readonly peers: Readonly<Record<string, KnownPeer>>;
@@ -100,6 +103,15 @@ export class Identity {
   /** Never changes, unlike `own`. */
   get owner(): string {
     return this.#content.owner ?? this.own;
+  }
+
+  get history(): StateHistory {
+    const { identity: id, recoveries = [] } = this.#content;
+    const includes = (earlier: string, index: LogIndex): boolean => {
+      const at = recoveries.findIndex(({ identity }) => identity === earlier);
+      return earlier === id || (at >= 0 && recoveries.slice(at).every((recovery) => index <= recovery.index));
+    };
+    return { id, includes };
   }
 
   get memberId(): NodeId {
@@ -181,13 +193,18 @@ export class Identity {
     return this.#update({ peers: { ...peers, [String(id)]: peer } });
   }
 
-  /** Makes this the single founder of a cluster that succeeds another one, and forgets the peers. */
-  succeed(predecessor: string, unfinished: 'recovery' | 'restore', random: Random): Promise<void> {
+  /**
+   * Makes this the single founder of a cluster that succeeds another one, and forgets the peers.
+   *
+   * @param index  the last entry that is kept of the log
+   */
+  succeed(predecessor: string, unfinished: 'recovery' | 'restore', index: LogIndex, random: Random): Promise<void> {
     const replaces = [...(this.cluster.replaces ?? []), predecessor].slice(-MAX_PREDECESSORS);
     const clusterIdentity = { id: randomId(random), founders: [this.#content.id], replaces };
     return this.#update({
       identity: randomIdentity(random),
       owner: this.owner,
+      recoveries: [...(this.#content.recoveries ?? []), { identity: this.own, index }],
       peers: {},
       promotions: [],
       clusterIdentity,

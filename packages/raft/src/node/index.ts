@@ -31,6 +31,7 @@ export {
   type ReplicatedStateMachine,
   type SnapshotChunks,
   SnapshotContent,
+  type StateHistory,
 } from './replicated-state-machine.js';
 export type { TransportTls } from './sockets.js';
 export { startRaftNode } from './start-node.js';

@@ -7,7 +7,7 @@ import type { ConfState, NodeId } from '../types.js';
 import { FileLog } from './file-log.js';
 import { Identity } from './identity.js';
 import { Stopwatch } from './metrics.js';
-import { finishRecovery } from './recovered-log.js';
+import { finishRecovery, stepsIn } from './recovered-log.js';
 import { SnapshotFiles } from './snapshot-files.js';
 import { readFile, writeFile } from './text-file.js';
 
@@ -41,6 +41,8 @@ export class NodeStorage implements LogWriter {
   readonly isNew: boolean;
   /** Whether the log had a command at the start, or a snapshot that may contain one. */
   readonly hasCommands: boolean;
+  /** Members whose removal the log had at the start. Peers are met before it is applied again. */
+  readonly removed: readonly NodeId[];
   readonly directory: string;
   readonly syncTime: Stopwatch;
   readonly #log: FileLog;
@@ -103,6 +105,7 @@ export class NodeStorage implements LogWriter {
     this.identity = identity;
     this.snapshots = snapshots;
     this.isNew = isNew;
+    this.removed = stepsIn(recovered).flatMap(({ action, node }) => (action === 'remove' ? [node] : []));
     this.hasCommands =
       recovered.snapshot !== undefined ||
       recovered.entries.some(({ kind, data }) => kind === 'normal' && data.length > 0);

@@ -135,7 +135,7 @@ export class RaftNode<Result> {
     } satisfies NodeHandlers);
     transport.attach(driver);
     this.connectMembers();
-    this.ready = this.#catchUp();
+    this.ready = this.#catchUp(admission);
     // It is an option to wait for it.
     this.ready.catch(() => {});
   }
@@ -341,10 +341,11 @@ export class RaftNode<Result> {
     while (this.#parts.stateMachine.restoring !== undefined) await this.#parts.stateMachine.restoring;
   }
 
-  async #catchUp(): Promise<void> {
+  async #catchUp(admission: Admission): Promise<void> {
     await this.#repeatForEver(() => this.#becomeCurrent());
     const strangers = [...this.#parts.addresses.keys()].filter((peer) => !this.members.some(({ id }) => id === peer));
     if (strangers.length === 0) return;
+    admission.askStrangers(strangers);
     const message = 'peers names ids that are not members: after the first start, only addLearner adds a member';
     this.#options.logger?.warn(message, { ids: strangers.join() });
   }

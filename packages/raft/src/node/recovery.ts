@@ -45,7 +45,8 @@ const SYSTEM = { fileSystem: nodeFileSystem, clock: systemClock, random: systemR
  * @throws RaftError INVALID_OPTIONS; DirectoryLockedError if the member runs
  */
 export async function recoverRaftNode(options: RecoverOptions): Promise<NewCluster> {
-  const { id, directory, dryRun = false, ports = SYSTEM } = checked(options);
+  const { id, directory, dryRun = false, ports = SYSTEM } = checked(options, ['dryRun']);
+  if (typeof dryRun !== 'boolean') throw invalid(`dryRun must be true or false, is '${dryRun}' (${typeof dryRun})`);
   const { fileSystem, clock, random } = ports;
   const empty = invalid(`${directory} has nothing to recover: choose the directory of a member that has taken part`);
   if ((await Identity.read(fileSystem, directory)) === undefined) throw empty;
@@ -66,7 +67,8 @@ export async function recoverRaftNode(options: RecoverOptions): Promise<NewClust
       throw invalid(`member ${id} was removed from its cluster: recover from the directory of another member`);
     }
     if (!dryRun) {
-      if (identity.unfinished === undefined) await identity.succeed(identity.cluster.id ?? '', 'recovery', random);
+      if (identity.unfinished === undefined)
+        await identity.succeed(identity.cluster.id ?? '', 'recovery', last.index, random);
       if (await fileSystem.exists(refusalIn(directory))) await fileSystem.remove(refusalIn(directory));
       await finishRecovery(log, identity);
     }
@@ -83,7 +85,7 @@ export async function recoverRaftNode(options: RecoverOptions): Promise<NewClust
  * @throws RaftError INVALID_OPTIONS, LOG_LOST if the file is corrupt; the error of the file system
  */
 export async function restoreRaftNode(options: RestoreOptions): Promise<Pick<NewCluster, 'index'>> {
-  const { id, directory, snapshot: path, cluster = '', ports = SYSTEM } = checked(options);
+  const { id, directory, snapshot: path, cluster = '', ports = SYSTEM } = checked(options, ['snapshot', 'cluster']);
   const { fileSystem, clock, random } = ports;
   checkPath('snapshot', path);
   return readSavedSnapshot(fileSystem, path, async ({ index, clusterId, content }) => {
@@ -96,7 +98,7 @@ export async function restoreRaftNode(options: RestoreOptions): Promise<Pick<New
       }
       const identity = Identity.create(fileSystem, directory, { id, cluster, firstMembers: [id], random });
       const snapshots = await SnapshotFiles.open(fileSystem, `${directory}/snapshots`, undefined);
-      await identity.succeed(clusterId ?? '', 'restore', random);
+      await identity.succeed(clusterId ?? '', 'restore', 0, random);
       await snapshots.save(index, withBlocks([NodeRecords.of(identity.cluster.id!).encode()], content));
       const compacted = { index, term: 1, confState: { voters: [id], learners: [] } };
       await log.append({ entries: [], hardState: { term: 1, vote: id, commit: index }, compacted, mustSync: true });
@@ -108,8 +110,15 @@ export async function restoreRaftNode(options: RestoreOptions): Promise<Pick<New
   });
 }
 
-function checked<Options extends Pick<RecoverOptions, 'id' | 'directory'>>(options: Options): Options {
+/** An option that is ignored may be a mistyped `dryRun`, and these procedures cannot be undone. */
+function checked<Options extends Pick<RecoverOptions, 'id' | 'directory'>>(
+  options: Options,
+  further: readonly (keyof Options & string)[],
+): Options {
   if (typeof options !== 'object' || options === null) throw invalid('an object with id and directory is needed');
+  const names = ['id', 'directory', ...further];
+  const unknown = Object.keys(options).find((name) => name !== 'ports' && !names.includes(name));
+  if (unknown !== undefined) throw invalid(`there is no option ${unknown}, only ${names.join(', ')}`);
   checkNodeId(options.id);
   if (options.id <= 0n) throw invalid('id must be above 0');
   checkPath('directory', options.directory);

@@ -54,8 +54,9 @@ export interface DiskStateMachine<Result> {
    *
    * @param owner the same at every start of a member, and different for all others. Should be stored, and the storage of
    *   another owner rejected.
+   * @param history its `id` should be stored too, and a storage rejected whose stored id and index it does not include.
    */
-  open(owner: string): Promise<LogIndex> | LogIndex;
+  open(owner: string, history: StateHistory): Promise<LogIndex> | LogIndex;
   /**
    * Applies commands in their order, and returns a result for each.
    * - Must store its changes and `index` atomically: after a crash, the state is that of the index which `open` returns.
@@ -75,6 +76,14 @@ export interface DiskStateMachine<Result> {
    * `restore` is called again before any other use of the state.
    */
   restore(snapshot: SnapshotContent, index: LogIndex): Promise<void>;
+}
+
+/** The history of a member's log. A recovery begins a new one, in which later indexes mean other commands. */
+export interface StateHistory {
+  /** Equal to `owner` until the first recovery. */
+  readonly id: string;
+  /** Whether a state that was written in the history `id`, up to `index`, is a state of this history. */
+  includes(id: string, index: LogIndex): boolean;
 }
 
 /** Whether a state machine is of the kind that has its own storage. */

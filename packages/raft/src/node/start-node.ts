@@ -62,7 +62,7 @@ export async function startRaftNode<Result>(options: AnyNodeOptions<Result>): Pr
     const handlers: Partial<NodeHandlers> = {};
     const commands = new PendingCommands<Result>(ports.random);
     const applyTime = new Stopwatch(ports.clock);
-    const disk = onDisk && (await DiskState.open(onDisk.stateMachine, storage.identity.owner));
+    const disk = onDisk && (await DiskState.open(onDisk.stateMachine, storage.identity));
     const stateMachine = new NodeStateMachine<Result>({
       ...{ stateMachine: options.stateMachine, disk, applyTime },
       onResult: (command, result) => commands.resolve(command, result),

@@ -1,3 +1,4 @@
+import { cp } from 'node:fs/promises';
 import { SeededRandom } from '@kontiki/std';
 import { Level } from 'level';
 import { afterEach, beforeEach, expect, it } from 'vitest';
@@ -10,7 +11,7 @@ import {
 } from '../../src/level/index.js';
 import { LevelStateMachine } from '../../src/level/level-state-machine.js';
 import { encodeWrite } from '../../src/level/write.js';
-import { restoreRaftNode, SnapshotContent } from '../../src/node/index.js';
+import { type RaftNode, recoverRaftNode, restoreRaftNode, SnapshotContent } from '../../src/node/index.js';
 import { encode, STEADY, TestCluster } from '../node/test-cluster.js';
 
 let cluster: TestCluster;
@@ -116,15 +117,47 @@ it('rejects wrong stores and wrong calls, and goes on', async () => {
   expect(await db.get('a')).toBe(1);
 });
 
+it('the node of a database takes no commands', async () => {
+  const db = await start(1, { peers: cluster.peersOf(1) });
+  await expect((db.node as RaftNode<boolean>).propose(encode('hello'))).rejects.toThrow('takes no commands');
+  await db.put('a', 1);
+});
+
+it('a start that fails closes the store', async () => {
+  const store = storeOf('store');
+  await expect(start(1, { peers: cluster.peersOf(2), store })).rejects.toThrow('peers must have');
+  expect(store.status).toBe('closed');
+});
+
+it('a recovered directory takes a store from before the recovery only without later writes', async () => {
+  const [peers, directory] = [cluster.peersOf(1), cluster.path('copy')];
+  const write = async (keys: string, options: Partial<RaftLevelOptions<string, number>> = {}): Promise<string> => {
+    await using db = await start(1, { peers, snapshotEveryEntries: 1000, ...options });
+    for (const key of keys) await db.put(key, 1);
+    return (await db.keys().all()).join('');
+  };
+  await write('a');
+  await cp(cluster.path(1n), directory, { recursive: true });
+  await cp(cluster.path('store-1'), cluster.path('early'), { recursive: true });
+  await write('x');
+  await recoverRaftNode({ id: 1n, directory });
+  await write('bcd', { directory, store: storeOf('early') });
+  await expect(write('', { directory })).rejects.toThrow('another history');
+  await recoverRaftNode({ id: 1n, directory });
+  await expect(write('', { directory })).rejects.toThrow('another history');
+  expect(await write('', { directory, store: storeOf('early') })).toBe('abcd');
+});
+
 it('a store whose restore has ended early has no index, and is whole after the next restore', async () => {
   const stores = ['from', 'to'].map((name) => storeOf<Uint8Array, Uint8Array>(name, {}));
   const [from, to] = stores.map((store) => new LevelStateMachine(store)) as [LevelStateMachine, LevelStateMachine];
+  const history = { id: 'owner', includes: () => true };
   const fill = async (machine: LevelStateMachine, prefix: string, index: number): Promise<void> => {
     const changes = Array.from({ length: 3000 }, (_, i) => ({
       key: encode(prefix + i),
       value: encode('v'.repeat(1000)),
     }));
-    await machine.open('owner');
+    await machine.open('owner', history);
     await machine.applyBatch([{ command: encodeWrite({ requirements: [], changes }), index }], index);
   };
   await Promise.all([fill(from, 'new', 9), fill(to, 'old', 5)]);
@@ -132,7 +165,7 @@ it('a store whose restore has ended early has no index, and is whole after the n
     for await (const chunk of from.snapshot()) if (count-- > 0) yield chunk;
   }
   await expect(to.restore(new SnapshotContent(firstChunks(2)), 9)).rejects.toThrow('more is expected');
-  expect(await to.open('owner')).toBe(0);
+  expect(await to.open('owner', history)).toBe(0);
   await to.restore(new SnapshotContent(from.snapshot()), 9);
   expect(await stores[1]!.iterator().all()).toEqual(await stores[0]!.iterator().all());
 });

@@ -1,6 +1,6 @@
 import { cp, rm } from 'node:fs/promises';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { encode, TestCluster, type TestMember } from './test-cluster.js';
+import { encode, STEADY, TestCluster, type TestMember } from './test-cluster.js';
 
 let cluster: TestCluster;
 beforeEach(async () => {
@@ -82,6 +82,23 @@ it('members that lose their files and found the cluster again stop when one with
   const one = await start(1, 1, 2, 3);
   await Promise.all(stopped);
   expect(one.list.words).not.toContain('other');
+});
+
+it('a removed member of an earlier cluster stops nobody, also not at a restart', async () => {
+  await startThree();
+  for (const id of [1n, 2n, 3n]) await cluster.stop(id);
+  for (const id of [1n, 2n]) await cluster.wipe(id);
+  const [one] = await Promise.all([start(1, 1, 2, 3), start(2, 1, 2, 3)]);
+  await one.node.propose(encode('new'));
+  await one.node.removeMember(3n, { force: true });
+  for (const id of [1n, 2n]) await cluster.stop(id);
+  await start(3, 1, 2, 3);
+  const warn = vi.fn();
+  const logger = { warn, debug() {}, info() {}, error() {} };
+  const again = await cluster.start(1n, { peers: cluster.peersOf(1, 2, 3), logger, ...STEADY });
+  await vi.waitFor(() => expect(JSON.stringify(warn.mock.calls)).toContain('but member 3 to'), LONG);
+  await start(2, 1, 2, 3);
+  expect(await wordsOf(again)).toEqual(['new']);
 });
 
 it('an address that leads into another cluster with the same founders harms neither', async () => {

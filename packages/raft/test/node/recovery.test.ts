@@ -61,6 +61,34 @@ it('a new cluster begins with a saved snapshot, but not with a damaged one or in
   expect(three.node.metrics().clusterId).not.toBe(node.metrics().clusterId);
 });
 
+it('unknown options change nothing', async () => {
+  const { node } = await cluster.start(1n, { peers: cluster.peersOf(1) });
+  await node.propose(encode('a'));
+  const snapshot = cluster.path('saved');
+  await node.saveSnapshot(snapshot);
+  await cluster.stop(1n);
+  const member = { id: 1n, directory: cluster.path(1n) };
+  const identity = (): Promise<string> => readFile(`${member.directory}/identity.json`, 'utf8');
+  const before = await identity();
+  await expect(recoverRaftNode({ ...member, dryrun: true } as never)).rejects.toThrow('no option dryrun');
+  await expect(recoverRaftNode({ ...member, dryRun: '' } as never)).rejects.toThrow('true or false');
+  const restore = { id: 2n, directory: cluster.path(2n), snapshot, dryRun: true };
+  await expect(restoreRaftNode(restore)).rejects.toThrow('no option dryRun');
+  expect(await identity()).toBe(before);
+});
+
+it('of two members that were restored from one snapshot, the later one stops', async () => {
+  const { node } = await cluster.start(3n, { peers: cluster.peersOf(3) });
+  const snapshot = cluster.path('saved');
+  await node.saveSnapshot(snapshot);
+  for (const id of [1n, 2n]) await restoreRaftNode({ id, directory: cluster.path(id), snapshot });
+  const one = await cluster.start(1n, { peers: cluster.peersOf(1) });
+  await one.node.ready;
+  const two = await cluster.start(2n, { peers: cluster.peersOf(1, 2, 3) });
+  await expect(two.node.closed).rejects.toThrow('one member only');
+  expect([await one.node.propose(encode('a')), await node.propose(encode('a'))]).toEqual([1, 1]);
+});
+
 it('a power cut at any step of a recovery or a restore is mended by calling it again', async () => {
   const random = new SeededRandom(1);
   const portsOf = (fileSystem: MemoryFileSystem): NodePorts => ({
