@@ -14,9 +14,10 @@ import {
 import { callListener } from './call-listener.js';
 import { CallMetadata, type Metadata } from './call-metadata.js';
 import { canceled, unlessAborted } from './cancellation.js';
+import { ClusterCheck } from './cluster-check.js';
 import { DURATION, type Duration, toMs } from './duration.js';
 import type { EndpointPool, PooledEndpoint } from './endpoint-pool.js';
-import { codeOf, EtcdError } from './errors.js';
+import { codeOf, EtcdError, isEtcdError } from './errors.js';
 import { History } from './history.js';
 import { createProbe, PROBE } from './history-probe.js';
 import type { CallEnd, Observer } from './observer.js';
@@ -77,8 +78,8 @@ export interface StreamEnd {
 
 export interface OpenStream {
   readonly stream: MessageStream;
-  /** To be called after the first message. */
-  succeeded(): void;
+  /** To be called with the first message. @returns what to await before that is used; it may reject */
+  succeeded(message: Uint8Array): Promise<void> | undefined;
   /** To be called when the stream has failed: changes the endpoint, and renews a stale token. Never throws. */
   failed(error: unknown): Promise<StreamEnd>;
 }
@@ -106,6 +107,7 @@ export class CallExecutor {
   readonly history: History = new History();
   readonly responses: ResponseCheck;
   readonly #endpoints: EndpointPool;
+  readonly #clusters: ClusterCheck;
   readonly #token: Token | undefined;
   readonly #metadata: CallMetadata;
   /** Why the latest authentication had to be retried, for the calls that wait for it. */
@@ -116,6 +118,9 @@ export class CallExecutor {
   constructor(endpointPool: EndpointPool, credentials: Credentials | undefined, options: CallsOptions) {
     this.options = options;
     this.#endpoints = endpointPool;
+    this.#clusters = new ClusterCheck(endpointPool, (method, message, timeout, only) =>
+      this.unary(method, message, { timeout }, only),
+    );
     this.#token = credentials && new Token(credentials, (message) => this.unary(AUTHENTICATE, message));
     this.#metadata = new CallMetadata(options.metadata, options.requireLeader);
     this.responses = new ResponseCheck(this.history, options.isMonotonic, (limits) =>
@@ -137,6 +142,8 @@ export class CallExecutor {
   /** Opens a stream without a time limit. @throws EtcdError if no token can be obtained */
   async stream(path: string, signal?: AbortSignal, only?: string): Promise<OpenStream> {
     if (this.#closed) throw closed();
+    const suspicion = only === undefined ? this.#clusters.verify() : undefined;
+    if (suspicion) await unlessAborted(suspicion, signal);
     await this.#ensureToken(signal);
     const token = this.#token?.value;
     const target = only === undefined ? this.#endpoints.next(this.options.clock.monotonic()) : this.#endpoints.at(only);
@@ -144,7 +151,10 @@ export class CallExecutor {
     const stream = target.transport.stream(path, signal === undefined ? { metadata } : { metadata, signal });
     return {
       stream,
-      succeeded: () => this.#endpoints.succeeded(target),
+      succeeded: (message) => {
+        this.#endpoints.succeeded(target);
+        return this.#clusters.received(target.endpoint, message);
+      },
       failed: async (cause) => {
         const failure = toFailure(cause);
         const { endpoint } = target;
@@ -211,6 +221,12 @@ export class CallExecutor {
     const startedMs = clock.monotonic();
     const metadata = this.#metadata.ofCall(trace?.metadata);
     if (!method.needsNoToken) await this.#ensureToken(signal, timeoutMs);
+    const suspicion = only === undefined && !method.needsNoToken ? this.#clusters.verify() : undefined;
+    if (suspicion) {
+      await this.#withTimeout(timeoutMs - (clock.monotonic() - startedMs), unlessAborted(suspicion, signal), () => {
+        throw new EtcdError('DEADLINE_EXCEEDED', 'the endpoints have answered with different cluster ids');
+      });
+    }
     let renewed = 0;
     /** An earlier failure that says more than that the time of the last attempt ran out. */
     let earlier: FailedAttempt | undefined;
@@ -232,6 +248,8 @@ export class CallExecutor {
           callOptions(this.#metadata.ofAttempt(metadata, token, !method.worksWithoutLeader), attemptTimeoutMs, signal),
         );
         if (method.hasRevision || method.isLinearizable) {
+          const doubt = only === undefined ? this.#clusters.received(target.endpoint, answer) : undefined;
+          if (doubt) await this.#withTimeout(timeoutMs - (clock.monotonic() - startedMs), doubt, () => undefined);
           const verify = this.responses.check(method, mark, message, answer);
           if (verify) await verify({ signal, timeout: Math.max(1, timeoutMs - (clock.monotonic() - startedMs)) });
         }
@@ -239,6 +257,7 @@ export class CallExecutor {
         if (trace !== undefined) Object.assign(trace, { endpoint: target.endpoint, attempts });
         return answer;
       } catch (error) {
+        if (isEtcdError(error, 'MISCONFIGURED')) throw error;
         failure = toFailure(error);
         if (!failure.notProcessed) target.isReached = true;
         if (method.readsExistingRevision && codeOf(failure.grpcCode, failure.message) === 'FUTURE_REVISION') {

@@ -118,8 +118,10 @@ export class ReconnectingStream {
       this.#callbacks.opened();
       this.release();
       for (let messages = await stream.receive(); messages !== undefined; messages = await stream.receive()) {
-        if (!hasReceived) open.succeeded();
         const last = messages.at(-1);
+        const doubt = hasReceived || last === undefined ? undefined : open.succeeded(last);
+        if (doubt) await doubt;
+        if (doubt && this.#open !== open) return undefined;
         const isSuspect = last !== undefined && history.received(mark, headerOf(last), false);
         if (mark.generation !== history.generation) throw new Error('the history of the cluster has changed');
         // In the background: usually the member only lags behind, and renewals of leases must not wait.

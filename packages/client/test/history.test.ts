@@ -1,5 +1,5 @@
 import { rpc } from '@kontiki/proto';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { type Client, type ClientOptions, createClient, type Transport } from '../src/index.js';
 import { configuration, lock } from '../src/recipes/index.js';
 import { type MemoryEtcd, memoryEtcd } from '../src/testing/index.js';
@@ -110,6 +110,86 @@ describe('when the revision has gone back', () => {
     await ordered.get('app/mode');
     replace();
     expect(await environment.until(ordered.get('app/mode', { serializable: true }))).toBeUndefined();
+  });
+});
+
+describe('a watch from a revision that the cluster has not reached', () => {
+  it('yields a reset if it may, and leaves the rest of the client alone', async () => {
+    const watch = client.watch('app/mode', { from: 100, onCompacted: 'resync' });
+    const { value } = await environment.until(watch.batches().next());
+    expect([value.events, resets]).toMatchObject([
+      [{ type: 'reset', isNewHistory: true, kvs: [{ value: '"old"' }] }],
+      [],
+    ]);
+  });
+
+  it('ends if the caller has seen that revision, but not if the member only lags behind', async () => {
+    const ready = (from: number) => environment.until(client.watch('a', { from, ifFuture: 'changed' }).ready());
+    await expect(ready(14)).rejects.toMatchObject({ code: 'HISTORY_CHANGED' });
+    // The cluster reaches the revision between the creation of the watch and the read.
+    const watch = client.watch('a', { from: 14, ifFuture: 'changed' });
+    environment.etcd.faults.loseRequests(1, { method: 'Range' });
+    await environment.clock.advance(0);
+    for (const value of ['1', '2']) await environment.client().put('a', value);
+    expect((await environment.until(watch.batches().next())).value.revision).toBe(14);
+  });
+
+  it.each([
+    ['wait', 0],
+    [undefined, 1],
+  ] as const)('waits with ifFuture: %s, and warns %i times', async (ifFuture, count) => {
+    const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+    onTestFinished(() => warn.mockRestore());
+    const watch = client.watch('a', { from: 14, ifFuture });
+    await environment.clock.advance(100);
+    for (const value of ['1', '2']) await client.put('a', value);
+    expect([(await watch.batches().next()).value.revision, warn.mock.calls.length]).toEqual([14, count]);
+  });
+});
+
+describe('two endpoints', () => {
+  /** By host. A missing one does not answer. */
+  let ids: Record<string, bigint>;
+  let writes: number;
+  const connectTwo = (): Client =>
+    connect({
+      endpoints: ['http://a:1', 'http://b:1'],
+      transport: ({ url }) => {
+        const way = current.connect();
+        const unary: Transport['unary'] = async (path, ...call) => {
+          const clusterId = ids[new URL(url).hostname];
+          if (clusterId === undefined) throw Object.assign(new Error('refused'), { grpcCode: 14, unsent: true });
+          if (path.endsWith('/Put')) writes++;
+          const { header } = rpc.CompactionResponse.decode(await way.unary(path, ...call));
+          return rpc.CompactionResponse.encode({ header: { ...header!, clusterId } }).finish();
+        };
+        return { unary, stream: (...call) => way.stream(...call), close: () => way.close() };
+      },
+    });
+  beforeEach(() => {
+    ids = { a: 1n, b: 2n };
+    writes = 0;
+  });
+
+  it('of two clusters fail all calls, until they are of one', async () => {
+    await using two = connectTwo();
+    await two.count({ prefix: '' });
+    const failure = { code: 'MISCONFIGURED', message: expect.stringContaining('two clusters') };
+    await expect(two.count({ prefix: '' })).rejects.toMatchObject(failure);
+    for (const key of ['a', 'b']) await expect(two.put(key, '1')).rejects.toMatchObject(failure);
+    await expect(environment.until(two.watch('a').ready())).rejects.toMatchObject(failure);
+    expect([writes, resets]).toEqual([0, []]);
+    ids = { a: 1n, b: 1n };
+    for (const key of ['a', 'b']) await two.put(key, '1');
+    expect([writes, resets]).toEqual([2, []]);
+  });
+
+  it.each([[{ a: 2n, b: 2n }], [{ b: 2n }]])('of a restored cluster show a new history: %o', async (restored) => {
+    await using two = connectTwo();
+    await two.put('a', '1');
+    ids = restored;
+    for (const key of ['a', 'b']) await environment.until(two.put(key, '1'));
+    expect(resets).toEqual(['HISTORY_CHANGED']);
   });
 });
 

@@ -18,3 +18,24 @@ it('a key with a ttl expires, unless it is put again without one', async () => {
   expect((await client.list({ prefix: '' }).all()).kvs.map(({ key }) => key)).toEqual(['b']);
   expect(await client.leases.list()).toEqual([]);
 });
+
+it('touch can keep a ttl', async () => {
+  const client = environment.client();
+  await client.put('a', '1', { ttl: '5s' });
+  await client.touch('a', { lease: 'keep' });
+  await environment.clock.advance(7_000);
+  expect(await client.get('a')).toBeUndefined();
+});
+
+it('a rejected put leaves no lease, and one without a response keeps its key', async () => {
+  const client = environment.client();
+  await expect(client.put('a', 'x'.repeat(1_800_000), { ttl: '1h' })).rejects.toMatchObject({ code: 'TOO_LARGE' });
+  expect(await client.leases.list()).toEqual([]);
+  environment.etcd.faults.loseAnswers(1, { method: 'Put' });
+  await expect(environment.until(client.put('a', '1', { ttl: '1h' }))).rejects.toMatchObject({ code: 'MAYBE_APPLIED' });
+  expect(await client.count({ prefix: '' })).toBe(1);
+});
+
+it('the error for a ttl in days names the units', async () => {
+  await expect(environment.client().put('a', '1', { ttl: '1d' as never })).rejects.toThrow('ms, s, m or h');
+});

@@ -4,6 +4,7 @@ import { CHECKED, COUNT, checkOptions, type KindsOf, required } from '../argumen
 import { type CallExecutor, type Method, REQUEST_OPTIONS, type RequestOptions } from '../call-executor.js';
 import { type Duration, toMs } from '../duration.js';
 import { EtcdError, isEtcdError } from '../errors.js';
+import { createProbe, PROBE } from '../history-probe.js';
 import { LEASE, LEASE_OR_KEEP, type LeaseRef } from '../ids.js';
 import { checkRange, type Key, type Range, type Target } from '../key.js';
 import type { KeyValue } from '../key-value.js';
@@ -136,7 +137,10 @@ export class Store<V, In = V, K extends Key = string> {
     return this.#put(key, fields, options);
   }
 
-  /** Puts the key with its current value: changes its revision, and its lease. `KEY_NOT_FOUND` if it does not exist. */
+  /**
+   * Puts the key with its current value, which changes its revision. Like `put`, it removes a lease or TTL, unless
+   * `lease` is `'keep'`. `KEY_NOT_FOUND` if the key does not exist.
+   */
   async touch(key: Key, options: TouchOptions & RequestOptions = NO_OPTIONS): Promise<PutResult<V, K>> {
     this.format.scope.check(key);
     checkOptions(options, TOUCHING);
@@ -211,8 +215,15 @@ export class Store<V, In = V, K extends Key = string> {
     const span = this.format.scope.span(target);
     const relist = (signal: AbortSignal): Promise<Page<ValueAs<A, V>, K>> =>
       retryRead(calls, signal, () => list(calls, this.format, span, { as: options.as, signal }).all());
+    const isFuture = (revision: number, signal: AbortSignal): Promise<boolean> => {
+      const probe = createProbe((message) => calls.unary(PROBE, message, { signal }));
+      return retryRead(calls, signal, () => probe(span.key, revision)).then(
+        () => false,
+        (error: unknown) => isEtcdError(error, 'FUTURE_REVISION') || Promise.reject(error),
+      );
+    };
     return new Watch(
-      { stream, history: calls.history, span, values: this.format.as(options.as as A), relist },
+      { stream, history: calls.history, span, values: this.format.as(options.as as A), relist, isFuture },
       options,
     );
   }
@@ -241,18 +252,27 @@ export class Store<V, In = V, K extends Key = string> {
     }
   }
 
-  /** If the put fails, the lease expires without a key. */
+  /** If the outcome of the put is unknown, the lease is left to expire: it may have the key. */
   async #putWithTtl(key: Key, fields: PutFields, ttl: Duration, options: RequestOptions): Promise<PutResult<V, K>> {
     const { calls, leases } = this.connection;
     const { clock, timeoutMs } = calls.options;
     const { signal, timeout = timeoutMs } = options;
     const deadlineMs = clock.monotonic() + toMs(timeout, 'timeout');
-    const { id } = await grantLease(calls, leases, { ttl, keepAlive: false, signal, timeout });
+    const lease = await grantLease(calls, leases, { ttl, keepAlive: false, signal, timeout });
+    const { id } = lease;
     // Its timer would keep the process alive.
     leases.end(id, new EtcdError('CLOSED', 'nothing relies on the lease'));
     const leftMs = deadlineMs - clock.monotonic();
     if (leftMs <= 0) throw new EtcdError('DEADLINE_EXCEEDED', 'there was no lease for the ttl in time');
-    return this.#put(key, { ...fields, lease: id }, { signal, timeout: leftMs });
+    try {
+      return await this.#put(key, { ...fields, lease: id }, { signal, timeout: leftMs });
+    } catch (error) {
+      if (isEtcdError(error, 'INVALID_ARGUMENT', 'PERMISSION_DENIED', 'TOO_LARGE', 'TOO_MANY_REQUESTS')) {
+        // If this fails too, the lease expires.
+        await lease.revoke({ signal, timeout: Math.max(1, deadlineMs - clock.monotonic()) }).catch(() => undefined);
+      }
+      throw error;
+    }
   }
 
   async #put(key: Key, fields: PutFields, options: RequestOptions): Promise<PutResult<V, K>> {

@@ -30,7 +30,7 @@ export interface LeaseStatus {
 }
 
 export const TTL: Kind = {
-  description: "a second or more, as milliseconds or text such as '15s'",
+  description: "a second or more, as milliseconds or text with the unit ms, s, m or h, such as '24h'",
   accepts: (value) =>
     DURATION.accepts(value) && toMs(value as Duration, 'ttl') >= 1_000 && value !== Number.POSITIVE_INFINITY,
 };

@@ -1,5 +1,5 @@
 import { SeededRandom } from '@kontiki/std';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { TestEnvironment } from '../../test/support/environment.js';
 import { type ScheduleOptions, schedule, type Timetable } from './schedule.js';
 
@@ -72,4 +72,31 @@ it('a foreign value in the key is left alone', async () => {
   const client = environment.client();
   await client.put('job/last', '1');
   await expect(schedule(client, 'job', every(1_000), () => {})).rejects.toMatchObject({ code: 'INVALID_VALUE' });
+});
+
+it('a claim by a clock that is a day ahead is reported, and the schedule goes on when it is deleted', async () => {
+  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+  onTestFinished(() => warn.mockRestore());
+  const runs: [number, number][] = [];
+  const client = environment.client();
+  await client.put('job/last', `${new Date(environment.clock.now() + 86_400_000).toISOString()} 1`);
+  start(runs, 1_000);
+  await environment.clock.advance(5_000);
+  expect([runs, warn.mock.calls]).toEqual([[], [[expect.stringContaining('delete job/last'), expect.anything()]]]);
+  await client.delete('job/last');
+  await environment.clock.advance(3_000);
+  expect(gapsOf(runs, 0)).toEqual([1_000, 1_000]);
+});
+
+it('a task sees that its schedule is canceled', async () => {
+  const stop = new AbortController();
+  const seen: boolean[] = [];
+  const task = ({ signal }: { signal: AbortSignal }): void => {
+    seen.push(signal.aborted);
+    stop.abort();
+    seen.push(signal.aborted);
+  };
+  const running = schedule(environment.client(), 'job', every(1_000), task, { signal: stop.signal });
+  await expect(environment.until(running)).rejects.toMatchObject({ code: 'CANCELED' });
+  expect(seen).toEqual([false, true]);
 });

@@ -5,6 +5,7 @@ import { EtcdError } from '../errors.js';
 import type { KeyValue } from '../key-value.js';
 import type { Namespace } from '../kv/namespace.js';
 import type { Condition } from '../txn/condition.js';
+import { warnOnce } from '../warning.js';
 import { checkNamed } from './named.js';
 import { retryUntilAnswered } from './retry-until-answered.js';
 
@@ -22,6 +23,8 @@ export interface Occurrence {
   readonly fencingToken: number;
   /** Condition for transactions: no later occurrence was claimed. */
   readonly isLatest: Condition;
+  /** Aborts when the `signal` of the schedule does. */
+  readonly signal: AbortSignal;
 }
 
 /** Options of {@link schedule}. */
@@ -37,12 +40,14 @@ const TIMETABLE: Kind = {
   accepts: (value) => isObject(value) && typeof value['nextRun'] === 'function',
 };
 const DELAY: Kind = {
-  description: "a second or more, as milliseconds or text such as '15s'",
+  description: "a second or more, as milliseconds or text with the unit ms, s, m or h, such as '24h'",
   accepts: (value) => DURATION.accepts(value) && toMs(value as Duration, 'maxDelay') >= 1_000,
 };
 const OPTIONS: KindsOf<ScheduleOptions> = { maxDelay: DELAY, signal: SIGNAL };
 /** Timers do not follow the wall clock when it is set, so it is read at least this often. */
 const MAX_SLEEP_MS = 60_000;
+/** A claim that is further in the future shows a wrong clock, but not whose. */
+const MAX_SKEW_MS = 60_000;
 
 /**
  * Runs a task at the times of a timetable, each time in one of the instances that call this function with the name.
@@ -89,9 +94,22 @@ export async function schedule(
     });
   };
 
+  let hasWarned = false;
+  /** The time of the last claim, or the present if that is far ahead: the schedule goes on when the key is deleted. */
+  const claimedUntil = (last: KeyValue | undefined): number | undefined => {
+    const [timeMs, nowMs] = [timeOf(last), clock.now()];
+    const isAhead = timeMs !== undefined && timeMs - nowMs > MAX_SKEW_MS;
+    if (isAhead && !hasWarned) {
+      const problem = `the schedule ${name} runs nothing here until ${new Date(timeMs).toISOString()}, which is claimed`;
+      warnOnce('KONTIKI_CLOCK_SKEW', `${problem}: correct the clock of this or another instance, then delete ${key}`);
+    }
+    hasWarned = isAhead;
+    return isAhead ? nowMs : timeMs;
+  };
+
   const startedMs = clock.now();
   /** Occurrences up to this time are claimed or skipped. A new schedule has missed nothing. */
-  let doneMs = timeOf(await read()) ?? startedMs;
+  let doneMs = claimedUntil(await read()) ?? startedMs;
   for (let nextMs = nextAfter(timetable, doneMs); nextMs !== undefined; nextMs = nextAfter(timetable, doneMs)) {
     while (clock.now() < nextMs) {
       if (signal.aborted) throw canceled(signal);
@@ -99,14 +117,14 @@ export async function schedule(
     }
     const last = await read();
     const nowMs = clock.now();
-    doneMs = Math.max(doneMs, timeOf(last) ?? doneMs, nowMs - maxDelayMs);
+    doneMs = Math.max(doneMs, claimedUntil(last) ?? doneMs, nowMs - maxDelayMs);
     const dueMs = latestBetween(timetable, doneMs, nowMs);
     if (dueMs === undefined) continue;
     const fencingToken = await claim(dueMs, last?.modRevision ?? 0);
     // Another instance may have claimed an earlier occurrence, so this one is looked at again.
     if (fencingToken === undefined) continue;
     doneMs = dueMs;
-    await task({ time: new Date(dueMs), fencingToken, isLatest: client.when.mod(key).eq(fencingToken) });
+    await task({ time: new Date(dueMs), fencingToken, isLatest: client.when.mod(key).eq(fencingToken), signal });
   }
 }
 

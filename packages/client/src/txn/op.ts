@@ -1,7 +1,7 @@
 import type { BinaryReader, BinaryWriter } from '@kontiki/proto';
 import { RequestOpTag } from '@kontiki/proto/tags';
 import { COUNT, check, checkOptions, FLAG, type KindsOf, made } from '../arguments.js';
-import { idOf, LEASE, LEASE_OR_KEEP, type LeaseRef } from '../ids.js';
+import { idOf, LEASE_OR_KEEP, type LeaseRef } from '../ids.js';
 import type { Key, Target } from '../key.js';
 import type { KeyValue } from '../key-value.js';
 import { AS, type CodecOrName } from '../typed/codec.js';
@@ -53,8 +53,8 @@ export interface PutOptions {
 
 /** Options of `touch`. */
 export interface TouchOptions {
-  /** The new lease of the key. Default: none. */
-  readonly lease?: LeaseRef | undefined;
+  /** The new lease of the key. Default: none, which also ends a TTL; `'keep'`: the current one. */
+  readonly lease?: LeaseRef | 'keep' | undefined;
   readonly prevKv?: boolean | undefined;
 }
 
@@ -72,7 +72,7 @@ const GET_STEP_OPTIONS: KindsOf<GetStepOptions<CodecOrName>> = {
   sort: SORT,
 };
 export const PUT_OPTIONS: KindsOf<PutOptions> = { lease: LEASE_OR_KEEP, prevKv: FLAG };
-export const TOUCH_OPTIONS: KindsOf<TouchOptions> = { lease: LEASE, prevKv: FLAG };
+export const TOUCH_OPTIONS: KindsOf<TouchOptions> = { lease: LEASE_OR_KEEP, prevKv: FLAG };
 export const DELETE_OPTIONS: KindsOf<DeleteOptions> = { prevKv: FLAG };
 const TXN = made('a transaction: what client.txn() begins', 'toOp');
 

@@ -3,10 +3,11 @@ import { CALLBACK, COUNT, check, FLAG, type KindsOf, oneOf, orInfinity, SIGNAL }
 import { callListener } from '../call-listener.js';
 import { canceled } from '../cancellation.js';
 import { EtcdError, isEtcdError } from '../errors.js';
-import type { History } from '../history.js';
+import { type History, historyChanged } from '../history.js';
 import type { Key, WireRange } from '../key.js';
 import type { KeyValue } from '../key-value.js';
 import { AS, type CodecOrName } from '../typed/codec.js';
+import { warnOnce } from '../warning.js';
 import type { Page, Reader } from '../wire/reader.js';
 import { batchesOf, type KeyEvent, type ReadHead, readEvents, type WatchBatch } from '../wire/watch-response.js';
 import { Fifo } from './fifo.js';
@@ -47,6 +48,11 @@ export interface WatchOptions<A extends CodecOrName | undefined = undefined, C e
   /** Let `batches()` also yield progress notifications, as batches without events. */
   readonly progress?: boolean | undefined;
   readonly onCompacted?: C | undefined;
+  /**
+   * What it means if the cluster has not reached the revision before `from`: `'wait'` for it, or `'changed'`: the
+   * revision is of a lost history. Default: `'changed'` with `onCompacted: 'resync'`; else it waits, with a warning.
+   */
+  readonly ifFuture?: 'wait' | 'changed' | undefined;
   /** Ends the watch with `CANCELED`. */
   readonly signal?: AbortSignal | undefined;
 }
@@ -59,6 +65,7 @@ export const WATCH_OPTIONS: KindsOf<WatchOptions<CodecOrName, OnCompacted>> = {
   buffer: orInfinity(COUNT),
   progress: FLAG,
   onCompacted: oneOf('throw', 'resync'),
+  ifFuture: oneOf('wait', 'changed'),
   signal: SIGNAL,
 };
 
@@ -68,11 +75,16 @@ export interface WatchSource<V, K extends Key> {
   readonly history: History;
   readonly span: WireRange;
   readonly values: Reader<V, K>;
+  /** Whether a linearizable read shows that the cluster has not reached the revision. Retries until it knows. */
+  readonly isFuture: (revision: number, signal: AbortSignal) => Promise<boolean>;
   /** Lists the range, and retries until it succeeds. */
   readonly relist: (signal: AbortSignal) => Promise<Page<V, K>>;
 }
 
 const BUFFER = 1_000;
+const FUTURE_WARNING =
+  'a watch starts at a revision that the cluster has not reached, and skips all events until then. If the revision ' +
+  "was stored, the cluster has lost its history: pass ifFuture: 'changed'. If it is meant, pass ifFuture: 'wait'";
 
 /**
  * Changes of a key or a range, in order, without missing or duplicate events, across reconnects and server failures.
@@ -109,10 +121,17 @@ export class Watch<E extends { readonly revision: number }> implements AsyncIter
     this.#generation = source.history.generation;
     source.history.readableKey = source.span.key;
     const { only, prevKv = false, progress = false, signal, from = 0 } = options;
+    const { ifFuture = options.onCompacted === 'resync' ? 'changed' : undefined } = options;
+    let isStartChecked = ifFuture === 'wait';
     this.#consumer = {
       span: source.span,
       fields: { only, prevKv, progressNotify: progress },
       created: (revision) => {
+        // The history has seen the header of this response. Usually the member only lags behind.
+        const isSuspect = !isStartChecked && from - 1 > source.history.mark().revision;
+        isStartChecked = true;
+        if (isSuspect && ifFuture === 'changed') return void this.#startUnlessFuture(from);
+        if (isSuspect) void this.#warnIfFuture(from);
         this.#createdRevision ??= revision;
         this.#generation = source.history.generation;
         this.#setStatus('live');
@@ -269,6 +288,25 @@ export class Watch<E extends { readonly revision: number }> implements AsyncIter
         return undefined;
       }
       await this.#nextChange();
+    }
+  }
+
+  async #startUnlessFuture(from: number): Promise<void> {
+    const { stream, history, isFuture } = this.#source;
+    const { generation } = history;
+    stream.remove(this.#consumer);
+    const isLost = await isFuture(from - 1, this.#end.signal).catch((error: EtcdError) => this.#finish(error));
+    if (this.#status === 'closed') return;
+    if (!isLost && generation === history.generation) return stream.add(this.#consumer, from);
+    // The caller's state is of no history that the client knows.
+    this.#generation = -1;
+    this.#consumer.ended(historyChanged(`it does not have revision ${from - 1}`));
+  }
+
+  async #warnIfFuture(from: number): Promise<void> {
+    // The watch itself reports why it has ended.
+    if (await this.#source.isFuture(from - 1, this.#end.signal).catch(() => false)) {
+      warnOnce('KONTIKI_FUTURE_REVISION', FUTURE_WARNING);
     }
   }
 

@@ -266,6 +266,7 @@ async function schedules(): Promise<void> {
   const options: ScheduleOptions = { maxDelay: '1h', signal: AbortSignal.timeout(5_000) };
   const task = (occurrence: Occurrence): void => {
     expectTypeOf(occurrence.time).toEqualTypeOf<Date>();
+    expectTypeOf(occurrence.signal).toEqualTypeOf<AbortSignal>();
     expectTypeOf(occurrence.fencingToken).toBeNumber();
     expectTypeOf(occurrence.isLatest).toEqualTypeOf<Condition>();
   };
