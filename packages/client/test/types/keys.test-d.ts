@@ -287,7 +287,7 @@ async function watches(): Promise<void> {
     if (event.type === 'put') expectTypeOf(event.kv.value).toBeString();
     else expectTypeOf(event).toEqualTypeOf<DeleteEvent>();
   }
-  for await (const event of client.watch({ prefix: 'a' }, { onCompacted: 'resync', as: 'bytes' })) {
+  for await (const event of client.watch({ prefix: 'a' }, { onCompacted: 'resync', ifFuture: 'wait', as: 'bytes' })) {
     expectTypeOf(event).toEqualTypeOf<KeyEvent<Uint8Array> | ResetEvent<Uint8Array>>();
     switch (event.type) {
       case 'put':

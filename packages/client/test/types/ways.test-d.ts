@@ -53,6 +53,7 @@ class Nowhere implements Transport, MessageStream {
   end(): void {}
   cancel(): void {}
   async receive(): Promise<undefined> {}
+  async receiveParts(): Promise<undefined> {}
 }
 
 /** A minimal clock and random source. */
