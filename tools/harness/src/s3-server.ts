@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { closeSync, existsSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, request, type Server } from 'node:http';
 import { tmpdir } from 'node:os';
-import { delimiter, join } from 'node:path';
+import { basename, delimiter, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { repositoryRoot } from './binaries.js';
 import { freePorts } from './free-ports.js';
@@ -122,6 +122,14 @@ export class S3Server {
       await sleep(250);
     }
     throw new Error(`SeaweedFS does not start:\n${readFileSync(join(this.#directory, 'log'), 'utf8').slice(-3_000)}`);
+  }
+
+  /** The size of each object in a folder of the bucket, by its name. */
+  async sizesIn(folder: string): Promise<ReadonlyMap<string, number>> {
+    const url = `http://127.0.0.1:${this.#port('filer.port')}/buckets/backups/${folder}/?limit=100000`;
+    const listing = await (await fetch(url, { headers: { accept: 'application/json' } })).json();
+    const { Entries } = listing as { readonly Entries: readonly { FullPath: string; FileSize: number }[] };
+    return new Map(Entries.map(({ FullPath, FileSize }) => [basename(FullPath), FileSize]));
   }
 
   /** With SIGKILL. */

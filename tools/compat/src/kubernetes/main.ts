@@ -39,6 +39,7 @@ const SCENARIOS = [
   'from-3.7',
   'chart-ipv4',
   'chart-ipv6',
+  'chart-backup',
 ] as const;
 type Scenario = (typeof SCENARIOS)[number];
 
@@ -53,6 +54,7 @@ interface Arguments {
   readonly run?: string;
   readonly minutes: number;
   readonly kills?: number;
+  readonly restores?: number;
 }
 
 const program = new Command('kubernetes')
@@ -70,12 +72,13 @@ const program = new Command('kubernetes')
     `kills of the leader (default: ${DEFAULT_KILLS}); without parts, only control-plane runs`,
     integerArgument(1),
   )
+  .option('--restores <n>', 'seconds that chart-backup restores (default: all)', integerArgument(1))
   .parse();
 
 process.once('SIGINT', () => process.exit(130));
 process.once('SIGTERM', () => process.exit(143));
 
-const { against, etcd, node, run, minutes, kills } = program.opts<Arguments>();
+const { against, etcd, node, run, minutes, kills, restores } = program.opts<Arguments>();
 const server = { etcd, ...(node !== undefined && { node: nodeBinary(node).path }) };
 const selected = program.processedArgs[0] as readonly (Scenario | PackageName)[];
 
@@ -93,7 +96,7 @@ function defaultParts(): readonly (Scenario | PackageName)[] {
 async function runScenario(name: Scenario): Promise<boolean> {
   const report = (line: string): void => console.log(`${name}: ${line}`);
   const programs = findKubernetes();
-  const isChart = name === 'chart-ipv4' || name === 'chart-ipv6';
+  const isChart = name === 'chart-ipv4' || name === 'chart-ipv6' || name === 'chart-backup';
   const release = OLD_RELEASES[name];
   const oldEtcd = release && findEtcdOf(release);
   const missingEtcd =
@@ -111,7 +114,7 @@ async function runScenario(name: Scenario): Promise<boolean> {
       await runGuide(join(repositoryRoot, 'docs', 'guides', 'kubernetes.md'), { timeoutMs: GUIDE_MS });
     } else if (isChart) {
       if (against !== 'kontiki') throw new Error('the chart starts Kontiki: leave out --against');
-      await runChart(name === 'chart-ipv4' ? 'IPv4' : 'IPv6', report);
+      await runChart(name, { report, restores });
     } else {
       const size = { objects: OBJECTS, kills: kills ?? DEFAULT_KILLS };
       const options = { ...server, ...size, kind: against, hasProxy: name === 'proxy', programs, report };

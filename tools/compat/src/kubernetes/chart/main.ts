@@ -1,18 +1,24 @@
-/** The life of the Helm chart in a real control plane. `run.ts` starts this in a network that is empty. */
+/** A scenario of the Helm chart in a real control plane. `run.ts` starts this in a network that is empty. */
 import { findKubernetes } from '@kontiki-tools/harness';
 import { runControlPlane } from '../control-plane/run.js';
+import { backUpControlPlane } from './backup.js';
 import { Kubelet } from './kubelet.js';
 import { exerciseChart } from './lifecycle.js';
-import { type Family, PodNetwork } from './pod-network.js';
+import { PodNetwork } from './pod-network.js';
+import type { ChartScenario } from './run.js';
 
-const network = new PodNetwork(process.argv[2] as Family);
+const scenario = process.argv[2] as ChartScenario;
+const network = new PodNetwork(scenario === 'chart-ipv6' ? 'IPv6' : 'IPv4');
+const backup = { nodeAddress: network.nodeAddress, restores: Number(process.argv[3]) };
 const store = { kind: 'kontiki', hasProxy: false, objects: 0, kills: 0 } as const;
 const options = { ...store, programs: findKubernetes()!, serviceRange: network.serviceRange, report: console.log };
 try {
   await runControlPlane({ ...options, compactionSeconds: 300 }, async (plane, _store, _options, step, workspace) => {
     const kubelet = await Kubelet.start(plane, network, workspace.directory);
     try {
-      await Promise.race([exerciseChart({ plane, kubelet, workspace, step }), kubelet.failed]);
+      const context = { plane, kubelet, workspace, step };
+      const running = scenario === 'chart-backup' ? backUpControlPlane(context, backup) : exerciseChart(context);
+      await Promise.race([running, kubelet.failed]);
     } finally {
       kubelet.stop();
     }

@@ -26,6 +26,7 @@ export interface Container {
   readonly image: string;
   readonly args: readonly string[];
   readonly env?: readonly Variable[];
+  readonly envFrom?: readonly { readonly secretRef: { readonly name: string } }[];
   readonly ports?: readonly { readonly name: string; readonly containerPort: number }[];
   readonly volumeMounts?: readonly { readonly name: string; readonly mountPath: string; readonly readOnly?: boolean }[];
   readonly startupProbe?: Probe;

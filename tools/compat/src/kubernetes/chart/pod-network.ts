@@ -31,6 +31,11 @@ export class PodNetwork {
     configure(process.pid, ['link set lo up', `link add ${BRIDGE} type bridge`, ...this.#bringUp(BRIDGE, 1)]);
   }
 
+  /** At which pods reach this process. */
+  get nodeAddress(): string {
+    return this.#addressOf(1);
+  }
+
   async createSandbox(): Promise<Sandbox> {
     const host = ++this.#hosts;
     // It keeps the namespace while containers come and go.

@@ -10,7 +10,9 @@ export function expand(text: string, env: Readonly<Record<string, string>>): str
 
 /** The variables of a container. @throws Error for a source that is not implemented here */
 export async function environmentOf(api: ApiClient, pod: Pod, container: Container): Promise<Record<string, string>> {
-  const env: Record<string, string> = {};
+  // As container engines do for a user without an entry in /etc/passwd.
+  const env: Record<string, string> = { HOME: '/' };
+  for (const { secretRef } of container.envFrom ?? []) Object.assign(env, await readSecret(api, secretRef.name));
   for (const { name, value = '', valueFrom } of container.env ?? []) {
     const secret = valueFrom?.secretKeyRef;
     if (valueFrom === undefined) env[name] = expand(value, env);

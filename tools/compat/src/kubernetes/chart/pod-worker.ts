@@ -45,6 +45,10 @@ export class PodWorker {
     return this.#isReady;
   }
 
+  get address(): string {
+    return this.#sandbox.address;
+  }
+
   /** All that its containers have printed. */
   log(): string {
     return existsSync(this.#logFile) ? readFileSync(this.#logFile, 'utf8') : '';

@@ -4,7 +4,8 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { UnpackedImage } from '@kontiki-tools/acceptance/image';
 import { findHelm } from '@kontiki-tools/harness';
-import type { Family } from './pod-network.js';
+
+export type ChartScenario = 'chart-ipv4' | 'chart-ipv6' | 'chart-backup';
 
 /** Nothing that the run sends leaves its network, and all its processes end with the first one. */
 const ISOLATION = ['--net', '--pid', '--mount-proc', '--fork', '--kill-child'];
@@ -15,10 +16,17 @@ export function whyChartCannotRun(): string | undefined {
   return UnpackedImage.isSupported() ? undefined : 'pods without a container engine need Linux and root';
 }
 
+interface ChartOptions {
+  report(line: string): void;
+  /** How many seconds `chart-backup` restores. Default: all. */
+  readonly restores: number | undefined;
+}
+
 /** Runs `main.ts` in namespaces of its own. @throws Error with the step that has failed */
-export async function runChart(family: Family, report: (line: string) => void): Promise<void> {
+export async function runChart(scenario: ChartScenario, { report, restores }: ChartOptions): Promise<void> {
   const main = fileURLToPath(new URL('main.ts', import.meta.url));
-  const child = spawn('unshare', [...ISOLATION, process.execPath, ...process.execArgv, main, family], {
+  const args = [main, scenario, String(restores ?? Number.POSITIVE_INFINITY)];
+  const child = spawn('unshare', [...ISOLATION, process.execPath, ...process.execArgv, ...args], {
     stdio: ['ignore', 'pipe', 'pipe'],
   });
   const kill = (): void => void child.kill('SIGKILL');

@@ -158,9 +158,11 @@ export class Store {
 
   /** For Node. */
   get kontikictlArguments(): readonly string[] {
-    const main = join(repositoryRoot, 'apps', 'ctl', 'dist', 'main.js');
-    const patience = ['--dial-timeout=20s', '--command-timeout=300s'];
-    return [main, ...this.#clientFlags, ...patience];
+    return [join(repositoryRoot, 'apps', 'ctl', 'dist', 'main.js'), ...this.kontikictlFlags];
+  }
+
+  get kontikictlFlags(): readonly string[] {
+    return [...this.#clientFlags, '--dial-timeout=20s', '--command-timeout=300s'];
   }
 
   get #memberEndpoints(): readonly string[] {
