@@ -147,6 +147,20 @@ describe('between two polls', () => {
     expect(await world.restore({ point, usersFrom: 'before' })).toMatchObject({ revision: 7, chain: 1 });
   });
 
+  it('members that are slow to answer before one of them restarts cost no point', async () => {
+    const world = await backedUp();
+    const writer = world.start();
+    await world.clock.advance(1_000);
+    world.cluster.hasMetrics = false;
+    await world.clock.advance(60_000);
+    world.cluster.hasMetrics = true;
+    world.cluster.restart(1);
+    for (const value of '67') world.cluster.put('a', value);
+    await world.clock.advance(30_000);
+    await writer.stop();
+    expect((await world.verify()).ranges).toMatchObject([{ firstRevision: 6, lastRevision: 8 }]);
+  });
+
   it.each([[[0, 1, 2]], [[2, 1, 0]], [[0, 2, 1]]])(
     'a follower loses no point if members restart in turn: %j',
     async (order) => {

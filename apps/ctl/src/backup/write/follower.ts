@@ -14,6 +14,7 @@ const QUIET_MS = 60_000;
 const STALL_MS = 15_000;
 /** How often processes are looked for again, so that one is left after members were restarted in turn. */
 const PROCESSES_MS = 15_000;
+const MAX_PROCESSES = 10;
 /** The pause after a poll is this many times as long as the cluster took to answer, however many leases it has. */
 const PAUSE_FACTOR = 4;
 
@@ -95,7 +96,9 @@ export class Follower {
   /** No poll waits for this, since a member may hang. */
   async #findProcesses(): Promise<void> {
     this.#processesMs = this.#options.clock.monotonic();
-    this.#processes = await this.#connection.processes();
+    // A member that is slow to answer now may still be the process that it was. One that has ended never matches again.
+    const found = await this.#connection.processes();
+    this.#processes = [...new Set([...found, ...this.#processes])].slice(0, MAX_PROCESSES);
   }
 
   /** @returns how long the cluster took to tell its leases and alarms; undefined if its users have changed */
