@@ -9,3 +9,8 @@ export function warnOnce(code: string, message: string): void {
   if (typeof process === 'object' && typeof process.emitWarning === 'function') process.emitWarning(message, { code });
   else console.warn(message);
 }
+
+/** For tests, whose files share this module. */
+export function forgetWarnings(): void {
+  shown.clear();
+}

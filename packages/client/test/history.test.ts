@@ -3,6 +3,7 @@ import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 
 import { type Client, type ClientOptions, createClient, type Transport } from '../src/index.js';
 import { configuration, lock } from '../src/recipes/index.js';
 import { type MemoryEtcd, memoryEtcd } from '../src/testing/index.js';
+import { forgetWarnings } from '../src/warning.js';
 import { TestEnvironment } from './support/environment.js';
 
 let environment: TestEnvironment;
@@ -138,6 +139,7 @@ describe('a watch from a revision that the cluster has not reached', () => {
     ['wait', 0],
     [undefined, 1],
   ] as const)('waits with ifFuture: %s, and warns %i times', async (ifFuture, count) => {
+    forgetWarnings();
     const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
     onTestFinished(() => warn.mockRestore());
     const watch = client.watch('a', { from: 14, ifFuture });

@@ -1,6 +1,7 @@
 import { SeededRandom } from '@kontiki/std';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { TestEnvironment } from '../../test/support/environment.js';
+import { forgetWarnings } from '../warning.js';
 import { type ScheduleOptions, schedule, type Timetable } from './schedule.js';
 
 let environment: TestEnvironment;
@@ -75,6 +76,7 @@ it('a foreign value in the key is left alone', async () => {
 });
 
 it('a claim by a clock that is a day ahead is reported, and the schedule goes on when it is deleted', async () => {
+  forgetWarnings();
   const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
   onTestFinished(() => warn.mockRestore());
   const runs: [number, number][] = [];
