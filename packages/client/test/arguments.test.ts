@@ -3,7 +3,6 @@ import * as grpcJs from '../src/grpc-js/index.js';
 import { type Client, createClient, EtcdError, json, leaseId, memberId, traced } from '../src/index.js';
 import * as recipes from '../src/recipes/index.js';
 import { memoryEtcd } from '../src/testing/index.js';
-import { forgetWarnings } from '../src/warning.js';
 import * as web from '../src/web/index.js';
 import { interceptUnary } from './support/delayed-calls.js';
 import { type Argument, publicFunctions } from './support/surface.js';
@@ -375,7 +374,6 @@ describe('unknown options', () => {
 
   /** The warnings of a call, which need not succeed. */
   async function warningsOf(call: () => unknown): Promise<readonly string[]> {
-    forgetWarnings();
     const emit = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
     try {
       await call();
