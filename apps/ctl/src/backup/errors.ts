@@ -52,10 +52,15 @@ export function missing(file: string): BackupError {
   return new BackupError('MISSING', `${file} is missing`, { file });
 }
 
+/** For an error of the file system. */
+export function isDiskFull(error: unknown): boolean {
+  const code = (error as NodeJS.ErrnoException | undefined)?.code;
+  return code === 'ENOSPC' || code === 'EDQUOT';
+}
+
 /** The BackupError `STORAGE` of an operation on a disk that has failed. */
 export function diskError(directory: string, error: unknown): BackupError {
   if (error instanceof BackupError) return error;
-  const { code, message } = error as NodeJS.ErrnoException;
-  const reason = code === 'ENOSPC' || code === 'EDQUOT' ? 'the disk is full' : message;
+  const reason = isDiskFull(error) ? 'the disk is full' : (error as Error).message;
   return new BackupError('STORAGE', `${directory}: ${reason}`, { cause: error });
 }

@@ -1,5 +1,5 @@
 import type { Catalog } from './catalog.js';
-import { BackupError } from './errors.js';
+import { BackupError, isDiskFull } from './errors.js';
 import { encodeJson } from './format/checksummed-json.js';
 import { isPruneName, newPruneName, parseDataName, parseIndexName } from './format/file-names.js';
 import { FORMAT_1_CHAIN } from './format/format-1.js';
@@ -7,7 +7,7 @@ import type { IndexRecord } from './format/index-record.js';
 import { isPruned, type PruneRecord } from './format/prune-record.js';
 import { BackupReader, type ReaderOptions } from './read/backup-reader.js';
 import { findRetained, isBefore, type Keep, type Retained } from './retention.js';
-import type { StoredFile } from './storage/storage.js';
+import type { Storage, StoredFile } from './storage/storage.js';
 
 export interface PruneOptions extends ReaderOptions {
   readonly keep: Keep;
@@ -60,12 +60,22 @@ export async function pruneBackup(options: PruneOptions): Promise<Pruned> {
     return { ...plan, keptChains, damage: [...catalog.damage.values()] };
   });
   if (isDryRun) return pruned;
-  if (record !== undefined) await storage.create(newPruneName(), [encodeJson(record)]);
+  if (record !== undefined) await writeRecord(storage, record, pruned.files);
   for (const [i, { name }] of pruned.files.entries()) {
     await storage.remove(name);
     onRemoved?.(i + 1, pruned.files.length);
   }
   return pruned;
+}
+
+/** On a full disk the files go first. If it is killed then, they count as missing until the next prune. */
+async function writeRecord(storage: Storage, record: PruneRecord, unneeded: readonly StoredFile[]): Promise<void> {
+  const write = (): Promise<void> => storage.create(newPruneName(), [encodeJson(record)]);
+  await write().catch(async (error: Error) => {
+    if (!isDiskFull(error.cause)) throw error;
+    for (const { name } of unneeded) if (!isPruneName(name)) await storage.remove(name);
+    await write();
+  });
 }
 
 function planFormat1({ records }: Catalog, { oldest, singles }: Retained): Plan {
@@ -96,6 +106,7 @@ function planRemoval({ records, files, lastSequence, damage, pruned }: Catalog, 
     below === pruned.below &&
     String(kept) === String(pruned.kept) &&
     !damage.has(earlier[0]!.name);
-  const needsNone = earlier.length === 0 && (kept.length === 0 || unneeded.length === 0);
+  const hasHoles = unneeded.length > 0 || [...damage.keys()].some((name) => (parseIndexName(name) ?? below) < below);
+  const needsNone = earlier.length === 0 && (kept.length === 0 || !hasHoles);
   return isRecorded || needsNone ? { files: unneeded } : { files: [...unneeded, ...earlier], record: { below, kept } };
 }

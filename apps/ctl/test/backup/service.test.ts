@@ -2,7 +2,9 @@
 import { gunzipSync } from 'node:zlib';
 import { SeededRandom } from '@kontiki/std';
 import { describe, expect, it } from 'vitest';
+import { diskError } from '../../src/backup/errors.js';
 import { listBackup } from '../../src/backup/listing.js';
+import { pruneBackup } from '../../src/backup/prune.js';
 import { emptyState } from './model/cluster-state.js';
 import { BucketPlace, DirectoryPlace } from './model/places.js';
 import { CIPHER, DAY_MS, World } from './model/world.js';
@@ -151,6 +153,20 @@ describe('retention', () => {
     expect(named(world, 'pruned')).toHaveLength(1);
     await world.place.storage().remove(named(world, 'index')[0]!);
     expect([...(await world.verify()).catalog.damage.values()]).toEqual([expect.stringContaining('is missing')]);
+  });
+
+  it('makes room on a full disk', async () => {
+    const world = await backedUp(12);
+    const storage = world.place.storage();
+    const [create, before] = [storage.create.bind(storage), world.place.names().length];
+    const full = diskError('/backup', Object.assign(new Error('no space'), { code: 'ENOSPC' }));
+    storage.create = (...file) => (world.place.names().length < before ? create(...file) : Promise.reject(full));
+    await pruneBackup({ ...world.reading, storage, keep: { days: 3 }, nowMs: world.clock.now(), isDryRun: false });
+    expect(await fullRevisions(world)).toEqual([4, 8, 12]);
+    // As if it had been killed before it wrote its record.
+    await storage.remove(named(world, 'pruned')[0]!);
+    await world.prune({ days: 3 });
+    expect(await fullRevisions(world)).toEqual([4, 8, 12]);
   });
 
   it('removes the last point of a history only by its age', async () => {

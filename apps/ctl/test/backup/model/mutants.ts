@@ -53,7 +53,7 @@ const MUTANTS: Readonly<Record<string, readonly Change[]>> = {
   'an exact point is reduced to its revision': [['find-point.ts', 'exact?.poll ?? last.number', 'last.number']],
   'the history in a snapshot is not used': [['continuation.ts', 'isCompacted ? { revision,', 'false ? { revision,']],
   'a comma splits a prefix': [
-    ['backup/definition.ts', "type: 'stringArray', usage: 'with --into-cluster: the keys", "type: 'strings', usage: '"],
+    ['command-line/flag.ts', 'return { value: [text] }', 'return { value: splitList(text) }'],
   ],
   'an undo is silent about keys that changed after its dry run': [
     ['backup/undo.ts', '!isAsShown(difference)', 'false'],
