@@ -24,6 +24,7 @@ export function withReads(
     },
     list: (directory) => fileSystem.list(directory),
     exists: (path) => fileSystem.exists(path),
+    ...(fileSystem.times && { times: (path) => fileSystem.times!(path) }),
     makeDirectory: refuse,
     rename: refuse,
     remove: refuse,

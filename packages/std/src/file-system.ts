@@ -25,12 +25,22 @@ export interface FileSystem {
   syncDirectory(directory: string): Promise<void>;
   /** Bytes that this process can still write to the disk of this folder; infinite if no limit is known. Absent if none ever is. */
   availableBytes?(directory: string): Promise<number>;
+  /** Absent if the file system keeps no times. */
+  times?(path: string): Promise<FileTimes>;
   /**
    * Locks the folder for this process until `release` or the end of the process, however it ends. Files in the folder whose
    * names begin with `LOCK.` are reserved. They are removed by `release`, or after a crash by the next owner.
    * @throws {@link DirectoryLockedError} if another running process has locked it
    */
   lock(directory: string): Promise<DirectoryLock>;
+}
+
+/** Times that no copy can preserve, in milliseconds. Only their order means something. */
+export interface FileTimes {
+  /** The last change of the contents, the owner or the permissions. */
+  readonly changed: number;
+  /** 0, or the same as `changed`, where the file system does not keep it. */
+  readonly created: number;
 }
 
 export interface OpenFileOptions {

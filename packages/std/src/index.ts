@@ -36,6 +36,7 @@ export {
   DirectoryLockedError,
   type File,
   type FileSystem,
+  type FileTimes,
   isNoSpace,
   type OpenFileOptions,
 } from './file-system.js';

@@ -29,6 +29,7 @@ import {
   type RecoveredRaftLog,
   removeBlankDatabase,
   resumeRejoin,
+  setAsideSuperseded,
   skipTo,
   upgradeFormat,
 } from '@kontiki/datadir';
@@ -92,6 +93,7 @@ export async function openStorage(
     let opened: Pick<OpenedStorage, 'backend' | 'path'> | undefined;
     try {
       if (rejoin !== undefined) await endRejoin(world.fileSystem, dataDir);
+      await setAsideSuperseded(dataDir, files);
       await removeBlankDatabase(dataDir.snap, files);
       opened = await openDatabase(world, dataDir, databases!);
       if (databases!.log !== log.log) {

@@ -49,6 +49,7 @@ export class DiskWatchdog {
       rename: (from, to) => this.#track('rename', to, fileSystem.rename(from, to)),
       remove: (path) => this.#track('unlink', path, fileSystem.remove(path)),
       syncDirectory: (directory) => this.#track('fsync', directory, fileSystem.syncDirectory(directory)),
+      ...(fileSystem.times && { times: (path) => this.#track('stat', path, fileSystem.times!(path)) }),
       ...(fileSystem.availableBytes && {
         availableBytes: (directory) => this.#track('statfs', directory, fileSystem.availableBytes!(directory)),
       }),

@@ -38,6 +38,7 @@ export class SpaceWaitingFiles {
       exists: (path) => fileSystem.exists(path),
       syncDirectory: (directory) => fileSystem.syncDirectory(directory),
       ...(fileSystem.availableBytes && { availableBytes: (directory) => fileSystem.availableBytes!(directory) }),
+      ...(fileSystem.times && { times: (path) => fileSystem.times!(path) }),
       lock: (directory) => fileSystem.lock(directory),
     };
   }

@@ -6,6 +6,7 @@ import { setCorruptionMark } from '../layout/corruption-mark.js';
 import { DataDirError, type DataDirPaths, isFile } from '../layout/data-dir.js';
 import { isDatabaseName } from '../layout/database-dirs.js';
 import { hasEtcdDatabase } from '../layout/etcd-database.js';
+import { findFormat } from '../layout/format.js';
 import { MemberRemovedError } from '../layout/member-removed-error.js';
 import { NAMES } from '../layout/names.js';
 import { hasLog } from '../log/open-log.js';
@@ -61,7 +62,7 @@ export async function migrateFromEtcd(dataDir: DataDirPaths, options: EtcdMigrat
       'data-dir': dataDir.root,
     });
   }
-  if (!(await hasEtcdDatabase(fileSystem, dataDir.snap))) return;
+  if (!(await hasEtcdDatabase(fileSystem, dataDir.snap)) || (await findFormat(fileSystem, dataDir)) !== 'etcd') return;
   await checkNotFoundedBeside(fileSystem, dataDir);
   const isReplaced = await hasReplacedDatabase(fileSystem, dataDir);
   logger.info(isReplaced ? 'converting the database file beside the log' : 'converting the data directory of etcd', {
@@ -98,11 +99,9 @@ export async function migrateFromEtcd(dataDir: DataDirPaths, options: EtcdMigrat
     return;
   }
   if (hadOwn) {
-    logger.warn(
-      'the directory had files of both etcd and Kontiki; those of etcd are used. To start from a copy of Kontiki instead, put that ' +
-        'copy into an empty directory',
-      { 'kept-in': keptDirectories },
-    );
+    logger.warn('the directory had files of both etcd and Kontiki; those of etcd came last and are used', {
+      'kept-in': keptDirectories,
+    });
   }
   const self = members.find(({ id }) => id === log?.metadata.nodeId);
   logger.info("converted the data directory of etcd; etcd's files are kept unchanged", {

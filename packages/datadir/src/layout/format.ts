@@ -7,9 +7,10 @@
  *   format 2   `kontiki-db…/`        `….kontiki.wal`
  *
  * A start leaves no database of the first two kinds in place. So one that is there has been in use since, or is of a copy that was put back,
- * and it is the valid one. Files of format 2 beside it are set aside and never removed.
+ * and it is the valid one, unless the files of format 2 were put there after it. The others are set aside and never removed.
  */
 import { assert, type FileSystem, type Logger } from '@kontiki/std';
+import { arrivalOf, isAfter } from './arrival.js';
 import { DataDirError, type DataDirPaths, isFile, listIfExists } from './data-dir.js';
 import { isDatabaseName, isUnfinishedName } from './database-dirs.js';
 import { hasEtcdDatabase } from './etcd-database.js';
@@ -29,6 +30,7 @@ const REPLACED = 'replaced';
 /** @throws DataDirError if the files leave open which are valid */
 export async function findFormat(fileSystem: FileSystem, paths: Paths): Promise<Format> {
   const { snap, wal } = paths;
+  if ((await findSuperseded(fileSystem, paths)) !== undefined) return 'format 2';
   if (await hasEtcdDatabase(fileSystem, snap)) return 'etcd';
   if (await fileSystem.exists(`${snap}/${UPGRADE_MARK}`)) return 'upgrading';
   const earlier = await filesOf(fileSystem, paths, ETCD_NAMES);
@@ -40,6 +42,45 @@ export async function findFormat(fileSystem: FileSystem, paths: Paths): Promise<
     `${snap}/db is missing or has no data, and ${wal}/${earlier.log[0]} is of etcd or an earlier release, beside files of this one. Nothing ` +
       'was changed. Put the copy back into an empty directory, or move the log away that is not to be used',
   );
+}
+
+/**
+ * The files of etcd or of format 1, if a copy of format 2 was put over them.
+ * @throws DataDirError if both are whole, and their times do not tell which came last
+ */
+async function findSuperseded(fileSystem: FileSystem, paths: Paths): Promise<Files | undefined> {
+  const { snap, wal } = paths;
+  const [earlier, current] = [await filesOf(fileSystem, paths, ETCD_NAMES), await filesOf(fileSystem, paths, NAMES)];
+  if (earlier.log.length === 0 || current.log.length === 0 || current.databases.length === 0) return undefined;
+  const isEtcd = await hasEtcdDatabase(fileSystem, snap);
+  if (!isEtcd && (await fileSystem.exists(`${snap}/${UPGRADE_MARK}`))) return undefined;
+  const other = isEtcd ? { ...earlier, databases: ['db', ...earlier.databases] } : earlier;
+  const arrivals = ({ databases, log }: Files) =>
+    Promise.all([arrivalOf(fileSystem, snap, databases), arrivalOf(fileSystem, wal, log)]);
+  const isLater = isAfter(await arrivals(current), await arrivals(other));
+  if (isLater === true) return other;
+  if (isLater === false || other.databases.length === 0) return undefined;
+  throw new DataDirError(
+    `${snap} and ${wal} have a database and a log of ${isEtcd ? 'etcd' : 'an earlier release'} and also of this one, and their ` +
+      `times do not tell which were put there last. Nothing was changed. To go on with ${other.databases[0]}, move ` +
+      `${NAMES.database}* and *${NAMES.logSuffix} away; to go on with ${current.databases[0]}, move db* and the other *.wal away`,
+  );
+}
+
+/**
+ * Moves the files away over which a copy of format 2 was put, once that copy is known to be usable. Can be repeated after a crash at any
+ * point. The directories must be locked.
+ */
+export async function setAsideSuperseded(
+  paths: Paths,
+  options: Omit<UpgradeOptions, 'allowMissingLog'>,
+): Promise<void> {
+  const superseded = await findSuperseded(options.fileSystem, paths);
+  if (superseded === undefined) return;
+  const snapshots = (await options.fileSystem.list(paths.snap)).filter((name) => /\.snap(\.db)?$/.test(name));
+  // The database first: alone it would be taken for one that is to continue the log of format 2.
+  await setAside(paths.snap, [...superseded.databases, ...superseded.unfinished, ...snapshots], options);
+  await setAside(paths.wal, superseded.log, options);
 }
 
 /** The names of the files that are valid. */
@@ -109,10 +150,10 @@ interface Files {
   readonly log: readonly string[];
 }
 
-/** For a directory that is not of etcd: a file `db` in it is blank. */
+/** Without the file `db` of etcd. */
 async function filesOf(fileSystem: FileSystem, { snap, wal }: Paths, names: Names): Promise<Files> {
-  const isBlank = await isFile(fileSystem, `${snap}/db`);
-  const inSnap = (await listIfExists(fileSystem, snap)).filter((name) => !(isBlank && name === 'db'));
+  const hasFile = await isFile(fileSystem, `${snap}/db`);
+  const inSnap = (await listIfExists(fileSystem, snap)).filter((name) => !(hasFile && name === 'db'));
   return {
     databases: inSnap.filter((name) => isDatabaseName(name, names)),
     unfinished: inSnap.filter((name) => isUnfinishedName(name, names)),

@@ -22,11 +22,17 @@ export type DataDirectory =
 export async function findDataDirectory(path: string): Promise<DataDirectory> {
   const snap = `${path}/member/snap`;
   const database = `${snap}/db`;
-  if (await hasEtcdDatabase(nodeFileSystem, snap)) return { kind: 'etcd', database };
+  if (await isEtcdValid(nodeFileSystem, snap)) return { kind: 'etcd', database };
   const names = await listIfExists(nodeFileSystem, snap);
   for (const name of names.filter(isAnyDatabaseName))
     if (await isDirectory(`${snap}/${name}`)) return { kind: 'kontiki' };
   throw new OfflineError('OFFLINE_NOT_FOUND', `stat ${database}: no such file or directory`);
+}
+
+/** Whether `db` is of etcd, and no copy of Kontiki was put over it. @throws OfflineError `OFFLINE_CORRUPT` */
+export async function isEtcdValid(fileSystem: FileSystem, snap: string): Promise<boolean> {
+  if (!(await hasEtcdDatabase(fileSystem, snap))) return false;
+  return (await findFormat(fileSystem, { snap, wal: `${snap}/../wal` }).catch(throwAsCorrupt)) === 'etcd';
 }
 
 /** Finds the data directory of a Kontiki member by the path of a database, or by `member/snap/db`, which stands for the one in use. */

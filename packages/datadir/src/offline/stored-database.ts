@@ -6,11 +6,10 @@ import type { FileSystem } from '@kontiki/std';
 import type { DatabaseContent } from '../etcd/small-tables.js';
 import { isDirectory } from '../layout/data-dir.js';
 import { listDatabases } from '../layout/database-dirs.js';
-import { hasEtcdDatabase } from '../layout/etcd-database.js';
 import { NAMES } from '../layout/names.js';
 import type { CommandOptions, Phase } from '../progress.js';
 import { DatabaseFile } from '../snapshot/database-file.js';
-import { findNames, findOwner, refuseRunningMember } from './data-directory.js';
+import { findNames, findOwner, isEtcdValid, refuseRunningMember } from './data-directory.js';
 import { DatabaseDirectory } from './database-directory.js';
 
 /** All methods throw OfflineError `OFFLINE_CORRUPT`. */
@@ -41,6 +40,6 @@ async function newestFor(fileSystem: FileSystem, path: string): Promise<string> 
   const [, snap, name] = /^((?:.*[\\/])?snap)[\\/]+(db|kontiki-db)[\\/]*$/.exec(path) ?? [];
   if (snap === undefined || !(await isDirectory(fileSystem, snap))) return path;
   const names = name === NAMES.database ? NAMES : await findNames(fileSystem, { snap, wal: `${snap}/../wal` });
-  if (name !== NAMES.database && (await hasEtcdDatabase(fileSystem, snap))) return path;
+  if (name !== NAMES.database && (await isEtcdValid(fileSystem, snap))) return path;
   return (await listDatabases(fileSystem, snap, names)).at(-1)!.path;
 }

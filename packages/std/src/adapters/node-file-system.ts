@@ -61,6 +61,10 @@ export const nodeFileSystem: FileSystem = {
   },
   syncDirectory: (directory) => syncDirectory(directory),
   availableBytes,
+  async times(path) {
+    const { ctimeMs, birthtimeMs } = await fs.stat(path);
+    return { changed: ctimeMs, created: birthtimeMs };
+  },
   lock: lockDirectory,
 };
 

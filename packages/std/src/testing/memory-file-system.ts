@@ -1,4 +1,10 @@
-import { type DirectoryLock, DirectoryLockedError, type File, type FileSystem } from '../file-system.js';
+import {
+  type DirectoryLock,
+  DirectoryLockedError,
+  type File,
+  type FileSystem,
+  type FileTimes,
+} from '../file-system.js';
 import type { Random } from '../random.js';
 import type { MemoryFile, PowerCutMode } from './memory-file.js';
 import { MemoryTree, systemError } from './memory-tree.js';
@@ -106,6 +112,11 @@ export class MemoryFileSystem implements FileSystem {
   async availableBytes(directory: string): Promise<number> {
     await this.#begin('availableBytes', directory);
     return this.#freeBytes();
+  }
+
+  async times(path: string): Promise<FileTimes> {
+    await this.#begin('times', path);
+    return this.#tree.file(path, 'times').times;
   }
 
   async lock(directory: string): Promise<DirectoryLock> {

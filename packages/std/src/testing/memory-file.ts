@@ -1,3 +1,4 @@
+import type { FileTimes } from '../file-system.js';
 import type { Random } from '../random.js';
 
 const SECTOR_BYTES = 512;
@@ -49,14 +50,23 @@ class Image {
   }
 }
 
+/** Stands for the time: counts the changes of all files. */
+let changes = 0;
+
 /** The visible and the durable contents of a file. */
 export class MemoryFile {
+  #created = ++changes;
+  #changed = this.#created;
   #visible = new Image();
   #durable = new Image();
   #pending: Change[] = [];
 
   get size(): number {
     return this.#visible.size;
+  }
+
+  get times(): FileTimes {
+    return { changed: this.#changed, created: this.#created };
   }
 
   read(buffer: Uint8Array, position: number): number {
@@ -96,6 +106,7 @@ export class MemoryFile {
 
   /** Changes the visible and the durable contents. */
   alter(change: (bytes: Uint8Array) => Uint8Array): void {
+    this.#changed = ++changes;
     for (const image of [this.#visible, this.#durable]) {
       image.bytes = change(image.bytes.slice(0, image.size));
       image.size = image.bytes.length;
@@ -106,10 +117,13 @@ export class MemoryFile {
     const after = new MemoryFile();
     after.#visible = this.#torn(random, mode === 'any' ? POWER_CUT_MODES[random.int(POWER_CUT_MODES.length)]! : mode);
     after.#durable = after.#visible.copy();
+    after.#created = this.#created;
+    after.#changed = this.#changed;
     return after;
   }
 
   #change(change: Change): void {
+    this.#changed = ++changes;
     this.#visible.apply(change);
     this.#pending.push(change);
   }

@@ -72,15 +72,13 @@ class History {
   }
 
   /** @returns whether the member runs */
-  async #putBack(last: Copy, disk: MemoryFileSystem): Promise<boolean> {
+  async #putBack(copy: Copy, disk: MemoryFileSystem): Promise<boolean> {
     const isInPlace = disk.paths().length === 0;
     const other = this.#copies.findLast(({ kind }) => kind === 'etcd');
     // The directory was handed to etcd in between.
     const isHandedOver = !isInPlace && other !== undefined && this.#random.int(4) === 0;
     if (isHandedOver) await putOver(disk, other.files);
-    await putOver(disk, last.files);
-    // Format 2 replaces no file of etcd, and those count.
-    const copy = isHandedOver && last.kind === 'format 2' ? other : last;
+    await putOver(disk, copy.files);
     const isOwnLog = (path: string): boolean =>
       /wal\/[^/]*\.wal$/.test(path) && path.includes('.kontiki') === (copy.kind === 'format 2');
     const hasOtherLog = disk.paths().some((path) => isOwnLog(path) && !copy.files.has(path));

@@ -1,22 +1,38 @@
-/** Directories of format 1 get format 2, and files of format 1 or etcd count beside those of format 2. */
+/** Directories of format 1 get format 2, and of the files of two formats those count that came last. */
 import { dataDirPaths } from '@kontiki/datadir';
 import { verifyFiles } from '@kontiki/datadir/testing';
 import { MemoryFileSystem } from '@kontiki/std/testing';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { asFormat1, copyAtOnce, type Files, putOver } from './copy-files.js';
-import { INTERRUPTIONS, interrupt, OPTIONS, photograph, start, startAndStop, time, withWal } from './lone-member.js';
+import type { PeerOptions } from '../../../src/member/dependencies.js';
+import { asEtcd, asFormat1, copyAtOnce, type Files, putOver } from './copy-files.js';
+import {
+  exportSnapshot,
+  INTERRUPTIONS,
+  interrupt,
+  OPTIONS,
+  photograph,
+  start,
+  startAndStop,
+  time,
+  withWal,
+} from './lone-member.js';
 import { put } from './requests.js';
 
 const DB = '/data/member/snap/db';
 const options = { ...OPTIONS, member: { ...OPTIONS.member, maxWalFiles: 3 } };
 /** A stopped member at revision 41, and later at 81. */
 let [early, late]: Files[] = [];
+let lateSnapshot: Uint8Array;
 
 beforeAll(async () => {
   const disk = new MemoryFileSystem();
   const run = async (): Promise<Files> => {
-    const member = await start(disk, options);
+    let peers!: PeerOptions;
+    const member = await start(disk, options, (given) => {
+      peers = given;
+    });
     for (let i = 0; i < 40; i++) await time.until(put(member, `k${i}`, 'x'.repeat(200)), 'a write');
+    lateSnapshot = await exportSnapshot(peers);
     await time.until(member.stop(), 'a stop');
     return copyAtOnce(disk);
   };
@@ -63,6 +79,44 @@ describe.each(INTERRUPTIONS)('a %s at any moment of an upgrade, also a second on
       expect([...copyAtOnce(left).keys()].filter((path) => !path.includes('kontiki'))).toEqual([]);
     }
     expect(end).toBeGreaterThan(8);
+  });
+});
+
+describe.each(INTERRUPTIONS)('a %s while the files below a copy of format 2 are set aside costs nothing', (how) => {
+  it.each([
+    ['format 1', () => asFormat1(late!)],
+    ['etcd', () => asEtcd(late!, lateSnapshot)],
+  ])('%s', async (_, below) => {
+    let end = 1;
+    for (let isDone = false; !isDone; end++) {
+      const disk = await diskWith(below(), early!);
+      const left = (await interrupt(disk, how, end, () => startAndStop(disk, options)))!;
+      isDone = [...copyAtOnce(left).keys()].every((path) => path.includes('kontiki'));
+      expect([end, await revisionOn(left)]).toEqual([end, 41]);
+      expect(left.paths().filter((path) => path.includes('/replaced'))).toHaveLength(
+        [...below().keys()].filter((path) => !early!.has(path)).length,
+      );
+    }
+    expect(end).toBeGreaterThan(4);
+  });
+});
+
+describe('of the files of etcd and those of Kontiki', () => {
+  const chown = (disk: MemoryFileSystem): MemoryFileSystem => {
+    for (const path of disk.paths()) disk.alter(path, (bytes) => bytes);
+    return disk;
+  };
+
+  it('the later count, also after a chown -R', async () => {
+    const etcd = asEtcd(late!, lateSnapshot);
+    expect(await revisionOn(await diskWith(early!, etcd, early!))).toBe(41);
+    expect(await revisionOn(chown(await diskWith(etcd, early!)))).toBe(41);
+    expect(await revisionOn(chown(await diskWith(early!, etcd)))).toBe(81);
+  });
+
+  it('none count in a copy of both', async () => {
+    const both = copyAtOnce(await diskWith(early!, asEtcd(late!, lateSnapshot)));
+    await expectRefusal(await diskWith(both), 'their times do not tell which were put there last');
   });
 });
 
