@@ -32,6 +32,7 @@ export interface Difference {
 }
 
 export interface UndoPlan {
+  readonly clusterId: bigint;
   /** Of the cluster. */
   readonly revision: number;
   /** By key. */
@@ -80,7 +81,13 @@ export async function planUndo(
     }
   }
   for (const key of absent) compare(key, 0);
-  return { revision: readAt, differences: differences.sort((a, b) => (a.key < b.key ? -1 : 1)), unchanged };
+  const { header } = await session.call(RANGE, { key: selectors[0]!.key, countOnly: true }, limits);
+  return {
+    clusterId: header!.clusterId,
+    revision: readAt,
+    differences: differences.sort((a, b) => (a.key < b.key ? -1 : 1)),
+    unchanged,
+  };
 }
 
 async function* read(

@@ -43,6 +43,21 @@ describe('the service', () => {
     await writer.stop();
   });
 
+  it('has the seconds in which it connects anew, and says what they leave out', async () => {
+    const world = inBucket();
+    const writer = world.start();
+    world.cluster.put('a', '1');
+    await world.clock.advance(5_000);
+    world.cluster.changeLeader();
+    await world.clock.advance(100);
+    world.cluster.put('a', '2');
+    const timeMs = world.clock.now() + 100;
+    await world.clock.advance(5_000);
+    await writer.stop();
+    const { revision, notes } = await world.restore({ point: { kind: 'time', timeMs } });
+    expect([revision, notes]).toEqual([2, [expect.stringContaining('Revisions 3 to 3 are left out')]]);
+  });
+
   it('takes a snapshot if a new file is damaged, and says so in its metrics', async () => {
     const world = inBucket();
     const writer = world.start();

@@ -142,7 +142,13 @@ describe.each([
       ];
       const plan = await succeeds(run(...undo));
       expect(plan).toMatch(/^create {2}a,b\/1 .*\ncreate {2}one .*\nFrom/);
-      const apply = [...undo, '--apply=11'];
+      const apply = [...undo, /--plan \w+/.exec(plan)![0].replace(' ', '='), '--apply=11'];
+      for (const other of ['--exact-key=a', '--ended-leases=grant']) {
+        expect(await run(...apply, other)).toMatchObject({
+          stdout: '',
+          stderr: expect.stringContaining('Nothing was written'),
+        });
+      }
       await client.delete('a,b/2');
       expect(await run(...apply)).toMatchObject({
         code: 1,

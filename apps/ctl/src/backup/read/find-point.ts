@@ -222,6 +222,11 @@ async function findTimeIn(
           ...position,
           notes: [`Users or roles were changed between ${times}; these are the earlier ones`],
         });
+      } else if (isRecent && segment.isService && !after.mayFollowRestore) {
+        const note =
+          `The service was connecting anew at that time. Revisions ${before.revision + 1} to ${after.revision} are left out; ` +
+          `they were made between ${formatTime(before.timeMs)} and ${formatTime(after.timeMs)}`;
+        found.push({ ...position, notes: [note] });
       } else found.push({ window, before, after });
     }
     [before, received, isPast] = [after, after.revision, false];

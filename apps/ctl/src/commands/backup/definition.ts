@@ -186,6 +186,11 @@ it is repeated with --apply. Keys that have changed since that dry run are left 
           usage: 'with --into-cluster: write the differences from this revision, which the dry run names',
         },
         {
+          name: 'plan',
+          type: 'string',
+          usage: 'with --apply: write nothing unless the dry run that names this had the same flags',
+        },
+        {
           name: 'ended-leases',
           type: 'string',
           initial: 'skip',

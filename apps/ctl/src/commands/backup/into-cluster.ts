@@ -1,7 +1,9 @@
-import { fromLatin1 } from '@kontiki/std';
+import { createHash } from 'node:crypto';
+import { fromLatin1, toLatin1 } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
+import { type KeySelector, outermost } from '../../backup/read/key-selection.js';
 import { isRelativePoint } from '../../backup/read/point.js';
-import { readKeys } from '../../backup/read/prefix-state.js';
+import { type KeyState, readKeys } from '../../backup/read/prefix-state.js';
 import { findTouchedKeys } from '../../backup/touched-keys.js';
 import { applyUndo, type Difference, type EndedLeases, planUndo, type UndoPlan } from '../../backup/undo.js';
 import type { Invocation } from '../../command-line/command.js';
@@ -33,6 +35,7 @@ export async function restoreIntoCluster(invocation: Invocation): Promise<void> 
   if (!isDryRun && (flags.number('apply') === 0 || isRelativePoint(flags.text('at')))) {
     throw badArguments('give --at and --apply as the dry run prints them: they name exactly what you have seen');
   }
+  if (isDryRun && flags.isSet('plan')) throw badArguments('--plan needs --apply');
   await withSession(invocation, async ({ session, limited }) => {
     // Users are not put back, so it does not matter which they were.
     await using point = await fetchPoint(invocation, { usersFrom: 'after' });
@@ -40,8 +43,17 @@ export async function restoreIntoCluster(invocation: Invocation): Promise<void> 
     const options = { session, limits: limited, selectors, endedLeases };
     const plan = await planUndo(options, wanted, flags.number('apply')).catch((error: Error) => {
       if (!/required revision (?:has been compacted|is a future)/.test(error.message)) throw error;
-      throw new Exit(ExitCode.Error, `${error.message}: repeat the dry run, without --apply`, { cause: error });
+      throw new Exit(ExitCode.Error, `${error.message}: repeat the dry run, without --plan and --apply`, {
+        cause: error,
+      });
     });
+    const planId = identifyPlan(selectors, wanted, endedLeases, plan);
+    if (flags.isSet('plan') && flags.text('plan') !== planId) {
+      throw badArguments(
+        'the dry run of this --plan had other keys, another point, another cluster or other --ended-leases. Nothing was written: ' +
+          'repeat the dry run, without --plan and --apply',
+      );
+    }
     const ttlOf = (id: bigint): number => point.leases.get(id) ?? DEFAULT_TTL_SECONDS;
     const line = (text: string): void => host.stdout.write(`${text}\n`);
     for (const difference of plan.differences) line(describe(difference, endedLeases, ttlOf));
@@ -49,10 +61,15 @@ export async function restoreIntoCluster(invocation: Invocation): Promise<void> 
     const count = plan.differences.filter(({ action }) => action !== 'skip').length;
     if (count < plan.differences.length)
       line('To put back keys whose lease has ended, give --ended-leases=grant or detach');
+    const clusterId = plan.clusterId.toString(16);
+    if (clusterId !== point.full.clusterId)
+      line(`The backup is of cluster ${point.full.clusterId}, and this one is ${clusterId}`);
     if (count === 0 && isDryRun) return line('There is nothing to write');
     if (isDryRun) {
       const at = `--at ${point.revision}${point.chain > 1 ? ` --chain ${point.chain}` : ''}`;
-      return line(`Nothing was written. To write it, repeat the command with ${at} --apply ${plan.revision}`);
+      return line(
+        `Nothing was written. To write it, repeat the command with --plan ${planId} ${at} --apply ${plan.revision}`,
+      );
     }
     const bar = await openProgress(host, 'write');
     const touchedKeys = findTouchedKeys.bind(undefined, session, systemClock);
@@ -75,6 +92,27 @@ export async function restoreIntoCluster(invocation: Invocation): Promise<void> 
       `${conflicts.length} of the keys were changed after revision ${plan.revision}: ${remedy}`,
     );
   });
+}
+
+/** A checksum of all that a plan is made from. The plan itself changes when a lease ends or is granted again. */
+function identifyPlan(
+  selectors: readonly KeySelector[],
+  wanted: ReadonlyMap<string, KeyState>,
+  endedLeases: EndedLeases,
+  { clusterId, revision }: UndoPlan,
+): string {
+  const hash = createHash('sha256');
+  const add = (...fields: readonly unknown[]): void => void hash.update(JSON.stringify(fields.map(String)));
+  add(
+    clusterId,
+    revision,
+    endedLeases,
+    ...outermost(selectors)
+      .map(({ key, isPrefix }) => `${isPrefix} ${toLatin1(key)}`)
+      .sort(),
+  );
+  for (const key of [...wanted.keys()].sort()) add(key, wanted.get(key)!.value, wanted.get(key)!.lease);
+  return hash.digest('hex').slice(0, 8);
 }
 
 function describe(

@@ -14,7 +14,7 @@ import { withReasons } from './exit-with.js';
 import { fetchPoint } from './fetch-point.js';
 
 const DIRECTORY_FLAGS = [...newMemberFlags.map(({ name }) => name), 'bump-revision', 'mark-compacted', 'users-from'];
-const CLUSTER_FLAGS = ['prefix', 'exact-key', 'apply', 'ended-leases'];
+const CLUSTER_FLAGS = ['prefix', 'exact-key', 'apply', 'plan', 'ended-leases'];
 
 export const restore: Run = withReasons(async (invocation) => {
   const { flags, args } = invocation;
@@ -47,7 +47,7 @@ async function restoreDirectory(invocation: Invocation): Promise<void> {
   const bumpRevision = flags.isSet('bump-revision')
     ? flags.number('bump-revision')
     : defaultBump(point, isOneOfSeveral);
-  const { dataDirectory } = await runOffline(invocation, 'restore', (options) =>
+  const { dataDirectory, clusterId } = await runOffline(invocation, 'restore', (options) =>
     restoreSnapshot({
       ...options,
       ...newMemberOptions(flags),
@@ -63,6 +63,12 @@ async function restoreDirectory(invocation: Invocation): Promise<void> {
     host.stdout.write(`Its revision is ${revision + bumpRevision} now, and all history counts as compacted\n`);
   }
   for (const note of notes) host.stdout.write(`${note}\n`);
+  if (isOneOfSeveral && clusterId.toString(16) === full.clusterId) {
+    host.stdout.write(
+      'The restored cluster has the id of the old one, so a member that still has its old data can join and spread it. ' +
+        'Restore every member, or restore again with a new --initial-cluster-token\n',
+    );
+  }
   const exact = `--at ${formatExactPoint(revision, point)} --bump-revision ${bumpRevision}`;
   const users = usersFrom === undefined ? '' : ` --users-from ${usersFrom}`;
   host.stdout.write(`To restore other members to the same state: ${exact}${users}\n`);

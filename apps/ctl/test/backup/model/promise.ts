@@ -170,7 +170,10 @@ export class Promises {
     const restored = await (chain === undefined || hasClockJumped ? restoring.catch(ifRefused) : restoring);
     if (restored === undefined) return;
     const says = (text: string): boolean => restored.notes.some((note) => note.includes(text));
-    const isEarlier = (hasLagged && says('was received after that time')) || says('Users or roles were changed');
+    const isEarlier =
+      (hasLagged && says('was received after that time')) ||
+      says('Users or roles were changed') ||
+      says('was connecting anew');
     const states = this.#statesBetween(timeMs - (isEarlier ? MAX_SILENCE_MS : 0), timeMs);
     this.#expectOneOf(restored, states, new Date(timeMs).toISOString());
   }

@@ -35,7 +35,7 @@ export async function deleteAndPutBack(
   );
   const keys = [`--exact-key=${namespace}`, ...[...prefixes].map((each) => `--prefix=${each}`)];
   const undo = ['restore', '--into-cluster', `--at=${Number(mistake) - 1}`, ...keys];
-  const [apply] = /--apply \d+/.exec(await place.read(...undo))!;
+  const [, apply = ''] = /repeat the command with (.*)/.exec(await place.read(...undo))!;
   const result = await place.read(...undo, ...apply.split(' '));
   await expectObjects(plane, COLLECTIONS, objects);
   await podsAreScheduled(plane, 10);
