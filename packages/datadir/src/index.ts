@@ -18,6 +18,7 @@ export {
   DataDirError,
   type DataDirPaths,
   dataDirPaths,
+  explainDenial,
   explainRefusal,
   isFile,
   openDataDir,

@@ -35,8 +35,10 @@ export interface FileSystem {
   lock(directory: string): Promise<DirectoryLock>;
 }
 
-/** Times that no copy can preserve, in milliseconds. Only their order means something. */
+/** In milliseconds. A copy can preserve only `modified`. */
 export interface FileTimes {
+  /** The last change of the contents. */
+  readonly modified: number;
   /** The last change of the contents, the owner or the permissions. */
   readonly changed: number;
   /** 0, or the same as `changed`, where the file system does not keep it. */

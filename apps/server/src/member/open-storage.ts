@@ -4,6 +4,7 @@ import {
   type DataDir,
   dataDirPaths,
   type EtcdMigrationOptions,
+  explainDenial,
   explainRefusal,
   forceNewCluster,
   MetaTable,
@@ -49,7 +50,16 @@ export interface MemberStorage {
  * member.
  * @throws DataDirError, DirectoryLockedError, WalError, MvccError, ClusterBootstrapError; MemberRemovedError
  */
-export async function openMemberStorage({ options, dependencies, onStop, fail }: StartContext): Promise<MemberStorage> {
+export async function openMemberStorage(context: StartContext): Promise<MemberStorage> {
+  const { dataDirectory, walDirectory } = context.options.member;
+  try {
+    return await open(context);
+  } catch (error) {
+    throw explainDenial(error, dataDirPaths(dataDirectory, walDirectory));
+  }
+}
+
+async function open({ options, dependencies, onStop, fail }: StartContext): Promise<MemberStorage> {
   const { fileSystem, clock, logger, metrics } = dependencies;
   const { dataDirectory, walDirectory } = options.member;
   const migration: EtcdMigrationOptions = {

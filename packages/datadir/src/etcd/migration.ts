@@ -99,9 +99,12 @@ export async function migrateFromEtcd(dataDir: DataDirPaths, options: EtcdMigrat
     return;
   }
   if (hadOwn) {
-    logger.warn('the directory had files of both etcd and Kontiki; those of etcd came last and are used', {
-      'kept-in': keptDirectories,
-    });
+    logger.warn(
+      'the directory had files of both etcd and Kontiki; those of etcd came last and are used. Writes that only Kontiki had are set aside',
+      {
+        'kept-in': keptDirectories,
+      },
+    );
   }
   const self = members.find(({ id }) => id === log?.metadata.nodeId);
   logger.info("converted the data directory of etcd; etcd's files are kept unchanged", {
@@ -110,7 +113,7 @@ export async function migrateFromEtcd(dataDir: DataDirPaths, options: EtcdMigrat
       self !== undefined && isOneOfSeveral(log!, members)
         ? `stop this server, then: ${commandsToReplace(paths, kept, self)}; start etcd with --initial-cluster-state=existing`
         : `stop this server, then: ${await commandsToGoBack(fileSystem, paths, kept)}`,
-    'to-remove-them': `when you will not go back: rm -r ${keptDirectories.map(quoted).join(' ')}`,
+    'to-remove-them': `when you will not go back${hadOwn ? ', and need no write that only Kontiki had' : ''}: rm -r ${keptDirectories.map(quoted).join(' ')}`,
   });
 }
 

@@ -17,8 +17,12 @@ export async function arrivalOf(
       ? await arrivalOf(fileSystem, path, await fileSystem.list(path))
       : await fileSystem.times?.(path);
     if (times === undefined) continue;
-    const { changed, created } = latest ?? times;
-    latest = { changed: Math.max(changed, times.changed), created: Math.max(created, times.created) };
+    const { modified, changed, created } = latest ?? times;
+    latest = {
+      modified: Math.max(modified, times.modified),
+      changed: Math.max(changed, times.changed),
+      created: Math.max(created, times.created),
+    };
   }
   return latest;
 }
@@ -26,19 +30,21 @@ export async function arrivalOf(
 type Parts = readonly (FileTimes | undefined)[];
 
 /**
- * Whether each part of one set came after each part of the other. The parts lie in different folders, so a command that walks through all files,
- * like `chown -R`, leaves them interleaved. The times of creation count then.
- * @returns undefined if neither came after the other
+ * Which set came last, if two of the three kinds of times agree on it. One alone misleads: `chown` and `mv` set the time of change, and a copy
+ * over a file keeps that of its creation.
+ *
+ * The parts of a set lie in different folders, so a command that walks through both sets, like `chown -R` or a copy of the directory, leaves
+ * their times interleaved.
  */
-export function isAfter(one: Parts, other: Parts): boolean | undefined {
-  for (const kind of ['changed', 'created'] as const) {
-    const [ours, theirs] = [one, other].map((parts) => parts.flatMap((times) => times?.[kind] ?? [])) as [
-      number[],
-      number[],
-    ];
-    if (ours.length === 0 || theirs.length === 0) return undefined;
-    if (Math.min(...ours) > Math.max(...theirs)) return true;
-    if (Math.max(...ours) < Math.min(...theirs)) return false;
-  }
-  return undefined;
+export function findLast(sets: { readonly current: Parts; readonly earlier: Parts }): keyof typeof sets | undefined {
+  const [modified, changed, created] = (['modified', 'changed', 'created'] as const).map((kind) => {
+    const timesOf = (parts: Parts): number[] => parts.flatMap((times) => times?.[kind] ?? []);
+    const [current, earlier] = [timesOf(sets.current), timesOf(sets.earlier)];
+    if (current.length === 0 || earlier.length === 0) return undefined;
+    if (Math.min(...current) > Math.max(...earlier)) return 'current';
+    return Math.max(...current) < Math.min(...earlier) ? 'earlier' : undefined;
+  });
+  if (changed !== undefined) return changed === created || changed === modified ? changed : undefined;
+  // A start leaves only current files, so these may be the newest although a copy was moved in after them.
+  return created === undefined || (created === modified && created === 'earlier') ? modified : undefined;
 }

@@ -103,6 +103,20 @@ export async function explainRefusal<Result>(directory: string, access: () => Pr
   }
 }
 
+/** A file that the member may not open is not damaged, whichever step has met it. Other errors stay as they are. */
+export function explainDenial(error: unknown, { root, wal, isWalSeparate }: DataDirPaths): unknown {
+  for (let cause = error; cause instanceof Error; cause = cause.cause) {
+    const { code, path } = cause as { code?: string; path?: string };
+    if (code !== 'EACCES' || path === undefined || (error as Error).message.includes(REFUSALS['EACCES']!)) continue;
+    const directories = isWalSeparate ? `${root} ${wal}` : root;
+    return new DataDirError(
+      `cannot access ${path}: permission denied. Give the files to the user that runs this program, as with ` +
+        `"chown -R USER ${directories}" and "chmod -R u+rwX ${directories}"`,
+    );
+  }
+  return error;
+}
+
 /** @param walDirectory  value of `--wal-dir`; undefined for `member/wal` */
 export function dataDirPaths(root: string, walDirectory: string | undefined): DataDirPaths {
   const member = `${root}/member`;

@@ -9,8 +9,8 @@
  * A start leaves no database of the first two kinds in place. So one that is there has been in use since, or is of a copy that was put back,
  * and it is the valid one, unless the files of format 2 were put there after it. The others are set aside and never removed.
  */
-import { assert, type FileSystem, type Logger } from '@kontiki/std';
-import { arrivalOf, isAfter } from './arrival.js';
+import { assert, type FileSystem, type FileTimes, type Logger } from '@kontiki/std';
+import { arrivalOf, findLast } from './arrival.js';
 import { DataDirError, type DataDirPaths, isFile, listIfExists } from './data-dir.js';
 import { isDatabaseName, isUnfinishedName } from './database-dirs.js';
 import { hasEtcdDatabase } from './etcd-database.js';
@@ -57,13 +57,17 @@ async function findSuperseded(fileSystem: FileSystem, paths: Paths): Promise<Fil
   const other = isEtcd ? { ...earlier, databases: ['db', ...earlier.databases] } : earlier;
   const arrivals = ({ databases, log }: Files) =>
     Promise.all([arrivalOf(fileSystem, snap, databases), arrivalOf(fileSystem, wal, log)]);
-  const isLater = isAfter(await arrivals(current), await arrivals(other));
-  if (isLater === true) return other;
-  if (isLater === false || other.databases.length === 0) return undefined;
+  const sets = { current: await arrivals(current), earlier: await arrivals(other) };
+  const last = findLast(sets);
+  if (last === 'current') return other;
+  if (last === 'earlier' || other.databases.length === 0) return undefined;
+  const writtenAt = (parts: readonly (FileTimes | undefined)[]): string =>
+    `last written ${new Date(Math.max(...parts.map((times) => times?.modified ?? 0))).toISOString()}`;
   throw new DataDirError(
     `${snap} and ${wal} have a database and a log of ${isEtcd ? 'etcd' : 'an earlier release'} and also of this one, and their ` +
-      `times do not tell which were put there last. Nothing was changed. To go on with ${other.databases[0]}, move ` +
-      `${NAMES.database}* and *${NAMES.logSuffix} away; to go on with ${current.databases[0]}, move db* and the other *.wal away`,
+      `times do not tell which were put there last. Nothing was changed. To go on with ${other.databases[0]} (${writtenAt(sets.earlier)}), ` +
+      `move ${NAMES.database}* and *${NAMES.logSuffix} away; to go on with ${current.databases[0]} (${writtenAt(sets.current)}), ` +
+      'move db* and the other *.wal away',
   );
 }
 
@@ -171,7 +175,10 @@ async function setAside(
   await fileSystem.makeDirectory(folder);
   await fileSystem.syncDirectory(directory);
   await moveAll(fileSystem, names, directory, folder);
-  logger.warn('a copy was put back over the data directory; the files that it has replaced can be removed', {
-    'kept-in': folder,
-  });
+  logger.warn(
+    'a copy was put back over the data directory; check the data before you remove the files that it has replaced',
+    {
+      'kept-in': folder,
+    },
+  );
 }

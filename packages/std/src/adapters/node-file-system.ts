@@ -62,8 +62,8 @@ export const nodeFileSystem: FileSystem = {
   syncDirectory: (directory) => syncDirectory(directory),
   availableBytes,
   async times(path) {
-    const { ctimeMs, birthtimeMs } = await fs.stat(path);
-    return { changed: ctimeMs, created: birthtimeMs };
+    const { mtimeMs, ctimeMs, birthtimeMs } = await fs.stat(path);
+    return { modified: mtimeMs, changed: ctimeMs, created: birthtimeMs };
   },
   lock: lockDirectory,
 };

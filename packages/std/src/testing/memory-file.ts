@@ -66,7 +66,7 @@ export class MemoryFile {
   }
 
   get times(): FileTimes {
-    return { changed: this.#changed, created: this.#created };
+    return { modified: this.#changed, changed: this.#changed, created: this.#created };
   }
 
   read(buffer: Uint8Array, position: number): number {

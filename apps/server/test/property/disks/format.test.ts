@@ -102,22 +102,28 @@ describe.each(INTERRUPTIONS)('a %s while the files below a copy of format 2 are 
 });
 
 describe('of the files of etcd and those of Kontiki', () => {
-  const chown = (disk: MemoryFileSystem): MemoryFileSystem => {
-    for (const path of disk.paths()) disk.alter(path, (bytes) => bytes);
-    return disk;
-  };
-
-  it('the later count, also after a chown -R', async () => {
+  it('the later count', async () => {
     const etcd = asEtcd(late!, lateSnapshot);
+    expect(await revisionOn(await diskWith(early!, etcd))).toBe(81);
     expect(await revisionOn(await diskWith(early!, etcd, early!))).toBe(41);
-    expect(await revisionOn(chown(await diskWith(etcd, early!)))).toBe(41);
-    expect(await revisionOn(chown(await diskWith(early!, etcd)))).toBe(81);
   });
 
-  it('none count in a copy of both', async () => {
+  it('none count in a copy of both, in place or over the directory', async () => {
     const both = copyAtOnce(await diskWith(early!, asEtcd(late!, lateSnapshot)));
-    await expectRefusal(await diskWith(both), 'their times do not tell which were put there last');
+    for (const copies of [[both], [early!, both]]) {
+      await expectRefusal(await diskWith(...copies), 'their times do not tell which were put there last');
+    }
   });
+});
+
+it('a file of another user is not taken for damage', async () => {
+  for (const name of ['kontiki-db/index', '.kontiki.wal']) {
+    const disk = await diskWith(early!);
+    disk.before = ({ kind, path }) => {
+      if (kind === 'open' && path.endsWith(name)) throw Object.assign(new Error('EACCES'), { code: 'EACCES', path });
+    };
+    await expectRefusal(disk, `${name}: permission denied. Give the files`);
+  }
 });
 
 it('format 1 is checked as it is', async () => {

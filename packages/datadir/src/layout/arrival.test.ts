@@ -1,0 +1,23 @@
+import { expect, it } from 'vitest';
+import { findLast } from './arrival.js';
+
+/** The times of the database and the log of each set, by which set is later; `-` for interleaved ones. */
+const ORDERS = { K: [3, 4, 1, 2], E: [1, 2, 3, 4], '-': [2, 4, 1, 3] };
+
+// Modified, changed, created.
+it.each([
+  ['cp -r of etcd, or etcd has run since', 'EEE', 'earlier'],
+  ['cp -a of etcd', 'KEE', 'earlier'],
+  ['etcd has run, then chown -R', 'E-E', 'earlier'],
+  ['cp -a of Kontiki', 'EKK', 'current'],
+  ['cp -r of Kontiki over its own files', 'KKE', 'current'],
+  ['cp -a of a folder with both', 'K--', 'current'],
+  ['cp -a of a folder with both, over the member', 'K-E', undefined],
+  ['cp -r of a folder with both, over the member', '--E', undefined],
+  ['etcd has run, then chown of the files of Kontiki', 'EKE', undefined],
+  ['mv of etcd, then chown -R', 'K-K', undefined],
+])('%s', (_, orders, last) => {
+  const [modified, changed, created] = [...orders].map((order) => ORDERS[order]);
+  const parts = [0, 1, 2, 3].map((i) => ({ modified: modified[i], changed: changed[i], created: created[i] }));
+  expect(findLast({ current: parts.slice(0, 2), earlier: parts.slice(2) })).toBe(last);
+});
