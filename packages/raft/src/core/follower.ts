@@ -45,6 +45,7 @@ export function follow(state: State, message: AppendMessage | HeartbeatMessage |
 function append(state: State, message: AppendMessage): void {
   const { log } = state;
   checkEntries(message);
+  if (message.prevIndex <= log.committed) checkCommitted(state, message);
   if (message.prevIndex < log.committed) {
     // A late message, or a probe below the commit index: the leader's log has all committed entries too (§5.4).
     accept(state, message.from, log.committed);
@@ -68,6 +69,18 @@ function append(state: State, message: AppendMessage): void {
     hintIndex: hint.index,
     hintTerm: hint.term,
   });
+}
+
+/** A leader has all committed entries (§5.4), unless a majority has returned to earlier copies of its files. */
+function checkCommitted({ id, log }: State, { from, prevIndex, prevTerm, entries }: AppendMessage): void {
+  const index = Math.min(prevIndex + entries.length, log.committed);
+  const [own, theirs] = [log.term(index), index === prevIndex ? prevTerm : entries[index - prevIndex - 1]!.term];
+  if (own === undefined || own === theirs) return;
+  throw new RaftError(
+    'LOG_LOST',
+    `member ${id} has committed entry ${index} of term ${own}, but leader ${from} has it of term ${theirs}: a majority runs on old copies ` +
+      'or was restored without this member. Found the cluster anew on the data of this member, or remove the member and add it anew',
+  );
 }
 
 function heartbeat(state: State, message: HeartbeatMessage): void {

@@ -53,6 +53,7 @@ export function checkNodeOptions<Result>(options: AnyNodeOptions<Result>): void 
 export function checkNodeId(id: NodeId): void {
   if (typeof id !== 'bigint')
     throw invalid(`the id of a member must be a bigint such as 1n, is ${String(id)} (${typeof id})`);
+  if (id <= 0n || id >= 2n ** 64n) throw invalid(`the id of a member must be above 0 and below 2 ** 64, is ${id}`);
 }
 
 /** Throws RaftError INVALID_OPTIONS. */

@@ -45,6 +45,8 @@ interface Risk {
   readonly reason: string;
   /** Whether a learner is catching up, which is worth the whole timeout. */
   readonly isPassing: boolean;
+  /** Whether a new member that runs would make a majority, once it has caught up. */
+  readonly needsEntries?: boolean;
 }
 
 /** Election timeouts for which a change waits for members that do not answer, and the least number of probes. */
@@ -53,7 +55,7 @@ const PATIENCE = 3;
 /**
  * Changes the members, one change at a time, and only if a majority of the voters after it answers and has caught up.
  *
- * A single voter cannot do without a second one, so a new voter that does not run yet becomes a learner. This member stores the
+ * A new voter without which there would be no majority, as beside a single voter, becomes a learner. This member stores the
  * intent, and promotes the learner when it has connected and caught up.
  */
 export class MemberChanges {
@@ -71,13 +73,24 @@ export class MemberChanges {
   async make(step: ChangeStep, address: string, options: ChangeOptions = {}): Promise<void> {
     const { identity } = this.#context;
     checkNodeId(step.node);
-    if (step.node <= 0n) throw new RaftError('INVALID_OPTIONS', 'the id of a member must be above 0');
     if (address !== '') parseAddress(address);
     const made = await this.#change(step, address, options);
     if (made.action === step.action) return identity.setToPromote(step.node, false);
-    const message = 'the new voter does not run: it is a learner until it has connected and caught up';
+    if ((await this.#probe(step.node, address, 0)).isConnected && (await this.#promote(step, options))) return;
+    const message = 'the new voter does not run or is behind: it is a learner until it has connected and caught up';
     this.#context.logger?.warn(message, { id: String(step.node), address });
     if (identity.peer(step.node) !== undefined) void this.promoteIfDue(step.node);
+  }
+
+  /** @returns false if the learner has not caught up within the timeout */
+  async #promote(step: ChangeStep, options: ChangeOptions): Promise<boolean> {
+    try {
+      await this.make(step, '', options);
+      return true;
+    } catch (error) {
+      if (error instanceof RaftError && error.code === 'UNSAFE_CHANGE') return false;
+      throw error;
+    }
   }
 
   /** Must be called whenever a peer connects. Never rejects. */
@@ -119,7 +132,7 @@ export class MemberChanges {
         if (force) break;
         const before = driver.status().confState.voters.join();
         risk = await this.#riskOf(step, address, target);
-        const isDeferred = risk !== undefined && this.#mayDefer(step, address);
+        const isDeferred = risk !== undefined && this.#mayDefer(step, address, risk);
         made = isDeferred ? { action: 'addLearner', node: step.node } : step;
         if (isDeferred) risk = undefined;
         if (risk !== undefined && !risk.isPassing && hasWaited) {
@@ -150,10 +163,10 @@ export class MemberChanges {
   }
 
   /** The caller of `addLearner` has taken the promotion upon itself, and is told if the learner is not fit for it. */
-  #mayDefer({ action, node }: ChangeStep, address: string): boolean {
+  #mayDefer({ action, node }: ChangeStep, address: string, { needsEntries }: Risk): boolean {
     const { links, identity } = this.#context;
     const isNew = identity.isToPromote(node) || !links.members.some(({ id }) => id === node);
-    return action === 'addVoter' && address !== '' && isNew && this.#voters.length === 1;
+    return action === 'addVoter' && address !== '' && isNew && (this.#voters.length === 1 || needsEntries === true);
   }
 
   get #voters(): readonly NodeId[] {
@@ -204,12 +217,13 @@ export class MemberChanges {
     const risk =
       added === undefined
         ? riskOfRemoving(voters, node)
-        : added.isHealthy
+        : member !== undefined
           ? riskOfPromoting(voters)
           : riskOfAdding(voters);
     if (risk === undefined) return undefined;
+    const needsEntries = member === undefined && added?.isHealthy === true && riskOfPromoting(voters) === undefined;
     const problems = [...voters, added].flatMap((each) => each?.problem ?? []);
-    return { reason: `too few voters would be healthy (${problems.join('; ')})`, isPassing: false };
+    return { reason: `too few voters would be healthy (${problems.join('; ')})`, isPassing: false, needsEntries };
   }
 
   async #probe(id: NodeId, given: string, target: LogIndex): Promise<Health> {

@@ -74,7 +74,7 @@ export class NodeStorage implements LogWriter {
         if (identity.unfinished === 'restore') {
           throw new RaftError('LOG_LOST', `the restore into ${directory} was interrupted: call restoreRaftNode again`);
         }
-        recovered = await finishRecovery(log, identity);
+        recovered = await finishRecovery(log, identity, clock);
       } else if (isEmpty && identity.firstMembers.length > 0) {
         throw new RaftError(
           'LOG_LOST',

@@ -202,8 +202,8 @@ export class RaftNode<Result> {
   }
 
   /**
-   * Makes a learner a voter when it has caught up, or adds a new voter. Beside a single voter, a new one that does not run yet is
-   * a learner until it has caught up; this member then promotes it.
+   * Makes a learner a voter when it has caught up, or adds a new voter. A new one that the majority would need, as beside a single voter,
+   * is a learner until it has caught up; this member then promotes it.
    *
    * @param address not needed for a learner
    * @throws RaftError UNSAFE_CHANGE, and as {@link addLearner}

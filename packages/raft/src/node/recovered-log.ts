@@ -1,4 +1,5 @@
 /* The part of a recovery that changes the log. */
+import type { Clock } from '@kontiki/std';
 import type { RecoveredLog } from '../driver/ports.js';
 import { type ChangeStep, type SingleChange, stepsOf } from '../membership/change.js';
 import { decodeChange, encodeChange } from '../membership/codec.js';
@@ -13,10 +14,18 @@ export function stepsIn({ entries }: RecoveredLog): readonly ChangeStep[] {
 }
 
 /**
+ * Terms are fencing tokens, and the old cluster may have had later ones than its files tell. Elections are rarer than seconds, so a new cluster
+ * that begins with the seconds of the wall clock is ahead of it.
+ */
+export function firstTerm(clock: Clock, known: number): number {
+  return Math.max(known + 1, Math.floor(clock.now() / 1000));
+}
+
+/**
  * Commits the whole log, and after it the new id of the cluster and the removal of all other members. The stored commit index
  * lags behind, so an entry after it may have been acknowledged. To be repeated if it is interrupted.
  */
-export async function finishRecovery(log: FileLog, identity: Identity): Promise<RecoveredLog> {
+export async function finishRecovery(log: FileLog, identity: Identity, clock: Clock): Promise<RecoveredLog> {
   const { recovered } = log;
   const { snapshot, entries, hardState: before } = recovered;
   const self = identity.memberId;
@@ -34,7 +43,7 @@ export async function finishRecovery(log: FileLog, identity: Identity): Promise<
     ...[...others].filter((id) => id !== self && id !== NO_NODE).map((id) => change('remove', id)),
   ];
   const last = entries.at(-1) ?? snapshot!;
-  const term = Math.max(before?.term ?? 0, last.term) + 1;
+  const term = firstTerm(clock, Math.max(before?.term ?? 0, last.term));
   const added = changes.map(
     (each, at): Entry => ({ index: last.index + 1 + at, term, kind: 'change', data: encodeChange(each) }),
   );

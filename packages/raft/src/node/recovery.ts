@@ -10,7 +10,7 @@ import { Identity } from './identity.js';
 import { NodeRecords } from './node-records.js';
 import { refusalIn } from './node-storage.js';
 import type { NodePorts } from './options.js';
-import { finishRecovery, stepsIn } from './recovered-log.js';
+import { finishRecovery, firstTerm, stepsIn } from './recovered-log.js';
 import { readSavedSnapshot } from './saved-snapshot.js';
 import { SnapshotFiles } from './snapshot-files.js';
 
@@ -70,7 +70,7 @@ export async function recoverRaftNode(options: RecoverOptions): Promise<NewClust
       if (identity.unfinished === undefined)
         await identity.succeed(identity.cluster.id ?? '', 'recovery', last.index, random);
       if (await fileSystem.exists(refusalIn(directory))) await fileSystem.remove(refusalIn(directory));
-      await finishRecovery(log, identity);
+      await finishRecovery(log, identity, clock);
     }
     return { index: last.index, term: last.term };
   } finally {
@@ -101,7 +101,12 @@ export async function restoreRaftNode(options: RestoreOptions): Promise<Pick<New
       await identity.succeed(clusterId ?? '', 'restore', 0, random);
       await snapshots.save(index, withBlocks([NodeRecords.of(identity.cluster.id!).encode()], content));
       const compacted = { index, term: 1, confState: { voters: [id], learners: [] } };
-      await log.append({ entries: [], hardState: { term: 1, vote: id, commit: index }, compacted, mustSync: true });
+      await log.append({
+        entries: [],
+        hardState: { term: firstTerm(clock, 0), vote: id, commit: index },
+        compacted,
+        mustSync: true,
+      });
       await identity.finish();
       return { index };
     } finally {
@@ -120,7 +125,6 @@ function checked<Options extends Pick<RecoverOptions, 'id' | 'directory'>>(
   const unknown = Object.keys(options).find((name) => name !== 'ports' && !names.includes(name));
   if (unknown !== undefined) throw invalid(`there is no option ${unknown}, only ${names.join(', ')}`);
   checkNodeId(options.id);
-  if (options.id <= 0n) throw invalid('id must be above 0');
   checkPath('directory', options.directory);
   return options;
 }

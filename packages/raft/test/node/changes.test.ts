@@ -52,6 +52,32 @@ it('a single member adds a voter that starts later, also after its own restart',
   await expect.poll(() => votersOf(one)).toEqual([1n, 2n, 3n]);
 });
 
+it('a voter that runs but cannot catch up stays a learner, if the majority would need it', async () => {
+  const one = await cluster.start(1n, { peers: cluster.peersOf(1), timeoutMs: 2_000 });
+  await one.node.propose(encode('a'));
+  const list = new WordList();
+  const stateMachine = { snapshot: () => list.snapshot(), restore: () => {}, apply: (): number => JSON.parse('a') };
+  const two = cluster.keep(
+    await startRaftNode({ ...cluster.optionsOf(2n), join: true, peers: cluster.peersOf(2), stateMachine }),
+  );
+  two.closed.catch(() => {});
+  await one.node.addVoter(2n, addressOf(2));
+  expect([votersOf(one), await one.node.propose(encode('b'))]).toEqual([[1n], 2]);
+});
+
+it('a voter that runs is one when the call resolves', async () => {
+  const one = await cluster.start(1n, { peers: cluster.peersOf(1), ...STEADY });
+  await cluster.start(2n, { join: true, peers: cluster.peersOf(2), ...STEADY });
+  await one.node.addVoter(2n, addressOf(2));
+  expect(votersOf(one)).toEqual([1n, 2n]);
+});
+
+it('an id of more than 64 bits is refused', async () => {
+  const { node } = await cluster.start(1n, { peers: cluster.peersOf(1) });
+  await expect(node.addLearner(2n ** 64n, addressOf(2))).rejects.toThrow('below 2 ** 64');
+  await expect(node.removeMember(2n ** 64n + 1n)).rejects.toThrow('below 2 ** 64');
+});
+
 it('a single member is replaced by a voter that was added before its start', async () => {
   const one = await cluster.start(1n, { peers: cluster.peersOf(1) });
   await one.node.addVoter(2n, addressOf(2));

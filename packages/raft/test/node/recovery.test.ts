@@ -45,6 +45,7 @@ it('a new cluster begins with a saved snapshot, but not with a damaged one or in
   const snapshot = cluster.path('saved');
   const { index } = await node.saveSnapshot(snapshot);
   await node.propose(encode('later'));
+  const { term } = node.metrics();
   await cluster.stop(1n);
   await expect(restoreRaftNode({ snapshot, id: 1n, directory: cluster.path(1n) })).rejects.toThrow('empty directory');
 
@@ -58,6 +59,7 @@ it('a new cluster begins with a saved snapshot, but not with a damaged one or in
   await two.node.addLearner(3n, cluster.peersOf(3)[3]!);
   const three = await cluster.start(3n, { join: true, peers: cluster.peersOf(3) });
   expect(await three.node.read(() => three.list.words)).toEqual(WORDS);
+  expect(two.node.metrics().term).toBeGreaterThan(term);
   expect(three.node.metrics().clusterId).not.toBe(node.metrics().clusterId);
 });
 

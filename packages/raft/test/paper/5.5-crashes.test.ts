@@ -36,6 +36,18 @@ describe('§5.5 crashes', () => {
     expect(logOf(network.member(1n)).slice(0, 4)).toEqual(['1/1', '2/1 a', '3/1 b', '4/1 c']);
   });
 
+  it('a member stops with LOG_LOST if a majority has lost an entry that it has committed', () => {
+    const network = led(3);
+    propose(network, 1n, 'a');
+    network.isolate(1n);
+    for (const id of [2n, 3n]) network.add(id);
+    elect(network, 2n);
+    network.member(2n).node.transferLeadership(3n);
+    network.settle();
+    network.heal();
+    expect(() => network.tick(3n, 3)).toThrow('has committed entry');
+  });
+
   it('a member that lost acknowledged entries stops with LOG_LOST', () => {
     const network = led(3);
     propose(network, 1n, 'a', 'b');
