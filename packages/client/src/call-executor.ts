@@ -104,7 +104,7 @@ const USUAL_RENEWALS = 2;
  */
 export class CallExecutor {
   readonly options: CallsOptions;
-  readonly history: History = new History();
+  readonly history: History;
   readonly responses: ResponseCheck;
   readonly #endpoints: EndpointPool;
   readonly #clusters: ClusterCheck;
@@ -117,6 +117,7 @@ export class CallExecutor {
 
   constructor(endpointPool: EndpointPool, credentials: Credentials | undefined, options: CallsOptions) {
     this.options = options;
+    this.history = new History(options.clock);
     this.#endpoints = endpointPool;
     this.#clusters = new ClusterCheck(endpointPool, (method, message, timeout, only) =>
       this.unary(method, message, { timeout }, only),

@@ -130,7 +130,7 @@ export class Client extends Namespace implements AsyncClosable {
     check('observer', observer, CALLBACK);
     const listener = observer as (event: EtcdError | ConnectionEvent) => void;
     if (event === 'connection') return this.#endpointPool.events.on(listener);
-    return this.connection.calls.history.onChange((error) => callListener(listener, error));
+    return this.connection.calls.history.onChange((error) => callListener(listener, error), { includesBumps: true });
   }
 
   /** Discards all revisions before this one: reading or watching them fails with `COMPACTED`. */

@@ -1,3 +1,4 @@
+import type { Clock } from '@kontiki/std';
 import { EtcdError } from './errors.js';
 import type { Header } from './wire/header.js';
 
@@ -15,10 +16,15 @@ export interface Mark {
  */
 export type Probe = (key: Uint8Array, revision: number) => Promise<Header | undefined>;
 
+/** No cluster writes so many revisions, and no member lags so far behind. The usual bump of a restore is ten times as much. */
+const MAX_GROWTH = { revisions: 100_000_000, perMs: 100 };
+
 /**
  * Decides whether the cluster still has the history that the client has seen. It has not if it was restored from a
  * backup or has lost its data. There are two proofs: another cluster id, and a linearizable read that finds a known
  * revision to be in the future. A low revision alone proves nothing: members lag behind, and proxies have caches.
+ *
+ * A restore that bumps the revision shows as a jump. Revisions can still be compared then, and earlier ones count as compacted.
  */
 export class History {
   /** A key that the user may read, for probes. */
@@ -27,7 +33,14 @@ export class History {
   /** 0 while it is unknown. */
   #clusterId = 0n;
   #revision = 0;
-  readonly #listeners: Set<(error: EtcdError) => void> = new Set();
+  /** When the revision was last seen. */
+  #seenMs = 0;
+  readonly #clock: Clock;
+  readonly #listeners: Map<(error: EtcdError) => void, { readonly includesBumps: boolean }> = new Map();
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
 
   /** Increases with each new history. Revisions of different generations cannot be compared. */
   get generation(): number {
@@ -40,8 +53,11 @@ export class History {
   }
 
   /** Listeners are called in order, before the response that showed the change is used. */
-  onChange(listener: (error: EtcdError) => void): () => void {
-    this.#listeners.add(listener);
+  onChange(
+    listener: (error: EtcdError) => void,
+    { includesBumps = false }: { readonly includesBumps?: boolean } = {},
+  ): () => void {
+    this.#listeners.set(listener, { includesBumps });
     return () => void this.#listeners.delete(listener);
   }
 
@@ -59,7 +75,7 @@ export class History {
       this.#change(`its id was ${this.#clusterId.toString(16)} and is ${clusterId.toString(16)}`);
     }
     this.#clusterId = clusterId;
-    this.#revision = Math.max(this.#revision, revision);
+    if (revision >= this.#revision) this.#advance(revision);
     return mark.generation === this.#generation && revision < mark.revision;
   }
 
@@ -82,12 +98,21 @@ export class History {
     return true;
   }
 
+  #advance(revision: number): void {
+    const [before, elapsedMs] = [this.#revision, this.#clock.monotonic() - this.#seenMs];
+    this.#revision = revision;
+    this.#seenMs += elapsedMs;
+    if (before === 0 || revision - before < MAX_GROWTH.revisions + MAX_GROWTH.perMs * elapsedMs) return;
+    const error = historyChanged(`its revision has jumped from ${before} to ${revision}`);
+    for (const [listener, { includesBumps }] of [...this.#listeners]) if (includesBumps) listener(error);
+  }
+
   #change(proof: string): void {
     this.#generation++;
     this.#clusterId = 0n;
     this.#revision = 0;
     const error = historyChanged(proof);
-    for (const listener of [...this.#listeners]) listener(error);
+    for (const listener of [...this.#listeners.keys()]) listener(error);
   }
 }
 

@@ -35,6 +35,7 @@ export type {
   GetOptions,
   Store,
   StorePutOptions,
+  TtlOptions,
   UpdateOptions,
   UpdateResult,
 } from './kv/store.js';

@@ -1,7 +1,7 @@
 import { rpc } from '@kontiki/proto';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { type Client, type ClientOptions, createClient, type Transport } from '../src/index.js';
-import { configuration, lock } from '../src/recipes/index.js';
+import { configuration, lock, stm } from '../src/recipes/index.js';
 import { type MemoryEtcd, memoryEtcd } from '../src/testing/index.js';
 import { forgetWarnings } from '../src/warning.js';
 import { TestEnvironment } from './support/environment.js';
@@ -93,7 +93,7 @@ describe('when the revision has gone back', () => {
     const held = await lock(client, 'job', { ttl: '30s' });
     await prepare((other) => other.lease({ ttl: '30s', id: held.queuedKey.session.lease.id }));
     replace();
-    await environment.clock.advance(15_000);
+    await environment.clock.advance(3_000);
     expect(held.signal.reason).toMatchObject({ code: 'LEASE_LOST', cause: { code: 'HISTORY_CHANGED' } });
   });
 
@@ -104,6 +104,21 @@ describe('when the revision has gone back', () => {
     await environment.until(watch.ready());
     await environment.clock.advance(20_000);
     expect([held.signal.aborted, watch.status, resets]).toEqual([false, 'live', ['HISTORY_CHANGED']]);
+  });
+
+  it.each([
+    ['runs again if the client has noticed', true, 'new+'],
+    ['fails if its commit shows it', false, 'HISTORY_CHANGED'],
+  ])('a transaction %s', async (_, hasNoticed, outcome) => {
+    await prepare((other) => other.put('app/mode', 'new'));
+    const running = stm(client, async (tx) => {
+      const value = `${await tx.get('app/mode')}+`;
+      if (current !== next) replace();
+      if (hasNoticed) await client.get('app/mode');
+      tx.put('app/mode', value);
+      return value;
+    });
+    expect(await environment.until(running.catch(({ code }) => code))).toBe(outcome);
   });
 
   it('monotonic ordering starts again', async () => {
@@ -210,6 +225,18 @@ describe('the header of a read', () => {
     expect(resets).toEqual([]);
     await client.get('app/mode');
     expect(resets).toEqual(['HISTORY_CHANGED']);
+  });
+
+  it.each([
+    [1_000_000_000, 0, true],
+    [50_000_000, 0, false],
+    [1_000_000_000, 24 * 3_600_000, false],
+  ])('with a jump of %i revisions in %i ms shows a restore: %s', async (revision, idleMs, isRestore) => {
+    await environment.clock.advance(idleMs);
+    const lease = idleMs > 0 ? undefined : await client.lease({ ttl: '10s' });
+    withHeader({ revision });
+    await client.get('app/mode');
+    expect([resets.length > 0, lease?.signal.aborted ?? false]).toEqual([isRestore, isRestore]);
   });
 
   it('from the cache of a proxy or a lagging member shows nothing', async () => {

@@ -39,3 +39,17 @@ it('a rejected put leaves no lease, and one without a response keeps its key', a
 it('the error for a ttl in days names the units', async () => {
   await expect(environment.client().put('a', '1', { ttl: '1d' as never })).rejects.toThrow('ms, s, m or h');
 });
+
+it('create, update and touch take a ttl, and leave no lease if they write nothing', async () => {
+  const client = environment.client();
+  for (const key of ['b', 'c']) await client.put(key, '1');
+  const options = { ttl: '5s' } as const;
+  await client.create('a', '1', options);
+  await client.update('b', '2', { ...options, ifModRevision: 2 });
+  await client.touch('c', options);
+  expect(await client.create('a', '2', options)).toMatchObject({ ok: false });
+  await expect(client.touch('d', options)).rejects.toMatchObject({ code: 'KEY_NOT_FOUND' });
+  expect([await client.count({ prefix: '' }), (await client.leases.list()).length]).toEqual([3, 3]);
+  await environment.clock.advance(7_000);
+  expect(await client.count({ prefix: '' })).toBe(0);
+});

@@ -5,7 +5,7 @@ import { type CallExecutor, type Method, REQUEST_OPTIONS, type RequestOptions } 
 import { type Duration, toMs } from '../duration.js';
 import { EtcdError, isEtcdError } from '../errors.js';
 import { createProbe, PROBE } from '../history-probe.js';
-import { LEASE, LEASE_OR_KEEP, type LeaseRef } from '../ids.js';
+import { LEASE, LEASE_OR_KEEP, type LeaseId, type LeaseRef } from '../ids.js';
 import { checkRange, type Key, type Range, type Target } from '../key.js';
 import type { KeyValue } from '../key-value.js';
 import { grantLease, TTL } from '../lease/lease.js';
@@ -47,19 +47,22 @@ export interface GetOptions<A extends CodecOrName | undefined = undefined> exten
 }
 
 /** Options of `put` outside a transaction. */
-export interface StorePutOptions extends PutOptions, RequestOptions {
+export interface StorePutOptions extends PutOptions, TtlOptions {}
+
+/** Options of the writes of one key outside a transaction. */
+export interface TtlOptions extends RequestOptions {
   /** Time after which the key is deleted, a second or more. The key gets a lease of its own that nobody renews. */
   readonly ttl?: Duration | undefined;
 }
 
 /** Options of `create`. */
-export interface CreateOptions extends RequestOptions {
+export interface CreateOptions extends TtlOptions {
   /** The lease of the key. */
   readonly lease?: LeaseRef | undefined;
 }
 
 /** Options of `update`. */
-export interface UpdateOptions extends RequestOptions {
+export interface UpdateOptions extends TtlOptions {
   /** The last known `modRevision`; 0 if the key does not exist. */
   readonly ifModRevision: number;
   /** The lease of the key. Default: none; `'keep'`: the current one. */
@@ -80,10 +83,15 @@ const RANGE_PARTS = { prefix: CHECKED, start: CHECKED, end: CHECKED };
 const LISTING = { ...RANGE_PARTS, ...LIST_OPTIONS };
 const COUNTING = { ...RANGE_PARTS, ...REQUEST_OPTIONS, ...READ_OPTIONS };
 const PUTTING: KindsOf<StorePutOptions> = { ...REQUEST_OPTIONS, ...PUT_OPTIONS, ttl: TTL };
-const TOUCHING: KindsOf<TouchOptions & RequestOptions> = { ...REQUEST_OPTIONS, ...TOUCH_OPTIONS };
+const TOUCHING: KindsOf<TouchOptions & TtlOptions> = { ...REQUEST_OPTIONS, ...TOUCH_OPTIONS, ttl: TTL };
 const DELETING: KindsOf<DeleteOptions & RequestOptions> = { ...REQUEST_OPTIONS, ...DELETE_OPTIONS };
-const CREATE_OPTIONS: KindsOf<CreateOptions> = { ...REQUEST_OPTIONS, lease: LEASE };
-const UPDATE: KindsOf<UpdateOptions> = { ...REQUEST_OPTIONS, ifModRevision: required(COUNT), lease: LEASE_OR_KEEP };
+const CREATE_OPTIONS: KindsOf<CreateOptions> = { ...REQUEST_OPTIONS, lease: LEASE, ttl: TTL };
+const UPDATE: KindsOf<UpdateOptions> = {
+  ...REQUEST_OPTIONS,
+  ifModRevision: required(COUNT),
+  lease: LEASE_OR_KEEP,
+  ttl: TTL,
+};
 
 /**
  * The keys of a namespace with values of one type. Keys are passed and returned without the prefix of the namespace.
@@ -131,25 +139,27 @@ export class Store<V, In = V, K extends Key = string> {
     this.format.scope.check(key);
     if (options !== NO_OPTIONS) checkOptions(options, PUTTING);
     const fields = putFields(this.format.encode(key, value), options);
-    if (options.ttl === undefined) return this.#put(key, fields, options);
-    if (options.lease === undefined) return this.#putWithTtl(key, fields, options.ttl, options);
-    warnOnce('KONTIKI_UNKNOWN_OPTION', '@kontiki/client ignores the option "ttl" of a put with a lease: give only one');
-    return this.#put(key, fields, options);
+    if (!hasTtl(options)) return this.#put(key, fields, options);
+    return this.#withTtl(options, (lease, limits) => this.#put(key, { ...fields, lease }, limits));
   }
 
   /**
    * Puts the key with its current value, which changes its revision. Like `put`, it removes a lease or TTL, unless
    * `lease` is `'keep'`. `KEY_NOT_FOUND` if the key does not exist.
    */
-  async touch(key: Key, options: TouchOptions & RequestOptions = NO_OPTIONS): Promise<PutResult<V, K>> {
+  async touch(key: Key, options: TouchOptions & TtlOptions = NO_OPTIONS): Promise<PutResult<V, K>> {
     this.format.scope.check(key);
     checkOptions(options, TOUCHING);
-    return this.#put(key, putFields(undefined, options), options);
+    const fields = putFields(undefined, options);
+    if (!hasTtl(options)) return this.#put(key, fields, options);
+    return this.#withTtl(options, (lease, limits) => this.#put(key, { ...fields, lease }, limits));
   }
 
   /** Puts a value if the key does not exist. */
   async create(key: Key, value: In, options: CreateOptions = NO_OPTIONS): Promise<CreateResult<V, K>> {
     checkOptions(options, CREATE_OPTIONS);
+    if (hasTtl(options))
+      return this.#withTtl(options, (lease, limits) => this.create(key, value, { ...limits, lease }));
     const { lease, signal, timeout } = options;
     const result = await this.txn()
       .if((t) => [t.missing(key)])
@@ -164,6 +174,9 @@ export class Store<V, In = V, K extends Key = string> {
   async update(key: Key, value: In, options: UpdateOptions): Promise<UpdateResult<V, K>> {
     checkOptions(options, UPDATE);
     const { ifModRevision, lease, signal, timeout } = options;
+    if (hasTtl(options)) {
+      return this.#withTtl(options, (lease, limits) => this.update(key, value, { ...limits, lease, ifModRevision }));
+    }
     const result = await this.txn()
       .if((t) => [t.mod(key).eq(ifModRevision)])
       .then((t) => [t.put(key, value, lease === undefined ? {} : { lease })])
@@ -253,23 +266,32 @@ export class Store<V, In = V, K extends Key = string> {
   }
 
   /** If the outcome of the put is unknown, the lease is left to expire: it may have the key. */
-  async #putWithTtl(key: Key, fields: PutFields, ttl: Duration, options: RequestOptions): Promise<PutResult<V, K>> {
+  async #withTtl<Result extends object>(
+    options: TtlOptions,
+    write: (lease: LeaseId, limits: RequestOptions) => Promise<Result>,
+  ): Promise<Result> {
     const { calls, leases } = this.connection;
     const { clock, timeoutMs } = calls.options;
     const { signal, timeout = timeoutMs } = options;
     const deadlineMs = clock.monotonic() + toMs(timeout, 'timeout');
-    const lease = await grantLease(calls, leases, { ttl, keepAlive: false, signal, timeout });
+    const lease = await grantLease(calls, leases, { ttl: options.ttl!, keepAlive: false, signal, timeout });
     const { id } = lease;
     // Its timer would keep the process alive.
     leases.end(id, new EtcdError('CLOSED', 'nothing relies on the lease'));
     const leftMs = deadlineMs - clock.monotonic();
     if (leftMs <= 0) throw new EtcdError('DEADLINE_EXCEEDED', 'there was no lease for the ttl in time');
+    // If this fails, the lease expires.
+    const revoke = (): Promise<unknown> =>
+      lease.revoke({ signal, timeout: Math.max(1, deadlineMs - clock.monotonic()) }).catch(() => undefined);
     try {
-      return await this.#put(key, { ...fields, lease: id }, { signal, timeout: leftMs });
+      const result = await write(id, { signal, timeout: leftMs });
+      if ('ok' in result && !result.ok) await revoke();
+      return result;
     } catch (error) {
-      if (isEtcdError(error, 'INVALID_ARGUMENT', 'PERMISSION_DENIED', 'TOO_LARGE', 'TOO_MANY_REQUESTS')) {
-        // If this fails too, the lease expires.
-        await lease.revoke({ signal, timeout: Math.max(1, deadlineMs - clock.monotonic()) }).catch(() => undefined);
+      if (
+        isEtcdError(error, 'INVALID_ARGUMENT', 'KEY_NOT_FOUND', 'PERMISSION_DENIED', 'TOO_LARGE', 'TOO_MANY_REQUESTS')
+      ) {
+        await revoke();
       }
       throw error;
     }
@@ -293,4 +315,10 @@ async function retryRead<T>(calls: CallExecutor, signal: AbortSignal, read: () =
       await calls.sleep(calls.options.backoff.maxMs, signal);
     }
   }
+}
+
+function hasTtl({ ttl, lease }: TtlOptions & { readonly lease?: unknown }): boolean {
+  if (ttl === undefined || lease === undefined) return ttl !== undefined;
+  warnOnce('KONTIKI_UNKNOWN_OPTION', '@kontiki/client ignores the option "ttl" of a put with a lease: give only one');
+  return false;
 }

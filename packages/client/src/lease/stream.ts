@@ -60,10 +60,13 @@ export class LeaseStream {
       },
     });
     // A restored cluster may have the lease, but other keys on it, and other holders of its locks.
-    calls.history.onChange((cause) => {
-      const error = new EtcdError('LEASE_LOST', cause.message, { cause });
-      for (const id of [...this.#tracked.keys()]) this.end(id, error);
-    });
+    calls.history.onChange(
+      (cause) => {
+        const error = new EtcdError('LEASE_LOST', cause.message, { cause });
+        for (const id of [...this.#tracked.keys()]) this.end(id, error);
+      },
+      { includesBumps: true },
+    );
   }
 
   /**

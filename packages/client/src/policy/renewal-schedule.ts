@@ -110,11 +110,11 @@ export class RenewalSchedule<L> {
     for (const [lease, timing] of this.#leases) this.#schedule(lease, timing);
   }
 
-  /** Pending renewals get no response. They are due again after the next connection. */
+  /** Pending renewals get no response. All are due after the next connection, whose server may not have the leases. */
   disconnected(): void {
     this.#isConnected = false;
     for (const [lease, timing] of this.#leases) {
-      if (timing.sentMs !== undefined) timing.renewMs = timing.sentMs;
+      timing.renewMs = Math.min(timing.renewMs, timing.sentMs ?? timing.expiresMs - timing.ttlMs);
       timing.sentMs = undefined;
       this.#schedule(lease, timing);
     }

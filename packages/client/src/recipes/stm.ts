@@ -13,6 +13,7 @@ import {
 } from '../arguments.js';
 import { REQUEST_OPTIONS, type RequestOptions } from '../call-executor.js';
 import { EtcdError, isEtcdError } from '../errors.js';
+import { historyChanged } from '../history.js';
 import type { LeaseRef } from '../ids.js';
 import { toBytes } from '../key.js';
 import type { KeyValue } from '../key-value.js';
@@ -198,17 +199,27 @@ export async function stm<T, V = string, In = V>(
   checkOptions(options, STM_OPTIONS);
   const { prefetch = [], attempts = Number.POSITIVE_INFINITY, signal } = options;
   let prefetched: ReadSnapshot<V> | undefined;
+  const { history } = client.connection.calls;
+  let { generation } = history;
   for (let attempt = 1; attempt <= attempts; attempt++) {
     if (attempt > 2) await pause(client.connection.calls, CONFLICT, attempt - 2, signal);
+    if (generation !== history.generation) [generation, prefetched] = [history.generation, undefined];
+    let isCommitting = false;
     try {
       if (prefetched === undefined && prefetch.length > 0) prefetched = await fetch(client, prefetch, options);
       const tx = new Tx(client, options, prefetched);
       const result = await body(tx);
+      // In a new history, other values can have the revisions that were read.
+      if (generation !== history.generation) continue;
+      isCommitting = true;
       prefetched = await tx.commit();
-      if (prefetched === undefined) return result;
+      if (prefetched !== undefined) continue;
+      if (generation === history.generation) return result;
+      throw historyChanged('the transaction was committed meanwhile, and may rest on values from before');
     } catch (error) {
       // The snapshot is too old, which is treated like a conflict.
-      if (!isEtcdError(error, 'COMPACTED')) throw error;
+      const isVoid = !isCommitting && generation !== history.generation && isEtcdError(error, 'FUTURE_REVISION');
+      if (!isVoid && !isEtcdError(error, 'COMPACTED')) throw error;
       prefetched = undefined;
     }
   }

@@ -58,6 +58,7 @@ import {
   type StorePutOptions,
   type Target,
   type TouchOptions,
+  type TtlOptions,
   type Txn,
   type TxnResult,
   type UpdateOptions,
@@ -123,7 +124,7 @@ async function entries(): Promise<void> {
 }
 
 async function writes(lease: LeaseId): Promise<void> {
-  const expiring: StorePutOptions = { ttl: '1m' };
+  const expiring: StorePutOptions & TtlOptions = { ttl: '1m' };
   await client.put('a', '1', expiring);
   const before: PutOptions = { prevKv: true, lease: 'keep' };
   const put = await client.put('a', 'b', before);
