@@ -40,3 +40,13 @@ tests:
           - { labels: '{alertname="KontikiBackupNewHistory", instance="emptied"}', value: 1 }
           - { labels: '{alertname="KontikiBackupGap", instance="cron"}', value: 1 }
           - { labels: '{alertname="KontikiBackupDamaged", instance="rotten"}', value: 1 }
+  - name: full snapshots keep failing, and a member was away once
+    interval: 1m
+    input_series:
+      - { series: 'kontiki_backup_failures_total{instance="refused"}', values: 0+12x150 }
+      - { series: 'kontiki_backup_failures_total{instance="good"}', values: 0+0x10 3+0x140 }
+    promql_expr_test:
+      - expr: count by (instance) (ALERTS{alertname="KontikiBackupFailing", alertstate="firing"})
+        eval_time: 140m
+        exp_samples:
+          - { labels: '{instance="refused"}', value: 1 }

@@ -11,6 +11,14 @@ groups:
           summary: The newest point that {{ $labels.instance }} can restore is {{ $value | humanizeDuration }} old
           description: The backup cannot reach the cluster or its storage, or cron does not start it. Its log has the reason.
           guide: docs/guides/back-up-and-restore.md#know-when-it-stops
+      - alert: KontikiBackupFailing
+        expr: increase(kontiki_backup_failures_total[30m]) > 0
+        for: 2h
+        labels: { severity: warning }
+        annotations:
+          summary: The backup of {{ $labels.instance }} keeps failing in part
+          description: Full snapshots or pruning can fail while changes are still recorded. Its log has the reason.
+          guide: docs/guides/back-up-and-restore.md#know-when-it-stops
       - alert: KontikiBackupAbsent
         expr: |
           absent(kontiki_backup_newest_point_timestamp_seconds)

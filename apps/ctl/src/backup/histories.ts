@@ -18,8 +18,11 @@ interface ChainSummary {
   readonly newHistoryMs: number | undefined;
 }
 
-/** @returns for each chain the first one of its history */
-export function findHistories(records: readonly IndexRecord[]): ReadonlyMap<number, number> {
+/**
+ * @param includesDoubts  also ends a history at a gap in which every member has restarted: the cluster may have lost its data then
+ * @returns for each chain the first one of its history
+ */
+export function findHistories(records: readonly IndexRecord[], includesDoubts = false): ReadonlyMap<number, number> {
   const chains = new Map<number, ChainSummary>();
   for (const record of records) {
     const [first, last] = [firstPollOf(record), lastPollOf(record)];
@@ -34,7 +37,11 @@ export function findHistories(records: readonly IndexRecord[]): ReadonlyMap<numb
   const histories = new Map<number, number>();
   let previous: number | undefined;
   for (const [chain, summary] of [...chains].sort(([a], [b]) => a - b)) {
-    const isContinued = previous !== undefined && continues(chains.get(previous)!, summary);
+    const before = previous === undefined ? undefined : chains.get(previous);
+    const isContinued =
+      before !== undefined &&
+      continues(before, summary) &&
+      !(includesDoubts && hasRestarted(before.last, summary.first));
     histories.set(chain, isContinued ? histories.get(previous!)! : chain);
     previous = chain;
   }
@@ -47,6 +54,10 @@ function continues(before: ChainSummary, { clusterId, first, newHistoryMs }: Cha
   const revisions = first.revision - before.last.revision;
   const entries = Math.max(0, first.raftIndex - before.last.raftIndex);
   return clusterId === before.clusterId && revisions >= 0 && revisions - entries < MIN_BUMP;
+}
+
+function hasRestarted({ processes: before }: Poll, { processes: after }: Poll): boolean {
+  return before.length > 0 && after.length > 0 && !after.some((each) => before.includes(each));
 }
 
 /** Where a recovery window does not continue the one before. */

@@ -83,6 +83,6 @@ function lastOfHistories(
   { records }: Catalog,
   windows: readonly RecoveryWindow[],
 ): readonly (readonly IndexRecord[])[] {
-  const histories = findHistories(records);
+  const histories = findHistories(records, true);
   return [...new Map(windows.map((window) => [histories.get(window.chain), window])).values()].map(pathToEnd);
 }

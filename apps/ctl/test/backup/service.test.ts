@@ -228,3 +228,37 @@ describe('a compressed snapshot', () => {
     await expect(latest(world)).rejects.toThrow('its SHA-256 is another one');
   });
 });
+
+describe('a single run', () => {
+  it('fails if what it has written cannot be restored', async () => {
+    const world = inBucket();
+    const storage = world.place.storage();
+    const create = storage.create.bind(storage);
+    storage.create = (name, chunks) => create(name, name.startsWith('full') ? [Buffer.from('damaged')] : chunks);
+    await expect(world.once({ storage })).rejects.toThrow('cannot be restored');
+    expect(world.health).toMatchObject({ newest: undefined, damagedFiles: 1 });
+  });
+
+  it('fails if the service backs up another cluster with the same id', async () => {
+    const [world, twin] = [inBucket(), inBucket()];
+    world.cluster.put('a', '1');
+    const writer = world.start();
+    await world.clock.advance(5_000);
+    await expect(world.once({ source: twin.cluster })).rejects.toThrow('has not stored revision 1 of this cluster');
+    await writer.stop();
+  });
+
+  it.each([
+    [true, [2, 4]],
+    [false, [4]],
+  ])('keeps the last point before a gap if all members have restarted in it: %s', async (restarts, kept) => {
+    const world = inBucket();
+    world.cluster.put('a', '1');
+    await world.once();
+    if (restarts) world.cluster.restart();
+    for (const value of ['2', '3']) world.cluster.put('a', value);
+    world.cluster.compact(4);
+    await world.once({ keep: { fulls: 1 } });
+    expect(await fullRevisions(world)).toEqual(kept);
+  });
+});

@@ -242,6 +242,12 @@ describe.skipIf(findKontiki() === undefined)('with a member', () => {
       expect(outcome).toMatchObject(fails('1 of the keys were changed after'));
       expect(outcome.stdout).toContain('changed meanwhile  app/11\n13 of 14 keys');
     }
+    // The lease is back, so the key that was shown as skipped would be written.
+    const earlier = /--plan .*/.exec(plan)![0].split(' ');
+    expect(await run(...undo, ...earlier)).toMatchObject({
+      stdout: '',
+      stderr: expect.stringContaining('a lease has ended'),
+    });
     expect(await succeeds(run(...undo))).toMatch(
       /^change {2}app\/11 .*\n.*0 to create, 1 to change, 0 to delete, 0 to skip/,
     );

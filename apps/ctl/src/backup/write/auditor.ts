@@ -19,6 +19,8 @@ export interface AuditorOptions extends CatalogOptions {
   readonly afterSequence: number;
   /** What is known of those. */
   readonly damage: ReadonlyMap<string, string>;
+  /** One audit at once, which rejects if it fails. */
+  readonly once: boolean;
   /** Called before each audit. The result is called with what the audit has found. */
   onAudit(): (catalog: Catalog) => void;
   onFailure(): void;
@@ -26,7 +28,7 @@ export interface AuditorOptions extends CatalogOptions {
 
 /**
  * Looks after the files of a running backup: every minute it lists them and reads each new one, and it prunes every hour and after each full
- * snapshot. Resolves after the signal, and never rejects.
+ * snapshot. Resolves after the signal.
  */
 export async function runAuditor(options: AuditorOptions): Promise<void> {
   const { storage, scratch, clock, logger, signal, keep, afterSequence } = options;
@@ -49,12 +51,13 @@ export async function runAuditor(options: AuditorOptions): Promise<void> {
     for (const names of [results, soundFulls])
       for (const name of names.keys()) if (!present.has(name)) names.delete(name);
     const isDue = pruned === undefined || clock.monotonic() - pruned.atMs >= PRUNE_MS || soundFulls.size > pruned.fulls;
-    if (keep === undefined || !isDue) return;
+    if (keep === undefined || !isDue || options.once) return;
     pruned = { atMs: clock.monotonic(), fulls: soundFulls.size };
     const removed = await pruneAndLog({ ...options, keep }, (name) => soundFulls.has(name));
     for (const name of removed) soundFulls.delete(name);
     pruned = { ...pruned, fulls: soundFulls.size };
   };
+  if (options.once) return audit();
   while (!signal.aborted) {
     try {
       await pause(clock, AUDIT_MS, signal);

@@ -14,7 +14,7 @@ import { BackupError, isBackupError } from '../errors.js';
 import { type FullSnapshot, type IndexRecord, lastPollOf } from '../format/index-record.js';
 import { findRecoveryWindows, type RecoveryWindow } from '../restorable.js';
 import { Scratch } from '../storage/scratch.js';
-import { runAuditor } from './auditor.js';
+import { type AuditorOptions, runAuditor } from './auditor.js';
 import { digestAt, receiveSnapshot } from './cluster-snapshot.js';
 import { beginChain, findBackupEnd, findBreak, hasSurvivor } from './continuation.js';
 import { Follower } from './follower.js';
@@ -37,7 +37,7 @@ export class BackupRun {
   /** Ends what runs beside the rounds. */
   readonly #ended = new AbortController();
   readonly #background: Promise<void>[] = [];
-  #hasAuditor = false;
+  #auditing: AuditorOptions | undefined;
   #writer: IndexWriter | undefined;
   #end: ChainEnd | undefined;
   /** Why the chain cannot be continued, whatever the cluster has. */
@@ -66,9 +66,20 @@ export class BackupRun {
     this.#ended.abort();
     await this.#saving;
     await Promise.all(this.#background);
+    if (this.#options.once && !this.#failed.signal.aborted)
+      await this.#readBack().catch((error: unknown) => this.#failed.abort(error));
     if (!this.#failed.signal.aborted) return;
     this.#countFailure();
     throw this.#failed.signal.reason;
+  }
+
+  async #readBack(): Promise<void> {
+    await runAuditor({ ...this.#auditing!, signal: this.#signal });
+    if (this.#health.newest !== undefined) return;
+    throw new BackupError(
+      'CORRUPT',
+      `what was written to ${this.#options.storage.location} cannot be restored: check the storage`,
+    );
   }
 
   async #repeatRounds(): Promise<void> {
@@ -165,11 +176,11 @@ export class BackupRun {
     this.#fullTimeMs = found.fullTimeMs;
     this.#health = { ...this.#health, damagedFiles: found.damage.size };
     this.#report();
-    if (!once && !this.#hasAuditor) {
+    if (this.#auditing === undefined) {
       const known = { afterSequence: found.lastSequence, damage: found.damage };
       const hooks = { onAudit: () => this.#beginAudit(), onFailure: () => this.#countFailure() };
-      this.#background.push(runAuditor({ ...this.#options, ...known, ...hooks, signal: this.#ended.signal }));
-      this.#hasAuditor = true;
+      this.#auditing = { ...this.#options, ...known, ...hooks, signal: this.#ended.signal };
+      if (!once) this.#background.push(runAuditor(this.#auditing));
     }
     const events = { onAdded: (record: IndexRecord) => this.#added(record), onFailure: () => this.#countFailure() };
     return new IndexWriter({ ...this.#options, ...events, signal: this.#signal }, found.lastSequence);
@@ -185,7 +196,7 @@ export class BackupRun {
       const isCurrent = fullTimeMs !== undefined && fullTimeMs === this.#fullTimeMs;
       if (!isCurrent || findRecoveryWindows(catalog).some(reaches)) return this.#options.onHealth?.(this.#health);
       const [reason = 'its files were removed'] = catalog.damage.values();
-      this.#options.logger.warn('the newest point cannot be restored, so a full snapshot is taken', { reason });
+      this.#options.logger.warn('the newest point cannot be restored, so a full snapshot is due', { reason });
       this.#fullTimeMs = undefined;
       this.#health = { ...this.#health, newest: undefined, fullTimeMs: undefined };
       this.#countFailure();

@@ -74,7 +74,8 @@ export class ServiceRequest implements AsyncDisposable {
     const found = await findBackupEnd({ ...this.#options, recipients, changesRecipients: true });
     const { end, fullTimeMs } = found;
     if (fullTimeMs !== undefined && end?.clusterId === clusterId.toString(16) && end.poll.revision >= revision) {
-      return found;
+      // Two clusters can have one id.
+      if (end.poll.revision <= (await this.#status()).revision) return found;
     }
     const [damage] = fullTimeMs === undefined ? found.damage.values() : [];
     if (damage !== undefined) throw new BackupError('CORRUPT', `${damage}: add --full-every=1ms for a new snapshot`);

@@ -38,7 +38,13 @@ export async function restoreIntoCluster(invocation: Invocation): Promise<void> 
   if (isDryRun && flags.isSet('plan')) throw badArguments('--plan needs --apply');
   await withSession(invocation, async ({ session, limited }) => {
     // Users are not put back, so it does not matter which they were.
-    await using point = await fetchPoint(invocation, { usersFrom: 'after' });
+    let notes: readonly string[] = [];
+    await using point = await fetchPoint(invocation, {
+      usersFrom: 'after',
+      onPlan: (position) => {
+        ({ notes } = position);
+      },
+    });
     const wanted = await readKeys(point, selectors);
     const options = { session, limits: limited, selectors, endedLeases };
     const plan = await planUndo(options, wanted, flags.number('apply')).catch((error: Error) => {
@@ -50,8 +56,8 @@ export async function restoreIntoCluster(invocation: Invocation): Promise<void> 
     const planId = identifyPlan(selectors, wanted, endedLeases, plan);
     if (flags.isSet('plan') && flags.text('plan') !== planId) {
       throw badArguments(
-        'the dry run of this --plan had other keys, another point, another cluster or other --ended-leases. Nothing was written: ' +
-          'repeat the dry run, without --plan and --apply',
+        'the dry run of this --plan had other keys, another point, another cluster or other --ended-leases, or a lease has ended ' +
+          'or returned since. Nothing was written: repeat the dry run, without --plan and --apply',
       );
     }
     const ttlOf = (id: bigint): number => point.leases.get(id) ?? DEFAULT_TTL_SECONDS;
@@ -61,6 +67,7 @@ export async function restoreIntoCluster(invocation: Invocation): Promise<void> 
     const count = plan.differences.filter(({ action }) => action !== 'skip').length;
     if (count < plan.differences.length)
       line('To put back keys whose lease has ended, give --ended-leases=grant or detach');
+    for (const note of notes) line(note);
     const clusterId = plan.clusterId.toString(16);
     if (clusterId !== point.full.clusterId)
       line(`The backup is of cluster ${point.full.clusterId}, and this one is ${clusterId}`);
@@ -94,12 +101,12 @@ export async function restoreIntoCluster(invocation: Invocation): Promise<void> 
   });
 }
 
-/** A checksum of all that a plan is made from. The plan itself changes when a lease ends or is granted again. */
+/** A checksum of all that a plan is made from. */
 function identifyPlan(
   selectors: readonly KeySelector[],
   wanted: ReadonlyMap<string, KeyState>,
   endedLeases: EndedLeases,
-  { clusterId, revision }: UndoPlan,
+  { clusterId, revision, differences }: UndoPlan,
 ): string {
   const hash = createHash('sha256');
   const add = (...fields: readonly unknown[]): void => void hash.update(JSON.stringify(fields.map(String)));
@@ -112,6 +119,8 @@ function identifyPlan(
       .sort(),
   );
   for (const key of [...wanted.keys()].sort()) add(key, wanted.get(key)!.value, wanted.get(key)!.lease);
+  // An interrupted run may have granted them.
+  if (endedLeases !== 'grant') add(...differences.flatMap(({ endedLease }) => endedLease ?? []));
   return hash.digest('hex').slice(0, 8);
 }
 

@@ -78,6 +78,7 @@ export const run: Run = withReasons(async (invocation) => {
       onHealth: metrics.update,
     });
   } catch (error) {
+    metrics.fail();
     throw (error as Error).name === 'Error'
       ? new Exit(ExitCode.Error, (error as Error).message, { cause: error })
       : error;
@@ -87,8 +88,14 @@ export const run: Run = withReasons(async (invocation) => {
   }
 });
 
+interface Metrics extends Disposable {
+  update(health: BackupHealth): void;
+  /** The run ends with an error. */
+  fail(): void;
+}
+
 /** @throws Exit; Error if the address cannot be used */
-async function openMetrics(flags: Flags, logger: Logger): Promise<Disposable & { update(health: BackupHealth): void }> {
+async function openMetrics(flags: Flags, logger: Logger): Promise<Metrics> {
   let health: BackupHealth = { newest: undefined, fullTimeMs: undefined, failures: 0 };
   const [address, path] = [flags.text('listen-metrics'), flags.text('metrics-file')];
   const [, host, port] = /^\[?(.*?)\]?:(\d{1,5})$/.exec(address) ?? [];
@@ -105,6 +112,10 @@ async function openMetrics(flags: Flags, logger: Logger): Promise<Disposable & {
         // The backup matters more, and the alert on its age tells.
         logger.warn('the metrics cannot be written', { error: (error as Error).message });
       }
+    },
+    fail() {
+      // The file may be that of a service, if this run has reported nothing.
+      if (health.newest !== undefined && health.failures === 0) this.update({ ...health, failures: 1 });
     },
     [Symbol.dispose]: () => server?.[Symbol.dispose](),
   };

@@ -1,7 +1,7 @@
-import { readFile } from 'node:fs/promises';
+import { lchown, readFile, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname } from 'node:path';
-import type { Logger } from '@kontiki/std';
+import type { FileSystem, Logger } from '@kontiki/std';
 import { nodeFileSystem, systemClock } from '@kontiki/std/node';
 import { BackupError } from '../../backup/errors.js';
 import type { ReaderOptions } from '../../backup/read/backup-reader.js';
@@ -22,6 +22,18 @@ export function isUrl(location: string): boolean {
   return /^[a-z][a-z\d+.-]+:\/\//i.test(location);
 }
 
+/** Files that root adds must be readable for the service, which runs as the owner of the directory. */
+function forOwnerOf(directory: string): FileSystem {
+  if (process.getuid?.() !== 0) return nodeFileSystem;
+  const rename = async (from: string, to: string): Promise<void> => {
+    const { uid, gid } = await stat(directory);
+    // Some network file systems refuse it, and choose the owner themselves.
+    if (uid !== 0) await lchown(from, uid, gid).catch(() => undefined);
+    await nodeFileSystem.rename(from, to);
+  };
+  return { ...nodeFileSystem, rename };
+}
+
 /**
  * @param logger  is told once what an object store cannot do
  * @throws Exit, BackupError
@@ -31,7 +43,12 @@ export async function openStorage(flags: Flags, location: string, logger: Logger
   if (!isUrl(location)) {
     const unused = s3Flags.find(({ name }) => flags.isSet(name))?.name;
     if (unused !== undefined) throw badArguments(`--${unused} is for s3://bucket/prefix, and ${location} is a path`);
-    return new DirectoryStorage(nodeFileSystem, location);
+    if (/^(s3:|~\/)/.test(location) && !(await nodeFileSystem.exists(location))) {
+      throw badArguments(
+        `${location} is neither s3://bucket/prefix nor a path that the shell has expanded; for a directory write ./${location}`,
+      );
+    }
+    return new DirectoryStorage(forOwnerOf(location), location);
   }
   const [, bucket, path = ''] = /^s3:\/\/([\w.-]+)(?:\/(.*))?$/.exec(location) ?? [];
   const folders = path.split('/').filter((folder) => folder !== '');
