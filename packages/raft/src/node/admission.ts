@@ -166,6 +166,20 @@ export class Admission {
       isAlone: !identity.hasPeers && voters.length + learners.length === 1,
       senderDirectory: known === undefined ? 'unknown' : known.identity === directory ? 'same' : 'other',
     };
+    // A member that has forgotten `join` takes all members for founders, and must not win over one that is joining.
+    const { id: clusterId, founders } = sender.cluster;
+    const isJoining = identity.cluster.founders === undefined;
+    if (
+      isJoining &&
+      clusterId === undefined &&
+      founders?.includes(receiver.id) === true &&
+      !this.#context.links.isGiven(from)
+    ) {
+      throw new RaftError(
+        'INVALID_OPTIONS',
+        `member ${id} joins a cluster, but member ${from} founds one with it: check peers and join`,
+      );
+    }
     if (isSameCluster(receiver, sender)) return;
     const [own, theirs] = [nameOf(receiver.cluster), nameOf(sender.cluster)];
     const loser = whoMustStop(receiver, sender);

@@ -98,6 +98,9 @@ export function whoMustStop(receiver: Receiver, sender: Description): 'sender' |
   const isNew = receiver.senderDirectory === 'other' && (sender.met ?? receiver.directory) === receiver.directory;
   if (isCofounder && (isLate || isNew)) return 'sender';
   if (own.replaces !== undefined || own.founders?.includes(receiver.id) !== true) return undefined;
+  // The receiver has lost its files, and its `peers` are those from before a recovery.
+  const isWiped = sender.met !== undefined && sender.met !== receiver.directory;
+  if (isWiped && sender.hasCommands && !receiver.hasCommands) return 'receiver';
   // The receiver was to join.
   return receiver.isAlone || (!isCofounder && !receiver.hasCommands) ? 'receiver' : undefined;
 }

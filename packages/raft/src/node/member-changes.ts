@@ -75,7 +75,8 @@ export class MemberChanges {
     checkNodeId(step.node);
     if (address !== '') parseAddress(address);
     const made = await this.#change(step, address, options);
-    if (made.action === step.action) return identity.setToPromote(step.node, false);
+    // The change is made, and the next write of the file has this too.
+    if (made.action === step.action) return identity.setToPromote(step.node, false).catch(() => {});
     if ((await this.#probe(step.node, address, 0)).isConnected && (await this.#promote(step, options))) return;
     const message = 'the new voter does not run or is behind: it is a learner until it has connected and caught up';
     this.#context.logger?.warn(message, { id: String(step.node), address });
@@ -145,7 +146,7 @@ export class MemberChanges {
         await catchUp(aborted);
         if (isOver || (risk === undefined && before === driver.status().confState.voters.join())) break;
       }
-      if (!isOver && made !== step) await identity.setToPromote(step.node, true);
+      if (!isOver && made !== step) await this.#storeIntent(step.node);
       if (isOver) return false;
       isProposed = true;
       return driver.proposeChange(id, { kind: 'change', id, step: made, context }, aborted);
@@ -160,6 +161,16 @@ export class MemberChanges {
       isOver = true;
     }
     throw rejected(step, 'it would leave no voter, or the id was used by a removed member');
+  }
+
+  async #storeIntent(id: NodeId): Promise<void> {
+    await this.#context.identity.setToPromote(id, true).catch((cause: unknown) => {
+      throw new RaftError(
+        'PROPOSAL_DROPPED',
+        `member ${id} was not added, because a file cannot be written: ${messageOf(cause)}`,
+        { cause },
+      );
+    });
   }
 
   /** The caller of `addLearner` has taken the promotion upon itself, and is told if the learner is not fit for it. */

@@ -54,6 +54,11 @@ export class MemberLinks {
     return addresses.get(id) ?? records().addresses.get(id) ?? this.#heard.get(id) ?? transport.addressOf(id);
   }
 
+  /** Whether the option `peers` names this member. */
+  isGiven(id: NodeId): boolean {
+    return this.#context.addresses.has(id);
+  }
+
   /** The known addresses of the founders, by id. */
   get founders(): Readonly<Record<string, string>> {
     const { founders = [] } = this.#context.identity.cluster;

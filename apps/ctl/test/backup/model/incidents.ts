@@ -45,13 +45,13 @@ export async function restoreThreeMembers({ world, random, write, cron }: Operat
 /** As Kubernetes does between two runs by cron. */
 export async function compactBetweenRuns({ world, write, cron }: Operator): Promise<void> {
   const { cluster } = world;
+  cluster.meanwhile = () => undefined;
   await cron();
   const recorded = cluster.state.revision;
   for (const value of '123') cluster.put('c', value);
   const compacted = cluster.state.revision;
   cluster.compact(compacted);
   for (let i = 0; i < 3; i++) write();
-  cluster.meanwhile = () => undefined;
   await cron();
   assert.equal(world.health.breaks?.gapMs, world.health.newest?.timeMs, 'the metrics do not name the gap');
   const { chain } = (await world.verify()).ranges.at(-1)!;

@@ -1,6 +1,6 @@
 import { gzipSync } from 'node:zlib';
 import { nodeOfflineHost, restoreSnapshotOn } from '@kontiki/datadir/offline';
-import { noopLogger } from '@kontiki/std';
+import { Deferred, noopLogger } from '@kontiki/std';
 import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
 import { type Pruned, pruneBackup } from '../../../src/backup/prune.js';
 import { BackupReader, type ReaderOptions } from '../../../src/backup/read/backup-reader.js';
@@ -74,6 +74,7 @@ export class World {
     let operationsLeft = Number.POSITIVE_INFINITY;
     let isRunning = true;
     let hasReported = false;
+    const killed = new Deferred<undefined>();
     const { storage, kill: cutOff } = this.place.storageOfWriter(() => {
       if (operationsLeft-- <= 0) kill();
     });
@@ -82,6 +83,7 @@ export class World {
       isRunning = false;
       cutOff();
       stopping.abort();
+      killed.resolve(undefined);
     };
     const ended = runBackup({
       storage,
@@ -113,7 +115,8 @@ export class World {
       stop: async () => {
         stopping.abort();
         while (isRunning) await this.clock.advance(1_000);
-        return ended;
+        // One that was killed meanwhile may wait for the clock.
+        return Promise.race([ended, killed.promise]);
       },
       kill: (operations) => {
         if (operations === undefined) kill();
