@@ -1,7 +1,17 @@
 import { execFile, execFileSync, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  chownSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -121,6 +131,22 @@ describe.each([
       await member.dispose();
     }
   });
+
+  it.runIf(isThere && process.getuid?.() === 0)(
+    'a run by root leaves the files to the owner of the directory',
+    async () => {
+      const member = await ServerProcess.start({ kind });
+      try {
+        const place = `${folder}/${kind}-owned`;
+        mkdirSync(place);
+        chownSync(place, 1000, 1000);
+        await succeeds(ctl({ ETCDCTL_ENDPOINTS: member.endpoint }, 'backup', 'run', '--once', `--to=${place}`));
+        expect(new Set(readdirSync(place).map((name) => statSync(`${place}/${name}`).uid))).toEqual(new Set([1000]));
+      } finally {
+        await member.dispose();
+      }
+    },
+  );
 
   it.skipIf(!isThere)('an undo takes keys whole, and names all that was changed since its dry run', async () => {
     const member = await ServerProcess.start({ kind });

@@ -118,7 +118,7 @@ export class MemberChanges {
 
   /** @returns the step that was made for it */
   async #change(step: ChangeStep, address: string, { signal, force = false }: ChangeOptions): Promise<ChangeStep> {
-    const { driver, identity, clock, random, electionMs, catchUp, call } = this.#context;
+    const { driver, clock, random, electionMs, catchUp, call } = this.#context;
     const [id, context] = [random.bits64(), new TextEncoder().encode(address)];
     let risk: Risk | undefined;
     let [made, isProposed, isOver] = [step, false, false];
@@ -166,7 +166,7 @@ export class MemberChanges {
   async #storeIntent(id: NodeId): Promise<void> {
     await this.#context.identity.setToPromote(id, true).catch((cause: unknown) => {
       throw new RaftError(
-        'PROPOSAL_DROPPED',
+        'STORAGE_FAILED',
         `member ${id} was not added, because a file cannot be written: ${messageOf(cause)}`,
         { cause },
       );

@@ -1,5 +1,6 @@
 import { cp, rm } from 'node:fs/promises';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { recoverRaftNode } from '../../src/node/index.js';
 import { encode, STEADY, TestCluster, type TestMember } from './test-cluster.js';
 
 let cluster: TestCluster;
@@ -149,4 +150,28 @@ it('a directory with a history and without its identity founds no cluster', asyn
   await cluster.stop(1n);
   await rm(`${cluster.path(1n)}/identity.json`);
   await expect(start(1, 1)).rejects.toThrow('no identity.json');
+});
+
+it('a joining member is not won over by one that has forgotten join', async () => {
+  const one = await start(1, 1);
+  await one.node.propose(encode('a'));
+  const two = await cluster.start(2n, { join: true, peers: cluster.peersOf(2) });
+  const warn = vi.fn();
+  await cluster.start(3n, { peers: cluster.peersOf(2, 3), logger: { warn, debug() {}, info() {}, error() {} } });
+  await expect.poll(() => JSON.stringify(warn.mock.calls), LONG).toContain('member 2 joins a cluster');
+  await one.node.addLearner(2n, cluster.peersOf(2)[2]!);
+  expect(await wordsOf(two)).toEqual(['a']);
+});
+
+it('the founder of a recovered cluster stops if it returns without its directory', async () => {
+  await startThree();
+  for (const id of [1n, 2n, 3n]) await cluster.stop(id);
+  await recoverRaftNode({ id: 3n, directory: cluster.path(3n) });
+  const three = await start(3, 3);
+  await three.node.addLearner(4n, cluster.peersOf(4)[4]!);
+  await wordsOf(await cluster.start(4n, { join: true, peers: cluster.peersOf(4) }));
+  await three.node.addVoter(4n);
+  await cluster.acquainted(3, 4);
+  await cluster.wipe(3n);
+  await expect((await start(3, 1, 2, 3)).node.closed).rejects.toMatchObject(MISMATCH);
 });
