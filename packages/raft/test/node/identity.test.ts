@@ -172,6 +172,7 @@ it('the founder of a recovered cluster stops if it returns without its directory
   await wordsOf(await cluster.start(4n, { join: true, peers: cluster.peersOf(4) }));
   await three.node.addVoter(4n);
   await cluster.acquainted(3, 4);
+  await cluster.stop(3n);
   await cluster.wipe(3n);
   await expect((await start(3, 1, 2, 3)).node.closed).rejects.toMatchObject(MISMATCH);
 });
