@@ -119,7 +119,7 @@ export class MemberChanges {
   /** @returns the step that was made for it */
   async #change(step: ChangeStep, address: string, { signal, force = false }: ChangeOptions): Promise<ChangeStep> {
     const { driver, clock, random, electionMs, catchUp, call } = this.#context;
-    const [id, context] = [random.bits64(), new TextEncoder().encode(address)];
+    const id = random.bits64();
     let risk: Risk | undefined;
     let [made, isProposed, isOver] = [step, false, false];
     const attempt: Attempt<unknown> = async (aborted) => {
@@ -149,6 +149,7 @@ export class MemberChanges {
       if (!isOver && made !== step) await this.#storeIntent(step.node);
       if (isOver) return false;
       isProposed = true;
+      const context = new TextEncoder().encode(address || this.#addressOfNew(step));
       return driver.proposeChange(id, { kind: 'change', id, step: made, context }, aborted);
     };
     try {
@@ -163,8 +164,16 @@ export class MemberChanges {
     throw rejected(step, 'it would leave no voter, or the id was used by a removed member');
   }
 
+  /** The others may not know what this member has from `peers` or from a connection. '' for one that the log has already. */
+  #addressOfNew({ action, node }: ChangeStep): string {
+    const { links } = this.#context;
+    return action === 'remove' || links.members.some(({ id }) => id === node) ? '' : (links.addressOf(node) ?? '');
+  }
+
   async #storeIntent(id: NodeId): Promise<void> {
-    await this.#context.identity.setToPromote(id, true).catch((cause: unknown) => {
+    const { identity } = this.#context;
+    await identity.setToPromote(id, true).catch(async (cause: unknown) => {
+      await identity.setToPromote(id, false).catch(() => {});
       throw new RaftError(
         'STORAGE_FAILED',
         `member ${id} was not added, because a file cannot be written: ${messageOf(cause)}`,

@@ -9,6 +9,12 @@ function statusWith(second: object, third: object, own: object = {}): RaftStatus
   return { ...status, ...own } as unknown as RaftStatus;
 }
 
+it('a leader whose disk hangs steps down later if it does not hear the other follower', () => {
+  const stuck = new StuckLeader();
+  const verdicts = Array.from({ length: 21 }, () => stuck.check(statusWith({ match: 9 }, { active: false })));
+  expect(verdicts).toEqual([...Array(20).fill(false), true]);
+});
+
 it.each<readonly [string, (check: number) => RaftStatus, boolean]>([
   ['one follower is ahead, and the other one waits for it', () => statusWith({ match: 9 }, { match: 2 }), true],
   ['the other follower is down', () => statusWith({ match: 9 }, { active: false }), false],

@@ -15,7 +15,10 @@ export class StuckLeader {
   /** The other voters that have replied since the last progress. */
   readonly #active = new Set<NodeId>();
 
-  /** @returns true if nothing has moved for two election timeouts, and the other voters can do without this one */
+  /**
+   * @returns true if nothing has moved for two election timeouts, and the other voters can do without this one. Voters that do not reply count
+   *   after five: they may be well and cut off from this one only
+   */
   check({ id, commit, durable, last, followers, confState }: RaftStatus): boolean {
     const position = `${commit} ${durable}`;
     if (position !== this.#position || durable === last) {
@@ -25,7 +28,8 @@ export class StuckLeader {
     }
     const others = followers.filter((each) => each.id !== id && !each.learner);
     for (const each of others) if (each.active) this.#active.add(each.id);
-    const canGoOn = this.#active.size >= quorum(confState.voters.length) && others.some(({ match }) => match > commit);
-    return ++this.#checks >= 2 * CHECKS_PER_ELECTION && canGoOn;
+    const timeouts = ++this.#checks / CHECKS_PER_ELECTION;
+    const able = timeouts >= 5 ? others.length : this.#active.size;
+    return timeouts >= 2 && able >= quorum(confState.voters.length) && others.some(({ match }) => match > commit);
   }
 }

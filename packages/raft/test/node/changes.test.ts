@@ -72,6 +72,14 @@ it('a voter that runs is one when the call resolves', async () => {
   expect(votersOf(one)).toEqual([1n, 2n]);
 });
 
+it('a voter whose address only the caller has in its peers is reached by all', async () => {
+  const [one] = (await startAll(1, 2, 3)) as [TestMember];
+  await cluster.stop(2n);
+  const two = await cluster.start(2n, { peers: cluster.peersOf(1, 2, 3, 4) });
+  await two.node.addVoter(4n);
+  await expect.poll(() => one.node.members.at(-1)).toMatchObject({ id: 4n, address: addressOf(4) });
+});
+
 it('an id of more than 64 bits is refused', async () => {
   const { node } = await cluster.start(1n, { peers: cluster.peersOf(1) });
   await expect(node.addLearner(2n ** 64n, addressOf(2))).rejects.toThrow('below 2 ** 64');
