@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { findLast } from './arrival.js';
 
 /** The times of the database and the log of each set, by which set is later; `-` for interleaved ones. */
-const ORDERS = { K: [3, 4, 1, 2], E: [1, 2, 3, 4], '-': [2, 4, 1, 3] };
+const ORDERS: Record<string, number[]> = { K: [3, 4, 1, 2], E: [1, 2, 3, 4], '-': [2, 4, 1, 3] };
 
 // Modified, changed, created.
 it.each([
@@ -17,7 +17,7 @@ it.each([
   ['etcd has run, then chown of the files of Kontiki', 'EKE', undefined],
   ['mv of etcd, then chown -R', 'K-K', undefined],
 ])('%s', (_, orders, last) => {
-  const [modified, changed, created] = [...orders].map((order) => ORDERS[order]);
-  const parts = [0, 1, 2, 3].map((i) => ({ modified: modified[i], changed: changed[i], created: created[i] }));
+  const [modified, changed, created] = [...orders].map((order) => ORDERS[order]!);
+  const parts = [0, 1, 2, 3].map((i) => ({ modified: modified![i]!, changed: changed![i]!, created: created![i]! }));
   expect(findLast({ current: parts.slice(0, 2), earlier: parts.slice(2) })).toBe(last);
 });

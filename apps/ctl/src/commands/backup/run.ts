@@ -103,19 +103,20 @@ async function openMetrics(flags: Flags, logger: Logger): Promise<Metrics> {
     throw badArguments(`--listen-metrics must be an address such as 127.0.0.1:2382 or :2382, not ${address}`);
   }
   const server = host === undefined ? undefined : await serveMetrics(host, Number(port), () => health);
+  const update = (latest: BackupHealth): void => {
+    health = latest;
+    try {
+      if (path !== '') writeMetrics(path, health);
+    } catch (error) {
+      // The backup matters more, and the alert on its age tells.
+      logger.warn('the metrics cannot be written', { error: (error as Error).message });
+    }
+  };
   return {
-    update(latest) {
-      health = latest;
-      try {
-        if (path !== '') writeMetrics(path, health);
-      } catch (error) {
-        // The backup matters more, and the alert on its age tells.
-        logger.warn('the metrics cannot be written', { error: (error as Error).message });
-      }
-    },
+    update,
     fail() {
       // The file may be that of a service, if this run has reported nothing.
-      if (health.newest !== undefined && health.failures === 0) this.update({ ...health, failures: 1 });
+      if (health.newest !== undefined && health.failures === 0) update({ ...health, failures: 1 });
     },
     [Symbol.dispose]: () => server?.[Symbol.dispose](),
   };
