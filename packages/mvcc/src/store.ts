@@ -44,6 +44,8 @@ import type {
 import { WatchHub, type WatchStatus } from './watch/watch-hub.js';
 import type { NumberedWatchers, Watcher, WatchOptions } from './watch/watcher.js';
 
+/** Of a deleted key, until its commit: in the batch, and in the write of that batch. */
+const KEY_COPIES = 2;
 /** Beside its key: its record in the log, the older version in the index, and what a rollback needs. */
 const TOMBSTONE_OVERHEAD_BYTES = 128;
 
@@ -134,7 +136,7 @@ export class MvccStore implements AsyncClosable {
   /** The memory that a delete of all keys would take until its commit, if the option `watch.plannedDeletes` is set. */
   get deletionBytes(): number {
     const { live, size, keyBytes } = this.#state.versions.index;
-    return live === 0 ? 0 : live * (keyBytes / size + TOMBSTONE_OVERHEAD_BYTES);
+    return live === 0 ? 0 : live * ((KEY_COPIES * keyBytes) / size + TOMBSTONE_OVERHEAD_BYTES);
   }
 
   /** Empties the caches of values and of encoded ranges. */

@@ -48,5 +48,5 @@ export {
   checkPutViewPermission,
 } from './view-permissions.js';
 export type { PlannedResponses } from './watch/planned-responses.js';
-export type { WatchSendSeconds, WatchSource, WatchStream } from './watch/watch-ports.js';
+export type { EventPacing, WatchSendSeconds, WatchSource, WatchStream } from './watch/watch-ports.js';
 export { WatchStreams, type WatchStreamsOptions } from './watch/watch-streams.js';

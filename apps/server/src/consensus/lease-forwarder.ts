@@ -17,7 +17,7 @@ export interface TimeToLive {
   readonly ttlSeconds: number;
   readonly grantedSeconds: number;
   /** Attached keys; empty if they were not requested. */
-  readonly keys: readonly Uint8Array[];
+  readonly keys: Iterable<Uint8Array>;
 }
 
 /** Lease requests to another member. */
@@ -174,8 +174,17 @@ export class LeaseForwarder {
       return {
         ttlSeconds: Math.max(0, table.remainingSeconds(id, clock.monotonic())),
         grantedSeconds: lease.ttlSeconds,
-        keys: keys ? [...table.keys(id)].map(fromLatin1) : [],
+        keys: keys ? asBytes([...table.keys(id)]) : [],
       };
     });
   }
+}
+
+/** An array of buffers would take several times the memory of the keys. */
+function asBytes(keys: readonly string[]): Iterable<Uint8Array> {
+  return {
+    *[Symbol.iterator]() {
+      for (const key of keys) yield fromLatin1(key);
+    },
+  };
 }

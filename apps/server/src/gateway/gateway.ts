@@ -16,6 +16,7 @@ import { withoutCertificateLogins } from './certificate-logins.js';
 import { encodedChunks, jsonChunks } from './large-body.js';
 import { metadataOf, timeoutMsOf } from './metadata.js';
 import { parseRequests, readNextRequests } from './parse-requests.js';
+import { errorLine, ResponseLines } from './response-lines.js';
 
 export interface GatewayOptions {
   /** The methods of the gRPC server by path. They apply the same checks to calls from here. */
@@ -156,25 +157,15 @@ class Gateway {
     }
     const { response } = messagesOf(metadata.path);
     const { clock } = this.#options;
-    async function* lines(): AsyncGenerator<Uint8Array> {
-      try {
-        for (let next = first; ; next = await call.nextUnread()) {
-          if (next instanceof Uint8Array) yield line({ result: toJson(response, next) });
-          else if (next instanceof LargeResponse) {
-            yield Buffer.from('{"result":');
-            yield* jsonChunks(response, next, clock);
-            yield Buffer.from('}\n');
-          } else {
-            if (next.code !== GrpcCode.OK) yield errorLine(next);
-            return;
-          }
-        }
-      } finally {
-        stopWaiting();
-        call.cancel();
-      }
-    }
-    return { status: 200, headers: SUCCESS_HEADERS, body: lines() };
+    const end = (): void => {
+      stopWaiting();
+      call.cancel();
+    };
+    return {
+      status: 200,
+      headers: SUCCESS_HEADERS,
+      body: new ResponseLines(first, { call, type: response, clock, end }),
+    };
   }
 
   /** Calls back once, if the client disconnects or the deadline passes. @returns stops waiting for either */
@@ -221,13 +212,4 @@ function errorResponse(code: number, message: string, trailers?: Status['trailer
   const authenticate = code === GrpcCode.Unauthenticated && { 'WWW-Authenticate': message };
   const headers = { ...HEADERS, ...authenticate, ...trailers };
   return { status: errors.httpStatus(code), headers, body: JSON.stringify({ code, message }) };
-}
-
-/** The last line of a stream that fails. */
-function errorLine({ code, details }: Status): Uint8Array {
-  return line({ error: { code, message: details } });
-}
-
-function line(value: object): Uint8Array {
-  return new TextEncoder().encode(`${JSON.stringify(value)}\n`);
 }

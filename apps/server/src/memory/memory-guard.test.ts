@@ -126,3 +126,15 @@ it('near the budget only a few more connections fit, and a refusal names them if
   await admittedAt(790, { ms: 100 });
   expect(fits(40_000)).toBe(true);
 });
+
+it('leaves room for TLS connections to grow', async () => {
+  for (const hasTls of [false, true]) {
+    const { guard, admittedAt } = setUp();
+    const connections = { open: 0, hasRoom: () => true };
+    guard.limitConnections(connections, hasTls);
+    await admittedAt(500);
+    connections.open = 6000;
+    await admittedAt(700);
+    expect(connections.hasRoom()).toBe(!hasTls);
+  }
+});

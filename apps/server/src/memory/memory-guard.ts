@@ -26,8 +26,10 @@ const FULL_LEVELS: Readonly<Record<Growth, readonly [begin: number, end: number]
 const CONNECTION_LEVEL = 0.92;
 /** One connection for so many bytes of the budget fits: in all, and beyond those that were open below that level. */
 const BYTES_PER_FREE_CONNECTION = { inAll: 2 ** 19, more: 2 ** 21 };
-/** The most that a connection takes beside the heap and buffers, with TLS. */
+/** What a connection takes beside the heap and buffers. */
 const CONNECTION_BYTES = 32 * 1024;
+/** With TLS: the most that it takes, and by how much it grows with its first long response. */
+const TLS_BYTES = { most: 128 * 1024, growth: 48 * 1024 };
 /** The pause between two rounds of requests when the whole budget is in use. */
 const MAX_PAUSE_MS = 150;
 /** No collection is asked for while less than this share was allocated since the last one, and everything fits. */
@@ -75,6 +77,7 @@ export class MemoryGuard {
   /** The compacted revision when the refusal began. After a later compaction it ends as soon as growth fits. */
   #refusedAtCompaction: number | undefined;
   #connections: Pick<Connections, 'open'> = { open: 0 };
+  #hasTls = false;
   /** How many were open when the share was last below their level. */
   #fittingConnections = 0;
   #pauseMs = 0;
@@ -99,8 +102,9 @@ export class MemoryGuard {
   }
 
   /** To be called before clients are served. */
-  limitConnections(connections: Connections): void {
+  limitConnections(connections: Connections, hasTls = false): void {
     this.#connections = connections;
+    this.#hasTls = hasTls;
     const { budgetBytes } = this.#options;
     const { inAll, more } = BYTES_PER_FREE_CONNECTION;
     connections.hasRoom = () => {
@@ -117,11 +121,16 @@ export class MemoryGuard {
   }
 
   get #hasManyConnections(): boolean {
-    return this.#connections.open * CONNECTION_BYTES >= this.#options.budgetBytes / 2;
+    return this.#connections.open * this.#connectionBytes >= this.#options.budgetBytes / 2;
+  }
+
+  get #connectionBytes(): number {
+    return this.#hasTls ? TLS_BYTES.most : CONNECTION_BYTES;
   }
 
   /** Connections are objects in the heap, and a collection that moves many of them needs room. */
   get #connectionLevel(): number {
+    if (this.#hasTls) return CONNECTION_LEVEL - (this.#connections.open * TLS_BYTES.growth) / this.#options.budgetBytes;
     return this.#hasManyConnections ? SHRINK_LEVEL : CONNECTION_LEVEL;
   }
 
@@ -148,6 +157,11 @@ export class MemoryGuard {
     return (COLLECT_LEVEL - this.#share) * this.#options.budgetBytes;
   }
 
+  /** What is left until updates are refused. */
+  get freeBytes(): number {
+    return this.spareBytes + (FULL_LEVELS.version[0] - COLLECT_LEVEL) * this.#options.budgetBytes;
+  }
+
   #measureIfDue(): void {
     if (this.#options.clock.monotonic() >= this.#measureAtMs) this.#measure();
   }
@@ -160,7 +174,7 @@ export class MemoryGuard {
     const allocated = isNear ? memory.allocatedBytes() : Number.POSITIVE_INFINITY;
     const { open } = this.#connections;
     // The allocator keeps freed memory, and uses it again before the process grows.
-    const used = Math.min(own, Math.ceil(NODE_BYTES + open * CONNECTION_BYTES + FRAGMENTATION * allocated));
+    const used = Math.min(own, Math.ceil(NODE_BYTES + open * this.#connectionBytes + FRAGMENTATION * allocated));
     const share = (used + reserve) / budgetBytes;
     this.#share = share;
     if (share < this.#connectionLevel) this.#fittingConnections = open;

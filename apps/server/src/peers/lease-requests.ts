@@ -8,6 +8,7 @@ import {
 } from '@kontiki/daemon/http';
 import { LeaseError } from '@kontiki/lease';
 import { lease, rpc } from '@kontiki/proto';
+import { encodeTimeToLive, type TimeToLiveResponse } from '../consensus/time-to-live.js';
 import { ServerError } from '../errors.js';
 import { toRpcError } from '../rpc/errors.js';
 
@@ -23,8 +24,10 @@ export interface LeasePorts {
   timeToLive(id: bigint, keys: boolean): Promise<RemainingLease | undefined>;
 }
 
-export type RemainingLease = Pick<rpc.LeaseTimeToLiveResponse, 'TTL' | 'grantedTTL' | 'keys'>;
+export type RemainingLease = Pick<TimeToLiveResponse, 'TTL' | 'grantedTTL' | 'keys'>;
 
+/** Of the only field of `LeaseInternalResponse`. */
+const RESPONSE_TAG = (1 << 3) | 2;
 const NO_HEADER: rpc.ResponseHeader = { clusterId: 0n, memberId: 0n, revision: 0, raftTerm: 0 };
 
 /** Handles `/leases` (renewals) and `/leases/internal` (remaining time). Requests and responses are protobuf. */
@@ -43,8 +46,7 @@ export function leaseHandlers(ports: LeasePorts): Routes {
         const { ID, keys } = query ?? { ID: 0n, keys: false };
         const remaining = await ports.timeToLive(ID, keys);
         if (remaining === undefined) return undefined;
-        const LeaseTimeToLiveResponse = { header: NO_HEADER, ID, ...remaining };
-        return lease.LeaseInternalResponse.encode({ LeaseTimeToLiveResponse }).finish();
+        return encodeTimeToLive({ header: NO_HEADER, ID, ...remaining }, RESPONSE_TAG);
       }),
     ],
   ]);

@@ -61,7 +61,7 @@ export function peerApiRoutes(
       renew: (id, signal) => member.renewals.renewAsLeader(id, signal),
       async timeToLive(id, keys) {
         const lease = await member.renewals.timeToLiveAsLeader(id, keys);
-        return lease && { TTL: lease.ttlSeconds, grantedTTL: lease.grantedSeconds, keys: [...lease.keys] };
+        return lease && { TTL: lease.ttlSeconds, grantedTTL: lease.grantedSeconds, keys: lease.keys };
       },
     }),
   ]);

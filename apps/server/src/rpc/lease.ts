@@ -5,6 +5,7 @@ import { type Counter, toLatin1 } from '@kontiki/std';
 import { costOfLease } from '../apply/quota.js';
 import { LEASE_NOT_FOUND_TTL } from '../consensus/lease-forwarder.js';
 import { RenewalStream } from '../consensus/renewal-stream.js';
+import { encodeTimeToLive } from '../consensus/time-to-live.js';
 import type { Parts } from '../member-parts.js';
 import { checkQuota } from './check-quota.js';
 import { lackOfMemory } from './errors.js';
@@ -67,17 +68,17 @@ export function leaseService(
       });
     },
 
-    async leaseTimeToLive({ ID, keys }, { by }) {
-      const lease = await member.renewals.timeToLive(ID, keys);
-      for (const key of lease?.keys ?? []) member.auth.checkSessionPermission(by, 'read', single(toLatin1(key)));
-      if (lease === undefined) return { header: header(member.consensus), ID, TTL: NOT_FOUND, grantedTTL: 0, keys: [] };
-      return {
-        header: header(member.consensus),
-        ID,
-        TTL: lease.ttlSeconds,
-        grantedTTL: lease.grantedSeconds,
-        keys: [...lease.keys],
+    leaseTimeToLive({ ID, keys: withKeys }, call) {
+      const respond = async (): Promise<void> => {
+        const lease = await member.renewals.timeToLive(ID, withKeys);
+        const { ttlSeconds: TTL = NOT_FOUND, grantedSeconds: grantedTTL = 0, keys = [] } = lease ?? {};
+        for (const key of keys) member.auth.checkSessionPermission(call.by, 'read', single(toLatin1(key)));
+        const fields = { header: header(member.consensus), ID, TTL, grantedTTL };
+        const bytes = encodeTimeToLive({ ...fields, keys });
+        const writeTo = (into: Uint8Array, at: number): void => into.set(bytes, at);
+        call.respond({ byteLength: bytes.length, parts: [bytes], writeTo, summary: fields }, fields.header.revision);
       };
+      return void respond().catch((error: unknown) => call.fail(error));
     },
 
     /** Requires read permission for the keys of all leases. */

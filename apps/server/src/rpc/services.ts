@@ -1,3 +1,4 @@
+import type { EventPacing } from '@kontiki/rules';
 import type { Clock, Logger, Random } from '@kontiki/std';
 import { clientLimitsOf } from '../config/client-limits.js';
 import type { ServerOptions } from '../config/options.js';
@@ -34,6 +35,7 @@ export interface ServiceDependencies {
   readonly clock: Clock;
   readonly scheduler: RangeScheduler;
   readonly plans: PlanSender;
+  readonly pacing?: EventPacing;
   readonly usageReads: BackgroundReads;
   readonly recentRevisions: RecentRevisions;
   readonly random: Random;
@@ -70,6 +72,7 @@ export function createServices(
     }),
     watchService(member, {
       plans,
+      pacing: dependencies.pacing,
       progressNotifyMs: options.tuning.watchProgressNotifyIntervalMs,
       fragmentBytes: options.limits.maxRequestBytes + RPC_OVERHEAD_BYTES,
       clock,

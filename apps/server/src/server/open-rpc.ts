@@ -7,6 +7,7 @@ import type { CallLogs } from '../console/logs.js';
 import type { MemberPorts } from '../member/dependencies.js';
 import type { LocalMember } from '../member/local-member.js';
 import { rpcMetrics } from '../member/metrics-wiring.js';
+import { EventPacer } from '../memory/event-pacer.js';
 import { sharesOf } from '../memory/shares.js';
 import { createAuthorizer } from '../rpc/authorization.js';
 import { BackgroundReads } from '../rpc/background-reads.js';
@@ -69,6 +70,13 @@ export function openRpc(
       logger: logger.named('rpc'),
       isQueueLong: () => server.queuedBytes > shares.responses / 4,
       ...limits?.responses,
+    }),
+    pacing: new EventPacer({
+      clock,
+      maxQueuedBytes: shares.responses,
+      queuedBytes: () => server.queuedBytes,
+      freeBytes: () => member.memory?.freeBytes ?? Number.POSITIVE_INFINITY,
+      pauseMs: () => member.memory?.pauseMs() ?? 0,
     }),
     usageReads: scanReads,
     recentRevisions,

@@ -1,3 +1,4 @@
+import { isSecure } from '@kontiki/daemon/flags';
 import { createHttp2Handler, createPageGuard, type Routes } from '@kontiki/daemon/http';
 import { systemClock } from '@kontiki/std/node';
 import { clientLimitsOf } from '../config/client-limits.js';
@@ -17,6 +18,11 @@ import type { Network, PeerSide } from './open-network.js';
 import { maxReceiveBytes, type Rpc } from './open-rpc.js';
 import type { Listeners } from './serving-member.js';
 import type { StartContext } from './start-context.js';
+
+/** A long JSON body is copied so many times as often as a gRPC message. */
+const JSON_COPIES = 4;
+/** Time for those copies to be collected, while memory is short. */
+const COLLECTION_MS = 50;
 
 /** How long the console waits for the state of another member. */
 const STATUS_TIMEOUT_MS = 1000;
@@ -54,8 +60,12 @@ export function serveClients(
   const shares = sharesOf(options.limits.memoryBudgetBytes);
   const limits = receiveLimitsOf(shares, maxBodyBytes);
   const http = frontends.openHttp({
-    limits: { maxTotalBodyBytes: limits.maxReceivedBytesOfAll, maxAdmittedBodyBytes: shares.longRequests },
-    pauseMs: () => member.memory?.pauseMs() ?? 0,
+    limits: {
+      maxTotalBodyBytes: limits.maxReceivedBytesOfAll,
+      maxAdmittedBodyBytes: shares.longRequests / JSON_COPIES,
+    },
+    pauseMs: () =>
+      member.memory === undefined || member.memory.spareBytes > 0 ? 0 : COLLECTION_MS + member.memory.pauseMs(),
     routes: new Map([
       ...clientRoutes(endpoints),
       ['/limits', limitsHandler(clientLimitsOf(options))],
@@ -69,7 +79,10 @@ export function serveClients(
   });
   // On a shared TLS address, HTTP clients may negotiate HTTP/2 as gRPC clients do.
   const web = clientHttpUrls.length === 0 ? createHttp2Handler(http, true, maxBodyBytes) : undefined;
-  member.memory?.limitConnections(listeners.clients);
+  member.memory?.limitConnections(
+    listeners.clients,
+    [...options.listening.clientUrls, ...clientHttpUrls].some(isSecure),
+  );
   frontends.add((graceMs) => rpc.drain(graceMs));
   listeners.serve('grpc', (socket, { secure, identity, onFirstRequest }) =>
     rpc.accept(socket, { identity, onGreeted: onFirstRequest, ...(secure && web && { web }) }),

@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process';
+import { request } from 'node:http';
 import { connect } from 'node:http2';
 import { rpc } from '@kontiki/proto';
 import { Client, Cluster, Container, freePorts, ok, programOf, ServerProcess } from '@kontiki-tools/harness';
@@ -24,6 +25,26 @@ it.runIf(Container.isPossible())('a member has the hard limit of its container, 
   }
   const metrics = await (await fetch(`${server.clientUrl}/metrics`)).text();
   expect(Number(/^kontiki_server_memory_budget_bytes (.*)/m.exec(metrics)?.[1])).toBe(container.limitBytes);
+  expect(container.hasKilled).toBe(false);
+});
+
+it.runIf(Container.isPossible())('128 MiB hold 400 JSON watchers of a value of 200 KB', async () => {
+  const container = new Container(128);
+  const server = await ServerProcess.start({ kind: 'kontiki', container });
+  onTestFinished(() => server.dispose());
+  const client = new Client(server.endpoint);
+  onTestFinished(() => client.close());
+  const received = Array.from({ length: 400 }, () => 0);
+  for (const at of received.keys()) {
+    await new Promise<void>((resolve) => {
+      const call = request(`${server.clientUrl}/v3/watch`, { method: 'POST', agent: false }, (response) => {
+        response.on('error', () => {}).on('data', ({ length }) => resolve(void (received[at] += length)));
+      });
+      call.on('error', () => {}).end('{"create_request":{"key":"YQ=="}}');
+    });
+  }
+  await ok(client.kv.put({ key: bytes('a'), value: new Uint8Array(200_000) }, PATIENCE));
+  await expect.poll(() => container.hasKilled || Math.min(...received) > 266_000, POLLING).toBe(true);
   expect(container.hasKilled).toBe(false);
 });
 

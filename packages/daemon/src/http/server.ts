@@ -1,7 +1,6 @@
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { pipeline } from 'node:stream/promises';
 import { type Clock, Deferred, type Logger } from '@kontiki/std';
 import { remoteAddressOf } from '../address/remote-address.js';
 import type { ConnectionInfo } from '../net/connection-mux.js';
@@ -9,6 +8,7 @@ import { type AccessRequest, type AccessRules, checkAccess } from './access.js';
 import { BodyAdmission, SHORT_BODY_BYTES } from './body-admission.js';
 import { BodyBudget, BodyBuffer } from './body-buffer.js';
 import type { PageGuard } from './page-guard.js';
+import { pump } from './pump.js';
 import {
   type HttpRequest,
   type HttpResponse,
@@ -349,7 +349,7 @@ export class HttpServer {
     }
     response.writeHead(status, headers);
     // An interrupted response must not look complete: the connection is closed.
-    pipeline(body, response).catch(() => response.destroy());
+    pump(body, response).catch(() => response.destroy());
   }
 }
 

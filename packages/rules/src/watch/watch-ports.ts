@@ -46,6 +46,15 @@ export interface WatchSendSeconds {
   readonly progress: Histogram;
 }
 
+/** The port that limits the events of all streams together. */
+export interface EventPacing {
+  /** Whether a stream may take events now. */
+  readonly hasRoom: boolean;
+  sent(bytes: number): void;
+  /** Must call back once, when there is room, in the order of the calls. A callback that waits already keeps its place. */
+  wait(resume: () => void): void;
+}
+
 export interface WatchSessionOptions {
   /** Interval of progress notifications for idle watchers. */
   readonly progressNotifyMs: number;
@@ -63,6 +72,8 @@ export interface WatchSessionOptions {
    * end the stream on an error instead of rejecting. Absent: all events are read into memory.
    */
   writePlanned?(stream: WatchStream, responses: PlannedResponses): Promise<void>;
+  /** Absent: only the send buffer of a stream holds its events back. */
+  readonly pacing?: EventPacing | undefined;
   /** Why no further watcher may be created now; `undefined` if one may. */
   readonly refusal?: () => string | undefined;
 }

@@ -25,6 +25,8 @@ type Response = rpc.WatchResponse | EncodedParts | EventsResponse | PlannedRespo
 const NO_WATCHER = -1n;
 const NOPUT = rpc.WatchCreateRequest_FilterType.NOPUT;
 const NODELETE = rpc.WatchCreateRequest_FilterType.NODELETE;
+/** What a response holds that is sent from the files. */
+const PLANNED_BYTES = 64 * 1024;
 const ZERO_KEY = Uint8Array.of(0);
 
 /**
@@ -54,6 +56,8 @@ export class WatchSession implements WatchConsumer {
   #sent = { control: 0, batches: 0, events: 0 };
   #ended = false;
   #fail!: (error: unknown) => void;
+  /** Created when the stream first waits for the pacing. */
+  #resume: (() => void) | undefined;
 
   constructor(source: WatchSource, options: WatchSessionOptions, stream: WatchStream) {
     this.#source = source;
@@ -258,6 +262,7 @@ export class WatchSession implements WatchConsumer {
   /** @returns a promise if the next response must wait for it */
   #send(response: Response): Promise<void> | undefined {
     const stream = this.#stream;
+    this.#options.pacing?.sent(heldBytes(response));
     if (response instanceof PlannedResponses) return this.#options.writePlanned!(stream, response);
     const hasRoom =
       response instanceof EventsResponse
@@ -298,6 +303,11 @@ export class WatchSession implements WatchConsumer {
       }
       const [watcher] = this.#readable;
       if (watcher === undefined) return undefined;
+      const { pacing } = this.#options;
+      if (pacing?.hasRoom === false) {
+        this.#resume ??= () => this.#write();
+        return void pacing.wait(this.#resume);
+      }
       this.#readable.delete(watcher);
       // A watcher with further events becomes readable again, after the others.
       const batch = this.#take(watcher);
@@ -353,6 +363,12 @@ export class WatchSession implements WatchConsumer {
     this.#count(events.length);
     return encoder.whole(watchIdField(id), revision, events);
   }
+}
+
+function heldBytes(response: Response): number {
+  if (response instanceof EventsResponse) return response.byteLength;
+  if (response instanceof EncodedParts) return response.parts.reduce((sum, { length }) => sum + length, 0);
+  return response instanceof PlannedResponses ? PLANNED_BYTES : 0;
 }
 
 function mayRead(caller: Caller, range: KeyRange): void {

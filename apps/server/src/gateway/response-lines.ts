@@ -1,0 +1,77 @@
+import type { Status } from '@kontiki/grpc';
+import { errors } from '@kontiki/proto';
+import { toJson } from '@kontiki/proto/json';
+import type { Clock } from '@kontiki/std';
+import type { InProcessStreamCall, Outcome } from '../rpc/in-process-call.js';
+import { LargeResponse } from '../rpc/large-response.js';
+import { jsonChunks } from './large-body.js';
+
+export interface ResponseLinesOptions {
+  readonly call: InProcessStreamCall;
+  /** Full name of the type of the responses. */
+  readonly type: string;
+  readonly clock: Clock;
+  /** Called once, after the last line or when the reader leaves. */
+  end(): void;
+}
+
+/** The responses of a streaming call, as a line of JSON each. No generator: one that waits would keep the last response of each idle stream. */
+export class ResponseLines implements AsyncIterableIterator<Uint8Array, undefined> {
+  readonly #options: ResponseLinesOptions;
+  #first: Outcome | LargeResponse | undefined;
+  #large: AsyncIterator<Uint8Array> | undefined;
+  #isDone = false;
+
+  constructor(first: Outcome | LargeResponse, options: ResponseLinesOptions) {
+    this.#first = first;
+    this.#options = options;
+  }
+
+  [Symbol.asyncIterator](): this {
+    return this;
+  }
+
+  async next(): Promise<IteratorResult<Uint8Array, undefined>> {
+    try {
+      const value = this.#isDone ? undefined : await this.#read();
+      return value === undefined ? this.return() : { done: false, value };
+    } catch (error) {
+      await this.return();
+      throw error;
+    }
+  }
+
+  async return(): Promise<IteratorReturnResult<undefined>> {
+    if (!this.#isDone) this.#options.end();
+    this.#isDone = true;
+    return { done: true, value: undefined };
+  }
+
+  async #read(): Promise<Uint8Array | undefined> {
+    const { call, type, clock } = this.#options;
+    if (this.#large !== undefined) {
+      const { done, value } = await this.#large.next();
+      if (done !== true) return value;
+      this.#large = undefined;
+      return Buffer.from('}\n');
+    }
+    const next = this.#first ?? (await call.nextUnread());
+    this.#first = undefined;
+    if (next instanceof Uint8Array) return line({ result: toJson(type, next) });
+    if (next instanceof LargeResponse) {
+      this.#large = jsonChunks(type, next, clock);
+      return Buffer.from('{"result":');
+    }
+    await this.return();
+    return next.code === errors.GrpcCode.OK ? undefined : errorLine(next);
+  }
+}
+
+/** The last line of a stream that fails. */
+export function errorLine({ code, details }: Status): Uint8Array {
+  return line({ error: { code, message: details } });
+}
+
+function line(value: object): Uint8Array {
+  return new TextEncoder().encode(`${JSON.stringify(value)}\n`);
+}
