@@ -35,6 +35,7 @@ export interface CallOptions {
   readonly timeoutMs?: number;
   /** Default: any. */
   readonly endpoint?: string;
+  readonly signal?: AbortSignal;
 }
 
 /** A connection to the cluster, for calls with the messages of `@kontiki/proto`. */
@@ -66,7 +67,7 @@ export class Session implements AsyncDisposable {
   async call<Request, Response>(
     method: MethodDefinition<Request, Response>,
     request: DeepPartial<Request>,
-    { timeoutMs = FOREVER_MS, endpoint }: CallOptions = {},
+    { timeoutMs = FOREVER_MS, endpoint, signal }: CallOptions = {},
   ): Promise<Response> {
     const message = method.requestType.encode(method.requestType.create(request)).finish();
     const { maxRequestBytes, maxResponseBytes } = this.settings;
@@ -75,7 +76,7 @@ export class Session implements AsyncDisposable {
     }
     let response: Uint8Array;
     try {
-      const options = { timeout: Math.max(timeoutMs, 1), endpoint };
+      const options = { timeout: Math.max(timeoutMs, 1), endpoint, signal };
       response = await this.client.call({ path: method.path, isRepeatable: READS.has(method.path) }, message, options);
     } catch (error) {
       throw this.#explained(toCallError(error), method.path);

@@ -126,8 +126,11 @@ class MemberConnection implements SourceConnection {
     request: DeepPartial<Request>,
   ): Promise<Response> {
     this.#signal.throwIfAborted();
-    const options = { timeoutMs: TIMEOUT_MS, endpoint: this.#endpoint };
-    const response = await this.#session.call(method, request, options).catch(rethrow);
+    const options = { timeoutMs: TIMEOUT_MS, endpoint: this.#endpoint, signal: this.#signal };
+    const response = await this.#session.call(method, request, options).catch((error: unknown) => {
+      this.#signal.throwIfAborted();
+      rethrow(error);
+    });
     this.#signal.throwIfAborted();
     return response;
   }
