@@ -44,8 +44,8 @@ import type {
 import { WatchHub, type WatchStatus } from './watch/watch-hub.js';
 import type { NumberedWatchers, Watcher, WatchOptions } from './watch/watcher.js';
 
-/** Of a deleted key, until its commit: in the batch, and in the write of that batch. */
-const KEY_COPIES = 2;
+/** So many bytes of further copies of the deleted keys wait for a collection. */
+const MAX_GARBAGE_BYTES = 24 * 2 ** 20;
 /** Beside its key: its record in the log, the older version in the index, and what a rollback needs. */
 const TOMBSTONE_OVERHEAD_BYTES = 128;
 
@@ -136,7 +136,8 @@ export class MvccStore implements AsyncClosable {
   /** The memory that a delete of all keys would take until its commit, if the option `watch.plannedDeletes` is set. */
   get deletionBytes(): number {
     const { live, size, keyBytes } = this.#state.versions.index;
-    return live === 0 ? 0 : live * ((KEY_COPIES * keyBytes) / size + TOMBSTONE_OVERHEAD_BYTES);
+    const liveBytes = live === 0 ? 0 : (live * keyBytes) / size;
+    return liveBytes + Math.min(liveBytes, MAX_GARBAGE_BYTES) + live * TOMBSTONE_OVERHEAD_BYTES;
   }
 
   /** Empties the caches of values and of encoded ranges. */
