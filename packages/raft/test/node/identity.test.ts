@@ -159,6 +159,7 @@ it('a joining member is not won over by one that has forgotten join', async () =
   const warn = vi.fn();
   await cluster.start(3n, { peers: cluster.peersOf(2, 3), logger: { warn, debug() {}, info() {}, error() {} } });
   await expect.poll(() => JSON.stringify(warn.mock.calls), LONG).toContain('member 2 joins a cluster');
+  await cluster.stop(3n);
   await one.node.addLearner(2n, cluster.peersOf(2)[2]!);
   expect(await wordsOf(two)).toEqual(['a']);
 });
