@@ -51,7 +51,7 @@ export interface Output {
   /** The width of the terminal at this moment; `undefined` if there is none, or it does not tell. */
   readonly columns?: number | undefined;
   write(text: string): void;
-  /** Writes bytes unchanged, also to a terminal. */
+  /** Writes bytes unchanged, also to a terminal. They must not be changed afterwards. */
   writeBytes(bytes: Uint8Array): void;
   /** Resolves when everything written has been taken. */
   flushed(): Promise<void>;

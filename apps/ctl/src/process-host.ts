@@ -5,9 +5,10 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { ProcessSignals } from '@kontiki/std/node';
 import { runChild } from './child-program.js';
 import { inputTooLarge } from './exit.js';
-import { type Host, type Input, MAX_INPUT_BYTES, type Output } from './host.js';
+import { type Host, type Input, MAX_INPUT_BYTES } from './host.js';
 import { inheritedDescriptors } from './inherited-descriptors.js';
-import { forTerminal, toBytes, toText } from './text.js';
+import { ProcessOutput } from './process-output.js';
+import { toText } from './text.js';
 
 /** The process that was started from a command line. */
 export function processHost(signals: ProcessSignals): Host {
@@ -43,48 +44,6 @@ function wordsOf(decoded: readonly string[]): readonly string[] {
     return words.slice(words.length - decoded.length).map((word) => toText(Buffer.from(word, 'latin1')));
   } catch {
     return decoded;
-  }
-}
-
-/** What is written in one go, or 64 KiB of it, leaves in one write. */
-const BATCH_CHARACTERS = 64 * 1024;
-
-class ProcessOutput implements Output {
-  readonly isTerminal: boolean;
-  readonly #stream: NodeJS.WriteStream;
-  #waiting = '';
-  #written: Promise<void> = Promise.resolve();
-
-  constructor(stream: NodeJS.WriteStream) {
-    this.#stream = stream;
-    this.isTerminal = stream.isTTY === true;
-  }
-
-  get columns(): number | undefined {
-    return this.#stream.columns || undefined;
-  }
-
-  write(text: string): void {
-    if (this.#waiting === '') queueMicrotask(() => this.#flush());
-    this.#waiting += text;
-    if (this.#waiting.length >= BATCH_CHARACTERS) this.#flush();
-  }
-
-  writeBytes(bytes: Uint8Array): void {
-    this.#flush();
-    this.#written = new Promise((resolve) => this.#stream.write(bytes, () => resolve()));
-  }
-
-  flushed(): Promise<void> {
-    this.#flush();
-    return this.#written;
-  }
-
-  #flush(): void {
-    const text = this.#waiting;
-    this.#waiting = '';
-    // Stored text must not control the terminal it is shown on.
-    if (text !== '') this.writeBytes(toBytes(this.isTerminal ? forTerminal(text) : text));
   }
 }
 

@@ -1,6 +1,7 @@
+import { isUtf8 } from 'node:buffer';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { anyText } from '../test/any-text.js';
+import { anyBytes, anyText } from '../test/any-text.js';
 import { forCell, forTerminal, toBytes, toText } from './text.js';
 
 describe('bytes as text', () => {
@@ -13,6 +14,22 @@ describe('bytes as text', () => {
         expect(Buffer.compare(toBytes(toText(mixed)), mixed)).toBe(0);
       }),
     );
+  });
+
+  it('are decoded as by trying each character on its own', () => {
+    const naive = (bytes: Uint8Array): string => {
+      if (bytes.length === 0) return '';
+      const length = [1, 2, 3, 4].find((each) => isUtf8(bytes.subarray(0, each)));
+      const first = length
+        ? Buffer.from(bytes.subarray(0, length)).toString()
+        : String.fromCharCode(0xdc00 + bytes[0]!);
+      return first + naive(bytes.subarray(length ?? 1));
+    };
+    fc.assert(fc.property(anyBytes, (bytes) => toText(bytes) === naive(bytes)));
+  });
+
+  it('are never made of a surrogate that stands for no byte', () => {
+    expect([...toBytes('\udcff\ud800a\udc7f')]).toEqual([0xff, ...Buffer.from('\ufffda\ufffd')]);
   });
 
   it('are what UTF-8 says where they are UTF-8', () => {

@@ -3,7 +3,8 @@
  * U+DC80 to U+DCFF, so that nothing is lost on the way from a command line to a server and back.
  */
 
-const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
+import type { Output } from './host.js';
+
 const LONE_BYTE = 0xdc00;
 const LONE_SURROGATE = /\p{Surrogate}/u;
 /** With `u`, which leaves the halves of a pair together. */
@@ -11,21 +12,23 @@ const LONE_BYTES = /([\udc80-\udcff])/gu;
 
 /** Bytes as text; {@link toBytes} gives them back exactly. */
 export function toText(bytes: Uint8Array): string {
-  try {
-    return decoder.decode(bytes);
-  } catch {
-    return decodeLossless(bytes);
-  }
+  const text = asBuffer(bytes).toString('utf8');
+  return text.includes('\ufffd') ? decodeLossless(bytes) : text;
 }
 
 export function toBytes(text: string): Uint8Array {
-  if (!LONE_SURROGATE.test(text)) return Buffer.from(text, 'utf8');
-  const parts: Uint8Array[] = [];
-  for (const part of text.split(LONE_BYTES)) {
-    const code = part.length === 1 ? part.charCodeAt(0) : 0;
-    parts.push(code >= 0xdc80 && code <= 0xdcff ? Uint8Array.of(code - LONE_BYTE) : Buffer.from(part, 'utf8'));
-  }
-  return Buffer.concat(parts);
+  return LONE_SURROGATE.test(text) ? encodeLossless(text) : Buffer.from(text, 'utf8');
+}
+
+/** The same memory, with the methods of a Buffer. */
+export function asBuffer(bytes: Uint8Array): Buffer {
+  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
+}
+
+/** Prints a key or a value: as it is for a program, and for a terminal as text, which cannot control it. */
+export function writeStored(output: Output, bytes: Uint8Array): void {
+  if (output.isTerminal) output.write(toText(bytes));
+  else output.writeBytes(bytes);
 }
 
 /** The byte that a lone surrogate stands for; undefined for every other character. */
@@ -35,18 +38,50 @@ export function loneByte(character: string): number | undefined {
 }
 
 function decodeLossless(bytes: Uint8Array): string {
-  let text = '';
+  const units = Buffer.allocUnsafe(2 * bytes.length);
+  let end = 0;
+  const put = (unit: number): void => {
+    units[end++] = unit;
+    units[end++] = unit >> 8;
+  };
   for (let at = 0; at < bytes.length; ) {
     const length = sequenceLength(bytes, at);
-    text +=
-      length === 0 ? String.fromCharCode(LONE_BYTE + bytes[at]!) : decoder.decode(bytes.subarray(at, at + length));
-    at += Math.max(length, 1);
+    const point = length === 0 ? LONE_BYTE + bytes[at]! : codePointOf(bytes, at, length);
+    if (point > 0xffff) put(0xd7c0 + (point >> 10));
+    put(point > 0xffff ? 0xdc00 + (point & 0x3ff) : point);
+    at += length || 1;
   }
-  return text;
+  return units.toString('utf16le', 0, end);
+}
+
+/** Other lone surrogates become U+FFFD. */
+function encodeLossless(text: string): Uint8Array {
+  const bytes = Buffer.allocUnsafe(3 * text.length);
+  let end = 0;
+  for (let at = 0; at < text.length; at++) {
+    let point = text.codePointAt(at)!;
+    if (point < 0x80 || (point >= 0xdc80 && point <= 0xdcff)) {
+      bytes[end++] = point & 0xff;
+      continue;
+    }
+    if (point > 0xffff) at++;
+    else if (point >= 0xd800 && point <= 0xdfff) point = 0xfffd;
+    const following = point < 0x800 ? 1 : point <= 0xffff ? 2 : 3;
+    bytes[end++] = (0xff80 >> following) | (point >> (6 * following));
+    for (let i = following - 1; i >= 0; i--) bytes[end++] = 0x80 | ((point >> (6 * i)) & 0x3f);
+  }
+  return bytes.subarray(0, end);
+}
+
+/** @param length  from {@link sequenceLength}, above 0 */
+export function codePointOf(bytes: Uint8Array, at: number, length: number): number {
+  let point = length === 1 ? bytes[at]! : bytes[at]! & (0x7f >> length);
+  for (let i = 1; i < length; i++) point = (point << 6) | (bytes[at + i]! & 0x3f);
+  return point;
 }
 
 /** Bytes of the character that begins here; 0: it is not UTF-8. */
-function sequenceLength(bytes: Uint8Array, at: number): number {
+export function sequenceLength(bytes: Uint8Array, at: number): number {
   const first = bytes[at]!;
   const length = first < 0x80 ? 1 : first < 0xc2 ? 0 : first < 0xe0 ? 2 : first < 0xf0 ? 3 : first < 0xf5 ? 4 : 0;
   if (length <= 1) return length;

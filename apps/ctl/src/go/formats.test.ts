@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { anyText } from '../../test/any-text.js';
 import { toText } from '../text.js';
 import { parseInt64, parseUint64 } from './integer.js';
-import { goJson, omitEmpty } from './json.js';
+import { omitEmpty, writeGoJson } from './json.js';
 import { quote, unquote } from './quote.js';
 
 describe('quoted text', () => {
@@ -39,6 +39,8 @@ describe('numbers', () => {
 describe('JSON', () => {
   it('keeps all digits, leaves out what is empty, and is safe in HTML', () => {
     const value = { id: 2n ** 63n, none: null, ...omitEmpty({ zero: 0, text: '', list: [], kept: '<&>' }) };
-    expect(goJson(value)).toBe('{"id":9223372036854775808,"none":null,"kept":"\\u003c\\u0026\\u003e"}');
+    const pieces: string[] = [];
+    writeGoJson(value, (piece) => pieces.push(piece));
+    expect(pieces.join('')).toBe('{"id":9223372036854775808,"none":null,"kept":"\\u003c\\u0026\\u003e"}');
   });
 });

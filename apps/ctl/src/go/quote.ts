@@ -1,4 +1,4 @@
-import { loneByte } from '../text.js';
+import { codePointOf, loneByte, sequenceLength, toText } from '../text.js';
 
 const ESCAPES: Readonly<Record<string, string>> = {
   '\x07': '\\a',
@@ -19,6 +19,48 @@ export function quote(text: string): string {
   let quoted = '"';
   for (const character of text) quoted += ESCAPES[character] ?? escaped(character);
   return `${quoted}"`;
+}
+
+/** The most that one byte becomes: `\xff`. */
+const MAX_ESCAPE_BYTES = 4;
+/** By byte: the quoted form of one that stands alone, as a little-endian word, and its length. Filled on first use. */
+let singles: { readonly words: Uint32Array; readonly lengths: Uint8Array } | undefined;
+/** By code point: 0 unknown, 1 printable, 2 not. */
+let printable: Uint8Array | undefined;
+
+/** `quote(toText(bytes))` as UTF-8, without the text in between. */
+export function quoteBytes(bytes: Uint8Array): Buffer {
+  singles ??= quoteSingles();
+  printable ??= new Uint8Array(0x110000);
+  const { words, lengths } = singles;
+  const quoted = Buffer.allocUnsafe(MAX_ESCAPE_BYTES * bytes.length + 2);
+  const view = new DataView(quoted.buffer, quoted.byteOffset, quoted.length);
+  let end = quoted.write('"');
+  for (let at = 0; at < bytes.length; ) {
+    const byte = bytes[at]!;
+    const length = byte < 0xc2 ? 0 : sequenceLength(bytes, at);
+    if (length === 0) {
+      view.setUint32(end, words[byte]!, true);
+      end += lengths[byte]!;
+      at++;
+      continue;
+    }
+    const point = codePointOf(bytes, at, length);
+    printable[point] ||= PRINTABLE.test(String.fromCodePoint(point)) ? 1 : 2;
+    if (printable[point] === 1) for (let i = 0; i < length; i++) quoted[end++] = bytes[at + i]!;
+    else end += quoted.write(escaped(String.fromCodePoint(point)), end, 'latin1');
+    at += length;
+  }
+  end += quoted.write('"', end);
+  return quoted.subarray(0, end);
+}
+
+function quoteSingles(): NonNullable<typeof singles> {
+  const forms = Array.from({ length: 256 }, (_, byte) => quote(toText(Uint8Array.of(byte))).slice(1, -1));
+  return {
+    words: Uint32Array.from(forms, (form) => Buffer.from(form.padEnd(MAX_ESCAPE_BYTES)).readUInt32LE()),
+    lengths: Uint8Array.from(forms, (form) => form.length),
+  };
 }
 
 function escaped(character: string): string {

@@ -1,7 +1,6 @@
 import { auth, type kv, type rpc } from '@kontiki/proto';
-import { quote } from '../go/quote.js';
+import { quote, quoteBytes } from '../go/quote.js';
 import type { Host } from '../host.js';
-import { toText } from '../text.js';
 import type { PrinterOptions, Renderers } from './results.js';
 import { leaseText } from './simple.js';
 
@@ -12,6 +11,12 @@ const PERMISSION_NAMES = Object.keys(auth.Permission_Type);
 export function fieldsRenderers({ stdout }: Host, { isHex }: PrinterOptions): Renderers {
   const field = (name: string, value: string | number | bigint | boolean): void =>
     stdout.write(`"${name}" : ${value}\n`);
+  const stored = (name: string, bytes: Uint8Array): void => {
+    stdout.write(`"${name}" : `);
+    // Quoted bytes have no control characters, so a terminal gets them, too.
+    stdout.writeBytes(quoteBytes(bytes));
+    stdout.write('\n');
+  };
   const gap = (): void => stdout.write('\n');
   const id = (value: bigint): string => value.toString(isHex ? 16 : 10);
   const lease = (value: bigint): string => (isHex ? leaseText(value) : String(value));
@@ -24,11 +29,11 @@ export function fieldsRenderers({ stdout }: Host, { isHex }: PrinterOptions): Re
     field('RaftTerm', header?.raftTerm ?? 0);
   };
   const pair = (each: kv.KeyValue, prefix = ''): void => {
-    field(`${prefix}Key`, quote(toText(each.key)));
+    stored(`${prefix}Key`, each.key);
     field(`${prefix}CreateRevision`, each.createRevision);
     field(`${prefix}ModRevision`, each.modRevision);
     field(`${prefix}Version`, each.version);
-    field(`${prefix}Value`, quote(toText(each.value)));
+    stored(`${prefix}Value`, each.value);
     field(`${prefix}Lease`, lease(each.lease));
   };
   const headOnly = ({ response }: { readonly response: { readonly header: rpc.ResponseHeader | undefined } }): void =>
@@ -83,7 +88,7 @@ export function fieldsRenderers({ stdout }: Host, { isHex }: PrinterOptions): Re
       field('ID', lease(response.ID));
       field('TTL', response.TTL);
       field('GrantedTTL', response.grantedTTL);
-      for (const key of response.keys) field('Key', quote(toText(key)));
+      for (const key of response.keys) stored('Key', key);
     },
     leases: ({ response }) => {
       head(response.header);
@@ -167,8 +172,8 @@ export function fieldsRenderers({ stdout }: Host, { isHex }: PrinterOptions): Re
       for (const { permType, key, rangeEnd } of response.perm) {
         // Two spaces: scripts have learned them.
         field('PermType', ` ${PERMISSION_NAMES[permType] ?? permType}`);
-        field('Key', quote(toText(key)));
-        field('RangeEnd', quote(toText(rangeEnd)));
+        stored('Key', key);
+        stored('RangeEnd', rangeEnd);
       }
     },
     roleDelete: headOnly,

@@ -1,7 +1,7 @@
 import { type auth, kontiki, type kv, type rpc } from '@kontiki/proto';
 import { formatTime } from '../backup/format-time.js';
 import type { RevisionRange } from '../backup/restorable.js';
-import { type GoValue, goJson, omitEmpty } from '../go/json.js';
+import { type GoValue, omitEmpty, writeGoJson } from '../go/json.js';
 import type { Host } from '../host.js';
 import type { PrinterOptions, Renderers, Results } from './results.js';
 
@@ -10,7 +10,10 @@ type WithHeader = { readonly header: rpc.ResponseHeader | undefined };
 
 /** One line of JSON with the names and numbers that etcdctl gives them. */
 export function jsonRenderers({ stdout }: Host, { isHex }: PrinterOptions): Renderers {
-  const write = (value: GoValue): void => stdout.write(`${goJson(value)}\n`);
+  const write = (value: GoValue): void => {
+    writeGoJson(value, (piece) => stdout.write(piece));
+    stdout.write('\n');
+  };
   const headOnly = ({ response }: { readonly response: WithHeader }): void => write(withHeader(response));
   const membership = (
     response: WithHeader & { readonly members: readonly rpc.Member[] },
@@ -55,7 +58,7 @@ export function jsonRenderers({ stdout }: Host, { isHex }: PrinterOptions): Rend
         id: ID,
         ttl: TTL,
         'granted-ttl': grantedTTL,
-        keys: keys.length === 0 ? null : keys.map(base64),
+        keys: keys.length === 0 ? null : keys,
       }),
     leases: ({ response: { header, leases } }) =>
       write({ ...leaseHeader(header), leases: leases.map(({ ID }) => ({ id: ID })) }),
@@ -80,7 +83,7 @@ export function jsonRenderers({ stdout }: Host, { isHex }: PrinterOptions): Rend
         windowMs,
         entries: entries.map(({ kind, key, current, history, written }) => ({
           kind: Object.keys(kontiki.UsageEntry_Kind)[kind] ?? kind,
-          key: base64(key),
+          key,
           current: { ...current },
           history: { ...history },
           written: { ...written },
@@ -176,7 +179,7 @@ function hexMember(member: rpc.Member): Json {
 
 function pairJson({ key, createRevision, modRevision, version, value, lease }: kv.KeyValue): Json {
   const revisions = { create_revision: createRevision, mod_revision: modRevision, version };
-  return omitEmpty({ key: base64(key), ...revisions, value: base64(value), lease });
+  return omitEmpty({ key, ...revisions, value, lease });
 }
 
 function eventJson({ type, kv: current, prevKv }: kv.Event): Json {
@@ -234,11 +237,7 @@ function hashJson(response: rpc.HashKVResponse): Json {
 }
 
 function permissionJson({ permType, key, rangeEnd }: auth.Permission): Json {
-  return omitEmpty({ permType, key: base64(key), range_end: base64(rangeEnd) });
-}
-
-function base64(bytes: Uint8Array): string {
-  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString('base64');
+  return omitEmpty({ permType, key, range_end: rangeEnd });
 }
 
 function revisionsJson({ firstRevision, lastRevision, firstTimeMs, lastTimeMs, chain }: RevisionRange): Json {

@@ -1,7 +1,7 @@
 import { auth, type kv, type rpc } from '@kontiki/proto';
 import type { Host } from '../host.js';
 import { prefixEnd } from '../prefix-end.js';
-import { forCell, toText } from '../text.js';
+import { forCell, toText, writeStored } from '../text.js';
 import { backupLines } from './backup-lines.js';
 import type { PrinterOptions, Renderers } from './results.js';
 import { fileHashRows, hashRows, memberRows, type Rows, rebuildRows, snapshotRows, statusRows } from './rows.js';
@@ -10,14 +10,21 @@ import { verificationLines } from './verification-lines.js';
 
 const OPEN_END = '\0';
 const { READ, WRITE, READWRITE } = auth.Permission_Type;
+const HEX_DIGITS = Buffer.from('0123456789abcdef');
+/** `\x` in the upper half of a word. */
+const HEX_ESCAPE = 0x5c78_0000;
 const ALARM_NAMES = ['NONE', 'NOSPACE', 'CORRUPT'];
 
 /** Lines for people and for scripts that read line by line. */
 export function simpleRenderers({ stdout, stderr }: Host, { isHex }: PrinterOptions): Renderers {
   const line = (text: string): void => stdout.write(`${text}\n`);
+  const stored = (bytes: Uint8Array): void => {
+    writeStored(stdout, isHex ? hexBytes(bytes) : bytes);
+    stdout.write('\n');
+  };
   const pair = ({ key, value }: kv.KeyValue, isValueOnly = false): void => {
-    const show = isHex ? hexText : toText;
-    stdout.write(`${isValueOnly ? '' : `${show(key)}\n`}${show(value)}\n`);
+    if (!isValueOnly) stored(key);
+    stored(value);
   };
   const list = ({ rows }: Rows): void => {
     for (const row of rows) line(row.join(', '));
@@ -132,8 +139,14 @@ export function simpleRenderers({ stdout, stderr }: Host, { isHex }: PrinterOpti
 }
 
 /** `\x61\x62` */
-function hexText(bytes: Uint8Array): string {
-  return Buffer.from(bytes).toString('hex').replace(/../g, '\\x$&');
+function hexBytes(bytes: Uint8Array): Uint8Array {
+  const hex = Buffer.allocUnsafe(4 * bytes.length);
+  const view = new DataView(hex.buffer, hex.byteOffset, hex.length);
+  for (let at = 0; at < bytes.length; at++) {
+    const byte = bytes[at]!;
+    view.setUint32(4 * at, HEX_ESCAPE | (HEX_DIGITS[byte >> 4]! << 8) | HEX_DIGITS[byte & 15]!);
+  }
+  return hex;
 }
 
 export function leaseText(id: bigint): string {

@@ -6,7 +6,7 @@ import { quote } from '../../go/quote.js';
 import { markedLines } from '../../printers/marked-lines.js';
 import type { CallError } from '../../session/call-error.js';
 import { type Page, pagesOf } from '../../session/pages.js';
-import { toBytes, toText } from '../../text.js';
+import { asBuffer, toBytes, writeStored } from '../../text.js';
 import { exitWith, withSession } from '../with-session.js';
 
 /** `+` a key that is new, `-` one that is gone, `~` one with another value; below it the value, with its lines marked alike. */
@@ -27,7 +27,8 @@ export const diff: Run = async (invocation) => {
       for await (const [before, after] of merge(keysAt(from), keysAt(to))) {
         if (before?.modRevision === after?.modRevision) continue;
         const sign = before === undefined ? '+' : after === undefined ? '-' : '~';
-        host.stdout.write(`${sign} ${toText((before ?? after)!.key)}\n${marked('-', before)}${marked('+', after)}`);
+        const lines = `${sign} ${latin1((before ?? after)!.key)}\n${marked('-', before)}${marked('+', after)}`;
+        writeStored(host.stdout, Buffer.from(lines, 'latin1'));
       }
     };
     await print().catch((error: CallError) => exitWith()(error));
@@ -35,7 +36,11 @@ export const diff: Run = async (invocation) => {
 };
 
 function marked(sign: string, pair: kv.KeyValue | undefined): string {
-  return pair === undefined ? '' : markedLines(sign, toText(pair.value));
+  return pair === undefined ? '' : markedLines(sign, latin1(pair.value));
+}
+
+function latin1(bytes: Uint8Array): string {
+  return asBuffer(bytes).toString('latin1');
 }
 
 async function* pairsOf(pages: AsyncIterable<Page>): AsyncGenerator<kv.KeyValue, void, undefined> {

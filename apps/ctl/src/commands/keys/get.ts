@@ -102,7 +102,8 @@ async function streamRange(
         const part = responseType.decode(message).rangeResponse;
         if (part === undefined) continue;
         const { header = whole.header, more, count } = part;
-        whole = { header, kvs: [...whole.kvs, ...part.kvs], more: more || whole.more, count: count || whole.count };
+        for (const pair of part.kvs) whole.kvs.push(pair);
+        whole = { header, kvs: whole.kvs, more: more || whole.more, count: count || whole.count };
       }
     }
   } catch (error) {

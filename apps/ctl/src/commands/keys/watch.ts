@@ -3,12 +3,12 @@ import type { Invocation, Run } from '../../command-line/command.js';
 import { Flags } from '../../command-line/flag.js';
 import { parseArguments } from '../../command-line/parse.js';
 import { badArguments, Exit, ExitCode } from '../../exit.js';
-import { quote } from '../../go/quote.js';
+import { quote, quoteBytes } from '../../go/quote.js';
 import type { Host } from '../../host.js';
 import { prefixEnd } from '../../prefix-end.js';
 import type { Printer } from '../../printers/printer.js';
 import { WatchStream } from '../../session/watch-stream.js';
-import { toBytes, toText } from '../../text.js';
+import { toBytes } from '../../text.js';
 import { type Connected, exitWith, withSession } from '../with-session.js';
 import { WATCH_FLAGS } from './flags.js';
 import { type WatchArguments, watchArguments } from './watch-arguments.js';
@@ -101,8 +101,8 @@ async function runFor({ type, kv }: kv.Event, revision: number, command: readonl
   const env = {
     ETCD_WATCH_REVISION: String(revision),
     ETCD_WATCH_EVENT_TYPE: quote(type === 0 ? 'PUT' : 'DELETE'),
-    ETCD_WATCH_KEY: quote(toText(kv?.key ?? new Uint8Array())),
-    ETCD_WATCH_VALUE: quote(toText(kv?.value ?? new Uint8Array())),
+    ETCD_WATCH_KEY: quoteBytes(kv?.key ?? new Uint8Array()).toString(),
+    ETCD_WATCH_VALUE: quoteBytes(kv?.value ?? new Uint8Array()).toString(),
   };
   let problem: string;
   try {
