@@ -27,3 +27,21 @@ it('a small response never rests, and a large one only until the other clients a
   expect(await durationOf(16, 1)).toBe(0);
   expect(await durationOf(516, 0)).toBeLessThan(102);
 });
+
+it.each([
+  [0, 1.5],
+  [2, 9.5],
+  [300, 21.5],
+])('after a rest that ended %d ms late, the next one takes %d ms', async (lateMs, expectedMs) => {
+  let [nowMs, receivedBytes] = [0, 0];
+  const rests: number[] = [];
+  const after = (delayMs: number, callback: () => void) => {
+    nowMs += delayMs + (rests.push(delayMs) === 1 ? lateMs : 0);
+    callback();
+    return {};
+  };
+  const pacer = new ReadPacer({ monotonic: () => nowMs, after } as never, () => ++receivedBytes);
+  const pause = pacer.forResponse()(async (waiting) => void (await waiting));
+  for (let i = 0; i < 19; i++) await pause(Promise.resolve());
+  expect(rests).toEqual([1.5, expectedMs, 1.5]);
+});

@@ -5,6 +5,11 @@ import type { Pause } from './range-scheduler.js';
 const FREE_READS = 16;
 /** Further reads, of all responses together, end at least this far apart. The main thread needs half of that for each. */
 const READ_MS = 1.5;
+/** A rest that ends later than this shows that the thread or the cores are short of time. */
+const LATE_MS = 1.5;
+/** The next rest is then longer by so many times the delay, but by no more than {@link MAX_BACKOFF_MS}. */
+const BACKOFF = 4;
+const MAX_BACKOFF_MS = 20;
 /** Other clients count as active for this long after a request. */
 const ACTIVE_MS = 100;
 
@@ -18,6 +23,7 @@ export class ReadPacer {
   #lastBytes = 0;
   #activeUntilMs = Number.NEGATIVE_INFINITY;
   #lastEndMs = Number.NEGATIVE_INFINITY;
+  #backoffMs = 0;
 
   /** @param receivedBytes  of all requests so far */
   constructor(clock: Clock, receivedBytes: () => number) {
@@ -30,12 +36,19 @@ export class ReadPacer {
     let reads = 0;
     return (pause) => (waiting) => {
       if (waiting === undefined || !this.#areOthersActive() || ++reads <= FREE_READS) return pause(waiting);
-      const nowMs = this.#clock.monotonic();
-      this.#lastEndMs = Math.max(this.#lastEndMs, nowMs) + READ_MS;
-      // The timer keeps the process alive: a store that closes waits for its reads.
-      const rest = new Promise<void>((resolve) => this.#clock.after(this.#lastEndMs - nowMs, resolve).ref?.());
-      return pause(Promise.allSettled([waiting, rest]));
+      return pause(Promise.allSettled([waiting, this.#rest()]));
     };
+  }
+
+  async #rest(): Promise<void> {
+    const clock = this.#clock;
+    const nowMs = clock.monotonic();
+    const endMs = Math.max(this.#lastEndMs, nowMs) + READ_MS + this.#backoffMs;
+    [this.#lastEndMs, this.#backoffMs] = [endMs, 0];
+    // The timer keeps the process alive: a store that closes waits for its reads.
+    await new Promise<void>((resolve) => clock.after(endMs - nowMs, resolve).ref?.());
+    const lateMs = clock.monotonic() - endMs;
+    if (lateMs > LATE_MS) this.#backoffMs = Math.min(MAX_BACKOFF_MS, BACKOFF * lateMs);
   }
 
   #areOthersActive(): boolean {

@@ -34,6 +34,8 @@ export interface MeasureOptions {
   readonly maxHeldBytes: number;
   /** Whether a read that fits the caches may fill them. Default true. */
   readonly fillsCaches?: boolean | undefined;
+  /** How many ranges the response has. Each may fill only its share of the caches. Default 1. */
+  readonly ranges?: number;
 }
 
 export interface MeasuredRange {
@@ -51,7 +53,7 @@ export function* measureRange(
   selection: Selection,
   options: MeasureOptions,
 ): Steps<MeasuredRange> {
-  const { packs, held, maxHeldBytes, fillsCaches = true } = options;
+  const { packs, held, maxHeldBytes, fillsCaches = true, ranges = 1 } = options;
   const { plan, revision, endOrdinal } = selection;
   let count = 0;
   for (let rest: KeyRange | null = selection.range; rest !== null; ) {
@@ -61,7 +63,8 @@ export function* measureRange(
     if (rest !== null) yield;
   }
   if (plan.countOnly || count === 0) return { count, more: false, byteLength: 0, kvs: [] };
-  const cursor = new RangeCursor(source, selection, packs, fillsCaches ? Math.min(count, plan.limit) : undefined);
+  const expectedEntries = fillsCaches ? ranges * Math.min(count, plan.limit) : undefined;
+  const cursor = new RangeCursor(source, selection, packs, expectedEntries);
   const kvs: RangeItem[] = [];
   let single: Uint8Array[] = [];
   const pack = (): void => {

@@ -50,7 +50,7 @@ const OP_TAGS = {
 
 /** Measures the response to a request. Throws `CORRUPT`. */
 export function* measureResponse(outcome: KvOutcome, options: KvResponseOptions): Steps<WholeMessage | PlannedMessage> {
-  const builder = new ResponseBuilder(options);
+  const builder = new ResponseBuilder(options, countRanges(outcome));
   const summary = yield* builder.add(outcome, options.header);
   const { parts, byteLength, isWhole } = builder;
   if (!isWhole)
@@ -61,6 +61,12 @@ export function* measureResponse(outcome: KvOutcome, options: KvResponseOptions)
   if (outcome.kind !== 'range') return new WholeResponse(parts, byteLength, summary);
   const { kvs, more, count } = (parts[1] as Entries).measured;
   return new WholeRangeResponse(options.header, { kvs: kvs!, more, count });
+}
+
+/** Single keys do not count. */
+function countRanges(outcome: KvOutcome): number {
+  if (outcome.kind === 'txn') return outcome.results.reduce((sum, result) => sum + countRanges(result), 0);
+  return outcome.kind === 'range' && !outcome.read.range.single ? 1 : 0;
 }
 
 /** Encoded bytes; a number or the length of a message, with its tag; or the entries of a read. */
@@ -83,9 +89,11 @@ class ResponseBuilder {
   /** Of the entries. */
   heldBytes = 0;
   readonly #options: KvResponseOptions;
+  readonly #ranges: number;
 
-  constructor(options: KvResponseOptions) {
+  constructor(options: KvResponseOptions, ranges: number) {
     this.#options = options;
+    this.#ranges = ranges;
   }
 
   get isWhole(): boolean {
@@ -151,6 +159,7 @@ class ResponseBuilder {
       packs: tag === RangeResponseTag.kvs,
       held: this,
       maxHeldBytes,
+      ranges: Math.max(1, this.#ranges),
       // The values of a deleted range are hardly read again.
       fillsCaches: tag === DeleteRangeResponseTag.prevKvs && !selection.range.single ? false : fillsCaches,
     });

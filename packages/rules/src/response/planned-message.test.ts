@@ -220,6 +220,26 @@ it('many readers that evict what the others have fetched get their own bytes', a
   expect(await Promise.all(reading)).toEqual(new Array(READERS).fill(true));
 });
 
+it('ranges that fit the caches one by one, but not together, do not fill them', async () => {
+  const twins = await Twins.open({ cacheBytes: 2 ** 22, maxWholeBytes: 0, chunkBytes: 2 ** 20, meanwhile: [] });
+  const { store, clock } = twins;
+  const part = (i: number) => between(`large/${i}/`, `large/${i}0`);
+  for (let i = 0; i < 2000; i++) {
+    twins.write(only({ kind: 'put', key: `large/${Math.floor(i / 200)}/${i}`, value: new Uint8Array(10_000) }));
+  }
+  for (let i = 0; i < 10; i++) await clock.advance(100);
+  const cachedAfter = async (parts: number): Promise<number> => {
+    store.clearCaches();
+    const results = Array.from({ length: parts }, (_, i) => {
+      return { kind: 'range', revision: store.revision, read: store.planned.range(part(i)) } as const;
+    });
+    await twins.respond({ kind: 'txn', succeeded: true, results }, store.revision, 0);
+    const middleKeys = Array.from({ length: parts }, (_, i) => `large/${i}/${200 * i + 180}`);
+    return middleKeys.filter((key) => store.cached.getEncoded(key) !== null).length;
+  };
+  expect([await cachedAfter(1), await cachedAfter(10)]).toEqual([1, 0]);
+});
+
 const watches = fc.record({
   range: ranges.filter(({ start, end }) => start !== end),
   prevKv: fc.boolean(),
