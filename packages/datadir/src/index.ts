@@ -39,7 +39,7 @@ export { endRejoin, findSetAside, recordRejoin, resumeRejoin } from './layout/re
 export { skipTo } from './log/fit-log.js';
 export { forceNewCluster } from './log/force-new-cluster.js';
 export { type BootstrapOptions, type Bootstrapped, bootstrap, type InitialClusterState } from './log/open-log.js';
-export { openOrigin } from './log/origin.js';
+export { hasBeenLed, openOrigin, restoredIndexOf } from './log/origin.js';
 export { RaftLog, RaftLogError, type RecoveredRaftLog, recoverRaftLog } from './log/raft-log.js';
 export { checkRecord, type Metadata, type SnapshotMark } from './log/raft-records.js';
 export { decodeRequest, encodeRequest, headerOf } from './log/request.js';

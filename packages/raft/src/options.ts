@@ -28,6 +28,11 @@ export interface RaftOptions {
    * `electionTicks` ignore candidates (dissertation §6.2, §4.2.3). Default true.
    */
   readonly checkQuorum?: boolean | undefined;
+  /**
+   * The lowest term in which this member campaigns. After a restore, a term above all earlier ones keeps the new entries
+   * apart from those of a member that was not restored. Default 1.
+   */
+  readonly minTerm?: number | undefined;
 }
 
 export type ResolvedOptions = { readonly [Name in keyof RaftOptions]-?: Exclude<RaftOptions[Name], undefined> };
@@ -48,6 +53,7 @@ export function resolveOptions(options: RaftOptions): ResolvedOptions {
     maxPendingReads: 4096,
     preVote: true,
     checkQuorum: true,
+    minTerm: 1,
   };
   const resolved = withDefaults(defaults, options);
   if (resolved.id === NO_NODE) throw invalid('id must not be 0');
@@ -60,6 +66,7 @@ export function resolveOptions(options: RaftOptions): ResolvedOptions {
     'maxUncommittedBytes',
     'maxApplyBytes',
     'maxPendingReads',
+    'minTerm',
   ] as const) {
     const value = resolved[field];
     if (!Number.isSafeInteger(value) || value < 1) throw invalid(`${field} must be an integer above 0, is ${value}`);

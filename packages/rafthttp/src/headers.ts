@@ -7,6 +7,10 @@ export interface LocalPeerInfo {
   readonly clusterId: bigint;
   /** Founders with different origins were restored from different data, and refuse each other. Default: none, which fits all. */
   readonly origin?: string | undefined;
+  /** Whether this member has data of no known origin: it has joined later, or another program has founded it. */
+  readonly hasUnknownOrigin?: boolean | undefined;
+  /** The members that were restored with this one, until it has a leader. They are refused if their origin is unknown. */
+  readonly cofounders?: (() => readonly bigint[]) | undefined;
   /** The compatible etcd version, for example `3.6.14`. */
   readonly serverVersion: string;
   /** The oldest supported version of a peer, for example `3.0.0`. */
@@ -18,6 +22,8 @@ export type Mismatch = 'incompatible version' | 'cluster ID mismatch' | typeof O
 
 const OTHER_ORIGIN =
   'the members were restored from different points, or one was not restored; restore all of them from one point with the same flags';
+
+const UNKNOWN_ORIGIN = 'unknown';
 
 /** The sender of a request, as its headers describe it. */
 export interface SenderInfo {
@@ -33,13 +39,16 @@ const OLDEST = '2.0.0';
 
 /** Headers of every request to a peer. */
 export function requestHeaders(identity: LocalPeerInfo, ownPeerUrls: readonly string[]): Record<string, string> {
+  const origin = identity.hasUnknownOrigin === true ? UNKNOWN_ORIGIN : identity.origin;
+  const cofounders = cofoundersOf(identity).join(',');
   return {
     'X-Server-From': hexId(identity.memberId),
     'X-Server-Version': identity.serverVersion,
     'X-Min-Cluster-Version': identity.minClusterVersion,
     'X-Etcd-Cluster-ID': hexId(identity.clusterId),
     'X-PeerURLs': ownPeerUrls.join(','),
-    ...(identity.origin !== undefined && { 'X-Kontiki-Origin': identity.origin }),
+    ...(origin !== undefined && { 'X-Kontiki-Origin': origin }),
+    ...(cofounders !== '' && { 'X-Kontiki-Cofounders': cofounders }),
   };
 }
 
@@ -55,8 +64,20 @@ export function mismatchOf(headers: IncomingHttpHeaders, identity: LocalPeerInfo
   if (server < versionOf(identity.minClusterVersion)!) return 'incompatible version';
   if (minCluster > versionOf(identity.serverVersion)!) return 'incompatible version';
   if (!isOurCluster(headers, identity)) return 'cluster ID mismatch';
+  return isOtherOrigin(headers, identity) ? OTHER_ORIGIN : undefined;
+}
+
+/** Both sides must come to one answer, because messages also flow in the response to a request. */
+function isOtherOrigin(headers: IncomingHttpHeaders, identity: LocalPeerInfo): boolean {
   const origin = headers['x-kontiki-origin'];
-  return origin === undefined || origin === (identity.origin ?? origin) ? undefined : OTHER_ORIGIN;
+  if (origin === UNKNOWN_ORIGIN) return cofoundersOf(identity).includes(single(headers['x-server-from']));
+  if (identity.hasUnknownOrigin === true)
+    return single(headers['x-kontiki-cofounders']).split(',').includes(hexId(identity.memberId));
+  return origin !== undefined && origin !== (identity.origin ?? origin);
+}
+
+function cofoundersOf(identity: LocalPeerInfo): string[] {
+  return identity.cofounders?.().map((id) => hexId(id)) ?? [];
 }
 
 /** Whether a response comes from a member of this cluster. Another process may have taken over the address. */

@@ -36,12 +36,12 @@ export class PeerTransport implements Transport {
   #stopped = false;
 
   constructor(options: PeerTransportOptions) {
-    const { memberId, clusterId, origin, serverVersion, minClusterVersion } = options;
+    const { memberId, clusterId, origin, hasUnknownOrigin, cofounders, serverVersion, minClusterVersion } = options;
     const whileRunning = (run: () => void): void => {
       if (!this.#stopped) run();
     };
     this.#context = {
-      identity: { memberId, clusterId, origin, serverVersion, minClusterVersion },
+      identity: { memberId, clusterId, origin, hasUnknownOrigin, cofounders, serverVersion, minClusterVersion },
       ownPeerUrls: () => options.ownPeerUrls(),
       events: {
         receive: (message) => whileRunning(() => options.receive(message)),

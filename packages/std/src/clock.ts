@@ -12,7 +12,7 @@ export interface Timer {
  * - Must accept any delay up to 2^53 ms: an implementation with 32-bit timers re-arms them.
  */
 export interface Clock {
-  /** Wall time in milliseconds since 1970 UTC. Can jump in both directions: only for output and tokens. */
+  /** Wall time in milliseconds since 1970 UTC. Can jump in both directions: not for timeouts. */
   now(): number;
   /** Milliseconds since an arbitrary start, for leases and timeouts. Never decreases. */
   monotonic(): number;

@@ -102,6 +102,8 @@ export interface PeerOptions extends PeerEvents {
   readonly memberId: bigint;
   readonly clusterId: bigint;
   readonly origin?: string | undefined;
+  readonly hasUnknownOrigin?: boolean;
+  cofounders?(): readonly bigint[];
   ownPeerUrls(): readonly string[];
   readonly snapshots: MemberSnapshots;
 }

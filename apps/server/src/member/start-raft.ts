@@ -1,6 +1,6 @@
 import { SimpleTokens } from '@kontiki/auth/node';
 import { CORRUPT, storageVersionOf } from '@kontiki/cluster';
-import type { RecoveredRaftLog } from '@kontiki/datadir';
+import { hasBeenLed, type RecoveredRaftLog, restoredIndexOf } from '@kontiki/datadir';
 import { NO_NODE, RaftDriver, type RaftStatus } from '@kontiki/raft';
 import type { Timer } from '@kontiki/std';
 import { Quota } from '../apply/quota.js';
@@ -57,6 +57,7 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
   const { waitingFiles } = dependencies;
   const quota = new Quota(options.limits.quotaBackendBytes, () => backend.sizeBytes(), waitingFiles);
   const leadership = new Leadership(memberId, log.hardState?.term ?? 0);
+  const restoredIndex = restoredIndexOf(log);
   let isLeaving = false;
   // Each of the other members says so, repeatedly.
   const removed = (): void => {
@@ -70,6 +71,11 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
     memberId,
     clusterId,
     origin: storage.origin,
+    hasUnknownOrigin: storage.origin === undefined && hasBeenLed(log),
+    cofounders: () =>
+      storage.origin !== undefined && driver.applied.value === restoredIndex
+        ? membership.list().map(({ id }) => id)
+        : [],
     ownPeerUrls: () => membership.member(memberId)?.peerUrls ?? options.advertise.peerUrls,
     receive: (message) => {
       // Raft sends the entries again.
@@ -107,6 +113,8 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
       electionTicks: Math.round(electionMs / heartbeatMs),
       heartbeatTicks: 1,
       preVote,
+      // A member that was left out of the restore has the same id, and must not have entries of the same index and term.
+      minTerm: restoredIndex === undefined ? undefined : Math.max(1, Math.floor(clock.now() / 1000)),
     },
     confState: tables.meta.confState() ?? NO_MEMBERS,
     log,

@@ -1,5 +1,6 @@
 /** Founders have the same ids and logs whatever they were restored from. Those with different data must not form a cluster. */
-import { mkdirSync } from 'node:fs';
+import { mkdirSync, readdirSync, rmSync } from 'node:fs';
+import { setTimeout } from 'node:timers/promises';
 import { restoreSnapshot } from '@kontiki/datadir/offline';
 import { freePorts, poll, ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, expect, it } from 'vitest';
@@ -11,6 +12,35 @@ afterAll(() => Promise.all(servers.map((server) => server.dispose())));
 const ctl = async ({ endpoint }: ServerProcess, ...args: string[]): Promise<string> =>
   (await runKontikictl([`--endpoints=${endpoint}`, ...args])).stdout;
 
+/** Members of one initial cluster, not started, in directories below `parent`. */
+async function createMembers(parent: string, count: number) {
+  const ports = await freePorts(2 * count);
+  const urlOf = (i: number): string => `http://127.0.0.1:${ports[2 * i + 1]}`;
+  const initialCluster = Array.from({ length: count }, (_, i) => `m${i}=${urlOf(i)}`).join();
+  const members = Array.from({ length: count }, (_, i) => {
+    const [name, directory] = [`m${i}`, `${parent}/m${i}`];
+    mkdirSync(directory);
+    const addresses = { clientPort: ports[2 * i]!, peerPort: ports[2 * i + 1]!, advertisedPeerUrl: urlOf(i) };
+    const cluster = { initialCluster: () => initialCluster, initialClusterState: () => 'new' as const };
+    return ServerProcess.ofMember({ kind: 'kontiki', member: { name, directory, ...addresses, ...cluster } });
+  });
+  servers.unshift(...members);
+  const restore = async (i: number, file: string): Promise<void> => {
+    const { dataDirectory } = members[i]!;
+    rmSync(dataDirectory, { recursive: true, force: true });
+    await restoreSnapshot({ file, name: `m${i}`, dataDirectory, initialCluster, initialAdvertisePeerUrls: urlOf(i) });
+  };
+  return { members, restore };
+}
+
+async function startAll(members: ServerProcess[]): Promise<void> {
+  for (const server of members) server.launch();
+  for (const server of members) await server.ready();
+}
+
+const logs = (server: ServerProcess, text: RegExp): Promise<boolean> =>
+  poll(() => text.test(server.log()), { timeoutMs: 60_000 });
+
 it('a member that was restored from another snapshot, or not at all, is refused and says why', async () => {
   const source = await ServerProcess.start({ kind: 'kontiki' });
   servers.push(source);
@@ -20,25 +50,10 @@ it('a member that was restored from another snapshot, or not at all, is refused 
   }
   await source.stop();
   const points = ['late', 'late', 'late', 'early', undefined];
-  const ports = await freePorts(2 * points.length);
-  const urlOf = (i: number): string => `http://127.0.0.1:${ports[2 * i + 1]}`;
-  const initialCluster = points.map((_, i) => `m${i}=${urlOf(i)}`).join();
-  const members: ServerProcess[] = [];
-  for (const [i, point] of points.entries()) {
-    const [name, directory] = [`m${i}`, `${source.directory}/m${i}`];
-    mkdirSync(directory);
-    const addresses = { clientPort: ports[2 * i]!, peerPort: ports[2 * i + 1]!, advertisedPeerUrl: urlOf(i) };
-    const cluster = { initialCluster: () => initialCluster, initialClusterState: () => 'new' as const };
-    const server = ServerProcess.ofMember({ kind: 'kontiki', member: { name, directory, ...addresses, ...cluster } });
-    members.push(server);
-    servers.unshift(server);
-    if (point === undefined) continue;
-    const member = { name, dataDirectory: server.dataDirectory, initialCluster, initialAdvertisePeerUrls: urlOf(i) };
-    await restoreSnapshot({ file: `${source.directory}/${point}.db`, ...member });
-  }
+  const { members, restore } = await createMembers(source.directory, points.length);
+  for (const [i, point] of points.entries()) if (point) await restore(i, `${source.directory}/${point}.db`);
   const [equal, others] = [members.slice(0, 3), members.slice(3)];
-  for (const server of equal) server.launch();
-  for (const server of equal) await server.ready();
+  await startAll(equal);
   // They remember what they were restored from.
   for (const server of equal) await server.stop();
   for (const server of members) server.launch();
@@ -46,8 +61,42 @@ it('a member that was restored from another snapshot, or not at all, is refused 
 
   expect(await ctl(equal[0]!, 'put', 'key', 'new')).toBe('OK\n');
   for (const server of others) {
-    const says = (): boolean => server.log().includes('restored from different points');
-    expect(await poll(says, { timeoutMs: 60_000 })).toBe(true);
+    expect(await logs(server, /restored from different points/)).toBe(true);
     expect(await ctl(server, 'get', 'key', '--consistency=s', '--command-timeout=1s')).not.toContain('new');
   }
+});
+
+it.each(['of unknown origin', 'of an earlier restore'])('a member with old data %s stops', async (kind) => {
+  const source = await ServerProcess.start({ kind: 'kontiki' });
+  servers.push(source);
+  const file = `${source.directory}/point.db`;
+  await ctl(source, 'put', 'key', 'restored');
+  await ctl(source, 'snapshot', 'save', file);
+  await source.stop();
+  const { members, restore } = await createMembers(source.directory, 3);
+  const [restored, old] = [members.slice(0, 2), members[2]!];
+  const isUnknown = kind === 'of unknown origin';
+  if (!isUnknown) for (const i of [0, 1, 2]) await restore(i, file);
+  await startAll(members);
+  expect(await ctl(old, 'put', 'key', 'mistake')).toBe('OK\n');
+  for (const server of members.toReversed()) await server.stop();
+  for (const i of [0, 1]) await restore(i, file);
+  if (isUnknown) {
+    // As etcd and earlier releases have left it. With its longer log, it would win the first election.
+    const snap = `${old.dataDirectory}/member/snap`;
+    for (const name of readdirSync(snap)) if (name.startsWith('kontiki-origin-')) rmSync(`${snap}/${name}`);
+    for (const server of [old, restored[0]!]) server.launch();
+    for (const server of [old, restored[0]!]) expect(await logs(server, /or one was not restored/)).toBe(true);
+    restored[1]!.launch();
+    for (const server of restored) await server.ready();
+  } else {
+    // The first term after a restore is the second of the start.
+    await setTimeout(1000);
+    await startAll(restored);
+    for (let i = 0; i < 5; i++) await ctl(restored[0]!, 'put', 'other', 'new');
+    old.launch();
+  }
+
+  expect(await logs(old, /was restored without this member/)).toBe(true);
+  for (const server of restored) expect(await ctl(server, 'get', 'key', '--print-value-only')).toBe('restored\n');
 });

@@ -32,6 +32,17 @@ export function isRestored(log: RecoveredRaftLog): boolean {
   return isUnused(log) && (log.snapshot?.index ?? 0) > 0;
 }
 
+/** The index of the restored state, if the log has nothing from a leader yet. */
+export function restoredIndexOf({ snapshot, entries }: RecoveredRaftLog): number | undefined {
+  const isBare = entries.length === 0 && snapshot !== undefined && snapshot.term <= BOOTSTRAP_TERM;
+  return isBare && snapshot.index > 0 ? snapshot.index : undefined;
+}
+
+/** Whether a leader has written to the log. */
+export function hasBeenLed({ snapshot, entries }: RecoveredRaftLog): boolean {
+  return ((entries.at(-1) ?? snapshot)?.term ?? 0) > BOOTSTRAP_TERM;
+}
+
 function isUnused({ hardState }: RecoveredRaftLog): boolean {
   return (hardState?.term ?? 0) <= BOOTSTRAP_TERM;
 }

@@ -2,7 +2,7 @@ import { membersOf } from '../membership/configuration.js';
 import type { PreVoteMessage, PreVoteReplyMessage, VoteMessage, VoteReplyMessage } from '../message.js';
 import { isVoter } from '../quorum/joint.js';
 import { NO_NODE, type NodeId } from '../types.js';
-import { becomeCandidate, becomeFollower, becomeLeader, becomePreCandidate } from './roles.js';
+import { becomeCandidate, becomeFollower, becomeLeader, becomePreCandidate, nextTerm } from './roles.js';
 import type { State } from './state.js';
 
 /**
@@ -61,7 +61,7 @@ function preCampaign(state: State): void {
   shortenTimeout(state);
   for (const to of voters(state)) {
     const { last: lastIndex, lastTerm } = state.log;
-    state.outbox.send({ type: 'preVote', from: state.id, to, term: state.term + 1, lastIndex, lastTerm });
+    state.outbox.send({ type: 'preVote', from: state.id, to, term: nextTerm(state), lastIndex, lastTerm });
   }
   state.tracker.recordVote(state.id, true);
   tally(state);

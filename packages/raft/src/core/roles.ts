@@ -31,9 +31,14 @@ export function becomePreCandidate(state: State): void {
   state.check();
 }
 
+/** The term of this member's next campaign. */
+export function nextTerm({ term, options }: State): number {
+  return Math.max(term + 1, options.minTerm);
+}
+
 export function becomeCandidate(state: State): void {
   assert(state.role !== 'leader', 'a leader does not campaign');
-  reset(state, state.term + 1);
+  reset(state, nextTerm(state));
   state.role = 'candidate';
   state.vote = state.id;
   state.check();

@@ -22,6 +22,15 @@ describe('§5.1 terms', () => {
     expect(candidate.member(1n).node.status()).toMatchObject({ role: 'follower', term: 5, leader: 0n });
   });
 
+  it.each([true, false])('campaigns begin at minTerm, and go on from there (preVote %s)', (preVote) => {
+    const network = cluster(3, { preVote, minTerm: 500 });
+    elect(network, 1n);
+    expect(network.member(3n).node.status()).toMatchObject({ term: 500, leader: 1n });
+    network.member(2n).node.step({ type: 'timeoutNow', from: 1n, to: 2n, term: 500 });
+    network.settle();
+    expect(network.member(3n).node.status()).toMatchObject({ term: 501, leader: 2n });
+  });
+
   it('requests of an earlier term change nothing', () => {
     const network = led(3);
     elect(network, 1n);

@@ -65,7 +65,7 @@ async function restoreDirectory(invocation: Invocation): Promise<void> {
   for (const note of notes) host.stdout.write(`${note}\n`);
   if (isOneOfSeveral && clusterId.toString(16) === full.clusterId) {
     host.stdout.write(
-      'The restored cluster has the id of the old one, so a member that still has its old data can join and spread it. ' +
+      'The restored cluster has the id of the old one, so a member of etcd or of an earlier release that still has its old data can join and spread it. ' +
         'Restore every member, or restore again with a new --initial-cluster-token\n',
     );
   }

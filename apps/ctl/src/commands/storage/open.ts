@@ -1,4 +1,4 @@
-import { lchown, readFile, stat } from 'node:fs/promises';
+import { lchown, lstat, readFile, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname } from 'node:path';
 import type { FileSystem, Logger } from '@kontiki/std';
@@ -23,12 +23,18 @@ export function isUrl(location: string): boolean {
 }
 
 /** Files that root adds must be readable for the service, which runs as the owner of the directory. */
-function forOwnerOf(directory: string): FileSystem {
+function forOwnerOf(directory: string, logger: Logger): FileSystem {
   if (process.getuid?.() !== 0) return nodeFileSystem;
   const rename = async (from: string, to: string): Promise<void> => {
     const { uid, gid } = await stat(directory);
-    // Some network file systems refuse it, and choose the owner themselves.
-    if (uid !== 0) await lchown(from, uid, gid).catch(() => undefined);
+    try {
+      if (uid !== 0 && (await lstat(from)).uid !== uid) await lchown(from, uid, gid);
+    } catch (error) {
+      // Some network file systems refuse it. The file is whole, and root can restore it.
+      logger.warn(`user ${uid}, who owns the directory, may not be able to read ${to}: run backups as that user`, {
+        error: String(error),
+      });
+    }
     await nodeFileSystem.rename(from, to);
   };
   return { ...nodeFileSystem, rename };
@@ -48,7 +54,7 @@ export async function openStorage(flags: Flags, location: string, logger: Logger
         `${location} is neither s3://bucket/prefix nor a path that the shell has expanded; for a directory write ./${location}`,
       );
     }
-    return new DirectoryStorage(forOwnerOf(location), location);
+    return new DirectoryStorage(forOwnerOf(location, logger), location);
   }
   const [, bucket, path = ''] = /^s3:\/\/([\w.-]+)(?:\/(.*))?$/.exec(location) ?? [];
   const folders = path.split('/').filter((folder) => folder !== '');
