@@ -36,6 +36,9 @@ catalogs:
     '@types/node':
       specifier: 20.19.43
       version: 20.19.43
+    '@types/papaparse':
+      specifier: 5.5.3
+      version: 5.5.3
     '@types/ws':
       specifier: 8.18.2
       version: 8.18.2
@@ -63,6 +66,9 @@ catalogs:
     diff:
       specifier: 10.0.1
       version: 10.0.1
+    dot-properties:
+      specifier: 1.1.2
+      version: 1.1.2
     esbuild:
       specifier: 0.27.7
       version: 0.27.7
@@ -84,6 +90,9 @@ catalogs:
     level:
       specifier: 10.0.0
       version: 10.0.0
+    papaparse:
+      specifier: 5.7.2
+      version: 5.7.2
     playwright-core:
       specifier: 1.66.1
       version: 1.66.1
@@ -93,6 +102,9 @@ catalogs:
     reflect-metadata:
       specifier: 0.2.2
       version: 0.2.2
+    smol-toml:
+      specifier: 1.9.1
+      version: 1.9.1
     ts-proto:
       specifier: 2.18.0
       version: 2.18.0
@@ -202,12 +214,21 @@ importers:
       cli-table3:
         specifier: 'catalog:'
         version: 0.6.5
+      dot-properties:
+        specifier: 'catalog:'
+        version: 1.1.2
       http-proxy-agent:
         specifier: 'catalog:'
         version: 9.1.1
       https-proxy-agent:
         specifier: 'catalog:'
         version: 9.1.1
+      papaparse:
+        specifier: 'catalog:'
+        version: 5.7.2
+      smol-toml:
+        specifier: 'catalog:'
+        version: 1.9.1
       yaml:
         specifier: 'catalog:'
         version: 2.9.1
@@ -665,9 +686,22 @@ importers:
 
   packages/transfer:
     dependencies:
+      dot-properties:
+        specifier: 'catalog:'
+        version: 1.1.2
+      papaparse:
+        specifier: 'catalog:'
+        version: 5.7.2
+      smol-toml:
+        specifier: 'catalog:'
+        version: 1.9.1
       yaml:
         specifier: 'catalog:'
         version: 2.9.1
+    devDependencies:
+      '@types/papaparse':
+        specifier: 'catalog:'
+        version: 5.5.3
 
   packages/wal:
     dependencies:
@@ -2954,6 +2988,9 @@ packages:
   '@types/node@26.6.6':
     resolution: {integrity: sha512-MzQj+8Kx3XI40OmUAE6Qoh58ZMNstNNMwn2nfd3qWsfe7nDNSqJNzes4njhz6AHwrSHOffSLwXU6yb474Q4aog==}
 
+  '@types/papaparse@5.5.3':
+    resolution: {integrity: sha512-sIPjMQNgLRk4ZaZHRDv89N9h3017DEVqSLqwjbkvh5Jdv+hgotdaT2U/wRSDbNCqWKOFm8pPWYPBJe3UaxV2mQ==}
+
   '@types/unist@3.0.3':
     resolution: {integrity: sha512-ko/gIFJRv177XgZsZcBwnqJN5x/Gien8qNOn0D5bQU/zAzVf9Zt3BlcUiLqhV9y4ARk0GbT3tnUiPNgnTXzc/Q==}
 
@@ -3453,6 +3490,9 @@ packages:
   dir-glob@3.0.1:
     resolution: {integrity: sha512-WkrWp9GR4KXfKGYzOLmTuGVi1UWFfws377n9cc55/tb6DuqyF6pcQ5AbiHEshaDpY9v6oaSr2XCDidGmMwdzIA==}
     engines: {node: '>=8'}
+
+  dot-properties@1.1.2:
+    resolution: {integrity: sha512-ePbFJ3EVLXRFAwR91iSEMEvn9erYIPCPGP4Ly+/eaU4tRwoPuOcNsPed36V3RsQUOmkpwIVSCiQWXQelfbvBAA==}
 
   dprint-node@1.0.8:
     resolution: {integrity: sha512-iVKnUtYfGrYcW1ZAlfR/F59cUVL8QIhWoBJoSjkkdua/dkWIgjZfiLMeTjiB06X0ZLkQ0M2C1VbUj/CxkIf1zg==}
@@ -3976,6 +4016,9 @@ packages:
 
   package-manager-detector@1.9.0:
     resolution: {integrity: sha512-zAMfbta9nPA8AKkA4WdmNAT8R8s6Dk0/xwPsqNnRidMFcLo1YkLuPDTgs2f64XdzS8vbLNnoJ+uUIkgbz7oRHA==}
+
+  papaparse@5.7.2:
+    resolution: {integrity: sha512-yRPSoKeuvndaxIyK7YYBQ0ZA9OvF7DkDIH4PYB5Ro7lUi3nB8hQhqELHlJ1DwyrTa25jORyhyiG0OsN1RbBdhA==}
 
   parse-standard-args@0.3.0:
     resolution: {integrity: sha512-SH663jox6V7vxSZgroZJw9DgvSbcNHWOnjHjgvsPyj0/+OIbFraNJyDQbA+ATaAUIi0OGAmV27bIGUgcAEM41g==}
@@ -6335,6 +6378,10 @@ snapshots:
     dependencies:
       undici-types: 8.9.0
 
+  '@types/papaparse@5.5.3':
+    dependencies:
+      '@types/node': 26.6.6
+
   '@types/unist@3.0.3': {}
 
   '@types/web-bluetooth@0.0.21': {}
@@ -6776,6 +6823,8 @@ snapshots:
   dir-glob@3.0.1:
     dependencies:
       path-type: 4.0.0
+
+  dot-properties@1.1.2: {}
 
   dprint-node@1.0.8:
     dependencies:
@@ -7409,6 +7458,8 @@ snapshots:
       quansync: 0.2.11
 
   package-manager-detector@1.9.0: {}
+
+  papaparse@5.7.2: {}
 
   parse-standard-args@0.3.0:
     dependencies:

@@ -17,6 +17,7 @@ catalog:
   "@smithy/core": 3.43.3
   "@types/cli-progress": 3.11.6
   "@types/node": 20.19.43
+  "@types/papaparse": 5.5.3
   "@types/ws": 8.18.2
   abstract-level: 3.1.1
   age-encryption: 0.3.1
@@ -26,6 +27,7 @@ catalog:
   cli-table3: 0.6.5
   commander: 14.0.3
   diff: 10.0.1
+  dot-properties: 1.1.2
   esbuild: 0.27.7
   etcd3: 1.1.2
   fast-check: 4.10.2
@@ -33,9 +35,11 @@ catalog:
   https-proxy-agent: 9.1.1
   jose: 6.3.1
   level: 10.0.0
+  papaparse: 5.7.2
   playwright-core: 1.66.1
   protobufjs: 8.8.1
   reflect-metadata: 0.2.2
+  smol-toml: 1.9.1
   ts-proto: 2.18.0
   tsup: 8.5.1
   tsx: 4.20.6

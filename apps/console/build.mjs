@@ -15,6 +15,8 @@ const options = {
   chunkNames: '[name]-[hash]',
   bundle: true,
   conditions: ['@kontiki/source'],
+  // The parsers of imports.
+  nodePaths: [join(folder, '../../packages/transfer/node_modules')],
   splitting: true,
   format: 'esm',
   minify: true,
@@ -27,7 +29,14 @@ const options = {
 };
 
 /** What is loaded later. It has its own copy of the little that it shares with the page, which otherwise would be two files more to wait for. */
-const LATER = { editor: 'src/pages/keys/code-editor.ts', kubernetes: 'src/kubernetes/object.ts', yaml: 'yaml' };
+const LATER = {
+  editor: 'src/pages/keys/code-editor.ts',
+  kubernetes: 'src/kubernetes/object.ts',
+  yaml: 'yaml',
+  csv: 'papaparse',
+  properties: 'dot-properties',
+  toml: 'smol-toml',
+};
 
 /** The files of the page by path. The names of those in assets/ contain a hash of their content. */
 export async function buildPage() {

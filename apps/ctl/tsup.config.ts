@@ -9,5 +9,6 @@ export default {
   external: [
     ...['@aws-sdk/client-s3', '@smithy/core', 'age-encryption', 'cli-progress', 'cli-table3', 'yaml'],
     ...['agent-base', 'http-proxy-agent', 'https-proxy-agent'],
+    ...['dot-properties', 'papaparse', 'smol-toml'],
   ],
 } satisfies Options;

@@ -1,12 +1,12 @@
+import { fromBytes } from './bytes.js';
 import { TransferError } from './messages.js';
 
-const LINE_END = /\r\n?/g;
 /** Bytes that are decoded at once while the first invalid one is searched. */
 const STRIDE = 4096;
 
 /**
- * The text of a file in UTF-8 or UTF-16, without byte-order marks and with LF. Other encodings cannot be told from each
- * other, so they are not guessed.
+ * The text of a file in UTF-8 or UTF-16, without byte-order marks. Other encodings cannot be told from each other,
+ * so they are not guessed.
  *
  * @throws TransferError
  */
@@ -18,10 +18,26 @@ export function decodeFile(bytes: Uint8Array): string {
   } catch {
     throw encodingError(validStart(bytes, encoding));
   }
-  // Neither JSON nor YAML allows it. UTF-32 and binary files have it.
+  // No text has it. UTF-32 and binary files have it.
   const zero = text.indexOf('\0');
   if (zero >= 0) throw encodingError(text.slice(0, zero));
-  return text.replace(/^\ufeff+/, '').replace(LINE_END, '\n');
+  return text.replace(/^\ufeff+/, '');
+}
+
+/** The first characters of a file, whether it is valid or not. */
+export function decodeStart(bytes: Uint8Array): string {
+  return new TextDecoder(encodingOf(bytes)).decode(bytes.subarray(0, STRIDE));
+}
+
+/**
+ * The text of a file in ISO-8859-1; `undefined` if it has a byte-order mark, the control characters that are letters in
+ * Windows-1252, or a character of UTF-8 among the others.
+ */
+export function decodeLatin1(bytes: Uint8Array): string | undefined {
+  const text = fromBytes(bytes);
+  return encodingOf(bytes) !== 'utf-8' || /[\0\x80-\x9f]|[\xc2\xc3][\xa0-\xbf]|^\xef\xbb\xbf/.test(text)
+    ? undefined
+    : text;
 }
 
 function encodingOf([first, second]: Uint8Array): string {

@@ -1,5 +1,5 @@
 import { type Key, showKey, toUtf8 } from './bytes.js';
-import { MAX_KEYS } from './limits.js';
+import { MAX_FILE_BYTES, MAX_KEYS } from './limits.js';
 import { type MessageId, TransferError } from './messages.js';
 import { Budget, type Node } from './node.js';
 
@@ -19,26 +19,32 @@ export interface Note {
 
 /** Collects the keys of a file, whatever its format is. */
 export class Entries {
-  readonly budget: Budget = new Budget();
-  readonly #prefix: Key;
-  readonly #byKey = new Map<Key, Entry>();
+  readonly budget: Budget;
+  /** Their keys are not looked at before all limits are checked: until then, joined names share their memory. */
+  readonly #all: Entry[] = [];
   readonly #notes = new Map<MessageId, number>();
 
-  /** @param prefix  is put before each key */
-  constructor(prefix: Key) {
-    this.#prefix = prefix;
+  constructor(fileBytes: number) {
+    this.budget = new Budget(fileBytes);
   }
 
   /** @throws TransferError */
-  add(name: Key, value: string, line: number): void {
-    const key = this.#prefix + name;
+  add(key: Key, value: string, line: number): void {
     this.budget.spend(key.length + value.length);
-    if (key === '') throw new TransferError('transfer.emptyKey', { line });
-    const first = this.#byKey.get(key);
-    if (first === undefined) this.#byKey.set(key, { key, value, line });
-    else if (first.value !== value)
-      throw new TransferError('transfer.duplicate', { line, key: nameOf(key), first: first.line });
-    if (this.#byKey.size > MAX_KEYS) throw new TransferError('transfer.keyCount', { max: MAX_KEYS });
+    if (this.#all.push({ key, value, line }) > MAX_KEYS)
+      throw new TransferError('transfer.keyCount', { max: MAX_KEYS });
+  }
+
+  /** Adds a name and a value that are text, not bytes. @throws TransferError */
+  addText(name: string, value: string, line: number): void {
+    if (name === '') throw new TransferError('transfer.emptyKey', { line });
+    this.add(utf8Of(name, line), utf8Of(value, line), line);
+  }
+
+  /** Notes quotes and comments that belong to a value in this format, and not in similar ones. */
+  noteMarks(value: string): void {
+    if (/^["'“‘]/.test(value) && /["'”’]$/.test(value)) this.note('transfer.note.quotes');
+    if (/[ \t][#;]/.test(value)) this.note('transfer.note.comment');
   }
 
   note(id: MessageId): void {
@@ -49,8 +55,34 @@ export class Entries {
     return [...this.#notes].map(([id, count]) => ({ id, count }));
   }
 
-  sorted(): readonly Entry[] {
-    return [...this.#byKey.values()].sort((a, b) => (a.key < b.key ? -1 : 1));
+  /** The folder that all keys are in, as the file has them. */
+  get commonPrefix(): Key {
+    let folder = this.#all[0]?.key ?? '';
+    for (const { key } of this.#all) {
+      if (key.startsWith(folder)) continue;
+      let length = 0;
+      while (key[length] === folder[length]) length++;
+      folder = folder.slice(0, length);
+    }
+    return folder.slice(0, folder.lastIndexOf('/') + 1);
+  }
+
+  /** Each key once, in order, with `to` in place of its prefix `from`. @throws TransferError */
+  sorted(from: Key, to: Key): readonly Entry[] {
+    if (this.budget.characters + (to.length - from.length) * this.#all.length > MAX_FILE_BYTES)
+      throw new TransferError('transfer.expanded');
+    const byKey = new Map<Key, Entry>();
+    for (const { key: name, value, line } of this.#all) {
+      if (!name.startsWith(from))
+        throw new TransferError('transfer.prefix', { line, key: nameOf(name), prefix: nameOf(from) });
+      const key = to + name.slice(from.length);
+      if (key === '') throw new TransferError('transfer.emptyKey', { line });
+      const first = byKey.get(key);
+      if (first === undefined) byKey.set(key, { key, value, line });
+      else if (first.value !== value)
+        throw new TransferError('transfer.duplicate', { line, key: nameOf(key), first: first.line });
+    }
+    return [...byKey.values()].sort((a, b) => (a.key < b.key ? -1 : 1));
   }
 }
 

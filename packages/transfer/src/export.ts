@@ -1,9 +1,10 @@
 import { endOfPrefix, fromUtf8, type Key } from './bytes.js';
-import type { Store, StoredKey } from './store.js';
-
-/** The first name in an export. Its value is the version of the format. */
-export const EXPORT_MARK = 'kontiki-export';
-export const EXPORT_VERSION = 1;
+import { nameOf } from './entries.js';
+import { formatKeys, type Pair, quoted } from './format-keys.js';
+import { EXPORT_MARK, EXPORT_VERSION, type ExportFormat } from './formats.js';
+import { MAX_FILE_BYTES, MAX_KEYS, MAX_TEXT_BYTES } from './limits.js';
+import { TransferError } from './messages.js';
+import type { Store, StoredKey, StoredPage } from './store.js';
 
 /** Pages grow and shrink towards this size: values can have a few bytes or a megabyte. */
 const PAGE_BYTES = 2 * 2 ** 20;
@@ -15,6 +16,10 @@ export interface ExportOptions {
   readonly prefix?: Key;
   /** Default: the one at which the first keys are read. */
   readonly revision?: number | undefined;
+  /** Default: `kontiki`, which holds every key. */
+  readonly format?: ExportFormat | undefined;
+  /** Whether the keys are written without the prefix. */
+  readonly relative?: boolean | undefined;
 }
 
 /** A part of the file. */
@@ -27,26 +32,66 @@ export interface ExportChunk {
 }
 
 /**
- * Yields a JSON file with the keys of one revision, a line for each. The next keys are read when the caller asks for them.
- * A file whose export has failed is not valid JSON, so it cannot be taken for a complete one.
+ * Yields a file with the keys of one revision. The next keys are read when the caller asks for them.
+ *
+ * The format `kontiki` has a line for each key. If its export fails, it is not valid JSON, so it cannot be taken for a
+ * complete one. Of the other formats only the last chunk has text.
+ *
+ * @throws TransferError if the format cannot hold the keys
  */
 export async function* exportKeys(
   store: Pick<Store, 'range'>,
-  { prefix = '', revision = 0 }: ExportOptions = {},
+  { prefix = '', revision = 0, format = 'kontiki', relative = false }: ExportOptions = {},
 ): AsyncGenerator<ExportChunk, void, undefined> {
+  const pages = pagesOf(store, prefix, revision);
+  if (format === 'kontiki') return yield* listed(pages, prefix, relative);
+  const pairs: Pair[] = [];
+  let bytes = 0;
+  for await (const page of pages) {
+    for (const kv of page.kvs) {
+      pairs.push(kv);
+      bytes += kv.value.length;
+    }
+    if (pairs.length > MAX_KEYS || bytes > (format === 'json' ? MAX_FILE_BYTES : MAX_TEXT_BYTES))
+      throw new TransferError('transfer.export.size', { format });
+    const text = page.hasMore ? '' : await formatKeys(pairs, { format, prefix, relative });
+    yield { text, revision: page.revision, count: pairs.length };
+  }
+}
+
+/** Each page has the revision of its keys. */
+async function* pagesOf(store: Pick<Store, 'range'>, prefix: Key, revision: number): AsyncGenerator<StoredPage> {
   const end = endOfPrefix(prefix);
   let limit = FIRST_PAGE_KEYS;
   let page = await store.range(prefix || '\0', end, { revision, limit });
   const stated = revision || page.revision;
-  let text = `{\n  "${EXPORT_MARK}": ${EXPORT_VERSION},\n  "revision": ${stated},\n  ${field('prefix', prefix)},\n  "keys": [`;
-  let count = 0;
   for (;;) {
-    for (const kv of page.kvs) text += `${count++ === 0 ? '' : ','}\n    ${lineOf(kv)}`;
-    if (!page.hasMore) return yield { text: `${text}\n  ]\n}\n`, revision: stated, count };
-    yield { text, revision: stated, count };
-    limit = Math.min(Math.ceil((limit * PAGE_BYTES) / text.length), 2 * limit, MAX_PAGE_KEYS);
-    text = '';
+    yield { ...page, revision: stated };
+    if (!page.hasMore) return;
+    const bytes = page.kvs.reduce((sum, { key, value }) => sum + key.length + value.length, 0);
+    limit = Math.min(Math.ceil((limit * PAGE_BYTES) / bytes), 2 * limit, MAX_PAGE_KEYS);
     page = await store.range(`${page.kvs.at(-1)!.key}\0`, end, { revision: stated, limit });
+  }
+}
+
+async function* listed(
+  pages: AsyncIterable<StoredPage>,
+  prefix: Key,
+  relative: boolean,
+): AsyncGenerator<ExportChunk, void> {
+  let count = 0;
+  for await (const { kvs, hasMore, revision } of pages) {
+    const stated = field('prefix', relative ? '' : prefix);
+    let text =
+      count > 0
+        ? ''
+        : `{\n  "${EXPORT_MARK}": ${EXPORT_VERSION},\n  "revision": ${revision},\n  ${stated},\n  "keys": [`;
+    for (const kv of kvs) {
+      const key = relative ? kv.key.slice(prefix.length) : kv.key;
+      if (key === '') throw new TransferError('transfer.export.prefix', { key: nameOf(kv.key) });
+      text += `${count++ === 0 ? '' : ','}\n    ${lineOf({ ...kv, key })}`;
+    }
+    yield { text: hasMore ? text : `${text}\n  ]\n}\n`, revision, count };
   }
 }
 
@@ -54,13 +99,8 @@ function lineOf({ key, value, lease }: StoredKey): string {
   return `{${field('key', key)}, ${field('value', value)}${lease === '' ? '' : `, "lease": "${lease}"`}}`;
 }
 
-/** Control characters that JSON leaves as they are, and that terminals and editors act on. */
-const UNSAFE = /[\x7f-\x9f\u2028\u2029\ufeff]/g;
-
 /** `"name": "text"`, or `"nameBase64": "…"` for bytes that are not UTF-8. */
 function field(name: string, bytes: string): string {
   const text = fromUtf8(bytes);
-  if (text === undefined) return `"${name}Base64": "${btoa(bytes)}"`;
-  const escaped = (character: string): string => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
-  return `"${name}": ${JSON.stringify(text).replace(UNSAFE, escaped)}`;
+  return text === undefined ? `"${name}Base64": "${btoa(bytes)}"` : `"${name}": ${quoted(text)}`;
 }

@@ -1,5 +1,30 @@
 /* An entry point of its own: kontikictl names the formats in its help, and loads the rest only for an import. */
 
-/** How keys and values are laid out in a file. Each can be written in JSON or in YAML. */
-export const FILE_FORMATS = ['kontiki', 'plain', 'etcd', 'consul', 'escaped'] as const;
-export type FileFormat = (typeof FILE_FORMATS)[number];
+/** How a file is written. */
+const SYNTAXES = ['json', 'yaml', 'env', 'properties', 'toml', 'ini', 'csv'] as const;
+export type Syntax = (typeof SYNTAXES)[number];
+
+/** How keys and values are laid out in JSON or YAML. */
+const LAYOUTS = ['kontiki', 'plain', 'etcd', 'consul', 'escaped'] as const;
+export type Layout = (typeof LAYOUTS)[number];
+
+export type FileFormat = Syntax | Layout;
+export const FILE_FORMATS: readonly FileFormat[] = [...SYNTAXES, ...LAYOUTS];
+
+export function isLayout(format: FileFormat | undefined): format is Layout {
+  return LAYOUTS.some((each) => each === format);
+}
+
+export const EXPORT_FORMATS = ['kontiki', 'json', 'yaml', 'env'] as const;
+export type ExportFormat = (typeof EXPORT_FORMATS)[number];
+
+export const EXPORT_EXTENSIONS: Readonly<Record<ExportFormat, string>> = {
+  kontiki: '.json',
+  json: '.json',
+  yaml: '.yaml',
+  env: '.env',
+};
+
+/** The first name in an export. Its value is the version of the format. */
+export const EXPORT_MARK = 'kontiki-export';
+export const EXPORT_VERSION = 1;

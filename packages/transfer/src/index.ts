@@ -17,7 +17,8 @@ export {
 } from './bytes.js';
 export type { Entry, Note } from './entries.js';
 export { type ExportChunk, type ExportOptions, exportKeys } from './export.js';
-export { FILE_FORMATS, type FileFormat } from './formats.js';
+export { type FormatOptions, formatKeys, type Pair } from './format-keys.js';
+export { EXPORT_EXTENSIONS, EXPORT_FORMATS, type ExportFormat, FILE_FORMATS, type FileFormat } from './formats.js';
 export {
   applyImport,
   type Change,
@@ -26,7 +27,7 @@ export {
   type ImportPlan,
   planImport,
 } from './import.js';
-export { MAX_FILE_BYTES, MAX_KEYS, MAX_YAML_BYTES } from './limits.js';
+export { MAX_FILE_BYTES, MAX_KEYS, MAX_TEXT_BYTES, MAX_YAML_BYTES } from './limits.js';
 export { MESSAGES, type MessageId, messageText, TransferError } from './messages.js';
 export {
   checkFileSize,

@@ -1,5 +1,5 @@
 import { base64Of, decodeBase64, type Entries, utf8Of } from './entries.js';
-import { EXPORT_MARK, EXPORT_VERSION } from './export.js';
+import { EXPORT_MARK, EXPORT_VERSION } from './formats.js';
 import { TransferError } from './messages.js';
 import { fieldOf, type Node } from './node.js';
 import { plainValueOf } from './plain-format.js';
@@ -99,10 +99,12 @@ function itemsOf(node: Node, expected: string): readonly Node[] {
 /** A misspelled or repeated name must not be skipped: its value would be lost. */
 function checkNames(node: Node, known: readonly string[]): void {
   if (node.kind !== 'map') throw new TransferError('transfer.shape', { line: node.line, expected: PAIR });
+  const seen = new Map<string, Node>();
   for (const [name, value] of node.fields) {
     if (!known.includes(name))
       throw new TransferError('transfer.field', { line: value.line, name: name.slice(0, 200) });
-    const first = fieldOf(node, name)!;
+    const first = seen.get(name) ?? value;
+    seen.set(name, first);
     if (first !== value)
       throw new TransferError('transfer.duplicate', { line: value.line, key: name, first: first.line });
   }

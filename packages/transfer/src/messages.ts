@@ -2,17 +2,46 @@
 export const MESSAGES = {
   'transfer.alias':
     'line {line}: the anchor {name} is not defined before this alias; put a text that begins with * in quotes',
+  'transfer.ambiguous':
+    'line {line}: the file can be in several formats, which read it differently: {formats}; choose the format',
   'transfer.base64': 'line {line}: this is not valid base64',
+  'transfer.csv.cells':
+    'line {line}: the cells do not match the header; give each row a key and a value, and put a text with {delimiter} in quotes',
+  'transfer.csv.comment':
+    'line {line}: CSV has no comments; remove the line, or put a key that begins with # in quotes',
+  'transfer.csv.header':
+    'none of the first {max} lines names the columns key and value; put the header key,value in line 1',
+  'transfer.csv.quote': 'line {line}: text follows a closing quote; remove it, or write a quote between quotes as ""',
+  'transfer.csv.spaces':
+    'line {line}: in CSV the spaces around a cell belong to it; remove them, or put the key in quotes',
+  'transfer.csv.twice': 'line {line}: the header, or a column of it, is there twice; remove one of them',
   'transfer.deep': 'line {line}: more than {max} maps and lists are nested; write the value as a text',
   'transfer.duplicate': 'line {line}: the key {key} has another value in line {first}; remove one of them',
   'transfer.empty': 'the file is empty',
   'transfer.emptyKey': 'line {line}: a key must not be empty',
   'transfer.encoding': 'line {line}: the file is neither UTF-8 nor UTF-16; save it as UTF-8',
+  'transfer.env.hash':
+    'line {line}: some programs end a value at #, and others do not; put the value in quotes, or a space before a comment',
+  'transfer.env.quote':
+    'line {line}: text follows the quote that ends the value in line {last}; a backslash does not escape it, so put the value in quotes of another kind',
   'transfer.escapes':
     'line {line}: the backslashes of {key} can be part of the name, or escapes of an earlier export; choose the format plain or escaped',
   'transfer.expanded': 'the file has too many values, or its aliases and nested names repeat too much; split it',
+  'transfer.export.folder':
+    'the key {key} has a value and keys below it, which nested {format} cannot hold; choose the format kontiki',
+  'transfer.export.key': '{format} cannot hold the key {key}; choose the format kontiki',
+  'transfer.export.prefix': 'nothing is left of the key {key} without the prefix; export the keys with their prefix',
+  'transfer.export.size':
+    'the keys are more than an import takes in {format}; export a longer prefix, or choose the format kontiki',
+  'transfer.export.value':
+    '{format} cannot hold the value of {key}: it is binary, or has a carriage return or quotes that cannot be escaped; choose the format json',
+  'transfer.export.variable':
+    'the key {key} is no name of a variable, which has only letters, digits and _; leave out the prefix, or choose the format json',
   'transfer.field': 'line {line}: the field {name} is not known here, and would be lost; remove it',
   'transfer.fileSize': 'the file has more than {max} bytes; split it, or copy a whole cluster with a snapshot',
+  'transfer.infinite': 'line {line}: a list is stored as JSON, which has no number {text}; put it in quotes',
+  'transfer.invisible':
+    'line {line}: the invisible character {character} is not a space in this format; remove it, or type a space',
   'transfer.json': 'line {line}, column {column}: this is not valid JSON; expected {expected}',
   'transfer.jsonEnd': 'line {line}: the file ends in the middle of its JSON; is it complete?',
   'transfer.jsonString':
@@ -20,26 +49,48 @@ export const MESSAGES = {
   'transfer.keyCount': 'the file has more than {max} keys; split it, or copy a whole cluster with a snapshot',
   'transfer.keysOnly':
     'no key has a value, as after get --keys-only; to write empty values nevertheless, choose the format etcd',
+  'transfer.lines': 'a file in {format} may have {max} lines; split it, or convert it to JSON',
   'transfer.listValues': 'the values can be text or base64; choose the format plain for text, or consul for base64',
   'transfer.noBreakSpace':
     'line {line}: YAML does not take a no-break space for a space; replace it, or put the text in quotes',
+  'transfer.number': 'line {line}: a value without quotes may have {max} characters; put it in quotes',
+  'transfer.openQuote': 'line {line}: a quote is not closed; add the closing one, or see whether the file is complete',
+  'transfer.parts': 'the file has more than {max} names, values and signs; split it, or convert it to JSON',
+  'transfer.prefix':
+    'line {line}: the key {key} does not begin with {prefix}; correct the prefix that is removed, or remove the key',
+  'transfer.properties.escape': 'line {line}: \\u needs four hexadecimal digits; write a backslash as \\\\',
   'transfer.quota':
     'the import needs {bytes} bytes, and {free} are left of the quota; compact, or raise --quota-backend-bytes',
   'transfer.shape': 'line {line}: expected {expected}',
   'transfer.surrogate':
     'line {line}: a text has half of a surrogate pair, which UTF-8 cannot store; write bytes in base64',
   'transfer.tag': 'line {line}: the tag {name} is not known; put the value in quotes',
+  'transfer.textSize': 'a file in {format} may have {max} bytes; split it, or convert it to JSON',
+  'transfer.toml': 'line {line}: this is not valid TOML: {reason}; correct it, or choose the format of the file',
+  'transfer.unnamed':
+    'the name of the file tells no format, and it is neither JSON nor YAML; choose the format {format}',
   'transfer.valueSize':
     'line {line}: writing {key} takes {bytes} bytes, and a request may have {max}; shorten it, or raise --max-request-bytes',
   'transfer.version': 'the file is an export of version {version}; import it with a later release',
   'transfer.yaml': 'line {line}: this is not valid YAML: {reason}',
   'transfer.yamlSize': 'a file in YAML may have {max} bytes; split it, or convert it to JSON',
+  'transfer.note.backslash': 'Values in double quotes keep their backslashes, except in \\n: {count}',
   'transfer.note.base64': 'Maps with base64 as their only name are written as the bytes they encode: {count}',
+  'transfer.note.columns': 'Columns other than key and value are left out: {count}',
+  'transfer.note.comment': 'Values keep what follows # or ;, which begins no comment there: {count}',
+  'transfer.note.continued': 'Values continue in the indented lines below them: {count}',
+  'transfer.note.default': 'Keys that sections inherit from [DEFAULT] are written too: {count}',
+  'transfer.note.dropped': 'Lines lose a backslash that begins no escape, as in Java: {count}',
   'transfer.note.flags': 'Keys with flags of Consul are written without them: {count}',
   'transfer.note.json': 'Lists and empty maps are written as JSON, each in one key: {count}',
+  'transfer.note.latin1': 'The file is not UTF-8, so it is read as ISO-8859-1, as in Java.',
   'transfer.note.lease': 'Keys that had a lease do not get it, so new ones never expire: {count}',
   'transfer.note.null': 'Nulls are written as empty values: {count}',
   'transfer.note.partial': 'The file is the first part of a longer range: it was read with a limit.',
+  'transfer.note.quotes': 'Values keep the quotes around them: {count}',
+  'transfer.note.spaces': 'Values keep the spaces at their ends: {count}',
+  'transfer.note.title': 'Lines above the header are left out: {count}',
+  'transfer.note.variable': 'Values keep their $VARIABLES, which are not replaced: {count}',
 } as const;
 
 export type MessageId = keyof typeof MESSAGES;

@@ -1,7 +1,7 @@
-import { MAX_FILE_BYTES, MAX_NODES } from './limits.js';
+import { MAX_NODES, maxExpandedBytes } from './limits.js';
 import { TransferError } from './messages.js';
 
-/** A part of a document in JSON or YAML, with the line in which it begins. */
+/** A part of a document in JSON, YAML or TOML, with the line in which it begins. */
 export type Node = Scalar | List | Mapping;
 
 export interface Scalar {
@@ -9,6 +9,8 @@ export interface Scalar {
   readonly kind: 'text' | 'literal' | 'null' | 'binary';
   /** Of a literal as it is written: `1.10` is not `1.1`, and long numbers keep their digits. */
   readonly text: string;
+  /** Of a literal that JSON spells differently, such as `.5`; `null` if JSON has no such number. */
+  readonly json?: string | null;
   readonly line: number;
 }
 
@@ -34,12 +36,18 @@ export function fieldOf(node: Node | undefined, name: string): Node | undefined 
 
 /** Bounds the time and memory that a file takes: a few lines of aliases can stand for billions of values. */
 export class Budget {
-  #nodes = MAX_NODES;
-  #characters = MAX_FILE_BYTES;
+  nodes = 0;
+  characters = 0;
+  readonly #maxCharacters: number;
 
-  /** Counts one node. @throws TransferError */
-  spend(characters = 0): void {
-    this.#characters -= characters;
-    if (--this.#nodes < 0 || this.#characters < 0) throw new TransferError('transfer.expanded');
+  constructor(fileBytes: number) {
+    this.#maxCharacters = maxExpandedBytes(fileBytes);
+  }
+
+  /** @throws TransferError */
+  spend(characters = 0, nodes = 1): void {
+    this.characters += characters;
+    this.nodes += nodes;
+    if (this.nodes > MAX_NODES || this.characters > this.#maxCharacters) throw new TransferError('transfer.expanded');
   }
 }

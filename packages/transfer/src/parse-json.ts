@@ -1,3 +1,4 @@
+import { checkJsonLimits } from './json-limits.js';
 import { MAX_DEPTH } from './limits.js';
 import { TransferError } from './messages.js';
 import { Budget, type Field, type Node } from './node.js';
@@ -14,17 +15,19 @@ const NOT_VERBATIM = /[\\\x00-\x1f]/;
  * @throws TransferError
  */
 export function parseJson(text: string): readonly Node[] {
+  checkJsonLimits(text);
   return new JsonParser(text).documents();
 }
 
 class JsonParser {
   readonly #text: string;
-  readonly #budget = new Budget();
+  readonly #budget: Budget;
   #at = 0;
   #line = 1;
 
   constructor(text: string) {
     this.#text = text;
+    this.#budget = new Budget(text.length);
   }
 
   documents(): readonly Node[] {

@@ -4,16 +4,20 @@ import { MAX_DEPTH } from './limits.js';
 import { TransferError } from './messages.js';
 import { fieldOf, type Mapping, type Node } from './node.js';
 
-/** Reads names and values as people write them. The names of nested maps are joined with slashes. */
-export function readPlain({ fields }: Mapping, entries: Entries, parent: Key = '', depth = 0): void {
+/**
+ * Reads names and values as people write them. The names of nested maps are joined with slashes.
+ *
+ * @param isOpen  whether a name follows `parent` without a further slash
+ */
+export function readPlain({ fields }: Mapping, entries: Entries, parent: Key = '', depth = 0, isOpen = true): void {
   for (const [name, node] of fields) {
     const part = utf8Of(name, node.line);
-    const hasSlash = depth === 0 || parent.endsWith('/') || part.startsWith('/');
-    const key = hasSlash ? parent + part : `${parent}/${part}`;
+    const key = isOpen || part.startsWith('/') ? parent + part : `${parent}/${part}`;
     if (node.kind === 'map' && node.fields.length > 0 && !isBytes(node)) {
       checkDepth(node, depth);
       entries.budget.spend();
-      readPlain(node, entries, key, depth + 1);
+      // Not `key.endsWith`, which would copy all its names.
+      readPlain(node, entries, key, depth + 1, part === '' ? depth > 0 : part.endsWith('/'));
     } else entries.add(key, plainValueOf(node, entries), node.line);
   }
 }
@@ -26,9 +30,13 @@ export function readEscaped({ fields }: Mapping, entries: Entries): void {
   }
 }
 
+export function canHaveEscapes(name: string): boolean {
+  return name.includes('\\') && parseKey(name) !== toUtf8(name);
+}
+
 /** @throws TransferError if a map can be such an export, and would have other keys then */
 export function checkUnambiguous({ fields }: Mapping): void {
-  const escaped = fields.find(([name]) => name.includes('\\') && parseKey(name) !== toUtf8(name));
+  const escaped = fields.find(([name]) => canHaveEscapes(name));
   if (escaped === undefined) return;
   if (fields.every(([name, node]) => (node.kind === 'text' || isBytes(node)) && showKey(parseKey(name)) === name))
     throw new TransferError('transfer.escapes', { line: escaped[1].line, key: escaped[0].slice(0, 200) });
@@ -69,7 +77,9 @@ function jsonOf(node: Node, entries: Entries, depth: number): string {
     case 'null':
       return 'null';
     case 'literal':
-      return node.text;
+      if (node.json === null)
+        throw new TransferError('transfer.infinite', { line: node.line, text: node.text.slice(0, 20) });
+      return node.json ?? node.text;
     default:
       return quoted(node.text);
   }

@@ -1,53 +1,137 @@
 import type { Key } from './bytes.js';
-import { decodeFile } from './decode-file.js';
+import { decodeFile, decodeLatin1, decodeStart } from './decode-file.js';
 import { Entries, type Entry, type Note } from './entries.js';
-import { EXPORT_MARK } from './export.js';
-import type { FileFormat } from './formats.js';
-import { MAX_FILE_BYTES, MAX_YAML_BYTES } from './limits.js';
+import { EXPORT_MARK, type FileFormat, isLayout, type Layout, type Syntax } from './formats.js';
+import { MAX_FILE_BYTES, MAX_LINES, MAX_TEXT_BYTES, MAX_YAML_BYTES } from './limits.js';
+import { hasMoreThan } from './lines.js';
 import { formatOfPairs, isResponse, readExport, readPairs, readResponse } from './list-formats.js';
 import { TransferError } from './messages.js';
 import { fieldOf, type Node } from './node.js';
 import { parseJson } from './parse-json.js';
+import { parseToml } from './parse-toml.js';
 import { parseYaml } from './parse-yaml.js';
 import { checkUnambiguous, readEscaped, readPlain } from './plain-format.js';
+import { readCsv } from './read-csv.js';
+import { readEnv } from './read-env.js';
+import { readIni } from './read-ini.js';
+import { readProperties } from './read-properties.js';
+import { beginsAsJson, checkUnnamed, syntaxOfName } from './recognize.js';
 
 export interface ReadOptions {
-  /** Of the file. Its extension tells JSON from YAML where the text does not. */
+  /** Of the file. Its extension tells the format. */
   readonly name?: string;
-  /** Default: it is recognized. A file that can be read in two ways is refused. */
+  /** Default: that of the name, else JSON or YAML. A file that can be read in two ways is refused. */
   readonly format?: FileFormat | undefined;
-  /** Is put before each key. */
+  /** Is removed from each key. A key without it is refused. */
+  readonly stripPrefix?: Key;
+  /** Is then put before each key. */
   readonly prefix?: Key;
 }
 
 export interface ImportFile {
-  /** Of its first document. */
+  /** Of JSON and YAML, the layout of the first document. */
   readonly format: FileFormat;
   /** In the order of their keys, each key once. */
   readonly entries: readonly Entry[];
   readonly notes: readonly Note[];
+  /** The folder of all keys as the file has them, with its slash; empty if there is none. */
+  readonly commonPrefix: Key;
 }
 
+type TextSyntax = Exclude<Syntax, 'json' | 'yaml'>;
+
+const LINE_END = /\r\n?|\n/g;
+const EXPORT_START = new RegExp(`^\\s*\\{\\s*"${EXPORT_MARK}"`);
+
 /** To be called before a file is loaded. @throws TransferError */
-export function checkFileSize(bytes: number): void {
+export function checkFileSize(bytes: number, options: ReadOptions = {}): void {
+  const { format } = options;
+  if (isText(format) && bytes > MAX_TEXT_BYTES)
+    throw new TransferError('transfer.textSize', { format, max: MAX_TEXT_BYTES });
   if (bytes > MAX_FILE_BYTES) throw new TransferError('transfer.fileSize', { max: MAX_FILE_BYTES });
 }
 
 /** Reads all keys of a file. @throws TransferError */
 export async function readImportFile(bytes: Uint8Array, options: ReadOptions = {}): Promise<ImportFile> {
-  checkFileSize(bytes.length);
-  const documents = await parse(withoutFence(decodeFile(bytes)), options.name ?? '');
-  const entries = new Entries(options.prefix ?? '');
-  const [format] = documents.map((document) => {
-    const each = options.format ?? formatOf(document);
-    readDocument(document, each, entries, options.format !== undefined);
-    return each;
-  });
-  if (format === undefined) throw new TransferError('transfer.empty');
-  return { format, entries: entries.sorted(), notes: entries.notes };
+  const syntax = syntaxOf(bytes, options);
+  checkFileSize(bytes.length, { format: syntax });
+  const entries = new Entries(bytes.length);
+  const format = isText(syntax)
+    ? await readText(bytes, syntax, entries)
+    : await readDocuments(bytes, syntax, isLayout(options.format) ? options.format : undefined, entries);
+  const sorted = entries.sorted(options.stripPrefix ?? '', options.prefix ?? '');
+  return { format, entries: sorted, notes: entries.notes, commonPrefix: entries.commonPrefix };
 }
 
-/** A text that was copied from Markdown can still be between its fences. No JSON or YAML begins like that. */
+function isText(format: FileFormat | undefined): format is TextSyntax {
+  return format !== undefined && format !== 'json' && format !== 'yaml' && !isLayout(format);
+}
+
+/** @returns `undefined` if neither the user nor the name tells it */
+function syntaxOf(bytes: Uint8Array, { name = '', format }: ReadOptions): Syntax | undefined {
+  if (format !== undefined && !isLayout(format)) return format;
+  const named = syntaxOfName(name);
+  if (!isText(named)) return named;
+  // An export says what it is, also after `kv export > prod.env`.
+  if (EXPORT_START.test(decodeStart(bytes))) return 'json';
+  return format === undefined || format === 'plain' ? named : undefined;
+}
+
+async function readText(bytes: Uint8Array, syntax: TextSyntax, entries: Entries): Promise<TextSyntax> {
+  const source = syntax === 'properties' ? decodeProperties(bytes, entries) : decodeFile(bytes);
+  if (hasMoreThan(MAX_LINES, LINE_END, source))
+    throw new TransferError('transfer.lines', { format: syntax, max: MAX_LINES });
+  const text = normalized(source);
+  if (text.trim() === '') throw new TransferError('transfer.empty');
+  if (syntax === 'env') readEnv(text, entries);
+  else if (syntax === 'ini') readIni(text, entries);
+  else if (syntax === 'properties') await readProperties(text, entries);
+  else if (syntax === 'csv') await readCsv(text, source.match(LINE_END) ?? [], entries);
+  else readPlain(await parseToml(text), entries);
+  return syntax;
+}
+
+/** Java's resource bundles have this rule: UTF-8 if the file is valid in it, else ISO-8859-1. */
+function decodeProperties(bytes: Uint8Array, entries: Entries): string {
+  try {
+    return decodeFile(bytes);
+  } catch (error) {
+    const text = decodeLatin1(bytes);
+    if (text === undefined) throw error;
+    entries.note('transfer.note.latin1');
+    return text;
+  }
+}
+
+async function readDocuments(
+  bytes: Uint8Array,
+  syntax: 'json' | 'yaml' | undefined,
+  chosen: Layout | undefined,
+  entries: Entries,
+): Promise<Layout> {
+  // The limit of YAML counts characters, which have up to three bytes.
+  if (
+    syntax !== 'json' &&
+    bytes.length > 3 * MAX_YAML_BYTES &&
+    !beginsAsJson(`${decodeStart(bytes).replace(/^\s*```\w*/, '')}{`)
+  )
+    throw new TransferError('transfer.yamlSize', { max: MAX_YAML_BYTES });
+  const text = normalized(decodeFile(bytes));
+  if (syntax === undefined && chosen === undefined) checkUnnamed(text);
+  const [first] = (await parse(text, syntax)).map((document) => {
+    const layout = chosen ?? layoutOf(document);
+    readDocument(document, layout, entries, chosen !== undefined);
+    return layout;
+  });
+  if (first === undefined) throw new TransferError('transfer.empty');
+  return first;
+}
+
+function normalized(text: string): string {
+  return withoutFence(text.replace(/\r\n?/g, '\n'));
+}
+
+/** A text that was copied from Markdown can still be between its fences. No format begins like that. */
 function withoutFence(text: string): string {
   const [opening] = /^\s*```\w* *(?=\n)/.exec(text) ?? [];
   if (opening === undefined) return text;
@@ -56,20 +140,20 @@ function withoutFence(text: string): string {
   return text.startsWith('\n```', end - 1) ? opening.replace(/.+/g, '') + text.slice(opening.length, end) : text;
 }
 
-async function parse(text: string, name: string): Promise<readonly Node[]> {
-  if (/\.json[cl]?$/i.test(name) || /^\s*(?:[[{]|\/\*|\/\/\s)/.test(text)) {
+async function parse(text: string, syntax: 'json' | 'yaml' | undefined): Promise<readonly Node[]> {
+  if (syntax === 'json' || beginsAsJson(text)) {
     try {
       return parseJson(text);
     } catch (error) {
-      // Only by its name: YAML accepts many mistakes in JSON, with another meaning.
-      if (!/\.ya?ml$/i.test(name)) throw error;
+      // Only if it is said to be YAML, which accepts many mistakes in JSON, with another meaning.
+      if (syntax !== 'yaml') throw error;
     }
   }
   if (text.length > MAX_YAML_BYTES) throw new TransferError('transfer.yamlSize', { max: MAX_YAML_BYTES });
   return parseYaml(text);
 }
 
-function formatOf(document: Node): FileFormat {
+function layoutOf(document: Node): Layout {
   if (document.kind === 'list') return formatOfPairs(document.items);
   if (fieldOf(document, EXPORT_MARK) !== undefined) return 'kontiki';
   if (isResponse(document)) return 'etcd';
@@ -77,7 +161,7 @@ function formatOf(document: Node): FileFormat {
   return 'plain';
 }
 
-function readDocument(document: Node, format: FileFormat, entries: Entries, isChosen: boolean): void {
+function readDocument(document: Node, format: Layout, entries: Entries, isChosen: boolean): void {
   if (format === 'kontiki') readExport(document, entries);
   else if (format === 'etcd') readResponse(document, entries, isChosen);
   else if (document.kind === 'list' && format !== 'escaped') readPairs(document.items, entries, format);

@@ -76,7 +76,16 @@ export const PACKAGES: Readonly<Record<string, PackageRules>> = {
   },
   rafthttp: { internal: ['std', 'proto', 'raft', 'daemon', 'cluster'], external: {}, ioAllowed: [''] },
   proxy: { internal: ['std', 'proto', 'grpc', 'auth', 'daemon'], external: {}, ioAllowed: [''] },
-  transfer: { internal: [], external: { yaml: ['parse-yaml.ts'] }, ioAllowed: [] },
+  transfer: {
+    internal: [],
+    external: {
+      'dot-properties': ['read-properties.ts'],
+      papaparse: ['read-csv.ts'],
+      'smol-toml': ['parse-toml.ts'],
+      yaml: ['parse-yaml.ts', 'yaml-documents.ts'],
+    },
+    ioAllowed: [],
+  },
 };
 
 export const APPS: Readonly<Record<string, PackageRules>> = {
@@ -137,6 +146,9 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       'cli-table3': ['printers/table.ts'],
       'http-proxy-agent': ['backup/storage/s3-proxy.ts'],
       'https-proxy-agent': ['backup/storage/s3-proxy.ts'],
+      'dot-properties': [],
+      papaparse: [],
+      'smol-toml': [],
       yaml: [],
     },
     ioAllowed: [

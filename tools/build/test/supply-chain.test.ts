@@ -11,6 +11,8 @@ const lockfile = readLockfile(root);
 const shipped = Object.keys(lockfile.importers).filter((folder) => /^(apps|packages)\//.test(folder));
 
 const aws = (name: string): string => `@aws-sdk/${name}`;
+/** Each is loaded only to import a file in its format. */
+const PARSERS = ['dot-properties', 'papaparse', 'smol-toml', 'yaml'];
 
 /**
  * All external runtime dependencies, including indirect ones. Adding one requires a decision according to
@@ -19,7 +21,7 @@ const aws = (name: string): string => `@aws-sdk/${name}`;
 const ALLOWED: Readonly<Record<string, readonly string[]>> = {
   'apps/console': [
     // Built into the page, which runs in browsers: nothing of it is installed with the server.
-    ...['@preact/signals', '@preact/signals-core', 'node-diff3', 'preact', 'yaml'],
+    ...['@preact/signals', '@preact/signals-core', 'node-diff3', 'preact', ...PARSERS],
     // Its tables and its tree.
     ...['@tanstack/store', '@tanstack/table-core', '@tanstack/virtual-core'],
     // Builds the page, also for `npm start`, which installs no dev dependencies.
@@ -34,8 +36,7 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
     ...['cli-progress', 'cli-table3'],
     // The display width of text in a terminal.
     ...['@colors/colors', 'ansi-regex', 'emoji-regex', 'is-fullwidth-code-point', 'string-width', 'strip-ansi'],
-    // Loaded to import a file in YAML only.
-    'yaml',
+    ...PARSERS,
     // Loaded for s3:// only.
     ...['checksums', 'client-s3', 'core', 'middleware-sdk-s3', 'nested-clients', 'signature-v4-multi-region'].map(aws),
     ...['token-providers', 'types', 'xml-builder'].map(aws),
@@ -55,7 +56,7 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
   'packages/rules': ['bcryptjs', 'jose'],
   // Parts of the server, with its dependencies.
   'packages/daemon': ['ws'],
-  'packages/transfer': ['yaml'],
+  'packages/transfer': PARSERS,
   ...Object.fromEntries(
     ['cluster', 'datadir', 'proxy', 'rafthttp'].map((name) => [`packages/${name}`, ['bcryptjs', 'jose', 'ws']]),
   ),

@@ -71,6 +71,22 @@ describe('kv', () => {
     expect((await ctl('kv import - --prefix to/', { stdin })).stdout).toBe('0 new, 0 changed, 2 equal\n');
   });
 
+  it('reads and writes other formats, and replaces a prefix', async () => {
+    const file = join(server.directory, 'app.properties');
+    writeFileSync(file, 'PASSWORD: abc #1\n');
+    expect(await ctl(`kv import ${file} --prefix staging/`)).toMatchObject({ code: 0 });
+    const stdin = (await ctl('kv export staging/ --format yaml')).stdout;
+    expect(stdin).toBe('staging:\n  PASSWORD: "abc #1"\n');
+    expect(await ctl('kv import - --strip-prefix staging/ --prefix prod/', { stdin })).toMatchObject({ code: 0 });
+    expect((await ctl('kv export prod/ --format env --relative')).stdout).toBe("PASSWORD='abc #1'\n");
+    expect(await ctl('kv export prod/ --format env')).toMatchObject({
+      code: 1,
+      stdout: '',
+      stderr: expect.stringContaining('with --relative'),
+    });
+    expect((await ctl('kv import -', { stdin: '[db]\nhost = "a"' })).stderr).toContain('toml, ini; add --format');
+  });
+
   it('shows the values and writes nothing in a dry run, and keeps the lease of a changed key', async () => {
     const lease = (await ctl('lease grant 500')).stdout.split(' ')[1];
     await ctl(`put dry/a 1 --lease ${lease}`);

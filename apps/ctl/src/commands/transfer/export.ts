@@ -1,7 +1,7 @@
 import { toLatin1 } from '@kontiki/std';
-import { exportKeys, MAX_FILE_BYTES, MAX_KEYS } from '@kontiki/transfer';
+import { EXPORT_FORMATS, exportKeys, MAX_FILE_BYTES, MAX_KEYS, TransferError } from '@kontiki/transfer';
 import type { Run } from '../../command-line/command.js';
-import { badArguments, ExitCode } from '../../exit.js';
+import { badArguments, Exit, ExitCode } from '../../exit.js';
 import { StatusLine } from '../../status-line.js';
 import { toBytes } from '../../text.js';
 import { exitWith, withSession } from '../with-session.js';
@@ -12,7 +12,15 @@ export const exportCommand: Run = async (invocation) => {
   const [prefix = '', ...more] = args;
   if (more.length > 0) throw badArguments('kv export takes one prefix at the most, and prints the file: add > FILE');
   if (flags.number('rev') < 0) throw badArguments('--rev must not be negative');
-  const options = { prefix: toLatin1(toBytes(prefix)), revision: flags.number('rev') };
+  const format = EXPORT_FORMATS.find((each) => each === flags.text('format'));
+  if (flags.isSet('format') && format === undefined)
+    throw badArguments(`--format is one of ${EXPORT_FORMATS.join(', ')}`);
+  const options = {
+    prefix: toLatin1(toBytes(prefix)),
+    revision: flags.number('rev'),
+    format,
+    relative: flags.isOn('relative'),
+  };
   await withSession(invocation, async (connected) => {
     const status = new StatusLine(host);
     let last = { count: 0, revision: 0 };
@@ -27,6 +35,12 @@ export const exportCommand: Run = async (invocation) => {
         if (!host.stdout.isTerminal) status.show(`${chunk.count} keys`);
       }
     } catch (error) {
+      if (error instanceof TransferError) {
+        const message = error.message
+          .replace('choose the format', 'use --format')
+          .replace('leave out the prefix', '$& with --relative');
+        throw new Exit(ExitCode.Error, message, { cause: error });
+      }
       exitWith(ExitCode.Error, (message) => (bytes === 0 ? message : `${message}: the export is not complete`))(error);
     } finally {
       status.close();

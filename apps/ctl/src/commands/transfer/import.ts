@@ -43,8 +43,9 @@ export const importCommand: Run = async (invocation) => {
     throw refusalOf(error, name);
   };
   const prefix = toLatin1(toBytes(flags.text('prefix')));
+  const stripPrefix = toLatin1(toBytes(flags.text('strip-prefix')));
   const { entries, notes } = await contentOf(name, host)
-    .then((bytes) => readImportFile(bytes, { name, format, prefix }))
+    .then((bytes) => readImportFile(bytes, { name, format, prefix, stripPrefix }))
     .catch(refuse);
   for (const { id, count } of notes) host.stderr.write(`${messageText(id, { count })}\n`);
 
@@ -80,7 +81,7 @@ async function contentOf(path: string, { stdin }: Host): Promise<Uint8Array> {
 function refusalOf(error: unknown, file: string): unknown {
   if (!(error instanceof TransferError || error instanceof CallError)) return error;
   const source = error instanceof CallError ? '' : `${file === '-' ? 'standard input' : file}: `;
-  const message = error.message.replace('choose the format', 'add --format');
+  const message = error.message.replace(/choose the format(?: of the file$)?/, 'add --format');
   return new Exit(ExitCode.Error, `${source}${message}\nNothing was written`, { cause: error });
 }
 
