@@ -11,13 +11,18 @@ export const MAX_NODES: number = 8 * MAX_KEYS;
 /** Of a file that is neither JSON nor YAML. */
 export const MAX_LINES = 200_000;
 /** The parts that a library keeps in memory, which are counted before it is called. */
-export const MAX_YAML_PARTS = 1_000_000;
 export const MAX_TOML_PARTS = 200_000;
 export const MAX_CSV_PARTS = 2_000_000;
+export const MAX_ESCAPES = 1_000_000;
 /** Of a number that is converted to another base, which takes more than linear time. */
 export const MAX_NUMBER_LENGTH = 1000;
 
 /** Of all keys and values of a file, with aliases, nested names and defaults written out. */
 export function maxExpandedBytes(fileBytes: number): number {
   return Math.min(64 * 2 ** 20 + 8 * fileBytes, MAX_FILE_BYTES);
+}
+
+/** Words, signs, runs of spaces and line ends in the first characters of YAML. `  port: 80` has six in eleven. */
+export function maxYamlTokens(characters: number): number {
+  return 50_000 + (characters * 2) / 3;
 }

@@ -16,6 +16,8 @@ export const MESSAGES = {
     'line {line}: in CSV the spaces around a cell belong to it; remove them, or put the key in quotes',
   'transfer.csv.twice': 'line {line}: the header, or a column of it, is there twice; remove one of them',
   'transfer.deep': 'line {line}: more than {max} maps and lists are nested; write the value as a text',
+  'transfer.dense':
+    'line {line}: so many short values and signs would take too much memory as YAML; convert the file to JSON',
   'transfer.duplicate': 'line {line}: the key {key} has another value in line {first}; remove one of them',
   'transfer.empty': 'the file is empty',
   'transfer.emptyKey': 'line {line}: a key must not be empty',

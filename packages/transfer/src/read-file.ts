@@ -2,7 +2,7 @@ import type { Key } from './bytes.js';
 import { decodeFile, decodeLatin1, decodeStart } from './decode-file.js';
 import { Entries, type Entry, type Note } from './entries.js';
 import { EXPORT_MARK, type FileFormat, isLayout, type Layout, type Syntax } from './formats.js';
-import { MAX_FILE_BYTES, MAX_LINES, MAX_TEXT_BYTES, MAX_YAML_BYTES } from './limits.js';
+import { MAX_ESCAPES, MAX_FILE_BYTES, MAX_LINES, MAX_TEXT_BYTES, MAX_YAML_BYTES } from './limits.js';
 import { hasMoreThan } from './lines.js';
 import { formatOfPairs, isResponse, readExport, readPairs, readResponse } from './list-formats.js';
 import { TransferError } from './messages.js';
@@ -81,6 +81,7 @@ async function readText(bytes: Uint8Array, syntax: TextSyntax, entries: Entries)
   const source = syntax === 'properties' ? decodeProperties(bytes, entries) : decodeFile(bytes);
   if (hasMoreThan(MAX_LINES, LINE_END, source))
     throw new TransferError('transfer.lines', { format: syntax, max: MAX_LINES });
+  if (hasMoreThan(MAX_ESCAPES, /\\/g, source)) throw new TransferError('transfer.parts', { max: MAX_ESCAPES });
   const text = normalized(source);
   if (text.trim() === '') throw new TransferError('transfer.empty');
   if (syntax === 'env') readEnv(text, entries);

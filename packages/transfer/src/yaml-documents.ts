@@ -1,5 +1,5 @@
 import type * as Yaml from 'yaml';
-import { MAX_DEPTH, MAX_YAML_PARTS } from './limits.js';
+import { MAX_DEPTH, maxYamlTokens } from './limits.js';
 import { INVISIBLE, invisibleError, lineCounter } from './lines.js';
 import { TransferError } from './messages.js';
 
@@ -57,23 +57,23 @@ export function* documentsOf(
   }
 }
 
-/** Counts without building anything: the parser needs up to a kilobyte for each name, value and bracket. */
+/** Counts without building anything: the parser needs hundreds of bytes for each token, and a token can be one character. */
 function checkLimits(yaml: typeof Yaml, text: string): void {
-  let [parts, brackets, indicators, offset] = [0, 0, 0, 0];
+  let [tokens, brackets, indicators, offset] = [0, 0, 0, 0];
   let isScalar = false;
   for (const lexeme of new yaml.Lexer().lex(text)) {
     const type: string | null = isScalar ? 'text' : yaml.CST.tokenType(lexeme);
     isScalar = type === 'scalar';
     // The lexer's own marks are not in the text.
     if (isScalar || type === 'doc-mode' || type === 'flow-error-end') continue;
-    offset += lexeme.length;
     if (type === 'newline') indicators = 0;
     else if (type === 'flow-seq-end' || type === 'flow-map-end') brackets--;
-    else if (type === 'flow-seq-start' || type === 'flow-map-start') [brackets, parts] = [brackets + 1, parts + 1];
-    else if (type === 'seq-item-ind' || type === 'explicit-key-ind') indicators += brackets === 0 ? 1 : 0;
-    else if (type !== 'space' && type !== 'map-value-ind' && type !== 'comma') parts++;
+    else if (type === 'flow-seq-start' || type === 'flow-map-start') brackets++;
+    else if (brackets === 0 && type?.endsWith('-ind')) indicators++;
     if (brackets + indicators > MAX_DEPTH + 1)
-      throw new TransferError('transfer.deep', { line: lineCounter(text)(offset - 1), max: MAX_DEPTH });
-    if (parts > MAX_YAML_PARTS) throw new TransferError('transfer.parts', { max: MAX_YAML_PARTS });
+      throw new TransferError('transfer.deep', { line: lineCounter(text)(offset), max: MAX_DEPTH });
+    if (++tokens > maxYamlTokens(offset))
+      throw new TransferError('transfer.dense', { line: lineCounter(text)(offset) });
+    offset += lexeme.length;
   }
 }

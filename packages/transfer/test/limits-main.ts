@@ -29,8 +29,11 @@ const FILES: readonly (readonly [FileFormat, string, () => Buffer | string])[] =
   ['yaml', 'depth of dashes', () => repeated('- ', MiB)],
   ['yaml', 'depth of indentation', () => numbered(2000, (i) => `${' '.repeat(i)}a:\n`)],
   ['yaml', 'depth of colons', () => repeated('a: ', 300_000)],
-  ['yaml', 'parts', () => repeated('1,', 3 * MiB, 'a: [', ']')],
-  ['yaml', 'mistakes', () => repeated(',', 300_000, 'a: [', ']')],
+  ['yaml', 'dense values', () => repeated('1,', 3 * MiB, 'a: [', ']')],
+  ['yaml', 'dense brackets', () => repeated(`${'['.repeat(98)}${']'.repeat(98)},`, 5000, 'a: [', ']')],
+  ['yaml', 'dense dashes', () => repeated(`${'- '.repeat(98)}1\n`, 5000, 'a:\n')],
+  ['yaml', 'dense line ends', () => repeated('\n', 4 * MiB, 'a: 1')],
+  ['yaml', 'mistakes', () => repeated(',', 100_000, 'a: [', ']')],
   ['yaml', 'aliases', () => `a0: &a0 1\n${numbered(40, (i) => `a${i + 1}: &a${i + 1} {a: *a${i}, b: *a${i}}\n`)}`],
   [
     'yaml',
@@ -49,6 +52,8 @@ const FILES: readonly (readonly [FileFormat, string, () => Buffer | string])[] =
     'defaults',
     () => `[DEFAULT]\n${numbered(20_000, (i) => `k${i} = 1\n`)}${numbered(20_000, (i) => `[s${i}]\n`)}`,
   ],
+  ['toml', 'escapes', () => repeated('\\n', 3 * MiB, 'a = "', '"')],
+  ['properties', 'escapes', () => repeated('\\n', 3 * MiB, 'a = ')],
   ['csv', 'parts', () => repeated(',', 7 * MiB, 'key,value\n')],
   ...(['env', 'properties', 'toml', 'ini', 'csv'] as const).flatMap((format) => [
     [format, 'size', () => Buffer.alloc(8 * MiB + 1)] as const,

@@ -5,6 +5,8 @@ import { checkJsonLimits } from '../src/json-limits.js';
 import { MAX_KEYS } from '../src/limits.js';
 
 const CODES: readonly (readonly [RegExp, RegExp])[] = [
+  [/dense/, /dense$/],
+  [/escapes/, /parts$/],
   [/size/, /Size$/],
   [/depth/, /deep$/],
   [/keys|defaults/, /keyCount$/],

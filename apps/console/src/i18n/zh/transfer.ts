@@ -12,6 +12,7 @@ export const transfer: Readonly<Record<MessageId, string>> = {
   'transfer.csv.spaces': '第 {line} 行：在 CSV 中，单元格两侧的空格属于其内容；请删除空格，或给键加引号',
   'transfer.csv.twice': '第 {line} 行：表头或其中一列出现了两次；请删除其中之一',
   'transfer.deep': '第 {line} 行：映射和列表的嵌套超过 {max} 层；请将该值写成文本',
+  'transfer.dense': '第 {line} 行：短值和符号过多，按 YAML 解析会占用太多内存；请将文件转换为 JSON',
   'transfer.duplicate': '第 {line} 行：键 {key} 在第 {first} 行有另一个值；请删除其中之一',
   'transfer.empty': '文件为空',
   'transfer.emptyKey': '第 {line} 行：键不能为空',
