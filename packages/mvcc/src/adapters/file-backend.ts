@@ -16,6 +16,10 @@ import { closeInspection, type Inspection, inspect, type Recovered, recover } fr
 import { Tables } from '../files/tables.js';
 import { type FileProblem, type VerifiedBackend, verifyBackend } from '../files/verify.js';
 
+export { estimateCopyBytes } from '../files/copy/copied-files.js';
+export { COPY_FORMAT, type CopiedPart, type CopyHash } from '../files/copy/format.js';
+export type { CopyResult } from '../files/copy/receive-copy.js';
+export { type CopyOptions, findCopiedParts, storeCopy, streamCopy } from './file-copy.js';
 export type {
   CanReplay,
   FileBackend,

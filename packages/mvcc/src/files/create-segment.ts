@@ -66,7 +66,7 @@ export async function prepareFile(
         frames = [];
         bytes = 0;
       };
-      for (const frame of framesOf(content, checksum)) {
+      for (const frame of initialFrames(content, commitsOf(content.rows, checksum), checksum)) {
         frames.push(frame);
         bytes += frame.length;
         if (bytes >= BACKGROUND_SYNC_BYTES) await flush();
@@ -85,21 +85,30 @@ export async function prepareFile(
   segment.initialBytes = written;
 }
 
-/** There may be very many rows, so they are divided into several commits. */
-function* framesOf(
-  { next, complete, drops, indexEpoch, indexChecksums = [], rows }: InitialSegmentContent,
+/** @param commits  at least one, with all rows */
+export function* initialFrames(
+  { next, complete, drops, indexEpoch, indexChecksums = [] }: Omit<InitialSegmentContent, 'rows'>,
+  commits: Iterable<Uint8Array>,
   checksum: Checksum,
 ): Generator<Uint8Array> {
   yield encodeFileHeader(next, checksum);
   for (const dropped of drops) yield encodeDrops(dropped, checksum);
   yield encodeIndexEpoch(indexEpoch, checksum);
   if (indexChecksums.length > 0) yield encodeIndexChecksums(indexChecksums, checksum);
-  yield encodeManifest(complete, checksum);
+  let files: readonly ManifestEntry[] | undefined = complete;
+  for (const commit of commits) {
+    yield encodeManifest(files, checksum);
+    yield commit;
+    files = undefined;
+  }
+}
+
+/** There may be very many rows, so they are divided into several commits. */
+function* commitsOf(rows: Iterable<RowWrite>, checksum: Checksum): Generator<Uint8Array> {
   let writes: RowWrite[] = [];
   for (const row of rows) {
     if (writes.length === COMMIT_ROWS) {
       yield encodeCommit(0, writes, checksum);
-      yield encodeManifest(undefined, checksum);
       writes = [];
     }
     writes.push(row);

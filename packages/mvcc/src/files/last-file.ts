@@ -134,11 +134,13 @@ function countUsable(
   frames: readonly Frame[],
   isUsable: (manifest: readonly ManifestEntry[]) => boolean,
 ): number {
-  let [count, isCurrentUsable] = [0, true];
+  let [count, isCurrentUsable, isCommitted] = [0, true, false];
   for (const [i, frame] of frames.entries()) {
     const manifest = frame.kind === MANIFEST ? decodeManifest(bytes, frame) : undefined;
     if (manifest !== undefined) isCurrentUsable = isUsable(manifest);
-    if (isCurrentUsable && (frame.kind === COMMIT || frame.kind === FOOTER)) count = i + 1;
+    // A segment of a copy ends with versions whose commit is in the last segment.
+    if (frame.kind === COMMIT || frame.kind === VERSIONS) isCommitted = frame.kind === COMMIT;
+    if (isCurrentUsable && isCommitted && (frame.kind === COMMIT || frame.kind === FOOTER)) count = i + 1;
   }
   return count;
 }
