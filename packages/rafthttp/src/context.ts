@@ -21,6 +21,40 @@ export interface SnapshotPort {
     body: AsyncIterable<Uint8Array>,
     sha256: () => Uint8Array | undefined,
   ): Promise<Uint8Array>;
+  /** Absent if snapshots are sent and received in etcd's format only. */
+  readonly files?: SnapshotFilesPort;
+}
+
+/** Snapshots as the files of the database, for peers that accept them. */
+export interface SnapshotFilesPort {
+  /** Like {@link SnapshotPort.open}, which must also work for this `data` until the result is released. Must read nothing yet. */
+  open(data: Uint8Array): OutgoingFiles;
+  /** @returns what this member has from interrupted attempts; undefined to get etcd's format instead */
+  accept(offer: FilesOffer): Promise<readonly FilePart[] | undefined>;
+  /** Like {@link SnapshotPort.receive}, but may keep parts for the next attempt. Must check the contents by itself. */
+  receive(message: SnapshotMessage, body: AsyncIterable<Uint8Array>): Promise<Uint8Array>;
+}
+
+export interface FilesOffer {
+  /** Version of the contents. */
+  readonly format: number;
+  /** Approximate. */
+  readonly sizeBytes: number;
+}
+
+/** The beginning of a file. */
+export interface FilePart {
+  readonly name: string;
+  readonly bytes: number;
+  readonly hash: string;
+}
+
+export interface OutgoingFiles extends Pick<OutgoingSnapshot, 'messageData'> {
+  readonly offer: FilesOffer;
+  /** Must be idempotent. */
+  release(): Promise<void>;
+  /** Called at most once. A chunk is not empty, and valid until the next one is requested. */
+  chunks(parts: readonly FilePart[]): AsyncIterable<Uint8Array>;
 }
 
 export interface OutgoingSnapshot {

@@ -7,7 +7,7 @@ import { PeerError } from './errors.js';
 export interface PeerResponse {
   readonly status: number;
   readonly headers: IncomingMessage['headers'];
-  /** One character per byte, cut after {@link MAX_BODY_BYTES}. */
+  /** One character per byte, cut after the limit of the request. */
   readonly body: string;
 }
 
@@ -30,6 +30,7 @@ export function startRequest(
   options: DialOptions,
   responseMs: number | undefined,
   { dialer, clock, limits }: PeerContext,
+  maxBodyBytes: number = MAX_BODY_BYTES,
 ): InFlightRequest {
   const request = dialer.request(options);
   let fail!: (error: unknown) => void;
@@ -39,7 +40,7 @@ export function startRequest(
       let body = '';
       response.setEncoding('latin1');
       response.on('data', (chunk: string) => {
-        if (body.length < MAX_BODY_BYTES) body += chunk;
+        if (body.length < maxBodyBytes) body += chunk;
       });
       response.once('end', () => resolve({ status: response.statusCode ?? 0, headers: response.headers, body }));
       response.on('error', reject);

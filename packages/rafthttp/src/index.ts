@@ -1,5 +1,5 @@
 /** etcd's protocol for raft messages and snapshots between members. */
-export type { PeerEvents, SnapshotPort } from './context.js';
+export type { FilePart, FilesOffer, OutgoingFiles, PeerEvents, SnapshotFilesPort, SnapshotPort } from './context.js';
 export { createDialer, type Dialer, type DialOptions, peerUrls, plainDialer, requestTarget } from './dial.js';
 export { PeerError } from './errors.js';
 export type { PeerMetrics } from './metrics.js';

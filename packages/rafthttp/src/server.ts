@@ -11,6 +11,7 @@ import type { StreamKind } from './stream-reader.js';
 import { validateSender } from './validate-sender.js';
 import { Watchdog } from './watchdog.js';
 import { decodeMessage } from './wire/codec.js';
+import { FILES_PATH, OFFER_PATH } from './wire/files-offer.js';
 
 /** The members that the transport is connected to. */
 export interface PeerRegistry {
@@ -79,14 +80,18 @@ export class PeerServer {
       const body = probeResponse(this.#context.clock.now());
       return { status: 200, headers: { 'Content-Type': 'text/plain; charset=utf-8' }, body };
     }
-    if (path !== '/raft' && path !== '/raft/snapshot') return NOT_FOUND;
+    const { files } = this.#context.snapshots;
+    const isForFiles = files !== undefined && (path === OFFER_PATH || path === FILES_PATH);
+    if (path !== '/raft' && path !== '/raft/snapshot' && !isForFiles) return NOT_FOUND;
     if (request.method !== 'POST') return textResponse(405, 'Method Not Allowed', { Allow: 'POST' });
     const mismatch = mismatchOf(request.headers, this.#context.identity);
     if (mismatch !== undefined) return this.#rejectMismatch(request, mismatch);
     const sender = parseSenderInfo(request.headers);
     if (sender !== undefined && !this.#context.events.isRemoved(sender.id)) this.#peers.onSender(sender);
     const remote = sender !== undefined && this.#peers.has(sender.id) ? hexId(sender.id) : 'unknown';
-    return path === '/raft' ? this.#receiveMessage(request, remote) : this.#snapshots.receive(request, remote);
+    if (path === '/raft') return this.#receiveMessage(request, remote);
+    if (path === OFFER_PATH) return this.#snapshots.answerOffer(request, remote, files!);
+    return this.#snapshots.receive(request, remote, isForFiles ? files : undefined);
   }
 
   async #receiveMessage(request: IncomingMessage, remote: string): Promise<HttpResponse> {

@@ -2,10 +2,12 @@ import type { IncomingMessage } from 'node:http';
 import { hexId } from '@kontiki/cluster';
 import { type HttpResponse, textResponse } from '@kontiki/daemon/http';
 import { assert, messageOf } from '@kontiki/std';
-import type { PeerContext } from './context.js';
+import type { PeerContext, SnapshotFilesPort } from './context.js';
 import { PeerError } from './errors.js';
+import { parseSenderInfo } from './headers.js';
 import { validateSender } from './validate-sender.js';
 import { Watchdog } from './watchdog.js';
+import { encodeParts, parseOffer } from './wire/files-offer.js';
 import { HASH_HEADER, parseHash, type ReceivedSnapshot, readHead } from './wire/snapshot-stream.js';
 
 /** Response to a raft message. */
@@ -20,11 +22,29 @@ export class SnapshotReceiver {
     this.#context = context;
   }
 
+  /** Handles an offer of files whose common headers are valid. Responds with 406 to ask for etcd's format. */
+  async answerOffer(request: IncomingMessage, remote: string, files: SnapshotFilesPort): Promise<HttpResponse> {
+    const { identity, events } = this.#context;
+    // An offer ends the transfer in progress, so its sender is checked like that of a message.
+    const sender = parseSenderInfo(request.headers);
+    if (sender !== undefined && events.isRemoved(sender.id)) return rejectionResponse('removed');
+    if (request.headers['x-raft-to'] !== hexId(identity.memberId)) return rejectionResponse('mismatch');
+    const offer = parseOffer(request.headers);
+    try {
+      const parts = offer && (await files.accept(offer));
+      if (parts === undefined) return textResponse(406, "send the snapshot in etcd's format");
+      return { status: 200, headers: { 'Content-Type': 'application/json' }, body: encodeParts(parts) };
+    } catch (error) {
+      return this.#fail(500, `failed to prepare for a snapshot (${messageOf(error)})`, remote);
+    }
+  }
+
   /**
    * Handles a request whose headers are valid. Responds with 204 when the snapshot is durable and passed to raft.
    * @param remote  label of the sender in metrics
+   * @param files  absent if the contents are in etcd's format
    */
-  async receive(request: IncomingMessage, remote: string): Promise<HttpResponse> {
+  async receive(request: IncomingMessage, remote: string, files?: SnapshotFilesPort): Promise<HttpResponse> {
     const { limits, metrics, clock } = this.#context;
     if (this.#incoming.size >= limits.maxIncomingSnapshots) return textResponse(503, 'too many snapshots at once');
     this.#incoming.add(request);
@@ -36,7 +56,7 @@ export class SnapshotReceiver {
     inflight.set(1);
     watchdog.start();
     try {
-      const response = await this.#store(request, watchdog, remote);
+      const response = await this.#store(request, watchdog, remote, files);
       if (response.status === 204) {
         metrics.snapshotReceived(remote).add();
         metrics.snapshotReceiveSeconds(remote).observe((clock.monotonic() - startedMs) / 1000);
@@ -54,7 +74,12 @@ export class SnapshotReceiver {
     for (const request of this.#incoming) request.destroy(new PeerError('PEER_CLOSED', 'stopped'));
   }
 
-  async #store(request: IncomingMessage, watchdog: Watchdog, remote: string): Promise<HttpResponse> {
+  async #store(
+    request: IncomingMessage,
+    watchdog: Watchdog,
+    remote: string,
+    files: SnapshotFilesPort | undefined,
+  ): Promise<HttpResponse> {
     const { limits, events, logger, metrics } = this.#context;
     let received: ReceivedSnapshot;
     let header: Uint8Array | undefined;
@@ -76,7 +101,8 @@ export class SnapshotReceiver {
     const sha256 = (): Uint8Array | undefined => header ?? parseHash(request.trailers[HASH_HEADER.toLowerCase()]);
     let data: Uint8Array;
     try {
-      data = await this.#context.snapshots.receive(message, counted.chunks, sha256);
+      data = await (files?.receive(message, counted.chunks) ??
+        this.#context.snapshots.receive(message, counted.chunks, sha256));
     } catch (error) {
       return this.#fail(500, `failed to save KV snapshot (${messageOf(error)})`, remote);
     }

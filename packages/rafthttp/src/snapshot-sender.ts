@@ -1,13 +1,14 @@
 import { hexId } from '@kontiki/cluster';
 import type { SnapshotMessage } from '@kontiki/raft';
 import { messageOf } from '@kontiki/std';
-import type { OutgoingSnapshot, PeerContext } from './context.js';
+import type { FilePart, FilesOffer, OutgoingSnapshot, PeerContext } from './context.js';
 import { requestTarget, type UrlPicker } from './dial.js';
 import { PeerError } from './errors.js';
-import { parseRejection, requestHeaders } from './headers.js';
+import { isOurCluster, parseRejection, requestHeaders } from './headers.js';
 import { type InFlightRequest, type PeerResponse, startRequest } from './in-flight-request.js';
 import type { Traffic } from './metrics.js';
 import { Watchdog } from './watchdog.js';
+import { FILES_PATH, MAX_PARTS_BYTES, OFFER_PATH, offerHeaders, parseParts } from './wire/files-offer.js';
 import { encodeHead, HASH_HEADER } from './wire/snapshot-stream.js';
 
 export interface SnapshotSenderOptions {
@@ -15,6 +16,9 @@ export interface SnapshotSenderOptions {
   readonly picker: UrlPicker;
   readonly traffic: Traffic;
 }
+
+/** Only contents in etcd's format have an exact size and a hash: files are checked frame by frame. */
+type Contents = Pick<OutgoingSnapshot, 'messageData' | 'chunks'> & Partial<OutgoingSnapshot>;
 
 interface Transfer {
   aborted: PeerError | undefined;
@@ -29,7 +33,10 @@ interface Transfer {
  */
 const MAX_TRANSFERS = 2;
 
-/** Sends snapshots to one peer, each on a separate connection, and reports the result to raft. */
+/**
+ * Sends snapshots to one peer, each on a separate connection, and reports the result to raft. Every attempt asks the peer anew whether it takes
+ * the files of the database: another program may have its address by then.
+ */
 export class SnapshotSender {
   readonly #options: SnapshotSenderOptions;
   readonly #context: PeerContext;
@@ -116,48 +123,88 @@ export class SnapshotSender {
   async #transfer(message: SnapshotMessage, transfer: Transfer, about: Record<string, unknown>): Promise<number> {
     const { snapshots, logger, metrics } = this.#context;
     const inflight = metrics.snapshotsSending(hexId(this.#options.peer));
-    const snapshot = await snapshots.open(message.snapshot.data);
+    const files = snapshots.files?.open(message.snapshot.data);
+    let snapshot: OutgoingSnapshot | undefined;
     inflight.set(1);
     try {
-      if (transfer.aborted !== undefined) throw transfer.aborted;
-      logger.info('sending database snapshot', { ...about, bytes: snapshot.sizeBytes });
-      return await this.#post(encodeHead(message, snapshot.messageData), snapshot, transfer);
+      const parts = files && (await this.#offer(files.offer, transfer));
+      if (files !== undefined && parts !== undefined) {
+        logger.info('sending database snapshot', { ...about, bytes: files.offer.sizeBytes, format: 'files' });
+        const contents = { messageData: files.messageData, chunks: files.chunks(parts) };
+        return await this.#post(FILES_PATH, message, contents, transfer);
+      }
+      snapshot = await snapshots.open(message.snapshot.data);
+      await files?.release();
+      logger.info('sending database snapshot', { ...about, bytes: snapshot.sizeBytes, format: 'etcd' });
+      return await this.#post('/raft/snapshot', message, snapshot, transfer);
     } finally {
       inflight.set(0);
-      await snapshot.release();
+      await Promise.all([files?.release(), snapshot?.release()]);
     }
   }
 
-  async #post(head: Uint8Array, snapshot: OutgoingSnapshot, transfer: Transfer): Promise<number> {
+  /** @returns what the peer has of the files; undefined if it needs etcd's format, which every member takes */
+  #offer(offer: FilesOffer, transfer: Transfer): Promise<readonly FilePart[] | undefined> {
+    const headers = { ...offerHeaders(offer), 'X-Raft-To': hexId(this.#options.peer), 'Content-Length': '0' };
+    return this.#request(OFFER_PATH, headers, transfer, async (posted) => {
+      posted.request.end();
+      const response = await this.#response(posted);
+      const { status } = response;
+      const isOurs = isOurCluster(response.headers, this.#context.identity);
+      if (status === 200 && isOurs) return parseParts(response.body);
+      // These say nothing about the format. A proxy between the members may answer an unknown path with any other status.
+      if (status >= 500 || status === 412 || (status === 403 && isOurs)) throw this.#refusal(response);
+      return undefined;
+    });
+  }
+
+  /** @returns the bytes that were sent */
+  #post(path: string, message: SnapshotMessage, contents: Contents, transfer: Transfer): Promise<number> {
+    const headers = {
+      'Content-Type': 'application/octet-stream',
+      // In chunks, like etcd: the receiver recognizes an incomplete body, and a trailer can follow.
+      'Transfer-Encoding': 'chunked',
+      ...(contents.sha256 && { Trailer: HASH_HEADER }),
+    };
+    const head = encodeHead(message, contents.messageData);
+    return this.#request(path, headers, transfer, async (posted) => {
+      const bytes = await this.#write(posted, head, contents);
+      const response = await this.#response(posted);
+      if (response.status !== 204) throw this.#refusal(response);
+      return head.length + bytes;
+    });
+  }
+
+  async #request<T>(
+    path: string,
+    headers: Record<string, string>,
+    transfer: Transfer,
+    exchange: (posted: InFlightRequest) => Promise<T>,
+  ): Promise<T> {
+    if (transfer.aborted !== undefined) throw transfer.aborted;
     const { picker } = this.#options;
-    const { identity, ownPeerUrls, events } = this.#context;
+    const { identity, ownPeerUrls, limits } = this.#context;
     const url = picker.pick();
     if (url === undefined) throw new PeerError('PEER_REFUSED', 'the peer has no valid URL');
-    const total = head.length + snapshot.sizeBytes;
     const posted = startRequest(
       {
-        ...requestTarget(url, '/raft/snapshot'),
+        ...requestTarget(url, path),
         method: 'POST',
-        headers: {
-          ...requestHeaders(identity, ownPeerUrls()),
-          'Content-Type': 'application/octet-stream',
-          // In chunks, like etcd: the receiver recognizes an incomplete body, and a trailer can follow.
-          'Transfer-Encoding': 'chunked',
-          Trailer: HASH_HEADER,
-        },
+        headers: { ...requestHeaders(identity, ownPeerUrls()), ...headers },
         agent: false,
       },
       undefined,
       this.#context,
+      MAX_PARTS_BYTES,
     );
     transfer.request = posted;
+    posted.request.once('socket', (socket) => {
+      socket.setNoDelay(true);
+      // The response may take minutes. TCP keepalive detects a host that is down.
+      socket.setKeepAlive(true, limits.readMs);
+    });
     try {
-      await this.#write(posted, head, snapshot);
-      const { status, headers, body } = await this.#response(posted);
-      if (status === 204) return total;
-      const rejection = parseRejection(status, headers, body, identity);
-      if (rejection === 'removed') events.onRemoved();
-      throw new PeerError('PEER_REFUSED', rejection === 'removed' ? 'this member was removed' : rejection.reason);
+      return await exchange(posted);
     } catch (error) {
       picker.failed(url);
       posted.abort(error instanceof PeerError ? error : new PeerError('PEER_CLOSED', messageOf(error)));
@@ -165,18 +212,20 @@ export class SnapshotSender {
     }
   }
 
-  /** Writes the body as fast as the peer reads it. Ends early if the peer responds before the end. */
-  async #write(posted: InFlightRequest, head: Uint8Array, snapshot: OutgoingSnapshot): Promise<void> {
-    const { chunks, sizeBytes } = snapshot;
+  #refusal({ status, headers, body }: PeerResponse): PeerError {
+    const { identity, events } = this.#context;
+    const rejection = parseRejection(status, headers, body, identity);
+    if (rejection === 'removed') events.onRemoved();
+    return new PeerError('PEER_REFUSED', rejection === 'removed' ? 'this member was removed' : rejection.reason);
+  }
+
+  /** Writes the body as fast as the peer reads it. Ends early if the peer responds before the end. @returns the bytes of the contents */
+  async #write(posted: InFlightRequest, head: Uint8Array, contents: Contents): Promise<number> {
+    const { chunks, sizeBytes } = contents;
     const { clock, limits } = this.#context;
     const { request, response } = posted;
     const watchdog = new Watchdog(clock, limits.dialMs + limits.writeMs, () => {
       posted.abort(new PeerError('PEER_SILENT', 'the peer accepted no byte in time'));
-    });
-    request.once('socket', (socket) => {
-      socket.setNoDelay(true);
-      // The response may take minutes. TCP keepalive detects a host that is down.
-      socket.setKeepAlive(true, limits.readMs);
     });
     let hasResponded = false;
     const onResponse = (): undefined => {
@@ -192,19 +241,20 @@ export class SnapshotSender {
     };
     await write(head);
     const source = chunks[Symbol.asyncIterator]();
+    let bytes = 0;
     try {
-      let bytes = 0;
       while (!hasResponded) {
         const read = await Promise.race([source.next(), responded]);
         if (read === undefined || hasResponded) break;
         if (read.done !== true) bytes += read.value.length;
-        if (bytes > sizeBytes || (read.done === true && bytes < sizeBytes)) {
+        if (sizeBytes !== undefined && (bytes > sizeBytes || (read.done === true && bytes < sizeBytes))) {
           throw new PeerError('SNAPSHOT_LENGTH', `the snapshot does not have the announced size of ${sizeBytes} bytes`);
         }
         if (read.done === true) {
-          request.addTrailers({ [HASH_HEADER]: Buffer.from(snapshot.sha256()).toString('hex') });
+          const hash = contents.sha256?.();
+          if (hash !== undefined) request.addTrailers({ [HASH_HEADER]: Buffer.from(hash).toString('hex') });
           request.end();
-          return;
+          return bytes;
         }
         await write(read.value);
       }
@@ -215,13 +265,14 @@ export class SnapshotSender {
     }
     const { status } = await response;
     if (status === 204) throw new PeerError('PEER_REFUSED', 'the peer accepted an incomplete snapshot');
+    return bytes;
   }
 
-  /** Waits for the response to a complete snapshot. */
+  /** Waits for the response to a complete request. */
   async #response(posted: InFlightRequest): Promise<PeerResponse> {
     const { clock, limits } = this.#context;
     const deadline = clock.after(limits.snapshotResponseMs, () => {
-      posted.abort(new PeerError('PEER_SILENT', 'no response to a complete snapshot'));
+      posted.abort(new PeerError('PEER_SILENT', 'no response to a complete snapshot, or to its offer'));
     });
     try {
       return await posted.response;

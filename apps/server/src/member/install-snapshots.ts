@@ -1,3 +1,5 @@
+import type { Sha256 } from '@kontiki/datadir';
+import { streamCopy } from '@kontiki/mvcc/files';
 import type { Gauge, Logger } from '@kontiki/std';
 import type { Trouble } from '../observability/trouble.js';
 import { corruptionIn } from '../storage/corruption.js';
@@ -13,8 +15,10 @@ export function createSnapshots(
   { dataDir, backend, databasePath }: MemberStorage,
   memory?: SpareMemory,
 ): MemberSnapshots {
+  const { fileSystem, clock } = dependencies;
+  const sha256 = (): Sha256 => dependencies.sha256();
   return new MemberSnapshots({
-    fileSystem: dependencies.fileSystem,
+    fileSystem,
     directory: dataDir.snap,
     backend,
     path: databasePath,
@@ -22,37 +26,42 @@ export function createSnapshots(
     openBackend: async (directory) => (await dependencies.findBackend(directory, fail)).open(),
     removeDatabase: (directory) => dependencies.removeDatabase(directory),
     stream: (view) => streamIfSound(trouble, () => dependencies.streamSnapshot(view, memory)),
-    sha256: () => dependencies.sha256(),
-    clock: dependencies.clock,
+    streamFiles: (view, parts) =>
+      whileSound(trouble, streamCopy(view, { fileSystem, clock, createHash: sha256, parts })),
+    sha256,
+    clock,
     logger: dependencies.logger('storage/snapshots'),
     metrics: dependencies.metrics.snapshots,
   });
 }
 
-/** Corrupt data must reach no other member and no backup. Damage that the snapshot finds becomes the member's trouble. */
 async function streamIfSound(trouble: Trouble, open: () => Promise<SnapshotStream>): Promise<SnapshotStream> {
-  const check = (): void => {
-    const reason = trouble.reasonOf('corruption');
-    if (reason !== undefined) throw new Error(`the data of this member is corrupt, so it sends no snapshot: ${reason}`);
-  };
-  const report = (error: unknown): never => {
-    const reason = corruptionIn(error);
-    if (reason !== undefined) trouble.begin('corruption', reason);
-    throw error;
-  };
-  check();
-  const stream = await open().catch(report);
-  async function* chunks(): AsyncGenerator<Uint8Array> {
-    try {
-      for await (const chunk of stream.chunks) {
-        check();
-        yield chunk;
-      }
-    } catch (error) {
-      report(error);
+  checkSound(trouble);
+  const stream = await open().catch((error: unknown) => report(trouble, error));
+  return { ...stream, chunks: whileSound(trouble, stream.chunks) };
+}
+
+/** Corrupt data must reach no other member and no backup. Damage that the snapshot finds becomes the member's trouble. */
+async function* whileSound(trouble: Trouble, chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  try {
+    for await (const chunk of chunks) {
+      checkSound(trouble);
+      yield chunk;
     }
+  } catch (error) {
+    report(trouble, error);
   }
-  return { ...stream, chunks: chunks() };
+}
+
+function checkSound(trouble: Trouble): void {
+  const reason = trouble.reasonOf('corruption');
+  if (reason !== undefined) throw new Error(`the data of this member is corrupt, so it sends no snapshot: ${reason}`);
+}
+
+function report(trouble: Trouble, error: unknown): never {
+  const reason = corruptionIn(error);
+  if (reason !== undefined) trouble.begin('corruption', reason);
+  throw error;
 }
 
 export interface SnapshotInstallerOptions {

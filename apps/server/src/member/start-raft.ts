@@ -89,7 +89,8 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
     onRemoved: removed,
     snapshots,
   });
-  onStop(() => transport.stop());
+  // The transport waits for its handlers, so both stop at once.
+  onStop(async () => void (await Promise.all([transport.stop(), snapshots.stop()])));
   // A follower ignores the snapshot of an earlier term, and the new leader sends another one.
   leadership.onChange(({ isLeader }) => {
     if (!isLeader) snapshots.abortTransfers('this member is not the leader any more');

@@ -1,7 +1,7 @@
 import { sha256 } from '@kontiki/datadir';
-import { openFileBackend } from '@kontiki/mvcc/files';
+import { openFileBackend, streamCopy } from '@kontiki/mvcc/files';
 import type { SnapshotMeta } from '@kontiki/raft';
-import { noopHistogram, noopLogger } from '@kontiki/std';
+import { noopHistogram, noopLogger, pause } from '@kontiki/std';
 import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { OutgoingSnapshots, type PeerSnapshot } from './outgoing-snapshots.js';
@@ -33,6 +33,7 @@ beforeEach(async () => {
     fileSystem: disk,
     directory: '/db',
     stream: (view) => streamSnapshot(disk, view, sha256()),
+    streamFiles: (view, parts) => streamCopy(view, { fileSystem: disk, clock, createHash: sha256, parts }),
     clock,
     logger: noopLogger,
     writeSeconds: noopHistogram,
@@ -126,5 +127,45 @@ describe('a snapshot for another member', () => {
     await sent.release();
     await compact();
     expect(usedBytes()).toBeLessThan(1_000_000);
+  });
+});
+
+describe('the files for another member', () => {
+  /** Reads them from a disk that takes 5 ms for each read. @returns the pauses, as a share of the time of the reads */
+  async function pausedShare(onChunk: () => void): Promise<number> {
+    const files = snapshots.openFiles(await snapshots.capture(meta));
+    const startedMs = clock.monotonic();
+    let reads = 0;
+    disk.before = ({ kind }) => {
+      if (kind !== 'read') return undefined;
+      reads++;
+      return pause(clock, 5);
+    };
+    let endedMs: number | undefined;
+    void (async () => {
+      for await (const _ of files.chunks([])) onChunk();
+      endedMs = clock.monotonic();
+    })();
+    for (await new Promise(setImmediate); endedMs === undefined; await new Promise(setImmediate))
+      await clock.advance(1);
+    expect(reads).toBeGreaterThan(7);
+    return (endedMs - startedMs) / (5 * reads) - 1;
+  }
+
+  it('take half of the time of the disk while clients write, and all of it otherwise', async () => {
+    expect(await pausedShare(() => {})).toBe(0);
+    expect(await pausedShare(() => backend.history.add(backend.history.next + 1, 0, false, 1))).toBe(1);
+  });
+
+  it('are kept until their last read has ended, although the transport has given up', async () => {
+    const files = snapshots.openFiles(await snapshots.capture(meta));
+    const chunks = files.chunks([])[Symbol.asyncIterator]();
+    await chunks.next();
+    await clock.advance(5000);
+    await files.release();
+    await compact();
+    expect(usedBytes()).toBeGreaterThan(4_000_000);
+    await chunks.return?.();
+    await expect.poll(usedBytes).toBeLessThan(1_000_000);
   });
 });

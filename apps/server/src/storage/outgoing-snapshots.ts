@@ -1,7 +1,8 @@
 import { encodeV2Store, MembersTable } from '@kontiki/datadir';
-import type { HeldReadView, ReadView } from '@kontiki/mvcc/files';
+import { COPY_FORMAT, type CopiedPart, estimateCopyBytes, type HeldReadView, type ReadView } from '@kontiki/mvcc/files';
 import type { SnapshotMeta } from '@kontiki/raft';
-import type { Clock, FileSystem, Histogram, Logger } from '@kontiki/std';
+import type { OutgoingFiles } from '@kontiki/rafthttp';
+import { type Clock, type FileSystem, type Histogram, type Logger, pause } from '@kontiki/std';
 import type { SnapshotStream } from './snapshot-stream.js';
 import type { SwappableBackend } from './swappable-backend.js';
 
@@ -12,6 +13,8 @@ export interface OutgoingSnapshotsOptions {
   readonly directory: string;
   /** Generates a snapshot while it is read. */
   stream(view: ReadView): Promise<SnapshotStream>;
+  /** Streams the files of the database, without the parts that the receiver has. Chunks may be empty. */
+  streamFiles(view: ReadView, parts: readonly CopiedPart[]): AsyncIterable<Uint8Array>;
   readonly clock: Clock;
   readonly logger: Logger;
   /** Duration of a stream, until the receiver has read everything or disconnected. */
@@ -26,6 +29,13 @@ export interface PeerSnapshot extends SnapshotStream {
 
 /** Time in which raft passes a captured snapshot to the transport. */
 const HANDOVER_MS = 5000;
+
+/** Shorter pauses are left until they add up. */
+const MIN_PAUSE_MS = 2;
+/** A disk that has hung once must not delay the transfer as long again. */
+const MAX_PAUSE_MS = 20;
+/** Clients count as writing for so long after a write. */
+const WRITING_MS = 1000;
 
 /**
  * Snapshots for clients and other members. Each is generated from a view of the database while the receiver reads it, so none is written to the
@@ -75,10 +85,23 @@ export class OutgoingSnapshots {
 
   /** Opens a captured snapshot, any number of times at once. @throws Error if it was released */
   async open(data: Uint8Array): Promise<PeerSnapshot> {
-    const captured = this.#captured.get(new TextDecoder().decode(data));
-    if (captured === undefined) throw new Error('the snapshot was released: a newer one is needed');
+    const captured = this.#find(data);
     const stream = await this.#stream(captured.held.view, captured.acquire());
     return { ...stream, messageData: captured.messageData, chunks: this.#chunks(stream, captured) };
+  }
+
+  /** Like {@link open}, for a receiver that may take the files of the database. */
+  openFiles(data: Uint8Array): OutgoingFiles {
+    const captured = this.#find(data);
+    const { view } = captured.held;
+    const releaseView = captured.acquire();
+    const release = async (): Promise<void> => releaseView();
+    return {
+      offer: { format: COPY_FORMAT, sizeBytes: estimateCopyBytes(view) },
+      messageData: captured.messageData,
+      chunks: (parts) => this.#chunks({ chunks: this.#paced(captured, parts), release }, captured),
+      release,
+    };
   }
 
   /** Streams the state as of this call. */
@@ -91,6 +114,41 @@ export class OutgoingSnapshots {
   abort(reason: string): void {
     this.#endHandover();
     for (const captured of this.#captured.values()) captured.aborted ??= new Error(reason);
+  }
+
+  #find(data: Uint8Array): CapturedState {
+    const captured = this.#captured.get(new TextDecoder().decode(data));
+    if (captured === undefined) throw new Error('the snapshot was released: a newer one is needed');
+    return captured;
+  }
+
+  /** While clients write, pauses as long as it has read: their requests keep half of the time of the disk and of this thread. */
+  async *#paced(captured: CapturedState, parts: readonly CopiedPart[]): AsyncGenerator<Uint8Array> {
+    const { backend, clock, streamFiles, writeSeconds } = this.#options;
+    const { view } = captured.held;
+    // The transport does not wait for a read when it gives up. A file that is removed under that read would look damaged.
+    const releaseView = captured.acquire();
+    const startedMs = clock.monotonic();
+    let [readingSinceMs, owedMs] = [startedMs, 0];
+    let [ordinal, writtenMs] = [view.endOrdinal, Number.NEGATIVE_INFINITY];
+    try {
+      for await (const chunk of streamFiles(view, parts)) {
+        const nowMs = clock.monotonic();
+        if (backend.history.next !== ordinal) [ordinal, writtenMs] = [backend.history.next, nowMs];
+        if (nowMs - writtenMs < WRITING_MS) owedMs += nowMs - readingSinceMs;
+        yield chunk;
+        // The wait for the receiver counts as a pause.
+        owedMs = Math.max(0, owedMs - (clock.monotonic() - nowMs));
+        if (owedMs >= MIN_PAUSE_MS) {
+          await pause(clock, Math.min(owedMs, MAX_PAUSE_MS));
+          owedMs = 0;
+        }
+        readingSinceMs = clock.monotonic();
+      }
+    } finally {
+      releaseView();
+      writeSeconds.observe((clock.monotonic() - startedMs) / 1000);
+    }
   }
 
   /** @param releaseView  called once, also after a failure */
@@ -112,11 +170,14 @@ export class OutgoingSnapshots {
   }
 
   /** Releases the snapshot after the last chunk, because the receiver may take minutes to check it and to respond. */
-  async *#chunks({ chunks, release }: SnapshotStream, captured: CapturedState): AsyncGenerator<Uint8Array> {
+  async *#chunks(
+    { chunks, release }: Pick<SnapshotStream, 'chunks' | 'release'>,
+    captured: CapturedState,
+  ): AsyncGenerator<Uint8Array> {
     for await (const chunk of chunks) {
       if (captured.aborted !== undefined) throw captured.aborted;
       await this.#checkSpace(captured.held);
-      yield chunk;
+      if (chunk.length > 0) yield chunk;
     }
     await release();
   }

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { databaseDirOf, databasesUpTo, MetaTable, sha256, unfinishedOf } from '@kontiki/datadir';
 import { type Backend, encodeRevision, putRow, rowsOf, tablesOf } from '@kontiki/mvcc';
-import { type FileBackend, openFileBackend } from '@kontiki/mvcc/files';
+import { type FileBackend, openFileBackend, streamCopy } from '@kontiki/mvcc/files';
 import type { SnapshotMessage, SnapshotMeta } from '@kontiki/raft';
 import { type FileSystem, noopGauge, noopHistogram, noopLogger, SeededRandom } from '@kontiki/std';
 import { nodeFileSystem } from '@kontiki/std/node';
@@ -42,6 +42,8 @@ class Host {
       openBackend: open,
       removeDatabase: (directory) => rm(directory, { recursive: true, force: true }),
       stream: (view) => streamSnapshot(nodeFileSystem, view, sha256()),
+      streamFiles: (view, parts) =>
+        streamCopy(view, { fileSystem: nodeFileSystem, clock: new ManualClock(), createHash: sha256, parts }),
       sha256,
       clock: new ManualClock(),
       logger: noopLogger,

@@ -12,10 +12,12 @@ import {
   sizeFromFront,
   unfinishedOf,
 } from '@kontiki/datadir';
-import type { ReadView } from '@kontiki/mvcc/files';
+import type { CopiedPart, ReadView } from '@kontiki/mvcc/files';
 import type { SnapshotMessage, SnapshotMeta, SnapshotStore } from '@kontiki/raft';
+import type { SnapshotFilesPort } from '@kontiki/rafthttp';
 import { assert, type Clock, equals, type File, type FileSystem, type Histogram, type Logger } from '@kontiki/std';
 import type { SnapshotMetrics } from '../observability/metrics.js';
+import { IncomingFiles } from './incoming-files.js';
 import { OutgoingSnapshots, type PeerSnapshot } from './outgoing-snapshots.js';
 import type { SnapshotStream } from './snapshot-stream.js';
 import type { SwappableBackend } from './swappable-backend.js';
@@ -27,13 +29,14 @@ export interface MemberSnapshotsOptions {
   /** The database in use, and its path: see `DatabaseDir`. */
   readonly backend: SwappableBackend;
   readonly path: string;
-  /** Opens an empty database, which is removed if its commits fail. */
+  /** Opens a database that is being made, or creates it. It is removed if its commits fail. */
   createBackend(directory: string): Promise<MemberBackend>;
   /** Opens a complete database, to use it. */
   openBackend(directory: string): Promise<MemberBackend>;
   removeDatabase(directory: string): Promise<void>;
   /** Generates a snapshot while it is read. */
   stream(view: ReadView): Promise<SnapshotStream>;
+  streamFiles(view: ReadView, parts: readonly CopiedPart[]): AsyncIterable<Uint8Array>;
   sha256(): Sha256;
   readonly clock: Clock;
   readonly logger: Logger;
@@ -50,12 +53,19 @@ const FRONT_BYTES = 4096;
 
 /**
  * Snapshots of raft. Saving one is an fsync of the database, after which the log up to there can be released. One for another member is streamed
- * from the database, see {@link OutgoingSnapshots}. The receiving member checks the file, creates a database from it beside the one in use, and then
- * passes the message to raft.
+ * from the database, see {@link OutgoingSnapshots}. The receiving member stores its files beside the database in use, or converts
+ * a file in etcd's format, and then passes the message to raft.
  */
 export class MemberSnapshots implements SnapshotStore {
+  /** Snapshots between members of Kontiki. */
+  readonly files: SnapshotFilesPort = {
+    open: (data) => this.#outgoing.openFiles(data),
+    accept: (offer) => this.#incoming.accept(offer),
+    receive: (message, body) => this.#receiveFiles(message, body),
+  };
   readonly #options: MemberSnapshotsOptions;
   readonly #outgoing: OutgoingSnapshots;
+  readonly #incoming: IncomingFiles;
   /** The database in use. */
   #path: string;
   /** Replaced databases that may still be read. The caller of {@link openReceived} removes them. */
@@ -65,6 +75,7 @@ export class MemberSnapshots implements SnapshotStore {
   constructor(options: MemberSnapshotsOptions) {
     this.#options = options;
     this.#outgoing = new OutgoingSnapshots({ ...options, writeSeconds: options.metrics.writeSeconds });
+    this.#incoming = new IncomingFiles(options);
     this.#path = options.path;
   }
 
@@ -89,39 +100,57 @@ export class MemberSnapshots implements SnapshotStore {
     this.#outgoing.abort(reason);
   }
 
+  /** Ends a transfer of files to this member, and removes them. */
+  stop(): Promise<void> {
+    return this.#incoming.stop();
+  }
+
   /** Streams the state as of this call, for backups. */
   export(): Promise<SnapshotStream> {
     return this.#outgoing.export();
   }
 
   /**
-   * Receives a snapshot from the leader: checks the file, creates a database from it and fsyncs that.
+   * Receives a snapshot in etcd's format: checks the file, creates a database from it and fsyncs that.
    * @param sha256  called after the end of `body`: the hash of the file, from the sender; undefined if the sender gave none
    * @returns the `data` of the message that is passed to raft
    * @throws Error if the snapshot is invalid, or the disk has no space for it. All its files are removed then
    */
   async receive(
-    { snapshot: { meta, data } }: SnapshotMessage,
+    { snapshot }: SnapshotMessage,
     body: AsyncIterable<Uint8Array>,
     sha256: () => Uint8Array | undefined,
   ): Promise<Uint8Array> {
-    const { fileSystem, directory, clock, metrics, logger } = this.#options;
-    const path = `${directory}/received-${++this.#files}${SUFFIX}`;
+    const { fileSystem, directory, clock, metrics } = this.#options;
+    await this.#incoming.discard();
+    const number = ++this.#files;
+    const path = `${directory}/received-${number}${SUFFIX}`;
     await this.#make(path, async (file) => {
       const sizeBytes = await this.#receiveToFile(file, body, sha256);
       await timed(clock, [metrics.receivedSaveSeconds], async () => {
         const reader = await openSnapshotFile(file);
-        await this.#build(meta, async (backend) => {
-          await loadSnapshotFile(reader, backend);
-          // The table of a leader of etcd 3.5 may be outdated.
-          const members = await readMembers(backend, { confState: meta.confState, v2Store: data, entries: [] });
-          await correctMembers(backend, members);
-        });
+        const making = unfinishedOf(`${databaseDirOf(directory, snapshot.meta.index)}-${number}`);
+        await this.#options.removeDatabase(making);
+        await this.#build(snapshot, making, (backend) => loadSnapshotFile(reader, backend));
       });
-      logger.info('received a snapshot from the leader', { 'snapshot-index': meta.index, 'size-bytes': sizeBytes });
+      this.#logReceived(snapshot.meta, sizeBytes, 'etcd');
     });
     await fileSystem.remove(path);
     return NOTHING;
+  }
+
+  async #receiveFiles({ snapshot }: SnapshotMessage, body: AsyncIterable<Uint8Array>): Promise<Uint8Array> {
+    const { clock, metrics } = this.#options;
+    const sizeBytes = await this.#incoming.receive(body, (making) =>
+      timed(clock, [metrics.receivedSaveSeconds], () => this.#build(snapshot, making)),
+    );
+    this.#logReceived(snapshot.meta, sizeBytes, 'files');
+    return NOTHING;
+  }
+
+  #logReceived({ index }: SnapshotMeta, sizeBytes: number, format: 'etcd' | 'files'): void {
+    const fields = { 'snapshot-index': index, 'size-bytes': sizeBytes, format };
+    this.#options.logger.info('received a snapshot from the leader', fields);
   }
 
   /** Opens the database of a received snapshot that raft has accepted. It is the one in use from then on. */
@@ -140,18 +169,26 @@ export class MemberSnapshots implements SnapshotStore {
     return { backend, removeBefore };
   }
 
-  /** Creates a database beside the one in use. It gets its name only when it is complete and durable. */
-  async #build(meta: SnapshotMeta, fill: (backend: MemberBackend) => Promise<void>): Promise<void> {
+  /**
+   * Completes the database in `making`, beside the one in use. It gets its name only when it is complete and durable.
+   * @param fill  absent if it has the content already
+   */
+  async #build(
+    { meta, data }: SnapshotMessage['snapshot'],
+    making: string,
+    fill?: (backend: MemberBackend) => Promise<void>,
+  ): Promise<void> {
     const { fileSystem, directory, createBackend, removeDatabase } = this.#options;
     const path = databaseDirOf(directory, meta.index);
     // The leader sent the same snapshot twice.
     if (await fileSystem.exists(path)) return;
-    const making = unfinishedOf(`${path}-${this.#files}`);
-    await removeDatabase(making);
     try {
       const backend = await createBackend(making);
       try {
-        await fill(backend);
+        await fill?.(backend);
+        // The table of a leader of etcd 3.5 may be outdated.
+        const members = await readMembers(backend, { confState: meta.confState, v2Store: data, entries: [] });
+        await correctMembers(backend, members);
         const table = new MetaTable(backend);
         const { index } = table.applied();
         if (index > meta.index) {

@@ -2,6 +2,8 @@
 export const BRANCHES: ReadonlyMap<string, string> = new Map([
   ['captured a snapshot for a slow follower', 'snapshot captured'],
   ['received a snapshot from the leader', 'snapshot received'],
+  ['resumed an interrupted snapshot', 'snapshot resumed'],
+  ["declined the leader's files; asking for a snapshot in etcd's format", 'files declined'],
   ['applied snapshot of the leader', 'snapshot installed'],
   ['truncated an interrupted write', 'torn log repaired'],
   ['truncated uncommitted data', 'torn database repaired'],
@@ -30,6 +32,10 @@ export const BRANCHES: ReadonlyMap<string, string> = new Map([
 export const OBSERVED_BRANCHES: readonly string[] = [
   'new leader',
   'members changed',
+  'snapshot as files',
+  "snapshot in etcd's format",
+  'snapshot cut',
+  'snapshot damaged',
   'corruption noticed',
   'watcher cancelled by a compaction',
   'progress notification',

@@ -1,16 +1,23 @@
 import type { Message, SnapshotMessage } from '@kontiki/raft';
+import { chance } from '@kontiki/sim';
 import { backoffMs, pause, type Timer } from '@kontiki/std';
 import type { PeerOptions, PeerTransportPort } from 'kontiki/internal';
 import type { Process } from '../world/host.js';
 import { Socket } from '../world/socket.js';
 import { receiveTransfer, sendTransfer } from '../world/transfer.js';
+import { withTransferFaults } from './transfer-faults.js';
+
+type Files = PeerOptions['snapshots']['files'];
 
 export interface RaftHello {
   readonly purpose: 'messages' | 'snapshot';
   readonly clusterId: bigint;
   readonly from: bigint;
   readonly to: bigint;
+  readonly offer?: Parameters<Files['accept']>[0];
   readonly snapshot?: SnapshotMessage;
+  /** The snapshot is not in etcd's format. */
+  readonly isFiles?: boolean;
 }
 
 /** After the answer to a hello, messages. */
@@ -43,11 +50,14 @@ export class PeerTransport implements PeerTransportPort {
   readonly #accepted = new Map<bigint, Link>();
   readonly #stopping = new AbortController();
   readonly #transfers = new Set<Promise<void>>();
+  /** Undefined in a process that stands for an earlier release, which has only etcd's format. Each start decides anew. */
+  readonly #files: Files | undefined;
 
   constructor(process: Process, options: PeerOptions, onSend: (message: Message) => void) {
     this.#process = process;
     this.#options = options;
     this.#onSend = onSend;
+    this.#files = chance(process.random, 150) ? undefined : options.snapshots.files;
   }
 
   send(messages: readonly Message[]): void {
@@ -90,13 +100,15 @@ export class PeerTransport implements PeerTransportPort {
   }
 
   accept(socket: Socket): void {
-    const { purpose, clusterId, from, to, snapshot } = socket.hello as RaftHello;
+    const { purpose, clusterId, from, to, offer, snapshot, isFiles = false } = socket.hello as RaftHello;
     const options = this.#options;
     const link = socket as Link;
     const isOurs = clusterId === options.clusterId && !this.#stopping.signal.aborted;
     if (isOurs && purpose === 'messages' && options.isRemoved(from)) link.send('removed');
     if (!isOurs || options.isRemoved(from) || to !== options.memberId) return link.close();
-    if (snapshot !== undefined) return this.#track(this.#receiveSnapshot(socket, snapshot));
+    if (offer !== undefined) return this.#track(receiveTransfer(socket, async () => this.#files?.accept(offer)));
+    if (isFiles && this.#files === undefined) return link.close();
+    if (snapshot !== undefined) return this.#track(this.#receiveSnapshot(socket, snapshot, isFiles));
     this.#accepted.get(from)?.close();
     this.#accepted.set(from, link);
     link.send('accepted');
@@ -147,19 +159,10 @@ export class PeerTransport implements PeerTransportPort {
   }
 
   async #sendSnapshot(message: SnapshotMessage, url: string): Promise<void> {
-    const { memberId, clusterId, snapshots } = this.#options;
     const { signal } = this.#stopping;
     let isDelivered = false;
     try {
-      const outgoing = await snapshots.open(message.snapshot.data);
-      const snapshot = { ...message, snapshot: { ...message.snapshot, data: outgoing.messageData } };
-      const hello: RaftHello = { purpose: 'snapshot', clusterId, from: memberId, to: message.to, snapshot };
-      try {
-        signal.throwIfAborted();
-        await sendTransfer(this.#process, url, hello, outgoing.chunks, () => outgoing.sha256());
-      } finally {
-        await outgoing.release();
-      }
+      await this.#transfer(message, url);
       isDelivered = true;
     } catch (error) {
       this.#process.host.world.note(this.#process.host.name, `failed to send a snapshot: ${error}`);
@@ -169,9 +172,42 @@ export class PeerTransport implements PeerTransportPort {
     if (!signal.aborted) this.#options.reportSnapshot(message.to, isDelivered);
   }
 
-  #receiveSnapshot(socket: Socket, message: SnapshotMessage): Promise<void> {
+  async #transfer(message: SnapshotMessage, url: string): Promise<void> {
+    const { memberId, clusterId, snapshots } = this.#options;
+    const { meta, data } = message.snapshot;
+    const send = (hello: Partial<RaftHello>, chunks?: AsyncIterable<Uint8Array>, hash?: () => Uint8Array) => {
+      this.#stopping.signal.throwIfAborted();
+      const whole: RaftHello = { purpose: 'snapshot', clusterId, from: memberId, to: message.to, ...hello };
+      return sendTransfer(this.#process, url, whole, chunks ? withTransferFaults(this.#process, chunks) : [], hash);
+    };
+    const files = this.#files?.open(data);
+    try {
+      const parts = files && ((await send({ offer: files.offer })) as Awaited<ReturnType<Files['accept']>>);
+      if (files !== undefined && parts !== undefined) {
+        const snapshot = { ...message, snapshot: { meta, data: files.messageData } };
+        return void (await send({ snapshot, isFiles: true }, files.chunks(parts)));
+      }
+      const outgoing = await snapshots.open(data);
+      try {
+        await files?.release();
+        const snapshot = { ...message, snapshot: { meta, data: outgoing.messageData } };
+        await send({ snapshot }, outgoing.chunks, () => outgoing.sha256());
+      } finally {
+        await outgoing.release();
+      }
+    } finally {
+      await files?.release();
+    }
+  }
+
+  #receiveSnapshot(socket: Socket, message: SnapshotMessage, isFiles: boolean): Promise<void> {
+    const { snapshots } = this.#options;
+    const { host, life } = this.#process;
     return receiveTransfer(socket, async (chunks, sha256) => {
-      const data = await this.#options.snapshots.receive(message, chunks, sha256);
+      const data = await (isFiles
+        ? snapshots.files.receive(message, chunks)
+        : snapshots.receive(message, chunks, sha256));
+      if (life.alive) host.world.reach(host, isFiles ? 'snapshot as files' : "snapshot in etcd's format");
       this.#stopping.signal.throwIfAborted();
       this.#options.receive({ ...message, snapshot: { meta: message.snapshot.meta, data } });
     });

@@ -9,28 +9,28 @@ import { Socket } from './socket.js';
 type Frame =
   | { readonly kind: 'chunk'; readonly bytes: Uint8Array }
   | { readonly kind: 'end'; readonly trailer: Uint8Array | undefined }
-  | { readonly kind: 'reply'; readonly error: string | undefined };
+  | { readonly kind: 'reply'; readonly error: string | undefined; readonly result?: unknown };
 
 const LIMITS = { dialMs: 2000, silenceMs: 5000 };
 
 /**
- * Resolves when the receiver has stored everything.
+ * Resolves when the receiver has stored everything, with the result of that.
  * @param trailer  called after the last chunk
  */
 export async function sendTransfer(
   process: Process,
   address: string,
   hello: unknown,
-  chunks: AsyncIterable<Uint8Array>,
+  chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
   trailer?: () => Uint8Array,
-): Promise<void> {
+): Promise<unknown> {
   const socket = Socket.connect<Frame>(process, address, { ...LIMITS, hello });
-  const [opened, stored] = [new Deferred<void>(), new Deferred<void>()];
+  const [opened, stored] = [new Deferred<void>(), new Deferred<unknown>()];
   socket.onOpen = () => opened.resolve();
   socket.onClose = (reason) => stored.reject(new Error(`connection ${reason}`));
   socket.onMessage = (frame) => {
     if (frame.kind === 'reply' && frame.error !== undefined) stored.reject(new Error(frame.error));
-    else stored.resolve();
+    else stored.resolve(frame.kind === 'reply' ? frame.result : undefined);
   };
   try {
     await Promise.race([opened.promise, stored.promise]);
@@ -39,7 +39,7 @@ export async function sendTransfer(
       socket.send({ kind: 'chunk', bytes: new Uint8Array(chunk) });
     }
     if (socket.isOpen) socket.send({ kind: 'end', trailer: trailer?.() });
-    await stored.promise;
+    return await stored.promise;
   } finally {
     socket.close();
   }
@@ -48,7 +48,7 @@ export async function sendTransfer(
 /** Passes what arrives to `store`, and tells the sender how that has ended. */
 export async function receiveTransfer(
   accepted: Socket,
-  store: (chunks: AsyncIterable<Uint8Array>, trailer: () => Uint8Array | undefined) => Promise<void>,
+  store: (chunks: AsyncIterable<Uint8Array>, trailer: () => Uint8Array | undefined) => Promise<unknown>,
 ): Promise<void> {
   const socket = accepted as Socket<Frame>;
   const chunks = new Inbox<Uint8Array>();
@@ -59,7 +59,10 @@ export async function receiveTransfer(
     if (frame.kind === 'end') trailer = frame.trailer;
     chunks.end();
   };
-  const error = await store(chunks, () => trailer).then(() => undefined, messageOf);
-  socket.send({ kind: 'reply', error });
+  const reply = await store(chunks, () => trailer).then(
+    (result) => ({ error: undefined, result }),
+    (error: unknown) => ({ error: messageOf(error) }),
+  );
+  socket.send({ kind: 'reply', ...reply });
   socket.close();
 }
