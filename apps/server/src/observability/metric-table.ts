@@ -195,7 +195,7 @@ export const METRICS: readonly MetricSpec[] = [
   histogram(
     'etcd_snap_db_save_total_duration_seconds',
     exponential(0.1, 2, 10),
-    'Checking received snapshots and converting them to a database',
+    'Turning received snapshots into a database',
   ),
   histogram('etcd_debugging_disk_backend_commit_write_duration_seconds', MS_TO_8S, 'Write phase of backend commits'),
   histogram('etcd_debugging_lease_ttl_total', exponential(1, 2, 24), 'TTL of granted leases'),
