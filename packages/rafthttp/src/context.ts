@@ -4,6 +4,7 @@ import type { Dialer } from './dial.js';
 import type { LocalPeerInfo } from './headers.js';
 import type { PeerLimits } from './limits.js';
 import type { PeerMetrics } from './metrics.js';
+import type { FilePart, FilesOffer } from './wire/files-offer.js';
 import type { AppendFrameCache } from './wire/msgappv2.js';
 
 /** Reads and stores the contents of snapshots, which are streamed separately from the raft message. */
@@ -33,20 +34,6 @@ export interface SnapshotFilesPort {
   accept(offer: FilesOffer): Promise<readonly FilePart[] | undefined>;
   /** Like {@link SnapshotPort.receive}, but may keep parts for the next attempt. Must check the contents by itself. */
   receive(message: SnapshotMessage, body: AsyncIterable<Uint8Array>): Promise<Uint8Array>;
-}
-
-export interface FilesOffer {
-  /** Version of the contents. */
-  readonly format: number;
-  /** Approximate. */
-  readonly sizeBytes: number;
-}
-
-/** The beginning of a file. */
-export interface FilePart {
-  readonly name: string;
-  readonly bytes: number;
-  readonly hash: string;
 }
 
 export interface OutgoingFiles extends Pick<OutgoingSnapshot, 'messageData'> {

@@ -1,8 +1,9 @@
 /** etcd's protocol for raft messages and snapshots between members. */
-export type { FilePart, FilesOffer, OutgoingFiles, PeerEvents, SnapshotFilesPort, SnapshotPort } from './context.js';
+export type { OutgoingFiles, PeerEvents, SnapshotFilesPort, SnapshotPort } from './context.js';
 export { createDialer, type Dialer, type DialOptions, peerUrls, plainDialer, requestTarget } from './dial.js';
 export { PeerError } from './errors.js';
 export type { PeerMetrics } from './metrics.js';
 export { PeerTransport } from './transport.js';
+export type { FilesOffer } from './wire/files-offer.js';
 export { MessageDecoder, MessageEncoder } from './wire/message-stream.js';
 export { AppendDecoder, AppendEncoder } from './wire/msgappv2.js';

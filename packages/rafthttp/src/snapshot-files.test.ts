@@ -4,8 +4,9 @@ import type { AddressInfo } from 'node:net';
 import type { SnapshotMessage } from '@kontiki/raft';
 import { until } from '@kontiki-tools/harness';
 import { afterEach, expect, it } from 'vitest';
-import type { FilePart, FilesOffer, SnapshotFilesPort, SnapshotPort } from './context.js';
+import type { SnapshotFilesPort, SnapshotPort } from './context.js';
 import { LoopbackMember, plainSnapshots } from './testing/loopback.js';
+import type { FilePart, FilesOffer } from './wire/files-offer.js';
 
 const running: { stop(): Promise<void> }[] = [];
 afterEach(async () => {

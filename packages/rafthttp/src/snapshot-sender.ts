@@ -1,14 +1,22 @@
 import { hexId } from '@kontiki/cluster';
 import type { SnapshotMessage } from '@kontiki/raft';
 import { messageOf } from '@kontiki/std';
-import type { FilePart, FilesOffer, OutgoingSnapshot, PeerContext } from './context.js';
+import type { OutgoingSnapshot, PeerContext } from './context.js';
 import { requestTarget, type UrlPicker } from './dial.js';
 import { PeerError } from './errors.js';
 import { isOurCluster, parseRejection, requestHeaders } from './headers.js';
 import { type InFlightRequest, type PeerResponse, startRequest } from './in-flight-request.js';
 import type { Traffic } from './metrics.js';
 import { Watchdog } from './watchdog.js';
-import { FILES_PATH, MAX_PARTS_BYTES, OFFER_PATH, offerHeaders, parseParts } from './wire/files-offer.js';
+import {
+  FILES_PATH,
+  type FilePart,
+  type FilesOffer,
+  MAX_PARTS_BYTES,
+  OFFER_PATH,
+  offerHeaders,
+  parseParts,
+} from './wire/files-offer.js';
 import { encodeHead, HASH_HEADER } from './wire/snapshot-stream.js';
 
 export interface SnapshotSenderOptions {

@@ -62,7 +62,7 @@ class Source implements SnapshotPort {
 
 /** Accepts a file if its hash is correct. */
 class Sink implements SnapshotPort {
-  readonly files: Uint8Array[] = [];
+  readonly stored: Uint8Array[] = [];
   readonly messages: SnapshotMessage[] = [];
   failures = 0;
 
@@ -81,9 +81,9 @@ class Sink implements SnapshotPort {
       const file = new Uint8Array(Buffer.concat(chunks));
       const hash = sentHash();
       if (hash !== undefined && Buffer.compare(sha256(file), hash) !== 0) throw new Error('wrong hash');
-      this.files.push(file);
+      this.stored.push(file);
       this.messages.push(message);
-      return Uint8Array.of(this.files.length);
+      return Uint8Array.of(this.stored.length);
     } catch (error) {
       this.failures++;
       throw error;
@@ -124,7 +124,7 @@ it('is delivered while heartbeats are sent in both directions', async () => {
     expect(member.received.filter((each) => each.type === type).length).toBeGreaterThan(3);
   }
   expect(one.snapshots).toEqual([[2n, true]]);
-  expect(Buffer.compare(sink.files[0]!, file)).toBe(0);
+  expect(Buffer.compare(sink.stored[0]!, file)).toBe(0);
   expect(source.opened).toEqual([message.snapshot.data]);
   expect(source.released).toBe(1);
   // The transmitted message has the data of the sender's store. Raft gets the data that the receiver's store returned.
@@ -165,7 +165,7 @@ it('fails if a byte changes in transit', async () => {
       return chunk;
     };
   });
-  expect([source.released, sink.files.length, sink.failures]).toEqual([1, 0, 1]);
+  expect([source.released, sink.stored.length, sink.failures]).toEqual([1, 0, 1]);
 });
 
 it('fails if the connection is closed early', async () => {
@@ -181,7 +181,7 @@ it('fails if the connection is closed early', async () => {
     };
   });
   await until(() => sink.failures === 1);
-  expect([source.released, sink.files.length]).toEqual([1, 0]);
+  expect([source.released, sink.stored.length]).toEqual([1, 0]);
 });
 
 it('is cancelled if the peer is silent', async () => {
@@ -196,7 +196,7 @@ it('is cancelled if the peer is silent', async () => {
     };
   });
   await until(() => sink.failures === 1);
-  expect([source.released, sink.files.length]).toEqual([1, 0]);
+  expect([source.released, sink.stored.length]).toEqual([1, 0]);
 });
 
 it('is cancelled if there is no response to the complete snapshot', async () => {
@@ -219,7 +219,7 @@ it.each([
 ])('fails if it is %s than announced', async (_, sizeBytes) => {
   const [source, sink] = [new Source(file, { sizeBytes }), new Sink()];
   await failing(source, sink);
-  expect([source.released, sink.files.length]).toEqual([1, 0]);
+  expect([source.released, sink.stored.length]).toEqual([1, 0]);
 });
 
 it('fails if it cannot be read', async () => {
@@ -280,7 +280,7 @@ it('is checked against the hash in the header, where older releases send it', as
   };
   expect(await post(sha256(file.subarray(1)))).toBe(500);
   expect(await post(sha256(file))).toBe(204);
-  expect([sink.files.length, sink.failures]).toEqual([1, 1]);
+  expect([sink.stored.length, sink.failures]).toEqual([1, 1]);
 });
 
 it('that the peer rejects is logged with its reason', async () => {

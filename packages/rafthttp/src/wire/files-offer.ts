@@ -10,8 +10,21 @@
  * them has replaced the receiver between the two requests.
  */
 import type { IncomingHttpHeaders } from 'node:http';
-import type { FilePart, FilesOffer } from '../context.js';
 import { PeerError } from '../errors.js';
+
+export interface FilesOffer {
+  /** Version of the contents. */
+  readonly format: number;
+  /** Approximate. */
+  readonly sizeBytes: number;
+}
+
+/** The beginning of a file. */
+export interface FilePart {
+  readonly name: string;
+  readonly bytes: number;
+  readonly hash: string;
+}
 
 export const OFFER_PATH = '/raft/snapshot/offer';
 export const FILES_PATH = '/raft/snapshot/files';
