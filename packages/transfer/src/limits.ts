@@ -1,8 +1,9 @@
 /** Of a file that is imported. All of it is checked before the first write, so all of it is in memory. */
 export const MAX_FILE_BYTES: number = 256 * 2 ** 20;
-/** Of a file in another format than JSON. Their parsers need up to a hundred times the size of the text. */
+/** Of a file that is neither JSON nor YAML. Parsers need up to a hundred times the size of a text. */
 export const MAX_TEXT_BYTES: number = 8 * 2 ** 20;
-export const MAX_YAML_BYTES: number = MAX_TEXT_BYTES;
+/** Compared with the characters of the decoded text. */
+export const MAX_YAML_BYTES: number = 8 * 2 ** 20;
 export const MAX_KEYS = 1_000_000;
 /** Of maps and lists in each other. */
 export const MAX_DEPTH = 100;
