@@ -272,3 +272,31 @@ tests:
         eval_time: 15m
         exp_samples:
           - { labels: '{alertname="KontikiMemoryRefusals", cluster="bad"}', value: 1 }
+  - name: a certificate ends soon, for its lifetime
+    interval: 1m
+    input_series:
+      # 20 of 365 days are left.
+      - series: 'kontiki_server_certificate_start_timestamp_seconds{job="kontiki", cluster="bad", instance="b1"}'
+        values: -29808000+0x30
+      - series: 'kontiki_server_certificate_expiry_timestamp_seconds{job="kontiki", cluster="bad", instance="b1"}'
+        values: 1728000+0x30
+      # It has expired.
+      - series: 'kontiki_server_certificate_start_timestamp_seconds{job="kontiki", cluster="bad", instance="b2"}'
+        values: -31536000+0x30
+      - series: 'kontiki_server_certificate_expiry_timestamp_seconds{job="kontiki", cluster="bad", instance="b2"}'
+        values: -86400+0x30
+      # 40 of 365 days, and 8 of 24 hours.
+      - series: 'kontiki_server_certificate_start_timestamp_seconds{job="kontiki", cluster="good", instance="g1"}'
+        values: -28080000+0x30
+      - series: 'kontiki_server_certificate_expiry_timestamp_seconds{job="kontiki", cluster="good", instance="g1"}'
+        values: 3456000+0x30
+      - series: 'kontiki_server_certificate_start_timestamp_seconds{job="kontiki", cluster="good", instance="g2"}'
+        values: -57600+0x30
+      - series: 'kontiki_server_certificate_expiry_timestamp_seconds{job="kontiki", cluster="good", instance="g2"}'
+        values: 28800+0x30
+    promql_expr_test:
+      - expr: count by (alertname, cluster) (ALERTS{alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - { labels: '{alertname="KontikiCertificateExpiresSoon", cluster="bad"}', value: 2 }
+          - { labels: '{alertname="KontikiCertificateExpiring", cluster="bad"}', value: 1 }

@@ -154,3 +154,26 @@ groups:
           summary: Member {{ $labels.instance }} uses {{ $value | humanizePercentage }} of its file descriptors
           description: It closes new connections at the limit. Raise LimitNOFILE or find the clients that open so many.
           guide: docs/guides/monitoring.md#slow-or-unstable
+      # A certificate that lives for hours or weeks is renewed later in its life than these days would allow.
+      - alert: KontikiCertificateExpiresSoon
+        expr: |
+          kontiki_server_certificate_expiry_timestamp_seconds{job="kontiki"} - time() < 30 * 86400
+            < (kontiki_server_certificate_expiry_timestamp_seconds{job="kontiki"}
+              - kontiki_server_certificate_start_timestamp_seconds{job="kontiki"}) / 4
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: The {{ $labels.kind }} {{ $labels.name }} of {{ $labels.instance }} has {{ $value | humanizeDuration }} left
+          description: Renew it. `kontikictl cert check` prints the command.
+          guide: docs/guides/tls.md#renew-certificates
+      - alert: KontikiCertificateExpiring
+        expr: |
+          kontiki_server_certificate_expiry_timestamp_seconds{job="kontiki"} - time() < 7 * 86400
+            < (kontiki_server_certificate_expiry_timestamp_seconds{job="kontiki"}
+              - kontiki_server_certificate_start_timestamp_seconds{job="kontiki"}) / 10
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: The {{ $labels.kind }} {{ $labels.name }} of {{ $labels.instance }} has {{ $value | humanizeDuration }} left
+          description: From its end on, every new connection that needs it fails.
+          guide: docs/guides/expired-certificates.md

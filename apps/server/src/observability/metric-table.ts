@@ -96,6 +96,17 @@ export const METRICS: readonly MetricSpec[] = [
     ['etcd_server_quota_backend_bytes', 'Size of the database at which writes are rejected'],
     ['etcd_server_version', '1 for the version of etcd that the server is compatible with', ['server_version']],
     ['kontiki_server_rebuilds', 'Rebuilds of members that have not ended'],
+    [
+      'kontiki_server_certificate_expiry_timestamp_seconds',
+      'End of a certificate or CA in use',
+      ['side', 'kind', 'name', 'key'],
+    ],
+    ['kontiki_server_certificate_start_timestamp_seconds', 'Start of its validity', ['side', 'kind', 'name', 'key']],
+    [
+      'kontiki_server_client_connections_by_ca',
+      'Open connections by CA key and common name, while several CAs are trusted',
+      ['ca', 'name'],
+    ],
     ['kontiki_server_flood_paced', '1 while a flood of requests is slowed down in favour of quiet clients'],
     ['kontiki_server_memory_budget_bytes', 'The memory budget: that of the flag, the container or the machine'],
     [

@@ -157,6 +157,8 @@ export interface ServerMetrics {
   exposeProtobuf(): Uint8Array;
   /** The current values of one metric. */
   series(name: string): readonly Series[];
+  /** Calls `collect` before each scrape, for metrics whose series come and go. */
+  onScrape(collect: (family: (name: string) => MetricFamily) => void): void;
   /** Stops measuring the event loop. */
   close(): void;
 }
@@ -228,8 +230,9 @@ export function createMetrics(
     setIfKnown('nodejs_eventloop_lag_max_seconds', loop.max / 1e9);
     loop.reset();
   };
+  const collectors: Parameters<ServerMetrics['onScrape']>[0][] = [readProcess];
   const readFamilies = (): readonly MetricFamily[] => {
-    readProcess();
+    for (const collect of collectors) collect(family);
     return [...families.values()].filter(({ spec }) => !unavailable.has(spec.name));
   };
 
@@ -401,6 +404,7 @@ export function createMetrics(
     expose: () => expose(readFamilies()),
     exposeProtobuf: () => exposeProtobuf(readFamilies()),
     series: (name) => family(name).series(),
+    onScrape: (collect) => void collectors.push(collect),
     close: () => loop?.disable(),
   };
 }

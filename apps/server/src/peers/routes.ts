@@ -1,4 +1,5 @@
 import type { HttpHandler, Routes } from '@kontiki/daemon/http';
+import type { Lifetime } from '@kontiki/daemon/tls';
 import { downgradeHandler } from '../http/version.js';
 import type { Parts } from '../member-parts.js';
 import { CallAuthorization } from '../rpc/authorization.js';
@@ -29,6 +30,7 @@ export function peerApiRoutes(
     | 'users'
   >,
   { compactHashCheck }: { readonly compactHashCheck: boolean },
+  lifetimes?: () => readonly Lifetime[],
 ): Routes {
   const { consensus, membership } = member;
   const { clusterId, memberId } = consensus;
@@ -36,7 +38,7 @@ export function peerApiRoutes(
     new CallAuthorization(member, { metadata: () => token, identity: undefined }).admit('root', undefined as never);
   return new Map<string, HttpHandler>([
     ['/members', membersHandler({ clusterId, membership })],
-    [STATUS_PATH, statusHandler(clusterId, () => memberStatusOf(member))],
+    [STATUS_PATH, statusHandler(clusterId, () => memberStatusOf(member, lifetimes?.()))],
     [MAJORITY_PATH, majorityHandler(clusterId, (id) => member.clusterTrouble.reachesMajorityWithout(id))],
     ['/downgrade/enabled', downgradeHandler({ clusterId, membership, readBarrier: () => consensus.readBarrier() })],
     [PROMOTE_PATH, promoteHandler({ clusterId, authorize, promote: (id) => member.members.promoteAsLeader(id) })],

@@ -1,5 +1,6 @@
 import { hexId, KONTIKI_VERSION } from '@kontiki/cluster';
 import { type HttpHandler, onlyGet } from '@kontiki/daemon/http';
+import type { Lifetime } from '@kontiki/daemon/tls';
 import type { Parts } from '../member-parts.js';
 
 /** What only the member itself can tell about its state. */
@@ -13,12 +14,20 @@ export interface MemberStatus {
   readonly lags: Readonly<Record<string, number>>;
   /** The kinds of its own trouble; absent if it has none. */
   readonly trouble?: readonly string[];
+  /** The certificate or CA that ends first; absent without TLS. */
+  readonly expiry?: Expiry;
 }
+
+type Expiry = Omit<Lifetime, 'key'>;
 
 /** The path is not one of etcd, whose members respond with 404. */
 export const STATUS_PATH = '/members/status';
 
-export function memberStatusOf(member: Parts<'consensus' | 'database' | 'trouble'>): MemberStatus {
+export function memberStatusOf(
+  member: Parts<'consensus' | 'database' | 'trouble'>,
+  lifetimes: readonly Lifetime[] = [],
+): MemberStatus {
+  const [first] = lifetimes.toSorted((a, b) => a.untilMs - b.untilMs);
   const { commit, followers } = member.consensus.raft();
   return {
     version: KONTIKI_VERSION,
@@ -26,6 +35,7 @@ export function memberStatusOf(member: Parts<'consensus' | 'database' | 'trouble
     usedBytes: member.database.sizeInUseBytes(),
     lags: Object.fromEntries(followers.map(({ id, match }) => [hexId(id), Math.max(0, commit - match)])),
     ...(member.trouble.any && { trouble: member.trouble.kinds }),
+    ...(first && { expiry: expiryOf(first) }),
   };
 }
 
@@ -45,14 +55,30 @@ export function parseStatus({
   usedBytes,
   lags,
   trouble,
+  expiry,
 }: Readonly<Record<string, unknown>>): MemberStatus | undefined {
   if (typeof version !== 'string' || !isCount(sizeBytes) || !isCount(usedBytes)) return undefined;
   if (typeof lags !== 'object' || lags === null || !Object.values(lags).every(isCount)) return undefined;
-  const status = { version, sizeBytes, usedBytes, lags: lags as Readonly<Record<string, number>> };
+  const status = {
+    version,
+    sizeBytes,
+    usedBytes,
+    lags: lags as Readonly<Record<string, number>>,
+    ...(isExpiry(expiry) && { expiry: expiryOf(expiry) }),
+  };
   if (trouble === undefined) return status;
   return Array.isArray(trouble) && trouble.every((kind) => typeof kind === 'string')
     ? { ...status, trouble }
     : undefined;
+}
+
+function expiryOf({ kind, name, fromMs, untilMs }: Expiry): Expiry {
+  return { kind, name, fromMs, untilMs };
+}
+
+function isExpiry(value: unknown): value is Expiry {
+  const { kind, name, fromMs, untilMs } = (value ?? {}) as Readonly<Record<string, unknown>>;
+  return typeof kind === 'string' && typeof name === 'string' && [fromMs, untilMs].every(Number.isSafeInteger);
 }
 
 function isCount(value: unknown): value is number {

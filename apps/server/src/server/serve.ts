@@ -94,7 +94,7 @@ export function serveClients(
 
 /** The web console. Nothing is recorded for it if it is off. */
 export function openConsole(
-  { options, metrics, onStop }: StartContext,
+  { options, metrics, onStop, lifetimes }: StartContext,
   member: LocalMember,
   { peerNetwork }: PeerSide,
   { server: { methods }, tableReads, scanReads, logs }: Rpc,
@@ -117,7 +117,7 @@ export function openConsole(
       clock: systemClock,
       members: () => member.membership.list(),
       isConnected: (id) => activity.isConnected(id),
-      status: () => memberStatusOf(member),
+      status: () => memberStatusOf(member, lifetimes?.()),
       statusOf: (peerUrls) => peerNetwork.remote.status(peerUrls, STATUS_TIMEOUT_MS),
     },
     keys: { methods, store: member.store, tables: tableReads, searches: scanReads, clock: systemClock },

@@ -1,5 +1,5 @@
 import type { ServerLogger } from '@kontiki/daemon/log';
-import { createTlsHandshaker, type TlsHandshaker } from '@kontiki/daemon/tls';
+import { createTlsHandshaker, type Lifetime, type TlsHandshaker } from '@kontiki/daemon/tls';
 import { systemClock } from '@kontiki/std/node';
 import type { ServerOptions } from '../config/options.js';
 
@@ -7,6 +7,8 @@ import type { ServerOptions } from '../config/options.js';
 export interface ServerTls {
   readonly client: TlsHandshaker | undefined;
   readonly peer: TlsHandshaker | undefined;
+  /** Of both sides. */
+  lifetimes(): readonly Lifetime[];
   /** Stops reloading certificate files. */
   close(): void;
 }
@@ -28,6 +30,7 @@ export async function openServerTls(
   return {
     client: client?.handshaker,
     peer: peer?.handshaker,
+    lifetimes: () => [client, peer].flatMap((side) => side?.handshaker.lifetimes() ?? []),
     close() {
       client?.close();
       peer?.close();

@@ -81,7 +81,7 @@ export class Server {
       const { bound } = network.listeners;
       onListening?.({ clientUrls: [...bound.client.values()], peerUrls: [...bound.peer.values()] });
       const options = advertiseBoundPorts(given, bound);
-      const context = { ...beforeListening, options };
+      const context = { ...beforeListening, options, lifetimes: network.tls.lifetimes };
       // Before the member, because members that bootstrap a cluster query each other: none may keep another one waiting.
       const peerSide = openPeerNetwork(context, network);
       const ports = systemPorts(modules, peerSide.peerNetwork, logger);

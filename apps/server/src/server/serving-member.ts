@@ -67,7 +67,7 @@ export async function startServingMember(
   const rpc = openRpc(context, ports, member, scheduler);
   const endpoints = createEndpointDependencies(member, metrics, logger.named('http'));
   // Before everything that waits for the cluster: that may be waiting for this member, and monitoring has to see it.
-  const peers = new Map([...peerApiRoutes(member, options.tuning), ...peerRoutes(endpoints)]);
+  const peers = new Map([...peerApiRoutes(member, options.tuning, context.lifetimes), ...peerRoutes(endpoints)]);
   listeners.serve({ peers, metrics: metricsRoutes(endpoints) }, member);
   // Before clients can read corrupt data.
   if (options.tuning.initialCorruptCheck && !member.trouble.has('corruption')) await member.checks.initial();

@@ -1,4 +1,4 @@
-import type { X509Certificate } from 'node:crypto';
+import { createHash, type X509Certificate } from 'node:crypto';
 import { isIP } from 'node:net';
 import { serialOf } from './revocations.js';
 
@@ -11,13 +11,14 @@ export class PeerCertificate {
   /** DNS names among the SANs, including wildcards. */
   readonly hostnames: readonly string[];
   readonly hasAddresses: boolean;
+  /** The certificate of the CA file at which its chain ends. */
+  readonly anchor: X509Certificate | undefined;
   readonly #certificate: X509Certificate;
 
   /** @param issuers  of its verified chain, which a resumed session does not present */
-  constructor(certificate: X509Certificate, issuers: readonly X509Certificate[] = []) {
-    const { subject } = certificate.toLegacyObject();
-    const names = [subject?.CN ?? []].flat();
-    this.commonName = names.at(-1) || undefined;
+  constructor(certificate: X509Certificate, issuers: readonly X509Certificate[] = [], anchor?: X509Certificate) {
+    this.anchor = anchor;
+    this.commonName = commonNameOf(certificate);
     this.serials = [...presentedWith(certificate), ...issuers].map(({ serialNumber }) => serialOf(serialNumber));
     const alternatives = alternativesOf(certificate.subjectAltName ?? '');
     this.hostnames = alternatives.filter(({ kind }) => kind === 'DNS').map(({ value }) => value);
@@ -37,6 +38,19 @@ export class PeerCertificate {
     const wildcard = exact.replace(/^[^.]+/, '*');
     return this.hostnames.some((name) => [exact, wildcard].includes(name.toLowerCase()));
   }
+}
+
+/** The last one if there are several; `undefined` if there is none or it is empty. */
+export function commonNameOf(certificate: X509Certificate): string | undefined {
+  // `toLegacyObject` leaves node:tls incomplete if it is the first to load it. kontikictl loads it on use.
+  process.getBuiltinModule('node:tls');
+  return [certificate.toLegacyObject().subject?.CN ?? []].flat().at(-1) || undefined;
+}
+
+/** Tells CAs apart: unlike the name it differs between two, and unlike the serial number it outlasts a renewal. */
+export function keyIdOf({ publicKey }: X509Certificate): string {
+  const key = publicKey.export({ type: 'spki', format: 'der' });
+  return createHash('sha256').update(key).digest('hex').slice(0, 16);
 }
 
 /** The certificate of `getPeerX509Certificate` and those that were sent with it. Node links them as sent, unverified. */

@@ -4,8 +4,8 @@ import { allowsNames } from './name-constraints.js';
 import { pemBlocks } from './pem.js';
 
 export type ChainVerdict =
-  /** `intermediates` are the CAs between the certificate and the one of the CA file. */
-  | { readonly kind: 'trusted'; readonly intermediates: readonly X509Certificate[] }
+  /** `intermediates` are the CAs between the certificate and `anchor`, the one of the CA file. */
+  | { readonly kind: 'trusted'; readonly intermediates: readonly X509Certificate[]; readonly anchor: X509Certificate }
   | { readonly kind: 'rejected'; readonly reason: string };
 
 export interface VerifyOptions {
@@ -58,7 +58,7 @@ export class ChainVerifier {
       if (typeof found === 'string') return { kind: 'rejected', reason: found };
       const intermediates = found.slice(1, -1);
       for (const each of intermediates) this.#remember(each);
-      return { kind: 'trusted', intermediates: intermediates.map(({ x509 }) => x509) };
+      return { kind: 'trusted', intermediates: intermediates.map(({ x509 }) => x509), anchor: found.at(-1)!.x509 };
     } catch (error) {
       return { kind: 'rejected', reason: `malformed certificate: ${(error as Error).message}` };
     }

@@ -4,7 +4,7 @@ import { createSecureContext } from 'node:tls';
 import { contextOptions, type KeyPair } from './context.js';
 import { checkPermissions } from './key-permissions.js';
 import type { KeyPairFiles, TlsSide, TlsVersions } from './options.js';
-import { describeContent } from './pem.js';
+import { describeContent, parseCertificates } from './pem.js';
 import { inFile, type PemFile, privateKeyOf, readBytes, readPemFile } from './pem-file.js';
 import { revokedSerials } from './revocations.js';
 
@@ -87,7 +87,16 @@ async function readRevocations({ crlFile }: CredentialFiles): Promise<Pick<Crede
   return { revoked: inFile(crlFile, () => revokedSerials(bytes)) };
 }
 
-async function readPair({ certFile, keyFile }: KeyPairFiles, readableKeys: boolean | undefined): Promise<KeyPair> {
+/** @throws Error that names the file, the problem and the remedy */
+export async function readCertificates(path: string): Promise<readonly X509Certificate[]> {
+  return parseCertificates(certificatesOf(await readPemFile(path)));
+}
+
+/** @throws Error that names the file, the problem and the remedy */
+export async function readPair(
+  { certFile, keyFile }: KeyPairFiles,
+  readableKeys: boolean | undefined,
+): Promise<KeyPair> {
   await checkPermissions(keyFile, readableKeys);
   const certificates = await readPemFile(certFile);
   const keys = await readPemFile(keyFile);

@@ -1,3 +1,4 @@
+import type { X509Certificate } from 'node:crypto';
 import type { Socket } from 'node:net';
 import {
   type ConnectionOptions,
@@ -10,13 +11,14 @@ import {
 } from 'node:tls';
 import type { Clock, Logger } from '@kontiki/std';
 import { remoteAddressOf, unmapped } from '../address/remote-address.js';
-import { PeerCertificate, presentedWith } from './certificate.js';
+import { keyIdOf, PeerCertificate, presentedWith } from './certificate.js';
 import type { Purpose } from './certificate-fields.js';
 import { findRevoked, identityOf, rejectionReason } from './certificate-policy.js';
 import { ChainVerifier } from './chain-verifier.js';
 import { checkPeerAddress, type NameService } from './check-peer-address.js';
 import { contextOptions } from './context.js';
 import type { CredentialReloader } from './credential-reloader.js';
+import { type Lifetime, lifetimesOf } from './lifetimes.js';
 import type { TlsSide, TlsVersions } from './options.js';
 
 export interface TlsHandshakerOptions {
@@ -60,8 +62,10 @@ export class TlsHandshaker {
   readonly #server: Server;
   #contexts: Contexts;
   readonly #handshakes = new Map<Socket, HandshakeHandler>();
-  /** Open connections with a certificate, and the serial numbers of its chain. */
-  readonly #serialsBySocket = new Map<TLSSocket, readonly string[]>();
+  /** Open connections with a certificate. */
+  readonly #open = new Map<TLSSocket, Pick<PeerCertificate, 'serials' | 'commonName' | 'anchor'>>();
+  /** Read when they are first asked for. */
+  #lifetimes: readonly Lifetime[] | undefined;
 
   constructor(options: TlsHandshakerOptions) {
     this.#options = options;
@@ -83,6 +87,22 @@ export class TlsHandshaker {
   /** Resolves when replaced files are in use. @see CredentialReloader.refresh */
   refresh(): Promise<void> {
     return this.#options.credentials.refresh();
+  }
+
+  /** Of the certificates and CAs that new connections use. */
+  lifetimes(): readonly Lifetime[] {
+    this.#lifetimes ??= lifetimesOf(this.#options.credentials.current);
+    return this.#lifetimes;
+  }
+
+  /** For each open connection with a certificate: its common name, and the key id of the CA that has admitted it. */
+  *clients(): Iterable<{ readonly ca: string; readonly name: string }> {
+    const ids = new Map<X509Certificate, string>();
+    for (const { anchor, commonName } of this.#open.values()) {
+      if (anchor === undefined) continue;
+      if (!ids.has(anchor)) ids.set(anchor, keyIdOf(anchor));
+      yield { ca: ids.get(anchor)!, name: commonName ?? '' };
+    }
   }
 
   /**
@@ -164,7 +184,7 @@ export class TlsHandshaker {
     const options = { purpose, nowMs: this.#options.clock.now(), isResumed: secure.isSessionReused() };
     const verdict = this.#contexts.verifier?.verify(presentedWith(x509), options);
     if (verdict?.kind === 'rejected') return `failed to verify certificate: x509: ${verdict.reason}`;
-    const certificate = new PeerCertificate(x509, verdict?.intermediates);
+    const certificate = new PeerCertificate(x509, verdict?.intermediates, verdict?.anchor);
     return this.#rejectionReason(certificate) ?? certificate;
   }
 
@@ -188,10 +208,10 @@ export class TlsHandshaker {
     return checkPeerAddress(certificate, unmapped(remoteAddress), dns);
   }
 
-  #track(secure: TLSSocket, { serials }: PeerCertificate): void {
+  #track(secure: TLSSocket, { serials, commonName, anchor }: PeerCertificate): void {
     if (secure.destroyed) return;
-    this.#serialsBySocket.set(secure, serials);
-    secure.once('close', () => this.#serialsBySocket.delete(secure));
+    this.#open.set(secure, { serials, commonName, anchor });
+    secure.once('close', () => this.#open.delete(secure));
   }
 
   /** Earlier TLS sessions cannot be resumed: their tickets are encrypted with keys of the old context. */
@@ -199,7 +219,8 @@ export class TlsHandshaker {
     const { credentials, logger } = this.#options;
     this.#server.setSecureContext(this.#listenContext());
     this.#contexts = this.#createContexts();
-    for (const [secure, serials] of this.#serialsBySocket) {
+    this.#lifetimes = undefined;
+    for (const [secure, { serials }] of this.#open) {
       const serial = findRevoked(serials, credentials.current.revoked);
       if (serial === undefined) continue;
       logger.warn('closed a connection whose certificate was revoked', {

@@ -41,6 +41,11 @@ export function pemBlocks(text: string): readonly PemBlock[] {
   });
 }
 
+/** @param pem  only valid certificates */
+export function parseCertificates(pem: string): readonly X509Certificate[] {
+  return pemBlocks(pem).map(({ text }) => new X509Certificate(text));
+}
+
 /** What is in a file that was expected to hold something else, as the end of "the file …", with the way out. */
 export function describeContent({
   path,
