@@ -6,6 +6,7 @@ import { Loading } from '../../ui/loading.js';
 import { usePolling } from '../../ui/polling.js';
 import { sizeText } from '../../ui/size-text.js';
 import { Problem } from '../../ui/task.js';
+import { CertificateExpiry } from './certificate-expiry.js';
 import { type ClusterState, type MemberState, readCluster } from './cluster-state.js';
 import { ConsoleLink } from './console-link.js';
 import { Health } from './health.js';
@@ -33,6 +34,7 @@ export function ClusterPage(): JSX.Element {
       {state !== undefined && (
         <>
           {error === undefined && <Health state={state} />}
+          <CertificateExpiry members={state.members} />
           <Rebuilds />
           <Facts state={state} />
           <Members state={state} isReadOnly={isReadOnly} onChanged={onChanged} />

@@ -25,6 +25,15 @@ export interface MemberState {
   readonly usedBytes: number | undefined;
   /** What it reports to be wrong with itself. */
   readonly trouble: readonly TroubleKind[];
+  /** Its certificate or CA that ends first; absent without TLS. */
+  readonly expiry?: Expiry | undefined;
+}
+
+export interface Expiry {
+  readonly kind: string;
+  readonly name: string;
+  readonly fromMs: number;
+  readonly untilMs: number;
 }
 
 export interface Alarm {
@@ -88,7 +97,19 @@ function memberOf(id: string, state: StateBody): MemberState {
   const { name = '', isLearner = false, isConnected = false, version, sizeBytes, usedBytes, lag, trouble = [] } = state;
   const unknown = { peerUrls: [], clientUrls: [], isLeader: false, isThis: false };
   const kinds = TROUBLE_KINDS.filter((kind) => trouble.includes(kind));
-  return { ...unknown, id, name, isLearner, isConnected, lag, version, sizeBytes, usedBytes, trouble: kinds };
+  return {
+    ...unknown,
+    id,
+    name,
+    isLearner,
+    isConnected,
+    lag,
+    version,
+    sizeBytes,
+    usedBytes,
+    trouble: kinds,
+    expiry: state.expiry,
+  };
 }
 
 /** Members without a name, which have never started, are the last ones. */
@@ -151,5 +172,8 @@ interface StatusBody {
 
 /** Of a member in `members.json`. */
 type StateBody = Partial<
-  Pick<MemberState, 'name' | 'isLearner' | 'isConnected' | 'version' | 'sizeBytes' | 'usedBytes' | 'lag' | 'trouble'>
+  Pick<
+    MemberState,
+    'name' | 'isLearner' | 'isConnected' | 'version' | 'sizeBytes' | 'usedBytes' | 'lag' | 'trouble' | 'expiry'
+  >
 >;
