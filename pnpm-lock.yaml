@@ -199,6 +199,9 @@ importers:
       '@aws-sdk/client-s3':
         specifier: 'catalog:'
         version: 3.1194.0
+      '@peculiar/x509':
+        specifier: 'catalog:'
+        version: 3.1.0(@peculiar/asn1-schema@3.1.0(asn1js@4.1.0))(asn1js@4.1.0)
       '@smithy/core':
         specifier: 'catalog:'
         version: 3.43.3
@@ -226,6 +229,9 @@ importers:
       papaparse:
         specifier: 'catalog:'
         version: 5.7.2
+      reflect-metadata:
+        specifier: 'catalog:'
+        version: 0.2.2
       smol-toml:
         specifier: 'catalog:'
         version: 1.9.1

@@ -139,6 +139,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
     internalInTests: ['bbolt'],
     external: {
       '@aws-sdk/client-s3': ['backup/storage/s3-client.ts', 'backup/storage/s3-storage.ts'],
+      '@peculiar/x509': ['certificates/signing.ts'],
       '@smithy/core': ['backup/storage/s3-client.ts'],
       'age-encryption': ['backup/storage/age.ts'],
       'agent-base': ['backup/storage/s3-proxy.ts'],
@@ -149,7 +150,8 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       'dot-properties': [],
       papaparse: [],
       'smol-toml': [],
-      yaml: [],
+      'reflect-metadata': ['certificates/signing.ts'],
+      yaml: ['commands/certificates/check-files.ts'],
     },
     ioAllowed: [
       'main.ts',
@@ -158,6 +160,8 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       'inherited-descriptors.ts',
       'log.ts',
       'session/',
+      'certificates/',
+      'commands/certificates/',
       'backup/hashes.ts',
       'backup/metrics.ts',
       'backup/storage/age-program.ts',

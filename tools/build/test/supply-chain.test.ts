@@ -47,6 +47,22 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
     ...['@smithy/signature-v4', '@smithy/types', '@aws/lambda-invoke-store', 'bowser', 'tslib'],
     // Loaded for s3:// through a proxy only.
     ...['agent-base', 'debug', 'http-proxy-agent', 'https-proxy-agent', 'ms', 'proxy-agent-negotiate'],
+    // Loaded to sign certificates only.
+    ...[
+      'asym-key',
+      'cms',
+      'csr',
+      'ecc',
+      'pfx',
+      'pkcs8',
+      'pkcs9',
+      'rsa',
+      'schema',
+      'x509',
+      'x509-attr',
+      'x509-post-quantum',
+    ].map((name) => `@peculiar/asn1-${name}`),
+    ...['@peculiar/utils', '@peculiar/x509', 'asn1js', 'reflect-metadata', 'tsyringe'],
     // Loaded for encryption only.
     ...['age-encryption', '@noble/ciphers', '@noble/curves', '@noble/hashes', '@noble/post-quantum', '@scure/base'],
   ],

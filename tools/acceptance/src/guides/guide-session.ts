@@ -43,7 +43,8 @@ export class GuideSession {
     this.#outputMs = options.outputMs ?? 20_000;
     const terminal = openSync(this.#file('terminal'), 'a');
     // A Unix session of its own, by which its processes are found.
-    this.#bash = spawn('bash', ['--noprofile', '--norc'], {
+    const [program, ...args] = [...sandbox.enter, 'bash', '--noprofile', '--norc'];
+    this.#bash = spawn(program!, args, {
       cwd: sandbox.directory,
       env: sandbox.env,
       detached: true,

@@ -13,6 +13,11 @@ interface Text {
   readonly markdown: string;
 }
 
+export interface GuideOptions extends SessionOptions {
+  /** Changes the text first, to follow a variant that the guide describes in words. */
+  readonly edit?: (markdown: string) => string;
+}
+
 /** `<!-- continues first-cluster.md#start-three-members -->`: that section is followed first. */
 const CONTINUES = /^<!-- continues (\S+\.md)#(\S+) -->$/m;
 
@@ -21,8 +26,13 @@ const CONTINUES = /^<!-- continues (\S+\.md)#(\S+) -->$/m;
  *
  * @throws Error with the line of the guide, the command and the output, at the first command that fails or prints something else
  */
-export async function runGuide(file: string, options: SessionOptions = {}): Promise<void> {
-  await follow(readTexts(file), parseGuide, options);
+export async function runGuide(file: string, options: GuideOptions = {}): Promise<void> {
+  const { edit = (markdown) => markdown } = options;
+  await follow(
+    readTexts(file).map(({ name, markdown }) => ({ name, markdown: edit(markdown) })),
+    parseGuide,
+    options,
+  );
 }
 
 /**

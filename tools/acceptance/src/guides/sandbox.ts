@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { freePorts, repositoryRoot } from '@kontiki-tools/harness';
+import { machinesOf, prepareMachines } from './machines.js';
 import type { Programs } from './programs.js';
 
 /** Folders of a usual machine, which the sandbox has too. */
@@ -19,10 +20,17 @@ export class Sandbox {
   /** The working directory of the commands. As a checkout, it has the folders `bin`, `ops` and `deploy`. */
   readonly directory: string;
   readonly env: NodeJS.ProcessEnv;
+  /** The command line that runs its arguments in the network of the guide; empty if the guide has one machine. */
+  readonly enter: readonly string[];
   readonly #root: string;
   readonly #portOf: ReadonlyMap<string, string>;
 
-  private constructor(root: string, portOf: ReadonlyMap<string, string>, programs: Programs) {
+  private constructor(
+    root: string,
+    portOf: ReadonlyMap<string, string>,
+    programs: Programs,
+    machines: readonly string[],
+  ) {
     this.#root = root;
     this.#portOf = portOf;
     this.directory = join(root, 'operator');
@@ -37,6 +45,7 @@ export class Sandbox {
     for (const [name, command] of programs) {
       if (command !== undefined) writeFileSync(join(bin, name), this.#launcher(name, command), { mode: 0o755 });
     }
+    this.enter = machines.length === 0 ? [] : prepareMachines(root, bin, machines);
     const { PATH } = process.env;
     this.env = { PATH: `${bin}:${PATH}`, HOME: this.directory, TMPDIR: join(root, 'tmp'), LC_ALL: 'C.UTF-8' };
   }
@@ -46,7 +55,10 @@ export class Sandbox {
     const printed = [...new Set([...(guide.match(PORT) ?? []), '2379', '2380'])];
     const free = await freePorts(printed.length);
     const root = realpathSync(mkdtempSync(join(tmpdir(), 'kontiki-runbook-')));
-    return new Sandbox(root, new Map(printed.map((port, i) => [port, String(free[i])])), programs);
+    const machines = machinesOf(guide);
+    // Machines have a network of their own, in which every port is free.
+    const ports = machines.length > 0 ? [] : printed.map((port, i) => [port, String(free[i])] as const);
+    return new Sandbox(root, new Map(ports), programs, machines);
   }
 
   /** Commands of the guide, with the ports and paths of the sandbox. */
@@ -77,7 +89,7 @@ export class Sandbox {
     };
     // The machine of a test may be busy.
     const patience = { 'dial-timeout': '20s', 'command-timeout': '20s' };
-    const ctl = { endpoints: this.localize('127.0.0.1:2379'), ...patience };
+    const ctl = { ...(this.#portOf.size > 0 && { endpoints: this.localize('127.0.0.1:2379') }), ...patience };
     const defaults = { kontikid: server, etcd: server, kontikictl: ctl, etcdctl: ctl }[name] ?? {};
     const prefix = name.endsWith('ctl') ? 'ETCDCTL' : 'ETCD';
     const lines = Object.entries(defaults).map(([flag, value]) => {

@@ -4,6 +4,7 @@ import { readRepositoryPages } from '@kontiki-tools/docs';
 import { repositoryRoot } from '@kontiki-tools/harness';
 import { expect, it, vi } from 'vitest';
 import { parseGuide } from '../../src/guides/guide.js';
+import { canCreateMachines, machinesOf } from '../../src/guides/machines.js';
 import { findPrograms, missingPrograms } from '../../src/guides/programs.js';
 import { runGuide, runSessions } from '../../src/guides/run-guide.js';
 
@@ -13,6 +14,7 @@ const GUIDES: Readonly<Record<string, number>> = {
   'damaged-member.md': 180,
   'deploy.md': 60,
   'disk-full.md': 120,
+  'expired-certificates.md': 120,
   'first-cluster.md': 120,
   'kubernetes.md': 240,
   'lose-a-member.md': 120,
@@ -45,6 +47,7 @@ vi.setConfig({ maxConcurrency: 2 });
 
 const folder = join(repositoryRoot, 'docs', 'guides');
 const programs = findPrograms();
+const noMachines = canCreateMachines() ? [] : ['permission to create network namespaces'];
 
 it('every guide is in the table', () => {
   expect(Object.keys(GUIDES)).toEqual(expect.arrayContaining(readdirSync(folder)));
@@ -53,11 +56,32 @@ it('every guide is in the table', () => {
 for (const [name, seconds] of Object.entries(GUIDES)) {
   const guide = readFileSync(join(folder, name), 'utf8');
   const commands = parseGuide(guide).flatMap((step) => step.commands);
-  const missing = missingPrograms(commands.join('\n'), programs);
+  const missing = [
+    ...missingPrograms(commands.join('\n'), programs),
+    ...(machinesOf(guide).length > 0 ? noMachines : []),
+  ];
   const title = missing.length === 0 ? name : `${name} (there is no ${missing.join(', ')} here)`;
   const follow = (): Promise<void> => runGuide(join(folder, name), { timeoutMs: seconds * 1_000 });
   it.skipIf(missing.length > 0).concurrent(title, follow, (seconds + 20) * 1_000);
 }
+
+/** What the guide says in words: etcd takes the same file, and is restarted when its CA file has changed. */
+function withEtcd(guide: string): string {
+  const restart = `restart() { for i in 1 2 3; do
+  ssh 10.0.0.$i 'kill $(cat pid); while ss -Hltn | grep -q .; do sleep 0.1; done'; start $i
+  until ETCDCTL_ENDPOINTS=https$(echo ://10.0.0.$i:2379) etcdctl endpoint health; do sleep 0.2; done
+done; }`;
+  return guide
+    .replace(/nohup kontikid (.*) &"/, 'nohup etcd $1 & echo \\$! > pid"')
+    .replace('copy() {', () => `${restart}\ncopy() {`)
+    .replace(/replace-ca (?:start|finish).*\ncopy$/gm, '$&; restart');
+}
+
+it.skipIf([...missingPrograms('etcd etcdctl', programs), ...noMachines].length > 0).concurrent(
+  'tls.md with etcd as the server',
+  () => runGuide(join(folder, 'tls.md'), { timeoutMs: 180_000, edit: withEtcd }),
+  200_000,
+);
 
 it('every page with a terminal session is in the list', () => {
   const pages = readRepositoryPages(repositoryRoot).filter(({ markdown }) => markdown.includes('```console\n'));

@@ -1,6 +1,7 @@
 import type { Command } from '../../command-line/command.js';
 import type { Flag } from '../../command-line/flag.js';
 import { backupCommand } from '../backup/definition.js';
+import { certCommand, clusterCommand } from '../certificates/definition.js';
 import { GROUPS } from '../groups.js';
 import { kvCommand } from '../transfer/definition.js';
 
@@ -20,6 +21,8 @@ Counts are exact. A size with ~ is estimated from a sample; a longer prefix give
 export const additionalCommands: readonly Command[] = [
   backupCommand,
   kvCommand,
+  clusterCommand,
+  certCommand,
   {
     use: 'tree [prefix]',
     takesKey: true,

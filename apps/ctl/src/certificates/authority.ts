@@ -1,0 +1,158 @@
+import { createPrivateKey, generateKeyPairSync, type KeyObject, randomBytes, type X509Certificate } from 'node:crypto';
+import { type Purpose, privateKeyOf, readCertificates, readFields, readPemFile } from '@kontiki/daemon/tls';
+import { type Chain, endOf, isSelfSigned, pathOf, pemOf, timeText, titleOf } from './chain.js';
+import { diagnose, type Remedies } from './diagnose.js';
+import { type Scope, type Signer, type Subject, signAgain, signAuthority, signLeaf } from './signing.js';
+
+export const AUTHORITY_VALID_MS: number = 3650 * 86_400_000;
+
+/** A certificate with its chain and its private key, both PEM. */
+export interface Identity {
+  readonly cert: string;
+  readonly key: string;
+}
+
+export interface AuthoritySource {
+  readonly certFile: string;
+  readonly keyFile: string;
+  /** Certificates of this CA and its predecessors, each signed by the one before. */
+  readonly crossSigned?: Chain;
+  /** The command that renews this CA. */
+  readonly renewal: string;
+  askPassphrase(prompt: string): Promise<string>;
+  warn(message: string): void;
+}
+
+interface Parts extends Pick<AuthoritySource, 'crossSigned' | 'renewal' | 'warn'> {
+  readonly chain: Chain;
+  readonly key: KeyObject;
+  readonly keyText: string;
+}
+
+/** A CA with its key. It returns no certificate that a member would reject. */
+export class Authority {
+  /** Its own certificate, and the CAs above it that are known. */
+  readonly chain: Chain;
+  /** The key as it was given: an encrypted one stays encrypted. */
+  readonly keyText: string;
+  readonly #parts: Parts;
+  readonly #signer: Signer;
+  #hasWarned = false;
+
+  private constructor(parts: Parts) {
+    this.chain = parts.chain;
+    this.keyText = parts.keyText;
+    this.#parts = parts;
+    this.#signer = { certificate: parts.chain[0]!, key: parts.key };
+  }
+
+  static async create(source: Pick<AuthoritySource, 'renewal' | 'warn'>): Promise<Authority> {
+    const { privateKey: key, publicKey } = generateKeys();
+    // Clients that trust two CAs of one name may try the wrong one.
+    const name = `Kontiki CA ${randomBytes(4).toString('hex')}`;
+    const certificate = await signAuthority(name, key, publicKey, Date.now() + AUTHORITY_VALID_MS);
+    return new Authority({ ...source, chain: [certificate], key, keyText: textOf(key) });
+  }
+
+  /** The file of certificates may have others too, in any order. @throws Error that names file, cause and remedy */
+  static async read(source: AuthoritySource): Promise<Authority> {
+    const { certFile, keyFile } = source;
+    const all = await readCertificates(certFile);
+    const { key, keyText } = await readKey(source);
+    const [own] = all.filter((each) => each.checkPrivateKey(key)).sort((a, b) => endOf(b) - endOf(a));
+    if (own === undefined) throw new Error(`${keyFile} is not the key of ${certFile}`);
+    const { isCa, maySignCertificates } = readFields(own);
+    if (isCa === false || !maySignCertificates) {
+      throw new Error(`${certFile} is no CA: ${titleOf(own)} may not sign certificates`);
+    }
+    const chain = isSelfSigned(own) ? [own] : pathOf([own, ...all], all.filter(isSelfSigned)).path;
+    return new Authority({ ...source, chain, key, keyText });
+  }
+
+  get certificate(): X509Certificate {
+    return this.#signer.certificate;
+  }
+
+  /** A certificate for a new key. @throws Error if it would be rejected */
+  async issue(subject: Subject, scope: Scope, validMs: number): Promise<Identity> {
+    const { privateKey, publicKey } = generateKeys();
+    const leaf = await signLeaf({ ...scope, subject, publicKey }, this.#signer, this.#endAfter(validMs));
+    return { cert: pemOf(this.#completed(leaf, scope)), key: textOf(privateKey) };
+  }
+
+  /** A certificate for the key of an earlier one, with its chain. @throws Error if it would be rejected */
+  async renew(old: X509Certificate, validMs: number, added: Scope = { hosts: [], usages: [] }): Promise<Chain> {
+    const leaf = await signAgain(old, this.#signer, this.#endAfter(validMs), added);
+    const { purposes } = readFields(leaf);
+    const usages = (['client', 'server'] satisfies Purpose[]).filter((usage) => purposes[usage]);
+    return this.#completed(leaf, { hosts: added.hosts, usages });
+  }
+
+  /** Its own certificate with the same name and key, so that all certificates are valid under the old and the new one. */
+  async renewOwn(validMs: number): Promise<X509Certificate> {
+    if (!isSelfSigned(this.certificate)) {
+      throw new Error(`${titleOf(this.certificate)} is an intermediate CA: only its issuer can renew it`);
+    }
+    return signAgain(this.certificate, this.#signer, Date.now() + validMs);
+  }
+
+  /** With the result in their chain, certificates of the successor are valid for those who only trust this CA. */
+  crossSign(successor: X509Certificate): Promise<X509Certificate> {
+    return signAgain(successor, this.#signer, Math.min(...[...this.chain, successor].map(endOf)));
+  }
+
+  /** No certificate outlasts its CAs: its own date would hide the day on which it stops working. */
+  #endAfter(validMs: number): number {
+    const first = this.chain.toSorted((a, b) => endOf(a) - endOf(b))[0]!;
+    const nowMs = Date.now();
+    if (nowMs + validMs <= endOf(first)) return nowMs + validMs;
+    const remedy = isSelfSigned(this.certificate) ? this.#parts.renewal : 'have that CA renewed by its issuer';
+    const end = timeText(endOf(first));
+    if (endOf(first) <= nowMs) throw new Error(`the CA ${titleOf(first)} expired at ${end}. First: ${remedy}`);
+    if (!this.#hasWarned)
+      this.#parts.warn(`certificates end with the CA ${titleOf(first)}, at ${end}. For more: ${remedy}`);
+    this.#hasWarned = true;
+    return endOf(first);
+  }
+
+  #completed(leaf: X509Certificate, { hosts, usages }: Scope): Chain {
+    const nowMs = Date.now();
+    const chain = [leaf, ...this.chain.filter((each) => !isSelfSigned(each))];
+    const remedies: Remedies = { renew: () => 'use another CA', renewAuthority: this.#parts.renewal };
+    const requirements = { trusted: this.chain.slice(-1), hosts, usages, nowMs, withinMs: 0, remedies };
+    const problem = diagnose(chain, requirements).find(({ severity }) => severity === 'error');
+    if (problem !== undefined) {
+      throw new Error(`the certificate ${titleOf(leaf)} would not work, because ${problem.cause}; ${problem.remedy}`);
+    }
+    // Only servers are verified by programs that may have missed a new CA file.
+    const crossSigned = usages.includes('server') ? (this.#parts.crossSigned ?? []) : [];
+    return [...chain, ...crossSigned.filter((each) => endOf(each) > nowMs)];
+  }
+}
+
+async function readKey({ keyFile, askPassphrase }: AuthoritySource): Promise<Pick<Parts, 'key' | 'keyText'>> {
+  const file = await readPemFile(keyFile);
+  if (!file.blocks.some(({ isEncrypted }) => isEncrypted)) {
+    const keyText = privateKeyOf(file);
+    return { key: createPrivateKey(keyText), keyText };
+  }
+  const passphrase = await askPassphrase(`Passphrase of ${keyFile}: `).catch((cause: unknown) => {
+    const remedy = `pass it decrypted, as in --ca-key <(openssl pkey -in ${keyFile} -passin env:PASSPHRASE)`;
+    throw new Error(`${keyFile} is encrypted, and there is no terminal to ask for the passphrase: ${remedy}`, {
+      cause,
+    });
+  });
+  try {
+    return { key: createPrivateKey({ key: file.bytes, passphrase }), keyText: file.bytes.toString() };
+  } catch (cause) {
+    throw new Error(`the passphrase does not decrypt ${keyFile}`, { cause });
+  }
+}
+
+function generateKeys(): { readonly privateKey: KeyObject; readonly publicKey: KeyObject } {
+  return generateKeyPairSync('ec', { namedCurve: 'prime256v1' });
+}
+
+function textOf(key: KeyObject): string {
+  return key.export({ type: 'pkcs8', format: 'pem' }).toString();
+}

@@ -1,0 +1,202 @@
+import { existsSync } from 'node:fs';
+import { mkdir, readdir, readFile, rm } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
+import { readCertificates } from '@kontiki/daemon/tls';
+import type { Chain } from './chain.js';
+import { createFolder, type Files, isUnfinished, renameFile, replaceFile } from './durable-files.js';
+import { checkName, type MemberUrls } from './member-address.js';
+
+/** The common name of all members, and of nobody else. It is no user, so a member's certificate can read no key. */
+export const MEMBER_NAME = 'kontiki-member';
+/** The folder of the client that logs in as root. */
+export const ADMIN = 'admin';
+const STATE_FILE = 'cluster.json';
+/** Written first by `cluster init`, and renamed last. */
+const PLAN_FILE = 'cluster.json.planned';
+const FORMAT = 1;
+
+/** The content of cluster.json. Writing it is the one step that decides; the other files are brought in line after it. */
+export interface State {
+  readonly members: readonly MemberUrls[];
+  /** The number of the CA that signs, in `ca/`. */
+  readonly signer: number;
+  /** The CAs that are trusted: one, or the old and the new one during a replacement. */
+  readonly trusted: readonly number[];
+  /** The CA that was replaced last. */
+  readonly retired?: number;
+}
+
+/** A member or client that has a folder. */
+export interface Holder {
+  readonly name: string;
+  readonly kind: 'member' | 'client';
+  readonly certFile: string;
+  readonly keyFile: string;
+  readonly caFile: string;
+}
+
+/** The folder of `cluster init`: the CAs, and a folder for each member and client. */
+export class ClusterFolder {
+  readonly path: string;
+  #state: State;
+
+  private constructor(path: string, state: State) {
+    this.path = path;
+    this.#state = state;
+  }
+
+  static exists(path: string): boolean {
+    return existsSync(join(path, STATE_FILE));
+  }
+
+  /** @throws Error if it is none */
+  static async open(path: string): Promise<ClusterFolder> {
+    const file = join(path, STATE_FILE);
+    if (existsSync(join(path, PLAN_FILE))) throw new Error(`\`cluster init\` was interrupted in ${path}: run it again`);
+    if (!existsSync(file)) throw new Error(`there is no ${file}: name the folder of \`cluster init\` with --dir`);
+    return new ClusterFolder(path, await readState(file));
+  }
+
+  /**
+   * Creates it in a directory that is missing or empty, or that has only what an interrupted call has left.
+   *
+   * @param contents  the files by their folder
+   */
+  static async create(
+    path: string,
+    members: readonly MemberUrls[],
+    contents: (folder: ClusterFolder) => Promise<ReadonlyMap<string, Files>>,
+  ): Promise<ClusterFolder> {
+    const plan = join(path, PLAN_FILE);
+    const entries = existsSync(path) ? await readdir(path) : [];
+    const planned = entries.includes(PLAN_FILE)
+      ? ['ca', ADMIN, PLAN_FILE, ...(await readState(plan)).members.map(({ name }) => name)]
+      : [];
+    if (entries.some((name) => !planned.includes(name) && !isUnfinished(name))) {
+      const remedy = entries.includes(STATE_FILE) ? '`cluster add` adds a member; for another cluster, name' : 'name';
+      throw new Error(`${path} is not empty: ${remedy} another folder with --dir`);
+    }
+    const folder = new ClusterFolder(path, { members: members.map(urlsOf), signer: 1, trusted: [1] });
+    const folders = await contents(folder);
+    await mkdir(path, { recursive: true, mode: 0o700 });
+    for (const name of entries) if (name !== PLAN_FILE) await rm(join(path, name), { recursive: true });
+    await replaceFile(plan, stateText(folder.state));
+    for (const [name, files] of folders) await createFolder(join(path, name), files);
+    await renameFile(plan, join(path, STATE_FILE));
+    return folder;
+  }
+
+  get state(): State {
+    return this.#state;
+  }
+
+  async update(change: Partial<State>): Promise<void> {
+    const state = { ...this.#state, ...change };
+    await replaceFile(join(this.path, STATE_FILE), stateText({ ...state, members: state.members.map(urlsOf) }));
+    this.#state = state;
+  }
+
+  /** A path in it. */
+  at(...names: readonly (string | number)[]): string {
+    return join(this.path, ...names.map(String));
+  }
+
+  /** A command line about this folder, for messages. */
+  command(words: string): string {
+    return `kontikictl ${words}${this.path === 'cluster' ? '' : ` --dir ${shellWord(this.path)}`}`;
+  }
+
+  holder(name: string, kind: Holder['kind']): Holder {
+    const [certFile, keyFile] = [this.at(name, `${kind}.crt`), this.at(name, `${kind}.key`)];
+    return { name, kind, certFile, keyFile, caFile: this.at(name, 'ca.crt') };
+  }
+
+  /** Members first, each kind by name. */
+  async holders(): Promise<readonly Holder[]> {
+    const names = (await readdir(this.path)).filter((name) => !name.startsWith('.')).sort();
+    return (['member', 'client'] as const)
+      .flatMap((kind) => names.map((name) => this.holder(name, kind)))
+      .filter(({ certFile }) => existsSync(certFile));
+  }
+
+  /** @throws Error if a new client cannot have this name */
+  checkUnused(name: string): void {
+    if (name !== ADMIN) checkNewName(name);
+    if (!existsSync(this.at(name))) return;
+    const remedy = `\`${this.command(`cert renew ${name}`)}\` renews its certificate; for a new key, move it away`;
+    throw new Error(`${this.at(name)} exists: ${remedy}`);
+  }
+
+  /** The certificate of a CA, and the CAs above it. */
+  authorityChain(number: number): Promise<Chain> {
+    return readCertificates(this.at('ca', number, 'ca.crt'));
+  }
+
+  /** The CA with this number and its predecessors, each signed by the one before. */
+  async crossSigned(number: number): Promise<Chain> {
+    const file = this.at('ca', number, 'cross-signed.crt');
+    return existsSync(file) ? readCertificates(file) : [];
+  }
+
+  /** What belongs into the CA file of a member or client now. */
+  async trustedBy(kind: Holder['kind']): Promise<Chain> {
+    const chains = await Promise.all(this.#state.trusted.map((number) => this.authorityChain(number)));
+    return chains.flatMap((chain) => trustedPart(chain, kind));
+  }
+
+  /** The script that sets the variables of kontikictl and etcdctl for a client. */
+  environment(name: string): string {
+    return `# For kontikictl and etcdctl: . ${name}/env
+# bash and zsh find the folder also after it was moved.
+kontiki_dir=$(CDPATH='' cd -- "$(dirname -- "\${BASH_SOURCE:-$0}")" && pwd)
+[ -e "$kontiki_dir/client.crt" ] || kontiki_dir=${shellWord(resolve(this.at(name)))}
+export ETCDCTL_ENDPOINTS=${shellWord(this.#state.members.map(({ clientUrl }) => clientUrl).join())}
+export ETCDCTL_CACERT="$kontiki_dir/ca.crt"
+export ETCDCTL_CERT="$kontiki_dir/client.crt"
+export ETCDCTL_KEY="$kontiki_dir/client.key"
+unset kontiki_dir
+`;
+  }
+}
+
+/**
+ * Members trust only the CA that signs: under a company's root, any other CA could issue a login. Clients get the root
+ * too, because OpenSSL wants one.
+ */
+export function trustedPart(chain: Chain, kind: Holder['kind']): Chain {
+  return kind === 'member' ? chain.slice(0, 1) : chain;
+}
+
+/** @throws Error if the name is invalid, or has another meaning in the folder */
+export function checkNewName(name: string): void {
+  checkName(name);
+  if (['ca', ADMIN, MEMBER_NAME, STATE_FILE, PLAN_FILE].includes(name.toLowerCase())) {
+    throw new Error(`the name ${name} is reserved: choose another`);
+  }
+}
+
+export function shellWord(text: string): string {
+  return /^[\w./:,@=-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
+}
+
+function urlsOf({ name, clientUrl, peerUrl }: MemberUrls): MemberUrls {
+  return { name, clientUrl, peerUrl };
+}
+
+function stateText(state: State): string {
+  return `${JSON.stringify({ format: FORMAT, ...state }, undefined, 2)}\n`;
+}
+
+async function readState(file: string): Promise<State> {
+  const text = await readFile(file, 'utf8');
+  try {
+    const { format, ...state } = JSON.parse(text) as State & { readonly format: number };
+    if (format !== FORMAT) throw new Error(`it has the format ${format}, and this kontikictl knows ${FORMAT}`);
+    const { members, signer, trusted } = state;
+    const hasUrls = members.every(({ clientUrl, peerUrl }) => URL.canParse(clientUrl) && URL.canParse(peerUrl));
+    if (!hasUrls || !trusted.includes(signer)) throw new Error('it lacks the URLs of a member, or the CA');
+    return state;
+  } catch (cause) {
+    throw new Error(`${file} cannot be used: ${(cause as Error).message}`, { cause });
+  }
+}

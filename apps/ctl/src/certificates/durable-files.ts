@@ -1,0 +1,81 @@
+import { randomBytes } from 'node:crypto';
+import { mkdir, mkdtemp, open, realpath, rename, rm, stat } from 'node:fs/promises';
+import { basename, dirname, join } from 'node:path';
+
+/** Texts by file name. */
+export type Files = Readonly<Record<string, string>>;
+
+/** Certificates are public. Folders and all other files are their owner's alone. */
+function modeOf(path: string): number {
+  return path.endsWith('.crt') ? 0o644 : 0o600;
+}
+
+/** Creates a folder with all its files or not at all. @throws Error if there is one with files */
+export async function createFolder(path: string, files: Files): Promise<void> {
+  await mkdir(dirname(path), { recursive: true, mode: 0o700 });
+  const unfinished = await mkdtemp(unfinishedName(path));
+  try {
+    for (const [name, text] of Object.entries(files))
+      await writeNew(join(unfinished, name), text, { mode: modeOf(name) });
+    await syncFolder(unfinished);
+    await rename(unfinished, path);
+  } finally {
+    await rm(unfinished, { recursive: true, force: true });
+  }
+  await syncFolder(dirname(path));
+}
+
+/** Writes a file in one step, so that a member reads the old or the new one. Owner, mode and links to it are kept. */
+export async function replaceFile(given: string, text: string): Promise<void> {
+  const path = await realpath(given).catch(() => given);
+  const old = await stat(path).catch(() => undefined);
+  const unfinished = unfinishedName(path) + randomBytes(4).toString('hex');
+  try {
+    await writeNew(unfinished, text, old ?? { mode: modeOf(path) });
+    await rename(unfinished, path);
+  } finally {
+    await rm(unfinished, { force: true });
+  }
+  await syncFolder(dirname(path));
+}
+
+export async function renameFile(from: string, to: string): Promise<void> {
+  await rename(from, to);
+  await syncFolder(dirname(to));
+}
+
+/** Whether a killed command has left this entry behind. */
+export function isUnfinished(name: string): boolean {
+  return /^\..*\.unfinished-\w+$/.test(name);
+}
+
+function unfinishedName(path: string): string {
+  return join(dirname(path), `.${basename(path)}.unfinished-`);
+}
+
+async function writeNew(
+  path: string,
+  text: string,
+  { mode, uid, gid }: { readonly mode: number; readonly uid?: number; readonly gid?: number },
+): Promise<void> {
+  const file = await open(path, 'wx', mode & 0o777);
+  try {
+    if (uid !== undefined && gid !== undefined) {
+      const own = await file.stat();
+      if (own.uid !== uid || own.gid !== gid) await file.chown(uid, gid);
+      // Whatever the umask is.
+      await file.chmod(mode & 0o777);
+    }
+    await file.writeFile(text);
+    await file.sync();
+  } finally {
+    await file.close();
+  }
+}
+
+async function syncFolder(path: string): Promise<void> {
+  // Windows cannot open a folder.
+  if (process.platform === 'win32') return;
+  const folder = await open(path, 'r');
+  await folder.sync().finally(() => folder.close());
+}

@@ -1,0 +1,51 @@
+import { existsSync } from 'node:fs';
+import { rpc } from '@kontiki/proto';
+import { checkNewName } from '../../certificates/cluster-folder.js';
+import { createFolder, replaceFile } from '../../certificates/durable-files.js';
+import { type Bootstrap, memberFiles, startCommand } from '../../certificates/folder-files.js';
+import { checkMembers, type MemberUrls, parseMember } from '../../certificates/member-address.js';
+import type { Run } from '../../command-line/command.js';
+import { Administrator, openFolder } from './administrator.js';
+import { lifetimeOf } from './flag-values.js';
+import { folderAuthority } from './open-authority.js';
+
+/** The member's folder is written last. Until then the command can be repeated, and finds its own learner. */
+export const add: Run = async (invocation) => {
+  const { args, flags, host } = invocation;
+  const member = parseMember(args[0]!);
+  const { name, peerUrl } = member;
+  const validMs = lifetimeOf(flags);
+  const folder = await openFolder(invocation);
+  checkNewName(name);
+  if (existsSync(folder.at(name))) {
+    throw new Error(`${folder.at(name)} exists: choose another name, or move the folder of a removed member away`);
+  }
+  const authority = await folderAuthority(invocation, folder);
+  await using admin = await Administrator.connect(invocation, folder);
+  const members = await admin.members();
+  const waiting = members.find((each) => each.name === '' && each.peerURLs.includes(peerUrl));
+  const others = members.filter((each) => each !== waiting);
+  const existing = others.map((other): MemberUrls => {
+    const [clientUrl] = other.clientURLs;
+    if (clientUrl !== undefined) return { name: other.name, clientUrl, peerUrl: other.peerURLs[0]! };
+    const remedy = `start it, or run \`kontikictl member remove ${other.ID.toString(16)}\``;
+    throw new Error(`the member at ${other.peerURLs.join()} has not started yet: ${remedy}`);
+  });
+  checkMembers([member], existing);
+  const peers = others.flatMap((other) => other.peerURLs.map((url) => ({ name: other.name, peerUrl: url })));
+  const bootstrap: Bootstrap = { members: [...peers, member], state: 'existing' };
+  const files = await memberFiles(member, { authority, trusted: await folder.trustedBy('member'), validMs, bootstrap });
+
+  // A learner that never starts costs no vote.
+  const request = { peerURLs: [peerUrl], isLearner: true, autoPromote: true };
+  const added = waiting ?? (await admin.call(rpc.ClusterDefinition.methods.memberAdd, request)).member!;
+  await folder.update({ members: [...existing, member] });
+  for (const client of (await folder.holders()).filter(({ kind }) => kind === 'client')) {
+    await replaceFile(folder.at(client.name, 'env'), folder.environment(client.name));
+  }
+  await createFolder(folder.at(name), files);
+  host.stdout.write(`Added ${name} as a learner. Copy its folder, and start the member beside the folder:
+   ${folder.at(name)} to ${member.hosts[0]}: ${startCommand(name)}
+Kontiki promotes it when it has kept up for a minute. With etcd: kontikictl member promote ${added.ID.toString(16)}
+`);
+};

@@ -1,0 +1,87 @@
+import { type DeepPartial, type MethodDefinition, rpc } from '@kontiki/proto';
+import { ADMIN, ClusterFolder } from '../../certificates/cluster-folder.js';
+import { type Invocation, inheritedFlags } from '../../command-line/command.js';
+import { applyEnvironment } from '../../command-line/environment.js';
+import { Log } from '../../log.js';
+import { CallError } from '../../session/call-error.js';
+import { Session } from '../../session/session.js';
+import { limitsOf, readTls, type Settings } from '../../session/settings.js';
+import { CONNECTION_FLAGS, refuseFlags } from './flag-values.js';
+
+/** Refusals that end by themselves, soon after members have started. */
+const TRANSIENT = /unhealthy cluster|no leader|leader changed|not supported for learner|not enough started members/;
+const RETRY_MS = 500;
+const MAX_RETRIES = 30;
+/** The client's own warning would advise flags that do not apply here. */
+const SILENT = new Log({ write: () => {} });
+
+/** The folder of `--dir`. It names the cluster, so of the variables only the limits count. */
+export function openFolder({ flags, command, host }: Invocation): Promise<ClusterFolder> {
+  refuseFlags(flags, CONNECTION_FLAGS, `this command reaches the members of --dir as its ${ADMIN}`);
+  applyEnvironment(flags, inheritedFlags(command), host.env, [], new Log(host.stderr));
+  return ClusterFolder.open(flags.text('dir'));
+}
+
+/** A connection to the members of a folder, as root. */
+export class Administrator implements AsyncDisposable {
+  readonly settings: Settings;
+  readonly #session: Session;
+  readonly #invocation: Invocation;
+  readonly #folder: ClusterFolder;
+
+  private constructor(session: Session, invocation: Invocation, folder: ClusterFolder) {
+    this.settings = session.settings;
+    this.#session = session;
+    this.#invocation = invocation;
+    this.#folder = folder;
+  }
+
+  static async connect(invocation: Invocation, folder: ClusterFolder): Promise<Administrator> {
+    const { certFile, keyFile, caFile } = folder.holder(ADMIN, 'client');
+    const settings = {
+      ...limitsOf(invocation.flags),
+      endpoints: folder.state.members.map(({ clientUrl }) => clientUrl),
+      tls: readTls({ cert: certFile, key: keyFile, ca: caFile, isInsecure: false }),
+      credentials: undefined,
+    };
+    return new Administrator(await Session.open(settings, SILENT), invocation, folder);
+  }
+
+  /** @throws CallError if the cluster refuses; Error with the reason if no member answers */
+  async call<Request, Response>(
+    method: MethodDefinition<Request, Response>,
+    request: DeepPartial<Request>,
+    timeoutMs: number = this.#invocation.flags.number('command-timeout'),
+  ): Promise<Response> {
+    for (let retries = 0; ; retries++) {
+      try {
+        return await this.#session.call(method, request, { timeoutMs });
+      } catch (cause) {
+        if (!(cause instanceof CallError)) throw cause;
+        if (cause.obstacle !== undefined) {
+          const remedy = `Do the members run? \`${this.#folder.command('cert check')}\` names what is wrong.`;
+          throw new Error(`the cluster has not answered: ${cause.obstacle}\n${remedy}`, { cause });
+        }
+        if (!TRANSIENT.test(cause.message) || retries === MAX_RETRIES) throw cause;
+        await this.#invocation.host.sleep(RETRY_MS);
+      }
+    }
+  }
+
+  /** As a majority knows them. */
+  async members(timeoutMs?: number): Promise<readonly rpc.Member[]> {
+    return (await this.call(rpc.ClusterDefinition.methods.memberList, { linearizable: true }, timeoutMs)).members;
+  }
+
+  async isAuthEnabled(): Promise<boolean> {
+    return (await this.call(rpc.AuthDefinition.methods.authStatus, {})).enabled;
+  }
+
+  async users(): Promise<readonly string[]> {
+    return (await this.call(rpc.AuthDefinition.methods.userList, {})).users;
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.#session[Symbol.asyncDispose]();
+  }
+}

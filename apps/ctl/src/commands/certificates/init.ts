@@ -1,0 +1,39 @@
+import { randomBytes } from 'node:crypto';
+import { join } from 'node:path';
+import { pemOf } from '../../certificates/chain.js';
+import { ADMIN, ClusterFolder, checkNewName, shellWord, trustedPart } from '../../certificates/cluster-folder.js';
+import type { Files } from '../../certificates/durable-files.js';
+import { type Bootstrap, clientFiles, memberFiles, startCommand } from '../../certificates/folder-files.js';
+import { checkMembers, parseMember } from '../../certificates/member-address.js';
+import type { Run } from '../../command-line/command.js';
+import { CONNECTION_FLAGS, lifetimeOf, refuseFlags } from './flag-values.js';
+import { nextAuthority } from './open-authority.js';
+
+export const init: Run = async (invocation) => {
+  const { args, flags, host } = invocation;
+  refuseFlags(flags, CONNECTION_FLAGS, 'this command connects to nobody, and an existing CA is --ca-cert and --ca-key');
+  if (!flags.isSet('ca-cert')) refuseFlags(flags, ['ca-key'], 'it belongs to --ca-cert');
+  const members = args.map(parseMember);
+  for (const { name } of members) checkNewName(name);
+  checkMembers(members);
+  const validMs = lifetimeOf(flags);
+  const folder = await ClusterFolder.create(flags.text('dir'), members, async (planned) => {
+    const authority = await nextAuthority(invocation);
+    const { chain, keyText } = authority;
+    const bootstrap: Bootstrap = { members, state: 'new', token: `cluster-${randomBytes(8).toString('hex')}` };
+    const options = { authority, trusted: trustedPart(chain, 'member'), validMs, bootstrap };
+    const folders = new Map<string, Files>([[join('ca', '1'), { 'ca.crt': pemOf(chain), 'ca.key': keyText }]]);
+    for (const member of members) folders.set(member.name, await memberFiles(member, options));
+    const root = await authority.issue({ CN: 'root' }, { hosts: [], usages: ['client'] }, validMs);
+    return folders.set(ADMIN, clientFiles(root, chain, planned.environment(ADMIN)));
+  });
+  if (members.length % 2 === 0) {
+    host.stderr.write(`Warning: ${members.length} members survive no more failures than ${members.length - 1}\n`);
+  }
+  const starts = members.map(({ name, hosts }) => `   ${folder.at(name)} to ${hosts[0]}: ${startCommand(name)}\n`);
+  host.stdout.write(`1. Copy each member's folder to its machine, and start the member beside the folder:
+${starts.join('')}2. Enable authentication: ${folder.command('cluster enable-auth')}
+3. Work as root: . ${shellWord(folder.at(ADMIN, 'env'))}
+Keep ${folder.path} secret and backed up: it has the key of the CA.
+`);
+};

@@ -1,0 +1,42 @@
+import { fetchMetrics } from '../../session/metrics.js';
+import type { Settings } from '../../session/settings.js';
+
+/** What only a member of Kontiki tells about its certificates. */
+export interface MemberMetrics {
+  readonly expiries: readonly {
+    readonly side: string;
+    readonly kind: string;
+    readonly name: string;
+    readonly key: string;
+    readonly untilMs: number;
+  }[];
+  /** Open connections of clients. `ca` identifies the key of a CA. */
+  readonly clients: readonly { readonly ca: string; readonly name: string }[];
+}
+
+/** Both lists are empty for etcd. @throws Error if the member does not answer */
+export async function readMemberMetrics(url: string, tls: Settings['tls'], timeoutMs: number): Promise<MemberMetrics> {
+  const metrics = [...(await fetchMetrics(url, tls, timeoutMs))];
+  const seriesOf = (metric: string) =>
+    metrics
+      .filter(([series]) => series.startsWith(`${metric}{`))
+      .map(([series, value]) => {
+        const labels = new Map(
+          [...series.matchAll(/(\w+)="((?:[^"\\]|\\.)*)"/g)].map(([, name, text]) => [name, text]),
+        );
+        return { value, label: (name: string): string => labels.get(name)?.replace(/\\(["\\])/g, '$1') ?? '' };
+      });
+  return {
+    expiries: seriesOf('kontiki_server_certificate_expiry_timestamp_seconds').map(({ value, label }) => ({
+      side: label('side'),
+      kind: label('kind'),
+      name: label('name'),
+      key: label('key'),
+      untilMs: value * 1000,
+    })),
+    clients: seriesOf('kontiki_server_client_connections_by_ca').map(({ label }) => ({
+      ca: label('ca'),
+      name: label('name'),
+    })),
+  };
+}

@@ -1,0 +1,163 @@
+/*
+ * Each step checks, records itself in cluster.json, and then rewrites files. A step that is recorded already only rewrites
+ * the files, and the next one refuses until that is complete. Old and new files work with each other within a step.
+ */
+import { existsSync } from 'node:fs';
+import { readdir } from 'node:fs/promises';
+import { ChainVerifier, readCertificates } from '@kontiki/daemon/tls';
+import type { Authority } from '../../certificates/authority.js';
+import { type Chain, isIssuedBy, isSelfSigned, pemOf, titleOf } from '../../certificates/chain.js';
+import { ADMIN, type ClusterFolder, MEMBER_NAME } from '../../certificates/cluster-folder.js';
+import { createFolder, replaceFile } from '../../certificates/durable-files.js';
+import type { Invocation, Run } from '../../command-line/command.js';
+import { openFolder } from './administrator.js';
+import { lifetimeOf, refuseFlags } from './flag-values.js';
+import { folderAuthority, nextAuthority } from './open-authority.js';
+import { readOwnCertificate, writeCaFiles } from './renew.js';
+import { obstaclesToFinish, obstaclesToSwitch } from './replacement-checks.js';
+
+/** Of the certificate with which the members are asked. Its key is never stored. */
+const PROBE_VALID_MS = 2 * 86_400_000;
+const RESTART_ETCD = 'Restart members of etcd one at a time; Kontiki needs no restart.';
+
+export const start: Run = async (invocation) => {
+  const { flags, host } = invocation;
+  const folder = await openFolder(invocation);
+  const { signer, trusted } = folder.state;
+  if (trusted.length === 1) {
+    // Otherwise the replacement before would never be completed.
+    await checkCaFiles(folder, folder.state.retired === undefined ? 'cert renew ca' : 'cert replace-ca finish');
+    await folder.update({ trusted: [signer, await createSuccessor(invocation, folder)] });
+  } else if (signer === trusted[1]) {
+    throw new Error(`a replacement is at its last step: ${folder.command('cert replace-ca finish')}`);
+  } else if (flags.isSet('ca-cert')) {
+    const [next] = await folder.authorityChain(trusted[1]!);
+    const isSame = (await nextAuthority(invocation)).certificate.publicKey.equals(next!.publicKey);
+    if (!isSame) refuseFlags(flags, ['ca-cert'], `the replacement by ${titleOf(next!)} is under way`);
+  }
+  await writeCaFiles(folder);
+  host.stdout.write(`Each ca.crt now has the old and the new CA. Copy it to every member. ${RESTART_ETCD}
+Next: ${folder.command('cert replace-ca switch')}\n`);
+};
+
+export const switchOver: Run = async (invocation) => {
+  const { flags, host } = invocation;
+  const folder = await openFolder(invocation);
+  const [old, next] = stepsOf(folder);
+  const isRecorded = folder.state.signer === next;
+  const authority = await folderAuthority(invocation, folder, { number: next });
+  const [oldChain, holders] = [await folder.authorityChain(old), await folder.holders()];
+  const renewed = new Map<string, Chain>();
+  for (const { name, certFile } of holders) {
+    const certificate = await readOwnCertificate(folder, name, certFile, [...oldChain, authority.certificate]);
+    if (isIssuedBy(certificate, authority.certificate)) continue;
+    renewed.set(certFile, await authority.renew(certificate, lifetimeOf(flags)));
+  }
+  if (!isRecorded) {
+    await checkCaFiles(folder, 'cert replace-ca start');
+    const identity = await authority.issue({ CN: MEMBER_NAME }, { hosts: [], usages: ['client'] }, PROBE_VALID_MS);
+    const obstacles = [...(await obstaclesToSwitch(invocation, folder, identity))];
+    const servers = holders.flatMap(({ kind, certFile }) => (kind === 'member' ? [renewed.get(certFile) ?? []] : []));
+    if (!flags.isOn('clients-updated') && !servers.every((chain) => isServerFor(chain, oldChain))) {
+      obstacles.push(
+        'the old CA could not sign the new one, so clients with the old CA file would reject the members: ' +
+          'restart every client with its new ca.crt, and add --clients-updated',
+      );
+    }
+    refuse(obstacles);
+    // With it, `cert check` finds members that still trust the old CA.
+    const own = await readCertificates(folder.holder(ADMIN, 'client').certFile);
+    await replaceFile(folder.at('ca', old, 'admin.crt'), pemOf(own));
+    await folder.update({ signer: next });
+  }
+  for (const [file, chain] of renewed) await replaceFile(file, pemOf(chain));
+  host.stdout.write(`All certificates are now of the new CA. Copy the .crt files to every member and client, and restart the clients.
+Next: ${folder.command('cert replace-ca finish')}\n`);
+};
+
+export const finish: Run = async (invocation) => {
+  const { flags, host } = invocation;
+  const folder = await openFolder(invocation);
+  const { signer, trusted, retired } = folder.state;
+  if (trusted.length > 1 || retired === undefined) {
+    const [old, next] = stepsOf(folder);
+    const [authority] = await folder.authorityChain(next);
+    const holders = await folder.holders();
+    const leaves = await Promise.all(holders.map(async ({ certFile }) => (await readCertificates(certFile))[0]!));
+    if (signer !== next || !leaves.every((leaf) => isIssuedBy(leaf, authority!))) {
+      refuse([`the step before is not complete: ${folder.command('cert replace-ca switch')}`]);
+    }
+    const { obstacles, blind } = await obstaclesToFinish(invocation, folder, authority!);
+    const clients = holders.flatMap(({ kind, name }) => (kind === 'client' ? [name] : [])).join(', ');
+    const unseen = blind.length > 0 ? `the clients of ${blind.join(', ')}` : 'clients that are not connected';
+    const question = `nobody can tell which certificates ${unseen} have: add --clients-updated when all have their new .crt files (${clients}, and any that were issued elsewhere)`;
+    refuse([...obstacles, ...(flags.isOn('clients-updated') ? [] : [question])]);
+    await folder.update({ trusted: [next], retired: old });
+  }
+  await writeCaFiles(folder);
+  host.stdout.write(`Each ca.crt now has only the new CA. Copy it to every member and client. ${RESTART_ETCD}
+Then: ${folder.command('cert check')}\n`);
+};
+
+/** @returns its number. The folder of an interrupted attempt stays unused, since a key is never overwritten */
+async function createSuccessor(invocation: Invocation, folder: ClusterFolder): Promise<number> {
+  const { signer } = folder.state;
+  const next = await nextAuthority(invocation);
+  const [old] = await folder.authorityChain(signer);
+  if (next.certificate.publicKey.equals(old!.publicKey)) throw new Error('--ca-cert has the key of the present CA');
+  // Now, and not when the members trust it already.
+  for (const { name, certFile } of await folder.holders()) {
+    await next.renew(await readOwnCertificate(folder, name, certFile, [old!]), PROBE_VALID_MS);
+  }
+  const crossSigned = await crossSign(invocation, folder, next);
+  const number = Math.max(...(await readdir(folder.at('ca'))).map((name) => Number(name) || 0)) + 1;
+  await createFolder(folder.at('ca', number), {
+    'ca.crt': pemOf(next.chain),
+    'ca.key': next.keyText,
+    ...(crossSigned.length > 0 && { 'cross-signed.crt': pemOf(crossSigned) }),
+  });
+  return number;
+}
+
+/** The links from the new CA to all earlier ones. Empty if the old key is lost, or may not sign a CA. */
+async function crossSign(invocation: Invocation, folder: ClusterFolder, next: Authority): Promise<Chain> {
+  const { signer } = folder.state;
+  const keyFile = invocation.flags.isSet('ca-cert') ? '' : invocation.flags.text('ca-key');
+  if (keyFile === '' && !existsSync(folder.at('ca', signer, 'ca.key'))) return [];
+  const old = await folderAuthority(invocation, folder, { keyFile });
+  const links = [
+    await old.crossSign(next.certificate),
+    ...old.chain.filter((each) => !isSelfSigned(each)),
+    ...(await folder.crossSigned(signer)),
+  ];
+  const [member] = (await folder.holders()).filter(({ kind }) => kind === 'member');
+  if (member === undefined) return links;
+  const sample = await next.renew((await readCertificates(member.certFile))[0]!, PROBE_VALID_MS);
+  return isServerFor([...sample, ...links], old.chain) ? links : [];
+}
+
+/** Whether a client accepts a server with this chain, if it trusts only the last of these CAs. */
+function isServerFor(chain: Chain, authorities: Chain): boolean {
+  const verifier = new ChainVerifier(Buffer.from(pemOf(authorities.slice(-1))));
+  return verifier.verify(chain, { purpose: 'server', nowMs: Date.now(), isResumed: false }).kind === 'trusted';
+}
+
+/** The numbers of the old and the new CA. */
+function stepsOf(folder: ClusterFolder): readonly [number, number] {
+  const [old, next] = folder.state.trusted;
+  if (next === undefined) refuse([`no replacement is under way: ${folder.command('cert replace-ca start')}`]);
+  return [old!, next!];
+}
+
+/** @param step  the command that writes these files */
+async function checkCaFiles(folder: ClusterFolder, step: string): Promise<void> {
+  for (const { kind, caFile } of await folder.holders()) {
+    const isCurrent = pemOf(await readCertificates(caFile).catch(() => [])) === pemOf(await folder.trustedBy(kind));
+    if (!isCurrent) refuse([`${caFile} is not up to date: ${folder.command(step)}`]);
+  }
+}
+
+function refuse(obstacles: readonly string[]): void {
+  if (obstacles.length > 0)
+    throw new Error(`nothing was changed, because\n${obstacles.map((each) => `- ${each}`).join('\n')}`);
+}

@@ -1,0 +1,239 @@
+import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { Client, findEtcd, findEtcdctl, findKontiki, freePorts, repositoryRoot } from '@kontiki-tools/harness';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { probe } from '../../src/certificates/probe.js';
+import { Workbench } from '../certificates/workbench.js';
+
+/** A file or folder appears by a rename. After so many of them, the command is as good as killed: it cleans up nothing. */
+const life = vi.hoisted(() => ({ renames: Number.POSITIVE_INFINITY }));
+vi.mock('node:fs/promises', async (original) => {
+  const real = await original<typeof import('node:fs/promises')>();
+  const killed = (): Promise<never> => Promise.reject(new Error('killed'));
+  const rename: typeof real.rename = (...args) => (life.renames-- > 0 ? real.rename(...args) : killed());
+  const rm: typeof real.rm = (...args) => (life.renames >= 0 ? real.rm(...args) : killed());
+  return { ...real, rename, rm };
+});
+
+const etcdctl = findEtcdctl(findEtcd());
+const hasPython = spawnSync('python3', ['-c', 'import ssl']).status === 0;
+const bench = new Workbench();
+const ctl = (line: string) => bench.ctl(`${line} --dir @/c --command-timeout 30s`);
+let ports: readonly number[];
+let member: ChildProcess;
+
+async function succeeds(line: string): Promise<void> {
+  expect(await ctl(line)).toMatchObject({ code: 0, stderr: '' });
+}
+
+async function changesNothing(line: string, cause: string): Promise<void> {
+  const before = bench.contents('c');
+  expect(await ctl(line)).toMatchObject({ code: 1, stderr: expect.stringContaining(cause) });
+  expect(bench.contents('c')).toEqual(before);
+}
+
+function copy(from: string, to: string): void {
+  cpSync(bench.at(from), bench.at(to), { recursive: true });
+}
+
+function clientOf(folder: string): Client {
+  const [ca, cert, key] = ['ca.crt', 'client.crt', 'client.key'].map((name) => bench.read(`${folder}/${name}`));
+  return new Client(`127.0.0.1:${ports[0]}`, { ca: ca!, cert: cert!, key: key! });
+}
+
+/** On a new connection. */
+async function canWrite(folder: string): Promise<boolean> {
+  const client = clientOf(folder);
+  return (await client.kv.put({ key: Uint8Array.of(97) }).finally(() => client.close())).ok;
+}
+
+/** Kills a command before each of its renames in turn, from the same start, and repeats it. It is complete at the end. */
+async function killEverywhere(line: string, between: () => Promise<void> = async () => {}): Promise<void> {
+  rmSync(bench.at('saved'), { recursive: true, force: true });
+  if (existsSync(bench.at('c'))) copy('c', 'saved');
+  const keysOf = (files: Readonly<Record<string, string>>) =>
+    Object.entries(files).filter(([name]) => name.endsWith('.key'));
+  const keys = existsSync(bench.at('c')) ? Object.fromEntries(keysOf(bench.contents('c'))) : {};
+  for (let renames = 0; ; renames++) {
+    life.renames = renames;
+    const { code, stderr } = await ctl(line);
+    life.renames = Number.POSITIVE_INFINITY;
+    if (code === 0) return expect(renames).toBeGreaterThan(0);
+    expect(stderr).toContain('killed');
+    await between();
+    await succeeds(line);
+    expect(bench.contents('c')).toMatchObject(keys);
+    expect((await bench.ctl('cert check @/c')).stderr).toBe('');
+    rmSync(bench.at('c'), { recursive: true });
+    if (existsSync(bench.at('saved'))) copy('saved', 'c');
+    if (existsSync(bench.at('run'))) copy('c/m1', 'run/m1');
+  }
+}
+
+/** Whatever an interrupted step has written may be copied, and locks nobody out. */
+async function copyAndConnect(...clients: readonly string[]): Promise<void> {
+  copy('c/m1', 'run/m1');
+  for (const client of ['c/admin', 'c/alice', ...clients]) expect(await canWrite(client), client).toBe(true);
+}
+
+beforeAll(async () => {
+  ports = await freePorts(4);
+});
+afterAll(async () => {
+  if (member?.kill('SIGKILL')) await once(member, 'exit');
+  bench[Symbol.dispose]();
+});
+
+describe('the life of a cluster, with a kill between any two writes', { timeout: 120_000 }, () => {
+  it('cluster init', async () => {
+    await killEverywhere(`cluster init m1=127.0.0.1:${ports[0]}:${ports[1]}`, () =>
+      changesNothing('cert renew', 'cluster init'),
+    );
+    mkdirSync(bench.at('run'));
+    copy('c/m1', 'run/m1');
+    member = spawn(process.execPath, [findKontiki()!, '--config-file', 'm1/config.yml'], {
+      cwd: bench.at('run'),
+      stdio: 'ignore',
+    });
+  });
+
+  it('no client gets a certificate, and no check passes, before authentication is enabled', async () => {
+    await changesNothing('cert issue alice --role root', 'authentication is disabled');
+    await changesNothing('cert check', 'authentication is disabled');
+    await succeeds('cluster enable-auth');
+    await succeeds('cluster enable-auth');
+    await changesNothing('cert issue alice --role nobody', 'there is no role nobody');
+    await killEverywhere('cert issue alice --role root');
+    await succeeds('cert check');
+    copy('c/alice', 'first');
+  });
+
+  it("a client cannot pose as a member, and a member's certificate is no login", async () => {
+    const [cert, key] = [bench.read('c/alice/client.crt'), bench.read('c/alice/client.key')];
+    const answer = await probe(`https://127.0.0.1:${ports[1]}`, { identity: { cert, key }, timeoutMs: 30_000 });
+    expect(answer.kind).toBe('rejected');
+    copy('c/alice', 'member');
+    for (const type of ['crt', 'key']) copy(`c/m1/member.${type}`, `member/client.${type}`);
+    expect(await canWrite('member')).toBe(false);
+  });
+
+  it('cert renew', async () => {
+    await killEverywhere('cert renew ca --valid-for 4000d', () => copyAndConnect('first'));
+    await changesNothing('cert check', 'm1 has another CA file');
+    await killEverywhere('cert renew', () => copyAndConnect('first'));
+    await changesNothing('cert check', 'm1 presents another certificate');
+    await copyAndConnect();
+    await succeeds('cert check');
+  });
+
+  it('cert replace-ca start', async () => {
+    await changesNothing('cert replace-ca switch', 'no replacement is under way');
+    await changesNothing('cert replace-ca finish --clients-updated', 'no replacement is under way');
+    await killEverywhere('cert replace-ca start', async () => {
+      await copyAndConnect('first');
+      await changesNothing('cert replace-ca switch', 'cert replace-ca start');
+    });
+    await changesNothing('cert replace-ca switch', 'm1 rejects the new CA');
+    await changesNothing('cert replace-ca finish --clients-updated', 'the step before is not complete');
+    await copyAndConnect('first');
+  });
+
+  it('cert replace-ca switch', async () => {
+    await killEverywhere('cert replace-ca switch', async () => {
+      await copyAndConnect('first');
+      await changesNothing('cert replace-ca finish --clients-updated', 'the step before is not complete');
+    });
+    await changesNothing('cert replace-ca finish --clients-updated', 'm1 still presents its old certificate');
+    await changesNothing('cert replace-ca start', 'at its last step');
+    await copyAndConnect('first');
+  });
+
+  it('cert replace-ca finish', async () => {
+    const connected = clientOf('first');
+    await connected.kv.put({ key: Uint8Array.of(97) });
+    await changesNothing('cert replace-ca finish --clients-updated', '"alice" is connected to m1');
+    await changesNothing('cert replace-ca finish --lock-out alice', 'add --clients-updated');
+    connected.close();
+    // As an API server, which reads its certificate for each connection and its CA file only once.
+    copy('first', 'not-restarted');
+    copy('c/alice/client.crt', 'not-restarted/client.crt');
+    await killEverywhere('cert replace-ca finish --clients-updated', () => copyAndConnect('not-restarted'));
+    await changesNothing('cert check', 'm1 still trusts the CA that was replaced');
+    await copyAndConnect('not-restarted');
+    await succeeds('cert check');
+    expect(await canWrite('first')).toBe(false);
+  });
+
+  it.skipIf(etcdctl === undefined || !hasPython).each(['c/alice', 'not-restarted'])(
+    "Go's and Python's clients accept the files of %s",
+    (folder) => {
+      const run = (program: string, ...args: readonly string[]): string =>
+        execFileSync(program, args, { cwd: bench.at(folder), encoding: 'utf8' });
+      const url = `https://127.0.0.1:${ports[0]}`;
+      const flags = [
+        `--endpoints=${url}`,
+        '--cacert=ca.crt',
+        '--cert=client.crt',
+        '--key=client.key',
+        '--command-timeout=30s',
+      ];
+      expect(run(etcdctl!, ...flags, 'put', 'a', 'b')).toBe('OK\n');
+      const script = `import ssl, urllib.request as web
+context = ssl.create_default_context(cafile="ca.crt")
+context.verify_flags |= ssl.VERIFY_X509_STRICT
+context.load_cert_chain("client.crt", "client.key")
+print(web.build_opener(web.ProxyHandler({}), web.HTTPSHandler(context=context)).open("${url}/version").status)`;
+      expect(run('python3', '-c', script)).toBe('200\n');
+    },
+  );
+
+  it('a CA whose key is lost is replaced once the clients have the new one', async () => {
+    for (const number of readdirSync(bench.at('c/ca'))) rmSync(bench.at(`c/ca/${number}/ca.key`));
+    await succeeds('cert replace-ca start');
+    await copyAndConnect();
+    await changesNothing('cert replace-ca switch', 'clients with the old CA file would reject the members');
+    await succeeds('cert replace-ca switch --clients-updated');
+    await copyAndConnect();
+  });
+
+  it('cluster add', async () => {
+    await killEverywhere(`cluster add m2=127.0.0.1:${ports[2]}:${ports[3]}`);
+    expect(bench.read('c/alice/env')).toContain(`:${ports[2]}`);
+    expect(bench.read('c/m2/ca.crt')).toBe(bench.read('c/m1/ca.crt'));
+    await changesNothing('cert replace-ca finish --clients-updated', 'start it, or remove it');
+  });
+});
+
+describe('the certificate library', () => {
+  const LIBRARY = /@peculiar|reflect-metadata|X509CertificateGenerator/;
+
+  it('is in no file of the server', () => {
+    const folder = join(repositoryRoot, 'apps', 'server');
+    const built = readdirSync(join(folder, 'dist'), { recursive: true, encoding: 'utf8' }).filter((name) =>
+      /\.c?js$/.test(name),
+    );
+    expect(built).not.toEqual([]);
+    const files = ['package.json', ...built.map((name) => join('dist', name))];
+    expect(files.filter((name) => LIBRARY.test(readFileSync(join(folder, name), 'utf8')))).toEqual([]);
+  });
+
+  it.each([
+    ['version', false],
+    [
+      'get a --endpoints=127.0.0.1:PORT --cacert=c/admin/ca.crt --cert=c/admin/client.crt --key=c/admin/client.key',
+      false,
+    ],
+    ['cert check c/m1', false],
+    ['cert issue bob --dir c', true],
+  ])('is loaded by `%s`: %s', (line, isLoaded) => {
+    // The polyfill is loaded with the library, and before it.
+    const tell = 'data:text/javascript,process.on("exit",()=>console.log("getMetadata" in Reflect))';
+    const program = join(repositoryRoot, 'apps', 'ctl', 'bin', 'kontikictl.js');
+    const args = ['--import', tell, program, ...line.replace('PORT', String(ports[0])).split(' ')];
+    expect(execFileSync(process.execPath, args, { cwd: bench.path, encoding: 'utf8' })).toMatch(
+      new RegExp(`${isLoaded}\\n$`),
+    );
+  });
+});
