@@ -38,8 +38,7 @@ async function startAll(members: ServerProcess[]): Promise<void> {
   for (const server of members) await server.ready();
 }
 
-const logs = (server: ServerProcess, text: RegExp): Promise<boolean> =>
-  poll(() => text.test(server.log()), { timeoutMs: 60_000 });
+const logs = (server: ServerProcess, text: RegExp) => poll(() => text.test(server.log()), { timeoutMs: 60_000 });
 
 it('a member that was restored from another snapshot, or not at all, is refused and says why', async () => {
   const source = await ServerProcess.start({ kind: 'kontiki' });
