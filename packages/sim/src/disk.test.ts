@@ -380,3 +380,67 @@ it('a frozen disk ends no sync until it thaws, and a disk tells its free space a
   await file.close();
   expect(machine.disk.openPaths()).toEqual([]);
 });
+
+describe('a durable write', () => {
+  async function withDurableFile(seed = 1): Promise<Bench & { readonly file: File; readonly durable: File }> {
+    const made = await withFile(seed);
+    made.machine.disk.grantsDurableWrites = true;
+    return { ...made, durable: await made.disk.open('/d/a', 'write', { prefersDurableWrites: true }) };
+  }
+
+  /** What the file can hold after the work and a power cut, with `.` for a zero. */
+  async function outcomes(
+    work: (made: Awaited<ReturnType<typeof withDurableFile>>) => Promise<void>,
+  ): Promise<string[]> {
+    const found = new Set<string>();
+    for (const seed of SEEDS) {
+      const made = await withDurableFile(seed);
+      await work(made);
+      made.machine.powerCut();
+      found.add(textOf(made.machine.disk.contents('/d/a')).replaceAll('\0', '.'));
+    }
+    return [...found].sort();
+  }
+
+  it('is granted only to a file that prefers it, by a disk that has it', async () => {
+    const { disk, durable, machine } = await withDurableFile();
+    expect(durable.hasDurableWrites).toBe(true);
+    expect((await disk.open('/d/a', 'write')).hasDurableWrites).toBe(false);
+    machine.disk.grantsDurableWrites = false;
+    expect((await disk.open('/d/a', 'write', { prefersDurableWrites: true })).hasDurableWrites).toBe(false);
+  });
+
+  it('keeps its own bytes through a power cut, and promises nothing for others', async () => {
+    const found = await outcomes(async ({ file, durable, after }) => {
+      await file.write([bytes('1')], 4);
+      await after(durable.write([bytes('2'), bytes('3')], 5)!);
+    });
+    expect(found).toEqual(['safe.23', 'safe123']);
+  });
+
+  it('is not undone by an earlier write of its bytes', async () => {
+    const found = await outcomes(async ({ file, durable, after }) => {
+      await file.write([bytes('11')], 4);
+      await after(durable.write([bytes('2')], 5)!);
+    });
+    expect(found).toEqual(['safe12']);
+  });
+
+  it('can be torn until it has ended', async () => {
+    const found = await outcomes(async ({ durable, machine, simulation }) => {
+      machine.disk.freeze();
+      void durable.write([bytes('12')], 4);
+      await simulation.run(simulation.nowMs + 1000);
+    });
+    expect(found).toEqual(expect.arrayContaining(['safe', 'safe1', 'safe12']));
+  });
+
+  it('fails as a sync does, and its bytes are lost also for a later sync', async () => {
+    const found = await outcomes(async ({ durable, machine, after }) => {
+      machine.disk.failSyncs(1);
+      await expect(after(durable.write([bytes('1')], 4)!)).rejects.toMatchObject({ code: 'EIO' });
+      await after(durable.datasync());
+    });
+    expect(found).toEqual(['safe']);
+  });
+});

@@ -42,6 +42,11 @@ export class SimDisk {
   operationMs: Range = { min: 0, max: 0 };
   /** Maximum bytes of all files; a write that exceeds it writes what fits and throws ENOSPC. */
   capacityBytes: number = Number.POSITIVE_INFINITY;
+  /**
+   * Whether files that prefer durable writes get them, as on Linux. Such a write is a `write` and then a `datasync` of its
+   * bytes alone: it lasts, hangs and fails as a sync does, and a power cut can tear it until it has ended.
+   */
+  grantsDurableWrites: boolean = false;
   /** Called before every call, which fails with its error if it throws. */
   before: (operation: DiskOperation, path: string) => void = () => {};
 
@@ -142,10 +147,11 @@ export class SimDisk {
   /** The file system of a process. */
   mount(life: ProcessLifetime): FileSystem {
     return {
-      open: (path, mode) =>
+      open: (path, mode, options) =>
         this.#call(life, 'open', path, () => {
           const file = mode === 'create' ? this.#tree.create(path) : this.#tree.file(path, 'open');
-          return this.#handle(life, path, file, mode !== 'read');
+          const isDurable = this.grantsDurableWrites && mode === 'write' && options?.prefersDurableWrites === true;
+          return this.#handle(life, path, file, isDurable ? 'durable' : mode);
         }),
       list: (directory) => this.#call(life, 'list', directory, () => this.#tree.list(directory)),
       makeDirectory: (directory) =>
@@ -159,13 +165,20 @@ export class SimDisk {
     };
   }
 
-  #handle(life: ProcessLifetime, path: string, file: MemoryFile, writable: boolean): File {
+  #handle(life: ProcessLifetime, path: string, file: MemoryFile, mode: 'read' | 'write' | 'create' | 'durable'): File {
     let open = true;
     const checkOpen = (operation: DiskOperation, writes: boolean): void => {
-      if (!open || (writes && !writable)) throw systemError('EBADF', operation, path);
+      if (!open || (writes && mode === 'read')) throw systemError('EBADF', operation, path);
+    };
+    const startSync: MemoryFile['startSync'] = (range) => {
+      if (this.#syncFailures === 0) return file.startSync(range);
+      this.#syncFailures--;
+      file.discardChanges(range);
+      throw systemError('EIO', 'datasync', path);
     };
     const handle: File = {
       path,
+      hasDurableWrites: mode === 'durable',
       size: () =>
         this.#call(life, 'size', path, () => {
           checkOpen('size', false);
@@ -180,11 +193,15 @@ export class SimDisk {
         checkOpen('read', false);
         return file.read(buffer, position);
       },
-      write: (chunks, position) =>
-        this.#call(life, 'write', path, () => {
+      write: (chunks, position) => {
+        const written = this.#call(life, 'write', path, () => {
           checkOpen('write', true);
           this.#write(path, file, chunks, position);
-        }),
+        });
+        if (mode !== 'durable') return written;
+        const range = { start: position, end: chunks.reduce((end, chunk) => end + chunk.length, position) };
+        return written.then(() => this.#sync(life, 'datasync', path, () => startSync(range)));
+      },
       truncate: (length) =>
         this.#call(life, 'truncate', path, () => {
           checkOpen('truncate', true);
@@ -193,12 +210,7 @@ export class SimDisk {
       datasync: () =>
         this.#sync(life, 'datasync', path, () => {
           checkOpen('datasync', true);
-          if (this.#syncFailures > 0) {
-            this.#syncFailures--;
-            file.discardChanges();
-            throw systemError('EIO', 'datasync', path);
-          }
-          return file.startSync();
+          return startSync();
         }),
       close: () =>
         this.#call(life, 'close', path, () => {

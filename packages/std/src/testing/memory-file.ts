@@ -14,6 +14,12 @@ const SECTOR_BYTES = 512;
  */
 export type PowerCutMode = 'lost' | 'kept' | 'bytes' | 'sectors' | 'any';
 
+/** Half-open. */
+interface ByteRange {
+  readonly start: number;
+  readonly end: number;
+}
+
 type Change =
   | { readonly kind: 'write'; readonly at: number; readonly bytes: Uint8Array }
   | { readonly kind: 'truncate'; readonly length: number };
@@ -86,18 +92,23 @@ export class MemoryFile {
     this.#change({ kind: 'truncate', length });
   }
 
-  /** Starts a datasync. @returns a function that makes the changes before this call durable */
-  startSync(): () => void {
-    const last = this.#pending.at(-1);
+  /**
+   * Starts a datasync.
+   * @param range  only what a durable write of these bytes includes
+   * @returns a function that makes the changes before this call durable
+   */
+  startSync(range?: ByteRange): () => void {
+    const included = this.#pendingOf(range);
     return () => {
-      const count = last === undefined ? 0 : this.#pending.lastIndexOf(last) + 1;
-      for (const change of this.#pending.splice(0, count)) this.#durable.apply(change);
+      for (const change of this.#pending) if (included.has(change)) this.#durable.apply(change);
+      this.#pending = this.#pending.filter((change) => !included.has(change));
     };
   }
 
   /** A datasync failed: the kernel marks the pages as clean, so later ones do not write them either. */
-  discardChanges(): void {
-    this.#pending = [];
+  discardChanges(range?: ByteRange): void {
+    const included = this.#pendingOf(range);
+    this.#pending = this.#pending.filter((change) => !included.has(change));
   }
 
   contents(): Uint8Array {
@@ -120,6 +131,18 @@ export class MemoryFile {
     after.#created = this.#created;
     after.#changed = this.#changed;
     return after;
+  }
+
+  /** The writes within a range. Changes that depend on their order stay together: then it is all of them. */
+  #pendingOf(range: ByteRange | undefined): ReadonlySet<Change> {
+    const within = new Set<Change>();
+    for (const change of this.#pending) {
+      if (range === undefined || change.kind === 'truncate') return new Set(this.#pending);
+      const end = change.at + change.bytes.length;
+      if (change.at >= range.start && end <= range.end) within.add(change);
+      else if (change.at < range.end && end > range.start) return new Set(this.#pending);
+    }
+    return within;
   }
 
   #change(change: Change): void {

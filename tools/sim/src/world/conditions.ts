@@ -20,6 +20,8 @@ export class Conditions {
   readonly #link: LinkQuality;
   readonly #syncMs: Range;
   readonly #operationMs: Range;
+  /** As on Linux. Other systems write to the log and then sync it. */
+  readonly #grantsDurableWrites: boolean;
   readonly #active = new Set<Condition>();
   /** The hosts whose disks hang. Conditions add to it. */
   readonly frozen: Set<Host> = new Set();
@@ -30,6 +32,7 @@ export class Conditions {
     this.#link = { ...GOOD_LINK, delayMs: pick(random, DELAYS) };
     this.#syncMs = pick(random, SYNCS);
     this.#operationMs = pick(random, OPERATIONS);
+    this.#grantsDurableWrites = random.int(4) > 0;
   }
 
   /** @returns a function that ends it */
@@ -61,6 +64,7 @@ export class Conditions {
       disk.syncMs = this.#syncMs;
       disk.operationMs = this.#operationMs;
       disk.readMs = NO_TIME;
+      disk.grantsDurableWrites = this.#grantsDurableWrites;
       host.busyMs = 0;
       disk.capacityBytes = Number.POSITIVE_INFINITY;
       host.refused.clear();
