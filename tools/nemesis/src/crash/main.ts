@@ -1,5 +1,12 @@
-import { integerArgument, type ServerKind, serverKindArgument } from '@kontiki-tools/harness';
-import { Command } from 'commander';
+import {
+  enterNamespaces,
+  integerArgument,
+  type ServerKind,
+  serverKindArgument,
+  Volume,
+  type VolumeFileSystem,
+} from '@kontiki-tools/harness';
+import { Command, Option } from 'commander';
 import { saveEvidence } from '../scenario.js';
 import { type CrashSummary, crashRun, type Round } from './run.js';
 
@@ -10,6 +17,8 @@ interface Arguments {
   readonly etcd?: string;
   readonly writers: number;
   readonly compact: boolean;
+  readonly powerCuts?: VolumeFileSystem;
+  readonly sync: boolean;
 }
 
 const program = new Command('crash')
@@ -24,16 +33,26 @@ const program = new Command('crash')
   .option('--against <server>', 'kontiki or etcd', serverKindArgument, 'kontiki')
   .option('--etcd <path>', 'the path of etcd')
   .option('--writers <n>', 'number of writing clients', integerArgument(0), 6)
-  .option('--no-compact', 'do not compact while writing');
+  .option('--no-compact', 'do not compact while writing')
+  .addOption(
+    new Option('--power-cuts <file-system>', 'also cut the power of its disk; needs root').choices(['ext4', 'xfs']),
+  )
+  .option('--no-sync', 'start the server with --unsafe-no-fsync, to see power cuts fail');
 
 process.once('SIGINT', () => process.exit(130));
 process.once('SIGTERM', () => process.exit(143));
 process.exitCode = await main(program.parse().opts<Arguments>());
 
 async function main(options: Arguments): Promise<number> {
+  if (options.powerCuts !== undefined) {
+    const lack = Volume.lacks(options.powerCuts);
+    if (lack !== undefined) program.error(`power cuts need ${lack}`, { exitCode: 2 });
+    await enterNamespaces();
+  }
   console.log(`${options.against}, ${options.rounds} rounds, seed ${options.seed}`);
   const summary = await crashRun({ ...options, onRound: (round) => console.log(roundLine(round)) });
-  for (const { rule, text } of summary.violations.slice(0, 20)) console.log(`VIOLATION (${rule}): ${text}`);
+  for (const { rule, text } of summary.violations.slice(0, 20))
+    console.log(`VIOLATION (${rule}): ${text.replace(/\.{4,}/g, '...')}`);
   if (summary.evidence !== undefined) console.log(`the evidence is in ${saveEvidence(summary.evidence)}`);
   console.log(closing(summary));
   return summary.violations.length === 0 ? 0 : 1;
@@ -49,7 +68,7 @@ function roundLine({ number, acked, unknown, revision, events, restartMs, crashe
 function closing(summary: CrashSummary): string {
   const { acked, unknown, reads, revision, events, leases, compactions, crashes, violations, elapsedMs } = summary;
   return (
-    `${crashes} crashes, ${acked} acknowledged writes, ${unknown} of unknown outcome, ${reads} reads, ${revision} revisions, ` +
+    `${crashes} crashes, ${summary.cuts} of them power cuts, ${acked} acknowledged writes, ${unknown} of unknown outcome, ${reads} reads, ${revision} revisions, ` +
     `${events} events, ${leases} leases, ${compactions} compactions: ${violations.length} violations in ` +
     `${(elapsedMs / 1_000).toFixed(0)} s`
   );

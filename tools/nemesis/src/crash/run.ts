@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { WatchTrace } from '@kontiki/sim';
 import { type Random, SeededRandom } from '@kontiki/std';
-import { Client, poll, type ServerKind, ServerProcess } from '@kontiki-tools/harness';
+import { Client, poll, type ServerKind, ServerProcess, Volume, type VolumeFileSystem } from '@kontiki-tools/harness';
 import { check } from '../check/check.js';
 import type { Commit, Evidence, HashReading, LeaseReading, Restart, Snapshot, Violation } from '../check/evidence.js';
 import { currentRevision, readLog, readSnapshot } from '../check/read-back.js';
@@ -18,8 +18,12 @@ export interface CrashOptions {
   readonly writers?: number;
   /** Whether to compact during the load. Default true. */
   readonly compact?: boolean;
+  /** Whether the server syncs its files. Default true. */
+  readonly sync?: boolean;
   /** Further flags of the server. */
   readonly flags?: readonly string[];
+  /** The server has a volume with this file system, whose power is cut when it is killed. Needs `enterNamespaces`. */
+  readonly powerCuts?: VolumeFileSystem | undefined;
   /** Called between a kill and the next start: tests damage the directory there. */
   readonly tamper?: (server: ServerProcess, round: number) => void;
   readonly onRound?: (round: Round) => void;
@@ -34,6 +38,8 @@ export interface Round {
   readonly events: number;
   readonly restartMs: number;
   readonly crashes: number;
+  /** Those of the crashes that were power cuts. */
+  readonly cuts: number;
 }
 
 export interface CrashSummary extends Round {
@@ -45,18 +51,37 @@ export interface CrashSummary extends Round {
   readonly evidence?: Evidence;
 }
 
+const VOLUME_GIBIBYTES = 2;
+/** Slow enough that a cut mostly finds a write in flight. */
+const VOLUME_SPEED = { latencyMs: 1, bytesPerSecond: 125e6, requestsPerSecond: 3000 };
+/** So that the cuts also hit snapshots, and the release of the log. */
+const FREQUENT_SNAPSHOTS = '--snapshot-count=200';
+
 /** Kills the server again and again under writes, reads and watches, and checks all responses after each restart. */
 export async function crashRun(options: CrashOptions): Promise<CrashSummary> {
+  const { sync = true } = options;
+  const volume = options.powerCuts && (await Volume.create(options.powerCuts, VOLUME_GIBIBYTES));
+  await volume?.setSpeed(VOLUME_SPEED);
   const server = await ServerProcess.start({
     kind: options.against,
-    flags: ['--log-level=warn', ...(options.flags ?? [])],
+    flags: [
+      '--log-level=warn',
+      ...(volume ? [FREQUENT_SNAPSHOTS] : []),
+      ...(sync ? [] : ['--unsafe-no-fsync']),
+      ...(options.flags ?? []),
+    ],
     etcd: options.etcd,
+    prepare: (dataDirectory) => volume?.mount(dataDirectory),
   });
-  const run = new CrashRun(options, server);
+  // Otherwise such a server would not even start again, and the checks of its data would never run.
+  if (!sync) await volume?.flush();
+  const run = new CrashRun(options, server, volume);
   try {
     return await run.all();
   } finally {
     await run.close();
+    await server.kill();
+    await volume?.close();
     await server.dispose();
   }
 }
@@ -64,6 +89,7 @@ export async function crashRun(options: CrashOptions): Promise<CrashSummary> {
 class CrashRun {
   readonly #options: CrashOptions;
   readonly #server: ServerProcess;
+  readonly #volume: Volume | undefined;
   readonly #random: Random;
   readonly #record = new LoadRecord({ revision: 1, entries: new Map() });
   readonly #leaseStatuses: LeaseStatuses = new Map();
@@ -82,10 +108,12 @@ class CrashRun {
   #compacted = 0;
   #compactions = 0;
   #crashes = 0;
+  #cuts = 0;
   #restartMs = 0;
 
-  constructor(options: CrashOptions, server: ServerProcess) {
+  constructor(options: CrashOptions, server: ServerProcess, volume: Volume | undefined) {
     this.#options = options;
+    this.#volume = volume;
     this.#server = server;
     const random = new SeededRandom(options.seed);
     this.#random = random;
@@ -101,7 +129,12 @@ class CrashRun {
     for (let number = 1; number <= this.#options.rounds && this.#violations.length === 0; number++) {
       await this.#load();
       this.#options.tamper?.(this.#server, number);
-      await this.#restart();
+      try {
+        await this.#restart();
+      } catch (error) {
+        this.#violations.push({ rule: 'no start', text: (error as Error).message });
+        break;
+      }
       await this.#readBack();
       // A new watcher each round, from a past revision: it must receive the same events as the earlier ones.
       if (number % 3 === 0) this.#addLateWatcher();
@@ -142,13 +175,21 @@ class CrashRun {
       this.#takeHashes(this.#clients[2]!, running),
       this.#compact(this.#clients[2]!, running),
     ];
-    await sleep(50 + this.#random.int(1_000));
+    await sleep(50 + this.#random.int(this.#volume === undefined ? 1_000 : 3_000));
     await poll(() => this.#record.count('acked') >= before + 20, { timeoutMs: 20_000, intervalMs: 5 });
-    await this.#server.kill();
-    killed = true;
-    this.#crashes += 1;
+    await this.#crash(this.#volume, () => {
+      killed = true;
+    });
     await Promise.all(work);
     this.#disconnect();
+  }
+
+  /** @param volume  loses its power at the same moment */
+  async #crash(volume: Volume | undefined, onKilled: () => void = () => {}): Promise<void> {
+    const kill = (): Promise<void> => this.#server.kill().then(onKilled);
+    await (volume === undefined ? kill() : volume.cutPower(kill));
+    this.#crashes += 1;
+    if (volume !== undefined) this.#cuts += 1;
   }
 
   /** Starts the server again; one time in four it is killed once more while it starts. */
@@ -156,9 +197,9 @@ class CrashRun {
     while (this.#random.int(4) === 0) {
       const started = this.#server.startAgain().catch(() => undefined);
       await sleep(this.#random.int(400));
-      await this.#server.kill();
+      // After a kill alone, the next start reads what is only in the page cache.
+      await this.#crash(this.#volume && this.#random.int(2) === 0 ? this.#volume : undefined);
       await started;
-      this.#crashes += 1;
     }
     this.#restartMs = await this.#server.startAgain();
   }
@@ -293,6 +334,7 @@ class CrashRun {
       events: this.#watchers.reduce((count, watcher) => count + watcher.events, 0),
       restartMs: this.#restartMs,
       crashes: this.#crashes,
+      cuts: this.#cuts,
     };
   }
 }

@@ -10,6 +10,10 @@ export const LEASE_SECONDS = 36_000;
 /** The time limit of a call: there are no elections, so only a kill ends one early. */
 const TIMEOUT_MS = 30_000;
 
+/** Some values span several blocks of a disk, so that a power cut can tear them. */
+const LONG_VALUE_EVERY = 30;
+const MAX_PADDING_BYTES = 12_000;
+
 /** What is known of each lease; see {@link LeaseReading.status}. */
 export type LeaseStatuses = Map<bigint, LeaseReading['status']>;
 
@@ -94,7 +98,8 @@ export class Writer {
   }
 
   #value(): string {
-    return `v${this.#id}-${++this.#count}`;
+    const padding = this.#random.int(LONG_VALUE_EVERY) === 0 ? this.#random.int(MAX_PADDING_BYTES) : 0;
+    return `v${this.#id}-${++this.#count}${'.'.repeat(padding)}`;
   }
 
   #anyKey(): string {
