@@ -1,33 +1,33 @@
 import { describe, expect, it } from 'vitest';
 import { parseArguments } from './command-line.js';
-import { loads } from './loads.js';
 
 const parse = (...args: string[]): ReturnType<typeof parseArguments> => parseArguments(['node', 'bench', ...args]);
 const names = (...args: string[]): string[] => parse(...args).only.map(({ name }) => name);
 
 describe('the command line', () => {
-  it('runs all but the largest loads on both servers by default, without saving', () => {
+  it('runs the main suite on both servers by default, network volumes first, without saving', () => {
     const all = parse();
     expect(all).toMatchObject({
-      runs: 5,
+      runs: 3,
       seconds: 3,
       warmUp: 2,
       keys: 1_000_000,
-      kills: 50,
+      kills: 20,
       connections: 100,
       streams: 10,
       limits: true,
       repeats: true,
     });
     expect(all.servers).toEqual(['kontiki', 'etcd']);
-    const largest = ['largest-store', 'replace-member'];
-    expect(names()).toEqual(loads.map(({ name }) => name).filter((name) => !largest.includes(name)));
-    expect(names('--only', largest.join())).toEqual(largest);
+    expect(all.suite?.page).toBe('README.md');
+    expect(all.only[0]?.setup?.volume).toBeDefined();
+    expect(names('--suite', 'large')).toContain('largest-store');
     expect(all.save).toBe(false);
   });
 
   it('accepts lists of loads and servers', () => {
     expect(names('--only', 'list,put')).toEqual(['list', 'put']);
+    expect(parse('--only', 'put').suite).toBeUndefined();
     expect(parse('--servers', 'etcd').servers).toEqual(['etcd']);
     expect(parse('--node-version', '20,26').nodeVersion).toEqual(['20', '26']);
     expect(parse('--profile', 'get').profile?.name).toBe('get');

@@ -2,6 +2,7 @@ import { Command, InvalidArgumentError, Option } from 'commander';
 import type { BenchKind } from './bench-target.js';
 import type { Load } from './load.js';
 import { loads } from './loads.js';
+import { loadsOf, SUITES, type Suite } from './suites.js';
 
 /** The parsed options. */
 export interface Arguments {
@@ -12,13 +13,16 @@ export interface Arguments {
   readonly connections: number;
   readonly streams: number;
   readonly only: readonly Load[];
+  /** Absent if `--only` names the loads. */
+  readonly suite?: Suite;
+  readonly fresh: boolean;
   readonly servers: readonly BenchKind[];
   readonly limits: boolean;
   readonly repeats: boolean;
   readonly keys: number;
   readonly kills: number;
   readonly gigabytes?: number;
-  /** Whether to replace the figures of these loads in `docs/benchmarks`. */
+  /** Whether to replace the published figures of the suite. */
   readonly save: boolean;
   readonly etcd?: string;
   /** The `main.js` of another build of Kontiki. */
@@ -31,12 +35,17 @@ export interface Arguments {
   readonly profileFile?: string;
   readonly profileFollower: boolean;
   readonly clients: boolean;
-  readonly steps: boolean;
+  /** A load stands for its volumes. */
+  readonly steps?: true | Load;
 }
 
 /** The options from commander, before the defaults that depend on `--quick`. */
 interface Given
-  extends Omit<Arguments, 'runs' | 'seconds' | 'steadySeconds' | 'warmUp' | 'keys' | 'kills' | 'only' | 'servers'> {
+  extends Omit<
+    Arguments,
+    'runs' | 'seconds' | 'steadySeconds' | 'warmUp' | 'keys' | 'kills' | 'only' | 'servers' | 'suite'
+  > {
+  readonly suite: keyof typeof SUITES;
   readonly runs?: number;
   readonly seconds?: number;
   readonly steadySeconds?: number;
@@ -51,15 +60,16 @@ interface Given
 /** @param argv as `process.argv`. Exits with a message if it is invalid or asks for help */
 export function parseArguments(argv: readonly string[]): Arguments {
   const program = command().parse(argv);
-  const { quick, ...given } = program.opts<Given>();
+  const { quick, suite, ...given } = program.opts<Given>();
   if (given.profileFile !== undefined && given.profile === undefined) {
     program.error("error: option '--profile-file <path>' needs option '--profile <load>'");
   }
   const defaults = quick
-    ? { runs: 2, seconds: 1, steadySeconds: 2, warmUp: 1, keys: 20_000, kills: 3, gigabytes: 0.1 }
-    : { runs: 5, seconds: 3, steadySeconds: 300, warmUp: 2, keys: 1_000_000, kills: 50 };
+    ? { runs: 1, seconds: 1, steadySeconds: 2, warmUp: 1, keys: 20_000, kills: 3, gigabytes: 0.02 }
+    : { runs: 3, seconds: 3, steadySeconds: 25, warmUp: 2, keys: 1_000_000, kills: 20 };
   return {
-    only: loads.filter(({ onlyIfNamed }) => onlyIfNamed !== true),
+    only: loadsOf(SUITES[suite]),
+    ...(given.only === undefined && { suite: SUITES[suite] }),
     servers: ['kontiki', 'etcd'],
     ...defaults,
     ...given,
@@ -69,15 +79,18 @@ export function parseArguments(argv: readonly string[]): Arguments {
 function command(): Command {
   return new Command('bench')
     .description('Sends the same requests to Kontiki and etcd alternately, and compares the results.')
-    .option(
-      '--only <loads>',
-      `of ${loads.map(({ name }) => name).join(',')} (default: all but the two of --gigabytes)`,
-      listOf(loadNamed),
+    .addOption(
+      new Option('--suite <name>', 'the loads of a published page')
+        .choices(Object.keys(SUITES))
+        .default('main')
+        .conflicts('only'),
     )
+    .option('--only <loads>', `instead of a suite: of ${loads.map(({ name }) => name).join(',')}`, listOf(loadNamed))
+    .option('--fresh', 'also measure the loads of the suite that this commit has finished on this machine', false)
     .option('--servers <kinds>', 'of kontiki,etcd,kine (default: kontiki,etcd)', listOf(kindNamed))
-    .option('--runs <n>', 'runs of each load on each server (default: 5, quick 2)', count)
+    .option('--runs <n>', 'runs of each load on each server (default: 3, quick 1)', count)
     .option('--seconds <n>', 'approximate duration of each run (default: 3, quick 1)', positive)
-    .option('--steady-seconds <n>', "duration of each run of Kubernetes' traffic (default: 300, quick 2)", positive)
+    .option('--steady-seconds <n>', "duration of each run of Kubernetes' traffic (default: 25, quick 2)", positive)
     .option(
       '--warm-up <n>',
       'seconds of load before a run, repeated until the rate is steady (default: 2, quick 1)',
@@ -89,16 +102,16 @@ function command(): Command {
     .option('--no-limits', 'do not measure the limits of disk, sockets and HTTP/2 on this machine')
     .option('--no-repeats', 'only report runs that other processes disturbed, and do not repeat them')
     .option('--keys <n>', 'keys of the large store (default: 1,000,000, quick 20,000)', count)
-    .option('--kills <n>', 'kills of the leader in fail-over (default: 50, quick 3)', count)
+    .option('--kills <n>', 'kills of the leader in fail-over (default: 20, quick 3)', count)
     .option(
       '--gigabytes <n>',
-      'values of largest-store (default: 20) and replace-member (default: 8); quick 0.1',
+      'values of replace-member and snapshots (default: 1), ctl-get (0.2) and largest-store (20); quick 0.02',
       positive,
     )
-    .option(
-      '--save',
-      'replace the figures of these loads in docs/benchmarks and the README; with --steps, the picture',
-      false,
+    .addOption(
+      new Option('--save', 'replace all published figures of the suite; with --steps, the picture')
+        .default(false)
+        .conflicts(['only', 'servers', 'quick', 'node', 'nodeVersion', 'gigabytes', 'connections', 'streams']),
     )
     .option('--etcd <path>', 'the path of etcd')
     .addOption(
@@ -125,8 +138,8 @@ function command(): Command {
         .conflicts(['only', 'servers', 'save', 'etcd', 'nodeVersion', 'profile']),
     )
     .addOption(
-      new Option('--steps', 'instead: the way of single puts through three members, step by step')
-        .default(false)
+      new Option('--steps [load]', "instead: the way of single puts through three members, on that load's volumes")
+        .argParser(loadNamed)
         .conflicts(['only', 'servers', 'runs', 'etcd', 'nodeVersion', 'profile', 'clients']),
     )
     .option('--profile-follower', 'with --profile of a cluster: profile a follower instead of the leader', false);

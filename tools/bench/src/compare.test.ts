@@ -15,16 +15,16 @@ describe('the order of runs', () => {
       { name: 'a', kind: 'kontiki' as const },
       { name: 'b', kind: 'etcd' as const },
     ];
-    const steps = stepsOf([load('put'), load('large', 1)], contestants, 3);
+    const steps = [load('put'), load('large', 1)].flatMap((each) => stepsOf(each, contestants, 3));
     expect(steps.map(({ run, load: { name }, contestant }) => `${run} ${name} ${contestant.name}`)).toEqual([
       '0 put a',
       '0 put b',
-      '0 large a',
-      '0 large b',
       '1 put b',
       '1 put a',
       '2 put a',
       '2 put b',
+      '0 large a',
+      '0 large b',
     ]);
   });
 });
@@ -32,7 +32,7 @@ describe('the order of runs', () => {
 describe('Kine', () => {
   it('gets only the loads that it can do', () => {
     const kine = { name: 'k', kind: 'kine' as const };
-    const steps = stepsOf([load('put'), { ...load('get'), canRunOnKine: true }], [kine], 1);
+    const steps = [load('put'), { ...load('get'), canRunOnKine: true }].flatMap((each) => stepsOf(each, [kine], 1));
     expect(steps.map(({ load: { name } }) => name)).toEqual(['get']);
   });
 });

@@ -4,12 +4,10 @@ import { type Measured, measure } from './measure.js';
 import { BenchServer } from './server.js';
 
 export interface CompareOptions {
-  readonly loads: readonly Load[];
   readonly contestants: readonly BenchTarget[];
-  /** The number of runs of each load on each server, unless the load limits it. */
+  /** The number of runs on each server, unless the load limits it. */
   readonly runs: number;
-  /** Whether disturbed runs are repeated. */
-  readonly repeats: boolean;
+  readonly attempts: Attempts;
   readonly shape: LoadSettings;
   readonly scratch: string;
   /** Called before each attempt; `again`: the reason for repeating it. */
@@ -31,7 +29,6 @@ export interface Run extends Measured {
 
 /** A step that failed. */
 export interface Failure {
-  readonly load: string;
   readonly contestant: string;
   readonly run: number;
   readonly message: string;
@@ -41,6 +38,7 @@ export interface Failure {
 export interface Compared {
   readonly load: Load;
   readonly runs: ReadonlyMap<string, readonly Run[]>;
+  readonly failures?: readonly Failure[];
 }
 
 /**
@@ -49,35 +47,28 @@ export interface Compared {
  */
 export const DISTURBED_CORES = 0.2;
 /** At most one in this many steps is repeated because it was disturbed; otherwise a busy machine would never finish. */
-const STEPS_PER_REPEAT = 5;
+export const STEPS_PER_REPEAT = 10;
 
 /**
- * The order of all runs: the servers alternate, and so does the one that begins (A B, B A, A B, …), so that
+ * The order of the runs of a load: the servers alternate, and so does the one that begins (A B, B A, A B, …), so that
  * temperature and disk state affect both equally. Kine only gets loads that it can do.
  */
-export function stepsOf(loads: readonly Load[], contestants: readonly BenchTarget[], runs: number): Step[] {
-  return Array.from({ length: runs }, (_, run) => {
-    const order = run % 2 === 0 ? contestants : [...contestants].reverse();
-    return loads
-      .filter(({ runsMax }) => run < (runsMax ?? runs))
-      .flatMap((load) =>
-        order
-          .filter(({ kind }) => kind !== 'kine' || load.canRunOnKine === true)
-          .filter(({ kind }) => kind === 'kontiki' || load.onlyOnKontiki !== true)
-          .map((contestant) => ({ run, load, contestant })),
-      );
-  }).flat();
+export function stepsOf(load: Load, contestants: readonly BenchTarget[], runs: number): Step[] {
+  const able = contestants
+    .filter(({ kind }) => kind !== 'kine' || load.canRunOnKine === true)
+    .filter(({ kind }) => kind === 'kontiki' || load.onlyOnKontiki !== true);
+  return Array.from({ length: Math.min(runs, load.runsMax ?? runs) }, (_, run) =>
+    (run % 2 === 0 ? able : able.toReversed()).map((contestant) => ({ run, load, contestant })),
+  ).flat();
 }
 
-/** Runs everything, with one server at a time, each on a new directory. */
-export async function compare(options: CompareOptions): Promise<{ compared: Compared[]; failures: Failure[] }> {
-  const { loads, contestants, runs, repeats, shape, scratch, onStep } = options;
-  const compared = loads.map((load) => ({ load, runs: new Map(contestants.map(({ name }) => [name, [] as Run[]])) }));
-  const steps = stepsOf(loads, contestants, runs);
-  const attempts = new Attempts(repeats ? Math.ceil(steps.length / STEPS_PER_REPEAT) : 0);
+/** Makes all runs of a load, with one server at a time, each on a new directory. */
+export async function compare(load: Load, options: CompareOptions): Promise<Compared> {
+  const { contestants, attempts, shape, scratch, onStep } = options;
+  const runs = new Map(contestants.map(({ name }) => [name, [] as Run[]]));
   const failures: Failure[] = [];
-  for (const step of steps) {
-    const { run, load, contestant } = step;
+  for (const step of stepsOf(load, contestants, options.runs)) {
+    const { run, contestant } = step;
     const result = await attempts.of(async (again) => {
       onStep?.(step, again);
       const server = await BenchServer.start({ contestant, ...(load.setup && { setup: load.setup }) });
@@ -87,16 +78,10 @@ export async function compare(options: CompareOptions): Promise<{ compared: Comp
         await server.dispose();
       }
     });
-    if (result instanceof Error) {
-      failures.push({ load: load.name, contestant: contestant.name, run, message: result.message });
-    } else {
-      compared
-        .find((each) => each.load === load)!
-        .runs.get(contestant.name)!
-        .push({ run, ...result });
-    }
+    if (result instanceof Error) failures.push({ contestant: contestant.name, run, message: result.message });
+    else runs.get(contestant.name)!.push({ run, ...result });
   }
-  return { compared, failures };
+  return { load, runs, failures };
 }
 
 /** Repeats disturbed steps within a limit. A failed one is not repeated: a second attempt would hide a rare fault. */

@@ -1,6 +1,5 @@
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { findEtcdctl } from '@kontiki-tools/harness';
+import { timeProgram } from './programs.js';
 
 export interface EtcdctlOptions {
   /**
@@ -16,12 +15,6 @@ export async function runEtcdctl(
   args: readonly string[],
   { aside = false }: EtcdctlOptions = {},
 ): Promise<void> {
-  const [program, ...before] = [...(aside ? ['nice', '-n', '19'] : []), findEtcdctl()!];
-  const child = spawn(program!, [...before, `--endpoints=${endpoint}`, '--command-timeout=600s', ...args], {
-    stdio: ['ignore', 'ignore', 'pipe'],
-  });
-  let stderr = '';
-  child.stderr.setEncoding('utf8').on('data', (part) => (stderr += part));
-  const [code] = (await once(child, 'close')) as [number | null];
-  if (code !== 0) throw new Error(`etcdctl ${args.slice(0, 2).join(' ')} ended with ${code}:\n${stderr.slice(-2_000)}`);
+  const flags = [`--endpoints=${endpoint}`, '--command-timeout=600s'];
+  await timeProgram([...(aside ? ['nice', '-n', '19'] : []), findEtcdctl()!, ...flags, ...args]);
 }

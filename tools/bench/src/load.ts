@@ -1,4 +1,4 @@
-import type { Figure, Figures } from './figure.js';
+import type { Figure, Figures, Target } from './figure.js';
 import type { BenchServer, Setup } from './server.js';
 
 /**
@@ -22,8 +22,7 @@ export interface Load {
   readonly onlyOnKontiki?: boolean;
   /** The maximum number of runs, if each takes long. */
   readonly runsMax?: number;
-  /** Whether it only runs if `--only` names it. */
-  readonly onlyIfNamed?: boolean;
+  readonly targets?: readonly Target[];
   /** What it needs and this machine does not have; then it is skipped. */
   lacks?(shape: LoadSettings): string | undefined;
   /** Prepares the measurement: data, connections, watchers, a warm-up. */
@@ -52,7 +51,7 @@ export interface LoadSettings {
   readonly keys: number;
   /** The number of kills of the leader. */
   readonly kills: number;
-  /** The size of the largest stores; each has its default. */
+  /** The size of a store that is measured in bytes; each load has its default. */
   readonly gigabytes?: number | undefined;
 }
 

@@ -2,6 +2,7 @@ import type { Load } from './load.js';
 import { clusterStalls, hotKey, manyLeases, stalls } from './loads/background-work.js';
 import { conditionalUpdate } from './loads/conditional-update.js';
 import { controlPlane } from './loads/control-plane.js';
+import { ctlGet } from './loads/ctl-get.js';
 import { emptyMember } from './loads/empty-member.js';
 import { failOver } from './loads/fail-over.js';
 import { fanOut } from './loads/fan-out.js';
@@ -9,32 +10,41 @@ import { h2loadLoad } from './loads/h2load-load.js';
 import { kubernetesLargest } from './loads/kubernetes-largest.js';
 import { KUBERNETES_CLUSTERS, kubernetesTraffic } from './loads/kubernetes-traffic.js';
 import { largeStore } from './loads/large-store.js';
-import { largestStore, replaceMember } from './loads/largest-store.js';
+import { largestStore } from './loads/largest-store.js';
 import { memoryBudget } from './loads/memory-budget.js';
+import { onVolumes, SLOW_VOLUME, VOLUME } from './loads/network-volumes.js';
 import { noisyClients } from './loads/noisy-clients.js';
+import { replaceMember } from './loads/replace-member.js';
 import { saturatingLoad } from './loads/saturating-load.js';
+import { snapshots } from './loads/snapshots.js';
 import { clusterKeepalive, keepalive, watch, watcherStreams, watchers, watchInStep } from './loads/streams.js';
 import { get, getOne, list, page, put, putFew, putOne, type RequestLoad, serializableGet } from './requests.js';
 
 const KINE = { canRunOnKine: true };
+const PUT_TARGET = { targets: [{ figure: 'perSecond', factor: 3 }] };
+const GET_TARGET = { targets: [{ figure: 'perSecond', factor: 4.5 }] };
 
-/** All loads, in the order of the tables. */
+/** All loads. */
 export const loads: readonly Load[] = [
+  ...[VOLUME, SLOW_VOLUME].flatMap((volume) => [20, 200, 600, 1500].map((rate) => onVolumes(volume, rate))),
+  replaceMember,
+  snapshots,
+  ctlGet,
   ...[false, true].flatMap((hasTls) => KUBERNETES_CLUSTERS.map((cluster) => kubernetesTraffic(cluster, hasTls))),
   kubernetesLargest,
   controlPlane,
   failOver,
-  saturatingLoad(put),
+  saturatingLoad(put, PUT_TARGET),
   withH2load(put),
   h2loadLoad(putOne, KINE),
   conditionalUpdate,
-  saturatingLoad(get, KINE),
+  saturatingLoad(get, { ...KINE, ...GET_TARGET }),
   withH2load(get),
   saturatingLoad(serializableGet),
   h2loadLoad(list, KINE),
   h2loadLoad(page, KINE),
-  saturatingLoad(put, { name: 'tls-put', title: `${put.title}, TLS`, setup: { tls: true } }),
-  saturatingLoad(get, { name: 'tls-get', title: `${get.title}, TLS`, setup: { tls: true } }),
+  saturatingLoad(put, { name: 'tls-put', title: `${put.title}, TLS`, setup: { tls: true }, ...PUT_TARGET }),
+  saturatingLoad(get, { name: 'tls-get', title: `${get.title}, TLS`, setup: { tls: true }, ...GET_TARGET }),
   saturatingLoad(put, { name: 'token-put', title: `${put.title}, with a token`, setup: { hasToken: true } }),
   saturatingLoad(get, { name: 'token-get', title: `${get.title}, with a token`, setup: { hasToken: true } }),
   audited(put),
@@ -61,7 +71,6 @@ export const loads: readonly Load[] = [
   largeStore,
   memoryBudget,
   largestStore,
-  replaceMember,
   stalls,
   clusterStalls,
   hotKey,

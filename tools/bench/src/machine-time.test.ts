@@ -15,6 +15,11 @@ describe('the machine’s time', () => {
     expect(() => parseProcess('nonsense')).toThrow(/not a line/);
   });
 
+  it('can leave out the time in the kernel', () => {
+    expect(parseBusySeconds('cpu  100 20 3 9999 8888 400 50 6 0 0\n', false)).toBeCloseTo(1.26);
+    expect(parseProcess(`7 (a) S 42 ${'0 '.repeat(9)}100 20 3 400 0`, false).seconds).toBeCloseTo(1.03);
+  });
+
   it('includes running children and theirs', () => {
     const processes = new Map([
       [1, { parent: 0, seconds: 1000 }],

@@ -15,27 +15,31 @@ interface ProcessTime {
   readonly seconds: number;
 }
 
-export function machineTime(): MachineTime {
+/** @param countsKernel  whether the time that is spent in the kernel counts, too */
+export function machineTime(countsKernel = true): MachineTime {
   return {
-    busySeconds: parseBusySeconds(readFileSync('/proc/stat', 'latin1')),
-    ownSeconds: secondsOfTree(process.pid, readProcesses()),
+    busySeconds: parseBusySeconds(readFileSync('/proc/stat', 'latin1'), countsKernel),
+    ownSeconds: secondsOfTree(process.pid, readProcesses(countsKernel)),
   };
 }
 
 /** @param stat the content of `/proc/stat` */
-export function parseBusySeconds(stat: string): number {
+export function parseBusySeconds(stat: string, countsKernel = true): number {
   const match = /^cpu +(\d+) (\d+) (\d+) \d+ \d+ (\d+) (\d+) (\d+)/m.exec(stat);
   if (match === null) throw new Error('no cpu line in /proc/stat');
   // user, nice, system; then, after idle and iowait: irq, softirq, steal.
-  return match.slice(1).reduce((sum, ticks) => sum + Number(ticks), 0) / TICKS_PER_SECOND;
+  return (
+    (countsKernel ? [1, 2, 3, 4, 5, 6] : [1, 2, 6]).reduce((sum, field) => sum + Number(match[field]), 0) /
+    TICKS_PER_SECOND
+  );
 }
 
-function readProcesses(): ReadonlyMap<number, ProcessTime> {
+function readProcesses(countsKernel: boolean): ReadonlyMap<number, ProcessTime> {
   const found = new Map<number, ProcessTime>();
   for (const name of readdirSync('/proc')) {
     if (!/^\d+$/.test(name)) continue;
     try {
-      found.set(Number(name), parseProcess(readFileSync(`/proc/${name}/stat`, 'latin1')));
+      found.set(Number(name), parseProcess(readFileSync(`/proc/${name}/stat`, 'latin1'), countsKernel));
     } catch (error) {
       // It has ended meanwhile.
       if (!['ENOENT', 'ESRCH'].includes((error as NodeJS.ErrnoException).code ?? '')) throw error;
@@ -52,9 +56,9 @@ export function secondsOfTree(root: number, processes: ReadonlyMap<number, Proce
 }
 
 /** @param stat a line of `/proc/<pid>/stat` */
-export function parseProcess(stat: string): ProcessTime {
+export function parseProcess(stat: string, countsKernel = true): ProcessTime {
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-  const ticks = [11, 12, 13, 14].reduce((sum, field) => sum + Number(fields[field]), 0);
+  const ticks = (countsKernel ? [11, 12, 13, 14] : [11, 13]).reduce((sum, field) => sum + Number(fields[field]), 0);
   if (!Number.isFinite(ticks)) throw new Error(`not a line of /proc/<pid>/stat: ${JSON.stringify(stat)}`);
   return { parent: Number(fields[1]), seconds: ticks / TICKS_PER_SECOND };
 }

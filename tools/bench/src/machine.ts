@@ -22,6 +22,11 @@ export interface Machine {
   readonly kontiki: string;
 }
 
+/** Whether the figures belong to a commit. */
+export function isOfCommit({ kontiki }: Machine): boolean {
+  return /^[\da-f]+$/.test(kontiki);
+}
+
 export function describeMachine(node: string, etcd?: string): Machine {
   return {
     cpu: cpus()[0]?.model ?? 'unknown',
@@ -86,7 +91,7 @@ function commit(): string {
     spawnSync('git', args, { cwd: repositoryRoot, encoding: 'utf8' }).stdout?.trim() ?? '';
   const head = git('rev-parse', '--short', 'HEAD');
   if (head === '') return 'no commit';
-  const changed = git('status', '--porcelain', '--', 'packages', 'apps') !== '';
+  const changed = git('status', '--porcelain', '--', 'packages', 'apps', 'tools') !== '';
   return changed ? `${head} and changes` : head;
 }
 

@@ -1,32 +1,31 @@
 import { writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { nodeBinary, repositoryRoot } from '@kontiki-tools/harness';
+import { enterNamespaces, nodeBinary, repositoryRoot, Volume } from '@kontiki-tools/harness';
 import type { BenchTarget } from './bench-target.js';
 import { compareClients } from './clients/clients.js';
 import { type Arguments, parseArguments } from './command-line.js';
-import { compare, type Step, stepsOf } from './compare.js';
+import { Attempts, type Compared, compare, STEPS_PER_REPEAT, type Step, stepsOf } from './compare.js';
+import { FinishedLoads } from './finished-loads.js';
 import { imageNodeVersion } from './image-node.js';
 import { kineVersion } from './kine/find-kine.js';
 import { echoLimit } from './limits/echo.js';
 import { fsyncLimit } from './limits/fsync.js';
 import { http2Limits } from './limits/http2.js';
 import type { Limit } from './limits/limit.js';
-import type { LoadSettings } from './load.js';
-import { loads } from './loads.js';
-import { describeMachine, missing, openScratch } from './machine.js';
+import type { Load, LoadSettings } from './load.js';
+import { describeMachine, isOfCommit, type Machine, missing, openScratch } from './machine.js';
 import { profileLoad } from './profile/profile-load.js';
 import { profileText } from './profile/text.js';
-import { headline, saveHeadline } from './report/headline.js';
-import { measurementOf, type Report, reportText, saveReport } from './report/report.js';
+import { type Report, reportText, saveReport } from './report/report.js';
 import { plain } from './report/table.js';
 import { stepsPicture } from './steps/picture.js';
 import { stepsText } from './steps/text.js';
 import { tracePuts } from './steps/trace-puts.js';
+import { estimateMinutes, MAX_SUITE_MINUTES } from './suites.js';
 
 /** The exit code if something is not installed or not built. */
 const EXIT_MISSING = 2;
 const FUNCTIONS_SHOWN = 40;
-const BENCHMARKS = join(repositoryRoot, 'docs', 'benchmarks');
 
 process.once('SIGINT', () => process.exit(130));
 process.once('SIGTERM', () => process.exit(143));
@@ -58,12 +57,15 @@ async function main(options: Arguments): Promise<number> {
     kills,
     gigabytes,
   };
-  const only = (profile === undefined ? options.only : [profile]).filter((load) => {
-    const lack = load.lacks?.(shape);
-    if (lack !== undefined) console.error(`bench skips ${load.name}, which needs ${lack}`);
-    return lack === undefined;
-  });
-  if (only.length === 0) return EXIT_MISSING;
+  const traced = typeof options.steps === 'object' ? [options.steps] : [];
+  const wanted = profile ? [profile] : options.steps || options.clients ? traced : options.only;
+  const skipped = new Map(wanted.flatMap((load) => lackOf(load, shape).map((lack) => [load, lack] as const)));
+  const only = wanted.filter((load) => !skipped.has(load));
+  const isHopeless = skipped.size > 0 && (only.length === 0 || options.save);
+  if (!isHopeless && only.some(({ setup }) => setup?.volume)) await enterNamespaces();
+  for (const [{ name }, lack] of skipped)
+    console.error(`bench ${isHopeless ? 'cannot run' : 'skips'} ${name}, which needs ${lack}`);
+  if (isHopeless) return EXIT_MISSING;
   const nodeOptions = node === undefined ? {} : { nodeOptions: node };
   const { path, version } = nodeBinary(imageNodeVersion());
   const kontiki: BenchTarget = { name: 'kontiki', kind: 'kontiki', node: path, ...nodeOptions };
@@ -80,27 +82,76 @@ async function main(options: Arguments): Promise<number> {
     return 0;
   }
   if (options.steps) {
-    const timelines = await tracePuts(kontiki, shape, scratch);
+    const timelines = await tracePuts(kontiki, shape, scratch, only[0]?.setup?.volume);
     console.log(stepsText(timelines));
     if (options.save) writeFileSync(join(repositoryRoot, 'docs', 'pictures', 'one-put.svg'), stepsPicture(timelines));
     return 0;
   }
-  const contestants = contestantsOf(options, kontiki);
-  const startedAt = new Date().toISOString();
   const machine = describeMachine(version, etcd);
+  if (options.save && !isOfCommit(machine)) throw new Error(`--save needs a commit, and Kontiki is ${machine.kontiki}`);
+  const startedAt = new Date().toISOString();
+  const compared = await compareAll(only, options, {
+    contestants: contestantsOf(options, kontiki),
+    machine,
+    shape,
+    scratch,
+  });
   const limits = options.limits ? await measureLimits(shape, scratch) : [];
-  const onStep = progressLine(stepsOf(only, contestants, runs).length);
-  const { repeats } = options;
-  const { compared, failures } = await compare({ loads: only, contestants, runs, repeats, shape, scratch, onStep });
-  const report: Report = { startedAt, machine, shape, ...nodeOptions, limits, compared, failures };
+  const report: Report = { startedAt, machine, shape, ...nodeOptions, limits, compared };
   console.log(reportText(report));
-  if (options.save) {
-    const names = loads.map(({ name }) => name);
-    const { files, measurements } = saveReport(measurementOf(report), BENCHMARKS, names);
-    for (const file of files) console.log(`wrote ${file}`);
-    saveHeadline(headline(measurements), join(repositoryRoot, 'README.md'));
+  if (options.save) for (const file of saveReport(report, options.suite!, repositoryRoot)) console.log(`wrote ${file}`);
+  return compared.some(({ failures }) => failures?.length) ? 1 : 0;
+}
+
+/** @returns nothing if the load can run on this machine */
+function lackOf({ setup, lacks }: Load, shape: LoadSettings): readonly string[] {
+  const lack = (setup?.volume && Volume.lacks(setup.volume.fileSystem)) ?? lacks?.(shape);
+  return lack === undefined ? [] : [lack];
+}
+
+interface Conditions {
+  readonly contestants: readonly BenchTarget[];
+  readonly machine: Machine;
+  readonly shape: LoadSettings;
+  readonly scratch: string;
+}
+
+/** One load after the other. A suite goes on where an earlier run of its commit has ended. */
+async function compareAll(loads: readonly Load[], options: Arguments, conditions: Conditions): Promise<Compared[]> {
+  const { contestants, machine, shape, scratch } = conditions;
+  const { suite, runs } = options;
+  const isKept = suite !== undefined && isOfCommit(machine) && options.baseline === undefined;
+  // The memory of a virtual machine differs by some pages from one boot to the next.
+  const key = { ...machine, memoryBytes: Math.round(machine.memoryBytes / 1e9), contestants, shape, runs };
+  const finished = isKept ? new FinishedLoads(join(repositoryRoot, '.setup', 'bench'), key) : undefined;
+  if (options.fresh) for (const load of loads) finished?.remove(load);
+  const rest = loads.filter((load) => finished?.read(load) === undefined);
+  const steps = rest.flatMap((load) => stepsOf(load, contestants, runs));
+  if (suite !== undefined) {
+    const minutes = Math.ceil(estimateMinutes(suite, steps));
+    console.error(
+      `${rest.length} of ${loads.length} loads to measure: about ${minutes} minutes with the default sizes`,
+    );
+    if (!isKept) console.error('an interrupted run begins again, because this is not the build of a commit');
+    setTimeout(
+      () => {
+        console.error(`bench: stopped after ${MAX_SUITE_MINUTES} minutes${isKept ? '; run it again to go on' : ''}`);
+        process.exit(1);
+      },
+      MAX_SUITE_MINUTES * 60_000 - performance.now(),
+    ).unref();
   }
-  return failures.length === 0 ? 0 : 1;
+  const attempts = new Attempts(options.repeats ? Math.ceil(steps.length / STEPS_PER_REPEAT) : 0);
+  const onStep = progressLine(steps.length);
+  const all: Compared[] = [];
+  for (const load of loads) {
+    const compared =
+      finished?.read(load) ?? (await compare(load, { contestants, runs, attempts, shape, scratch, onStep }));
+    for (const { message } of compared.failures ?? []) console.error(`${load.name} failed: ${message}`);
+    finished?.add(compared);
+    all.push(compared);
+  }
+  return all;
 }
 
 function contestantsOf({ servers, etcd, baseline, nodeVersion = [] }: Arguments, kontiki: BenchTarget): BenchTarget[] {
@@ -133,6 +184,7 @@ function progressLine(all: number): (step: Step, again?: string) => void {
   let at = 0;
   return ({ run, load, contestant }, again) => {
     const count = again === undefined ? `${++at}/${all}` : `${at}/${all} again (${again})`;
-    process.stderr.write(`${count}: run ${run + 1}, ${load.name}, ${contestant.name}\n`);
+    const minutes = (performance.now() / 60_000).toFixed(1);
+    process.stderr.write(`${minutes} min, ${count}: run ${run + 1}, ${load.name}, ${contestant.name}\n`);
   };
 }

@@ -1,4 +1,4 @@
-import type { Figures } from './figure.js';
+import type { Figure, Figures } from './figure.js';
 import type { Load, LoadContext, Outcome } from './load.js';
 import { machineTime, othersCores } from './machine-time.js';
 import type { Usage } from './process-usage.js';
@@ -23,20 +23,23 @@ export interface MeasureHooks {
 /** Runs a load once on a server. @throws Error if it failed or its results are wrong */
 export async function measure(load: Load, stage: LoadContext, hooks: MeasureHooks = {}): Promise<Measured> {
   const { server } = stage;
+  const isExpected = ({ onlyOnKontiki }: Figure): boolean => !onlyOnKontiki || server.contestant.kind === 'kontiki';
+  // The kernel's threads do much of the work of a volume, and would count as other processes.
+  const countsKernel = server.volumes.length === 0;
   const prepared = await load.prepare(stage);
   try {
     await hooks.before?.();
     const startedAt = performance.now();
-    const machineBefore = machineTime();
+    const machineBefore = machineTime(countsKernel);
     const before = server.usage();
     const outcome = await prepared.run();
     const after = server.usage();
-    const machineAfter = machineTime();
+    const machineAfter = machineTime(countsKernel);
     const seconds = (performance.now() - startedAt) / 1e3;
     await hooks.after?.();
     await prepared.check?.();
     return {
-      figures: figuresOf(load, outcome, before, after),
+      figures: figuresOf({ ...load, figures: load.figures?.filter(isExpected) ?? [] }, outcome, before, after),
       generatorCores: outcome.generatorCores ?? 0,
       othersCores: othersCores(machineBefore, machineAfter, seconds),
     };

@@ -1,34 +1,30 @@
-import { mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
-import { setPriority, tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { rmSync } from 'node:fs';
+import { setPriority } from 'node:os';
 import {
   Authority,
   Client,
   type ClientTls,
-  freePorts,
   ok,
   type Reply,
   type ServerOptions,
-  ServerProcess,
+  type ServerProcess,
   until,
+  type Volume,
 } from '@kontiki-tools/harness';
 import type { BenchTarget } from './bench-target.js';
 import { findKine, KINE_LAUNCHER } from './kine/find-kine.js';
 import { logIn } from './log-in.js';
 import { sumOf, type Usage, usageOf } from './process-usage.js';
+import { Site, type SiteOptions } from './site.js';
 
 /** The servers that a load needs. */
-export interface Setup {
-  /** The number of members, all on this machine. Default 1. */
-  readonly members?: number;
+export interface Setup extends SiteOptions {
   /** The member that receives the requests; default: the leader. */
   readonly target?: 'leader' | 'follower';
   /** `true`: clients use TLS, and peers plain text. `mutual`: all use TLS, and show certificates. */
   readonly tls?: boolean | 'mutual';
   /** Authentication is enabled, and all calls have the token of a user who may use the keys of the loads. */
   readonly hasToken?: boolean;
-  /** Of all calls. Only for a single member of Kontiki. */
-  readonly hasAuditLog?: boolean;
   /**
    * Flags of every member, as etcd accepts them; otherwise both servers have their defaults, except for addresses and
    * the log level.
@@ -55,22 +51,15 @@ const RESTARTED_NICENESS = 19;
 /** The server under load: one member or a cluster, with new directories. */
 export class BenchServer {
   readonly contestant: BenchTarget;
-  readonly members: readonly ServerProcess[];
+  readonly site: Site;
   /** The member that receives the requests. */
   readonly #target: ServerProcess;
-  readonly #release: () => void;
   #client: Client;
 
-  private constructor(
-    contestant: BenchTarget,
-    members: readonly ServerProcess[],
-    target: ServerProcess,
-    release: () => void,
-  ) {
+  private constructor(contestant: BenchTarget, site: Site, target: ServerProcess) {
     this.contestant = contestant;
-    this.members = members;
+    this.site = site;
     this.#target = target;
-    this.#release = release;
     this.#client = clientOf(target);
   }
 
@@ -91,27 +80,27 @@ export class BenchServer {
       readyMs: READY_MS,
       ...(await certificatesFor(setup)),
     };
-    const server = await BenchServer.#start(contestant, setup, options);
-    if (setup.hasToken === true) server.client.raw.metadata = { token: await logIn(server.client) };
-    return server;
+    const site = new Site();
+    try {
+      await site.bootstrap(options, setup);
+      const leader = site.members.length === 1 ? site.members[0]! : await leaderOf(site.members);
+      const target = setup.target === 'follower' ? site.members.find((member) => member !== leader)! : leader;
+      const server = new BenchServer(contestant, site, target);
+      if (setup.hasToken === true) server.client.raw.metadata = { token: await logIn(server.client) };
+      return server;
+    } catch (error) {
+      await site.dispose();
+      throw error;
+    }
   }
 
-  static async #start(contestant: BenchTarget, setup: Setup, options: ServerOptions): Promise<BenchServer> {
-    const directory = mkdtempSync(join(tmpdir(), `kontiki-bench-${contestant.kind}-`));
-    const release = (): void => {
-      process.removeListener('exit', release);
-      rmSync(directory, { recursive: true, force: true, maxRetries: 5 });
-    };
-    process.once('exit', release);
-    if ((setup.members ?? 1) === 1) {
-      const audit = setup.hasAuditLog === true ? [`--audit-log=${join(directory, 'audit')}`, '--audit-log-reads'] : [];
-      const server = await ServerProcess.start({ ...options, flags: [...options.flags!, ...audit] });
-      return new BenchServer(contestant, [server], server, release);
-    }
-    const members = await found(options, setup.members!, directory);
-    const leader = await leaderOf(members);
-    const target = setup.target === 'follower' ? members.find((member) => member !== leader)! : leader;
-    return new BenchServer(contestant, members, target, release);
+  get members(): readonly ServerProcess[] {
+    return this.site.members;
+  }
+
+  /** One for each member, or none. */
+  get volumes(): readonly Volume[] {
+    return this.site.volumes;
   }
 
   /** host:port of the member that receives the requests. */
@@ -168,6 +157,20 @@ export class BenchServer {
     return this.#restart(() => this.#target.kill());
   }
 
+  /**
+   * Kills the only member, and starts it from a snapshot.
+   * @param restore  makes the data directory; it gets the flags of `snapshot restore`
+   * @returns milliseconds from the start of the restore until the first response
+   */
+  async restore(restore: (flags: readonly string[]) => Promise<unknown>): Promise<number> {
+    const { dataDirectory, peerUrl } = this.#target;
+    await this.#target.kill();
+    rmSync(dataDirectory, { recursive: true });
+    const cluster = ['--name=m1', `--initial-cluster=m1=${peerUrl}`, `--initial-advertise-peer-urls=${peerUrl}`];
+    const { stopMs, startMs } = await this.#restart(() => restore([`--data-dir=${dataDirectory}`, ...cluster]));
+    return stopMs + startMs;
+  }
+
   async #restart(end: () => Promise<unknown>): Promise<RestartTimes> {
     const startedAt = performance.now();
     await end();
@@ -187,57 +190,32 @@ export class BenchServer {
     await follower.ready();
   }
 
-  /** Removes a member that does not receive the requests, adds it again without data, and waits until it serves. */
-  async replaceFollower(): Promise<void> {
+  /**
+   * Removes a member that does not receive the requests, and adds it again with a new volume.
+   * @returns milliseconds from its start until it serves
+   */
+  async replaceFollower(): Promise<number> {
     const follower = this.#follower;
     const { cluster } = this.#client;
     const { members } = await ok(cluster.memberList({}));
-    const { ID, peerURLs } = members.find((member) => member.peerURLs.includes(follower.peerUrl))!;
+    const { ID, peerURLs } = members.find((member) => member.clientURLs.includes(follower.clientUrl))!;
     await changeMembers(() => cluster.memberRemove({ ID }));
     await follower.kill();
-    // Deleting it would delay the others, which share its disk.
-    renameSync(follower.dataDirectory, `${follower.dataDirectory}.old`);
+    await this.site.replaceVolume(follower);
     await changeMembers(() => cluster.memberAdd({ peerURLs }));
-    await follower.startAgain(['--initial-cluster-state=existing']);
+    return follower.startAgain(['--initial-cluster-state=existing']);
   }
 
   /** Stops the members and removes their data. */
-  async dispose(): Promise<void> {
+  dispose(): Promise<void> {
     this.#client.close();
-    await Promise.all(this.members.map((member) => member.dispose()));
-    this.#release();
+    return this.site.dispose();
   }
 
   get #follower(): ServerProcess {
     const follower = this.members.find((member) => member !== this.#target);
     if (follower === undefined) throw new Error('a single member has no follower');
     return follower;
-  }
-}
-
-/** Starts a cluster whose members communicate directly, without proxies. */
-async function found(options: ServerOptions, size: number, directory: string): Promise<ServerProcess[]> {
-  const ports = await freePorts(2 * size);
-  const places = Array.from({ length: size }, (_, i) => ({
-    name: `m${i + 1}`,
-    clientPort: ports[2 * i]!,
-    peerPort: ports[2 * i + 1]!,
-    advertisedPeerUrl: `${options.peerTls === undefined ? 'http' : 'https'}://127.0.0.1:${ports[2 * i + 1]}`,
-    directory: join(directory, `m${i + 1}`),
-  }));
-  const initialCluster = places.map(({ name, advertisedPeerUrl }) => `${name}=${advertisedPeerUrl}`).join(',');
-  const members = places.map((place) => {
-    mkdirSync(place.directory);
-    const member = { ...place, initialCluster: () => initialCluster, initialClusterState: () => 'new' as const };
-    return ServerProcess.ofMember({ ...options, member });
-  });
-  for (const member of members) member.launch();
-  try {
-    await Promise.all(members.map((member) => member.ready()));
-    return members;
-  } catch (error) {
-    await Promise.all(members.map((member) => member.dispose()));
-    throw error;
   }
 }
 

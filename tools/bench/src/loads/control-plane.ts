@@ -12,7 +12,6 @@ export const controlPlane: Load = {
   name: 'control-plane',
   title: 'a real control plane, 3 members, mTLS',
   setup: { members: 3, tls: 'mutual', flags: ['--watch-progress-notify-interval=5s'] },
-  runsMax: 3,
   lacks: () => (findKubernetes() === undefined ? 'Kubernetes: run tools/setup/install-kubernetes.sh' : undefined),
   figures: [
     {

@@ -28,7 +28,6 @@ export const kubernetesLargest: Load = {
   name: 'kubernetes-largest',
   title: 'Kubernetes, largest cluster, saturated',
   setup: { flags: [LARGE_QUOTA] },
-  runsMax: 3,
   figures: WATCH_FIGURES,
   async prepare({ server, shape }) {
     const objects = await createObjects(server, { nodes: shape.keys / 10, pods: shape.keys / 2 });

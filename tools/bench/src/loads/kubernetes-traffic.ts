@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Figure } from '../figure.js';
 import { revisionOf } from '../key-space.js';
 import type { Load, LoadContext, Outcome, PreparedLoad } from '../load.js';
 import { percentile } from '../spread.js';
@@ -16,32 +17,39 @@ export const KUBERNETES_CLUSTERS: readonly KubernetesCluster[] = [
   { members: 1, nodes: 1000, pods: 5000, writesPerSecond: 500 },
 ];
 
+export const TRAFFIC_FIGURES: readonly Figure[] = [
+  { name: 'eventP99Ms', title: 'p99 until the event', unit: 'ms', better: 'less' },
+  { name: 'memberCpuSeconds', title: 'CPU of a member', unit: 's', better: 'less' },
+  { name: 'memberPeakMegabytes', title: 'its peak RSS', unit: 'MB', better: 'less' },
+];
+
 const API_SERVERS = 3;
 const FILL_LANES = 64;
-/** Kubernetes compacts every five minutes. More often, so that each run has several. */
-const COMPACT_MS = 20_000;
+/** Further writes wait here, and that counts as latency. A server that does not keep up would let them time out. */
+const MAX_IN_FLIGHT = 500;
+/** Kubernetes compacts every five minutes. More often, so that each run has some. */
+const MAX_COMPACT_MS = 20_000;
+const COMPACTIONS = 3;
 const CATCH_UP_MS = 20_000;
 /** Node's timers are late by up to this much on an idle machine. Any further delay counts as latency. */
 const TIMER_SLACK_MS = 2;
 
-/** Writes at a fixed rate, from the start of the members on: 60 % leases of nodes, 30 % pods, 10 % events. */
+/** Independent writes at an average rate, from the start of the members on: 60 % leases of nodes, 30 % pods, 10 % events. */
 export function kubernetesTraffic(cluster: KubernetesCluster, hasTls: boolean): Load {
   const { members, writesPerSecond } = cluster;
   return {
     name: `kubernetes-${writesPerSecond}${hasTls ? '-tls' : ''}`,
     title: `Kubernetes, ${writesPerSecond} writes/s, ${members} ${members > 1 ? 'members' : 'member'}${hasTls ? ', mTLS' : ''}`,
     setup: { members, tls: hasTls && 'mutual' },
-    runsMax: 3,
-    figures: [
-      { name: 'eventP99Ms', title: 'p99 from a write to its event', unit: 'ms', better: 'less' },
-      { name: 'memberCpuSeconds', title: 'CPU time of a member since its start', unit: 's', better: 'less' },
-      { name: 'memberPeakMegabytes', title: 'peak RSS of a member', unit: 'MB', better: 'less' },
-    ],
-    prepare: (context) => prepare(cluster, context),
+    figures: TRAFFIC_FIGURES,
+    prepare: (context) => prepareTraffic(cluster, context),
   };
 }
 
-async function prepare(cluster: KubernetesCluster, { server, shape }: LoadContext): Promise<PreparedLoad> {
+export async function prepareTraffic(
+  cluster: KubernetesCluster,
+  { server, shape }: LoadContext,
+): Promise<PreparedLoad> {
   const { client } = server;
   const members = server.members.map(({ clientUrl, clientTls }) => ({ url: clientUrl, tls: clientTls }));
   const apiServers = await Promise.all(Array.from({ length: API_SERVERS }, () => ApiServer.open(members)));
@@ -58,8 +66,7 @@ async function prepare(cluster: KubernetesCluster, { server, shape }: LoadContex
   }
 
   const latenciesMs = new Float64Array(count);
-  const write = async (i: number, dueAt: number): Promise<void> => {
-    const startedAt = Math.min(performance.now(), dueAt + TIMER_SLACK_MS);
+  const write = async (i: number, startedAt: number): Promise<void> => {
     const { revision } = await objects.write(apiServers[i % API_SERVERS]!);
     latenciesMs[i] = performance.now() - startedAt;
     sentAt[revision - first] = startedAt;
@@ -76,13 +83,16 @@ async function prepare(cluster: KubernetesCluster, { server, shape }: LoadContex
         .then(() => pending.delete(tracked));
       pending.add(tracked);
     };
-    const compactions = setInterval(() => start(compact()), COMPACT_MS);
+    const compactMs = Math.min(MAX_COMPACT_MS, (shape.steadySeconds * 1e3) / (COMPACTIONS + 0.5));
+    const compactions = setInterval(() => start(compact()), compactMs);
     const startedAt = performance.now();
-    for (let i = 0; i < count && failure === undefined; i++) {
-      const dueAt = startedAt + (1000 * i) / cluster.writesPerSecond;
+    for (let i = 0, dueAt = startedAt; i < count && failure === undefined; i++) {
+      // The intervals of a Poisson process.
+      dueAt -= (1000 * Math.log(1 - Math.random())) / cluster.writesPerSecond;
       const waitMs = dueAt - performance.now();
       if (waitMs > 0) await sleep(waitMs);
-      start(write(i, dueAt));
+      while (pending.size >= MAX_IN_FLIGHT) await sleep(1);
+      start(write(i, Math.min(performance.now(), dueAt + TIMER_SLACK_MS)));
     }
     clearInterval(compactions);
     await Promise.all(pending);

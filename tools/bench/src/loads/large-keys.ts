@@ -4,6 +4,7 @@ import type { Client } from '@kontiki-tools/harness';
 import { type EtcdctlOptions, runEtcdctl } from '../etcdctl.js';
 import { VALUE_BYTES } from '../key-space.js';
 import type { BenchServer } from '../server.js';
+import { POD_BYTES } from './kubernetes-objects.js';
 
 /** The timeout for long calls. */
 export const PATIENCE = { timeoutMs: 600_000 } as const;
@@ -27,16 +28,16 @@ export function largeKey(index: number): Uint8Array {
   return Buffer.from(`${LARGE_PREFIX}${String(index).padStart(9, '0')}`, 'latin1');
 }
 
-/** Puts this many keys with values of 256 B, with several transactions in flight, each of many puts. */
-export async function fillLarge(client: Client, keys: number): Promise<void> {
+/** Puts this many keys with random values, with several transactions in flight, each of many puts. */
+export async function fillLarge(client: Client, keys: number, valueBytes: number = VALUE_BYTES): Promise<void> {
   let next = 0;
   const lane = async (): Promise<void> => {
     while (next < keys) {
       const first = next;
       next = Math.min(keys, first + BATCH);
-      const values = randomFillSync(Buffer.allocUnsafe((next - first) * VALUE_BYTES));
+      const values = randomFillSync(Buffer.allocUnsafe((next - first) * valueBytes));
       const success = Array.from({ length: next - first }, (_, i) => {
-        const value = values.subarray(i * VALUE_BYTES, (i + 1) * VALUE_BYTES);
+        const value = values.subarray(i * valueBytes, (i + 1) * valueBytes);
         return { request: { $case: 'requestPut' as const, value: { ...PUT, key: largeKey(first + i), value } } };
       });
       // The response is not decoded: the client would need more time than the server.
@@ -46,6 +47,11 @@ export async function fillLarge(client: Client, keys: number): Promise<void> {
     }
   };
   await Promise.all(Array.from({ length: TRANSACTIONS_AT_ONCE }, lane));
+}
+
+/** Puts values of the size of a pod. */
+export function fillGigabytes(client: Client, gigabytes: number): Promise<void> {
+  return fillLarge(client, Math.ceil((gigabytes * 1e9) / POD_BYTES), POD_BYTES);
 }
 
 /**

@@ -24,7 +24,7 @@ export const largeStore: Load = {
   name: 'large',
   title: 'a store of many keys',
   setup: { flags: ['--quota-backend-bytes=8589934592'] },
-  runsMax: 5,
+
   figures: [
     { name: 'loadSeconds', title: 'load them, 100 puts a transaction', unit: 's', better: 'less' },
     { name: 'loadedMegabytes', title: 'RSS after that', unit: 'MB', better: 'less' },

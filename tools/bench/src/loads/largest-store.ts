@@ -4,18 +4,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { startSteadyPuts } from '../client/steady-puts.js';
 import type { Figure, Figures } from '../figure.js';
 import { revisionOf } from '../key-space.js';
 import type { Load, LoadContext } from '../load.js';
-import { percentile } from '../spread.js';
 import { catchUp } from './catch-up.js';
 import { createObjects, saturate, WATCH_FIGURES } from './kubernetes-largest.js';
 import { type ObjectCounts, POD_BYTES } from './kubernetes-objects.js';
 import { LARGE_QUOTA } from './large-keys.js';
 
 const LARGEST_GIGABYTES = 20;
-const REPLACED_GIGABYTES = 8;
 /** 100,000 nodes with 20 GB. */
 const PODS_PER_NODE = 50;
 /** The disk that a member needs for each byte of values: also for history, its log and files that it rewrites. */
@@ -23,10 +20,6 @@ const DISK_FACTOR = 2;
 /** Of writes that a watcher has missed. They end before the first compaction. */
 const BEHIND_SECONDS = 10;
 const BEFORE_CRASH_SECONDS = 5;
-const PUTS_PER_SECOND = 1000;
-const CONNECTIONS = 10;
-/** The quiet phase, in multiples of `--seconds`. */
-const QUIET_FACTOR = 10;
 const CACHES = { warm: 'warm', cold: 'files dropped from the page cache' };
 
 /** A store of ten times the member's memory budget. */
@@ -35,7 +28,6 @@ export const largestStore: Load = {
   title: 'a store far beyond a budget of 2 GiB',
   setup: { flags: ['--memory-budget=2GiB', LARGE_QUOTA] },
   onlyOnKontiki: true,
-  onlyIfNamed: true,
   runsMax: 1,
   lacks: ({ gigabytes = LARGEST_GIGABYTES }) => lackOfDisk(gigabytes),
   figures: [
@@ -53,58 +45,6 @@ export const largestStore: Load = {
     { name: 'crashSeconds', title: 'start after kill -9 during such writes', unit: 's', better: 'less' },
   ],
   prepare: async (context) => ({ run: async () => ({ figures: await measureLargest(context) }) }),
-};
-
-/** What the clients notice while a member with much data is replaced. */
-export const replaceMember: Load = {
-  name: 'replace-member',
-  title: `${PUTS_PER_SECOND.toLocaleString('en')} puts/s while one of 3 members is replaced`,
-  setup: { members: 3, flags: [LARGE_QUOTA] },
-  onlyIfNamed: true,
-  runsMax: 1,
-  // The data of the old member stays.
-  lacks: ({ gigabytes = REPLACED_GIGABYTES }) => lackOfDisk(4 * gigabytes),
-  figures: [
-    { name: 'gigabytes', title: 'values of 4 KB', unit: 'GB', better: 'more' },
-    { name: 'quietP99Ms', title: 'before: p99', unit: 'ms', better: 'less' },
-    { name: 'replacingP99Ms', title: 'meanwhile: p99', unit: 'ms', better: 'less' },
-    { name: 'replacingMaxMs', title: 'meanwhile: longest', unit: 'ms', better: 'less' },
-    { name: 'replaceSeconds', title: 'from the removal until the new member serves', unit: 's', better: 'less' },
-  ],
-  async prepare({ server, shape, scratch }) {
-    const { gigabytes = REPLACED_GIGABYTES } = shape;
-    await createObjects(server, countsOf(gigabytes));
-    const file = join(scratch, 'puts');
-    const puts = await startSteadyPuts({
-      url: server.url,
-      putsPerSecond: PUTS_PER_SECOND,
-      connections: CONNECTIONS,
-      file,
-    });
-    // The members still free the files of their logs, which would count as quiet.
-    await sleep((shape.warmUpSeconds + QUIET_FACTOR * shape.seconds) * 1e3);
-    return {
-      close: () => puts.close(),
-      async run() {
-        const quietAt = Date.now();
-        await sleep(QUIET_FACTOR * shape.seconds * 1e3);
-        const removedAt = Date.now();
-        await server.replaceFollower();
-        const servesAt = Date.now();
-        const log = await puts.stop();
-        const replacing = log.latenciesMs(removedAt, servesAt);
-        if (replacing.at(-1) === Number.POSITIVE_INFINITY) throw new Error('puts were lost');
-        const figures = {
-          gigabytes,
-          quietP99Ms: percentile(log.latenciesMs(quietAt, removedAt), 0.99),
-          replacingP99Ms: percentile(replacing, 0.99),
-          replacingMaxMs: percentile(replacing, 1),
-          replaceSeconds: (servesAt - removedAt) / 1e3,
-        };
-        return { figures };
-      },
-    };
-  },
 };
 
 async function measureLargest({ server, shape }: LoadContext): Promise<Figures> {
@@ -142,7 +82,8 @@ function countsOf(gigabytes: number): ObjectCounts {
   return { pods, nodes: pods / PODS_PER_NODE };
 }
 
-function lackOfDisk(gigabytes: number): string | undefined {
+/** @param gigabytes  of values */
+export function lackOfDisk(gigabytes: number): string | undefined {
   const { bavail, bsize } = statfsSync(tmpdir());
   const [needed, free] = [Math.ceil(DISK_FACTOR * gigabytes), Math.floor((bavail * bsize) / 1e9)];
   return free >= needed

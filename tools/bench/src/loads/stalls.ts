@@ -43,7 +43,7 @@ export function stallLoad(options: StallOptions): Load {
     name,
     title: `${PUTS_PER_SECOND.toLocaleString('en')} puts/s ${title}`,
     ...(setup && { setup }),
-    runsMax: 5,
+
     figures: [...phases.flatMap((phase) => figuresOf(phase, probesTurns)), ...(last === undefined ? [] : [last])],
     async prepare(stage) {
       await fill?.(stage);

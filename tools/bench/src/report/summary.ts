@@ -1,16 +1,13 @@
 import type { Compared, Run } from '../compare.js';
 import { type Figure, workFigures } from '../figure.js';
+import type { Load } from '../load.js';
 import { type Spread, spread } from '../spread.js';
 
 /** The figures of a load over all runs. */
 export interface Summary {
-  readonly load: string;
-  readonly title: string;
+  readonly load: Load;
   /** The number of runs that succeeded; if the servers differ in it, the lowest. */
   readonly runs: number;
-  /** Those of the common figures that the load has. */
-  readonly work: readonly Figure[];
-  readonly own: readonly Figure[];
   readonly rows: readonly Row[];
 }
 
@@ -33,11 +30,7 @@ export const REFERENCE = 'etcd';
 
 export function summarize({ load, runs }: Compared): Summary {
   const reference = runs.get(REFERENCE) ?? [];
-  const has = ({ name }: Figure): boolean =>
-    [...runs.values()].some((list) => list.some(({ figures }) => figures[name] !== undefined));
-  const work = workFigures.filter(has);
-  const own = load.figures ?? [];
-  const all = [...work, ...own];
+  const all = figuresOf(load);
   const ofReference = spreadsOf(all, reference, ({ figures }, { name }) => figures[name]);
   const rows = [...runs]
     .filter(([, measured]) => measured.length > 0)
@@ -56,7 +49,22 @@ export function summarize({ load, runs }: Compared): Summary {
       return { contestant, figures, ratios: Object.fromEntries(ratios) };
     });
   const counts = rows.map(({ contestant }) => runs.get(contestant)!.length);
-  return { load: load.name, title: load.title, runs: Math.min(...counts), work, own, rows };
+  return { load, runs: Math.min(...counts), rows };
+}
+
+export function medianOf({ rows }: Summary, server: string, name: string): number | undefined {
+  return rows.find(({ contestant }) => contestant === server)?.figures[name]?.median;
+}
+
+/** @throws Error if the load cannot have it */
+export function figureNamed(load: Load, name: string): Figure {
+  const found = figuresOf(load).find((each) => each.name === name);
+  if (found === undefined) throw new Error(`${load.name} has no figure ${name}`);
+  return found;
+}
+
+function figuresOf({ figures = [] }: Load): readonly Figure[] {
+  return [...workFigures, ...figures];
 }
 
 function spreadsOf(

@@ -1,15 +1,10 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { basename, join } from 'node:path';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { Compared, Run } from '../compare.js';
 import { type Figure, type Figures, workFigures } from '../figure.js';
 import type { Load } from '../load.js';
-import { barsSvg } from './bars.js';
-import { charts } from './charts.js';
-import { measurementOf, type Report, reportText, saveReport, warnings } from './report.js';
+import { type Report, reportText, warnings } from './report.js';
 import { summarize } from './summary.js';
-import { figure, limitsTable, markdown, ownTable, plain, workTable } from './table.js';
+import { figure, limitsTable, markdown, ownTable, plain, targetsTable, workTable } from './table.js';
 
 const runs = (...all: Figures[]): Run[] =>
   all.map((figures, run) => ({ run, figures, generatorCores: 0.3, othersCores: 0.05 }));
@@ -53,7 +48,6 @@ const report: Report = {
   shape: { connections: 100, streams: 10, seconds: 10, steadySeconds: 300, warmUpSeconds: 5, keys: 1_000, kills: 50 },
   limits: [{ name: 'fsync', perSecond: 1_234.5, p50Ms: 0.5, p99Ms: 2 }],
   compared: [compared, restart],
-  failures: [],
 };
 
 describe('the summary', () => {
@@ -83,7 +77,7 @@ describe('the summary', () => {
 
 describe('the table', () => {
   it('has a row per server and one with ratios, with the same number of columns', () => {
-    const { rows } = workTable([compared, alone, restart].map(summarize), workFigures);
+    const { rows } = workTable([compared, alone].map(summarize), workFigures, ['perSecond', 'p99Ms']);
     expect(rows.map(([title, server]) => [title, server])).toEqual([
       ['load', 'server'],
       ['put 256 B', 'kontiki'],
@@ -91,11 +85,28 @@ describe('the table', () => {
       ['', 'kontiki / etcd'],
       ['list', 'kontiki'],
     ]);
-    expect(new Set(rows.map((row) => row.length))).toEqual(new Set([workFigures.length + 4]));
-    expect(rows[1]?.slice(2, 4)).toEqual(['10,000', '9,000-12,000']);
-    expect(rows[1]?.slice(5, 7)).toEqual(['20.0', '20.0-40.0']);
-    expect(rows[3]?.slice(2, 4)).toEqual(['0.50x', '0.25x-1.00x']);
-    expect(rows[4]?.slice(2, 4)).toEqual(['5.00', '']);
+    expect(new Set(rows.map((row) => row.length))).toEqual(new Set([workFigures.length + 2]));
+    expect(rows[1]?.slice(2, 5)).toEqual(['10,000 (9,000-12,000)', '', '20.0 (20.0-40.0)']);
+    expect(rows[3]?.[2]).toBe('0.50x (0.25x-1.00x)');
+    expect(rows[4]?.[2]).toBe('5.00');
+  });
+
+  it('says of each target that was measured whether it is met, if more is better and if less is', () => {
+    const base = { server: 'kontiki', figure: 'cpuMicros', title: 'CPU' } as const;
+    const targets = [
+      { figure: 'perSecond', factor: 0.5 },
+      { figure: 'perSecond', factor: 3 },
+      { figure: 'cpuMicros', factor: 1.5 },
+      { figure: 'p99Ms', factor: 0.25, base },
+      { figure: 'p50Ms', factor: 1 },
+    ];
+    const { rows } = targetsTable([summarize({ ...compared, load: { ...compared.load, targets } })]);
+    expect(rows.slice(1).map((row) => row.slice(1).join(' | '))).toEqual([
+      'per s | ≥ 0.5x etcd | 10,000 | 20,000 | 0.50x | met',
+      'per s | ≥ 3x etcd | 10,000 | 20,000 | 0.50x | missed',
+      'CPU µs each | ≤ 1.5x etcd | 100 | 50.0 | 2.00x | missed',
+      'p99 ms | ≤ 0.25x CPU | 20.0 | 100 | 0.20x | met',
+    ]);
   });
 
   it('has a row for each figure of a load’s own', () =>
@@ -132,51 +143,19 @@ describe('the table', () => {
 });
 
 describe('the report', () => {
-  const LOADS = [compared, alone, restart].map(({ load: { name } }) => name);
-  function openFolder() {
-    const folder = mkdtempSync(join(tmpdir(), 'kontiki-report-'));
-    onTestFinished(() => rmSync(folder, { recursive: true }));
-    return {
-      folder,
-      save: (saved: Report, loads = LOADS) =>
-        saveReport(measurementOf(saved), folder, loads).files.map((file) => basename(file)),
-      page: () => readFileSync(join(folder, 'README.md'), 'utf8'),
-    };
-  }
-
   it('contains the machine, the figures and the limits', () => {
-    const { save, page } = openFolder();
-    save(report);
-    for (const text of [reportText(report), page()]) {
-      for (const part of ['abacus', 'Kontiki abc', 'etcd 3.5.30', '100 connections', 'put 256 B', '0.50x', 'restart']) {
-        expect(text).toContain(part);
-      }
-      expect(text).toContain('fsync');
+    for (const part of [
+      'abacus',
+      'Kontiki abc',
+      'etcd 3.5.30',
+      '100 connections',
+      'put 256 B',
+      '0.50x',
+      'restart',
+      'fsync',
+    ]) {
+      expect(reportText(report)).toContain(part);
     }
-    expect(page()).toContain('](others.svg)');
-  });
-
-  it('replaces the figures of the measured loads, and keeps the others with their origin', () => {
-    const { save, page } = openFolder();
-    save({ ...report, failures: [{ load: 'put 256 B', contestant: 'etcd', run: 0, message: 'it ended' }] });
-    const again = { ...compared, runs: new Map([['kontiki', runs(work(777))]]) };
-    const failed = { ...restart, runs: new Map([['kontiki', []]]) };
-    save({ ...report, machine: { ...report.machine, kontiki: 'def' }, compared: [again, failed], limits: [] });
-    expect(page()).toContain('| put 256 B | kontiki | 777 |');
-    expect(page()).not.toMatch(/10,000|it ended/);
-    expect(page()).toContain('| restart, s | 1.00 | 4.00 | 0.25x |');
-    expect(page()).toMatch(/- 1 run of `put 256 B`\n- Kontiki def on Node v20/);
-    expect(page()).toContain('- 1 run of `a large store`; the limits of the machine\n- Kontiki abc');
-    save(report);
-    expect(page()).not.toContain('Kontiki def');
-  });
-
-  it('drops the figures and charts of loads that no longer exist, and keeps other pages', () => {
-    const { folder, save } = openFolder();
-    expect(save(report)).toEqual(['README.md', 'requests.svg', 'others.svg', 'figures.json']);
-    writeFileSync(join(folder, 'other.md'), '');
-    expect(save({ ...report, compared: [alone] }, ['list'])).toEqual(['README.md', 'figures.json']);
-    expect(readdirSync(folder).sort()).toEqual(['README.md', 'figures.json', 'other.md']);
   });
 
   it('warns about conditions that affect the figures', () => {
@@ -189,38 +168,9 @@ describe('the report', () => {
     expect(warnings({ ...report, compared: [{ ...compared, runs: disturbed }] })).toEqual([
       'in 1 of 2 runs other processes took up to 1.50 cores',
     ]);
-    const failure = { load: 'put 256 B', contestant: 'etcd', run: 1, message: 'it ended\nwith a long log' };
-    expect(warnings({ ...report, failures: [failure] })).toEqual(['put 256 B, etcd, run 2 failed: it ended']);
-  });
-});
-
-describe('the charts', () => {
-  /** The kind of a shape, its start and its end. */
-  const bars = (svg: string): [string, number, number][] =>
-    [...svg.matchAll(/<rect class="(\w+)" x="([\d.]+)" y="\d+" width="([\d.]+)"/g)].map(([, kind, x, width]) => [
-      kind!,
-      Number(x),
-      Number(x) + Number(width),
+    const failure = { contestant: 'etcd', run: 1, message: 'it ended\nwith a long log' };
+    expect(warnings({ ...report, compared: [{ ...compared, failures: [failure] }] })).toEqual([
+      'put 256 B, etcd, run 2 failed: it ended',
     ]);
-
-  it('show better results to the right, whether larger or smaller', () => {
-    const [requests, others] = charts([compared, alone, restart].map(summarize));
-    const [throughput, p99, cpu] = bars(requests!.svg);
-    expect([throughput?.[0], p99?.[0], cpu?.[0]]).toEqual(['worse', 'better', 'worse']);
-    expect(requests!.svg).toContain('>put 256 B<');
-    expect(requests!.svg).not.toContain('>list<');
-    expect(others!.svg).toContain('>4.0x<');
-    expect(bars(others!.svg).map(([kind]) => kind)).toEqual(['better']);
-  });
-
-  it('are omitted for a single server', () => expect(charts([summarize(alone)])).toEqual([]));
-
-  it('have a logarithmic scale, and escape text', () => {
-    const of = (median: number) => ({ label: 'a < b & c', bars: [{ median, min: median, max: median }] });
-    const svg = barsSvg({ title: 't', columns: ['c'], rows: [of(2), of(0.5)] });
-    const [better, worse] = bars(svg);
-    expect(better![1]).toBe(worse![2]);
-    expect(better![2] - better![1]).toBeCloseTo(worse![2] - worse![1]);
-    expect(svg).toContain('a &lt; b &amp; c');
   });
 });

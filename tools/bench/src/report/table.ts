@@ -1,7 +1,7 @@
 import type { Figure } from '../figure.js';
 import type { Limit } from '../limits/limit.js';
 import type { Spread } from '../spread.js';
-import { REFERENCE, type Row, type Spreads, type Summary } from './summary.js';
+import { figureNamed, medianOf, REFERENCE, type Row, type Spreads, type Summary } from './summary.js';
 
 /** The cells as text; the first row is the header. The first `left` columns are text, the others numbers. */
 export interface Table {
@@ -9,40 +9,57 @@ export interface Table {
   readonly left: number;
 }
 
-/** The figures of repeated operations that are shown with their minimum and maximum. */
-const WITH_RANGE: readonly string[] = ['perSecond', 'p99Ms'];
-
-/** For each load with a repeated operation, a row per server and a row with the ratios to etcd. Medians. */
-export function workTable(summaries: readonly Summary[], figures: readonly Figure[]): Table {
+/** A row per load and server, and one with the ratios to etcd. Medians. @param withRange  names of figures */
+export function workTable(
+  summaries: readonly Summary[],
+  figures: readonly Figure[],
+  withRange: readonly string[],
+): Table {
   const cells = (spreads: Spreads, format: Format): string[] =>
-    figures.flatMap(({ name }) => {
-      const spread = spreads[name];
-      return WITH_RANGE.includes(name) ? [cell(spread, format), range(spread, format)] : [cell(spread, format)];
-    });
-  const rows = summaries
-    .filter(({ work }) => work.length > 0)
-    .flatMap(({ title, rows: contestants }) =>
-      [
-        ...contestants.map(({ contestant, figures: spreads }) => [contestant, ...cells(spreads, figure)]),
-        ...contestants.flatMap((row) =>
-          row.ratios === undefined ? [] : [[ratioTitle(row), ...cells(row.ratios, ratio)]],
-        ),
-      ].map((row, i) => [i === 0 ? title : '', ...row]),
-    );
-  const head = figures.flatMap(({ name, title }) => (WITH_RANGE.includes(name) ? [title, 'min-max'] : [title]));
-  return { rows: [['load', 'server', ...head], ...rows], left: 2 };
+    figures.map(({ name }) => (withRange.includes(name) ? cellWithRange : cell)(spreads[name], format));
+  const rows = summaries.flatMap(({ load, rows: contestants }) =>
+    [
+      ...contestants.map(({ contestant, figures: spreads }) => [contestant, ...cells(spreads, figure)]),
+      ...contestants.flatMap((row) =>
+        row.ratios === undefined ? [] : [[ratioTitle(row), ...cells(row.ratios, ratio)]],
+      ),
+    ].map((row, i) => [i === 0 ? load.title : '', ...row]),
+  );
+  return { rows: [['load', 'server', ...figures.map(titleOf)], ...rows], left: 2 };
 }
 
 /** The other figures of a load: a row per figure, a column per server. */
-export function ownTable({ title, own, rows }: Summary): Table {
+export function ownTable({ load, rows }: Summary): Table {
   const compared = rows.filter(({ ratios }) => ratios !== undefined);
-  const head = [title, ...rows.map(({ contestant }) => contestant), ...compared.map(ratioTitle)];
-  const body = own.map(({ name, title: what, unit }) => [
-    unit === undefined ? what : `${what}, ${unit}`,
-    ...rows.map(({ figures }) => cellWithRange(figures[name], figure)),
-    ...compared.map(({ ratios }) => cell(ratios?.[name], ratio)),
+  const head = [load.title, ...rows.map(({ contestant }) => contestant), ...compared.map(ratioTitle)];
+  const body = (load.figures ?? []).map((each) => [
+    titleOf(each),
+    ...rows.map(({ figures }) => cellWithRange(figures[each.name], figure)),
+    ...compared.map(({ ratios }) => cell(ratios?.[each.name], ratio)),
   ]);
   return { rows: [head, ...body], left: 1 };
+}
+
+/** A row for each target whose figure and base were measured. */
+export function targetsTable(summaries: readonly Summary[]): Table {
+  const rows = summaries.flatMap((summary) =>
+    (summary.load.targets ?? []).flatMap(({ figure: name, factor, base }) => {
+      const ours = medianOf(summary, 'kontiki', name);
+      const theirs = medianOf(summary, base?.server ?? REFERENCE, base?.figure ?? name);
+      if (ours === undefined || theirs === undefined) return [];
+      const measured = figureNamed(summary.load, name);
+      const isMore = measured.better === 'more';
+      const isMet = isMore ? ours >= factor * theirs : ours <= factor * theirs;
+      const target = `${isMore ? '≥' : '≤'} ${factor}x ${base?.title ?? REFERENCE}`;
+      const figures = [figure(ours), figure(theirs), ratio(ours / theirs), isMet ? 'met' : 'missed'];
+      return [[summary.load.name, titleOf(measured), target, ...figures]];
+    }),
+  );
+  return { rows: [['load', 'figure', 'target', 'kontiki', 'base', 'ratio', 'result'], ...rows], left: 3 };
+}
+
+function titleOf({ title, unit }: Figure): string {
+  return unit === undefined ? title : `${title}, ${unit}`;
 }
 
 function ratioTitle({ contestant }: Row): string {
@@ -55,15 +72,10 @@ function cell(spread: Spread | undefined, format: Format): string {
   return spread === undefined ? '' : format(spread.median);
 }
 
-function range(spread: Spread | undefined, format: Format): string {
-  if (spread === undefined) return '';
-  const [min, max] = [format(spread.min), format(spread.max)];
-  return min === max ? '' : `${min}-${max}`;
-}
-
 function cellWithRange(spread: Spread | undefined, format: Format): string {
-  const [median, ends] = [cell(spread, format), range(spread, format)];
-  return ends === '' ? median : `${median} (${ends})`;
+  if (spread === undefined) return '';
+  const [median, min, max] = [format(spread.median), format(spread.min), format(spread.max)];
+  return min === max ? median : `${median} (${min}-${max})`;
 }
 
 export function limitsTable(limits: readonly Limit[]): Table {

@@ -10,6 +10,8 @@ export type Event = readonly [
 export interface TracedMember {
   readonly clientPort: number;
   readonly peerPort: number;
+  /** The port of a link in front of `peerPort`. */
+  readonly dialedPort?: number;
   readonly events: readonly Event[];
 }
 
@@ -63,11 +65,11 @@ export function timelineOf(
   const leaderSync = between(leader, request, ([, kind]) => kind === 'sync');
   const leaderSynced = between(leader, leaderSync, ([, kind]) => kind === 'synced');
   const paths = followers.map((follower) => {
-    const read = between(follower, entrySent, ([, kind, , remote]) => kind === 'read' && remote === leader.peerPort);
+    const read = between(follower, entrySent, ([, kind, , remote]) => kind === 'read' && remote === dialed(leader));
     const sync = between(follower, read, ([, kind]) => kind === 'sync');
     const synced = between(follower, sync, ([, kind]) => kind === 'synced');
     const sent = between(follower, synced, ([, kind, local]) => kind === 'write' && local === follower.peerPort);
-    const received = between(leader, sent, ([, kind, , remote]) => kind === 'read' && remote === follower.peerPort);
+    const received = between(leader, sent, ([, kind, , remote]) => kind === 'read' && remote === dialed(follower));
     return { read, sync, synced, sent, received };
   });
   const first = paths.reduce((best, path) => ((path.received ?? Infinity) < (best.received ?? Infinity) ? path : best));
@@ -87,6 +89,10 @@ export function timelineOf(
     answeredUs,
   ];
   return steps.includes(undefined) ? undefined : steps.map((atUs) => (atUs! - sentUs) / 1e3);
+}
+
+function dialed({ dialedPort, peerPort }: TracedMember): number {
+  return dialedPort ?? peerPort;
 }
 
 /** The index of the first event at or after a time. */

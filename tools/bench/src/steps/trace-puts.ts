@@ -8,22 +8,27 @@ import { runLanes } from '../client/lanes.js';
 import { keyOf, randomKey, randomValue } from '../key-space.js';
 import type { LoadSettings } from '../load.js';
 import { BenchServer } from '../server.js';
+import type { NetworkVolume } from '../site.js';
 import { type Event, type Timeline, type TracedCall, type TracedMember, timelineOf } from './timeline.js';
 
 const PATH = '/etcdserverpb.KV/Put';
 const PATIENCE_MS = 60_000;
 
-/** Sends puts of 1 KiB to three members, one at a time, and records the way of each. */
+/**
+ * Sends puts of 1 KiB to three members, one at a time, and records the way of each.
+ * @param volume  of each member; default: the temporary directory
+ */
 export async function tracePuts(
   contestant: BenchTarget,
   { connections, streams, seconds, warmUpSeconds }: LoadSettings,
   scratch: string,
+  volume: NetworkVolume | undefined,
 ): Promise<readonly Timeline[]> {
   const stem = join(scratch, 'steps');
   const preload = `--import=${new URL('./preload.mjs', import.meta.url).href}`;
   const server = await BenchServer.start({
     contestant: { ...contestant, nodeOptions: [preload, contestant.nodeOptions ?? ''].join(' ').trim() },
-    setup: { members: 3 },
+    setup: { members: 3, ...(volume && { volume }) },
     env: { KONTIKI_BENCH_STEPS: stem },
   });
   const calls = await UnaryCalls.open(server, PATH);
@@ -40,6 +45,7 @@ export async function tracePuts(
       ({ clientPort, peerPort }, i): TracedMember => ({
         clientPort,
         peerPort,
+        dialedPort: server.site.dialedPorts[i]!,
         events: JSON.parse(readFileSync(files[i]!, 'utf8')) as Event[],
       }),
     );

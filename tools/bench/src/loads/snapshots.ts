@@ -1,0 +1,61 @@
+import { join } from 'node:path';
+import { findEtcdctl } from '@kontiki-tools/harness';
+import type { Figures } from '../figure.js';
+import { answered } from '../key-space.js';
+import type { Load, LoadContext } from '../load.js';
+import { findEtcdutl, kontikictl, timeProgram } from '../programs.js';
+import { fillGigabytes, LARGE_QUOTA, largeRange, PATIENCE } from './large-keys.js';
+import { lackOfDisk } from './largest-store.js';
+
+const GIGABYTES = 1;
+/** The member, its snapshot and its backup. */
+const COPIES = 3;
+
+/** How long the operator waits, with the tools of each server. */
+export const snapshots: Load = {
+  name: 'snapshots',
+  title: 'snapshots, by kontikictl or by etcdctl and etcdutl',
+  setup: { flags: [LARGE_QUOTA] },
+  lacks: ({ gigabytes = GIGABYTES }) => (findEtcdutl() ? lackOfDisk(COPIES * gigabytes) : 'etcdutl, beside etcdctl'),
+  figures: [
+    { name: 'gigabytes', title: 'values of 4 KB', unit: 'GB', better: 'more' },
+    { name: 'saveSeconds', title: 'snapshot save', unit: 's', better: 'less' },
+    { name: 'statusSeconds', title: 'snapshot status', unit: 's', better: 'less' },
+    { name: 'backupSeconds', title: 'a first backup', unit: 's', better: 'less', onlyOnKontiki: true },
+    { name: 'restoreSeconds', title: 'until a restored member serves', unit: 's', better: 'less' },
+  ],
+  targets: [
+    { figure: 'restoreSeconds', factor: 1.25 },
+    { figure: 'saveSeconds', factor: 1.25 },
+    { figure: 'statusSeconds', factor: 2 },
+    { figure: 'backupSeconds', factor: 1.5, base: { server: 'etcd', figure: 'saveSeconds', title: "etcd's save" } },
+  ],
+  async prepare(context) {
+    const { gigabytes = GIGABYTES } = context.shape;
+    await fillGigabytes(context.server.client, gigabytes);
+    return { run: async () => ({ figures: { gigabytes, ...(await measureWaits(context)) } }) };
+  },
+};
+
+async function measureWaits({ server }: LoadContext): Promise<Figures> {
+  const { contestant, endpoint } = server;
+  const { directory } = server.members[0]!;
+  const isKontiki = contestant.kind === 'kontiki';
+  const online = [...(isKontiki ? kontikictl(contestant) : [findEtcdctl(contestant.etcd)!]), `--endpoints=${endpoint}`];
+  const offline = isKontiki ? kontikictl(contestant) : [findEtcdutl(contestant.etcd)!];
+  const file = join(directory, 'snapshot.db');
+  const countKeys = async (): Promise<number> =>
+    answered(await server.client.kv.range({ ...largeRange(), countOnly: true }, PATIENCE)).count;
+  // No step waits for the disk to take what an earlier one has left in the page cache.
+  const flush = (): Promise<number> => timeProgram(['sync', '--file-system', directory]);
+  const time = (command: readonly string[]): Promise<number> => flush().then(() => timeProgram(command));
+  const keys = await countKeys();
+  const saveSeconds = await time([...online, 'snapshot', 'save', file]);
+  const statusSeconds = await time([...offline, 'snapshot', 'status', file]);
+  const backup = [...online, 'backup', 'run', '--once', `--to=${join(directory, 'backup')}`];
+  const ofBackup = isKontiki ? { backupSeconds: await time(backup) } : {};
+  await flush();
+  const restoreMs = await server.restore((flags) => timeProgram([...offline, 'snapshot', 'restore', file, ...flags]));
+  if ((await countKeys()) !== keys) throw new Error(`the restored member does not have all ${keys} keys`);
+  return { saveSeconds, statusSeconds, ...ofBackup, restoreSeconds: restoreMs / 1e3 };
+}

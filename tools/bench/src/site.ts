@@ -1,0 +1,99 @@
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import {
+  type DelayedLink,
+  freePorts,
+  openDelayedLink,
+  type ServerOptions,
+  ServerProcess,
+  Volume,
+  type VolumeFileSystem,
+  type VolumeSpeed,
+} from '@kontiki-tools/harness';
+
+/** The disk of a member in a cloud. */
+export interface NetworkVolume extends VolumeSpeed {
+  readonly fileSystem: VolumeFileSystem;
+}
+
+export interface SiteOptions {
+  /** The number of members, all on this machine. Default 1. */
+  readonly members?: number;
+  /** Each member has such a volume, and is a round trip away from the others. Default: the temporary directory. */
+  readonly volume?: NetworkVolume;
+  /** Of all calls. Only for Kontiki. */
+  readonly hasAuditLog?: boolean;
+}
+
+/** Between members with network volumes, as between the zones of a cloud. */
+export const ROUND_TRIP_MS = 1;
+const VOLUME_GIBIBYTES = 16;
+
+/** The members of a run, with their directories, volumes and links. */
+export class Site {
+  readonly members: ServerProcess[] = [];
+  /** In the order of the members, as is the next. */
+  readonly volumes: Volume[] = [];
+  /** The ports that other members connect to. */
+  readonly dialedPorts: number[] = [];
+  readonly #links: DelayedLink[] = [];
+  readonly #directory = mkdtempSync(join(tmpdir(), 'kontiki-bench-'));
+  readonly #remove = (): void => rmSync(this.#directory, { recursive: true, force: true, maxRetries: 5 });
+  #volume: NetworkVolume | undefined;
+
+  constructor() {
+    process.once('exit', this.#remove);
+  }
+
+  /** Starts a new cluster, and waits until every member serves. */
+  async bootstrap(options: ServerOptions, { members = 1, volume, hasAuditLog }: SiteOptions): Promise<void> {
+    this.#volume = volume;
+    const peers: string[] = [];
+    for (let i = 0; i < members; i++) {
+      const [name, directory] = [`m${i + 1}`, join(this.#directory, `m${i + 1}`)];
+      const [clientPort, peerPort, httpPort] = (await freePorts(3)) as [number, number, number];
+      if (volume !== undefined) this.#links.push(await openDelayedLink(peerPort, ROUND_TRIP_MS));
+      this.dialedPorts.push(this.#links[i]?.port ?? peerPort);
+      const advertisedPeerUrl = `${options.peerTls ? 'https' : 'http'}://127.0.0.1:${this.dialedPorts[i]}`;
+      peers.push(`${name}=${advertisedPeerUrl}`);
+      const flags = [...(options.flags ?? [])];
+      // Without a port for HTTP, etcd serves gRPC over TLS through Go's HTTP server, at a fraction of its speed.
+      if (options.kind === 'etcd' && options.tls) flags.push(`--listen-client-http-urls=https://127.0.0.1:${httpPort}`);
+      if (hasAuditLog) flags.push(`--audit-log=${join(directory, 'audit')}`, '--audit-log-reads');
+      mkdirSync(directory);
+      const cluster = { initialCluster: () => peers.join(), initialClusterState: () => 'new' as const };
+      const member = { name, directory, clientPort, peerPort, advertisedPeerUrl, ...cluster };
+      this.members.push(ServerProcess.ofMember({ ...options, flags, member }));
+      if (volume !== undefined) await this.replaceVolume(this.members[i]!);
+    }
+    for (const member of this.members) member.launch();
+    await Promise.all(this.members.map((member) => member.ready()));
+  }
+
+  /** Gives a stopped member an empty volume. */
+  async replaceVolume(member: ServerProcess): Promise<void> {
+    const at = this.members.indexOf(member);
+    await this.volumes[at]?.close();
+    const volume = await Volume.create(this.#volume!.fileSystem, VOLUME_GIBIBYTES);
+    this.volumes[at] = volume;
+    volume.mount(member.dataDirectory);
+    await volume.setSpeed(this.#volume);
+  }
+
+  /** Writes the data of a load with the limits of the volumes lifted, and leaves nothing of it in the page cache alone. */
+  async fill<T>(write: () => Promise<T>): Promise<T> {
+    await Promise.all(this.volumes.map((volume) => volume.setSpeed(undefined)));
+    const result = await write();
+    await Promise.all(this.volumes.map((volume) => volume.flush().then(() => volume.setSpeed(this.#volume))));
+    return result;
+  }
+
+  /** Kills the members and removes their data. */
+  async dispose(): Promise<void> {
+    await Promise.all(this.members.map((member) => member.dispose()));
+    await Promise.all([...this.volumes, ...this.#links].map((each) => each.close()));
+    process.removeListener('exit', this.#remove);
+    this.#remove();
+  }
+}

@@ -1,0 +1,67 @@
+import type { Step } from './compare.js';
+import type { Load } from './load.js';
+import { loads } from './loads.js';
+
+/** The loads of one published page, which one command measures. */
+export interface Suite {
+  readonly title: string;
+  readonly command: string;
+  /** In `docs/benchmarks`. */
+  readonly page: string;
+  /** Whether the README's table is of these loads. */
+  readonly hasHeadline: boolean;
+  /** The loads in their order, each with about how long one run on one server takes on two cores, from start to end. */
+  readonly seconds: Readonly<Record<string, number>>;
+}
+
+/** A suite is stopped then. What it has finished is kept. */
+export const MAX_SUITE_MINUTES = 75;
+
+export const SUITES: Readonly<Record<'main' | 'large', Suite>> = {
+  main: {
+    title: 'Benchmarks',
+    command: 'npm run bench -- --save',
+    page: 'README.md',
+    hasHeadline: true,
+    seconds: {
+      'volume-1ms-20': 30,
+      'volume-1ms-200': 33,
+      'volume-1ms-1500': 37,
+      'volume-4ms-200': 33,
+      'volume-4ms-1500': 42,
+      'replace-member': 85,
+      snapshots: 55,
+      'ctl-get': 40,
+      'fail-over': 70,
+      put: 12,
+      get: 12,
+      'tls-put': 12,
+      'tls-get': 12,
+      txn: 12,
+      list: 12,
+      watch: 12,
+      empty: 9,
+    },
+  },
+  large: {
+    title: 'Large stores',
+    command: 'npm run bench -- --suite large --save',
+    page: 'large.md',
+    hasHeadline: false,
+    seconds: { 'kubernetes-largest': 170, large: 55, stalls: 50, 'control-plane': 60, 'largest-store': 600 },
+  },
+};
+
+/** @throws Error if one does not exist */
+export function loadsOf({ seconds }: Suite): readonly Load[] {
+  return Object.keys(seconds).map((name) => {
+    const load = loads.find((each) => each.name === name);
+    if (load === undefined) throw new Error(`there is no load ${name}`);
+    return load;
+  });
+}
+
+/** With the default sizes. */
+export function estimateMinutes({ seconds }: Suite, steps: readonly Step[]): number {
+  return steps.reduce((sum, { load }) => sum + seconds[load.name]!, 0) / 60;
+}
