@@ -43,6 +43,7 @@ export class Volume {
   /** The loop device, which the kernel removes when it is neither open nor mounted. */
   #loop: { readonly path: string; readonly descriptor: number } | undefined;
   #directory: string | undefined;
+  #ofFormat: VolumeWrites = { bytes: 0, requests: 0 };
 
   private constructor(device: RigProgram) {
     this.#device = device;
@@ -67,6 +68,7 @@ export class Volume {
     const volume = new Volume(new RigProgram('block-device', [Math.ceil(gibibytes) * 2 ** 30, `${tmpdir()}/`]));
     try {
       await run(`mkfs.${fileSystem}`, [...MKFS_OPTIONS[fileSystem], await volume.#attach()]);
+      volume.#ofFormat = await volume.#count();
       return volume;
     } catch (error) {
       await volume.close();
@@ -89,11 +91,11 @@ export class Volume {
     await this.#device.send(`speed ${Math.round(latencyMs * 1e3)} ${bytesPerSecond} ${requestsPerSecond}`);
   }
 
-  /** Writes what the page cache still holds. @returns all writes so far */
+  /** Writes what the page cache still holds. @returns all writes since the file system was made */
   async flush(): Promise<VolumeWrites> {
     await run('sync', ['--file-system', this.#directory!]);
-    const [bytes = 0, requests = 0] = (await this.#device.send('count')).split(' ').map(Number);
-    return { bytes, requests };
+    const { bytes, requests } = await this.#count();
+    return { bytes: bytes - this.#ofFormat.bytes, requests: requests - this.#ofFormat.requests };
   }
 
   /**
@@ -118,11 +120,16 @@ export class Volume {
     }
   }
 
+  async #count(): Promise<VolumeWrites> {
+    const [bytes = 0, requests = 0] = (await this.#device.send('count')).split(' ').map(Number);
+    return { bytes, requests };
+  }
+
   async #attach(): Promise<string> {
     const path = await this.#device.send('attach');
     this.#loop = { path, descriptor: openSync(path, 'r') };
     // The device keeps it open until the next command.
-    await this.#device.send('count');
+    await this.#count();
     return path;
   }
 
