@@ -171,12 +171,12 @@ importers:
       '@tanstack/virtual-core':
         specifier: 3.22.2
         version: 3.22.2
+      diff:
+        specifier: 'catalog:'
+        version: 10.0.1
       esbuild:
         specifier: 'catalog:'
         version: 0.27.7
-      node-diff3:
-        specifier: 3.2.1
-        version: 3.2.1
       preact:
         specifier: 11.3.0
         version: 11.3.0
@@ -3961,10 +3961,6 @@ packages:
   nice-grpc@2.2.0:
     resolution: {integrity: sha512-P3TvfvL2m95LFGUCMKsYDObf2T1UWs2MLuDa/1Er/y1XzjFT4lIHXLXUyQrDVW7KqlTe2aG0VPwVLP3TTsY1zQ==}
 
-  node-diff3@3.2.1:
-    resolution: {integrity: sha512-eKZcJ8RtMQ3cIaA15EgmtwG927fYnRlhtdA4Q9HAcCpAZPQhhU2XptnTH9GeAkMiX2bAXxlJSAFa9shFbztPgw==}
-    engines: {bun: '>=1.3.10'}
-
   node-gyp-build@4.8.4:
     resolution: {integrity: sha512-LA4ZjwlnUblHVgq0oBF3Jl/6h/Nvs5fzBLwdEF4nuxnFdsfajde4WfxtJr3CaiH+F6ewcIB/q4jQ4UzPyid+CQ==}
     hasBin: true
@@ -7356,8 +7352,6 @@ snapshots:
       '@grpc/grpc-js': 1.14.7
       abort-controller-x: 0.5.0
       nice-grpc-common: 2.0.4
-
-  node-diff3@3.2.1: {}
 
   node-gyp-build@4.8.4: {}
 

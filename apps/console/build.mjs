@@ -15,8 +15,6 @@ const options = {
   chunkNames: '[name]-[hash]',
   bundle: true,
   conditions: ['@kontiki/source'],
-  // The parsers of imports.
-  nodePaths: [join(folder, '../../packages/transfer/node_modules')],
   splitting: true,
   format: 'esm',
   minify: true,
@@ -28,31 +26,23 @@ const options = {
   target: ['chrome123', 'firefox125', 'safari17.5'],
 };
 
-/** What is loaded later. It has its own copy of the little that it shares with the page, which otherwise would be two files more to wait for. */
-const LATER = {
-  editor: 'src/pages/keys/code-editor.ts',
-  kubernetes: 'src/kubernetes/object.ts',
-  yaml: 'yaml',
-  csv: 'papaparse',
-  properties: 'dot-properties',
-  toml: 'smol-toml',
-};
+/** What is loaded later. It has its own copy of the little that it shares with the page, which otherwise would be more files to wait for. */
+const LATER = { editor: 'src/pages/keys/code-editor.ts', worker: 'src/worker/worker-main.ts' };
 
 /** The files of the page by path. The names of those in assets/ contain a hash of their content. */
 export async function buildPage() {
   const later = await build({ ...options, entryPoints: LATER });
   const names = Object.keys(later.metafile.outputs).map((path) => basename(path));
+  const pathOf = (id) => `./${names.find((name) => name.startsWith(`${id}-`))}`;
   const plugin = {
     name: 'later',
     setup({ onResolve }) {
-      onResolve({ filter: /./ }, ({ kind, path }) => {
-        if (kind !== 'dynamic-import') return undefined;
-        const [id] = Object.entries(LATER).find(([, source]) => basename(source, '.ts') === basename(path, '.js'));
-        return { path: `./${names.find((name) => name.startsWith(`${id}-`))}`, external: true };
-      });
+      onResolve({ filter: /\/code-editor\.js$/ }, () => ({ path: pathOf('editor'), external: true }));
     },
   };
-  const page = await build({ ...options, entryPoints: ['src/main.tsx'], plugins: [plugin] });
+  const define = { WORKER_FILE: JSON.stringify(pathOf('worker')) };
+  // One file: only the worker loads the libraries for formats.
+  const page = await build({ ...options, entryPoints: ['src/main.tsx'], plugins: [plugin], define, splitting: false });
   const outputs = [...later.outputFiles, ...page.outputFiles];
   const files = new Map(outputs.map(({ path, contents }) => [`assets/${basename(path)}`, contents]));
   const [main, { cssBundle }] = Object.entries(page.metafile.outputs).find(([, { entryPoint }]) => entryPoint);

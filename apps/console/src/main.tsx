@@ -6,6 +6,7 @@ import { App } from './shell/app.js';
 import { drafts } from './values/drafts.js';
 import './styles.css';
 import './pages/keys/keys.css';
+import './pages/actions/actions.css';
 import './page.css';
 import './ui/data-table.css';
 
@@ -19,13 +20,16 @@ if (login !== undefined) {
   preloaded.clear();
   session.resume(login);
 }
+if (!session.isLoginNeeded.peek()) session.actions.enter();
+addEventListener('pageshow', ({ persisted }) => persisted && session.actions.enter());
 render(<App session={session} />, document.getElementById('app')!);
 // What was not needed by now is outdated when it is.
 preloaded.clear();
 addEventListener('beforeunload', (event) => {
-  if (drafts.size > 0) event.preventDefault();
+  if (drafts.size > 0 || session.actions.isRunning) event.preventDefault();
 });
 addEventListener('pagehide', ({ persisted }) => {
+  session.actions.leave();
   // A page that the browser keeps for its Back button still has the login in its memory.
   if (!persisted && session.login !== undefined) keepLogin(tabStorage, session.login, Date.now());
 });

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
+import { join } from 'node:path';
 import type { Browser, Locator, Page } from 'playwright-core';
 
 /** What axe reports of one rule. */
@@ -113,6 +114,42 @@ export class ConsolePage {
 
   put(key: string, value: string, lease = '0'): Promise<unknown> {
     return this.call('kv/put', { key: btoa(key), value: btoa(value), lease });
+  }
+
+  /** Writes keys, many in a transaction. */
+  async putAll(keys: readonly string[], value = 'v'): Promise<void> {
+    for (let at = 0; at < keys.length; at += 128) {
+      const success = keys.slice(at, at + 128).map((key) => ({ request_put: { key: btoa(key), value: btoa(value) } }));
+      await this.call('kv/txn', { success });
+    }
+  }
+
+  /** Of the keys in a folder, whose name ends with `/`. */
+  async count(folder: string): Promise<number> {
+    const request = { key: btoa(folder), range_end: btoa(`${folder.slice(0, -1)}0`), count_only: true };
+    return Number((await this.call<{ readonly count?: string }>('kv/range', request)).count ?? 0);
+  }
+
+  /** @returns the id of a new lease, for {@link put} */
+  async grant(ttlSeconds: number, id = '0'): Promise<string> {
+    return (await this.call<{ readonly ID: string }>('lease/grant', { TTL: ttlSeconds, ID: id })).ID;
+  }
+
+  /**
+   * Only when `KONTIKI_PICTURES` names a folder: for a look at the pages. The second picture is in Chinese; the menu is
+   * behind a dialog, so its option is pressed by a script.
+   */
+  async picture(name: string): Promise<void> {
+    const folder = process.env['KONTIKI_PICTURES'];
+    if (folder === undefined) return;
+    for (const [language, next] of [
+      ['en', '中文'],
+      ['zh', 'English'],
+    ]) {
+      await this.page.screenshot({ path: join(folder, `${name}-${language}.png`) });
+      await this.page.locator('.top').getByText(next!, { exact: true }).dispatchEvent('click');
+    }
+    await this.page.evaluate('localStorage.clear()');
   }
 
   async stored(key: string): Promise<string | undefined> {

@@ -1,9 +1,19 @@
 /**
- * Import and export of keys, for the console and `kontikictl`. It runs in browsers and in Node, and performs no I/O.
+ * Import, export and the other actions on many keys, for the console and `kontikictl`. It runs in browsers and in Node,
+ * and performs no I/O.
  *
  * @packageDocumentation
  */
 
+export { type Change, type ComparedPlan, planImport, planRestore, type RestorePlan } from './actions/compare.js';
+export { type DeletePlan, planDelete } from './actions/delete.js';
+export { type Move, planMove } from './actions/move.js';
+export type { ActionOptions, Phase, Plan, Step } from './actions/plan.js';
+export { REQUEST_OVERHEAD_BYTES, readLimits, sizeOf } from './actions/plan.js';
+export { isRefusal } from './actions/refusals.js';
+export type { ChangedKey } from './actions/review.js';
+export { type Report, resumePlan, runPlan } from './actions/run.js';
+export { rangeOf, type Selected, selectedStore } from './actions/selection.js';
 export {
   decodeText,
   encodeText,
@@ -19,14 +29,6 @@ export type { Entry, Note } from './entries.js';
 export { type ExportChunk, type ExportOptions, exportKeys } from './export.js';
 export { type FormatOptions, formatKeys, type Pair } from './format-keys.js';
 export { EXPORT_EXTENSIONS, EXPORT_FORMATS, type ExportFormat, FILE_FORMATS, type FileFormat } from './formats.js';
-export {
-  applyImport,
-  type Change,
-  type ImportOptions,
-  type ImportOutcome,
-  type ImportPlan,
-  planImport,
-} from './import.js';
 export { MAX_FILE_BYTES, MAX_KEYS, MAX_TEXT_BYTES, MAX_YAML_BYTES } from './limits.js';
 export { MESSAGES, type MessageId, messageText, TransferError } from './messages.js';
 export {
@@ -35,4 +37,4 @@ export {
   type ReadOptions,
   readImportFile,
 } from './read-file.js';
-export type { Put, Store, StoredKey, StoredPage, StoreLimits } from './store.js';
+export type { KeyRange, ReadKeysOptions, Store, StoredKey, StoredPage, StoreLimits, Transaction } from './store.js';

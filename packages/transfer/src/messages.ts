@@ -1,5 +1,8 @@
+import { ACTION_MESSAGES } from './action-messages.js';
+
 /** Everything that an import says, by an id under which the console translates it. `{name}` is replaced by a value. */
 export const MESSAGES = {
+  ...ACTION_MESSAGES,
   'transfer.alias':
     'line {line}: the anchor {name} is not defined before this alias; put a text that begins with * in quotes',
   'transfer.ambiguous':

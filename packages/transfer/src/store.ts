@@ -4,6 +4,7 @@ export interface StoredKey {
   readonly key: Key;
   /** One character per byte. */
   readonly value: string;
+  readonly createRevision: number;
   readonly modRevision: number;
   /** Hexadecimal; empty without a lease. */
   readonly lease: string;
@@ -13,15 +14,41 @@ export interface StoredPage {
   readonly kvs: readonly StoredKey[];
   /** Whether the range has further keys. */
   readonly hasMore: boolean;
+  /** Of all keys in the range, also those beyond the limit. */
+  readonly count: number;
   /** The current revision of the store. */
   readonly revision: number;
 }
 
-/** A put that takes place only if the key has `expected` as its modification revision; 0 if it does not exist. */
-export interface Put {
+/** The keys from `from` to before `end`; the end `\0` is behind all keys. */
+export interface KeyRange {
+  readonly from: Key;
+  readonly end: Key;
+}
+
+/** Compares the modification revision of a key, which is 0 if the key does not exist. With `end`: of each key of a range. */
+export interface Condition {
   readonly key: Key;
-  readonly value: string;
-  readonly expected: number;
+  readonly end?: Key;
+  readonly result: 'EQUAL' | 'GREATER' | 'LESS';
+  readonly revision: number;
+}
+
+export type Operation =
+  /** `lease` is hexadecimal, or empty for none. `undefined` keeps the lease of a key that exists. */
+  | { readonly type: 'put'; readonly key: Key; readonly value: string; readonly lease: string | undefined }
+  | { readonly type: 'delete'; readonly key: Key; readonly end?: Key };
+
+export interface Transaction {
+  readonly conditions: readonly Condition[];
+  readonly operations: readonly Operation[];
+}
+
+export interface ReadKeysOptions {
+  /** Default, and 0: the current one. */
+  readonly revision?: number;
+  /** Whether values and leases may be left empty. */
+  readonly keysOnly?: boolean;
 }
 
 /** What is `undefined` is not known: etcd's default is assumed, or no limit. */
@@ -32,20 +59,24 @@ export interface StoreLimits {
   readonly freeBytes: number | undefined;
   /** Whether there may be keys that the user cannot write. */
   readonly isRestricted: boolean;
+  /** False for a key that the user is known to have no permission for. */
+  readonly mayRead?: (key: Key) => boolean;
+  readonly mayWrite?: (key: Key) => boolean;
 }
 
-/** The cluster. Methods reject with the errors of their transport, which are passed on. */
+/** The cluster. All reads must be linearizable. Methods reject with the errors of their transport, which are passed on. */
 export interface Store {
   limits(): Promise<StoreLimits>;
-  /** Must return the first `limit` keys from `from` to before `end`, in order. Revision 0 is the current one. */
-  range(from: Key, end: Key, options: { readonly revision: number; readonly limit: number }): Promise<StoredPage>;
-  /** Must return those of the keys that exist, read in one linearizable transaction. */
-  read(keys: readonly Key[]): Promise<readonly StoredKey[]>;
+  /** Must return the first `limit` keys from `from` to before `end`, in order. */
+  range(from: Key, end: Key, options: ReadKeysOptions & { readonly limit: number }): Promise<StoredPage>;
+  /** Must return those of the keys that exist, read in one transaction. */
+  read(keys: readonly Key[], options?: ReadKeysOptions): Promise<readonly StoredKey[]>;
+  /** @param id  hexadecimal */
+  hasLease(id: string): Promise<boolean>;
   /**
-   * Must apply all puts in one transaction, or none if a condition fails. Must keep the lease of an existing key, and
-   * must not repeat a request that may have arrived.
+   * Must apply all operations, or none if a condition fails. Must not repeat a request that may have arrived.
    *
-   * @returns whether they were applied
+   * @returns the revision after the operations; `undefined` if a condition has failed
    */
-  write(puts: readonly Put[]): Promise<boolean>;
+  write(transaction: Transaction): Promise<number | undefined>;
 }

@@ -198,9 +198,9 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       '@preact/signals': [''],
       // For build.mjs.
       esbuild: [],
-      'node-diff3': ['values/differences.ts'],
+      diff: ['values/differences.ts'],
       preact: [''],
-      yaml: ['pages/keys/problems.ts', 'kubernetes/object.ts'],
+      yaml: ['worker/jobs.ts', 'kubernetes/object.ts'],
     },
     ioAllowed: [''],
   },

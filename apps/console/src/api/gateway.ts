@@ -1,3 +1,4 @@
+import { isRefusal } from '@kontiki/transfer';
 import { NotOpenedError, socketLines } from './socket-lines.js';
 
 /** A call that the server rejected, or that did not reach it. */
@@ -5,10 +6,13 @@ export class GatewayError extends Error {
   override readonly name = 'GatewayError';
   /** The code of gRPC. */
   readonly code: number;
+  /** Whether the call changes something, and may have been applied or may still be. */
+  readonly isOutcomeUnknown: boolean;
 
-  constructor(code: number, message: string) {
+  constructor(code: number, message: string, isOutcomeUnknown = false) {
     super(message);
     this.code = code;
+    this.isOutcomeUnknown = isOutcomeUnknown;
   }
 }
 
@@ -20,6 +24,9 @@ export const Code = {
   Unavailable: 14,
   Unauthenticated: 16,
 } as const;
+
+/** The methods that change nothing. */
+const READS = /\/(authenticate|get|leases|list|range|status|timetolive|usage)$/;
 
 /** @param path  on the server of the page */
 export type OpenSocket = (path: string, protocols: string[]) => WebSocket;
@@ -61,8 +68,12 @@ export class Gateway {
 
   /** @param method  the path below `/v3/`, such as `kv/range`. @throws GatewayError */
   async call<Response>(method: string, request: object, signal?: AbortSignal): Promise<Response> {
-    const response = await this.#post(method, request, signal);
-    return (await response.json()) as Response;
+    try {
+      return (await (await this.#post(method, request, signal)).json()) as Response;
+    } catch (error) {
+      const { code, message } = error instanceof GatewayError ? error : unreachable(error);
+      throw new GatewayError(code, message, !READS.test(method) && !isRefusal(message));
+    }
   }
 
   /**
@@ -78,7 +89,8 @@ export class Gateway {
     const headers = Object.entries(metadata).map(([name, value]) => [`Grpc-Metadata-${name}`, value] as const);
     const accepted = { Accept: 'application/protobuf', ...Object.fromEntries(headers) };
     const response = await this.#post(method, request, signal, accepted);
-    return new Uint8Array(await response.arrayBuffer());
+    const buffer: ArrayBuffer = await response.arrayBuffer().catch((error) => Promise.reject(unreachable(error)));
+    return new Uint8Array(buffer);
   }
 
   /**

@@ -1,9 +1,10 @@
 import { endOfPrefix, fromBytes, type Key, toBytes } from '@kontiki/transfer';
 import { type ReadonlySignal, signal } from '@preact/signals';
 import { Code, type Gateway, GatewayError } from './gateway.js';
-import { leaseIdOf } from './leases.js';
+import { grantLease, revokeLease } from './leases.js';
 import { decodeRange, type KeyValue, type Range } from './range-response.js';
-import { type KeyRange, Rights } from './rights.js';
+import { Rights } from './rights.js';
+import { transact } from './transfer-store.js';
 
 export interface RangeOptions {
   /** Default: the current one. */
@@ -50,11 +51,6 @@ export function nameOf(entry: Entry): Key {
   return 'key' in entry ? entry.key : entry.folder;
 }
 
-/** The keys of an entry. */
-export function rangeOf(entry: Entry): KeyRange {
-  return { from: nameOf(entry), end: 'key' in entry ? `${entry.key}\0` : endOfPrefix(entry.folder) };
-}
-
 /** A part of a list. */
 export interface ListPage {
   readonly entries: readonly Entry[];
@@ -69,17 +65,14 @@ export interface KeyEvent {
   readonly kv: KeyValue;
 }
 
-/** A write, which takes place only if the key still has `expected` as its modification revision. */
-export type Write =
-  /** `lease` is that of a new key. */
-  | {
-      readonly type: 'put';
-      readonly key: Key;
-      readonly value: Uint8Array;
-      readonly expected: number;
-      readonly lease?: string;
-    }
-  | { readonly type: 'delete'; readonly key: Key; readonly expected: number };
+/** It takes place only if the key still has `expected` as its modification revision; 0 if it does not exist. */
+export interface Put {
+  readonly key: Key;
+  readonly value: Uint8Array;
+  readonly expected: number;
+  /** Gives the key a lease of its own; 0 none. Default: it keeps the one that it has. */
+  readonly ttlSeconds?: number | undefined;
+}
 
 /** After this time the keys that the member has are more useful than none. */
 const MAX_CONFIRMATION_MS = 2000;
@@ -170,50 +163,17 @@ export class KeyStore {
     return { kv: kvs[0], revision: current };
   }
 
-  /** Reads as many keys as a transaction may have in one request. */
-  async getTogether(keys: readonly Key[]): Promise<readonly KeyValue[]> {
-    const success = keys.map((key) => ({ request_range: { key: btoa(key) } }));
-    const { responses = [] } = await this.#gateway.call<TxnBody>('kv/txn', { success });
-    return responses.flatMap(({ response_range: range }) => range?.kvs?.map(keyValueOf) ?? []);
-  }
-
-  /**
-   * Applies all writes or, if one of the keys has changed, none. Existing keys keep their lease.
-   * @param writes  as many as a transaction may have, with different keys
-   * @returns the revision of the writes; `undefined` if a key has changed
-   */
-  async write(writes: readonly Write[]): Promise<number | undefined> {
-    const compare = writes.map(({ key, expected }) => ({
-      key: btoa(key),
-      target: 'MOD',
-      result: 'EQUAL',
-      mod_revision: String(expected),
-    }));
-    const success = writes.map((write) => {
-      const key = btoa(write.key);
-      if (write.type === 'delete') return { request_delete_range: { key } };
-      const lease = write.expected > 0 ? { ignore_lease: true } : write.lease ? { lease: leaseIdOf(write.lease) } : {};
-      return { request_put: { key, value: btoa(fromBytes(write.value)), ...lease } };
+  /** @returns the revision; `undefined` if the key has changed, and nothing is written */
+  async put({ key, value, expected, ttlSeconds }: Put): Promise<number | undefined> {
+    // A lease that is left over after an error has no key, and ends by itself.
+    const granted = ttlSeconds ? await grantLease(this.#gateway, ttlSeconds) : '';
+    const lease = ttlSeconds === undefined && expected > 0 ? undefined : granted;
+    const modRevision = await transact(this.#gateway, {
+      conditions: [{ key, result: 'EQUAL', revision: expected }],
+      operations: [{ type: 'put', key, value: fromBytes(value), lease }],
     });
-    const { succeeded, header } = await this.#gateway.call<TxnBody>('kv/txn', { compare, success });
-    return succeeded ? Number(header.revision) : undefined;
-  }
-
-  /**
-   * Deletes ranges, unless one of their keys was written after `seen`.
-   * @param ranges  as many as a transaction may have operations
-   * @returns whether they were deleted
-   */
-  async deleteRanges(ranges: readonly KeyRange[], seen: number): Promise<boolean> {
-    const encoded = ranges.map(({ from, end }) => ({ key: btoa(from || '\0'), range_end: btoa(end) }));
-    const compare = encoded.map((range) => ({
-      ...range,
-      target: 'MOD',
-      result: 'LESS',
-      mod_revision: String(seen + 1),
-    }));
-    const success = encoded.map((range) => ({ request_delete_range: range }));
-    return (await this.#gateway.call<TxnBody>('kv/txn', { compare, success })).succeeded === true;
+    if (modRevision === undefined && granted !== '') await revokeLease(this.#gateway, granted).catch(() => {});
+    return modRevision;
   }
 
   /**
@@ -222,7 +182,8 @@ export class KeyStore {
    */
   async *watch(from: Key, end: Key, revision: number, signal: AbortSignal): AsyncGenerator<readonly KeyEvent[], void> {
     const range = { key: btoa(from || '\0'), ...(end !== '' && { range_end: btoa(end) }) };
-    const request = { create_request: { ...range, start_revision: String(revision) } };
+    // In fragments: the history of a large value would otherwise be one message, which is parsed in one task.
+    const request = { create_request: { ...range, start_revision: String(revision), fragment: true } };
     for await (const response of this.#gateway.stream<WatchBody>('watch', request, signal)) {
       const { canceled, cancel_reason: reason, compact_revision: compacted, events = [] } = response;
       if (compacted !== undefined)
@@ -284,10 +245,6 @@ interface ListBody extends Pick<ListPage, 'searched'> {
   readonly next?: string;
 }
 
-interface Header {
-  readonly revision: string;
-}
-
 interface KeyValueBody {
   readonly key?: string;
   readonly value?: string;
@@ -295,14 +252,6 @@ interface KeyValueBody {
   readonly mod_revision?: string;
   readonly version?: string;
   readonly lease?: string;
-}
-
-interface TxnBody {
-  readonly header: Header;
-  readonly succeeded?: boolean;
-  readonly responses?: readonly {
-    readonly response_range?: { readonly kvs?: readonly KeyValueBody[] };
-  }[];
 }
 
 interface WatchBody {

@@ -1,4 +1,4 @@
-import { endOfPrefix, type Key } from '@kontiki/transfer';
+import { endOfPrefix, type Key, type KeyRange } from '@kontiki/transfer';
 import type { Gateway } from './gateway.js';
 
 export interface Permission {
@@ -11,12 +11,6 @@ export interface Permission {
 
 /** Has all permissions, and those of administration. */
 export const ROOT = 'root';
-
-/** The keys from `from` to before `end`; the end `\0` is behind all keys. */
-export interface KeyRange {
-  readonly from: Key;
-  readonly end: Key;
-}
 
 /** Greater than every key, whose characters are bytes. */
 const LAST = '\u0100';

@@ -1,7 +1,8 @@
-import { fromBytes, type Store, type StoredKey, toBytes } from '@kontiki/transfer';
+import { fromBytes, type ReadKeysOptions, type Store, type StoredKey, type Transaction } from '@kontiki/transfer';
 import type { Gateway } from './gateway.js';
-import type { KeyStore } from './key-store.js';
-import type { KeyValue } from './range-response.js';
+import { leaseIdOf } from './leases.js';
+import { fieldsOf } from './protobuf.js';
+import { decodeRange, type KeyValue } from './range-response.js';
 import type { Rights } from './rights.js';
 
 interface StatusBody {
@@ -10,11 +11,31 @@ interface StatusBody {
   readonly limits?: readonly { readonly name: string; readonly value?: string }[];
 }
 
-/** The cluster, for import and export. Its methods throw GatewayError. */
-export function transferStore(gateway: Gateway, keys: KeyStore, rights: Rights): Store {
+/** After this time a member that does not respond is an error. The cluster's own timeouts are shorter. */
+const TIMEOUT_MS = 30_000;
+/** Values are converted in tasks of this size. */
+const SLICE_BYTES = 4 * 2 ** 20;
+/** The field `responses` of a `TxnResponse`. */
+const RESPONSES = 3;
+
+/**
+ * The cluster, for the actions on many keys. Its methods throw GatewayError.
+ * @param serializable  reads what the member has, also without a leader. Only for an export
+ */
+export function transferStore(gateway: Gateway, rights: Rights, serializable = false): Store {
+  const timeout = (): AbortSignal => AbortSignal.timeout(TIMEOUT_MS);
+  // Fails at once instead of waiting for a leader.
+  const message = (method: string, request: object): Promise<Uint8Array<ArrayBuffer>> =>
+    gateway.message(method, request, timeout(), serializable ? {} : { hasleader: 'true' });
+  const fieldsFor = ({ revision = 0, keysOnly = false }: ReadKeysOptions): object => ({
+    revision: String(revision),
+    keys_only: keysOnly,
+    serializable,
+  });
   return {
     async limits() {
-      const { limits = [], dbSizeQuota, dbSizeInUse } = await gateway.call<StatusBody>('maintenance/status', {});
+      const status = await gateway.call<StatusBody>('maintenance/status', {}, timeout());
+      const { limits = [], dbSizeQuota, dbSizeInUse } = status;
       const limit = (name: string): number | undefined =>
         Number(limits.find((each) => each.name === name)?.value) || undefined;
       return {
@@ -22,25 +43,62 @@ export function transferStore(gateway: Gateway, keys: KeyStore, rights: Rights):
         maxTxnOps: limit('max-txn-ops'),
         freeBytes: Number(dbSizeQuota) > 0 ? Number(dbSizeQuota) - Number(dbSizeInUse ?? 0) : undefined,
         isRestricted: !rights.isRoot,
+        ...(!rights.isRoot && { mayRead: (key) => rights.canRead(key), mayWrite: (key) => rights.canWrite(key) }),
       };
     },
     async range(from, end, options) {
-      const { kvs, count, revision } = await keys.range(from, end, options);
-      return { kvs: kvs.map(storedKeyOf), hasMore: count > kvs.length, revision };
+      const request = { key: btoa(from), range_end: btoa(end), limit: String(options.limit), ...fieldsFor(options) };
+      const { kvs, count, revision } = decodeRange(await message('kv/range', request));
+      return { kvs: await storedKeysOf(kvs), hasMore: count > kvs.length, count, revision };
     },
-    read: async (names) => (await keys.getTogether(names)).map(storedKeyOf),
-    async write(puts) {
-      const writes = puts.map(({ key, value, expected }) => ({
-        type: 'put' as const,
-        key,
-        value: toBytes(value),
-        expected,
-      }));
-      return (await keys.write(writes)) !== undefined;
+    async read(keys, options = {}) {
+      const success = keys.map((key) => ({ request_range: { key: btoa(key), ...fieldsFor(options) } }));
+      const responses = [...fieldsOf(await message('kv/txn', { success }))].filter(
+        ({ number }) => number === RESPONSES,
+      );
+      const ranges = responses.flatMap(({ value }) => [...fieldsOf(value as Uint8Array<ArrayBuffer>)]);
+      return storedKeysOf(ranges.flatMap(({ value }) => decodeRange(value as Uint8Array<ArrayBuffer>).kvs));
     },
+    async hasLease(id) {
+      const request = { ID: leaseIdOf(id) };
+      return (await gateway.call<{ readonly TTL?: string }>('lease/timetolive', request, timeout())).TTL !== '-1';
+    },
+    write: (transaction) => transact(gateway, transaction),
   };
 }
 
-function storedKeyOf(kv: KeyValue): StoredKey {
-  return { ...kv, value: fromBytes(kv.value) };
+/** {@link Store.write}. @throws GatewayError */
+export async function transact(gateway: Gateway, { conditions, operations }: Transaction): Promise<number | undefined> {
+  const compare = conditions.map(({ key, end = '', result, revision }) => ({
+    key: btoa(key),
+    range_end: btoa(end),
+    target: 'MOD',
+    result,
+    mod_revision: String(revision),
+  }));
+  const success = operations.map((operation) => {
+    const key = btoa(operation.key);
+    if (operation.type === 'delete') return { request_delete_range: { key, range_end: btoa(operation.end ?? '') } };
+    const { value, lease } = operation;
+    const leased = lease === undefined ? { ignore_lease: true } : lease !== '' && { lease: leaseIdOf(lease) };
+    return { request_put: { key, value: btoa(value), ...leased } };
+  });
+  const { succeeded, header } = await gateway.call<{
+    readonly header: { readonly revision: string };
+    readonly succeeded?: boolean;
+  }>('kv/txn', { compare, success }, AbortSignal.timeout(TIMEOUT_MS));
+  return succeeded ? Number(header.revision) : undefined;
+}
+
+async function storedKeysOf(kvs: readonly KeyValue[]): Promise<readonly StoredKey[]> {
+  const stored: StoredKey[] = [];
+  let bytes = 0;
+  for (const kv of kvs) {
+    stored.push({ ...kv, value: fromBytes(kv.value) });
+    bytes += kv.value.length;
+    if (bytes < SLICE_BYTES) continue;
+    bytes = 0;
+    await new Promise((resolve) => setTimeout(resolve));
+  }
+  return stored;
 }

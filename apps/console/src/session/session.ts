@@ -9,6 +9,7 @@ import type { Revisions } from '../api/revisions.js';
 import { Rights, readRights } from '../api/rights.js';
 import { transferStore } from '../api/transfer-store.js';
 import { drafts } from '../values/drafts.js';
+import { Actions } from './actions.js';
 import type { Login } from './kept-login.js';
 import { Router } from './route.js';
 
@@ -25,6 +26,9 @@ interface Settings {
   readonly needsLogin: boolean;
 }
 
+/** A signed token is refused after each change of users or roles. A watch has these texts with another code. */
+const NEEDS_LOGIN = /user name is empty|revision of auth store is old|invalid auth token/;
+
 /** The connection to the member, and what all pages share. */
 export class Session {
   readonly gateway: Gateway;
@@ -32,6 +36,12 @@ export class Session {
   readonly leaseDeadlines: LeaseDeadlines;
   /** Whether the member is cut off from the majority. The shell finds it out. */
   readonly isQuorumLost: Signal<boolean> = signal(false);
+  readonly actions: Actions = new Actions({
+    store: () => this.transferStore,
+    user: () => this.#user.peek(),
+    report: (error) => this.report(error),
+    storage: () => localStorage,
+  });
   readonly router: Router = new Router();
   readonly settings: Settings;
   readonly #revisions = signal<Revisions>({ oldest: 1, newest: 1, times: [] });
@@ -78,7 +88,7 @@ export class Session {
   }
 
   get transferStore(): Store {
-    return transferStore(this.gateway, this.keys, this.#rights.value);
+    return transferStore(this.gateway, this.#rights.value);
   }
 
   get isLoginNeeded(): ReadonlySignal<boolean> {
@@ -88,9 +98,12 @@ export class Session {
   /** @throws GatewayError */
   async logIn(name: string, password: string): Promise<void> {
     await this.gateway.logIn(name, password);
+    // What was left when a login ended belongs to its user.
+    if (![name, ''].includes(this.#user.peek())) this.#leave();
     this.#rights.value = await readRights(this.gateway, name);
     this.#isLoginNeeded.value = false;
     this.#user.value = name;
+    this.actions.enter();
   }
 
   /** `undefined` if nobody is logged in. */
@@ -112,15 +125,20 @@ export class Session {
   }
 
   logOut(): void {
+    this.#leave();
     this.gateway.logOut();
-    drafts.clear();
     this.#user.value = '';
     this.#isLoginNeeded.value = true;
   }
 
+  #leave(): void {
+    this.actions.leave();
+    drafts.clear();
+  }
+
   /** Asks for a login if that is what an error is about, and reads the rights again after a refusal. */
   report({ code, message }: GatewayError): void {
-    if (code === Code.Unauthenticated || /user name is empty/.test(message)) this.#isLoginNeeded.value = true;
+    if (code === Code.Unauthenticated || NEEDS_LOGIN.test(message)) this.#isLoginNeeded.value = true;
     if (code === Code.PermissionDenied) this.#readRightsAgain();
   }
 

@@ -3,12 +3,15 @@ import { useEffect, useErrorBoundary, useState } from 'preact/hooks';
 import type { TextId } from '../i18n/en.js';
 import { t } from '../i18n/index.js';
 import { AccessPage } from '../pages/access/access-page.js';
+import { ActionBar } from '../pages/actions/action-bar.js';
 import { ClusterPage } from '../pages/cluster/cluster-page.js';
 import { KeysPage } from '../pages/keys/keys-page.js';
 import { LivePage } from '../pages/live/live-page.js';
 import type { Route } from '../session/route.js';
 import { type Session, SessionContext } from '../session/session.js';
+import { Confirm } from '../ui/confirm.js';
 import { Problem } from '../ui/task.js';
+import { drafts } from '../values/drafts.js';
 import { Help } from './help.js';
 import { Login } from './login.js';
 import { SettingsMenu } from './settings-menu.js';
@@ -37,6 +40,8 @@ export function App({ session }: { readonly session: Session }): JSX.Element {
     addEventListener('keydown', handleShortcut);
     return () => removeEventListener('keydown', handleShortcut);
   }, []);
+  const [isLeaving, setLeaving] = useState(false);
+  const logOut = (): void => (drafts.size > 0 || session.actions.isRunning ? setLeaving(true) : session.logOut());
   const openHelp = (): void => setHelpOpen(true);
   const { member, version, isReadOnly } = session.settings;
   const { page, params } = session.router.route.value;
@@ -73,7 +78,7 @@ export function App({ session }: { readonly session: Session }): JSX.Element {
           {t('member.name')} {member}
         </span>
         {user !== '' && (
-          <button type="button" class="quiet" onClick={() => session.logOut()}>
+          <button type="button" class="quiet" onClick={logOut}>
             {t('login.logOut')}
             <span class="if-wide"> ({user})</span>
           </button>
@@ -84,11 +89,23 @@ export function App({ session }: { readonly session: Session }): JSX.Element {
         </button>
       </header>
       <TroubleBar isExplained={current.id === 'cluster' && !session.isLoginNeeded.value} />
+      <ActionBar />
       <main>
         <Boundary route={session.router.route.value}>
           {session.isLoginNeeded.value ? <Login /> : <current.Content key={user} />}
         </Boundary>
       </main>
+      {isLeaving && (
+        <Confirm
+          title={t('login.logOut')}
+          action={t('login.logOut')}
+          isDangerous
+          run={async () => session.logOut()}
+          onClose={() => setLeaving(false)}
+        >
+          <p>{t('login.unfinished')}</p>
+        </Confirm>
+      )}
       {isHelpOpen && <Help onClose={() => setHelpOpen(false)} />}
     </SessionContext.Provider>
   );

@@ -8,7 +8,7 @@ import { Problem, useTask } from '../ui/task.js';
 export function Login(): JSX.Element {
   const session = useSession();
   const task = useTask();
-  const [name, setName] = useState('');
+  const [name, setName] = useState(session.user.peek());
   const [password, setPassword] = useState('');
   const user = useRef<HTMLInputElement>(null);
   useEffect(() => user.current!.focus(), []);
@@ -19,7 +19,7 @@ export function Login(): JSX.Element {
   return (
     <form class="login" onSubmit={submit}>
       <h2>{t('login.logIn')}</h2>
-      <p>{t('login.explained')}</p>
+      <p>{t(session.user.value === '' ? 'login.explained' : 'login.ended')}</p>
       <label class="field">
         {t('login.user')}
         <input

@@ -8,7 +8,7 @@ import { usePolling } from '../ui/polling.js';
 const REFRESH_MS = 1500;
 
 /**
- * Says above every page that members are gone or in trouble, and what still works. It needs no login: without a quorum
+ * Says above every page that members are gone or in trouble, that an alarm rejects writes, and what still works. It needs no login: without a quorum
  * there is none.
  * @param isExplained  the page below says all of it, and more
  */
@@ -25,6 +25,8 @@ export function TroubleBar({ isExplained }: { readonly isExplained: boolean }): 
   const troubles = members.flatMap(({ id, name, trouble }) =>
     trouble.map((kind) => `${name || id}: ${t(`trouble.${kind}`)}.`),
   );
+  const alarms = new Set(members.flatMap((member) => member.alarms));
+  const alarmed = (['NOSPACE', 'CORRUPT'] as const).filter((each) => alarms.has(each)).map((each) => t(`bar.${each}`));
   const missing = silent.length > 0 ? [t('health.silent', { members: silent.join(', ') })] : [];
   const [facts, consequence] =
     error !== undefined
@@ -32,12 +34,12 @@ export function TroubleBar({ isExplained }: { readonly isExplained: boolean }): 
       : isLost
         ? [[t('health.noLeader'), ...missing], t(isLoginNeeded.value ? 'bar.noLogin' : 'bar.noQuorum')]
         : [
-            [...missing, ...troubles],
+            [...alarmed, ...missing, ...troubles],
             silent.length > 0 ? t('health.silentExplained', { spare: connected - needed }) : '',
           ];
   if (facts.length === 0) return null;
   return (
-    <p class={`trouble ${error !== undefined || isLost ? 'bad' : 'warning'}`} role="alert">
+    <p class={`trouble ${error !== undefined || isLost || alarmed.length > 0 ? 'bad' : 'warning'}`} role="alert">
       <strong>{facts.join(' ')}</strong> {consequence}{' '}
       {isLost && isLoginNeeded.value ? t('health.quorumRemedy') : <a href="#/cluster">{t('bar.remedy')}</a>}
     </p>

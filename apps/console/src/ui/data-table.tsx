@@ -19,6 +19,8 @@ export interface Column<Row> {
   readonly class?: string;
   /** What it is sorted by: numbers begin with the largest, `undefined` is last. Must depend on nothing but the row. */
   readonly sortKey: (row: Row) => string | number | undefined;
+  /** Numbers begin with the smallest. */
+  readonly isAscendingFirst?: true;
   readonly cell: (row: Row) => ComponentChildren;
 }
 
@@ -33,6 +35,8 @@ interface DataTableProps<Row> {
   readonly nameOf: (row: Row) => string;
   /** The column that the rows are sorted by at first. */
   readonly order: { readonly id: string; readonly desc: boolean };
+  /** Is told the column that the user sorts by. */
+  readonly onSort?: (id: string) => void;
   /** With it rows can be selected. Renders what can be done with them. */
   readonly actions?: ((selected: readonly Row[], clear: () => void) => ComponentChildren) | undefined;
 }
@@ -53,14 +57,16 @@ export function DataTable<Row extends object>({
   columns,
   nameOf,
   order,
+  onSort,
   actions,
 }: DataTableProps<Row>): JSX.Element {
   const [table] = useState(() =>
     constructTable<typeof features, Row>({
       features,
       data: rows,
-      columns: columns.map(({ id, sortKey }) => ({
+      columns: columns.map(({ id, sortKey, isAscendingFirst }) => ({
         id,
+        ...(isAscendingFirst && { sortDescFirst: false }),
         accessorFn: sortKey,
         sortFn: sortFn_basic,
         sortUndefined: 'last',
@@ -107,6 +113,7 @@ export function DataTable<Row extends object>({
                     type="button"
                     onClick={() => {
                       column.toggleSorting();
+                      onSort?.(id);
                       rewind();
                     }}
                   >

@@ -9,10 +9,11 @@ interface DialogProps {
   readonly children: ComponentChildren;
 }
 
-/** A modal dialog, open as long as it is rendered. Escape and a press beside it close it. */
+/** A modal dialog, open as long as it is rendered. Escape closes it, and so does a press beside it if nothing was typed. */
 export function Dialog({ title, onClose, isWide = false, children }: DialogProps): JSX.Element {
   const element = useRef<HTMLDialogElement>(null);
   const id = useId();
+  const isEdited = useRef(false);
   useLayoutEffect(() => {
     const dialog = element.current!;
     dialog.showModal();
@@ -28,7 +29,10 @@ export function Dialog({ title, onClose, isWide = false, children }: DialogProps
       aria-labelledby={id}
       // After Escape; but not if it is closed because it is no longer rendered.
       onClose={({ currentTarget }) => currentTarget.isConnected && onClose()}
-      onMouseDown={({ target, currentTarget }) => target === currentTarget && onClose()}
+      onMouseDown={({ target, currentTarget }) => target === currentTarget && !isEdited.current && onClose()}
+      onInput={() => {
+        isEdited.current = true;
+      }}
     >
       <section>
         <header>

@@ -35,10 +35,17 @@ export function useTask(): Task {
   };
 }
 
+interface ProblemProps {
+  readonly error: Error | undefined;
+  /** Whether something else says what has become of a change. */
+  readonly isOutcomeTold?: boolean;
+}
+
 /** Explains an error, with the text of the server. Nothing without an error. */
-export function Problem({ error }: { readonly error: Error | undefined }): JSX.Element | null {
+export function Problem({ error, isOutcomeTold = false }: ProblemProps): JSX.Element | null {
   if (error === undefined) return null;
-  const explained = explanationOf(error);
+  const isUnknown = error instanceof GatewayError && error.isOutcomeUnknown && !isOutcomeTold;
+  const explained = isUnknown ? t('error.unknown') : explanationOf(error);
   return (
     <p class="problem" role="alert">
       {explained !== undefined && <strong>{explained} </strong>}
@@ -48,7 +55,8 @@ export function Problem({ error }: { readonly error: Error | undefined }): JSX.E
 }
 
 function explanationOf(error: Error): string | undefined {
-  if (error instanceof TransferError) return t('import.refused');
+  if (error instanceof TransferError)
+    return t(error.code.startsWith('transfer.export') ? 'export.refused' : 'import.refused');
   if (!(error instanceof GatewayError)) return undefined;
   if (error.code === Code.Unavailable)
     return t(/^etcdserver:/.test(error.message) ? 'error.cluster' : 'error.unavailable');

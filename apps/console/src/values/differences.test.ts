@@ -1,6 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { diffLines, merge, mergedText } from './differences.js';
+import { diffLines, diffPages, hunksOf } from './differences.js';
+import { merge } from './merge.js';
+import { mergedText } from './merge-parts.js';
 
 const text = fc.array(fc.constantFrom('a', 'b', 'c', ''), { maxLength: 12 }).map((lines) => lines.join('\n'));
 
@@ -17,6 +19,17 @@ describe('a difference', () => {
         expect([side('added'), side('removed')]).toEqual([before, after]);
       }),
     );
+  });
+
+  it('finds one changed line among many equal ones, as in a long list in JSON', () => {
+    const lines = Array.from({ length: 100_000 }, (_, i) => ['{', '"port": 80', '},'][i % 3]!);
+    const [before, after] = [lines.join('\n'), lines.with(16, '"port": 81').with(90_001, '"port": 82').join('\n')];
+    expect(diffPages(before, after)[0]!.match(/^[−+].*/gm)).toHaveLength(4);
+    expect(merge(before, after, `first\n${before}`)).toEqual([{ kind: 'merged', text: `first\n${after}\n` }]);
+  });
+
+  it('replaces all between the first and the last change if it has no more time', () => {
+    expect(hunksOf([...'xabcabcy'], [...'xcbacbay'], -1)).toEqual([{ from: 1, end: 7, lines: [...'cbacba'] }]);
   });
 
   it('leaves out equal lines that are far from a change', () => {
@@ -47,6 +60,18 @@ describe('a merge', () => {
       fc.property(text, text, (base, changed) => {
         expect(mergedText(merge(base, changed, base), new Map())).toBe(changed);
         expect(mergedText(merge(base, base, changed), new Map())).toBe(changed);
+      }),
+    );
+  });
+
+  it('has both changes if they are apart, and an equal change once', () => {
+    fc.assert(
+      fc.property(text, text, text, (first, second, changed) => {
+        const joined = (...texts: string[]): string =>
+          texts.map((each, i) => each.replace(/^/gm, `${i}`)).join('\n-\n');
+        const parts = merge(joined(first, second), joined(changed, second), joined(first, changed));
+        expect(parts).toEqual([{ kind: 'merged', text: `${joined(changed, changed)}\n` }]);
+        expect(merge(first, changed, changed)).toEqual([{ kind: 'merged', text: `${changed}\n` }]);
       }),
     );
   });

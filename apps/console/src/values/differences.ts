@@ -1,4 +1,12 @@
-import { diff3Merge, diffComm } from 'node-diff3';
+import { diffArrays } from 'diff';
+import { withVisibleControls } from './formats.js';
+
+/** The lines `from` to before `end` of a text are replaced by `lines`. */
+export interface Hunk {
+  readonly from: number;
+  readonly end: number;
+  readonly lines: readonly string[];
+}
 
 export type DiffLine =
   | { readonly kind: 'same' | 'removed' | 'added'; readonly text: string }
@@ -7,63 +15,77 @@ export type DiffLine =
 
 /** Equal lines that are kept beside a difference. */
 const CONTEXT = 3;
+/** After this time all lines from the first to the last change count as replaced. */
+const MAX_COMPARISON_MS = 2000;
+const PAGE_LINES = 500;
+const MARKS = { same: ' ', removed: '−', added: '+' } as const;
+
+/** What turns some lines into others, in order, with at least one equal line between two hunks. */
+export function hunksOf(
+  before: readonly string[],
+  after: readonly string[],
+  maxMs: number = MAX_COMPARISON_MS,
+): Hunk[] {
+  const shorter = Math.min(before.length, after.length);
+  let head = 0;
+  while (head < shorter && before[head] === after[head]) head++;
+  let tail = 0;
+  while (head + tail < shorter && before.at(-1 - tail) === after.at(-1 - tail)) tail++;
+  const [old, next] = [before.slice(head, before.length - tail), after.slice(head, after.length - tail)];
+  const changes = diffArrays(old, next, { timeout: maxMs });
+  if (changes === undefined) return [{ from: head, end: head + old.length, lines: next }];
+  const hunks: Hunk[] = [];
+  let at = head;
+  for (const { added, removed, value } of changes) {
+    const end = added ? at : at + value.length;
+    if (added || removed) {
+      const { from, lines } = hunks.at(-1)?.end === at ? hunks.pop()! : { from: at, lines: [] };
+      hunks.push({ from, end, lines: added ? [...lines, ...value] : lines });
+    }
+    at = end;
+  }
+  return hunks;
+}
 
 /** Compares two texts line by line. Long runs of equal lines are left out. */
 export function diffLines(before: string, after: string): readonly DiffLine[] {
-  const chunks = diffComm(linesOf(before), linesOf(after));
-  return chunks.flatMap((chunk, i): DiffLine[] => {
-    if (chunk.common === undefined) {
-      return [
-        ...chunk.buffer1.map((text): DiffLine => ({ kind: 'removed', text })),
-        ...chunk.buffer2.map((text): DiffLine => ({ kind: 'added', text })),
-      ];
-    }
-    const lines = chunk.common.map((text): DiffLine => ({ kind: 'same', text }));
-    const head = i === 0 ? 0 : CONTEXT;
-    const tail = i === chunks.length - 1 ? 0 : CONTEXT;
-    const count = lines.length - head - tail;
-    if (count <= 1) return lines;
-    return [...lines.slice(0, head), { kind: 'skipped', count }, ...lines.slice(lines.length - tail)];
-  });
+  const old = linesOf(before);
+  const result: DiffLine[] = [];
+  const add = (kind: keyof typeof MARKS, lines: readonly string[]): void => {
+    for (const text of lines) result.push({ kind, text });
+  };
+  const addEqual = (from: number, end: number, head: number, tail: number): void => {
+    const count = end - from - head - tail;
+    if (count <= 1) return add('same', old.slice(from, end));
+    add('same', old.slice(from, from + head));
+    result.push({ kind: 'skipped', count });
+    add('same', old.slice(end - tail, end));
+  };
+  let at = 0;
+  for (const { from, end, lines } of hunksOf(old, linesOf(after))) {
+    addEqual(at, from, result.length === 0 ? 0 : CONTEXT, CONTEXT);
+    add('removed', old.slice(from, end));
+    add('added', lines);
+    at = end;
+  }
+  addEqual(at, old.length, result.length === 0 ? 0 : CONTEXT, 0);
+  return result;
+}
+
+/**
+ * {@link diffLines} as texts, which pass from a worker to the page at once. A line begins with its mark and a space, or
+ * is the number of lines that are left out. Equal texts have no page.
+ */
+export function diffPages(before: string, after: string): readonly string[] {
+  const lines = (before === after ? [] : diffLines(before, after)).map((line) =>
+    line.kind === 'skipped' ? String(line.count) : `${MARKS[line.kind]} ${withVisibleControls(line.text)}`,
+  );
+  return Array.from({ length: Math.ceil(lines.length / PAGE_LINES) }, (_, page) =>
+    lines.slice(page * PAGE_LINES, (page + 1) * PAGE_LINES).join('\n'),
+  );
 }
 
 /** An empty text has no line: the first version of a key removes nothing. */
 function linesOf(text: string): string[] {
   return text === '' ? [] : text.split('\n');
-}
-
-/** A part of a merge. */
-export type MergePart =
-  | { readonly kind: 'merged'; readonly lines: readonly string[] }
-  /** Both sides changed the same lines, differently. */
-  | { readonly kind: 'conflict'; readonly mine: readonly string[]; readonly theirs: readonly string[] };
-
-/**
- * Merges two changes of one text, line by line.
- * @param base  the text that both have changed
- */
-export function merge(base: string, mine: string, theirs: string): readonly MergePart[] {
-  const regions = diff3Merge(mine.split('\n'), base.split('\n'), theirs.split('\n'), { excludeFalseConflicts: true });
-  return regions.map(
-    (region): MergePart =>
-      region.ok !== undefined
-        ? { kind: 'merged', lines: region.ok }
-        : { kind: 'conflict', mine: region.conflict!.a, theirs: region.conflict!.b },
-  );
-}
-
-export type Choice = 'mine' | 'theirs' | 'both';
-
-/**
- * The text of a merge.
- * @param choices  by the index of the part. Conflicts without a choice keep `mine`
- */
-export function mergedText(parts: readonly MergePart[], choices: ReadonlyMap<number, Choice>): string {
-  return parts
-    .flatMap((part, i) => {
-      if (part.kind === 'merged') return part.lines;
-      const choice = choices.get(i) ?? 'mine';
-      return choice === 'both' ? [...part.mine, ...part.theirs] : part[choice];
-    })
-    .join('\n');
 }

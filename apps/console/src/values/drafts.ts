@@ -8,6 +8,8 @@ export interface Draft {
   readonly base: KeyValue | undefined;
   readonly text: string;
   readonly format: Format;
+  /** Of a new key, as they were typed. */
+  readonly fields?: { readonly name: string; readonly ttl: string };
 }
 
 /** Drafts by their key, that of a new one by an empty name. They outlive their editor: other keys are looked at meanwhile. */

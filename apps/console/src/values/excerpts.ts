@@ -5,15 +5,21 @@ import { withVisibleControls } from './formats.js';
 const MAX_CHARACTERS = 160;
 /** Equal characters that are kept before the first difference. */
 const CONTEXT = 20;
+/** A table has many values, of up to a megabyte each. */
+const MAX_READ_BYTES = 8192;
 
 /**
  * A short part of each value, as text or else in hex. Of two long ones it is the part in which they begin to differ.
  * @param values  one character per byte
  */
 export function excerptsOf(values: readonly string[]): readonly string[] {
-  const texts = values.map(fromUtf8);
+  // A character that is cut would make text look like other bytes.
+  const starts = values.map((each) =>
+    each.length > MAX_READ_BYTES ? each.slice(0, MAX_READ_BYTES).replace(/[\xc0-\xff][\x80-\xbf]{0,3}$/, '') : each,
+  );
+  const texts = starts.map(fromUtf8);
   const isText = !texts.includes(undefined);
-  const whole = isText ? (texts as string[]) : values;
+  const whole = isText ? (texts as string[]) : starts;
   const max = isText ? MAX_CHARACTERS : MAX_CHARACTERS / 4;
   const [first = '', second = ''] = whole;
   let equal = 0;

@@ -1,9 +1,15 @@
-import { decodeText, encodeText, fromBytes, type Key } from '@kontiki/transfer';
+import { decodeText, encodeText, type Key } from '@kontiki/transfer';
 
 /** How a value is shown and edited. */
 export type Format = 'text' | 'json' | 'yaml' | 'hex';
 /** `kubernetes`: encoded objects, which are shown as YAML and cannot be edited as such. */
 export type ShownFormat = Format | 'kubernetes';
+
+export interface ShownValue {
+  readonly text: string;
+  /** That of `text`: objects that cannot be decoded are shown as hex. */
+  readonly format: ShownFormat;
+}
 
 export const FORMATS: readonly Format[] = ['text', 'json', 'yaml', 'hex'];
 
@@ -39,15 +45,20 @@ export function showValue(value: Uint8Array, format: ShownFormat): string {
 
 /** The value as it is edited. Saving it unchanged keeps every byte. */
 export function editableText(value: Uint8Array, format: Format): string {
-  return format === 'hex' ? hexLines(value).join('\n') : (decodeText(value) ?? hexLines(value).join('\n'));
+  return (format === 'hex' ? undefined : decodeText(value)) ?? hexText(value);
 }
 
 /** The bytes of an edited text; `undefined` if it is not valid hex. */
 export function parseValue(text: string, format: Format): Uint8Array<ArrayBuffer> | undefined {
   if (format !== 'hex') return encodeText(text);
-  const digits = text.replace(/\s+/g, '');
-  if (digits.length % 2 === 1 || /[^\da-f]/i.test(digits)) return undefined;
-  return Uint8Array.from(digits.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16));
+  const bytes = new Uint8Array(text.length >> 1);
+  let digits = 0;
+  for (let at = 0; at < text.length; at++) {
+    const digit = DIGIT_VALUES[text.charCodeAt(at)] ?? -1;
+    if (digit >= 0) bytes[digits >> 1]! |= digits++ % 2 === 0 ? digit << 4 : digit;
+    else if (text[at]!.trim() !== '') return undefined;
+  }
+  return digits % 2 === 0 ? bytes.slice(0, digits / 2) : undefined;
 }
 
 /** @returns the message of the parser; `undefined` if the text is valid JSON */
@@ -97,22 +108,40 @@ export function withVisibleControls(text: string): string {
 
 const ROW_BYTES = 16;
 
-function hexLines(bytes: Uint8Array): string[] {
-  const lines: string[] = [];
-  for (let at = 0; at < bytes.length; at += ROW_BYTES) {
-    const row = [...bytes.subarray(at, at + ROW_BYTES)];
-    lines.push(row.map((byte) => byte.toString(16).padStart(2, '0')).join(' '));
+const DIGITS = encodeText('0123456789abcdef');
+/** By the code of a character; -1 if it is no digit. */
+const DIGIT_VALUES = Int8Array.from({ length: 128 }, (_, code) => DIGITS.indexOf(code >= 0x41 ? code | 0x20 : code));
+const [SPACE, LF, DOT] = [0x20, 0x0a, 0x2e];
+/** The columns of a dump at which bytes and characters begin, and the length of a line with its end. */
+const [BYTES_COLUMN, TEXT_COLUMN, DUMP_LINE] = [10, 59, 76];
+
+/** Both texts are put together as bytes: with a string for each byte a megabyte takes a second. */
+function hexText(bytes: Uint8Array): string {
+  const text = new Uint8Array(bytes.length * 3);
+  for (let at = 0; at < bytes.length; at++) {
+    writeHex(text, at * 3, bytes[at]!, 2);
+    text[at * 3 + 2] = (at + 1) % ROW_BYTES === 0 ? LF : SPACE;
   }
-  return lines;
+  return decodeText(text.subarray(0, -1))!;
 }
 
 /** Offset, bytes and their ASCII characters, like `hexdump -C`. */
 function hexDump(bytes: Uint8Array): string {
-  return hexLines(bytes)
-    .map((hex, i) => {
-      const row = bytes.subarray(i * ROW_BYTES, (i + 1) * ROW_BYTES);
-      const offset = (i * ROW_BYTES).toString(16).padStart(8, '0');
-      return `${offset}  ${hex.padEnd(ROW_BYTES * 3)} ${fromBytes(row).replace(/[^\x20-\x7e]/g, '.')}`;
-    })
-    .join('\n');
+  const text = new Uint8Array(Math.ceil(bytes.length / ROW_BYTES) * DUMP_LINE).fill(SPACE);
+  let end = 0;
+  for (let at = 0; at < bytes.length; at++) {
+    const byte = bytes[at]!;
+    const column = at % ROW_BYTES;
+    const line = ((at - column) / ROW_BYTES) * DUMP_LINE;
+    if (column === 0) writeHex(text, line, at, 8);
+    writeHex(text, line + BYTES_COLUMN + column * 3, byte, 2);
+    end = line + TEXT_COLUMN + column + 1;
+    text[end - 1] = byte >= SPACE && byte < 0x7f ? byte : DOT;
+    text[end] = LF;
+  }
+  return decodeText(text.subarray(0, end))!;
+}
+
+function writeHex(text: Uint8Array, at: number, value: number, digits: number): void {
+  for (let i = 0; i < digits; i++) text[at + i] = DIGITS[(value >>> (4 * (digits - 1 - i))) & 15]!;
 }

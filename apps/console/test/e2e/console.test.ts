@@ -54,7 +54,9 @@ describe.skipIf(launchOptions === undefined)('the console of a cluster of three'
     await page.locator('.diff .removed', { hasText: 'hello' }).waitFor();
     await page.locator('.diff .added', { hasText: 'good night' }).waitFor();
     expect(await web.violations()).toEqual([]);
+    await web.picture('history');
     await web.click('Restore this value');
+    await web.confirm('Restore 1');
     await expect.poll(() => web.stored('greeting')).toBe('hello');
 
     await web.choose('Access');
@@ -85,7 +87,8 @@ describe.skipIf(launchOptions === undefined)('the console of a cluster of three'
     expect(await web.violations()).toEqual([]);
     await web.put('config/app.yaml', 'host: b\nport: 1\nlog: no');
     await web.click('Save');
-    await page.getByText('The key has changed meanwhile').waitFor();
+    await page.getByText('The changes do not overlap').waitFor();
+    await web.picture('merge');
     expect(await web.violations()).toEqual([]);
     expect(await web.stored('config/app.yaml')).toBe('host: b\nport: 1\nlog: no');
     await web.click('Use the merged text');
@@ -153,6 +156,7 @@ describe.skipIf(launchOptions === undefined)('the console of a cluster of three'
     await web.click('Move…');
     await page.getByLabel('Into the folder').fill('u');
     await web.confirm('Move');
+    await web.confirm('Move 3');
     await expect.poll(names).toEqual(['a']);
     const request = { key: btoa('u/'), range_end: btoa('u0') };
     const { kvs } = await web.call<{ kvs: readonly { key: string; mod_revision: string }[] }>('kv/range', request);
@@ -205,7 +209,6 @@ describe.skipIf(launchOptions === undefined)('the console of a cluster of three'
     const { page } = web;
     await web.put('large', 'x'.repeat(1_000_000));
     await web.open('#/keys?key=large');
-    await web.click('Show all 1,000,000 characters');
     expect((await page.locator('pre.value').textContent())?.length).toBe(1_000_000);
   });
 

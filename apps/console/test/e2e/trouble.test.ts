@@ -1,5 +1,4 @@
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { Cluster, findChromium } from '@kontiki-tools/harness';
 import { type Browser, chromium } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -40,12 +39,6 @@ describe.skipIf(launchOptions === undefined)('the console with awkward data, few
     await web.page.getByRole('menuitem', { name: 'Import…' }).click();
   }
 
-  /** Only when the variable names a folder: for a look at the pages. */
-  async function picture(name: string): Promise<void> {
-    const folder = process.env['KONTIKI_PICTURES'];
-    if (folder !== undefined) await web.page.screenshot({ path: join(folder, `${name}.png`) });
-  }
-
   it('refuses a file that it cannot import whole and as it is', async () => {
     await openImport();
     await choose('{\r\n"city": "Z\xfcrich"}');
@@ -59,22 +52,22 @@ describe.skipIf(launchOptions === undefined)('the console with awkward data, few
     await expect.poll(() => web.stored('listed')).toBe('a');
   });
 
-  it('shows the values of an import, says what was written before a failure, and continues', async () => {
+  it('shows the values of an import, names a key that has changed since, and goes on with it', async () => {
     const { page } = web;
     await web.put('imp/changed', 'earlier');
     await openImport();
     await choose(JSON.stringify({ imp: { 'C:\\app\\x64': 'path', changed: 'later', ...numbered('z', 300) } }));
     await page.getByRole('cell', { name: 'earlier' }).waitFor();
     await page.getByRole('cell', { name: 'later' }).waitFor();
-    await picture('import');
+    await web.picture('import');
     expect(await web.violations()).toEqual([]);
     await web.put('imp/z1200', 'theirs');
     await web.confirm('Write 302');
-    await page.getByText('Written: 128 of 302').waitFor();
-    await web.confirm('Continue');
-    await page.getByRole('cell', { name: 'theirs' }).waitFor();
-    await web.confirm('Write 174');
-    await expect.poll(() => web.stored('imp/z1299')).toBe('v');
+    await page.getByText('Written: 0 of 302').waitFor();
+    await page.getByText('imp/z1200 was created').waitFor();
+    await web.confirm('Go on with them');
+    await page.getByText('Written: 302 of 302').waitFor();
+    expect([await web.stored('imp/z1200'), await web.stored('imp/z1299')]).toEqual(['v', 'v']);
     expect(await web.stored('imp/C:\\app\\x64')).toBe('path');
   });
 
@@ -88,7 +81,7 @@ describe.skipIf(launchOptions === undefined)('the console with awkward data, few
     const file = readFileSync(await download.path(), 'utf8');
     expect(file).toContain('fresh');
     await page.getByText(`Exported at revision ${JSON.parse(file).revision}`).waitFor();
-    await picture('export');
+    await web.picture('export');
   });
 
   it.each([
@@ -101,7 +94,7 @@ describe.skipIf(launchOptions === undefined)('the console with awkward data, few
     await web.click('Edit');
     await web.page.locator('.cm-content').click();
     for (const pressed of ['Control+End', 'a', 'Enter', 'b']) await web.page.keyboard.press(pressed);
-    await picture('editor');
+    await web.picture('editor');
     await web.click('Save');
     await web.button('Edit').waitFor();
     expect(await web.stored(key)).toBe(after);
@@ -119,7 +112,7 @@ describe.skipIf(launchOptions === undefined)('the console with awkward data, few
     };
     expect(await copied('compact', '{"a":1}')).toBe('{"a":1}');
     expect(await copied('binary', '\xff\0')).toBe('/wA=');
-    await picture('binary');
+    await web.picture('binary');
     const [download] = await Promise.all([page.waitForEvent('download'), web.click('Download')]);
     expect(readFileSync(await download.path(), 'latin1')).toBe('\xff\0');
   });
@@ -152,7 +145,7 @@ describe.skipIf(launchOptions === undefined)('the console with awkward data, few
       expect(await page.evaluate(`document.documentElement.scrollHeight`)).toBeLessThan(2000);
       await row.locator('summary:visible').click();
       expect((await row.boundingBox())!.height).toBeGreaterThan(50);
-      await picture(name);
+      await web.picture(name);
     }
     await page.unrouteAll();
   });
@@ -207,7 +200,7 @@ describe.skipIf(launchOptions === undefined)('the console with awkward data, few
     await web.put('team/c/port', '81');
     await page.locator('pre.value', { hasText: '81' }).waitFor();
     expect(await page.getByText(/^(Edit|Delete|Access)$/).count()).toBe(0);
-    await picture('limited-keys');
+    await web.picture('limited-keys');
     expect(await web.violations()).toEqual([]);
     await web.open('#/keys?key=team/a/port');
     await web.button('Edit').waitFor();
@@ -219,7 +212,7 @@ describe.skipIf(launchOptions === undefined)('the console with awkward data, few
     await page.getByText('Changes of keys appear here').waitFor();
     await web.put('team/a/new', '');
     await page.getByRole('cell', { name: 'team/a/new' }).waitFor();
-    await picture('limited-live');
+    await web.picture('limited-live');
     await web.open('#/cluster');
     await page.getByText('Operations per second').waitFor();
     expect(await page.getByText(/^(Compact|Add a member)$|permission/).count()).toBe(0);
@@ -250,7 +243,7 @@ describe.skipIf(launchOptions === undefined)('the console with awkward data, few
     await page.getByText(`No connection to ${other.name}`).waitFor();
     await page.getByText('There is no leader').waitFor();
     await page.getByText(/nobody can log in/i).waitFor();
-    await picture('no-quorum');
+    await web.picture('no-quorum');
     expect(await web.violations()).toEqual([]);
   });
 

@@ -14,6 +14,7 @@ function portsOf(clock: ManualClock, requested: string[]): ConsoleMembersPorts {
     members: () =>
       [1n, 10n, 11n, 12n, 13n].map((id) => ({ id, name: `m${id}`, isLearner: id === 13n, peerUrls: [`http://${id}`] })),
     isConnected: (id) => id !== 13n,
+    alarms: () => [],
     status: () => status,
     async statusOf([url]) {
       requested.push(url!);
@@ -39,6 +40,15 @@ it('shows the state of all members on a follower, with what the leader knows', a
     c: { name: 'm12', isLearner: false, isConnected: true, lag: 900 },
     d: { name: 'm13', isLearner: true, isConnected: false, lag: 5000 },
   });
+});
+
+it('has the alarms of each member, and those of the cluster with this one', async () => {
+  const alarms = () => [
+    { memberId: 10n, name: 'NOSPACE' },
+    { memberId: 0n, name: 'CORRUPT' },
+  ];
+  const handler = consoleMembersHandler({ ...portsOf(new ManualClock(), []), alarms });
+  expect(await get(handler)).toMatchObject({ '1': { alarms: ['CORRUPT'] }, a: { alarms: ['NOSPACE'] } });
 });
 
 it('requests each connected member at most once a second', async () => {

@@ -10,6 +10,8 @@ export interface ConsoleMembersPorts {
   /** All members, this one included. */
   members(): readonly Pick<Member, 'id' | 'name' | 'isLearner' | 'peerUrls'>[];
   isConnected(id: bigint): boolean;
+  /** The active ones. One of the whole cluster has the id 0. */
+  alarms(): readonly { readonly memberId: bigint; readonly name: string }[];
   /** The status of this member. */
   status(): MemberStatus;
   /** The status of another one. Must settle; rejects if it does not respond. */
@@ -22,6 +24,8 @@ interface ConsoleMember extends Omit<MemberStatus, 'lags' | 'version'>, Pick<Mem
   readonly version?: string;
   /** Committed entries that it lacks. */
   readonly lag?: number;
+  /** Those that it has raised. Those of the whole cluster, or of a former member, are with this member. */
+  readonly alarms?: readonly string[];
 }
 
 /** Responses are shared for so long: a client cannot make this member send more requests to the others. */
@@ -42,6 +46,8 @@ export function consoleMembersHandler(ports: ConsoleMembersPorts): HttpHandler {
 }
 
 async function readMembers(ports: ConsoleMembersPorts): Promise<Readonly<Record<string, ConsoleMember>>> {
+  const alarms = ports.alarms();
+  const ids = new Set(ports.members().map(({ id }) => id));
   const read = await Promise.all(
     ports.members().map(async ({ id, name, isLearner, peerUrls }) => {
       const isThis = id === ports.memberId;
@@ -51,7 +57,10 @@ async function readMembers(ports: ConsoleMembersPorts): Promise<Readonly<Record<
         : isConnected
           ? await ports.statusOf(peerUrls).catch(() => undefined)
           : undefined;
-      return { id: hexId(id), name, isLearner, isConnected, status };
+      const own = alarms
+        .filter(({ memberId }) => (ids.has(memberId) ? memberId === id : isThis))
+        .map((each) => each.name);
+      return { id: hexId(id), name, isLearner, isConnected, status, ...(own.length > 0 && { alarms: own }) };
     }),
   );
   // Only one of them leads, except for a moment after an election.

@@ -1,5 +1,6 @@
 import { isSecure } from '@kontiki/daemon/flags';
 import { createHttp2Handler, createPageGuard, type Routes } from '@kontiki/daemon/http';
+import { rpc as messages } from '@kontiki/proto';
 import { systemClock } from '@kontiki/std/node';
 import { clientLimitsOf } from '../config/client-limits.js';
 import { ActivityRecorder } from '../console/activity.js';
@@ -117,6 +118,10 @@ export function openConsole(
       clock: systemClock,
       members: () => member.membership.list(),
       isConnected: (id) => activity.isConnected(id),
+      alarms: () =>
+        (['NOSPACE', 'CORRUPT'] as const).flatMap((name) =>
+          member.alarms.list(messages.AlarmType[name]).map(({ memberID }) => ({ memberId: memberID, name })),
+        ),
       status: () => memberStatusOf(member, lifetimes?.()),
       statusOf: (peerUrls) => peerNetwork.remote.status(peerUrls, STATUS_TIMEOUT_MS),
     },

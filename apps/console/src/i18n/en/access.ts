@@ -24,10 +24,13 @@ export const access = {
   'explain.read': 'May read',
   'explain.through': 'yes, as {roles}',
   'explain.write': 'May write',
+  'login.ended':
+    'Your login has ended: it has expired, or users or roles have changed. Unsaved values and unfinished actions are kept.',
   'login.explained': 'This cluster has authentication enabled.',
   'login.logIn': 'Log in',
   'login.logOut': 'Log out',
   'login.password': 'Password',
+  'login.unfinished': 'Values that are not saved are lost, and actions that are running stop.',
   'login.user': 'User',
   'own.keys': 'Your keys:',
   'own.none': 'Your roles allow you to read no keys. Root can grant permissions.',

@@ -6,6 +6,8 @@ export const cluster = {
     'The members have different data, and no majority of them agrees. Writes are rejected until one does.',
   'alarm.space':
     '{member} has reached its quota: puts are rejected. Compact: members then free their space and accept writes again by themselves. If that is switched off, defragment each of them and disarm.',
+  'bar.CORRUPT': 'The data of the members differ: writes are rejected.',
+  'bar.NOSPACE': 'The database is full: keys can be read and deleted, but not written.',
   'bar.noLogin': 'Nobody can log in, and nothing can be written.',
   'bar.noQuorum':
     'Nothing can be written, and leases and users cannot be read. You see the keys as this member has them, which may not be the latest.',

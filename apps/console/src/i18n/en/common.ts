@@ -14,6 +14,9 @@ export const common = {
   'error.permission': 'Your user lacks the permission.',
   'error.space': 'The database is full. Compact it on the page Cluster: that frees space.',
   'error.unavailable': 'The server does not respond.',
+  'error.unknown':
+    'It is not known whether this was applied, and it may still be, also if you cancel. Look at the result before you repeat it.',
+  'error.worker': 'A part of the page could not be loaded. Try again, or reload the page.',
   'help.dialogs': 'Close a dialog',
   'help.edit': 'Edit the value',
   'help.help': 'This list',

@@ -5,6 +5,8 @@ export const cluster: Readonly<Record<keyof typeof english, string>> = {
   'alarm.differ': '各成员的数据不一致，且没有多数成员一致。在多数成员一致之前，写入将被拒绝。',
   'alarm.space':
     '{member} 已达到配额：写入被拒绝。请压缩：之后各成员会自行释放空间并重新接受写入。如果已关闭此功能，请对每个成员整理碎片，然后解除告警。',
+  'bar.CORRUPT': '各成员的数据不一致：写入被拒绝。',
+  'bar.NOSPACE': '数据库已满：可以读取和删除键，但无法写入。',
   'bar.noLogin': '无法登录，也无法写入。',
   'bar.noQuorum': '无法写入，也无法读取租约和用户。您看到的是此成员保存的键，可能不是最新的。',
   'bar.remedy': '如何处理',

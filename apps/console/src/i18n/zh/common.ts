@@ -15,6 +15,8 @@ export const common: Readonly<Record<keyof typeof english, string>> = {
   'error.permission': '当前用户没有权限。',
   'error.space': '数据库已满。请在“集群”页面压缩它以释放空间。',
   'error.unavailable': '服务器没有响应。',
+  'error.unknown': '无法确定此操作是否已生效；即使取消，它仍可能稍后生效。重试之前请先查看结果。',
+  'error.worker': '页面的一部分无法加载。请重试或重新加载页面。',
   'help.dialogs': '关闭对话框',
   'help.edit': '编辑值',
   'help.help': '显示此列表',

@@ -2,6 +2,15 @@ import type { MessageId } from '@kontiki/transfer';
 
 /** The messages of `@kontiki/transfer`, which has the English ones. */
 export const transfer: Readonly<Record<MessageId, string>> = {
+  'transfer.action.exists': '{key} 已存在；请换一个名称，或先删除该键',
+  'transfer.action.forbidden': '您的用户无权写入 {key}；root 可以授予权限',
+  'transfer.action.intoItself': '这么多键不能放入它们自己的文件夹；请先移动到其他文件夹',
+  'transfer.action.noName': '键必须有名称；请选择其他名称',
+  'transfer.action.none': '这些键已不存在',
+  'transfer.action.quota': '这些键需要 {bytes} 字节，而配额只剩 {free}；请压缩，或调高 --quota-backend-bytes',
+  'transfer.action.same': '新名称与旧名称相同；请选择其他名称',
+  'transfer.action.tooLarge': '{key} 无法放入一个事务；请调高 --max-request-bytes 或 --max-txn-ops',
+  'transfer.action.tooMany': '超过了 {count} 个键或 {size} MiB；请逐个文件夹处理',
   'transfer.alias': '第 {line} 行：锚点 {name} 未在此别名之前定义；以 * 开头的文本请加引号',
   'transfer.ambiguous': '第 {line} 行：该文件可能属于多种格式，且读取结果不同：{formats}；请选择格式',
   'transfer.base64': '第 {line} 行：不是有效的 base64',

@@ -15,6 +15,7 @@ const member: MemberState = {
   sizeBytes: undefined,
   usedBytes: undefined,
   trouble: [],
+  alarms: [],
 };
 
 it('counts voting members only', () => {

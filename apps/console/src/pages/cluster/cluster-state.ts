@@ -25,6 +25,8 @@ export interface MemberState {
   readonly usedBytes: number | undefined;
   /** What it reports to be wrong with itself. */
   readonly trouble: readonly TroubleKind[];
+  /** Those that it has raised, such as `NOSPACE`. */
+  readonly alarms: readonly string[];
   /** Its certificate or CA that ends first; absent without TLS. */
   readonly expiry?: Expiry | undefined;
 }
@@ -108,6 +110,7 @@ function memberOf(id: string, state: StateBody): MemberState {
     sizeBytes,
     usedBytes,
     trouble: kinds,
+    alarms: state.alarms ?? [],
     expiry: state.expiry,
   };
 }
@@ -174,6 +177,15 @@ interface StatusBody {
 type StateBody = Partial<
   Pick<
     MemberState,
-    'name' | 'isLearner' | 'isConnected' | 'version' | 'sizeBytes' | 'usedBytes' | 'lag' | 'trouble' | 'expiry'
+    | 'name'
+    | 'isLearner'
+    | 'isConnected'
+    | 'version'
+    | 'sizeBytes'
+    | 'usedBytes'
+    | 'lag'
+    | 'trouble'
+    | 'expiry'
+    | 'alarms'
   >
 >;

@@ -2,7 +2,7 @@ import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirro
 import { json } from '@codemirror/lang-json';
 import { yaml } from '@codemirror/lang-yaml';
 import { bracketMatching, HighlightStyle, indentOnInput, syntaxHighlighting } from '@codemirror/language';
-import { EditorState, type Extension, Facet } from '@codemirror/state';
+import { EditorState, type Extension, Facet, Transaction } from '@codemirror/state';
 import {
   drawSelection,
   EditorView,
@@ -82,28 +82,31 @@ export function openCodeEditor({
     onSave();
     return true;
   };
-  const view = new EditorView({
-    root,
-    parent: root,
-    state: createState(text, [
-      highlightSpecialChars(),
-      lineNumbers(),
-      history(),
-      drawSelection(),
-      indentOnInput(),
-      bracketMatching(),
-      highlightActiveLine(),
-      keymap.of([{ key: 'Mod-s', run: save, preventDefault: true }, ...defaultKeymap, ...historyKeymap, indentWithTab]),
-      EditorView.lineWrapping,
-      EditorView.contentAttributes.of({ 'aria-label': label }),
-      EditorView.updateListener.of(({ docChanged, state }) => {
-        if (docChanged) onChange(textOf(state));
-      }),
-      LANGUAGES[format]?.() ?? [],
-      syntaxHighlighting(colours),
-      theme,
-    ]),
-  });
+  let isFilled = false;
+  const filled = createState(text, [
+    highlightSpecialChars(),
+    lineNumbers(),
+    history(),
+    drawSelection(),
+    indentOnInput(),
+    bracketMatching(),
+    highlightActiveLine(),
+    keymap.of([{ key: 'Mod-s', run: save, preventDefault: true }, ...defaultKeymap, ...historyKeymap, indentWithTab]),
+    EditorView.lineWrapping,
+    EditorView.contentAttributes.of({ 'aria-label': label }),
+    EditorView.updateListener.of(({ docChanged, state }) => {
+      if (docChanged && isFilled) onChange(textOf(state));
+    }),
+    LANGUAGES[format]?.() ?? [],
+    syntaxHighlighting(colours),
+    theme,
+  ]);
+  // Of a long line that it begins with, the editor lays out all; of one that is inserted, only what is in view.
+  const annotations = Transaction.addToHistory.of(false);
+  const { state } = filled.update({ changes: { from: 0, to: filled.doc.length }, annotations });
+  const view = new EditorView({ root, parent: root, state });
+  view.dispatch({ changes: { from: 0, insert: filled.doc }, selection: { anchor: 0 }, annotations });
+  isFilled = true;
   if (hasFocus) view.focus();
   return () => view.destroy();
 }

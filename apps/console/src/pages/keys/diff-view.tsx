@@ -1,28 +1,41 @@
+import type { Key } from '@kontiki/transfer';
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { t } from '../../i18n/index.js';
-import { type DiffLine, diffLines } from '../../values/differences.js';
-import { withVisibleControls } from '../../values/formats.js';
+import { Loading } from '../../ui/loading.js';
+import { LongText } from '../../ui/long-text.js';
+import { usePages } from '../../ui/pager.js';
+import { Problem } from '../../ui/task.js';
+import { useJob } from '../../ui/use-job.js';
 
-const MARKS = { same: ' ', removed: '−', added: '+' } as const;
+const KINDS: Readonly<Record<string, string>> = { ' ': 'same', '−': 'removed', '+': 'added' };
+const NONE = new Uint8Array();
 
-/** The differences of two texts, line by line. */
-export function DiffView({ before, after }: { readonly before: string; readonly after: string }): JSX.Element {
-  const lines = useMemo(() => diffLines(before, after), [before, after]);
-  if (before === after) return <p class="muted">{t('diff.none')}</p>;
-  return (
-    <pre class="diff">
-      {lines.map((line, i) => (
-        <span key={i} class={line.kind}>
-          {textOf(line)}
-        </span>
-      ))}
-    </pre>
-  );
+interface DiffViewProps {
+  readonly name: Key;
+  /** `undefined`: the key did not exist. */
+  readonly before: Uint8Array<ArrayBuffer> | undefined;
+  readonly after: Uint8Array<ArrayBuffer> | undefined;
 }
 
-function textOf(line: DiffLine): string {
-  return line.kind === 'skipped'
-    ? t('diff.skipped', { count: line.count })
-    : `${MARKS[line.kind]} ${withVisibleControls(line.text)}`;
+/** The differences of two values, line by line. */
+export function DiffView({ name, before = NONE, after = NONE }: DiffViewProps): JSX.Element {
+  const input = useMemo(() => [name, before, after] as const, [name, before, after]);
+  const { result: pages, error, isStale } = useJob('compare', input);
+  const [[page], pager] = usePages(pages ?? [], 1);
+  if (error !== undefined) return <Problem error={error} />;
+  if (pages === undefined) return <Loading />;
+  if (page === undefined) return isStale ? <Loading /> : <p class="muted">{t('diff.none')}</p>;
+  return (
+    <>
+      {pager}
+      <pre class="diff" aria-busy={isStale}>
+        {page.split('\n').map((line, i) => (
+          <span key={i} class={KINDS[line[0]!] ?? 'skipped'}>
+            {line[0]! in KINDS ? <LongText text={line} /> : t('diff.skipped', { count: Number(line) })}
+          </span>
+        ))}
+      </pre>
+    </>
+  );
 }

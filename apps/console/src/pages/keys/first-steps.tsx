@@ -11,7 +11,7 @@ export function FirstSteps({ onChanged }: { readonly onChanged: () => void }): J
   const task = useTask();
   const put = (): Promise<void> =>
     task.run(async () => {
-      await keys.write([{ type: 'put', key: 'greeting', value: encodeText('hello'), expected: 0 }]);
+      await keys.put({ key: 'greeting', value: encodeText('hello'), expected: 0 });
       router.set({ key: 'greeting' });
       onChanged();
     });

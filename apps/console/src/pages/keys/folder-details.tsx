@@ -1,17 +1,19 @@
-import { endOfPrefix, exportKeys, type Key, parseKey, showKey } from '@kontiki/transfer';
+import { endOfPrefix, type Key, parseKey, showKey } from '@kontiki/transfer';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { t } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
 import { Choice } from '../../ui/choice.js';
 import { Menu, type MenuItem } from '../../ui/menu.js';
-import { saveFile } from '../../ui/save-file.js';
-import { Problem, useTask } from '../../ui/task.js';
-import { DeleteDialog } from './delete-dialog.js';
+import { Problem } from '../../ui/task.js';
+import { DeleteDialog } from '../actions/delete-dialog.js';
+import { ExportDialog } from '../actions/export-dialog.js';
+import { MoveDialog } from '../actions/move-dialog.js';
+import { RestoreDialog } from '../actions/restore-dialog.js';
+import { useExport } from '../actions/use-export.js';
 import { FolderTable } from './folder-table.js';
 import { separator } from './layout.js';
 import { Breadcrumb, selecting } from './links.js';
-import { MoveDialog } from './move-dialog.js';
 import { UploadDialog } from './upload-dialog.js';
 import { UsageView } from './usage-view.js';
 import { type Changes, useFollowing } from './use-changes.js';
@@ -30,11 +32,11 @@ const REST_FACTOR = 10;
 
 /** All keys with a prefix: what they are, what they take, and what can be done with them together. */
 export function FolderDetails({ prefix, revision, isReadOnly, changes, onChanged }: FolderDetailsProps): JSX.Element {
-  const { keys, router, rights, transferStore } = useSession();
-  const exporting = useTask();
+  const session = useSession();
+  const { keys, router, rights } = session;
+  const exporting = useExport();
   const [count, setCount] = useState<number>();
-  const [exported, setExported] = useState<{ readonly count: number; readonly revision: number }>();
-  const [asked, setAsked] = useState<'move' | 'duplicate' | 'upload' | 'delete'>();
+  const [asked, setAsked] = useState<'move' | 'duplicate' | 'upload' | 'export' | 'restore' | 'delete'>();
   const end = endOfPrefix(prefix);
   const canRead = rights.value.canRead(prefix, end);
   const canWrite = !isReadOnly && rights.value.canWrite(prefix, end);
@@ -47,16 +49,6 @@ export function FolderDetails({ prefix, revision, isReadOnly, changes, onChanged
     if (canRead) setCount((await keys.count(prefix, end, revision).catch(() => undefined))?.count);
   };
   useFollowing(readCount, changes, REST_FACTOR);
-  const save = (): Promise<void> =>
-    exporting.run(async () => {
-      // A browser moves blobs to the disk when they take too much memory.
-      const parts: Blob[] = [];
-      for await (const { text, ...progress } of exportKeys(transferStore, { prefix, revision })) {
-        parts.push(new Blob([text]));
-        setExported(progress);
-      }
-      saveFile(`${showKey(prefix).replace(/[^\w.-]+/g, '_') || 'keys'}.json`, parts);
-    });
   const item = (kind: NonNullable<typeof asked>, label: string): MenuItem => ({
     label,
     onSelect: () => setAsked(kind),
@@ -65,12 +57,15 @@ export function FolderDetails({ prefix, revision, isReadOnly, changes, onChanged
   const isFolder = prefix !== '';
   const menu = [
     isFolder && { label: t('folder.only'), onSelect: () => router.set({ prefix: showKey(prefix) }) },
+    canRead && item('export', t('export.as')),
+    revision !== undefined && session.canWrite(prefix, end) && item('restore', t('restore.some')),
     canWrite && item('upload', t('upload.new')),
     isFolder && canWrite && item('move', t('move.rename')),
     isFolder && canRead && !isReadOnly && item('duplicate', t('move.duplicate')),
     canWrite && item('delete', t('folder.delete')),
   ].filter((each) => each !== false);
-  const dialog = { onClose: () => setAsked(undefined), onChanged };
+  const onClose = (): void => setAsked(undefined);
+  const selection = [{ folder: prefix }];
   return (
     <article class="details">
       <header>
@@ -91,7 +86,7 @@ export function FolderDetails({ prefix, revision, isReadOnly, changes, onChanged
         <span class="muted">{!canRead ? t('folder.partly') : count !== undefined && t('folder.count', { count })}</span>
         <span class="space" />
         {canRead && (
-          <button type="button" onClick={save} disabled={exporting.isBusy}>
+          <button type="button" onClick={() => exporting.save({ prefix, revision })} disabled={exporting.isBusy}>
             {t('folder.export')}
           </button>
         )}
@@ -102,9 +97,9 @@ export function FolderDetails({ prefix, revision, isReadOnly, changes, onChanged
         )}
       </div>
       <Problem error={exporting.error} />
-      {exported !== undefined && exporting.error === undefined && (
+      {exporting.status !== undefined && (
         <p class="muted" role="status">
-          {t(exporting.isBusy ? 'export.running' : 'export.done', exported)}
+          {exporting.status}
         </p>
       )}
       {isUsage ? (
@@ -114,17 +109,21 @@ export function FolderDetails({ prefix, revision, isReadOnly, changes, onChanged
           changes={changes}
         />
       ) : (
-        <FolderTable key={divider} separator={divider} {...{ prefix, revision, isReadOnly, changes, onChanged }} />
+        <FolderTable key={divider} separator={divider} {...{ prefix, revision, isReadOnly, changes }} />
       )}
-      {asked === 'delete' && <DeleteDialog entries={[{ folder: prefix }]} {...dialog} />}
-      {asked === 'upload' && <UploadDialog name={prefix} {...dialog} />}
+      {asked === 'delete' && <DeleteDialog {...{ selection, onClose }} />}
+      {asked === 'export' && <ExportDialog {...{ prefix, revision, onClose }} />}
+      {asked === 'restore' && (
+        <RestoreDialog revision={revision!} {...{ selection, onClose }} onComplete={() => router.set({ rev: '' })} />
+      )}
+      {asked === 'upload' && <UploadDialog name={prefix} {...{ onChanged, onClose }} />}
       {(asked === 'move' || asked === 'duplicate') && (
         <MoveDialog
           kind={asked}
-          sources={[{ folder: prefix }]}
+          sources={selection}
           from={prefix}
-          onMoved={(to) => router.set(selecting({ folder: to }))}
-          {...dialog}
+          onComplete={(to) => router.set(selecting({ folder: to }))}
+          onClose={onClose}
         />
       )}
     </article>

@@ -1,7 +1,7 @@
-import { type Key, showKey } from '@kontiki/transfer';
+import { type Key, rangeOf, showKey } from '@kontiki/transfer';
 import type { JSX } from 'preact';
-import { useMemo, useState } from 'preact/hooks';
-import { type Entry, type KeyDetails, nameOf, rangeOf } from '../../api/key-store.js';
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { type Entry, type KeyDetails, type ListOptions, nameOf } from '../../api/key-store.js';
 import { type Amount, readUsage } from '../../api/usage.js';
 import { t } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
@@ -11,10 +11,13 @@ import { sizeText } from '../../ui/size-text.js';
 import { Problem, useTask } from '../../ui/task.js';
 import { TimeLeft } from '../../ui/time-left.js';
 import { summaryOf } from '../../values/excerpts.js';
-import { DeleteDialog } from './delete-dialog.js';
+import { keyLabel } from '../../values/key-label.js';
+import { DeleteDialog } from '../actions/delete-dialog.js';
+import { ExportDialog } from '../actions/export-dialog.js';
+import { MoveDialog } from '../actions/move-dialog.js';
+import { RestoreDialog } from '../actions/restore-dialog.js';
 import { nameBelow } from './layout.js';
 import { EntryLink } from './links.js';
-import { MoveDialog } from './move-dialog.js';
 import { Size, USAGE_REST_FACTOR } from './usage-view.js';
 import { type Changes, useFollowing } from './use-changes.js';
 
@@ -24,7 +27,8 @@ interface FolderTableProps {
   readonly revision: number | undefined;
   readonly isReadOnly: boolean;
   readonly changes: Changes;
-  readonly onChanged: () => void;
+  /** Only the keys that it finds. */
+  readonly search?: Pick<ListOptions, 'find' | 'inValues'>;
 }
 
 interface Row {
@@ -32,10 +36,14 @@ interface Row {
   readonly details: KeyDetails | undefined;
   /** Of a folder, once it is measured. */
   readonly amount: Amount | undefined;
+  /** When the lease of a key ends, once the table is sorted by that. */
+  readonly deadlineMs: number | undefined;
 }
 
+const KINDS = ['export', 'restore', 'move', 'duplicate', 'delete'] as const;
+
 interface Asked {
-  readonly kind: 'move' | 'duplicate' | 'delete';
+  readonly kind: (typeof KINDS)[number];
   readonly entries: readonly Entry[];
   readonly clear: () => void;
 }
@@ -44,28 +52,45 @@ interface Asked {
 const REST_FACTOR = 10;
 /** Responses that the table keeps and follows. Further keys are found with a longer prefix. */
 const MAX_PAGES = 20;
+/** As many as a response has at the most. */
+const PAGE_ENTRIES = 500;
 
-/** The keys and folders directly below a prefix. */
+/** The keys and folders directly below a prefix, or the keys that a search finds there. */
 export function FolderTable({
   prefix,
   separator,
   revision,
   isReadOnly,
   changes,
-  onChanged,
+  search,
 }: FolderTableProps): JSX.Element {
-  const { keys, gateway, rights } = useSession();
+  const session = useSession();
+  const { keys, gateway, rights, leaseDeadlines } = session;
   const task = useTask();
   const [pages, setPages] = useState(1);
   const [list, setList] = useState<{ readonly entries: readonly Entry[]; readonly hasMore: boolean }>();
   const [amounts, setAmounts] = useState<ReadonlyMap<Key, Amount>>();
   const [asked, setAsked] = useState<Asked>();
+  const [sortedBy, setSortedBy] = useState('name');
+  const [deadlines, setDeadlines] = useState<ReadonlyMap<string, number | undefined>>();
+  const isClosed = useRef(false);
+  useEffect(() => () => void (isClosed.current = true), []);
 
   const read = async (): Promise<void> => {
     const entries: Entry[] = [];
     let from: Key | undefined = prefix;
-    for (let page = 0; page < pages && from !== undefined; page++) {
-      const listed = await keys.list({ prefix, from, separator, revision, hasCounts: true, hasDetails: true });
+    // A page of a search ends after a time, and may have no key at all.
+    const isEnough = (page: number): boolean => (search ? entries.length >= pages * PAGE_ENTRIES : page >= pages);
+    for (let page = 0; !isEnough(page) && from !== undefined && !isClosed.current; page++) {
+      const listed = await keys.list({
+        prefix,
+        from,
+        separator,
+        revision,
+        hasCounts: true,
+        hasDetails: true,
+        ...search,
+      });
       entries.push(...listed.entries);
       from = listed.next;
     }
@@ -88,6 +113,21 @@ export function FolderTable({
   const measuring = { ...changes, own: changes.own + pages + Number(hasSizes) };
   useFollowing(() => measure().catch(() => setAmounts(undefined)), measuring, USAGE_REST_FACTOR);
 
+  // Each lease takes a request, so they are read only for sorting.
+  const isByLease = sortedBy === 'lease' && revision === undefined;
+  const readDeadlines = async (): Promise<void> => {
+    const read = new Map<string, number | undefined>();
+    for (const entry of isByLease ? (list?.entries ?? []) : []) {
+      const lease = 'key' in entry && entry.details?.lease;
+      // A lease whose time is not known comes last.
+      if (lease && !read.has(lease) && !isClosed.current)
+        read.set(lease, await leaseDeadlines.read(lease).catch(() => undefined));
+    }
+    if (isByLease) setDeadlines(read);
+  };
+  const lists = useRef(0);
+  useFollowing(readDeadlines, { own: Number(isByLease), noticed: useMemo(() => ++lists.current, [list]) }, REST_FACTOR);
+
   const rows = useMemo(
     () =>
       (list?.entries ?? []).map(
@@ -95,9 +135,10 @@ export function FolderTable({
           entry,
           details: 'key' in entry ? entry.details : undefined,
           amount: 'folder' in entry ? amounts?.get(entry.folder) : undefined,
+          deadlineMs: 'key' in entry ? deadlines?.get(entry.details?.lease ?? '') : undefined,
         }),
       ),
-    [list, amounts],
+    [list, amounts, deadlines],
   );
   if (list === undefined) return task.error === undefined ? <Loading /> : <Problem error={task.error} />;
 
@@ -106,21 +147,27 @@ export function FolderTable({
     const ranges = entries.map(rangeOf);
     const canRead = ranges.every(({ from, end }) => rights.value.canRead(from, end));
     const canWrite = ranges.every(({ from, end }) => rights.value.canWrite(from, end));
-    const kinds = canWrite ? (['move', 'duplicate', 'delete'] as const) : canRead ? (['duplicate'] as const) : [];
-    return kinds.map((kind) => (
+    const canRestore = revision !== undefined && ranges.every(({ from, end }) => session.canWrite(from, end));
+    const offered = {
+      export: canRead,
+      restore: canRestore,
+      move: canWrite && !isReadOnly,
+      duplicate: canRead && !isReadOnly,
+      delete: canWrite && !isReadOnly,
+    };
+    return KINDS.filter((kind) => offered[kind]).map((kind) => (
       <button
         key={kind}
         type="button"
         class={kind === 'delete' ? 'dangerous' : ''}
         onClick={() => setAsked({ kind, entries, clear })}
       >
-        {t(kind === 'delete' ? 'delete.some' : `move.${kind}`)}
+        {t(kind === 'move' || kind === 'duplicate' ? `move.${kind}` : `${kind}.some`)}
       </button>
     ));
   };
-  const isSelectable =
-    !isReadOnly && list.entries.map(rangeOf).some(({ from, end }) => rights.value.canRead(from, end));
-  const dialog = { onClose: () => setAsked(undefined), onChanged };
+  const isSelectable = list.entries.map(rangeOf).some(({ from, end }) => rights.value.canRead(from, end));
+  const dialog = asked && { selection: asked.entries, onComplete: asked.clear, onClose: () => setAsked(undefined) };
   return (
     <>
       <Problem error={task.error} />
@@ -135,7 +182,9 @@ export function FolderTable({
         </p>
       )}
       {rows.length === 0 ? (
-        <p class="muted">{t(prefix === '' ? 'tree.empty' : 'tree.emptyPrefix', { prefix: showKey(prefix) })}</p>
+        <p class="muted">
+          {t(search ? 'search.none' : prefix === '' ? 'tree.empty' : 'tree.emptyPrefix', { prefix: keyLabel(prefix) })}
+        </p>
       ) : (
         <DataTable
           label={t('folder.content')}
@@ -143,12 +192,15 @@ export function FolderTable({
           columns={columnsOf(prefix, revision === undefined)}
           nameOf={({ entry }) => showKey(nameOf(entry))}
           order={{ id: 'name', desc: false }}
+          onSort={setSortedBy}
           actions={isSelectable ? actions : undefined}
         />
       )}
-      {asked?.kind === 'delete' && <DeleteDialog entries={asked.entries} onDeleted={asked.clear} {...dialog} />}
-      {asked !== undefined && asked.kind !== 'delete' && (
-        <MoveDialog kind={asked.kind} sources={asked.entries} from={prefix} onMoved={asked.clear} {...dialog} />
+      {asked?.kind === 'delete' && <DeleteDialog {...dialog!} />}
+      {asked?.kind === 'export' && <ExportDialog {...{ prefix, revision }} {...dialog!} />}
+      {asked?.kind === 'restore' && <RestoreDialog revision={revision!} {...dialog!} />}
+      {(asked?.kind === 'move' || asked?.kind === 'duplicate') && (
+        <MoveDialog kind={asked.kind} sources={asked.entries} from={prefix} {...dialog!} />
       )}
     </>
   );
@@ -163,7 +215,7 @@ function columnsOf(prefix: Key, isNow: boolean): readonly Column<Row>[] {
       class: 'name',
       sortKey: ({ entry }) => nameOf(entry),
       cell: ({ entry }) => (
-        <span title={showKey(nameOf(entry))}>
+        <span title={keyLabel(nameOf(entry))}>
           <EntryLink entry={entry}>{nameBelow(prefix, nameOf(entry))}</EntryLink>
         </span>
       ),
@@ -188,7 +240,8 @@ function columnsOf(prefix: Key, isNow: boolean): readonly Column<Row>[] {
       id: 'lease',
       title: t('fact.lease'),
       class: 'number',
-      sortKey: ({ details }) => details?.lease || undefined,
+      sortKey: ({ details, deadlineMs }) => (isNow ? deadlineMs : details?.lease || undefined),
+      isAscendingFirst: true,
       cell: ({ details: { lease = '' } = {} }) =>
         lease !== '' && isNow ? <TimeLeft key={lease} lease={lease} /> : lease,
     },

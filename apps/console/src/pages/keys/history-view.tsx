@@ -8,10 +8,9 @@ import { Choice } from '../../ui/choice.js';
 import { Loading } from '../../ui/loading.js';
 import { Problem, useTask } from '../../ui/task.js';
 import { Written } from '../../ui/written.js';
-import { detectFormat, showValue } from '../../values/formats.js';
+import { RestoreDialog } from '../actions/restore-dialog.js';
 import { DiffView } from './diff-view.js';
 import { KeyHistory, type Version } from './key-history.js';
-import { useShownValue } from './use-shown-value.js';
 
 interface HistoryViewProps {
   readonly name: Key;
@@ -24,7 +23,8 @@ export function HistoryView({ name, current, isReadOnly }: HistoryViewProps): JS
   const session = useSession();
   const { keys, router } = session;
   const reading = useTask();
-  const restoring = useTask();
+  /** The revision that is to be restored. */
+  const [restored, setRestored] = useState<number>();
   const [history, setHistory] = useState<KeyHistory>();
   const [selected, setSelected] = useState<number>();
   const [comparison, setComparison] = useState<'before' | 'now'>('before');
@@ -47,12 +47,8 @@ export function HistoryView({ name, current, isReadOnly }: HistoryViewProps): JS
     versions.findIndex(({ revision }) => revision === selected),
   );
   const version = versions[index];
-  const restore = ({ value }: Version): Promise<void> =>
-    restoring.run(async () => {
-      const done = await keys.write([{ type: 'put', key: name, value: value!, expected: current?.modRevision ?? 0 }]);
-      if (done === undefined) throw new Error(t('key.changedMeanwhile'));
-      setSelected(undefined);
-    });
+  // The oldest version was written before the oldest revision that can be read.
+  const readable = ({ revision }: Version): number => Math.max(revision, session.revisions.peek().oldest);
 
   if (version === undefined) {
     if (reading.error !== undefined) return <Problem error={reading.error} />;
@@ -60,7 +56,7 @@ export function HistoryView({ name, current, isReadOnly }: HistoryViewProps): JS
   }
   return (
     <div class="history">
-      <Problem error={reading.error ?? restoring.error} />
+      <Problem error={reading.error} />
       <ol class="versions">
         {versions.map((each, i) => (
           <li key={each.revision}>
@@ -87,41 +83,29 @@ export function HistoryView({ name, current, isReadOnly }: HistoryViewProps): JS
             onChange={setComparison}
           />
           <span class="space" />
-          <button type="button" onClick={() => router.set({ rev: String(version.revision), tab: '' })}>
+          <button type="button" onClick={() => router.set({ rev: String(readable(version)), tab: '' })}>
             {t('history.visit')}
           </button>
           {!isReadOnly && version.value !== undefined && version.revision !== current?.modRevision && (
-            <button type="button" class="primary" onClick={() => restore(version)} disabled={restoring.isBusy}>
+            <button type="button" class="primary" onClick={() => setRestored(readable(version))}>
               {t('history.restore')}
             </button>
           )}
         </div>
         {comparison === 'before' ? (
-          <Change name={name} before={versions[index + 1]} after={version} />
+          <DiffView name={name} before={versions[index + 1]?.value} after={version.value} />
         ) : (
-          <Change name={name} before={version} after={versions[0]!} />
+          <DiffView name={name} before={version.value} after={versions[0]!.value} />
         )}
       </section>
+      {restored !== undefined && (
+        <RestoreDialog
+          selection={[{ key: name }]}
+          revision={restored}
+          onComplete={() => setSelected(undefined)}
+          onClose={() => setRestored(undefined)}
+        />
+      )}
     </div>
   );
-}
-
-interface ChangeProps {
-  readonly name: Key;
-  readonly before: Version | undefined;
-  readonly after: Version;
-}
-
-function Change({ name, before, after }: ChangeProps): JSX.Element {
-  const [old, next] = [useVersionText(name, before), useVersionText(name, after)];
-  if (old === undefined || next === undefined) return <Loading />;
-  if (old !== next) return <DiffView before={old} after={next} />;
-  // Indented JSON and objects of Kubernetes do not show all bytes, so the values may differ nevertheless.
-  const [first = '', second = ''] = [before, after].map((each) => showValue(each?.value ?? new Uint8Array(), 'text'));
-  return <DiffView before={first} after={second} />;
-}
-
-function useVersionText(name: Key, version: Version | undefined): string | undefined {
-  const { value } = version ?? {};
-  return useShownValue(value, value === undefined ? 'text' : detectFormat(name, value)).text;
 }

@@ -10,6 +10,7 @@ import { OwnKeys } from '../access/own-keys.js';
 import { KeySearch, type SearchPage } from './key-search.js';
 import { KeyTree, type ListFolder, type TreeRow } from './key-tree.js';
 import { layout, separator } from './layout.js';
+import { selecting } from './links.js';
 import { TreeView } from './tree-view.js';
 import { type Changes, useFollowing } from './use-changes.js';
 
@@ -57,7 +58,8 @@ export function KeyBrowser({ revision, selected, changes, onSelect }: KeyBrowser
         />
       ) : (
         <Results
-          key={`${revision} ${prefix} ${find} ${values}`}
+          // A search takes too long to follow every change. It is repeated after the user's own ones, and on request.
+          key={`${revision} ${prefix} ${find} ${values} ${changes.own}`}
           {...{ revision, prefix, selected, onSelect, find }}
           inValues={values !== ''}
         />
@@ -152,7 +154,7 @@ interface ResultsProps extends Omit<KeyBrowserProps, 'changes'> {
 }
 
 function Results({ revision, prefix, find, inValues, selected, onSelect }: ResultsProps): JSX.Element {
-  const { keys } = useSession();
+  const { keys, router } = useSession();
   const task = useTask();
   const [isStopped, setStopped] = useState(false);
   const search = useMemo(() => {
@@ -184,6 +186,11 @@ function Results({ revision, prefix, find, inValues, selected, onSelect }: Resul
             }}
           >
             {t('search.stop')}
+          </button>
+        )}
+        {found.length > 0 && (
+          <button type="button" onClick={() => router.set({ ...selecting(), tab: 'found' })}>
+            {t('search.select')}
           </button>
         )}
       </p>

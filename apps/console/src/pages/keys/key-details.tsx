@@ -5,7 +5,6 @@ import type { KeyValue } from '../../api/range-response.js';
 import { t } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
 import { Choice } from '../../ui/choice.js';
-import { Confirm } from '../../ui/confirm.js';
 import { CopyButton } from '../../ui/copy.js';
 import { Loading } from '../../ui/loading.js';
 import { Menu } from '../../ui/menu.js';
@@ -16,10 +15,13 @@ import { Written } from '../../ui/written.js';
 import { drafts } from '../../values/drafts.js';
 import { detectFormat, FORMATS, formatsOf, type ShownFormat } from '../../values/formats.js';
 import { AccessToKey } from '../access/access-to-key.js';
+import { DeleteDialog } from '../actions/delete-dialog.js';
+import { MoveDialog } from '../actions/move-dialog.js';
+import { RestoreDialog } from '../actions/restore-dialog.js';
 import { Highlighted } from './highlighted.js';
 import { HistoryView } from './history-view.js';
 import { Breadcrumb, selecting } from './links.js';
-import { MoveDialog } from './move-dialog.js';
+import { TtlDialog } from './ttl-dialog.js';
 import { UploadDialog } from './upload-dialog.js';
 import { useKey } from './use-key.js';
 import { useShownValue } from './use-shown-value.js';
@@ -38,29 +40,37 @@ const TABS = ['value', 'history', 'access'] as const;
 
 /** One key: its value, its history, who may use it, and what can be done with it. */
 export function KeyDetails({ name, revision, isReadOnly, onChanged }: KeyDetailsProps): JSX.Element {
-  const { router, rights, newKeyPrefix } = useSession();
+  const session = useSession();
+  const { router, rights, newKeyPrefix } = session;
   const { isLoaded, kv, error } = useKey(name, revision);
   const draft = isReadOnly ? undefined : drafts.get(name);
   const [chosen, setChosen] = useState<ShownFormat | undefined>(draft?.format);
-  const [isEditing, setEditing] = useState(draft !== undefined);
-  const [asked, setAsked] = useState<'move' | 'duplicate' | 'upload' | 'delete'>();
+  /** The key as it was when the editing began. The editor stays whatever becomes of the key. */
+  const [editing, setEditing] = useState(draft && { kv: draft.base });
+  const isEditing = editing !== undefined;
+  const [asked, setAsked] = useState<'move' | 'duplicate' | 'upload' | 'ttl' | 'restore' | 'delete'>();
   // Only root may read the roles of others.
   const tabs = TABS.filter((each) => each !== 'access' || rights.value.isRoot);
   const tab = tabs.find((each) => each === router.route.value.params['tab']) ?? 'value';
-  const formats = kv === undefined ? FORMATS : formatsOf(kv.value);
-  const detected = kv === undefined ? 'text' : detectFormat(name, kv.value);
+  const value = (editing ?? { kv }).kv?.value;
+  const formats = useMemo(() => (value === undefined ? FORMATS : formatsOf(value)), [value]);
+  const detected = useMemo(() => (value === undefined ? 'text' : detectFormat(name, value)), [name, value]);
   const format = chosen !== undefined && formats.includes(chosen) ? chosen : detected;
   // An object of Kubernetes can only be edited as bytes.
   const edited = format === 'kubernetes' ? 'hex' : format;
   const menu = [
     !isReadOnly && { label: t('upload.replace'), onSelect: () => setAsked('upload') },
+    !isReadOnly && { label: t('ttl.change'), onSelect: () => setAsked('ttl') },
+    revision !== undefined &&
+      session.canWrite(name) && { label: t('restore.some'), onSelect: () => setAsked('restore') },
     !isReadOnly && { label: t('move.rename'), onSelect: () => setAsked('move') },
     // It may be copied to where the user may write.
     newKeyPrefix !== undefined &&
       revision === undefined && { label: t('move.duplicate'), onSelect: () => setAsked('duplicate') },
     !isReadOnly && { label: t('delete.some'), onSelect: () => setAsked('delete'), isDangerous: true },
   ].filter((each) => each !== false);
-  const dialog = { onClose: () => setAsked(undefined), onChanged };
+  const onClose = (): void => setAsked(undefined);
+  const selection = [{ key: name }];
   return (
     <article class="details">
       <header>
@@ -78,7 +88,7 @@ export function KeyDetails({ name, revision, isReadOnly, onChanged }: KeyDetails
           onChange={(next) => router.set({ tab: next === 'value' ? '' : next })}
         />
         <span class="space" />
-        {tab === 'value' && kv !== undefined && (
+        {tab === 'value' && (kv !== undefined || isEditing) && (
           <Choice
             label={t('format')}
             options={formats.map((each) => [each, t(`format.${each}`)] as const)}
@@ -92,7 +102,7 @@ export function KeyDetails({ name, revision, isReadOnly, onChanged }: KeyDetails
           </button>
         )}
         {!isReadOnly && tab === 'value' && kv !== undefined && !isEditing && (
-          <button type="button" data-shortcut="e" onClick={() => setEditing(true)}>
+          <button type="button" data-shortcut="e" onClick={() => setEditing({ kv })}>
             {t(edited === format ? 'edit' : 'edit.bytes')}
           </button>
         )}
@@ -104,18 +114,23 @@ export function KeyDetails({ name, revision, isReadOnly, onChanged }: KeyDetails
       </div>
       <Problem error={error} />
       {!isLoaded && error === undefined && <Loading />}
+      {tab === 'value' && isEditing && isLoaded && kv === undefined && (
+        <p class="note" role="alert">
+          {t('key.deletedWhileEdited')}
+        </p>
+      )}
       {tab === 'history' ? (
         <HistoryView name={name} current={kv} isReadOnly={isReadOnly} />
       ) : tab === 'access' ? (
         <AccessToKey name={name} />
-      ) : kv !== undefined && isEditing ? (
+      ) : isEditing ? (
         <ValueEditor
           key={edited}
           name={name}
-          kv={kv}
+          kv={editing.kv}
           format={edited}
-          onSaved={() => setEditing(false)}
-          onCancel={() => setEditing(false)}
+          onSaved={() => setEditing(undefined)}
+          onCancel={() => setEditing(undefined)}
         />
       ) : kv !== undefined ? (
         <>
@@ -125,15 +140,19 @@ export function KeyDetails({ name, revision, isReadOnly, onChanged }: KeyDetails
       ) : (
         isLoaded && <p class="muted">{t(revision === undefined ? 'key.missing' : 'key.missingThen')}</p>
       )}
-      {asked === 'delete' && kv !== undefined && <DeleteKeyDialog kv={kv} {...dialog} />}
-      {asked === 'upload' && kv !== undefined && <UploadDialog name={name} kv={kv} {...dialog} />}
+      {asked === 'delete' && <DeleteDialog {...{ selection, onClose }} />}
+      {asked === 'restore' && (
+        <RestoreDialog revision={revision!} {...{ selection, onClose }} onComplete={() => router.set({ rev: '' })} />
+      )}
+      {asked === 'ttl' && kv !== undefined && <TtlDialog {...{ kv, onChanged, onClose }} />}
+      {asked === 'upload' && kv !== undefined && <UploadDialog name={name} {...{ kv, onChanged, onClose }} />}
       {(asked === 'move' || asked === 'duplicate') && (
         <MoveDialog
           kind={asked}
-          sources={[{ key: name }]}
+          sources={selection}
           from={name}
-          onMoved={(key) => router.set(selecting({ key }))}
-          {...dialog}
+          onComplete={(key) => router.set(selecting({ key }))}
+          onClose={onClose}
         />
       )}
     </article>
@@ -176,12 +195,8 @@ interface ValueProps {
   readonly format: ShownFormat;
 }
 
-/** Longer values are shown in full only on request. */
-const MAX_SHOWN = 200_000;
-
 function Value({ value, format }: ValueProps): JSX.Element {
-  const { text, format: shown } = useShownValue(value, format);
-  const [isWhole, setWhole] = useState(false);
+  const shown = useShownValue(value, format);
   // What is stored, not its indented text or its dump. The clipboard holds text only, and ends it at a zero.
   const copied = useMemo(() => {
     const stored = decodeText(value);
@@ -189,47 +204,16 @@ function Value({ value, format }: ValueProps): JSX.Element {
       ? { text: btoa(fromBytes(value)), form: 'base64' }
       : { text: stored };
   }, [value]);
-  if (text === undefined) return <Loading />;
+  if (shown === undefined) return <Loading />;
+  const { text } = shown;
   if (text === '') return <p class="muted">{t('value.empty')}</p>;
   return (
-    <>
-      <div class="value-frame">
-        <CopyButton {...(shown === 'kubernetes' ? { text, form: 'YAML' } : copied)} />
-        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard scrolls it */}
-        <pre class={shown === 'hex' ? 'value hex' : 'value'} tabIndex={0}>
-          <Highlighted text={isWhole ? text : text.slice(0, MAX_SHOWN)} format={shown} />
-        </pre>
-      </div>
-      {!isWhole && text.length > MAX_SHOWN && (
-        <button type="button" onClick={() => setWhole(true)}>
-          {t('value.showAll', { count: text.length })}
-        </button>
-      )}
-    </>
-  );
-}
-
-interface DeleteKeyDialogProps {
-  readonly kv: KeyValue;
-  readonly onClose: () => void;
-  readonly onChanged: () => void;
-}
-
-function DeleteKeyDialog({ kv: current, onClose, onChanged }: DeleteKeyDialogProps): JSX.Element {
-  const { keys } = useSession();
-  // The key follows changes, but only what was seen is deleted.
-  const [kv] = useState(current);
-  const remove = async (): Promise<void> => {
-    const done = await keys.write([{ type: 'delete', key: kv.key, expected: kv.modRevision }]);
-    if (done === undefined) throw new Error(t('key.changedMeanwhile'));
-    onChanged();
-  };
-  return (
-    <Confirm title={t('delete.title')} action={t('delete')} isDangerous run={remove} onClose={onClose}>
-      <p>
-        <strong class="key-name">{showKey(kv.key)}</strong>
-      </p>
-      <p>{t('delete.explained')}</p>
-    </Confirm>
+    <div class="value-frame">
+      <CopyButton {...(shown.format === 'kubernetes' ? { text, form: 'YAML' } : copied)} />
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard scrolls it */}
+      <pre class={shown.format === 'hex' ? 'value hex' : 'value'} tabIndex={0}>
+        <Highlighted {...shown} />
+      </pre>
+    </div>
   );
 }

@@ -4,16 +4,18 @@ import { useEffect, useState } from 'preact/hooks';
 import { t } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
 import { Menu } from '../../ui/menu.js';
+import { ImportDialog } from '../actions/import-dialog.js';
 import { FirstSteps } from './first-steps.js';
 import { FolderDetails } from './folder-details.js';
-import { ImportDialog } from './import-dialog.js';
 import { KeyBrowser } from './key-browser.js';
 import { KeyDetails } from './key-details.js';
 import { selecting } from './links.js';
 import { NewKey } from './new-key.js';
 import { NoLeader } from './no-leader.js';
 import { NO_PREFIX } from './no-prefix.js';
+import { SearchDetails } from './search-details.js';
 import { TimeBar } from './time-bar.js';
+import { Unsaved } from './unsaved.js';
 import { useChanges } from './use-changes.js';
 
 /**
@@ -22,7 +24,16 @@ import { useChanges } from './use-changes.js';
  */
 export function KeysPage(): JSX.Element {
   const { keys, router, rights, newKeyPrefix } = useSession();
-  const { key = '', folder, new: created, rev = '', prefix = '' } = router.route.value.params;
+  const {
+    key = '',
+    folder,
+    new: created,
+    rev = '',
+    prefix = '',
+    find = '',
+    values = '',
+    tab,
+  } = router.route.value.params;
   const revision = /^\d+$/.test(rev) ? Number(rev) : undefined;
   const isReadOnly = newKeyPrefix === undefined || revision !== undefined;
   const [changes, onChanged] = useChanges(revision === undefined);
@@ -38,7 +49,8 @@ export function KeysPage(): JSX.Element {
     );
   }, [keys, changes]);
 
-  const hasSelection = key !== '' || folder !== undefined || created !== undefined;
+  const isFound = tab === 'found' && find !== '';
+  const hasSelection = isFound || key !== '' || folder !== undefined || created !== undefined;
   const back = (): void => router.set(selecting());
   const all = selecting({ folder: '' });
   const menu = [
@@ -66,6 +78,7 @@ export function KeysPage(): JSX.Element {
           changes={changes}
           onSelect={(row) => router.set(selecting(row.kind === 'key' ? row : { folder: row.prefix }))}
         />
+        <Unsaved shown={isReadOnly ? undefined : created !== undefined ? '' : parseKey(key) || undefined} />
         <div class="bar foot">
           {!isReadOnly && (
             <button type="button" data-shortcut="n" onClick={create}>
@@ -105,6 +118,13 @@ export function KeysPage(): JSX.Element {
             isReadOnly={isReadOnly || !rights.value.canWrite(parseKey(key))}
             onChanged={onChanged}
           />
+        ) : isFound ? (
+          <SearchDetails
+            key={`${rev} ${prefix} ${find} ${values}`}
+            prefix={parseKey(prefix)}
+            inValues={values !== ''}
+            {...{ find, revision, isReadOnly, changes }}
+          />
         ) : folder === undefined && isEmpty === true && revision === undefined ? (
           <FirstSteps onChanged={onChanged} />
         ) : (
@@ -117,7 +137,7 @@ export function KeysPage(): JSX.Element {
           )
         )}
       </section>
-      {isImporting && <ImportDialog onClose={() => setImporting(false)} onChanged={onChanged} />}
+      {isImporting && <ImportDialog onClose={() => setImporting(false)} />}
     </div>
   );
 }

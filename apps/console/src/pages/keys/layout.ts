@@ -1,7 +1,8 @@
-import { type Key, parseKey, showKey } from '@kontiki/transfer';
+import { type Key, parseKey } from '@kontiki/transfer';
 import type { Signal } from '@preact/signals';
 import { t } from '../../i18n/index.js';
 import { preference } from '../../preferences.js';
+import { keyLabel } from '../../values/key-label.js';
 
 export const layout: Signal<'tree' | 'list'> = preference('layout', 'tree', 'list');
 /** As it is shown. */
@@ -23,5 +24,5 @@ export function foldersAbove(name: Key): readonly Key[] {
 /** The name of an entry below a prefix, as it is shown. If the prefix ends within a name, that is shown as a whole. */
 export function nameBelow(prefix: Key, name: Key): string {
   const start = foldersAbove(`${prefix}.`).at(-1)?.length;
-  return showKey(name.slice(start)) || t('key.noName');
+  return keyLabel(name.slice(start)) || t('key.noName');
 }

@@ -4,6 +4,7 @@ import type { Entry } from '../../api/key-store.js';
 import { t } from '../../i18n/index.js';
 import { formatRoute } from '../../session/route.js';
 import { useSession } from '../../session/session.js';
+import { keyLabel } from '../../values/key-label.js';
 import { foldersAbove } from './layout.js';
 import { NO_PREFIX } from './no-prefix.js';
 
@@ -40,11 +41,11 @@ export function Breadcrumb({ name }: { readonly name: Key }): JSX.Element {
       <h2 class="key-name">
         {folders.map((folder, at) => (
           <EntryLink key={folder} entry={{ folder }}>
-            {showKey(folder.slice(folders[at - 1]?.length))}
+            {keyLabel(folder.slice(folders[at - 1]?.length))}
             <wbr />
           </EntryLink>
         ))}
-        {showKey(name.slice(folders.at(-1)?.length))}
+        {keyLabel(name.slice(folders.at(-1)?.length))}
       </h2>
     </nav>
   );

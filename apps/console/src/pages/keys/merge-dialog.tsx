@@ -3,7 +3,11 @@ import { useMemo, useState } from 'preact/hooks';
 import { t } from '../../i18n/index.js';
 import { Choice as Choices } from '../../ui/choice.js';
 import { Dialog } from '../../ui/dialog.js';
-import { type Choice, type MergePart, merge, mergedText } from '../../values/differences.js';
+import { Loading } from '../../ui/loading.js';
+import { LongText } from '../../ui/long-text.js';
+import { usePages } from '../../ui/pager.js';
+import { useJob } from '../../ui/use-job.js';
+import { type Choice, type MergePart, mergedText } from '../../values/merge-parts.js';
 
 interface MergeDialogProps {
   readonly base: string;
@@ -17,20 +21,32 @@ interface MergeDialogProps {
 
 /** Shows two changes of the same value merged, and asks which side wins where both changed the same lines. */
 export function MergeDialog({ base, mine, theirs, isText, onMerged, onCancel }: MergeDialogProps): JSX.Element {
-  const parts = useMemo(
-    (): readonly MergePart[] =>
-      isText ? merge(base, mine, theirs) : [{ kind: 'conflict', mine: mine.split('\n'), theirs: theirs.split('\n') }],
-    [base, mine, theirs, isText],
-  );
+  const input = useMemo(() => (isText ? ([base, mine, theirs] as const) : undefined), [base, mine, theirs, isText]);
+  const { result, error, isStale } = useJob('merge', input);
+  // Without the worker, too, the user can choose a side.
+  const parts: readonly MergePart[] | undefined =
+    !isText || error !== undefined
+      ? [{ kind: 'conflict', mine: `${mine}\n`, theirs: `${theirs}\n` }]
+      : isStale
+        ? undefined
+        : result;
   const [choices, setChoices] = useState<ReadonlyMap<number, Choice>>(new Map());
-  const conflicts = parts.filter(({ kind }) => kind === 'conflict').length;
+  const [page, pager] = usePages([...(parts ?? []).entries()]);
+  const conflicts = parts?.filter(({ kind }) => kind === 'conflict').length;
   return (
     <Dialog title={t('merge.title')} onClose={onCancel} isWide>
-      <p>{conflicts === 0 ? t('merge.clean') : t('merge.conflicts', { count: conflicts })}</p>
+      {conflicts === undefined ? (
+        <Loading />
+      ) : (
+        <p>{conflicts === 0 ? t('merge.clean') : t('merge.conflicts', { count: conflicts })}</p>
+      )}
+      {pager}
       <div class="merge">
-        {parts.map((part, i) =>
+        {page.map(([i, part]) =>
           part.kind === 'merged' ? (
-            <pre key={i}>{shorten(part.lines)}</pre>
+            <pre key={i}>
+              <LongText text={shorten(part.text)} />
+            </pre>
           ) : (
             <Conflict
               key={i}
@@ -43,7 +59,12 @@ export function MergeDialog({ base, mine, theirs, isText, onMerged, onCancel }: 
         )}
       </div>
       <div class="actions">
-        <button type="button" class="primary" onClick={() => onMerged(mergedText(parts, choices))}>
+        <button
+          type="button"
+          class="primary"
+          disabled={parts === undefined}
+          onClick={() => onMerged(mergedText(parts!, choices))}
+        >
           {t('merge.use')}
         </button>
         <button type="button" onClick={onCancel}>
@@ -71,14 +92,21 @@ function Conflict({ part, choice, isText, onChange }: ConflictProps): JSX.Elemen
     <div class="conflict">
       <Choices label={t('merge.choose')} options={options} value={choice} onChange={onChange} />
       <div class="sides">
-        <pre class={choice === 'theirs' ? 'unused' : ''}>{part.mine.join('\n')}</pre>
-        <pre class={choice === 'mine' ? 'unused' : ''}>{part.theirs.join('\n')}</pre>
+        <pre class={choice === 'theirs' ? 'unused' : ''}>
+          <LongText text={part.mine} />
+        </pre>
+        <pre class={choice === 'mine' ? 'unused' : ''}>
+          <LongText text={part.theirs} />
+        </pre>
       </div>
     </div>
   );
 }
 
 /** Merged lines are shown only next to the conflicts. */
-function shorten(lines: readonly string[]): string {
-  return (lines.length <= 9 ? lines : [...lines.slice(0, 4), '⋮', ...lines.slice(-4)]).join('\n');
+function shorten(text: string): string {
+  if (text.split('\n', 11).length < 11) return text;
+  let tail = text.length - 1;
+  for (let i = 0; i < 4; i++) tail = text.lastIndexOf('\n', tail - 1);
+  return `${text.split('\n', 4).join('\n')}\n⋮${text.slice(tail)}`;
 }

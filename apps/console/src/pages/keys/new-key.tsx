@@ -15,15 +15,27 @@ interface NewKeyProps {
 }
 
 export function NewKey({ prefix, onSaved, onCancel }: NewKeyProps): JSX.Element {
-  const [name, setName] = useState(prefix);
-  const [format, setFormat] = useState<Format>('text');
-  const [ttl, setTtl] = useState('');
+  // What was typed before another key was looked at.
+  const draft = drafts.get('');
+  const [fields, setFields] = useState(draft?.fields ?? { name: prefix, ttl: '' });
+  const [format, setFormat] = useState<Format>(draft?.format ?? 'text');
+  const { name, ttl } = fields;
   const key = parseKey(name);
   const input = useRef<HTMLInputElement>(null);
-  useEffect(() => {
-    input.current!.focus();
-    return () => void drafts.delete('');
-  }, []);
+  useEffect(() => input.current!.focus(), []);
+  const type = (changes: Partial<typeof fields>): void => {
+    const next = { ...fields, ...changes };
+    setFields(next);
+    drafts.set('', { base: undefined, text: '', format, ...drafts.get(''), fields: next });
+  };
+  // A value that was typed first keeps the folder in which it was begun.
+  useEffect(
+    () => () => {
+      const left = drafts.get('');
+      if (left !== undefined) drafts.set('', { fields, ...left });
+    },
+    [],
+  );
   return (
     <article class="details">
       <header>
@@ -35,7 +47,7 @@ export function NewKey({ prefix, onSaved, onCancel }: NewKeyProps): JSX.Element 
               ref={input}
               value={name}
               spellcheck={false}
-              onInput={(event) => setName(event.currentTarget.value)}
+              onInput={(event) => type({ name: event.currentTarget.value })}
             />
           </label>
           <label class="field">
@@ -44,7 +56,7 @@ export function NewKey({ prefix, onSaved, onCancel }: NewKeyProps): JSX.Element 
               inputMode="numeric"
               placeholder={t('key.ttlHint')}
               value={ttl}
-              onInput={(event) => setTtl(event.currentTarget.value)}
+              onInput={(event) => type({ ttl: event.currentTarget.value })}
             />
           </label>
         </div>
@@ -63,6 +75,7 @@ export function NewKey({ prefix, onSaved, onCancel }: NewKeyProps): JSX.Element 
         key={format}
         name={key}
         kv={undefined}
+        isNew
         format={format}
         ttl={ttl}
         onSaved={() => onSaved(key)}

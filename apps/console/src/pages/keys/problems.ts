@@ -1,5 +1,6 @@
 import { decodeText, type Key } from '@kontiki/transfer';
 import { detectFormat, type Format, jsonProblem } from '../../values/formats.js';
+import { runJob } from '../../worker/run-job.js';
 
 export interface SyntaxProblem {
   readonly format: 'json' | 'yaml';
@@ -10,6 +11,7 @@ export interface SyntaxProblem {
 /**
  * Checks a text in the format that was chosen or, for plain text, in the one that its key is known to have: by its name,
  * or by the value that it replaces.
+ * @param yamlProblem  for tests. Default: the job of the worker
  * @returns `undefined` if it is valid, or has no syntax
  */
 export async function problemOf(
@@ -17,6 +19,7 @@ export async function problemOf(
   chosen: Format,
   key: Key,
   before?: Uint8Array,
+  yamlProblem: (text: string) => Promise<string | undefined> = (each) => runJob('yamlProblem', each),
 ): Promise<SyntaxProblem | undefined> {
   const format =
     chosen !== 'text' ? chosen : /\.json$/i.test(key) ? 'json' : detectFormat(key, before ?? new Uint8Array());
@@ -33,10 +36,4 @@ export async function problemOfFile(
 ): Promise<SyntaxProblem | undefined> {
   const text = decodeText(value);
   return text === undefined ? undefined : problemOf(text, 'text', key, before);
-}
-
-async function yamlProblem(text: string): Promise<string | undefined> {
-  const { parseAllDocuments } = await import('yaml');
-  const documents = parseAllDocuments(text);
-  return 'empty' in documents ? undefined : documents.flatMap(({ errors }) => errors)[0]?.message;
 }

@@ -1,9 +1,10 @@
-import { type Key, showKey } from '@kontiki/transfer';
+import type { Key } from '@kontiki/transfer';
 import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { t } from '../../i18n/index.js';
 import { numberText } from '../../i18n/number-text.js';
 import { useVirtualRows } from '../../ui/virtual-rows.js';
+import { keyLabel } from '../../values/key-label.js';
 import type { TreeRow } from './key-tree.js';
 
 interface TreeViewProps {
@@ -109,7 +110,7 @@ export function TreeView({ rows, selected, found, onSelect, onToggle, onMore }: 
                 aria-expanded={row.kind === 'folder' ? row.isOpen : undefined}
                 class={`row ${row.kind}${isSelected ? ' selected' : ''}${index === active ? ' active' : ''}`}
                 style={{ paddingLeft: `${8 + row.depth * INDENT}px` }}
-                title={showKey(name)}
+                title={keyLabel(name)}
                 aria-description={
                   row.kind === 'folder' && row.count !== undefined ? t('folder.count', { count: row.count }) : undefined
                 }
@@ -118,7 +119,7 @@ export function TreeView({ rows, selected, found, onSelect, onToggle, onMore }: 
                 {row.kind === 'more' ? (
                   <span class="muted">{t('tree.more')}</span>
                 ) : (
-                  <bdi>{mark(showKey(row.name) || t('key.noName'), found)}</bdi>
+                  <bdi>{mark(keyLabel(row.name) || t('key.noName'), found)}</bdi>
                 )}
                 {row.kind === 'folder' && row.count !== undefined && (
                   <span class="count" aria-hidden="true">

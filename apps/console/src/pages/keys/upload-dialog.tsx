@@ -1,7 +1,6 @@
-import { type Key, parseKey, showKey } from '@kontiki/transfer';
+import { type Key, parseKey, REQUEST_OVERHEAD_BYTES, readLimits, showKey, sizeOf } from '@kontiki/transfer';
 import type { JSX } from 'preact';
-import { useState } from 'preact/hooks';
-import { OPERATION_BYTES, readTxnLimits } from '../../api/limits.js';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { KeyValue } from '../../api/range-response.js';
 import { t } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
@@ -27,10 +26,14 @@ export function UploadDialog({ name: start, kv, onChanged, onClose }: UploadDial
   const [typed, setTyped] = useState<string>();
   const [warning, setWarning] = useState<SyntaxProblem>();
   const name = typed ?? `${showKey(start)}${base === undefined ? (file?.name ?? '') : ''}`;
+  /** Counts changes of the fields, and the end of the dialog. */
+  const chosen = useRef(0);
+  useLayoutEffect(() => () => void chosen.current++, [file, name]);
 
   const run = async (): Promise<'ask' | undefined> => {
+    const attempt = chosen.current;
     const key = base?.key ?? parseKey(name);
-    const max = (await readTxnLimits(transferStore)).maxBytes - 2 * key.length - OPERATION_BYTES;
+    const max = (await readLimits(transferStore)).maxRequestBytes - REQUEST_OVERHEAD_BYTES - sizeOf({ key, value: '' });
     if (file!.size > max) throw new Error(t('upload.tooLarge', { size: file!.size, max }));
     const value = new Uint8Array(await file!.arrayBuffer());
     const problem = await problemOfFile(value, key, base?.value);
@@ -38,7 +41,9 @@ export function UploadDialog({ name: start, kv, onChanged, onClose }: UploadDial
       setWarning(problem);
       return 'ask';
     }
-    const saved = await keys.write([{ type: 'put', key, value, expected: base?.modRevision ?? 0 }]);
+    // Checking a long file takes time, in which the user may have canceled or chosen another one.
+    if (chosen.current !== attempt) return 'ask';
+    const saved = await keys.put({ key, value, expected: base?.modRevision ?? 0 });
     if (saved === undefined) throw new Error(t(base === undefined ? 'key.exists' : 'key.changedMeanwhile'));
     router.set(selecting({ key }));
     onChanged();

@@ -1,4 +1,4 @@
-import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { useSession } from '../../session/session.js';
 
 /** Counts the reasons to read keys again. */
@@ -36,7 +36,9 @@ export function useChanges(isFollowing: boolean): [Changes, () => void] {
     const timer = setInterval(() => check().catch(() => {}), CHECK_MS);
     return () => clearInterval(timer);
   }, [session, isFollowing]);
-  return [changes, () => setChanges(({ own, noticed }) => ({ own: own + 1, noticed }))];
+  const own = changes.own + session.actions.endings.value;
+  const all = useMemo(() => ({ own, noticed: changes.noticed }), [own, changes.noticed]);
+  return [all, () => setChanges(({ own, noticed }) => ({ own: own + 1, noticed }))];
 }
 
 /**

@@ -1,26 +1,20 @@
-import { useEffect, useMemo, useState } from 'preact/hooks';
-import { type ShownFormat, showValue } from '../../values/formats.js';
+import { useMemo } from 'preact/hooks';
+import { useJob } from '../../ui/use-job.js';
+import { type ShownFormat, type ShownValue, showValue } from '../../values/formats.js';
 
-export interface ShownValue {
-  /** `undefined` while the decoder for Kubernetes is being loaded. */
-  readonly text: string | undefined;
-  /** That of `text`: objects that cannot be decoded are shown as hex. */
-  readonly format: ShownFormat;
-}
+/** Longer JSON is indented by the worker. */
+const MAX_INDENTED_BYTES = 50_000;
 
-/** The value as text. @param value  `undefined`: none, shown as an empty text */
-export function useShownValue(value: Uint8Array<ArrayBuffer> | undefined, format: ShownFormat): ShownValue {
-  const [decoded, setDecoded] = useState<{ readonly value: Uint8Array; readonly text?: string }>();
-  useEffect(() => {
-    if (value === undefined || format !== 'kubernetes') return;
-    import('../../kubernetes/object.js')
-      .then(({ describeObject }) => setDecoded({ value, text: describeObject(value) }))
-      .catch(() => setDecoded({ value }));
-  }, [value, format]);
-  const text = useMemo(() => {
-    return value === undefined || format === 'kubernetes' ? '' : showValue(value, format);
-  }, [value, format]);
-  if (value === undefined || format !== 'kubernetes') return { text, format };
-  if (decoded?.value !== value) return { text: undefined, format };
-  return decoded.text === undefined ? { text: showValue(value, 'hex'), format: 'hex' } : { text: decoded.text, format };
+/** The value as text; `undefined` until the worker has made it. */
+export function useShownValue(value: Uint8Array<ArrayBuffer>, format: ShownFormat): ShownValue | undefined {
+  const isSlow = format === 'kubernetes' || (format === 'json' && value.length > MAX_INDENTED_BYTES);
+  const input = useMemo(() => (isSlow ? { value, format } : undefined), [value, format]);
+  const { result, error } = useJob('show', input);
+  const own = useMemo((): ShownValue | undefined => {
+    if (!isSlow) return { text: showValue(value, format), format };
+    // Without the worker the value is shown as it is stored.
+    const plain = format === 'json' ? 'text' : 'hex';
+    return error && { text: showValue(value, plain), format: plain };
+  }, [value, format, error]);
+  return own ?? result;
 }

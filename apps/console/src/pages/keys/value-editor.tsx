@@ -1,22 +1,25 @@
 import type { Key } from '@kontiki/transfer';
 import type { JSX } from 'preact';
-import { useEffect, useRef, useState } from 'preact/hooks';
-import { grantLease, revokeLease } from '../../api/leases.js';
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { GatewayError } from '../../api/gateway.js';
 import type { KeyValue } from '../../api/range-response.js';
 import { t } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
 import { Problem, useTask } from '../../ui/task.js';
-import { draftAs, drafts } from '../../values/drafts.js';
-import { editableText, type Format, indentJson, jsonProblem, parseValue } from '../../values/formats.js';
+import { type Draft, draftAs, drafts } from '../../values/drafts.js';
+import { editableText, type Format, jsonProblem, parseValue } from '../../values/formats.js';
 import { lineEndOf } from '../../values/line-ends.js';
+import { runJob } from '../../worker/run-job.js';
 import { MergeDialog } from './merge-dialog.js';
+import { parseTtl } from './parse-ttl.js';
 import { problemOf, type SyntaxProblem } from './problems.js';
 
 interface ValueEditorProps {
   /** Empty while a new key has no name. */
   readonly name: Key;
-  /** `undefined` for a new key. */
+  /** `undefined` for a new key, and for one that was deleted while it had a draft. */
   readonly kv: KeyValue | undefined;
+  readonly isNew?: boolean;
   readonly format: Format;
   /** Of a new key, in seconds, as it was typed. Default: it does not end. */
   readonly ttl?: string;
@@ -25,10 +28,18 @@ interface ValueEditorProps {
 }
 
 /** Edits a value. It is saved only if the key is still the one that was edited; otherwise both changes are merged. */
-export function ValueEditor({ name, kv, format, ttl = '', onSaved, onCancel }: ValueEditorProps): JSX.Element {
-  const { keys, gateway } = useSession();
+export function ValueEditor({
+  name,
+  kv,
+  isNew = false,
+  format,
+  ttl = '',
+  onSaved,
+  onCancel,
+}: ValueEditorProps): JSX.Element {
+  const { keys } = useSession();
   const task = useTask();
-  const id = kv === undefined ? '' : name;
+  const id = isNew ? '' : name;
   const draft = drafts.get(id);
   const [base, setBase] = useState(draft === undefined ? kv : draft.base);
   const [text, setText] = useState(
@@ -39,11 +50,14 @@ export function ValueEditor({ name, kv, format, ttl = '', onSaved, onCancel }: V
   const [theirs, setTheirs] = useState<KeyValue>();
   /** An invalid text is saved by the second click. */
   const [warning, setWarning] = useState<SyntaxProblem>();
+  const isCanceled = useRef(false);
+  /** Whether an attempt to save may have been applied. */
+  const isUncertain = useRef(false);
 
   const change = (next: string, from = base): void => {
     setText(next);
     setWarning(undefined);
-    drafts.set(id, { base: from, text: next, format });
+    drafts.set(id, { ...drafts.get(id), base: from, text: next, format });
   };
   const replace = (next: string, from = base): void => {
     change(next, from);
@@ -58,20 +72,51 @@ export function ValueEditor({ name, kv, format, ttl = '', onSaved, onCancel }: V
       if (name === '') throw new Error(t('key.needsName'));
       const value = parseValue(text, format);
       if (value === undefined) throw new Error(t('value.notHex'));
-      if (!/^([1-9]\d{0,9})?$/.test(ttl.trim())) throw new Error(t('key.badTtl'));
+      const ttlSeconds = parseTtl(ttl) || undefined;
+      const typed = drafts.get(id);
       const problem = await problemOf(text, format, name, base?.value);
+      if (isCanceled.current) return;
       if (problem !== undefined && problem.message !== warning?.message) return setWarning(problem);
-      // A lease that is left over after an error has no key, and ends by itself.
-      const lease = ttl.trim() === '' ? '' : await grantLease(gateway, Number(ttl));
-      const saved = await keys.write([{ type: 'put', key: name, value, expected: base?.modRevision ?? 0, lease }]);
-      if (saved !== undefined) return end(onSaved);
-      if (lease !== '') await revokeLease(gateway, lease);
-      if (base === undefined) throw new Error(t('key.exists'));
-      const { kv: current } = await keys.get(name);
+      const revision = await keys
+        .put({ key: name, value, expected: base?.modRevision ?? 0, ttlSeconds })
+        .catch((error) => {
+          isUncertain.current ||= error instanceof GatewayError && error.isOutcomeUnknown;
+          throw error;
+        });
+      if (revision !== undefined && drafts.get(id)?.text === typed?.text) return end(onSaved);
+      const { kv: current } = await keys.get(name, revision);
+      const isMine = current?.value.length === value.length && value.every((byte, at) => byte === current.value[at]);
+      // An earlier attempt, whose outcome was unknown, has arrived.
+      if (revision !== undefined || (isMine && isUncertain.current)) return keepLaterTyping(current!, typed);
+      if (isNew) throw new Error(t('key.exists'));
       if (current !== undefined) return setTheirs(current);
       setBase(undefined);
-      throw new Error(t('key.deletedMeanwhile'));
+      throw new Error(t(base?.lease ? 'key.expiredMeanwhile' : 'key.deletedMeanwhile'));
     });
+  /** What was typed while the text was being saved becomes a draft of the saved key. */
+  const keepLaterTyping = (saved: KeyValue, typed: Draft | undefined): void => {
+    const later = drafts.get(id);
+    if (later === undefined || later.text === typed?.text) return end(onSaved);
+    drafts.delete(id);
+    drafts.set(name, { base: saved, text: later.text, format: later.format });
+    if (isNew) onSaved();
+    else setBase(saved);
+  };
+  const indent = (): Promise<void> =>
+    task.run(async () => {
+      const typed = drafts.get(id);
+      const indented = await runJob('indent', text);
+      if (drafts.get(id) === typed && !isCanceled.current) replace(indented.replaceAll('\n', lineEndOf(text) ?? '\n'));
+    });
+  const cancel = (): void => {
+    isCanceled.current = true;
+    end(onCancel);
+  };
+  const isJson = useMemo(() => format === 'json' && jsonProblem(text) === undefined, [format, text]);
+  const sides = useMemo(
+    () => theirs && { base: base ? editableText(base.value, format) : '', theirs: editableText(theirs.value, format) },
+    [theirs],
+  );
 
   return (
     <div class="editor">
@@ -80,9 +125,9 @@ export function ValueEditor({ name, kv, format, ttl = '', onSaved, onCancel }: V
         text={text}
         format={format}
         // The name comes first.
-        hasFocus={kv !== undefined}
+        hasFocus={!isNew}
         onChange={change}
-        onSave={save}
+        onSave={() => task.isBusy || save()}
       />
       <Problem error={task.error} />
       {warning !== undefined && (
@@ -95,23 +140,18 @@ export function ValueEditor({ name, kv, format, ttl = '', onSaved, onCancel }: V
           {warning === undefined ? t('save') : t('saveAnyway')}
         </button>
         {format === 'json' && (
-          <button
-            type="button"
-            onClick={() => replace(indentJson(text).replaceAll('\n', lineEndOf(text) ?? '\n'))}
-            disabled={jsonProblem(text) !== undefined}
-          >
+          <button type="button" onClick={indent} disabled={!isJson || task.isBusy}>
             {t('value.indent')}
           </button>
         )}
-        <button type="button" onClick={() => end(onCancel)}>
+        <button type="button" onClick={cancel}>
           {t('cancel')}
         </button>
       </div>
-      {theirs !== undefined && (
+      {sides !== undefined && (
         <MergeDialog
-          base={editableText(base!.value, format)}
+          {...sides}
           mine={text}
-          theirs={editableText(theirs.value, format)}
           isText={format !== 'hex'}
           onCancel={() => setTheirs(undefined)}
           onMerged={(merged) => {

@@ -4,6 +4,8 @@ import type { KeyEvent } from '../../api/key-store.js';
 
 /** Older events are left out. */
 const MAX_EVENTS = 2000;
+/** Of their values, which a search reads in one task. */
+const MAX_BYTES = 16 * 2 ** 20;
 
 export interface LoggedEvent extends KeyEvent {
   /** When the page received it. */
@@ -40,7 +42,7 @@ export class EventLog {
     this.#count.value += events.length;
     const target = this.#isPaused.value ? this.#waiting : this.#events;
     const logged = events.map((event): LoggedEvent => ({ ...event, time }));
-    target.value = [...logged.reverse(), ...target.value].slice(0, MAX_EVENTS);
+    target.value = newestOf([...logged.reverse(), ...target.value]);
   }
 
   pause(): void {
@@ -49,9 +51,17 @@ export class EventLog {
 
   resume(): void {
     this.#isPaused.value = false;
-    this.#events.value = [...this.#waiting.value, ...this.#events.value].slice(0, MAX_EVENTS);
+    this.#events.value = newestOf([...this.#waiting.value, ...this.#events.value]);
     this.#waiting.value = [];
   }
+}
+
+function newestOf(events: readonly LoggedEvent[]): readonly LoggedEvent[] {
+  let bytes = 0;
+  return events.slice(0, MAX_EVENTS).filter(({ kv }) => {
+    bytes += kv.value.length;
+    return bytes - kv.value.length < MAX_BYTES;
+  });
 }
 
 /** Whether the key or the value contains a text. Upper and lower case are equal. */

@@ -51,6 +51,12 @@ export const kvCommand: Command = {
           choices: FILE_FORMATS,
           usage: FILE_FORMATS.join(', '),
         },
+        {
+          name: 'on-conflict',
+          type: 'string',
+          choices: ['stop', 'skip', 'overwrite'],
+          usage: 'for keys that others change during the import: stop (default), skip, overwrite',
+        },
         { name: 'prefix', type: 'string', takesKey: true, usage: 'is put before each key' },
         {
           name: 'strip-prefix',

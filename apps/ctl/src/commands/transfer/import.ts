@@ -2,18 +2,15 @@ import { stat } from 'node:fs/promises';
 import { fromLatin1, toLatin1 } from '@kontiki/std';
 import { readSmallFile } from '@kontiki/std/node';
 import {
-  applyImport,
+  type ActionOptions,
   type Change,
+  type ComparedPlan,
   checkFileSize,
   FILE_FORMATS,
-  type ImportOptions,
-  type ImportOutcome,
-  type ImportPlan,
   MAX_FILE_BYTES,
   messageText,
   planImport,
   readImportFile,
-  showKey,
   TransferError,
 } from '@kontiki/transfer';
 import type { Run } from '../../command-line/command.js';
@@ -27,6 +24,7 @@ import { toBytes, toText } from '../../text.js';
 import { interruption } from '../utilities/interruption.js';
 import { withSession } from '../with-session.js';
 import { storeOf } from './session-store.js';
+import { onConflictOf, printReport, writePlan } from './write-plan.js';
 
 export const importCommand: Run = async (invocation) => {
   const { args, flags, host } = invocation;
@@ -35,8 +33,9 @@ export const importCommand: Run = async (invocation) => {
   const format = FILE_FORMATS.find((each) => each === flags.text('format'));
   if (flags.isSet('format') && format === undefined)
     throw badArguments(`--format is one of ${FILE_FORMATS.join(', ')}`);
+  const onConflict = onConflictOf(flags);
   const status = new StatusLine(host);
-  const onProgress: ImportOptions['onProgress'] = (step, done, total) =>
+  const onProgress: ActionOptions['onProgress'] = (step, done, total) =>
     status.show(`${step}: ${done} of ${total} keys`);
   const refuse = (error: unknown): never => {
     status.close();
@@ -57,14 +56,13 @@ export const importCommand: Run = async (invocation) => {
     if (flags.isOn('dry-run')) await printChanges(plan, host);
     host.stdout.write(`${counts.new} new, ${counts.changed} changed, ${counts.equal} equal\n`);
     if (flags.isOn('dry-run')) return host.stdout.write('Nothing was written: this is a dry run\n');
-    if (plan.batches.length === 0) return;
+    if (plan.count === 0) return;
     await host.stdout.flushed();
     const { signal, stop } = interruption(host);
-    const outcome = await applyImport(store, plan, { signal, onProgress });
+    const report = await writePlan(store, plan, onConflict, { signal, onProgress });
     stop();
     status.close();
-    if (outcome.kind !== 'complete') throw failureOf(outcome, counts.new + counts.changed);
-    host.stdout.write(`Wrote ${outcome.written} keys\n`);
+    printReport(report, host);
   });
 };
 
@@ -85,10 +83,10 @@ function refusalOf(error: unknown, file: string): unknown {
   return new Exit(ExitCode.Error, `${source}${message}\nNothing was written`, { cause: error });
 }
 
-const SIGNS = { new: '+', changed: '~', equal: '=' } as const;
+const SIGNS = { new: '+', changed: '~', equal: '=', deleted: '-' } as const;
 
 /** As `diff` prints changes. */
-async function printChanges({ changes }: ImportPlan, { stdout }: Host): Promise<void> {
+async function printChanges({ changes }: ComparedPlan, { stdout }: Host): Promise<void> {
   const textOf = (bytes: string): string => toText(fromLatin1(bytes));
   const oldLines = ({ before }: Change): string => {
     if (before === undefined) return '';
@@ -96,26 +94,8 @@ async function printChanges({ changes }: ImportPlan, { stdout }: Host): Promise<
     return `${markedLines('-', textOf(before.start))}${rest > 0 ? `  … ${rest} more bytes\n` : ''}`;
   };
   for (const [i, change] of changes.entries()) {
-    const lines = markedLines(change.kind === 'equal' ? '=' : '+', textOf(change.value));
+    const lines = markedLines(change.kind === 'equal' ? '=' : '+', textOf(change.value ?? ''));
     stdout.write(`${SIGNS[change.kind]} ${textOf(change.key)}\n${oldLines(change)}${lines}`);
     if (i % 1000 === 0) await stdout.flushed();
   }
-}
-
-function failureOf(outcome: ImportOutcome, total: number): Exit {
-  const { kind, written, lastKey } = outcome;
-  const cause =
-    kind === 'failed'
-      ? (outcome.error as Error).message
-      : kind === 'conflict'
-        ? 'another client has changed one of the keys meanwhile'
-        : 'interrupted';
-  const last = lastKey === undefined ? '' : `, in their order up to ${showKey(lastKey)}`;
-  const unconfirmed =
-    kind === 'failed' && outcome.unconfirmed > 0 ? `, and perhaps the next ${outcome.unconfirmed}` : '';
-  const state =
-    last === '' && unconfirmed === ''
-      ? 'Nothing was written'
-      : `${written} of ${total} keys were written${last}${unconfirmed}. The same command continues the import`;
-  return new Exit(kind === 'stopped' ? ExitCode.Interrupted : ExitCode.Error, `${cause}\n${state}`);
 }

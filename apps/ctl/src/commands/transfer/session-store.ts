@@ -1,6 +1,6 @@
-import { type kv, rpc } from '@kontiki/proto';
+import { type DeepPartial, type kv, rpc } from '@kontiki/proto';
 import { fromLatin1, toLatin1 } from '@kontiki/std';
-import type { Store, StoredKey } from '@kontiki/transfer';
+import type { Store, StoredKey, Transaction } from '@kontiki/transfer';
 import type { Flags } from '../../command-line/flag.js';
 import type { Connected } from '../with-session.js';
 
@@ -26,15 +26,15 @@ export function storeOf({ session, settings, limited }: Connected, flags: Flags)
       };
     },
 
-    async range(from, end, { revision, limit }) {
-      const request = { key: fromLatin1(from), rangeEnd: fromLatin1(end), revision, limit };
-      const { kvs, more, header } = await session.call(range, request, limited);
-      return { kvs: kvs.map(storedKeyOf), hasMore: more, revision: header?.revision ?? 0 };
+    async range(from, end, options) {
+      const request = { key: fromLatin1(from), rangeEnd: fromLatin1(end), ...options };
+      const { kvs, more, count, header } = await session.call(range, request, limited);
+      return { kvs: kvs.map(storedKeyOf), hasMore: more, count, revision: header?.revision ?? 0 };
     },
 
-    async read(keys) {
+    async read(keys, options) {
       const success = keys.map((key) => ({
-        request: { $case: 'requestRange' as const, value: { key: fromLatin1(key) } },
+        request: { $case: 'requestRange' as const, value: { key: fromLatin1(key), ...options } },
       }));
       const { responses } = await session.call(txn, { success }, limited);
       return responses.flatMap(({ response }) =>
@@ -42,21 +42,35 @@ export function storeOf({ session, settings, limited }: Connected, flags: Flags)
       );
     },
 
-    async write(puts) {
-      const compare = puts.map(({ key, expected }) => ({
+    async hasLease(id) {
+      return (await session.call(rpc.LeaseDefinition.methods.leaseTimeToLive, { ID: leaseIdOf(id) }, limited)).TTL >= 0;
+    },
+
+    async write({ conditions, operations }) {
+      const compare = conditions.map(({ key, end = '', result, revision }) => ({
         key: fromLatin1(key),
+        rangeEnd: fromLatin1(end),
+        result: rpc.Compare_CompareResult[result],
         target: rpc.Compare_CompareTarget.MOD,
-        targetUnion: { $case: 'modRevision' as const, value: expected },
+        targetUnion: { $case: 'modRevision' as const, value: revision },
       }));
-      const success = puts.map(({ key, value, expected }) => ({
-        request: {
-          $case: 'requestPut' as const,
-          value: { key: fromLatin1(key), value: fromLatin1(value), ignoreLease: expected > 0 },
-        },
-      }));
-      return (await session.call(txn, { compare, success }, limited)).succeeded;
+      const { succeeded, header } = await session.call(txn, { compare, success: operations.map(requestOf) }, limited);
+      return succeeded ? header!.revision : undefined;
     },
   };
+}
+
+function requestOf(operation: Transaction['operations'][number]): DeepPartial<rpc.RequestOp> {
+  const key = fromLatin1(operation.key);
+  if (operation.type === 'delete')
+    return { request: { $case: 'requestDeleteRange', value: { key, rangeEnd: fromLatin1(operation.end ?? '') } } };
+  const { value, lease } = operation;
+  const put = { key, value: fromLatin1(value), lease: leaseIdOf(lease), ignoreLease: lease === undefined };
+  return { request: { $case: 'requestPut', value: put } };
+}
+
+function leaseIdOf(hex = ''): bigint {
+  return BigInt.asIntN(64, BigInt(`0x0${hex}`));
 }
 
 function unlessRefused(error: Error): undefined {
@@ -64,7 +78,7 @@ function unlessRefused(error: Error): undefined {
   return undefined;
 }
 
-function storedKeyOf({ key, value, modRevision, lease }: kv.KeyValue): StoredKey {
+function storedKeyOf({ key, value, createRevision, modRevision, lease }: kv.KeyValue): StoredKey {
   const id = lease === 0n ? '' : BigInt.asUintN(64, lease).toString(16);
-  return { key: toLatin1(key), value: toLatin1(value), modRevision, lease: id };
+  return { key: toLatin1(key), value: toLatin1(value), createRevision, modRevision, lease: id };
 }

@@ -1,4 +1,4 @@
-import { type Change, type ImportPlan, showKey } from '@kontiki/transfer';
+import type { Change, ComparedPlan } from '@kontiki/transfer';
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { t } from '../../i18n/index.js';
@@ -7,12 +7,19 @@ import { OneLine } from '../../ui/one-line.js';
 import { usePages } from '../../ui/pager.js';
 import { Scroller } from '../../ui/scroller.js';
 import { excerptsOf } from '../../values/excerpts.js';
+import { keyLabel } from '../../values/key-label.js';
 
 /** What overwrites something comes first. */
-const KINDS = ['changed', 'new', 'equal'] as const;
+const KINDS = ['changed', 'deleted', 'new', 'equal'] as const;
 
-/** The keys of a file with their values, by what the import does with them. */
-export function ImportPreview({ plan: { changes, counts } }: { readonly plan: ImportPlan }): JSX.Element {
+interface ChangesPreviewProps {
+  readonly plan: ComparedPlan;
+  /** The title of the values that are to be written. */
+  readonly wanted: string;
+}
+
+/** The keys of an import or a restore with their values, by what it does with them. */
+export function ChangesPreview({ plan: { changes, counts }, wanted }: ChangesPreviewProps): JSX.Element {
   const [kind, setKind] = useState(KINDS.find((each) => counts[each] > 0) ?? 'new');
   const rows = useMemo(() => changes.filter((change) => change.kind === kind), [changes, kind]);
   const [page, pager, rewind] = usePages(rows);
@@ -21,7 +28,9 @@ export function ImportPreview({ plan: { changes, counts } }: { readonly plan: Im
       <div class="bar">
         <Choice
           label={t('view')}
-          options={KINDS.map((each) => [each, t(`import.${each}`, { count: counts[each] })] as const)}
+          options={KINDS.filter((each) => each !== 'deleted' || counts.deleted > 0).map(
+            (each) => [each, t(`import.${each}`, { count: counts[each] })] as const,
+          )}
           value={kind}
           onChange={(next) => {
             setKind(next);
@@ -36,8 +45,8 @@ export function ImportPreview({ plan: { changes, counts } }: { readonly plan: Im
             <thead>
               <tr>
                 <th scope="col">{t('key')}</th>
-                {kind === 'changed' && <th scope="col">{t('time.now')}</th>}
-                <th scope="col">{t('import.inFile')}</th>
+                {rows[0]!.before !== undefined && <th scope="col">{t('time.now')}</th>}
+                {kind !== 'deleted' && <th scope="col">{wanted}</th>}
               </tr>
             </thead>
             <tbody>
@@ -53,15 +62,17 @@ export function ImportPreview({ plan: { changes, counts } }: { readonly plan: Im
 }
 
 function Row({ change: { key, value, before } }: { readonly change: Change }): JSX.Element {
-  const lengths = before === undefined ? [value.length] : [before.length, value.length];
+  const sides = [before, value === undefined ? undefined : { start: value, length: value.length }].filter(
+    (each) => each !== undefined,
+  );
   return (
     <tr>
       <td class="id">
-        <OneLine text={showKey(key)} />
+        <OneLine text={keyLabel(key)} />
       </td>
-      {excerptsOf(before === undefined ? [value] : [before.start, value]).map((text, i) => (
+      {excerptsOf(sides.map(({ start }) => start)).map((text, i) => (
         <td key={i} class="id">
-          {text} <span class="muted">({t('bytes', { count: lengths[i]! })})</span>
+          {text} <span class="muted">({t('bytes', { count: sides[i]!.length })})</span>
         </td>
       ))}
     </tr>

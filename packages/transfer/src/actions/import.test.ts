@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { encodeText, fromBytes, toUtf8 } from './bytes.js';
-import type { Entry } from './entries.js';
-import { type ExportOptions, exportKeys } from './export.js';
-import { applyImport, planImport } from './import.js';
-import { readImportFile } from './read-file.js';
-import type { Put } from './store.js';
-import { MemoryStore } from './testing/memory-store.js';
+import { encodeText, fromBytes, toUtf8 } from '../bytes.js';
+import type { Entry } from '../entries.js';
+import { type ExportOptions, exportKeys } from '../export.js';
+import { readImportFile } from '../read-file.js';
+import { MemoryStore } from '../testing/memory-store.js';
+import { planImport } from './compare.js';
+import { runPlan } from './run.js';
 
 const bytes = fc.oneof(
   fc.uint8Array({ maxLength: 8 }).map(fromBytes),
@@ -35,9 +35,14 @@ it('imports exactly the bytes that were exported, over whatever is there', async
       const { entries } = await readImportFile(encodeText(await exported(new MemoryStore().put(source))));
       const target = Object.assign(new MemoryStore().put(before), { maxTxnOps });
       target.stated = { ...target.stated, maxTxnOps };
-      expect(await applyImport(target, await planImport(target, entries))).toMatchObject({ kind: 'complete' });
+      expect(await runPlan(target, await planImport(target, entries))).toMatchObject({ ending: 'complete' });
       expect(target.content).toEqual(new Map([...before, ...source]));
-      expect((await planImport(target, entries)).counts).toEqual({ new: 0, changed: 0, equal: source.size });
+      expect((await planImport(target, entries)).counts).toEqual({
+        new: 0,
+        changed: 0,
+        equal: source.size,
+        deleted: 0,
+      });
     }),
   );
 });
@@ -67,7 +72,7 @@ it('compares many keys in one request, and keeps the values for the preview', as
   ]);
   const { counts, changes } = await planImport(store, entriesOf(2000));
   expect(store.requests).toBe(16);
-  expect(counts).toEqual({ new: 1998, changed: 1, equal: 1 });
+  expect(counts).toEqual({ new: 1998, changed: 1, equal: 1, deleted: 0 });
   expect(changes[1]).toMatchObject({ before: { start: toUtf8('€'.repeat(1365)), length: 6000 } });
 });
 
@@ -86,34 +91,25 @@ it.each<[string, Partial<MemoryStore>]>([
   const store = Object.assign(new MemoryStore(), settings);
   store.stated = { ...store.stated, isRestricted: 'mayWrite' in settings };
   const plan = await planImport(store, [...entriesOf(400), { key: 'z', value: 'x'.repeat(200_000), line: 1 }]);
-  expect(await applyImport(store, plan)).toMatchObject({ written: 0, unconfirmed: 0, error: { message } });
+  expect(await runPlan(store, plan)).toMatchObject({
+    done: 0,
+    unknown: 0,
+    error: { message: `etcdserver: ${message}` },
+  });
   expect(store.content.size).toBe(0);
 });
 
-it.each(['stopped', 'conflict', 'lost request', 'lost response'] as const)(
-  'says what was written, and can be continued: %s',
-  async (fault) => {
-    const store = new MemoryStore();
-    const entries = entriesOf(300);
-    const stop = new AbortController();
-    const write = async (puts: readonly Put[]): Promise<boolean> => {
-      if (store.content.size !== 128 || !fault.startsWith('lost')) return store.write(puts);
-      if (fault === 'lost response') await store.write(puts);
-      throw new Error('timed out');
-    };
-    const outcome = await applyImport({ write }, await planImport(store, entries), {
-      signal: stop.signal,
-      onProgress: (step) => {
-        if (step === 'writing' && fault === 'stopped') stop.abort();
-        if (step === 'writing' && fault === 'conflict') store.put([['k1200', 'theirs']]);
-      },
-    });
-    const ending = fault.startsWith('lost') ? { kind: 'failed', unconfirmed: 128 } : { kind: fault };
-    expect(outcome).toMatchObject({ written: 128, lastKey: 'k1127', ...ending });
-    expect(store.content.get('k1200')).toBe({ conflict: 'theirs', 'lost response': 'v' }[fault as string]);
-    const rest = await planImport(store, entries);
-    expect(rest.counts.equal).toBe(fault === 'lost response' ? 256 : 128);
-    await applyImport(store, rest);
-    expect(store.content).toEqual(new Map(entries.map(({ key, value }) => [key, value])));
-  },
-);
+it('goes on where it was stopped if the file is planned again', async () => {
+  const store = new MemoryStore();
+  const entries = entriesOf(300);
+  const stop = new AbortController();
+  const report = await runPlan(store, await planImport(store, entries), {
+    signal: stop.signal,
+    onProgress: (phase, done) => phase === 'writing' && done > 0 && stop.abort(),
+  });
+  expect(report).toMatchObject({ ending: 'stopped', done: 128, left: 172, unknown: 0, changedSince: [] });
+  const rest = await planImport(store, entries);
+  expect(rest.counts.equal).toBe(128);
+  await runPlan(store, rest);
+  expect(store.content).toEqual(new Map(entries.map(({ key, value }) => [key, value])));
+});

@@ -1,0 +1,62 @@
+import { planRestore, type Selected } from '@kontiki/transfer';
+import type { JSX } from 'preact';
+import { useRef, useState } from 'preact/hooks';
+import { t } from '../../i18n/index.js';
+import { useSession } from '../../session/session.js';
+import { Check } from '../../ui/check.js';
+import { keyLabel } from '../../values/key-label.js';
+import { ChangesPreview } from './changes-preview.js';
+import { KeyList } from './key-list.js';
+import { PlanDialog } from './plan-dialog.js';
+import { subjectOf } from './subject.js';
+import { usePlan } from './use-plan.js';
+
+interface RestoreDialogProps {
+  readonly selection: readonly Selected[];
+  readonly revision: number;
+  readonly onComplete?: () => void;
+  readonly onClose: () => void;
+}
+
+/** Shows how keys differ from an earlier revision, and gives them the values that they had. */
+export function RestoreDialog({ selection, revision, ...props }: RestoreDialogProps): JSX.Element {
+  const { transferStore } = useSession();
+  const [deletesLater, setDeletesLater] = useState(false);
+  const [dropsEndedLeases, setDropsEndedLeases] = useState(false);
+  const planning = usePlan(
+    (options) => planRestore(transferStore, { selection, revision, deletesLater, dropsEndedLeases }, options),
+    [deletesLater, dropsEndedLeases],
+  );
+  const { result: plan } = planning;
+  // The boxes stay while the plan for their new state is made.
+  const last = useRef(plan);
+  last.current = plan ?? last.current;
+  const { later = 0, expired = [] } = last.current ?? {};
+  const subject = subjectOf(selection);
+  const action = t('restore.count', { count: plan?.count ?? 0 });
+  return (
+    <PlanDialog
+      kind="restore"
+      title={t('restore.title', { revision })}
+      {...{ subject, action, planning }}
+      {...props}
+      isWide
+    >
+      <p>
+        <strong class="key-name">{subject}</strong>
+      </p>
+      <p>{t('restore.explained')}</p>
+      {(later > 0 || deletesLater) && (
+        <Check label={t('restore.later', { count: later })} isOn={deletesLater} onChange={setDeletesLater} />
+      )}
+      {expired.length > 0 && (
+        <div class="note confirm">
+          <p>{t('restore.expired', { count: expired.length })}</p>
+          <KeyList items={expired} render={keyLabel} />
+          <Check label={t('restore.dropLeases')} isOn={dropsEndedLeases} onChange={setDropsEndedLeases} />
+        </div>
+      )}
+      {plan !== undefined && <ChangesPreview plan={plan} wanted={t('time.then', { revision })} />}
+    </PlanDialog>
+  );
+}

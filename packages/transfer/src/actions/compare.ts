@@ -1,0 +1,149 @@
+/* The plans that give keys wanted values: those of a file, or those of an earlier revision. */
+import type { Key } from '../bytes.js';
+import { type Entry, nameOf } from '../entries.js';
+import { TransferError } from '../messages.js';
+import type { Store, StoredKey } from '../store.js';
+import {
+  type ActionOptions,
+  batchesOf,
+  type Plan,
+  planOf,
+  REQUEST_OVERHEAD_BYTES,
+  readLimits,
+  type Step,
+  sizeOf,
+} from './plan.js';
+import { readSelection, type Selected } from './selection.js';
+
+/** Of a value that is replaced, so much is kept for the preview. The values in the cluster have no limit in sum. */
+const MAX_KEPT_BYTES = 4096;
+const MAX_ALL_KEPT_BYTES = 64 * 2 ** 20;
+
+/** A wanted key, compared with the cluster. */
+export interface Change extends Step {
+  readonly kind: 'new' | 'changed' | 'equal' | 'deleted';
+  /** Of a changed or deleted key: the beginning of its present value, and the whole length. */
+  readonly before?: { readonly start: string; readonly length: number };
+}
+
+export interface ComparedPlan extends Plan {
+  /** The steps, and the keys that need none. */
+  readonly changes: readonly Change[];
+  readonly counts: Readonly<Record<Change['kind'], number>>;
+}
+
+/**
+ * Compares the keys of a file with the cluster, and checks them against its limits. Changes nothing. After an
+ * interruption the same file plans what is left: what is written is equal then.
+ *
+ * @throws TransferError, the errors of the store, or the reason of the signal
+ */
+export async function planImport(
+  store: Store,
+  entries: readonly Entry[],
+  { signal, onProgress }: ActionOptions = {},
+): Promise<ComparedPlan> {
+  const limits = await readLimits(store);
+  const checkSize = ({ key, line }: Entry, size: number): void => {
+    const [bytes, max] = [size + REQUEST_OVERHEAD_BYTES, limits.maxRequestBytes];
+    if (bytes > max) throw new TransferError('transfer.valueSize', { line, key: nameOf(key), bytes, max });
+  };
+  // Not even read: such a request would be refused without naming the key.
+  for (const entry of entries) {
+    checkSize(entry, entry.key.length);
+    if (limits.mayRead?.(entry.key) === false)
+      throw new TransferError('transfer.action.forbidden', { key: nameOf(entry.key) });
+  }
+  const changes: Change[] = [];
+  for (const batch of batchesOf(entries, limits)) {
+    signal?.throwIfAborted();
+    const existing = new Map((await store.read(batch.map(({ key }) => key))).map((kv) => [kv.key, kv]));
+    for (const entry of batch) {
+      const change = changeOf(entry.key, entry.value, existing.get(entry.key), entries.length);
+      if (change.kind !== 'equal') checkSize(entry, sizeOf(change));
+      changes.push(change);
+    }
+    onProgress?.('comparing', changes.length, entries.length);
+  }
+  return { ...planOf(changes.filter(isStep), limits, 'transfer.quota'), changes, counts: countsOf(changes) };
+}
+
+export interface Restore {
+  readonly selection: readonly Selected[];
+  readonly revision: number;
+  /** Whether keys that did not exist at the revision are deleted. */
+  readonly deletesLater: boolean;
+  /** Whether a key whose lease has ended is created without a lease. Otherwise it is left out. */
+  readonly dropsEndedLeases: boolean;
+}
+
+export interface RestorePlan extends ComparedPlan {
+  /** The number of keys that did not exist at the revision. */
+  readonly later: number;
+  /** The keys that are gone, and whose lease has ended. */
+  readonly expired: readonly Key[];
+}
+
+/**
+ * Plans to give keys the values of an earlier revision. A key that exists keeps its present lease, and one that is
+ * created gets its earlier lease. The plan holds the values, so a later compaction does not affect it.
+ *
+ * @throws TransferError, the errors of the store, or the reason of the signal
+ */
+export async function planRestore(store: Store, restore: Restore, options: ActionOptions = {}): Promise<RestorePlan> {
+  const { selection, revision, deletesLater, dropsEndedLeases } = restore;
+  const limits = await readLimits(store);
+  const reading = { ...options, maxTxnOps: limits.maxTxnOps };
+  const earlier = await readSelection(store, selection, { ...reading, revision });
+  const present = new Map((await readSelection(store, selection, reading)).map((kv) => [kv.key, kv]));
+  const total = earlier.length + present.size;
+  const isAlive = new Map([['', true]]);
+  const changes: Change[] = [];
+  const expired: Key[] = [];
+  for (const { key, value, lease } of earlier) {
+    const change = changeOf(key, value, present.get(key), total);
+    if (present.delete(key)) {
+      changes.push(change);
+      continue;
+    }
+    options.signal?.throwIfAborted();
+    if (!isAlive.has(lease)) isAlive.set(lease, await store.hasLease(lease));
+    if (isAlive.get(lease)) changes.push({ ...change, lease });
+    else if (expired.push(key) > 0 && dropsEndedLeases) changes.push(change);
+  }
+  for (const kv of deletesLater ? present.values() : []) changes.push(changeOf(kv.key, undefined, kv, total));
+  return {
+    ...planOf(changes.filter(isStep), limits),
+    changes,
+    counts: countsOf(changes),
+    later: present.size,
+    expired,
+  };
+}
+
+/** @param total  the number of all changes, which share the memory for previews */
+function changeOf(key: Key, value: string | undefined, kv: StoredKey | undefined, total: number): Change {
+  if (kv === undefined) return { key, value, kind: 'new', expected: 0 };
+  if (kv.value === value) return { key, value, kind: 'equal', expected: kv.modRevision };
+  const before = startOf(kv.value, Math.min(MAX_KEPT_BYTES, Math.floor(MAX_ALL_KEPT_BYTES / total)));
+  return { key, value, kind: value === undefined ? 'deleted' : 'changed', expected: kv.modRevision, before };
+}
+
+function isStep({ kind }: Change): boolean {
+  return kind !== 'equal';
+}
+
+function countsOf(changes: readonly Change[]): ComparedPlan['counts'] {
+  const counts = { new: 0, changed: 0, equal: 0, deleted: 0 };
+  for (const { kind } of changes) counts[kind]++;
+  return counts;
+}
+
+function startOf(value: string, maxBytes: number): NonNullable<Change['before']> {
+  if (value.length <= maxBytes) return { start: value, length: value.length };
+  // A slice would keep all of the value in memory. A character that is cut would make text look like other bytes.
+  return {
+    start: atob(btoa(value.slice(0, maxBytes))).replace(/[\xc0-\xff][\x80-\xbf]{0,3}$/, ''),
+    length: value.length,
+  };
+}

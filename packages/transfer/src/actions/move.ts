@@ -1,0 +1,68 @@
+import type { Key } from '../bytes.js';
+import { nameOf } from '../entries.js';
+import { TransferError } from '../messages.js';
+import type { Store } from '../store.js';
+import { type ActionOptions, type Plan, planOf, readLimits, type Step } from './plan.js';
+import { foldersOf, readKeys, readSelection, type Selected } from './selection.js';
+
+/** Gives keys other names: `to` replaces `from`, with which they all begin. */
+export interface Move {
+  /** A duplicate leaves the sources as they are. */
+  readonly kind: 'move' | 'duplicate';
+  readonly sources: readonly Selected[];
+  readonly from: Key;
+  readonly to: Key;
+}
+
+/**
+ * Plans a move or a duplicate. No key is overwritten, and values and leases stay. A key is put and deleted in one step,
+ * so it is never lost and never there twice. After an interruption the same move plans what is left.
+ *
+ * @throws TransferError, the errors of the store, or the reason of the signal
+ */
+export async function planMove(store: Store, move: Move, options: ActionOptions = {}): Promise<Plan> {
+  const { kind, sources, from, to } = move;
+  if (to === from) throw new TransferError('transfer.action.same');
+  const limits = await readLimits(store);
+  const reading = { ...options, maxTxnOps: limits.maxTxnOps };
+  const stepOf = (key: Key, value = '', lease = '', expected = 0): Step => ({
+    key: to + key.slice(from.length),
+    value,
+    lease,
+    expected: 0,
+    source: { key, expected, isRemoved: kind === 'move' },
+  });
+  const all = (await readSelection(store, sources, reading)).map((kv) =>
+    stepOf(kv.key, kv.value, kv.lease, kv.modRevision),
+  );
+  if (all.length === 0) throw new TransferError('transfer.action.none');
+  if (all.some(({ key }) => key === '')) throw new TransferError('transfer.action.noName');
+  // Before the new names are read, which the user may lack the permission for.
+  planOf(all, { ...limits, freeBytes: undefined });
+
+  const steps: Step[] = [];
+  for (let at = 0; at < all.length; at += limits.maxTxnOps) {
+    const part = all.slice(at, at + limits.maxTxnOps);
+    const existing = await readKeys(
+      store,
+      part.map(({ key }) => key),
+      reading,
+    );
+    for (const step of part) {
+      const kv = existing.get(step.key);
+      if (kv === undefined) steps.push(step);
+      // An equal copy is what a duplicate has written before it was interrupted.
+      else if (kind === 'move' || kv.value !== step.value || kv.lease !== step.lease)
+        throw new TransferError('transfer.action.exists', { key: nameOf(step.key) });
+    }
+    options.onProgress?.('comparing', at + part.length, all.length);
+  }
+  if (steps.length === 0) throw new TransferError('transfer.action.exists', { key: nameOf(all[0]!.key) });
+  const plan = planOf(steps, limits);
+  const folders = foldersOf(sources);
+  // After an interruption nobody could tell the sources from what was written.
+  if (plan.transactions > 1 && steps.some(({ key }) => folders.some((folder) => key.startsWith(folder))))
+    throw new TransferError('transfer.action.intoItself');
+  const copied = new Set(steps.length < all.length ? all.map(({ source }) => source!.key) : []);
+  return { ...plan, folders, stepFor: (key) => (copied.has(key) ? undefined : stepOf(key)) };
+}

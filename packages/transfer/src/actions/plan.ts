@@ -1,0 +1,151 @@
+import type { Key } from '../bytes.js';
+import { nameOf } from '../entries.js';
+import { TransferError } from '../messages.js';
+import type { Condition, Operation, Store, StoreLimits, Transaction } from '../store.js';
+
+const DEFAULT_MAX_REQUEST_BYTES = 1.5 * 2 ** 20;
+/** etcd's default. Larger transactions would delay other clients, also where they are allowed. */
+const MAX_TXN_OPS = 128;
+const MAX_BATCH_BYTES = 1_000_000;
+/** Upper bounds of what the encoding adds to a write with its condition, to its lease, and to a transaction with its user. */
+const WRITE_OVERHEAD_BYTES = 40;
+const LEASE_OVERHEAD_BYTES = 12;
+export const REQUEST_OVERHEAD_BYTES = 256;
+
+/** What an action does with one key, or with a range that it deletes. A step is taken whole, or not at all. */
+export interface Step {
+  readonly key: Key;
+  /** One character per byte. `undefined` deletes the key. */
+  readonly value: string | undefined;
+  /** The modification revision that the key must have; 0 if it must not exist, `any` if it only must exist. */
+  readonly expected: number | 'any';
+  /** Of a key that is created. A key that exists keeps its lease. */
+  readonly lease?: string;
+  /** The step deletes `count` keys from `key` to before `end`, if none of them was written after `revision`. */
+  readonly range?: { readonly end: Key; readonly count: number; readonly revision: number };
+  /** The key that the value is taken from, with its modification revision. */
+  readonly source?: { readonly key: Key; readonly expected: number; readonly isRemoved: boolean };
+  /** The user knows that others change the key, and wants the step taken with whatever the key has by then. */
+  readonly isAccepted?: boolean;
+  /** The step was in a request whose outcome is unknown. */
+  readonly isUncertain?: boolean;
+}
+
+type Sized = Omit<Step, 'expected'>;
+
+export interface Limits extends StoreLimits {
+  readonly maxRequestBytes: number;
+  readonly maxTxnOps: number;
+}
+
+/** All that an action will write. Nothing else is written, and nothing changes a plan. */
+export interface Plan {
+  /** In the order in which they are taken. No key is written by two of them. */
+  readonly steps: readonly Step[];
+  /** Of the keys in the steps. */
+  readonly count: number;
+  /** As many as the steps take if nothing interferes. */
+  readonly transactions: number;
+  readonly limits: Limits;
+  /** Prefixes of which the user has meant all keys. Keys that are added there are reported. */
+  readonly folders: readonly Key[];
+  /** The step that would take such a key along; `undefined` if the key was there before, and needed none. */
+  readonly stepFor?: (added: Key) => Step | undefined;
+}
+
+export type Phase = 'comparing' | 'checking' | 'writing' | 'verifying';
+
+export interface ActionOptions {
+  /** Ends the work before its next request. */
+  readonly signal?: AbortSignal;
+  /** In keys. `total` is 0 while it is not known. */
+  readonly onProgress?: (phase: Phase, done: number, total: number) => void;
+}
+
+/** Those of the store, or else etcd's defaults. */
+export async function readLimits(store: Store): Promise<Limits> {
+  const limits = await store.limits();
+  const { maxRequestBytes = DEFAULT_MAX_REQUEST_BYTES, maxTxnOps = MAX_TXN_OPS } = limits;
+  return { ...limits, maxRequestBytes, maxTxnOps: Math.min(maxTxnOps, MAX_TXN_OPS) };
+}
+
+/**
+ * Checks steps against the permissions and limits that are known.
+ *
+ * @param overQuota  the message if they need more than is left
+ * @throws TransferError
+ */
+export function planOf(
+  steps: readonly Step[],
+  limits: Limits,
+  overQuota: 'transfer.quota' | 'transfer.action.quota' = 'transfer.action.quota',
+): Plan {
+  let bytes = 0;
+  for (const step of steps) {
+    const { key, value, source, range } = step;
+    const written = range !== undefined ? [] : source?.isRemoved ? [key, source.key] : [key];
+    const forbidden = written.find((each) => limits.mayWrite?.(each) === false);
+    if (forbidden !== undefined) throw new TransferError('transfer.action.forbidden', { key: nameOf(forbidden) });
+    if (sizeOf(step) + REQUEST_OVERHEAD_BYTES > limits.maxRequestBytes || opsOf(step) > limits.maxTxnOps)
+      throw new TransferError('transfer.action.tooLarge', { key: nameOf(key) });
+    if (value !== undefined) bytes += key.length + value.length + WRITE_OVERHEAD_BYTES;
+  }
+  const free = Math.max(limits.freeBytes ?? bytes, 0);
+  if (bytes > free) throw new TransferError(overQuota, { bytes, free });
+  return { steps, count: countOf(steps), transactions: batchesOf(steps, limits).length, limits, folders: [] };
+}
+
+/** Of the keys in steps. */
+export function countOf(steps: readonly Step[]): number {
+  return steps.reduce((sum, { range }) => sum + (range?.count ?? 1), 0);
+}
+
+/** Groups steps so that the cluster accepts each group as one transaction. */
+export function batchesOf<Item extends Sized>(steps: readonly Item[], limits: Limits): Item[][] {
+  const maxBytes = Math.min(limits.maxRequestBytes - REQUEST_OVERHEAD_BYTES, MAX_BATCH_BYTES);
+  const batches: Item[][] = [];
+  let bytes = Number.POSITIVE_INFINITY;
+  let ops = 0;
+  for (const step of steps) {
+    bytes += sizeOf(step);
+    ops += opsOf(step);
+    if (bytes > maxBytes || ops > limits.maxTxnOps) {
+      batches.push([]);
+      [bytes, ops] = [sizeOf(step), opsOf(step)];
+    }
+    batches.at(-1)!.push(step);
+  }
+  return batches;
+}
+
+/** In a request. The conditions name the keys, too. */
+export function sizeOf({ key, value = '', lease, range, source }: Sized): number {
+  const own = 2 * (key.length + (range?.end.length ?? 0)) + value.length + WRITE_OVERHEAD_BYTES;
+  return own + (lease ? LEASE_OVERHEAD_BYTES : 0) + (source ? 2 * source.key.length + WRITE_OVERHEAD_BYTES : 0);
+}
+
+function opsOf(step: Sized): number {
+  return isSourceCompared(step) ? 2 : 1;
+}
+
+/** A copy has the value that was planned whatever becomes of its source, but its lease may end with the source. */
+function isSourceCompared({ source, lease }: Sized): boolean {
+  return source !== undefined && (source.isRemoved || Boolean(lease));
+}
+
+/** Takes all steps, or none if one of their keys is not as expected. */
+export function transactionOf(steps: readonly Step[]): Transaction {
+  const conditions: Condition[] = [];
+  const operations: Operation[] = [];
+  for (const step of steps) {
+    const { key, value, expected, lease = '', range, source } = step;
+    if (range !== undefined) conditions.push({ key, end: range.end, result: 'LESS', revision: range.revision + 1 });
+    else if (expected === 'any') conditions.push({ key, result: 'GREATER', revision: 0 });
+    else conditions.push({ key, result: 'EQUAL', revision: expected });
+    if (value === undefined) operations.push({ type: 'delete', key, ...(range && { end: range.end }) });
+    else operations.push({ type: 'put', key, value, lease: expected === 0 ? lease : undefined });
+    if (isSourceCompared(step)) conditions.push({ key: source!.key, result: 'EQUAL', revision: source!.expected });
+    if (source?.isRemoved) operations.push({ type: 'delete', key: source.key });
+  }
+  return { conditions, operations };
+}

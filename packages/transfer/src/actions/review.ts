@@ -1,0 +1,132 @@
+import type { Key } from '../bytes.js';
+import type { Store, StoredKey } from '../store.js';
+import type { ActionOptions, Plan, Step } from './plan.js';
+import { pagesOf, readKeys } from './selection.js';
+
+/** A key that is not as it was planned, and that the action has therefore left alone. */
+export interface ChangedKey {
+  readonly key: Key;
+  /**
+   * - `modified`, `deleted`, `added`: what somebody else has done with the key
+   * - `taken`: its new name exists
+   * - `leaseEnded`: the lease that it was to get
+   * - `busy`: it has changed again before each attempt
+   */
+  readonly reason: 'modified' | 'deleted' | 'added' | 'taken' | 'leaseEnded' | 'busy';
+  /** Whether the action can go on with it. */
+  readonly canInclude: boolean;
+  readonly step: Step;
+}
+
+/** A step that has been taken, or needs not be. */
+export interface DoneStep {
+  readonly step: Step;
+  /** The modification revision that its key then had, unless the step deletes it. */
+  readonly revision: number;
+}
+
+/** Each step is in one of the lists. */
+export interface Review {
+  readonly done: DoneStep[];
+  /** Those that can be taken. */
+  readonly valid: Step[];
+  readonly changed: ChangedKey[];
+}
+
+/**
+ * Compares steps with the store. A range with a changed key becomes a step for each of its keys, and an accepted step
+ * is brought up to date. Reads only the current revision.
+ */
+export async function review(
+  store: Store,
+  { limits: { maxTxnOps } }: Plan,
+  steps: readonly Step[],
+  { signal, onProgress }: ActionOptions = {},
+): Promise<Review> {
+  const result: Review = { done: [], valid: [], changed: [] };
+  const options = { maxTxnOps, ...(signal && { signal }) };
+  const isAlive = new Map<string, boolean>();
+  for (let at = 0; at < steps.length; at += maxTxnOps) {
+    const part = steps.slice(at, at + maxTxnOps);
+    const single = part.filter(({ range }) => range === undefined);
+    const revisions = await readKeys(store, single.flatMap(keysOf), { ...options, keysOnly: true });
+    const doubtful = new Set(single.filter((step) => step.isAccepted || !isAsPlanned(step, revisions)));
+    const found = await readKeys(store, [...doubtful].flatMap(keysOf), options);
+    for (const step of part) {
+      // The lease of a source ends with the source.
+      const lease = step.source === undefined && step.expected === 0 ? step.lease : '';
+      if (lease && !isAlive.has(lease)) isAlive.set(lease, await store.hasLease(lease));
+      if (step.range !== undefined) await reviewRange(store, step, result, options);
+      else if (lease && !isAlive.get(lease))
+        result.changed.push({ key: step.key, reason: 'leaseEnded', canInclude: false, step });
+      else if (doubtful.has(step)) reviewKey(step, found, result);
+      else result.valid.push(step);
+    }
+    onProgress?.('checking', at + part.length, steps.length);
+  }
+  return result;
+}
+
+function keysOf({ key, source }: Step): readonly Key[] {
+  return source === undefined ? [key] : [key, source.key];
+}
+
+function isAsPlanned({ key, expected, source }: Step, found: ReadonlyMap<Key, StoredKey>): boolean {
+  if ((found.get(key)?.modRevision ?? 0) !== expected) return false;
+  return source === undefined || found.get(source.key)?.modRevision === source.expected;
+}
+
+function reviewKey(step: Step, found: ReadonlyMap<Key, StoredKey>, { done, valid, changed }: Review): void {
+  const { key, value, expected, source, isAccepted } = step;
+  const kv = found.get(key);
+  if (source === undefined) {
+    if (kv?.value === value) done.push({ step, revision: kv?.modRevision ?? 0 });
+    else if (isAccepted) valid.push({ ...step, expected: kv === undefined ? 0 : 'any' });
+    else if (isAsPlanned(step, found)) valid.push(step);
+    else changed.push({ key, reason: !kv ? 'deleted' : expected === 0 ? 'added' : 'modified', canInclude: true, step });
+    return;
+  }
+  const from = found.get(source.key);
+  // The step for an added key has no value until its source has been read.
+  const isWritten = source.expected > 0 && kv !== undefined && kv.value === value && kv.lease === step.lease;
+  if (isWritten && (!source.isRemoved || from === undefined)) done.push({ step, revision: kv.modRevision });
+  else if (kv !== undefined) changed.push({ key: source.key, reason: 'taken', canInclude: false, step });
+  else if (from === undefined) changed.push({ key: source.key, reason: 'deleted', canInclude: false, step });
+  else if (isAccepted || from.modRevision === source.expected)
+    valid.push({ ...step, value: from.value, lease: from.lease, source: { ...source, expected: from.modRevision } });
+  else changed.push({ key: source.key, reason: 'modified', canInclude: true, step });
+}
+
+async function reviewRange(
+  store: Store,
+  step: Step,
+  { done, valid, changed }: Review,
+  { signal }: ActionOptions,
+): Promise<void> {
+  const { range: planned, ...rest } = step;
+  const range = planned!;
+  const unchanged: Step[] = [];
+  let modified = 0;
+  let added = 0;
+  for await (const page of pagesOf(
+    store,
+    { from: step.key, end: range.end },
+    { keysOnly: true, ...(signal && { signal }) },
+  )) {
+    for (const { key, createRevision, modRevision } of page) {
+      const own: Step = { ...rest, key, expected: modRevision };
+      if (modRevision <= range.revision) unchanged.push(own);
+      else if (createRevision > range.revision) {
+        added++;
+        changed.push({ key, reason: 'added', canInclude: true, step: { ...own, isUncertain: false } });
+      } else {
+        modified++;
+        changed.push({ key, reason: 'modified', canInclude: true, step: own });
+      }
+    }
+  }
+  const gone = range.count - unchanged.length - modified;
+  if (gone > 0) done.push({ step: { ...step, range: { ...range, count: gone } }, revision: 0 });
+  if (modified + added > 0) for (const each of unchanged) valid.push(each);
+  else if (unchanged.length > 0) valid.push({ ...step, range: { ...range, count: unchanged.length } });
+}

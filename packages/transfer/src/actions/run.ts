@@ -1,0 +1,268 @@
+/* Carries out a plan. Each transaction compares its keys, so what others have changed is never overwritten unasked. */
+import type { Key } from '../bytes.js';
+import type { Store, Transaction } from '../store.js';
+import { type ActionOptions, batchesOf, countOf, type Plan, type Step, sizeOf, transactionOf } from './plan.js';
+import { isRefusal } from './refusals.js';
+import { type ChangedKey, type DoneStep, type Review, review } from './review.js';
+import { findAdded, findChangedSince } from './verify.js';
+
+/** After so many conflicts a transaction is halved, so that a busy key does not hold up the others. */
+const MAX_BATCH_ATTEMPTS = 3;
+/** After so many a single key is given up. */
+const MAX_KEY_ATTEMPTS = 30;
+/** No key has it as its modification revision. */
+const NEVER = -1;
+
+/** What has become of each key of an action. `done`, `left` and `changed` add up to `total`. */
+export interface Report {
+  /**
+   * - `complete`: no step is left
+   * - `changed`: others have changed keys, and the user has to say how to go on
+   * - `stopped`: by the signal
+   * - `failed`: with `error`
+   */
+  readonly ending: 'complete' | 'changed' | 'stopped' | 'failed';
+  readonly error?: unknown;
+  readonly plan: Plan;
+  /** In keys: those of the plan, and those that were added to its folders. */
+  readonly total: number;
+  /** Keys that were written or deleted as planned, or were found to be so. */
+  readonly done: number;
+  /** Keys whose turn has not come. */
+  readonly left: number;
+  readonly changed: readonly ChangedKey[];
+  /** Of `left` and `changed`, so many were in a request whose outcome is unknown. They may be done, or may yet be. */
+  readonly unknown: number;
+  /** Keys that are done, and that others have changed afterwards; `undefined` if the store could not be read at the end. */
+  readonly changedSince: readonly Key[] | undefined;
+  readonly doneSteps: readonly DoneStep[];
+  readonly leftSteps: readonly Step[];
+  /** Whether the user has agreed to leave out keys that others change. */
+  readonly skipsChanged: boolean;
+}
+
+export interface RunOptions extends ActionOptions {
+  /** Nobody has looked at the plan, so it needs no comparison with the store before the first write. */
+  readonly isJustPlanned?: boolean;
+}
+
+/** Takes the steps of a plan, and stops when it finds keys that have changed. Does not reject. */
+export function runPlan(store: Store, plan: Plan, options: RunOptions = {}): Promise<Report> {
+  return new Run(
+    store,
+    { plan, doneSteps: [], leftSteps: plan.steps, changed: [], skipsChanged: false },
+    options,
+  ).run();
+}
+
+/**
+ * Goes on where a report has ended. Does not reject.
+ *
+ * @param choice  `without` leaves out the keys that have changed, and `with` takes those of the report as they are by
+ *   then. Both leave out keys that change later. `same` goes on as before
+ */
+export function resumePlan(
+  store: Store,
+  report: Report,
+  choice: 'same' | 'without' | 'with',
+  options: ActionOptions = {},
+): Promise<Report> {
+  const isIncluded = ({ canInclude }: ChangedKey): boolean => choice === 'with' && canInclude;
+  const accepted = report.changed.filter(isIncluded).map(({ step }): Step => ({ ...step, isAccepted: true }));
+  const start: Start = {
+    ...report,
+    leftSteps: [...report.leftSteps, ...accepted],
+    changed: report.changed.filter((each) => !isIncluded(each)),
+    skipsChanged: report.skipsChanged || choice !== 'same',
+  };
+  return new Run(store, start, options).run();
+}
+
+type Start = Pick<Report, 'plan' | 'doneSteps' | 'leftSteps' | 'changed' | 'skipsChanged'>;
+
+interface Batch {
+  readonly steps: readonly Step[];
+  readonly attempts: number;
+}
+
+class Run {
+  readonly #store: Store;
+  readonly #plan: Plan;
+  readonly #options: RunOptions;
+  readonly #skipsChanged: boolean;
+  readonly #done: DoneStep[];
+  readonly #changed: ChangedKey[];
+  /** The next one is the last. A batch leaves only when it is known what has become of its steps. */
+  #batches: Batch[] = [];
+  #doneCount: number;
+  /** Of the keys in `#batches`. */
+  #leftCount = 0;
+
+  constructor(store: Store, { plan, doneSteps, leftSteps, changed, skipsChanged }: Start, options: RunOptions) {
+    this.#store = store;
+    this.#plan = plan;
+    this.#options = options;
+    this.#skipsChanged = skipsChanged;
+    this.#done = [...doneSteps];
+    this.#changed = [...changed];
+    this.#doneCount = countOf(doneSteps.map(({ step }) => step));
+    this.#push(leftSteps, 0);
+  }
+
+  async run(): Promise<Report> {
+    let failure: { readonly error: unknown } | undefined;
+    try {
+      await this.#write();
+    } catch (error) {
+      if (!this.#options.signal?.aborted || error !== this.#options.signal.reason) failure = { error };
+    }
+    // A failure of the check is part of the report: `changedSince` is `undefined` then.
+    const changedSince = await this.#verify().catch(() => undefined);
+    const leftSteps = this.#left();
+    const open = [...leftSteps, ...this.#changed.map(({ step }) => step)];
+    const interruption = failure ? 'failed' : this.#mustAsk ? 'changed' : 'stopped';
+    return {
+      ...(leftSteps.length > 0
+        ? { ending: interruption, ...failure }
+        : { ending: this.#mustAsk ? 'changed' : 'complete' }),
+      plan: this.#plan,
+      total: this.#doneCount + countOf(open),
+      done: this.#doneCount,
+      left: this.#leftCount,
+      changed: this.#changed,
+      unknown: countOf(open.filter(({ isUncertain }) => isUncertain)),
+      changedSince,
+      doneSteps: this.#done,
+      leftSteps,
+      skipsChanged: this.#skipsChanged,
+    };
+  }
+
+  get #mustAsk(): boolean {
+    return this.#changed.length > 0 && !this.#skipsChanged;
+  }
+
+  async #write(): Promise<void> {
+    const { signal, onProgress, isJustPlanned } = this.#options;
+    // One transaction that deletes compares all of its keys itself. A folder would have to be listed for that.
+    const isSelfChecking = this.#batches.length === 1 && this.#left().every(({ range }) => range !== undefined);
+    if (!isJustPlanned && !isSelfChecking) {
+      await this.#reviewAll();
+      await this.#findAdded();
+    }
+    if (this.#mustAsk) return;
+    if (this.#doneCount === 0) await this.#try();
+    while (this.#batches.length > 0) {
+      onProgress?.('writing', this.#doneCount, this.#doneCount + this.#leftCount + this.#changed.length);
+      signal?.throwIfAborted();
+      await this.#writeNext();
+      // The user decides once about all keys that have changed.
+      if (this.#mustAsk) return this.#reviewAll();
+    }
+  }
+
+  async #writeNext(): Promise<void> {
+    const { steps, attempts } = this.#batches.at(-1)!;
+    let revision: number | undefined;
+    try {
+      revision = await this.#store.write(transactionOf(steps));
+    } catch (error) {
+      return this.#recover(steps, error);
+    }
+    if (revision !== undefined) {
+      this.#pop();
+      return this.#accept({ done: steps.map((step) => ({ step, revision })), valid: [], changed: [] }, 0);
+    }
+    const result = await review(this.#store, this.#plan, steps);
+    this.#pop();
+    this.#accept(result, attempts + 1);
+  }
+
+  /** Finds out what a request that has failed has done. @throws its error, unless that has no more meaning */
+  async #recover(sent: readonly Step[], error: unknown): Promise<void> {
+    const { message } = error as Error;
+    const uncertain = sent.map((step): Step => ({ ...step, isUncertain: true }));
+    const steps = isRefusal(message) ? sent : uncertain;
+    const result = await review(this.#store, this.#plan, steps).catch(() => undefined);
+    this.#pop();
+    // etcd applies the request that fills its quota, and reports an error nevertheless.
+    if (result === undefined) this.#push(/space exceeded/.test(message) ? uncertain : steps, 0);
+    else this.#accept(result, 0);
+    const isExplained = result !== undefined && result.changed.length > 0 && /lease not found/.test(message);
+    if (result?.valid.length !== 0 && !isExplained) throw error;
+  }
+
+  async #reviewAll(): Promise<void> {
+    const result = await review(this.#store, this.#plan, this.#left(), this.#options);
+    this.#batches = [];
+    this.#leftCount = 0;
+    this.#accept(result, 0);
+  }
+
+  #accept({ done, valid, changed }: Review, attempts: number): void {
+    for (const each of done) this.#done.push(each);
+    for (const each of changed) this.#changed.push(each);
+    this.#doneCount += countOf(done.map(({ step }) => step));
+    const [first] = valid;
+    if (valid.length > 1 && attempts >= MAX_BATCH_ATTEMPTS) {
+      const half = Math.ceil(valid.length / 2);
+      this.#push(valid.slice(half), MAX_BATCH_ATTEMPTS - 1);
+      this.#push(valid.slice(0, half), MAX_BATCH_ATTEMPTS - 1);
+    } else if (first !== undefined && first.range === undefined && attempts >= MAX_KEY_ATTEMPTS) {
+      this.#changed.push({ key: first.source?.key ?? first.key, reason: 'busy', canInclude: true, step: first });
+    } else this.#push(valid, attempts);
+  }
+
+  #push(steps: readonly Step[], attempts: number): void {
+    for (const batch of batchesOf(steps, this.#plan.limits).reverse()) this.#batches.push({ steps: batch, attempts });
+    this.#leftCount += countOf(steps);
+  }
+
+  #pop(): void {
+    this.#leftCount -= countOf(this.#batches.pop()!.steps);
+  }
+
+  #left(): readonly Step[] {
+    const left: Step[] = [];
+    for (const { steps } of this.#batches.toReversed()) left.push(...steps);
+    return left;
+  }
+
+  /**
+   * Sends transactions whose conditions never hold. A server checks their size and permissions like those of any other,
+   * so it refuses now what it would refuse half way: etcd does not tell its limits, and no server tells what a
+   * certificate may do.
+   */
+  async #try(): Promise<void> {
+    const batches = this.#batches.map(({ steps }) => steps).reverse();
+    if (batches.length < 2) return;
+    const sizes = batches.map((steps) => steps.reduce((sum, step) => sum + sizeOf(step), 0));
+    const largest = batches[sizes.indexOf(sizes.reduce((a, b) => Math.max(a, b)))]!;
+    const longest = batches.reduce((a, b) => (b.length > a.length ? b : a));
+    const trials = batches.filter((each) => this.#plan.limits.isRestricted || each === largest || each === longest);
+    for (const [i, steps] of trials.entries()) {
+      this.#options.signal?.throwIfAborted();
+      const { conditions, operations } = transactionOf(steps);
+      const trial: Transaction = {
+        conditions: conditions.map(({ key }) => ({ key, result: 'EQUAL', revision: NEVER })),
+        operations: operations.map((each) =>
+          steps === largest || each.type !== 'put' ? each : { ...each, value: '' },
+        ),
+      };
+      await this.#store.write(trial);
+      this.#options.onProgress?.('checking', Math.floor((this.#leftCount * (i + 1)) / trials.length), this.#leftCount);
+    }
+  }
+
+  async #findAdded(): Promise<void> {
+    if (this.#plan.folders.length === 0) return;
+    const open = [...this.#left(), ...this.#changed.map(({ step }) => step)];
+    for (const each of await findAdded(this.#store, this.#plan, { done: this.#done, open })) this.#changed.push(each);
+  }
+
+  async #verify(): Promise<readonly Key[]> {
+    const changedSince = await findChangedSince(this.#store, this.#plan, this.#done, this.#options);
+    await this.#findAdded();
+    return changedSince;
+  }
+}

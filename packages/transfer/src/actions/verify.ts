@@ -1,0 +1,55 @@
+import type { Key } from '../bytes.js';
+import type { Store } from '../store.js';
+import type { ActionOptions, Plan, Step } from './plan.js';
+import type { ChangedKey, DoneStep } from './review.js';
+import { pagesOf, rangeOf, readKeys } from './selection.js';
+
+/** The keys that somebody else has written or deleted after the action had done so. */
+export async function findChangedSince(
+  store: Store,
+  { limits: { maxTxnOps } }: Plan,
+  done: readonly DoneStep[],
+  { onProgress }: ActionOptions,
+): Promise<readonly Key[]> {
+  const keys: Key[] = [];
+  for (let at = 0; at < done.length; at += maxTxnOps) {
+    const expected = new Map<Key, number>();
+    for (const { step, revision } of done.slice(at, at + maxTxnOps)) {
+      if (step.range === undefined) expected.set(step.key, step.value === undefined ? 0 : revision);
+      if (step.source?.isRemoved) expected.set(step.source.key, 0);
+    }
+    const found = await readKeys(store, [...expected.keys()], { maxTxnOps, keysOnly: true });
+    for (const [key, revision] of expected) if ((found.get(key)?.modRevision ?? 0) !== revision) keys.push(key);
+    onProgress?.('verifying', Math.min(at + maxTxnOps, done.length), done.length);
+  }
+  return keys;
+}
+
+/** The keys in the folders of a plan that no step knows. @param open  the steps that are not done */
+export async function findAdded(
+  store: Store,
+  { folders, stepFor }: Plan,
+  { done, open }: { readonly done: readonly DoneStep[]; readonly open: readonly Step[] },
+): Promise<readonly ChangedKey[]> {
+  // A range that is still to be deleted has a condition of its own.
+  const waiting = new Set(open.flatMap(({ key, range }) => (range === undefined ? [] : [key])));
+  const listed = folders.filter((folder) => !waiting.has(folder || '\0'));
+  if (listed.length === 0) return [];
+  const known = new Set<Key>();
+  const learn = ({ key, source, range }: Step): void => {
+    if (range === undefined) known.add(key);
+    if (source !== undefined) known.add(source.key);
+  };
+  for (const { step } of done) learn(step);
+  for (const step of open) learn(step);
+  const added: ChangedKey[] = [];
+  for (const folder of listed) {
+    for await (const page of pagesOf(store, rangeOf({ folder }), { keysOnly: true })) {
+      for (const { key } of page) {
+        const step = known.has(key) ? undefined : stepFor?.(key);
+        if (step !== undefined) added.push({ key, reason: 'added', canInclude: step.key !== '', step });
+      }
+    }
+  }
+  return added;
+}
