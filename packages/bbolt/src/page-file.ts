@@ -64,19 +64,23 @@ export class PageFile {
    * Reads some of the pages in `ids`, from `index` on: pages that are close together in one read, others in concurrent reads.
    *
    * @param ids  the one at `index` must be valid; the others need not be
+   * @param span  how many pages each is expected to take with its overflow, which is then read with it
    */
-  windows(ids: readonly number[], index: number): Promise<readonly Window[]> {
-    const { pageSize } = this.meta;
+  windows(ids: readonly number[], index: number, span = 1): Promise<readonly Window[]> {
+    const { pageSize, pageCount } = this.meta;
+    const maxSpan = Math.max(1, Math.min(span, WINDOW_BYTES / pageSize));
     const runs: { readonly first: number; end: number }[] = [];
     let pages = 0;
     for (let i = index; i < ids.length && this.isPage(ids[i]!); i++) {
       const id = ids[i]!;
       const run = runs.at(-1);
       const joins = run !== undefined && id >= run.end && (id - run.end) * pageSize <= GAP_BYTES;
-      pages += joins ? id + 1 - run.end : 1;
+      const next = ids[i + 1] ?? 0;
+      const end = Math.min(id + maxSpan, next > id ? next : pageCount, pageCount);
+      pages += end - (joins ? run.end : id);
       if (i > index && (pages * pageSize > WINDOW_BYTES || (!joins && runs.length === MAX_READS))) break;
-      if (joins) run.end = id + 1;
-      else runs.push({ first: id, end: id + 1 });
+      if (joins) run.end = end;
+      else runs.push({ first: id, end });
     }
     return Promise.all(
       runs.map(async ({ first, end }) => ({
@@ -104,7 +108,7 @@ export class PageFile {
     const pages = overflow + 1;
     if (id + pages > this.meta.pageCount) throw corrupt(id, offset, `its ${pages} pages reach beyond the last`);
     if (pages === 1) return { page: TreePage.of(id, offset, head), pages };
-    await this.#checkOverflow(id, head, { flags, count, pages });
+    await this.#checkOverflow(id, window.bytes.subarray(at), { flags, count, pages });
     const bytes =
       id + pages <= window.end
         ? window.bytes.subarray(at, at + pages * pageSize)
@@ -148,6 +152,7 @@ export class PageFile {
   /** The length of the data determines the number of pages. Some versions of bbolt add one if the data fills the last page exactly. */
   async #checkOverflow(
     id: number,
+    /** The page as far as it was read. */
     head: Uint8Array,
     { flags, count, pages }: { flags: number; count: number; pages: number },
   ): Promise<void> {
@@ -158,7 +163,7 @@ export class PageFile {
       throw corrupt(id, offset, `${count} elements do not take ${pages} pages`);
     }
     const last =
-      at + ELEMENT_BYTES <= pageSize
+      at + ELEMENT_BYTES <= head.length
         ? head.subarray(at, at + ELEMENT_BYTES)
         : await this.#read(offset + at, ELEMENT_BYTES);
     const end = dataEnd(viewOf(last), count - 1, flags);

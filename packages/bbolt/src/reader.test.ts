@@ -127,6 +127,23 @@ describe('the source', () => {
     expect(pages.readBytes).toBeLessThan(1.7 * pages.sizeBytes);
   });
 
+  it('gets one read for several long leaves', async () => {
+    const pages = new MemoryPages();
+    const writer = new DatabaseWriter(pages, { fillPercent: 100, leafPages: 16 });
+    const records = [...numbered(16_000, 1000)].map(([key, value]) => [bytesOf(key), bytesOf(value)] as const);
+    await writer.bucket(bytesOf('a'), [records]);
+    await writer.finish();
+    let reads = 0;
+    const read = (position: number, length: number): Promise<Uint8Array> => {
+      reads++;
+      return pages.read(position, length);
+    };
+    const reader = await DatabaseReader.open({ sizeBytes: pages.sizeBytes, read });
+    expect((await collect(reader.records(bytesOf('a')))).flat()).toHaveLength(16_000);
+    expect(reads).toBeLessThan(pages.sizeBytes / (128 << 10));
+    expect(pages.readBytes).toBeLessThan(1.1 * pages.sizeBytes);
+  });
+
   it('that fails passes on its error, and one that returns too few bytes is a truncated file', async () => {
     const pages = new MemoryPages(file);
     const broken = new Error('EIO');

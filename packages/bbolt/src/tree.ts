@@ -15,6 +15,8 @@ interface Frame {
   /** Index of the next child. */
   next: number;
   windows: readonly Window[];
+  /** Pages of the last child. Its siblings mostly have as many. */
+  span: number;
 }
 
 /**
@@ -26,15 +28,18 @@ interface Frame {
  */
 export async function* leaves(file: PageFile, root: number, seen: PageSet): AsyncGenerator<TreePage, void, undefined> {
   const stack = [singleFrame(root, undefined, undefined)];
+  /** For each depth, the span of the frame that has ended last. */
+  const spans: number[] = [];
   for (let frame = stack.at(-1); frame !== undefined; frame = stack.at(-1)) {
     if (frame.next === frame.children.length) {
       stack.pop();
+      spans[stack.length] = frame.span;
       continue;
     }
     const page = await visit(file, frame, seen);
     if (page.isLeaf) yield page;
     else if (stack.length === MAX_DEPTH) throw tooDeep(page);
-    else stack.push(childrenOf(page, frame.keys[frame.next]));
+    else stack.push(childrenOf(page, frame.keys[frame.next], spans[stack.length]));
   }
 }
 
@@ -61,13 +66,13 @@ export async function leafFor(file: PageFile, root: number, key: Uint8Array, see
 }
 
 function singleFrame(child: number, key: Uint8Array | undefined, bound: Uint8Array | undefined): Frame {
-  return { children: [child], keys: [key, bound], next: 0, windows: [] };
+  return { children: [child], keys: [key, bound], next: 0, windows: [], span: 1 };
 }
 
-function childrenOf(branch: TreePage, bound: Uint8Array | undefined): Frame {
+function childrenOf(branch: TreePage, bound: Uint8Array | undefined, span = 1): Frame {
   const indexes = Array.from({ length: branch.count }, (_, i) => i);
   const keys = [...indexes.map((i) => branch.key(i)), bound];
-  return { children: indexes.map((i) => branch.child(i)), keys, next: 0, windows: [] };
+  return { children: indexes.map((i) => branch.child(i)), keys, next: 0, windows: [], span };
 }
 
 /** Reads the next child of the frame, and checks it, including the bounds of its keys. */
@@ -78,11 +83,12 @@ async function visit(file: PageFile, frame: Frame, seen: PageSet): Promise<TreeP
   const contains = ({ first, end }: Window): boolean => id >= first && id < end;
   let window = frame.windows.find(contains);
   if (window === undefined) {
-    frame.windows = await file.windows(frame.children, index);
+    frame.windows = await file.windows(frame.children, index, frame.span);
     // The first window begins with this page.
     window = frame.windows[0]!;
   }
   const { page, pages } = await file.treePage(id, window);
+  frame.span = pages;
   for (let i = 0; i < pages; i++) {
     if (!seen.add(id + i)) throw corrupt(id + i, file.offset(id + i), 'it is reached twice');
   }
