@@ -1,4 +1,4 @@
-import { type Bucket, DatabaseWriter, fileSink, type RecordChunks } from '@kontiki/bbolt';
+import { type Bucket, DatabaseWriter, fileSink, type RecordChunks, type WriterOptions } from '@kontiki/bbolt';
 import { compare, type FileSystem, fromLatin1, toLatin1 } from '@kontiki/std';
 import { EXPECTED_TABLES } from '../snapshot/snapshot-file.js';
 import { type DatabaseContent, SMALL_TABLES, type SmallTables } from './small-tables.js';
@@ -28,10 +28,11 @@ export async function writeDatabase(
   fileSystem: FileSystem,
   path: string,
   buckets: AsyncIterable<Bucket> | Iterable<Bucket>,
+  layout?: WriterOptions,
 ): Promise<{ readonly sizeBytes: number }> {
   const file = await fileSystem.open(path, 'create');
   try {
-    const writer = new DatabaseWriter(fileSink(file));
+    const writer = new DatabaseWriter(fileSink(file), layout);
     for await (const { name, records } of buckets) await writer.bucket(name, records);
     const written = await writer.finish();
     await file.datasync();

@@ -21,6 +21,7 @@ import { type LogContent, writeLog } from '../etcd/write-log.js';
 import { writeSnapshotFile } from '../etcd/write-snapshot-file.js';
 import type { CommandOptions } from '../progress.js';
 import { DatabaseFile } from '../snapshot/database-file.js';
+import { FULL_LEAVES } from '../snapshot/snapshot-file.js';
 import { LEASE_TABLE } from '../tables/leases.js';
 import { MembersTable } from '../tables/members.js';
 import { MetaTable } from '../tables/meta.js';
@@ -232,7 +233,7 @@ async function writeRestoredDatabase(
     const scan = () => appendChanges(reader.records(fromLatin1(HISTORY_TABLE)), changes, compactedRevision);
     return bumped(currentVersions(scan), bumpRevision, tables, logger, Math.max(1, compactedRevision));
   };
-  await writeDatabase(fileSystem, path, bucketsOf(reader, { tables, replace }));
+  await writeDatabase(fileSystem, path, bucketsOf(reader, { tables, replace }), FULL_LEAVES);
 }
 
 /** Appends an empty version with the new latest revision, and schedules the compaction of that revision. */

@@ -8,6 +8,7 @@ import {
   type DatabaseStream,
   fileSource,
   streamDatabase,
+  type WriterOptions,
 } from '@kontiki/bbolt';
 import {
   type Backend,
@@ -43,12 +44,12 @@ const MAX_PENDING_BYTES = 8 * 2 ** 20;
 const encoder = new TextEncoder();
 
 /** Revisions are only appended, so pages need no free space. Leaves of 64 KiB waste little at their ends. */
-const FULL = { fillPercent: 100, leafPages: 16 };
+export const FULL_LEAVES: WriterOptions = { fillPercent: 100, leafPages: 16 };
 
 /** Streams the bytes of a snapshot file with this content, without writing a file. */
 export function streamDatabaseOf(content: BackendContent): Promise<DatabaseStream> {
   // The first pass only measures the records; the second pass verifies their checksums.
-  return streamDatabase(snapshotBuckets(content, { unchecked: true }), snapshotBuckets(content), FULL);
+  return streamDatabase(snapshotBuckets(content, { unchecked: true }), snapshotBuckets(content), FULL_LEAVES);
 }
 
 /** The names of the buckets of a snapshot file with these contents, in order. */
