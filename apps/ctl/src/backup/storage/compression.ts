@@ -8,14 +8,31 @@ import { createGunzip, gzip } from 'node:zlib';
 import { damaged } from '../errors.js';
 
 export const COMPRESSED_SUFFIX = '.gz';
-/** Higher levels take twice the time for a few percent. */
-const LEVEL = 4;
+/** Compressing takes most of the time of a full snapshot. Level 4 takes half as long again, for a tenth of the size at best. */
+const LEVEL = 1;
+/** Of the four threads of Node's pool, one stays for files. */
+const CONCURRENT_CHUNKS = 3;
 const CHUNK_BYTES = 256 << 10;
 
 /** The port for compressing: it must return one gzip member. */
 export type Compress = (chunk: Uint8Array) => Promise<Uint8Array>;
 
 export const compress: Compress = (chunk) => promisify(gzip)(chunk, { level: LEVEL, chunkSize: CHUNK_BYTES });
+
+/** Compresses several chunks at a time, and keeps their order. The chunks must not change. */
+export async function* compressAll(
+  chunks: AsyncIterable<Uint8Array>,
+  compressOne: Compress,
+): AsyncGenerator<Uint8Array, void, undefined> {
+  const running: Promise<Uint8Array>[] = [];
+  for await (const chunk of chunks) {
+    running.push(compressOne(chunk));
+    // Its error is thrown when its turn comes.
+    running.at(-1)!.catch(() => {});
+    if (running.length === CONCURRENT_CHUNKS) yield await running.shift()!;
+  }
+  for (const member of running) yield await member;
+}
 
 export function isCompressed(front: Uint8Array): boolean {
   return front[0] === 0x1f && front[1] === 0x8b;

@@ -12,7 +12,7 @@ import {
   type Segment,
 } from '../format/index-record.js';
 import { Checksum } from '../hashes.js';
-import type { Compress } from '../storage/compression.js';
+import { type Compress, compressAll } from '../storage/compression.js';
 import type { Encryptor } from '../storage/encryption.js';
 import { chunksOf, type Extent } from '../storage/scratch.js';
 import { listAll, readUpTo, type Storage } from '../storage/storage.js';
@@ -132,10 +132,11 @@ export class IndexWriter {
       for await (const chunk of chunksOf(contents)) {
         onBytes?.(bytes);
         bytes += chunk.length;
-        yield compress === undefined ? chunk : await compress(chunk);
+        yield chunk;
       }
     };
-    await storage.create(name, checksum.of(encryptor?.encrypt(plain()) ?? plain()));
+    const packed = compress === undefined ? plain() : compressAll(plain(), compress);
+    await storage.create(name, checksum.of(encryptor?.encrypt(packed) ?? packed));
     return { name, bytes: checksum.bytes, sha256: checksum.hex(), recipients: encryptor?.recipients ?? [] };
   }
 

@@ -47,8 +47,11 @@ export const save: Run = async (invocation) => {
       for (let messages = await stream.receive(); messages !== undefined; messages = await stream.receive()) {
         for (const { blob, remainingBytes, version: named } of messages.map((each) => responseType.decode(each))) {
           version ||= named;
-          const joined = Buffer.concat([tail, blob]);
-          tail = joined.subarray(-CHECKSUM_BYTES);
+          // The last bytes may be the checksum. Only they are copied.
+          const isLong = blob.length >= CHECKSUM_BYTES;
+          if (isLong) database.add(tail);
+          const joined = isLong ? blob : Buffer.concat([tail, blob]);
+          tail = Buffer.from(joined.subarray(-CHECKSUM_BYTES));
           database.add(joined.subarray(0, joined.length - tail.length));
           yield blob;
           bar.update(database.bytes, database.bytes + remainingBytes);
