@@ -1,8 +1,15 @@
-import { ACTION_MESSAGES } from './action-messages.js';
-
 /** Everything that an import says, by an id under which the console translates it. `{name}` is replaced by a value. */
 export const MESSAGES = {
-  ...ACTION_MESSAGES,
+  'transfer.action.exists': '{key} exists already; choose another name, or delete that key first',
+  'transfer.action.forbidden': 'your user may not write {key}; root can grant the permission',
+  'transfer.action.intoItself': 'so many keys cannot be put into their own folder; move them to another folder first',
+  'transfer.action.noName': 'a key needs a name; choose another one',
+  'transfer.action.none': 'these keys do not exist any more',
+  'transfer.action.quota':
+    'the keys need {bytes} bytes, and {free} are left of the quota; compact, or raise --quota-backend-bytes',
+  'transfer.action.same': 'the new name is the old one; choose another name',
+  'transfer.action.tooLarge': '{key} does not fit into a transaction; raise --max-request-bytes or --max-txn-ops',
+  'transfer.action.tooMany': 'these are more than {count} keys or {size} MiB; take one folder after the other',
   'transfer.alias':
     'line {line}: the anchor {name} is not defined before this alias; put a text that begins with * in quotes',
   'transfer.ambiguous':
