@@ -2,10 +2,10 @@ import { type Key, showKey } from '@kontiki/transfer';
 import type { ComponentChildren, JSX } from 'preact';
 import type { Entry } from '../../api/key-store.js';
 import { t } from '../../i18n/index.js';
+import { foldersAbove } from '../../session/layout.js';
 import { formatRoute } from '../../session/route.js';
 import { useSession } from '../../session/session.js';
 import { keyLabel } from '../../values/key-label.js';
-import { foldersAbove } from './layout.js';
 import { NO_PREFIX } from './no-prefix.js';
 
 /** The parameters that select an entry, and nothing else. */

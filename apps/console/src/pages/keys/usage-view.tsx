@@ -12,13 +12,13 @@ import {
 } from '../../api/usage.js';
 import { t } from '../../i18n/index.js';
 import { numberText } from '../../i18n/number-text.js';
+import { nameBelow } from '../../session/layout.js';
 import { useSession } from '../../session/session.js';
 import { type Column, DataTable } from '../../ui/data-table.js';
 import { durationText } from '../../ui/duration-text.js';
 import { Loading } from '../../ui/loading.js';
 import { sizeText } from '../../ui/size-text.js';
 import { Problem, useTask } from '../../ui/task.js';
-import { nameBelow } from './layout.js';
 import { EntryLink } from './links.js';
 import { type Changes, useFollowing } from './use-changes.js';
 

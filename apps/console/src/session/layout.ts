@@ -1,8 +1,8 @@
 import { type Key, parseKey } from '@kontiki/transfer';
 import type { Signal } from '@preact/signals';
-import { t } from '../../i18n/index.js';
-import { preference } from '../../preferences.js';
-import { keyLabel } from '../../values/key-label.js';
+import { t } from '../i18n/index.js';
+import { preference } from '../preferences.js';
+import { keyLabel } from '../values/key-label.js';
 
 export const layout: Signal<'tree' | 'list'> = preference('layout', 'tree', 'list');
 /** As it is shown. */
