@@ -10,6 +10,8 @@ import { CONNECTION_FLAGS, refuseFlags } from './flag-values.js';
 
 /** Refusals that end by themselves, soon after members have started. */
 const TRANSIENT = /unhealthy cluster|no leader|leader changed|not supported for learner|not enough started members/;
+/** Of a member that has not applied the latest change of authentication yet. The refused call has had no effect. */
+const LAGGING = /user name is empty|revision of auth store is old/;
 const RETRY_MS = 500;
 const MAX_RETRIES = 30;
 /** The client's own warning would advise flags that do not apply here. */
@@ -62,7 +64,7 @@ export class Administrator implements AsyncDisposable {
           const remedy = `Do the members run? \`${this.#folder.command('cert check')}\` names what is wrong.`;
           throw new Error(`the cluster has not answered: ${cause.obstacle}\n${remedy}`, { cause });
         }
-        if (!TRANSIENT.test(cause.message) || retries === MAX_RETRIES) throw cause;
+        if (![TRANSIENT, LAGGING].some((texts) => texts.test(cause.message)) || retries === MAX_RETRIES) throw cause;
         await this.#invocation.host.sleep(RETRY_MS);
       }
     }

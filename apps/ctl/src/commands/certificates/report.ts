@@ -60,7 +60,8 @@ export class Report {
     try {
       return await part();
     } catch (cause) {
-      this.add(where, error((cause as Error).message.replace(`${where}: `, ''), ''));
+      const { message } = cause as Error;
+      this.add(where, error(message.startsWith(`${where}: `) ? message.slice(where.length + 2) : message, ''));
       return undefined;
     }
   }
