@@ -13,8 +13,13 @@ export type Probe =
   | { readonly kind: 'rejected'; readonly chain: Chain }
   /** It has shown its certificate, and then not answered. */
   | { readonly kind: 'silent'; readonly chain: Chain }
-  /** `clockMs` is the server's time, if it tells it. */
-  | { readonly kind: 'accepted'; readonly chain: Chain; readonly clockMs: number | undefined };
+  /** `clockMs` is the server's time, if it tells it. A port for gRPC only has no HTTP/1. */
+  | {
+      readonly kind: 'accepted';
+      readonly chain: Chain;
+      readonly clockMs: number | undefined;
+      readonly hasHttp: boolean;
+    };
 
 export interface ProbeOptions {
   /** PEM. */
@@ -67,8 +72,14 @@ function ask(url: string, { identity, timeoutMs }: ProbeOptions, isHttp2: boolea
       );
     });
     socket.once('data', (data: Buffer) => {
-      const date = Date.parse(/^date: (.*)\r$/im.exec(data.toString('latin1'))?.[1] ?? '');
-      end({ kind: 'accepted', chain, clockMs: Number.isNaN(date) ? undefined : date });
+      const head = data.toString('latin1');
+      const date = Date.parse(/^date: (.*)\r$/im.exec(head)?.[1] ?? '');
+      end({
+        kind: 'accepted',
+        chain,
+        clockMs: Number.isNaN(date) ? undefined : date,
+        hasHttp: head.startsWith('HTTP/1'),
+      });
     });
     socket.on('error', ({ code, reason, message }: NodeJS.ErrnoException & { readonly reason?: string }) => {
       const isPlain = code === 'ECONNRESET' || code === 'ERR_SSL_WRONG_VERSION_NUMBER';

@@ -1,6 +1,7 @@
 import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { createSecureServer } from 'node:http2';
 import { join } from 'node:path';
 import { Client, findEtcd, findEtcdctl, findKontiki, freePorts, repositoryRoot } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
@@ -117,6 +118,28 @@ describe('the life of a cluster, with a kill between any two writes', { timeout:
     copy('c/alice', 'member');
     for (const type of ['crt', 'key']) copy(`c/m1/member.${type}`, `member/client.${type}`);
     expect(await canWrite('member')).toBe(false);
+  });
+
+  it('cert check names what keeps a client from a running member', async () => {
+    const check = async (flags: string) =>
+      (await bench.ctl(`cert check --endpoints 127.0.0.1:${ports[0]} --command-timeout 30s ${flags}`)).stderr;
+    const login = (folder: string): string => `--cert @/${folder}/client.crt --key @/${folder}/client.key`;
+    await bench.ctl('cluster init m1=127.0.0.1 --dir @/other');
+    expect(await check(`--cacert @/first/ca.crt ${login('first')}`)).toBe('');
+    expect(await check('--cacert @/first/ca.crt')).toContain('it demands a certificate of the client');
+    expect(await check(`--cacert @/other/admin/ca.crt ${login('first')}`)).toContain('nor in the CA file');
+    expect(await check(`--cacert @/first/ca.crt ${login('other/admin')}`)).toContain(
+      "rejects the client's certificate, which is of the CA",
+    );
+  });
+
+  it('a port for gRPC only is not taken for one that rejects the client', async () => {
+    const server = createSecureServer({ cert: bench.read('c/m1/member.crt'), key: bench.read('c/m1/member.key') });
+    server.on('unknownProtocol', (socket) => socket.destroy());
+    await once(server.listen(ports[2], '127.0.0.1'), 'listening');
+    const answer = await probe(`https://127.0.0.1:${ports[2]}`, { identity: undefined, timeoutMs: 30_000 });
+    server.close();
+    expect(answer).toMatchObject({ kind: 'accepted', hasHttp: false });
   });
 
   it('cert renew', async () => {

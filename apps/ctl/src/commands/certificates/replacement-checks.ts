@@ -13,9 +13,7 @@ import { readMemberMetrics } from './member-metrics.js';
 
 interface Member {
   readonly name: string;
-  /** Its client URLs, then its peer URLs. */
-  readonly urls: readonly string[];
-  /** One for each URL that could be reached, and for every client URL. */
+  /** Of its client URLs, and then of the peer URLs that could be reached. */
   readonly probes: readonly (Probe & { readonly url: string })[];
 }
 
@@ -50,7 +48,7 @@ export async function obstaclesToFinish(
   const identity = { cert: await readFile(certFile, 'utf8'), key: await readFile(keyFile, 'utf8') };
   const { members, obstacles } = await probeMembers(invocation, folder, admin, identity);
   const blind: string[] = [];
-  for (const { name, urls, probes } of members) {
+  for (const { name, probes } of members) {
     const leaves = probes.flatMap((each) => ('chain' in each ? each.chain.slice(0, 1) : []));
     if (leaves.some((leaf) => !isIssuedBy(leaf, authority))) {
       obstacles.push(`${name} still presents its old certificate: copy ${folder.at(name, 'member.crt')} to it`);
@@ -58,11 +56,17 @@ export async function obstaclesToFinish(
     if (probes[0]?.kind === 'rejected')
       obstacles.push(`${name} rejects the new CA: copy ${folder.at(name, 'ca.crt')} to it`);
     if (probes[0]?.kind !== 'accepted') continue;
+    if (!probes[0].hasHttp) {
+      blind.push(name);
+      continue;
+    }
     const { expiries, clients } = await readMemberMetrics(
-      urls[0]!,
+      probes[0].url,
       admin.settings.tls,
       flags.number('command-timeout'),
-    );
+    ).catch((cause: Error) => {
+      throw new Error(`nothing was changed, because ${name} has not told its clients: ${cause.message}`, { cause });
+    });
     if (expiries.length === 0) blind.push(name);
     for (const client of clients) {
       if (client.ca === keyIdOf(authority) || flags.list('lock-out').includes(client.name)) continue;
@@ -110,7 +114,7 @@ async function probeMembers(
       obstacles.push(`${name} cannot be asked at ${mute.url} (${reason}): start it, or remove it`);
     } else {
       const probes = [...clients, ...peers.filter(({ kind }) => kind !== 'unreachable')];
-      members.push({ name, urls: probes.map(({ url }) => url), probes });
+      members.push({ name, probes });
     }
   }
   return { members: members.sort((a, b) => a.name.localeCompare(b.name)), obstacles };
