@@ -14,6 +14,7 @@ import {
 import { Argument, Command, Option } from 'commander';
 import { runChart, whyChartCannotRun } from './chart/run.js';
 import { BACKUP_PATIENCE, backUpAndRestore } from './control-plane/backup.js';
+import { replaceCertificates } from './control-plane/certificates.js';
 import { exchangeMembers } from './control-plane/exchange.js';
 import { runControlPlane } from './control-plane/run.js';
 import { outgrowMemory, SMALL_CONTAINERS } from './control-plane/small-containers.js';
@@ -34,6 +35,7 @@ const SCENARIOS = [
   'guide',
   'backup',
   'small-containers',
+  'certificates',
   'from-3.5',
   'from-3.6',
   'from-3.7',
@@ -118,7 +120,8 @@ async function runScenario(name: Scenario): Promise<boolean> {
     } else {
       const size = { objects: OBJECTS, kills: kills ?? DEFAULT_KILLS };
       const options = { ...server, ...size, kind: against, hasProxy: name === 'proxy', programs, report };
-      if (name === 'backup') await runControlPlane({ ...options, ...BACKUP_PATIENCE }, backUpAndRestore);
+      if (name === 'certificates') await replaceCertificates(options);
+      else if (name === 'backup') await runControlPlane({ ...options, ...BACKUP_PATIENCE }, backUpAndRestore);
       else if (name === 'small-containers') await runControlPlane({ ...options, ...SMALL_CONTAINERS }, outgrowMemory);
       else if (oldEtcd !== undefined) await runControlPlane({ ...options, oldEtcd }, exchangeMembers);
       else await runControlPlane(options);

@@ -2,7 +2,7 @@ import { generateKeyPairSync, randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import { freePorts } from '@kontiki-tools/harness';
 import { ApiClient } from './api-client.js';
-import type { Store } from './store.js';
+import type { Store, TlsFiles } from './store.js';
 import { until } from './until.js';
 import type { Daemon, Workspace } from './workspace.js';
 
@@ -18,6 +18,8 @@ export interface ControlPlaneOptions {
   readonly renewSeconds?: number;
   /** The addresses of services. They decide whether the cluster has IPv4 or IPv6. Default: a range of IPv4. */
   readonly serviceRange?: string;
+  /** With which the API server connects to the store. Default: those with which it serves. */
+  readonly clientFiles?: TlsFiles;
 }
 
 /** kube-apiserver, controller manager and scheduler on loopback. It has no kubelet: pods get a node, but do not run. */
@@ -27,6 +29,8 @@ export class ControlPlane {
   readonly #programs: string;
   readonly #kubeconfig: string;
   readonly #daemons: Daemon[] = [];
+  #apiServerFlags: readonly string[] = [];
+  #login = { ca: '', token: '' };
 
   private constructor(workspace: Workspace, programs: string, api: ApiClient, kubeconfig: string) {
     this.#workspace = workspace;
@@ -46,13 +50,15 @@ export class ControlPlane {
     const url = `https://127.0.0.1:${port}`;
     const token = randomUUID();
     const { ca, cert, key } = store.files;
+    const client = options.clientFiles ?? store.files;
     const kubeconfig = workspace.write('kubeconfig', kubeconfigOf(url, ca, token));
     const plane = new ControlPlane(workspace, programs, new ApiClient(url, { ca: store.tls.ca, token }), kubeconfig);
     const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
     const accountsKey = workspace.write('accounts.key', privateKey.export({ type: 'sec1', format: 'pem' }).toString());
-    plane.#start('kube-apiserver', [
+    plane.#login = { ca: store.tls.ca, token };
+    plane.#apiServerFlags = [
       `--etcd-servers=${store.endpoints.map((endpoint) => `https://${endpoint}`).join()}`,
-      ...[`--etcd-cafile=${ca}`, `--etcd-certfile=${cert}`, `--etcd-keyfile=${key}`, ...HURRY],
+      ...[`--etcd-cafile=${client.ca}`, `--etcd-certfile=${client.cert}`, `--etcd-keyfile=${client.key}`, ...HURRY],
       `--etcd-compaction-interval=${compactionSeconds}s`,
       // Without these it would look for the address of the machine. Loopback cannot be an endpoint of a service.
       ...['--bind-address', '--advertise-address', '--external-hostname'].map((flag) => `${flag}=127.0.0.1`),
@@ -63,7 +69,8 @@ export class ControlPlane {
       `--service-account-issuer=${url}`,
       // Nodes without a kubelet would never be ready.
       '--disable-admission-plugins=TaintNodesByCondition',
-    ]);
+    ];
+    plane.#start('kube-apiserver', plane.#apiServerFlags);
     await plane.ready();
     const componentFlags = [
       ...[plane.#kubeconfig, '--bind-address=127.0.0.1', '--secure-port=0'],
@@ -94,6 +101,21 @@ export class ControlPlane {
   async restartApiServer(timeoutMs: number): Promise<void> {
     await this.#daemons[0]!.restart();
     await this.ready(timeoutMs);
+  }
+
+  /** Starts one more API server, with its own files for the store. @returns its client, when it is ready */
+  async addApiServer({ ca, cert, key }: TlsFiles): Promise<ApiClient> {
+    const [port] = await freePorts(1);
+    // The last value of a flag counts.
+    const own = [`--secure-port=${port}`, `--etcd-cafile=${ca}`, `--etcd-certfile=${cert}`, `--etcd-keyfile=${key}`];
+    const program = join(this.#programs, 'kube-apiserver');
+    const daemon = this.#workspace.start('second-apiserver', program, [...this.#apiServerFlags, ...own]);
+    const api = new ApiClient(`https://127.0.0.1:${port}`, this.#login);
+    await until('the second API server is ready', async () => {
+      daemon.checkRuns();
+      return (await api.text('GET', '/readyz')) === 'ok';
+    });
+    return api;
   }
 
   apiServerLog(): string {

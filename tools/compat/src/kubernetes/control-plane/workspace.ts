@@ -12,7 +12,7 @@ export interface Daemon {
   /** @throws FinalError with the end of its log if it has ended */
   checkRuns(): void;
   /** Kills it, and starts it again with the same arguments. */
-  restart(): Promise<void>;
+  restart(signal?: 'SIGKILL' | 'SIGTERM'): Promise<void>;
 }
 
 const COMMAND_TIMEOUT_MS = 360_000;
@@ -54,8 +54,8 @@ export class Workspace {
     const log = (): string => readFileSync(file, 'utf8');
     return {
       log,
-      restart: async () => {
-        child.kill('SIGKILL');
+      restart: async (signal = 'SIGKILL') => {
+        child.kill(signal);
         await this.#running.get(child);
         child = launch();
       },
