@@ -127,7 +127,7 @@ describe('the life of a cluster, with a kill between any two writes', { timeout:
     await bench.ctl('cluster init m1=127.0.0.1 --dir @/other');
     expect(await check(`--cacert @/first/ca.crt ${login('first')}`)).toBe('');
     expect(await check('--cacert @/first/ca.crt')).toContain('it demands a certificate of the client');
-    expect(await check(`--cacert @/other/admin/ca.crt ${login('first')}`)).toContain('nor in the CA file');
+    expect(await check(`--cacert @/other/admin/ca.crt ${login('first')}`)).toContain('but the CA file has');
     expect(await check(`--cacert @/first/ca.crt ${login('other/admin')}`)).toContain(
       "rejects the client's certificate, which is of the CA",
     );
