@@ -1,4 +1,5 @@
 import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process';
+import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { createSecureServer } from 'node:http2';
@@ -6,6 +7,7 @@ import { join } from 'node:path';
 import { Client, findEtcd, findEtcdctl, findKontiki, freePorts, repositoryRoot } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { probe } from '../../src/certificates/probe.js';
+import { fetchMetrics } from '../../src/session/metrics.js';
 import { Workbench } from '../certificates/workbench.js';
 
 /** A file or folder appears by a rename. After so many of them, the command is as good as killed: it cleans up nothing. */
@@ -149,6 +151,20 @@ describe('the life of a cluster, with a kill between any two writes', { timeout:
     await changesNothing('cert check', 'm1 presents another certificate');
     await copyAndConnect();
     await succeeds('cert check');
+  });
+
+  it('the metrics have the dates of the renewed files, and no names of users', async () => {
+    const [ca, cert, key] = ['ca.crt', 'client.crt', 'client.key'].map((name) => bench.read(`c/admin/${name}`));
+    const metrics = [...(await fetchMetrics(`https://127.0.0.1:${ports[0]}`, () => ({ ca, cert, key })))];
+    const valuesOf = (pattern: string) =>
+      metrics.filter(([series]) => new RegExp(pattern).test(series)).map(([, value]) => value * 1000);
+    for (const [kind, file] of Object.entries({ certificate: 'member.crt', ca: 'ca.crt' })) {
+      const { validFrom, validTo } = new X509Certificate(bench.read(`c/m1/${file}`));
+      // For clients and for peers.
+      expect(valuesOf(`certificate_start_.*kind="${kind}"`)).toEqual(Array(2).fill(Date.parse(validFrom)));
+      expect(valuesOf(`certificate_expiry_.*kind="${kind}"`)).toEqual(Array(2).fill(Date.parse(validTo)));
+    }
+    expect(valuesOf('connections_by_ca')).toEqual([]);
   });
 
   it('cert replace-ca start', async () => {

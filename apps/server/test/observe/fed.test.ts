@@ -15,6 +15,10 @@ const bytes = (text: string): Uint8Array => Buffer.from(text);
 
 /** Not to be seen from outside at will. */
 const NOT_SEEN = [
+  // Only with TLS: apps/ctl/test/e2e/certificates.test.ts sees them.
+  'kontiki_server_certificate_expiry_timestamp_seconds',
+  'kontiki_server_certificate_start_timestamp_seconds',
+  'kontiki_server_client_connections_by_ca',
   // Above 0 for moments.
   'etcd_debugging_mvcc_pending_events_total',
   'etcd_debugging_mvcc_slow_watcher_total',
