@@ -144,34 +144,36 @@ describe.skipIf(launchOptions === undefined)('the console does what it has shown
   });
 
   it('tells what is unknown from what is not done, and continues', async () => {
-    await rename('new/', 'cut/');
+    await web.putAll(numbered('lost/', 137));
+    await rename('lost/', 'found/');
     await atWrite(2, (route) => route.abort());
     await web.confirm('Do it in steps');
     await see('Written: 64 of 137. Not known, and may still be applied: 64. Not done: 9.');
     await web.picture('unknown');
     await web.confirm('Continue');
     await see('Written: 137 of 137');
-    expect([await web.count('new/'), await web.count('cut/')]).toEqual([0, 201]);
+    expect([await web.count('lost/'), await web.count('found/')]).toEqual([0, 137]);
   });
 
   it('deletes a folder with a busy key, without it and then with it', async () => {
+    await web.putAll(numbered('busy/', 201));
     await web.page.route(/kv\/txn/, async (route) => {
-      if ((await web.stored('cut/1005')) !== undefined) await web.put('cut/1005', 'again');
+      if ((await web.stored('busy/1005')) !== undefined) await web.put('busy/1005', 'again');
       await route.continue();
     });
-    await web.open('#/keys?folder=cut/');
+    await web.open('#/keys?folder=busy/');
     await web.act('Delete all…');
     await web.button('Delete 201').waitFor();
     await web.picture('delete');
     await web.confirm('Delete 201');
-    await see('cut/1005 was written');
+    await see('busy/1005 was written');
     await web.picture('changed');
-    expect([await web.violations(), await web.count('cut/')]).toEqual([[], 201]);
+    expect([await web.violations(), await web.count('busy/')]).toEqual([[], 201]);
     await web.confirm('Go on without them');
     await see('Deleted: 200 of 201. Changed by others');
     await web.confirm('Go on with them');
     await see('Deleted: 201 of 201');
-    expect(await web.count('cut/')).toBe(0);
+    expect(await web.count('busy/')).toBe(0);
   });
 
   it('restores a folder, and a key whose lease has ended only on request', async () => {
