@@ -1,11 +1,10 @@
-import { bundled, lazyBuiltins, preset } from '@kontiki-tools/build/tsup';
+import { bundled, preset } from '@kontiki-tools/build/tsup';
 import type { Options } from 'tsup';
 
 export default {
   ...preset('src/main.ts'),
   // Its own packages are part of it, each once: that is what makes it start quickly.
   ...bundled,
-  esbuildPlugins: [lazyBuiltins],
   external: [
     ...['@aws-sdk/client-s3', '@smithy/core', 'age-encryption', 'cli-progress', 'cli-table3', 'yaml'],
     ...['agent-base', 'http-proxy-agent', 'https-proxy-agent'],

@@ -52,25 +52,3 @@ export const bundled = {
     options.conditions = ['@kontiki/source'];
   },
 };
-
-/**
- * Loads each module of Node when one of its names is first used. An `import` loads it at the start, and evaluates all
- * its lazy properties: a command without TLS would wait for `node:tls`, its root certificates and WebCrypto.
- *
- * Each becomes a CommonJS module that inherits its names from a proxy; esbuild reads such a name where it is used.
- *
- * @type {NonNullable<Options['esbuildPlugins']>[number]}
- */
-export const lazyBuiltins = {
-  name: 'lazy-builtins',
-  setup(build) {
-    build.onResolve({ filter: /^node:/ }, ({ path, kind }) =>
-      kind === 'import-statement' ? { path, namespace: 'lazy', sideEffects: false } : undefined,
-    );
-    build.onLoad({ filter: /^/, namespace: 'lazy' }, ({ path }) => ({
-      contents: `let loaded;
-        const get = (_, name) => name === '__esModule' ? undefined : (loaded ??= process.getBuiltinModule('${path}'))[name];
-        module.exports = Object.create(new Proxy({}, { get }));`,
-    }));
-  },
-};

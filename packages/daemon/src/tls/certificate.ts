@@ -42,7 +42,7 @@ export class PeerCertificate {
 
 /** The last one if there are several; `undefined` if there is none or it is empty. */
 export function commonNameOf(certificate: X509Certificate): string | undefined {
-  // `toLegacyObject` leaves node:tls incomplete if it is the first to load it. kontikictl loads it on use.
+  // `toLegacyObject` leaves node:tls incomplete if it is the first to load it.
   process.getBuiltinModule('node:tls');
   return [certificate.toLegacyObject().subject?.CN ?? []].flat().at(-1) || undefined;
 }
