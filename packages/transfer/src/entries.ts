@@ -31,6 +31,7 @@ export class Entries {
   /** @throws TransferError */
   add(key: Key, value: string, line: number): void {
     this.budget.spend(key.length + value.length);
+    if (value[1] === ':' && /^[A-Z]:[\b\t\n\f\r]/i.test(value)) this.note('transfer.note.path');
     if (this.#all.push({ key, value, line }) > MAX_KEYS)
       throw new TransferError('transfer.keyCount', { max: MAX_KEYS });
   }

@@ -72,6 +72,7 @@ it.each<[string, string | Uint8Array, RegExp, ReadOptions?]>([
   ['a.properties', toBytes('a=\xc3\xbc\nb=\xfc'), /^line 2: .*save it as UTF-8/],
   ['a.properties', 'a=1\\\n  C:\\users', /^line 2: \\u needs/],
   ['a.properties', 'a=1\n\ufeff# b', /^line 2: .*U\+FEFF/],
+  ['a.properties', 'a=1\n#---\nspring.config.activate.on-profile=dev\nb=2', /^line 3: .*Spring/],
   ['a.properties', 'a=\\ud83d', /^line 1: .*surrogate/],
   ['a.toml', 'a = 1\na = 2', /^line 2: this is not valid TOML/],
   ['a.toml', 'a = 1\nb = 2023-02-30', /^line 2: .*invalid date/],
@@ -102,6 +103,9 @@ it.each<[string, string | Uint8Array, string]>([
     toBytes('a="\xfc"\nb=C:\\data\nc=1 \nd=1 # e'),
     'latin1 1, quotes 1, dropped 1, spaces 1, comment 1',
   ],
+  ['a.properties', '#---\na=C:\\temp\\new\n!---\nb=C:\\\\temp\n#----\nc=1', 'control 1, path 1, documents 1'],
+  ['.env', 'A="C:\\new"', 'path 1'],
+  ['a.toml', 'a = "C:\\temp"', 'path 1'],
   ['a.ini', '[DEFAULT]\na=1 ; b\n[c]\nd=1\n e=2', 'comment 1, continued 1, default 1'],
   ['a.csv', 'Title\nkey,value,note\na, 1,b', 'title 1, columns 1, spaces 1'],
 ])('says what may surprise in %s', async (name, file, expected) => {

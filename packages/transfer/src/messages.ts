@@ -3,6 +3,8 @@ export const MESSAGES = {
   'transfer.action.exists': '{key} exists already; choose another name, or delete that key first',
   'transfer.action.forbidden': 'your user may not write {key}; root can grant the permission',
   'transfer.action.intoItself': 'so many keys cannot be put into their own folder; move them to another folder first',
+  'transfer.action.lease':
+    '{key} has the lease {lease}, which also has keys that your user may not write; leave this key out, or ask root for the permission',
   'transfer.action.noName': 'a key needs a name; choose another one',
   'transfer.action.none': 'these keys do not exist any more',
   'transfer.action.quota':
@@ -71,6 +73,8 @@ export const MESSAGES = {
   'transfer.prefix':
     'line {line}: the key {key} does not begin with {prefix}; correct the prefix that is removed, or remove the key',
   'transfer.properties.escape': 'line {line}: \\u needs four hexadecimal digits; write a backslash as \\\\',
+  'transfer.properties.profile':
+    'line {line}: Spring applies this part of the file only under a condition, which keys cannot have; split the file at #---, and import each part with its own prefix',
   'transfer.quota':
     'the import needs {bytes} bytes, and {free} are left of the quota; compact, or raise --quota-backend-bytes',
   'transfer.shape': 'line {line}: expected {expected}',
@@ -81,6 +85,7 @@ export const MESSAGES = {
   'transfer.toml': 'line {line}: this is not valid TOML: {reason}; correct it, or choose the format of the file',
   'transfer.unnamed':
     'the name of the file tells no format, and it is neither JSON nor YAML; choose the format {format}',
+  'transfer.unreadable': 'the file was changed or removed after it was chosen, or cannot be read; choose it again',
   'transfer.valueSize':
     'line {line}: writing {key} takes {bytes} bytes, and a request may have {max}; shorten it, or raise --max-request-bytes',
   'transfer.version': 'the file is an export of version {version}; import it with a later release',
@@ -91,7 +96,10 @@ export const MESSAGES = {
   'transfer.note.columns': 'Columns other than key and value are left out: {count}',
   'transfer.note.comment': 'Values keep what follows # or ;, which begins no comment there: {count}',
   'transfer.note.continued': 'Values continue in the indented lines below them: {count}',
+  'transfer.note.control':
+    'Lines in which \\t, \\n, \\r or \\f becomes a control character, as in Java (a path needs \\\\): {count}',
   'transfer.note.default': 'Keys that sections inherit from [DEFAULT] are written too: {count}',
+  'transfer.note.documents': 'Lines #---, at which Spring begins another document, are read as comments: {count}',
   'transfer.note.dropped': 'Lines lose a backslash that begins no escape, as in Java: {count}',
   'transfer.note.flags': 'Keys with flags of Consul are written without them: {count}',
   'transfer.note.json': 'Lists and empty maps are written as JSON, each in one key: {count}',
@@ -99,6 +107,8 @@ export const MESSAGES = {
   'transfer.note.lease': 'Keys that had a lease do not get it, so new ones never expire: {count}',
   'transfer.note.null': 'Nulls are written as empty values: {count}',
   'transfer.note.partial': 'The file is the first part of a longer range: it was read with a limit.',
+  'transfer.note.path':
+    'Values begin like a Windows path, but an escape such as \\t or \\n became a control character: {count}',
   'transfer.note.quotes': 'Values keep the quotes around them: {count}',
   'transfer.note.spaces': 'Values keep the spaces at their ends: {count}',
   'transfer.note.title': 'Lines above the header are left out: {count}',

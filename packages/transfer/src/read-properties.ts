@@ -4,6 +4,10 @@ import { TransferError } from './messages.js';
 
 /** An escape. It has a group if it is a `\u` that Java refuses, and that the library would read as `u`. */
 const ESCAPE = /\\(?:(u(?![\da-fA-F]{4}))|[\s\S])/g;
+/** A comment for Java, and the beginning of another document for Spring. */
+const SEPARATOR = /^[#!]---[ \t]*$/;
+/** The names that make Spring apply a document only for a profile or a platform. */
+const CONDITION = /^spring\.(?:config\.activate\.|profiles(?:$|\[))/;
 
 /**
  * Reads `.properties` as `Properties.load` of Java does.
@@ -12,9 +16,12 @@ const ESCAPE = /\\(?:(u(?![\da-fA-F]{4}))|[\s\S])/g;
  * @throws TransferError
  */
 export async function readProperties(text: string, entries: Entries): Promise<void> {
-  const { Pair, parseLines } = (await import('dot-properties')).default;
+  const { Comment, Pair, parseLines } = (await import('dot-properties')).default;
   const lineAt = lineCounter(text);
+  let [hasPairs, isSeparated, hasDocuments] = [false, false, false];
+  let conditionLine: number | undefined;
   for (const node of parseLines(text, true)) {
+    if (node instanceof Comment && SEPARATOR.test(node.comment)) isSeparated = hasPairs;
     if (!(node instanceof Pair)) continue;
     const [start, , , end] = node.range!;
     const [source, line] = [text.slice(start, end), lineAt(start)];
@@ -26,6 +33,12 @@ export async function readProperties(text: string, entries: Entries): Promise<vo
     checkVisible(source[0]!, line);
     checkVisible(source[node.range![1] - start - 1] ?? '', line);
     if (/\\(?![tnrfu\n\\ :=#!"'])/.test(source.replaceAll('\\\\', ''))) entries.note('transfer.note.dropped');
+    if (/\\[tnrf]/.test(source.replaceAll('\\\\', ''))) entries.note('transfer.note.control');
+    if (isSeparated) entries.note('transfer.note.documents');
+    [hasPairs, isSeparated, hasDocuments] = [true, false, hasDocuments || isSeparated];
+    if (CONDITION.test(node.key)) conditionLine ??= line;
+    if (hasDocuments && conditionLine !== undefined)
+      throw new TransferError('transfer.properties.profile', { line: conditionLine });
     if (/[ \t]$/.test(source) && node.value !== '') entries.note('transfer.note.spaces');
     entries.noteMarks(node.value);
     entries.addText(node.key, node.value, line);

@@ -188,7 +188,9 @@ it.each(KINDS)('%s writes only what was confirmed and reports the truth, whateve
       expect(report.ending).toBe('complete');
       const named = new Set([...report.changed.map(({ key }) => key), ...report.changedSince!]);
       const folder = [...memory.at().keys()].filter((key) => key.startsWith('a/') && !key.startsWith(to));
-      for (const key of [...confirmed.keys, ...(plan.folders.length > 0 ? folder : [])]) {
+      // Also the keys that needed no step when the plan was made.
+      const meant = { import: [...old.keys()], restore: [...old.keys(), ...folder, 'k'] }[kind as string] ?? folder;
+      for (const key of [...confirmed.keys, ...meant]) {
         const isNamed = named.has(key) || named.has(confirmed.targetOf(key));
         expect(isNamed || confirmed.isDone(key, memory.at()), `${key} is done or named`).toBe(true);
       }

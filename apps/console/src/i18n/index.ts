@@ -33,11 +33,19 @@ export function timeText(date: Date): string {
   return isToday ? date.toLocaleTimeString(locale()) : date.toLocaleString(locale());
 }
 
-/** A text in the chosen language. Components that call it are rendered again when the language changes. */
+/**
+ * A text in the chosen language; for a `count` of 1 that of `<id>.one`, if there is one. Components that call it are
+ * rendered again when the language changes.
+ */
 export function t(id: TextId, values: Readonly<Record<string, string | number>> = {}): string {
-  return TEXTS[language.value][id].replace(/\{(\w+)\}/g, (placeholder, name: string) => {
-    const value = values[name];
-    if (typeof value === 'number' && !POSITIONS.has(name)) return numberText(value);
-    return value === undefined ? placeholder : String(value);
-  });
+  const texts = TEXTS[language.value];
+  const one = `${id}.one`;
+  return texts[values['count'] === 1 && one in texts ? (one as TextId) : id].replace(
+    /\{(\w+)\}/g,
+    (placeholder, name: string) => {
+      const value = values[name];
+      if (typeof value === 'number' && !POSITIONS.has(name)) return numberText(value);
+      return value === undefined ? placeholder : String(value);
+    },
+  );
 }

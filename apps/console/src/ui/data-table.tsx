@@ -8,7 +8,7 @@ import {
 } from '@tanstack/table-core';
 import { storeReactivityBindings } from '@tanstack/table-core/store-reactivity-bindings';
 import type { ComponentChildren, JSX } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { t } from '../i18n/index.js';
 import { usePages } from './pager.js';
 
@@ -37,7 +37,7 @@ interface DataTableProps<Row> {
   readonly order: { readonly id: string; readonly desc: boolean };
   /** Is told the column that the user sorts by. */
   readonly onSort?: (id: string) => void;
-  /** With it rows can be selected. Renders what can be done with them. */
+  /** With it rows can be selected. Renders what can be done with them, and gets each as it was when it was selected. */
   readonly actions?: ((selected: readonly Row[], clear: () => void) => ComponentChildren) | undefined;
 }
 
@@ -82,7 +82,11 @@ export function DataTable<Row extends object>({
   const [, setRenders] = useState(0);
   useEffect(() => table.store.subscribe(() => setRenders((renders) => renders + 1)).unsubscribe, [table]);
   const [page, pager, rewind] = usePages(table.getRowModel().rows);
-  const selected = table.getSelectedRowModel().rows.map(({ original }) => original);
+  const seen = useRef<ReadonlyMap<string, Row>>(new Map());
+  seen.current = new Map(
+    table.getSelectedRowModel().rows.map(({ id, original }) => [id, seen.current.get(id) ?? original]),
+  );
+  const selected = [...seen.current.values()];
   return (
     <div class="data">
       <table aria-label={label}>

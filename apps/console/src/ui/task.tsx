@@ -45,7 +45,11 @@ interface ProblemProps {
 export function Problem({ error, isOutcomeTold = false }: ProblemProps): JSX.Element | null {
   if (error === undefined) return null;
   const isUnknown = error instanceof GatewayError && error.isOutcomeUnknown && !isOutcomeTold;
-  const explained = isUnknown ? t('error.unknown') : explanationOf(error);
+  const explained = isUnknown
+    ? t('error.unknown')
+    : isOutcomeTold && error instanceof TransferError
+      ? undefined
+      : explanationOf(error);
   return (
     <p class="problem" role="alert">
       {explained !== undefined && <strong>{explained} </strong>}

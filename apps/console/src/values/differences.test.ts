@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { diffLines, diffPages, hunksOf } from './differences.js';
 import { merge } from './merge.js';
-import { mergedText } from './merge-parts.js';
+import { lineEndOf, mergedText } from './merge-parts.js';
 
 const text = fc.array(fc.constantFrom('a', 'b', 'c', ''), { maxLength: 12 }).map((lines) => lines.join('\n'));
 
@@ -72,6 +72,29 @@ describe('a merge', () => {
         const parts = merge(joined(first, second), joined(changed, second), joined(first, changed));
         expect(parts).toEqual([{ kind: 'merged', text: `${joined(changed, changed)}\n` }]);
         expect(merge(first, changed, changed)).toEqual([{ kind: 'merged', text: `${changed}\n` }]);
+      }),
+    );
+  });
+
+  it.each([
+    ['a\r\nd', 'a\r\nd\r\ne', 'a\r\nd\r\nf', 'a\r\nd\r\ne\r\nf'],
+    ['a\r\nd', 'a\r\ne', 'a\r\nf', 'a\r\ne\r\nf'],
+    ['d', 'd\ne', 'd\r\nf', 'd\ne\nf'],
+  ])('keeps both changes at the end of %j', (base, mine, theirs, expected) => {
+    const parts = merge(base, mine, theirs);
+    expect(mergedText(parts, new Map([[1, 'both']]), lineEndOf(base, mine, theirs))).toBe(expected);
+  });
+
+  it('is with CRLF what it is with LF', () => {
+    fc.assert(
+      fc.property(text, text, text, fc.constantFrom('mine', 'theirs', 'both'), (base, mine, theirs, choice) => {
+        fc.pre((base + mine + theirs).includes('\n'));
+        const merged = (end: string): string => {
+          const [a, b, c] = [base, mine, theirs].map((each) => each.replaceAll('\n', end));
+          const parts = merge(a!, b!, c!);
+          return mergedText(parts, new Map(parts.map((_, i) => [i, choice])), lineEndOf(a!, b!, c!));
+        };
+        expect(merged('\r\n')).toBe(merged('\n').replaceAll('\n', '\r\n'));
       }),
     );
   });

@@ -1,4 +1,4 @@
-/** A part of a merge. Each line of its texts ends with LF, also the last line of the value. */
+/** A part of a merge. Each line of its texts has a line end, also the last line of the value. */
 export type MergePart =
   | { readonly kind: 'merged'; readonly text: string }
   /** Both sides changed the same lines, differently. */
@@ -6,11 +6,18 @@ export type MergePart =
 
 export type Choice = 'mine' | 'theirs' | 'both';
 
+/** CRLF if the texts have no other line end. */
+export function lineEndOf(...texts: readonly string[]): string {
+  const isCrlf = texts.some((text) => text.includes('\r\n')) && !texts.some((text) => /(?<!\r)\n/.test(text));
+  return isCrlf ? '\r\n' : '\n';
+}
+
 /**
  * The text of a merge.
  * @param choices  by the index of the part. Conflicts without a choice keep `mine`
+ * @param lineEnd  of the three texts
  */
-export function mergedText(parts: readonly MergePart[], choices: ReadonlyMap<number, Choice>): string {
+export function mergedText(parts: readonly MergePart[], choices: ReadonlyMap<number, Choice>, lineEnd = '\n'): string {
   return parts
     .map((part, i) => {
       if (part.kind === 'merged') return part.text;
@@ -18,5 +25,5 @@ export function mergedText(parts: readonly MergePart[], choices: ReadonlyMap<num
       return choice === 'both' ? part.mine + part.theirs : part[choice];
     })
     .join('')
-    .slice(0, -1);
+    .slice(0, -lineEnd.length);
 }

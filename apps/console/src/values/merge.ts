@@ -1,14 +1,17 @@
 import { type Hunk, hunksOf } from './differences.js';
-import type { MergePart } from './merge-parts.js';
+import { lineEndOf, type MergePart } from './merge-parts.js';
 
 /**
  * Merges two changes of one text, line by line. Changes that overlap or touch are a conflict, unless they are equal.
  * @param base  the text that both have changed
  */
 export function merge(base: string, mine: string, theirs: string): readonly MergePart[] {
-  const lines = base.split('\n');
+  // The last line ends like the others, so it stays equal when a line is appended.
+  const lineEnd = lineEndOf(base, mine, theirs);
+  const linesOf = (text: string): readonly string[] => (text + lineEnd).split('\n').slice(0, -1);
+  const lines = linesOf(base);
   const hunks = [mine, theirs]
-    .flatMap((text, side) => hunksOf(lines, text.split('\n')).map((hunk) => ({ ...hunk, side })))
+    .flatMap((text, side) => hunksOf(lines, linesOf(text)).map((hunk) => ({ ...hunk, side })))
     .sort((a, b) => a.from - b.from);
   const parts: MergePart[] = [];
   const addMerged = (text: string): void => {
@@ -30,7 +33,18 @@ export function merge(base: string, mine: string, theirs: string): readonly Merg
     addMerged(textOf(lines.slice(at, from)));
     if (sides[0].length === 0) addMerged(other);
     else if (sides[1].length === 0 || own === other) addMerged(own);
-    else parts.push({ kind: 'conflict', mine: own, theirs: other });
+    else {
+      // With mixed line ends, the sides may have continued the last line with different ones.
+      const ends = from === lines.length - 1 && lineEnd === '\n' ? [`${lines[from]}\n`, `${lines[from]}\r\n`] : [];
+      const [a = '', b = ''] = [own, other].map((text) => ends.find((each) => text !== each && text.startsWith(each)));
+      const isContinued = a !== '' && b !== '' && (a !== b || a === ends[1]);
+      if (isContinued) addMerged(a);
+      parts.push({
+        kind: 'conflict',
+        mine: own.slice(isContinued ? a.length : 0),
+        theirs: other.slice(isContinued ? b.length : 0),
+      });
+    }
     at = end;
   }
   addMerged(textOf(lines.slice(at)));

@@ -14,6 +14,7 @@ import { Gateway } from '../api/gateway.js';
 import { Rights } from '../api/rights.js';
 import { transferStore } from '../api/transfer-store.js';
 import { diffPages } from '../values/differences.js';
+import { bytesOfFile } from '../values/file-bytes.js';
 import { detectFormat, indentJson, type ShownFormat, type ShownValue, showValue } from '../values/formats.js';
 import { merge } from '../values/merge.js';
 
@@ -101,7 +102,7 @@ async function readFile(
   { file, options }: { readonly file: Blob; readonly options: ReadOptions },
   emit: (entries: readonly Entry[]) => void,
 ): Promise<Omit<ImportFile, 'entries'>> {
-  const { entries, ...rest } = await readImportFile(new Uint8Array(await file.arrayBuffer()), options);
+  const { entries, ...rest } = await readImportFile(await bytesOfFile(file), options);
   let part: Entry[] = [];
   let bytes = 0;
   for (const entry of entries) {

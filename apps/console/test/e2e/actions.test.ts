@@ -215,8 +215,11 @@ describe.skipIf(launchOptions === undefined)('the console does what it has shown
     await web.click('Export…');
     expect(JSON.parse(await downloaded()).keys).toMatchObject([{ key: 's/needle-3' }, { key: 'z/needle-2' }]);
     await web.page.keyboard.press('Escape');
+    await web.put('s/needle-3', 'changed after the search');
     await web.click('Delete…');
     await web.confirm('Delete 2');
+    await see('s/needle-3 was written');
+    await web.confirm('Go on with them');
     await see('Found 1');
     expect(await web.count('s/')).toBe(2);
   });

@@ -13,7 +13,8 @@ import {
   type Step,
   sizeOf,
 } from './plan.js';
-import { readSelection, type Selected } from './selection.js';
+import { foldersOf, readSelection, type Selected } from './selection.js';
+import { checkLeases } from './trial.js';
 
 /** Of a value that is replaced, so much is kept for the preview. The values in the cluster have no limit in sum. */
 const MAX_KEPT_BYTES = 4096;
@@ -65,7 +66,8 @@ export async function planImport(
     }
     onProgress?.('comparing', changes.length, entries.length);
   }
-  return { ...planOf(changes.filter(isStep), limits, 'transfer.quota'), changes, counts: countsOf(changes) };
+  const equal = changes.filter((change) => !isStep(change));
+  return { ...planOf(changes.filter(isStep), limits, 'transfer.quota'), equal, changes, counts: countsOf(changes) };
 }
 
 export interface Restore {
@@ -112,8 +114,19 @@ export async function planRestore(store: Store, restore: Restore, options: Actio
     else if (expired.push(key) > 0 && dropsEndedLeases) changes.push(change);
   }
   for (const kv of deletesLater ? present.values() : []) changes.push(changeOf(kv.key, undefined, kv, total));
+  const plan = planOf(changes.filter(isStep), limits);
+  await checkLeases(store, plan.steps, limits, options);
+  const existed = new Set(earlier.map(({ key }) => key));
+  const equal: Step[] = changes.filter((change) => !isStep(change));
+  for (const entry of deletesLater ? selection : []) {
+    if ('key' in entry && !existed.has(entry.key) && !present.has(entry.key))
+      equal.push({ key: entry.key, value: undefined, expected: 0 });
+  }
   return {
-    ...planOf(changes.filter(isStep), limits),
+    ...plan,
+    equal,
+    folders: deletesLater ? foldersOf(selection) : [],
+    stepFor: (key) => (existed.has(key) ? undefined : { key, value: undefined, expected: 'any' }),
     changes,
     counts: countsOf(changes),
     later: present.size,

@@ -1,7 +1,7 @@
 import type { Key } from '../bytes.js';
 import type { Store } from '../store.js';
 import { type ActionOptions, type Plan, planOf, readLimits, type Step } from './plan.js';
-import { foldersOf, rangeOf, readKeys, type Selected } from './selection.js';
+import { foldersOf, rangeOf, readKeys, type Selected, seenRevisionsOf } from './selection.js';
 
 /** Of the keys in folders, so many are named. */
 const MAX_NAMES = 1000;
@@ -12,7 +12,7 @@ export interface DeletePlan extends Plan {
 }
 
 /**
- * Plans to delete keys as they are now. A folder is one step, however many keys it has.
+ * Plans to delete keys as they were seen, or else as they are now. A folder is one step, however many keys it has.
  *
  * @throws TransferError, the errors of the store, or the reason of the signal
  */
@@ -33,10 +33,10 @@ export async function planDelete(
     if (count > 0) steps.push({ key, value: undefined, expected: 'any', range: { end, count, revision } });
     names.push(...kvs.map((kv) => kv.key));
   }
-  const keys = selection.flatMap((entry) => ('key' in entry ? [entry.key] : []));
-  const found = await readKeys(store, keys, { ...options, maxTxnOps: limits.maxTxnOps, keysOnly: true });
+  const seen = seenRevisionsOf(selection);
+  const found = await readKeys(store, [...seen.keys()], { ...options, maxTxnOps: limits.maxTxnOps, keysOnly: true });
   for (const { key, modRevision } of found.values()) {
-    steps.push({ key, value: undefined, expected: modRevision });
+    steps.push({ key, value: undefined, expected: seen.get(key) ?? modRevision });
     names.push(key);
   }
   const stepFor = (key: Key): Step => ({ key, value: undefined, expected: 'any' });

@@ -3,7 +3,8 @@ import { nameOf } from '../entries.js';
 import { TransferError } from '../messages.js';
 import type { Store } from '../store.js';
 import { type ActionOptions, type Plan, planOf, readLimits, type Step } from './plan.js';
-import { foldersOf, readKeys, readSelection, type Selected } from './selection.js';
+import { foldersOf, readKeys, readSelection, type Selected, seenRevisionsOf } from './selection.js';
+import { checkLeases } from './trial.js';
 
 /** Gives keys other names: `to` replaces `from`, with which they all begin. */
 export interface Move {
@@ -32,8 +33,9 @@ export async function planMove(store: Store, move: Move, options: ActionOptions 
     expected: 0,
     source: { key, expected, isRemoved: kind === 'move' },
   });
+  const seen = seenRevisionsOf(sources);
   const all = (await readSelection(store, sources, reading)).map((kv) =>
-    stepOf(kv.key, kv.value, kv.lease, kv.modRevision),
+    stepOf(kv.key, kv.value, kv.lease, seen.get(kv.key) ?? kv.modRevision),
   );
   if (all.length === 0) throw new TransferError('transfer.action.none');
   if (all.some(({ key }) => key === '')) throw new TransferError('transfer.action.noName');
@@ -41,6 +43,7 @@ export async function planMove(store: Store, move: Move, options: ActionOptions 
   planOf(all, { ...limits, freeBytes: undefined });
 
   const steps: Step[] = [];
+  const equal: Step[] = [];
   for (let at = 0; at < all.length; at += limits.maxTxnOps) {
     const part = all.slice(at, at + limits.maxTxnOps);
     const existing = await readKeys(
@@ -54,6 +57,7 @@ export async function planMove(store: Store, move: Move, options: ActionOptions 
       // An equal copy is what a duplicate has written before it was interrupted.
       else if (kind === 'move' || kv.value !== step.value || kv.lease !== step.lease)
         throw new TransferError('transfer.action.exists', { key: nameOf(step.key) });
+      else equal.push(step);
     }
     options.onProgress?.('comparing', at + part.length, all.length);
   }
@@ -63,6 +67,7 @@ export async function planMove(store: Store, move: Move, options: ActionOptions 
   // After an interruption nobody could tell the sources from what was written.
   if (plan.transactions > 1 && steps.some(({ key }) => folders.some((folder) => key.startsWith(folder))))
     throw new TransferError('transfer.action.intoItself');
-  const copied = new Set(steps.length < all.length ? all.map(({ source }) => source!.key) : []);
-  return { ...plan, folders, stepFor: (key) => (copied.has(key) ? undefined : stepOf(key)) };
+  await checkLeases(store, steps, limits, options);
+  const copied = new Set(equal.map(({ source }) => source!.key));
+  return { ...plan, equal, folders, stepFor: (key) => (copied.has(key) ? undefined : stepOf(key)) };
 }

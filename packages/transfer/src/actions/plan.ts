@@ -47,6 +47,8 @@ export interface Plan {
   /** As many as the steps take if nothing interferes. */
   readonly transactions: number;
   readonly limits: Limits;
+  /** Steps that the store made needless. If others change that, the key is reported, and can be included. */
+  readonly equal: readonly Step[];
   /** Prefixes of which the user has meant all keys. Keys that are added there are reported. */
   readonly folders: readonly Key[];
   /** The step that would take such a key along; `undefined` if the key was there before, and needed none. */
@@ -92,7 +94,14 @@ export function planOf(
   }
   const free = Math.max(limits.freeBytes ?? bytes, 0);
   if (bytes > free) throw new TransferError(overQuota, { bytes, free });
-  return { steps, count: countOf(steps), transactions: batchesOf(steps, limits).length, limits, folders: [] };
+  return {
+    steps,
+    count: countOf(steps),
+    transactions: batchesOf(steps, limits).length,
+    limits,
+    equal: [],
+    folders: [],
+  };
 }
 
 /** Of the keys in steps. */

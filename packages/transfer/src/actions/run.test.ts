@@ -87,6 +87,45 @@ describe('a move', () => {
   });
 });
 
+it.each(['delete', 'move', 'duplicate'] as const)(
+  '%s asks about a key that changed after it was shown',
+  async (kind) => {
+    const store = filled(2);
+    const sources = [...store.at().values()].map(({ key, modRevision }) => ({ key, modRevision }));
+    store.put([['a/1000', 'new']]);
+    const plan = await (kind === 'delete' ? planDelete(store, sources) : planMove(store, { ...rename, kind, sources }));
+    const first = await runPlan(store, plan);
+    expect([first.ending, first.done, changedOf(first)]).toEqual(['changed', 0, ['a/1000 modified']]);
+    expect(await resumePlan(store, first, 'with')).toMatchObject({ ending: 'complete', done: 2 });
+  },
+);
+
+it('names an equal copy of a duplicate that is deleted meanwhile', async () => {
+  const store = filled(3).put([['b/1000', 'v']]);
+  const plan = await planMove(store, { ...rename, kind: 'duplicate' });
+  store.delete('b/1000');
+  const first = await runPlan(store, plan);
+  expect(changedOf(first)).toEqual(['b/1000 deleted']);
+  expect(await resumePlan(store, first, 'with')).toMatchObject({ ending: 'complete', done: 3, changed: [] });
+});
+
+it('names the key and the lease if the lease has keys that the user may not write', async () => {
+  const store = filled(2)
+    .put([['a/own', 'v']], 'a1')
+    .put([['a/shared', 'v']], 'a2');
+  store.stated = { ...store.stated, isRestricted: true };
+  store.mayWrite = (key) => key !== 'secret';
+  const { revision } = store;
+  const plan = await planMove(store, rename);
+  store.put([['secret', 'v']], 'a2');
+  const message = expect.stringMatching(/^a\/shared has the lease a2,/);
+  expect(await runPlan(store, plan)).toMatchObject({ done: 0, error: { message } });
+  await expect(planMove(store, rename)).rejects.toMatchObject({ message });
+  store.delete('a/shared');
+  const restore = { selection: rename.sources, revision, deletesLater: false, dropsEndedLeases: false };
+  await expect(planRestore(store, restore)).rejects.toMatchObject({ message });
+});
+
 describe('a restore', () => {
   const restore = { selection: [{ folder: 'a/' }], deletesLater: false, dropsEndedLeases: false };
 

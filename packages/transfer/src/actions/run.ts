@@ -1,17 +1,17 @@
 /* Carries out a plan. Each transaction compares its keys, so what others have changed is never overwritten unasked. */
 import type { Key } from '../bytes.js';
-import type { Store, Transaction } from '../store.js';
+import { TransferError } from '../messages.js';
+import type { Store } from '../store.js';
 import { type ActionOptions, batchesOf, countOf, type Plan, type Step, sizeOf, transactionOf } from './plan.js';
 import { isRefusal } from './refusals.js';
 import { type ChangedKey, type DoneStep, type Review, review } from './review.js';
-import { findAdded, findChangedSince } from './verify.js';
+import { checkLeases, isDenial, trialOf } from './trial.js';
+import { findAdded, findChangedSince, findUnequal } from './verify.js';
 
 /** After so many conflicts a transaction is halved, so that a busy key does not hold up the others. */
 const MAX_BATCH_ATTEMPTS = 3;
 /** After so many a single key is given up. */
 const MAX_KEY_ATTEMPTS = 30;
-/** No key has it as its modification revision. */
-const NEVER = -1;
 
 /** What has become of each key of an action. `done`, `left` and `changed` add up to `total`. */
 export interface Report {
@@ -24,7 +24,7 @@ export interface Report {
   readonly ending: 'complete' | 'changed' | 'stopped' | 'failed';
   readonly error?: unknown;
   readonly plan: Plan;
-  /** In keys: those of the plan, and those that were added to its folders. */
+  /** In keys: those of the plan, and those that have come to need a step. */
   readonly total: number;
   /** Keys that were written or deleted as planned, or were found to be so. */
   readonly done: number;
@@ -114,7 +114,8 @@ class Run {
     try {
       await this.#write();
     } catch (error) {
-      if (!this.#options.signal?.aborted || error !== this.#options.signal.reason) failure = { error };
+      if (!this.#options.signal?.aborted || error !== this.#options.signal.reason)
+        failure = { error: await this.#explain(error) };
     }
     // A failure of the check is part of the report: `changedSince` is `undefined` then.
     const changedSince = await this.#verify().catch(() => undefined);
@@ -138,6 +139,15 @@ class Run {
     };
   }
 
+  /** An error that names the key, if the server has refused a lease. */
+  async #explain(error: unknown): Promise<unknown> {
+    if (!isDenial(error)) return error;
+    return checkLeases(this.#store, this.#left(), this.#plan.limits, this.#options).then(
+      () => error,
+      (named: unknown) => (named instanceof TransferError ? named : error),
+    );
+  }
+
   get #mustAsk(): boolean {
     return this.#changed.length > 0 && !this.#skipsChanged;
   }
@@ -148,7 +158,7 @@ class Run {
     const isSelfChecking = this.#batches.length === 1 && this.#left().every(({ range }) => range !== undefined);
     if (!isJustPlanned && !isSelfChecking) {
       await this.#reviewAll();
-      await this.#findAdded();
+      await this.#findUnplanned(this.#options);
     }
     if (this.#mustAsk) return;
     if (this.#doneCount === 0) await this.#try();
@@ -242,27 +252,22 @@ class Run {
     const trials = batches.filter((each) => this.#plan.limits.isRestricted || each === largest || each === longest);
     for (const [i, steps] of trials.entries()) {
       this.#options.signal?.throwIfAborted();
-      const { conditions, operations } = transactionOf(steps);
-      const trial: Transaction = {
-        conditions: conditions.map(({ key }) => ({ key, result: 'EQUAL', revision: NEVER })),
-        operations: operations.map((each) =>
-          steps === largest || each.type !== 'put' ? each : { ...each, value: '' },
-        ),
-      };
-      await this.#store.write(trial);
+      await this.#store.write(trialOf(steps, { hasValues: steps === largest }));
       this.#options.onProgress?.('checking', Math.floor((this.#leftCount * (i + 1)) / trials.length), this.#leftCount);
     }
   }
 
-  async #findAdded(): Promise<void> {
-    if (this.#plan.folders.length === 0) return;
+  /** Finds the keys that have no step in the plan, and need one because of what others have done. */
+  async #findUnplanned(options: ActionOptions): Promise<void> {
     const open = [...this.#left(), ...this.#changed.map(({ step }) => step)];
+    const known = [...open, ...this.#done.map(({ step }) => step)];
+    for (const each of await findUnequal(this.#store, this.#plan, known, options)) this.#changed.push(each);
     for (const each of await findAdded(this.#store, this.#plan, { done: this.#done, open })) this.#changed.push(each);
   }
 
   async #verify(): Promise<readonly Key[]> {
     const changedSince = await findChangedSince(this.#store, this.#plan, this.#done, this.#options);
-    await this.#findAdded();
+    await this.#findUnplanned({ onProgress: (_, done, total) => this.#options.onProgress?.('verifying', done, total) });
     return changedSince;
   }
 }

@@ -4,7 +4,9 @@ import type { KeyRange, ReadKeysOptions, Store, StoredKey } from '../store.js';
 import { type ActionOptions, readLimits } from './plan.js';
 
 /** A key, or all keys with a prefix. The entries of a selection do not overlap. */
-export type Selected = { readonly key: Key } | { readonly folder: Key };
+export type Selected =
+  /** `modRevision` is the one that the user has seen. With another one the key counts as changed meanwhile. */
+  { readonly key: Key; readonly modRevision?: number | undefined } | { readonly folder: Key };
 
 /** Pages grow and shrink towards this size: values can have a few bytes or a megabyte. */
 const PAGE_BYTES = 2 * 2 ** 20;
@@ -21,6 +23,11 @@ export function rangeOf(entry: Selected): KeyRange {
 
 export function foldersOf(selection: readonly Selected[]): readonly Key[] {
   return selection.flatMap((entry) => ('folder' in entry ? [entry.folder] : []));
+}
+
+/** The modification revisions at which the user has seen the single keys of a selection. */
+export function seenRevisionsOf(selection: readonly Selected[]): ReadonlyMap<Key, number | undefined> {
+  return new Map(selection.flatMap((entry) => ('key' in entry ? [[entry.key, entry.modRevision] as const] : [])));
 }
 
 type Options = ReadKeysOptions & Pick<ActionOptions, 'signal'>;

@@ -1,7 +1,7 @@
 import type { Key } from '../bytes.js';
 import type { Store } from '../store.js';
 import type { ActionOptions, Plan, Step } from './plan.js';
-import type { ChangedKey, DoneStep } from './review.js';
+import { type ChangedKey, type DoneStep, review } from './review.js';
 import { pagesOf, rangeOf, readKeys } from './selection.js';
 
 /** The keys that somebody else has written or deleted after the action had done so. */
@@ -23,6 +23,22 @@ export async function findChangedSince(
     onProgress?.('verifying', Math.min(at + maxTxnOps, done.length), done.length);
   }
   return keys;
+}
+
+/** The keys that needed no step when the plan was made, and need one now. @param known  steps that are done or open */
+export async function findUnequal(
+  store: Store,
+  plan: Plan,
+  known: readonly Step[],
+  options: ActionOptions,
+): Promise<readonly ChangedKey[]> {
+  if (plan.equal.length === 0) return [];
+  const keys = new Set(known.map(({ key }) => key));
+  const steps = plan.equal.filter(({ key }) => !keys.has(key));
+  const { valid, changed } = await review(store, plan, steps, options);
+  // A copy can be made only if the equal one is gone.
+  for (const step of valid) if (step.source) changed.push({ key: step.key, reason: 'deleted', canInclude: true, step });
+  return changed;
 }
 
 /** The keys in the folders of a plan that no step knows. @param open  the steps that are not done */

@@ -73,6 +73,9 @@ export class MemoryStore implements Store {
     const texts = [...conditions, ...operations].map((each) => each.key + ('value' in each ? each.value : ''));
     this.#admit(Math.max(conditions.length, operations.length), texts);
     if (!operations.every(({ key }) => this.mayWrite(key))) throw new Error('etcdserver: permission denied');
+    const leases = new Set(operations.map((each) => each.type === 'put' && (each.lease || undefined)));
+    for (const { key, lease } of this.at().values())
+      if (leases.has(lease) && !this.mayWrite(key)) throw new Error('etcdserver: permission denied');
     if (!conditions.every((condition) => this.#holds(condition))) return undefined;
     for (const put of operations.filter((each) => each.type === 'put')) {
       if (put.lease === undefined && !this.at().has(put.key)) throw new Error('etcdserver: key not found');

@@ -11,6 +11,7 @@ export const actions = {
     'The page was closed, or the login ended, before this action was finished. At least {done} of {total} keys were done. The same action shows what is left.',
   'action.delete': 'Deletion',
   'action.deleted': 'Deleted: {done} of {total}.',
+  'action.denied': 'The action can continue only after root has granted the permission.',
   'action.details': 'Details',
   'action.dismiss': 'OK',
   'action.duplicate': 'Duplicate',
@@ -42,6 +43,8 @@ export const actions = {
   'changed.with.import':
     'With them, these keys are overwritten whatever value they have by then. A deleted key is created again, without a lease.',
   'changed.with.move': 'With them, those that exist are moved with the value that they have by then.',
+  'changed.with.restore':
+    'With them, these keys become what they were, whatever value they have by then: those that did not exist are deleted. A deleted key is created again, without a lease.',
   'delete.explained': 'The key is removed for all clients. Its history keeps the value until the next compaction.',
   'delete.none': 'There is no such key any more.',
   'delete.selected': 'Delete what is selected?',

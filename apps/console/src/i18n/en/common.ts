@@ -1,6 +1,7 @@
 /** What all pages share. */
 export const common = {
   actions: 'Actions',
+  'bytes.one': '{count} byte',
   bytes: '{count} bytes',
   cancel: 'Cancel',
   close: 'Close',

@@ -56,6 +56,7 @@ export const keys = {
   'key.exists': 'The key exists already.',
   'key.expiredMeanwhile':
     'The key was deleted meanwhile. Saving once more creates it again without its lease, so it never expires.',
+  'key.folderName': 'This key would be called {name} itself. For a key in that folder, add its name.',
   'key.missing': 'The key does not exist.',
   'key.missingThen': 'The key did not exist at this revision.',
   'key.name': 'Name',

@@ -12,6 +12,7 @@ export const actions: Readonly<Record<keyof typeof english, string>> = {
     '此操作完成之前页面已关闭或登录已结束。{total} 个键中至少已完成 {done} 个。再次执行同一操作可查看剩余部分。',
   'action.delete': '删除',
   'action.deleted': '已删除：{done} / {total}。',
+  'action.denied': 'root 授予权限之后，此操作才能继续。',
   'action.details': '详情',
   'action.dismiss': '知道了',
   'action.duplicate': '创建副本',
@@ -42,6 +43,8 @@ export const actions: Readonly<Record<keyof typeof english, string>> = {
   'changed.with.duplicate': '如果包含这些键，仍存在的键将以届时的值创建副本。',
   'changed.with.import': '如果包含这些键，无论届时的值是什么，它们都会被覆盖。已删除的键将重新创建，且不带租约。',
   'changed.with.move': '如果包含这些键，仍存在的键将以届时的值移动。',
+  'changed.with.restore':
+    '如果包含这些键，无论届时的值是什么，它们都会恢复为当时的状态：当时不存在的键将被删除。已删除的键将重新创建，且不带租约。',
   'delete.explained': '该键将对所有客户端删除。在下次压缩之前，历史中仍保留它的值。',
   'delete.none': '这些键已不存在。',
   'delete.selected': '删除所选内容？',

@@ -2,6 +2,7 @@ import type { common as english } from '../en/common.js';
 
 export const common: Readonly<Record<keyof typeof english, string>> = {
   actions: '操作',
+  'bytes.one': '{count} 字节',
   bytes: '{count} 字节',
   cancel: '取消',
   close: '关闭',

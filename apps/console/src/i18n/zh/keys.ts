@@ -55,6 +55,7 @@ export const keys: Readonly<Record<keyof typeof english, string>> = {
   'key.deletedWhileEdited': '此键已被删除。您的文本仍然保留，可以保存为同名的新键。',
   'key.exists': '该键已存在。',
   'key.expiredMeanwhile': '该键已被删除。再次保存会重新创建它，但不带原来的租约，因此永不过期。',
+  'key.folderName': '此键的名称将是 {name} 本身。要在该文件夹中创建键，请补上键名。',
   'key.missing': '该键不存在。',
   'key.missingThen': '在此修订版本中该键不存在。',
   'key.name': '名称',

@@ -1,5 +1,6 @@
-import type { Report } from '@kontiki/transfer';
+import { type Report, TransferError } from '@kontiki/transfer';
 import type { JSX } from 'preact';
+import { Code, GatewayError } from '../../api/gateway.js';
 import { t } from '../../i18n/index.js';
 import type { Action } from '../../session/actions.js';
 import { useSession } from '../../session/session.js';
@@ -64,6 +65,8 @@ function Ending({ action, report }: { readonly action: Action; readonly report: 
   const { ending, error, left, changed, changedSince, skipsChanged } = report;
   const mustChoose = changed.length > 0 && !skipsChanged;
   const canInclude = changed.some((each) => each.canInclude);
+  const isDenied =
+    error instanceof TransferError || (error instanceof GatewayError && error.code === Code.PermissionDenied);
   const resume = (choice: Parameters<typeof actions.resume>[1], label: string): JSX.Element => (
     <button type="button" onClick={({ detail }) => detail < 2 && actions.resume(action, choice)}>
       {label}
@@ -76,6 +79,7 @@ function Ending({ action, report }: { readonly action: Action; readonly report: 
       </p>
       {/* The report knows better than the request what has become of it. */}
       <Problem error={error as Error | undefined} isOutcomeTold />
+      {isDenied && <p class="muted">{t('action.denied')}</p>}
       {changed.length > 0 && (
         <>
           <h3>{t('action.changedTitle')}</h3>
@@ -87,7 +91,7 @@ function Ending({ action, report }: { readonly action: Action; readonly report: 
               </>
             )}
           />
-          {canInclude && <p class="muted">{t(`changed.with.${action.kind === 'restore' ? 'import' : action.kind}`)}</p>}
+          {canInclude && <p class="muted">{t(`changed.with.${action.kind}`)}</p>}
         </>
       )}
       {changedSince !== undefined && changedSince.length > 0 && (

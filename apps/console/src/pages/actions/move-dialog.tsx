@@ -7,6 +7,7 @@ import { separator } from '../../session/layout.js';
 import { useSession } from '../../session/session.js';
 import { keyLabel } from '../../values/key-label.js';
 import { KeyList } from './key-list.js';
+import { newNameOf } from './new-name.js';
 import { PlanDialog } from './plan-dialog.js';
 import { subjectOf } from './subject.js';
 import { usePlan } from './use-plan.js';
@@ -24,10 +25,7 @@ export function MoveDialog({ kind, sources, from, onComplete, onClose }: MoveDia
   const [request, setRequest] = useState<object>();
   const isOne = sources.length === 1 && nameOf(sources[0]!) === from;
   const isKey = isOne && 'key' in sources[0]!;
-  const [typed, divider] = [parseKey(name), parseKey(separator.value)];
-  // A folder stays one, also if its new name is typed without the separator.
-  const isFolder = !isKey && typed !== '' && (from === '' || from.endsWith(divider));
-  const to = isFolder && !typed.endsWith(divider) ? typed + divider : typed;
+  const to = newNameOf(from, parseKey(name), { isKey, separator: parseKey(separator.value) });
 
   const planning = usePlan(request && ((options) => planMove(transferStore, { kind, sources, from, to }, options)), [
     request,

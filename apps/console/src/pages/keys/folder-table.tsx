@@ -1,4 +1,4 @@
-import { type Key, rangeOf, showKey } from '@kontiki/transfer';
+import { type Key, rangeOf, type Selected, showKey } from '@kontiki/transfer';
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { type Entry, type KeyDetails, type ListOptions, nameOf } from '../../api/key-store.js';
@@ -44,7 +44,7 @@ const KINDS = ['export', 'restore', 'move', 'duplicate', 'delete'] as const;
 
 interface Asked {
   readonly kind: (typeof KINDS)[number];
-  readonly entries: readonly Entry[];
+  readonly entries: readonly Selected[];
   readonly clear: () => void;
 }
 
@@ -143,7 +143,10 @@ export function FolderTable({
   if (list === undefined) return task.error === undefined ? <Loading /> : <Problem error={task.error} />;
 
   const actions = (selected: readonly Row[], clear: () => void): JSX.Element[] => {
-    const entries = selected.map(({ entry }) => entry);
+    const entries = selected.map(
+      ({ entry, details }): Selected =>
+        'key' in entry ? { key: entry.key, modRevision: details?.modRevision } : entry,
+    );
     const ranges = entries.map(rangeOf);
     const canRead = ranges.every(({ from, end }) => rights.value.canRead(from, end));
     const canWrite = ranges.every(({ from, end }) => rights.value.canWrite(from, end));

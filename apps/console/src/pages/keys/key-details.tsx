@@ -70,7 +70,7 @@ export function KeyDetails({ name, revision, isReadOnly, onChanged }: KeyDetails
     !isReadOnly && { label: t('delete.some'), onSelect: () => setAsked('delete'), isDangerous: true },
   ].filter((each) => each !== false);
   const onClose = (): void => setAsked(undefined);
-  const selection = [{ key: name }];
+  const selection = [{ key: name, modRevision: kv?.modRevision }];
   return (
     <article class="details">
       <header>

@@ -7,7 +7,7 @@ import { Loading } from '../../ui/loading.js';
 import { LongText } from '../../ui/long-text.js';
 import { usePages } from '../../ui/pager.js';
 import { useJob } from '../../ui/use-job.js';
-import { type Choice, type MergePart, mergedText } from '../../values/merge-parts.js';
+import { type Choice, lineEndOf, type MergePart, mergedText } from '../../values/merge-parts.js';
 
 interface MergeDialogProps {
   readonly base: string;
@@ -23,10 +23,11 @@ interface MergeDialogProps {
 export function MergeDialog({ base, mine, theirs, isText, onMerged, onCancel }: MergeDialogProps): JSX.Element {
   const input = useMemo(() => (isText ? ([base, mine, theirs] as const) : undefined), [base, mine, theirs, isText]);
   const { result, error, isStale } = useJob('merge', input);
+  const lineEnd = useMemo(() => lineEndOf(base, mine, theirs), [base, mine, theirs]);
   // Without the worker, too, the user can choose a side.
   const parts: readonly MergePart[] | undefined =
     !isText || error !== undefined
-      ? [{ kind: 'conflict', mine: `${mine}\n`, theirs: `${theirs}\n` }]
+      ? [{ kind: 'conflict', mine: mine + lineEnd, theirs: theirs + lineEnd }]
       : isStale
         ? undefined
         : result;
@@ -63,7 +64,7 @@ export function MergeDialog({ base, mine, theirs, isText, onMerged, onCancel }: 
           type="button"
           class="primary"
           disabled={parts === undefined}
-          onClick={() => onMerged(mergedText(parts!, choices))}
+          onClick={() => onMerged(mergedText(parts!, choices, lineEnd))}
         >
           {t('merge.use')}
         </button>

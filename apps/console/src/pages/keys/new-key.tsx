@@ -5,6 +5,7 @@ import { t } from '../../i18n/index.js';
 import { Choice } from '../../ui/choice.js';
 import { drafts } from '../../values/drafts.js';
 import { FORMATS, type Format } from '../../values/formats.js';
+import { FolderNameNote } from './folder-name-note.js';
 import { ValueEditor } from './value-editor.js';
 
 interface NewKeyProps {
@@ -60,6 +61,7 @@ export function NewKey({ prefix, onSaved, onCancel }: NewKeyProps): JSX.Element 
             />
           </label>
         </div>
+        <FolderNameNote name={name} />
       </header>
       <div class="bar">
         {t('value')}

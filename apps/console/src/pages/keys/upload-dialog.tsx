@@ -5,6 +5,8 @@ import type { KeyValue } from '../../api/range-response.js';
 import { t } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
 import { Confirm } from '../../ui/confirm.js';
+import { bytesOfFile } from '../../values/file-bytes.js';
+import { FolderNameNote } from './folder-name-note.js';
 import { selecting } from './links.js';
 import { problemOfFile, type SyntaxProblem } from './problems.js';
 
@@ -35,7 +37,7 @@ export function UploadDialog({ name: start, kv, onChanged, onClose }: UploadDial
     const key = base?.key ?? parseKey(name);
     const max = (await readLimits(transferStore)).maxRequestBytes - REQUEST_OVERHEAD_BYTES - sizeOf({ key, value: '' });
     if (file!.size > max) throw new Error(t('upload.tooLarge', { size: file!.size, max }));
-    const value = new Uint8Array(await file!.arrayBuffer());
+    const value = await bytesOfFile(file!);
     const problem = await problemOfFile(value, key, base?.value);
     if (problem !== undefined && problem.message !== warning?.message) {
       setWarning(problem);
@@ -57,6 +59,10 @@ export function UploadDialog({ name: start, kv, onChanged, onClose }: UploadDial
         <input
           type="file"
           required
+          // Otherwise a file that was saved again and is chosen again would be no change.
+          onClick={({ currentTarget }) => {
+            currentTarget.value = '';
+          }}
           onChange={({ currentTarget }) => {
             setFile(currentTarget.files?.[0]);
             setWarning(undefined);
@@ -74,6 +80,7 @@ export function UploadDialog({ name: start, kv, onChanged, onClose }: UploadDial
           onInput={({ currentTarget }) => setTyped(currentTarget.value)}
         />
       </label>
+      {base === undefined && file !== undefined && <FolderNameNote name={name} />}
       <p class="muted">{t('upload.explained')}</p>
       {warning !== undefined && (
         <p class="problem" role="alert">

@@ -29,6 +29,16 @@ it.each([
   expect(store.content.get('k1200')).toBe(value);
 });
 
+it.each([
+  ['stop', /: 1\n {2}k1200\nError: keys have changed/, 'theirs'],
+  ['skip', /: 1\n {2}k1200\nWrote 299 keys\n$/, 'theirs'],
+  ['overwrite', /^Wrote 300 keys\n$/, 'v'],
+] as const)('names an equal key that has changed meanwhile: --on-conflict=%s', async (onConflict, text, value) => {
+  const store = new MemoryStore().put([['k1200', 'v']]);
+  expect(await printed(store, onConflict)).toMatch(text);
+  expect(store.content.get('k1200')).toBe(value);
+});
+
 it('does not call a request failed that has timed out', async () => {
   const store = new MemoryStore();
   store.write = async (transaction) => {
