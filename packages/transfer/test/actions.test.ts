@@ -79,7 +79,9 @@ class Confirmed {
   /** Whether the action has nothing more to do for a key. */
   isDone(key: Key, keys: Keys): boolean {
     if (!this.isCopying) return keys.get(key)?.value === this.wanted.get(key);
-    return keys.has(this.targetOf(key)) && (this.kind === 'duplicate' || !keys.has(key));
+    // In a move into its own folder, a key that is included later can get the name that another one has left.
+    const isReused = [...this.accepted].some((each) => this.targetOf(each) === key);
+    return keys.has(this.targetOf(key)) && (this.kind === 'duplicate' || !keys.has(key) || isReused);
   }
 
   /** Checks one transaction. @returns the keys that it was for */

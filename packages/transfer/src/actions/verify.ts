@@ -12,11 +12,13 @@ export async function findChangedSince(
   { onProgress }: ActionOptions,
 ): Promise<readonly Key[]> {
   const keys: Key[] = [];
+  // In a move into its own folder, a key that is included later can get the name that another one has left.
+  const targets = new Set(done.flatMap(({ step }) => (step.source?.isRemoved ? [step.key] : [])));
   for (let at = 0; at < done.length; at += maxTxnOps) {
     const expected = new Map<Key, number>();
     for (const { step, revision } of done.slice(at, at + maxTxnOps)) {
       if (step.range === undefined) expected.set(step.key, step.value === undefined ? 0 : revision);
-      if (step.source?.isRemoved) expected.set(step.source.key, 0);
+      if (step.source?.isRemoved && !targets.has(step.source.key)) expected.set(step.source.key, 0);
     }
     const found = await readKeys(store, [...expected.keys()], { maxTxnOps, keysOnly: true });
     for (const [key, revision] of expected) if ((found.get(key)?.modRevision ?? 0) !== revision) keys.push(key);
