@@ -80,6 +80,15 @@ describe('a move', () => {
     expect([report.ending, report.done, changedOf(report)]).toEqual(['complete', 49, ['a/1020 busy']]);
   });
 
+  it('does not blame others for a name that it has left and used again', async () => {
+    const store = new MemoryStore().put([['a/c/0', 'x']]);
+    store.stated = { ...store.stated, maxTxnOps: 2 };
+    const plan = await planMove(store, { ...rename, to: 'a/c/' });
+    store.put(['a/0', 'a/+'].map((key) => [key, 'y']));
+    const report = await resumePlan(store, await resumePlan(store, await runPlan(store, plan), 'without'), 'with');
+    expect(report).toMatchObject({ ending: 'complete', done: 3, changedSince: [] });
+  });
+
   it('plans the rest of a duplicate that was interrupted', async () => {
     const store = filled(3).put([['b/1000', 'v']]);
     const report = await runPlan(store, await planMove(store, { ...rename, kind: 'duplicate' }));
