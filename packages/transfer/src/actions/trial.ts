@@ -8,7 +8,10 @@ import { type ActionOptions, batchesOf, type Limits, type Step, transactionOf } 
 const NEVER = -1;
 
 /** The transaction of these steps, so that it writes nothing. */
-export function trialOf(steps: readonly Step[], { hasValues = false } = {}): Transaction {
+export function trialOf(
+  steps: readonly Step[],
+  { hasValues = false }: { readonly hasValues?: boolean } = {},
+): Transaction {
   const { conditions, operations } = transactionOf(steps);
   return {
     conditions: conditions.map(({ key }) => ({ key, result: 'EQUAL', revision: NEVER })),
