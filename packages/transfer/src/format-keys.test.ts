@@ -86,3 +86,9 @@ it.each<[ExportOptions, Record<string, string>, RegExp]>([
 ])('refuses what %j cannot hold, case %#', async (options, pairs, message) => {
   await expect(exported(Object.entries(pairs), options)).rejects.toThrow(message);
 });
+
+it('names a key that would become a name with escapes, because it ends with base64', async () => {
+  await expect(exported([['\\\\/base64', '']], { format: 'json' })).rejects.toMatchObject({
+    code: 'transfer.export.key',
+  });
+});

@@ -80,7 +80,6 @@ function treeOf(named: readonly Named[], refuse: Refuse): Tree {
     // An import would take the file for another format.
     const isReserved =
       path[0] === EXPORT_MARK ||
-      (path.length === 1 && canHaveEscapes(each.name)) ||
       (path[0] === 'header' && path[1] === 'revision' && header instanceof Map && header.has('cluster_id'));
     if (path.length === MAX_DEPTH || isReserved) refuse('transfer.export.key', each.key);
     let tree = root;
@@ -92,6 +91,9 @@ function treeOf(named: readonly Named[], refuse: Refuse): Tree {
     }
     tree.set(path.at(-1)!, each);
   }
+  // An import would ask whether the backslashes are escapes.
+  for (const [name, node] of fieldsOf(root))
+    if (!(node instanceof Map) && canHaveEscapes(name)) refuse('transfer.export.key', node.key);
   return root;
 }
 
