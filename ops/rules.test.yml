@@ -272,6 +272,19 @@ tests:
         eval_time: 15m
         exp_samples:
           - { labels: '{alertname="KontikiMemoryRefusals", cluster="bad"}', value: 1 }
+  - name: certificate files stay invalid
+    interval: 1m
+    input_series:
+      - series: 'kontiki_server_certificate_files_invalid{job="kontiki", cluster="bad", instance="b1", side="peer"}'
+        values: 1+0x30
+      # Between the copies of a key and of its certificate.
+      - series: 'kontiki_server_certificate_files_invalid{job="kontiki", cluster="good", instance="g1", side="peer"}'
+        values: 0+0x13 1 1 0+0x14
+    promql_expr_test:
+      - expr: count by (alertname, cluster) (ALERTS{alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - { labels: '{alertname="KontikiCertificateFilesInvalid", cluster="bad"}', value: 1 }
   - name: a certificate ends soon, for its lifetime
     interval: 1m
     input_series:

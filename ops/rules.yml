@@ -154,6 +154,14 @@ groups:
           summary: Member {{ $labels.instance }} uses {{ $value | humanizePercentage }} of its file descriptors
           description: It closes new connections at the limit. Raise LimitNOFILE or find the clients that open so many.
           guide: docs/guides/monitoring.md#slow-or-unstable
+      - alert: KontikiCertificateFilesInvalid
+        expr: max without (side) (kontiki_server_certificate_files_invalid{job="kontiki"}) == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: The certificate files of {{ $labels.instance }} are invalid
+          description: It runs with the previous ones, and cannot start again. Its log names the file.
+          guide: docs/guides/tls.md#renew-certificates
       # A certificate that lives for hours or weeks is renewed later in its life than these days would allow.
       - alert: KontikiCertificateExpiresSoon
         expr: |

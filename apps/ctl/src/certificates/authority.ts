@@ -1,7 +1,7 @@
 import { createPrivateKey, generateKeyPairSync, type KeyObject, randomBytes, type X509Certificate } from 'node:crypto';
 import { type Purpose, privateKeyOf, readCertificates, readFields, readPemFile } from '@kontiki/daemon/tls';
 import { type Chain, endOf, isSelfSigned, pathOf, pemOf, timeText, titleOf } from './chain.js';
-import { diagnose, type Remedies } from './diagnose.js';
+import { ASK_ISSUER, diagnose, type Remedies } from './diagnose.js';
 import { type Scope, type Signer, type Subject, signAgain, signAuthority, signLeaf } from './signing.js';
 
 export const AUTHORITY_VALID_MS: number = 3650 * 86_400_000;
@@ -19,11 +19,15 @@ export interface AuthoritySource {
   readonly crossSigned?: Chain;
   /** The command that renews this CA. */
   readonly renewal: string;
+  /** The remedy in its place for an intermediate CA, if there is more to it than asking the issuer. */
+  readonly intermediateRenewal?: string;
+  /** Further CAs that may be above it. */
+  readonly issuers?: Chain;
   askPassphrase(prompt: string): Promise<string>;
   warn(message: string): void;
 }
 
-interface Parts extends Pick<AuthoritySource, 'crossSigned' | 'renewal' | 'warn'> {
+interface Parts extends Pick<AuthoritySource, 'crossSigned' | 'renewal' | 'intermediateRenewal' | 'warn'> {
   readonly chain: Chain;
   readonly key: KeyObject;
   readonly keyText: string;
@@ -65,7 +69,8 @@ export class Authority {
     if (isCa === false || !maySignCertificates) {
       throw new Error(`${certFile} is no CA: ${titleOf(own)} may not sign certificates`);
     }
-    const chain = isSelfSigned(own) ? [own] : pathOf([own, ...all], all.filter(isSelfSigned)).path;
+    const known = [...all, ...(source.issuers ?? [])];
+    const chain = isSelfSigned(own) ? [own] : pathOf([own, ...known], known.filter(isSelfSigned)).path;
     return new Authority({ ...source, chain, key, keyText });
   }
 
@@ -88,12 +93,19 @@ export class Authority {
     return this.#completed(leaf, { hosts: added.hosts, usages });
   }
 
-  /** Its own certificate with the same name and key, so that all certificates are valid under the old and the new one. */
-  async renewOwn(validMs: number): Promise<X509Certificate> {
+  /** This CA with a new certificate of the same name and key, so that all certificates are valid under the old and the new one. */
+  async renewOwn(validMs: number): Promise<Authority> {
     if (!isSelfSigned(this.certificate)) {
-      throw new Error(`${titleOf(this.certificate)} is an intermediate CA: only its issuer can renew it`);
+      throw new Error(
+        `${titleOf(this.certificate)} is an intermediate CA: ${this.#parts.intermediateRenewal ?? ASK_ISSUER}`,
+      );
     }
-    return signAgain(this.certificate, this.#signer, Date.now() + validMs);
+    const chain = [await signAgain(this.certificate, this.#signer, Date.now() + validMs)];
+    if (chain[0]!.serialNumber !== this.certificate.serialNumber) {
+      const remedy = '`kontikictl cert check` finds certificates that name the old one, and need a renewal too';
+      this.#parts.warn(`the CA gets another serial number, because its own is not positive: ${remedy}`);
+    }
+    return new Authority({ ...this.#parts, chain });
   }
 
   /** With the result in their chain, certificates of the successor are valid for those who only trust this CA. */
@@ -106,7 +118,9 @@ export class Authority {
     const first = this.chain.toSorted((a, b) => endOf(a) - endOf(b))[0]!;
     const nowMs = Date.now();
     if (nowMs + validMs <= endOf(first)) return nowMs + validMs;
-    const remedy = isSelfSigned(this.certificate) ? this.#parts.renewal : 'have that CA renewed by its issuer';
+    const remedy = isSelfSigned(this.certificate)
+      ? this.#parts.renewal
+      : (this.#parts.intermediateRenewal ?? ASK_ISSUER);
     const end = timeText(endOf(first));
     if (endOf(first) <= nowMs) throw new Error(`the CA ${titleOf(first)} expired at ${end}. First: ${remedy}`);
     if (!this.#hasWarned)

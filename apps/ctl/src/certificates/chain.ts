@@ -27,6 +27,25 @@ export function isIssuedBy(certificate: X509Certificate, issuer: X509Certificate
   return readFields(certificate).issuer.equals(readFields(issuer).subject) && certificate.verify(issuer.publicKey);
 }
 
+/** Whether both are versions of one CA: they have one name and one key. */
+export function isSameAuthority(a: X509Certificate, b: X509Certificate): boolean {
+  return a.publicKey.equals(b.publicKey) && readFields(a).subject.equals(readFields(b).subject);
+}
+
+export function includes(chain: Chain, certificate: X509Certificate): boolean {
+  return chain.some(({ raw }) => raw.equals(certificate.raw));
+}
+
+/** The one path that OpenSSL tries: it takes a trusted issuer, or else the first one that was sent, and never goes back. */
+export function firstPathOf([leaf, ...sent]: Chain, trusted: Chain): Chain {
+  const path = [leaf!];
+  for (;;) {
+    const issuer = [...trusted, ...sent].find((each) => !includes(path, each) && path.at(-1)!.checkIssued(each));
+    if (issuer === undefined || includes(trusted, issuer)) return path;
+    path.push(issuer);
+  }
+}
+
 export function isSelfSigned(certificate: X509Certificate): boolean {
   return isIssuedBy(certificate, certificate);
 }

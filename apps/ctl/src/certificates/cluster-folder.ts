@@ -2,8 +2,10 @@ import { existsSync } from 'node:fs';
 import { mkdir, readdir, readFile, rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { readCertificates } from '@kontiki/daemon/tls';
+import { type DirectoryLock, DirectoryLockedError } from '@kontiki/std';
+import { nodeFileSystem } from '@kontiki/std/node';
 import type { Chain } from './chain.js';
-import { createFolder, type Files, isUnfinished, renameFile, replaceFile } from './durable-files.js';
+import { createFolder, type Files, isUnfinished, removeUnfinished, renameFile, replaceFile } from './durable-files.js';
 import { checkName, type MemberUrls } from './member-address.js';
 
 /** The common name of all members, and of nobody else. It is no user, so a member's certificate can read no key. */
@@ -13,6 +15,7 @@ export const ADMIN = 'admin';
 const STATE_FILE = 'cluster.json';
 /** Written first by `cluster init`, and renamed last. */
 const PLAN_FILE = 'cluster.json.planned';
+const LOCK_FOLDER = '.lock';
 const FORMAT = 1;
 
 /** The content of cluster.json. Writing it is the one step that decides; the other files are brought in line after it. */
@@ -36,9 +39,10 @@ export interface Holder {
 }
 
 /** The folder of `cluster init`: the CAs, and a folder for each member and client. */
-export class ClusterFolder {
+export class ClusterFolder implements AsyncDisposable {
   readonly path: string;
   #state: State;
+  #lock: DirectoryLock | undefined;
 
   private constructor(path: string, state: State) {
     this.path = path;
@@ -57,6 +61,20 @@ export class ClusterFolder {
     return new ClusterFolder(path, await readState(file));
   }
 
+  /** Keeps other commands from changing it until it is disposed of. @throws Error if it is none, or in use */
+  static async openToChange(path: string): Promise<ClusterFolder> {
+    const folder = await ClusterFolder.open(path);
+    folder.#lock = await lock(path);
+    try {
+      folder.#state = await readState(join(path, STATE_FILE));
+      await removeUnfinished(path);
+      return folder;
+    } catch (error) {
+      await folder[Symbol.asyncDispose]();
+      throw error;
+    }
+  }
+
   /**
    * Creates it in a directory that is missing or empty, or that has only what an interrupted call has left.
    *
@@ -68,22 +86,20 @@ export class ClusterFolder {
     contents: (folder: ClusterFolder) => Promise<ReadonlyMap<string, Files>>,
   ): Promise<ClusterFolder> {
     const plan = join(path, PLAN_FILE);
-    const entries = existsSync(path) ? await readdir(path) : [];
-    const planned = entries.includes(PLAN_FILE)
-      ? ['ca', ADMIN, PLAN_FILE, ...(await readState(plan)).members.map(({ name }) => name)]
-      : [];
-    if (entries.some((name) => !planned.includes(name) && !isUnfinished(name))) {
-      const remedy = entries.includes(STATE_FILE) ? '`cluster add` adds a member; for another cluster, name' : 'name';
-      throw new Error(`${path} is not empty: ${remedy} another folder with --dir`);
-    }
-    const folder = new ClusterFolder(path, { members: members.map(urlsOf), signer: 1, trusted: [1] });
+    await leftoversIn(path);
+    await using folder = new ClusterFolder(path, { members: members.map(urlsOf), signer: 1, trusted: [1] });
     const folders = await contents(folder);
-    await mkdir(path, { recursive: true, mode: 0o700 });
+    folder.#lock = await lock(path);
+    const entries = await leftoversIn(path);
     for (const name of entries) if (name !== PLAN_FILE) await rm(join(path, name), { recursive: true });
     await replaceFile(plan, stateText(folder.state));
     for (const [name, files] of folders) await createFolder(join(path, name), files);
     await renameFile(plan, join(path, STATE_FILE));
     return folder;
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.#lock?.release();
   }
 
   get state(): State {
@@ -94,6 +110,14 @@ export class ClusterFolder {
     const state = { ...this.#state, ...change };
     await replaceFile(join(this.path, STATE_FILE), stateText({ ...state, members: state.members.map(urlsOf) }));
     this.#state = state;
+  }
+
+  /** Records the members, also in the `env` of every client. */
+  async setMembers(members: readonly MemberUrls[]): Promise<void> {
+    await this.update({ members });
+    for (const { name, kind } of await this.holders()) {
+      if (kind === 'client') await replaceFile(this.at(name, 'env'), this.environment(name));
+    }
   }
 
   /** A path in it. */
@@ -130,6 +154,16 @@ export class ClusterFolder {
   /** The certificate of a CA, and the CAs above it. */
   authorityChain(number: number): Promise<Chain> {
     return readCertificates(this.at('ca', number, 'ca.crt'));
+  }
+
+  /** Every CA that it has had, by number. Those that are no longer trusted may have been deleted. */
+  async authorities(): Promise<ReadonlyMap<number, Chain>> {
+    const all = new Map<number, Chain>();
+    for (const number of (await readdir(this.at('ca')).catch(() => [])).map(Number).filter(Number.isInteger)) {
+      const chain = await this.authorityChain(number).catch(() => undefined);
+      if (chain !== undefined) all.set(number, chain);
+    }
+    return all;
   }
 
   /** The CA with this number and its predecessors, each signed by the one before. */
@@ -177,6 +211,27 @@ export function checkNewName(name: string): void {
 
 export function shellWord(text: string): string {
   return /^[\w./:,@=-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
+}
+
+async function lock(path: string): Promise<DirectoryLock> {
+  await mkdir(join(path, LOCK_FOLDER), { recursive: true, mode: 0o700 });
+  return nodeFileSystem.lock(join(path, LOCK_FOLDER)).catch((cause: unknown) => {
+    if (!(cause instanceof DirectoryLockedError)) throw cause;
+    throw new Error(`another command is changing ${path} (${cause.holder}): repeat this one when it has ended`, {
+      cause,
+    });
+  });
+}
+
+/** What an interrupted `cluster init` has left. @throws Error if there is anything else */
+async function leftoversIn(path: string): Promise<readonly string[]> {
+  const entries = (existsSync(path) ? await readdir(path) : []).filter((name) => name !== LOCK_FOLDER);
+  const planned = entries.includes(PLAN_FILE)
+    ? ['ca', ADMIN, PLAN_FILE, ...(await readState(join(path, PLAN_FILE))).members.map(({ name }) => name)]
+    : [];
+  if (entries.every((name) => planned.includes(name) || isUnfinished(name))) return entries;
+  const remedy = entries.includes(STATE_FILE) ? '`cluster add` adds a member; for another cluster, name' : 'name';
+  throw new Error(`${path} is not empty: ${remedy} another folder with --dir`);
 }
 
 function urlsOf({ name, clientUrl, peerUrl }: MemberUrls): MemberUrls {

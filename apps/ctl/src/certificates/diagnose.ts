@@ -20,7 +20,11 @@ export interface Remedies {
   /** @param flags  of `cert renew`, with a space before them */
   renew(flags: string): string;
   readonly renewAuthority: string;
+  /** Default: {@link ASK_ISSUER}. */
+  readonly renewIntermediate?: string;
 }
+
+export const ASK_ISSUER = 'have that CA renewed by its issuer';
 
 export interface Requirements {
   /** The CA file; `undefined` if the issuers are not to be checked. */
@@ -44,6 +48,7 @@ export function diagnose(chain: Chain, requirements: Requirements): readonly Fin
     ...checkStrength(path, remedies),
     ...(trusted === undefined || isTrusted ? [] : [unknownIssuer(chain, path, trusted)]),
     ...path.slice(1).flatMap(checkIssuer),
+    ...checkIdentifiers(path, [...(trusted ?? []), ...chain], remedies),
   ];
   if (trusted !== undefined && findings.length === 0) {
     const verifier = new ChainVerifier(Buffer.from(pemOf(trusted)));
@@ -74,7 +79,7 @@ export function checkValidity(
     return [error(`${name} is not valid before ${timeText(fromMs)}`, remedy)];
   }
   if (untilMs >= nowMs + withinMs) return [];
-  const ofAuthority = isSelfSigned(certificate) ? remedies.renewAuthority : 'have that CA renewed by its issuer';
+  const ofAuthority = isSelfSigned(certificate) ? remedies.renewAuthority : (remedies.renewIntermediate ?? ASK_ISSUER);
   const cause = `${name} ${untilMs < nowMs ? 'expired' : 'expires'} at ${timeText(untilMs)}`;
   return [error(cause, isAuthority ? ofAuthority : remedies.renew(''))];
 }
@@ -117,7 +122,7 @@ function checkStrength(path: Chain, remedies: Remedies): readonly Finding[] {
     // Nobody verifies the signature of a trusted CA.
     if (readFields(each).hasSecureSignature || (i === path.length - 1 && (i > 0 || isSelfSigned(each)))) return [];
     const cause = `${name} is signed with SHA-1 or another insecure algorithm`;
-    return [error(cause, i === 0 ? remedies.renew('') : 'have that CA renewed by its issuer')];
+    return [error(cause, i === 0 ? remedies.renew('') : (remedies.renewIntermediate ?? ASK_ISSUER))];
   });
 }
 
@@ -127,6 +132,17 @@ function checkIssuer(issuer: X509Certificate): readonly Finding[] {
   const lack = isCa === false ? 'the basic constraint CA:TRUE' : 'the key usage keyCertSign';
   const cause = `its issuer ${titleOf(issuer)} is no CA: it lacks ${lack}`;
   return [error(cause, 'issue it with a CA; `kontikictl cluster init` creates one')];
+}
+
+/** Go ignores an authority key identifier that does not match, and OpenSSL does not. */
+function checkIdentifiers(path: Chain, known: Chain, remedies: Remedies): readonly Finding[] {
+  return path.slice(1).flatMap((issuer, i) => {
+    const issued = path[i]!;
+    if (checkIssuer(issuer).length > 0 || known.some((each) => issued.checkIssued(each))) return [];
+    const name = i === 0 ? 'it' : `the CA ${titleOf(issued)}`;
+    const cause = `${name} names another serial number or key identifier than its issuer ${titleOf(issuer)} has, so OpenSSL rejects it`;
+    return [error(cause, i === 0 ? remedies.renew('') : (remedies.renewIntermediate ?? ASK_ISSUER))];
+  });
 }
 
 function unknownIssuer(chain: Chain, path: Chain, trusted: Chain): Finding {

@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto';
-import { mkdir, mkdtemp, open, realpath, rename, rm, stat } from 'node:fs/promises';
+import { existsSync } from 'node:fs';
+import { mkdir, mkdtemp, open, readdir, realpath, rename, rm, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 
 /** Texts by file name. */
@@ -19,8 +20,15 @@ export async function createFolder(path: string, files: Files): Promise<void> {
       await writeNew(join(unfinished, name), text, { mode: modeOf(name) });
     await syncFolder(unfinished);
     await rename(unfinished, path);
+  } catch (cause) {
+    throw existsSync(path) ? new Error(`${path} exists: another command has created it meanwhile`, { cause }) : cause;
   } finally {
     await rm(unfinished, { recursive: true, force: true });
+  }
+  // Earlier attempts hold keys, and can no longer succeed.
+  for (const name of await readdir(dirname(path))) {
+    if (name.startsWith(basename(unfinishedName(path))))
+      await rm(join(dirname(path), name), { recursive: true, force: true });
   }
   await syncFolder(dirname(path));
 }
@@ -47,6 +55,16 @@ export async function renameFile(from: string, to: string): Promise<void> {
 /** Whether a killed command has left this entry behind. */
 export function isUnfinished(name: string): boolean {
   return /^\..*\.unfinished-\w+$/.test(name);
+}
+
+/** Removes what killed commands have left in a folder and its subfolders. No other command may be writing there. */
+export async function removeUnfinished(folder: string, depth = 2): Promise<void> {
+  // A member that runs here may own its data directory.
+  for (const entry of await readdir(folder, { withFileTypes: true }).catch(() => [])) {
+    const path = join(folder, entry.name);
+    if (isUnfinished(entry.name)) await rm(path, { recursive: true, force: true });
+    else if (depth > 0 && entry.isDirectory()) await removeUnfinished(path, depth - 1);
+  }
 }
 
 function unfinishedName(path: string): string {

@@ -6,6 +6,7 @@ import { type KeyObject, randomBytes, webcrypto, X509Certificate } from 'node:cr
 import { isIP } from 'node:net';
 import type { Purpose } from '@kontiki/daemon/tls';
 import * as x509 from '@peculiar/x509';
+import { isIssuedBy } from './chain.js';
 
 /** Certificates are valid from so long ago, because the clock of a member may be behind, even by a time zone. */
 const BACKDATED_MS = 86_400_000;
@@ -33,6 +34,8 @@ export type Subject = { readonly CN: string } | { readonly OU: string };
 interface Contents {
   readonly subject: x509.Name;
   readonly publicKey: KeyObject;
+  /** Hexadecimal. Default: a random one. */
+  readonly serialNumber?: string;
   /** Without the identifier of the issuer's key. */
   readonly extensions: readonly x509.Extension[];
 }
@@ -85,13 +88,16 @@ export function signAgain(
   const isSelfSigned = old.publicKey.equals(signer.certificate.publicKey);
   // Strict verifiers want these of a CA, and `openssl req -x509` leaves out the key usage.
   if (old.ca) extensions.push(...authorityExtensions().filter(({ type }) => !all.some((each) => each.type === type)));
-  const contents = { subject: subjectName, publicKey: old.publicKey, extensions };
+  // Certificates may name their CA by its issuer and serial number, and OpenSSL then accepts no other.
+  const keepsSerial = isSelfSigned || (old.ca && isIssuedBy(old, signer.certificate));
+  const serial = keepsSerial && !/^(?:-|0+$)/.test(old.serialNumber) && { serialNumber: old.serialNumber };
+  const contents = { subject: subjectName, publicKey: old.publicKey, extensions, ...serial };
   return sign(contents, isSelfSigned ? { key: signer.key } : signer, untilMs);
 }
 
 /** @param signer  without a certificate for a self-signed one */
 async function sign(
-  { subject, publicKey, extensions }: Contents,
+  { subject, publicKey, extensions, serialNumber }: Contents,
   signer: Pick<Signer, 'key'> & Partial<Signer>,
   untilMs: number,
 ): Promise<X509Certificate> {
@@ -105,7 +111,7 @@ async function sign(
   // Positive, and of its full length.
   serial[0] = (serial[0]! & 0x3f) | 0x40;
   const signed = await x509.X509CertificateGenerator.create({
-    serialNumber: serial.toString('hex'),
+    serialNumber: serialNumber ?? serial.toString('hex'),
     subject,
     issuer: issuer?.subjectName ?? subject,
     notBefore: new Date(Date.now() - BACKDATED_MS),

@@ -7,8 +7,10 @@ import { join } from 'node:path';
 import { Client, findEtcd, findEtcdctl, findKontiki, freePorts, repositoryRoot } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { probe } from '../../src/certificates/probe.js';
+import { CallError } from '../../src/session/call-error.js';
 import { fetchMetrics } from '../../src/session/metrics.js';
-import { Workbench } from '../certificates/workbench.js';
+import { Session } from '../../src/session/session.js';
+import { CA_EXTENSIONS, hasOpenssl, Workbench } from '../certificates/workbench.js';
 
 /** A file or folder appears by a rename. After so many of them, the command is as good as killed: it cleans up nothing. */
 const life = vi.hoisted(() => ({ renames: Number.POSITIVE_INFINITY }));
@@ -32,9 +34,11 @@ async function succeeds(line: string): Promise<void> {
 }
 
 async function changesNothing(line: string, cause: string): Promise<void> {
-  const before = bench.contents('c');
+  // What a killed command has left is removed by any other.
+  const files = () => Object.entries(bench.contents('c')).filter(([name]) => !name.includes('.unfinished-'));
+  const before = files();
   expect(await ctl(line)).toMatchObject({ code: 1, stderr: expect.stringContaining(cause) });
-  expect(bench.contents('c')).toEqual(before);
+  expect(files()).toEqual(before);
 }
 
 function copy(from: string, to: string): void {
@@ -68,6 +72,7 @@ async function killEverywhere(line: string, between: () => Promise<void> = async
     await between();
     await succeeds(line);
     expect(bench.contents('c')).toMatchObject(keys);
+    expect(Object.keys(bench.contents('c')).join()).not.toContain('.unfinished-');
     expect((await bench.ctl('cert check @/c')).stderr).toBe('');
     rmSync(bench.at('c'), { recursive: true });
     if (existsSync(bench.at('saved'))) copy('saved', 'c');
@@ -167,6 +172,30 @@ describe('the life of a cluster, with a kill between any two writes', { timeout:
     expect(valuesOf('connections_by_ca')).toEqual([]);
   });
 
+  it('a member tells that it could not start with its files', async () => {
+    copy('other/m1/member.crt', 'run/m1/member.crt');
+    await changesNothing('cert check', 'its certificate files on disk are invalid');
+    const status = await bench.ctl(
+      `endpoint status --endpoints 127.0.0.1:${ports[0]} --cacert @/c/admin/ca.crt --cert @/c/admin/client.crt --key @/c/admin/client.key`,
+    );
+    expect(status.stdout).toContain('invalid_certificate_files');
+    await copyAndConnect();
+    await succeeds('cert check');
+    copy('c', 'backup');
+  });
+
+  it.skipIf(!hasOpenssl)('a switch to an intermediate CA waits for the clients, and can be given up', async () => {
+    bench.make('root', CA_EXTENSIONS);
+    bench.make('middle', CA_EXTENSIONS, { by: 'root' });
+    bench.write('chain.crt', bench.read('middle.crt', 'root.crt'));
+    await succeeds('cert replace-ca start --ca-cert @/chain.crt --ca-key @/middle.key');
+    await copyAndConnect('first');
+    await changesNothing('cert replace-ca switch', 'add --clients-updated');
+    await killEverywhere('cert replace-ca abort', () => copyAndConnect('first'));
+    await changesNothing('cert check', 'm1 still trusts a CA that was given up');
+    await copyAndConnect('first');
+  });
+
   it('cert replace-ca start', async () => {
     await changesNothing('cert replace-ca switch', 'no replacement is under way');
     await changesNothing('cert replace-ca finish --clients-updated', 'no replacement is under way');
@@ -186,6 +215,7 @@ describe('the life of a cluster, with a kill between any two writes', { timeout:
     });
     await changesNothing('cert replace-ca finish --clients-updated', 'm1 still presents its old certificate');
     await changesNothing('cert replace-ca start', 'at its last step');
+    await changesNothing('cert replace-ca abort', 'replace-ca finish');
     await copyAndConnect('first');
   });
 
@@ -203,6 +233,12 @@ describe('the life of a cluster, with a kill between any two writes', { timeout:
     await copyAndConnect('not-restarted');
     await succeeds('cert check');
     expect(await canWrite('first')).toBe(false);
+  });
+
+  it.each(['cert check', 'cert replace-ca start'])('%s advises no copy from an outdated folder', async (line) => {
+    const { code, stdout, stderr } = await bench.ctl(`${line} --dir @/backup --dial-timeout 30s`);
+    expect([code, stderr]).toEqual([1, expect.stringContaining('seems outdated')]);
+    expect(stdout + stderr).not.toMatch(/to the member|to every member/);
   });
 
   it.skipIf(etcdctl === undefined || !hasPython).each(['c/alice', 'not-restarted'])(
@@ -242,6 +278,34 @@ print(web.build_opener(web.ProxyHandler({}), web.HTTPSHandler(context=context)).
     expect(bench.read('c/alice/env')).toContain(`:${ports[2]}`);
     expect(bench.read('c/m2/ca.crt')).toBe(bench.read('c/m1/ca.crt'));
     await changesNothing('cert replace-ca finish --clients-updated', 'start it, or remove it');
+  });
+
+  it('cluster sync forgets a removed member, and cert check fails after auth disable', async () => {
+    const asRoot = (line: string) =>
+      bench.ctl(
+        `${line} --endpoints 127.0.0.1:${ports[0]} --cacert @/c/admin/ca.crt --cert @/c/admin/client.crt --key @/c/admin/client.key`,
+      );
+    const [, id] = /^(\w+), unstarted/m.exec((await asRoot('member list')).stdout)!;
+    await asRoot(`member remove ${id}`);
+    expect((await ctl('cert check')).stdout).toContain('cluster sync');
+    await succeeds('cluster sync');
+    expect(bench.read('c/admin/env')).not.toContain(`:${ports[2]}`);
+    await asRoot('auth disable');
+    await changesNothing('cert check', 'authentication is disabled');
+  });
+
+  it('enable-auth repeats a call that a lagging member has refused', async () => {
+    const call = vi.spyOn(Session.prototype, 'call');
+    call.mockRejectedValueOnce(new CallError('etcdserver: user name is empty'));
+    await succeeds('cluster enable-auth').finally(() => call.mockRestore());
+  });
+
+  it('cert check names the source address if members run and the cluster does not answer', async () => {
+    const call = vi.spyOn(Session.prototype, 'call');
+    call.mockRejectedValue(new CallError('context deadline exceeded', 'no answer in time'));
+    const { stderr } = await ctl('cert check').finally(() => call.mockRestore());
+    expect(stderr).toMatch(/no majority.*\n {2}Remedy: .*--add-host/);
+    expect(stderr).not.toContain('\\x0a');
   });
 });
 

@@ -4,7 +4,7 @@ import type { TlsHandshaker } from '@kontiki/daemon/tls';
 /** Clients choose how many names there are. Further ones are counted as `other`. */
 const MAX_CLIENT_NAMES = 100;
 
-type Side = Pick<TlsHandshaker, 'lifetimes' | 'clients'> | undefined;
+type Side = Pick<TlsHandshaker, 'lifetimes' | 'clients' | 'hasInvalidFiles'> | undefined;
 
 /** Replaces the series about certificates by those of this moment. */
 export function collectCertificates(
@@ -14,8 +14,10 @@ export function collectCertificates(
   const starts = family('kontiki_server_certificate_start_timestamp_seconds');
   const expiries = family('kontiki_server_certificate_expiry_timestamp_seconds');
   const connections = family('kontiki_server_client_connections_by_ca');
+  const invalid = family('kontiki_server_certificate_files_invalid');
   for (const each of [starts, expiries, connections]) each.clear();
   for (const side of ['client', 'peer'] as const) {
+    if (sides[side] !== undefined) invalid.value(side).set(Number(sides[side].hasInvalidFiles));
     for (const { kind, name, key, fromMs, untilMs } of sides[side]?.lifetimes() ?? []) {
       starts.value(side, kind, name, key).set(fromMs / 1000);
       expiries.value(side, kind, name, key).set(untilMs / 1000);

@@ -101,6 +101,11 @@ export const METRICS: readonly MetricSpec[] = [
       'End of a certificate or CA in use',
       ['side', 'kind', 'name', 'key'],
     ],
+    [
+      'kontiki_server_certificate_files_invalid',
+      '1 while TLS files on disk are invalid, so a restart would fail',
+      ['side'],
+    ],
     ['kontiki_server_certificate_start_timestamp_seconds', 'Start of its validity', ['side', 'kind', 'name', 'key']],
     [
       'kontiki_server_client_connections_by_ca',

@@ -21,6 +21,8 @@ export interface MaintenanceOptions {
   readonly maxSnapshots?: number;
   /** The limits that clients can reach, and their usage. */
   limits(): rpc.Limit[];
+  /** Whether the TLS files on disk would keep the member from starting again. */
+  hasInvalidCertificateFiles?(): boolean;
 }
 
 /** Size of one message of a snapshot. Most clients accept up to 4 MB, and larger messages are not faster. */
@@ -41,7 +43,14 @@ export function maintenanceService(
     | 'trouble'
     | 'members'
   >,
-  { clock, logger, status, limits, maxSnapshots = Number.POSITIVE_INFINITY }: MaintenanceOptions,
+  {
+    clock,
+    logger,
+    status,
+    limits,
+    hasInvalidCertificateFiles,
+    maxSnapshots = Number.POSITIVE_INFINITY,
+  }: MaintenanceOptions,
 ): Service {
   const downgrades = new Downgrades({
     membership: member.membership,
@@ -71,7 +80,7 @@ export function maintenanceService(
         raftIndex: raft.commit,
         raftTerm: raft.term,
         raftAppliedIndex: raft.applied,
-        errors: statusErrors(member),
+        errors: [...statusErrors(member), ...(hasInvalidCertificateFiles?.() ? ['invalid_certificate_files'] : [])],
         dbSizeInUse: member.database.sizeInUseBytes(),
         isLearner: member.consensus.isLearner,
         storageVersion: storageVersionOf(member.membership.clusterVersion),

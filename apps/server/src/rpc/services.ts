@@ -44,6 +44,7 @@ export interface ServiceDependencies {
   methods(): Methods;
   /** Number of unary calls that wait for their response. */
   openCalls(): number;
+  hasInvalidCertificateFiles(): boolean;
   readonly metrics: Pick<ServerMetrics, 'service' | 'watch' | 'lease'>;
 }
 
@@ -95,6 +96,7 @@ export function createServices(
       maxSnapshots: maxSnapshotsOf(options.limits.memoryBudgetBytes),
       status: pausesForDefrag ? status : undefined,
       limits: () => limitUsage(limits, member, openCalls),
+      hasInvalidCertificateFiles: dependencies.hasInvalidCertificateFiles,
     }),
     authService(member, logger),
     lockService(methods),

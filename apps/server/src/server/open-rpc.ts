@@ -43,6 +43,7 @@ export function openRpc(
   { clock, random, nextIteration, tracing, limits }: MemberPorts,
   member: LocalMember,
   eventLoop: EventLoop,
+  hasInvalidCertificateFiles: () => boolean,
 ): Rpc {
   const scheduler = new RangeScheduler({
     clock,
@@ -61,6 +62,7 @@ export function openRpc(
   onStopped(async () => recentRevisions.close());
   const shares = sharesOf(options.limits.memoryBudgetBytes);
   const services = createServices(member, options, {
+    hasInvalidCertificateFiles,
     clock,
     scheduler,
     plans: new PlanSender({

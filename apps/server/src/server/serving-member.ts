@@ -28,6 +28,8 @@ const LEADERSHIP_TRANSFER_MS = 2000;
 export interface Listeners {
   /** Called as soon as the member runs, with the routes for other members and those for monitoring. */
   serve(routes: { readonly peers: Routes; readonly metrics: Routes }, member: LocalMember): void;
+  /** Whether their TLS files on disk were rejected. Absent if they have none. */
+  hasInvalidCertificateFiles?(): boolean;
   /** Must accept nothing new, complete the requests in progress, and close all connections. */
   close(): Promise<void>;
 }
@@ -64,7 +66,7 @@ export async function startServingMember(
   recordOptionMetrics(metrics, options);
   registerMemberGauges(metrics, member);
   // Before anything is served, because it fails if the audit log cannot be written.
-  const rpc = openRpc(context, ports, member, scheduler);
+  const rpc = openRpc(context, ports, member, scheduler, () => listeners.hasInvalidCertificateFiles?.() ?? false);
   const endpoints = createEndpointDependencies(member, metrics, logger.named('http'));
   // Before everything that waits for the cluster: that may be waiting for this member, and monitoring has to see it.
   const peers = new Map([...peerApiRoutes(member, options.tuning, context.lifetimes), ...peerRoutes(endpoints)]);

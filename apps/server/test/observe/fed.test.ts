@@ -17,6 +17,7 @@ const bytes = (text: string): Uint8Array => Buffer.from(text);
 const NOT_SEEN = [
   // Only with TLS: apps/ctl/test/e2e/certificates.test.ts sees them.
   'kontiki_server_certificate_expiry_timestamp_seconds',
+  'kontiki_server_certificate_files_invalid',
   'kontiki_server_certificate_start_timestamp_seconds',
   'kontiki_server_client_connections_by_ca',
   // Above 0 for moments.

@@ -33,6 +33,7 @@ export class CredentialReloader {
   readonly #timer: Timer;
   /** Versions of the files that were last loaded or rejected. */
   readonly #checked: Map<Part, string>;
+  readonly #rejected = new Set<Part>();
   /** Settles when the check in progress is complete or overdue. */
   #running: Promise<void> | undefined;
   /** The check after it, which all who ask in the meantime share. */
@@ -63,6 +64,11 @@ export class CredentialReloader {
     const versions = new Map<Part, string>();
     for (const part of PARTS) versions.set(part, await versionOf(part.paths(files)));
     return new CredentialReloader(files, await readCredentials(files), versions, options);
+  }
+
+  /** Whether files were rejected and not mended since, so that a restart would fail. */
+  get hasInvalidFiles(): boolean {
+    return this.#rejected.size > 0;
   }
 
   onChange(callback: () => void): void {
@@ -122,7 +128,9 @@ export class CredentialReloader {
       version = await versionOf(paths);
       if (version !== before) continue;
       this.#checked.set(part, version);
+      this.#rejected.delete(part);
       if (read.status === 'fulfilled') return read.value;
+      this.#rejected.add(part);
       this.#logger.warn('certificate files have changed but are invalid; keeping the previous certificates', {
         error: messageOf(read.reason),
       });

@@ -89,6 +89,11 @@ export class TlsHandshaker {
     return this.#options.credentials.refresh();
   }
 
+  /** @see CredentialReloader.hasInvalidFiles */
+  get hasInvalidFiles(): boolean {
+    return this.#options.credentials.hasInvalidFiles;
+  }
+
   /** Of the certificates and CAs that new connections use. */
   lifetimes(): readonly Lifetime[] {
     this.#lifetimes ??= lifetimesOf(this.#options.credentials.current);

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { rpc } from '@kontiki/proto';
 import { checkNewName } from '../../certificates/cluster-folder.js';
-import { createFolder, replaceFile } from '../../certificates/durable-files.js';
+import { createFolder } from '../../certificates/durable-files.js';
 import { type Bootstrap, memberFiles, startCommand } from '../../certificates/folder-files.js';
 import { checkMembers, type MemberUrls, parseMember } from '../../certificates/member-address.js';
 import type { Run } from '../../command-line/command.js';
@@ -15,7 +15,7 @@ export const add: Run = async (invocation) => {
   const member = parseMember(args[0]!);
   const { name, peerUrl } = member;
   const validMs = lifetimeOf(flags);
-  const folder = await openFolder(invocation);
+  await using folder = await openFolder(invocation);
   checkNewName(name);
   if (existsSync(folder.at(name))) {
     throw new Error(`${folder.at(name)} exists: choose another name, or move the folder of a removed member away`);
@@ -39,10 +39,7 @@ export const add: Run = async (invocation) => {
   // A learner that never starts costs no vote.
   const request = { peerURLs: [peerUrl], isLearner: true, autoPromote: true };
   const added = waiting ?? (await admin.call(rpc.ClusterDefinition.methods.memberAdd, request)).member!;
-  await folder.update({ members: [...existing, member] });
-  for (const client of (await folder.holders()).filter(({ kind }) => kind === 'client')) {
-    await replaceFile(folder.at(client.name, 'env'), folder.environment(client.name));
-  }
+  await folder.setMembers([...existing, member]);
   await createFolder(folder.at(name), files);
   host.stdout.write(`Added ${name} as a learner. Copy its folder, and start the member beside the folder:
    ${folder.at(name)} to ${member.hosts[0]}: ${startCommand(name)}

@@ -1,5 +1,6 @@
 import { type DeepPartial, type MethodDefinition, rpc } from '@kontiki/proto';
 import { ADMIN, ClusterFolder } from '../../certificates/cluster-folder.js';
+import type { MemberUrls } from '../../certificates/member-address.js';
 import { type Invocation, inheritedFlags } from '../../command-line/command.js';
 import { applyEnvironment } from '../../command-line/environment.js';
 import { Log } from '../../log.js';
@@ -18,10 +19,24 @@ const MAX_RETRIES = 30;
 const SILENT = new Log({ write: () => {} });
 
 /** The folder of `--dir`. It names the cluster, so of the variables only the limits count. */
-export function openFolder({ flags, command, host }: Invocation): Promise<ClusterFolder> {
+export function folderPathOf({ flags, command, host }: Invocation): string {
   refuseFlags(flags, CONNECTION_FLAGS, `this command reaches the members of --dir as its ${ADMIN}`);
   applyEnvironment(flags, inheritedFlags(command), host.env, [], new Log(host.stderr));
-  return ClusterFolder.open(flags.text('dir'));
+  return flags.text('dir');
+}
+
+/** For a command that changes it. */
+export function openFolder(invocation: Invocation): Promise<ClusterFolder> {
+  return ClusterFolder.openToChange(folderPathOf(invocation));
+}
+
+/** For members that run and have no leader. Only the log of a peer has the address that it sees. */
+export function leaderRemedy(addHost: string): string {
+  return (
+    'start a majority of the members, and open their peer ports. Peers admit a member only from an address of its ' +
+    `certificate: if a member's log has "rejected connection" with such an address, run \`${addHost}\` for the ` +
+    'member that has it, and copy its certificate'
+  );
 }
 
 /** A connection to the members of a folder, as root. */
@@ -61,7 +76,8 @@ export class Administrator implements AsyncDisposable {
       } catch (cause) {
         if (!(cause instanceof CallError)) throw cause;
         if (cause.obstacle !== undefined) {
-          const remedy = `Do the members run? \`${this.#folder.command('cert check')}\` names what is wrong.`;
+          const addHost = this.#folder.command('cert renew NAME --add-host ADDRESS');
+          const remedy = `Run \`${this.#folder.command('cert check')}\`; ${leaderRemedy(addHost)}.`;
           throw new Error(`the cluster has not answered: ${cause.obstacle}\n${remedy}`, { cause });
         }
         if (![TRANSIENT, LAGGING].some((texts) => texts.test(cause.message)) || retries === MAX_RETRIES) throw cause;
@@ -73,6 +89,15 @@ export class Administrator implements AsyncDisposable {
   /** As a majority knows them. */
   async members(timeoutMs?: number): Promise<readonly rpc.Member[]> {
     return (await this.call(rpc.ClusterDefinition.methods.memberList, { linearizable: true }, timeoutMs)).members;
+  }
+
+  /** The URLs of the present members. One that has not started is known only if it was added with the folder. */
+  async memberUrls(): Promise<readonly MemberUrls[]> {
+    return (await this.members()).flatMap(({ name, clientURLs: [clientUrl], peerURLs }) =>
+      clientUrl === undefined
+        ? this.#folder.state.members.filter(({ peerUrl }) => peerURLs.includes(peerUrl))
+        : [{ name, clientUrl, peerUrl: peerURLs[0]! }],
+    );
   }
 
   async isAuthEnabled(): Promise<boolean> {

@@ -124,7 +124,7 @@ async function checkLooseFile(report: Report, certFile: string, given: Given): P
   if (given.usages.length === 0) report.add(certFile, ...clientUsageWarnings(chain, fileRemedies(certFile, caFile)));
 }
 
-function keyBeside(certFile: string): string | undefined {
+export function keyBeside(certFile: string): string | undefined {
   const stem = certFile.replace(/\.(?:crt|pem)$/, '');
   return [`${stem}.key`, `${stem}-key.pem`].find(existsSync);
 }

@@ -1,15 +1,18 @@
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { keyIdOf, readCertificates } from '@kontiki/daemon/tls';
-import { type Chain, endOf } from '../../certificates/chain.js';
+import { type Chain, endOf, includes } from '../../certificates/chain.js';
 import { ADMIN, type ClusterFolder } from '../../certificates/cluster-folder.js';
 import { error, type Remedies } from '../../certificates/diagnose.js';
 import { hostOf, type MemberUrls } from '../../certificates/member-address.js';
 import { probe } from '../../certificates/probe.js';
 import type { Invocation } from '../../command-line/command.js';
-import { Administrator } from './administrator.js';
+import { CallError } from '../../session/call-error.js';
+import { Administrator, leaderRemedy } from './administrator.js';
 import { checkFile } from './check-files.js';
-import { type Caller, checkClientUrl, checkPeerUrl, readCaller } from './check-members.js';
+import { type Caller, checkAnswer, checkPeerUrl, readCaller } from './check-members.js';
+import { intermediateRenewal } from './open-authority.js';
+import { OUTDATED_REMEDY, signOfLaterFiles, signOfOtherAuthority } from './outdated-folder.js';
 import type { Report } from './report.js';
 
 /** Checks the files of a folder, and that the running members use them. */
@@ -30,8 +33,26 @@ export async function checkFolder(invocation: Invocation, folder: ClusterFolder,
       name,
       await checkFile(report, { ...holder, keyFile: key, hosts, usages, remedies: remediesOf(folder, name) }),
     );
+    await report.attempt(holder.caFile, async () => {
+      const present = await readCertificates(holder.caFile);
+      if ((await folder.trustedBy(kind)).every((each) => includes(present, each))) return;
+      report.add(holder.caFile, error('it lacks the present certificate of a CA', folder.command('cert renew')));
+    });
   }
-  await Promise.all(members.map((member) => checkMember(report, folder, caller, member, chains.get(member.name))));
+  await Promise.all(
+    members.map((member) =>
+      report.attempt(member.clientUrl, () => checkMember(report, folder, caller, member, chains.get(member.name))),
+    ),
+  );
+  const endpointsOf = (all: readonly MemberUrls[]): string =>
+    all
+      .map(({ clientUrl }) => clientUrl)
+      .sort()
+      .join();
+  if (endpointsOf(members) !== endpointsOf(state.members)) {
+    const cause = 'the env files have other endpoints than the present members';
+    report.add(folder.path, { severity: 'warning', cause, remedy: folder.command('cluster sync') });
+  }
   if (state.trusted.length === 1) return;
   const remedy = folder.command(`cert replace-ca ${state.signer === state.trusted[0] ? 'switch' : 'finish'}`);
   report.add(folder.path, { severity: 'warning', cause: 'the replacement of the CA is not finished', remedy });
@@ -48,17 +69,22 @@ async function askCluster(
   const answers = await Promise.all(folder.state.members.map(({ clientUrl }) => probe(clientUrl, options)));
   if (!answers.some((each) => each.kind === 'accepted' && endOf(each.chain[0]!) > report.nowMs)) return undefined;
   await using admin = await Administrator.connect(invocation, folder);
-  if (!(await admin.isAuthEnabled())) {
-    // With a user root, somebody has disabled it on purpose.
-    const severity = (await admin.users()).includes('root') ? 'warning' : 'error';
-    const cause = 'authentication is disabled: every certificate of the CA can read and change everything';
-    report.add(folder.path, { severity, cause, remedy: folder.command('cluster enable-auth') });
+  try {
+    if (!(await admin.isAuthEnabled())) {
+      const cause = 'authentication is disabled: every certificate of the CA can read and change everything';
+      report.add(folder.path, error(cause, folder.command('cluster enable-auth')));
+    }
+    return await admin.memberUrls();
+  } catch (failure) {
+    const { cause, message } = failure as Error;
+    if (!(cause instanceof CallError) && !/no leader|timed out/.test(message)) throw failure;
+    const remedy = leaderRemedy(folder.command('cert renew NAME --add-host ADDRESS'));
+    report.add(
+      folder.path,
+      error('members run, but the cluster does not answer: no majority reaches each other', remedy),
+    );
+    return undefined;
   }
-  return (await admin.members()).flatMap(({ name, clientURLs: [clientUrl], peerURLs }) =>
-    clientUrl === undefined
-      ? folder.state.members.filter(({ peerUrl }) => peerURLs.includes(peerUrl))
-      : [{ name, clientUrl, peerUrl: peerURLs[0]! }],
-  );
 }
 
 async function checkMember(
@@ -69,15 +95,26 @@ async function checkMember(
   stored: Chain | undefined,
 ): Promise<void> {
   const { certFile, caFile } = folder.holder(name, 'member');
-  const { renew, renewAuthority } = remediesOf(folder, name);
+  const first = await probe(clientUrl, {
+    identity: caller.identity,
+    timeoutMs: caller.flags.number('command-timeout'),
+  });
+  const shown = 'chain' in first ? first.chain : [];
+  const ofOther = await signOfOtherAuthority(folder, name, shown);
+  // Every other remedy would take the folder to be right.
+  if (ofOther !== undefined) return report.add(clientUrl, error(ofOther, OUTDATED_REMEDY));
+  const { renew, ...ofAuthorities } = remediesOf(folder, name);
   const remedies: Remedies = {
     renew: (flags) => `${renew(flags)}, unless that was done; copy ${certFile} to the member`,
-    renewAuthority,
+    ...ofAuthorities,
   };
   const [{ answer, metrics }, ofPeers] = await Promise.all([
-    checkClientUrl(report, clientUrl, caller, remedies),
+    checkAnswer(report, clientUrl, first, caller, remedies),
     checkPeerUrl(report, peerUrl, caller, remedies),
   ]);
+  const loaded = (metrics?.expiries ?? []).filter(({ kind }) => kind === 'ca');
+  const ofLater = await signOfLaterFiles(folder, name, shown, loaded);
+  if (ofLater !== undefined) return report.add(clientUrl, error(ofLater, OUTDATED_REMEDY));
   const presented = [...('chain' in answer ? answer.chain.slice(0, 1) : []), ...ofPeers.slice(0, 1)];
   if (stored !== undefined && presented.some(({ raw }) => !raw.equals(stored[0]!.raw))) {
     report.add(
@@ -86,13 +123,19 @@ async function checkMember(
     );
   }
   const copyCa = `copy ${caFile} to the member, and restart it if it is an etcd`;
-  const loaded = (metrics?.expiries ?? []).filter(({ kind }) => kind === 'ca');
   const isLoaded = (ca: Chain[number]): boolean =>
     loaded.some(({ key, untilMs }) => key === keyIdOf(ca) && untilMs === endOf(ca));
   if (loaded.length > 0 && !(await folder.trustedBy('member')).every(isLoaded)) {
     report.add(clientUrl, error(`${name} has another CA file than ${caFile}`, copyCa));
   } else if (await trustsRetired(folder, caller, clientUrl)) {
     report.add(clientUrl, error(`${name} still trusts the CA that was replaced`, copyCa));
+  } else {
+    const trusted = (await folder.trustedBy('member')).map(keyIdOf);
+    const dropped = [...(await folder.authorities()).values()]
+      .map(([ca]) => keyIdOf(ca!))
+      .filter((key) => !trusted.includes(key));
+    if (loaded.some(({ key }) => dropped.includes(key)))
+      report.add(clientUrl, error(`${name} still trusts a CA that was given up`, copyCa));
   }
 }
 
@@ -116,5 +159,6 @@ function remediesOf(folder: ClusterFolder, name: string): Remedies {
   return {
     renew: (flags) => folder.command(`cert renew ${name}${flags}`),
     renewAuthority: `${folder.command('cert renew ca')}, unless that was done; copy each ca.crt`,
+    renewIntermediate: intermediateRenewal(folder),
   };
 }

@@ -5,6 +5,7 @@ import { error, type Finding, type Remedies } from '../../certificates/diagnose.
 import { hostOf } from '../../certificates/member-address.js';
 import { type Probe, type ProbeOptions, probe } from '../../certificates/probe.js';
 import type { Flags } from '../../command-line/flag.js';
+import { leaderRemedy } from './administrator.js';
 import { clientUsageWarnings } from './check-files.js';
 import { type MemberMetrics, readMemberMetrics } from './member-metrics.js';
 import type { Report } from './report.js';
@@ -35,9 +36,20 @@ export async function readCaller(
 
 /** Checks what a member presents to clients, whether it admits the caller, and what it tells about its CAs. */
 export async function checkClientUrl(report: Report, url: string, caller: Caller, remedies: Remedies): Promise<Asked> {
+  const answer = await probe(url, { identity: caller.identity, timeoutMs: caller.flags.number('command-timeout') });
+  return checkAnswer(report, url, answer, caller, remedies);
+}
+
+/** {@link checkClientUrl} for a member that was probed already. */
+export async function checkAnswer(
+  report: Report,
+  url: string,
+  answer: Probe,
+  caller: Caller,
+  remedies: Remedies,
+): Promise<Asked> {
   const { identity, trusted, flags } = caller;
   const timeoutMs = flags.number('command-timeout');
-  const answer = await probe(url, { identity, timeoutMs });
   if (answer.kind === 'unreachable') {
     report.add(url, error(`it cannot be checked: ${answer.reason}`, 'start the member, or correct its address'));
     return { answer };
@@ -56,6 +68,7 @@ export async function checkClientUrl(report: Report, url: string, caller: Caller
   const tls = () => ({ ...identity, ca: [], rejectUnauthorized: false });
   // A proxy, or a port for gRPC only, has no metrics.
   const metrics = await readMemberMetrics(url, tls, timeoutMs).catch(() => undefined);
+  if (metrics !== undefined) report.add(url, ...findingsOf(metrics));
   for (const { side, kind, name, untilMs } of metrics?.expiries ?? []) {
     if (side === 'client' && kind === 'certificate') continue;
     const title = JSON.stringify(name);
@@ -93,6 +106,23 @@ export async function checkPeerUrl(report: Report, url: string, caller: Caller, 
     });
   }
   return chain;
+}
+
+function findingsOf({ expiries, hasInvalidFiles, lacksLeader }: MemberMetrics): readonly Finding[] {
+  const findings: Finding[] = [];
+  if (hasInvalidFiles) {
+    const cause = 'its certificate files on disk are invalid: it runs with the previous ones, and cannot start again';
+    findings.push(error(cause, 'give it its own files again; its log names the invalid one'));
+  }
+  if (expiries.length === 0) {
+    const cause = 'it does not tell whether it could start with its files on disk, as no etcd does';
+    findings.push({ severity: 'warning', cause, remedy: 'run `kontikictl cert check` with its files on that machine' });
+  }
+  if (lacksLeader) {
+    const remedy = leaderRemedy('kontikictl cert renew … --add-host ADDRESS');
+    findings.push({ severity: 'warning', cause: 'it has no leader', remedy });
+  }
+  return findings;
 }
 
 /** A server does not say why it rejects a certificate. */

@@ -12,7 +12,7 @@ import { Log } from '../../log.js';
 import { endpointsOf } from '../../session/discovery.js';
 import { Session } from '../../session/session.js';
 import { credentialsOf, limitsOf, readTls, tlsFlagsOf } from '../../session/settings.js';
-import { openFolder } from './administrator.js';
+import { folderPathOf } from './administrator.js';
 import { checkFile, checkPath, fileRemedies } from './check-files.js';
 import { checkFolder } from './check-folder.js';
 import { type Asked, checkClientUrl, checkPeerUrl, readCaller } from './check-members.js';
@@ -28,7 +28,7 @@ export const check: Run = async (invocation) => {
     refuseFlags(flags, ['host', 'usage'], 'it is about the files of the arguments');
     if (meansFolder(invocation)) {
       refuseFlags(flags, ['cluster'], 'all members of the folder are checked');
-      await checkFolder(invocation, await openFolder(invocation), report);
+      await checkFolder(invocation, await ClusterFolder.open(folderPathOf(invocation)), report);
     } else {
       await checkEndpoints(invocation, report);
     }

@@ -21,6 +21,7 @@ into the certificate: a load balancer, or another address from which the member 
 const RENEW = `
 Renews all certificates of the folder, or the named ones; \`ca\` names the CA. Keys stay, so only .crt files change.
 It needs no running member. With --ca-cert, the arguments are certificate files of that CA, or the CA's own file.
+\`cert renew ca --ca-cert FILE\` brings a CA that was renewed elsewhere, such as an intermediate CA, into the folder.
 `;
 const REPLACE = `
 Each step checks on every member that the one before has taken effect, and otherwise changes nothing. After each step,
@@ -63,6 +64,13 @@ export const clusterCommand: Command = {
       flags: [DIR, VALID_FOR, CA_KEY],
       check: accepts(1),
       load: async () => explained((await import('./add.js')).add),
+    },
+    {
+      use: 'sync',
+      summary: 'Writes the present members into the folder, as after `member remove`',
+      flags: [DIR],
+      check: accepts(0),
+      load: async () => explained((await import('./sync.js')).sync),
     },
   ],
 };
@@ -135,6 +143,13 @@ export const certCommand: Command = {
           ],
           check: accepts(0),
           load: async () => explained((await import('./replace-ca.js')).finish),
+        },
+        {
+          use: 'abort',
+          summary: 'Gives up a replacement before its switch, and removes the new CA from every CA file',
+          flags: [DIR],
+          check: accepts(0),
+          load: async () => explained((await import('./replace-ca.js')).abort),
         },
       ],
     },

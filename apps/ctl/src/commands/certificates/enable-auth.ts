@@ -15,7 +15,7 @@ const START_MS = 30_000;
 /** Each call is skipped or harmless if it was made before, so the command can be repeated. */
 export const enableAuth: Run = async (invocation) => {
   const { flags, host } = invocation;
-  const folder = await openFolder(invocation);
+  await using folder = await openFolder(invocation);
   await using admin = await Administrator.connect(invocation, folder);
   await admin.members(flags.isSet('command-timeout') ? undefined : START_MS);
   const passwordFile = folder.at(ADMIN, 'password');

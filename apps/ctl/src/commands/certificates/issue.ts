@@ -21,7 +21,7 @@ export const issue: Run = async (invocation) => {
   const isOffline = flags.isOn('offline') || name === ADMIN;
   if (name === ADMIN) refuseFlags(flags, ['no-login'], `${ADMIN} logs in as root`);
   if (isOffline || flags.isOn('no-login')) refuseFlags(flags, ['role'], 'no user is created');
-  const folder = await openFolder(invocation);
+  await using folder = await openFolder(invocation);
   folder.checkUnused(name);
   const identity = await identityOf(
     invocation,

@@ -8,8 +8,13 @@ export interface MemberMetrics {
     readonly kind: string;
     readonly name: string;
     readonly key: string;
+    readonly fromMs: number;
     readonly untilMs: number;
   }[];
+  /** Whether it would fail to start with the files that it has on disk. */
+  readonly hasInvalidFiles: boolean;
+  /** etcd tells this too. */
+  readonly lacksLeader: boolean;
   /** Open connections of clients. `ca` identifies the key of a CA. */
   readonly clients: readonly { readonly ca: string; readonly name: string }[];
 }
@@ -26,12 +31,16 @@ export async function readMemberMetrics(url: string, tls: Settings['tls'], timeo
         );
         return { value, label: (name: string): string => labels.get(name)?.replace(/\\(["\\])/g, '$1') ?? '' };
       });
+  const starts = seriesOf('kontiki_server_certificate_start_timestamp_seconds');
   return {
-    expiries: seriesOf('kontiki_server_certificate_expiry_timestamp_seconds').map(({ value, label }) => ({
+    hasInvalidFiles: seriesOf('kontiki_server_certificate_files_invalid').some(({ value }) => value > 0),
+    lacksLeader: metrics.some(([series, value]) => series === 'etcd_server_has_leader' && value === 0),
+    expiries: seriesOf('kontiki_server_certificate_expiry_timestamp_seconds').map(({ value, label }, i) => ({
       side: label('side'),
       kind: label('kind'),
       name: label('name'),
       key: label('key'),
+      fromMs: (starts[i]?.value ?? 0) * 1000,
       untilMs: value * 1000,
     })),
     clients: seriesOf('kontiki_server_client_connections_by_ca').map(({ label }) => ({

@@ -1,7 +1,9 @@
 import { existsSync } from 'node:fs';
+import { readCertificates } from '@kontiki/daemon/tls';
 import { Authority, type AuthoritySource } from '../../certificates/authority.js';
-import { isSelfSigned, titleOf } from '../../certificates/chain.js';
+import { isSameAuthority, isSelfSigned, titleOf } from '../../certificates/chain.js';
 import { type ClusterFolder, shellWord } from '../../certificates/cluster-folder.js';
+import { ASK_ISSUER } from '../../certificates/diagnose.js';
 import type { Invocation } from '../../command-line/command.js';
 import { badArguments } from '../../exit.js';
 
@@ -39,15 +41,55 @@ export async function folderAuthority(
 ): Promise<Authority> {
   const own = folder.at('ca', number, 'ca.key');
   if (keyFile === '' && !existsSync(own)) {
-    throw new Error(`there is no ${own}: name the key with --ca-key, or if it is lost, see \`cert replace-ca\``);
+    const step =
+      folder.state.trusted.length === 1
+        ? 'start'
+        : number === folder.state.trusted[0]
+          ? 'switch'
+          : number === folder.state.signer
+            ? 'finish'
+            : 'abort';
+    const remedy = `name the key with --ca-key, or if it is lost: ${folder.command(`cert replace-ca ${step}`)}`;
+    throw new Error(`there is no ${own}: ${remedy}`);
   }
-  return Authority.read({
+  const certFile = folder.at('ca', number, 'ca.crt');
+  const authority = await Authority.read({
     ...dialogOf(invocation),
-    certFile: folder.at('ca', number, 'ca.crt'),
+    certFile,
     keyFile: keyFile || own,
     crossSigned: await folder.crossSigned(number),
     renewal: folder.command('cert renew ca'),
+    intermediateRenewal: intermediateRenewal(folder),
   });
+  // Members trust the first one.
+  if ((await folder.authorityChain(number))[0]!.raw.equals(authority.certificate.raw)) return authority;
+  throw new Error(
+    `${certFile} must begin with the latest certificate of ${titleOf(authority.certificate)}: put that first`,
+  );
+}
+
+/** The CA of `--ca-cert`, which must be a version of one that the folder trusts. */
+export async function renewedAuthority(
+  invocation: Invocation,
+  folder: ClusterFolder,
+): Promise<{ readonly number: number; readonly authority: Authority }> {
+  const certFile = invocation.flags.text('ca-cert');
+  const given = await readCertificates(certFile);
+  for (const number of folder.state.trusted.toReversed()) {
+    const [own, ...issuers] = await folder.authorityChain(number);
+    if (!given.some((each) => isSameAuthority(each, own!))) continue;
+    const keyFile = invocation.flags.text('ca-key') || folder.at('ca', number, 'ca.key');
+    const renewal = folder.command('cert renew ca');
+    const authority = await Authority.read({ ...dialogOf(invocation), certFile, keyFile, issuers, renewal });
+    if (isSameAuthority(authority.certificate, own!)) return { number, authority };
+    throw new Error(`${keyFile} is not the key of ${titleOf(own!)}`);
+  }
+  const remedy = `for another CA, run \`${folder.command('cert replace-ca start')}\` with --ca-cert and --ca-key`;
+  throw new Error(`${certFile} has no certificate with the name and the key of this cluster's CA: ${remedy}`);
+}
+
+export function intermediateRenewal(folder: ClusterFolder): string {
+  return `${ASK_ISSUER}, and run \`${folder.command('cert renew ca --ca-cert FILE')}\``;
 }
 
 function dialogOf({ host }: Invocation): Pick<AuthoritySource, 'askPassphrase' | 'warn'> {

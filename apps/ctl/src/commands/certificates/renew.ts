@@ -1,7 +1,17 @@
 import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { readCertificates, readPemFile } from '@kontiki/daemon/tls';
 import { AUTHORITY_VALID_MS, type Authority } from '../../certificates/authority.js';
-import { type Chain, endOf, isIssuedBy, pemOf, timeText, titleOf } from '../../certificates/chain.js';
+import {
+  type Chain,
+  endOf,
+  includes,
+  isIssuedBy,
+  isSelfSigned,
+  pemOf,
+  timeText,
+  titleOf,
+} from '../../certificates/chain.js';
 import type { ClusterFolder } from '../../certificates/cluster-folder.js';
 import { replaceFile } from '../../certificates/durable-files.js';
 import { parseHost } from '../../certificates/member-address.js';
@@ -9,25 +19,29 @@ import type { Scope } from '../../certificates/signing.js';
 import type { Invocation, Run } from '../../command-line/command.js';
 import { badArguments } from '../../exit.js';
 import { openFolder } from './administrator.js';
+import { keyBeside } from './check-files.js';
 import { CONNECTION_FLAGS, lifetimeOf, refuseFlags, usagesOf } from './flag-values.js';
-import { folderAuthority, givenAuthority } from './open-authority.js';
+import { checkOwnKey, isCaFileOutdated, readOwnCertificate, writeCaFiles } from './holder-files.js';
+import { folderAuthority, givenAuthority, renewedAuthority } from './open-authority.js';
 
 const ADDING = ['add-host', 'add-usage'];
+const SAMPLE_VALID_MS = 2000;
+const RESTART = 'Restart clients and members of etcd, which read a CA file only at their start.';
 
 /** Each file is valid with the old and the new version of every other, so it does not matter where a kill falls. */
 export const renew: Run = async (invocation) => {
   const { args, flags } = invocation;
   const added = { hosts: flags.list('add-host').map(parseHost), usages: usagesOf(flags, 'add-usage') };
   if (args.length === 0) refuseFlags(flags, ADDING, 'name the certificate that gets it');
-  if (flags.isSet('ca-cert')) return renewFiles(invocation, added);
+  if (flags.isSet('ca-cert') && !args.includes('ca')) return renewFiles(invocation, added);
   if (args.some((name) => /[/\\]|\.(?:crt|pem)$/.test(name))) {
     throw badArguments('a file needs --ca-cert and --ca-key; in the folder of a cluster, give a name such as m1');
   }
-  const folder = await openFolder(invocation);
-  if (!args.includes('ca')) return renewHolders(invocation, folder, added);
+  await using folder = await openFolder(invocation);
+  if (!args.includes('ca')) return await renewHolders(invocation, folder, added);
   if (args.length > 1) throw badArguments('renew the CA by itself, and then the others');
   refuseFlags(flags, ADDING, 'a CA has no hosts and usages');
-  return renewAuthority(invocation, folder);
+  return await renewAuthority(invocation, folder);
 };
 
 async function renewHolders(invocation: Invocation, folder: ClusterFolder, added: Scope): Promise<void> {
@@ -39,45 +53,44 @@ async function renewHolders(invocation: Invocation, folder: ClusterFolder, added
   const authority = await folderAuthority(invocation, folder);
   const issuers = (await Promise.all(folder.state.trusted.map((each) => folder.authorityChain(each)))).flat();
   const renewed = new Map<string, Chain>();
-  for (const { name, certFile } of all.filter((holder) => args.length === 0 || args.includes(holder.name))) {
-    const old = await readOwnCertificate(folder, name, certFile, issuers);
-    renewed.set(certFile, await authority.renew(old, lifetimeOf(flags), added));
+  const caFiles = new Map<string, Chain>();
+  for (const holder of all.filter(({ name }) => args.length === 0 || args.includes(name))) {
+    const old = await readOwnCertificate(folder, holder, issuers, added.hosts);
+    renewed.set(holder.certFile, await authority.renew(old, lifetimeOf(flags), added));
+    if (await isCaFileOutdated(folder, holder)) caFiles.set(holder.caFile, await folder.trustedBy(holder.kind));
   }
-  await write(invocation, renewed);
-  host.stdout.write(`Copy each file to its member or client. Members need no restart.
+  await write(invocation, new Map([...caFiles, ...renewed]));
+  host.stdout.write(`Copy each file to its member or client. ${caFiles.size > 0 ? RESTART : 'Members need no restart.'}
 Then: ${folder.command('cert check')}\n`);
-}
-
-/** @throws Error for a certificate that the folder's CAs have not issued: signing it would give a stranger a login */
-export async function readOwnCertificate(
-  folder: ClusterFolder,
-  name: string,
-  certFile: string,
-  issuers: Chain,
-): Promise<Chain[number]> {
-  const [certificate] = await readCertificates(certFile);
-  if (issuers.some((issuer) => isIssuedBy(certificate!, issuer))) return certificate!;
-  throw new Error(`${certFile} is not of this cluster's CA: move ${folder.at(name)} away`);
 }
 
 async function renewAuthority(invocation: Invocation, folder: ClusterFolder): Promise<void> {
   const { signer, trusted } = folder.state;
   const renewed = new Map<string, Chain>();
-  for (const number of trusted) {
-    if (number !== signer && !existsSync(folder.at('ca', number, 'ca.key'))) continue;
-    const authority = await folderAuthority(invocation, folder, { number, ...(number !== signer && { keyFile: '' }) });
-    const certificate = await authority.renewOwn(lifetimeOf(invocation.flags, AUTHORITY_VALID_MS));
-    renewed.set(folder.at('ca', number, 'ca.crt'), [certificate]);
+  if (invocation.flags.isSet('ca-cert')) {
+    refuseFlags(invocation.flags, ['valid-for'], 'the CA of --ca-cert is taken as it is');
+    const { number, authority } = await renewedAuthority(invocation, folder);
+    // Throws if its certificates would not work.
+    for (const { certFile } of await folder.holders())
+      await authority.renew((await readCertificates(certFile))[0]!, SAMPLE_VALID_MS);
+    renewed.set(folder.at('ca', number, 'ca.crt'), authority.chain);
+  } else {
+    for (const number of trusted) {
+      const isRenewable =
+        existsSync(folder.at('ca', number, 'ca.key')) && isSelfSigned((await folder.authorityChain(number))[0]!);
+      if (number !== signer && !isRenewable) continue;
+      const authority = await folderAuthority(invocation, folder, {
+        number,
+        ...(number !== signer && { keyFile: '' }),
+      });
+      const { chain } = await authority.renewOwn(lifetimeOf(invocation.flags, AUTHORITY_VALID_MS));
+      renewed.set(folder.at('ca', number, 'ca.crt'), chain);
+    }
   }
   await write(invocation, renewed);
   await writeCaFiles(folder);
   invocation.host.stdout.write(`Each member and client has a new ca.crt. Next: ${folder.command('cert renew')}
-Then copy the .crt files. Restart clients and members of etcd, which read a CA file only at their start.\n`);
-}
-
-/** Brings the CA file of every member and client in line with cluster.json. */
-export async function writeCaFiles(folder: ClusterFolder): Promise<void> {
-  for (const { kind, caFile } of await folder.holders()) await replaceFile(caFile, pemOf(await folder.trustedBy(kind)));
+Then copy the .crt files. ${RESTART}\n`);
 }
 
 async function renewFiles(invocation: Invocation, added: Scope): Promise<void> {
@@ -90,7 +103,7 @@ async function renewFiles(invocation: Invocation, added: Scope): Promise<void> {
   await write(invocation, renewed);
 }
 
-async function renewedFile({ flags }: Invocation, authority: Authority, file: string, added: Scope): Promise<Chain> {
+async function renewedFile({ flags }: Invocation, given: Authority, file: string, added: Scope): Promise<Chain> {
   const all = await readCertificates(file);
   if ((await readPemFile(file)).blocks.some(({ label }) => label !== 'CERTIFICATE')) {
     throw new Error(
@@ -98,26 +111,43 @@ async function renewedFile({ flags }: Invocation, authority: Authority, file: st
     );
   }
   const [old, ...issuers] = all as [Chain[number], ...Chain];
-  const isAuthority = (each: Chain[number]): boolean => each.publicKey.equals(authority.certificate.publicKey);
-  if (old.ca && all.some(isAuthority)) {
-    refuseFlags(flags, ADDING, `${file} is a CA`);
-    const own = await authority.renewOwn(lifetimeOf(flags, AUTHORITY_VALID_MS));
-    return all.map((each) => (isAuthority(each) ? own : each));
-  }
-  if (!isIssuedBy(old, authority.certificate)) {
-    const issuer = JSON.stringify(old.issuer.replaceAll('\n', ', '));
+  const isAuthority = (each: Chain[number]): boolean => each.publicKey.equals(given.certificate.publicKey);
+  const isIssued = (each: Chain[number]): boolean => !isAuthority(each) && isIssuedBy(each, given.certificate);
+  const isCaFile = (old.ca || isAuthority(old)) && all.some(isAuthority);
+  if (!isIssued(old) && all.some(isIssued) && isCaFile) {
+    const title = titleOf(all.find(isIssued)!);
     throw new Error(
-      `${file} is not signed by ${titleOf(authority.certificate)}: name the CA that has issued it, ${issuer}`,
+      `it is unclear which certificate of ${file} is meant: put ${title} first, or give the CA a file of its own`,
     );
   }
-  const chain = await authority.renew(old, lifetimeOf(flags), added);
+  if (!isIssued(old) && !isCaFile) {
+    const issuer = JSON.stringify(old.issuer.replaceAll('\n', ', '));
+    throw new Error(
+      `${file} is not signed by ${titleOf(given.certificate)}: name the CA that has issued it, ${issuer}`,
+    );
+  }
+  const validMs = old.ca || isCaFile ? lifetimeOf(flags, AUTHORITY_VALID_MS) : lifetimeOf(flags);
+  if (!isIssued(old)) {
+    refuseFlags(flags, ADDING, `${file} is a CA`);
+    const { certificate } = await given.renewOwn(validMs);
+    return all.map((each) => (isAuthority(each) ? certificate : each));
+  }
+  const keyFile = keyBeside(file);
+  if (keyFile !== undefined && !old.ca) await checkOwnKey(old, { certFile: file, keyFile }, true);
+  // The CA's own file may have an intermediate CA before the root: then both are meant.
+  const isOwnFile = isCaFile && isSelfSigned(given.certificate) && resolve(file) === resolve(flags.text('ca-cert'));
+  const authority = isOwnFile ? await given.renewOwn(validMs) : given;
+  const chain = await authority.renew(old, validMs, added);
   const isMissing = (each: Chain[number]): boolean => !chain.some(({ publicKey }) => publicKey.equals(each.publicKey));
-  return [...chain, ...issuers.filter((each) => isMissing(each) && endOf(each) > Date.now())];
+  const latest = issuers.map((each) => (isAuthority(each) && isSelfSigned(each) ? authority.certificate : each));
+  return [...chain, ...latest.filter((each) => isMissing(each) && endOf(each) > Date.now())];
 }
 
 async function write({ host }: Invocation, renewed: ReadonlyMap<string, Chain>): Promise<void> {
   for (const [file, chain] of renewed) {
+    const before = await readCertificates(file).catch(() => []);
     await replaceFile(file, pemOf(chain));
-    host.stdout.write(`${file} is valid until ${timeText(endOf(chain[0]!))}\n`);
+    const changed = chain.find((each) => !includes(before, each)) ?? chain[0]!;
+    host.stdout.write(`${file} is valid until ${timeText(endOf(changed))}\n`);
   }
 }

@@ -3,17 +3,19 @@
  * the files, and the next one refuses until that is complete. Old and new files work with each other within a step.
  */
 import { existsSync } from 'node:fs';
-import { readdir } from 'node:fs/promises';
-import { ChainVerifier, readCertificates } from '@kontiki/daemon/tls';
+import { readdir, rm } from 'node:fs/promises';
+import { ChainVerifier, readCertificates, readPair } from '@kontiki/daemon/tls';
 import type { Authority } from '../../certificates/authority.js';
-import { type Chain, isIssuedBy, isSelfSigned, pemOf, titleOf } from '../../certificates/chain.js';
-import { ADMIN, type ClusterFolder, MEMBER_NAME } from '../../certificates/cluster-folder.js';
+import { type Chain, firstPathOf, isIssuedBy, isSelfSigned, pemOf, titleOf } from '../../certificates/chain.js';
+import { ADMIN, type ClusterFolder, MEMBER_NAME, trustedPart } from '../../certificates/cluster-folder.js';
 import { createFolder, replaceFile } from '../../certificates/durable-files.js';
+import { probe } from '../../certificates/probe.js';
 import type { Invocation, Run } from '../../command-line/command.js';
 import { openFolder } from './administrator.js';
 import { lifetimeOf, refuseFlags } from './flag-values.js';
+import { readOwnCertificate, writeCaFiles } from './holder-files.js';
 import { folderAuthority, nextAuthority } from './open-authority.js';
-import { readOwnCertificate, writeCaFiles } from './renew.js';
+import { OUTDATED_REMEDY, signOfOtherAuthority } from './outdated-folder.js';
 import { obstaclesToFinish, obstaclesToSwitch } from './replacement-checks.js';
 
 /** Of the certificate with which the members are asked. Its key is never stored. */
@@ -22,18 +24,24 @@ const RESTART_ETCD = 'Restart members of etcd one at a time; Kontiki needs no re
 
 export const start: Run = async (invocation) => {
   const { flags, host } = invocation;
-  const folder = await openFolder(invocation);
+  await using folder = await openFolder(invocation);
   const { signer, trusted } = folder.state;
+  await checkUpToDate(invocation, folder);
   if (trusted.length === 1) {
     // Otherwise the replacement before would never be completed.
-    await checkCaFiles(folder, folder.state.retired === undefined ? 'cert renew ca' : 'cert replace-ca finish');
+    await checkCaFiles(folder, folder.state.retired === undefined ? 'cert renew' : 'cert replace-ca finish');
     await folder.update({ trusted: [signer, await createSuccessor(invocation, folder)] });
   } else if (signer === trusted[1]) {
     throw new Error(`a replacement is at its last step: ${folder.command('cert replace-ca finish')}`);
   } else if (flags.isSet('ca-cert')) {
     const [next] = await folder.authorityChain(trusted[1]!);
     const isSame = (await nextAuthority(invocation)).certificate.publicKey.equals(next!.publicKey);
-    if (!isSame) refuseFlags(flags, ['ca-cert'], `the replacement by ${titleOf(next!)} is under way`);
+    if (!isSame)
+      refuseFlags(
+        flags,
+        ['ca-cert'],
+        `the replacement by ${titleOf(next!)} is under way. To give it up: ${folder.command('cert replace-ca abort')}`,
+      );
   }
   await writeCaFiles(folder);
   host.stdout.write(`Each ca.crt now has the old and the new CA. Copy it to every member. ${RESTART_ETCD}
@@ -42,25 +50,29 @@ Next: ${folder.command('cert replace-ca switch')}\n`);
 
 export const switchOver: Run = async (invocation) => {
   const { flags, host } = invocation;
-  const folder = await openFolder(invocation);
+  await using folder = await openFolder(invocation);
   const [old, next] = stepsOf(folder);
   const isRecorded = folder.state.signer === next;
   const authority = await folderAuthority(invocation, folder, { number: next });
   const [oldChain, holders] = [await folder.authorityChain(old), await folder.holders()];
   const renewed = new Map<string, Chain>();
-  for (const { name, certFile } of holders) {
-    const certificate = await readOwnCertificate(folder, name, certFile, [...oldChain, authority.certificate]);
+  for (const holder of holders) {
+    const certificate = await readOwnCertificate(folder, holder, [...oldChain, authority.certificate]);
     if (isIssuedBy(certificate, authority.certificate)) continue;
-    renewed.set(certFile, await authority.renew(certificate, lifetimeOf(flags)));
+    renewed.set(holder.certFile, await authority.renew(certificate, lifetimeOf(flags)));
   }
   if (!isRecorded) {
     await checkCaFiles(folder, 'cert replace-ca start');
     const identity = await authority.issue({ CN: MEMBER_NAME }, { hosts: [], usages: ['client'] }, PROBE_VALID_MS);
     const obstacles = [...(await obstaclesToSwitch(invocation, folder, identity))];
     const servers = holders.flatMap(({ kind, certFile }) => (kind === 'member' ? [renewed.get(certFile) ?? []] : []));
-    if (!flags.isOn('clients-updated') && !servers.every((chain) => isServerFor(chain, oldChain))) {
+    if (
+      !flags.isOn('clients-updated') &&
+      !servers.every((chain) => isServerFor(firstPathOf(chain, oldChain.slice(-1)), oldChain))
+    ) {
       obstacles.push(
-        'the old CA could not sign the new one, so clients with the old CA file would reject the members: ' +
+        'clients with the old CA file would reject the members, because the old CA could not sign the new one, or ' +
+          'because OpenSSL follows an intermediate CA only to its own root: ' +
           'restart every client with its new ca.crt, and add --clients-updated',
       );
     }
@@ -77,7 +89,7 @@ Next: ${folder.command('cert replace-ca finish')}\n`);
 
 export const finish: Run = async (invocation) => {
   const { flags, host } = invocation;
-  const folder = await openFolder(invocation);
+  await using folder = await openFolder(invocation);
   const { signer, trusted, retired } = folder.state;
   if (trusted.length > 1 || retired === undefined) {
     const [old, next] = stepsOf(folder);
@@ -99,15 +111,60 @@ export const finish: Run = async (invocation) => {
 Then: ${folder.command('cert check')}\n`);
 };
 
+/** The files come first, so that the replacement is under way for as long as one of them has the new CA. */
+export const abort: Run = async (invocation) => {
+  await using folder = await openFolder(invocation);
+  const [old, next] = stepsOf(folder);
+  if (folder.state.signer === next) {
+    const remedy = `run \`${folder.command('cert replace-ca finish')}\`, which needs no key, and then replace that CA`;
+    refuse([`members and clients may have certificates of the new CA already: ${remedy}`]);
+  }
+  await checkUpToDate(invocation, folder);
+  const chain = await folder.authorityChain(old);
+  for (const { kind, caFile } of await folder.holders()) await replaceFile(caFile, pemOf(trustedPart(chain, kind)));
+  // With this link, which no member has sent yet, certificates of the new CA would be valid under the old one.
+  await rm(folder.at('ca', next, 'cross-signed.crt'), { force: true });
+  await folder.update({ trusted: [old] });
+  invocation.host.stdout.write(`Each ca.crt now has only the old CA. Copy it to every member and client. ${RESTART_ETCD}
+Then: ${folder.command('cert check')}\n`);
+};
+
+/** Members that do not answer are no obstacle. */
+async function checkUpToDate({ flags }: Invocation, folder: ClusterFolder): Promise<void> {
+  const { certFile, keyFile } = folder.holder(ADMIN, 'client');
+  const identity = await readPair({ certFile, keyFile }, true).catch(() => undefined);
+  const signs = folder.state.members.map(async ({ name, clientUrl }) => {
+    const answer = await probe(clientUrl, { identity, timeoutMs: flags.number('dial-timeout') });
+    return signOfOtherAuthority(folder, name, 'chain' in answer ? answer.chain : []);
+  });
+  const sign = (await Promise.all(signs)).find((each) => each !== undefined);
+  if (sign !== undefined) refuse([`${sign}: ${OUTDATED_REMEDY}`]);
+}
+
+/** A CA that is above one that has signed here, also by a link of a replacement, would leave its certificates valid. */
+async function checkUnrelated(folder: ClusterFolder, next: Chain[number]): Promise<void> {
+  for (const [number, chain] of await folder.authorities()) {
+    if (number !== folder.state.signer && !existsSync(folder.at('ca', number, 'admin.crt'))) continue;
+    const links = [...chain, ...(await folder.crossSigned(number))];
+    if (!links.some((each) => isIssuedBy(each, next) || each.publicKey.equals(next.publicKey))) continue;
+    const cause = `the certificates of ${titleOf(chain[0]!)} would be valid under ${titleOf(next)}`;
+    refuse([`${cause}: use a new intermediate CA, or leave out --ca-cert for a new CA`]);
+  }
+}
+
 /** @returns its number. The folder of an interrupted attempt stays unused, since a key is never overwritten */
 async function createSuccessor(invocation: Invocation, folder: ClusterFolder): Promise<number> {
   const { signer } = folder.state;
   const next = await nextAuthority(invocation);
   const [old] = await folder.authorityChain(signer);
-  if (next.certificate.publicKey.equals(old!.publicKey)) throw new Error('--ca-cert has the key of the present CA');
+  if (next.certificate.publicKey.equals(old!.publicKey)) {
+    const remedy = folder.command('cert renew ca --ca-cert FILE');
+    throw new Error(`--ca-cert has the key of the present CA. If it was renewed: ${remedy}`);
+  }
+  await checkUnrelated(folder, next.certificate);
   // Now, and not when the members trust it already.
-  for (const { name, certFile } of await folder.holders()) {
-    await next.renew(await readOwnCertificate(folder, name, certFile, [old!]), PROBE_VALID_MS);
+  for (const holder of await folder.holders()) {
+    await next.renew(await readOwnCertificate(folder, holder, [old!]), PROBE_VALID_MS);
   }
   const crossSigned = await crossSign(invocation, folder, next);
   const number = Math.max(...(await readdir(folder.at('ca'))).map((name) => Number(name) || 0)) + 1;
@@ -153,7 +210,8 @@ function stepsOf(folder: ClusterFolder): readonly [number, number] {
 async function checkCaFiles(folder: ClusterFolder, step: string): Promise<void> {
   for (const { kind, caFile } of await folder.holders()) {
     const isCurrent = pemOf(await readCertificates(caFile).catch(() => [])) === pemOf(await folder.trustedBy(kind));
-    if (!isCurrent) refuse([`${caFile} is not up to date: ${folder.command(step)}`]);
+    if (!isCurrent)
+      refuse([`${caFile} is not up to date: remove CAs that were added by hand, and run \`${folder.command(step)}\``]);
   }
 }
 

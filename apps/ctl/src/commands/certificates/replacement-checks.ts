@@ -60,7 +60,7 @@ export async function obstaclesToFinish(
       blind.push(name);
       continue;
     }
-    const { expiries, clients } = await readMemberMetrics(
+    const { expiries, clients, hasInvalidFiles } = await readMemberMetrics(
       probes[0].url,
       admin.settings.tls,
       flags.number('command-timeout'),
@@ -68,6 +68,7 @@ export async function obstaclesToFinish(
       throw new Error(`nothing was changed, because ${name} has not told its clients: ${cause.message}`, { cause });
     });
     if (expiries.length === 0) blind.push(name);
+    if (hasInvalidFiles) obstacles.push(`${name} has invalid files on disk: copy those of ${folder.at(name)} to it`);
     for (const client of clients) {
       if (client.ca === keyIdOf(authority) || flags.list('lock-out').includes(client.name)) continue;
       obstacles.push(

@@ -60,8 +60,11 @@ export class Report {
     try {
       return await part();
     } catch (cause) {
-      const { message } = cause as Error;
-      this.add(where, error(message.startsWith(`${where}: `) ? message.slice(where.length + 2) : message, ''));
+      const [message = '', ...remedy] = (cause as Error).message.split('\n');
+      this.add(
+        where,
+        error(message.startsWith(`${where}: `) ? message.slice(where.length + 2) : message, remedy.join(' ')),
+      );
       return undefined;
     }
   }

@@ -1,0 +1,10 @@
+import type { Run } from '../../command-line/command.js';
+import { Administrator, openFolder } from './administrator.js';
+
+export const sync: Run = async (invocation) => {
+  await using folder = await openFolder(invocation);
+  await using admin = await Administrator.connect(invocation, folder);
+  const members = await admin.memberUrls();
+  await folder.setMembers(members);
+  invocation.host.stdout.write(`Each env now has the endpoints of ${members.map(({ name }) => name).join(', ')}.\n`);
+};

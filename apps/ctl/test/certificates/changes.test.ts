@@ -1,0 +1,123 @@
+import { X509Certificate } from 'node:crypto';
+import { cpSync, mkdirSync, rmSync } from 'node:fs';
+import { freePorts } from '@kontiki-tools/harness';
+import { describe, expect, it } from 'vitest';
+import { CA_EXTENSIONS, hasOpenssl, Workbench } from './workbench.js';
+
+const BY_ROOT = '--ca-cert @/root.crt --ca-key @/root.key';
+const BY_MIDDLE = '--ca-cert @/chain.crt --ca-key @/middle.key';
+
+/** With a root, an intermediate CA of 20 days, and the folder `c` of members that do not run. */
+async function prepared(flags?: string): Promise<Workbench> {
+  const bench = new Workbench();
+  bench.make('root', CA_EXTENSIONS);
+  bench.make('middle', CA_EXTENSIONS, { by: 'root', flags: '-days 20' });
+  bench.write('chain.crt', bench.read('middle.crt', 'root.crt'));
+  const [a, b, c, d] = await freePorts(4);
+  await succeeds(bench, `cluster init --dir @/c m1=127.0.0.1:${a}:${b} m2=127.0.0.2:${c}:${d} ${flags ?? ''}`.trim());
+  return bench;
+}
+
+async function succeeds(bench: Workbench, line: string): Promise<void> {
+  const { code, stderr } = await bench.ctl(line);
+  expect(code, stderr).toBe(0);
+}
+
+async function changesNothing(bench: Workbench, line: string, cause: string): Promise<void> {
+  const before = bench.contents('.');
+  expect(await bench.ctl(line)).toMatchObject({ code: 1, stderr: expect.stringContaining(cause) });
+  expect(bench.contents('.')).toEqual(before);
+}
+
+describe.skipIf(!hasOpenssl)('changes of a folder and of files', { timeout: 60_000 }, () => {
+  it('renews the intermediate CA of a chain, and does not guess if the root is first', async () => {
+    using bench = await prepared();
+    await succeeds(bench, `cert renew @/chain.crt ${BY_ROOT}`);
+    bench.openssl('x509 -in chain.crt -noout -checkend 50000000');
+    expect(bench.read('chain.crt')).toContain(bench.read('root.crt'));
+    bench.write('reversed.crt', bench.read('root.crt', 'middle.crt'));
+    await changesNothing(bench, `cert renew @/reversed.crt ${BY_ROOT}`, 'put "middle" first');
+  });
+
+  it.each(['by command', 'by hand'])('brings a renewed intermediate CA into every file %s', async (way) => {
+    using bench = await prepared(BY_MIDDLE);
+    await changesNothing(bench, 'cert renew ca --dir @/c', 'cert renew ca --ca-cert FILE');
+    await changesNothing(bench, `cert renew ca --dir @/c ${BY_ROOT}`, 'replace-ca start');
+    await succeeds(bench, `cert renew @/middle.crt ${BY_ROOT}`);
+    if (way === 'by hand') bench.write('c/ca/1/ca.crt', bench.read('middle.crt', 'root.crt'));
+    else await succeeds(bench, 'cert renew ca --dir @/c --ca-cert @/middle.crt');
+    await succeeds(bench, 'cert renew --dir @/c');
+    expect(bench.read('c/m1/ca.crt')).toBe(bench.read('middle.crt'));
+    expect(bench.read('c/admin/ca.crt')).toBe(bench.read('middle.crt', 'root.crt'));
+    await succeeds(bench, 'cert check @/c');
+  });
+
+  it.each([
+    ['c/m1/member.key', 'c/m2/member.key', 'is not the key of'],
+    ['root.crt', 'c/m2/ca.crt', 'has another CA'],
+    ['c/m1', 'c/m2', 'is not valid for 127.0.0.2'],
+  ])('renews nothing with %s as %s', async (from, to, cause) => {
+    using bench = await prepared();
+    cpSync(bench.at(from), bench.at(to), { recursive: true });
+    await changesNothing(bench, 'cert renew --dir @/c', cause);
+  });
+
+  it.each(['5', '0xf1020304'])('keeps the serial number %s of a CA, which certificates may name', async (serial) => {
+    using bench = new Workbench();
+    bench.make('root', CA_EXTENSIONS, { flags: `-days 100 -set_serial ${serial}` });
+    bench.make('m', 'authorityKeyIdentifier=keyid,issuer:always', { by: 'root' });
+    const before = new X509Certificate(bench.read('root.crt')).serialNumber;
+    await succeeds(bench, `cert renew @/root.crt ${BY_ROOT}`);
+    expect(new X509Certificate(bench.read('root.crt')).serialNumber).toBe(before);
+    bench.openssl('verify -CAfile root.crt m.crt');
+  });
+
+  it('says that the serial number 0 is not kept', async () => {
+    using bench = new Workbench();
+    bench.make('root', CA_EXTENSIONS, { flags: '-days 100 -set_serial 0' });
+    expect((await bench.ctl(`cert renew @/root.crt ${BY_ROOT}`)).stderr).toContain('another serial number');
+  });
+
+  it('finds and mends a certificate that names another serial number of its CA', async () => {
+    using bench = new Workbench();
+    bench.make('root', CA_EXTENSIONS);
+    bench.make('m', 'authorityKeyIdentifier=keyid,issuer:always', { by: 'root' });
+    bench.write('root.crt', bench.openssl('x509 -in root.crt -signkey root.key -set_serial 7 -days 900'));
+    await changesNothing(bench, 'cert check @/m.crt --cacert @/root.crt', 'another serial number');
+    await succeeds(bench, `cert renew @/m.crt ${BY_ROOT}`);
+    bench.openssl('verify -CAfile root.crt m.crt');
+  });
+
+  it('gives up a replacement whose key is lost, and starts another', async () => {
+    using bench = await prepared();
+    const before = bench.contents('c');
+    await succeeds(bench, 'cert replace-ca start --dir @/c');
+    rmSync(bench.at('c/ca/2/ca.key'));
+    await changesNothing(bench, 'cert replace-ca switch --dir @/c', 'replace-ca abort');
+    await succeeds(bench, 'cert replace-ca abort --dir @/c');
+    expect(bench.contents('c')).toEqual({ ...before, 'ca/2/ca.crt': expect.any(String) });
+    await succeeds(bench, `cert replace-ca start --dir @/c ${BY_ROOT}`);
+  });
+
+  it('does not replace an intermediate CA by its root', async () => {
+    using bench = await prepared(BY_MIDDLE);
+    await changesNothing(bench, `cert replace-ca start --dir @/c ${BY_ROOT}`, 'would be valid under "root"');
+  });
+
+  it('lets one command at a time change a folder', async () => {
+    using bench = await prepared();
+    const both = await Promise.all([1, 2].map(() => bench.ctl('cert replace-ca start --dir @/c')));
+    for (const { stderr } of both) expect(stderr).toMatch(/^$|another command is changing/);
+    expect(Object.keys(bench.contents('c/ca')).filter((name) => name.endsWith('.key'))).toHaveLength(2);
+  });
+
+  it('removes the keys that killed commands have left', async () => {
+    using bench = await prepared();
+    for (const name of ['c/.bob.unfinished-a1', 'c/ca/.2.unfinished-b2']) {
+      mkdirSync(bench.at(name));
+      bench.write(`${name}/left.key`, 'secret');
+    }
+    await succeeds(bench, 'cert renew --dir @/c');
+    expect(Object.keys(bench.contents('c')).join()).not.toContain('unfinished');
+  });
+});
