@@ -28,13 +28,14 @@ const COLLECTION_MS = 50;
 /** How long the console waits for the state of another member. */
 const STATUS_TIMEOUT_MS = 1000;
 
-export function listenersOf({ frontends }: Network, { peerNetwork, routes }: PeerSide): Listeners {
+export function listenersOf({ tls, frontends }: Network, { peerNetwork, routes }: PeerSide): Listeners {
   return {
     serve({ peers, metrics }) {
       for (const [path, handler] of peers) routes.set(path, handler);
       peerNetwork.open();
       frontends.serveHttp('metrics', frontends.openHttp({ routes: metrics, access: undefined }));
     },
+    hasInvalidCertificateFiles: () => [tls.client, tls.peer].some((side) => side?.hasInvalidFiles),
     close: () => frontends.close(),
   };
 }

@@ -85,10 +85,7 @@ export class Server {
       // Before the member, because members that bootstrap a cluster query each other: none may keep another one waiting.
       const peerSide = openPeerNetwork(context, network);
       const ports = systemPorts(modules, peerSide.peerNetwork, logger);
-      const listeners = {
-        ...listenersOf(network, peerSide),
-        hasInvalidCertificateFiles: () => [network.tls.client, network.tls.peer].some((side) => side?.hasInvalidFiles),
-      };
+      const listeners = listenersOf(network, peerSide);
       const { member, rpc, endpoints, ready } = await startServingMember(context, ports, listeners, signal);
       const page = openConsole(context, member, peerSide, rpc, modules);
       serveClients(context, network, member, rpc, endpoints, new Map([...(modules.profiles?.routes ?? []), ...page]));

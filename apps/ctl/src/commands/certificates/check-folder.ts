@@ -11,7 +11,7 @@ import { CallError } from '../../session/call-error.js';
 import { Administrator, leaderRemedy } from './administrator.js';
 import { checkFile } from './check-files.js';
 import { type Caller, checkAnswer, checkPeerUrl, readCaller } from './check-members.js';
-import { intermediateRenewal } from './open-authority.js';
+import { intermediateRenewal } from './holder-files.js';
 import { OUTDATED_REMEDY, signOfLaterFiles, signOfOtherAuthority } from './outdated-folder.js';
 import type { Report } from './report.js';
 

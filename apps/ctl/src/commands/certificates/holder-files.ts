@@ -6,6 +6,7 @@ import { existsSync } from 'node:fs';
 import { PeerCertificate, privateKeyOf, readCertificates, readPemFile } from '@kontiki/daemon/tls';
 import { type Chain, includes, isIssuedBy, isSameAuthority, pemOf } from '../../certificates/chain.js';
 import type { ClusterFolder, Holder } from '../../certificates/cluster-folder.js';
+import { ASK_ISSUER } from '../../certificates/diagnose.js';
 import { replaceFile } from '../../certificates/durable-files.js';
 import { hostOf } from '../../certificates/member-address.js';
 
@@ -66,4 +67,9 @@ export async function isCaFileOutdated(folder: ClusterFolder, { caFile, kind }: 
 /** Brings the CA file of every member and client in line with cluster.json. */
 export async function writeCaFiles(folder: ClusterFolder): Promise<void> {
   for (const { kind, caFile } of await folder.holders()) await replaceFile(caFile, pemOf(await folder.trustedBy(kind)));
+}
+
+/** The remedy for an intermediate CA that expires. */
+export function intermediateRenewal(folder: ClusterFolder): string {
+  return `${ASK_ISSUER}, and run \`${folder.command('cert renew ca --ca-cert FILE')}\``;
 }

@@ -3,9 +3,9 @@ import { readCertificates } from '@kontiki/daemon/tls';
 import { Authority, type AuthoritySource } from '../../certificates/authority.js';
 import { isSameAuthority, isSelfSigned, titleOf } from '../../certificates/chain.js';
 import { type ClusterFolder, shellWord } from '../../certificates/cluster-folder.js';
-import { ASK_ISSUER } from '../../certificates/diagnose.js';
 import type { Invocation } from '../../command-line/command.js';
 import { badArguments } from '../../exit.js';
+import { intermediateRenewal } from './holder-files.js';
 
 /** The CA of `--ca-cert` and `--ca-key`. @param renewal  the command that renews it, if not the one for files */
 export async function givenAuthority(invocation: Invocation, renewal?: string): Promise<Authority> {
@@ -86,10 +86,6 @@ export async function renewedAuthority(
   }
   const remedy = `for another CA, run \`${folder.command('cert replace-ca start')}\` with --ca-cert and --ca-key`;
   throw new Error(`${certFile} has no certificate with the name and the key of this cluster's CA: ${remedy}`);
-}
-
-export function intermediateRenewal(folder: ClusterFolder): string {
-  return `${ASK_ISSUER}, and run \`${folder.command('cert renew ca --ca-cert FILE')}\``;
 }
 
 function dialogOf({ host }: Invocation): Pick<AuthoritySource, 'askPassphrase' | 'warn'> {
