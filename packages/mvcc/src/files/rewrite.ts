@@ -22,7 +22,7 @@ export function segmentsToRewrite(segments: readonly Segment[], segmentBytes: nu
   for (let from = 0; from < complete.length; from++) {
     const { liveBytes, garbageBytes } = complete[from]!;
     // Too large to be merged: it is from a backend with larger segments.
-    if (liveBytes > segmentBytes / 2 && garbageBytes > Math.max(liveBytes, segmentBytes)) return [complete[from]!];
+    if (liveBytes > segmentBytes / 2 && garbageBytes > Math.max(liveBytes, 2 * segmentBytes)) return [complete[from]!];
     let live = 0;
     let garbage = 0;
     let to = from;
