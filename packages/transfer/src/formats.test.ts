@@ -72,6 +72,8 @@ it.each<[string, string | Uint8Array, RegExp, ReadOptions?]>([
   ['a.properties', toBytes('a=\xc3\xbc\nb=\xfc'), /^line 2: .*save it as UTF-8/],
   ['a.properties', 'a=1\\\n  C:\\users', /^line 2: \\u needs/],
   ['a.properties', 'a=1\n\ufeff# b', /^line 2: .*U\+FEFF/],
+  ['a.yaml', 'a: 1\n---\nspring:\n  config.activate:\n    on-profile: dev\nb: 2', /^line 5: .*Spring/],
+  ['a.yaml', 'a: 1\n---\nspring.profiles: [dev]\nb: 2', /^line 3: .*Spring/],
   ['a.properties', 'a=1\n#---\nspring.config.activate.on-profile=dev\nb=2', /^line 3: .*Spring/],
   ['a.properties', 'a=\\ud83d', /^line 1: .*surrogate/],
   ['a.toml', 'a = 1\na = 2', /^line 2: this is not valid TOML/],

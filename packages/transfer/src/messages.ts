@@ -73,8 +73,8 @@ export const MESSAGES = {
   'transfer.prefix':
     'line {line}: the key {key} does not begin with {prefix}; correct the prefix that is removed, or remove the key',
   'transfer.properties.escape': 'line {line}: \\u needs four hexadecimal digits; write a backslash as \\\\',
-  'transfer.properties.profile':
-    'line {line}: Spring applies this part of the file only under a condition, which keys cannot have; split the file at #---, and import each part with its own prefix',
+  'transfer.profile':
+    'line {line}: Spring applies this part of the file only under a condition, which keys cannot have; split the file at --- or #---, and import each part with its own prefix',
   'transfer.quota':
     'the import needs {bytes} bytes, and {free} are left of the quota; compact, or raise --quota-backend-bytes',
   'transfer.shape': 'line {line}: expected {expected}',

@@ -16,6 +16,7 @@ import { readEnv } from './read-env.js';
 import { readIni } from './read-ini.js';
 import { readProperties } from './read-properties.js';
 import { beginsAsJson, checkUnnamed, syntaxOfName } from './recognize.js';
+import { checkUnconditional } from './spring-profiles.js';
 
 export interface ReadOptions {
   /** Of the file. Its extension tells the format. */
@@ -119,7 +120,9 @@ async function readDocuments(
     throw new TransferError('transfer.yamlSize', { max: MAX_YAML_BYTES });
   const text = normalized(decodeFile(bytes));
   if (syntax === undefined && chosen === undefined) checkUnnamed(text);
-  const [first] = (await parse(text, syntax)).map((document) => {
+  const documents = await parse(text, syntax);
+  if (documents.length > 1) for (const document of documents) checkUnconditional(document);
+  const [first] = documents.map((document) => {
     const layout = chosen ?? layoutOf(document);
     readDocument(document, layout, entries, chosen !== undefined);
     return layout;

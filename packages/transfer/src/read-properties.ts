@@ -1,13 +1,12 @@
 import type { Entries } from './entries.js';
 import { checkVisible, lineCounter } from './lines.js';
 import { TransferError } from './messages.js';
+import { isCondition } from './spring-profiles.js';
 
 /** An escape. It has a group if it is a `\u` that Java refuses, and that the library would read as `u`. */
 const ESCAPE = /\\(?:(u(?![\da-fA-F]{4}))|[\s\S])/g;
 /** A comment for Java, and the beginning of another document for Spring. */
 const SEPARATOR = /^[#!]---[ \t]*$/;
-/** The names that make Spring apply a document only for a profile or a platform. */
-const CONDITION = /^spring\.(?:config\.activate\.|profiles(?:$|\[))/;
 
 /**
  * Reads `.properties` as `Properties.load` of Java does.
@@ -36,9 +35,9 @@ export async function readProperties(text: string, entries: Entries): Promise<vo
     if (/\\[tnrf]/.test(source.replaceAll('\\\\', ''))) entries.note('transfer.note.control');
     if (isSeparated) entries.note('transfer.note.documents');
     [hasPairs, isSeparated, hasDocuments] = [true, false, hasDocuments || isSeparated];
-    if (CONDITION.test(node.key)) conditionLine ??= line;
+    if (isCondition(node.key)) conditionLine ??= line;
     if (hasDocuments && conditionLine !== undefined)
-      throw new TransferError('transfer.properties.profile', { line: conditionLine });
+      throw new TransferError('transfer.profile', { line: conditionLine });
     if (/[ \t]$/.test(source) && node.value !== '') entries.note('transfer.note.spaces');
     entries.noteMarks(node.value);
     entries.addText(node.key, node.value, line);

@@ -57,8 +57,8 @@ export const transfer: Readonly<Record<MessageId, string>> = {
   'transfer.parts': '文件中的名称、值和符号超过 {max} 个；请拆分文件，或转换为 JSON',
   'transfer.prefix': '第 {line} 行：键 {key} 不以 {prefix} 开头；请更正要去掉的前缀，或删除该键',
   'transfer.properties.escape': '第 {line} 行：\\u 之后须有四位十六进制数字；反斜杠请写成 \\\\',
-  'transfer.properties.profile':
-    '第 {line} 行：Spring 只在特定条件下应用文件的这一部分，而键无法带有条件；请在 #--- 处拆分文件，并用各自的前缀导入每一部分',
+  'transfer.profile':
+    '第 {line} 行：Spring 只在特定条件下应用文件的这一部分，而键无法带有条件；请在 --- 或 #--- 处拆分文件，并用各自的前缀导入每一部分',
   'transfer.quota': '导入需要 {bytes} 字节，而配额只剩 {free}；请压缩，或调高 --quota-backend-bytes',
   'transfer.shape': '第 {line} 行：此处应为 {expected}',
   'transfer.surrogate': '第 {line} 行：文本含有半个代理对，UTF-8 无法存储；字节请用 base64 书写',
