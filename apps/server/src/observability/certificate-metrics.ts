@@ -17,7 +17,7 @@ export function collectCertificates(
   const invalid = family('kontiki_server_certificate_files_invalid');
   for (const each of [starts, expiries, connections]) each.clear();
   for (const side of ['client', 'peer'] as const) {
-    if (sides[side] !== undefined) invalid.value(side).set(Number(sides[side].hasInvalidFiles));
+    invalid.value(side).set(sides[side]?.hasInvalidFiles ? 1 : 0);
     for (const { kind, name, key, fromMs, untilMs } of sides[side]?.lifetimes() ?? []) {
       starts.value(side, kind, name, key).set(fromMs / 1000);
       expiries.value(side, kind, name, key).set(untilMs / 1000);
