@@ -24,12 +24,16 @@ export function startInstalled({ kontikid, readyUrl, ...options }: InstalledServ
   });
 }
 
-/** Starts a cluster of three members. */
-export async function startCluster(kontikid: string): Promise<readonly ServerProcess[]> {
+/** Starts a cluster of three members. @param options.peerTls  with certificates that the members make themselves */
+export async function startCluster(
+  kontikid: string,
+  options: { readonly peerTls?: boolean } = {},
+): Promise<readonly ServerProcess[]> {
   const free = await freePorts(6);
   const members = [0, 1, 2].map((i) => ({ name: `m${i}`, client: free[2 * i]!, peer: free[2 * i + 1]! }));
   const url = (port: number): string => `http://127.0.0.1:${port}`;
-  const initial = members.map(({ name, peer }) => `${name}=${url(peer)}`).join(',');
+  const peerUrl = (port: number): string => (options.peerTls ? `https://127.0.0.1:${port}` : url(port));
+  const initial = members.map(({ name, peer }) => `${name}=${peerUrl(peer)}`).join(',');
   return Promise.all(
     members.map(({ name, client, peer }) =>
       startInstalled({
@@ -38,7 +42,8 @@ export async function startCluster(kontikid: string): Promise<readonly ServerPro
         flags: [
           ...[`--name=${name}`, '--data-dir=data', `--initial-cluster=${initial}`],
           ...[`--listen-client-urls=${url(client)}`, `--advertise-client-urls=${url(client)}`],
-          ...[`--listen-peer-urls=${url(peer)}`, `--initial-advertise-peer-urls=${url(peer)}`],
+          ...[`--listen-peer-urls=${peerUrl(peer)}`, `--initial-advertise-peer-urls=${peerUrl(peer)}`],
+          ...(options.peerTls ? ['--peer-auto-tls'] : []),
         ],
       }),
     ),

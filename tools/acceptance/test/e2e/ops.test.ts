@@ -36,7 +36,7 @@ describe.skipIf(prometheusProgram === undefined)('with a cluster that works', ()
   let traffic: NodeJS.Timeout;
 
   beforeAll(async () => {
-    servers = await startCluster(join(repositoryRoot, 'bin', 'kontikid'));
+    servers = await startCluster(join(repositoryRoot, 'bin', 'kontikid'), { peerTls: true });
     prometheus = await Prometheus.startWith(prometheusProgram!, {
       'prometheus.yml': read('prometheus.yml').replaceAll('5s', '1s'),
       'rules.yml': read('rules.yml'),
