@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { planImport, planRestore } from '../src/actions/compare.js';
 import { planDelete } from '../src/actions/delete.js';
 import { planMove } from '../src/actions/move.js';
-import type { Plan, Step } from '../src/actions/plan.js';
+import { countOf, type Plan, type Step } from '../src/actions/plan.js';
 import { type Report, resumePlan, runPlan } from '../src/actions/run.js';
 import type { Key } from '../src/bytes.js';
 import { TransferError } from '../src/messages.js';
@@ -36,13 +36,28 @@ const disturbance = fc.oneof<fc.WeightedArbitrary<Disturbance>[]>(
     }),
   },
 );
+/** Chance alone rarely has another client write between a request whose response is lost and the next read. */
+const overwritten = fc
+  .array(
+    fc.record({
+      kind: fc.constant('put'),
+      key: fc.oneof(
+        source,
+        name.map((each) => `b/${each}`),
+      ),
+      value,
+    }),
+    { minLength: 1, maxLength: 2 },
+  )
+  .map((puts): Disturbance[] => [{ kind: 'lost response' }, ...puts]);
+const episode = fc.oneof({ weight: 8, arbitrary: disturbance.map((each) => [each]) }, overwritten);
 const scenario = fc.record({
   earlier: pairs,
   removed: fc.array(source, { maxLength: 4 }),
   later: pairs,
   to: fc.constantFrom('b/', 'b/', 'b/', 'a/c/'),
   maxTxnOps: fc.constantFrom(2, 3, 4, 128),
-  disturbances: fc.array(disturbance, { maxLength: 60, size: 'max' }),
+  disturbances: fc.array(episode, { maxLength: 60, size: 'max' }).map((episodes) => episodes.flat()),
   choices: fc.array(fc.constantFrom('same', 'without', 'with'), { maxLength: 4, size: 'max' }),
 });
 
@@ -156,6 +171,12 @@ it.each(KINDS)('%s writes only what was confirmed and reports the truth, whateve
         expect(total).toBeGreaterThanOrEqual(plan.count);
         expect(written.size).toBeLessThanOrEqual(done + unknown);
         for (const key of written) expect(isIn(taken, key) || isIn(uncertain, key), `${key} is reported`).toBe(true);
+        // A key that was deleted with its folder, and then added, is another key.
+        const leftAlone = changed.filter(({ reason }) => reason !== 'unknown');
+        for (const { key, reason } of leftAlone)
+          if (kind !== 'delete' || reason !== 'added') expect(written, `${key} is left alone`).not.toContain(key);
+        const notDone = countOf(leftSteps.filter(({ isUncertain }) => !isUncertain));
+        expect(done + unknown + notDone + leftAlone.length).toBe(total);
         const history = Array.from({ length: memory.revision - planned.revision + 1 }, (_, i) =>
           memory.at(planned.revision + i),
         );
@@ -165,7 +186,8 @@ it.each(KINDS)('%s writes only what was confirmed and reports the truth, whateve
         ).toBeGreaterThanOrEqual(done);
         for (const key of confirmed.keys) expect(isIn(open, key) || wasDone(key), `${key} is done or open`).toBe(true);
         const isTouched = (key: Key): boolean => store.touched.has(key) || store.touched.has(confirmed.targetOf(key));
-        for (const { key, reason } of changed) expect(isTouched(key) || reason === 'leaseEnded').toBe(true);
+        for (const { key, reason, step } of changed)
+          expect(isTouched(key) || reason === 'leaseEnded' || (reason === 'unknown' && Boolean(step.lease))).toBe(true);
         for (const key of changedSince) expect(store.touched).toContain(key);
         expect(report.ending === 'complete' && left > 0).toBe(false);
         seenEndings.add(report.ending).add(unknown > 0 ? 'unknown' : report.ending);

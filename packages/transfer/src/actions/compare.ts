@@ -13,7 +13,7 @@ import {
   type Step,
   sizeOf,
 } from './plan.js';
-import { foldersOf, readSelection, type Selected } from './selection.js';
+import { foldersOf, readKeys, readSelection, type Selected } from './selection.js';
 import { checkLeases } from './trial.js';
 
 /** Of a value that is replaced, so much is kept for the preview. The values in the cluster have no limit in sum. */
@@ -58,7 +58,11 @@ export async function planImport(
   const changes: Change[] = [];
   for (const batch of batchesOf(entries, limits)) {
     signal?.throwIfAborted();
-    const existing = new Map((await store.read(batch.map(({ key }) => key))).map((kv) => [kv.key, kv]));
+    const existing = await readKeys(
+      store,
+      batch.map(({ key }) => key),
+      { maxTxnOps: limits.maxTxnOps },
+    );
     for (const entry of batch) {
       const change = changeOf(entry.key, entry.value, existing.get(entry.key), entries.length);
       if (change.kind !== 'equal') checkSize(entry, sizeOf(change));

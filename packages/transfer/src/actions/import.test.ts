@@ -84,9 +84,19 @@ it('names a value that is too large, and an import that is, before it writes', a
   await expect(planImport(store, entriesOf(150))).rejects.toThrow('1000 are left of the quota');
 });
 
+it.each([{ maxTxnOps: 50 }, { maxTxnOps: 1 }, { maxRequestBytes: 1000 }])(
+  'shrinks its transactions to a limit that the server does not tell: %j',
+  async (limits) => {
+    const store = Object.assign(new MemoryStore(), limits);
+    const report = await runPlan(store, await planImport(store, entriesOf(100, 'v'.repeat(100))));
+    expect(report).toMatchObject({ ending: 'complete', done: 100, changedSince: [] });
+    expect(store.content.size).toBe(100);
+  },
+);
+
 it.each<[string, Partial<MemoryStore>]>([
-  ['request is too large', { maxRequestBytes: 100_000 }],
-  ['permission denied', { mayWrite: (key) => key !== 'k1200' }],
+  ['z does not fit into a transaction; raise --max-request-bytes or --max-txn-ops', { maxRequestBytes: 100_000 }],
+  ['etcdserver: permission denied', { mayWrite: (key) => key !== 'k1200' }],
 ])('writes nothing if the server would say half way: %s', async (message, settings) => {
   const store = Object.assign(new MemoryStore(), settings);
   store.stated = { ...store.stated, isRestricted: 'mayWrite' in settings };
@@ -94,7 +104,7 @@ it.each<[string, Partial<MemoryStore>]>([
   expect(await runPlan(store, plan)).toMatchObject({
     done: 0,
     unknown: 0,
-    error: { message: `etcdserver: ${message}` },
+    error: { message },
   });
   expect(store.content.size).toBe(0);
 });

@@ -109,6 +109,11 @@ export function countOf(steps: readonly Step[]): number {
   return steps.reduce((sum, { range }) => sum + (range?.count ?? 1), 0);
 }
 
+/** The key of a step, and its source. */
+export function keysOf({ key, source }: Step): readonly Key[] {
+  return source === undefined ? [key] : [key, source.key];
+}
+
 /** Groups steps so that the cluster accepts each group as one transaction. */
 export function batchesOf<Item extends Sized>(steps: readonly Item[], limits: Limits): Item[][] {
   const maxBytes = Math.min(limits.maxRequestBytes - REQUEST_OVERHEAD_BYTES, MAX_BATCH_BYTES);

@@ -1,9 +1,10 @@
 import type { Key } from '../bytes.js';
 import type { Store, StoredKey } from '../store.js';
-import type { ActionOptions, Plan, Step } from './plan.js';
+import { findTaken } from './history.js';
+import { type ActionOptions, keysOf, type Plan, type Step } from './plan.js';
 import { pagesOf, readKeys } from './selection.js';
 
-/** A key that is not as it was planned, and that the action has therefore left alone. */
+/** A key that is not as it was planned, and that the action has therefore left alone unless the reason is `unknown`. */
 export interface ChangedKey {
   readonly key: Key;
   /**
@@ -11,8 +12,9 @@ export interface ChangedKey {
    * - `taken`: its new name exists
    * - `leaseEnded`: the lease that it was to get
    * - `busy`: it has changed again before each attempt
+   * - `unknown`: a request without a response may have taken its step before the key changed
    */
-  readonly reason: 'modified' | 'deleted' | 'added' | 'taken' | 'leaseEnded' | 'busy';
+  readonly reason: 'modified' | 'deleted' | 'added' | 'taken' | 'leaseEnded' | 'busy' | 'unknown';
   /** Whether the action can go on with it. */
   readonly canInclude: boolean;
   readonly step: Step;
@@ -35,7 +37,7 @@ export interface Review {
 
 /**
  * Compares steps with the store. A range with a changed key becomes a step for each of its keys, and an accepted step
- * is brought up to date. Reads only the current revision.
+ * is brought up to date. Earlier revisions are read only for uncertain steps.
  */
 export async function review(
   store: Store,
@@ -52,7 +54,12 @@ export async function review(
     const revisions = await readKeys(store, single.flatMap(keysOf), { ...options, keysOnly: true });
     const doubtful = new Set(single.filter((step) => step.isAccepted || !isAsPlanned(step, revisions)));
     const found = await readKeys(store, [...doubtful].flatMap(keysOf), options);
+    const taken = await findTaken(store, single, found, options);
     for (const step of part) {
+      if (taken.has(step)) {
+        result.done.push({ step, revision: taken.get(step)! });
+        continue;
+      }
       // The lease of a source ends with the source.
       const lease = step.source === undefined && step.expected === 0 ? step.lease : '';
       if (lease && !isAlive.has(lease)) isAlive.set(lease, await store.hasLease(lease));
@@ -65,10 +72,6 @@ export async function review(
     onProgress?.('checking', at + part.length, steps.length);
   }
   return result;
-}
-
-function keysOf({ key, source }: Step): readonly Key[] {
-  return source === undefined ? [key] : [key, source.key];
 }
 
 function isAsPlanned({ key, expected, source }: Step, found: ReadonlyMap<Key, StoredKey>): boolean {

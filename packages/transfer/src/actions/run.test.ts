@@ -178,6 +178,24 @@ describe('after a request has failed', () => {
   });
 
   it.each([
+    [2, false, { ending: 'complete', done: 2, unknown: 0, changed: [], changedSince: ['b/1000'] }],
+    [1, false, { ending: 'complete', done: 1, unknown: 0, changed: [], changedSince: ['b/1000'] }],
+    [2, true, { done: 1, unknown: 1, changed: [{ key: 'a/1000', reason: 'unknown' }] }],
+  ])(
+    'a moved key that others overwrite is not left alone: %i keys, compacted: %s',
+    async (count, isCompacted, expected) => {
+      const store = filled(count);
+      store.write = async (transaction) => {
+        store.commit(transaction);
+        store.put([['b/1000', 'theirs']]);
+        if (isCompacted) store.compacted = store.revision;
+        throw new Error('Failed to fetch');
+      };
+      expect(await runPlan(store, await planMove(store, rename))).toMatchObject(expected);
+    },
+  );
+
+  it.each([
     'etcdserver: request timed out, possibly due to previous leader failure',
     'etcdserver: leader changed',
     'etcdserver: server stopped',

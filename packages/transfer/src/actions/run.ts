@@ -1,9 +1,20 @@
 /* Carries out a plan. Each transaction compares its keys, so what others have changed is never overwritten unasked. */
 import type { Key } from '../bytes.js';
+import { nameOf } from '../entries.js';
 import { TransferError } from '../messages.js';
 import type { Store } from '../store.js';
-import { type ActionOptions, batchesOf, countOf, type Plan, type Step, sizeOf, transactionOf } from './plan.js';
-import { isRefusal } from './refusals.js';
+import {
+  type ActionOptions,
+  batchesOf,
+  countOf,
+  type Limits,
+  type Plan,
+  REQUEST_OVERHEAD_BYTES,
+  type Step,
+  sizeOf,
+  transactionOf,
+} from './plan.js';
+import { exceededLimitOf, isRefusal } from './refusals.js';
 import { type ChangedKey, type DoneStep, type Review, review } from './review.js';
 import { checkLeases, isDenial, trialOf } from './trial.js';
 import { findAdded, findChangedSince, findUnequal } from './verify.js';
@@ -31,7 +42,7 @@ export interface Report {
   /** Keys whose turn has not come. */
   readonly left: number;
   readonly changed: readonly ChangedKey[];
-  /** Of `left` and `changed`, so many were in a request whose outcome is unknown. They may be done, or may yet be. */
+  /** Of `left` and `changed`, so many were in a request whose outcome is unknown. They may be done, or may yet be. In `changed` they have the reason `unknown`. */
   readonly unknown: number;
   /** Keys that are done, and that others have changed afterwards; `undefined` if the store could not be read at the end. */
   readonly changedSince: readonly Key[] | undefined;
@@ -94,6 +105,8 @@ class Run {
   readonly #changed: ChangedKey[];
   /** The next one is the last. A batch leaves only when it is known what has become of its steps. */
   #batches: Batch[] = [];
+  /** Those of the plan, or lower ones after the server has refused a transaction. */
+  #limits: Limits;
   #doneCount: number;
   /** Of the keys in `#batches`. */
   #leftCount = 0;
@@ -101,6 +114,7 @@ class Run {
   constructor(store: Store, { plan, doneSteps, leftSteps, changed, skipsChanged }: Start, options: RunOptions) {
     this.#store = store;
     this.#plan = plan;
+    this.#limits = plan.limits;
     this.#options = options;
     this.#skipsChanged = skipsChanged;
     this.#done = [...doneSteps];
@@ -177,7 +191,7 @@ class Run {
     try {
       revision = await this.#store.write(transactionOf(steps));
     } catch (error) {
-      return this.#recover(steps, error);
+      return exceededLimitOf(error) ? this.#shrink(steps, error) : this.#recover(steps, error);
     }
     if (revision !== undefined) {
       this.#pop();
@@ -186,6 +200,24 @@ class Run {
     const result = await review(this.#store, this.#plan, steps);
     this.#pop();
     this.#accept(result, attempts + 1);
+  }
+
+  /** Halves the limit that a transaction has exceeded, and groups the steps anew. @throws unless that can help */
+  async #shrink(refused: readonly Step[], error: unknown): Promise<void> {
+    const limit = exceededLimitOf(error);
+    // The user has confirmed a move or a duplicate that is atomic.
+    if (limit === undefined || (this.#plan.transactions === 1 && refused[0]!.source !== undefined)) throw error;
+    if (refused.length === 1) throw new TransferError('transfer.action.tooLarge', { key: nameOf(refused[0]!.key) });
+    const half = {
+      maxTxnOps: Math.ceil(transactionOf(refused).conditions.length / 2),
+      maxRequestBytes: REQUEST_OVERHEAD_BYTES + refused.reduce((sum, step) => sum + sizeOf(step), 0) / 2,
+    };
+    this.#limits = { ...this.#limits, [limit]: half[limit] };
+    const left = this.#left();
+    this.#batches = [];
+    this.#leftCount = 0;
+    this.#push(left, 0);
+    if (this.#doneCount === 0) await this.#try();
   }
 
   /** Finds out what a request that has failed has done. @throws its error, unless that has no more meaning */
@@ -211,7 +243,7 @@ class Run {
 
   #accept({ done, valid, changed }: Review, attempts: number): void {
     for (const each of done) this.#done.push(each);
-    for (const each of changed) this.#changed.push(each);
+    for (const each of changed) this.#addChanged(each);
     this.#doneCount += countOf(done.map(({ step }) => step));
     const [first] = valid;
     if (valid.length > 1 && attempts >= MAX_BATCH_ATTEMPTS) {
@@ -219,12 +251,16 @@ class Run {
       this.#push(valid.slice(half), MAX_BATCH_ATTEMPTS - 1);
       this.#push(valid.slice(0, half), MAX_BATCH_ATTEMPTS - 1);
     } else if (first !== undefined && first.range === undefined && attempts >= MAX_KEY_ATTEMPTS) {
-      this.#changed.push({ key: first.source?.key ?? first.key, reason: 'busy', canInclude: true, step: first });
+      this.#addChanged({ key: first.source?.key ?? first.key, reason: 'busy', canInclude: true, step: first });
     } else this.#push(valid, attempts);
   }
 
+  #addChanged(changed: ChangedKey): void {
+    this.#changed.push(changed.step.isUncertain ? { ...changed, reason: 'unknown' } : changed);
+  }
+
   #push(steps: readonly Step[], attempts: number): void {
-    for (const batch of batchesOf(steps, this.#plan.limits).reverse()) this.#batches.push({ steps: batch, attempts });
+    for (const batch of batchesOf(steps, this.#limits).reverse()) this.#batches.push({ steps: batch, attempts });
     this.#leftCount += countOf(steps);
   }
 
@@ -252,7 +288,11 @@ class Run {
     const trials = batches.filter((each) => this.#plan.limits.isRestricted || each === largest || each === longest);
     for (const [i, steps] of trials.entries()) {
       this.#options.signal?.throwIfAborted();
-      await this.#store.write(trialOf(steps, { hasValues: steps === largest }));
+      try {
+        await this.#store.write(trialOf(steps, { hasValues: steps === largest }));
+      } catch (error) {
+        return this.#shrink(steps, error);
+      }
       this.#options.onProgress?.('checking', Math.floor((this.#leftCount * (i + 1)) / trials.length), this.#leftCount);
     }
   }

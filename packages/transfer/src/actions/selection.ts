@@ -2,6 +2,7 @@ import { endOfPrefix, type Key } from '../bytes.js';
 import { TransferError } from '../messages.js';
 import type { KeyRange, ReadKeysOptions, Store, StoredKey } from '../store.js';
 import { type ActionOptions, readLimits } from './plan.js';
+import { exceededLimitOf } from './refusals.js';
 
 /** A key, or all keys with a prefix. The entries of a selection do not overlap. */
 export type Selected =
@@ -49,16 +50,23 @@ export async function* pagesOf(
   }
 }
 
-/** Reads any number of single keys. @param maxTxnOps  of the store */
+/** Reads any number of single keys, in smaller requests if the store refuses one. @param maxTxnOps  of the store */
 export async function readKeys(
   store: Pick<Store, 'read'>,
   keys: readonly Key[],
   { signal, maxTxnOps, ...options }: Options & { readonly maxTxnOps: number },
 ): Promise<ReadonlyMap<Key, StoredKey>> {
   const found = new Map<Key, StoredKey>();
-  for (let at = 0; at < keys.length; at += maxTxnOps) {
+  for (let at = 0, size = maxTxnOps; at < keys.length; ) {
     signal?.throwIfAborted();
-    for (const kv of await store.read(keys.slice(at, at + maxTxnOps), options)) found.set(kv.key, kv);
+    const part = keys.slice(at, at + size);
+    try {
+      for (const kv of await store.read(part, options)) found.set(kv.key, kv);
+      at += part.length;
+    } catch (error) {
+      if (part.length === 1 || exceededLimitOf(error) === undefined) throw error;
+      size = Math.ceil(part.length / 2);
+    }
   }
   return found;
 }

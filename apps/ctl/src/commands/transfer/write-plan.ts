@@ -53,17 +53,21 @@ export function printReport(report: Report, { stdout, stderr }: Pick<Host, 'stdo
   };
   list(
     'Keys that another client has changed meanwhile, and that are left as they are',
-    changed.map(({ key }) => key),
+    changed.flatMap(({ key, reason }) => (reason === 'unknown' ? [] : [key])),
+  );
+  list(
+    'Keys that another client has changed, and of which it is not known whether they were written before',
+    changed.flatMap(({ key, reason }) => (reason === 'unknown' ? [key] : [])),
   );
   list('Keys that another client has changed after they were written', changedSince ?? []);
   if (changedSince === undefined && done > 0) stderr.write('The written keys could not be read again to check them\n');
-  if (ending === 'complete') return stdout.write(`Wrote ${done} keys\n`);
+  const uncertain = unknown === 0 ? '' : `, and it is not known whether ${unknown} more were or will be`;
+  if (ending === 'complete') return stdout.write(`Wrote ${done} keys${uncertain && `${uncertain} written`}\n`);
   const cause = {
     failed: (report.error as Error | undefined)?.message,
     stopped: 'interrupted',
     changed: 'keys have changed meanwhile: --on-conflict=skip goes on without them, and overwrite with them',
   }[ending];
-  const uncertain = unknown === 0 ? '' : `, and it is not known whether ${unknown} more were or will be`;
   const next = ending === 'changed' ? '' : '. The same command continues the import';
   const state =
     done + unknown === 0 ? 'Nothing was written' : `${done} of ${total} keys were written${uncertain}${next}`;
