@@ -38,6 +38,7 @@ export const actions = {
   'changed.leaseEnded': 'stays out: its lease has ended',
   'changed.modified': 'was written',
   'changed.taken': 'stays out: its new name exists',
+  'changed.unknown': 'is not known: it may have been done before others changed the key',
   'changed.with.delete': 'With them, these keys are deleted whatever value they have by then.',
   'changed.with.duplicate': 'With them, those that exist are copied with the value that they have by then.',
   'changed.with.import':

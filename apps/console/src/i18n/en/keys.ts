@@ -102,11 +102,13 @@ export const keys = {
   'tree.emptyPrefix': 'There are no keys that begin with {prefix}',
   'tree.more': 'Loading…',
   'ttl.change': 'Change the time to live…',
+  'ttl.deleted': 'This key has been deleted meanwhile.',
   'ttl.explained':
     'The time runs from now, and then the key is deleted. With an empty field the key never expires. Its value stays.',
   'ttl.leavesLease':
     'The key leaves the lease {lease}. A program that renews this lease no longer keeps the key alive; the other keys of the lease stay as they are.',
   'ttl.now': 'Time to live now:',
+  'ttl.recreated': 'This key was deleted and written again meanwhile. Saving applies to the new key.',
   'ttl.remove': 'Never expire',
   'upload.explained': 'The bytes of the file become the value, as they are.',
   'upload.new': 'Upload a file as a key…',

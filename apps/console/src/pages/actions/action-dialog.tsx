@@ -45,14 +45,15 @@ export function ActionDialog({ action }: { readonly action: Action }): JSX.Eleme
 /** What was and was not done, in a line. */
 export function reportText({ kind }: Action, report: Report): string {
   const { ending, left, unknown, changed, changedSince } = report;
-  const unknownChanged = changed.filter(({ step }) => step.isUncertain).length;
+  const unknownChanged = changed.filter(({ reason }) => reason === 'unknown').length;
+  const leftAlone = changed.length - unknownChanged;
   const notDone = left - (unknown - unknownChanged);
   return [
     ending !== 'complete' && t('action.unfinished'),
     doneText(kind, report),
     unknown > 0 && t('action.unknown', { count: unknown }),
     notDone > 0 && t('action.left', { count: notDone }),
-    changed.length > 0 && t('action.changed', { count: changed.length }),
+    leftAlone > 0 && t('action.changed', { count: leftAlone }),
     changedSince === undefined && t('action.unchecked'),
     changedSince !== undefined && changedSince.length > 0 && t('action.since', { count: changedSince.length }),
   ]

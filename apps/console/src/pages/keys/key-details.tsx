@@ -1,6 +1,6 @@
 import { decodeText, fromBytes, fromUtf8, type Key, showKey } from '@kontiki/transfer';
 import type { ComponentChildren, JSX } from 'preact';
-import { useMemo, useState } from 'preact/hooks';
+import { useMemo, useRef, useState } from 'preact/hooks';
 import type { KeyValue } from '../../api/range-response.js';
 import { t } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
@@ -49,6 +49,9 @@ export function KeyDetails({ name, revision, isReadOnly, onChanged }: KeyDetails
   const [editing, setEditing] = useState(draft && { kv: draft.base });
   const isEditing = editing !== undefined;
   const [asked, setAsked] = useState<'move' | 'duplicate' | 'upload' | 'ttl' | 'restore' | 'delete'>();
+  /** A dialog stays, with what was entered, whatever becomes of the key. */
+  const last = useRef(kv);
+  last.current = kv ?? last.current;
   // Only root may read the roles of others.
   const tabs = TABS.filter((each) => each !== 'access' || rights.value.isRoot);
   const tab = tabs.find((each) => each === router.route.value.params['tab']) ?? 'value';
@@ -144,8 +147,8 @@ export function KeyDetails({ name, revision, isReadOnly, onChanged }: KeyDetails
       {asked === 'restore' && (
         <RestoreDialog revision={revision!} {...{ selection, onClose }} onComplete={() => router.set({ rev: '' })} />
       )}
-      {asked === 'ttl' && kv !== undefined && <TtlDialog {...{ kv, onChanged, onClose }} />}
-      {asked === 'upload' && kv !== undefined && <UploadDialog name={name} {...{ kv, onChanged, onClose }} />}
+      {asked === 'ttl' && <TtlDialog kv={last.current!} isDeleted={kv === undefined} {...{ onChanged, onClose }} />}
+      {asked === 'upload' && <UploadDialog name={name} kv={last.current!} {...{ onChanged, onClose }} />}
       {(asked === 'move' || asked === 'duplicate') && (
         <MoveDialog
           kind={asked}

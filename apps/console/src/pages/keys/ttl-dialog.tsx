@@ -9,8 +9,9 @@ import { keyLabel } from '../../values/key-label.js';
 import { parseTtl } from './parse-ttl.js';
 
 interface TtlDialogProps {
-  /** Follows changes. */
+  /** Follows changes. Of a deleted key, its last state. */
   readonly kv: KeyValue;
+  readonly isDeleted: boolean;
   readonly onChanged: () => void;
   readonly onClose: () => void;
 }
@@ -19,14 +20,16 @@ interface TtlDialogProps {
 const MAX_ATTEMPTS = 10;
 
 /** Gives a key a lease of its own, or none. Its value and the other keys of its present lease stay as they are. */
-export function TtlDialog({ kv, onChanged, onClose }: TtlDialogProps): JSX.Element {
+export function TtlDialog({ kv, isDeleted, onChanged, onClose }: TtlDialogProps): JSX.Element {
   const { keys } = useSession();
   const [ttl, setTtl] = useState('');
+  const [firstCreated] = useState(kv.createRevision);
   const run = async (): Promise<void> => {
     const ttlSeconds = parseTtl(ttl);
     for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       const { kv: current } = await keys.get(kv.key);
-      if (current?.lease !== kv.lease) break;
+      if (current === undefined) throw new Error(t('ttl.deleted'));
+      if (current.createRevision !== kv.createRevision || current.lease !== kv.lease) break;
       if (ttlSeconds === 0 && current.lease === '') return;
       const { key, value, modRevision: expected } = current;
       if ((await keys.put({ key, value, expected, ttlSeconds })) !== undefined) return onChanged();
@@ -44,6 +47,11 @@ export function TtlDialog({ kv, onChanged, onClose }: TtlDialogProps): JSX.Eleme
       <p>
         <strong class="key-name">{keyLabel(kv.key)}</strong>
       </p>
+      {(isDeleted || kv.createRevision !== firstCreated) && (
+        <p class="note" role="alert">
+          {t(isDeleted ? 'ttl.deleted' : 'ttl.recreated')}
+        </p>
+      )}
       <p>
         {t('ttl.now')} {kv.lease === '' ? t('key.ttlHint') : <TimeLeft key={kv.lease} lease={kv.lease} />}
       </p>

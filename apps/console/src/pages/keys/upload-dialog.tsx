@@ -9,6 +9,7 @@ import { bytesOfFile } from '../../values/file-bytes.js';
 import { FolderNameNote } from './folder-name-note.js';
 import { selecting } from './links.js';
 import { problemOfFile, type SyntaxProblem } from './problems.js';
+import { usePut } from './use-put.js';
 
 interface UploadDialogProps {
   /** Of the key whose value is replaced, or the beginning of a new one. */
@@ -21,7 +22,8 @@ interface UploadDialogProps {
 
 /** Stores the bytes of a file as a value. */
 export function UploadDialog({ name: start, kv, onChanged, onClose }: UploadDialogProps): JSX.Element {
-  const { keys, router, transferStore } = useSession();
+  const { router, transferStore } = useSession();
+  const put = usePut();
   // The key follows changes, but only what was seen is replaced.
   const [base] = useState(kv);
   const [file, setFile] = useState<File>();
@@ -45,7 +47,7 @@ export function UploadDialog({ name: start, kv, onChanged, onClose }: UploadDial
     }
     // Checking a long file takes time, in which the user may have canceled or chosen another one.
     if (chosen.current !== attempt) return 'ask';
-    const saved = await keys.put({ key, value, expected: base?.modRevision ?? 0 });
+    const saved = await put({ key, value, expected: base?.modRevision ?? 0 });
     if (saved === undefined) throw new Error(t(base === undefined ? 'key.exists' : 'key.changedMeanwhile'));
     router.set(selecting({ key }));
     onChanged();

@@ -1,7 +1,6 @@
 import type { Key } from '@kontiki/transfer';
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { GatewayError } from '../../api/gateway.js';
 import type { KeyValue } from '../../api/range-response.js';
 import { t } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
@@ -13,6 +12,7 @@ import { runJob } from '../../worker/run-job.js';
 import { MergeDialog } from './merge-dialog.js';
 import { parseTtl } from './parse-ttl.js';
 import { problemOf, type SyntaxProblem } from './problems.js';
+import { usePut } from './use-put.js';
 
 interface ValueEditorProps {
   /** Empty while a new key has no name. */
@@ -38,6 +38,7 @@ export function ValueEditor({
   onCancel,
 }: ValueEditorProps): JSX.Element {
   const { keys } = useSession();
+  const put = usePut();
   const task = useTask();
   const id = isNew ? '' : name;
   const draft = drafts.get(id);
@@ -51,8 +52,6 @@ export function ValueEditor({
   /** An invalid text is saved by the second click. */
   const [warning, setWarning] = useState<SyntaxProblem>();
   const isCanceled = useRef(false);
-  /** Whether an attempt to save may have been applied. */
-  const isUncertain = useRef(false);
 
   const change = (next: string, from = base): void => {
     setText(next);
@@ -77,17 +76,10 @@ export function ValueEditor({
       const problem = await problemOf(text, format, name, base?.value);
       if (isCanceled.current) return;
       if (problem !== undefined && problem.message !== warning?.message) return setWarning(problem);
-      const revision = await keys
-        .put({ key: name, value, expected: base?.modRevision ?? 0, ttlSeconds })
-        .catch((error) => {
-          isUncertain.current ||= error instanceof GatewayError && error.isOutcomeUnknown;
-          throw error;
-        });
+      const revision = await put({ key: name, value, expected: base?.modRevision ?? 0, ttlSeconds });
       if (revision !== undefined && drafts.get(id)?.text === typed?.text) return end(onSaved);
       const { kv: current } = await keys.get(name, revision);
-      const isMine = current?.value.length === value.length && value.every((byte, at) => byte === current.value[at]);
-      // An earlier attempt, whose outcome was unknown, has arrived.
-      if (revision !== undefined || (isMine && isUncertain.current)) return keepLaterTyping(current!, typed);
+      if (revision !== undefined) return keepLaterTyping(current!, typed);
       if (isNew) throw new Error(t('key.exists'));
       if (current !== undefined) return setTheirs(current);
       setBase(undefined);
