@@ -84,7 +84,7 @@ it('names a value that is too large, and an import that is, before it writes', a
   await expect(planImport(store, entriesOf(150))).rejects.toThrow('1000 are left of the quota');
 });
 
-it.each([{ maxTxnOps: 50 }, { maxTxnOps: 1 }, { maxRequestBytes: 1000 }])(
+it.each<Partial<MemoryStore>>([{ maxTxnOps: 50 }, { maxTxnOps: 1 }, { maxRequestBytes: 1000 }])(
   'shrinks its transactions to a limit that the server does not tell: %j',
   async (limits) => {
     const store = Object.assign(new MemoryStore(), limits);
