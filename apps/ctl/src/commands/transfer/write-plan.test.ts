@@ -49,3 +49,12 @@ it('does not call a request failed that has timed out', async () => {
     '128 of 300 keys were written, and it is not known whether 128 more',
   );
 });
+
+it('fails if it has skipped a key whose outcome is unknown', async () => {
+  const store = new MemoryStore();
+  const report = await writePlan(store, await planImport(store, entries), 'skip', {});
+  const output = { write: () => {} } as unknown as Host['stdout'];
+  const print = (unknown: number) => () => printReport({ ...report, unknown }, { stdout: output, stderr: output });
+  expect(print(0)).not.toThrow();
+  expect(print(1)).toThrow('not known whether 1 more');
+});

@@ -62,13 +62,14 @@ export function printReport(report: Report, { stdout, stderr }: Pick<Host, 'stdo
   list('Keys that another client has changed after they were written', changedSince ?? []);
   if (changedSince === undefined && done > 0) stderr.write('The written keys could not be read again to check them\n');
   const uncertain = unknown === 0 ? '' : `, and it is not known whether ${unknown} more were or will be`;
-  if (ending === 'complete') return stdout.write(`Wrote ${done} keys${uncertain && `${uncertain} written`}\n`);
+  if (ending === 'complete' && unknown === 0) return stdout.write(`Wrote ${done} keys\n`);
   const cause = {
     failed: (report.error as Error | undefined)?.message,
     stopped: 'interrupted',
+    complete: 'the response to a write was lost: check the keys above',
     changed: 'keys have changed meanwhile: --on-conflict=skip goes on without them, and overwrite with them',
   }[ending];
-  const next = ending === 'changed' ? '' : '. The same command continues the import';
+  const next = ending === 'changed' || ending === 'complete' ? '' : '. The same command continues the import';
   const state =
     done + unknown === 0 ? 'Nothing was written' : `${done} of ${total} keys were written${uncertain}${next}`;
   throw new Exit(ending === 'stopped' ? ExitCode.Interrupted : ExitCode.Error, `${cause}\n${state}`);
