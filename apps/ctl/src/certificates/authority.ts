@@ -2,6 +2,7 @@ import { createPrivateKey, generateKeyPairSync, type KeyObject, randomBytes, typ
 import { type Purpose, privateKeyOf, readCertificates, readFields, readPemFile } from '@kontiki/daemon/tls';
 import { type Chain, endOf, isSelfSigned, pathOf, pemOf, timeText, titleOf } from './chain.js';
 import { ASK_ISSUER, diagnose, type Remedies } from './diagnose.js';
+import { isExposed } from './file-access.js';
 import { type Scope, type Signer, type Subject, signAgain, signAuthority, signLeaf } from './signing.js';
 
 export const AUTHORITY_VALID_MS: number = 3650 * 86_400_000;
@@ -31,6 +32,8 @@ interface Parts extends Pick<AuthoritySource, 'crossSigned' | 'renewal' | 'inter
   readonly chain: Chain;
   readonly key: KeyObject;
   readonly keyText: string;
+  /** Of an encrypted key. */
+  readonly passphrase?: string;
 }
 
 /** A CA with its key. It returns no certificate that a member would reject. */
@@ -62,7 +65,10 @@ export class Authority {
   static async read(source: AuthoritySource): Promise<Authority> {
     const { certFile, keyFile } = source;
     const all = await readCertificates(certFile);
-    const { key, keyText } = await readKey(source);
+    const secret = await readKey(source);
+    const { key } = secret;
+    if (await isExposed(keyFile))
+      source.warn(`the mode of ${keyFile} lets every user read the key of the CA: run chmod o-r on it`);
     const [own] = all.filter((each) => each.checkPrivateKey(key)).sort((a, b) => endOf(b) - endOf(a));
     if (own === undefined) throw new Error(`${keyFile} is not the key of ${certFile}`);
     const { isCa, maySignCertificates } = readFields(own);
@@ -71,7 +77,7 @@ export class Authority {
     }
     const known = [...all, ...(source.issuers ?? [])];
     const chain = isSelfSigned(own) ? [own] : pathOf([own, ...known], known.filter(isSelfSigned)).path;
-    return new Authority({ ...source, chain, key, keyText });
+    return new Authority({ ...source, chain, ...secret });
   }
 
   get certificate(): X509Certificate {
@@ -113,6 +119,13 @@ export class Authority {
     return signAgain(successor, this.#signer, Math.min(...[...this.chain, successor].map(endOf)));
   }
 
+  /** The key of a successor, encrypted with the passphrase of this CA. `undefined` if this one was given without one. */
+  encryptKeyOf(successor: Authority): string | undefined {
+    const { passphrase } = this.#parts;
+    if (passphrase === undefined) return undefined;
+    return successor.#parts.key.export({ type: 'pkcs8', format: 'pem', cipher: 'aes-256-cbc', passphrase }).toString();
+  }
+
   /** No certificate outlasts its CAs: its own date would hide the day on which it stops working. */
   #endAfter(validMs: number): number {
     const first = this.chain.toSorted((a, b) => endOf(a) - endOf(b))[0]!;
@@ -144,22 +157,23 @@ export class Authority {
   }
 }
 
-async function readKey({ keyFile, askPassphrase }: AuthoritySource): Promise<Pick<Parts, 'key' | 'keyText'>> {
+async function readKey({
+  keyFile,
+  askPassphrase,
+}: AuthoritySource): Promise<Pick<Parts, 'key' | 'keyText' | 'passphrase'>> {
   const file = await readPemFile(keyFile);
   if (!file.blocks.some(({ isEncrypted }) => isEncrypted)) {
     const keyText = privateKeyOf(file);
     return { key: createPrivateKey(keyText), keyText };
   }
+  const missing = `${keyFile} is encrypted, and no passphrase was given: type it on a terminal, or pass it on standard input`;
   const passphrase = await askPassphrase(`Passphrase of ${keyFile}: `).catch((cause: unknown) => {
-    const remedy = `pass it decrypted, as in --ca-key <(openssl pkey -in ${keyFile} -passin env:PASSPHRASE)`;
-    throw new Error(`${keyFile} is encrypted, and there is no terminal to ask for the passphrase: ${remedy}`, {
-      cause,
-    });
+    throw new Error(missing, { cause });
   });
   try {
-    return { key: createPrivateKey({ key: file.bytes, passphrase }), keyText: file.bytes.toString() };
+    return { key: createPrivateKey({ key: file.bytes, passphrase }), keyText: file.bytes.toString(), passphrase };
   } catch (cause) {
-    throw new Error(`the passphrase does not decrypt ${keyFile}`, { cause });
+    throw new Error(passphrase === '' ? missing : `the passphrase does not decrypt ${keyFile}`, { cause });
   }
 }
 

@@ -1,11 +1,20 @@
 import { existsSync } from 'node:fs';
-import { mkdir, readdir, readFile, rm } from 'node:fs/promises';
+import { readdir, readFile, rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { readCertificates } from '@kontiki/daemon/tls';
 import { type DirectoryLock, DirectoryLockedError } from '@kontiki/std';
 import { nodeFileSystem } from '@kontiki/std/node';
 import type { Chain } from './chain.js';
-import { createFolder, type Files, isUnfinished, removeUnfinished, renameFile, replaceFile } from './durable-files.js';
+import {
+  createFolder,
+  type Files,
+  isUnfinished,
+  makeFolder,
+  removeUnfinished,
+  renameFile,
+  replaceFile,
+} from './durable-files.js';
+import { isForbidden, ownerFor } from './file-access.js';
 import { checkName, type MemberUrls } from './member-address.js';
 
 /** The common name of all members, and of nobody else. It is no user, so a member's certificate can read no key. */
@@ -56,9 +65,12 @@ export class ClusterFolder implements AsyncDisposable {
   /** @throws Error if it is none */
   static async open(path: string): Promise<ClusterFolder> {
     const file = join(path, STATE_FILE);
+    await checkAccess(path, []);
     if (existsSync(join(path, PLAN_FILE))) throw new Error(`\`cluster init\` was interrupted in ${path}: run it again`);
     if (!existsSync(file)) throw new Error(`there is no ${file}: name the folder of \`cluster init\` with --dir`);
-    return new ClusterFolder(path, await readState(file));
+    const state = await readState(file);
+    await checkAccess(path, [ADMIN, ...state.trusted.map((number) => join('ca', String(number)))]);
+    return new ClusterFolder(path, state);
   }
 
   /** Keeps other commands from changing it until it is disposed of. @throws Error if it is none, or in use */
@@ -93,7 +105,7 @@ export class ClusterFolder implements AsyncDisposable {
     const entries = await leftoversIn(path);
     for (const name of entries) if (name !== PLAN_FILE) await rm(join(path, name), { recursive: true });
     await replaceFile(plan, stateText(folder.state));
-    for (const [name, files] of folders) await createFolder(join(path, name), files);
+    for (const [name, files] of folders) await folder.createFolder(name, files);
     await renameFile(plan, join(path, STATE_FILE));
     return folder;
   }
@@ -118,6 +130,11 @@ export class ClusterFolder implements AsyncDisposable {
     for (const { name, kind } of await this.holders()) {
       if (kind === 'client') await replaceFile(this.at(name, 'env'), this.environment(name));
     }
+  }
+
+  /** Creates a subfolder, which belongs to the owner of this folder also if root creates it. */
+  async createFolder(name: string, files: Files): Promise<void> {
+    await createFolder(this.at(name), files, await ownerFor(this.path));
   }
 
   /** A path in it. */
@@ -213,8 +230,17 @@ export function shellWord(text: string): string {
   return /^[\w./:,@=-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
 }
 
+/** @throws Error if this user may not read the folder, or one of these subfolders */
+async function checkAccess(path: string, names: readonly string[]): Promise<void> {
+  for (const folder of [path, ...names.map((name) => join(path, name))]) {
+    if (!(await isForbidden(folder))) continue;
+    const remedy = `run the command as its owner, or take the folder over: sudo chown -R "$(id -u)" ${shellWord(path)}`;
+    throw new Error(`this user may not read ${folder}: ${remedy}`);
+  }
+}
+
 async function lock(path: string): Promise<DirectoryLock> {
-  await mkdir(join(path, LOCK_FOLDER), { recursive: true, mode: 0o700 });
+  await makeFolder(join(path, LOCK_FOLDER), existsSync(path) ? await ownerFor(path) : undefined);
   return nodeFileSystem.lock(join(path, LOCK_FOLDER)).catch((cause: unknown) => {
     if (!(cause instanceof DirectoryLockedError)) throw cause;
     throw new Error(`another command is changing ${path} (${cause.holder}): repeat this one when it has ended`, {

@@ -1,7 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { mkdir, mkdtemp, open, readdir, realpath, rename, rm, stat } from 'node:fs/promises';
+import { chown, mkdir, mkdtemp, open, readdir, realpath, rename, rm, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
+import { type Owner, ownerFor } from './file-access.js';
 
 /** Texts by file name. */
 export type Files = Readonly<Record<string, string>>;
@@ -12,12 +13,13 @@ function modeOf(path: string): number {
 }
 
 /** Creates a folder with all its files or not at all. @throws Error if there is one with files */
-export async function createFolder(path: string, files: Files): Promise<void> {
-  await mkdir(dirname(path), { recursive: true, mode: 0o700 });
+export async function createFolder(path: string, files: Files, owner?: Owner): Promise<void> {
+  await makeFolder(dirname(path), owner);
   const unfinished = await mkdtemp(unfinishedName(path));
   try {
     for (const [name, text] of Object.entries(files))
-      await writeNew(join(unfinished, name), text, { mode: modeOf(name) });
+      await writeNew(join(unfinished, name), text, { mode: modeOf(name), ...owner });
+    if (owner !== undefined) await chown(unfinished, owner.uid, owner.gid);
     await syncFolder(unfinished);
     await rename(unfinished, path);
   } catch (cause) {
@@ -33,13 +35,19 @@ export async function createFolder(path: string, files: Files): Promise<void> {
   await syncFolder(dirname(path));
 }
 
+/** Creates an empty folder, unless there is one. */
+export async function makeFolder(path: string, owner: Owner | undefined): Promise<void> {
+  const created = await mkdir(path, { recursive: true, mode: 0o700 });
+  if (created !== undefined && owner !== undefined) await chown(path, owner.uid, owner.gid);
+}
+
 /** Writes a file in one step, so that a member reads the old or the new one. Owner, mode and links to it are kept. */
 export async function replaceFile(given: string, text: string): Promise<void> {
   const path = await realpath(given).catch(() => given);
   const old = await stat(path).catch(() => undefined);
   const unfinished = unfinishedName(path) + randomBytes(4).toString('hex');
   try {
-    await writeNew(unfinished, text, old ?? { mode: modeOf(path) });
+    await writeNew(unfinished, text, old ?? { mode: modeOf(path), ...(await ownerFor(dirname(path))) });
     await rename(unfinished, path);
   } finally {
     await rm(unfinished, { force: true });

@@ -1,5 +1,5 @@
 import { X509Certificate } from 'node:crypto';
-import { cpSync, mkdirSync, rmSync } from 'node:fs';
+import { chmodSync, chownSync, cpSync, mkdirSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { freePorts } from '@kontiki-tools/harness';
 import { describe, expect, it } from 'vitest';
 import { CA_EXTENSIONS, hasOpenssl, Workbench } from './workbench.js';
@@ -109,6 +109,37 @@ describe.skipIf(!hasOpenssl)('changes of a folder and of files', { timeout: 60_0
     const both = await Promise.all([1, 2].map(() => bench.ctl('cert replace-ca start --dir @/c')));
     for (const { stderr } of both) expect(stderr).toMatch(/^$|another command is changing/);
     expect(Object.keys(bench.contents('c/ca')).filter((name) => name.endsWith('.key'))).toHaveLength(2);
+  });
+
+  it.each(['ca/1/ca.key', 'admin/password'])('finds that everybody can read %s', async (name) => {
+    using bench = await prepared();
+    bench.write('c/admin/password', 'secret');
+    chmodSync(bench.at(`c/${name}`), 0o644);
+    for (const line of ['cert check @/c', 'cert check --dir @/c']) await changesNothing(bench, line, `o-r @/c/${name}`);
+    expect((await bench.ctl('cert renew --dir @/c')).stderr.includes('lets every user')).toBe(name.endsWith('.key'));
+  });
+
+  it.skipIf(process.geteuid?.() !== 0)("gives what root creates to the folder's owner", async () => {
+    using bench = await prepared();
+    rmSync(bench.at('c/.lock'), { recursive: true });
+    const paths = () => ['', ...readdirSync(bench.at('c'), { recursive: true })].map((name) => bench.at(`c/${name}`));
+    for (const path of paths()) chownSync(path, 65_534, 65_534);
+    rmSync(bench.at('c/m1/ca.crt'));
+    for (const line of ['renew', 'replace-ca start', 'issue bob --offline'])
+      await succeeds(bench, `cert ${line} --dir @/c`);
+    expect(paths().filter((path) => statSync(path).uid !== 65_534)).toEqual([]);
+  });
+
+  it('encrypts the successor of an encrypted key, and tells a missing passphrase from a wrong one', async () => {
+    using bench = await prepared();
+    bench.write('plain.key', bench.read('c/ca/1/ca.key'));
+    bench.write('c/ca/1/ca.key', bench.openssl('pkey -in plain.key -aes256 -passout pass:secret'));
+    await changesNothing(bench, 'cert renew --dir @/c', 'no passphrase was given');
+    expect((await bench.ctl('cert replace-ca start --dir @/c', { stdin: 'secret' })).code).toBe(0);
+    expect(bench.read('c/ca/2/ca.key')).toContain('ENCRYPTED');
+    bench.openssl('pkey -in c/ca/2/ca.key -passin pass:secret');
+    await succeeds(bench, 'cert replace-ca abort --dir @/c');
+    expect((await bench.ctl('cert replace-ca start --dir @/c --ca-key @/plain.key')).stderr).toContain('not encrypted');
   });
 
   it('removes the keys that killed commands have left', async () => {

@@ -86,6 +86,14 @@ async function copyAndConnect(...clients: readonly string[]): Promise<void> {
   for (const client of ['c/admin', 'c/alice', ...clients]) expect(await canWrite(client), client).toBe(true);
 }
 
+/** After a kill that has left the files and cluster.json at odds, the check fails and names only the step to repeat. */
+async function checkNames(step: string): Promise<void> {
+  if (bench.read('c/cluster.json') === bench.read('saved/cluster.json')) return;
+  const { code, stdout, stderr } = await ctl('cert check');
+  expect([code, stderr]).toEqual([1, expect.stringContaining(`replace-ca ${step}`)]);
+  for (const remedy of (stdout + stderr).match(/Remedy: .*/g)!) expect(remedy).toContain(`replace-ca ${step}`);
+}
+
 beforeAll(async () => {
   ports = await freePorts(4);
 });
@@ -201,6 +209,7 @@ describe('the life of a cluster, with a kill between any two writes', { timeout:
     await changesNothing('cert replace-ca finish --clients-updated', 'no replacement is under way');
     await killEverywhere('cert replace-ca start', async () => {
       await copyAndConnect('first');
+      await checkNames('start');
       await changesNothing('cert replace-ca switch', 'cert replace-ca start');
     });
     await changesNothing('cert replace-ca switch', 'm1 rejects the new CA');
@@ -211,6 +220,7 @@ describe('the life of a cluster, with a kill between any two writes', { timeout:
   it('cert replace-ca switch', async () => {
     await killEverywhere('cert replace-ca switch', async () => {
       await copyAndConnect('first');
+      await checkNames('switch');
       await changesNothing('cert replace-ca finish --clients-updated', 'the step before is not complete');
     });
     await changesNothing('cert replace-ca finish --clients-updated', 'm1 still presents its old certificate');
@@ -228,7 +238,10 @@ describe('the life of a cluster, with a kill between any two writes', { timeout:
     // As an API server, which reads its certificate for each connection and its CA file only once.
     copy('first', 'not-restarted');
     copy('c/alice/client.crt', 'not-restarted/client.crt');
-    await killEverywhere('cert replace-ca finish --clients-updated', () => copyAndConnect('not-restarted'));
+    await killEverywhere('cert replace-ca finish --clients-updated', async () => {
+      await copyAndConnect('not-restarted');
+      await checkNames('finish');
+    });
     await changesNothing('cert check', 'm1 still trusts the CA that was replaced');
     await copyAndConnect('not-restarted');
     await succeeds('cert check');

@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs';
 import { rpc } from '@kontiki/proto';
 import { checkNewName } from '../../certificates/cluster-folder.js';
-import { createFolder } from '../../certificates/durable-files.js';
 import { type Bootstrap, memberFiles, startCommand } from '../../certificates/folder-files.js';
 import { checkMembers, type MemberUrls, parseMember } from '../../certificates/member-address.js';
 import type { Run } from '../../command-line/command.js';
@@ -40,7 +39,7 @@ export const add: Run = async (invocation) => {
   const request = { peerURLs: [peerUrl], isLearner: true, autoPromote: true };
   const added = waiting ?? (await admin.call(rpc.ClusterDefinition.methods.memberAdd, request)).member!;
   await folder.setMembers([...existing, member]);
-  await createFolder(folder.at(name), files);
+  await folder.createFolder(name, files);
   host.stdout.write(`Added ${name} as a learner. Copy its folder, and start the member beside the folder:
    ${folder.at(name)} to ${member.hosts[0]}: ${startCommand(name)}
 Kontiki promotes it when it has kept up for a minute. With etcd: kontikictl member promote ${added.ID.toString(16)}

@@ -30,10 +30,15 @@ export function openFolder(invocation: Invocation): Promise<ClusterFolder> {
   return ClusterFolder.openToChange(folderPathOf(invocation));
 }
 
-/** For members that run and have no leader. Only the log of a peer has the address that it sees. */
+/** For members that run and have no leader. */
 export function leaderRemedy(addHost: string): string {
+  return `start a majority of the members, and open their peer ports. ${sourceAddressRemedy(addHost)}`;
+}
+
+/** Only the log of a peer has the address that it sees. */
+export function sourceAddressRemedy(addHost: string): string {
   return (
-    'start a majority of the members, and open their peer ports. Peers admit a member only from an address of its ' +
+    'Peers admit a member only from an address of its ' +
     `certificate: if a member's log has "rejected connection" with such an address, run \`${addHost}\` for the ` +
     'member that has it, and copy its certificate'
   );

@@ -4,7 +4,6 @@ import { readdir, stat } from 'node:fs/promises';
 import { basename, dirname, isAbsolute, join } from 'node:path';
 import {
   commonNameOf,
-  isReadableByAll,
   type Purpose,
   privateKeyOf,
   readBytes,
@@ -14,8 +13,9 @@ import {
   readPemFile,
 } from '@kontiki/daemon/tls';
 import { type Chain, endOf, pathOf, titleOf } from '../../certificates/chain.js';
-import { ClusterFolder, shellWord } from '../../certificates/cluster-folder.js';
+import { ADMIN, ClusterFolder, shellWord } from '../../certificates/cluster-folder.js';
 import { checkValidity, error, type Finding, type Remedies } from '../../certificates/diagnose.js';
+import { isExposed } from '../../certificates/file-access.js';
 import { hostOf } from '../../certificates/member-address.js';
 import type { Report } from './report.js';
 
@@ -49,7 +49,18 @@ export async function checkPath(report: Report, path: string, given: Given): Pro
     const names = ClusterFolder.exists(path) ? all.filter((name) => !/^ca[/\\]/.test(name)) : all;
     if (names.length === 0) throw new Error('there is no .crt or .pem file in it');
     for (const name of names) await checkPath(report, join(path, name), given);
+    if (ClusterFolder.exists(path)) await checkSecrets(report, path);
   });
+}
+
+/** Checks the modes of the keys of the CAs and of root's password, in the folder of a cluster. */
+export async function checkSecrets(report: Report, path: string): Promise<void> {
+  const numbers = await readdir(join(path, 'ca')).catch(() => []);
+  for (const file of [...numbers.map((each) => join(path, 'ca', each, 'ca.key')), join(path, ADMIN, 'password')]) {
+    if (!(await isExposed(file))) continue;
+    const remedy = `chmod o-r ${shellWord(file)}; if somebody may have read it, replace the ${file.endsWith('.key') ? 'CA' : 'password'}`;
+    report.add(file, error('its mode lets every user of this machine read it, and so act as root', remedy));
+  }
 }
 
 /** Not a key or a revocation list, and not in the hidden folders of a mounted Secret. */
@@ -102,7 +113,7 @@ async function checkKey(report: Report, certFile: string, keyFile: string, chain
     // Whatever else a member objects to.
     await readPair({ certFile, keyFile }, true);
   }
-  if (process.platform === 'win32' || !(await isReadableByAll(keyFile))) return;
+  if (!(await isExposed(keyFile))) return;
   const remedy = `chmod o-r ${shellWord(keyFile)}`;
   report.add(keyFile, { severity: 'warning', cause: 'every user of this machine can read the key', remedy });
 }

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { keyIdOf, readCertificates } from '@kontiki/daemon/tls';
-import { type Chain, endOf, includes } from '../../certificates/chain.js';
+import { type Chain, endOf } from '../../certificates/chain.js';
 import { ADMIN, type ClusterFolder } from '../../certificates/cluster-folder.js';
 import { error, type Remedies } from '../../certificates/diagnose.js';
 import { hostOf, type MemberUrls } from '../../certificates/member-address.js';
@@ -9,7 +9,9 @@ import { probe } from '../../certificates/probe.js';
 import type { Invocation } from '../../command-line/command.js';
 import { CallError } from '../../session/call-error.js';
 import { Administrator, leaderRemedy } from './administrator.js';
-import { checkFile } from './check-files.js';
+import { checkConnections } from './check-connections.js';
+import { checkFile, checkSecrets } from './check-files.js';
+import { checkHolder } from './check-holders.js';
 import { type Caller, checkAnswer, checkPeerUrl, readCaller } from './check-members.js';
 import { intermediateRenewal } from './holder-files.js';
 import { OUTDATED_REMEDY, signOfLaterFiles, signOfOtherAuthority } from './outdated-folder.js';
@@ -22,6 +24,7 @@ export async function checkFolder(invocation: Invocation, folder: ClusterFolder,
   const members =
     (await report.attempt(folder.path, () => askCluster(invocation, folder, caller, report))) ?? state.members;
   const chains = new Map<string, Chain | undefined>();
+  const stale = new Set<string>();
   for (const holder of await folder.holders()) {
     const { name, kind, keyFile } = holder;
     const member = members.find((each) => each.name === name);
@@ -33,17 +36,18 @@ export async function checkFolder(invocation: Invocation, folder: ClusterFolder,
       name,
       await checkFile(report, { ...holder, keyFile: key, hosts, usages, remedies: remediesOf(folder, name) }),
     );
-    await report.attempt(holder.caFile, async () => {
-      const present = await readCertificates(holder.caFile);
-      if ((await folder.trustedBy(kind)).every((each) => includes(present, each))) return;
-      report.add(holder.caFile, error('it lacks the present certificate of a CA', folder.command('cert renew')));
-    });
+    if (!(await checkHolder(report, folder, holder, chains.get(name)))) stale.add(name);
   }
-  await Promise.all(
-    members.map((member) =>
-      report.attempt(member.clientUrl, () => checkMember(report, folder, caller, member, chains.get(member.name))),
-    ),
-  );
+  await checkSecrets(report, folder.path);
+  const endpoints = members.map((member) => ({ ...member, isListed: true }));
+  const addHost = folder.command('cert renew NAME --add-host ADDRESS');
+  await Promise.all([
+    ...members.map((member) => {
+      const files = { stored: chains.get(member.name), isStale: stale.has(member.name) };
+      return report.attempt(member.clientUrl, () => checkMember(report, folder, caller, member, files));
+    }),
+    checkConnections(report, endpoints, { caller, host: invocation.host, addHost }),
+  ]);
   const endpointsOf = (all: readonly MemberUrls[]): string =>
     all
       .map(({ clientUrl }) => clientUrl)
@@ -53,7 +57,8 @@ export async function checkFolder(invocation: Invocation, folder: ClusterFolder,
     const cause = 'the env files have other endpoints than the present members';
     report.add(folder.path, { severity: 'warning', cause, remedy: folder.command('cluster sync') });
   }
-  if (state.trusted.length === 1) return;
+  // The next step would refuse.
+  if (state.trusted.length === 1 || stale.size > 0) return;
   const remedy = folder.command(`cert replace-ca ${state.signer === state.trusted[0] ? 'switch' : 'finish'}`);
   report.add(folder.path, { severity: 'warning', cause: 'the replacement of the CA is not finished', remedy });
 }
@@ -92,7 +97,7 @@ async function checkMember(
   folder: ClusterFolder,
   caller: Caller,
   { name, clientUrl, peerUrl }: MemberUrls,
-  stored: Chain | undefined,
+  { stored, isStale }: { readonly stored: Chain | undefined; readonly isStale: boolean },
 ): Promise<void> {
   const { certFile, caFile } = folder.holder(name, 'member');
   const first = await probe(clientUrl, {
@@ -115,6 +120,8 @@ async function checkMember(
   const loaded = (metrics?.expiries ?? []).filter(({ kind }) => kind === 'ca');
   const ofLater = await signOfLaterFiles(folder, name, shown, loaded);
   if (ofLater !== undefined) return report.add(clientUrl, error(ofLater, OUTDATED_REMEDY));
+  // Copying its files would mend nothing.
+  if (isStale) return;
   const presented = [...('chain' in answer ? answer.chain.slice(0, 1) : []), ...ofPeers.slice(0, 1)];
   if (stored !== undefined && presented.some(({ raw }) => !raw.equals(stored[0]!.raw))) {
     report.add(

@@ -5,7 +5,6 @@ import { error, type Finding, type Remedies } from '../../certificates/diagnose.
 import { hostOf } from '../../certificates/member-address.js';
 import { type Probe, type ProbeOptions, probe } from '../../certificates/probe.js';
 import type { Flags } from '../../command-line/flag.js';
-import { leaderRemedy } from './administrator.js';
 import { clientUsageWarnings } from './check-files.js';
 import { type MemberMetrics, readMemberMetrics } from './member-metrics.js';
 import type { Report } from './report.js';
@@ -108,7 +107,7 @@ export async function checkPeerUrl(report: Report, url: string, caller: Caller, 
   return chain;
 }
 
-function findingsOf({ expiries, hasInvalidFiles, lacksLeader }: MemberMetrics): readonly Finding[] {
+function findingsOf({ expiries, hasInvalidFiles }: MemberMetrics): readonly Finding[] {
   const findings: Finding[] = [];
   if (hasInvalidFiles) {
     const cause = 'its certificate files on disk are invalid: it runs with the previous ones, and cannot start again';
@@ -117,10 +116,6 @@ function findingsOf({ expiries, hasInvalidFiles, lacksLeader }: MemberMetrics): 
   if (expiries.length === 0) {
     const cause = 'it does not tell whether it could start with its files on disk, as no etcd does';
     findings.push({ severity: 'warning', cause, remedy: 'run `kontikictl cert check` with its files on that machine' });
-  }
-  if (lacksLeader) {
-    const remedy = leaderRemedy('kontikictl cert renew … --add-host ADDRESS');
-    findings.push({ severity: 'warning', cause: 'it has no leader', remedy });
   }
   return findings;
 }

@@ -13,6 +13,7 @@ import { endpointsOf } from '../../session/discovery.js';
 import { Session } from '../../session/session.js';
 import { credentialsOf, limitsOf, readTls, tlsFlagsOf } from '../../session/settings.js';
 import { folderPathOf } from './administrator.js';
+import { checkConnections } from './check-connections.js';
 import { checkFile, checkPath, fileRemedies } from './check-files.js';
 import { checkFolder } from './check-folder.js';
 import { type Asked, checkClientUrl, checkPeerUrl, readCaller } from './check-members.js';
@@ -83,14 +84,20 @@ async function checkEndpoints(invocation: Invocation, report: Report): Promise<v
         return report.add(url, error('it is no https URL, so it has no certificate to check', 'encrypt it with TLS'));
       }),
     );
+  const running: string[] = [];
+  const checkEndpoint: typeof checkClientUrl = async (_, url) => {
+    const asked = await checkClientUrl(report, url, caller, remedies);
+    if (asked.metrics !== undefined) running.push(url);
+    return asked;
+  };
   const urls = endpoints.map((each) => (/^(?:https?|unixs?):/.test(each) ? each : `https://${each}`));
-  const answers = (await checkUrls(urls, checkClientUrl)) as readonly (Asked | undefined)[];
+  const answers = (await checkUrls(urls, checkEndpoint)) as readonly (Asked | undefined)[];
   if (certFile !== '' && caFile !== '' && answers.some((each) => each?.answer.kind === 'rejected')) {
     await checkFile(report, { certFile, keyFile, caFile, hosts: [], usages: ['client'] });
   }
-  if (!flags.isOn('cluster') || !answers.some((each) => each?.answer.kind === 'accepted')) return;
+  const asksCluster = flags.isOn('cluster') && answers.some((each) => each?.answer.kind === 'accepted');
   const hadErrors = report.errorCount > 0;
-  const members = await listMembers(invocation, urls).catch((cause: Error) => {
+  const members = await (asksCluster ? listMembers(invocation, urls) : Promise.resolve([])).catch((cause: Error) => {
     const remedy = hadErrors
       ? 'mend the other problems'
       : 'log in with --user, or name all members and add --cluster=false';
@@ -100,13 +107,18 @@ async function checkEndpoints(invocation: Invocation, report: Report): Promise<v
   await Promise.all([
     checkUrls(
       members.flatMap(({ clientURLs }) => clientURLs),
-      checkClientUrl,
+      checkEndpoint,
     ),
     checkUrls(
       members.flatMap(({ peerURLs }) => peerURLs),
       checkPeerUrl,
     ),
   ]);
+  const named = running.map((clientUrl) => {
+    const member = members.find(({ clientURLs }) => clientURLs.includes(clientUrl));
+    return { name: member?.name ?? clientUrl, clientUrl, isListed: member !== undefined };
+  });
+  await checkConnections(report, named, { caller, host, addHost: remedies.renew(' --add-host ADDRESS') });
 }
 
 const NOTHING_GIVEN = { keyFile: undefined, caFile: undefined, defaultCaFile: undefined, hosts: [], usages: [] };

@@ -29,10 +29,7 @@ export const issue: Run = async (invocation) => {
     name === ADMIN ? 'root' : name,
   );
   if (!isOffline) await prepareLogin(invocation, folder, name);
-  await createFolder(
-    folder.at(name),
-    clientFiles(identity, await folder.trustedBy('client'), folder.environment(name)),
-  );
+  await folder.createFolder(name, clientFiles(identity, await folder.trustedBy('client'), folder.environment(name)));
   const use = `. ${shellWord(folder.at(name, 'env'))}`;
   host.stdout.write(`Wrote ca.crt, client.crt and client.key to ${folder.at(name)}. To use them: ${use}\n`);
 };

@@ -13,13 +13,17 @@ export interface MemberMetrics {
   }[];
   /** Whether it would fail to start with the files that it has on disk. */
   readonly hasInvalidFiles: boolean;
-  /** etcd tells this too. */
+  /** etcd tells this too, and the ids, which are hexadecimal. */
   readonly lacksLeader: boolean;
+  readonly id: string | undefined;
+  readonly knownPeers: readonly string[];
+  /** Those that it is connected to. */
+  readonly activePeers: readonly string[];
   /** Open connections of clients. `ca` identifies the key of a CA. */
   readonly clients: readonly { readonly ca: string; readonly name: string }[];
 }
 
-/** Both lists are empty for etcd. @throws Error if the member does not answer */
+/** Expiries and clients are empty for etcd. @throws Error if the member does not answer */
 export async function readMemberMetrics(url: string, tls: Settings['tls'], timeoutMs: number): Promise<MemberMetrics> {
   const metrics = [...(await fetchMetrics(url, tls, timeoutMs))];
   const seriesOf = (metric: string) =>
@@ -32,7 +36,12 @@ export async function readMemberMetrics(url: string, tls: Settings['tls'], timeo
         return { value, label: (name: string): string => labels.get(name)?.replace(/\\(["\\])/g, '$1') ?? '' };
       });
   const starts = seriesOf('kontiki_server_certificate_start_timestamp_seconds');
+  const labelsOf = (metric: string, name: string): readonly string[] =>
+    seriesOf(metric).flatMap(({ value, label }) => (value > 0 ? [label(name)] : []));
   return {
+    id: labelsOf('etcd_server_id', 'server_id')[0],
+    knownPeers: labelsOf('etcd_network_known_peers', 'Remote'),
+    activePeers: labelsOf('etcd_network_active_peers', 'Remote'),
     hasInvalidFiles: seriesOf('kontiki_server_certificate_files_invalid').some(({ value }) => value > 0),
     lacksLeader: metrics.some(([series, value]) => series === 'etcd_server_has_leader' && value === 0),
     expiries: seriesOf('kontiki_server_certificate_expiry_timestamp_seconds').map(({ value, label }, i) => ({

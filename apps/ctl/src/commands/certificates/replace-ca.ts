@@ -3,12 +3,13 @@
  * the files, and the next one refuses until that is complete. Old and new files work with each other within a step.
  */
 import { existsSync } from 'node:fs';
-import { readdir, rm } from 'node:fs/promises';
+import { readdir, readFile, rm } from 'node:fs/promises';
+import { join } from 'node:path';
 import { ChainVerifier, readCertificates, readPair } from '@kontiki/daemon/tls';
 import type { Authority } from '../../certificates/authority.js';
 import { type Chain, firstPathOf, isIssuedBy, isSelfSigned, pemOf, titleOf } from '../../certificates/chain.js';
 import { ADMIN, type ClusterFolder, MEMBER_NAME, trustedPart } from '../../certificates/cluster-folder.js';
-import { createFolder, replaceFile } from '../../certificates/durable-files.js';
+import { replaceFile } from '../../certificates/durable-files.js';
 import { probe } from '../../certificates/probe.js';
 import type { Invocation, Run } from '../../command-line/command.js';
 import { openFolder } from './administrator.js';
@@ -166,22 +167,36 @@ async function createSuccessor(invocation: Invocation, folder: ClusterFolder): P
   for (const holder of await folder.holders()) {
     await next.renew(await readOwnCertificate(folder, holder, [old!]), PROBE_VALID_MS);
   }
-  const crossSigned = await crossSign(invocation, folder, next);
+  const keyFile = invocation.flags.isSet('ca-cert') ? '' : invocation.flags.text('ca-key');
+  const isLost = keyFile === '' && !existsSync(folder.at('ca', signer, 'ca.key'));
+  const present = isLost ? undefined : await folderAuthority(invocation, folder, { keyFile });
+  const crossSigned = present === undefined ? [] : await crossSign(folder, present, next);
+  const encrypted = isEncrypted(next.keyText) ? undefined : present?.encryptKeyOf(next);
   const number = Math.max(...(await readdir(folder.at('ca'))).map((name) => Number(name) || 0)) + 1;
-  await createFolder(folder.at('ca', number), {
+  await folder.createFolder(join('ca', String(number)), {
     'ca.crt': pemOf(next.chain),
-    'ca.key': next.keyText,
+    'ca.key': encrypted ?? next.keyText,
     ...(crossSigned.length > 0 && { 'cross-signed.crt': pemOf(crossSigned) }),
   });
+  const file = folder.at('ca', number, 'ca.key');
+  const oldKey = await readFile(folder.at('ca', signer, 'ca.key'), 'utf8').catch(() => '');
+  if (encrypted !== undefined) {
+    invocation.host.stdout.write(`${file} is encrypted with the passphrase of the old key.\n`);
+  } else if (isEncrypted(oldKey) && !isEncrypted(next.keyText)) {
+    invocation.host.stderr.write(
+      `Warning: unlike the old key, ${file} is not encrypted: \`openssl pkey -aes256\` does that\n`,
+    );
+  }
   return number;
 }
 
-/** The links from the new CA to all earlier ones. Empty if the old key is lost, or may not sign a CA. */
-async function crossSign(invocation: Invocation, folder: ClusterFolder, next: Authority): Promise<Chain> {
+function isEncrypted(keyText: string): boolean {
+  return /^(?:-----BEGIN |Proc-Type: 4,)ENCRYPTED/m.test(keyText);
+}
+
+/** The links from the new CA to all earlier ones. Empty if the old CA may not sign a CA. */
+async function crossSign(folder: ClusterFolder, old: Authority, next: Authority): Promise<Chain> {
   const { signer } = folder.state;
-  const keyFile = invocation.flags.isSet('ca-cert') ? '' : invocation.flags.text('ca-key');
-  if (keyFile === '' && !existsSync(folder.at('ca', signer, 'ca.key'))) return [];
-  const old = await folderAuthority(invocation, folder, { keyFile });
   const links = [
     await old.crossSign(next.certificate),
     ...old.chain.filter((each) => !isSelfSigned(each)),
