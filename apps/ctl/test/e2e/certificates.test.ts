@@ -282,8 +282,17 @@ print(web.build_opener(web.ProxyHandler({}), web.HTTPSHandler(context=context)).
     await succeeds('cert replace-ca start');
     await copyAndConnect();
     await changesNothing('cert replace-ca switch', 'clients with the old CA file would reject the members');
-    await succeeds('cert replace-ca switch --clients-updated');
+    // The new key is lost too, after a kill that has left one certificate of each CA.
+    life.renames = 4;
+    expect((await ctl('cert replace-ca switch --clients-updated')).stderr).toContain('killed');
+    life.renames = Number.POSITIVE_INFINITY;
+    const keyFile = `c/ca/${JSON.parse(bench.read('c/cluster.json')).signer}/ca.key`;
+    const key = bench.read(keyFile);
+    rmSync(bench.at(keyFile));
+    await succeeds('cert replace-ca switch');
     await copyAndConnect();
+    await succeeds('cert check');
+    bench.write(keyFile, key);
   });
 
   it('cluster add', async () => {

@@ -113,10 +113,9 @@ async function checkMember(
     renew: (flags) => `${renew(flags)}, unless that was done; copy ${certFile} to the member`,
     ...ofAuthorities,
   };
-  const [{ answer, metrics }, ofPeers] = await Promise.all([
-    checkAnswer(report, clientUrl, first, caller, remedies),
-    checkPeerUrl(report, peerUrl, caller, remedies),
-  ]);
+  // Before the metrics are read: a handshake makes the peer port load files that were copied a moment ago.
+  const ofPeers = await checkPeerUrl(report, peerUrl, caller, remedies);
+  const { answer, metrics } = await checkAnswer(report, clientUrl, first, caller, remedies);
   const loaded = (metrics?.expiries ?? []).filter(({ kind }) => kind === 'ca');
   const ofLater = await signOfLaterFiles(folder, name, shown, loaded);
   if (ofLater !== undefined) return report.add(clientUrl, error(ofLater, OUTDATED_REMEDY));

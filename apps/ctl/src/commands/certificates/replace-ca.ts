@@ -2,6 +2,7 @@
  * Each step checks, records itself in cluster.json, and then rewrites files. A step that is recorded already only rewrites
  * the files, and the next one refuses until that is complete. Old and new files work with each other within a step.
  */
+import { X509Certificate } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -21,6 +22,8 @@ import { obstaclesToFinish, obstaclesToSwitch } from './replacement-checks.js';
 
 /** Of the certificate with which the members are asked. Its key is never stored. */
 const PROBE_VALID_MS = 2 * 86_400_000;
+/** Beside the new CA, until `switch` is complete: the new certificates by the names of their holders. */
+const PENDING_FILE = 'pending.json';
 const RESTART_ETCD = 'Restart members of etcd one at a time; Kontiki needs no restart.';
 
 export const start: Run = async (invocation) => {
@@ -52,8 +55,20 @@ Next: ${folder.command('cert replace-ca switch')}\n`);
 export const switchOver: Run = async (invocation) => {
   const { flags, host } = invocation;
   await using folder = await openFolder(invocation);
-  const [old, next] = stepsOf(folder);
+  const [, next] = stepsOf(folder);
   const isRecorded = folder.state.signer === next;
+  const pending = folder.at('ca', next, PENDING_FILE);
+  const hasKey = flags.isSet('ca-key') || existsSync(folder.at('ca', next, 'ca.key'));
+  if (isRecorded && !hasKey && existsSync(pending)) await writePending(folder, pending);
+  else await signAll(invocation, folder, pending);
+  await rm(pending, { force: true });
+  host.stdout.write(`All certificates are now of the new CA. Copy the .crt files to every member and client, and restart the clients.
+Next: ${folder.command('cert replace-ca finish')}\n`);
+};
+
+async function signAll(invocation: Invocation, folder: ClusterFolder, pending: string): Promise<void> {
+  const { flags } = invocation;
+  const [old, next] = stepsOf(folder);
   const authority = await folderAuthority(invocation, folder, { number: next });
   const [oldChain, holders] = [await folder.authorityChain(old), await folder.holders()];
   const renewed = new Map<string, Chain>();
@@ -62,7 +77,7 @@ export const switchOver: Run = async (invocation) => {
     if (isIssuedBy(certificate, authority.certificate)) continue;
     renewed.set(holder.certFile, await authority.renew(certificate, lifetimeOf(flags)));
   }
-  if (!isRecorded) {
+  if (folder.state.signer !== next) {
     await checkCaFiles(folder, 'cert replace-ca start');
     const identity = await authority.issue({ CN: MEMBER_NAME }, { hosts: [], usages: ['client'] }, PROBE_VALID_MS);
     const obstacles = [...(await obstaclesToSwitch(invocation, folder, identity))];
@@ -81,12 +96,28 @@ export const switchOver: Run = async (invocation) => {
     // With it, `cert check` finds members that still trust the old CA.
     const own = await readCertificates(folder.holder(ADMIN, 'client').certFile);
     await replaceFile(folder.at('ca', old, 'admin.crt'), pemOf(own));
+    const texts = holders.flatMap(({ name, certFile }) =>
+      renewed.has(certFile) ? [[name, pemOf(renewed.get(certFile)!)]] : [],
+    );
+    await replaceFile(pending, JSON.stringify(Object.fromEntries(texts)));
     await folder.update({ signer: next });
   }
   for (const [file, chain] of renewed) await replaceFile(file, pemOf(chain));
-  host.stdout.write(`All certificates are now of the new CA. Copy the .crt files to every member and client, and restart the clients.
-Next: ${folder.command('cert replace-ca finish')}\n`);
-};
+}
+
+/** Completes an interrupted switch without the key of the new CA. */
+async function writePending(folder: ClusterFolder, pending: string): Promise<void> {
+  const texts = new Map(Object.entries(JSON.parse(await readFile(pending, 'utf8')) as Record<string, string>));
+  const [authority] = await folder.authorityChain(folder.state.signer);
+  const files = new Map<string, string>();
+  for (const { name, certFile } of await folder.holders()) {
+    const [[leaf], text] = [await readCertificates(certFile), texts.get(name)];
+    if (isIssuedBy(leaf!, authority!)) continue;
+    if (text !== undefined && new X509Certificate(text).publicKey.equals(leaf!.publicKey)) files.set(certFile, text);
+    else refuse([`${certFile} needs the key of the new CA: name it with --ca-key, or move ${folder.at(name)} away`]);
+  }
+  for (const [file, text] of files) await replaceFile(file, text);
+}
 
 export const finish: Run = async (invocation) => {
   const { flags, host } = invocation;
@@ -124,7 +155,7 @@ export const abort: Run = async (invocation) => {
   const chain = await folder.authorityChain(old);
   for (const { kind, caFile } of await folder.holders()) await replaceFile(caFile, pemOf(trustedPart(chain, kind)));
   // With this link, which no member has sent yet, certificates of the new CA would be valid under the old one.
-  await rm(folder.at('ca', next, 'cross-signed.crt'), { force: true });
+  for (const name of ['cross-signed.crt', PENDING_FILE]) await rm(folder.at('ca', next, name), { force: true });
   await folder.update({ trusted: [old] });
   invocation.host.stdout.write(`Each ca.crt now has only the old CA. Copy it to every member and client. ${RESTART_ETCD}
 Then: ${folder.command('cert check')}\n`);
