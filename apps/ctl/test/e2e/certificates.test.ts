@@ -3,6 +3,7 @@ import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { createSecureServer } from 'node:http2';
+import { globalAgent } from 'node:https';
 import { join } from 'node:path';
 import { Client, findEtcd, findEtcdctl, findKontiki, freePorts, repositoryRoot } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
@@ -25,7 +26,8 @@ vi.mock('node:fs/promises', async (original) => {
 const etcdctl = findEtcdctl(findEtcd());
 const hasPython = spawnSync('python3', ['-c', 'import ssl']).status === 0;
 const bench = new Workbench();
-const ctl = (line: string) => bench.ctl(`${line} --dir @/c --command-timeout 30s`);
+/** Idle connections are closed, as at the end of the process. */
+const ctl = (line: string) => bench.ctl(`${line} --dir @/c --command-timeout 30s`).finally(() => globalAgent.destroy());
 let ports: readonly number[];
 let member: ChildProcess;
 
