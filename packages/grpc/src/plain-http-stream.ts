@@ -71,10 +71,10 @@ export class PlainHttpStream extends ServerStream {
     return { method: headers[':method']!, path: this.path, headers };
   }
 
-  async #sendChunks(chunks: AsyncIterable<Uint8Array | string>): Promise<void> {
+  async #sendChunks(chunks: AsyncIterable<Uint8Array>): Promise<void> {
     for await (const chunk of chunks) {
       if (!this.canRespond) return;
-      this.connection.sendBody(this, typeof chunk === 'string' ? new TextEncoder().encode(chunk) : chunk);
+      this.connection.sendBody(this, chunk);
       while (this.canRespond && this.queuedBytes > 0) {
         await new Promise<void>((resolve) => {
           this.#resumeBody = resolve;

@@ -19,7 +19,7 @@ export interface PlainHttpResponse {
   /** Lower-case names. */
   readonly headers: Readonly<Record<string, string>>;
   /** Chunks of an iterable are sent one at a time, each after the previous one was written. */
-  readonly body: Uint8Array | AsyncIterable<Uint8Array | string>;
+  readonly body: Uint8Array | AsyncIterable<Uint8Array>;
 }
 
 /** Handles requests that are not gRPC. A rejection is logged as a bug and answered with 500. */

@@ -7,7 +7,7 @@ import type { LargeResponse } from '../rpc/large-response.js';
 const CHUNK_BYTES = 64 * 1024;
 
 /** The JSON of a response, as the client reads it. @throws RpcError if the call fails meanwhile: the body is incomplete */
-export async function* jsonChunks(type: string, response: LargeResponse, clock: Clock): AsyncGenerator<string> {
+export async function* jsonChunks(type: string, response: LargeResponse, clock: Clock): AsyncGenerator<Uint8Array> {
   const transcoder = new JsonTranscoder(type, response.byteLength);
   const buffer = new Uint8Array(CHUNK_BYTES);
   let length = 0;
@@ -18,8 +18,7 @@ export async function* jsonChunks(type: string, response: LargeResponse, clock: 
     const { text, usedBytes } = transcoder.convert(buffer.subarray(0, length));
     buffer.copyWithin(0, usedBytes, length);
     length -= usedBytes;
-    // Node frees the bytes of a string when they are written. A buffer would wait for a garbage collection.
-    if (text !== '') yield text;
+    if (text !== '') yield Buffer.from(text);
     // The scheduler of the reads does not count the conversion, and would allow many chunks in one event-loop iteration.
     await pause(clock, 0);
   }

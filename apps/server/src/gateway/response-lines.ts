@@ -16,10 +16,10 @@ export interface ResponseLinesOptions {
 }
 
 /** The responses of a streaming call, as a line of JSON each. No generator: one that waits would keep the last response of each idle stream. */
-export class ResponseLines implements AsyncIterableIterator<string, undefined> {
+export class ResponseLines implements AsyncIterableIterator<Uint8Array, undefined> {
   readonly #options: ResponseLinesOptions;
   #first: Outcome | LargeResponse | undefined;
-  #large: AsyncIterator<string> | undefined;
+  #large: AsyncIterator<Uint8Array> | undefined;
   #isDone = false;
 
   constructor(first: Outcome | LargeResponse, options: ResponseLinesOptions) {
@@ -31,7 +31,7 @@ export class ResponseLines implements AsyncIterableIterator<string, undefined> {
     return this;
   }
 
-  async next(): Promise<IteratorResult<string, undefined>> {
+  async next(): Promise<IteratorResult<Uint8Array, undefined>> {
     try {
       const value = this.#isDone ? undefined : await this.#read();
       return value === undefined ? this.return() : { done: false, value };
@@ -47,20 +47,20 @@ export class ResponseLines implements AsyncIterableIterator<string, undefined> {
     return { done: true, value: undefined };
   }
 
-  async #read(): Promise<string | undefined> {
+  async #read(): Promise<Uint8Array | undefined> {
     const { call, type, clock } = this.#options;
     if (this.#large !== undefined) {
       const { done, value } = await this.#large.next();
       if (done !== true) return value;
       this.#large = undefined;
-      return '}\n';
+      return Buffer.from('}\n');
     }
     const next = this.#first ?? (await call.nextUnread());
     this.#first = undefined;
     if (next instanceof Uint8Array) return line({ result: toJson(type, next) });
     if (next instanceof LargeResponse) {
       this.#large = jsonChunks(type, next, clock);
-      return '{"result":';
+      return Buffer.from('{"result":');
     }
     await this.return();
     return next.code === errors.GrpcCode.OK ? undefined : errorLine(next);
@@ -68,10 +68,10 @@ export class ResponseLines implements AsyncIterableIterator<string, undefined> {
 }
 
 /** The last line of a stream that fails. */
-export function errorLine({ code, details }: Status): string {
+export function errorLine({ code, details }: Status): Uint8Array {
   return line({ error: { code, message: details } });
 }
 
-function line(value: object): string {
-  return `${JSON.stringify(value)}\n`;
+function line(value: object): Uint8Array {
+  return new TextEncoder().encode(`${JSON.stringify(value)}\n`);
 }

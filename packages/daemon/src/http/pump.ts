@@ -5,7 +5,7 @@ import type { ServerResponse } from 'node:http';
  * the next one, which for many idle streams is much memory.
  * @throws the error of the body; the response is not ended then
  */
-export async function pump(body: AsyncIterable<string | Uint8Array>, response: ServerResponse): Promise<void> {
+export async function pump(body: AsyncIterable<Uint8Array>, response: ServerResponse): Promise<void> {
   const chunks = body[Symbol.asyncIterator]();
   let wake = (): void => {};
   response.on('drain', () => wake()).on('close', () => wake());

@@ -26,7 +26,7 @@ export interface HttpResponse {
 
 /** A response whose body is sent chunk by chunk. The next chunk is requested when the socket has accepted the last one. */
 export interface StreamedHttpResponse extends Omit<HttpResponse, 'body'> {
-  readonly body: AsyncIterable<string | Uint8Array>;
+  readonly body: AsyncIterable<Uint8Array>;
 }
 
 export interface HttpHandler {

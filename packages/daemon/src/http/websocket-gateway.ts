@@ -65,8 +65,7 @@ async function serve(client: WebSocket, { url = '', headers }: IncomingMessage, 
   if (typeof body === 'string' || body instanceof Uint8Array) await send(client, Buffer.from(body), true);
   else {
     let endsLine = true;
-    for await (const part of body) {
-      const chunk = typeof part === 'string' ? Buffer.from(part) : part;
+    for await (const chunk of body) {
       endsLine = chunk.at(-1) === LINE_END;
       await send(client, chunk, endsLine);
     }
