@@ -21,6 +21,8 @@ mkdirSync(join(target, 'data'), { recursive: true });
 addProgram(process.execPath, '/usr/local/bin/node');
 // The first line of each program names it.
 addProgram('/usr/bin/env', '/usr/bin/env');
+// Without it, the lock of a data directory is a socket, on which some tools that copy files fail.
+addProgram('/usr/bin/flock', '/usr/bin/flock');
 
 /** The versions of the packages that were copied. */
 const versions = new Map();

@@ -1,16 +1,16 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { until } from '@kontiki-tools/harness';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { lockBySocket } from '../src/adapters/node-directory-lock.js';
 import { lockByPipe } from '../src/adapters/node-pipe-lock.js';
 import { type DirectoryLock, DirectoryLockedError } from '../src/index.js';
-import { findLockHolder, nodeFileSystem } from '../src/node.js';
+import { findLockHolder, lockWithoutSocket, nodeFileSystem } from '../src/node.js';
 
 let directory: string;
 const children: ChildProcess[] = [];
@@ -19,6 +19,7 @@ beforeEach(() => {
   directory = mkdtempSync(join(tmpdir(), 'kontiki-lock-'));
 });
 afterEach(async () => {
+  vi.unstubAllEnvs();
   for (const child of children.splice(0)) {
     if (child.exitCode !== null || child.signalCode !== null) continue;
     child.kill('SIGKILL');
@@ -38,8 +39,8 @@ function run(script: string, ...args: string[]): ChildProcess {
 }
 
 /** Another process that tries to lock the directory, and its output. */
-async function holder(): Promise<{ child: ChildProcess; said: string }> {
-  const child = run('lock-holder.ts');
+async function holder(...args: string[]): Promise<{ child: ChildProcess; said: string }> {
+  const child = run('lock-holder.ts', ...args);
   const [said] = await once(child.stdout!, 'data');
   return { child, said: String(said).trim() };
 }
@@ -221,5 +222,51 @@ describe('lock', () => {
       ['together 0', 'SIGKILL'],
     ]);
     await (await nodeFileSystem.lock(directory)).release();
+  });
+});
+
+describe.runIf(process.platform === 'linux')('a lock without a socket', () => {
+  const kill = (child: ChildProcess) => child.kill('SIGKILL') && once(child, 'exit');
+
+  it('excludes both kinds, also while its process is suspended, and ends with that', async () => {
+    const { child } = await holder('flock');
+    expect(readdirSync(directory)).toEqual([expect.stringMatching(/\.flock$/)]);
+    child.kill('SIGSTOP');
+    for (const lock of [lockWithoutSocket, nodeFileSystem.lock]) {
+      expect((await refusal(lock(directory))).holder).toBe(`process ${child.pid}`);
+    }
+    expect(await findLockHolder(directory)).toBe(`process ${child.pid}`);
+    await kill(child);
+    expect(await findLockHolder(directory)).toBeUndefined();
+    await (await lockWithoutSocket(directory)).release();
+    expect(readdirSync(directory)).toEqual([]);
+  });
+
+  it('is excluded by a socket, and by itself', async () => {
+    for (const lock of [nodeFileSystem.lock, lockWithoutSocket]) {
+      const first = await lock(directory);
+      expect((await refusal(lockWithoutSocket(directory))).ownLock).toBe(first);
+      await first.release();
+    }
+  });
+
+  it('is a socket without the program, which then names the remedy for a killed owner and ignores a copy', async () => {
+    await kill((await holder('flock')).child);
+    const [mark] = readdirSync(directory);
+    const copy = join(directory, 'copy');
+    cpSync(join(directory, mark!), join(copy, mark!));
+    vi.stubEnv('PATH', copy);
+    expect((await refusal(lockWithoutSocket(directory))).message).toContain(`remove ${join(directory, mark!)}`);
+    const lock = await lockWithoutSocket(copy);
+    expect(readdirSync(copy)).toEqual(['LOCK.1']);
+    await lock.release();
+  });
+
+  it('has one owner at a time among processes of both kinds, some of which are killed', async () => {
+    const racers = [['die', 'flock'], ['exit', 'flock'], ['exit', 'flock'], ['die']].map((args) =>
+      run('lock-racer.ts', '10', ...args),
+    );
+    const said = await Promise.all(racers.map(async ({ stdout }) => String((await once(stdout!, 'data'))[0])));
+    expect(said).toEqual(racers.map(() => 'together 0\n'));
   });
 });

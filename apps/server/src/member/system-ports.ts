@@ -4,7 +4,7 @@ import { BcryptPasswords } from '@kontiki/auth/node';
 import { resolveAll } from '@kontiki/cluster';
 import type { ServerLogger } from '@kontiki/daemon/log';
 import { findEtcdLock, removeDatabaseDir } from '@kontiki/datadir';
-import { nodeFileSystem, nonBlockingFileSystem, systemClock, systemRandom } from '@kontiki/std/node';
+import { lockWithoutSocket, nodeFileSystem, nonBlockingFileSystem, systemClock, systemRandom } from '@kontiki/std/node';
 import { withGradualRemoval } from '../storage/gradual-removal.js';
 import type { MemberPorts } from './dependencies.js';
 import type { PeerNetwork } from './peer-network.js';
@@ -13,11 +13,12 @@ import { processMemory } from './process-memory.js';
 
 /** The ports of a member in a real process: the system's clock, randomness, files, threads and network. */
 export function systemPorts(modules: PreloadedModules, peerNetwork: PeerNetwork, logger: ServerLogger): MemberPorts {
+  const fileSystem = { ...nonBlockingFileSystem, lock: lockWithoutSocket };
   return {
     clock: systemClock,
     random: systemRandom,
     nextIteration: (callback) => void setImmediate(callback),
-    fileSystem: withGradualRemoval(nonBlockingFileSystem, systemClock, logger.named('storage/space')),
+    fileSystem: withGradualRemoval(fileSystem, systemClock, logger.named('storage/space')),
     removeDatabase: (directory) =>
       removeDatabaseDir(nodeFileSystem, directory, (path) => rm(path, { recursive: true, force: true })),
     findEtcdLock,

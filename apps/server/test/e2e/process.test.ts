@@ -62,13 +62,20 @@ async function run(args: readonly string[], env: Record<string, string> = {}): P
 const text = (bytes: Uint8Array | undefined): string => Buffer.from(bytes ?? []).toString();
 const bytes = (value: string): Uint8Array => Buffer.from(value);
 
+it.runIf(process.platform === 'linux')('the data directory has no socket, on which zip and others fail', async () => {
+  const { dataDirectory } = await start();
+  const names = readdirSync(dataDirectory, { recursive: true, encoding: 'utf8' });
+  expect(names.filter((name) => lstatSync(join(dataDirectory, name)).isSocket())).toEqual([]);
+  expect(names.filter((name) => name.includes('LOCK'))).toHaveLength(2);
+});
+
 describe('to other users of the machine', () => {
   it('nothing of the data directory is open, what an earlier version left there neither', async () => {
     const server = await start();
     const modes = (): string[] =>
-      readdirSync(server.dataDirectory, { recursive: true, encoding: 'utf8' })
-        .filter((name) => (lstatSync(join(server.dataDirectory, name)).mode & 0o077) !== 0)
-        .filter((name) => !name.startsWith('LOCK'));
+      readdirSync(server.dataDirectory, { recursive: true, encoding: 'utf8' }).filter(
+        (name) => (lstatSync(join(server.dataDirectory, name)).mode & 0o077) !== 0,
+      );
     expect(modes()).toEqual([]);
     await server.stop();
     chmodSync(server.dataDirectory, 0o755);

@@ -7,6 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { type DirectoryLock, DirectoryLockedError } from '../file-system.js';
 import { claim, isOwned, type LockDirectoryPort, vacate } from './directory-lock.js';
 import { createLockSocket, readLockOwner } from './lock-socket.js';
+import { findFlockOwner, lockByFlock, removeFlockMarks } from './node-flock.js';
 import { findHeartbeatOwner, type HeartbeatOptions, lockByHeartbeat } from './node-heartbeat-lock.js';
 import { findPipeOwner, lockByPipe } from './node-pipe-lock.js';
 
@@ -43,9 +44,21 @@ const UNSUPPORTED: ReadonlySet<unknown> = new Set(['EPERM', 'ENOTSUP', 'EOPNOTSU
 const ownLocks = new Map<string, DirectoryLock>();
 
 /** Implements `FileSystem.lock`. */
-export async function lockDirectory(directory: string): Promise<DirectoryLock> {
+export function lockDirectory(directory: string): Promise<DirectoryLock> {
+  return lockOnce(directory, false);
+}
+
+/**
+ * Like `FileSystem.lock`, for folders that people copy while they are in use: `zip` and others fail on a socket. On Linux the
+ * lock is a `flock` if the program of that name is installed. Releases without this function do not see such a lock.
+ */
+export function lockWithoutSocket(directory: string): Promise<DirectoryLock> {
+  return lockOnce(directory, process.platform === 'linux');
+}
+
+async function lockOnce(directory: string, prefersFlock: boolean): Promise<DirectoryLock> {
   const path = await fs.realpath(directory);
-  const lock = await lockAmongProcesses(directory).catch((error: unknown) => {
+  const lock = await lockAmongProcesses(directory, prefersFlock).catch((error: unknown) => {
     const ownLock = ownLocks.get(path);
     if (!(error instanceof DirectoryLockedError) || ownLock === undefined) throw error;
     throw new DirectoryLockedError(directory, error.holder, true, ownLock);
@@ -75,7 +88,7 @@ export async function findLockHolder(directory: string): Promise<string | undefi
     });
     return owner;
   });
-  return holder ?? findHeartbeatOwner(directory);
+  return holder ?? (await findFlockOwner(directory, hostId)) ?? findHeartbeatOwner(directory);
 }
 
 /**
@@ -84,15 +97,29 @@ export async function findLockHolder(directory: string): Promise<string | undefi
  * periodically: see heartbeat-lock.ts for its guarantees. These file systems are detected on Linux only; other systems use the
  * file only if sockets are not supported. On Windows a named pipe takes the place of the socket.
  */
-async function lockAmongProcesses(directory: string): Promise<DirectoryLock> {
+async function lockAmongProcesses(directory: string, prefersFlock: boolean): Promise<DirectoryLock> {
   if (process.platform === 'win32') return lockByPipe(directory);
   const socket = await lockBySocket(directory).catch((error: unknown) => {
     if (UNSUPPORTED.has((error as NodeJS.ErrnoException).code)) return undefined;
     throw error;
   });
-  const isLocal = process.platform !== 'linux' || LOCAL_FILE_SYSTEMS.has((await fs.statfs(directory)).type);
-  if (socket !== undefined && isLocal) return socket;
-  return lockAmongHosts(directory, socket, await hostId());
+  if (socket === undefined) return lockAmongHosts(directory, undefined, await hostId());
+  let lock = socket;
+  try {
+    const owner = await findFlockOwner(directory, hostId);
+    if (owner !== undefined) throw new DirectoryLockedError(directory, owner);
+    const isLocal = process.platform !== 'linux' || LOCAL_FILE_SYSTEMS.has((await fs.statfs(directory)).type);
+    if (!isLocal) lock = await lockAmongHosts(directory, socket, await hostId());
+    // Not earlier: a mark may be that of a live owner on another host.
+    await removeFlockMarks(directory);
+    const flock = prefersFlock ? await lockByFlock(directory, await hostId()) : undefined;
+    if (flock === undefined) return lock;
+    await socket.release();
+    return { ...(lock.lost && { lost: lock.lost }), release: () => lock.release().finally(flock.release) };
+  } catch (error) {
+    await lock.release();
+    throw error;
+  }
 }
 
 /** @param socket the lock among the processes of this host; undefined if sockets are not supported */
