@@ -65,7 +65,7 @@ async function removeUnfinishedLog(fileSystem: FileSystem, directory: string): P
 }
 
 /** Names that are allowed in the folder of a new log: locks, incomplete files, earlier logs that were set aside, and the folder of fsck. */
-const IGNORED_NAMES = /^(LOCK\..*|.*\.tmp|.*\.removed-\d+|lost\+found)$/;
+const IGNORED_NAMES = /^(LOCK\..*|.*\.tmp|.*\.removed-\d+|(etcd|replaced)(-\d+)?|lost\+found)$/;
 
 /** Checks what the types say, before anything is created. */
 function checkWalOptions(caller: string, options: WalOptions): void {

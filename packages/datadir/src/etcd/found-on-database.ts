@@ -9,6 +9,7 @@ import { NO_NODE } from '@kontiki/raft';
 import type { Clock, FileSystem, Logger } from '@kontiki/std';
 import { DataDirError, type DataDirPaths, listIfExists } from '../layout/data-dir.js';
 import { listDatabases } from '../layout/database-dirs.js';
+import { listEtcdSegments } from '../layout/placeholder.js';
 import { hasLog } from '../log/open-log.js';
 import { createRaftLog } from '../log/raft-log.js';
 import { MembersTable } from '../tables/members.js';
@@ -59,6 +60,7 @@ export async function foundOnDatabase({ snap, wal }: DataDirPaths, options: Foun
   }
   const metadata = { nodeId: id, clusterId: clusterId([id], sha1) };
   const hardState = { term: snapshot.term, vote: NO_NODE, commit: snapshot.index };
+  for (const each of (await listEtcdSegments(fileSystem, wal)).placeholders) await fileSystem.remove(`${wal}/${each}`);
   await createRaftLog({ fileSystem, clock, directory: wal }, { metadata, snapshot, entries: [], hardState });
   logger.warn('founded a new cluster of one member on a database that had no log', {
     database: path,

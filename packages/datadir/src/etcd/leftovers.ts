@@ -5,7 +5,8 @@ import type { FileSystem } from '@kontiki/std';
 import { DataDirError, type DataDirPaths, listIfExists } from '../layout/data-dir.js';
 import { isDatabaseName } from '../layout/database-dirs.js';
 import { hasEtcdDatabase } from '../layout/etcd-database.js';
-import { ETCD_NAMES, isSegmentName, NAMES, type Names } from '../layout/names.js';
+import { isSegmentName, NAMES } from '../layout/names.js';
+import { listEtcdSegments } from '../layout/placeholder.js';
 import { isRestoreLeftover, UNFINISHED_LOG_MARK } from './write-directory.js';
 
 /** What a conversion, or the start on a copy, writes and keeps in `member/snap` and beside the log. */
@@ -56,10 +57,11 @@ export async function checkRestoreFinished(fileSystem: FileSystem, { root, wal }
 export async function checkNotFoundedBeside(fileSystem: FileSystem, { root, snap, wal }: DataDirPaths): Promise<void> {
   if (!(await hasEtcdDatabase(fileSystem, snap))) return;
   const own = (await fileSystem.list(snap)).find((name) => isDatabaseName(name));
-  const has = async (directory: string, names: Names): Promise<boolean> =>
-    (await listIfExists(fileSystem, directory)).some((name) => isSegmentName(name, names));
-  const etcdLog = (await has(wal, ETCD_NAMES)) ? wal : `${root}/member/wal`;
-  if (own === undefined || !(await has(etcdLog, ETCD_NAMES)) || (await has(etcdLog, NAMES))) return;
+  const hasEtcdLog = async (directory: string): Promise<boolean> =>
+    (await listEtcdSegments(fileSystem, directory)).segments.length > 0;
+  const etcdLog = (await hasEtcdLog(wal)) ? wal : `${root}/member/wal`;
+  if (own === undefined || !(await hasEtcdLog(etcdLog))) return;
+  if ((await fileSystem.list(etcdLog)).some((name) => isSegmentName(name, NAMES))) return;
   throw new DataDirError(
     `${snap}/db and the log in ${etcdLog} are of etcd, which may have started without data beside the database ${snap}/${own}. ` +
       `Nothing was changed. To go on with the data of Kontiki, move those files of etcd away; to go on with etcd's, move ${own} away`,

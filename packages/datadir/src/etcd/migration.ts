@@ -9,6 +9,7 @@ import { hasEtcdDatabase } from '../layout/etcd-database.js';
 import { findFormat } from '../layout/format.js';
 import { MemberRemovedError } from '../layout/member-removed-error.js';
 import { NAMES } from '../layout/names.js';
+import { writePlaceholder } from '../layout/placeholder.js';
 import { hasLog } from '../log/open-log.js';
 import { isRestored, OriginChecksum, writeOrigin } from '../log/origin.js';
 import { createRaftLog, type RecoveredRaftLog } from '../log/raft-log.js';
@@ -157,6 +158,8 @@ async function convert(source: Source, dataDir: DataDirPaths, options: EtcdMigra
       // etcd may have applied entries whose commit index it had not stored yet.
       const hardState = log.hardState && { ...log.hardState, commit: Math.max(log.hardState.commit, applied) };
       await createRaftLog({ fileSystem, clock, directory: wal.converted }, { ...log, ...(hardState && { hardState }) });
+      await writePlaceholder(fileSystem, wal.path, wal.converted);
+      await fileSystem.syncDirectory(wal.converted);
     }
     for (const parent of [snap.converted, snap.staging, snap.path]) await fileSystem.syncDirectory(parent);
     // It may have been started meanwhile.

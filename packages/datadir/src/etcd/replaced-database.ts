@@ -9,7 +9,8 @@ import { checkOneHistory, mayBeCutShort, readWal } from '@kontiki/wal';
 import { DataDirError, type DataDirPaths, listIfExists } from '../layout/data-dir.js';
 import { isDatabaseName } from '../layout/database-dirs.js';
 import { hasEtcdDatabase } from '../layout/etcd-database.js';
-import { ETCD_NAMES, isSegmentName, NAMES } from '../layout/names.js';
+import { isSegmentName, NAMES } from '../layout/names.js';
+import { listEtcdSegments } from '../layout/placeholder.js';
 import { canContinue, fitLog } from '../log/fit-log.js';
 import { BOOTSTRAP_TERM, boundsOf, checkEnd } from '../log/open-log.js';
 import { type RecoveredRaftLog, recoverRaftLog } from '../log/raft-log.js';
@@ -25,8 +26,8 @@ type Paths = Pick<DataDirPaths, 'snap' | 'wal'>;
 /** False if there is a log of etcd too: then a whole copy was put back, and that log counts. */
 export async function hasReplacedDatabase(fileSystem: FileSystem, { snap, wal }: Paths): Promise<boolean> {
   if (!(await hasEtcdDatabase(fileSystem, snap))) return false;
-  const names = await listIfExists(fileSystem, wal);
-  return names.some((name) => isSegmentName(name, NAMES)) && !names.some((name) => isSegmentName(name, ETCD_NAMES));
+  if ((await listEtcdSegments(fileSystem, wal)).segments.length > 0) return false;
+  return (await listIfExists(fileSystem, wal)).some((name) => isSegmentName(name, NAMES));
 }
 
 /**

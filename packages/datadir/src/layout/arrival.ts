@@ -27,7 +27,20 @@ export async function arrivalOf(
   return latest;
 }
 
-type Parts = readonly (FileTimes | undefined)[];
+/** Of the database, then of the log. */
+export type Parts = readonly (FileTimes | undefined)[];
+
+interface Sets {
+  readonly current: Parts;
+  readonly earlier: Parts;
+}
+
+/** Whether the files of `earlier` were last written before that of `between`, and those of `current` after it. */
+export function isWrittenBetween(sets: Sets, between: FileTimes | undefined): boolean {
+  const timeOf = (times: FileTimes | undefined): number => times?.modified ?? Number.NaN;
+  const isBefore = (times: FileTimes | undefined): boolean => times === undefined || timeOf(times) < timeOf(between);
+  return sets.earlier.every(isBefore) && sets.current.every((times) => timeOf(times) > timeOf(between));
+}
 
 /**
  * Which set came last, if two of the three kinds of times agree on it. One alone misleads: `chown` and `mv` set the time of change, and a copy
@@ -36,7 +49,7 @@ type Parts = readonly (FileTimes | undefined)[];
  * The parts of a set lie in different folders, so a command that walks through both sets, like `chown -R` or a copy of the directory, leaves
  * their times interleaved.
  */
-export function findLast(sets: { readonly current: Parts; readonly earlier: Parts }): keyof typeof sets | undefined {
+export function findLast(sets: Sets): keyof Sets | undefined {
   const [modified, changed, created] = (['modified', 'changed', 'created'] as const).map((kind) => {
     const timesOf = (parts: Parts): number[] => parts.flatMap((times) => times?.[kind] ?? []);
     const [current, earlier] = [timesOf(sets.current), timesOf(sets.earlier)];
@@ -44,6 +57,9 @@ export function findLast(sets: { readonly current: Parts; readonly earlier: Part
     if (Math.min(...current) > Math.max(...earlier)) return 'current';
     return Math.max(...current) < Math.min(...earlier) ? 'earlier' : undefined;
   });
+  // A copy over the placeholder creates only the database.
+  const createdAt = (times: FileTimes | undefined): number => times?.created ?? 0;
+  if (changed === 'earlier' && createdAt(sets.earlier[0]) > Math.max(...sets.current.map(createdAt))) return changed;
   if (changed !== undefined) return changed === created || changed === modified ? changed : undefined;
   // A start leaves only current files, so these may be the newest although a copy was moved in after them.
   return created === undefined || (created === modified && created === 'earlier') ? modified : undefined;

@@ -6,6 +6,8 @@ import { type FileSystem, type Logger, toLatin1 } from '@kontiki/std';
 import { isFile } from './data-dir.js';
 import { isDatabaseName } from './database-dirs.js';
 
+export const CHECKSUM_BYTES = 32;
+
 /** etcd writes rows to these buckets before it has read its log. */
 const OF_EVERY_START: readonly string[] = ['auth', 'meta'];
 
@@ -31,6 +33,17 @@ export async function removeBlankDatabase(
   await fileSystem.remove(path);
   await fileSystem.syncDirectory(snap);
   logger.warn('removed a database without data, which etcd had created here', { path });
+}
+
+/** Whether a checksum follows the database in this file: then it is a snapshot, and no database on which etcd has run. */
+export async function isSnapshotFile(fileSystem: FileSystem, path: string): Promise<boolean> {
+  const file = await fileSystem.open(path, 'read');
+  return endsWithChecksum(await file.size().finally(() => file.close()));
+}
+
+/** The size of a database is a multiple of 512 bytes; etcd detects a checksum the same way. */
+export function endsWithChecksum(sizeBytes: number): boolean {
+  return sizeBytes % 512 === CHECKSUM_BYTES;
 }
 
 /** False for a file that cannot be read as a database. */

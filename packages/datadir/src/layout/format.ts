@@ -7,15 +7,17 @@
  *   format 2   `kontiki-db…/`        `….kontiki.wal`
  *
  * A start leaves no database of the first two kinds in place. So one that is there has been in use since, or is of a copy that was put back,
- * and it is the valid one, unless the files of format 2 were put there after it. The others are set aside and never removed.
+ * and it is the valid one, unless the files of format 2 were put there after it, or its copy has left the placeholder (`placeholder.ts`).
+ * The others are set aside and never removed.
  */
-import { assert, type FileSystem, type FileTimes, type Logger } from '@kontiki/std';
-import { arrivalOf, findLast } from './arrival.js';
+import { assert, type FileSystem, type Logger } from '@kontiki/std';
+import { arrivalOf, findLast, isWrittenBetween, type Parts } from './arrival.js';
 import { DataDirError, type DataDirPaths, isFile, listIfExists } from './data-dir.js';
 import { isDatabaseName, isUnfinishedName } from './database-dirs.js';
-import { hasEtcdDatabase } from './etcd-database.js';
+import { hasEtcdDatabase, isSnapshotFile } from './etcd-database.js';
 import { freeName, moveAll } from './move-files.js';
 import { ETCD_NAMES, isSegmentName, NAMES, type Names } from './names.js';
+import { listEtcdSegments } from './placeholder.js';
 
 /** `upgrading`: some files have the names of format 1, others those of format 2. `format 2` may be empty. */
 export type Format = 'etcd' | 'format 1' | 'upgrading' | 'format 2';
@@ -45,14 +47,20 @@ export async function findFormat(fileSystem: FileSystem, paths: Paths): Promise<
 }
 
 /**
- * The files of etcd or of format 1, if a copy of format 2 was put over them.
+ * The files of etcd or of format 1, if a copy of format 2 was put over them, or they were only added to it.
  * @throws DataDirError if both are whole, and their times do not tell which came last
  */
 async function findSuperseded(fileSystem: FileSystem, paths: Paths): Promise<Files | undefined> {
   const { snap, wal } = paths;
   const [earlier, current] = [await filesOf(fileSystem, paths, ETCD_NAMES), await filesOf(fileSystem, paths, NAMES)];
-  if (earlier.log.length === 0 || current.log.length === 0 || current.databases.length === 0) return undefined;
+  if (current.log.length === 0 || current.databases.length === 0) return undefined;
   const isEtcd = await hasEtcdDatabase(fileSystem, snap);
+  const placeholders = isEtcd ? (await listEtcdSegments(fileSystem, wal)).placeholders : [];
+  const isLone = earlier.log.length === 0;
+  if (isLone && placeholders.length === 0) return undefined;
+  // etcd has founded a cluster without its `--wal-dir`: see `checkNotFoundedBeside`.
+  const defaultWal = snap.replace(/snap$/, 'wal');
+  if (isLone && (await listEtcdSegments(fileSystem, defaultWal)).segments.length > 0) return undefined;
   if (!isEtcd && (await fileSystem.exists(`${snap}/${UPGRADE_MARK}`))) return undefined;
   const other = isEtcd ? { ...earlier, databases: ['db', ...earlier.databases] } : earlier;
   const arrivals = ({ databases, log }: Files) =>
@@ -60,8 +68,19 @@ async function findSuperseded(fileSystem: FileSystem, paths: Paths): Promise<Fil
   const sets = { current: await arrivals(current), earlier: await arrivals(other) };
   const last = findLast(sets);
   if (last === 'current') return other;
-  if (last === 'earlier' || other.databases.length === 0) return undefined;
-  const writtenAt = (parts: readonly (FileTimes | undefined)[]): string =>
+  // The placeholder may have overwritten the only segment of a database with another history, which this log must not continue.
+  if (isLone) return (await isSnapshotFile(fileSystem, `${snap}/db`)) ? undefined : other;
+  if (isWrittenBetween(sets, await arrivalOf(fileSystem, wal, placeholders))) return other;
+  if (other.databases.length === 0 || (last === 'earlier' && placeholders.length === 0)) return undefined;
+  if (placeholders.length > 0) {
+    throw new DataDirError(
+      `${snap}/db is of etcd, but the start of its log, ${wal}/${placeholders[0]}, is the placeholder of ` +
+        'Kontiki: a copy has skipped that file, as "cp -n" does, or one of Kontiki has overwritten it. Nothing was changed. To go on ' +
+        `with ${current.databases[0]}, move db* and the *.wal without "kontiki" in their names away; to go back to a copy, put it ` +
+        'into an empty directory',
+    );
+  }
+  const writtenAt = (parts: Parts): string =>
     `last written ${new Date(Math.max(...parts.map((times) => times?.modified ?? 0))).toISOString()}`;
   throw new DataDirError(
     `${snap} and ${wal} have a database and a log of ${isEtcd ? 'etcd' : 'an earlier release'} and also of this one, and their ` +
@@ -161,7 +180,10 @@ async function filesOf(fileSystem: FileSystem, { snap, wal }: Paths, names: Name
   return {
     databases: inSnap.filter((name) => isDatabaseName(name, names)),
     unfinished: inSnap.filter((name) => isUnfinishedName(name, names)),
-    log: (await listIfExists(fileSystem, wal)).filter((name) => isSegmentName(name, names)),
+    log:
+      names === ETCD_NAMES
+        ? (await listEtcdSegments(fileSystem, wal)).segments
+        : (await listIfExists(fileSystem, wal)).filter((name) => isSegmentName(name, names)),
   };
 }
 

@@ -4,6 +4,7 @@ import type { FileSystem } from '@kontiki/std';
 import { checkOneHistory, Wal, type WalOptions, type WalRecord } from '@kontiki/wal';
 import { DataDirError } from '../layout/data-dir.js';
 import { NAMES } from '../layout/names.js';
+import { listEtcdSegments } from '../layout/placeholder.js';
 import { RaftLog, type RecoveredRaftLog, recoverRaftLog } from './raft-log.js';
 import {
   checkRecord,
@@ -185,7 +186,8 @@ function firstNeeded(mark: WalRecord): number {
 
 export async function hasLog(fileSystem: FileSystem, directory: string): Promise<boolean> {
   if (!(await fileSystem.exists(directory))) return false;
-  return (await fileSystem.list(directory)).some((name) => name.endsWith('.wal'));
+  const { placeholders } = await listEtcdSegments(fileSystem, directory);
+  return (await fileSystem.list(directory)).some((name) => name.endsWith('.wal') && !placeholders.includes(name));
 }
 
 /**

@@ -136,6 +136,7 @@ async function verifyReplaced(
 ): Promise<'starts' | 'refused' | undefined> {
   const path = `${paths.snap}/db`;
   if (!(await hasReplacedDatabase(disk, paths))) return undefined;
+  if ((await findFormat(disk, paths).catch(() => undefined)) !== 'etcd') return undefined;
   const problem = `${path} was not written by Kontiki`;
   try {
     await (await openReplacedDatabase(disk, paths)).database.close();
@@ -199,7 +200,7 @@ async function sizesOfFiles(
       const path = `${directory}/${name}`;
       if (directory === snap && isDatabaseName(name, names) && (await isDirectory(disk, path))) {
         await add(path, /\.kvs$|^(index|kept)$/);
-      } else if (pattern.test(name)) {
+      } else if (pattern.test(name) && (await isFile(disk, path))) {
         const file = await disk.open(path, 'read');
         sizes.set(path, await file.size().finally(() => file.close()));
       }

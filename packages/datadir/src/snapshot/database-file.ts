@@ -6,12 +6,10 @@ import { HISTORY_TABLE, type Records } from '@kontiki/mvcc';
 import { type File, type FileSystem, fromLatin1 } from '@kontiki/std';
 import { OfflineError } from '../errors.js';
 import { isFile } from '../layout/data-dir.js';
+import { CHECKSUM_BYTES, endsWithChecksum } from '../layout/etcd-database.js';
 import { type CommandOptions, Meter, metered, type Phase } from '../progress.js';
 import { sha256 } from './sha256.js';
 
-const CHECKSUM_BYTES = 32;
-/** The size of a database is a multiple of this; etcd detects a checksum the same way. */
-const SECTOR_BYTES = 512;
 const CHUNK_BYTES = 1 << 20;
 
 export class DatabaseFile {
@@ -23,7 +21,7 @@ export class DatabaseFile {
   private constructor(file: File, source: PageSource) {
     this.#file = file;
     this.#source = source;
-    this.hasChecksum = source.sizeBytes % SECTOR_BYTES === CHECKSUM_BYTES;
+    this.hasChecksum = endsWithChecksum(source.sizeBytes);
   }
 
   /** @throws OfflineError `OFFLINE_NOT_FOUND` */

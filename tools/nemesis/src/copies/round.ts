@@ -14,11 +14,15 @@ export const TOOLS = {
   rsync: 'rsync -a "$1/" "$2"',
 } as const;
 
+/** Some versions of `cp` fail if they skip a file. */
+const ADD_MISSING = 'cp -an "$1/." "$2" || test -e "$2/member/snap/db"';
+
 export interface Plan {
   /** The program that is copied, the one that runs on the directory next, and the one that is started on the copy. */
   readonly route: readonly [ServerKind, ServerKind, ServerKind];
   readonly tool: keyof typeof TOOLS;
-  readonly placement: 'over' | 'in place';
+  /** `beside`: only the files that are missing, which must take no write back. */
+  readonly placement: 'over' | 'in place' | 'beside';
   /** How the program before the return ends. */
   readonly end: 'stop' | 'kill';
   /** Writes before the copy begins. */
@@ -96,7 +100,8 @@ export async function runRound({
     }
     await serve(next, end, (client) => history.write(client, LATER_WRITES));
     if (placement === 'in place') rmSync(data, { recursive: true });
-    await transfer(copy, data);
+    if (placement === 'beside') minRevision = history.revision;
+    await (placement === 'beside' ? run('sh', ['-c', ADD_MISSING, 'sh', copy, data]) : transfer(copy, data));
     for (const kind of started === 'etcd' && next === 'kontiki' ? (['etcd', 'kontiki'] as const) : [started]) {
       let hasStarted = false;
       const problem = await serve(kind, 'stop', (client) => {

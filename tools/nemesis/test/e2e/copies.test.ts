@@ -6,6 +6,7 @@ const PLANS: readonly Plan[] = [
   { route: ['kontiki', 'kontiki', 'kontiki'], tool: 'cp', placement: 'over', end: 'stop', writes: 50 },
   { route: ['etcd', 'kontiki', 'etcd'], tool: 'cp', placement: 'over', end: 'kill', writes: 50 },
   { route: ['kontiki', 'etcd', 'kontiki'], tool: 'cp', placement: 'over', end: 'stop', writes: 50 },
+  { route: ['etcd', 'kontiki', 'kontiki'], tool: 'tar', placement: 'beside', end: 'stop', writes: 50 },
 ];
 
 // A copy under load may be refused, as by etcd: `npm run copies` counts those.

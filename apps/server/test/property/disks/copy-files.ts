@@ -46,12 +46,18 @@ export function copyAtOnce(disk: MemoryFileSystem): Files {
 /** The same files under the names that earlier releases gave them. */
 export function asFormat1(files: Files): Files {
   const renamed = (path: string): string => path.replace('/kontiki-db', '/db').replace('.kontiki.wal', '.wal');
-  return new Map([...files].map(([path, bytes]) => [renamed(path), bytes]));
+  const isPlaceholder = (path: string): boolean => /[0-9a-f]\.wal$/.test(path);
+  return new Map([...files].filter(([path]) => !isPlaceholder(path)).map(([path, bytes]) => [renamed(path), bytes]));
 }
 
 /** A snapshot has the format of etcd's database, and the log that of etcd's log. */
 export function asEtcd(files: Files, snapshot: Uint8Array): Files {
   return new Map([...[...asFormat1(files)].filter(([path]) => path.endsWith('.wal')), [DB, snapshot]]);
+}
+
+/** As `cp -rn` does. */
+export function putMissing(disk: MemoryFileSystem, files: Files): Promise<void> {
+  return putOver(disk, new Map([...files].filter(([path]) => !disk.paths().includes(path))));
 }
 
 /** Files of the directory that the copy does not have stay. */

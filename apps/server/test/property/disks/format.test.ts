@@ -1,10 +1,11 @@
 /** Directories of format 1 get format 2, and of the files of two formats those count that came last. */
+import { hash } from 'node:crypto';
 import { dataDirPaths } from '@kontiki/datadir';
 import { verifyFiles } from '@kontiki/datadir/testing';
 import { MemoryFileSystem } from '@kontiki/std/testing';
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { PeerOptions } from '../../../src/member/dependencies.js';
-import { asEtcd, asFormat1, copyAtOnce, type Files, putOver } from './copy-files.js';
+import { asEtcd, asFormat1, copyAtOnce, type Files, putMissing, putOver } from './copy-files.js';
 import {
   exportSnapshot,
   INTERRUPTIONS,
@@ -113,6 +114,54 @@ describe('of the files of etcd and those of Kontiki', () => {
     for (const copies of [[both], [early!, both]]) {
       await expectRefusal(await diskWith(...copies), 'their times do not tell which were put there last');
     }
+  });
+});
+
+describe('a copy from before the conversion', () => {
+  const etcd = (): Files => asEtcd(late!, lateSnapshot);
+  /** Converted, and then at revision 82. */
+  async function converted(): Promise<MemoryFileSystem> {
+    const disk = await diskWith(etcd());
+    const member = await start(disk, options);
+    await time.until(put(member, 'after', 'the conversion'), 'a write');
+    await time.until(member.stop(), 'a stop');
+    return disk;
+  }
+
+  it('counts if it overwrites', async () => {
+    const disk = await converted();
+    await putOver(disk, etcd());
+    expect(await revisionOn(disk)).toBe(81);
+  });
+
+  it('takes no write back if it only adds the missing files', async () => {
+    const disk = await converted();
+    await putMissing(disk, etcd());
+    await expectRefusal(disk, 'is the placeholder of Kontiki');
+    for (const path of [...etcd().keys()].slice(1)) await disk.remove(path);
+    expect(await revisionOn(disk)).toBe(82);
+  });
+
+  it('is not continued by the log of Kontiki if its only segment is the placeholder, but a snapshot is', async () => {
+    const snapshot = Buffer.concat([lateSnapshot, hash('sha256', lateSnapshot, 'buffer')]);
+    for (const [database, keptIn] of [
+      [lateSnapshot, 'replaced'],
+      [snapshot, 'etcd-2'],
+    ] as const) {
+      const disk = await converted();
+      await putOver(disk, new Map([[DB, database]]));
+      expect(await revisionOn(disk)).toBe(82);
+      expect(disk.paths()).toContain(`/data/member/snap/${keptIn}/db`);
+    }
+  });
+
+  it('has a placeholder that is no log', async () => {
+    const disk = await converted();
+    for (const path of disk.paths()) if (path.endsWith('.kontiki.wal')) await disk.remove(path);
+    await expectRefusal(disk, 'has no log');
+    const member = await start(disk, { ...options, clustering: { ...options.clustering, forceNewCluster: true } });
+    expect(member.store.revision).toBe(82);
+    await time.until(member.stop(), 'a stop');
   });
 });
 
