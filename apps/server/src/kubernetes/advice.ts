@@ -16,9 +16,9 @@ export const STAY_REASONS: Readonly<Record<StayReason, string>> = {
     'the next pod would have another peer address than the other member knows, which takes the quorum, so this member ' +
     `runs as long as its grace period allows. ${GO_BACK}`,
   'cannot tell':
-    'without the API server this pod cannot tell whether it is surplus, and the pods that are not terminated are no ' +
-    'quorum, so its member runs as long as its grace period allows. Allow the pods egress to the API server, or undo ' +
-    'a smaller `members` with `helm rollback RELEASE` or the earlier manifests',
+    'without the API server this pod cannot tell whether it is surplus, so its member runs until the lower pods are back ' +
+    'and are a quorum. After three minutes it leaves the cluster instead, and joins again only when the pods can reach ' +
+    'the API server. Allow them egress to it',
 };
 
 /** Why a pod changes nothing, and what an operator can do. @param request  of an operator, which is answered */

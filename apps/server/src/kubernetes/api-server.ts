@@ -51,6 +51,8 @@ export class ApiError extends Error {
   }
 }
 
+export class NoStatefulSetError extends ApiError {}
+
 /** The requests of a pod to the API server of Kubernetes. All methods throw ApiError. */
 export class ApiServer {
   readonly #names: Names;
@@ -61,7 +63,12 @@ export class ApiServer {
   }
 
   async read(): Promise<StoredRelease> {
-    const [set, map] = await Promise.all([this.#call('GET', this.#statefulSet), this.#call('GET', this.#record)]);
+    const reading = this.#call('GET', this.#record);
+    reading.catch(() => {});
+    const set = await this.#call('GET', this.#statefulSet).catch((error: ApiError) => {
+      throw error.status === 404 ? new NoStatefulSetError(error.message, 404) : error;
+    });
+    const map = await reading;
     const { 'kontiki/members': members = '', 'kontiki/restore': restore } = set.metadata.annotations ?? {};
     if (!/^[1-9]$/.test(members))
       throw new ApiError('the StatefulSet has no number in its annotation kontiki/members', 404);

@@ -1,4 +1,3 @@
-import { quorum } from '@kontiki/raft';
 import { type PodReports, type Release, type Scale, type Seat, sizeOf } from './facts.js';
 
 /** What a member knows without the API server. */
@@ -55,21 +54,4 @@ export function decideLeaving({ ordinal, url, release, seats, pods, hasStayed, i
     return report?.state === 'running' && report.hasLeader && !(report.isLeaving && seat.ordinal > ordinal);
   });
   return mayGo ? STOP : stay('turns');
-}
-
-/**
- * As {@link decideLeaving}, while the API server does not respond. A shrink terminates the highest pods, and never all:
- * a member stays if that may be the cause, and the cluster has a quorum only with the members that are terminated.
- */
-export function decideLeavingWithoutRelease({ ordinal, seats, pods }: PeerFacts): LeavingStep {
-  const remaining = [...pods].flatMap(([each, pod]) => (pod.state === 'running' && !pod.isLeaving ? [each] : []));
-  if (remaining.length === 0 || remaining.some((each) => each > ordinal)) return STOP;
-  const voters = seats.filter(({ isLearner }) => !isLearner);
-  const areQuorum = (isCounted: (each: number) => boolean): boolean =>
-    voters.filter((seat) => seat.ordinal === undefined || isCounted(seat.ordinal)).length >= quorum(voters.length);
-  const isNeeded =
-    voters.some((seat) => seat.ordinal === ordinal) &&
-    areQuorum((each) => pods.get(each)?.state === 'running') &&
-    !areQuorum((each) => remaining.includes(each));
-  return isNeeded ? stay('cannot tell') : STOP;
 }

@@ -3,7 +3,8 @@ import { describe, expect, it } from 'vitest';
 import type { ServerOptions } from '../config/options.js';
 import { adviceOn } from './advice.js';
 import { decideLeading } from './decide-leading.js';
-import { decideLeaving, decideLeavingWithoutRelease, type LeavingFacts } from './decide-leaving.js';
+import { decideLeaving, type LeavingFacts } from './decide-leaving.js';
+import { decideLeavingUnguided } from './decide-leaving-unguided.js';
 import { decideMisaddressed } from './decide-misaddressed.js';
 import { decideWaiting, type WaitingFacts } from './decide-waiting.js';
 import { decideWithoutLeader } from './decide-without-quorum.js';
@@ -244,18 +245,51 @@ describe('a member whose pod is terminated', () => {
     expect(decideLeaving({ ...facts, release: { ...release, members, replicas: members, nextUrl } }).kind).toBe(kind);
   });
 
+  const unguided = { hasStayed: false, isOverdue: false, isRefused: false, isLeader: false, hasService: true };
+
   it.each([
-    ['stay', 'in a shrink from 3 to 1', 1, 'rtt'],
-    ['stay', 'as the highest in a shrink from 3 to 1', 2, 'rtt'],
-    ['stay', 'in a shrink from 2 to 1', 1, 'rt'],
-    ['stop', 'in a shrink that leaves a quorum', 4, 'rrrtt'],
-    ['stop', 'in a restart', 2, 'rrt'],
-    ['stop', 'in a restart of the only member', 0, 't'],
-    ['stop', 'in a restart below a pod that remains', 1, 'dtr'],
-    ['stop', 'in an uninstallation', 2, 'ttt'],
-    ['stop', 'at the end of an uninstallation', 2, 'dtt'],
-    ['stop', 'if there is no quorum anyway', 4, 'rdddt'],
-  ])('decides without the API server to %s %s', (kind, _, own, letters) => {
-    expect(decideLeavingWithoutRelease({ ordinal: own, ...peers(letters) }).kind).toBe(kind);
+    ['stop', 'as the lowest in a shrink from 3 to 1, to see whether it returns', 1, 'rtt', {}],
+    ['stay', 'as the highest in a shrink from 3 to 1', 2, 'rtt', {}],
+    ['stay', 'in a shrink from 2 to 1', 1, 'rt', {}],
+    ['stop', 'in a rollback of two members', 1, 'rt', { isRefused: true }],
+    ['stop', 'in a restart', 2, 'rrt', {}],
+    ['stay', 'while an update goes on in a shrink from 4 to 3', 3, 'rrrt', { hasStayed: true }],
+    ['stop', 'in a restart of the only member', 0, 't', {}],
+    ['stop', 'in a restart below a pod that remains', 1, 'dtr', {}],
+    ['stop', 'in an uninstallation', 2, 'ttt', { hasService: false }],
+    ['stay', 'while no pod remains', 2, 'dtt', { isOverdue: true }],
+    ['stay', 'if the pods that remain would be no quorum', 3, 'ddrtt', { isOverdue: true }],
+    ['hand over', 'before it leaves', 1, 'rt', { isOverdue: true, isLeader: true }],
+    ['stop', 'if there is no quorum anyway', 4, 'rdddt', {}],
+  ])('decides without the API server to %s %s', (kind, _, own, letters, facts) => {
+    expect(decideLeavingUnguided({ ordinal: own, ...peers(letters), ...unguided, ...facts }).kind).toBe(kind);
+  });
+
+  it('keeps the quorum without the API server, and removes no pod that returns but the last of an even number', () => {
+    const order = fc.infiniteStream(ordinal);
+    fc.assert(
+      fc.property(size, size, fc.nat(PODS), order, (before, wanted, restarted, turns) => {
+        fc.pre(before > 2 && wanted <= before);
+        // Kubernetes ends the surplus pods, and the highest of the others for an update or by hand.
+        const states = ordinalsBelow(before).map((each): string => (each >= wanted - restarted ? 't' : 'r'));
+        let seats = peers(states.join('')).seats;
+        const hasStayed = new Set<number>();
+        for (let turn = 0; turn < 1000; turn++) {
+          const own = turns.next().value;
+          if (states[own] === 'd' && own < wanted) states[own] = 'r';
+          if (states[own] !== 't') continue;
+          const facts = { ordinal: own, seats, hasStayed: hasStayed.has(own), isOverdue: turn > 500 };
+          const step = decideLeavingUnguided({ ...unguided, ...peers(states.join('')), ...facts });
+          hasStayed.add(own);
+          if (step.kind === 'stop') states[own] = 'd';
+          if (step.kind === 'remove') seats = seats.filter((seat) => seat !== step.seat);
+          expect(seats.filter((seat) => states[seat.ordinal!] !== 'd').length).toBeGreaterThan(seats.length / 2);
+        }
+        expect(states).not.toContain('t');
+        const kept = Math.min(wanted, before - 1 + (before % 2));
+        expect(seats.slice(0, kept).map((seat) => seat.ordinal)).toEqual(ordinalsBelow(kept));
+        expect(seats.length).toBeLessThanOrEqual(wanted + 1);
+      }),
+    );
   });
 });

@@ -1,3 +1,4 @@
+import { lookup } from 'node:dns/promises';
 import { setTimeout as delay } from 'node:timers/promises';
 import { ClusterBootstrapError } from '@kontiki/cluster';
 import { type HttpHandler, type Routes, textResponse } from '@kontiki/daemon/http';
@@ -8,16 +9,18 @@ import { systemClock } from '@kontiki/std/node';
 import type { ClusteringOptions, ServerOptions } from '../config/options.js';
 import { type StartedServer, startServer } from '../server/server.js';
 import { STAY_REASONS } from './advice.js';
-import { ApiError } from './api-server.js';
-import { decideLeaving, decideLeavingWithoutRelease, type PeerFacts, type StayReason } from './decide-leaving.js';
+import { ApiError, NoStatefulSetError } from './api-server.js';
+import { decideLeaving, type PeerFacts, type StayReason } from './decide-leaving.js';
+import { decideLeavingUnguided, type UnguidedFacts } from './decide-leaving-unguided.js';
 import { ordinalsBelow, type PodReport, type Seat, sizeOf } from './facts.js';
 import { POD_PATH, podHandler } from './other-pods.js';
-import { formerUrlOf, type RunningMember, reconcile } from './reconcile.js';
+import { changeMember, formerUrlOf, type RunningMember, reconcile } from './reconcile.js';
 import { createObstacleLog, openSurroundings, type Surroundings } from './surroundings.js';
 import { waitForCluster } from './wait-for-cluster.js';
 
 const INTERVAL_MS = 500;
 /** Times since the signal. The chart gives a pod 300 s. */
+const REFUSED_MS = 2000;
 const UNANSWERED_MS = 5000;
 const OVERDUE_MS = 180_000;
 const LAST_MS = 270_000;
@@ -130,17 +133,30 @@ export class Pod {
         if (step.kind === 'scale') await api.scale(release, step.replicas);
       } catch (error) {
         logError(messageOf(error));
-        // Uninstalled, or replaced by a chart whose pods follow nothing.
-        if (error instanceof ApiError && [401, 403, 404].includes(error.status ?? 0)) return;
+        if (error instanceof NoStatefulSetError) return;
+        const isRefused = error instanceof ApiError && [401, 403, 404].includes(error.status ?? 0);
+        const isOverdue = elapsedMs() >= OVERDUE_MS;
         // What the API server has told still holds. By this time, the pods that end with this one have their signal.
-        if ((reason ?? 'cannot tell') !== 'cannot tell' || elapsedMs() < UNANSWERED_MS) continue;
-        const step = decideLeavingWithoutRelease(await this.#peers(() => true));
-        stops = step.kind === 'stay' ? 0 : stops + 1;
-        if (step.kind === 'stay') reason = step.reason;
+        const isTold = (reason ?? 'cannot tell') !== 'cannot tell' && !isRefused && !isOverdue;
+        if (isTold || elapsedMs() < (isRefused ? REFUSED_MS : UNANSWERED_MS)) continue;
+        const stays = await this.#stepUnguided({ hasStayed: reason !== undefined, isOverdue, isRefused });
+        stops = stays ? 0 : stops + 1;
+        if (stays) reason = 'cannot tell';
         else if (reason === undefined || stops === STOPS) return;
       }
       logReason(reason && STAY_REASONS[reason]);
     }
+  }
+
+  /** @returns whether the member stays */
+  async #stepUnguided(known: Pick<UnguidedFacts, 'hasStayed' | 'isOverdue' | 'isRefused'>): Promise<boolean> {
+    const { log, names } = this.#around;
+    const member = this.#member;
+    const [peers, address] = await Promise.all([this.#peers(() => true), lookup(names.service).catch(() => undefined)]);
+    const isLeader = member?.consensus.isLeader === true;
+    const step = decideLeavingUnguided({ ...peers, ...known, isLeader, hasService: address !== undefined });
+    if ('seat' in step) await changeMember(step, this.#around, member!).catch((error) => log.warn(messageOf(error)));
+    return step.kind !== 'stop';
   }
 
   /** @param isWorthAsking  a pod that is down delays the stop */

@@ -8,7 +8,7 @@ import type { StoredRelease } from './api-server.js';
 import { decideLeading, type LeadingFacts, type LeadingStep } from './decide-leading.js';
 import { decideMisaddressed } from './decide-misaddressed.js';
 import { decideWithoutLeader } from './decide-without-quorum.js';
-import { ordinalsBelow, type PodReport, podCountOf, type Wait } from './facts.js';
+import { ordinalsBelow, type PodReport, podCountOf, type Seat, type Wait } from './facts.js';
 import type { Names } from './names.js';
 import { createObstacleLog, type Surroundings } from './surroundings.js';
 
@@ -112,12 +112,32 @@ async function gather(
   return { ...own, release, seats, healthy: new Set(healthy.map(({ id }) => id)), pods, isRebuilding };
 }
 
+export async function changeMember(
+  { kind, seat }: Extract<LeadingStep, { seat: Seat }>,
+  { log, names }: Surroundings,
+  { members, rebuilds }: RunningMember,
+): Promise<void> {
+  const { id, ordinal = names.ordinal } = seat;
+  const actions = {
+    promote: () => members.promote(id),
+    rebuild: () => rebuilds.start(id),
+    remove: () => members.remove(id),
+    'hand over': () => members.moveLeader(id),
+    update: () => members.update(id, [names.url(names.ordinal)]),
+  };
+  await actions[kind]().catch((cause: unknown) => {
+    throw new Error(`${kind} ${names.pod(ordinal)}: ${messageOf(cause)}`, { cause });
+  });
+  log.info('changed the cluster', { step: kind, pod: names.pod(ordinal), 'member-id': hexId(id) });
+}
+
 async function take(
   step: Exclude<LeadingStep, Wait>,
-  { log, names, api }: Surroundings,
-  { members, rebuilds }: RunningMember,
+  around: Surroundings,
+  member: RunningMember,
   release: StoredRelease,
 ): Promise<void> {
+  const { log, names, api } = around;
   if (step.kind === 'record') {
     const { request } = release.record;
     await api.record(release, step.record);
@@ -135,19 +155,8 @@ async function take(
     return log.info('scaled the StatefulSet to the pods that the cluster needs', { replicas: step.replicas });
   }
   if (step.kind === 'add') {
-    await members.add([names.url(step.ordinal)], true, true);
+    await member.members.add([names.url(step.ordinal)], true, true);
     return log.info('changed the cluster', { step: step.kind, pod: names.pod(step.ordinal) });
   }
-  const { id, ordinal = names.ordinal } = step.seat;
-  const actions = {
-    promote: () => members.promote(id),
-    rebuild: () => rebuilds.start(id),
-    remove: () => members.remove(id),
-    'hand over': () => members.moveLeader(id),
-    update: () => members.update(id, [names.url(names.ordinal)]),
-  };
-  await actions[step.kind]().catch((cause: unknown) => {
-    throw new Error(`${step.kind} ${names.pod(ordinal)}: ${messageOf(cause)}`, { cause });
-  });
-  log.info('changed the cluster', { step: step.kind, pod: names.pod(ordinal), 'member-id': hexId(id) });
+  await changeMember(step, around, member);
 }

@@ -135,6 +135,13 @@ export class Installation {
     await until(`the release has ${members} members`, isSettled, CHANGE_MS);
   }
 
+  /** Waits until there are only so many pods of members, also terminated ones. */
+  async awaitPods(count: number, timeoutMs: number = CHANGE_MS): Promise<void> {
+    const names = async (): Promise<string> => this.kubectl('get', 'pods', '--output=name');
+    const hasCount = async (): Promise<boolean> => ((await names()).match(/kontiki-\d$/gm) ?? []).length === count;
+    await until(`there are ${count} pods`, hasCount, timeoutMs);
+  }
+
   /** {@link settle}; then each pod must vote in the same cluster as before, and have all acknowledged writes. */
   async verify(members: number): Promise<string> {
     await this.settle(members);

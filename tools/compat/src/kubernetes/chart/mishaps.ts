@@ -67,11 +67,13 @@ export async function shrinkWithMishaps(context: Context, network: PodNetwork): 
     await assert.rejects(release.helm('upgrade', 'members=1'), /let them reach the API server/);
     await record('3');
   });
-  await step('3 to 1 keeps the quorum, and ends when the API server is back', async () => {
-    await release.helm('upgrade', 'members=1');
-    await Promise.all([1, 2].map((each) => release.awaitLog(each, /cannot tell whether it is surplus/)));
-    await release.verifyWrites(1);
+  await step('3 to 1 with an update keeps the quorum, and ends without the API server', async () => {
+    await release.moveLeaderTo(2);
+    await release.helm('upgrade', 'members=1,podLabels.updated=once');
+    await release.awaitLog(2, /cannot tell whether it is surplus/);
     await assert.rejects(release.helm('upgrade', `members=1,${PLAIN}`), /when the other pods are gone/);
+    await release.awaitPods(1);
+    await release.verifyWrites(1);
     blockApiServer(false);
     return release.verify(1);
   });
@@ -93,10 +95,6 @@ export async function shrinkWithMishaps(context: Context, network: PodNetwork): 
   await step('without the API server, an uninstallation ends', async () => {
     blockApiServer(true);
     await plane.helm(findHelm()!, 'uninstall', 'kontiki', `--namespace=${NAMESPACE}`);
-    const members = '--selector=app.kubernetes.io/name=kontiki';
-    await until(
-      'the pods are gone',
-      async () => (await release.kubectl('get', 'pods', members, '--output=name')) === '',
-    );
+    await release.awaitPods(0, 60_000);
   });
 }
