@@ -113,8 +113,9 @@ export class Kubelet {
     for (const { metadata, endpoints } of slices) {
       const service = `${metadata.labels['kubernetes.io/service-name']}.${NAMESPACE}.svc`;
       for (const { addresses, hostname } of (endpoints ?? []).filter(({ conditions }) => conditions.ready)) {
-        const name = hostname === undefined ? service : `${hostname}.${service}`;
-        byName.set(name, [...(byName.get(name) ?? []), ...addresses]);
+        for (const name of hostname === undefined ? [service] : [`${hostname}.${service}`, service]) {
+          byName.set(name, [...(byName.get(name) ?? []), ...addresses]);
+        }
       }
     }
     this.#addresses = byName;
