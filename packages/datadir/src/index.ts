@@ -34,6 +34,7 @@ export {
 export { removeBlankDatabase } from './layout/etcd-database.js';
 export { restrictDataDirectory } from './layout/file-permissions.js';
 export { missingLog, setAsideSuperseded, upgradeFormat } from './layout/format.js';
+export { lockMemberDirectory } from './layout/member-lock.js';
 export { MemberRemovedError } from './layout/member-removed-error.js';
 export { endRejoin, findSetAside, recordRejoin, resumeRejoin } from './layout/rejoin.js';
 export { skipTo } from './log/fit-log.js';

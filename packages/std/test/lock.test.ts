@@ -1,6 +1,16 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  linkSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -240,6 +250,18 @@ describe.runIf(process.platform === 'linux')('a lock without a socket', () => {
     expect(await findLockHolder(directory)).toBeUndefined();
     await (await lockWithoutSocket(directory)).release();
     expect(readdirSync(directory)).toEqual([]);
+  });
+
+  it('holds in a copy of hard links, and without its file', async () => {
+    const { child } = await holder('flock');
+    const [mark] = readdirSync(directory);
+    const copy = join(directory, 'copy');
+    mkdirSync(copy);
+    linkSync(join(directory, mark!), join(copy, mark!));
+    expect((await refusal(lockWithoutSocket(copy))).holder).toBe(`process ${child.pid}, through hard links`);
+    rmSync(join(directory, mark!));
+    await refusal(lockWithoutSocket(directory));
+    expect(await findLockHolder(directory)).toBe('another process');
   });
 
   it('is excluded by a socket, and by itself', async () => {

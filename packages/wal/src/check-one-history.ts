@@ -31,7 +31,8 @@ export async function checkOneHistory(location: LogLocation): Promise<void> {
     throw new WalError(
       'WAL_CORRUPT',
       `${file} is the end of a log that ${next.name} does not continue: a copy was put back over the directory, or one of them ` +
-        'is damaged. Put the copy into an empty directory; or, if it is the older log, move the later segments away',
+        'is damaged. Put the copy into an empty directory; or, if it is the older log, move the later segments away. ' +
+        'If a backup folder has collected several copies, move this segment and the earlier ones away',
       { file },
     );
   }

@@ -74,6 +74,7 @@ export const PACKAGES: Readonly<Record<string, PackageRules>> = {
       'layout/file-permissions.ts',
       'snapshot/sha256.ts',
       'etcd/etcd-lock.ts',
+      'layout/member-lock.ts',
       'etcd/write-log.ts',
       'offline/',
     ],

@@ -3,8 +3,8 @@ import { rm } from 'node:fs/promises';
 import { BcryptPasswords } from '@kontiki/auth/node';
 import { resolveAll } from '@kontiki/cluster';
 import type { ServerLogger } from '@kontiki/daemon/log';
-import { findEtcdLock, removeDatabaseDir } from '@kontiki/datadir';
-import { lockWithoutSocket, nodeFileSystem, nonBlockingFileSystem, systemClock, systemRandom } from '@kontiki/std/node';
+import { findEtcdLock, lockMemberDirectory, removeDatabaseDir } from '@kontiki/datadir';
+import { nodeFileSystem, nonBlockingFileSystem, systemClock, systemRandom } from '@kontiki/std/node';
 import { withGradualRemoval } from '../storage/gradual-removal.js';
 import type { MemberPorts } from './dependencies.js';
 import type { PeerNetwork } from './peer-network.js';
@@ -13,7 +13,7 @@ import { processMemory } from './process-memory.js';
 
 /** The ports of a member in a real process: the system's clock, randomness, files, threads and network. */
 export function systemPorts(modules: PreloadedModules, peerNetwork: PeerNetwork, logger: ServerLogger): MemberPorts {
-  const fileSystem = { ...nonBlockingFileSystem, lock: lockWithoutSocket };
+  const fileSystem = { ...nonBlockingFileSystem, lock: lockMemberDirectory };
   return {
     clock: systemClock,
     random: systemRandom,

@@ -62,12 +62,15 @@ async function run(args: readonly string[], env: Record<string, string> = {}): P
 const text = (bytes: Uint8Array | undefined): string => Buffer.from(bytes ?? []).toString();
 const bytes = (value: string): Uint8Array => Buffer.from(value);
 
-it.runIf(process.platform === 'linux')('the data directory has no socket, on which zip and others fail', async () => {
-  const { dataDirectory } = await start();
-  const names = readdirSync(dataDirectory, { recursive: true, encoding: 'utf8' });
-  expect(names.filter((name) => lstatSync(join(dataDirectory, name)).isSocket())).toEqual([]);
-  expect(names.filter((name) => name.includes('LOCK'))).toHaveLength(2);
-});
+it.runIf(process.platform === 'linux')(
+  'the data directory has no socket, on which zip fails, and nothing beside member, on which a restore would',
+  async () => {
+    const { dataDirectory } = await start();
+    const names = readdirSync(dataDirectory, { recursive: true, encoding: 'utf8' });
+    expect(names.filter((name) => lstatSync(join(dataDirectory, name)).isSocket())).toEqual([]);
+    expect(readdirSync(dataDirectory)).toEqual(['member']);
+  },
+);
 
 describe('to other users of the machine', () => {
   it('nothing of the data directory is open, what an earlier version left there neither', async () => {

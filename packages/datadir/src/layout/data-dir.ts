@@ -65,6 +65,11 @@ export async function openDataDir(
     // Opening the log makes its own path durable, and with it the names in `member` if it is there.
     if (wal !== `${root}/member/wal`) await syncPath(fileSystem, snap);
     if (!isWalSeparate) await lock(wal);
+    // A kill would leave this file, and `etcdutl snapshot restore` needs a directory that is empty without `member`. The lock
+    // itself stays, and a process that cannot test it finds the file beside the log.
+    for (const name of wal === root ? [] : await fileSystem.list(root)) {
+      if (/^LOCK\..*\.flock$/.test(name)) await fileSystem.remove(`${root}/${name}`);
+    }
     const lost = Promise.race(locks.map((lock) => lock.lost ?? new Promise<never>(() => {})));
     return { ...paths, lost, release };
   } catch (error) {

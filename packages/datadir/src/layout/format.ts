@@ -198,7 +198,7 @@ async function setAside(
   await fileSystem.syncDirectory(directory);
   await moveAll(fileSystem, names, directory, folder);
   logger.warn(
-    'a copy was put back over the data directory; check the data before you remove the files that it has replaced',
+    'a copy was put back over the data directory, and the files that do not count are set aside; check the data before you remove them',
     {
       'kept-in': folder,
     },

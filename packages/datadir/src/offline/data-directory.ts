@@ -1,6 +1,7 @@
 /*
  * Data directories of etcd and Kontiki. Both keep their data in `member`: see `layout/format.ts`.
  */
+
 import { type DirectoryLock, DirectoryLockedError, type FileSystem } from '@kontiki/std';
 import { findLockHolder, nodeFileSystem } from '@kontiki/std/node';
 import { OfflineError } from '../errors.js';
@@ -10,6 +11,7 @@ import { DataDirError, type DataDirPaths, isDirectory as isDirectoryOn, listIfEx
 import { isAnyDatabaseName } from '../layout/database-dirs.js';
 import { hasEtcdDatabase } from '../layout/etcd-database.js';
 import { findFormat, namesIn, UPGRADE_MARK } from '../layout/format.js';
+import { lockMemberDirectory } from '../layout/member-lock.js';
 import type { Names } from '../layout/names.js';
 import { nodeHost } from './host.js';
 
@@ -71,7 +73,7 @@ export async function lockDirectory(path: string): Promise<DirectoryLock> {
   if (!(await isDirectory(path))) {
     throw new OfflineError('OFFLINE_NOT_FOUND', `open ${path}: no such file or directory`);
   }
-  return nodeFileSystem.lock(path).catch((error: unknown) => Promise.reject(explainLock(error)));
+  return lockMemberDirectory(path).catch((error: unknown) => Promise.reject(explainLock(error)));
 }
 
 /** Takes no lock, so Kontiki may start right after this. @throws OfflineError `OFFLINE_IN_USE` */

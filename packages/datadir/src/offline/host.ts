@@ -5,6 +5,7 @@ import { basename, dirname, join, resolve, sep } from 'node:path';
 import type { Sha1 } from '@kontiki/cluster';
 import { nodeFileSystem } from '@kontiki/std/node';
 import type { DirectoryHost } from '../etcd/write-directory.js';
+import { lockMemberDirectory } from '../layout/member-lock.js';
 import { sha1 } from '../snapshot/sha256.js';
 
 /** What commands need of the machine. */
@@ -32,7 +33,7 @@ async function realPath(path: string): Promise<string> {
 }
 
 export const nodeHost: Host = {
-  fileSystem: nodeFileSystem,
+  fileSystem: { ...nodeFileSystem, lock: lockMemberDirectory },
   removeAll: (path) => rm(path, { recursive: true, force: true }),
   realPath,
   async leadsElsewhere(path) {

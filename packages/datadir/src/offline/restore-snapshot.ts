@@ -103,9 +103,9 @@ export async function restoreOn(host: Host, options: RestoreOptions): Promise<Re
     'data-dir': dataDirectory,
     'snap-dir': `${dataDirectory}/member/snap`,
   };
-  logger.info('restoring snapshot', about);
   const { opened } = options;
   const database = await (opened === undefined ? openStoredDatabase(host.fileSystem, file) : DatabaseFile.of(opened));
+  logger.info('restoring snapshot', about);
   try {
     const mustVerify = options.skipHashCheck !== true;
     if (mustVerify && !database.hasChecksum) {

@@ -88,7 +88,9 @@ export async function findLockHolder(directory: string): Promise<string | undefi
     });
     return owner;
   });
-  return holder ?? (await findFlockOwner(directory, hostId)) ?? findHeartbeatOwner(directory);
+  return (
+    holder ?? (await findFlockOwner(directory, hostId, process.platform !== 'linux')) ?? findHeartbeatOwner(directory)
+  );
 }
 
 /**
@@ -106,7 +108,7 @@ async function lockAmongProcesses(directory: string, prefersFlock: boolean): Pro
   if (socket === undefined) return lockAmongHosts(directory, undefined, await hostId());
   let lock = socket;
   try {
-    const owner = await findFlockOwner(directory, hostId);
+    const owner = await findFlockOwner(directory, hostId, true);
     if (owner !== undefined) throw new DirectoryLockedError(directory, owner);
     const isLocal = process.platform !== 'linux' || LOCAL_FILE_SYSTEMS.has((await fs.statfs(directory)).type);
     if (!isLocal) lock = await lockAmongHosts(directory, socket, await hostId());

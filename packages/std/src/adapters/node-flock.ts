@@ -4,55 +4,85 @@
  *
  *   LOCK.4711-5d41402abc4b2a76.flock    an empty file: the id of the owner, and of the folder until the host boots again
  *
- * The file tells others that they must test the lock. Only a process that has the socket of the folder may take the lock, or
- * remove the file of another.
+ * The file tells processes that use sockets to test the lock. It is locked too, so that a copy of hard links counts as the folder.
+ * Only a process that has the socket of the folder may take the lock, or remove the file of another.
  */
 import { createHash } from 'node:crypto';
 import * as fs from 'node:fs/promises';
 import { join } from 'node:path';
-import type { DirectoryLock } from '../file-system.js';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { type DirectoryLock, DirectoryLockedError } from '../file-system.js';
+
+type Outcome = 'locked' | 'taken' | 'unknown';
 
 const MARK = /^LOCK\.([0-9]+)-([0-9a-f]+)\.flock$/;
+/** The holder of a lock without a file. */
+const UNNAMED = 'another process';
+/** A process that only tests the lock has it for a moment. */
+const ATTEMPTS = { count: 5, everyMs: 50 };
 
-/** @returns undefined if the lock cannot be had, as on a system without the program */
+/** An unreferenced handle would be closed by the garbage collector. */
+const held = new Set<readonly fs.FileHandle[]>();
+
+/** @returns undefined if there are no such locks, as on a system without the program. Throws DirectoryLockedError */
 export async function lockByFlock(directory: string, host: string): Promise<DirectoryLock | undefined> {
-  const mark = join(directory, `LOCK.${process.pid}-${await idOf(directory, host)}.flock`);
-  const folder = await fs.open(directory, 'r');
-  const isMarked = (): Promise<boolean> =>
-    fs.writeFile(mark, '', { mode: 0o600 }).then(
-      () => true,
-      () => false,
-    );
-  if ((await flock(folder, '-x')) !== 'locked' || !(await isMarked())) return folder.close().then(() => undefined);
-  // An unreferenced handle would be closed by the garbage collector.
-  held.add(folder);
-  return {
-    async release() {
-      if (!held.delete(folder)) return;
-      // A file without a lock has no effect, and the next owner removes it.
-      await fs.rm(mark).catch(() => {});
-      await folder.close();
-    },
+  const path = join(directory, `LOCK.${process.pid}-${await idOf(directory, host)}.flock`);
+  const handles = [await fs.open(directory, 'r')];
+  held.add(handles);
+  const release = async (): Promise<void> => {
+    if (!held.delete(handles)) return;
+    // A file without a lock has no effect, and the next owner removes it.
+    if (handles.length > 1) await fs.rm(path).catch(() => {});
+    for (const handle of handles) await handle.close();
   };
+  let outcome = await flock(handles[0]!, '-x');
+  for (let attempt = 1; outcome === 'taken' && attempt < ATTEMPTS.count; attempt++) {
+    outcome = await sleep(ATTEMPTS.everyMs).then(() => flock(handles[0]!, '-x'));
+  }
+  const mark = outcome === 'locked' ? await fs.open(path, 'wx+', 0o600).catch(() => undefined) : undefined;
+  if (mark === undefined) {
+    await release();
+    if (outcome === 'taken') throw new DirectoryLockedError(directory, UNNAMED);
+    return undefined;
+  }
+  handles.push(mark);
+  await flock(mark, '-x');
+  return { release };
 }
 
-const held = new Set<fs.FileHandle>();
-
-/** @returns a description of the process that has the lock; undefined if there is none. Changes nothing. */
-export async function findFlockOwner(directory: string, host: () => Promise<string>): Promise<string | undefined> {
+/**
+ * Changes nothing.
+ * @param needsMark  whether a folder without a file counts as free, which saves the program
+ * @returns a description of the process that has the lock; undefined if there is none
+ */
+export async function findFlockOwner(
+  directory: string,
+  host: () => Promise<string>,
+  needsMark: boolean,
+): Promise<string | undefined> {
   const marks = await marksIn(directory);
-  if (marks.length === 0) return undefined;
-  const id = await idOf(directory, await host());
-  // Others have come with a copy, or are from before a boot.
-  const own = marks.find((mark) => mark[2] === id);
-  const folder = await fs.open(directory, 'r');
-  const outcome = await flock(folder, '-s').finally(() => folder.close());
-  if (outcome === 'taken') return `process ${(own ?? marks[0]!)[1]}`;
-  if (outcome === 'locked' || own === undefined) return undefined;
-  return (
-    `process ${own[1]}, unless that was killed, which only the program "flock" can tell. Install that program; or, if the ` +
-    `process has ended, remove ${join(directory, own[0])}`
-  );
+  if (marks.length === 0 && needsMark) return undefined;
+  const outcome = await test(directory);
+  for (const [name, processId, id] of marks) {
+    const path = join(directory, name);
+    const isOwn = id === (await idOf(directory, await host()));
+    const isLinked = ((await fs.stat(path).catch(() => undefined))?.nlink ?? 0) > 1;
+    // It has come with a copy, or is from before a boot.
+    if (!isOwn && !isLinked) continue;
+    if (isOwn && outcome === 'taken') return `process ${processId}`;
+    if (isLinked && (await test(path)) === 'taken') return `process ${processId}, through hard links`;
+    if (outcome !== 'unknown') continue;
+    return (
+      `process ${processId}, unless that was killed, which only the program "flock" can tell. Install that program; or, if the ` +
+      `process has ended, remove ${path}`
+    );
+  }
+  return outcome === 'taken' ? UNNAMED : undefined;
+}
+
+async function test(path: string): Promise<Outcome> {
+  const handle = await fs.open(path, 'r').catch(() => undefined);
+  return handle === undefined ? 'unknown' : flock(handle, '-s').finally(() => handle.close());
 }
 
 /** The caller must own the folder. */
@@ -70,10 +100,10 @@ async function idOf(directory: string, host: string): Promise<string> {
 }
 
 /** util-linux and BusyBox both exit with 1, and print nothing, if another process has the lock. */
-async function flock(folder: fs.FileHandle, mode: '-s' | '-x'): Promise<'locked' | 'taken' | 'unknown'> {
+async function flock(handle: fs.FileHandle, mode: '-s' | '-x'): Promise<Outcome> {
   const { spawn } = await import('node:child_process');
-  return new Promise<'locked' | 'taken' | 'unknown'>((resolve, reject) => {
-    const child = spawn('flock', ['-n', mode, '3'], { stdio: ['ignore', 'ignore', 'pipe', folder.fd] });
+  return new Promise<Outcome>((resolve, reject) => {
+    const child = spawn('flock', ['-n', mode, '3'], { stdio: ['ignore', 'ignore', 'pipe', handle.fd] });
     let isSilent = true;
     child.once('error', reject);
     child.once('close', (code) => resolve(code === 0 ? 'locked' : code === 1 && isSilent ? 'taken' : 'unknown'));
