@@ -77,6 +77,12 @@ export async function shrinkWithMishaps(context: Context, network: PodNetwork): 
     blockApiServer(false);
     return release.verify(1);
   });
+  for (const members of [3, 1]) {
+    await step(`with the API server, to ${members}`, async () => {
+      await release.helm('upgrade', `members=${members}`);
+      return release.verify(members);
+    });
+  }
   await step('the only volume is lost: the logs lead to the data of a removed member', async () => {
     await release.stopWriting();
     await release.loseVolumes(0);
