@@ -17,8 +17,8 @@ export const STAY_REASONS: Readonly<Record<StayReason, string>> = {
     `runs as long as its grace period allows. ${GO_BACK}`,
   'cannot tell':
     'without the API server this pod cannot tell whether it is surplus, so its member runs until the lower pods are back ' +
-    'and are a quorum. After three minutes it leaves the cluster instead, and joins again only when the pods can reach ' +
-    'the API server. Allow them egress to it',
+    'and are a quorum. After three minutes it leaves the cluster instead, if a lower pod remains, and joins again only ' +
+    'when the pods can reach the API server. Allow them egress to it',
 };
 
 /** Why a pod changes nothing, and what an operator can do. @param request  of an operator, which is answered */

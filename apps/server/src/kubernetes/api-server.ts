@@ -62,10 +62,10 @@ export class ApiServer {
     this.#names = names;
   }
 
-  async read(): Promise<StoredRelease> {
-    const reading = this.#call('GET', this.#record);
+  async read(timeoutMs: number = TIMEOUT_MS): Promise<StoredRelease> {
+    const reading = this.#call('GET', this.#record, undefined, timeoutMs);
     reading.catch(() => {});
-    const set = await this.#call('GET', this.#statefulSet).catch((error: ApiError) => {
+    const set = await this.#call('GET', this.#statefulSet, undefined, timeoutMs).catch((error: ApiError) => {
       throw error.status === 404 ? new NoStatefulSetError(error.message, 404) : error;
     });
     const map = await reading;
@@ -152,7 +152,12 @@ export class ApiServer {
     return `/apis/apps/v1/namespaces/${this.#names.namespace}/statefulsets/${this.#names.statefulSet}`;
   }
 
-  async #call(method: 'GET' | 'PATCH' | 'DELETE', path: string, body?: object): Promise<ApiObject> {
+  async #call(
+    method: 'GET' | 'PATCH' | 'DELETE',
+    path: string,
+    body?: object,
+    timeoutMs = TIMEOUT_MS,
+  ): Promise<ApiObject> {
     const { KUBERNETES_SERVICE_HOST: host, KUBERNETES_SERVICE_PORT: port } = process.env;
     let status: number | undefined;
     try {
@@ -167,7 +172,7 @@ export class ApiServer {
         'Content-Length': Buffer.byteLength(payload),
         'User-Agent': 'kontikid',
       };
-      const signal = AbortSignal.timeout(TIMEOUT_MS);
+      const signal = AbortSignal.timeout(timeoutMs);
       const sent = request({ host, port, path, method, headers, ca, signal, agent: this.#agent });
       // After the response has begun, its stream reports errors.
       sent.on('error', () => {}).end(payload);

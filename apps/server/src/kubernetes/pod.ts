@@ -12,7 +12,7 @@ import { STAY_REASONS } from './advice.js';
 import { ApiError, NoStatefulSetError } from './api-server.js';
 import { decideLeaving, type PeerFacts, type StayReason } from './decide-leaving.js';
 import { decideLeavingUnguided, type UnguidedFacts } from './decide-leaving-unguided.js';
-import { ordinalsBelow, type PodReport, type Seat, sizeOf } from './facts.js';
+import { type PodReport, type Seat, sizeOf } from './facts.js';
 import { POD_PATH, podHandler } from './other-pods.js';
 import { changeMember, formerUrlOf, type RunningMember, reconcile } from './reconcile.js';
 import { createObstacleLog, openSurroundings, type Surroundings } from './surroundings.js';
@@ -23,7 +23,7 @@ const INTERVAL_MS = 500;
 const REFUSED_MS = 2000;
 const UNANSWERED_MS = 5000;
 const OVERDUE_MS = 180_000;
-const LAST_MS = 270_000;
+const LAST_MS = 285_000;
 /** So many decisions in a row end a stay without the API server: one response may merely be late. */
 const STOPS = 3;
 /** How long a stop waits for the end of a start. */
@@ -123,7 +123,8 @@ export class Pod {
     let stops = 0;
     for (; this.#starting !== undefined && elapsedMs() < LAST_MS; await delay(INTERVAL_MS)) {
       try {
-        const release = await api.read();
+        // The removals that are due must not wait for an API server that has not responded so far.
+        const release = await api.read(reason === 'cannot tell' && elapsedMs() >= OVERDUE_MS ? INTERVAL_MS : undefined);
         const hasStayed = reason !== undefined;
         const peers = await this.#peers((seats) => hasStayed || sizeOf(seats) > release.members);
         const isOverdue = elapsedMs() >= OVERDUE_MS;
@@ -164,7 +165,7 @@ export class Pod {
     const { names, others } = this.#around;
     const member = this.#member;
     const seats = others.seatsOf(member?.membership.list() ?? []);
-    const ordinals = isWorthAsking(seats) ? ordinalsBelow(sizeOf(seats)) : [];
+    const ordinals = isWorthAsking(seats) ? seats.flatMap(({ ordinal }) => ordinal ?? []) : [];
     const pods = member ? await others.reports(ordinals, this.#report(member)) : new Map();
     return { ordinal: names.ordinal, seats, pods };
   }
