@@ -35,10 +35,10 @@ it('a small response never rests, and a large one only until the other clients a
 });
 
 it.each([
-  [0, 1.5],
-  [2, 9.5],
-  [300, 21.5],
-])('after a rest that ended %d ms late, the next one takes %d ms', async (lateMs, expectedMs) => {
+  [0, [1.5, 1.5]],
+  [2, [9.5, 9.1]],
+  [300, [21.5, 20.5]],
+])('after a rest that ended %d ms late, the next ones take %j ms, and later ones no longer', async (lateMs, expectedMs) => {
   let [nowMs, receivedBytes] = [0, 0];
   const rests: number[] = [];
   const after = (delayMs: number, callback: () => void) => {
@@ -48,6 +48,6 @@ it.each([
   };
   const pacer = new ReadPacer({ monotonic: () => nowMs, after } as never, () => ++receivedBytes);
   const pause = pacer.forResponse()(async (waiting) => void (await waiting));
-  for (let i = 0; i < 19; i++) await pause(Promise.resolve());
-  expect(rests).toEqual([1.5, expectedMs, 1.5]);
+  for (let i = 0; i < 250; i++) await pause(Promise.resolve());
+  expect([...rests.slice(0, 3), rests.at(-1)]).toEqual([1.5, ...expectedMs, 1.5].map((ms) => expect.closeTo(ms)));
 });

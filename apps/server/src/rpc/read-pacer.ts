@@ -10,6 +10,8 @@ const LATE_MS = 1.5;
 /** The next rest is then longer by so many times the delay, but by no more than {@link MAX_BACKOFF_MS}. */
 const BACKOFF = 4;
 const MAX_BACKOFF_MS = 20;
+/** What each further rest keeps of that: a shortage seldom ends with one. */
+const DECAY = 0.95;
 /** Other clients count as active for this long after a request. */
 const ACTIVE_MS = 100;
 /** A response rests only during this share of the time that its client has left, so that rests do not make it fail. */
@@ -49,11 +51,12 @@ export class ReadPacer {
     const clock = this.#clock;
     const nowMs = clock.monotonic();
     const endMs = Math.max(this.#lastEndMs, nowMs) + READ_MS + this.#backoffMs;
-    [this.#lastEndMs, this.#backoffMs] = [endMs, 0];
+    this.#lastEndMs = endMs;
+    this.#backoffMs *= DECAY;
     // The timer keeps the process alive: a store that closes waits for its reads.
     await new Promise<void>((resolve) => clock.after(endMs - nowMs, resolve).ref?.());
     const lateMs = clock.monotonic() - endMs;
-    if (lateMs > LATE_MS) this.#backoffMs = Math.min(MAX_BACKOFF_MS, BACKOFF * lateMs);
+    if (lateMs > LATE_MS) this.#backoffMs = Math.min(MAX_BACKOFF_MS, Math.max(this.#backoffMs, BACKOFF * lateMs));
   }
 
   #areOthersActive(): boolean {
