@@ -13,7 +13,7 @@ import type { Clock } from '@kontiki/std';
 import { type CallMetadata, InProcessStreamCall, InProcessUnaryCall, type Outcome } from '../rpc/in-process-call.js';
 import { LargeResponse } from '../rpc/large-response.js';
 import { withoutCertificateLogins } from './certificate-logins.js';
-import { encodedChunks, jsonChunks } from './large-body.js';
+import { encodedChunks, JsonConverter } from './large-body.js';
 import { metadataOf, timeoutMsOf } from './metadata.js';
 import { parseRequests, readNextRequests } from './parse-requests.js';
 import { errorLine, ResponseLines } from './response-lines.js';
@@ -55,10 +55,12 @@ export function gatewayRoutes(options: GatewayOptions): Routes {
 class Gateway {
   readonly handler: HttpHandler;
   readonly #options: GatewayOptions;
+  readonly #converter: JsonConverter;
   readonly #paths = methodsByHttpPath();
 
   constructor(options: GatewayOptions) {
     this.#options = options;
+    this.#converter = new JsonConverter(options.clock);
     const { maxReceiveBytes } = options;
     const maxBodyBytes = maxJsonBytes(maxReceiveBytes);
     const tooLarge = errorResponse(
@@ -132,7 +134,7 @@ class Gateway {
     if (outcome instanceof LargeResponse) {
       return accept === PROTOBUF
         ? { status: 200, headers: { 'Content-Type': PROTOBUF }, body: encodedChunks(outcome) }
-        : { status: 200, headers: SUCCESS_HEADERS, body: jsonChunks(type, outcome, this.#options.clock) };
+        : { status: 200, headers: SUCCESS_HEADERS, body: this.#converter.chunks(type, outcome) };
     }
     if (!(outcome instanceof Uint8Array)) return errorResponse(outcome.code, outcome.details, outcome.trailers);
     if (accept === PROTOBUF) return { status: 200, headers: { 'Content-Type': PROTOBUF }, body: outcome };
@@ -156,7 +158,6 @@ class Gateway {
       return { status: errors.httpStatus(first.code), headers: HEADERS, body: errorLine(first) };
     }
     const { response } = messagesOf(metadata.path);
-    const { clock } = this.#options;
     const end = (): void => {
       stopWaiting();
       call.cancel();
@@ -164,7 +165,7 @@ class Gateway {
     return {
       status: 200,
       headers: SUCCESS_HEADERS,
-      body: new ResponseLines(first, { call, type: response, clock, end }),
+      body: new ResponseLines(first, { call, type: response, converter: this.#converter, end }),
     };
   }
 

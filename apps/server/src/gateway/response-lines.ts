@@ -1,16 +1,15 @@
 import type { Status } from '@kontiki/grpc';
 import { errors } from '@kontiki/proto';
 import { toJson } from '@kontiki/proto/json';
-import type { Clock } from '@kontiki/std';
 import type { InProcessStreamCall, Outcome } from '../rpc/in-process-call.js';
 import { LargeResponse } from '../rpc/large-response.js';
-import { jsonChunks } from './large-body.js';
+import type { JsonConverter } from './large-body.js';
 
 export interface ResponseLinesOptions {
   readonly call: InProcessStreamCall;
   /** Full name of the type of the responses. */
   readonly type: string;
-  readonly clock: Clock;
+  readonly converter: JsonConverter;
   /** Called once, after the last line or when the reader leaves. */
   end(): void;
 }
@@ -48,7 +47,7 @@ export class ResponseLines implements AsyncIterableIterator<Uint8Array, undefine
   }
 
   async #read(): Promise<Uint8Array | undefined> {
-    const { call, type, clock } = this.#options;
+    const { call, type, converter } = this.#options;
     if (this.#large !== undefined) {
       const { done, value } = await this.#large.next();
       if (done !== true) return value;
@@ -59,7 +58,7 @@ export class ResponseLines implements AsyncIterableIterator<Uint8Array, undefine
     this.#first = undefined;
     if (next instanceof Uint8Array) return line({ result: toJson(type, next) });
     if (next instanceof LargeResponse) {
-      this.#large = jsonChunks(type, next, clock);
+      this.#large = converter.chunks(type, next);
       return Buffer.from('{"result":');
     }
     await this.return();

@@ -38,16 +38,19 @@ it.each([
   [0, [1.5, 1.5]],
   [2, [9.5, 9.1]],
   [300, [21.5, 20.5]],
-])('after a rest that ended %d ms late, the next ones take %j ms, and later ones no longer', async (lateMs, expectedMs) => {
-  let [nowMs, receivedBytes] = [0, 0];
-  const rests: number[] = [];
-  const after = (delayMs: number, callback: () => void) => {
-    nowMs += delayMs + (rests.push(delayMs) === 1 ? lateMs : 0);
-    callback();
-    return {};
-  };
-  const pacer = new ReadPacer({ monotonic: () => nowMs, after } as never, () => ++receivedBytes);
-  const pause = pacer.forResponse()(async (waiting) => void (await waiting));
-  for (let i = 0; i < 250; i++) await pause(Promise.resolve());
-  expect([...rests.slice(0, 3), rests.at(-1)]).toEqual([1.5, ...expectedMs, 1.5].map((ms) => expect.closeTo(ms)));
-});
+])(
+  'after a rest that ended %d ms late, the next ones take %j ms, and later ones no longer',
+  async (lateMs, expectedMs) => {
+    let [nowMs, receivedBytes] = [0, 0];
+    const rests: number[] = [];
+    const after = (delayMs: number, callback: () => void) => {
+      nowMs += delayMs + (rests.push(delayMs) === 1 ? lateMs : 0);
+      callback();
+      return {};
+    };
+    const pacer = new ReadPacer({ monotonic: () => nowMs, after } as never, () => ++receivedBytes);
+    const pause = pacer.forResponse()(async (waiting) => void (await waiting));
+    for (let i = 0; i < 250; i++) await pause(Promise.resolve());
+    expect([...rests.slice(0, 3), rests.at(-1)]).toEqual([1.5, ...expectedMs, 1.5].map((ms) => expect.closeTo(ms)));
+  },
+);

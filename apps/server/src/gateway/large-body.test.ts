@@ -1,0 +1,36 @@
+import { rpc } from '@kontiki/proto';
+import { ManualClock } from '@kontiki/std/testing';
+import { expect, it } from 'vitest';
+import { LargeResponse } from '../rpc/large-response.js';
+import { JsonConverter } from './large-body.js';
+
+const message = rpc.RangeResponse.encode(
+  rpc.RangeResponse.fromPartial({ kvs: [{ value: new Uint8Array(300_000) }] }),
+).finish();
+
+function response(): LargeResponse {
+  let at = 0;
+  const read = async (into: Uint8Array): Promise<number> => {
+    into.set(message.subarray(at, (at += into.length)));
+    return into.length;
+  };
+  return new LargeResponse({ byteLength: message.length, read });
+}
+
+it('responses take turns with their chunks, and one that is not read delays no other', async () => {
+  const clock = new ManualClock();
+  const converter = new JsonConverter({
+    after: (_: number, callback: () => void) => clock.after(1, callback),
+  } as never);
+  const [unread, ...others] = [0, 1, 2].map(() => converter.chunks('etcdserverpb.RangeResponse', response()));
+  const times: number[] = [];
+  void unread!.next();
+  const texts = others.map(async (chunks) => {
+    let text = '';
+    for await (const chunk of chunks) text += times.push(clock.monotonic()) && Buffer.from(chunk).toString();
+    return JSON.parse(text).kvs[0].value.length;
+  });
+  for (let i = 0; i < 20; i++) await clock.advance(1);
+  expect(await Promise.all(texts)).toEqual([400_000, 400_000]);
+  expect(new Set(times).size).toBe(times.length);
+});
