@@ -17,8 +17,9 @@ import {
   type ServerKind,
   ServerProcess,
 } from '@kontiki-tools/harness';
-import { Command } from 'commander';
+import { Command, Option } from 'commander';
 import { parseStatusBytes, usageOf } from '../process-usage.js';
+import { spread } from '../spread.js';
 import { type Digest, TRANSPORTS, type Transport } from './transports.js';
 
 const MB = 1e6;
@@ -52,10 +53,12 @@ const options = new Command('npm run bench:large --')
     [100, 1000],
   )
   .option('--value-bytes <bytes>', 'the size of each value', integerArgument(1, 1_000_000), 10_000)
+  .option('--runs <count>', 'runs of Kontiki; the table has their medians', integerArgument(1, 99), 1)
+  .addOption(new Option('--only <transport>').choices(Object.keys(TRANSPORTS)))
   .option('--shuffle', 'write the keys in another order than they are listed')
   .option('--node <version>', 'the version or path of the Node that runs the member', process.execPath)
   .parse()
-  .opts<{ megabytes: number[]; valueBytes: number; shuffle?: boolean; node: string }>();
+  .opts<{ megabytes: number[]; valueBytes: number; runs: number; only?: string; shuffle?: boolean; node: string }>();
 const node = nodeBinary(options.node).path;
 
 const keyOf = (index: number): Buffer => Buffer.from(`data/${String(index).padStart(9, '0')}`);
@@ -160,32 +163,43 @@ async function* measureAll(kind: ServerKind, transport: Transport, keys: number)
 }
 
 console.log(
-  '| data | transport | request | sent | time (CPU) | memory growth | p99 of gets: calm, beside (max) | as etcd (its growth) |',
+  '| data | transport | request | sent | time (CPU) | memory growth | p99 of gets: calm, beside (max) | ratio in each run | as etcd (its growth) |',
 );
-console.log('| --- | --- | --- | --- | --- | --- | --- | --- |');
+console.log('| --- | --- | --- | --- | --- | --- | --- | --- | --- |');
 for (const megabytes of options.megabytes) {
   const keys = Math.ceil((megabytes * MB) / options.valueBytes);
   for (const [name, transport] of Object.entries(TRANSPORTS)) {
+    if ((options.only ?? name) !== name) continue;
     const ofEtcd: Measurement[] = [];
     if (megabytes <= MAX_ETCD_MEGABYTES && findEtcd() !== undefined) {
       for await (const each of measureAll('etcd', transport, keys)) ofEtcd.push(each);
     }
-    for await (const { digests, seconds, growthBytes, calm, beside, ...each } of measureAll(
-      'kontiki',
-      transport,
-      keys,
-    )) {
-      const etcd = ofEtcd.shift();
-      const isEqual = JSON.stringify(digests) === JSON.stringify(etcd?.digests ?? digests);
-      if (!isEqual || growthBytes > MAX_GROWTH_BYTES) process.exitCode = 1;
-      const inMb = (bytes: number): string => `${Math.round(bytes / MB)} MB`;
-      const cells = [
-        ...[`${megabytes} MB`, name, each.name, inMb(digests.reduce((sum, { bytes }) => sum + bytes, 0))],
-        ...[`${seconds.toFixed(1)} (${each.cpuSeconds.toFixed(1)}) s`, inMb(growthBytes)],
-        `${calm.p99Ms.toFixed(1)}, ${beside.p99Ms.toFixed(1)} (${Math.round(beside.maxMs)}) ms`,
-        etcd === undefined ? '' : `${isEqual ? 'yes' : 'NO'} (${inMb(etcd.growthBytes)})`,
-      ];
-      console.log(`| ${cells.join(' | ')} |`);
+    const ofKontiki: Measurement[] = [];
+    for (let run = 0; run < options.runs; run++) {
+      for await (const each of measureAll('kontiki', transport, keys)) ofKontiki.push(each);
+    }
+    for (const request of new Set(ofKontiki.map((each) => each.name))) {
+      const isOfRow = (each: Measurement): boolean => each.name === request;
+      const cells = cellsOf(ofKontiki.filter(isOfRow), ofEtcd.find(isOfRow));
+      console.log(`| ${[`${megabytes} MB`, name, request, ...cells].join(' | ')} |`);
     }
   }
+}
+
+/** The medians of times, and the highest growth and latency. Sets the exit code. */
+function cellsOf(runs: readonly Measurement[], etcd: Measurement | undefined): readonly string[] {
+  const medianOf = (figure: (run: Measurement) => number): string => spread(runs.map(figure)).median.toFixed(1);
+  const inMb = (bytes: number): string => `${Math.round(bytes / MB)} MB`;
+  const isEqual = runs.every(({ digests }) => JSON.stringify(digests) === JSON.stringify(etcd?.digests ?? digests));
+  const growthBytes = Math.max(...runs.map((run) => run.growthBytes));
+  if (!isEqual || growthBytes > MAX_GROWTH_BYTES) process.exitCode = 1;
+  const maxMs = Math.round(Math.max(...runs.map(({ beside }) => beside.maxMs)));
+  return [
+    inMb(runs[0]!.digests.reduce((sum, { bytes }) => sum + bytes, 0)),
+    `${medianOf(({ seconds }) => seconds)} (${medianOf(({ cpuSeconds }) => cpuSeconds)}) s`,
+    inMb(growthBytes),
+    `${medianOf(({ calm }) => calm.p99Ms)}, ${medianOf(({ beside }) => beside.p99Ms)} (${maxMs}) ms`,
+    runs.map(({ calm, beside }) => (beside.p99Ms / calm.p99Ms).toFixed(1)).join(', '),
+    etcd === undefined ? '' : `${isEqual ? 'yes' : 'NO'} (${inMb(etcd.growthBytes)})`,
+  ];
 }
