@@ -25,7 +25,8 @@ describe.skipIf(lack !== undefined)('power cuts on ext4', () => {
   });
 
   it('lose writes of a server that does not sync', async () => {
-    const { code, output } = await cutPower('--no-sync');
+    // A cut loses nothing if the kernel happens to have written the pages back just before it.
+    const { code, output } = await cutPower('--no-sync', '--rounds=8');
     expect(code, output).toBe(1);
     expect(output).toMatch(/VIOLATION \((lost|revision fell)\)/);
   });
