@@ -7,7 +7,8 @@ import { Deferred } from '@kontiki/std';
 export class PinnedRevisions {
   /** Number of reads by revision. */
   readonly #counts = new Map<number, number>();
-  #unpinned = new Deferred<void>();
+  /** Absent while nobody waits. */
+  #unpinned: Deferred<void> | undefined;
 
   pin(revision: number): void {
     this.#counts.set(revision, (this.#counts.get(revision) ?? 0) + 1);
@@ -21,13 +22,13 @@ export class PinnedRevisions {
       return;
     }
     this.#counts.delete(revision);
-    this.#unpinned.resolve();
-    this.#unpinned = new Deferred();
+    this.#unpinned?.resolve();
+    this.#unpinned = undefined;
   }
 
   /** Resolves when no revision below this one is pinned. */
   async noneBelow(revision: number): Promise<void> {
-    while (this.#isAnyBelow(revision)) await this.#unpinned.promise;
+    while (this.#isAnyBelow(revision)) await (this.#unpinned ??= new Deferred()).promise;
   }
 
   #isAnyBelow(revision: number): boolean {

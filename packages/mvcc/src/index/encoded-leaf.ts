@@ -5,17 +5,21 @@ export class EncodedLeaf implements KvFields {
   readonly fields: Uint8Array;
   /** For each entry of the leaf, its end in `fields`. A deleted entry has the end of the one before. */
   readonly #ends: readonly number[];
+  /** Of the existing entries. */
+  readonly #count: number;
   /** It was read since the last eviction of the `EncodedLeafCache`. */
   used = false;
 
   constructor(fields: Uint8Array, ends: readonly number[]) {
     this.fields = fields;
     this.#ends = ends;
+    this.#count = ends.filter((end, at) => end !== (at === 0 ? 0 : ends[at - 1])).length;
   }
 
   /** @returns up to `limit` of the existing entries from `from` to before `to` */
   slice(from: number, to: number, limit: number): { readonly count: number; readonly kvs: KvFields } {
     const ends = this.#ends;
+    if (from === 0 && to === ends.length && limit >= this.#count) return { count: this.#count, kvs: this };
     const start = from === 0 ? 0 : ends[from - 1]!;
     let end = start;
     let count = 0;
@@ -24,7 +28,6 @@ export class EncodedLeaf implements KvFields {
       end = ends[at]!;
       count++;
     }
-    const isWhole = start === 0 && end === this.fields.length;
-    return { count, kvs: isWhole ? this : { fields: this.fields.subarray(start, end) } };
+    return { count, kvs: { fields: this.fields.subarray(start, end) } };
   }
 }
