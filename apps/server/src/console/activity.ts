@@ -2,7 +2,7 @@ import { hexId } from '@kontiki/cluster';
 import { onlyGet, type Routes } from '@kontiki/daemon/http';
 import { HistogramData, type MetricValue } from '@kontiki/daemon/metrics';
 import type { Clock } from '@kontiki/std';
-import type { ServerMetrics } from '../observability/metrics.js';
+import type { ServerMetrics } from '../observability/server-metrics.js';
 import { type Distribution, type LoadCounters, LoadHistory } from './load.js';
 import { jsonResponse } from './response.js';
 import { RevisionTimes } from './revisions.js';

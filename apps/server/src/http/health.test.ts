@@ -1,7 +1,7 @@
 import type { HttpResponse } from '@kontiki/daemon/http';
 import { type LogFields, type Logger, noopLogger } from '@kontiki/std';
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { HealthMetrics } from '../observability/metrics.js';
+import type { HealthMetrics } from '../observability/server-metrics.js';
 import type { TroubleKind } from '../observability/trouble.js';
 import { type AlarmName, type HealthProbe, healthRoutes } from './health.js';
 

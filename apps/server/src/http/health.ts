@@ -7,7 +7,7 @@ import {
   textResponse,
 } from '@kontiki/daemon/http';
 import { type Logger, messageOf } from '@kontiki/std';
-import type { HealthMetrics } from '../observability/metrics.js';
+import type { HealthMetrics } from '../observability/server-metrics.js';
 import type { TroubleKind } from '../observability/trouble.js';
 
 export type AlarmName = 'NOSPACE' | 'CORRUPT';

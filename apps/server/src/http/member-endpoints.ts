@@ -1,7 +1,7 @@
 import { storageVersionOf } from '@kontiki/cluster';
 import type { Logger } from '@kontiki/std';
 import type { Parts } from '../member-parts.js';
-import type { ServerMetrics } from '../observability/metrics.js';
+import type { ServerMetrics } from '../observability/server-metrics.js';
 import type { RaftStatus } from './debug-vars.js';
 import { createHealthProbe } from './health-probe.js';
 import type { EndpointDependencies } from './routes.js';

@@ -1,7 +1,7 @@
 import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import { type HttpHandler, textResponse } from '@kontiki/daemon/http';
-import type { ServerMetrics } from '../observability/metrics.js';
+import type { ServerMetrics } from '../observability/server-metrics.js';
 import { negotiateMetricsFormat } from './metrics-format.js';
 
 const compress = promisify(gzip);

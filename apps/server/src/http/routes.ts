@@ -1,6 +1,6 @@
 import type { HttpHandler, Routes } from '@kontiki/daemon/http';
 import type { Logger } from '@kontiki/std';
-import type { ServerMetrics } from '../observability/metrics.js';
+import type { ServerMetrics } from '../observability/server-metrics.js';
 import { debugVarsHandler, type RaftStatus } from './debug-vars.js';
 import { type HealthProbe, healthRoutes } from './health.js';
 import { metricsHandler } from './metrics.js';

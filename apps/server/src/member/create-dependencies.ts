@@ -4,7 +4,7 @@ import { findFileBackend } from '@kontiki/mvcc/files';
 import type { Scheduler } from '@kontiki/raft';
 import type { ServerOptions } from '../config/options.js';
 import { sharesOf } from '../memory/shares.js';
-import type { ServerMetrics } from '../observability/metrics.js';
+import type { ServerMetrics } from '../observability/server-metrics.js';
 import { DiskWatchdog } from '../storage/disk-watchdog.js';
 import { SpaceWaitingFiles } from '../storage/space-waiting-files.js';
 import type { MemberDependencies, MemberPorts } from './dependencies.js';

@@ -21,7 +21,7 @@ import type { PeerLinks } from '../membership/peer-synchronizer.js';
 import type { RejoinReadiness } from '../membership/rebuilds.js';
 import type { ProcessMemory } from '../memory/memory-guard.js';
 import type { MemoryShares } from '../memory/shares.js';
-import type { MemberChangeMetrics, SnapshotMetrics } from '../observability/metrics.js';
+import type { MemberChangeMetrics, SnapshotMetrics } from '../observability/server-metrics.js';
 import type { MemberStatus } from '../peers/status.js';
 import type { DatabaseMetrics } from '../storage/database.js';
 import type { DiskWatchdog } from '../storage/disk-watchdog.js';

@@ -10,7 +10,7 @@ import { formatDuration, type Logger, noopCounter } from '@kontiki/std';
 import { type Outcome, operationName } from '../apply/state-machine.js';
 import { stageOf } from '../config/feature-gates.js';
 import type { ServerOptions } from '../config/options.js';
-import type { ServerMetrics } from '../observability/metrics.js';
+import type { ServerMetrics } from '../observability/server-metrics.js';
 import { TROUBLE_KINDS } from '../observability/trouble.js';
 import type { RpcMetrics } from '../rpc/metrics.js';
 import type { MemberMetrics } from './dependencies.js';

@@ -5,7 +5,7 @@ import type { Dialer } from '@kontiki/rafthttp';
 import { noopLogger } from '@kontiki/std';
 import { expect, it } from 'vitest';
 import type { ServerOptions } from '../config/options.js';
-import type { ServerMetrics } from '../observability/metrics.js';
+import type { ServerMetrics } from '../observability/server-metrics.js';
 import type { PeerOptions } from './dependencies.js';
 import { PeerNetwork } from './peer-network.js';
 

@@ -5,7 +5,7 @@ import { type Dialer, PeerTransport } from '@kontiki/rafthttp';
 import { systemClock, systemRandom } from '@kontiki/std/node';
 import type { ServerOptions } from '../config/options.js';
 import { MIN_CLUSTER_VERSION } from '../membership/cluster-version-monitor.js';
-import type { ServerMetrics } from '../observability/metrics.js';
+import type { ServerMetrics } from '../observability/server-metrics.js';
 import { PeerClient } from '../peers/peer-client.js';
 import { PeerHttpClient } from '../peers/peer-http-client.js';
 import type { PeerOptions, PeerTransportPort } from './dependencies.js';

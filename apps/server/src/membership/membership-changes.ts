@@ -16,7 +16,7 @@ import { asLeader, callLeader, type LeaderCallOptions } from '../consensus/call-
 import type { Leadership } from '../consensus/leadership.js';
 import type { Proposer } from '../consensus/propose.js';
 import { type Condition, ServerError } from '../errors.js';
-import type { MemberChangeMetrics } from '../observability/metrics.js';
+import type { MemberChangeMetrics } from '../observability/server-metrics.js';
 import { type Candidacies, DEFAULT_PRIORITY } from './candidacy.js';
 import { type ClusterView, HEALTHY_MS, riskOfAdding, riskOfPromoting, riskOfRemoving } from './reconfiguration.js';
 

@@ -1,5 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { createMetrics, type MetricsDependencies, type ServerMetrics } from './metrics.js';
+import { createMetrics, type MetricsDependencies } from './metrics.js';
+import type { ServerMetrics } from './server-metrics.js';
 
 const WORLD: MetricsDependencies = {
   readStats: () => ({

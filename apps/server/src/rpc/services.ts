@@ -4,7 +4,7 @@ import { clientLimitsOf } from '../config/client-limits.js';
 import type { ServerOptions } from '../config/options.js';
 import type { MemberParts } from '../member-parts.js';
 import { maxSnapshotsOf } from '../memory/shares.js';
-import type { ServerMetrics } from '../observability/metrics.js';
+import type { ServerMetrics } from '../observability/server-metrics.js';
 import { authService } from './auth.js';
 import type { BackgroundReads } from './background-reads.js';
 import { clusterService } from './cluster.js';

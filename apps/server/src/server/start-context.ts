@@ -1,7 +1,7 @@
 import type { ServerLogger } from '@kontiki/daemon/log';
 import type { Lifetime } from '@kontiki/daemon/tls';
 import type { ServerOptions } from '../config/options.js';
-import type { ServerMetrics } from '../observability/metrics.js';
+import type { ServerMetrics } from '../observability/server-metrics.js';
 
 /** What every phase of a start works with. */
 export interface StartContext {

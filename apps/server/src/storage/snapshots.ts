@@ -16,7 +16,7 @@ import type { CopiedPart, ReadView } from '@kontiki/mvcc/files';
 import type { SnapshotMessage, SnapshotMeta, SnapshotStore } from '@kontiki/raft';
 import type { SnapshotFilesPort } from '@kontiki/rafthttp';
 import { assert, type Clock, equals, type File, type FileSystem, type Logger } from '@kontiki/std';
-import type { SnapshotMetrics } from '../observability/metrics.js';
+import type { SnapshotMetrics } from '../observability/server-metrics.js';
 import { IncomingFiles } from './incoming-files.js';
 import { OutgoingSnapshots, type PeerSnapshot } from './outgoing-snapshots.js';
 import type { SnapshotStream } from './snapshot-stream.js';
