@@ -1,6 +1,6 @@
 import { MvccError } from '../errors.js';
 import { type Checksum, frameAt } from './frame.js';
-import type { OrdinalRuns } from './ordinal-runs.js';
+import type { OrdinalList } from './ordinal-list.js';
 import { FileVersionCursor, lengthAt, SINGLE_VERSION_OVERHEAD } from './version-frames.js';
 
 /** Neighbours that are tried before an extent is searched by bisection. */
@@ -70,7 +70,7 @@ export class Extent {
   /** Number of versions. */
   count = 0;
   /** Undefined if no version was dropped. */
-  dropped: OrdinalRuns | undefined = undefined;
+  dropped: OrdinalList | undefined = undefined;
   /** Its versions, while they are in memory. */
   block: Block | undefined = undefined;
   /** The block was read since the last eviction of the `ExtentCache`. */

@@ -16,7 +16,7 @@ import type { Key } from '../types.js';
 import type { BTree } from './btree.js';
 import type { Leaf } from './btree-node.js';
 import { ordinalOf, ROW } from './generations.js';
-import { CHUNK_LENGTH, type Older } from './older-versions.js';
+import type { Older } from './older-versions.js';
 
 /** Leaves per part. With short keys it has about 256 KiB, and takes less than a millisecond. */
 const PART_LEAVES = 64;
@@ -54,7 +54,7 @@ export class IndexEncoder {
 
   constructor(
     tree: BTree,
-    { maxOlder = CHUNK_LENGTH, partLeaves = PART_LEAVES, partValues = PART_VALUES }: IndexEncoderOptions = {},
+    { maxOlder = PART_VALUES, partLeaves = PART_LEAVES, partValues = PART_VALUES }: IndexEncoderOptions = {},
   ) {
     this.#tree = tree;
     this.#maxOlder = maxOlder;

@@ -7,6 +7,8 @@ export const NOT_FOUND = -1;
 
 /** Initial number of nodes. */
 const MIN_NODES = 8;
+/** The nodes double up to this step: the leaves of keys that are written in turn all grow at once. */
+const MAX_NEW_NODES = 128;
 /** With a larger share of free nodes, memory is released, unless there are few nodes. */
 const MAX_FREE_SHARE = 3 / 4;
 
@@ -189,7 +191,7 @@ export class LeafHistory {
       return free;
     }
     if (this.#allocated * NODE === this.#nodes.length) {
-      const larger = new Float64Array(this.#nodes.length * 2);
+      const larger = new Float64Array(NODE * (this.#allocated + Math.min(this.#allocated, MAX_NEW_NODES)));
       larger.set(this.#nodes);
       this.#nodes = larger;
     }

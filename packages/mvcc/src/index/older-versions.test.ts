@@ -1,6 +1,6 @@
 import fc from 'fast-check';
-import { expect, it } from 'vitest';
-import { appendOlder, type Older, removeNewest, replaceOldest, VersionChunks } from './older-versions.js';
+import { expect, it, vi } from 'vitest';
+import { appendOlder, CHUNK_LENGTH, type Older, removeNewest, replaceOldest, VersionChunks } from './older-versions.js';
 
 type Step =
   | { readonly kind: 'append'; readonly count: number }
@@ -55,13 +55,35 @@ it('a list in chunks has the same values as an array', () => {
   expect(inChunks).toBeGreaterThan(100);
 });
 
-it('an array that is longer than a chunk is never made', () => {
+it('an array that is longer than half a chunk is never made', () => {
   let older: Older | undefined;
   let longest = 0;
   for (let main = 1; main <= 20_000; main++) {
     older = appendOlder(older, main, 0);
     if (Array.isArray(older)) longest = Math.max(longest, older.length);
   }
-  expect(longest).toBe(8192);
+  expect(longest).toBe(CHUNK_LENGTH / 2);
   expect(older?.length).toBe(40_000);
+});
+
+it('lists that grow in turn never allocate together, and no version adds more than a kilobyte', () => {
+  const lists = new Array<Older | undefined>(320).fill(undefined);
+  const lengths: number[] = [];
+  class Counted extends Float64Array {
+    constructor(length: number) {
+      super(length);
+      if (length > 0) lengths.push(this.byteLength);
+    }
+  }
+  vi.stubGlobal('Float64Array', Counted);
+  const rounds: number[] = [];
+  for (let ordinal = 0; rounds.length < 300; ) {
+    const before = lengths.length;
+    for (const at of lists.keys()) lists[at] = appendOlder(lists[at], ++ordinal, 2 * ordinal);
+    rounds.push(lengths.length - before);
+  }
+  vi.unstubAllGlobals();
+  expect(Math.max(...lengths)).toBe(1024);
+  // The first chunks replace the nodes of the leaves.
+  expect(Math.max(...rounds.slice(33))).toBe(10);
 });

@@ -1,8 +1,9 @@
 /*
  * The older versions of one key, oldest first, as (main, code) pairs: see generations.ts.
  *
- * Most keys have few, in an array. An array has a maximum length, and is copied when it grows, which takes long for a key with millions of
- * versions. So a longer list is divided into chunks.
+ * Most keys have few, in an array. An array is copied when it grows, and those of keys that are written in turn all grow at once: the memory
+ * would jump by more than the whole history. So a longer list is divided into chunks, and no version adds more than one of them.
+ * Chunks are outside of V8's heap, so that they can take the memory that the nodes of a `LeafHistory` have left.
  */
 
 export type Older = number[] | VersionChunks;
@@ -10,15 +11,15 @@ export type Older = number[] | VersionChunks;
 /** Arrays up to this length are allocated with their exact size, to save memory. */
 const MAX_EXACT_LENGTH = 16;
 
-/** Length of a chunk: 64 KiB. A power of 2. */
-export const CHUNK_LENGTH = 8192;
+/** Length of a chunk: 1 KiB. A power of 2. */
+export const CHUNK_LENGTH = 128;
 
 /** A list of numbers that grows at its end and shrinks at both ends, in constant time. */
 export class VersionChunks {
   readonly #chunkLength: number;
   /** A position is a chunk and, in these lower bits, an index in it. */
   readonly #chunkBits: number;
-  readonly #chunks: Float64Array[] = [];
+  #chunks: Float64Array[] = [];
   /** The last chunk, and the number of values in it. */
   #last: Float64Array = new Float64Array(0);
   #used = 0;
@@ -30,6 +31,10 @@ export class VersionChunks {
   constructor(values: readonly number[], chunkLength: number) {
     this.#chunkLength = chunkLength;
     this.#chunkBits = Math.log2(chunkLength);
+    // Lists begin at different positions, so that keys that are written in turn need their next chunks at different times.
+    const skipped = Math.floor((Math.abs(values.at(-1) ?? 0) / 2) % (chunkLength / 4));
+    for (let i = 0; i < skipped; i++) this.push(0, 0);
+    this.#start = this.#end;
     for (let at = 0; at < values.length; at += 2) this.push(values[at]!, values[at + 1]!);
   }
 
@@ -47,7 +52,9 @@ export class VersionChunks {
     if (this.#used === this.#last.length) {
       this.#last = new Float64Array(this.#chunkLength);
       this.#used = 0;
-      this.#chunks.push(this.#last);
+      // A first `push` would reserve room for 17.
+      if (this.#chunks.length === 0) this.#chunks = [this.#last];
+      else this.#chunks.push(this.#last);
     }
     this.#last[this.#used++] = main;
     this.#last[this.#used++] = code;
@@ -103,8 +110,8 @@ export function appendOlder(
 ): Older {
   if (older === undefined) return [main, code];
   if (Array.isArray(older)) {
-    if (older.length < MAX_EXACT_LENGTH && older.length < chunkLength) return [...older, main, code];
-    if (older.length >= chunkLength) return appendOlder(new VersionChunks(older, chunkLength), main, code);
+    if (older.length >= chunkLength / 2) return appendOlder(new VersionChunks(older, chunkLength), main, code);
+    if (older.length < MAX_EXACT_LENGTH) return [...older, main, code];
   }
   older.push(main, code);
   return older;
@@ -112,7 +119,8 @@ export function appendOlder(
 
 /** @returns `older` with more versions; `older` itself must not be used any more */
 export function appendAll(older: Older | undefined, values: Float64Array | Older): Older {
-  if (older === undefined && values instanceof Float64Array && values.length <= CHUNK_LENGTH) return Array.from(values);
+  if (older === undefined && values instanceof Float64Array && values.length <= CHUNK_LENGTH / 2)
+    return Array.from(values);
   let all: Older = older ?? [];
   for (let at = 0; at < values.length; at += 2) all = appendOlder(all, values.at(at)!, values.at(at + 1)!);
   return all;
