@@ -75,6 +75,8 @@ export interface VersionLog {
   fetchPassing?(ordinals: readonly number[], from: number): Promise<number>;
   /** @returns a version from those buffers, valid until the synchronous code ends; `undefined` if they do not have it */
   readPassing?(ordinal: number): Uint8Array | undefined;
+  /** Like `read`, into one buffer: valid until the next call, or until the synchronous code ends. Optional. */
+  readPassingNow?(ordinal: number): Uint8Array;
   /** @returns about how many bytes `fetch` reads for a version that is not in memory */
   fetchBytes?(ordinal: number): number;
   /**

@@ -1,4 +1,4 @@
-import type { File } from '@kontiki/std';
+import { EMPTY, type File } from '@kontiki/std';
 import { BACKGROUND_SYNC_BYTES } from './create-segment.js';
 
 /**
@@ -9,6 +9,8 @@ export class BackgroundWriter {
   readonly #file: File;
   readonly #syncs: boolean;
   #batch: Uint8Array[] = [];
+  /** For {@link allocate}: that of the batch, and that of the one before. */
+  #buffers: readonly [Uint8Array, Uint8Array] = [EMPTY, EMPTY];
   /** The place of the batch in the file. */
   #start = 0;
   #end = 0;
@@ -18,6 +20,17 @@ export class BackgroundWriter {
   constructor(file: File, syncs: boolean) {
     this.#file = file;
     this.#syncs = syncs;
+  }
+
+  /**
+   * @returns memory for the next {@link add}, which is reused when it is written. New buffers would outlive the young
+   * generation, and pile up to the size of the file.
+   */
+  allocate(length: number): Uint8Array {
+    const start = this.#end - this.#start;
+    const [current, other] = this.#buffers;
+    if (start + length > current.length) this.#buffers = [new Uint8Array(Math.ceil(1.25 * (start + length))), other];
+    return this.#buffers[0].subarray(start, start + length);
   }
 
   /** The bytes must not change afterwards. Rejects if an earlier batch has failed. */
@@ -45,6 +58,7 @@ export class BackgroundWriter {
     // The next call throws the error.
     this.#writing.catch(() => {});
     this.#batch = [];
+    this.#buffers = [this.#buffers[1], this.#buffers[0]];
     this.#start = this.#end;
   }
 

@@ -111,3 +111,18 @@ it('keeps few written versions in memory, and more after reads from the files', 
   for (let i = 0; i < 60; i++) await add(100_000);
   expect(cached(61)).toBeGreaterThan(45);
 });
+
+it('`readPassingNow` returns large versions in one buffer, and reports damage', async () => {
+  const sizes = [200_000, 10, 150_000, 200_000, 20_000, 20_000];
+  const { history, disk, path } = await written(sizes);
+  const buffers = new Set<ArrayBufferLike>();
+  for (const ordinal of [1, 3, 3, 2, 4, 1]) {
+    const bytes = history.readPassingNow!(ordinal);
+    expect(summary(bytes)).toEqual([sizes[ordinal - 1], ordinal]);
+    if (ordinal !== 2) buffers.add(bytes.buffer);
+  }
+  expect(buffers.size).toBe(1);
+  disk.alter(path, (bytes) => bytes.fill(0, 300_000, 300_001));
+  expect(() => history.readPassingNow!(3)).toThrow(corrupt);
+  expect(summary(history.readPassingNow!(1))).toEqual([200_000, 1]);
+});

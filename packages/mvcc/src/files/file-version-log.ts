@@ -1,4 +1,4 @@
-import { assert } from '@kontiki/std';
+import { assert, Semaphore } from '@kontiki/std';
 import type { HistoryScanOptions, LongVersion, VersionCursor, VersionLog } from '../backend/backend.js';
 import { MvccError } from '../errors.js';
 import type { DroppedVersions } from './dropped-versions.js';
@@ -27,6 +27,8 @@ export interface VersionLogHost {
 /** Limits of one `fetch`. Writes of the log wait for the same threads as its reads. */
 const MAX_FETCH_EXTENTS = 64;
 const MAX_FETCH_VERSIONS = 4096;
+/** Of the extents that all fetches read at a time. Each has its buffer from the start of its read. */
+const MAX_READING_BYTES = 4 * 2 ** 20;
 /** What it reads must still be in the cache when it is used. */
 const FETCH_CACHE_SHARE = 1 / 16;
 /** The buffers of large reads take this share of the cache's size, but hold two values of the usual maximum. */
@@ -43,6 +45,7 @@ export class FileVersionLog implements VersionLog {
   readonly #maxFetchBytes: number;
   /** Extents that another thread is reading. */
   readonly #fetching = new Map<Extent, Promise<void>>();
+  readonly #reading = new Semaphore(MAX_READING_BYTES);
   #segments: Segment[];
   #tail: TailWriter;
   #next: number;
@@ -85,11 +88,15 @@ export class FileVersionLog implements VersionLog {
   }
 
   read(ordinal: number): Uint8Array {
-    return this.readCached(ordinal) ?? this.#load(ordinal, true);
+    return this.readCached(ordinal) ?? this.#load(ordinal, 'cache');
   }
 
   readOnce(ordinal: number): Uint8Array {
-    return this.#load(ordinal, false);
+    return this.#load(ordinal, 'read');
+  }
+
+  readPassingNow(ordinal: number): Uint8Array {
+    return this.#load(ordinal, 'readPassing');
   }
 
   readCached(ordinal: number): Uint8Array | undefined {
@@ -104,19 +111,19 @@ export class FileVersionLog implements VersionLog {
     return extent.block?.find(ordinal);
   }
 
-  #load(ordinal: number, caches: boolean): Uint8Array {
+  #load(ordinal: number, how: 'cache' | 'read' | 'readPassing'): Uint8Array {
     try {
       const segment = this.#segmentOf(ordinal);
       const extent = segment?.extentOf(ordinal);
       if (segment === undefined || extent === undefined) throw missing(ordinal);
-      let { block } = extent;
-      if (block === undefined) this.#host.assertUsable();
-      if (block === undefined && caches) {
-        segment.load(extent, this.#checksum);
-        block = extent.block!;
+      if (extent.block === undefined) this.#host.assertUsable();
+      let found: Uint8Array | undefined;
+      if (extent.block !== undefined) found = extent.block.find(ordinal);
+      else if (how !== 'cache') found = this.#uncached[how](segment, extent, ordinal);
+      else {
+        found = segment.load(extent, this.#checksum).find(ordinal);
         this.#cache.addRead(extent);
       }
-      const found = block === undefined ? this.#uncached.read(segment, extent, ordinal) : block.find(ordinal);
       if (found === undefined) throw missing(ordinal);
       return found;
     } catch (error) {
@@ -143,7 +150,7 @@ export class FileVersionLog implements VersionLog {
   }
 
   #fetch(segment: Segment, extent: Extent): Promise<void> {
-    const fetch = segment.fetch(extent, this.#checksum).then(
+    const fetch = segment.fetch(extent, this.#checksum, this.#reading).then(
       (isLoaded) => {
         this.#fetching.delete(extent);
         extent.used = true;
@@ -192,6 +199,7 @@ export class FileVersionLog implements VersionLog {
 
   clearCache(): void {
     this.#cache.clear();
+    this.#uncached.clear();
   }
 
   longVersions(): Iterable<readonly LongVersion[]> {

@@ -45,8 +45,13 @@ export function finishFrame(bytes: Uint8Array, start: number, end: number, kind:
   putUint32(bytes, start, checksum(bytes.subarray(start + 4, end)));
 }
 
-export function createFrame(kind: number, body: Uint8Array, checksum: Checksum): Uint8Array {
-  const frame = new Uint8Array(FRAME_HEADER_BYTES + body.length);
+/** @param frame  the memory for it */
+export function createFrame(
+  kind: number,
+  body: Uint8Array,
+  checksum: Checksum,
+  frame: Uint8Array = new Uint8Array(FRAME_HEADER_BYTES + body.length),
+): Uint8Array {
   frame.set(body, FRAME_HEADER_BYTES);
   finishFrame(frame, 0, frame.length, kind, checksum);
   return frame;

@@ -67,7 +67,7 @@ export async function writeIndexCache(
       let sum = 0;
       for await (const part of parts) {
         signal?.throwIfAborted();
-        const frame = createFrame(INDEX_PART, part, checksum);
+        const frame = createFrame(INDEX_PART, part, checksum, writer.allocate(FRAME_HEADER_BYTES + part.length));
         sum = extendIndexChecksum(sum, frame, checksum);
         await writer.add(frame);
       }

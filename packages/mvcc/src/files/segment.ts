@@ -1,7 +1,7 @@
-import type { File } from '@kontiki/std';
-import { checkFrames, createBlock, type Extent, extentIndexOf } from './extent.js';
+import type { File, Semaphore } from '@kontiki/std';
+import { type Block, checkFrames, createBlock, type Extent, extentIndexOf } from './extent.js';
 import type { Checksum } from './frame.js';
-import { OrdinalRuns } from './ordinal-runs.js';
+import { OrdinalList } from './ordinal-list.js';
 import type { SegmentName } from './segment-name.js';
 
 /** About so many dropped versions are processed in one step. A segment may have millions. */
@@ -61,7 +61,7 @@ export class Segment {
   markDropped(ordinal: number): void {
     const extent = this.extentOf(ordinal);
     if (extent === undefined || ordinal > extent.last) return;
-    extent.dropped ??= new OrdinalRuns();
+    extent.dropped ??= new OrdinalList();
     extent.dropped.push(ordinal);
     this.droppedBytes += extent.bytes / extent.count;
     this.#hasDropped = true;
@@ -99,18 +99,27 @@ export class Segment {
   }
 
   /** Reads an extent into memory, synchronously. Throws `CORRUPT` and errors of the file system. */
-  load(extent: Extent, checksum: Checksum): void {
+  load(extent: Extent, checksum: Checksum): Block {
     const bytes = new Uint8Array(extent.bytes);
     this.file.readNow(bytes, extent.position);
     checkFrames(bytes, this.file.path, extent.position, checksum);
     extent.block = createBlock(extent, bytes);
+    return extent.block;
   }
 
-  /** Like {@link load}, in another thread. @returns false if the extent was loaded meanwhile */
-  async fetch(extent: Extent, checksum: Checksum): Promise<boolean> {
-    const bytes = new Uint8Array(extent.bytes);
+  /**
+   * Like {@link load}, in another thread.
+   * @param reading  limits the bytes that are read at a time
+   * @returns false if the extent was loaded meanwhile
+   */
+  async fetch(extent: Extent, checksum: Checksum, reading: Semaphore): Promise<boolean> {
+    const read = async (): Promise<Uint8Array> => {
+      const into = new Uint8Array(extent.bytes);
+      await this.file.read(into, extent.position);
+      return into;
+    };
     this.acquire();
-    await this.file.read(bytes, extent.position).finally(() => this.release());
+    const bytes = await reading.run(read, { weight: extent.bytes }).finally(() => this.release());
     if (extent.block !== undefined) return false;
     checkFrames(bytes, this.file.path, extent.position, checksum);
     extent.block = createBlock(extent, bytes);

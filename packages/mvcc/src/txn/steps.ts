@@ -26,9 +26,9 @@ export function runBlocking<T>(steps: Steps<T>): T {
   }
 }
 
-/** Sequential access to items that may have to be read from the files. It holds positions, and at most one value. */
+/** Sequential access to items that may have to be read from the files. It holds positions, and no value. */
 export interface Cursor<Item> {
-  /** @returns the current item, valid until the synchronous code ends; `undefined` if {@link fill} must run first */
+  /** @returns the current item, valid until the next `peek` of any cursor or the end of the synchronous code; `undefined` if {@link fill} must run first */
   peek(): Item | undefined;
   /** Moves behind the item that `peek` has returned. */
   advance(): void;

@@ -13,8 +13,8 @@ export class VersionLoader {
   #loadedBytes = 0;
   /** The versions of the last fetch. */
   #fetched: readonly number[] = [];
-  /** A version that was evicted between its fetch and its use. */
-  #held: { readonly ordinal: number; readonly bytes: Uint8Array } | undefined;
+  /** A version that was evicted between its fetch and its use. Each use reads it again, so that a waiting read holds no value. */
+  #evicted: number | undefined;
 
   /** @param expectedVersions  how many will be loaded; absent: the caches are never filled */
   constructor(source: VersionReader, expectedVersions?: number) {
@@ -28,13 +28,13 @@ export class VersionLoader {
     return this.#isPassing;
   }
 
-  /** @returns `undefined` if the version is not in memory */
+  /** Throws `CORRUPT`. @returns `undefined` if the version must be loaded first */
   peek(ordinal: number): Uint8Array | undefined {
     const source = this.#source;
     const bytes =
       source.loadCached(ordinal) ??
       (this.#isPassing ? source.history.readPassing?.(ordinal) : undefined) ??
-      (this.#held?.ordinal === ordinal ? this.#held.bytes : undefined);
+      (this.#evicted === ordinal ? this.#readNow(ordinal) : undefined);
     if (bytes === undefined) return undefined;
     this.#loadedVersions++;
     this.#loadedBytes += bytes.length;
@@ -43,15 +43,19 @@ export class VersionLoader {
 
   /** Loads `ordinals[at]`, and fetches the next ones with it. {@link peek} then returns it, too. Throws `CORRUPT`. */
   *load(ordinals: readonly number[], at: number): Steps<Uint8Array> {
-    const source = this.#source;
     const ordinal = ordinals[at]!;
-    this.#held = undefined;
     // What other reads have evicted is not fetched again, since they could evict it again. The system still has it in memory.
     yield this.#fetched.includes(ordinal) ? undefined : () => this.#fetch(ordinals, at);
     const fetched = this.peek(ordinal);
     if (fetched !== undefined) return fetched;
-    this.#held = { ordinal, bytes: source.history.readOnce?.(ordinal) ?? source.load(ordinal) };
-    return this.#held.bytes;
+    this.#evicted = ordinal;
+    this.#isPassing = true;
+    return this.#readNow(ordinal);
+  }
+
+  #readNow(ordinal: number): Uint8Array {
+    const { history } = this.#source;
+    return history.readPassingNow?.(ordinal) ?? history.readOnce?.(ordinal) ?? history.read(ordinal);
   }
 
   async #fetch(ordinals: readonly number[], from: number): Promise<void> {
