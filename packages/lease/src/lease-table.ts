@@ -252,9 +252,19 @@ export class LeaseTable {
 
   /** All leases, on the primary by remaining time and then by id, on other members by id. */
   list(nowMs: number): readonly Lease[] {
-    const leases = this.#leases;
-    const rows = sortedRows(leases, (row) => this.#deadlines?.remainingMs(row, nowMs) ?? 0);
-    return Array.from(rows, (row) => leases.leaseOf(row));
+    return Array.from(this.#sortedRows(nowMs), (row) => this.#leases.leaseOf(row));
+  }
+
+  /** The ids of {@link list}, without an object for each. */
+  ids(nowMs: number): BigInt64Array {
+    const rows = this.#sortedRows(nowMs);
+    const ids = new BigInt64Array(rows.length);
+    for (let at = 0; at < rows.length; at++) ids[at] = this.#leases.idOf(rows[at]!);
+    return ids;
+  }
+
+  #sortedRows(nowMs: number): Uint32Array {
+    return sortedRows(this.#leases, (row) => this.#deadlines?.remainingMs(row, nowMs) ?? 0);
   }
 
   /**

@@ -89,6 +89,7 @@ const commands: fc.Arbitrary<Step>[] = [
     check: ({ model }) => !model.primary,
     run({ model, nowMs }, table) {
       const saved = table.list(nowMs);
+      expect([...table.ids(nowMs)]).toEqual(saved.map(({ id }) => id));
       table.restore(saved);
       model.restore(model.list(nowMs));
       expect(table.list(nowMs)).toEqual(saved);
