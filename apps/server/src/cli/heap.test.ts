@@ -69,3 +69,16 @@ describe('the young generation', () => {
     expect(await largestYoungGeneration([], '--max_semi_space_size=16')).toBeGreaterThan(LIMIT_BYTES);
   });
 });
+
+it('dead buffers cause a collection long before they fill a small container', async () => {
+  const program = `
+    ${IMPORT}
+    configureHeap(${128 * MIB});
+    let largest = 0;
+    for (let i = 0; i < 300; i++) largest = Math.max(largest, new Uint8Array(1e6) && process.memoryUsage().arrayBuffers);
+    console.log(largest);
+  `;
+  // Later versions of V8 have no setting for it.
+  const limitBytes = Number.parseInt(process.versions.v8, 10) > 13 ? 300e6 : 100 * MIB;
+  expect(await numberPrintedBy(program, [])).toBeLessThan(limitBytes);
+});

@@ -3,43 +3,55 @@
  */
 import { PerformanceObserver } from 'node:perf_hooks';
 import { getHeapSpaceStatistics, setFlagsFromString } from 'node:v8';
-import { processMemory } from '../member/process-memory.js';
+import { isCollectionWanted, processMemory } from '../member/process-memory.js';
 import { sharesOf } from '../memory/shares.js';
 
 /** The young generation stays so small unless it is collected more often than {@link BUSY_COLLECTIONS} times in {@link BUSY_MS}. */
 const CALM_YOUNG_BYTES = 8 * 2 ** 20;
 const BUSY_COLLECTIONS = 20;
 const BUSY_MS = 2000;
+/** Its share of a large budget. */
+const DEFAULT_YOUNG_BYTES = sharesOf().youngGeneration;
 
 /** By how much the heap may grow between two full collections: less when the process has reached this share of its budget. */
 const GROWING_PERCENT = { usual: 100, nearBudget: 25 };
 const NEAR_BUDGET = 0.6;
 
-/** Earlier versions of V8 lack the flag, and later ones may: an unknown flag is reported on the standard error. */
+/** Other versions of V8 lack or do not need these flags, and an unknown flag is reported on the standard error. */
 const HAS_BUFFERS_IN_LIMIT = /^1[34]\./.test(process.versions.v8);
+const KEEPS_FREE_PAGES = HAS_BUFFERS_IN_LIMIT;
+const HAS_YOUNG_CAPACITY = /^13\./.test(process.versions.v8);
 
 /** Leaves alone what the user has chosen with options of Node. */
 export function configureHeap(budgetBytes: number): void {
   const given = [...process.execArgv, process.env['NODE_OPTIONS']].join(' ');
-  if (!/--heap.growing/.test(given)) limitGrowth(budgetBytes);
+  if (!/--heap.growing/.test(given)) limitGrowth(budgetBytes, KEEPS_FREE_PAGES && !/for.size/.test(given));
   // Otherwise it marks the whole heap after a fixed amount of new buffers, so that writes get slower with the number of keys.
   if (HAS_BUFFERS_IN_LIMIT && !/external.memory/.test(given))
     setFlagsFromString('--external-memory-accounted-in-global-limit');
   if (!/--m(ax|in).semi.space/.test(given)) limitYoungGeneration(sharesOf(budgetBytes).youngGeneration);
 }
 
-/** V8 would collect a small heap every few seconds, and let a large one grow to four times its size. */
-function limitGrowth(budgetBytes: number): void {
-  let percent: number | undefined;
+/**
+ * V8 would collect a small heap every few seconds, and let a large one grow to four times its size.
+ * @param releasesPages  near the budget, where V8 would keep the free pages of its heap, which buffers cannot use
+ */
+function limitGrowth(budgetBytes: number, releasesPages: boolean): void {
+  let wasNear: boolean | undefined;
   nowAndAfterCollections(() => {
-    const wanted = GROWING_PERCENT[processMemory.ownBytes() < NEAR_BUDGET * budgetBytes ? 'usual' : 'nearBudget'];
-    if (wanted !== percent) setFlagsFromString(`--heap-growing-percent=${wanted}`);
-    percent = wanted;
+    const isNear = isCollectionWanted() || processMemory.ownBytes() >= NEAR_BUDGET * budgetBytes;
+    if (isNear === wasNear) return;
+    wasNear = isNear;
+    setFlagsFromString(`--heap-growing-percent=${GROWING_PERCENT[isNear ? 'nearBudget' : 'usual']}`);
+    if (releasesPages) setFlagsFromString(isNear ? '--optimize-for-size' : '--no-optimize-for-size');
   });
 }
 
 /** V8 doubles it up to 128 MiB under any steady load, and reads `--max-semi-space-size` only before a program runs. */
 function limitYoungGeneration(maxBytes: number): void {
+  // Dead buffers may take four times this number before they cause a collection: by default 128 MiB.
+  if (HAS_YOUNG_CAPACITY && maxBytes < DEFAULT_YOUNG_BYTES)
+    setFlagsFromString(`--scavenger-max-new-space-capacity-mb=${Math.ceil(maxBytes / 2 / 2 ** 20)}`);
   const collectedAtMs: number[] = [];
   let mayGrow = true;
   nowAndAfterCollections(() => {

@@ -7,9 +7,11 @@ import type { ProcessMemory } from '../memory/memory-guard.js';
 /** V8 begins a collection, in small steps, when buffers have grown by so much, or by as much as is in use. */
 const MIN_PRESSURE_BYTES = 64 * 2 ** 20;
 const MAX_PRESSURE_BYTES = 2 ** 30;
+const WANTED_MS = 10_000;
 
 /** Of the buffers that exist for this purpose alone. They are never written, so that they take no memory. */
 let pressureBytes = 0;
+let encouragedMs = Number.NEGATIVE_INFINITY;
 /** A closed port frees what is transferred to it. */
 let drain: MessagePort | undefined;
 /** Frees each of them after the next full collection. If that did it, they would still be counted for some time. */
@@ -34,6 +36,11 @@ export function availableMemoryBytes(): number {
   return Math.min(containerLimitBytes(readIfPossible), totalmem());
 }
 
+/** Whether a collection was asked for lately, for lack of memory. */
+export function isCollectionWanted(): boolean {
+  return performance.now() < encouragedMs + WANTED_MS;
+}
+
 export const processMemory: ProcessMemory = {
   ownBytes() {
     const status = process.platform === 'linux' ? readIfPossible('/proc/self/status') : undefined;
@@ -48,5 +55,6 @@ export const processMemory: ProcessMemory = {
     const bytes = Math.min(Math.max(MIN_PRESSURE_BYTES, this.allocatedBytes()), MAX_PRESSURE_BYTES);
     pressure.register({}, new ArrayBuffer(bytes));
     pressureBytes += bytes;
+    encouragedMs = performance.now();
   },
 };

@@ -22,6 +22,7 @@ it('a member turns off no compiler and forces no collection', async () => {
   const observed = (): string[] => [...server.log(1 << 20).matchAll(/^observed (.*)$/gm)].map(([, what]) => what!);
   await expect.poll(observed, { timeout: 30_000 }).not.toEqual([]);
   await delay(1500);
-  const harmless = /^--(heap-growing-percent|external-memory-accounted-in-global-limit|semi-space-growth-factor)$/;
+  const harmless =
+    /^--(heap-growing-percent|external-memory-accounted-in-global-limit|semi-space-growth-factor|no-optimize-for-size)$/;
   expect(observed().filter((what) => !harmless.test(what))).toEqual([]);
 });
