@@ -66,6 +66,21 @@ it('serves large ranges, also in a transaction and at the gateway', async () => 
   expect(await response.json()).toMatchObject({ count: '24' });
 });
 
+it('refuses a transaction that would copy more values than fit, and applies one that copies fewer', async () => {
+  await use(0.5);
+  const copies = (count: number) =>
+    Array.from({ length: count }, (_, i) => ({
+      request: { $case: 'requestPut', value: { key: bytes(`large/${i}`), ignoreValue: true } } as const,
+    }));
+  await ok(client.kv.txn({ success: copies(24) }));
+  usedBytes = 0.8 * BUDGET_BYTES;
+  const nested = { request: { $case: 'requestTxn', value: { failure: copies(24) } } } as const;
+  const refusal = { code: REFUSED.code, details: expect.stringContaining('split the transaction') };
+  await expect.poll(() => client.kv.txn({ success: [nested] })).toMatchObject(refusal);
+  // Only one branch is taken.
+  await ok(client.kv.txn({ success: copies(15), failure: copies(15) }));
+});
+
 it('refuses what grows, proposes nothing, and says so', async () => {
   await use(0.97);
   const { raftIndex } = await ok(client.maintenance.status({}));

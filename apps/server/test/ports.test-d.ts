@@ -25,7 +25,7 @@ expectTypeOf<MemoryFileSystem>().toExtend<FileSystem>();
 
 expectTypeOf<RaftLog>().toExtend<raft.LogWriter>();
 expectTypeOf<MemberSnapshots>().toExtend<raft.SnapshotStore>();
-expectTypeOf<ServerStateMachine>().toExtend<raft.StateMachine<Outcome>>();
+expectTypeOf<ServerStateMachine>().toExtend<raft.AsyncStateMachine<Outcome>>();
 expectTypeOf<FileBackend>().toExtend<mvcc.Backend>();
 
 expectTypeOf<AlarmsTable>().toExtend<AlarmStore>();

@@ -18,6 +18,7 @@ export interface OpenedStateMachine {
 export async function openStateMachine(
   disk: MemoryFileSystem = new MemoryFileSystem(),
   claim?: StateMachinePorts['claim'],
+  whenWritten?: StateMachinePorts['whenWritten'],
 ): Promise<OpenedStateMachine> {
   const clock = new ManualClock();
   const backend = await openMemoryBackend({ clock }, disk);
@@ -32,6 +33,7 @@ export async function openStateMachine(
   });
   const machine = new ServerStateMachine({
     ...(claim !== undefined && { claim }),
+    ...(whenWritten !== undefined && { whenWritten }),
     state: {
       store: tables.store,
       leases,

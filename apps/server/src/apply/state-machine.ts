@@ -3,7 +3,7 @@ import { ETCD_VERSION } from '@kontiki/cluster';
 import { decodeRequest } from '@kontiki/datadir';
 import { LeaseError } from '@kontiki/lease';
 import { MvccError } from '@kontiki/mvcc';
-import type { Applied, ConfState, Entry, MembershipChange, Snapshot, StateMachine } from '@kontiki/raft';
+import type { Applied, AsyncStateMachine, ConfState, Entry, MembershipChange, Snapshot } from '@kontiki/raft';
 import {
   applyRequest,
   applyWrite,
@@ -20,6 +20,7 @@ import { applyChecks } from './apply-checks.js';
 import { applyClusterVersion, applyDowngrade, applyMemberChange, applyPublish, rejectionOf } from './cluster.js';
 import { applyLeaseCheckpoint } from './lease-checkpoint.js';
 import { type FastPathOperation, PutFastPath } from './put-fast-path.js';
+import { putsOf } from './puts-of.js';
 import { costOfLease, costOfPut, costOfTxn, type Quota } from './quota.js';
 import type { State } from './state.js';
 import type { Waiter } from './waiter.js';
@@ -29,6 +30,8 @@ export type Outcome =
   | { readonly ok: true; readonly reply: Reply }
   /** The client gets this error. It is a valid outcome, equal on every member, not a failure to apply. */
   | { readonly ok: false; readonly error: MvccError | LeaseError | AuthError | RequestError };
+
+type AppliedBatch = ReturnType<AsyncStateMachine<Outcome>['apply']>;
 
 export interface StateMachinePorts {
   readonly state: State;
@@ -41,6 +44,11 @@ export interface StateMachinePorts {
   saveConfState(confState: ConfState): void;
   /** Must replace all state by a snapshot of the leader, durably. */
   restore(snapshot: Snapshot): Promise<void>;
+  /**
+   * Called before an entry if the last one has copied stored values, and so may have written far more than its length.
+   * @returns a promise if the entry should wait until the changes so far have left the memory
+   */
+  whenWritten?(): Promise<void> | undefined;
   /** Called when an applied request has exceeded the quota. */
   onOverQuota(): void;
   /**
@@ -67,10 +75,12 @@ export interface StateMachinePorts {
  * member. The changes of an entry and the applied index are written in one batch of the backend, so after a crash each
  * entry is either fully applied or applied again.
  */
-export class ServerStateMachine implements StateMachine<Outcome> {
+export class ServerStateMachine implements AsyncStateMachine<Outcome> {
   readonly #ports: StateMachinePorts;
   readonly #puts: PutFastPath;
   readonly #position: AppliedPosition;
+  /** The last entry has copied stored values. */
+  #hasCopied = false;
 
   constructor(ports: StateMachinePorts) {
     this.#ports = ports;
@@ -83,26 +93,46 @@ export class ServerStateMachine implements StateMachine<Outcome> {
     });
   }
 
-  apply(entries: readonly Entry[]): readonly Applied<Outcome>[] {
+  apply(entries: readonly Entry[]): AppliedBatch {
     this.#position.advance(entries);
-    const applied: Applied<Outcome>[] = [];
-    for (const { data, index } of entries) {
+    return this.#applyAll(entries, []);
+  }
+
+  #applyAll(entries: readonly Entry[], applied: Applied<Outcome>[]): AppliedBatch {
+    for (const { data, index, term } of entries) {
+      if (this.#hasCopied) {
+        this.#hasCopied = false;
+        const written = this.#ports.whenWritten?.();
+        if (written !== undefined) return this.#applyAfter(written, entries.slice(index - entries[0]!.index), applied);
+      }
       // The first entry of each leader is empty.
       if (data.length === 0 || this.#puts.apply(data)) continue;
       this.#puts.flushMetrics();
+      const request = decodeRequest(data);
       try {
-        applied.push(this.#applyRequest(decodeRequest(data), index));
+        applied.push(this.#applyRequest(request, index));
       } catch (error) {
         // The database stays open, and commits the changes of the earlier entries.
         const before = entries.findLast((entry) => entry.index < index);
         if (isDamage(error) && before !== undefined) this.#ports.saveApplied(before.index, before.term);
         throw error;
       }
+      this.#hasCopied = copiesValues(request);
+      if (this.#hasCopied) this.#ports.saveApplied(index, term);
     }
     this.#puts.flushMetrics();
     const last = entries.at(-1);
     if (last !== undefined) this.#ports.saveApplied(last.index, last.term);
     return applied;
+  }
+
+  async #applyAfter(
+    written: Promise<void>,
+    entries: readonly Entry[],
+    applied: Applied<Outcome>[],
+  ): Promise<readonly Applied<Outcome>[]> {
+    await written;
+    return this.#applyAll(entries, applied);
   }
 
   admits(change: MembershipChange): boolean {
@@ -179,6 +209,10 @@ export class ServerStateMachine implements StateMachine<Outcome> {
       throw error;
     }
   }
+}
+
+function copiesValues({ put, txn }: Request): boolean {
+  return txn === undefined ? put?.ignoreValue === true : putsOf(txn).some(({ ignoreValue }) => ignoreValue);
 }
 
 function isDamage(error: unknown): boolean {

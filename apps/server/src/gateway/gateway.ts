@@ -40,6 +40,8 @@ const SUCCESS_HEADERS = { ...HEADERS, 'Grpc-Metadata-Content-Type': 'application
 const EMPTY_MESSAGE = new Uint8Array(0);
 /** A client that accepts it gets the encoded message instead of JSON: a list of many keys costs a tenth. */
 const PROTOBUF = 'application/protobuf';
+/** A longer response is converted in chunks. Converting it whole takes five times its size, and nothing limits what clients leave unread. */
+const MAX_WHOLE_BYTES = 128 * 1024;
 
 /** Limit of a JSON body: base64, field names and decimal numbers need more bytes than the encoded message. */
 export function maxJsonBytes(maxReceiveBytes: number): number {
@@ -100,6 +102,7 @@ class Gateway {
       peer: request.peer,
       metadata,
       deadlineMs: clock.monotonic() + timeoutMs,
+      maxWholeBytes: MAX_WHOLE_BYTES,
     };
     return method.kind === 'unary'
       ? this.#callUnary(method, call, messages, request)
@@ -118,7 +121,7 @@ class Gateway {
     const outcome = await new Promise<Outcome | LargeResponse>((resolve) => {
       const settle = (result: Outcome): void => {
         stopWaiting();
-        resolve(result);
+        resolve(result instanceof Uint8Array && result.length > MAX_WHOLE_BYTES ? LargeResponse.of(result) : result);
       };
       const call = new InProcessUnaryCall(metadata, message, settle, (large) => {
         large.sent.then(stopWaiting, stopWaiting);

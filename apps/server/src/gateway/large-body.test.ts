@@ -8,21 +8,14 @@ const message = rpc.RangeResponse.encode(
   rpc.RangeResponse.fromPartial({ kvs: [{ value: new Uint8Array(300_000) }] }),
 ).finish();
 
-function response(): LargeResponse {
-  let at = 0;
-  const read = async (into: Uint8Array): Promise<number> => {
-    into.set(message.subarray(at, (at += into.length)));
-    return into.length;
-  };
-  return new LargeResponse({ byteLength: message.length, read });
-}
-
 it('responses take turns with their chunks, and one that is not read delays no other', async () => {
   const clock = new ManualClock();
   const converter = new JsonConverter({
     after: (_: number, callback: () => void) => clock.after(1, callback),
   } as never);
-  const [unread, ...others] = [0, 1, 2].map(() => converter.chunks('etcdserverpb.RangeResponse', response()));
+  const [unread, ...others] = [0, 1, 2].map(() =>
+    converter.chunks('etcdserverpb.RangeResponse', LargeResponse.of(message)),
+  );
   const times: number[] = [];
   void unread!.next();
   const texts = others.map(async (chunks) => {
@@ -33,4 +26,16 @@ it('responses take turns with their chunks, and one that is not read delays no o
   for (let i = 0; i < 20; i++) await clock.advance(1);
   expect(await Promise.all(texts)).toEqual([400_000, 400_000]);
   expect(new Set(times).size).toBe(times.length);
+});
+
+it('converts a string that is longer than a chunk', async () => {
+  const roles = ['a', 'b'.repeat(200_000), 'c'];
+  const bytes = rpc.AuthRoleListResponse.encode(rpc.AuthRoleListResponse.fromPartial({ roles })).finish();
+  const converter = new JsonConverter({
+    after: (_: number, callback: () => void) => setImmediate(callback),
+  } as never);
+  const chunks: Uint8Array[] = [];
+  for await (const chunk of converter.chunks('etcdserverpb.AuthRoleListResponse', LargeResponse.of(bytes)))
+    chunks.push(chunk);
+  expect(JSON.parse(Buffer.concat(chunks).toString())).toEqual({ roles });
 });

@@ -1,14 +1,18 @@
 import { RpcError } from '@kontiki/daemon/grpc';
 import { JsonTranscoder } from '@kontiki/proto/json';
-import { type Clock, pause, Semaphore } from '@kontiki/std';
+import { type Clock, copy, EMPTY, pause, Semaphore } from '@kontiki/std';
 import type { LargeResponse } from '../rpc/large-response.js';
 
 /** Its conversion blocks the event loop for about a millisecond, and its JSON is a young object for V8. */
 const CHUNK_BYTES = 64 * 1024;
+/** So many responses are read at a time. The others hold no buffer. */
+const MAX_READS = 8;
 
 /** Converts large responses to JSON. All of them together get one chunk in each event-loop iteration. */
 export class JsonConverter {
   readonly #turns = new Semaphore(1);
+  readonly #reads = new Semaphore(MAX_READS);
+  readonly #freeBuffers: Uint8Array[] = [];
   readonly #clock: Clock;
 
   constructor(clock: Clock) {
@@ -18,22 +22,26 @@ export class JsonConverter {
   /** The JSON of a response, as the client reads it. @throws RpcError if the call fails meanwhile: the body is incomplete */
   async *chunks(type: string, response: LargeResponse): AsyncGenerator<Uint8Array> {
     const transcoder = new JsonTranscoder(type, response.byteLength);
-    const buffer = new Uint8Array(CHUNK_BYTES);
-    let length = 0;
-    const convert = async (): Promise<Uint8Array> => {
+    /** What was read, and could not be converted yet. */
+    let rest: Uint8Array = EMPTY;
+    const convertNext = async (): Promise<Uint8Array | undefined> => {
+      let buffer = this.#freeBuffers.pop() ?? new Uint8Array(CHUNK_BYTES);
+      // A string is converted whole.
+      if (rest.length >= CHUNK_BYTES) buffer = new Uint8Array(2 * rest.length);
+      buffer.set(rest);
+      const length = rest.length + (await read(response, buffer.subarray(rest.length)));
+      if (length === rest.length) return undefined;
       // The scheduler of the reads does not count the conversion.
-      await pause(this.#clock, 0);
+      await this.#turns.run(() => pause(this.#clock, 0));
       const { text, usedBytes } = transcoder.convert(buffer.subarray(0, length));
-      buffer.copyWithin(0, usedBytes, length);
-      length -= usedBytes;
+      rest = copy(buffer.subarray(usedBytes, length));
+      if (buffer.length === CHUNK_BYTES) this.#freeBuffers.push(buffer);
       return Buffer.from(text);
     };
-    for (;;) {
-      const bytes = await read(response, buffer.subarray(length));
-      if (bytes === 0) return;
-      length += bytes;
-      const json = await this.#turns.run(convert);
+    for (let json = await this.#reads.run(convertNext); json !== undefined; json = await this.#reads.run(convertNext)) {
       if (json.length > 0) yield json;
+      // A response that waits for its turn must not keep the chunk.
+      json = undefined;
     }
   }
 }

@@ -65,7 +65,7 @@ export async function openLocalMember(options: ServerOptions, dependencies: Memb
     const storage = await openMemberStorage(context);
     await keepCorruptionMark(context, storage);
     const tables = await loadTables(context, storage);
-    memory?.follow(tables.store);
+    memory?.follow(tables.store, tables.leases);
     const snapshots = createSnapshots(context, storage, memory);
     // Raft applies its first entry in the next event-loop iteration and then needs `proposer` and `member`: no `await`
     // from here on.

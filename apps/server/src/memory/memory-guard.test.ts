@@ -6,8 +6,8 @@ import { MemoryGuard } from './memory-guard.js';
 
 const MIB = 2 ** 20;
 
-/** A guard with a budget of 1000 MiB, which confirms a level in 4 s. */
-function setUp() {
+/** With a budget of 1000 MiB, a guard confirms a level in 4 s. */
+function setUp(budgetBytes = 1000 * MIB) {
   const clock = new ManualClock();
   const trouble = new Trouble(noopLogger);
   const seen = { measurements: 0, collections: 0, refusals: 0, clearings: 0 };
@@ -19,8 +19,9 @@ function setUp() {
     encourageCollection: () => void seen.collections++,
   };
   const onRefused = (): void => void seen.refusals++;
-  const guard = new MemoryGuard({ budgetBytes: 1000 * MIB, clock, memory, trouble, onRefused });
-  guard.follow(store);
+  const guard = new MemoryGuard({ budgetBytes, clock, memory, trouble, onRefused });
+  const leases = { size: 0 };
+  guard.follow(store, leases);
   guard.start();
   /** What is admitted after the process has had so many MiB for some time. */
   const admittedAt = async (own: number, { allocated = own, ms = 5000 } = {}): Promise<string[]> => {
@@ -28,7 +29,7 @@ function setUp() {
     await clock.advance(ms);
     return (['entry', 'version'] as const).filter((growth) => guard.admits(growth));
   };
-  return { guard, store, trouble, seen, admittedAt };
+  return { guard, store, leases, trouble, seen, admittedAt };
 }
 const ALL = ['entry', 'version'];
 
@@ -82,6 +83,26 @@ it('counts Node itself, but neither what the allocator keeps for reuse nor buffe
   expect(await setUp().admittedAt(990, { allocated: 300 })).toEqual(ALL);
   expect(await setUp().admittedAt(750, { allocated: 2000 })).toEqual(ALL);
   expect(await setUp().admittedAt(990, { allocated: 630 })).toEqual(['version']);
+});
+
+it('leaves room for a list of all leases', async () => {
+  const { admittedAt, leases } = setUp();
+  leases.size = 1_000_000;
+  expect(await admittedAt(830)).toEqual(ALL);
+  expect(await admittedAt(840)).toEqual(['version']);
+});
+
+it('keeps 20 MiB of a small budget free', async () => {
+  const { admittedAt } = setUp(128 * MIB);
+  expect(await admittedAt(107)).toEqual(ALL);
+  expect(await admittedAt(109)).toEqual([]);
+  expect(await admittedAt(100, { ms: 100 })).toEqual(ALL);
+});
+
+it('asks for a collection also if most of the memory is free for reuse', async () => {
+  const { admittedAt, seen } = setUp();
+  await admittedAt(750, { allocated: 100 });
+  expect(seen.collections).toBe(1);
 });
 
 it('measures once for many requests', () => {

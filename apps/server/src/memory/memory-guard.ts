@@ -22,6 +22,8 @@ const FULL_LEVELS: Readonly<Record<Growth, readonly [begin: number, end: number]
   entry: [0.9, PACE_LEVEL],
   version: [0.95, 0.9],
 };
+/** What stays free at these levels, also in a small budget: for the garbage between two collections, or for a snapshot. */
+const MIN_HEADROOM_BYTES = 20 * 2 ** 20;
 /** From this share on, new connections of clients wait. Some always fit, or nobody could delete keys. */
 const CONNECTION_LEVEL = 0.92;
 /** One connection for so many bytes of the budget fits: in all, and beyond those that were open below that level. */
@@ -30,10 +32,12 @@ const BYTES_PER_FREE_CONNECTION = { inAll: 2 ** 19, more: 2 ** 21 };
 const CONNECTION_BYTES = 32 * 1024;
 /** With TLS: the most that it takes, and by how much it grows with its first long response. */
 const TLS_BYTES = { most: 128 * 1024, growth: 48 * 1024 };
-/** The pause between two rounds of requests when the whole budget is in use. */
+/** The pause between two rounds of requests from the last of the full levels on. */
 const MAX_PAUSE_MS = 150;
 /** No collection is asked for while less than this share was allocated since the last one, and everything fits. */
 const COLLECT_GROWTH = 0.01;
+/** What a list of all leases takes for each: to sort it, its id, and the response. */
+const LISTED_LEASE_BYTES = 64;
 /** What Node takes beside the heap and buffers. */
 const NODE_BYTES = 24 * 2 ** 20;
 /** What the allocator needs for each allocated byte, with the gaps between blocks. */
@@ -49,6 +53,10 @@ interface Store {
   readonly deletionBytes: number;
   readonly compactedRevision: number;
   clearCaches(): void;
+}
+
+interface Leases {
+  readonly size: number;
 }
 
 interface Connections {
@@ -74,6 +82,7 @@ export class MemoryGuard {
   /** Since when each level has lasted, and whether that growth is refused. */
   readonly #levels = { entry: { sinceMs: Infinity, isFull: false }, version: { sinceMs: Infinity, isFull: false } };
   #store: Store | undefined;
+  #leases: Leases = { size: 0 };
   /** The compacted revision when the refusal began. After a later compaction it ends as soon as growth fits. */
   #refusedAtCompaction: number | undefined;
   #connections: Pick<Connections, 'open'> = { open: 0 };
@@ -97,8 +106,9 @@ export class MemoryGuard {
   }
 
   /** To be called when the store is open. */
-  follow(store: Store): void {
+  follow(store: Store, leases: Leases = { size: 0 }): void {
     this.#store = store;
+    this.#leases = leases;
   }
 
   /** To be called before clients are served. */
@@ -162,6 +172,11 @@ export class MemoryGuard {
     return this.spareBytes + (FULL_LEVELS.version[0] - COLLECT_LEVEL) * this.#options.budgetBytes;
   }
 
+  /** How many bytes of stored values one entry may copy. Each is read, and written. */
+  get maxCopiedBytes(): number {
+    return Math.floor(Math.max(this.#options.budgetBytes / 16, this.freeBytes / 3));
+  }
+
   #measureIfDue(): void {
     if (this.#options.clock.monotonic() >= this.#measureAtMs) this.#measure();
   }
@@ -169,31 +184,37 @@ export class MemoryGuard {
   #measure(): void {
     const { budgetBytes, memory, trouble, clock } = this.#options;
     const nowMs = clock.monotonic();
-    const [own, reserve] = [memory.ownBytes(), Math.ceil(this.#store?.deletionBytes ?? 0)];
+    const own = memory.ownBytes();
+    const reserve = Math.ceil(Math.max(this.#store?.deletionBytes ?? 0, this.#leases.size * LISTED_LEASE_BYTES));
     const isNear = own + reserve >= COLLECT_LEVEL * budgetBytes;
     const allocated = isNear ? memory.allocatedBytes() : Number.POSITIVE_INFINITY;
     const { open } = this.#connections;
     // The allocator keeps freed memory, and uses it again before the process grows.
     const used = Math.min(own, Math.ceil(NODE_BYTES + open * this.#connectionBytes + FRAGMENTATION * allocated));
     const share = (used + reserve) / budgetBytes;
+    /** The share, raised so that it reaches the level of this growth when only the headroom is left. */
+    const fillFor = (growth: Growth): number =>
+      Math.max(share, (used + MIN_HEADROOM_BYTES) / budgetBytes - (1 - FULL_LEVELS[growth][0]));
     this.#share = share;
     if (share < this.#connectionLevel) this.#fittingConnections = open;
     this.#measureAtMs = nowMs + (share < 1 / 4 ? WATCH_MS : WATCH_MS / 10);
     if (share >= SHRINK_LEVEL) this.#store?.clearCaches();
-    if (share >= COLLECT_LEVEL) this.#collectIfDue(allocated, share, nowMs);
+    // A collection also returns free pages of the heap, which `used` does not count.
+    if (isNear) this.#collectIfDue(allocated, fillFor('entry'), nowMs);
     const confirmMs = Math.max(CONFIRM.minMs, CONFIRM.pauses * COLLECT_MS_PER_BYTE * budgetBytes);
     if (!this.isLow) this.#refusedAtCompaction = this.#store?.compactedRevision;
     const hasCompacted = this.#refusedAtCompaction !== this.#store?.compactedRevision;
     for (const growth of ['entry', 'version'] as const) {
-      const [level, [begin, end]] = [this.#levels[growth], FULL_LEVELS[growth]];
-      level.sinceMs = share >= begin ? Math.min(level.sinceMs, nowMs) : Number.POSITIVE_INFINITY;
-      level.isFull = level.isFull ? share >= (hasCompacted ? begin : end) : nowMs - level.sinceMs >= confirmMs;
+      const [level, [begin, end], fill] = [this.#levels[growth], FULL_LEVELS[growth], fillFor(growth)];
+      level.sinceMs = fill >= begin ? Math.min(level.sinceMs, nowMs) : Number.POSITIVE_INFINITY;
+      level.isFull = level.isFull ? fill >= (hasCompacted ? begin : end) : nowMs - level.sinceMs >= confirmMs;
     }
     // The reserve is a reason to wait only until it is known whether more fits.
-    const pressure = !this.isLow && share >= FULL_LEVELS.entry[0] ? share : used / budgetBytes;
-    this.#pauseMs = MAX_PAUSE_MS * Math.min(1, Math.max(0, pressure - PACE_LEVEL) / (1 - PACE_LEVEL)) ** 2;
+    const pressure = !this.isLow && fillFor('entry') >= FULL_LEVELS.entry[0] ? fillFor('entry') : used / budgetBytes;
+    this.#pauseMs =
+      MAX_PAUSE_MS * Math.min(1, Math.max(0, pressure - PACE_LEVEL) / (FULL_LEVELS.version[0] - PACE_LEVEL)) ** 2;
     if (!this.isLow) return trouble.end('low_memory');
-    const sizes = `${used} of ${budgetBytes} bytes are in use, and ${reserve} are reserved for deleting keys`;
+    const sizes = `${used} of ${budgetBytes} bytes are in use, and ${reserve} are reserved for deleting keys or listing leases`;
     trouble.begin('low_memory', `${sizes}: ${this.remedy}, or give all members more memory`);
   }
 

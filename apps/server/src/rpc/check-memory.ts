@@ -1,7 +1,9 @@
+import { single } from '@kontiki/mvcc';
 import type { rpc } from '@kontiki/proto';
 import { toLatin1 } from '@kontiki/std';
+import { putsOf } from '../apply/puts-of.js';
 import type { Parts } from '../member-parts.js';
-import { lackOfMemory } from './errors.js';
+import { lackOfMemory, tooManyCopies } from './errors.js';
 
 /** Kubernetes writes it before each compaction, which frees memory. */
 const COMPACTION_KEY = 'compact_rev_key';
@@ -20,9 +22,41 @@ export function checkMemory({ memory, store }: Parts<'memory' | 'store'>, keys: 
   }
 }
 
-export function* keysPutBy({ success, failure }: rpc.TxnRequest): Iterable<Uint8Array> {
-  for (const { request } of [...success, ...failure]) {
-    if (request?.$case === 'requestPut') yield request.value.key;
-    else if (request?.$case === 'requestTxn') yield* keysPutBy(request.value);
-  }
+export function keysPutBy(txn: rpc.TxnRequest): readonly Uint8Array[] {
+  return putsOf(txn).map(({ key }) => key);
+}
+
+/** One copy is no longer than the request that wrote its value. */
+export function copiesSeveralValues(txn: rpc.TxnRequest): boolean {
+  return putsOf(txn).filter(({ ignoreValue }) => ignoreValue).length > 1;
+}
+
+/**
+ * Rejects a transaction whose puts with `ignore_value` would copy more than fits. The request is short, but each member
+ * has all of its copies in memory until they are written.
+ * @throws RpcError ResourceExhausted
+ */
+export async function checkCopiedValues(
+  { memory, store, consensus }: Parts<'memory' | 'store' | 'consensus'>,
+  txn: rpc.TxnRequest,
+): Promise<void> {
+  if (memory === undefined) return;
+  // This member may not have applied the puts of the values yet.
+  await consensus.readBarrier();
+  const { maxCopiedBytes } = memory;
+  const bytesOf = async ({ success, failure }: rpc.TxnRequest): Promise<number> => {
+    let most = 0;
+    for (const branch of [success, failure]) {
+      let bytes = 0;
+      for (const { request } of branch) {
+        if (request?.$case === 'requestTxn') bytes += await bytesOf(request.value);
+        else if (request?.$case === 'requestPut' && request.value.ignoreValue)
+          bytes += (await store.cached.rangeEncoded(single(toLatin1(request.value.key)))).kvs[0]?.length ?? 0;
+        if (bytes > maxCopiedBytes) throw tooManyCopies(maxCopiedBytes);
+      }
+      most = Math.max(most, bytes);
+    }
+    return most;
+  };
+  await bytesOf(txn);
 }

@@ -10,6 +10,14 @@ export function lackOfMemory({ remedy }: { readonly remedy: string }): RpcError 
   );
 }
 
+export function tooManyCopies(maxBytes: number): RpcError {
+  return new RpcError(
+    errors.GrpcCode.ResourceExhausted,
+    `the puts with ignore_value would copy more than the ${maxBytes} bytes that fit into the member's memory budget: ` +
+      'split the transaction, or give all members more memory',
+  );
+}
+
 /** Converts any error to the status that the client gets. */
 export function toRpcError(error: unknown): RpcError {
   return error instanceof RpcError ? error : RpcError.of(statusOf(error), { cause: error });

@@ -4,7 +4,7 @@ import type { Call, StreamControl } from './service.js';
 
 /** Adapter from a call of `@kontiki/grpc` to the service interface. Base of unary and streaming calls. */
 export class GrpcCall implements Call {
-  readonly #call: CallInfo;
+  readonly #call: CallInfo & Pick<Call, 'maxWholeBytes'>;
 
   constructor(call: CallInfo) {
     this.#call = call;
@@ -34,6 +34,10 @@ export class GrpcCall implements Call {
 
   get deadlineMs(): number {
     return this.#call.deadlineMs;
+  }
+
+  get maxWholeBytes(): number | undefined {
+    return this.#call.maxWholeBytes;
   }
 
   get cancelled(): boolean {

@@ -13,6 +13,8 @@ export interface CallMetadata {
   /** Common name of the client certificate, if it may authenticate the caller. */
   readonly identity?: string | undefined;
   readonly deadlineMs: number;
+  /** @see Call.maxWholeBytes */
+  readonly maxWholeBytes?: number;
 }
 
 /** A call from the gateway or from another service, not from a gRPC connection. */
@@ -21,17 +23,19 @@ class InProcessCall implements CallInfo {
   readonly peer: string;
   readonly client: unknown;
   readonly deadlineMs: number;
+  readonly maxWholeBytes: number | undefined;
   readonly identity: string | undefined;
   readonly #metadata: CallMetadata['metadata'];
   readonly #onCancel: (() => void)[] = [];
   #cancelled = false;
 
-  constructor({ path, peer, client = peer, identity, deadlineMs, metadata }: CallMetadata) {
+  constructor({ path, peer, client = peer, identity, deadlineMs, maxWholeBytes, metadata }: CallMetadata) {
     this.path = path;
     this.identity = identity;
     this.peer = peer;
     this.client = client;
     this.deadlineMs = deadlineMs;
+    this.maxWholeBytes = maxWholeBytes;
     this.#metadata = metadata;
   }
 
@@ -80,7 +84,7 @@ export class InProcessUnaryCall extends InProcessCall implements UnaryCall {
   }
 
   respond(...parts: Uint8Array[]): void {
-    if (!this.cancelled) this.#settle(concat(parts));
+    if (!this.cancelled) this.#settle(parts.length === 1 ? parts[0]! : concat(parts));
   }
 
   respondWith(message: OutgoingMessage): void {

@@ -13,20 +13,20 @@ import {
   toRangeOptions,
   type WriteReply,
 } from '@kontiki/rules';
-import { EMPTY, type Histogram } from '@kontiki/std';
+import { EMPTY, type Histogram, toLatin1 } from '@kontiki/std';
 import { costOfPut, costOfTxn } from '../apply/quota.js';
 import type { ResponseFields, Waiter } from '../apply/waiter.js';
 import type { Reader } from '../consensus/read-barrier.js';
 import { ServerError } from '../errors.js';
 import type { Parts } from '../member-parts.js';
-import { checkMemory, keysPutBy } from './check-memory.js';
+import { checkCopiedValues, checkMemory, copiesSeveralValues, keysPutBy } from './check-memory.js';
 import { checkQuota } from './check-quota.js';
 import { getFastPath } from './get-fast-path.js';
 import type { PlannedResponse, PlanSender } from './plan-sender.js';
 import type { Pause, RangeScheduler } from './range-scheduler.js';
 import { type RangeStreamOptions, streamRange } from './range-stream.js';
 import { ResponseWithHeader } from './response-with-header.js';
-import { type Handlers, type Service, service, type UnaryCall } from './service.js';
+import { type FastPath, type Handlers, type Service, service, type UnaryCall } from './service.js';
 import { writeFastPaths } from './write-fast-paths.js';
 
 export interface KvOptions {
@@ -86,6 +86,8 @@ export function kvService(
       if (member.memory?.isLow) checkMemory(member, keysPutBy(request));
       checkTxn(request, options.maxTxnOps);
       if (isReadOnly(request)) readTxn(ranges, request, call).catch((error) => call.fail(error));
+      else if (copiesSeveralValues(request))
+        submitIfCopiesFit(ranges, request, call).catch((error) => call.fail(error));
       else member.consensus.submit('txn', call.message, new Operation(ranges, call), call.by);
       return undefined;
     },
@@ -103,7 +105,15 @@ export function kvService(
       }
     },
   };
-  const range = getFastPath(ranges);
+  const get = getFastPath(ranges);
+  const range: FastPath = {
+    ...get,
+    // It responds with whole values.
+    handle: (call) =>
+      call.maxWholeBytes === undefined
+        ? get.handle(call)
+        : void handlers.range!(rpc.RangeRequest.decode(call.message), call),
+  };
   // The fast path for transactions accepts one operation per branch, which a limit of 0 forbids.
   return service(rpc.KVDefinition, handlers, options.maxTxnOps > 0 ? { range, put, txn } : { range, put });
 }
@@ -119,6 +129,7 @@ class RangeResponse extends PreencodedRangeResponse {
 
 /** Dependencies of all range reads. */
 interface RangeDependencies extends RangeStreamOptions {
+  readonly member: Parts<'consensus' | 'store' | 'auth' | 'memory'>;
   readonly plans: PlanSender;
   readonly seconds: KvOptions['rangeSeconds'];
 }
@@ -141,7 +152,7 @@ class Range implements Reader {
 
   read(): void {
     const { member, scheduler } = this.#ranges;
-    if (this.#request.rangeEnd.length > 0) {
+    if (this.#request.rangeEnd.length > 0 || this.#mayBeTooLong()) {
       return void scheduler.run(this.#call.client, (pause) => this.#readInSlices(pause));
     }
     this.#startedMs = member.consensus.nowMs();
@@ -158,6 +169,14 @@ class Range implements Reader {
     }
   }
 
+  /** Whether the entry of a single key may be longer than the transport takes whole. */
+  #mayBeTooLong(): boolean {
+    const { key, revision } = this.#request;
+    const { maxWholeBytes } = this.#call;
+    if (maxWholeBytes === undefined) return false;
+    return revision > 0 || this.#ranges.member.store.cached.fetchBytes(toLatin1(key)) > maxWholeBytes;
+  }
+
   async #readInSlices(pause: Pause): Promise<void> {
     const { member, plans } = this.#ranges;
     const call = this.#call;
@@ -170,7 +189,7 @@ class Range implements Reader {
         toRangeOptions(this.#request),
       );
       const { revision } = member.store;
-      const response = planResponse(this.#ranges, { kind: 'range', revision, read }, revision, read.revision);
+      const response = planResponse(this.#ranges, call, { kind: 'range', revision, read }, revision, read.revision);
       response.onMeasured = () => {
         // Permissions may have changed during the read.
         call.reauthorize();
@@ -228,7 +247,10 @@ class Operation implements Waiter {
   applied(revision: number, result: ResponseFields | WriteReply): void {
     const { headers, plans } = this.#ranges;
     if ('outcome' in result)
-      plans.respond(this.#call, planResponse(this.#ranges, result.outcome, revision, result.oldestRevision));
+      plans.respond(
+        this.#call,
+        planResponse(this.#ranges, this.#call, result.outcome, revision, result.oldestRevision),
+      );
     else this.#call.respond(new ResponseWithHeader(headers, headers.shown(revision), result), revision);
   }
 
@@ -240,14 +262,21 @@ class Operation implements Waiter {
 /** Must be called in the synchronous code that has planned the outcome. */
 function planResponse(
   { member, headers, plans }: RangeDependencies,
+  call: UnaryCall,
   outcome: KvOutcome,
   revision: number,
   oldestRevision: number,
 ): PlannedResponse {
   const reader = member.store.planned.reader(oldestRevision);
-  const { maxWholeBytes, fillsCaches } = plans.limits;
+  const { maxWholeBytes: ofMember, fillsCaches } = plans.limits;
+  const maxWholeBytes = Math.min(ofMember, call.maxWholeBytes ?? ofMember);
   const options = { reader, header: headers.encode(revision), maxWholeBytes, fillsCaches };
   return { reader, revision, measurement: measureResponse(outcome, options) };
+}
+
+async function submitIfCopiesFit(ranges: RangeDependencies, request: rpc.TxnRequest, call: UnaryCall): Promise<void> {
+  await checkCopiedValues(ranges.member, request);
+  if (!call.cancelled) ranges.member.consensus.submit('txn', call.message, new Operation(ranges, call), call.by);
 }
 
 async function readTxn(ranges: RangeDependencies, request: rpc.TxnRequest, call: UnaryCall): Promise<void> {
@@ -255,7 +284,7 @@ async function readTxn(ranges: RangeDependencies, request: rpc.TxnRequest, call:
   if (!isSerializable(request)) await member.consensus.readBarrier();
   call.reauthorize();
   await member.store.planned.read(fromProtoTxn(request), ({ succeeded, results, revision, oldestRevision }) => {
-    const response = planResponse(ranges, { kind: 'txn', succeeded, results }, revision, oldestRevision);
+    const response = planResponse(ranges, call, { kind: 'txn', succeeded, results }, revision, oldestRevision);
     // The read may have waited for the disk.
     response.onMeasured = () => call.reauthorize();
     plans.respond(call, response);

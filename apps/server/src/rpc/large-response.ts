@@ -15,6 +15,16 @@ export class LargeResponse {
     this.byteLength = this.#remainingBytes = source.byteLength;
   }
 
+  /** A response that is in memory, for a caller that converts it in chunks. */
+  static of(bytes: Uint8Array): LargeResponse {
+    let at = 0;
+    const read = async (into: Uint8Array): Promise<number> => {
+      into.set(bytes.subarray(at, (at += into.length)));
+      return into.length;
+    };
+    return new LargeResponse({ byteLength: bytes.length, read });
+  }
+
   /** For the handler: see `UnaryCall.respondFrom` of `@kontiki/grpc`. */
   get sent(): Promise<boolean> {
     return this.#sent.promise;

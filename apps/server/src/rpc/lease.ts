@@ -9,8 +9,9 @@ import { encodeTimeToLive } from '../consensus/time-to-live.js';
 import type { Parts } from '../member-parts.js';
 import { checkQuota } from './check-quota.js';
 import { lackOfMemory } from './errors.js';
+import { encodeLeaseList } from './lease-list.js';
 import { ResponseWithHeader } from './response-with-header.js';
-import { type Service, service } from './service.js';
+import { type Service, service, type UnaryCall } from './service.js';
 
 /** TTL in the response of LeaseTimeToLive if the lease does not exist. */
 const NOT_FOUND = -1;
@@ -74,24 +75,30 @@ export function leaseService(
         const { ttlSeconds: TTL = NOT_FOUND, grantedSeconds: grantedTTL = 0, keys = [] } = lease ?? {};
         for (const key of keys) member.auth.checkSessionPermission(call.by, 'read', single(toLatin1(key)));
         const fields = { header: header(member.consensus), ID, TTL, grantedTTL };
-        const bytes = encodeTimeToLive({ ...fields, keys });
-        const writeTo = (into: Uint8Array, at: number): void => into.set(bytes, at);
-        call.respond({ byteLength: bytes.length, parts: [bytes], writeTo, summary: fields }, fields.header.revision);
+        respondEncoded(call, encodeTimeToLive({ ...fields, keys }), fields);
       };
       return void respond().catch((error: unknown) => call.fail(error));
     },
 
     /** Requires read permission for the keys of all leases. */
-    leaseLeases(_request, { by }) {
-      const caller = new CallerPermissions(member, by, true);
-      if (member.auth.enabled)
-        for (const { id } of member.leases.list(member.consensus.nowMs())) caller.mustMayWithLease('read', id);
-      return {
-        header: header(member.consensus),
-        leases: member.leases.list(member.consensus.nowMs()).map(({ id }) => ({ ID: id })),
-      };
+    leaseLeases(_request, call) {
+      const ids = member.leases.ids(member.consensus.nowMs());
+      const caller = new CallerPermissions(member, call.by, true);
+      if (member.auth.enabled) for (const id of ids) caller.mustMayWithLease('read', id);
+      const fields = { header: header(member.consensus) };
+      return respondEncoded(call, encodeLeaseList(fields.header, ids), fields);
     },
   });
+}
+
+/** @param summary  the short fields, for logs */
+function respondEncoded(
+  call: UnaryCall,
+  bytes: Uint8Array,
+  summary: { readonly header: rpc.ResponseHeader },
+): undefined {
+  const writeTo = (into: Uint8Array, at: number): void => into.set(bytes, at);
+  call.respond({ byteLength: bytes.length, parts: [bytes], writeTo, summary }, summary.header.revision);
 }
 
 function unusedId(member: Parts<'consensus' | 'leases' | 'auth' | 'quota' | 'renewals'>): bigint {

@@ -113,13 +113,14 @@ describe('a call', () => {
 });
 
 describe('entries', () => {
-  it('are applied in their order, traced ones one by one', () => {
+  it.each([0, 1, 3])('are applied in their order, traced ones one by one, with a wait at entry %i', async (waitsAt) => {
     const { tracer, spans } = tracerOf(0);
     const batches: number[][] = [];
     const machine = tracer.stateMachine<number>({
       apply(entries) {
         batches.push(entries.map(({ index }) => index));
-        return entries.map(({ index }) => ({ id: BigInt(index), outcome: index }));
+        const applied = entries.map(({ index }) => ({ id: BigInt(index), outcome: index }));
+        return entries[0]!.index === waitsAt ? Promise.resolve(applied) : applied;
       },
       restore: async () => {},
     });
@@ -132,7 +133,7 @@ describe('entries', () => {
         data: index === 3 || index === 6 ? traced : new Uint8Array(),
       }),
     );
-    expect(machine.apply(entries).map(({ outcome }) => outcome)).toEqual([1, 2, 3, 4, 5, 6]);
+    expect((await machine.apply(entries)).map(({ outcome }) => outcome)).toEqual([1, 2, 3, 4, 5, 6]);
     expect(batches).toEqual([[1, 2], [3], [4, 5], [6]]);
     expect(spans.map(({ name, attributes }) => [name, attributes['raft.index']])).toEqual([
       ['apply', 3],

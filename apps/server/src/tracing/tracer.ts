@@ -1,5 +1,5 @@
 import type { Method, StreamCall, UnaryCall } from '@kontiki/grpc';
-import type { Applied, Entry, LogWriter, StateMachine } from '@kontiki/raft';
+import type { Applied, AsyncStateMachine, Entry, LogWriter } from '@kontiki/raft';
 import type { Clock, Random } from '@kontiki/std';
 import { CONTEXT_BYTES, contextOf, withContext } from './entry-context.js';
 import { parseTraceparent, type Span, type SpanContext, SpanKind } from './span.js';
@@ -61,7 +61,7 @@ export class Tracer implements Omit<Tracing, 'close'> {
     };
   }
 
-  stateMachine<Outcome>(machine: StateMachine<Outcome>): StateMachine<Outcome> {
+  stateMachine<Outcome>(machine: AsyncStateMachine<Outcome>): AsyncStateMachine<Outcome> {
     return {
       apply: (entries) => this.#apply(machine, entries),
       ...(machine.admits && { admits: (change) => machine.admits!(change) }),
@@ -71,20 +71,22 @@ export class Tracer implements Omit<Tracing, 'close'> {
   }
 
   /** Applies traced entries one by one, so that each has its own time. */
-  #apply<Outcome>(machine: StateMachine<Outcome>, entries: readonly Entry[]): readonly Applied<Outcome>[] {
-    const applied: (readonly Applied<Outcome>[])[] = [];
-    let next = 0;
-    for (const [i, entry] of entries.entries()) {
-      const parent = this.#contextOf(entry);
-      if (parent === undefined) continue;
-      if (next < i) applied.push(machine.apply(entries.slice(next, i)));
+  #apply<Outcome>(
+    machine: AsyncStateMachine<Outcome>,
+    entries: readonly Entry[],
+    applied: (readonly Applied<Outcome>[])[] = [],
+  ): ReturnType<AsyncStateMachine<Outcome>['apply']> {
+    for (let next = 0; next < entries.length; ) {
+      const parent = this.#contextOf(entries[next]!);
+      let end = next + 1;
+      while (parent === undefined && end < entries.length && this.#contextOf(entries[end]!) === undefined) end++;
       const startMs = this.#nowMs();
-      applied.push(machine.apply([entry]));
-      this.#recordEntry('apply', parent, entry.index, startMs);
-      next = i + 1;
+      const part = machine.apply(entries.slice(next, end));
+      if (parent !== undefined) this.#recordEntry('apply', parent, entries[next]!.index, startMs);
+      if ('then' in part) return part.then((last) => this.#apply(machine, entries.slice(end), [...applied, last]));
+      applied.push(part);
+      next = end;
     }
-    if (next === 0) return machine.apply(entries);
-    if (next < entries.length) applied.push(machine.apply(entries.slice(next)));
     return applied.flat();
   }
 

@@ -1,5 +1,5 @@
 import type { Method } from '@kontiki/grpc';
-import type { LogWriter, RecoveredLog, StateMachine } from '@kontiki/raft';
+import type { AsyncStateMachine, LogWriter, RecoveredLog } from '@kontiki/raft';
 
 /** The places where requests are followed. Without `--enable-distributed-tracing` there is none of it, and no cost. */
 export interface Tracing extends MemberTracing {
@@ -14,5 +14,5 @@ export interface MemberTracing {
   /** Records the time until an entry is durable. @param recovered  the log at the start */
   logWriter(writer: LogWriter, recovered?: RecoveredLog): LogWriter;
   /** Records the time in which an entry is applied. */
-  stateMachine<Outcome>(machine: StateMachine<Outcome>): StateMachine<Outcome>;
+  stateMachine<Outcome>(machine: AsyncStateMachine<Outcome>): AsyncStateMachine<Outcome>;
 }

@@ -48,6 +48,26 @@ it.runIf(Container.isPossible())('128 MiB hold 400 JSON watchers of a value of 2
   expect(container.hasKilled).toBe(false);
 });
 
+it.runIf(Container.isPossible())('128 MiB hold bursts of short requests for large values', async () => {
+  const container = new Container(128);
+  const server = await ServerProcess.start({ kind: 'kontiki', container });
+  onTestFinished(() => server.dispose());
+  const client = new Client(server.endpoint);
+  onTestFinished(() => client.close());
+  const keys = Array.from({ length: 90 }, (_, i) => bytes(`k/${i}`));
+  for (const key of keys) await ok(client.kv.put({ key, value: new Uint8Array(1_200_000) }, PATIENCE));
+  const unequal = { target: 3, result: 3, targetUnion: { $case: 'value', value: bytes('other') } } as const;
+  const jsonBytes = async (body: object): Promise<number> => {
+    const response = await fetch(`${server.clientUrl}/v3/kv/range`, { method: 'POST', body: JSON.stringify(body) });
+    return (await response.arrayBuffer()).byteLength;
+  };
+  await Promise.all(keys.map((key) => ok(client.kv.put({ key, ignoreValue: true }, PATIENCE))));
+  await Promise.all(keys.map((key) => ok(client.kv.txn({ compare: [{ key, ...unequal }] }, PATIENCE))));
+  const lengths = await Promise.all(keys.map((key) => jsonBytes({ key: Buffer.from(key).toString('base64') })));
+  expect(Math.min(...lengths)).toBeGreaterThan(1_600_000);
+  expect(container.hasKilled).toBe(false);
+});
+
 it.runIf(process.platform === 'linux')(
   'a write whose response has 1 GB kills no member, neither when it is applied nor in a replay',
   async () => {

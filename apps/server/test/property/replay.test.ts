@@ -2,7 +2,7 @@ import { encodeRequest } from '@kontiki/datadir';
 import type { LeaseTable } from '@kontiki/lease';
 import { all } from '@kontiki/mvcc';
 import { kv, rpc } from '@kontiki/proto';
-import type { Entry } from '@kontiki/raft';
+import type { Applied, Entry } from '@kontiki/raft';
 import { measureResponse, type Request, type WholeMessage, type WriteReply } from '@kontiki/rules';
 import { EMPTY } from '@kontiki/std';
 import { MemoryFileSystem } from '@kontiki/std/testing';
@@ -51,7 +51,8 @@ class Replica {
   /** @returns the results in the order of the entries. The request id of an entry is its index */
   apply(entries: readonly Entry[]): string[] {
     this.#told.clear();
-    const others = new Map(this.machine.apply(entries).map(({ id, outcome }) => [id, describeOutcome(outcome)]));
+    const applied = this.machine.apply(entries) as readonly Applied<Outcome>[];
+    const others = new Map(applied.map(({ id, outcome }) => [id, describeOutcome(outcome)]));
     this.fastEntries = entries.length - others.size;
     return entries.map(({ index }) => this.#told.get(BigInt(index)) ?? others.get(BigInt(index))!);
   }
@@ -238,6 +239,35 @@ describe('the state machine', () => {
         },
       ),
       { numRuns: 150 },
+    );
+  });
+
+  it('has the same state and results if it waits behind copied values, and knows how far it is meanwhile', async () => {
+    const copy = key.map((one) => ({ key: one, ignoreValue: true }));
+    const copying = fc.oneof(
+      copy.map((one) => ({ put: rpc.PutRequest.fromPartial(one) })),
+      copy.map((value) => ({
+        txn: rpc.TxnRequest.fromPartial({ success: [{ request: { $case: 'requestPut', value } }] }),
+      })),
+    );
+    const tagged = fc.oneof(fc.tuple(operation, fc.constant(false)), fc.tuple(copying, fc.constant(true)));
+    await fc.assert(
+      fc.asyncProperty(fc.array(tagged, { minLength: 1, maxLength: 30 }), async (steps) => {
+        const entries = entriesOf(steps.map(([request]) => request));
+        const waitedAt: number[] = [];
+        const straight = await openStateMachine();
+        const waiting = await openStateMachine(undefined, undefined, async () => {
+          await waiting.tables.backend.commit();
+          waitedAt.push(waiting.tables.meta.applied().index);
+        });
+        const resultsOf = async ({ machine, tables }: typeof straight): Promise<unknown> => [
+          (await machine.apply(entries)).map(({ id, outcome }) => [id, outcome.ok]),
+          await tables.store.hash(),
+          tables.meta.applied(),
+        ];
+        expect(await resultsOf(waiting)).toEqual(await resultsOf(straight));
+        expect(waitedAt).toEqual(steps.slice(0, -1).flatMap(([, copies], i) => (copies ? [i + 1] : [])));
+      }),
     );
   });
 

@@ -1,6 +1,6 @@
 import { hexId } from '@kontiki/cluster';
 import { decodeRequest } from '@kontiki/datadir';
-import type { Applied, Entry, LogWriter, Message, RecoveredLog, StateMachine } from '@kontiki/raft';
+import type { Applied, AsyncStateMachine, Entry, LogWriter, Message, RecoveredLog } from '@kontiki/raft';
 import type { LocalMember } from 'kontiki/internal';
 import type { Process } from '../world/host.js';
 import type { ClusterChecks } from './cluster-checks.js';
@@ -56,7 +56,7 @@ export class MemberChecks {
     return life.alive ? this.#cluster.raft.opened(this.#id, recovered, writer, life) : writer;
   }
 
-  stateMachine<Outcome>(machine: StateMachine<Outcome>): StateMachine<Outcome> {
+  stateMachine<Outcome>(machine: AsyncStateMachine<Outcome>): AsyncStateMachine<Outcome> {
     const { life } = this.#process;
     return {
       admits: (change) => machine.admits!(change),
@@ -75,38 +75,55 @@ export class MemberChecks {
   }
 
   /** Entries that no member has applied are applied one by one, so that the model learns the verdict on each. */
-  #apply<Outcome>(machine: StateMachine<Outcome>, entries: readonly Entry[]): readonly Applied<Outcome>[] {
-    const { raft, results, model, world } = this.#cluster;
-    const { term } = this.#member.leadership;
-    for (const entry of entries) raft.applies(this.#id, entry);
-    const known = entries.filter(({ index }) => index <= raft.committed.last);
-    for (const entry of known) raft.applied(this.#id, entry, term);
-    const applied = known.length > 0 ? [...machine.apply(known)] : [];
-    const builtBytes = bytesIn(applied);
-    if (builtBytes > 0)
-      world.fail('bounded memory', `${this.#process.host.name} builds results of ${builtBytes} bytes in apply`);
-    const errors = applied.flatMap(({ outcome }) => errorOf(outcome) ?? []).join();
-    const expected = known.flatMap(({ index }) => results[index]!.error ?? []).join();
-    if (errors !== expected) {
-      world.fail(
-        'equal members',
-        `${this.#process.host.name} rejects entries with [${errors}], others with [${expected}]`,
-      );
+  #apply<Outcome>(
+    machine: AsyncStateMachine<Outcome>,
+    entries: readonly Entry[],
+    applied: Applied<Outcome>[] = [],
+  ): ReturnType<AsyncStateMachine<Outcome>['apply']> {
+    const { raft } = this.#cluster;
+    for (let at = 0; at < entries.length; ) {
+      const knownEnd = entries.findLastIndex(({ index }) => index <= raft.committed.last) + 1;
+      const part = entries.slice(at, Math.max(at + 1, knownEnd));
+      at += part.length;
+      for (const entry of part) raft.applies(this.#id, entry);
+      const results = machine.apply(part);
+      if ('then' in results) {
+        return results.then((late) => {
+          if (!this.#process.life.alive) return late;
+          this.#applied(part, late);
+          return this.#apply(machine, entries.slice(at), [...applied, ...late]);
+        });
+      }
+      this.#applied(part, results);
+      applied.push(...results);
     }
-    for (const entry of entries.slice(known.length)) {
-      const [result] = machine.apply([entry]);
-      const error = errorOf(result?.outcome);
-      if (result !== undefined) applied.push(result);
-      raft.applied(this.#id, entry, term);
-      raft.commits(entry, this.#cluster.fewestVoters);
-      const request = entry.data.length > 0 ? decodeRequest(entry.data) : undefined;
+    return applied;
+  }
+
+  /** @param entries  that another member has applied, or one that none has */
+  #applied<Outcome>(entries: readonly Entry[], applied: readonly Applied<Outcome>[]): void {
+    const { raft, results, model, world } = this.#cluster;
+    const { host } = this.#process;
+    const last = entries.at(-1)!;
+    const isFirst = last.index > raft.committed.last;
+    for (const entry of entries) raft.applied(this.#id, entry, this.#member.leadership.term);
+    if (isFirst) {
+      const error = errorOf(applied[0]?.outcome);
+      raft.commits(last, this.#cluster.fewestVoters);
+      const request = last.data.length > 0 ? decodeRequest(last.data) : undefined;
       if (request !== undefined) model.apply(request, error);
       if (request?.clusterMemberAttrSet !== undefined) this.#recordRoster(this.#cluster.roster.index);
-      this.#recordResult(entry, error);
-      this.#process.host.onCommit?.();
+      this.#recordResult(last, error);
+      host.onCommit?.();
+    } else {
+      const builtBytes = bytesIn(applied);
+      if (builtBytes > 0) world.fail('bounded memory', `${host.name} builds results of ${builtBytes} bytes in apply`);
+      const errors = applied.flatMap(({ outcome }) => errorOf(outcome) ?? []).join();
+      const expected = entries.flatMap(({ index }) => results[index]!.error ?? []).join();
+      if (errors !== expected)
+        world.fail('equal members', `${host.name} rejects entries with [${errors}], others with [${expected}]`);
     }
-    this.#checkRevision(entries.at(-1)!.index);
-    return applied;
+    this.#checkRevision(last.index);
   }
 
   #changed(entry: Entry): void {
