@@ -133,6 +133,7 @@ it('tells whoever shows a certificate that it stands for nobody', async () => {
   const routes = gatewayRoutes({
     methods: new Map(),
     maxReceiveBytes: 100,
+    maxWholeBytes: 100,
     corsOrigins: undefined,
     authenticatesByCertificate: () => true,
     clock: systemClock,

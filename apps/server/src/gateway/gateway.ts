@@ -23,6 +23,8 @@ export interface GatewayOptions {
   readonly methods: ReadonlyMap<string, Method>;
   /** Limit of a request message, encoded for gRPC. */
   readonly maxReceiveBytes: number;
+  /** A longer response is converted in chunks, which is slower. */
+  readonly maxWholeBytes: number;
   /** Origins of web pages that may call the gateway; `undefined` allows all. */
   readonly corsOrigins: readonly string[] | undefined;
   /** Whether gRPC clients are authenticated by certificate. The gateway does not support that and rejects such requests. */
@@ -40,8 +42,6 @@ const SUCCESS_HEADERS = { ...HEADERS, 'Grpc-Metadata-Content-Type': 'application
 const EMPTY_MESSAGE = new Uint8Array(0);
 /** A client that accepts it gets the encoded message instead of JSON: a list of many keys costs a tenth. */
 const PROTOBUF = 'application/protobuf';
-/** A longer response is converted in chunks. Converting it whole takes five times its size, and nothing limits what clients leave unread. */
-const MAX_WHOLE_BYTES = 128 * 1024;
 
 /** Limit of a JSON body: base64, field names and decimal numbers need more bytes than the encoded message. */
 export function maxJsonBytes(maxReceiveBytes: number): number {
@@ -73,7 +73,7 @@ class Gateway {
   }
 
   #handle(request: HttpRequest): HttpResponse | Promise<HttpResponse | StreamedHttpResponse> {
-    const { methods, clock } = this.#options;
+    const { methods, clock, maxWholeBytes } = this.#options;
     if (!this.#isAllowedOrigin(request))
       return errorResponse(GrpcCode.PermissionDenied, 'requests from web pages of this origin are not allowed');
     const path = this.#paths.get(request.path);
@@ -102,7 +102,7 @@ class Gateway {
       peer: request.peer,
       metadata,
       deadlineMs: clock.monotonic() + timeoutMs,
-      maxWholeBytes: MAX_WHOLE_BYTES,
+      maxWholeBytes,
     };
     return method.kind === 'unary'
       ? this.#callUnary(method, call, messages, request)
@@ -121,7 +121,8 @@ class Gateway {
     const outcome = await new Promise<Outcome | LargeResponse>((resolve) => {
       const settle = (result: Outcome): void => {
         stopWaiting();
-        resolve(result instanceof Uint8Array && result.length > MAX_WHOLE_BYTES ? LargeResponse.of(result) : result);
+        const isLong = result instanceof Uint8Array && result.length > this.#options.maxWholeBytes;
+        resolve(isLong ? LargeResponse.of(result) : result);
       };
       const call = new InProcessUnaryCall(metadata, message, settle, (large) => {
         large.sent.then(stopWaiting, stopWaiting);

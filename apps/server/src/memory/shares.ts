@@ -20,6 +20,8 @@ export interface MemoryShares {
   readonly longRequests: number;
   /** Responses that clients have not read. */
   readonly responses: number;
+  /** One response that the gateway converts whole, which takes five times its size. Longer ones are converted in chunks. */
+  readonly jsonResponse: number;
   /** Send buffers that are kept for reuse. */
   readonly freeBuffers: number;
   /** The young generation of V8's heap. */
@@ -49,6 +51,7 @@ export function sharesOf(budgetBytes: number = Number.POSITIVE_INFINITY): Memory
     longRequests: share(32, 4, 64),
     // Clients can keep it full, and writes must go on beside it.
     responses: share(2, 32, 1024, 192 * MIB),
+    jsonResponse: share(1024, 1 / 8, 1, 0),
     freeBuffers: share(64, 2, 16),
     youngGeneration: share(32, 4, 32),
   };

@@ -50,16 +50,17 @@ export function serveClients(
   optional: Routes,
 ): void {
   const { corsOrigins, hostWhitelist, pageGuard, jsonGateway, clientHttpUrls } = options.listening;
+  const shares = sharesOf(options.limits.memoryBudgetBytes);
   const gateway = (): Routes =>
     gatewayRoutes({
       methods: rpc.methods,
       maxReceiveBytes: maxReceiveBytes(options),
+      maxWholeBytes: shares.jsonResponse,
       corsOrigins,
       authenticatesByCertificate: () => member.auth.enabled,
       clock: systemClock,
     });
   const maxBodyBytes = maxJsonBytes(maxReceiveBytes(options));
-  const shares = sharesOf(options.limits.memoryBudgetBytes);
   const limits = receiveLimitsOf(shares, maxBodyBytes);
   const http = frontends.openHttp({
     limits: {
