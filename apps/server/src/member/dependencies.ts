@@ -79,8 +79,8 @@ export interface MemberLimits {
   readonly mvcc?: Pick<MvccOptions, 'watch' | 'indexSaveVersions'>;
   /** See `PlanSenderOptions`. */
   readonly responses?: { readonly maxWholeBytes: number; readonly maxStallMs: number };
-  /** Above so many bytes that are not written, no entry is applied behind one that has copied stored values. */
-  readonly maxCopiedBytes?: number;
+  /** See `MemoryShares.unwrittenCopies`. */
+  readonly unwrittenCopyBytes?: number;
   readonly patience?: Patience;
 }
 

@@ -26,8 +26,6 @@ const REMOVED_GRACE_MS = 1000;
  * get there.
  */
 const MAX_UNWRITTEN_BYTES = 64 * 1024 ** 2;
-/** See `MemberLimits.maxCopiedBytes`. */
-const MAX_COPIED_BYTES = 2 * 1024 ** 2;
 
 export interface RaftParts extends Required<Pick<StateMachinePorts, 'claim' | 'onOverQuota'>> {
   readonly storage: MemberStorage;
@@ -179,11 +177,11 @@ interface StateMachineParts extends RaftParts {
 }
 
 function createStateMachine(
-  { options, dependencies: { clock, metrics, limits } }: StartContext,
+  { options, dependencies: { clock, metrics, limits, shares } }: StartContext,
   { storage, tables, quota, tokens, installer, claim, onOverQuota }: StateMachineParts,
 ): ServerStateMachine {
   const { store, leases, leaseStore, alarms, auth, membership, meta } = tables;
-  const { maxCopiedBytes = MAX_COPIED_BYTES } = limits ?? {};
+  const { unwrittenCopyBytes = shares.unwrittenCopies } = limits ?? {};
   const lastRecovered = storage.log.entries.at(-1)?.index ?? 0;
   return new ServerStateMachine({
     state: {
@@ -205,7 +203,7 @@ function createStateMachine(
       if (meta.storageVersion() === undefined) meta.saveStorageVersion(storageVersionOf(membership.clusterVersion));
     },
     restore: ({ meta: { index } }) => installer.install(index),
-    whenWritten: () => (storage.backend.pending.bytes > maxCopiedBytes ? storage.backend.commit() : undefined),
+    whenWritten: () => (storage.backend.pending.bytes > unwrittenCopyBytes ? storage.backend.commit() : undefined),
     onOverQuota,
     rejectsOnDamage(index) {
       // Other members would apply the entry, and this one may have applied and acknowledged it before it was restarted.

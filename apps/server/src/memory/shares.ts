@@ -14,6 +14,8 @@ export interface MemoryShares {
   readonly logAfterSnapshot: number;
   /** Entries between two snapshots, and one file of the database: a start has so much of each in memory. */
   readonly replay: number;
+  /** Changes that are not written. Beyond it, no entry is applied behind one that has copied stored values. */
+  readonly unwrittenCopies: number;
   /** Requests that have arrived and are not handled yet. */
   readonly requests: number;
   /** Long requests that are being received or handled. Each is copied several times on its way to the files. */
@@ -47,6 +49,7 @@ export function sharesOf(budgetBytes: number = Number.POSITIVE_INFINITY): Memory
     logTail: share(32, 4, 64),
     logAfterSnapshot: share(8, 4, 1024),
     replay: share(16, 8, 64, 0),
+    unwrittenCopies: share(32, 2, 64),
     requests: share(5, 32, 512),
     longRequests: share(32, 4, 64),
     // Clients can keep it full, and writes must go on beside it.

@@ -65,6 +65,19 @@ describe.skipIf(findKontiki() === undefined || !SmallDisk.isPossible())('a membe
     expect(member.log()).not.toContain('"fatal"');
   });
 
+  it('serves reads after puts that copy more than it can write', async () => {
+    const [key, patience] = [Buffer.from('copied'), { timeoutMs: 20_000 }];
+    expect(await client.kv.put({ key, value: new Uint8Array(1_000_000) }, patience)).toMatchObject({ ok: true });
+    disk.fill();
+    try {
+      await Promise.all(Array.from({ length: 30 }, () => client.kv.put({ key, ignoreValue: true }, patience)));
+      await expectAllThere();
+    } finally {
+      disk.free();
+    }
+    await expect.poll(() => write(1), { timeout: 20_000 }).toBeUndefined();
+  });
+
   it('saves backups elsewhere, and leaves no part of one on the full disk', async () => {
     const timesFull = (): number => member.log().split('the disk is full: the member waits for space').length;
     const before = timesFull();

@@ -11,12 +11,17 @@ const POLLING = { timeout: 60_000, interval: 200 };
 const FLAGS = ['--memory-budget=256MiB', '--election-timeout=5000', '--heartbeat-interval=250'];
 const bytes = (text: string): Uint8Array => Buffer.from(text);
 
-it.runIf(Container.isPossible())('a member has the hard limit of its container, and 128 MiB hold 20 MB', async () => {
+async function startSmallMember() {
   const container = new Container(128);
   const server = await ServerProcess.start({ kind: 'kontiki', container });
   onTestFinished(() => server.dispose());
   const client = new Client(server.endpoint);
   onTestFinished(() => client.close());
+  return { container, server, client };
+}
+
+it.runIf(Container.isPossible())('a member has the hard limit of its container, and 128 MiB hold 20 MB', async () => {
+  const { container, server, client } = await startSmallMember();
   for (let txn = 0; txn < 200; txn++) {
     const success = Array.from({ length: 100 }, (_, i) => ({
       request: { $case: 'requestPut', value: { key: bytes(`k/${txn}/${i}`), value: new Uint8Array(1000) } } as const,
@@ -29,11 +34,7 @@ it.runIf(Container.isPossible())('a member has the hard limit of its container, 
 });
 
 it.runIf(Container.isPossible())('128 MiB hold 400 JSON watchers of a value of 200 KB', async () => {
-  const container = new Container(128);
-  const server = await ServerProcess.start({ kind: 'kontiki', container });
-  onTestFinished(() => server.dispose());
-  const client = new Client(server.endpoint);
-  onTestFinished(() => client.close());
+  const { container, server, client } = await startSmallMember();
   const received = Array.from({ length: 400 }, () => 0);
   for (const at of received.keys()) {
     await new Promise<void>((resolve) => {
@@ -49,11 +50,7 @@ it.runIf(Container.isPossible())('128 MiB hold 400 JSON watchers of a value of 2
 });
 
 it.runIf(Container.isPossible())('128 MiB hold bursts of short requests for large values', async () => {
-  const container = new Container(128);
-  const server = await ServerProcess.start({ kind: 'kontiki', container });
-  onTestFinished(() => server.dispose());
-  const client = new Client(server.endpoint);
-  onTestFinished(() => client.close());
+  const { container, server, client } = await startSmallMember();
   const keys = Array.from({ length: 90 }, (_, i) => bytes(`k/${i}`));
   for (const key of keys) await ok(client.kv.put({ key, value: new Uint8Array(1_200_000) }, PATIENCE));
   const unequal = { target: 3, result: 3, targetUnion: { $case: 'value', value: bytes('other') } } as const;

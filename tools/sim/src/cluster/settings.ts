@@ -60,10 +60,10 @@ export function drawSettings(random: Random): Settings {
   const watch = { ...limits.mvcc.watch, plannedDeletes: one(2, 8, 1024) };
   const priorities = chance(random, 400) ? Array.from({ length: 6 }, () => one(0, 1, 2, 3)) : [];
   const patience = { steadyMs: one(1000, 2000), maxSteadyMs: 12_000, afterMoveMs: 8000 };
-  const maxCopiedBytes = responses.maxWholeBytes;
+  const unwrittenCopyBytes = responses.maxWholeBytes;
   return {
     ...settings,
     priorities,
-    limits: { ...limits, patience, responses, maxCopiedBytes, mvcc: { ...limits.mvcc, watch } },
+    limits: { ...limits, patience, responses, unwrittenCopyBytes, mvcc: { ...limits.mvcc, watch } },
   };
 }
