@@ -27,6 +27,8 @@ export interface Arguments {
   readonly etcd?: string;
   /** The `main.js` of another build of Kontiki. */
   readonly baseline?: string;
+  /** The number of turns in a run, during which all servers are up. */
+  readonly turns?: number;
   /** Whether Kontiki also runs on grpc-js. */
   readonly grpcJs?: boolean;
   /** The NODE_OPTIONS of Kontiki. */
@@ -65,6 +67,10 @@ export function parseArguments(argv: readonly string[]): Arguments {
   const { quick, suite, ...given } = program.opts<Given>();
   if (given.profileFile !== undefined && given.profile === undefined) {
     program.error("error: option '--profile-file <path>' needs option '--profile <load>'");
+  }
+  if (given.turns !== undefined && given.only?.every(({ canTakeTurns }) => canTakeTurns) !== true) {
+    const able = loads.filter(({ canTakeTurns }) => canTakeTurns).map(({ name }) => name);
+    program.error(`error: option '--turns <n>' needs option '--only' with some of ${able.join(',')}`);
   }
   const defaults = quick
     ? { runs: 1, seconds: 1, steadySeconds: 2, warmUp: 1, keys: 20_000, kills: 3, gigabytes: 0.02 }
@@ -121,6 +127,11 @@ function command(): Command {
         '--baseline <path>',
         'the main.js of another build of Kontiki, which runs alternately with this one',
       ).conflicts(['save', 'profile', 'clients', 'steps']),
+    )
+    .addOption(
+      new Option('--turns <n>', 'keep all servers of a run up, and split its --seconds into so many turns for each')
+        .argParser(count)
+        .conflicts(['profile', 'clients', 'steps']),
     )
     .addOption(
       new Option('--grpc-js', 'run Kontiki with --grpc-engine=grpc-js as well').conflicts([

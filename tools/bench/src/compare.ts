@@ -106,7 +106,7 @@ export class Attempts {
   }
 }
 
-async function settled<T>(promise: Promise<T>): Promise<T | Error> {
+export async function settled<T>(promise: Promise<T>): Promise<T | Error> {
   try {
     return await promise;
   } catch (error) {

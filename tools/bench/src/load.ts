@@ -20,6 +20,8 @@ export interface Load {
   readonly canRunOnKine?: boolean;
   /** Whether only Kontiki can do it. */
   readonly onlyOnKontiki?: boolean;
+  /** Whether `run` may be called several times before `check`. */
+  readonly canTakeTurns?: boolean;
   /** The maximum number of runs, if each takes long. */
   readonly runsMax?: number;
   readonly targets?: readonly Target[];

@@ -17,11 +17,13 @@ import { describeMachine, isOfCommit, type Machine, missing, openScratch } from 
 import { profileLoad } from './profile/profile-load.js';
 import { profileText } from './profile/text.js';
 import { type Report, reportText, saveReport } from './report/report.js';
+import { baselineOf } from './report/summary.js';
 import { plain } from './report/table.js';
 import { stepsPicture } from './steps/picture.js';
 import { stepsText } from './steps/text.js';
 import { tracePuts } from './steps/trace-puts.js';
 import { estimateMinutes, MAX_SUITE_MINUTES } from './suites.js';
+import { compareInTurns } from './turns.js';
 
 /** The exit code if something is not installed or not built. */
 const EXIT_MISSING = 2;
@@ -119,7 +121,7 @@ interface Conditions {
 /** One load after the other. A suite goes on where an earlier run of its commit has ended. */
 async function compareAll(loads: readonly Load[], options: Arguments, conditions: Conditions): Promise<Compared[]> {
   const { contestants, machine, shape, scratch } = conditions;
-  const { suite, runs } = options;
+  const { suite, runs, turns } = options;
   const isKept = suite !== undefined && isOfCommit(machine) && options.baseline === undefined;
   // The memory of a virtual machine differs by some pages from one boot to the next.
   const key = { ...machine, memoryBytes: Math.round(machine.memoryBytes / 1e9), contestants, shape, runs };
@@ -145,8 +147,9 @@ async function compareAll(loads: readonly Load[], options: Arguments, conditions
   const onStep = progressLine(steps.length);
   const all: Compared[] = [];
   for (const load of loads) {
+    const how = { contestants, runs, attempts, shape, scratch, onStep };
     const compared =
-      finished?.read(load) ?? (await compare(load, { contestants, runs, attempts, shape, scratch, onStep }));
+      finished?.read(load) ?? (await (turns === undefined ? compare(load, how) : compareInTurns(load, turns, how)));
     for (const { message } of compared.failures ?? []) console.error(`${load.name} failed: ${message}`);
     finished?.add(compared);
     all.push(compared);
@@ -169,7 +172,7 @@ function contestantsOf(
     const targets = [kontiki, ...others].flatMap((target) =>
       baseline === undefined
         ? [target]
-        : [target, { ...target, name: `${target.name}, baseline`, kontiki: resolve(baseline) }],
+        : [target, { ...target, name: baselineOf(target.name), kontiki: resolve(baseline) }],
     );
     return grpcJs === true ? [...targets, { ...kontiki, name: 'kontiki, grpc-js', grpcEngine: 'grpc-js' }] : targets;
   });

@@ -18,7 +18,7 @@ const LOGGED_IN_FLIGHT_MAX = 100;
  */
 export function h2loadLoad(requests: RequestLoad, difference: Partial<Omit<Load, 'prepare'>> = {}): Load {
   const { name, title } = requests;
-  return { name, title, ...difference, prepare: (stage) => prepare(requests, stage) };
+  return { name, title, canTakeTurns: true, ...difference, prepare: (stage) => prepare(requests, stage) };
 }
 
 async function prepare(load: RequestLoad, { server, shape, scratch }: LoadContext): Promise<PreparedLoad> {
@@ -52,17 +52,18 @@ async function prepare(load: RequestLoad, { server, shape, scratch }: LoadContex
     const pass = { ...common, until: { requests } };
     const logged = connections * streams > LOGGED_IN_FLIGHT_MAX ? await h2load(pass) : undefined;
     const check = await prepareCheck(server, load);
-    let dataBytes = 0;
+    let [answered, dataBytes] = [0, 0];
     return {
       async run() {
         const run = logged === undefined ? await h2load(pass) : { ...logged, ...(await h2loadWithoutLog(pass)) };
         verifyTotals(run, requests);
-        ({ dataBytes } = run.totals);
+        answered += requests;
+        dataBytes += run.totals.dataBytes;
         const seconds = logged === undefined ? run.log.seconds : requests / run.totals.requestsPerSecond;
         const latenciesMs = run.log.latenciesUs.map((latency) => latency / 1e3);
         return { work: { count: requests, seconds, latenciesMs }, generatorCores: run.generatorCores };
       },
-      check: () => check(requests, dataBytes),
+      check: () => check(answered, dataBytes),
       close,
     };
   } catch (error) {

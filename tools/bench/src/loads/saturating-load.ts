@@ -14,7 +14,7 @@ import { warmUp } from './warm-up.js';
  */
 export function saturatingLoad(requests: RequestLoad, difference: Partial<Omit<Load, 'prepare'>> = {}): Load {
   const { name, title } = requests;
-  return { name, title, ...difference, prepare: (stage) => prepare(requests, stage) };
+  return { name, title, canTakeTurns: true, ...difference, prepare: (stage) => prepare(requests, stage) };
 }
 
 async function prepare(load: RequestLoad, { server, shape }: LoadContext): Promise<PreparedLoad> {
@@ -46,13 +46,13 @@ async function prepare(load: RequestLoad, { server, shape }: LoadContext): Promi
     });
     const check = await prepareCheck(server, load);
     let requests = 0;
+    dataBytes = 0;
     return {
       async run() {
-        dataBytes = 0;
         const before = process.cpuUsage();
         const work = await runLanes(lanes, shape.seconds);
         const { user, system } = process.cpuUsage(before);
-        requests = work.count;
+        requests += work.count;
         return { work, generatorCores: (user + system) / 1e6 / work.seconds };
       },
       async check() {

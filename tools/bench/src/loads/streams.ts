@@ -50,6 +50,7 @@ function streamLoad(name: string, title: string, order: (target: Target) => Orde
   return {
     name,
     title,
+    canTakeTurns: true,
     async prepare({ server, shape }) {
       await fillKeySpace(server);
       const client = await StreamClient.open(order(targetOf(server)));

@@ -15,9 +15,11 @@ export interface Summary {
 export interface Row {
   readonly contestant: string;
   readonly figures: Spreads;
+  /** What the ratios refer to: its baseline, or else etcd. */
+  readonly reference?: string;
   /**
-   * The ratio of the median to etcd's, with the smallest and the largest ratio of two adjacent runs. Absent for etcd
-   * itself, and without it; a figure that is 0 for etcd has none.
+   * The ratio of the median to the reference's, with the smallest and the largest ratio of two adjacent runs. Absent
+   * without a reference; a figure that is 0 there has none.
    */
   readonly ratios?: Spreads;
 }
@@ -28,17 +30,23 @@ export type Spreads = Readonly<Record<string, Spread>>;
 /** The reference for ratios. */
 export const REFERENCE = 'etcd';
 
+/** The name of another build that runs like this contestant. */
+export function baselineOf(contestant: string): string {
+  return `${contestant}, baseline`;
+}
+
 export function summarize({ load, runs }: Compared): Summary {
-  const reference = runs.get(REFERENCE) ?? [];
   const all = figuresOf(load);
-  const ofReference = spreadsOf(all, reference, ({ figures }, { name }) => figures[name]);
   const rows = [...runs]
     .filter(([, measured]) => measured.length > 0)
     .map(([contestant, measured]) => {
       const figures = spreadsOf(all, measured, ({ figures }, { name }) => figures[name]);
-      if (contestant === REFERENCE || reference.length === 0) return { contestant, figures };
+      const reference = runs.has(baselineOf(contestant)) ? baselineOf(contestant) : REFERENCE;
+      const theirRuns = runs.get(reference) ?? [];
+      if (contestant === reference || theirRuns.length === 0) return { contestant, figures };
+      const ofReference = spreadsOf(all, theirRuns, ({ figures }, { name }) => figures[name]);
       const ofPairs = spreadsOf(all, measured, ({ run, figures }, { name }) => {
-        const theirs = reference.find((other) => other.run === run)?.figures[name];
+        const theirs = theirRuns.find((other) => other.run === run)?.figures[name];
         return theirs === undefined || theirs === 0 ? undefined : figures[name]! / theirs;
       });
       const ratios = Object.entries(ofPairs)
@@ -46,7 +54,7 @@ export function summarize({ load, runs }: Compared): Summary {
         .map(([name, range]) => {
           return [name, { ...range, median: figures[name]!.median / ofReference[name]!.median }] as const;
         });
-      return { contestant, figures, ratios: Object.fromEntries(ratios) };
+      return { contestant, figures, reference, ratios: Object.fromEntries(ratios) };
     });
   const counts = rows.map(({ contestant }) => runs.get(contestant)!.length);
   return { load, runs: Math.min(...counts), rows };

@@ -59,6 +59,15 @@ describe('the summary', () => {
     expect(summarize(alone).rows[0]).not.toHaveProperty('ratios');
   });
 
+  it('compares a build with its baseline, and the baseline with etcd', () => {
+    const three = new Map([...compared.runs, ['kontiki, baseline', runs(work(5_000), work(5_000), work(5_000))]]);
+    const { rows } = workTable([summarize({ ...compared, runs: three })], [workFigures[0]!], ['perSecond']);
+    expect(rows.slice(-2)).toEqual([
+      ['', 'kontiki / baseline', '2.00x (1.80x-2.40x)'],
+      ['', 'kontiki, baseline / etcd', '0.25x (0.13x-0.42x)'],
+    ]);
+  });
+
   it('has no ratio to a figure of 0', () => {
     const zero = new Map([...restart.runs, ['etcd', runs({ restartSeconds: 0 })]]);
     expect(summarize({ ...restart, runs: zero }).rows[0]?.ratios).toEqual({});

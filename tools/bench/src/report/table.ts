@@ -9,7 +9,7 @@ export interface Table {
   readonly left: number;
 }
 
-/** A row per load and server, and one with the ratios to etcd. Medians. @param withRange  names of figures */
+/** A row per load and server, and one with the ratios. Medians. @param withRange  names of figures */
 export function workTable(
   summaries: readonly Summary[],
   figures: readonly Figure[],
@@ -61,8 +61,8 @@ function titleOf({ title, unit }: Figure): string {
   return unit === undefined ? title : `${title}, ${unit}`;
 }
 
-function ratioTitle({ contestant }: Row): string {
-  return `${contestant} / ${REFERENCE}`;
+function ratioTitle({ contestant, reference }: Row): string {
+  return `${contestant} / ${reference === REFERENCE ? REFERENCE : 'baseline'}`;
 }
 
 type Format = (value: number) => string;
