@@ -70,15 +70,17 @@ describe('the young generation', () => {
   });
 });
 
-it('dead buffers cause a collection long before they fill a small container', async () => {
-  const program = `
+// Later versions of V8 have no setting for it.
+it.runIf(Number.parseInt(process.versions.v8, 10) <= 13)(
+  'dead buffers cause a collection long before they fill a small container',
+  async () => {
+    const program = `
     ${IMPORT}
     configureHeap(${128 * MIB});
     let largest = 0;
     for (let i = 0; i < 300; i++) largest = Math.max(largest, new Uint8Array(1e6) && process.memoryUsage().arrayBuffers);
     console.log(largest);
   `;
-  // Later versions of V8 have no setting for it.
-  const limitBytes = Number.parseInt(process.versions.v8, 10) > 13 ? 300e6 : 100 * MIB;
-  expect(await numberPrintedBy(program, [])).toBeLessThan(limitBytes);
-});
+    expect(await numberPrintedBy(program, [])).toBeLessThan(100 * MIB);
+  },
+);
