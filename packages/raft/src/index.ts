@@ -10,6 +10,7 @@ export type { StateOptions as RawNodeOptions } from './core/state.js';
 export { NOBODY, type Proposed, type Refusal } from './deprecated.js';
 export { RaftDriver } from './driver/driver.js';
 export type { RaftDriverOptions } from './driver/options.js';
+export { OverflowFiles, type OverflowFilesOptions } from './driver/overflow-files.js';
 export type {
   Applied,
   AsyncStateMachine,
@@ -17,6 +18,7 @@ export type {
   LogWriter,
   ProposalBatch,
   RecoveredLog,
+  ReleasableOverflow,
   Scheduler,
   SnapshotStore,
   StateMachine,

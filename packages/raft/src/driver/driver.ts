@@ -18,6 +18,7 @@ import { ProposalPromises } from './proposal-promises.js';
 import { ProposalQueue } from './proposal-queue.js';
 import { ReadIndexBatcher } from './read-index-batcher.js';
 import { ReadyExecutor } from './ready-executor.js';
+import { ReceiverLog } from './receiver-log.js';
 import { eventLoop } from './scheduler.js';
 import { TransferBuffer } from './transfer-buffer.js';
 
@@ -54,6 +55,7 @@ export class RaftDriver<Outcome> {
   readonly #promises: ProposalPromises<Outcome>;
   readonly #executor: ReadyExecutor<Outcome>;
   readonly #reads: ReadIndexBatcher;
+  readonly #receiverLog: ReceiverLog | undefined;
   readonly #gate: AppendGate | undefined;
   readonly #transfer: TransferBuffer;
   readonly #electionTicks: number;
@@ -83,11 +85,13 @@ export class RaftDriver<Outcome> {
   }
 
   private constructor(options: RaftDriverOptions<Outcome>) {
-    const { applied, raft, random, overflow, maxUnappliedBytes } = options;
+    const { applied, raft, random, maxUnappliedBytes } = options;
     const { hardState, snapshot, entries } = options.log;
     const { electionTicks, id } = resolveOptions(raft);
     const log = new MemoryLog(snapshot ?? { index: 0, term: 0 }, entries);
     this.#options = options;
+    this.#receiverLog = ReceiverLog.create(log, options);
+    const overflow = options.overflow ?? this.#receiverLog;
     this.#node = new RawNode({
       raft,
       random,
@@ -108,6 +112,7 @@ export class RaftDriver<Outcome> {
     this.#executor = new ReadyExecutor(options, {
       node: this.#node,
       log,
+      receiverLog: this.#receiverLog,
       applier: new Applier(this.#node, options.stateMachine, this.#promises),
       applied: this.applied,
       hasOwnProposals: () => this.#proposalQueue.hasSent,
@@ -285,6 +290,7 @@ export class RaftDriver<Outcome> {
   #onTick(): void {
     this.#tick++;
     this.#deliver(() => this.#node.tick());
+    if (this.#receiverLog?.isIdle === false) this.#receiverLog.tick(this.#node.status().followers);
     const expireBefore = this.#tick - this.#waitTicks;
     this.#proposalQueue.expire(expireBefore);
     this.#proposalQueue.failInDoubt(this.#tick - this.#electionTicks);

@@ -3,6 +3,7 @@ import type { RawNode } from '../raw-node.js';
 import type { FollowerStatus } from '../status.js';
 import type { LogIndex, NodeId } from '../types.js';
 import type { LogOverflow } from './ports.js';
+import type { ReceiverLog } from './receiver-log.js';
 
 /** Applied entries that stay in memory between two snapshots, at least. A single member keeps no more. */
 const MIN_ENTRIES = 1000;
@@ -21,13 +22,14 @@ export interface RetentionLimits {
  * Drops applied entries from memory: long-lived objects are much of what a write costs.
  *
  * The entries after a snapshot that is sent stay until its receiver has caught up, as far as `afterSnapshotBytes` allows: it would need
- * another snapshot without them.
+ * another snapshot without them. Beyond that they go to the {@link ReceiverLog}, if there is one.
  */
 export class LogRetention {
   readonly #log: MemoryLog;
   readonly #node: Pick<RawNode, 'isAlone' | 'status'>;
   readonly #limits: RetentionLimits;
   readonly #overflow: LogOverflow | undefined;
+  readonly #receiverLog: ReceiverLog | undefined;
   /** Members that were sent a snapshot, and have not come within `catchUpEntries` and `catchUpBytes` since. */
   #receivers = new Set<NodeId>();
   /** The index of the snapshot that is being captured. */
@@ -40,12 +42,13 @@ export class LogRetention {
     log: MemoryLog,
     node: Pick<RawNode, 'isAlone' | 'status'>,
     limits: RetentionLimits,
-    overflow?: LogOverflow,
+    outside: { readonly overflow: LogOverflow | undefined; readonly receiverLog: ReceiverLog | undefined },
   ) {
     this.#log = log;
     this.#node = node;
     this.#limits = limits;
-    this.#overflow = overflow;
+    this.#overflow = outside.overflow;
+    this.#receiverLog = outside.receiverLog;
   }
 
   /** A snapshot up to `index` is saved: what is further behind than `catchUpEntries` gets one. */
@@ -64,12 +67,15 @@ export class LogRetention {
   /** A snapshot up to `index` is being captured for members that need one. */
   captureStarted(index: LogIndex): void {
     this.#capturing = index;
+    this.#receiverLog?.captureStarted(index);
   }
 
   /** The node has got that snapshot, or will get none. */
   captureEnded(): void {
     this.#capturing = undefined;
-    for (const { id, state } of this.#node.status().followers) if (state === 'snapshot') this.#receivers.add(id);
+    const { followers } = this.#node.status();
+    for (const { id, state } of followers) if (state === 'snapshot') this.#receivers.add(id);
+    this.#receiverLog?.captureEnded(followers);
   }
 
   #compact(index: LogIndex, minEntries: number, keepsLacking: boolean): void {
@@ -95,6 +101,7 @@ export class LogRetention {
     const first = log.firstWithin(index, keepEntries, catchUpBytes);
     const last = Math.min(first, log.firstWithin(index, neededEntries, afterSnapshotBytes)) - 1;
     if (this.#overflow !== undefined) this.#spill(this.#overflow, last, followers);
+    this.#receiverLog?.keep(last, followers);
     log.compact(last);
   }
 

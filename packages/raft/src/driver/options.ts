@@ -6,11 +6,14 @@ import type {
   LogOverflow,
   LogWriter,
   RecoveredLog,
+  ReleasableOverflow,
   Scheduler,
   SnapshotStore,
   StateMachine,
   Transport,
 } from './ports.js';
+
+export const DEFAULT_CATCH_UP_BYTES: number = 64 * 1024 * 1024;
 
 export interface RaftDriverOptions<Outcome> {
   readonly raft: RaftOptions;
@@ -41,6 +44,11 @@ export interface RaftDriverOptions<Outcome> {
   readonly afterSnapshotBytes?: number;
   /** Receives the applied entries that leave the memory. Default: they are dropped. */
   readonly overflow?: LogOverflow;
+  /**
+   * Receives only those of them that a member lacks which was sent a snapshot, until it has caught up or has not replied
+   * for ten election timeouts. A failed read costs another snapshot. Ignored if there is an `overflow`.
+   */
+  readonly afterSnapshotOverflow?: ReleasableOverflow;
   /** Bytes of entries that wait for the state machine, above which a follower accepts no more. Default: no limit. */
   readonly maxUnappliedBytes?: number;
   /** Maximum number of pending proposals; more fail with TOO_MANY_WAITING. Default 65,536. */

@@ -123,6 +123,12 @@ export interface LogOverflow extends LogReader {
   add(entries: readonly Entry[], termBefore: Term, needed: LogIndex): void;
 }
 
+/** A {@link LogOverflow} that can be told which entries nobody needs. */
+export interface ReleasableOverflow extends LogOverflow {
+  /** May drop the entries before `needed`, and must drop all if that is above `last`. Must not throw. */
+  release(needed: LogIndex): void;
+}
+
 /** Makes snapshots of the state machine. Both methods are called between two calls of `apply`. */
 export interface SnapshotStore {
   /**

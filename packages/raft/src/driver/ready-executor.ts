@@ -7,9 +7,10 @@ import type { Persist, Ready } from '../ready.js';
 import type { Entry, Snapshot, SnapshotMeta } from '../types.js';
 import type { Applier } from './applier.js';
 import { LogRetention } from './log-retention.js';
-import type { RaftDriverOptions } from './options.js';
+import { DEFAULT_CATCH_UP_BYTES, type RaftDriverOptions } from './options.js';
 import { OrderedTaskQueue } from './ordered-task-queue.js';
 import type { Scheduler } from './ports.js';
+import type { ReceiverLog } from './receiver-log.js';
 import { eventLoop } from './scheduler.js';
 import { SnapshotTrigger } from './snapshot-trigger.js';
 
@@ -17,6 +18,7 @@ import { SnapshotTrigger } from './snapshot-trigger.js';
 export interface ExecutorContext<Outcome> {
   readonly node: RawNode;
   readonly log: MemoryLog;
+  readonly receiverLog: ReceiverLog | undefined;
   readonly applier: Applier<Outcome>;
   readonly applied: Watermark;
   /** Whether callers of this member wait for entries of the log. */
@@ -68,12 +70,16 @@ export class ReadyExecutor<Outcome> {
       everyBytes: options.snapshotEveryBytes ?? 64 * 1024 * 1024,
       saved: options.log.snapshot?.index ?? 0,
     });
-    const { catchUpEntries = 5_000, catchUpBytes = 64 * 1024 * 1024, afterSnapshotBytes = catchUpBytes } = options;
+    const {
+      catchUpEntries = 5_000,
+      catchUpBytes = DEFAULT_CATCH_UP_BYTES,
+      afterSnapshotBytes = catchUpBytes,
+    } = options;
     this.#retention = new LogRetention(
       context.log,
       context.node,
       { catchUpEntries, catchUpBytes, afterSnapshotBytes },
-      options.overflow,
+      { overflow: options.overflow, receiverLog: context.receiverLog },
     );
     this.#maxWritesInFlight = options.maxWritesInFlight ?? 16;
   }

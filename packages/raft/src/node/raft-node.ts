@@ -1,6 +1,7 @@
 import { checkBytes, Deferred } from '@kontiki/std';
 import { RaftDriver } from '../driver/driver.js';
 import type { RaftDriverOptions } from '../driver/options.js';
+import type { OverflowFiles } from '../driver/overflow-files.js';
 import { RaftError, type RaftErrorCode } from '../errors.js';
 import type { RaftStatus } from '../status.js';
 import type { LogIndex, NodeId } from '../types.js';
@@ -17,7 +18,6 @@ import type { NodeSnapshots } from './node-snapshots.js';
 import { encodeCommand, type NodeStateMachine, proposalId } from './node-state-machine.js';
 import type { NodeStorage } from './node-storage.js';
 import type { AnyNodeOptions, CallOptions, NodePorts, NodeTransport } from './options.js';
-import type { OverflowFiles } from './overflow-files.js';
 import type { PendingCommands } from './pending-commands.js';
 import { type Attempt, repeatUntilTimeout } from './repeat-until-timeout.js';
 import { writeSavedSnapshot } from './saved-snapshot.js';

@@ -1,6 +1,7 @@
 import { noopLogger } from '@kontiki/std';
 import { nodeFileSystem, systemClock, systemRandom } from '@kontiki/std/node';
 import type { RaftDriverOptions } from '../driver/options.js';
+import { OverflowFiles } from '../driver/overflow-files.js';
 import { eventLoop } from '../driver/scheduler.js';
 import { RaftError } from '../errors.js';
 import { resolveOptions } from '../options.js';
@@ -13,7 +14,6 @@ import { NodeSnapshots } from './node-snapshots.js';
 import { NodeStateMachine } from './node-state-machine.js';
 import { NodeStorage } from './node-storage.js';
 import type { AnyNodeOptions, DiskRaftNodeOptions, NodePorts, NodeTransport, RaftNodeOptions } from './options.js';
-import { OverflowFiles } from './overflow-files.js';
 import { PendingCommands } from './pending-commands.js';
 import { type NodeHandlers, RaftNode } from './raft-node.js';
 import { isOnDisk } from './replicated-state-machine.js';
@@ -78,7 +78,7 @@ export async function startRaftNode<Result>(options: AnyNodeOptions<Result>): Pr
     await snapshots.load();
     storage.identity.checkLog(stateMachine.records.clusterId);
     if (onDisk !== undefined) {
-      const maxBytes = onDisk.catchUpDiskBytes ?? 1024 * MIB;
+      const maxBytes = (): number => onDisk.catchUpDiskBytes ?? 1024 * MIB;
       overflow = await OverflowFiles.open({ ...ports, directory: `${directory}/overflow`, maxBytes, logger });
     }
     transport = await ports.listen({

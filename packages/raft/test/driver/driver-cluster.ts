@@ -58,7 +58,7 @@ export class Host {
   readonly id: bigint;
   readonly #cluster: DriverCluster;
   readonly #first: Bootstrap | undefined;
-  readonly #overrides: Partial<RaftDriverOptions<number>>;
+  #overrides: Partial<RaftDriverOptions<number>>;
   #life = 0;
 
   constructor(cluster: DriverCluster, id: bigint, overrides: Partial<RaftDriverOptions<number>>, first?: Bootstrap) {
@@ -81,7 +81,8 @@ export class Host {
     this.turns = [];
   }
 
-  restart(): void {
+  restart(overrides?: Partial<RaftDriverOptions<number>>): void {
+    this.#overrides = { ...this.#overrides, ...overrides };
     const snapshot = this.disk.snapshot;
     this.list = snapshot === undefined ? [] : (JSON.parse(new TextDecoder().decode(snapshot.data)) as string[]);
     this.up = true;

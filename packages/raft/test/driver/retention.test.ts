@@ -1,7 +1,8 @@
 /** Which applied entries stay in memory, and what a restart makes of a commit index that was not written yet. */
-import { Deferred } from '@kontiki/std';
+import { Deferred, noopLogger } from '@kontiki/std';
+import { MemoryFileSystem } from '@kontiki/std/testing';
 import { describe, expect, it } from 'vitest';
-import type { Message, RaftDriverOptions } from '../../src/index.js';
+import { type Message, OverflowFiles, type RaftDriverOptions } from '../../src/index.js';
 import { DriverCluster, TICK_MS } from './driver-cluster.js';
 
 /** Three members, of which the first leads. */
@@ -12,8 +13,13 @@ class Scenario {
   holds: (message: Message) => boolean = () => false;
   readonly #held: Message[] = [];
 
-  constructor(options: Partial<RaftDriverOptions<number>>) {
+  /** @param ofLeader  options of the first member alone */
+  constructor(options: Partial<RaftDriverOptions<number>>, ofLeader?: Partial<RaftDriverOptions<number>>) {
     const cluster = new DriverCluster(3, options);
+    if (ofLeader !== undefined) {
+      cluster.host(1n).crash();
+      cluster.host(1n).restart(ofLeader);
+    }
     const deliver = cluster.deliver.bind(cluster);
     cluster.deliver = (at = 0) => {
       const message = cluster.net[at]!;
@@ -133,6 +139,97 @@ describe('one snapshot is enough under continuing writes and saves', () => {
     expect(scenario.kept(1n)).toBeLessThan(10);
     await scenario.release();
     expect([scenario.isCaughtUp, scenario.snapshots]).toEqual([true, 2]);
+  });
+});
+
+describe('with `afterSnapshotOverflow`', () => {
+  const isSnapshot = ({ type }: Message): boolean => type === 'snapshot';
+  const isAppend = ({ type }: Message): boolean => type === 'append';
+
+  /** The third member is sent a snapshot, which has not arrived yet. */
+  async function start(options: Partial<RaftDriverOptions<number>> = {}) {
+    const fileSystem = new MemoryFileSystem();
+    const overflow = await OverflowFiles.open({
+      ...{ fileSystem, directory: '/o', logger: noopLogger },
+      maxBytes: () => 20_000,
+    });
+    const operations: string[] = [];
+    fileSystem.before = ({ kind }) => void operations.push(kind);
+    const raft = { id: 1n, maxInflightMessages: 1, maxMessageBytes: 100 };
+    const scenario = new Scenario({ raft, catchUpBytes: 500, ...options }, { afterSnapshotOverflow: overflow });
+    await scenario.miss(20);
+    expect(operations).toEqual([]);
+    scenario.holds = isSnapshot;
+    await scenario.tick();
+    const files = async (): Promise<readonly string[]> => fileSystem.list('/o');
+    return { scenario, fileSystem, operations, files };
+  }
+
+  it('one snapshot is enough, the entries after it are in files, and then nothing is written', async () => {
+    const { scenario, operations, files } = await start();
+    await scenario.write(50);
+    expect((await files()).length).toBeGreaterThan(10);
+    await scenario.release(isAppend);
+    await scenario.write(20);
+    await scenario.release();
+    await scenario.tick();
+    expect([scenario.isCaughtUp, scenario.snapshots, await files()]).toEqual([true, 1, []]);
+    expect(scenario.cluster.host(3n).list).toEqual(scenario.cluster.host(1n).list);
+    await scenario.write(20);
+    operations.length = 0;
+    scenario.holds = isAppend;
+    await scenario.write(20);
+    expect(operations).toEqual([]);
+  });
+
+  it('also if the receiver accepts entries at first, and then restores for long', async () => {
+    const { scenario } = await start({ maxUnappliedBytes: 1000 });
+    const restored = new Deferred<void>();
+    scenario.cluster.host(3n).slow = () => restored.promise;
+    await scenario.release();
+    await scenario.write(50);
+    expect(scenario.kept(3n)).toBeLessThan(15);
+    restored.resolve();
+    await scenario.tick();
+    expect([scenario.isCaughtUp, scenario.snapshots]).toEqual([true, 1]);
+  });
+
+  it.each<[string, (scenario: Scenario) => unknown]>([
+    ['the leader steps down', ({ cluster }) => cluster.host(1n).driver.stepDown()],
+    ['the transfer fails', ({ cluster }) => cluster.host(1n).driver.reportSnapshot(3n, false)],
+    [
+      'the receiver is removed',
+      ({ cluster }) => {
+        const [id, step] = [cluster.id(), { action: 'remove', node: 3n } as const];
+        void cluster.host(1n).driver.proposeChange(id, { kind: 'change', id, step, context: new Uint8Array(0) });
+      },
+    ],
+    [
+      'the receiver is gone',
+      async (scenario) => {
+        scenario.cluster.host(3n).crash();
+        for (let i = 0; i < 40; i++) await scenario.tick();
+      },
+    ],
+  ])('the files are removed when %s', async (_what, happen) => {
+    const { scenario, files } = await start();
+    await scenario.write(20);
+    await scenario.tick();
+    expect(await files()).not.toEqual([]);
+    await happen(scenario);
+    await scenario.tick();
+    expect(await files()).toEqual([]);
+  });
+
+  it.each(['the limit', 'a full disk', 'a failed read'])('%s costs another snapshot', async (what) => {
+    const { scenario, fileSystem, files } = await start();
+    if (what === 'a full disk') fileSystem.capacityBytes = 1000;
+    await scenario.write(what === 'the limit' ? 300 : 50);
+    if (what === 'a failed read') await (await fileSystem.open('/o/3', 'write')).truncate(0);
+    await scenario.release();
+    await scenario.tick();
+    expect([scenario.isCaughtUp, scenario.snapshots, await files()]).toEqual([true, 2, []]);
+    expect(scenario.cluster.host(1n).fatal).toBeUndefined();
   });
 });
 
