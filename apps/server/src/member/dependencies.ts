@@ -81,6 +81,8 @@ export interface MemberLimits {
   readonly responses?: { readonly maxWholeBytes: number; readonly maxStallMs: number };
   /** See `MemoryShares.unwrittenCopies`. */
   readonly unwrittenCopyBytes?: number;
+  /** Replaces the shares `logTail`, for the receiver of a snapshot, and `unapplied`. */
+  readonly catchUp?: { readonly afterSnapshotBytes: number; readonly maxUnappliedBytes: number };
   readonly patience?: Patience;
 }
 

@@ -10,6 +10,7 @@ import { PeerSynchronizer } from '../membership/peer-synchronizer.js';
 import { raftLog } from '../observability/events.js';
 import { corruptionIn } from '../storage/corruption.js';
 import type { MemberSnapshots } from '../storage/snapshots.js';
+import { createCatchUpFiles } from './catch-up-files.js';
 import type { PeerTransportPort } from './dependencies.js';
 import { SnapshotInstaller } from './install-snapshots.js';
 import type { MemberTables } from './load-tables.js';
@@ -107,8 +108,10 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
   const logState = raftLog(memberId, logger('raft'));
   const stateMachine = createStateMachine(context, { ...parts, quota, tokens, installer });
   const { tracing } = dependencies;
+  const catchUpFiles = createCatchUpFiles(context, storage);
   const driver: RaftDriver<Outcome> = RaftDriver.start<Outcome>({
     raft: {
+      maxInflightBytes: dependencies.shares.inflight,
       ...limits?.raft,
       id: memberId,
       electionTicks: Math.round(electionMs / heartbeatMs),
@@ -129,7 +132,9 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
     snapshotEveryBytes: dependencies.shares.replay,
     catchUpEntries: options.member.snapshotCatchUpEntries,
     catchUpBytes: dependencies.shares.logTail,
-    afterSnapshotBytes: dependencies.shares.logAfterSnapshot,
+    afterSnapshotOverflow: catchUpFiles,
+    maxUnappliedBytes: dependencies.shares.unapplied,
+    ...limits?.catchUp,
     waitTicks: Math.ceil(options.limits.requestTimeoutMs / heartbeatMs),
     readRetryTicks: Math.max(1, Math.ceil(READ_RETRY_MS / heartbeatMs)),
     clock,
@@ -143,6 +148,7 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
     onFatal: (error) => {
       // The process goes on without raft, to say what is wrong and to notice its removal.
       if (corruptionIn(error) !== undefined) leaveRaft(driver.status(), transport, leadership);
+      void catchUpFiles.close();
       fail(error);
     },
   });

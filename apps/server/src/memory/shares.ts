@@ -10,8 +10,12 @@ export interface MemoryShares {
   readonly events: number;
   /** Applied entries, for followers that are behind. */
   readonly logTail: number;
-  /** The same for a follower that was sent a snapshot: what is written while it receives and loads a large database. */
-  readonly logAfterSnapshot: number;
+  /** Older ones that the receiver of a snapshot lacks, on their way to a file. */
+  readonly unwrittenLog: number;
+  /** Entries that were sent to one follower, and are not acknowledged. */
+  readonly inflight: number;
+  /** Entries that a follower has accepted and not applied, as while it loads a snapshot. Beyond it, the leader waits. */
+  readonly unapplied: number;
   /** Entries between two snapshots, and one file of the database: a start has so much of each in memory. */
   readonly replay: number;
   /** Changes that are not written. Beyond it, no entry is applied behind one that has copied stored values. */
@@ -47,7 +51,9 @@ export function sharesOf(budgetBytes: number = Number.POSITIVE_INFINITY): Memory
     rangeCache: share(32, 2, 32),
     events: share(32, 2, 64),
     logTail: share(32, 4, 64),
-    logAfterSnapshot: share(8, 4, 1024),
+    unwrittenLog: share(32, 8, 128),
+    inflight: share(32, 4, 16),
+    unapplied: share(16, 8, 512),
     replay: share(16, 8, 64, 0),
     unwrittenCopies: share(32, 2, 64),
     requests: share(5, 32, 512),

@@ -44,9 +44,10 @@ export interface MemberSnapshotsOptions {
   readonly metrics: SnapshotMetrics;
 }
 
-const SUFFIX = '.snap.db';
+/** Of temporary files, which a start removes. */
+export const SUFFIX = '.snap.db';
 /** A received file is synced after so many bytes. Otherwise the system writes gigabytes at once, and every log on that disk waits. */
-const SYNC_BYTES = 2 * 2 ** 20;
+export const SYNC_BYTES: number = 2 * 2 ** 20;
 const NOTHING = new Uint8Array(0);
 
 /** Bytes of a received file after which its size is known. */

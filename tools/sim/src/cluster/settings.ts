@@ -61,9 +61,10 @@ export function drawSettings(random: Random): Settings {
   const priorities = chance(random, 400) ? Array.from({ length: 6 }, () => one(0, 1, 2, 3)) : [];
   const patience = { steadyMs: one(1000, 2000), maxSteadyMs: 12_000, afterMoveMs: 8000 };
   const unwrittenCopyBytes = responses.maxWholeBytes;
+  const catchUp = { afterSnapshotBytes: responses.maxWholeBytes, maxUnappliedBytes: 250 * events };
   return {
     ...settings,
     priorities,
-    limits: { ...limits, patience, responses, unwrittenCopyBytes, mvcc: { ...limits.mvcc, watch } },
+    limits: { ...limits, patience, responses, unwrittenCopyBytes, catchUp, mvcc: { ...limits.mvcc, watch } },
   };
 }
