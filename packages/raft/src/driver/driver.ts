@@ -55,7 +55,6 @@ export class RaftDriver<Outcome> {
   readonly #promises: ProposalPromises<Outcome>;
   readonly #executor: ReadyExecutor<Outcome>;
   readonly #reads: ReadIndexBatcher;
-  readonly #receiverLog: ReceiverLog | undefined;
   readonly #gate: AppendGate | undefined;
   readonly #transfer: TransferBuffer;
   readonly #electionTicks: number;
@@ -90,8 +89,8 @@ export class RaftDriver<Outcome> {
     const { electionTicks, id } = resolveOptions(raft);
     const log = new MemoryLog(snapshot ?? { index: 0, term: 0 }, entries);
     this.#options = options;
-    this.#receiverLog = ReceiverLog.create(log, options);
-    const overflow = options.overflow ?? this.#receiverLog;
+    const receiverLog = ReceiverLog.create(log, options);
+    const overflow = options.overflow ?? receiverLog;
     this.#node = new RawNode({
       raft,
       random,
@@ -112,7 +111,7 @@ export class RaftDriver<Outcome> {
     this.#executor = new ReadyExecutor(options, {
       node: this.#node,
       log,
-      receiverLog: this.#receiverLog,
+      receiverLog,
       applier: new Applier(this.#node, options.stateMachine, this.#promises),
       applied: this.applied,
       hasOwnProposals: () => this.#proposalQueue.hasSent,
@@ -290,7 +289,7 @@ export class RaftDriver<Outcome> {
   #onTick(): void {
     this.#tick++;
     this.#deliver(() => this.#node.tick());
-    if (this.#receiverLog?.isIdle === false) this.#receiverLog.tick(this.#node.status().followers);
+    this.#executor.tick();
     const expireBefore = this.#tick - this.#waitTicks;
     this.#proposalQueue.expire(expireBefore);
     this.#proposalQueue.failInDoubt(this.#tick - this.#electionTicks);

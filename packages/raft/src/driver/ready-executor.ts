@@ -102,6 +102,11 @@ export class ReadyExecutor<Outcome> {
     else if (snapshotWanted) this.#capture();
   }
 
+  tick(): void {
+    const { node, receiverLog } = this.#context;
+    if (receiverLog?.isIdle === false) receiverLog.tick(node.status().followers);
+  }
+
   /** Resolves when the ports have finished their work. */
   async close(): Promise<void> {
     this.#closed = true;
