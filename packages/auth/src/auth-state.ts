@@ -10,11 +10,12 @@ export const ROOT = 'root';
 
 export type Credential = { readonly passwordHash: string } | { readonly noPassword: true };
 
-/** The combined permissions of a user's roles. */
-interface Rights {
+/** The keys to which a role gives each access. */
+type Rights = Readonly<Record<Access, KeyRanges>>;
+
+/** The rights of each role of a user. Their union would be a copy for every user. */
+interface UserRights extends Readonly<Record<Access, readonly KeyRanges[]>> {
   readonly isRoot: boolean;
-  readonly read: KeyRanges;
-  readonly write: KeyRanges;
 }
 
 /**
@@ -30,7 +31,9 @@ export class AuthState {
   #users = new Map<string, User>();
   #roles = new Map<string, Role>();
   /** Cache, cleared with every change. */
-  readonly #rights = new Map<string, Rights>();
+  readonly #rights = new Map<string, UserRights>();
+  /** Cache. A role is replaced when it changes. */
+  readonly #roleRights = new WeakMap<Role, Rights>();
   readonly #store: AuthStore;
   /** The revision at which a user was created or got its present password, if that happened since the start. */
   readonly #credentialRevisions = new Map<string, number>();
@@ -203,7 +206,7 @@ export class AuthState {
     if (!this.#enabled) return;
     this.checkRevision(identity);
     const rights = this.#rights.get(identity!.user) ?? this.#collectRights(identity!.user);
-    if (rights !== undefined && (rights.isRoot || rights[access].covers(range))) return;
+    if (rights !== undefined && (rights.isRoot || KeyRanges.cover(rights[access], range))) return;
     throw new AuthError('DENIED', `the user ${identity!.user} has no ${access} permission for this range`);
   }
 
@@ -301,14 +304,20 @@ export class AuthState {
   }
 
   /** Fills the cache. @returns undefined for an unknown user */
-  #collectRights(userName: string): Rights | undefined {
+  #collectRights(userName: string): UserRights | undefined {
     const user = this.#users.get(userName);
     if (user === undefined) return undefined;
-    const granted = user.roles.flatMap((name) => this.#roles.get(name)?.permissions ?? []);
-    const to = (access: Access): KeyRanges =>
-      new KeyRanges(granted.filter(({ type }) => type === access || type === 'readwrite').map(rangeOf));
-    const rights = { isRoot: isRoot(user), read: to('read'), write: to('write') };
+    const all = user.roles.flatMap((name) => this.#roles.get(name) ?? []).map((role) => this.#rightsOf(role));
+    const rights = { isRoot: isRoot(user), read: all.map(({ read }) => read), write: all.map(({ write }) => write) };
     this.#rights.set(userName, rights);
+    return rights;
+  }
+
+  #rightsOf(role: Role): Rights {
+    const to = (access: Access): KeyRanges =>
+      new KeyRanges(role.permissions.filter(({ type }) => type === access || type === 'readwrite').map(rangeOf));
+    const rights = this.#roleRights.get(role) ?? { read: to('read'), write: to('write') };
+    this.#roleRights.set(role, rights);
     return rights;
   }
 

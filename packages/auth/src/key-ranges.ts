@@ -21,12 +21,26 @@ export class KeyRanges {
   }
 
   /** Whether all keys of the range are in the set. For an empty range: whether its limits are. */
-  covers({ start, end, single }: KeyRange): boolean {
-    const first = start === '' ? LOWEST : start;
-    const range = this.#at(first);
-    if (range === undefined) return false;
-    if (range.end === null) return true;
-    return first < range.end && (single === true || (end !== null && end <= range.end));
+  covers(range: KeyRange): boolean {
+    return KeyRanges.cover([this], range);
+  }
+
+  /** Like {@link covers} for the union of several sets, which is not built. */
+  static cover(sets: readonly KeyRanges[], { start, end, single }: KeyRange): boolean {
+    /** The first key that is not known to be covered. */
+    let next = start === '' ? LOWEST : start;
+    for (let hasMoved = true; hasMoved; ) {
+      hasMoved = false;
+      for (const set of sets) {
+        const reach = set.#at(next)?.end;
+        if (reach === null) return true;
+        if (reach === undefined || reach <= next) continue;
+        if (single === true || (end !== null && end <= reach)) return true;
+        next = reach;
+        hasMoved = true;
+      }
+    }
+    return false;
   }
 
   /** The last range that starts at or before the key. */

@@ -87,6 +87,7 @@ export class CallTable implements CallConnection {
       limits: shared.limits,
       pool: shared.pool,
       queued: new Budget(shared.limits.maxQueuedBytes, shared.queued),
+      reading: shared.reading,
       wake: () => host.wake(),
       wakeLater: () => host.wakeLater(),
       flushNow: () => host.flushNow(),
@@ -342,7 +343,8 @@ export class CallTable implements CallConnection {
   isQueueFull(queuedBytes: number): boolean {
     if (queuedBytes === 0) return false;
     const { streamHighWaterBytes, maxQueuedBytes } = this.#limits;
-    return queuedBytes > streamHighWaterBytes || this.sender.data.queued.used * 2 > maxQueuedBytes;
+    const { queued } = this.sender.data;
+    return queuedBytes > streamHighWaterBytes || queued.used * 2 > maxQueuedBytes || queued.isCrowded;
   }
 
   sendWindowUpdate(call: ServerStream, bytes: number): void {

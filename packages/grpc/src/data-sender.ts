@@ -18,7 +18,7 @@ import { CHUNK_BYTES, MAX_COPIED_BYTES, QueueEncoder, queueMessage, type SendQue
 const MAX_DATA_BYTES = 64 * 1024;
 
 /** In place of `maxUnsentBytes` while memory is short: what a socket has not accepted counts for each, also if it is shared. */
-const CROWDED_UNSENT_BYTES = 16 * 1024;
+const CROWDED_UNSENT_BYTES = 14 * 1024;
 
 /** A stream that sends messages. */
 export interface OutgoingStream extends SendQueue {
@@ -57,6 +57,8 @@ export class DataSender<Stream extends OutgoingStream> {
   /** Of the connection; each stream has its own. */
   readonly #window = new SendWindow(DEFAULT_WINDOW_BYTES);
   readonly #waiting = new Set<Stream>();
+  /** The streams that have waited since the last {@link findStalled} without sending a frame. */
+  #unmoved: Set<Stream> | undefined;
   #maxDataBytes: number = DEFAULT_MAX_FRAME_BYTES;
   #congested = false;
 
@@ -96,6 +98,14 @@ export class DataSender<Stream extends OutgoingStream> {
         buffers.add(buffer);
       }
     }
+    return bytes;
+  }
+
+  /** @returns what the streams have queued that have sent nothing since the last call */
+  findStalled(): number {
+    let bytes = 0;
+    for (const { queuedBytes } of this.#unmoved ?? []) bytes += queuedBytes;
+    this.#unmoved = this.#waiting.size === 0 ? undefined : new Set(this.#waiting);
     return bytes;
   }
 
@@ -257,6 +267,13 @@ export class DataSender<Stream extends OutgoingStream> {
     this.#send(stream);
   }
 
+  /** While memory is short and the socket is full, `onQueueEmpty` is called when it accepts data. @returns whether that is so */
+  holdsBack(stream: Stream): boolean {
+    if (!this.#congested || !this.queued.isCrowded) return false;
+    this.#waiting.add(stream);
+    return true;
+  }
+
   /** Drops what the stream has queued. */
   discard(stream: Stream): void {
     if (!this.#waiting.delete(stream)) return;
@@ -306,6 +323,7 @@ export class DataSender<Stream extends OutgoingStream> {
     stream.window.available -= bytes;
     this.#window.available -= bytes;
     this.queued.release(bytes);
+    this.#unmoved?.delete(stream);
     this.#encoder.moveToOutput(stream, bytes, output);
     this.#writer.wake();
     this.#checkCongestion();

@@ -73,13 +73,13 @@ export class PingPolicy {
 
 /** Memory used by one connection, also counted in the `parent` budget that all connections share. */
 export class Budget {
-  readonly #max: number;
+  readonly max: number;
   readonly #parent: Budget | undefined;
   #used = 0;
   #reservedInAll = 0;
 
   constructor(max: number, whole?: Budget) {
-    this.#max = max;
+    this.max = max;
     this.#parent = whole;
   }
 
@@ -92,7 +92,7 @@ export class Budget {
    * that uses little memory is not affected by one that uses much.
    */
   get exhausted(): boolean {
-    return this.#used >= this.#max;
+    return this.#used >= this.max;
   }
 
   /** The sum of all reservations so far. */
@@ -100,14 +100,14 @@ export class Budget {
     return this.#reservedInAll;
   }
 
-  /** Whether all connections together use more than half of their limit. */
+  /** Whether all connections together use more than a quarter of their limit. */
   get isCrowded(): boolean {
-    return this.#parent?.isAbove(1 / 2) === true;
+    return this.#parent?.isAbove(1 / 4) === true;
   }
 
   /** Whether more than this part of the limit is used. */
   isAbove(share: number): boolean {
-    return this.#used > share * this.#max;
+    return this.#used > share * this.max;
   }
 
   reserve(bytes: number): void {

@@ -52,7 +52,7 @@ export interface GrpcLimits {
   /**
    * Queued output above which a connection that adds more is closed. The limit for all connections includes bytes that
    * sockets have not accepted, and counts a long part that several calls send once; above it, the connection with the most
-   * is closed.
+   * stalled output is closed, or else that with the most. TLS sockets keep up to a quarter of it as buffers.
    */
   readonly maxQueuedBytes: number;
   readonly maxQueuedBytesOfAll: number;
@@ -70,7 +70,7 @@ export interface GrpcLimits {
    * get the status `overloaded`. Default: no limit.
    */
   readonly maxLongRequestBytesOfAll?: number;
-  /** Queued output of a streaming call above which `write` returns false. */
+  /** Queued output of a streaming call above which `write` returns false. None above a quarter of `maxQueuedBytesOfAll`. */
   readonly streamHighWaterBytes: number;
   /** Send buffers that are kept for reuse. Default 16 MiB. */
   readonly maxPooledBytes?: number;

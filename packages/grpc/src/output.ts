@@ -38,7 +38,7 @@ function sizeOf(bytes: number): number {
 
 /** The output of one event-loop iteration. */
 export interface Batch {
-  readonly chunks: readonly Uint8Array[];
+  readonly chunks: Uint8Array[];
   /** To be returned to the pool once the chunks are written. */
   readonly blocks: readonly Buffer[];
   readonly bytes: number;

@@ -25,6 +25,7 @@ export interface ResponseSenderOptions {
   readonly limits: GrpcLimits;
   readonly pool: BlockPool;
   readonly queued: Budget;
+  readonly reading: Budget;
   /** There is output. Called once until it is taken. */
   wake(): void;
   /** There is output that can wait a few milliseconds for other output. */
@@ -71,7 +72,7 @@ export class ResponseSender {
         call.resumeSource();
       },
     });
-    this.sources = new SourceSender(this.data, options.pool);
+    this.sources = new SourceSender(this.data, options.pool, options.reading);
   }
 
   /** To be called after `settings` has changed. */

@@ -26,6 +26,8 @@ export interface ServerContext {
   readonly deadlines: Deadlines;
   readonly pool: BlockPool;
   readonly queued: Budget;
+  /** Blocks that the sources of messages are filling. */
+  readonly reading: Budget;
   readonly received: Budget;
   readonly unaryCalls: Budget;
   /** `undefined` without `maxLongRequestBytesOfAll`. */

@@ -1,14 +1,15 @@
 import { assert } from '@kontiki/std';
 import type { DataSender } from './data-sender.js';
 import { GrpcError } from './errors.js';
+import type { Budget } from './guards.js';
 import { PREFIX_BYTES, writePrefix } from './message.js';
 import type { MessageSource } from './method.js';
 import type { BlockPool } from './output.js';
 import type { ServerStream } from './server-stream.js';
 
-/** What all sources of a connection are asked for at a time, and the least for one of them. */
+/** What all sources of a connection are asked for at a time, and the least for one of them: a TLS record has room for it. */
 const READ_BYTES = 256 * 1024;
-const MIN_READ_BYTES = 16 * 1024;
+const MIN_READ_BYTES = 15 * 1024;
 /** The prefix of a message has four bytes for its length. */
 const MAX_MESSAGE_BYTES = 2 ** 32 - 1;
 
@@ -16,9 +17,12 @@ const MAX_MESSAGE_BYTES = 2 ** 32 - 1;
 export class SourceSender {
   readonly #data: DataSender<ServerStream>;
   readonly #pool: BlockPool;
+  readonly #reading: Budget;
   #sources = 0;
 
-  constructor(data: DataSender<ServerStream>, pool: BlockPool) {
+  /** @param reading  counts the blocks of all connections while they are filled */
+  constructor(data: DataSender<ServerStream>, pool: BlockPool, reading: Budget) {
+    this.#reading = reading;
     this.#data = data;
     this.#pool = pool;
   }
@@ -34,14 +38,15 @@ export class SourceSender {
     try {
       let remaining = byteLength;
       for (let start = PREFIX_BYTES; start > 0 || remaining > 0; start = 0) {
-        while (call.canRespond && call.queuedBytes > 0) await call.queueEmptied();
+        while (call.canRespond && (call.queuedBytes > 0 || this.#data.holdsBack(call))) await call.queueEmptied();
         if (!call.canRespond) return false;
-        const share = this.#data.queued.isCrowded ? 0 : Math.floor(READ_BYTES / this.#sources);
+        const share =
+          this.#data.queued.isCrowded || this.#reading.exhausted ? 0 : Math.floor(READ_BYTES / this.#sources);
         const room = Math.max(MIN_READ_BYTES, Math.min(call.window.available, share));
         const end = Math.min(room, start + remaining);
         const block = this.#pool.acquire(end);
         if (start > 0) writePrefix(block, 0, byteLength);
-        const bytes = remaining === 0 ? 0 : await source.read(block.subarray(start, end));
+        const bytes = remaining === 0 ? 0 : await this.#read(source, block.subarray(start, end));
         if (!call.canRespond) return false;
         assert(bytes <= end - start && (bytes > 0 || remaining === 0), 'a source yields all its bytes, and no more');
         remaining -= bytes;
@@ -51,6 +56,15 @@ export class SourceSender {
       return true;
     } finally {
       this.#sources--;
+    }
+  }
+
+  async #read(source: MessageSource, into: Uint8Array): Promise<number> {
+    this.#reading.reserve(into.length);
+    try {
+      return await source.read(into);
+    } finally {
+      this.#reading.release(into.length);
     }
   }
 }

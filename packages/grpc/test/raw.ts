@@ -151,6 +151,7 @@ export class Peer {
       deadlines: new Deadlines(),
       pool: new BlockPool(),
       queued: new Budget(all.maxQueuedBytesOfAll),
+      reading: new Budget(all.maxQueuedBytesOfAll / 8),
       received: new Budget(all.maxReceivedBytesOfAll),
       unaryCalls: new Budget(all.maxUnaryCallsOfAll),
       admissions:

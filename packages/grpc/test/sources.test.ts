@@ -103,7 +103,7 @@ describe('a message from a source', () => {
     const { peer, call, exchange } = opened();
     const sent = call.respondFrom(sourceOf(LONG));
     await exchange();
-    expect(peer.shared.queued.used).toBe(16 * 1024);
+    expect(peer.shared.queued.used).toBe(15 * 1024);
     await exchange(frame(FrameType.RstStream, 0, UNARY, uint32(ErrorCode.Cancel)));
     expect(await sent).toBe(false);
     expect(peer.shared.queued.used).toBe(0);

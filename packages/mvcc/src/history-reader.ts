@@ -56,8 +56,10 @@ export class HistoryReader implements WatchHistory {
     const cursor = new EventCursor(this.#state().versions, planned);
     const events: Event[] = [];
     for (; runBlocking(cursor.fill()); cursor.advance()) {
-      const { type, encodedKv, encodedPrevKv } = cursor.peek()!;
-      events.push(eventOf(type, encodedKv, encodedPrevKv && copy(encodedPrevKv)));
+      const item = cursor.peek()!;
+      const encodedKv = item.type === 'put' ? copy(item.encodedKv) : item.encodedKv;
+      const { encodedPrevKv } = item;
+      events.push(eventOf(item.type, encodedKv, encodedPrevKv && copy(encodedPrevKv)));
     }
     return events;
   }

@@ -39,6 +39,8 @@ const { GrpcCode } = errors;
 const HEADERS = { 'Content-Type': 'application/json' };
 /** The same as those of etcd's gateway, which passes on a header of the gRPC response. */
 const SUCCESS_HEADERS = { ...HEADERS, 'Grpc-Metadata-Content-Type': 'application/grpc' };
+/** A stream holds this part of `maxWholeBytes` while its client does not read, and there can be very many. */
+const STREAM_SHARE = 1 / 8;
 const EMPTY_MESSAGE = new Uint8Array(0);
 /** A client that accepts it gets the encoded message instead of JSON: a list of many keys costs a tenth. */
 const PROTOBUF = 'application/protobuf';
@@ -62,7 +64,7 @@ class Gateway {
 
   constructor(options: GatewayOptions) {
     this.#options = options;
-    this.#converter = new JsonConverter(options.clock);
+    this.#converter = new JsonConverter(options.clock, options.maxWholeBytes * STREAM_SHARE);
     const { maxReceiveBytes } = options;
     const maxBodyBytes = maxJsonBytes(maxReceiveBytes);
     const tooLarge = errorResponse(
@@ -102,7 +104,7 @@ class Gateway {
       peer: request.peer,
       metadata,
       deadlineMs: clock.monotonic() + timeoutMs,
-      maxWholeBytes,
+      maxWholeBytes: method.kind === 'unary' ? maxWholeBytes : maxWholeBytes * STREAM_SHARE,
     };
     return method.kind === 'unary'
       ? this.#callUnary(method, call, messages, request)

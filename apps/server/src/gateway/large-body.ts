@@ -14,9 +14,11 @@ export class JsonConverter {
   readonly #reads = new Semaphore(MAX_READS);
   readonly #freeBuffers: Uint8Array[] = [];
   readonly #clock: Clock;
+  readonly #chunkBytes: number;
 
-  constructor(clock: Clock) {
+  constructor(clock: Clock, maxChunkBytes: number = CHUNK_BYTES) {
     this.#clock = clock;
+    this.#chunkBytes = Math.min(Math.ceil(maxChunkBytes), CHUNK_BYTES);
   }
 
   /** The JSON of a response, as the client reads it. @throws RpcError if the call fails meanwhile: the body is incomplete */
@@ -25,9 +27,9 @@ export class JsonConverter {
     /** What was read, and could not be converted yet. */
     let rest: Uint8Array = EMPTY;
     const convertNext = async (): Promise<Uint8Array | undefined> => {
-      let buffer = this.#freeBuffers.pop() ?? new Uint8Array(CHUNK_BYTES);
+      let buffer = this.#freeBuffers.pop() ?? new Uint8Array(this.#chunkBytes);
       // A string is converted whole.
-      if (rest.length >= CHUNK_BYTES) buffer = new Uint8Array(2 * rest.length);
+      if (rest.length >= this.#chunkBytes) buffer = new Uint8Array(2 * rest.length);
       buffer.set(rest);
       const length = rest.length + (await read(response, buffer.subarray(rest.length)));
       if (length === rest.length) return undefined;
@@ -35,7 +37,7 @@ export class JsonConverter {
       await this.#turns.run(() => pause(this.#clock, 0));
       const { text, usedBytes } = transcoder.convert(buffer.subarray(0, length));
       rest = copy(buffer.subarray(usedBytes, length));
-      if (buffer.length === CHUNK_BYTES) this.#freeBuffers.push(buffer);
+      if (buffer.length === this.#chunkBytes) this.#freeBuffers.push(buffer);
       return Buffer.from(text);
     };
     for (let json = await this.#reads.run(convertNext); json !== undefined; json = await this.#reads.run(convertNext)) {

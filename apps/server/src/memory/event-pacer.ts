@@ -5,7 +5,7 @@ import type { Clock } from '@kontiki/std';
 const ROUND_MS = 10;
 /** A round may fill this part of the room. JSON takes several times the bytes of an event until it is collected. */
 const SHARE_OF_ROOM = 1 / 32;
-const MIN_ROUND_BYTES = 32 * 1024;
+const MIN_ROUND_BYTES = 128 * 1024;
 /** A round is so much longer while the queue is more than half full, and grows. */
 const CROWDED_MS = 100;
 
@@ -13,6 +13,7 @@ export interface EventPacerOptions {
   readonly clock: Pick<Clock, 'monotonic' | 'after'>;
   /** Connections are closed if more than this waits for their clients. */
   readonly maxQueuedBytes: number;
+  /** Without what clients have stopped reading: no pause makes that less. */
   queuedBytes(): number;
   /** What is left of the budget. */
   freeBytes(): number;

@@ -72,6 +72,12 @@ export class PlanSender {
     return { maxWholeBytes: isShort ? Math.min(maxWholeBytes, SHORT_WHOLE_BYTES) : maxWholeBytes, fillsCaches };
   }
 
+  /** See `WatchStreamsOptions.maxWholeBytes`. */
+  maxEventBytes({ maxWholeBytes = Number.POSITIVE_INFINITY }: Call): number {
+    if (this.#options.isQueueLong?.() !== true) return maxWholeBytes;
+    return Math.min(maxWholeBytes, this.#options.maxWholeBytes ?? Number.POSITIVE_INFINITY, SHORT_WHOLE_BYTES);
+  }
+
   /** Responds synchronously if that takes little time and no read. Must be called in the code that has made the plan. */
   respond(call: UnaryCall, response: PlannedResponse): void {
     const { clock, scheduler } = this.#options;

@@ -54,6 +54,8 @@ export interface RpcServer {
   readonly openCalls: number;
   /** Responses that clients have not read. */
   readonly queuedBytes: number;
+  /** The part of them that clients have stopped reading. */
+  readonly stalledBytes: number;
   /** Whether received data waits, because more arrives than can be processed. */
   readonly isBusy: boolean;
   /** Whether a flood is slowed down in favour of quiet clients. */
@@ -111,6 +113,9 @@ export function createRpcServer(options: RpcServerOptions): RpcServer {
     },
     get queuedBytes() {
       return server.queuedBytes;
+    },
+    get stalledBytes() {
+      return server.stalledBytes ?? 0;
     },
     get isPacing() {
       return server.isPacing;

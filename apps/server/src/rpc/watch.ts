@@ -12,6 +12,7 @@ export function watchService(
   const source = { clusterId, memberId, term: () => consensus.term(), revision: () => store.revision, store, auth };
   const streams = new WatchStreams(source, {
     ...options,
+    maxWholeBytes: (stream) => plans.maxEventBytes(stream as StreamCall<never, never>),
     writePlanned: (stream, responses) => plans.write(stream as StreamCall<never, never>, responses),
   });
   return service(rpc.WatchDefinition, { watch: (stream) => streams.serve(stream) });

@@ -77,7 +77,7 @@ export function openRpc(
     pacing: new EventPacer({
       clock,
       maxQueuedBytes: shares.responses,
-      queuedBytes: () => server.queuedBytes,
+      queuedBytes: () => server.queuedBytes - server.stalledBytes,
       freeBytes: () => member.memory?.freeBytes ?? Number.POSITIVE_INFINITY,
       pauseMs: () => member.memory?.pauseMs() ?? 0,
     }),

@@ -8,7 +8,7 @@ import { type AccessRequest, type AccessRules, checkAccess } from './access.js';
 import { BodyAdmission, SHORT_BODY_BYTES } from './body-admission.js';
 import { BodyBudget, BodyBuffer } from './body-buffer.js';
 import type { PageGuard } from './page-guard.js';
-import { pump } from './pump.js';
+import { needsSlices, pump } from './pump.js';
 import {
   type HttpRequest,
   type HttpResponse,
@@ -344,12 +344,10 @@ export class HttpServer {
     if (typeof body === 'string' || body instanceof Uint8Array) {
       const length = typeof body === 'string' ? Buffer.byteLength(body) : body.length;
       response.writeHead(status, { ...headers, 'Content-Length': length });
-      response.end(body);
-      return;
-    }
-    response.writeHead(status, headers);
+      if (!needsSlices(response, length)) return void response.end(body);
+    } else response.writeHead(status, headers);
     // An interrupted response must not look complete: the connection is closed.
-    pump(body, response).catch(() => response.destroy());
+    pump(typeof body === 'string' ? Buffer.from(body) : body, response).catch(() => response.destroy());
   }
 }
 

@@ -1,11 +1,12 @@
 import type { Socket } from 'node:net';
 import type { Clock } from '@kontiki/std';
 import { Connection } from '../connection.js';
+import type { Budget } from '../guards.js';
 import type { GrpcLimits } from '../limits.js';
 import type { PlainHttpHandler } from '../plain-http.js';
 import type { ServerContext } from '../server-context.js';
 import type { TurnScheduler, WaitingConnection } from '../turn-scheduler.js';
-import { SocketWriter } from './socket-writer.js';
+import { SerialWriter } from './serial-writer.js';
 
 /** What is known about an accepted socket. */
 export interface AcceptOptions {
@@ -28,12 +29,15 @@ const SENT_BYTE_COST = 3e-7;
 const MAX_WAITING_CHUNKS = 2;
 /** Without data in either direction for so long, a client counts as idle. One that sends as much as it can is never idle so long. */
 const IDLE_MS = 50;
+/** A shorter output fits the buffers of the operating system, so that its end does not show that the client reads. */
+const BACKLOG_BYTES = 16 * 1024;
 
 /** The server of a socket. */
 export interface SocketHost {
   readonly shared: ServerContext;
   readonly clock: Clock;
   readonly turns: TurnScheduler;
+  readonly tlsBuffers: Budget;
   /** `flush` must be called once in this event-loop iteration. */
   scheduleFlush(socket: ServerSocket): void;
   /** `flush` must be called within a few milliseconds. */
@@ -52,7 +56,7 @@ export class ServerSocket implements WaitingConnection {
   readonly #socket: Socket;
   readonly #host: SocketHost;
   readonly #maxUnsentBytes: number;
-  readonly #writer: SocketWriter;
+  readonly #writer: SerialWriter;
   /** Set until it was called. */
   #onSettingsReceived: (() => void) | undefined;
   /** Nothing is read because the client does not read. */
@@ -63,6 +67,9 @@ export class ServerSocket implements WaitingConnection {
   #missedTurns = 0;
   /** Output that the socket has not accepted, as counted in the shared budget. */
   #unsentBytes = 0;
+  /** What the writer had sent at the last {@link findStalled}, if more was waiting then. */
+  #sentBytesAtCheck = -1;
+  #stalledBytes = 0;
   #closeAtMs: number = Number.POSITIVE_INFINITY;
   /** When data was last processed or written. */
   #lastActiveMs: number;
@@ -71,7 +78,11 @@ export class ServerSocket implements WaitingConnection {
     this.#socket = socket;
     this.#host = host;
     this.#maxUnsentBytes = host.shared.limits.maxUnsentBytes;
-    this.#writer = new SocketWriter(socket, host.shared.pool);
+    this.#writer = new SerialWriter(socket, {
+      pool: host.shared.pool,
+      tlsBuffers: 'encrypted' in socket ? host.tlsBuffers : undefined,
+      onWritten: () => this.#onWritten(),
+    });
     this.#onSettingsReceived = onGreeted;
     this.#lastActiveMs = host.clock.monotonic();
     let isConstructing = true;
@@ -85,13 +96,12 @@ export class ServerSocket implements WaitingConnection {
         if (!isConstructing) host.scheduleFlush(this);
       },
       wakeLater: () => host.scheduleLateFlush(this),
-      flushNow: () => !isConstructing && this.#writer.flushNow(this.connection.output),
+      flushNow: () => !isConstructing && this.#writer.write(this.connection.output),
     });
     isConstructing = false;
     host.scheduleFlush(this);
     socket.setNoDelay(true);
     socket.on('data', (chunk: Buffer) => this.#onData(chunk));
-    socket.on('drain', () => this.#onDrain());
     socket.on('end', () => {
       for (const chunk of this.#takeWaiting()) this.#receive(chunk);
       this.#socketClosed('closed by the client');
@@ -99,6 +109,7 @@ export class ServerSocket implements WaitingConnection {
     socket.on('error', (error) => this.#socketClosed(error.message));
     socket.on('close', () => {
       this.#socketClosed('closed');
+      this.#writer.close();
       this.#countUnsent(0);
       this.#takeWaiting();
       host.closed(this);
@@ -173,19 +184,28 @@ export class ServerSocket implements WaitingConnection {
   flush(): void {
     const { connection } = this;
     const { clock, turns } = this.#host;
-    const socket = this.#socket;
     const startedMs = clock.monotonic();
     connection.outputTaken();
     const { bytes } = connection.output;
     this.#writer.write(connection.output);
     this.#lastActiveMs = clock.monotonic();
-    turns.worked(this, this.#lastActiveMs - startedMs, bytes * SENT_BYTE_COST);
-    this.#countUnsent(socket.writableNeedDrain ? socket.writableLength : 0);
-    if (connection.endedReason !== undefined) this.#close();
-    else if (socket.writableLength > this.#maxUnsentBytes) this.#pause();
-    // The output was longer than `maxUnsentBytes`, but the socket has accepted everything.
-    else if (connection.congested && !this.#paused && !socket.writableNeedDrain) connection.congested = false;
-    else if (connection.congested) this.#pause();
+    turns.worked(this, this.#lastActiveMs - startedMs, (bytes - connection.output.bytes) * SENT_BYTE_COST);
+    this.#followOutput();
+  }
+
+  #onWritten(): void {
+    if (this.#unsentBytes >= BACKLOG_BYTES) this.connection.socketDrained(this.#host.clock.monotonic());
+    if (this.#writer.unsentBytes === 0 && this.connection.output.bytes > 0) this.flush();
+    else this.#followOutput();
+  }
+
+  #followOutput(): void {
+    const { connection } = this;
+    const unsentBytes = this.#writer.unsentBytes + connection.output.bytes;
+    this.#countUnsent(unsentBytes);
+    if (connection.endedReason !== undefined) this.#close(unsentBytes === 0);
+    else if (unsentBytes === 0) this.#resume();
+    else if (connection.congested || unsentBytes > this.#maxUnsentBytes) this.#pause();
   }
 
   tick(nowMs: number): void {
@@ -196,6 +216,18 @@ export class ServerSocket implements WaitingConnection {
   /** Queued by the calls and by the socket. */
   get queuedBytes(): number {
     return this.connection.heldBytes.queued + this.#unsentBytes;
+  }
+
+  /** The part of {@link queuedBytes} that has not moved between the last two calls of {@link findStalled}. */
+  get stalledBytes(): number {
+    return Math.min(this.#stalledBytes, this.queuedBytes);
+  }
+
+  findStalled(): void {
+    const { sentBytes } = this.#writer;
+    const ofSocket = sentBytes === this.#sentBytesAtCheck ? this.#unsentBytes : 0;
+    this.#sentBytesAtCheck = this.#unsentBytes > 0 ? sentBytes : -1;
+    this.#stalledBytes = ofSocket + this.connection.calls.sender.data.findStalled();
   }
 
   get receivedBytes(): number {
@@ -228,12 +260,8 @@ export class ServerSocket implements WaitingConnection {
     this.#socket.pause();
   }
 
-  #onDrain(): void {
-    const { connection } = this;
-    connection.socketDrained(this.#host.clock.monotonic());
-    this.#countUnsent(0);
-    if (connection.endedReason !== undefined) return;
-    connection.congested = false;
+  #resume(): void {
+    this.connection.congested = false;
     if (!this.#paused) return;
     this.#paused = false;
     for (; this.#missedTurns > 0; this.#missedTurns--) this.#host.turns.enqueue(this);
@@ -241,13 +269,13 @@ export class ServerSocket implements WaitingConnection {
   }
 
   /** Pending output is written first. Received data is ignored. */
-  #close(): void {
+  #close(isWritten: boolean): void {
+    if (isWritten && this.#socket.writable) this.#socket.end();
     if (this.#closeAtMs !== Number.POSITIVE_INFINITY) return;
     const { clock, shared } = this.#host;
     this.#closeAtMs = clock.monotonic() + shared.limits.closeGraceMs;
     this.#takeWaiting();
     this.#socket.resume();
-    this.#socket.end();
   }
 
   #socketClosed(reason: string): void {

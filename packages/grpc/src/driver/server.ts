@@ -36,6 +36,8 @@ const MIN_TICK_MS = 10;
 const MAX_TICK_MS = 1000;
 /** How long acknowledgements of PING wait for a response with which they are written. */
 const LATE_FLUSH_MS = 5;
+/** Output that has not moved for so long is stalled. */
+const STALL_MS = 1000;
 
 /** A gRPC server for sockets that the caller accepts. */
 export class GrpcServer {
@@ -48,6 +50,9 @@ export class GrpcServer {
   #toFlushLate: ServerSocket[] = [];
   /** The queued output fits until so much was reserved in all. */
   #queueFitsUntil = 0;
+  /** The sockets with stalled output, and when they were found. */
+  #stalled: ServerSocket[] = [];
+  #stalledAtMs = Number.NEGATIVE_INFINITY;
   #tickTimer: Timer | undefined;
   #draining: Promise<void> | undefined;
   #onEmpty: (() => void) | undefined;
@@ -86,6 +91,7 @@ export class GrpcServer {
       deadlines,
       pool: new BlockPool(limits.maxPooledBytes),
       queued: new Budget(limits.maxQueuedBytesOfAll),
+      reading: new Budget(limits.maxQueuedBytesOfAll / 8),
       received: new Budget(limits.maxReceivedBytesOfAll),
       unaryCalls: new Budget(limits.maxUnaryCallsOfAll),
       admissions: Number.isFinite(maxLongBytes) ? new Admissions(maxLongBytes) : undefined,
@@ -105,6 +111,7 @@ export class GrpcServer {
         floodPauseMs: limits.floodPauseMs ?? 0,
         nextIteration: options.nextIteration ?? ((callback) => void setImmediate(callback)),
       }),
+      tlsBuffers: new Budget(limits.maxQueuedBytesOfAll / 4),
       scheduleFlush: (socket) => this.#scheduleFlush(socket),
       scheduleLateFlush: (socket) => this.#scheduleLateFlush(socket),
       received: () => {
@@ -128,6 +135,11 @@ export class GrpcServer {
   /** Output of all connections that waits for their clients: see `maxQueuedBytesOfAll`. */
   get queuedBytes(): number {
     return this.#shared.queued.used;
+  }
+
+  /** The part of {@link queuedBytes} that its clients have stopped reading. */
+  get stalledBytes(): number {
+    return this.#findStalled().reduce((sum, { stalledBytes }) => sum + stalledBytes, 0);
   }
 
   /** Whether received data waits, because more arrives than can be processed. */
@@ -199,17 +211,22 @@ export class GrpcServer {
     if (this.#shared.queued.exhausted) this.#dropLargest('maxQueuedBytesOfAll');
   }
 
-  /** Closes the connections that use the most memory until the shared budget is kept. */
+  #findStalled(): readonly ServerSocket[] {
+    const nowMs = this.#clock.monotonic();
+    if (nowMs < this.#stalledAtMs + STALL_MS) return this.#stalled;
+    this.#stalledAtMs = nowMs;
+    for (const socket of this.#sockets) socket.findStalled();
+    return (this.#stalled = [...this.#sockets].filter(({ stalledBytes }) => stalledBytes > 0));
+  }
+
+  /** Closes the connections that use the most memory until the shared budget is kept; those with stalled output first. */
   #dropLargest(limit: 'maxQueuedBytesOfAll' | 'maxReceivedBytesOfAll'): void {
     const isQueued = limit === 'maxQueuedBytesOfAll';
     const budget = isQueued ? this.#shared.queued : this.#shared.received;
     while (budget.exhausted && !(isQueued && this.#queueFits())) {
-      let largest: ServerSocket | undefined;
-      let largestBytes = 0;
-      for (const socket of this.#sockets) {
-        const bytes = isQueued ? socket.queuedBytes : socket.receivedBytes;
-        if (bytes > largestBytes) [largest, largestBytes] = [socket, bytes];
-      }
+      const largest = isQueued
+        ? (largestOf(this.#findStalled(), 'stalledBytes') ?? largestOf(this.#sockets, 'queuedBytes'))
+        : largestOf(this.#sockets, 'receivedBytes');
       if (largest === undefined) return;
       largest.drop(limit);
     }
@@ -229,6 +246,7 @@ export class GrpcServer {
   #tick(): void {
     const nowMs = this.#clock.monotonic();
     for (const socket of this.#sockets) socket.tick(nowMs);
+    if (this.queuedBytes > 0 || this.#stalled.length > 0) this.#findStalled();
     this.#shared.admissions?.tick(nowMs, this.isBusy);
   }
 
@@ -239,6 +257,19 @@ export class GrpcServer {
     this.#tickTimer = undefined;
     this.#onEmpty?.();
   }
+}
+
+function largestOf(
+  sockets: Iterable<ServerSocket>,
+  measure: 'stalledBytes' | 'queuedBytes' | 'receivedBytes',
+): ServerSocket | undefined {
+  let largest: ServerSocket | undefined;
+  let largestBytes = 0;
+  for (const socket of sockets) {
+    const bytes = socket[measure];
+    if (bytes > largestBytes) [largest, largestBytes] = [socket, bytes];
+  }
+  return largest;
 }
 
 function expire(item: Expiring): void {

@@ -1,40 +1,21 @@
 import type { Socket } from 'node:net';
 import type { BlockPool, Output } from '../output.js';
 
-const NO_BLOCKS: readonly Buffer[] = [];
-
 /** Writes output to a socket, and returns its blocks to the pool once the operating system has the bytes. */
 export class SocketWriter {
   readonly #socket: Socket;
-  readonly #pool: BlockPool;
   /** A list of blocks for each pending write. */
   readonly #blocksInUse: (readonly Buffer[])[] = [];
   readonly #onWritten: (error?: Error | null) => void;
 
   constructor(socket: Socket, pool: BlockPool) {
     this.#socket = socket;
-    this.#pool = pool;
     this.#onWritten = (error) => {
       const blocks = this.#blocksInUse.shift();
       // After an error, libuv may still read them: they are left to the garbage collector.
       if (blocks === undefined || error) return;
       for (const block of blocks) pool.release(block);
     };
-  }
-
-  /**
-   * Writes synchronously if possible. @returns whether the operating system has accepted everything, and accepts more
-   */
-  flushNow(output: Output): boolean {
-    if (!this.#socket.writable || this.#socket.writableLength > 0) return false;
-    this.write(output);
-    if (this.#socket.writableLength > 0) return false;
-    // Node calls back only in the next event-loop iteration, but the blocks are needed now.
-    for (const [index, blocks] of this.#blocksInUse.entries()) {
-      for (const block of blocks) this.#pool.release(block);
-      this.#blocksInUse[index] = NO_BLOCKS;
-    }
-    return true;
   }
 
   write(output: Output): void {

@@ -53,6 +53,11 @@ export class VersionLoader {
     return this.#readNow(ordinal);
   }
 
+  /** Returns a version that was loaded before. If it was evicted since, the system still has it in memory. Throws `CORRUPT`. */
+  loadAgain(ordinal: number): Uint8Array {
+    return this.peek(ordinal) ?? this.#readNow(ordinal);
+  }
+
   #readNow(ordinal: number): Uint8Array {
     const { history } = this.#source;
     return history.readPassingNow?.(ordinal) ?? history.readOnce?.(ordinal) ?? history.read(ordinal);

@@ -34,11 +34,16 @@ export class BatchBuilder {
     this.#onSliceEnd = onSliceEnd;
   }
 
-  /** @returns a batch of whole revisions, from `buffered[start]` on */
-  build(buffered: readonly SharedEvent[], start: number, prevKv: boolean): EventBatch | UnreadBatch {
-    if (!prevKv) return this.#collect(buffered, start, false, 0);
+  /**
+   * @param maxBytes  see `NumberedWatchers.takePlanned`
+   * @returns a batch of whole revisions, from `buffered[start]` on
+   */
+  build(buffered: readonly SharedEvent[], start: number, prevKv: boolean, maxBytes: number): EventBatch | UnreadBatch {
+    // What is compacted exists only here.
+    const maxHeldBytes = buffered[start]!.revision < this.#history.compactedRevision ? Infinity : maxBytes;
+    if (!prevKv) return this.#collect(buffered, start, false, maxHeldBytes, 0);
     const startedMs = this.#clock.monotonic();
-    const batch = this.#collect(buffered, start, true, startedMs + READ_SLICE_MS);
+    const batch = this.#collect(buffered, start, true, maxHeldBytes, startedMs + READ_SLICE_MS);
     this.#readMs += this.#clock.monotonic() - startedMs;
     if (this.#readMs >= READ_SLICE_MS) {
       this.#readMs = 0;
@@ -52,9 +57,10 @@ export class BatchBuilder {
     buffered: readonly SharedEvent[],
     start: number,
     prevKv: boolean,
+    maxHeldBytes: number,
     deadlineMs: number,
   ): EventBatch | UnreadBatch {
-    if (start === buffered.length - 1 && buffered[start]!.run === undefined)
+    if (start === buffered.length - 1 && buffered[start]!.run === undefined && maxHeldBytes === Infinity)
       return buffered[start]!.alone(prevKv, this.#history);
     const { batchMaxRevisions, batchMaxBytes, plannedBytes } = this.#limits;
     const events: Event[] = [];
@@ -75,15 +81,17 @@ export class BatchBuilder {
         first = i;
         previousBytesBefore = previousBytes;
       }
-      if (shared.run !== undefined || previousBytes - previousBytesBefore > plannedBytes) {
+      bytes += shared.bytes;
+      const mayFit =
+        shared.run === undefined && previousBytes - previousBytesBefore <= plannedBytes && bytes <= maxHeldBytes;
+      const event = mayFit ? shared.event(prevKv, this.#history) : undefined;
+      previousBytes += event?.encodedPrevKv?.length ?? 0;
+      if (event === undefined || bytes + previousBytes > maxHeldBytes) {
         if (first > start)
           return { kind: 'events', revision: buffered[first - 1]!.revision, events: events.slice(0, first - start) };
         return { kind: 'unread', revision, events: buffered.slice(start, indexOfRevision(buffered, revision + 1)) };
       }
-      const event = shared.event(prevKv, this.#history);
       events.push(event);
-      bytes += shared.bytes;
-      previousBytes += event.encodedPrevKv?.length ?? 0;
     }
     return { kind: 'events', revision, events };
   }

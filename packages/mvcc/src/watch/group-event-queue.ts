@@ -45,6 +45,7 @@ export class GroupEventQueue implements EventBufferOwner, NotificationSource {
   /** The batch that was taken last, for other members at the same revision, and what it was made for. */
   #cachedBatch: EventBatch | UnreadBatch | undefined = undefined;
   #cachedStart = 0;
+  #cachedMaxBytes = 0;
   #cachedCompactedRevision = 0;
 
   constructor(group: number, shared: EventQueueDependencies) {
@@ -96,9 +97,9 @@ export class GroupEventQueue implements EventBufferOwner, NotificationSource {
   }
 
   /** @returns the next batch for a member, which must have events */
-  take(member: number, history: WatchHistory): EventBatch | UnreadBatch {
+  take(member: number, history: WatchHistory, maxBytes: number): EventBatch | UnreadBatch {
     const { table, budget } = this.#shared;
-    const batch = this.#batchFrom(indexOfRevision(this.#events, table.nextRevision[member]!), history);
+    const batch = this.#batchFrom(indexOfRevision(this.#events, table.nextRevision[member]!), history, maxBytes);
     const { length } = batch.events;
     table.nextRevision[member] = batch.revision + 1;
     budget.takenEvents += length;
@@ -159,15 +160,16 @@ export class GroupEventQueue implements EventBufferOwner, NotificationSource {
     this.#shared.budget.release(event);
   }
 
-  #batchFrom(start: number, history: WatchHistory): EventBatch | UnreadBatch {
+  #batchFrom(start: number, history: WatchHistory, maxBytes: number): EventBatch | UnreadBatch {
     const prevKv = this.#shared.groups.hasPrevKv(this.#group);
-    // A previous value is not shown once it is compacted, even if the batch was made before.
-    const compactedRevision = prevKv ? history.compactedRevision : 0;
+    // A previous value is not shown once it is compacted, even if the batch was made before. Nor is a plan made then.
+    const compactedRevision = prevKv || maxBytes < Infinity ? history.compactedRevision : 0;
     const isCached = this.#cachedStart === start && this.#cachedCompactedRevision === compactedRevision;
-    if (this.#cachedBatch !== undefined && isCached) return this.#cachedBatch;
+    if (this.#cachedBatch !== undefined && isCached && this.#cachedMaxBytes === maxBytes) return this.#cachedBatch;
+    this.#cachedMaxBytes = maxBytes;
     this.#cachedStart = start;
     this.#cachedCompactedRevision = compactedRevision;
-    this.#cachedBatch = this.#shared.batches.build(this.#events, start, prevKv);
+    this.#cachedBatch = this.#shared.batches.build(this.#events, start, prevKv, maxBytes);
     return this.#cachedBatch;
   }
 }

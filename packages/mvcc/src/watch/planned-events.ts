@@ -3,6 +3,7 @@ import type { DeleteRun, Event, Key, KeyRange } from '../types.js';
 /** A change in a plan: a single one, or a run of deletes that begins with `key`. */
 export interface PlannedChange {
   readonly key: Key;
+  readonly type: Event['type'];
   readonly run: DeleteRun | undefined;
   /** A put of a key that did not exist. */
   readonly isCreation: boolean;

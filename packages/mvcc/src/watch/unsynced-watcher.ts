@@ -112,15 +112,15 @@ export class UnsyncedWatcher implements EventBufferOwner {
     this.#budget.pendingEvents++;
   }
 
-  take(history: WatchHistory): EventBatch | UnreadBatch | undefined {
+  take(history: WatchHistory, maxBytes: number): EventBatch | UnreadBatch | undefined {
     const buffered = this.#events;
     if (buffered === undefined) return undefined;
-    const batch = this.#batches.build(buffered, 0, this.#groups.hasPrevKv(this.#group));
+    const batch = this.#batches.build(buffered, 0, this.#groups.hasPrevKv(this.#group), maxBytes);
     const { events, revision: last } = batch;
     this.#budget.takenEvents += events.length;
     if (this.nextRevision <= last) this.nextRevision = last + 1;
     this.discard();
-    // Previous values may have ended the batch early.
+    // Previous values or `maxBytes` may have ended the batch early.
     for (let i = events.length; i < buffered.length; i++) this.push(buffered[i]!);
     return { ...batch, revision: history.revision };
   }

@@ -77,8 +77,11 @@ export interface NumberedWatchers {
   open(options: WatchOptions): number;
   /** See {@link Watcher.take}. */
   take(watcher: number): WatchBatch | undefined;
-  /** Like `take`, but a revision beyond `plannedDeletes` or `plannedBytes` of the store's options is returned as a plan. */
-  takePlanned(watcher: number): WatchBatch | PlannedEvents | undefined;
+  /**
+   * Like `take`, but a revision beyond `plannedDeletes` or `plannedBytes` of the store's options is returned as a plan.
+   * @param maxBytes  of a batch with its previous values. A larger revision is a plan too, unless it is compacted.
+   */
+  takePlanned(watcher: number, maxBytes?: number): WatchBatch | PlannedEvents | undefined;
   /** See {@link Watcher.synced}. */
   isSynced(watcher: number): boolean;
   rangeOf(watcher: number): KeyRange;

@@ -109,8 +109,8 @@ export class Watchers implements NumberedWatchers, UnsyncedWatcherHost {
     }
   }
 
-  takePlanned(watcher: number): WatchBatch | PlannedEvents | undefined {
-    const batch = this.#take(watcher);
+  takePlanned(watcher: number, maxBytes: number = Infinity): WatchBatch | PlannedEvents | undefined {
+    const batch = this.#take(watcher, maxBytes);
     if (batch?.kind !== 'unread') return batch;
     const { revision, events: changes } = batch;
     const eventRevision = changes[0]!.revision;
@@ -124,21 +124,21 @@ export class Watchers implements NumberedWatchers, UnsyncedWatcherHost {
     return { kind: 'planned', revision, eventRevision, oldestRevision, range: this.rangeOf(watcher), prevKv, changes };
   }
 
-  #take(watcher: number): WatchBatch | UnreadBatch | undefined {
+  #take(watcher: number, maxBytes: number): WatchBatch | UnreadBatch | undefined {
     this.#table.set(watcher, NOTIFY_ON_DATA);
     const unsynced = this.#fromHistory.get(watcher);
-    if (unsynced !== undefined) return this.#takeFromHistory(watcher, unsynced);
+    if (unsynced !== undefined) return this.#takeFromHistory(watcher, unsynced, maxBytes);
     if (!this.#table.has(watcher, SYNCED)) return undefined;
     const queue = this.#synced.queueOf(watcher);
     if (queue?.hasEventsFor(watcher) !== true) return undefined;
-    const batch = queue.take(watcher, this.#history);
+    const batch = queue.take(watcher, this.#history, maxBytes);
     this.#table.unset(watcher, WAITING_FOR_START);
     if (queue.hasEventsFor(watcher)) this.#notifications.schedule(watcher);
     return batch;
   }
 
-  #takeFromHistory(watcher: number, unsynced: UnsyncedWatcher): WatchBatch | UnreadBatch | undefined {
-    const batch = unsynced.take(this.#history);
+  #takeFromHistory(watcher: number, unsynced: UnsyncedWatcher, maxBytes: number): WatchBatch | UnreadBatch | undefined {
+    const batch = unsynced.take(this.#history, maxBytes);
     if (batch !== undefined) this.#table.unset(watcher, WAITING_FOR_START);
     if (this.#table.has(watcher, SYNCED) && unsynced.isEmpty) this.#fromHistory.delete(watcher);
     this.#requestOrNotify(watcher);

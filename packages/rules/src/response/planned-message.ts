@@ -66,6 +66,15 @@ export class ChunkWriter {
     this.#itemBytes += this.at - start;
   }
 
+  /** Passes a field of which no byte belongs into this chunk, so that it need not be read. @returns false if one does */
+  skipField(tag: number, length: number): boolean {
+    const fieldBytes = putFieldHead(head, 0, tag, length) + length;
+    if (!this.isFull && this.#skipped < fieldBytes) return false;
+    this.#skipped -= Math.min(this.#skipped, fieldBytes);
+    this.#itemBytes += fieldBytes;
+    return true;
+  }
+
   field(tag: number, bytes: Uint8Array): void {
     this.fieldHead(tag, bytes.length);
     this.bytes(bytes);

@@ -55,14 +55,15 @@ export class PlannedResponses {
   }
 }
 
-function lengthOf({ type, encodedKv, encodedPrevKv }: EventItem): number {
-  const previousBytes = encodedPrevKv === undefined ? 0 : bytesFieldBytes(encodedPrevKv.length);
-  return (type === 'put' ? 0 : numberFieldBytes(DELETE)) + bytesFieldBytes(encodedKv.length) + previousBytes;
+function lengthOf({ type, kvBytes, prevKvBytes }: EventItem): number {
+  const previousBytes = prevKvBytes === undefined ? 0 : bytesFieldBytes(prevKvBytes);
+  return (type === 'put' ? 0 : numberFieldBytes(DELETE)) + bytesFieldBytes(kvBytes) + previousBytes;
 }
 
 function encode(event: EventItem, chunk: ChunkWriter): void {
   chunk.fieldHead(WatchResponseTag.events, lengthOf(event));
   if (event.type === 'delete') chunk.fieldHead(EventTag.type, DELETE);
-  chunk.field(EventTag.kv, event.encodedKv);
-  if (event.encodedPrevKv !== undefined) chunk.field(EventTag.prevKv, event.encodedPrevKv);
+  if (!chunk.skipField(EventTag.kv, event.kvBytes)) chunk.field(EventTag.kv, event.encodedKv);
+  if (event.prevKvBytes !== undefined && !chunk.skipField(EventTag.prevKv, event.prevKvBytes))
+    chunk.field(EventTag.prevKv, event.encodedPrevKv!);
 }

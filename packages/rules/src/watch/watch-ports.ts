@@ -72,6 +72,8 @@ export interface WatchSessionOptions {
    * end the stream on an error instead of rejecting. Absent: all events are read into memory.
    */
   writePlanned?(stream: WatchStream, responses: PlannedResponses): Promise<void>;
+  /** The most that the next response of a stream may hold. A larger revision goes to `writePlanned`. Absent: no limit. */
+  maxWholeBytes?(stream: WatchStream): number;
   /** Absent: only the send buffer of a stream holds its events back. */
   readonly pacing?: EventPacing | undefined;
   /** Why no further watcher may be created now; `undefined` if one may. */

@@ -26,7 +26,7 @@ const NO_WATCHER = -1n;
 const NOPUT = rpc.WatchCreateRequest_FilterType.NOPUT;
 const NODELETE = rpc.WatchCreateRequest_FilterType.NODELETE;
 /** What a response holds that is sent from the files. */
-const PLANNED_BYTES = 64 * 1024;
+const PLANNED_BYTES = 32 * 1024;
 const ZERO_KEY = Uint8Array.of(0);
 
 /**
@@ -320,10 +320,12 @@ export class WatchSession implements WatchConsumer {
   }
 
   #take(watcher: number): WatchBatch | PlannedEvents | undefined {
-    const { watchIds, writePlanned } = this.#options;
+    const { watchIds, writePlanned, maxWholeBytes } = this.#options;
     try {
       const batch =
-        writePlanned === undefined ? this.#storeWatchers.take(watcher) : this.#storeWatchers.takePlanned(watcher);
+        writePlanned === undefined
+          ? this.#storeWatchers.take(watcher)
+          : this.#storeWatchers.takePlanned(watcher, maxWholeBytes?.(this.#stream));
       if (batch?.kind === 'compacted') this.#remove(watchIds.idOf(watcher), watcher);
       else if (batch !== undefined) watchIds.setFlag(watcher, ACTIVE);
       return batch;
