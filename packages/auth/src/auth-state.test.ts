@@ -103,3 +103,17 @@ it('rejects credentials and names that are not text, and changes nothing', () =>
   expect(() => state.addRole(undefined as never)).toThrow('the name of a role must be a string');
   expect(state.content()).toEqual(before);
 });
+
+it('users that share a role share the memory of its permissions', () => {
+  const auth = new AuthState();
+  const permissions = Array.from({ length: 1000 }, (_, i) => ({ type: 'read', key: `${i}/`, rangeEnd: '' }) as const);
+  const users = Array.from({ length: 2000 }, (_, i) => ({
+    ...{ name: `user ${i}`, passwordHash: '', noPassword: true },
+    roles: ['app', `own ${i}`],
+  }));
+  const roles = [{ name: 'app', permissions }, ...users.map(({ roles }) => ({ name: roles[1]!, permissions: [] }))];
+  auth.restore({ enabled: true, revision: 1, users, roles });
+  const before = process.memoryUsage().heapUsed;
+  for (const { name } of users) auth.checkPermission({ user: name, revision: 1 }, 'read', { start: '7/', end: '7/\0' });
+  expect(process.memoryUsage().heapUsed - before).toBeLessThan(40e6);
+});

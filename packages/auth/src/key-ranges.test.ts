@@ -23,6 +23,18 @@ it('covers a range if and only if every key is covered', () =>
     { numRuns: 2000 },
   ));
 
+it('several sets cover what their union covers', () =>
+  fc.assert(
+    fc.property(fc.array(fc.array(range, { maxLength: 3 }), { maxLength: 4 }), range, (sets, asked) => {
+      const keys = KEYS.filter((key) => has(asked, key));
+      fc.pre(keys.length > 0);
+      const expected = keys.every((key) => sets.flat().some((one) => has(one, key)));
+      const separate = sets.map((ranges) => new KeyRanges(ranges));
+      expect(KeyRanges.cover(separate, asked)).toBe(expected);
+    }),
+    { numRuns: 2000 },
+  ));
+
 it('covers a range that is marked as a single key if it covers the unmarked one', () =>
   fc.assert(
     fc.property(fc.array(range, { maxLength: 8 }), point, (ranges, key) => {

@@ -336,6 +336,30 @@ describe('a client that never reads', () => {
     expect(dropped.length).toBe(1);
   });
 
+  it('counts as stalled after a second, and is then closed before one that holds more', async () => {
+    const clock = new ManualClock();
+    const calls: UnaryCall[] = [];
+    const one = await serving(
+      { '/t.T/Big': unary((each) => void calls.push(each)) },
+      { clock, limits: { maxQueuedBytesOfAll: 3_000_000, maxIterationMs: Number.POSITIVE_INFINITY } },
+    );
+    const ask = async (bytes: number): Promise<void> => {
+      const before = calls.length;
+      new Raw(one.port).socket.write(Buffer.concat([HELLO, call(1, '/t.T/Big')]));
+      await until(() => calls.length > before);
+      calls[before]!.respond(Buffer.alloc(bytes));
+      await new Promise(setImmediate);
+    };
+    open.push(() => one.sockets.map((socket) => socket.destroy()));
+    await ask(1_000_000);
+    expect(one.server.stalledBytes).toBe(0);
+    await clock.advance(2000);
+    expect(one.server.stalledBytes).toBe(1_000_005 - 65_535);
+    await ask(2_500_000);
+    expect([calls.length, one.sockets.map(({ destroyed }) => destroyed)]).toEqual([2, [true, false]]);
+    expect(one.server.stalledBytes).toBe(0);
+  });
+
   it('is not read from while it keeps sending', async () => {
     const { sockets, port } = await serving(echo, {
       limits: { maxPings: Number.POSITIVE_INFINITY, minPingIntervalMs: 0, permitPingWithoutStream: true },

@@ -109,6 +109,16 @@ describe('a message from a source', () => {
     expect(peer.shared.queued.used).toBe(0);
   });
 
+  it('is read in small blocks while other connections wait for many', async () => {
+    const lengths = [0, 2 ** 30].map((readingBytes) => {
+      const { peer, call } = opened();
+      peer.shared.reading.reserve(readingBytes);
+      void call.respondFrom({ byteLength: LONG.length, read: () => new Promise(() => {}) });
+      return peer.shared.reading.used - readingBytes;
+    });
+    expect(lengths).toEqual([65_535 - 5, 15 * 1024 - 5]);
+  });
+
   it('is reset at the deadline', async () => {
     const { peer, call, exchange } = opened([['grpc-timeout', '300m']]);
     void call.respondFrom({ byteLength: 10, read: () => new Promise(() => {}) });

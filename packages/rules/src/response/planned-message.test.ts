@@ -245,6 +245,7 @@ const watches = fc.record({
   prevKv: fc.boolean(),
   isBehind: fc.boolean(),
   takesPlans: fc.nat(3).map((n) => n < 3),
+  maxBytes: fc.constantFrom(0, 500, Number.POSITIVE_INFINITY),
   fragmentBytes: fc.constantFrom(300, 30_000, Number.POSITIVE_INFINITY),
 });
 
@@ -254,7 +255,7 @@ it('a watcher gets the events of the model, synced or not, in fragments or not',
       settings,
       txns,
       watches,
-      async (set, txn, { range, prevKv, isBehind, takesPlans, fragmentBytes }) => {
+      async (set, txn, { range, prevKv, isBehind, takesPlans, maxBytes, fragmentBytes }) => {
         const twins = await Twins.open(set);
         const { store, model, clock } = twins;
         const startRevision = store.revision + 1;
@@ -270,7 +271,7 @@ it('a watcher gets the events of the model, synced or not, in fragments or not',
               prevKv && now?.createRevision !== startRevision ? model.state(startRevision - 1).get(key) : undefined,
           }));
         for (let i = 0; i < 10; i++) await clock.advance(1);
-        const batch = takesPlans ? store.watchers.takePlanned(watcher) : store.watchers.take(watcher);
+        const batch = takesPlans ? store.watchers.takePlanned(watcher, maxBytes) : store.watchers.take(watcher);
         const responses: rpc.WatchResponse[] = [];
         if (batch?.kind === 'planned') {
           const reader = store.planned.reader(batch.oldestRevision);
@@ -297,6 +298,41 @@ it('a watcher gets the events of the model, synced or not, in fragments or not',
     ),
     { numRuns: 100 },
   ));
+
+it('a batch has at most the bytes that are asked for, and the batches and plans together have all revisions', () =>
+  fc.assert(
+    fc.asyncProperty(
+      fc.array(fc.tuple(fc.nat(2), values), { minLength: 1, maxLength: 12 }),
+      fc.record({ prevKv: fc.boolean(), isBehind: fc.boolean(), maxBytes: fc.constantFrom(400, 1000, 30_000) }),
+      async (puts, { prevKv, isBehind, maxBytes }) => {
+        const clock = new ManualClock();
+        const store = await MvccStore.open({ backend: await openMemoryBackend({ clock }), clock });
+        const write = () => puts.map(([key, value]) => store.put(keyOf(key), value).revision);
+        const before = isBehind ? write() : undefined;
+        const watcher = store.watchers.open({ range: all(), prevKv, startRevision: 2 });
+        const expected = before ?? write();
+        const revisions: number[] = [];
+        for (const _ of puts) {
+          for (let i = 0; i < 5; i++) await clock.advance(1);
+          const batch = store.watchers.takePlanned(watcher, maxBytes);
+          if (batch?.kind === 'planned') revisions.push(batch.eventRevision);
+          if (batch?.kind !== 'events') continue;
+          revisions.push(...batch.events.map((event) => event.kv.modRevision));
+          const parts = batch.events.flatMap((event) => [event.encodedKv, event.encodedPrevKv ?? EMPTY]);
+          expect(concat(parts).length).toBeLessThanOrEqual(maxBytes);
+        }
+        expect(revisions).toEqual(expected);
+      },
+    ),
+  ));
+
+it('a large event that is buffered is delivered although it was compacted', async () => {
+  const { store } = await Twins.open({ cacheBytes: 0, maxWholeBytes: 0, chunkBytes: 7, meanwhile: [] });
+  const watcher = store.watchers.open({ range: single('large') });
+  const { revision } = store.put('large', new Uint8Array(1000));
+  store.compact(store.put('later', EMPTY).revision);
+  expect(store.watchers.takePlanned(watcher, 100)).toMatchObject({ kind: 'events', revision });
+});
 
 it('a watcher whose run of deletes is compacted before it is taken ends as compacted', async () => {
   const twins = await Twins.open({ cacheBytes: 0, maxWholeBytes: 0, chunkBytes: 7, meanwhile: [] });

@@ -31,6 +31,8 @@ export class GrpcListener {
   onEnd: (path: string, details: string) => void = () => {};
   /** Called with each response that was built in memory. */
   onWhole: (path: string, message: Uint8Array) => void = () => {};
+  /** What every third stream may hold of a response, as if memory were short. */
+  shortStreamBytes: number = Number.POSITIVE_INFINITY;
 
   constructor(process: Process) {
     this.#process = process;
@@ -114,7 +116,10 @@ export class GrpcListener {
       return void method.handle(call);
     }
     const requests = new Inbox<Uint8Array>();
-    const call = new InProcessStreamCall(about, [].values(), async () => (await requests.take())?.values());
+    const maxWholeBytes = id % 3 === 0 ? this.shortStreamBytes : Number.POSITIVE_INFINITY;
+    const call = new InProcessStreamCall({ ...about, maxWholeBytes }, [].values(), async () =>
+      (await requests.take())?.values(),
+    );
     const endCall = call.end.bind(call);
     call.end = (code, details = '') => {
       this.onEnd(path, details);

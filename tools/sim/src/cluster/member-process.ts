@@ -82,6 +82,7 @@ export class MemberProcess {
       },
       close: () => this.#closeListeners(),
     });
+    this.clients.shortStreamBytes = limits.responses!.maxWholeBytes;
     this.clients.onWhole = (path, message) => {
       const excess = excessOf(path, message, limits.responses!.maxWholeBytes);
       if (excess !== undefined) process.host.world.fail('bounded memory', `${process.host.name} holds ${excess}`);
