@@ -8,21 +8,27 @@ const CHUNK_BYTES = 64 * 1024;
 /** So many responses are read at a time. The others hold no buffer. */
 const MAX_READS = 8;
 
-/** Converts large responses to JSON. All of them together get one chunk in each event-loop iteration. */
+/** Converts large responses to JSON. All of them together get `CHUNK_BYTES` in each event-loop iteration. */
 export class JsonConverter {
   readonly #turns = new Semaphore(1);
   readonly #reads = new Semaphore(MAX_READS);
   readonly #freeBuffers: Uint8Array[] = [];
   readonly #clock: Clock;
   readonly #chunkBytes: number;
+  /** Converted since the last pause. */
+  #turnBytes: number = CHUNK_BYTES;
 
   constructor(clock: Clock, maxChunkBytes: number = CHUNK_BYTES) {
     this.#clock = clock;
     this.#chunkBytes = Math.min(Math.ceil(maxChunkBytes), CHUNK_BYTES);
   }
 
-  /** The JSON of a response, as the client reads it. @throws RpcError if the call fails meanwhile: the body is incomplete */
-  async *chunks(type: string, response: LargeResponse): AsyncGenerator<Uint8Array> {
+  /**
+   * The JSON of a response, as the client reads it.
+   * @param sentBytes  what the call has got before
+   * @throws RpcError if the call fails meanwhile: the body is incomplete
+   */
+  async *chunks(type: string, response: LargeResponse, sentBytes = 0): AsyncGenerator<Uint8Array> {
     const transcoder = new JsonTranscoder(type, response.byteLength);
     /** What was read, and could not be converted yet. */
     let rest: Uint8Array = EMPTY;
@@ -34,17 +40,29 @@ export class JsonConverter {
       const length = rest.length + (await read(response, buffer.subarray(rest.length)));
       if (length === rest.length) return undefined;
       // The scheduler of the reads does not count the conversion.
-      await this.#turns.run(() => pause(this.#clock, 0));
+      await this.#turns.run(() => this.#takeTurn(length));
+      sentBytes += length;
       const { text, usedBytes } = transcoder.convert(buffer.subarray(0, length));
       rest = copy(buffer.subarray(usedBytes, length));
       if (buffer.length === this.#chunkBytes) this.#freeBuffers.push(buffer);
       return Buffer.from(text);
     };
-    for (let json = await this.#reads.run(convertNext); json !== undefined; json = await this.#reads.run(convertNext)) {
+    // Calls that have got about as much share a turn, so that a new one does not wait behind many long ones.
+    const next = (): Promise<Uint8Array | undefined> =>
+      this.#reads.run(convertNext, { owner: Math.floor(Math.log2(1 + sentBytes / CHUNK_BYTES)) });
+    for (let json = await next(); json !== undefined; json = await next()) {
       if (json.length > 0) yield json;
       // A response that waits for its turn must not keep the chunk.
       json = undefined;
     }
+  }
+
+  async #takeTurn(bytes: number): Promise<void> {
+    if (this.#turnBytes + bytes > CHUNK_BYTES) {
+      await pause(this.#clock, 0);
+      this.#turnBytes = 0;
+    }
+    this.#turnBytes += bytes;
   }
 }
 

@@ -20,6 +20,8 @@ export class ResponseLines implements AsyncIterableIterator<Uint8Array, undefine
   #first: Outcome | LargeResponse | undefined;
   #large: AsyncIterator<Uint8Array> | undefined;
   #isDone = false;
+  /** Of the large responses so far. */
+  #sentBytes = 0;
 
   constructor(first: Outcome | LargeResponse, options: ResponseLinesOptions) {
     this.#first = first;
@@ -58,7 +60,8 @@ export class ResponseLines implements AsyncIterableIterator<Uint8Array, undefine
     this.#first = undefined;
     if (next instanceof Uint8Array) return line({ result: toJson(type, next) });
     if (next instanceof LargeResponse) {
-      this.#large = converter.chunks(type, next);
+      this.#large = converter.chunks(type, next, this.#sentBytes);
+      this.#sentBytes += next.byteLength;
       return Buffer.from('{"result":');
     }
     await this.return();

@@ -46,7 +46,6 @@ export async function loadTables(context: StartContext, storage: MemberStorage):
       ...dependencies.limits?.mvcc,
       watch: {
         backlogMaxBytes: dependencies.shares.events,
-        batchMaxBytes: dependencies.shares.eventBatch,
         plannedDeletes: PLANNED_DELETES,
         plannedBytes: dependencies.limits?.responses?.maxWholeBytes ?? MAX_WHOLE_BYTES,
         ...dependencies.limits?.mvcc?.watch,

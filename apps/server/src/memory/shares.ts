@@ -28,15 +28,13 @@ export interface MemoryShares {
   readonly responses: number;
   /** One response that the gateway converts whole, which takes five times its size. Longer ones are converted in chunks. */
   readonly jsonResponse: number;
-  /** The events of several revisions in one response. */
-  readonly eventBatch: number;
   /** Send buffers that are kept for reuse. */
   readonly freeBuffers: number;
   /** The young generation of V8's heap. */
   readonly youngGeneration: number;
 }
 
-/** How many snapshots clients get at a time. */
+/** How many snapshots clients get at a time, also while memory is short. */
 export function maxSnapshotsOf(budgetBytes: number = Number.POSITIVE_INFINITY): number {
   return Math.max(1, Math.floor(budgetBytes / (128 * MIB)));
 }
@@ -63,7 +61,6 @@ export function sharesOf(budgetBytes: number = Number.POSITIVE_INFINITY): Memory
     // Clients can keep it full, and writes must go on beside it.
     responses: share(2, 32, 1024, 192 * MIB),
     jsonResponse: share(1024, 1 / 8, 1, 0),
-    eventBatch: share(1024, 1 / 16, 1),
     freeBuffers: share(64, 2, 16),
     youngGeneration: share(32, 4, 32),
   };

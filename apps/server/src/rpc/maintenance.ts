@@ -19,6 +19,8 @@ export interface MaintenanceOptions {
   readonly status?: ServingStatus | undefined;
   /** How many snapshots clients get at a time. Default: any number. */
   readonly maxSnapshots?: number;
+  /** Whether more snapshots fit than `maxSnapshots`. Default: no. */
+  hasSpareMemory?(): boolean;
   /** Resolves when no compaction is running. Default: at once. */
   compacted?(): Promise<void>;
   /** The limits that clients can reach, and their usage. */
@@ -53,6 +55,7 @@ export function maintenanceService(
     compacted,
     hasInvalidCertificateFiles,
     maxSnapshots = Number.POSITIVE_INFINITY,
+    hasSpareMemory,
   }: MaintenanceOptions,
 ): Service {
   const downgrades = new Downgrades({
@@ -60,7 +63,7 @@ export function maintenanceService(
     readBarrier: () => member.consensus.readBarrier(),
     setDowngrade: (downgrade) => member.consensus.setDowngrade(downgrade),
   });
-  const snapshots = new SnapshotQueue(maxSnapshots, clock, logger);
+  const snapshots = new SnapshotQueue(maxSnapshots, clock, logger, hasSpareMemory);
   const hashes = new Semaphore(MAX_HASHES);
   const hashFor = <T>(call: Call, compute: () => Promise<T>): Promise<T> =>
     hashes.run(async () => {

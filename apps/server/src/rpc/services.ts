@@ -93,6 +93,7 @@ export function createServices(
       clock,
       logger,
       maxSnapshots: maxSnapshotsOf(options.limits.memoryBudgetBytes),
+      hasSpareMemory: () => (member.memory?.spareBytes ?? 1) > 0,
       status: pausesForDefrag ? status : undefined,
       compacted: () => plans.holds.awaitCompaction(member.store.compacted()),
       limits: () => limitUsage(limits, member, openCalls),

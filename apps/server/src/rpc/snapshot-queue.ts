@@ -5,6 +5,8 @@ import type { StreamCall } from './service.js';
 
 /** For this long a client may read nothing of its snapshot while others wait. */
 const MAX_STALL_MS = 30_000;
+/** While memory is plentiful, so many times as many snapshots run. */
+const SPARE_FACTOR = 4;
 
 type Call = Pick<StreamCall<never, never>, 'cancelled' | 'peer' | 'drained' | 'stream'>;
 
@@ -13,16 +15,21 @@ export class SnapshotQueue {
   readonly #running: Semaphore;
   readonly #clock: Clock;
   readonly #logger: Logger;
+  readonly #hasSpareMemory: () => boolean;
 
-  constructor(maxSnapshots: number, clock: Clock, logger: Logger) {
-    this.#running = new Semaphore(maxSnapshots);
+  constructor(maxSnapshots: number, clock: Clock, logger: Logger, hasSpareMemory: () => boolean = () => false) {
+    this.#running = new Semaphore(SPARE_FACTOR * maxSnapshots);
+    this.#hasSpareMemory = hasSpareMemory;
     this.#clock = clock;
     this.#logger = logger;
   }
 
   /** Calls `send` in the turn of the call, unless it is cancelled by then. */
   run(call: Call, send: () => Promise<void>): Promise<void> {
-    return this.#running.run(async () => (call.cancelled ? undefined : send()));
+    const weight = this.#hasSpareMemory() ? 1 : SPARE_FACTOR;
+    const sent = this.#running.run(async () => (call.cancelled ? undefined : send()), { weight });
+    if (this.#running.hasWaiters) this.#logger.warn('a snapshot waits for the memory of others', { remote: call.peer });
+    return sent;
   }
 
   /** Waits until the client has read what was sent, or ends its call in favour of those that wait. */

@@ -1,7 +1,7 @@
 import type { ServerResponse } from 'node:http';
 
 /** A TLS socket keeps a buffer for its longest write until it is closed. This fits the one that it has in any case. */
-const TLS_SLICE_BYTES = 16_000;
+export const TLS_SLICE_BYTES = 16_000;
 
 /** Whether a body of this length must be written in slices, which {@link pump} does. */
 export function needsSlices(response: ServerResponse, bytes: number): boolean {

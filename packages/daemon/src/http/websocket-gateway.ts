@@ -2,6 +2,7 @@ import { on } from 'node:events';
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { type WebSocket, WebSocketServer } from 'ws';
+import { TLS_SLICE_BYTES } from './pump.js';
 import type { HttpRequest, HttpResponse, StreamedHttpResponse } from './response.js';
 
 /** Handles a WebSocket connection as a request with an open-ended body. */
@@ -48,7 +49,12 @@ export class WebSocketGateway {
   }
 }
 
-async function serve(client: WebSocket, { url = '', headers }: IncomingMessage, handle: HandleRequest): Promise<void> {
+async function serve(
+  client: WebSocket,
+  { url = '', headers, socket }: IncomingMessage,
+  handle: HandleRequest,
+): Promise<void> {
+  const frameBytes = 'encrypted' in socket ? TLS_SLICE_BYTES : Number.POSITIVE_INFINITY;
   const disconnected = new AbortController();
   client.once('close', () => disconnected.abort());
   const messages = on(client, 'message', { close: ['close'], highWaterMark: MAX_BUFFERED_MESSAGES });
@@ -62,21 +68,28 @@ async function serve(client: WebSocket, { url = '', headers }: IncomingMessage, 
   if (first.done === true) return;
   const request = { method: 'POST', url, headers: { ...bearerTokenOf(headers), ...headers }, body: first.value, more };
   const { body } = await handle({ ...request, signal: disconnected.signal });
-  if (typeof body === 'string' || body instanceof Uint8Array) await send(client, Buffer.from(body), true);
+  if (typeof body === 'string' || body instanceof Uint8Array) await send(client, Buffer.from(body), true, frameBytes);
   else {
     let endsLine = true;
     for await (const chunk of body) {
       endsLine = chunk.at(-1) === LINE_END;
-      await send(client, chunk, endsLine);
+      await send(client, chunk, endsLine, frameBytes);
     }
-    if (!endsLine) await send(client, new Uint8Array(0), true);
+    if (!endsLine) await send(client, new Uint8Array(0), true, frameBytes);
   }
   client.close(1000);
 }
 
 /** Resolves when the bytes are written to the socket. @param fin  whether they end their message */
-function send(client: WebSocket, line: Uint8Array, fin: boolean): Promise<void> {
-  const text = line.at(-1) === LINE_END ? line.subarray(0, -1) : line;
+async function send(client: WebSocket, line: Uint8Array, fin: boolean, frameBytes: number): Promise<void> {
+  let text = line.at(-1) === LINE_END ? line.subarray(0, -1) : line;
+  for (; text.length > frameBytes; text = text.subarray(frameBytes)) {
+    await sendFrame(client, text.subarray(0, frameBytes), false);
+  }
+  await sendFrame(client, text, fin);
+}
+
+function sendFrame(client: WebSocket, text: Uint8Array, fin: boolean): Promise<void> {
   return new Promise((resolve, reject) => {
     client.send(text, { binary: false, fin }, (error) => (error == null ? resolve() : reject(error)));
   });

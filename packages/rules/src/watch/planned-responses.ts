@@ -18,6 +18,8 @@ export interface PlannedResponsesOptions {
 /** The responses with the events of one large revision: a single one, or its fragments. */
 export class PlannedResponses {
   readonly reader: PlanReader;
+  /** Of the puts. A watcher that is behind has read them into memory to get here. */
+  readonly putBytes: number;
   readonly #options: PlannedResponsesOptions;
   /** The first is one response ahead of the second. */
   readonly #measured: Cursor<EventItem>;
@@ -26,6 +28,8 @@ export class PlannedResponses {
   constructor(planned: PlannedEvents, options: PlannedResponsesOptions) {
     this.reader = options.reader;
     this.#options = options;
+    const puts = planned.changes.filter(({ type }) => type === 'put');
+    this.putBytes = puts.reduce((sum, put) => sum + put.withoutPrevious().encodedKv.length, 0);
     this.#measured = options.reader.events(planned);
     this.#sent = options.reader.events(planned);
   }

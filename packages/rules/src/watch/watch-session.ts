@@ -370,7 +370,7 @@ export class WatchSession implements WatchConsumer {
 function heldBytes(response: Response): number {
   if (response instanceof EventsResponse) return response.byteLength;
   if (response instanceof EncodedParts) return response.parts.reduce((sum, { length }) => sum + length, 0);
-  return response instanceof PlannedResponses ? PLANNED_BYTES : 0;
+  return response instanceof PlannedResponses ? Math.max(PLANNED_BYTES, response.putBytes) : 0;
 }
 
 function mayRead(caller: Caller, range: KeyRange): void {
