@@ -28,6 +28,19 @@ it('responses take turns with their chunks, and one that is not read delays no o
   expect(new Set(times).size).toBe(times.length);
 });
 
+it('many messages of streams are spread over iterations, and a short one does not wait for the long ones', async () => {
+  const clock = new ManualClock();
+  const converter = new JsonConverter({
+    after: (_: number, callback: () => void) => clock.after(1, callback),
+  } as never);
+  const timeOf = (bytes: number): Promise<number> => converter.turnFor(bytes).then(() => clock.monotonic());
+  const startMs = clock.monotonic();
+  const [long, short] = [Array.from({ length: 100 }, () => timeOf(16_000)), timeOf(100)];
+  for (let i = 0; i < 30; i++) await clock.advance(1);
+  expect(new Set(await Promise.all(long)).size).toBe(25);
+  expect((await short) - startMs).toBe(1);
+});
+
 it('converts a string that is longer than a chunk', async () => {
   const roles = ['a', 'b'.repeat(200_000), 'c'];
   const bytes = rpc.AuthRoleListResponse.encode(rpc.AuthRoleListResponse.fromPartial({ roles })).finish();

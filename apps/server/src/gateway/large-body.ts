@@ -7,8 +7,10 @@ import type { LargeResponse } from '../rpc/large-response.js';
 const CHUNK_BYTES = 64 * 1024;
 /** So many responses are read at a time. The others hold no buffer. */
 const MAX_READS = 8;
+/** Unlike `Buffer.from`, it uses no shared slab, which a chunk that waits for its client would keep in memory. */
+const UTF8 = new TextEncoder();
 
-/** Converts large responses to JSON. All of them together get `CHUNK_BYTES` in each event-loop iteration. */
+/** Converts large responses to JSON, and paces the conversion of streams. All of them together get `CHUNK_BYTES` in each event-loop iteration. */
 export class JsonConverter {
   readonly #turns = new Semaphore(1);
   readonly #reads = new Semaphore(MAX_READS);
@@ -40,12 +42,12 @@ export class JsonConverter {
       const length = rest.length + (await read(response, buffer.subarray(rest.length)));
       if (length === rest.length) return undefined;
       // The scheduler of the reads does not count the conversion.
-      await this.#turns.run(() => this.#takeTurn(length));
+      await this.turnFor(length);
       sentBytes += length;
       const { text, usedBytes } = transcoder.convert(buffer.subarray(0, length));
       rest = copy(buffer.subarray(usedBytes, length));
       if (buffer.length === this.#chunkBytes) this.#freeBuffers.push(buffer);
-      return Buffer.from(text);
+      return UTF8.encode(text);
     };
     // Calls that have got about as much share a turn, so that a new one does not wait behind many long ones.
     const next = (): Promise<Uint8Array | undefined> =>
@@ -55,6 +57,11 @@ export class JsonConverter {
       // A response that waits for its turn must not keep the chunk.
       json = undefined;
     }
+  }
+
+  /** Resolves when so many bytes may be converted. Messages of about the same length share a turn. */
+  turnFor(bytes: number): Promise<void> {
+    return this.#turns.run(() => this.#takeTurn(bytes), { owner: Math.clz32(bytes) });
   }
 
   async #takeTurn(bytes: number): Promise<void> {

@@ -22,6 +22,8 @@ export class ResponseLines implements AsyncIterableIterator<Uint8Array, undefine
   #isDone = false;
   /** Of the large responses so far. */
   #sentBytes = 0;
+  /** Of the last response, if it was converted without a turn. */
+  #unpaidBytes = 0;
 
   constructor(first: Outcome | LargeResponse, options: ResponseLinesOptions) {
     this.#first = first;
@@ -56,9 +58,16 @@ export class ResponseLines implements AsyncIterableIterator<Uint8Array, undefine
       this.#large = undefined;
       return Buffer.from('}\n');
     }
+    // Node accepts one connection in each event-loop iteration, so many busy streams must not make these long. A stream
+    // waits after its line, when it holds none.
+    if (this.#unpaidBytes > 0) await converter.turnFor(this.#unpaidBytes);
+    this.#unpaidBytes = 0;
     const next = this.#first ?? (await call.nextUnread());
     this.#first = undefined;
-    if (next instanceof Uint8Array) return line({ result: toJson(type, next) });
+    if (next instanceof Uint8Array) {
+      this.#unpaidBytes = next.length;
+      return line({ result: toJson(type, next) });
+    }
     if (next instanceof LargeResponse) {
       this.#large = converter.chunks(type, next, this.#sentBytes);
       this.#sentBytes += next.byteLength;

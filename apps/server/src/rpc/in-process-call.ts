@@ -111,7 +111,7 @@ export class InProcessUnaryCall extends InProcessCall implements UnaryCall {
 }
 
 /** Unread response bytes from which on the handler must wait. */
-const HIGH_WATER_BYTES = 16 * 1024;
+const HIGH_WATER_BYTES = 4 * 1024;
 /** Status of a call that its caller has cancelled. */
 const CANCELLED: Status = { code: errors.GrpcCode.Canceled, details: 'context canceled' };
 

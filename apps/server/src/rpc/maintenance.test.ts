@@ -3,7 +3,7 @@ import { ManualClock } from '@kontiki/std/testing';
 import { expect, it } from 'vitest';
 import { maintenanceService } from './maintenance.js';
 
-function setUp() {
+function setUp(hasSpareMemory = false) {
   const clock = new ManualClock();
   const open = { snapshots: 0, hashes: 0 };
   const hashed = new Deferred<void>();
@@ -26,7 +26,13 @@ function setUp() {
       },
     },
   };
-  const options = { clock, logger: noopLogger, limits: () => [], maxSnapshots: 2 };
+  const options = {
+    clock,
+    logger: noopLogger,
+    limits: () => [],
+    maxSnapshots: 2,
+    hasSpareMemory: () => hasSpareMemory,
+  };
   const { handlers } = maintenanceService(member as never, options);
   const call = (name: string, ...args: object[]) => (handlers[name] as (...all: object[]) => Promise<void>)(...args);
   /** A client that reads nothing until `read` is called. */
@@ -55,6 +61,13 @@ it('snapshots beyond the limit wait, and open nothing', async () => {
   clients[2]!.cancelled = true;
   for (const client of clients) client.read();
   await expect.poll(() => [open.snapshots, ...clients.map(({ messages }) => messages)]).toEqual([0, 2, 2, 0, 2, 2]);
+});
+
+it('with spare memory four times as many snapshots run', async () => {
+  const { clock, open, snapshot } = setUp(true);
+  for (let i = 0; i < 10; i++) snapshot();
+  await clock.advance(1);
+  expect(open.snapshots).toBe(8);
 });
 
 it('a client that reads nothing loses its snapshot only if others wait', async () => {

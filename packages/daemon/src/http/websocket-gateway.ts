@@ -1,4 +1,3 @@
-import { on } from 'node:events';
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { type WebSocket, WebSocketServer } from 'ws';
@@ -57,13 +56,7 @@ async function serve(
   const frameBytes = 'encrypted' in socket ? TLS_SLICE_BYTES : Number.POSITIVE_INFINITY;
   const disconnected = new AbortController();
   client.once('close', () => disconnected.abort());
-  const messages = on(client, 'message', { close: ['close'], highWaterMark: MAX_BUFFERED_MESSAGES });
-  const more: AsyncIterator<Uint8Array, undefined> = {
-    async next() {
-      const { done, value } = await messages.next();
-      return done === true ? { done, value: undefined } : { done: false, value: value[0] };
-    },
-  };
+  const more = messagesOf(client);
   const first = await more.next();
   if (first.done === true) return;
   const request = { method: 'POST', url, headers: { ...bearerTokenOf(headers), ...headers }, body: first.value, more };
@@ -71,13 +64,46 @@ async function serve(
   if (typeof body === 'string' || body instanceof Uint8Array) await send(client, Buffer.from(body), true, frameBytes);
   else {
     let endsLine = true;
-    for await (const chunk of body) {
-      endsLine = chunk.at(-1) === LINE_END;
-      await send(client, chunk, endsLine, frameBytes);
+    const chunks = body[Symbol.asyncIterator]();
+    // A loop of `for await` would keep the last chunk while it waits for the next.
+    const sendNext = async (): Promise<boolean> => {
+      const { done, value } = await chunks.next();
+      if (done === true) return false;
+      endsLine = value.at(-1) === LINE_END;
+      await send(client, value, endsLine, frameBytes);
+      return true;
+    };
+    try {
+      while (await sendNext());
+    } finally {
+      await chunks.return?.();
     }
     if (!endsLine) await send(client, new Uint8Array(0), true, frameBytes);
   }
   client.close(1000);
+}
+
+/** The messages of a client until it closes. Node's `events.on` would take 32 KiB for each connection. */
+function messagesOf(client: WebSocket): AsyncIterator<Uint8Array, undefined> {
+  const messages: Uint8Array[] = [];
+  let isClosed = false;
+  let wake = (): void => {};
+  client.on('message', (message: Buffer) => {
+    if (messages.push(message) > MAX_BUFFERED_MESSAGES) client.pause();
+    wake();
+  });
+  client.once('close', () => {
+    isClosed = true;
+    wake();
+  });
+  return {
+    async next() {
+      while (messages.length === 0 && !isClosed) await new Promise<void>((resolve) => (wake = resolve));
+      const value = messages.shift();
+      if (messages.length === 0 && client.isPaused) client.resume();
+      return value === undefined ? { done: true, value } : { done: false, value };
+    },
+  };
 }
 
 /** Resolves when the bytes are written to the socket. @param fin  whether they end their message */
