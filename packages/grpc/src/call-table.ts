@@ -342,9 +342,8 @@ export class CallTable implements CallConnection {
 
   isQueueFull(queuedBytes: number): boolean {
     if (queuedBytes === 0) return false;
-    const { streamHighWaterBytes, maxQueuedBytes } = this.#limits;
     const { queued } = this.sender.data;
-    return queuedBytes > streamHighWaterBytes || queued.used * 2 > maxQueuedBytes || queued.isCrowded;
+    return queuedBytes > this.#limits.streamHighWaterBytes || queued.isAbove(1 / 2) || queued.isCrowded;
   }
 
   sendWindowUpdate(call: ServerStream, bytes: number): void {
