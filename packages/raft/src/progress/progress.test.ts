@@ -69,6 +69,14 @@ describe('the progress of a follower', () => {
     expect(p).toMatchObject({ state: 'probe', next: 31, paused: false });
   });
 
+  it('a late rejection of a probe does not undo a snapshot at the same index', () => {
+    const p = progress(31);
+    expect(p.rejected(30, 0)).toBe(true);
+    p.becomeSnapshot(30);
+    expect(p.rejected(30, 0)).toBe(false);
+    expect(p).toMatchObject({ state: 'snapshot', next: 31 });
+  });
+
   it('a failed snapshot returns to the last known match', () => {
     const p = progress();
     p.accepted(4);

@@ -112,8 +112,8 @@ export class Progress {
       this.becomeProbe();
       return true;
     }
-    // While probing, only the reply to the last append counts.
-    if (this.next - 1 !== rejected) return false;
+    // While probing, only the reply to the last append counts. No append follows a pending snapshot: the reply is older.
+    if (this.state === 'snapshot' || this.next - 1 !== rejected) return false;
     this.next = Math.max(Math.min(rejected, hint + 1), this.match + 1);
     this.probeSent = false;
     this.unansweredProbes = 0;
