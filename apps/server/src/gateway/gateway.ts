@@ -13,12 +13,12 @@ import type { Clock } from '@kontiki/std';
 import { type CallMetadata, InProcessStreamCall, InProcessUnaryCall, type Outcome } from '../rpc/in-process-call.js';
 import { LargeResponse } from '../rpc/large-response.js';
 import { withoutCertificateLogins } from './certificate-logins.js';
-import { encodedChunks, JsonConverter } from './large-body.js';
+import { encodedChunks, JsonConverter, type JsonConverterOptions } from './large-body.js';
 import { metadataOf, timeoutMsOf } from './metadata.js';
 import { parseRequests, readNextRequests } from './parse-requests.js';
 import { errorLine, ResponseLines } from './response-lines.js';
 
-export interface GatewayOptions {
+export interface GatewayOptions extends Pick<JsonConverterOptions, 'freeBytes'> {
   /** The methods of the gRPC server by path. They apply the same checks to calls from here. */
   readonly methods: ReadonlyMap<string, Method>;
   /** Limit of a request message, encoded for gRPC. */
@@ -64,7 +64,7 @@ class Gateway {
 
   constructor(options: GatewayOptions) {
     this.#options = options;
-    this.#converter = new JsonConverter(options.clock, options.maxWholeBytes * STREAM_SHARE);
+    this.#converter = new JsonConverter(options.clock, { ...options, maxChunkBytes: options.maxWholeBytes * STREAM_SHARE });
     const { maxReceiveBytes } = options;
     const maxBodyBytes = maxJsonBytes(maxReceiveBytes);
     const tooLarge = errorResponse(

@@ -7,30 +7,45 @@ import type { LargeResponse } from '../rpc/large-response.js';
 const CHUNK_BYTES = 64 * 1024;
 /** So many responses are read at a time. The others hold no buffer. */
 const MAX_READS = 8;
+/** The conversion may make garbage of the free memory in this time. Several collections fit into it. */
+const FILL_MS = 1000;
+const MAX_PAUSE_MS = 30;
 /** Unlike `Buffer.from`, it uses no shared slab, which a chunk that waits for its client would keep in memory. */
 const UTF8 = new TextEncoder();
 
-/** Converts large responses to JSON, and paces the conversion of streams. All of them together get `CHUNK_BYTES` in each event-loop iteration. */
+export interface JsonConverterOptions {
+  readonly maxChunkBytes?: number;
+  /** What is left of the budget. Absent: there is none. */
+  freeBytes?(): number;
+}
+
+/**
+ * Converts large responses to JSON, and paces the conversion of streams. All of them together get `CHUNK_BYTES` in each
+ * event-loop iteration, and less while memory is short.
+ */
 export class JsonConverter {
   readonly #turns = new Semaphore(1);
   readonly #reads = new Semaphore(MAX_READS);
   readonly #freeBuffers: Uint8Array[] = [];
   readonly #clock: Clock;
   readonly #chunkBytes: number;
+  readonly #freeBytes: () => number;
   /** Converted since the last pause. */
   #turnBytes: number = CHUNK_BYTES;
 
-  constructor(clock: Clock, maxChunkBytes: number = CHUNK_BYTES) {
+  constructor(clock: Clock, { maxChunkBytes = CHUNK_BYTES, freeBytes = () => Infinity }: JsonConverterOptions = {}) {
+    this.#freeBytes = freeBytes;
     this.#clock = clock;
     this.#chunkBytes = Math.min(Math.ceil(maxChunkBytes), CHUNK_BYTES);
   }
 
   /**
    * The JSON of a response, as the client reads it.
-   * @param sentBytes  what the call has got before
+   * @param streamBytes  what a stream has got before; absent for a unary call
    * @throws RpcError if the call fails meanwhile: the body is incomplete
    */
-  async *chunks(type: string, response: LargeResponse, sentBytes = 0): AsyncGenerator<Uint8Array> {
+  async *chunks(type: string, response: LargeResponse, streamBytes?: number): AsyncGenerator<Uint8Array> {
+    let sentBytes = streamBytes ?? 0;
     const transcoder = new JsonTranscoder(type, response.byteLength);
     /** What was read, and could not be converted yet. */
     let rest: Uint8Array = EMPTY;
@@ -49,9 +64,10 @@ export class JsonConverter {
       if (buffer.length === this.#chunkBytes) this.#freeBuffers.push(buffer);
       return UTF8.encode(text);
     };
-    // Calls that have got about as much share a turn, so that a new one does not wait behind many long ones.
+    // Calls of a kind that have got about as much share a turn, so that a new one does not wait behind many long ones.
+    const kind = streamBytes === undefined ? 'unary' : 'stream';
     const next = (): Promise<Uint8Array | undefined> =>
-      this.#reads.run(convertNext, { owner: Math.floor(Math.log2(1 + sentBytes / CHUNK_BYTES)) });
+      this.#reads.run(convertNext, { owner: `${kind} ${Math.floor(Math.log2(1 + sentBytes / CHUNK_BYTES))}` });
     for (let json = await next(); json !== undefined; json = await next()) {
       if (json.length > 0) yield json;
       // A response that waits for its turn must not keep the chunk.
@@ -66,7 +82,7 @@ export class JsonConverter {
 
   async #takeTurn(bytes: number): Promise<void> {
     if (this.#turnBytes + bytes > CHUNK_BYTES) {
-      await pause(this.#clock, 0);
+      await pause(this.#clock, Math.min(MAX_PAUSE_MS, (FILL_MS * CHUNK_BYTES) / Math.max(1, this.#freeBytes())));
       this.#turnBytes = 0;
     }
     this.#turnBytes += bytes;

@@ -46,6 +46,7 @@ export async function loadTables(context: StartContext, storage: MemberStorage):
       ...dependencies.limits?.mvcc,
       watch: {
         backlogMaxBytes: dependencies.shares.events,
+        recentMaxBytes: dependencies.shares.recentEvents,
         plannedDeletes: PLANNED_DELETES,
         plannedBytes: dependencies.limits?.responses?.maxWholeBytes ?? MAX_WHOLE_BYTES,
         ...dependencies.limits?.mvcc?.watch,

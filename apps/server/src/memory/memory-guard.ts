@@ -28,6 +28,8 @@ const MIN_HEADROOM_BYTES = 20 * 2 ** 20;
 const CONNECTION_LEVEL = 0.92;
 /** One connection for so many bytes of the budget fits: in all, and beyond those that were open below that level. */
 const BYTES_PER_FREE_CONNECTION = { inAll: 2 ** 19, more: 2 ** 21 };
+/** One stalled connection of each protocol stays open for so many bytes of the budget, however short memory is. */
+const BYTES_PER_STALLED_CONNECTION = 2 ** 21;
 /** What a connection takes beside the heap and buffers. */
 const CONNECTION_BYTES = 32 * 1024;
 /** With TLS: the most that it takes, and by how much it grows with its first long response. */
@@ -86,6 +88,8 @@ export class MemoryGuard {
   /** The compacted revision when the refusal began. After a later compaction it ends as soon as growth fits. */
   #refusedAtCompaction: number | undefined;
   #connections: Pick<Connections, 'open'> = { open: 0 };
+  #closeStalled: (keep: number) => boolean = () => false;
+  #closeStalledAtMs = Number.NEGATIVE_INFINITY;
   #hasTls = false;
   /** How many were open when the share was last below their level. */
   #fittingConnections = 0;
@@ -124,14 +128,19 @@ export class MemoryGuard {
     };
   }
 
+  /**
+   * @param closeStalled  called before growth is refused, and meanwhile. It must close all but `keep` of the connections
+   * whose clients have stopped reading, and return whether there were any
+   */
+  onShortage(closeStalled: (keep: number) => boolean): void {
+    this.#closeStalled = closeStalled;
+  }
+
   /** What ends a refusal, beside more memory. */
   get remedy(): string {
     const { open } = this.#connections;
-    return `${this.#hasManyConnections ? `close some of the ${open} client connections, ` : ''}delete keys and compact`;
-  }
-
-  get #hasManyConnections(): boolean {
-    return this.#connections.open * this.#connectionBytes >= this.#options.budgetBytes / 2;
+    const namesThem = open * this.#connectionBytes >= this.#options.budgetBytes / 8;
+    return `${namesThem ? `close some of the ${open} client connections, ` : ''}delete keys and compact`;
   }
 
   get #connectionBytes(): number {
@@ -140,8 +149,9 @@ export class MemoryGuard {
 
   /** Connections are objects in the heap, and a collection that moves many of them needs room. */
   get #connectionLevel(): number {
-    if (this.#hasTls) return CONNECTION_LEVEL - (this.#connections.open * TLS_BYTES.growth) / this.#options.budgetBytes;
-    return this.#hasManyConnections ? SHRINK_LEVEL : CONNECTION_LEVEL;
+    const perByte = this.#connections.open / this.#options.budgetBytes;
+    if (this.#hasTls) return CONNECTION_LEVEL - perByte * TLS_BYTES.growth;
+    return perByte * CONNECTION_BYTES >= 1 / 2 ? SHRINK_LEVEL : CONNECTION_LEVEL;
   }
 
   /** Whether {@link admits} may refuse. */
@@ -201,6 +211,7 @@ export class MemoryGuard {
     if (share >= SHRINK_LEVEL) this.#store?.clearCaches();
     // A collection also returns free pages of the heap, which `used` does not count.
     if (isNear) this.#collectIfDue(allocated, fillFor('entry'), nowMs);
+    if (this.isLow || fillFor('entry') >= FULL_LEVELS.entry[0]) this.#closeStalledIfDue(nowMs);
     const confirmMs = Math.max(CONFIRM.minMs, CONFIRM.pauses * COLLECT_MS_PER_BYTE * budgetBytes);
     if (!this.isLow) this.#refusedAtCompaction = this.#store?.compactedRevision;
     const hasCompacted = this.#refusedAtCompaction !== this.#store?.compactedRevision;
@@ -216,6 +227,14 @@ export class MemoryGuard {
     if (!this.isLow) return trouble.end('low_memory');
     const sizes = `${used} of ${budgetBytes} bytes are in use, and ${reserve} are reserved for deleting keys or listing leases`;
     trouble.begin('low_memory', `${sizes}: ${this.remedy}, or give all members more memory`);
+  }
+
+  #closeStalledIfDue(nowMs: number): void {
+    if (nowMs < this.#closeStalledAtMs) return;
+    this.#closeStalledAtMs = nowMs + WATCH_MS;
+    if (!this.#closeStalled(Math.floor(this.#options.budgetBytes / BYTES_PER_STALLED_CONNECTION))) return;
+    // What they held is garbage now, so the levels must be confirmed anew.
+    for (const level of Object.values(this.#levels)) level.sinceMs = Number.POSITIVE_INFINITY;
   }
 
   #collectIfDue(allocated: number, share: number, nowMs: number): void {

@@ -8,6 +8,8 @@ export interface MemoryShares {
   readonly rangeCache: number;
   /** Events that watchers have not taken. Beyond it, the slowest read them from the history. */
   readonly events: number;
+  /** The latest events, for watchers that are a little behind. */
+  readonly recentEvents: number;
   /** Applied entries, for followers that are behind. */
   readonly logTail: number;
   /** Older ones that the receiver of a snapshot lacks, on their way to a file. */
@@ -50,6 +52,7 @@ export function sharesOf(budgetBytes: number = Number.POSITIVE_INFINITY): Memory
     valueCache: share(16, 4, 64),
     rangeCache: share(32, 2, 32),
     events: share(32, 2, 64),
+    recentEvents: share(32, 1, 4),
     logTail: share(32, 4, 64),
     unwrittenLog: share(32, 8, 128),
     inflight: share(32, 4, 16),

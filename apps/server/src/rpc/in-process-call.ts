@@ -203,6 +203,8 @@ export class InProcessStreamCall extends InProcessCall implements StreamCall {
   async nextUnread(): Promise<Outcome | LargeResponse> {
     while (this.#responses.length === 0) {
       if (this.#status !== undefined) return this.#status;
+      // No earlier: a caller that waits for its client would hold the next response meanwhile.
+      this.#drained();
       await new Promise<void>((resolve) => {
         this.#wake = resolve;
       });
@@ -210,7 +212,6 @@ export class InProcessStreamCall extends InProcessCall implements StreamCall {
     const response = this.#responses.shift()!;
     if (response instanceof LargeResponse) return response;
     this.#waitingBytes -= response.length;
-    if (this.#waitingBytes < HIGH_WATER_BYTES) this.#drained();
     return response;
   }
 

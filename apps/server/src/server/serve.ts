@@ -24,6 +24,7 @@ import type { StartContext } from './start-context.js';
 const JSON_COPIES = 4;
 /** Time for those copies to be collected, while memory is short. */
 const COLLECTION_MS = 50;
+const CLOSED_STALLED = 'closed connections for lack of memory: their clients had stopped reading';
 
 /** How long the console waits for the state of another member. */
 const STATUS_TIMEOUT_MS = 1000;
@@ -56,6 +57,7 @@ export function serveClients(
       methods: rpc.methods,
       maxReceiveBytes: maxReceiveBytes(options),
       maxWholeBytes: shares.jsonResponse,
+      freeBytes: () => member.memory?.freeBytes ?? Number.POSITIVE_INFINITY,
       corsOrigins,
       authenticatesByCertificate: () => member.auth.enabled,
       clock: systemClock,
@@ -86,6 +88,11 @@ export function serveClients(
     listeners.clients,
     [...options.listening.clientUrls, ...clientHttpUrls].some(isSecure),
   );
+  member.memory?.onShortage((keep) => {
+    const connections = rpc.closeStalled(keep) + http.closeStalled(keep);
+    if (connections > 0) logger.named('server').warn(CLOSED_STALLED, { connections });
+    return connections > 0;
+  });
   frontends.add((graceMs) => rpc.drain(graceMs));
   listeners.serve('grpc', (socket, { secure, identity, onFirstRequest }) =>
     rpc.accept(socket, { identity, onGreeted: onFirstRequest, ...(secure && web && { web }) }),

@@ -17,6 +17,7 @@ import {
   textResponse,
 } from './response.js';
 import { acceptsWebSocket, findRoute, type Route } from './router.js';
+import { StalledSockets } from './stalled-sockets.js';
 import { WebSocketGateway } from './websocket-gateway.js';
 
 const { createServer } = process.getBuiltinModule('node:http');
@@ -101,11 +102,13 @@ export class HttpServer {
   readonly #sockets = new Map<Socket, HttpConnectionInfo>();
   /** Sockets with a request in progress. */
   readonly #busy = new WeakSet<Socket>();
+  readonly #stalled: StalledSockets;
   #closing: Deferred<void> | undefined;
 
   constructor(options: HttpOptions) {
     this.#options = options;
     this.#limits = { ...DEFAULT_LIMITS, ...options.limits };
+    this.#stalled = new StalledSockets(options.clock);
     this.#bodyBudget = new BodyBudget(this.#limits.maxTotalBodyBytes);
     this.#admission = new BodyAdmission(this.#limits.maxAdmittedBodyBytes, options.clock, options.pauseMs);
     this.#server = createServer(
@@ -159,6 +162,13 @@ export class HttpServer {
   rejectTooLarge({ url, ...request }: AccessRequest & { readonly url: string }): HttpResponse {
     const route = this.#match(url, request);
     return 'handler' in route ? tooLarge(route) : route;
+  }
+
+  /** Closes all but `keep` of the connections whose clients have read nothing since a call a second ago. @returns how many */
+  closeStalled(keep: number): number {
+    const excess = this.#stalled.among(this.#sockets.keys()).slice(keep);
+    for (const socket of excess) socket.destroy();
+    return excess.length;
   }
 
   /** Completes the requests in progress and closes every connection, after `graceMs` by force. */

@@ -1,5 +1,6 @@
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
+import { copy } from '@kontiki/std';
 import { type WebSocket, WebSocketServer } from 'ws';
 import { TLS_SLICE_BYTES } from './pump.js';
 import type { HttpRequest, HttpResponse, StreamedHttpResponse } from './response.js';
@@ -89,7 +90,8 @@ function messagesOf(client: WebSocket): AsyncIterator<Uint8Array, undefined> {
   let isClosed = false;
   let wake = (): void => {};
   client.on('message', (message: Buffer) => {
-    if (messages.push(message) > MAX_BUFFERED_MESSAGES) client.pause();
+    // The first one is kept while the call lasts, and would keep all 64 KiB of the socket's read.
+    if (messages.push(copy(message)) > MAX_BUFFERED_MESSAGES) client.pause();
     wake();
   });
   client.once('close', () => {

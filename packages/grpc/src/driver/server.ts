@@ -142,6 +142,14 @@ export class GrpcServer {
     return this.#findStalled().reduce((sum, { stalledBytes }) => sum + stalledBytes, 0);
   }
 
+  /** Closes all but `keep` of the connections that have {@link stalledBytes}, those with the most first. @returns how many */
+  closeStalled(keep: number): number {
+    const stalled = this.#findStalled().filter(({ stalledBytes }) => stalledBytes > 0);
+    const excess = stalled.sort((a, b) => a.stalledBytes - b.stalledBytes).slice(keep);
+    for (const socket of excess) socket.destroy();
+    return excess.length;
+  }
+
   /** Whether received data waits, because more arrives than can be processed. */
   get isBusy(): boolean {
     return this.#host.turns.isBusy;

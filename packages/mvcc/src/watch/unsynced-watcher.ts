@@ -6,6 +6,10 @@ import type { WatchHistory } from './watch-history.js';
 import type { WatchBatch } from './watcher.js';
 import type { WatcherGroups } from './watcher-groups.js';
 
+/** The buffer of a watcher that was evicted is smaller by this factor, down to the minimum. */
+const SHRINK_FACTOR = 8;
+const MIN_BUFFER_BYTES = 4 * 1024;
+
 /** Why a watcher ended without being cancelled: a final batch or an error to deliver. */
 export type WatchEnd = { readonly batch: WatchBatch } | { readonly error: unknown };
 
@@ -57,6 +61,8 @@ export class UnsyncedWatcher implements EventBufferOwner {
   #events: SharedEvent[] | undefined = undefined;
   #bytes = 0;
   #revisions = 0;
+  /** Shrinks with each eviction, and grows while none happens: many watchers would otherwise evict each other's reads. */
+  #maxBytes: number;
 
   constructor(
     watcher: number,
@@ -71,6 +77,7 @@ export class UnsyncedWatcher implements EventBufferOwner {
     this.#host = host;
     this.#groups = groups;
     this.#limits = limits;
+    this.#maxBytes = limits.batchMaxBytes;
     this.#batches = batches;
     this.#budget = budget;
   }
@@ -93,7 +100,7 @@ export class UnsyncedWatcher implements EventBufferOwner {
   hasRoomFor(event: SharedEvent): boolean {
     const events = this.#events;
     if (events === undefined) return true;
-    if (this.#revisions < this.#limits.batchMaxRevisions && this.#bytes < this.#limits.batchMaxBytes) return true;
+    if (this.#revisions < this.#limits.batchMaxRevisions && this.#bytes < this.#maxBytes) return true;
     return events[events.length - 1]!.revision === event.revision;
   }
 
@@ -119,6 +126,7 @@ export class UnsyncedWatcher implements EventBufferOwner {
     const { events, revision: last } = batch;
     this.#budget.takenEvents += events.length;
     if (this.nextRevision <= last) this.nextRevision = last + 1;
+    if (events.length === buffered.length) this.#limitBuffer(2 * this.#maxBytes);
     this.discard();
     // Previous values or `maxBytes` may have ended the batch early.
     for (let i = events.length; i < buffered.length; i++) this.push(buffered[i]!);
@@ -154,6 +162,11 @@ export class UnsyncedWatcher implements EventBufferOwner {
   }
 
   dropBuffer(): void {
+    this.#limitBuffer(this.#maxBytes / SHRINK_FACTOR);
     this.#host.resync(this.#watcher);
+  }
+
+  #limitBuffer(bytes: number): void {
+    this.#maxBytes = Math.min(Math.max(bytes, MIN_BUFFER_BYTES), this.#limits.batchMaxBytes);
   }
 }
