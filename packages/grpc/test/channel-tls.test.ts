@@ -31,7 +31,10 @@ beforeAll(async () => {
   authority = await Authority.create('root');
   own = await authority.issue({ addresses: ['127.0.0.1'], names: ['kv.test'] });
   alice = await authority.issue({ commonName: 'alice', usages: ['client'] });
-  serving = await serve({ '/t.T/Who': unary((call) => call.respond(Buffer.from(call.identity ?? 'nobody'))) });
+  serving = await serve({
+    '/t.T/Buffer': unary((call) => call.respond(Buffer.from(String(call.message.buffer.byteLength)))),
+    '/t.T/Who': unary((call) => call.respond(Buffer.from(call.identity ?? 'nobody'))),
+  });
   listener = await listen({ requestCert: true, ALPNProtocols: ['h2'] });
   port = (listener.address() as AddressInfo).port;
 });
@@ -53,6 +56,15 @@ it('authenticates with its certificate', async () => {
   const ca = authority.certificate;
   expect(await who({ tls: { ca, ...alice } })).toBe('answered alice');
   expect(await who({ tls: { ca }, authority: 'kv.test:1' })).toMatch(/^14/);
+});
+
+it('a short message keeps no large buffer in memory, on either side', async () => {
+  const tls = { ca: authority.certificate, ...alice };
+  const channel = new GrpcChannel({ address: `127.0.0.1:${port}`, clock: systemClock, tls });
+  channels.push(channel);
+  const response = await channel.unary('/t.T/Buffer', Buffer.alloc(100));
+  expect(Number(Buffer.from(response))).toBeLessThan(16_384);
+  expect(response.buffer.byteLength).toBeLessThan(16_384);
 });
 
 it('connects only to the server that it is configured for', async () => {

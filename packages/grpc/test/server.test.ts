@@ -358,6 +358,11 @@ describe('a client that never reads', () => {
     await ask(2_500_000);
     expect([calls.length, one.sockets.map(({ destroyed }) => destroyed)]).toEqual([2, [true, false]]);
     expect(one.server.stalledBytes).toBe(0);
+    await ask(100_000);
+    expect(one.server.closeStalled(0)).toBe(0);
+    await clock.advance(2000);
+    expect(one.server.closeStalled(1)).toBe(1);
+    expect(one.sockets.map(({ destroyed }) => destroyed)).toEqual([true, true, false]);
   });
 
   it('is not read from while it keeps sending', async () => {

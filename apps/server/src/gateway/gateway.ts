@@ -64,7 +64,10 @@ class Gateway {
 
   constructor(options: GatewayOptions) {
     this.#options = options;
-    this.#converter = new JsonConverter(options.clock, { ...options, maxChunkBytes: options.maxWholeBytes * STREAM_SHARE });
+    this.#converter = new JsonConverter(options.clock, {
+      ...options,
+      maxChunkBytes: options.maxWholeBytes * STREAM_SHARE,
+    });
     const { maxReceiveBytes } = options;
     const maxBodyBytes = maxJsonBytes(maxReceiveBytes);
     const tooLarge = errorResponse(

@@ -41,6 +41,18 @@ it('many messages of streams are spread over iterations, and a short one does no
   expect((await short) - startMs).toBe(1);
 });
 
+it('converts more slowly the less memory is free, and goes on without any', async () => {
+  const msFor = async (freeBytes: number): Promise<number> => {
+    const clock = new ManualClock();
+    const startMs = clock.monotonic();
+    const converter = new JsonConverter(clock, { freeBytes: () => freeBytes });
+    const turns = Array.from({ length: 10 }, () => converter.turnFor(65_536).then(() => clock.monotonic() - startMs));
+    for (let i = 0; i < 400; i++) await clock.advance(1);
+    return turns.at(-1)!;
+  };
+  expect([await msFor(65_536_000), await msFor(6_553_600), await msFor(-1)]).toEqual([10, 100, 300]);
+});
+
 it('converts a string that is longer than a chunk', async () => {
   const roles = ['a', 'b'.repeat(200_000), 'c'];
   const bytes = rpc.AuthRoleListResponse.encode(rpc.AuthRoleListResponse.fromPartial({ roles })).finish();

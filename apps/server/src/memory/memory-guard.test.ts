@@ -148,6 +148,27 @@ it('near the budget only a few more connections fit, and a refusal names them if
   expect(fits(40_000)).toBe(true);
 });
 
+it('has stalled connections closed before it refuses, and waits for their memory', async () => {
+  const { admittedAt, guard } = setUp();
+  let stalled = 600;
+  guard.onShortage((keep) => stalled > (stalled = Math.min(stalled, keep)));
+  await admittedAt(890);
+  expect(stalled).toBe(600);
+  expect(await admittedAt(900, { ms: 3000 })).toEqual(ALL);
+  expect(stalled).toBe(500);
+  stalled = 600;
+  expect(await admittedAt(900, { ms: 3000 })).toEqual(ALL);
+  expect(await admittedAt(900, { ms: 3000 })).toEqual(['version']);
+});
+
+it('the more connections are open, the earlier new ones wait', async () => {
+  const { guard, admittedAt } = setUp();
+  const connections = { open: 0, hasRoom: () => true };
+  guard.limitConnections(connections);
+  await admittedAt(860);
+  expect([3000, 5000].map((open) => Object.assign(connections, { open }).hasRoom())).toEqual([true, false]);
+});
+
 it('leaves room for TLS connections to grow', async () => {
   for (const hasTls of [false, true]) {
     const { guard, admittedAt } = setUp();

@@ -151,7 +151,7 @@ export class MemoryGuard {
   get #connectionLevel(): number {
     const perByte = this.#connections.open / this.#options.budgetBytes;
     if (this.#hasTls) return CONNECTION_LEVEL - perByte * TLS_BYTES.growth;
-    return perByte * CONNECTION_BYTES >= 1 / 2 ? SHRINK_LEVEL : CONNECTION_LEVEL;
+    return Math.max(SHRINK_LEVEL, CONNECTION_LEVEL - (perByte * CONNECTION_BYTES) / 2);
   }
 
   /** Whether {@link admits} may refuse. */

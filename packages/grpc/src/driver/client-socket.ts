@@ -3,6 +3,7 @@ import type { ConnectionOptions } from 'node:tls';
 import { type Clock, messageOf, type Timer } from '@kontiki/std';
 import type { Address } from '../client/address.js';
 import { ClientConnection, type ClientConnectionOptions } from '../client/connection.js';
+import { compactChunk } from './compact-chunk.js';
 import { dial } from './dial.js';
 import { SocketWriter } from './socket-writer.js';
 
@@ -78,7 +79,7 @@ export class ClientSocket {
     this.#writer = new SocketWriter(socket, pool);
     socket.setNoDelay(true);
     socket.on('data', (chunk: Buffer) => {
-      this.connection.receive(chunk, clock.monotonic());
+      this.connection.receive(compactChunk(chunk), clock.monotonic());
       this.#updateRef();
     });
     socket.on('drain', () => {

@@ -6,6 +6,7 @@ import type { GrpcLimits } from '../limits.js';
 import type { PlainHttpHandler } from '../plain-http.js';
 import type { ServerContext } from '../server-context.js';
 import type { TurnScheduler, WaitingConnection } from '../turn-scheduler.js';
+import { compactChunk } from './compact-chunk.js';
 import { SerialWriter } from './serial-writer.js';
 
 /** What is known about an accepted socket. */
@@ -101,7 +102,7 @@ export class ServerSocket implements WaitingConnection {
     isConstructing = false;
     host.scheduleFlush(this);
     socket.setNoDelay(true);
-    socket.on('data', (chunk: Buffer) => this.#onData(chunk));
+    socket.on('data', (chunk: Buffer) => this.#onData(compactChunk(chunk)));
     socket.on('end', () => {
       for (const chunk of this.#takeWaiting()) this.#receive(chunk);
       this.#socketClosed('closed by the client');

@@ -577,6 +577,26 @@ describe('consumers', () => {
     expect(watchers.map(({ nextRevision }) => nextRevision)).toEqual(Array.from({ length: 20 }, (_, i) => 2 + 4 * i));
   });
 
+  it('that were evicted read less at a time, and more again while they keep their buffers', async () => {
+    open({ backlogMaxBytes: 70_000, batchMaxBytes: 64_000, recentMaxEvents: 0, joinWithinRevisions: 1 });
+    for (let i = 0; i < 2000; i++) write(put('a'));
+    history.chunkRevisions = 1000;
+    history.proceed(true);
+    const evicted = hub.watch({ range: all(), startRevision: 2 });
+    await quiet();
+    const other = hub.watch({ range: all(), startRevision: 1000 });
+    await quiet();
+    const full = other.take()!.events.length;
+    other.cancel();
+    expect(evicted.take()).toBeUndefined();
+    const shares = [];
+    for (let i = 0; i < 5; i++) {
+      await quiet();
+      shares.push(Math.round(full / evicted.take()!.events.length));
+    }
+    expect(shares).toEqual([8, 4, 2, 1, 1]);
+  });
+
   it('that buffer the same event count its bytes once', () => {
     const watchers = Array.from({ length: 100 }, () => hub.watch({ range: all() }));
     write(put('a'));
