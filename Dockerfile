@@ -13,6 +13,8 @@ RUN node deploy/image.mjs /image
 FROM scratch AS files
 COPY --from=build /image/system /
 ENV PATH=/usr/local/bin:/usr/bin
+# Otherwise each of Node's threads keeps the memory that it has freed.
+ENV MALLOC_ARENA_MAX=1
 EXPOSE 2379 2380
 CMD ["node", "/usr/local/lib/kontiki/start.mjs"]
 
