@@ -11,7 +11,7 @@ it('closes connections that read nothing for a second, except those to keep, and
   async function* endless() {
     for (;;) yield Buffer.alloc(2 ** 20, 'x');
   }
-  const handler = readingBody(() => ({ status: 200, headers: {}, body: endless() }), { supportsWebSocket: true });
+  const handler = readingBody(async () => ({ status: 200, headers: {}, body: endless() }), { supportsWebSocket: true });
   const clock = new ManualClock();
   const http = new HttpServer({
     routes: new Map([['/endless', handler]]),

@@ -586,13 +586,13 @@ describe('consumers', () => {
     await quiet();
     const other = hub.watch({ range: all(), startRevision: 1000 });
     await quiet();
-    const full = other.take()!.events.length;
+    const full = print(other.take()).split('@').length;
     other.cancel();
     expect(evicted.take()).toBeUndefined();
     const shares = [];
     for (let i = 0; i < 5; i++) {
       await quiet();
-      shares.push(Math.round(full / evicted.take()!.events.length));
+      shares.push(Math.round(full / print(evicted.take()).split('@').length));
     }
     expect(shares).toEqual([8, 4, 2, 1, 1]);
   });
