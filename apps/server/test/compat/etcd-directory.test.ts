@@ -6,7 +6,15 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Client, findEtcd, findEtcdOf, freePorts, type MemberOptions, ServerProcess } from '@kontiki-tools/harness';
+import {
+  Client,
+  Container,
+  findEtcd,
+  findEtcdOf,
+  freePorts,
+  type MemberOptions,
+  ServerProcess,
+} from '@kontiki-tools/harness';
 import { afterAll, describe, expect, it } from 'vitest';
 import { missingUtl, runEtcdutl, warnIfMissing } from './etcdctl.js';
 import { ok, readData, writeHistory } from './stored-data.js';
@@ -101,6 +109,31 @@ describe('the directory of an etcd', () => {
       await original.stop();
     });
   }
+
+  it.skipIf(etcd === undefined || !Container.isPossible())(
+    'whose log exceeds the memory is opened, twice',
+    async () => {
+      const member = await newMember();
+      const original = ServerProcess.ofMember({ kind: 'etcd', member });
+      const kontiki = ServerProcess.ofMember({ kind: 'kontiki', member, container: new Container(128) });
+      servers.push(original, kontiki);
+      await original.startAgain();
+      const before = await withClient(original, async (client) => {
+        // These entries store nothing.
+        const compare = [{ key: new Uint8Array(1_000_000).fill(1) }];
+        const failure = [{ request: { $case: 'requestDeleteRange', value: { key: text('none') } } } as const];
+        for (let i = 0; i < 120; i++) ok(await client.kv.txn({ compare, failure }));
+        await writeHistory(client);
+        return contents(client);
+      });
+      await original.kill();
+      for (let start = 0; start < 2; start++) {
+        await kontiki.startAgain();
+        expect(await withClient(kontiki, contents)).toEqual(before);
+        await kontiki.kill();
+      }
+    },
+  );
 
   it.skipIf(missingUtl)('that was restored with a higher revision ends the watches from before', async () => {
     const member = await newMember();

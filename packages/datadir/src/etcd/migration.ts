@@ -19,7 +19,7 @@ import { appliedIn, MetaTable } from '../tables/meta.js';
 import { checkNotFoundedBeside, checkRestoreFinished } from './leftovers.js';
 import { completeSwitch, migrationPaths, removeCopies, switchDirectories } from './migration-switch.js';
 import type { EtcdDatabase } from './read-database.js';
-import { isRemovedMember, openEtcdDirectory, openLoneDatabase } from './read-directory.js';
+import { isRemovedMember, openForConversion, openLoneDatabase } from './read-directory.js';
 import { correctMembers, type EtcdMembers, readMembers } from './read-members.js';
 import { hasReplacedDatabase, openReplacedDatabase } from './replaced-database.js';
 import { commandsToGoBack, commandsToReplace, quoted } from './way-back.js';
@@ -42,6 +42,8 @@ export interface EtcdMigrationOptions {
 interface Source {
   readonly database: EtcdDatabase;
   readonly log: RecoveredRaftLog | undefined;
+  /** The part of the log that is converted. Default: all. */
+  readonly kept?: RecoveredRaftLog;
   readonly membership: EtcdMembers;
 }
 
@@ -72,7 +74,7 @@ export async function migrateFromEtcd(dataDir: DataDirPaths, options: EtcdMigrat
   const source: Source =
     options.allowMissingLog === true && !(await hasLog(fileSystem, dataDir.wal))
       ? await withoutLog(await openLoneDatabase(fileSystem, `${dataDir.snap}/db`))
-      : await (isReplaced ? openReplacedDatabase : openEtcdDirectory)(fileSystem, dataDir);
+      : await (isReplaced ? openReplacedDatabase : openForConversion)(fileSystem, dataDir);
   const { database, log, membership } = source;
   const { members } = membership;
   logger.info('checked the files of etcd; writing the converted ones', {
@@ -145,7 +147,7 @@ export async function checkNotRunning(
 
 /** Writes the converted files, or none if it fails. */
 async function convert(source: Source, dataDir: DataDirPaths, options: EtcdMigrationOptions): Promise<void> {
-  const { database, log } = source;
+  const { database, kept: log = source.log } = source;
   const { fileSystem, clock } = options;
   const paths = migrationPaths(dataDir);
   const { snap, wal } = paths;

@@ -4,7 +4,7 @@ import { type Entry, encodeChange } from '@kontiki/raft';
 import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
 import { beforeEach, expect, it } from 'vitest';
 import { createRaftLog, type RecoveredRaftLog } from '../log/raft-log.js';
-import { isRemovedMember, openEtcdDirectory } from './read-directory.js';
+import { isRemovedMember, openEtcdDirectory, openForConversion } from './read-directory.js';
 
 const DIRECTORIES = { wal: '/etcd/member/wal', snap: '/etcd/member/snap' };
 const encoder = new TextEncoder();
@@ -77,6 +77,23 @@ it.each([
   await writeLog();
   await writeDatabase('db', 25, rows);
   await expect(openEtcdDirectory(disk, DIRECTORIES)).rejects.toThrow(text);
+});
+
+it.each([
+  [24, 20],
+  [26, 26],
+  [30, 30],
+])('with %i as the applied index, the converted log of long entries begins behind %i', async (applied, base) => {
+  const entries = Array.from(
+    { length: 10 },
+    (_, i): Entry => ({ index: 21 + i, term: 2, kind: 'normal', data: new Uint8Array(2_000_000) }),
+  );
+  await writeLog({ entries });
+  await writeDatabase('db', applied);
+  const { kept } = await openForConversion(disk, DIRECTORIES);
+  expect(kept.snapshot).toMatchObject({ index: base, term: 2, confState: { voters: [SELF] } });
+  const outline = ({ index, data }: Entry) => [index, data.length];
+  expect(kept.entries.map(outline)).toEqual(entries.slice(base - 20).map(outline));
 });
 
 it('a log that is elsewhere is asked for', async () => {

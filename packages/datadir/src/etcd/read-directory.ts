@@ -7,6 +7,7 @@ import { fitLog } from '../log/fit-log.js';
 import type { RecoveredRaftLog } from '../log/raft-log.js';
 import { DatabaseFile } from '../snapshot/database-file.js';
 import { appliedIn } from '../tables/meta.js';
+import { AppliedEntries } from './applied-entries.js';
 import { type EtcdDatabase, openEtcdDatabase } from './read-database.js';
 import { ETCD_SEGMENT_BYTES, readEtcdLog } from './read-log.js';
 import { type EtcdMembers, readMembers } from './read-members.js';
@@ -26,13 +27,15 @@ const encoder = new TextEncoder();
  * together. Changes no file. The caller must close the database.
  *
  * @param directories  `wal` with the log, `snap` with the database
+ * @param applied  limits the memory for the log
  * @throws DataDirError with the file and the remedy
  */
 export async function openEtcdDirectory(
   fileSystem: FileSystem,
   { wal, snap }: { readonly wal: string; readonly snap: string },
+  applied?: AppliedEntries,
 ): Promise<EtcdDirectory> {
-  const written = await readLog(fileSystem, wal);
+  const written = await readLog(fileSystem, wal, applied);
   const database = await openDatabaseFor(fileSystem, snap, written);
   try {
     checkVersion(database);
@@ -44,6 +47,23 @@ export async function openEtcdDirectory(
     await database.close();
     throw error;
   }
+}
+
+/** Like {@link openEtcdDirectory}, within bounded memory for applied entries. Only `kept` may be written. */
+export async function openForConversion(
+  fileSystem: FileSystem,
+  directories: { readonly wal: string; readonly snap: string },
+): Promise<EtcdDirectory & { readonly kept: RecoveredRaftLog }> {
+  // An unreadable database is reported after the log has been checked.
+  const applied = new AppliedEntries(await appliedIndexOf(fileSystem, `${directories.snap}/db`).catch(() => 0));
+  const directory = await openEtcdDirectory(fileSystem, directories, applied);
+  return { ...directory, kept: applied.cut(directory.log, directory.membership.confState) };
+}
+
+async function appliedIndexOf(fileSystem: FileSystem, path: string): Promise<number> {
+  const database = await openEtcdDatabase(fileSystem, path);
+  await database.close();
+  return appliedIn(database.tables).index;
 }
 
 /**
@@ -166,9 +186,9 @@ function checkHasTerm(database: EtcdDatabase): void {
   }
 }
 
-async function readLog(fileSystem: FileSystem, wal: string): Promise<RecoveredRaftLog> {
+async function readLog(fileSystem: FileSystem, wal: string, applied?: AppliedEntries): Promise<RecoveredRaftLog> {
   try {
-    return await readEtcdLog(fileSystem, wal);
+    return await readEtcdLog(fileSystem, wal, applied && ((record) => applied.thin(record)));
   } catch (error) {
     const isMissing = error instanceof WalError && error.code === 'WAL_MISSING';
     const hint = isMissing

@@ -12,6 +12,8 @@ import {
   STATE,
 } from '../log/raft-records.js';
 
+type MapRecord = (record: WalRecord) => WalRecord;
+
 /** The size from which on etcd starts the next segment of its log. */
 export const ETCD_SEGMENT_BYTES = 64_000_000;
 
@@ -21,15 +23,20 @@ export const ETCD_SEGMENT_BYTES = 64_000_000;
  *
  * Memory holds the entries after the last snapshot, as in etcd.
  *
+ * @param map  applied to each of these records
  * @throws WalError if the log is missing or corrupt; RaftLogError if entries are missing
  */
-export async function readEtcdLog(fileSystem: FileSystem, directory: string): Promise<RecoveredRaftLog> {
-  return recoverEtcdLog(await readWal({ fileSystem, directory, check: checkRecord }));
+export async function readEtcdLog(
+  fileSystem: FileSystem,
+  directory: string,
+  map?: MapRecord,
+): Promise<RecoveredRaftLog> {
+  return recoverEtcdLog(await readWal({ fileSystem, directory, check: checkRecord }), map);
 }
 
 /** @param records  are iterated twice */
-export async function recoverEtcdLog(records: AsyncIterable<WalRecord>): Promise<RecoveredRaftLog> {
-  return recoverRaftLog(sinceSnapshot(records, await lastSnapshotIndex(records)));
+export async function recoverEtcdLog(records: AsyncIterable<WalRecord>, map?: MapRecord): Promise<RecoveredRaftLog> {
+  return recoverRaftLog(sinceSnapshot(records, await lastSnapshotIndex(records), map));
 }
 
 /**
@@ -47,7 +54,11 @@ async function lastSnapshotIndex(records: AsyncIterable<WalRecord>): Promise<num
 }
 
 /** The records that count after a restart from the snapshot at `index`: its own entry is included, to tell where the snapshot came from. */
-export async function* sinceSnapshot(records: AsyncIterable<WalRecord>, index: number): AsyncGenerator<WalRecord> {
+export async function* sinceSnapshot(
+  records: AsyncIterable<WalRecord>,
+  index: number,
+  map?: MapRecord,
+): AsyncGenerator<WalRecord> {
   let metadata: Uint8Array | undefined;
   for await (const record of records) {
     const { type, data } = record;
@@ -59,6 +70,6 @@ export async function* sinceSnapshot(records: AsyncIterable<WalRecord>, index: n
     }
     if (type === SNAPSHOT && decodeSnapshotMark(data).index !== index) continue;
     if (type === ENTRY && decodeEntry(data).index < index) continue;
-    yield record;
+    yield map?.(record) ?? record;
   }
 }

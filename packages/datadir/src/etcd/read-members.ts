@@ -123,6 +123,10 @@ function replay(event: MemberEvent, members: Map<bigint, Member>, roles: Map<big
   }
 }
 
+export function concernsMembers(entry: Entry): boolean {
+  return entry.kind !== 'normal' || eventOf(entry) !== undefined;
+}
+
 function eventOf(entry: Entry): MemberEvent | undefined {
   if (entry.kind !== 'normal') return decodeMemberChange(decodeChange(entry));
   try {
