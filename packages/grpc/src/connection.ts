@@ -199,6 +199,11 @@ export class Connection implements FrameHandlerHost {
     this.#sender.writer.frame(FrameType.Ping, 0, 0, DRAIN_PING);
   }
 
+  /** Whether it has no calls, and accepts new ones. */
+  get isIdle(): boolean {
+    return this.calls.size === 0 && this.#endedReason === undefined && !this.#isDraining;
+  }
+
   /** Cancels all calls and sends the reason in GOAWAY. */
   stop(reason: string): void {
     this.#end(ErrorCode.NoError, reason, reason);

@@ -1,6 +1,8 @@
 import { readUint32 } from '@kontiki/std';
 import { FRAME_HEADER_BYTES, PREFACE } from './frame.js';
 
+const NOTHING: Buffer = Buffer.alloc(0);
+
 /** Receives frames in order. */
 export interface FrameSink {
   /**
@@ -21,7 +23,7 @@ export class FrameReader {
   #prefaceLeft: number;
   #stopped = false;
   /** The incomplete frame: its header, followed by room for the payload once its length is known. */
-  #held: Buffer = Buffer.alloc(0);
+  #held: Buffer = NOTHING;
   #heldBytes = 0;
 
   /** @param options  `preface`: whether to expect the preface of a client */
@@ -68,7 +70,7 @@ export class FrameReader {
   stop(): void {
     this.#stopped = true;
     this.#heldBytes = 0;
-    this.#held = Buffer.alloc(0);
+    this.#held = NOTHING;
   }
 
   /** @returns the offset of the first frame, or -1 if there is none yet */
@@ -128,6 +130,7 @@ export class FrameReader {
     this.#heldBytes += taken;
     if (this.#heldBytes < frame.length) return -1;
     this.#heldBytes = 0;
+    this.#held = NOTHING;
     return this.#emit(frame, 0, frame.length) ? at + taken : -1;
   }
 }

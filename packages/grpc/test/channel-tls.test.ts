@@ -67,6 +67,19 @@ it('a short message keeps no large buffer in memory, on either side', async () =
   expect(response.buffer.byteLength).toBeLessThan(16_384);
 });
 
+it('a server that lacks memory drains idle connections that have carried long messages', async () => {
+  const ask = async (channel: GrpcChannel, bytes: number) => outcome(channel.unary('/t.T/Who', Buffer.alloc(bytes)));
+  for (const bytes of [100_000, 100_000, 100]) {
+    const tls = { ca: authority.certificate, ...alice };
+    channels.push(new GrpcChannel({ address: `127.0.0.1:${port}`, clock: systemClock, tls }));
+    await ask(channels.at(-1)!, bytes);
+  }
+  let drained = 0;
+  await expect.poll(() => (drained += serving.server.closeInactive(1))).toBe(1);
+  await expect.poll(() => serving.server.connections).toBe(2);
+  for (const channel of channels) expect(await ask(channel, 0)).toBe('answered alice');
+});
+
 it('connects only to the server that it is configured for', async () => {
   const ca = authority.certificate;
   const mallory = await Authority.create('root');

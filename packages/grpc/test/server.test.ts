@@ -359,9 +359,9 @@ describe('a client that never reads', () => {
     expect([calls.length, one.sockets.map(({ destroyed }) => destroyed)]).toEqual([2, [true, false]]);
     expect(one.server.stalledBytes).toBe(0);
     await ask(100_000);
-    expect(one.server.closeStalled(0)).toBe(0);
+    expect(one.server.closeInactive(0)).toBe(0);
     await clock.advance(2000);
-    expect(one.server.closeStalled(1)).toBe(1);
+    expect(one.server.closeInactive(1)).toBe(1);
     expect(one.sockets.map(({ destroyed }) => destroyed)).toEqual([true, true, false]);
   });
 

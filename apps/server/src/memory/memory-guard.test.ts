@@ -55,6 +55,13 @@ it('after a compaction the refusal ends as soon as growth fits', async () => {
   expect(await admittedAt(890)).toEqual(['version']);
 });
 
+it('without a compaction it ends when growth has fitted for 30 s', async () => {
+  const { admittedAt } = setUp();
+  expect(await admittedAt(900, { ms: 60_000 })).toEqual(['version']);
+  expect(await admittedAt(890, { ms: 29_000 })).toEqual(['version']);
+  expect(await admittedAt(890, { ms: 2000 })).toEqual(ALL);
+});
+
 it('collects garbage, empties caches and slows clients down before it refuses', async () => {
   const { admittedAt, guard, seen } = setUp();
   await admittedAt(500);

@@ -28,8 +28,8 @@ const MIN_HEADROOM_BYTES = 20 * 2 ** 20;
 const CONNECTION_LEVEL = 0.92;
 /** One connection for so many bytes of the budget fits: in all, and beyond those that were open below that level. */
 const BYTES_PER_FREE_CONNECTION = { inAll: 2 ** 19, more: 2 ** 21 };
-/** One stalled connection of each protocol stays open for so many bytes of the budget, however short memory is. */
-const BYTES_PER_STALLED_CONNECTION = 2 ** 21;
+/** One inactive connection of each kind stays open for so many bytes of the budget, however short memory is. */
+const BYTES_PER_INACTIVE_CONNECTION = 2 ** 21;
 /** What a connection takes beside the heap and buffers. */
 const CONNECTION_BYTES = 32 * 1024;
 /** With TLS: the most that it takes, and by how much it grows with its first long response. */
@@ -50,6 +50,8 @@ const WATCH_MS = 100;
 const COLLECT_MS_PER_BYTE = 0.5 / 2 ** 20;
 /** A level must last for so many of these pauses, and at least for this time, to be more than garbage. */
 const CONFIRM = { pauses: 8, minMs: 2000 };
+/** A refusal also ends when its growth has fitted for so long. */
+const RETRY_MS = 30_000;
 
 interface Store {
   readonly deletionBytes: number;
@@ -81,15 +83,18 @@ export interface MemoryGuardOptions {
  */
 export class MemoryGuard {
   readonly #options: MemoryGuardOptions;
-  /** Since when each level has lasted, and whether that growth is refused. */
-  readonly #levels = { entry: { sinceMs: Infinity, isFull: false }, version: { sinceMs: Infinity, isFull: false } };
+  /** Since when each level has lasted, when it was last reached, and whether that growth is refused. */
+  readonly #levels = {
+    entry: { sinceMs: Infinity, lastMs: 0, isFull: false },
+    version: { sinceMs: Infinity, lastMs: 0, isFull: false },
+  };
   #store: Store | undefined;
   #leases: Leases = { size: 0 };
   /** The compacted revision when the refusal began. After a later compaction it ends as soon as growth fits. */
   #refusedAtCompaction: number | undefined;
   #connections: Pick<Connections, 'open'> = { open: 0 };
-  #closeStalled: (keep: number) => boolean = () => false;
-  #closeStalledAtMs = Number.NEGATIVE_INFINITY;
+  #closeInactive: (keep: number) => boolean = () => false;
+  #closeInactiveAtMs = Number.NEGATIVE_INFINITY;
   #hasTls = false;
   /** How many were open when the share was last below their level. */
   #fittingConnections = 0;
@@ -129,11 +134,11 @@ export class MemoryGuard {
   }
 
   /**
-   * @param closeStalled  called before growth is refused, and meanwhile. It must close all but `keep` of the connections
-   * whose clients have stopped reading, and return whether there were any
+   * @param closeInactive  called before growth is refused, and meanwhile. It must close all but `keep` of the connections
+   * that hold memory and do nothing, and return whether there were any
    */
-  onShortage(closeStalled: (keep: number) => boolean): void {
-    this.#closeStalled = closeStalled;
+  onShortage(closeInactive: (keep: number) => boolean): void {
+    this.#closeInactive = closeInactive;
   }
 
   /** What ends a refusal, beside more memory. */
@@ -211,14 +216,16 @@ export class MemoryGuard {
     if (share >= SHRINK_LEVEL) this.#store?.clearCaches();
     // A collection also returns free pages of the heap, which `used` does not count.
     if (isNear) this.#collectIfDue(allocated, fillFor('entry'), nowMs);
-    if (this.isLow || fillFor('entry') >= FULL_LEVELS.entry[0]) this.#closeStalledIfDue(nowMs);
+    if (this.isLow || fillFor('entry') >= FULL_LEVELS.entry[0]) this.#closeInactiveIfDue(nowMs);
     const confirmMs = Math.max(CONFIRM.minMs, CONFIRM.pauses * COLLECT_MS_PER_BYTE * budgetBytes);
     if (!this.isLow) this.#refusedAtCompaction = this.#store?.compactedRevision;
     const hasCompacted = this.#refusedAtCompaction !== this.#store?.compactedRevision;
     for (const growth of ['entry', 'version'] as const) {
       const [level, [begin, end], fill] = [this.#levels[growth], FULL_LEVELS[growth], fillFor(growth)];
       level.sinceMs = fill >= begin ? Math.min(level.sinceMs, nowMs) : Number.POSITIVE_INFINITY;
-      level.isFull = level.isFull ? fill >= (hasCompacted ? begin : end) : nowMs - level.sinceMs >= confirmMs;
+      if (fill >= begin) level.lastMs = nowMs;
+      const mayRetry = hasCompacted || nowMs - level.lastMs >= RETRY_MS;
+      level.isFull = level.isFull ? fill >= (mayRetry ? begin : end) : nowMs - level.sinceMs >= confirmMs;
     }
     // The reserve is a reason to wait only until it is known whether more fits.
     const pressure = !this.isLow && fillFor('entry') >= FULL_LEVELS.entry[0] ? fillFor('entry') : used / budgetBytes;
@@ -229,10 +236,10 @@ export class MemoryGuard {
     trouble.begin('low_memory', `${sizes}: ${this.remedy}, or give all members more memory`);
   }
 
-  #closeStalledIfDue(nowMs: number): void {
-    if (nowMs < this.#closeStalledAtMs) return;
-    this.#closeStalledAtMs = nowMs + WATCH_MS;
-    if (!this.#closeStalled(Math.floor(this.#options.budgetBytes / BYTES_PER_STALLED_CONNECTION))) return;
+  #closeInactiveIfDue(nowMs: number): void {
+    if (nowMs < this.#closeInactiveAtMs) return;
+    this.#closeInactiveAtMs = nowMs + WATCH_MS;
+    if (!this.#closeInactive(Math.floor(this.#options.budgetBytes / BYTES_PER_INACTIVE_CONNECTION))) return;
     // What they held is garbage now, so the levels must be confirmed anew.
     for (const level of Object.values(this.#levels)) level.sinceMs = Number.POSITIVE_INFINITY;
   }

@@ -62,8 +62,8 @@ export interface RpcServer {
   readonly isPacing: boolean;
   /** Serves an HTTP/2 connection. Bytes that were read from it must have been put back. */
   accept(socket: Socket, options?: AcceptOptions): void;
-  /** Closes all but `keep` of the connections whose clients have stopped reading. @returns how many */
-  closeStalled(keep: number): number;
+  /** See `GrpcServer.closeInactive`. */
+  closeInactive(keep: number): number;
   /** Accepts no new calls, and aborts those that have not ended after `graceMs`. */
   drain(graceMs: number): Promise<void>;
 }
@@ -126,7 +126,7 @@ export function createRpcServer(options: RpcServerOptions): RpcServer {
       return server.isBusy;
     },
     accept: (socket, accepted) => server.accept(socket, accepted),
-    closeStalled: (keep) => server.closeStalled?.(keep) ?? 0,
+    closeInactive: (keep) => server.closeInactive?.(keep) ?? 0,
     drain: (graceMs) => server.drain(graceMs),
   };
 }

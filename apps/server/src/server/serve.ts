@@ -24,7 +24,7 @@ import type { StartContext } from './start-context.js';
 const JSON_COPIES = 4;
 /** Time for those copies to be collected, while memory is short. */
 const COLLECTION_MS = 50;
-const CLOSED_STALLED = 'closed connections for lack of memory: their clients had stopped reading';
+const CLOSED_INACTIVE = 'closed connections for lack of memory: they were idle, or their clients had stopped reading';
 
 /** How long the console waits for the state of another member. */
 const STATUS_TIMEOUT_MS = 1000;
@@ -89,8 +89,8 @@ export function serveClients(
     [...options.listening.clientUrls, ...clientHttpUrls].some(isSecure),
   );
   member.memory?.onShortage((keep) => {
-    const connections = rpc.closeStalled(keep) + http.closeStalled(keep);
-    if (connections > 0) logger.named('server').warn(CLOSED_STALLED, { connections });
+    const connections = rpc.closeInactive(keep) + http.closeStalled(keep);
+    if (connections > 0) logger.named('server').warn(CLOSED_INACTIVE, { connections });
     return connections > 0;
   });
   frontends.add((graceMs) => rpc.drain(graceMs));

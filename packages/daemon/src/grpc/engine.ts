@@ -10,7 +10,7 @@ export interface GrpcEngine
   extends Pick<GrpcServer, 'openUnaryCalls' | 'queuedBytes' | 'isBusy' | 'isPacing' | 'drain'> {
   /** Absent if the engine cannot tell. */
   readonly stalledBytes?: number;
-  closeStalled?(keep: number): number;
+  closeInactive?(keep: number): number;
   /** Takes over an HTTP/2 connection. Bytes that were read from it must be back in the socket. */
   accept(socket: Socket, options?: { readonly identity?: string | undefined; readonly onGreeted?: () => void }): void;
 }

@@ -30,6 +30,8 @@ const SENT_BYTE_COST = 3e-7;
 const MAX_WAITING_CHUNKS = 2;
 /** Without data in either direction for so long, a client counts as idle. One that sends as much as it can is never idle so long. */
 const IDLE_MS = 50;
+/** A TLS socket that has carried less has only its first buffers. */
+const GROWN_BYTES = 32 * 1024;
 /** A shorter output fits the buffers of the operating system, so that its end does not show that the client reads. */
 const BACKLOG_BYTES = 16 * 1024;
 
@@ -229,6 +231,13 @@ export class ServerSocket implements WaitingConnection {
     const ofSocket = sentBytes === this.#sentBytesAtCheck ? this.#unsentBytes : 0;
     this.#sentBytesAtCheck = this.#unsentBytes > 0 ? sentBytes : -1;
     this.#stalledBytes = ofSocket + this.connection.calls.sender.data.findStalled();
+  }
+
+  /** Whether it has been idle since that time, and is a TLS socket whose buffers have grown: only closing frees them. */
+  hasIdleBuffers(sinceMs: number): boolean {
+    const socket = this.#socket;
+    if (!('encrypted' in socket) || !this.connection.isIdle || this.#lastActiveMs > sinceMs) return false;
+    return socket.bytesRead + this.#writer.sentBytes >= GROWN_BYTES;
   }
 
   get receivedBytes(): number {

@@ -142,12 +142,19 @@ export class GrpcServer {
     return this.#findStalled().reduce((sum, { stalledBytes }) => sum + stalledBytes, 0);
   }
 
-  /** Closes all but `keep` of the connections that have {@link stalledBytes}, those with the most first. @returns how many */
-  closeStalled(keep: number): number {
+  /**
+   * For a server that lacks memory. It closes the connections that have {@link stalledBytes}, those with the most first,
+   * and drains idle TLS connections whose buffers have grown. `keep` of each kind stay open.
+   * @returns how many it ends
+   */
+  closeInactive(keep: number): number {
+    const nowMs = this.#clock.monotonic();
+    const idle = [...this.#sockets].filter((socket) => socket.hasIdleBuffers(nowMs - STALL_MS)).slice(keep);
+    for (const { connection } of idle) connection.drain(nowMs);
     const stalled = this.#findStalled().filter(({ stalledBytes }) => stalledBytes > 0);
     const excess = stalled.sort((a, b) => a.stalledBytes - b.stalledBytes).slice(keep);
     for (const socket of excess) socket.destroy();
-    return excess.length;
+    return idle.length + excess.length;
   }
 
   /** Whether received data waits, because more arrives than can be processed. */
