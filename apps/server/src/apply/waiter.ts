@@ -20,6 +20,8 @@ export interface Waiter {
   applied(revision: number, result: ResponseFields | WriteReply): void;
   /** The operation failed. After a timeout it may still be applied later. */
   failed(error: unknown): void;
+  /** Its client waits no longer. If no leader has accepted the operation, that may fail early. */
+  readonly isCancelled?: boolean;
 }
 
 export const NO_FIELDS: ResponseFields = { byteLength: 0, writeTo() {} };

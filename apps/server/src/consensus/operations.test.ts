@@ -49,6 +49,13 @@ describe('operations', () => {
     expect([operations.pending, ...batches.map(({ settled }) => settled)]).toEqual([1, true, false]);
   });
 
+  it('are abandoned when all of their clients have cancelled', () => {
+    const { operations, batches } = start();
+    for (const isCancelled of [false, true, true])
+      operations.submit('put', Buffer.from('a'), { applied() {}, failed() {}, isCancelled });
+    expect([batches[0]!.isAbandoned!(0, 3), batches[0]!.isAbandoned!(1, 3)]).toEqual([false, true]);
+  });
+
   it('are found in any order, among ids that were assigned to other requests', () => {
     const { ids, batches, outcomes, submit, apply } = start();
     submit('a');

@@ -82,7 +82,7 @@ export class Operations {
     const sequence = this.#options.ids.sequenceOf(idLow, idHigh);
     if (sequence === undefined) return undefined;
     if (this.#lastClaimed?.holds(sequence) !== true) {
-      while (this.#batches.length > 0 && this.#batches[0]!.settled) this.#batches.shift();
+      this.#removeSettled();
       this.#lastClaimed = this.#batches.find((batch) => batch.holds(sequence));
     }
     const waiter = this.#lastClaimed?.claim(sequence);
@@ -98,7 +98,12 @@ export class Operations {
   /** Called for operations that will have no outcome. */
   failed(error: RaftError, waiters: readonly Waiter[], sinceMs: number): void {
     this.#pending -= waiters.length;
+    this.#removeSettled();
     for (const waiter of waiters) waiter.failed(this.#options.toServerError(error, sinceMs));
+  }
+
+  #removeSettled(): void {
+    while (this.#batches.length > 0 && this.#batches[0]!.settled) this.#batches.shift();
   }
 
   #write(operation: EncodedOperation, body: Uint8Array, low: number, high: number, by?: Identity): Uint8Array {
@@ -117,12 +122,13 @@ export class Operations {
   }
 }
 
-/** Operations of one event-loop iteration. Invariant: `#entries[i]` and `#waiters[i]` belong to the id `first + i`. */
+/** Operations of one event-loop iteration. Invariant: entry `i` and `#waiters[i]` belong to the id `first + i`. */
 class Batch implements ProposalBatch {
   readonly #first: number;
   readonly #sinceMs: number;
   readonly #owner: Operations;
-  readonly #entries: Uint8Array[] = [];
+  /** Until raft has taken them. */
+  #entries: Uint8Array[] = [];
   readonly #waiters: (Waiter | undefined)[] = [];
   #open = 0;
 
@@ -162,7 +168,13 @@ class Batch implements ProposalBatch {
 
   take(): readonly Uint8Array[] {
     this.#owner.taken(this);
-    return this.#entries;
+    const entries = this.#entries;
+    this.#entries = [];
+    return entries;
+  }
+
+  isAbandoned(from: number, to: number): boolean {
+    return this.#waiters.slice(from, to).every((waiter) => waiter === undefined || waiter.isCancelled === true);
   }
 
   fail(error: RaftError, from: number, to: number): void {

@@ -244,6 +244,10 @@ class Operation implements Waiter {
     this.#call = call;
   }
 
+  get isCancelled(): boolean {
+    return this.#call.cancelled;
+  }
+
   applied(revision: number, result: ResponseFields | WriteReply): void {
     const { headers, plans } = this.#ranges;
     if ('outcome' in result)

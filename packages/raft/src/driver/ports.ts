@@ -54,6 +54,8 @@ export interface ProposalBatch {
   take(): readonly Uint8Array[];
   /** No caller waits any more: the driver drops the batch, with the proposals that no leader has accepted yet. */
   readonly settled: boolean;
+  /** Whether all callers of `[from, to)` have given up. Asked each tick until a leader accepts them; they then fail with NO_LEADER. */
+  isAbandoned?(from: number, to: number): boolean;
   /**
    * The pending proposals in `[from, to)` will get no outcome; `to` may be beyond the end. If it is called before `take`,
    * `take` is never called. Must not throw.

@@ -117,7 +117,7 @@ export class ProposalQueue {
       // The callers may have aborted in the meantime.
       const refused = first.batch.settled ? undefined : this.#propose(node, first);
       if (refused !== undefined && refused !== 'removed') return;
-      this.#removeFirst();
+      this.#subtract(this.#unsent.shift()!);
       if (refused === 'removed') first.fail(new RaftError('PROPOSAL_DROPPED', 'this member leads but was removed'));
     }
   }
@@ -145,7 +145,7 @@ export class ProposalQueue {
     }
   }
 
-  /** Fails the proposals that were added before `tick`. */
+  /** Fails the proposals that were added before `tick`, and unsent ones whose callers have given up. */
   expire(tick: number): void {
     this.takeBatches();
     while (this.#sent.length > 0 && this.#sent[0]!.queuedTick < tick) {
@@ -153,8 +153,15 @@ export class ProposalQueue {
       if (range.batch.settled) continue;
       range.fail(new RaftError('PROPOSAL_TIMED_OUT', 'the proposal was not applied in time; it may still be'));
     }
-    while (this.#unsent.length > 0 && this.#unsent[0]!.queuedTick < tick) {
-      this.#removeFirst().fail(new RaftError('NO_LEADER', 'no leader accepted the proposal in time'));
+    const unsent = this.#unsent;
+    this.#unsent = [];
+    for (const range of unsent) {
+      if (range.queuedTick >= tick && range.batch.isAbandoned?.(range.from, range.to) !== true) {
+        this.#unsent.push(range);
+        continue;
+      }
+      this.#subtract(range);
+      range.fail(new RaftError('NO_LEADER', 'no leader accepted the proposal in time'));
     }
   }
 
@@ -193,12 +200,6 @@ export class ProposalQueue {
     this.#count -= accepted;
     this.#bytes -= bytes;
     return refused;
-  }
-
-  #removeFirst(): ProposalRange {
-    const first = this.#unsent.shift()!;
-    this.#subtract(first);
-    return first;
   }
 
   #subtract({ from, to, bytes }: ProposalRange): void {

@@ -664,6 +664,20 @@ describe('a batch of proposals', () => {
     expect(batches.map(({ failed }) => failed)).toEqual([['STOPPED 0-2'], ['TOO_MANY_WAITING 0-2'], ['STOPPED 0-0']]);
   });
 
+  it('fails at the next tick without a leader if its callers have given up, also behind one that waits', async () => {
+    const cluster = new DriverCluster(3);
+    const { driver, clock } = cluster.host(1n);
+    const batches = [false, true].map((answer) => Object.assign(new Batch(), { isAbandoned: () => answer }));
+    for (const batch of batches) {
+      batch.data.push(command(cluster.id(), String(batch.isAbandoned())));
+      driver.proposeBatch(batch);
+    }
+    clock.advanceSync(TICK_MS);
+    await cluster.elect(1n);
+    expect(batches.map(({ failed }) => failed)).toEqual([[], ['NO_LEADER 0-1']]);
+    expect(cluster.host(1n).list).toEqual(['false']);
+  });
+
   it('is not proposed once it is settled', async () => {
     const cluster = new DriverCluster(1);
     const batch = new Batch();
