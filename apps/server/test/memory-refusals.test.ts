@@ -1,3 +1,4 @@
+import { MvccStore } from '@kontiki/mvcc';
 import { errors, type rpc } from '@kontiki/proto';
 import { type Client, ok } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
@@ -148,4 +149,20 @@ it('an empty store accepts one write, so that a compaction can free the last del
   await ok(client.kv.compact({ revision: header!.revision, physical: true }));
   await ok(client.kv.put({ key }));
   expect(await client.kv.put({ key })).toMatchObject(REFUSED);
+});
+
+it('a store too large for its budget is deleted only in parts that fit', async () => {
+  await use(0.5);
+  const range = { key: bytes('many/'), rangeEnd: bytes('many0') };
+  for (let i = 0; i < 10; i++) await ok(client.kv.put({ key: bytes(`many/${i}`) }));
+  const { count } = await ok(client.kv.range({ key: bytes('\0'), rangeEnd: bytes('\0'), countOnly: true }));
+  // A thirty-second of the budget may always be deleted: 8 MiB.
+  vi.spyOn(MvccStore.prototype, 'deletionBytes', 'get').mockReturnValue(count * MIB);
+  usedBytes = BUDGET_BYTES;
+  const deleteAll = { request: { $case: 'requestDeleteRange', value: range } } as const;
+  const refusal = { code: REFUSED.code, details: expect.stringContaining('delete 10 keys at once: delete at most 8 ') };
+  await expect.poll(() => client.kv.txn({ failure: [deleteAll] })).toMatchObject(refusal);
+  expect(await client.kv.deleteRange(range)).toMatchObject(refusal);
+  expect((await ok(client.kv.deleteRange({ ...range, rangeEnd: bytes('many/8') }))).deleted).toBe(8);
+  expect((await ok(client.kv.deleteRange(range))).deleted).toBe(2);
 });

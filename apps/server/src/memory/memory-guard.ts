@@ -101,6 +101,8 @@ export class MemoryGuard {
   #pauseMs = 0;
   /** Of the budget, with the reserve. */
   #share = 0;
+  /** When that was last within the budget. */
+  #fittedMs = Number.NEGATIVE_INFINITY;
   /** The least that was allocated since the last request for a collection. */
   #lowestBytes = 0;
   #measureAtMs = Number.NEGATIVE_INFINITY;
@@ -118,6 +120,7 @@ export class MemoryGuard {
   follow(store: Store, leases: Leases = { size: 0 }): void {
     this.#store = store;
     this.#leases = leases;
+    this.#measureAtMs = Number.NEGATIVE_INFINITY;
   }
 
   /** To be called before clients are served. */
@@ -192,6 +195,17 @@ export class MemoryGuard {
     return Math.floor(Math.max(this.#options.budgetBytes / 16, this.freeBytes / 3));
   }
 
+  /**
+   * What one delete may take. It is limited only if use and reserve have exceeded the budget for longer than garbage
+   * explains, as after the restore of a store that this member would not have accepted.
+   */
+  get maxDeletionBytes(): number {
+    const { budgetBytes, clock } = this.#options;
+    this.#measureIfDue();
+    if (this.#share <= 1 || clock.monotonic() < this.#fittedMs + CONFIRM.minMs) return Number.POSITIVE_INFINITY;
+    return Math.max(budgetBytes / 32, (this.freeBytes + (this.#store?.deletionBytes ?? 0)) / 2);
+  }
+
   #measureIfDue(): void {
     if (this.#options.clock.monotonic() >= this.#measureAtMs) this.#measure();
   }
@@ -211,6 +225,7 @@ export class MemoryGuard {
     const fillFor = (growth: Growth): number =>
       Math.max(share, (used + MIN_HEADROOM_BYTES) / budgetBytes - (1 - FULL_LEVELS[growth][0]));
     this.#share = share;
+    if (share <= 1 && this.#store !== undefined) this.#fittedMs = nowMs;
     if (share < this.#connectionLevel) this.#fittingConnections = open;
     this.#measureAtMs = nowMs + (share < 1 / 4 ? WATCH_MS : WATCH_MS / 10);
     if (share >= SHRINK_LEVEL) this.#store?.clearCaches();

@@ -1,9 +1,9 @@
-import { single } from '@kontiki/mvcc';
+import { fromEtcd, single } from '@kontiki/mvcc';
 import type { rpc } from '@kontiki/proto';
 import { toLatin1 } from '@kontiki/std';
 import { putsOf } from '../apply/puts-of.js';
 import type { Parts } from '../member-parts.js';
-import { lackOfMemory, tooManyCopies } from './errors.js';
+import { lackOfMemory, tooManyCopies, tooManyDeletes } from './errors.js';
 
 /** Kubernetes writes it before each compaction, which frees memory. */
 const COMPACTION_KEY = 'compact_rev_key';
@@ -24,6 +24,26 @@ export function checkMemory({ memory, store }: Parts<'memory' | 'store'>, keys: 
 
 export function keysPutBy(txn: rpc.TxnRequest): readonly Uint8Array[] {
   return putsOf(txn).map(({ key }) => key);
+}
+
+/**
+ * Rejects deletes that would kill the member, and again at each replay.
+ * @throws RpcError ResourceExhausted
+ */
+export function checkDeletes(
+  { memory, store }: Parts<'memory' | 'store'>,
+  request: rpc.DeleteRangeRequest | rpc.TxnRequest,
+): void {
+  const maxBytes = memory?.maxDeletionBytes ?? Number.POSITIVE_INFINITY;
+  if (maxBytes >= store.deletionBytes) return;
+  const keysOf = (each: typeof request): number => {
+    if ('key' in each) return store.range(fromEtcd(each.key, each.rangeEnd), { countOnly: true }).count;
+    const ofOperation = ({ request }: rpc.RequestOp): number =>
+      request?.$case === 'requestDeleteRange' || request?.$case === 'requestTxn' ? keysOf(request.value) : 0;
+    return Math.max(...[each.success, each.failure].map((ops) => ops.reduce((sum, op) => sum + ofOperation(op), 0)));
+  };
+  const [keys, maxKeys] = [keysOf(request), Math.ceil((store.size * maxBytes) / store.deletionBytes)];
+  if (keys > maxKeys) throw tooManyDeletes(keys, maxKeys);
 }
 
 /** One copy is no longer than the request that wrote its value. */

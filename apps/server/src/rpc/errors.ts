@@ -10,6 +10,14 @@ export function lackOfMemory({ remedy }: { readonly remedy: string }): RpcError 
   );
 }
 
+export function tooManyDeletes(keys: number, maxKeys: number): RpcError {
+  return new RpcError(
+    errors.GrpcCode.ResourceExhausted,
+    `the member is at its memory budget, and has no room to delete ${keys} keys at once: ` +
+      `delete at most ${maxKeys} at a time and compact in between, or give all members more memory`,
+  );
+}
+
 export function tooManyCopies(maxBytes: number): RpcError {
   return new RpcError(
     errors.GrpcCode.ResourceExhausted,

@@ -19,7 +19,7 @@ import type { ResponseFields, Waiter } from '../apply/waiter.js';
 import type { Reader } from '../consensus/read-barrier.js';
 import { ServerError } from '../errors.js';
 import type { Parts } from '../member-parts.js';
-import { checkCopiedValues, checkMemory, copiesSeveralValues, keysPutBy } from './check-memory.js';
+import { checkCopiedValues, checkDeletes, checkMemory, copiesSeveralValues, keysPutBy } from './check-memory.js';
 import { checkQuota } from './check-quota.js';
 import { getFastPath } from './get-fast-path.js';
 import type { PlannedResponse, PlanSender } from './plan-sender.js';
@@ -77,6 +77,7 @@ export function kvService(
 
     deleteRange(request, call) {
       checkDelete(request);
+      checkDeletes(member, request);
       member.consensus.submit('deleteRange', call.message, new Operation(ranges, call), call.by);
       return undefined;
     },
@@ -85,6 +86,7 @@ export function kvService(
       checkQuota(member, costOfTxn(request));
       if (member.memory?.isLow) checkMemory(member, keysPutBy(request));
       checkTxn(request, options.maxTxnOps);
+      checkDeletes(member, request);
       if (isReadOnly(request)) readTxn(ranges, request, call).catch((error) => call.fail(error));
       else if (copiesSeveralValues(request))
         submitIfCopiesFit(ranges, request, call).catch((error) => call.fail(error));
