@@ -176,6 +176,19 @@ it('the more connections are open, the earlier new ones wait', async () => {
   expect([3000, 5000].map((open) => Object.assign(connections, { open }).hasRoom())).toEqual([true, false]);
 });
 
+it('connections may take the reserve, and deletes are then limited', async () => {
+  const { guard, store, admittedAt } = setUp();
+  const connections = { open: 3000, hasRoom: () => true };
+  guard.limitConnections(connections);
+  store.deletionBytes = 300 * MIB;
+  await admittedAt(650);
+  expect([connections.hasRoom(), guard.maxDeletionBytes]).toEqual([true, Infinity]);
+  await admittedAt(750, { ms: 1000 });
+  expect(guard.maxDeletionBytes).toBe(Infinity);
+  await admittedAt(750);
+  expect([connections.hasRoom(), Math.round(guard.maxDeletionBytes / MIB)]).toEqual([true, 100]);
+});
+
 it('leaves room for TLS connections to grow', async () => {
   for (const hasTls of [false, true]) {
     const { guard, admittedAt } = setUp();

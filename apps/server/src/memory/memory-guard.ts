@@ -24,7 +24,9 @@ const FULL_LEVELS: Readonly<Record<Growth, readonly [begin: number, end: number]
 };
 /** What stays free at these levels, also in a small budget: for the garbage between two collections, or for a snapshot. */
 const MIN_HEADROOM_BYTES = 20 * 2 ** 20;
-/** From this share on, new connections of clients wait. Some always fit, or nobody could delete keys. */
+/** From this share on, a delete of all keys does not fit. Growth that was accepted stays below it. */
+const DELETION_LEVEL = 0.96;
+/** From this share on, without the reserve, new connections wait. Some always fit, or nobody could delete keys. */
 const CONNECTION_LEVEL = 0.92;
 /** One connection for so many bytes of the budget fits: in all, and beyond those that were open below that level. */
 const BYTES_PER_FREE_CONNECTION = { inAll: 2 ** 19, more: 2 ** 21 };
@@ -99,9 +101,10 @@ export class MemoryGuard {
   /** How many were open when the share was last below their level. */
   #fittingConnections = 0;
   #pauseMs = 0;
-  /** Of the budget, with the reserve. */
+  /** Of the budget, with and without the reserve. */
   #share = 0;
-  /** When that was last within the budget. */
+  #usedShare = 0;
+  /** When a delete of all keys last fitted. */
   #fittedMs = Number.NEGATIVE_INFINITY;
   /** The least that was allocated since the last request for a collection. */
   #lowestBytes = 0;
@@ -132,7 +135,7 @@ export class MemoryGuard {
     connections.hasRoom = () => {
       this.#measureIfDue();
       const freeConnections = Math.max(budgetBytes / inAll, this.#fittingConnections + budgetBytes / more);
-      return this.#share < this.#connectionLevel || connections.open < freeConnections;
+      return this.#usedShare < this.#connectionLevel || connections.open < freeConnections;
     };
   }
 
@@ -196,13 +199,14 @@ export class MemoryGuard {
   }
 
   /**
-   * What one delete may take. It is limited only if use and reserve have exceeded the budget for longer than garbage
-   * explains, as after the restore of a store that this member would not have accepted.
+   * What one delete may take. It is limited only if the reserve has been missing for longer than garbage explains: the
+   * store was restored into a smaller budget, or connections have taken the room.
    */
   get maxDeletionBytes(): number {
     const { budgetBytes, clock } = this.#options;
     this.#measureIfDue();
-    if (this.#share <= 1 || clock.monotonic() < this.#fittedMs + CONFIRM.minMs) return Number.POSITIVE_INFINITY;
+    if (this.#share <= DELETION_LEVEL || clock.monotonic() < this.#fittedMs + CONFIRM.minMs)
+      return Number.POSITIVE_INFINITY;
     return Math.max(budgetBytes / 32, (this.freeBytes + (this.#store?.deletionBytes ?? 0)) / 2);
   }
 
@@ -224,9 +228,9 @@ export class MemoryGuard {
     /** The share, raised so that it reaches the level of this growth when only the headroom is left. */
     const fillFor = (growth: Growth): number =>
       Math.max(share, (used + MIN_HEADROOM_BYTES) / budgetBytes - (1 - FULL_LEVELS[growth][0]));
-    this.#share = share;
-    if (share <= 1 && this.#store !== undefined) this.#fittedMs = nowMs;
-    if (share < this.#connectionLevel) this.#fittingConnections = open;
+    [this.#share, this.#usedShare] = [share, used / budgetBytes];
+    if (share <= DELETION_LEVEL && this.#store !== undefined) this.#fittedMs = nowMs;
+    if (this.#usedShare < this.#connectionLevel) this.#fittingConnections = open;
     this.#measureAtMs = nowMs + (share < 1 / 4 ? WATCH_MS : WATCH_MS / 10);
     if (share >= SHRINK_LEVEL) this.#store?.clearCaches();
     // A collection also returns free pages of the heap, which `used` does not count.
@@ -243,7 +247,7 @@ export class MemoryGuard {
       level.isFull = level.isFull ? fill >= (mayRetry ? begin : end) : nowMs - level.sinceMs >= confirmMs;
     }
     // The reserve is a reason to wait only until it is known whether more fits.
-    const pressure = !this.isLow && fillFor('entry') >= FULL_LEVELS.entry[0] ? fillFor('entry') : used / budgetBytes;
+    const pressure = !this.isLow && fillFor('entry') >= FULL_LEVELS.entry[0] ? fillFor('entry') : this.#usedShare;
     this.#pauseMs =
       MAX_PAUSE_MS * Math.min(1, Math.max(0, pressure - PACE_LEVEL) / (FULL_LEVELS.version[0] - PACE_LEVEL)) ** 2;
     if (!this.isLow) return trouble.end('low_memory');
