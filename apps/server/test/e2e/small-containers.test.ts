@@ -70,7 +70,7 @@ it.runIf(process.platform === 'linux')(
   async () => {
     const cluster = await Cluster.start({ size: 2, kind: 'kontiki', flags: ['--memory-budget=128MiB'] });
     onTestFinished(() => cluster.dispose());
-    const [survivor, other] = cluster.members.map(({ process }) => process);
+    const [survivor, other] = [cluster.members[0]!.process, cluster.members[1]!.process];
     const container = new Container(128);
     container.supervise(survivor, survivor.exited);
     const client = new Client(survivor.endpoint);
