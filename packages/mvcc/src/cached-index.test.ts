@@ -243,3 +243,26 @@ it.each([
   expect(saves).toBe(expected);
   await close(opened);
 });
+
+it('a save in the background rests as much longer as its owner asks for', async () => {
+  const delaysMs: number[] = [];
+  let nowMs = 0;
+  // Every time slice is over at once.
+  const hurried = {
+    now: () => nowMs,
+    monotonic: () => (nowMs += 10),
+    every: clock.every.bind(clock),
+    after(delayMs: number, callback: () => void) {
+      delaysMs.push(delayMs);
+      const timer = setImmediate(callback);
+      return { cancel: () => clearImmediate(timer) };
+    },
+  };
+  const backend = await openMemoryBackend({ clock }, new MemoryFileSystem());
+  const options = { backend, clock: hurried, attached: () => [], indexSaveVersions: 10, indexSavePauseMs: () => 67 };
+  const store = await MvccStore.open(options);
+  for (let i = 0; i < 20; i++) store.put(`key/${i}`, value);
+  await expect.poll(() => delaysMs).toContain(10 + 67);
+  await clock.until(store.close());
+  await clock.until(backend.close());
+});

@@ -39,6 +39,7 @@ export interface IndexSaverOptions {
   /** See `MvccOptions`. */
   readonly attached: MvccOptions['attached'];
   readonly minVersions: number;
+  readonly pauseMs?: MvccOptions['indexSavePauseMs'];
   /** The loaded index has all versions below this ordinal; undefined if it was rebuilt. */
   readonly from: number | undefined;
   /** Compacted tombstones that the loaded index needs. */
@@ -167,7 +168,7 @@ export class IndexSaver {
       yield part;
       if (!slices.isExpired) continue;
       this.#slices++;
-      await Promise.race([slices.yield(PAUSE_MS), this.#stopped.promise]);
+      await Promise.race([slices.yield(PAUSE_MS + (this.#options.pauseMs?.() ?? 0)), this.#stopped.promise]);
     }
   }
 

@@ -33,6 +33,11 @@ export interface MvccOptions {
   readonly attached?: () => Iterable<readonly [key: Key, lease: bigint]>;
   /** The index is saved again after this many versions, or more if it is large. Default 100,000. */
   readonly indexSaveVersions?: number;
+  /**
+   * How much longer a save of the index rests between its steps. A save packs the keys, and has them in memory twice until their strings
+   * are collected. Default 0.
+   */
+  readonly indexSavePauseMs?: () => number;
 }
 
 export interface ReplaceOptions {

@@ -118,6 +118,7 @@ export function createStoreState(
     revision: () => state.revision,
     attached: options.attached,
     minVersions: options.indexSaveVersions ?? 100_000,
+    pauseMs: options.indexSavePauseMs,
     from: restored.savedFrom,
     retained: restored.retained,
   });

@@ -22,7 +22,11 @@ export interface MemberTables extends Tables {
  * Loads the replicated state from the database.
  * @throws as {@link openTables}; MemberRemovedError
  */
-export async function loadTables(context: StartContext, storage: MemberStorage): Promise<MemberTables> {
+export async function loadTables(
+  context: StartContext,
+  storage: MemberStorage,
+  indexSavePauseMs: () => number,
+): Promise<MemberTables> {
   const { backend, memberId, clusterId } = storage;
   const { options, dependencies, onStop } = context;
   const { clock, logger, metrics } = dependencies;
@@ -43,6 +47,7 @@ export async function loadTables(context: StartContext, storage: MemberStorage):
       compactionHashes: COMPACTION_HASHES,
       metrics: metrics.mvcc,
       rangeCacheBytes: dependencies.shares.rangeCache,
+      indexSavePauseMs,
       ...dependencies.limits?.mvcc,
       watch: {
         backlogMaxBytes: dependencies.shares.events,

@@ -64,7 +64,7 @@ export async function openLocalMember(options: ServerOptions, dependencies: Memb
     const memory = guardMemory(context);
     const storage = await openMemberStorage(context);
     await keepCorruptionMark(context, storage);
-    const tables = await loadTables(context, storage);
+    const tables = await loadTables(context, storage, () => memory?.garbagePauseMs() ?? 0);
     memory?.follow(tables.store, tables.leases);
     const snapshots = createSnapshots(context, storage, memory);
     // Raft applies its first entry in the next event-loop iteration and then needs `proposer` and `member`: no `await`

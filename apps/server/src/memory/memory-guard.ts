@@ -38,6 +38,8 @@ const CONNECTION_BYTES = 32 * 1024;
 const TLS_BYTES = { most: 128 * 1024, growth: 48 * 1024 };
 /** The pause between two rounds of requests from the last of the full levels on. */
 const MAX_PAUSE_MS = 150;
+/** Time for garbage to be collected, while memory is short. */
+const COLLECTION_MS = 50;
 /** No collection is asked for while less than this share was allocated since the last one, and everything fits. */
 const COLLECT_GROWTH = 0.01;
 /** What a list of all leases takes for each: to sort it, its id, and the response. */
@@ -180,6 +182,11 @@ export class MemoryGuard {
   pauseMs(): number {
     this.#measureIfDue();
     return this.#pauseMs;
+  }
+
+  /** How long to wait after work that has left megabytes of garbage. */
+  garbagePauseMs(): number {
+    return this.spareBytes > 0 ? 0 : COLLECTION_MS + this.#pauseMs;
   }
 
   /** What may be taken for speed alone. Negative while memory is short. */

@@ -22,8 +22,6 @@ import type { StartContext } from './start-context.js';
 
 /** A long JSON body is copied so many times as often as a gRPC message. */
 const JSON_COPIES = 4;
-/** Time for those copies to be collected, while memory is short. */
-const COLLECTION_MS = 50;
 const CLOSED_INACTIVE = 'closed connections for lack of memory: they were idle, or their clients had stopped reading';
 
 /** How long the console waits for the state of another member. */
@@ -69,8 +67,7 @@ export function serveClients(
       maxTotalBodyBytes: limits.maxReceivedBytesOfAll,
       maxAdmittedBodyBytes: shares.longRequests / JSON_COPIES,
     },
-    pauseMs: () =>
-      member.memory === undefined || member.memory.spareBytes > 0 ? 0 : COLLECTION_MS + member.memory.pauseMs(),
+    pauseMs: () => member.memory?.garbagePauseMs() ?? 0,
     routes: new Map([
       ...clientRoutes(endpoints),
       ['/limits', limitsHandler(clientLimitsOf(options))],

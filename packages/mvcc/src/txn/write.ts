@@ -176,7 +176,7 @@ export function* keysOfRun(source: Pick<VersionSource, 'load'>, run: DeleteRun):
 }
 
 /** So many bytes of further copies of the deleted keys wait for a collection. */
-const MAX_GARBAGE_BYTES = 4 * 2 ** 20;
+const MAX_GARBAGE_BYTES = 8 * 2 ** 20;
 /** Beside its key: its record in the log, the older version in the index, and what a rollback needs. */
 const TOMBSTONE_OVERHEAD_BYTES = 128;
 
