@@ -157,14 +157,16 @@ it('near the budget only a few more connections fit, and a refusal names them if
 
 it('has stalled connections closed before it refuses, and waits for their memory', async () => {
   const { admittedAt, guard } = setUp();
-  let stalled = 600;
-  guard.onShortage((keep) => stalled > (stalled = Math.min(stalled, keep)));
+  const kept = new Set<number>();
+  let hasStalled = false;
+  guard.onShortage((keep) => kept.add(keep) && hasStalled);
   await admittedAt(890);
-  expect(stalled).toBe(600);
+  expect(kept.size).toBe(0);
+  await admittedAt(900, { ms: 3000 });
+  expect([...kept]).toEqual([500]);
+  hasStalled = true;
   expect(await admittedAt(900, { ms: 3000 })).toEqual(ALL);
-  expect(stalled).toBe(500);
-  stalled = 600;
-  expect(await admittedAt(900, { ms: 3000 })).toEqual(ALL);
+  // Clients that return again and again do not prevent the refusal.
   expect(await admittedAt(900, { ms: 3000 })).toEqual(['version']);
 });
 

@@ -99,6 +99,8 @@ export class MemoryGuard {
   #connections: Pick<Connections, 'open'> = { open: 0 };
   #closeInactive: (keep: number) => boolean = () => false;
   #closeInactiveAtMs = Number.NEGATIVE_INFINITY;
+  /** When closed connections last postponed a refusal. */
+  #postponedMs = Number.NEGATIVE_INFINITY;
   #hasTls = false;
   /** How many were open when the share was last below their level. */
   #fittingConnections = 0;
@@ -266,7 +268,9 @@ export class MemoryGuard {
     if (nowMs < this.#closeInactiveAtMs) return;
     this.#closeInactiveAtMs = nowMs + WATCH_MS;
     if (!this.#closeInactive(Math.floor(this.#options.budgetBytes / BYTES_PER_INACTIVE_CONNECTION))) return;
-    // What they held is garbage now, so the levels must be confirmed anew.
+    // What they held is garbage now, so the levels must be confirmed anew. Not each time: their clients may return.
+    if (nowMs < this.#postponedMs + RETRY_MS) return;
+    this.#postponedMs = nowMs;
     for (const level of Object.values(this.#levels)) level.sinceMs = Number.POSITIVE_INFINITY;
   }
 
