@@ -35,7 +35,7 @@ export function checkDeletes(
   request: rpc.DeleteRangeRequest | rpc.TxnRequest,
 ): void {
   const maxBytes = memory?.maxDeletionBytes ?? Number.POSITIVE_INFINITY;
-  if (maxBytes >= store.deletionBytes) return;
+  if (maxBytes === Number.POSITIVE_INFINITY) return;
   const keysOf = (each: typeof request): number => {
     if ('key' in each) return store.range(fromEtcd(each.key, each.rangeEnd), { countOnly: true }).count;
     const ofOperation = ({ request }: rpc.RequestOp): number =>
