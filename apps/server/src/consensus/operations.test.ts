@@ -1,3 +1,6 @@
+import { setImmediate } from 'node:timers/promises';
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
 import { OperationView } from '@kontiki/proto';
 import { type ProposalBatch, RaftError } from '@kontiki/raft';
 import { describe, expect, it } from 'vitest';
@@ -54,6 +57,17 @@ describe('operations', () => {
     for (const isCancelled of [false, true, true])
       operations.submit('put', Buffer.from('a'), { applied() {}, failed() {}, isCancelled });
     expect([batches[0]!.isAbandoned!(0, 3), batches[0]!.isAbandoned!(1, 3)]).toEqual([false, true]);
+  });
+
+  it('that have failed are released, although nothing is applied', async () => {
+    const { operations, batches, submit } = start();
+    submit('a');
+    const batch = new WeakRef(batches[0]!);
+    batches.pop()!.fail(new RaftError('NO_LEADER', ''), 0, 1);
+    await setImmediate();
+    setFlagsFromString('--expose-gc');
+    runInNewContext('gc')();
+    expect([batch.deref() === undefined, operations.pending]).toEqual([true, 0]);
   });
 
   it('are found in any order, among ids that were assigned to other requests', () => {

@@ -66,24 +66,6 @@ it.runIf(Container.isPossible())('128 MiB hold bursts of short requests for larg
 });
 
 it.runIf(process.platform === 'linux')(
-  'a member without a leader does not keep the writes that have timed out',
-  async () => {
-    const cluster = await Cluster.start({ size: 2, kind: 'kontiki', flags: ['--memory-budget=128MiB'] });
-    onTestFinished(() => cluster.dispose());
-    const [survivor, other] = [cluster.members[0]!.process, cluster.members[1]!.process];
-    const container = new Container(128);
-    container.supervise(survivor, survivor.exited);
-    const client = new Client(survivor.endpoint);
-    onTestFinished(() => client.close());
-    await other.kill();
-    await expect.poll(async () => (await ok(client.maintenance.status({}))).leader, POLLING).toBe(0n);
-    const put = () => client.kv.put({ key: bytes('a'), value: new Uint8Array(15_000) }, { timeoutMs: 300 });
-    for (let round = 0; round < 25; round++) await Promise.all(Array.from({ length: 300 }, put));
-    expect(container.hasKilled).toBe(false);
-  },
-);
-
-it.runIf(process.platform === 'linux')(
   'a write whose response has 1 GB kills no member, neither when it is applied nor in a replay',
   async () => {
     const cluster = await Cluster.start({ size: 3, kind: 'kontiki', flags: FLAGS });
