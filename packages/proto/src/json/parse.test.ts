@@ -87,6 +87,19 @@ describe('jsonValues', () => {
     expect(() => values.next()).toThrow('unexpected EOF');
   });
 
+  it('searches each byte of a string once, however many escapes it has', () => {
+    const text = bytes(`"${'a\\/\\u002B'.repeat(1000)}"`);
+    let searchedBytes = 0;
+    text.indexOf = (byte, from = 0) => {
+      const found = Uint8Array.prototype.indexOf.call(text, byte, from);
+      searchedBytes += (found < 0 ? text.length : found) - from;
+      return found;
+    };
+    expect([...jsonValues(text)]).toEqual(['a/+'.repeat(1000)]);
+    expect(searchedBytes).toBeGreaterThan(0);
+    expect(searchedBytes).toBeLessThanOrEqual(2 * text.length);
+  });
+
   it('has the same depth limit as Go', () => {
     const deep = (depth: number): string => '['.repeat(depth) + ']'.repeat(depth);
     expect(read(deep(10_000))).toHaveLength(1);

@@ -24,16 +24,6 @@ const LITERALS: ReadonlyMap<number, readonly [text: string, value: boolean | nul
   [0x66, ['false', false]],
   [0x6e, ['null', null]],
 ]);
-const ESCAPES: ReadonlyMap<string, string> = new Map([
-  ['b', '\b'],
-  ['f', '\f'],
-  ['n', '\n'],
-  ['r', '\r'],
-  ['t', '\t'],
-  ['"', '"'],
-  ['\\', '\\'],
-  ['/', '/'],
-]);
 
 /**
  * Parses consecutive JSON values, with or without space between them. Arrays, strings, booleans and null are those of `JSON.parse`;
@@ -166,8 +156,9 @@ class Parser {
     const start = this.#at + 1;
     let end = start;
     let escaped = false;
-    for (;;) {
-      const quote = this.#text.indexOf(QUOTE, end);
+    for (let quote = -1; ; ) {
+      // Each byte is searched once, however many escapes lie before the quote.
+      if (quote < end) quote = this.#text.indexOf(QUOTE, end);
       if (quote < 0) throw new Error('unexpected EOF');
       if (this.#backslash < end) {
         const found = this.#text.indexOf(BACKSLASH, end);
@@ -178,7 +169,7 @@ class Parser {
       escaped = true;
       end = this.#backslash + 2;
     }
-    const text = this.#decode(start, end);
+    const text = escaped ? this.#decode(start - 1, end + 1) : this.#decode(start, end);
     // biome-ignore lint/suspicious/noControlCharactersInRegex: these are what must not be in a string
     if (/[\x00-\x1f]/.test(text)) {
       this.#at = this.#text.findIndex((byte, at) => at >= start && byte < 0x20);
@@ -227,18 +218,23 @@ function isDigit(byte: number | undefined): boolean {
   return byte !== undefined && byte >= 0x30 && byte <= 0x39;
 }
 
-function withoutEscapes(text: string): string {
-  return text.replace(/\\(?:u(.{0,4})|(.))/gs, (_, hex: string | undefined, letter: string) => {
-    if (hex === undefined) {
-      const character = ESCAPES.get(letter);
-      if (character !== undefined) return character;
-      throw new Error(`invalid character ${quoted(letter)} in string escape code`);
-    }
-    const wrong = /[^\da-f]/i.exec(hex);
-    if (wrong !== null) throw new Error(`invalid character ${quoted(wrong[0])} in \\u hexadecimal character escape`);
-    if (hex.length < 4) throw new Error(`invalid character '"' in \\u hexadecimal character escape`);
-    return String.fromCharCode(Number.parseInt(hex, 16));
-  });
+/** @param literal  a string with its quotes, and without control characters */
+function withoutEscapes(literal: string): string {
+  try {
+    return JSON.parse(literal) as string;
+  } catch (error) {
+    for (const [, hex, letter = ''] of literal.slice(1, -1).matchAll(/\\(?:u(.{0,4})|(.))/gs)) checkEscape(hex, letter);
+    throw error;
+  }
+}
+
+function checkEscape(hex: string | undefined, letter: string): void {
+  if (hex === undefined) {
+    if (!'bfnrt"\\/'.includes(letter)) throw new Error(`invalid character ${quoted(letter)} in string escape code`);
+    return;
+  }
+  const wrong = /[^\da-f]/i.exec(hex)?.[0] ?? (hex.length < 4 ? '"' : undefined);
+  if (wrong !== undefined) throw new Error(`invalid character ${quoted(wrong)} in \\u hexadecimal character escape`);
 }
 
 /** A quoted character in the format of Go. */
