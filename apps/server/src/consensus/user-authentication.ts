@@ -67,11 +67,15 @@ export class UserAuthentication {
    * @throws AuthError NOT_ENABLED, AUTHENTICATION_FAILED, TRY_LATER; ServerError if the read barrier or the proposal
    *   fails
    */
-  async login({ name, password }: rpc.AuthenticateRequest, address: string): Promise<{ token: string; reply: Reply }> {
+  async login(
+    { name, password }: rpc.AuthenticateRequest,
+    address: string,
+    isAbandoned?: () => boolean,
+  ): Promise<{ token: string; reply: Reply }> {
     const { auth, tokens, jwt, readBarrier } = this.#options;
     await readBarrier();
     for (;;) {
-      const identity = await this.#authenticator.authenticate(name, password, address);
+      const identity = await this.#authenticator.authenticate(name, password, address, isAbandoned);
       const draft = tokens.createPending();
       // A member of etcd knows only tokens whose secret is in the log.
       const isShared = jwt === undefined && (await this.#options.hasEtcdMember?.()) === true;

@@ -69,3 +69,15 @@ it('concurrent guesses are no faster than consecutive ones', async () => {
   );
   expect(new Set(known.map(({ user }) => user))).toEqual(new Set(['root']));
 });
+
+it('checks no password of a caller that has given up waiting, and counts no failure', async () => {
+  const { authenticator } = await setup();
+  let hasGivenUp = false;
+  const attempts = Array.from({ length: 100 }, () =>
+    authenticator.authenticate('ann', 'wrong', 'a', () => hasGivenUp).catch((error: { code: string }) => error.code),
+  );
+  const patient = authenticator.authenticate('ann', 'ann!', 'a', () => false);
+  hasGivenUp = true;
+  expect(new Set(await Promise.all(attempts))).toEqual(new Set(['TRY_LATER']));
+  expect(await patient).toMatchObject({ user: 'ann' });
+});

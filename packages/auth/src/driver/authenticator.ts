@@ -42,10 +42,11 @@ export class Authenticator {
 
   /**
    * @param address the caller's IP address
+   * @param isAbandoned asked when the attempt has its turn: no password is checked for a caller that has given up
    * @returns the user, with the revision before the password was verified: if it has changed since, authenticate again
    * @throws AuthError NOT_ENABLED, AUTHENTICATION_FAILED, TRY_LATER
    */
-  async authenticate(user: string, password: string, address: string): Promise<Identity> {
+  async authenticate(user: string, password: string, address: string, isAbandoned?: () => boolean): Promise<Identity> {
     const { maxWaiting = 1000 } = this.#options;
     const queue = this.#queues.get(address) ?? { last: Promise.resolve(), length: 0 };
     if (queue.length > maxWaiting) throw new AuthError('TRY_LATER', `too many pending attempts from ${address}`);
@@ -56,6 +57,7 @@ export class Authenticator {
     this.#queues.set(address, queue);
     try {
       await previous;
+      if (isAbandoned?.() === true) throw new AuthError('TRY_LATER', 'the caller has given up waiting');
       return await this.#attempt(user, password, address);
     } finally {
       if (--queue.length === 0) this.#queues.delete(address);
