@@ -1,4 +1,5 @@
 import type { Clock, Timer } from '@kontiki/std';
+import { ConnectionRoom } from './connection-room.js';
 
 /** The port for the memory of the process. */
 export interface ProcessMemory {
@@ -26,16 +27,8 @@ const FULL_LEVELS: Readonly<Record<Growth, readonly [begin: number, end: number]
 const MIN_HEADROOM_BYTES = 20 * 2 ** 20;
 /** From this share on, a delete of all keys does not fit. Growth that was accepted stays below it. */
 const DELETION_LEVEL = 0.96;
-/** From this share on, without the reserve, new connections wait. Some always fit, or nobody could delete keys. */
-const CONNECTION_LEVEL = 0.92;
-/** One connection for so many bytes of the budget fits: in all, and beyond those that were open below that level. */
-const BYTES_PER_FREE_CONNECTION = { inAll: 2 ** 19, more: 2 ** 21 };
 /** One inactive connection of each kind stays open for so many bytes of the budget, however short memory is. */
 const BYTES_PER_INACTIVE_CONNECTION = 2 ** 21;
-/** What a connection takes beside the heap and buffers. */
-const CONNECTION_BYTES = 32 * 1024;
-/** With TLS: the most that it takes, and by how much it grows with its first long response. */
-const TLS_BYTES = { most: 128 * 1024, growth: 48 * 1024 };
 /** The pause between two rounds of requests from the last of the full levels on. */
 const MAX_PAUSE_MS = 150;
 /** Time for garbage to be collected, while memory is short. */
@@ -96,14 +89,11 @@ export class MemoryGuard {
   #leases: Leases = { size: 0 };
   /** The compacted revision when the refusal began. After a later compaction it ends as soon as growth fits. */
   #refusedAtCompaction: number | undefined;
-  #connections: Pick<Connections, 'open'> = { open: 0 };
+  #connections: ConnectionRoom;
   #closeInactive: (keep: number) => boolean = () => false;
   #closeInactiveAtMs = Number.NEGATIVE_INFINITY;
   /** When closed connections last postponed a refusal. */
   #postponedMs = Number.NEGATIVE_INFINITY;
-  #hasTls = false;
-  /** How many were open when the share was last below their level. */
-  #fittingConnections = 0;
   #pauseMs = 0;
   /** Of the budget, with and without the reserve. */
   #share = 0;
@@ -117,6 +107,7 @@ export class MemoryGuard {
 
   constructor(options: MemoryGuardOptions) {
     this.#options = options;
+    this.#connections = new ConnectionRoom(options.budgetBytes);
   }
 
   start(): Timer {
@@ -132,14 +123,10 @@ export class MemoryGuard {
 
   /** To be called before clients are served. */
   limitConnections(connections: Connections, hasTls = false): void {
-    this.#connections = connections;
-    this.#hasTls = hasTls;
-    const { budgetBytes } = this.#options;
-    const { inAll, more } = BYTES_PER_FREE_CONNECTION;
+    this.#connections = new ConnectionRoom(this.#options.budgetBytes, connections, hasTls);
     connections.hasRoom = () => {
       this.#measureIfDue();
-      const freeConnections = Math.max(budgetBytes / inAll, this.#fittingConnections + budgetBytes / more);
-      return this.#usedShare < this.#connectionLevel || connections.open < freeConnections;
+      return this.#connections.fitsAnother(this.#usedShare);
     };
   }
 
@@ -153,20 +140,9 @@ export class MemoryGuard {
 
   /** What ends a refusal, beside more memory. */
   get remedy(): string {
-    const { open } = this.#connections;
-    const namesThem = open * this.#connectionBytes >= this.#options.budgetBytes / 8;
+    const { open, bytes } = this.#connections;
+    const namesThem = bytes >= this.#options.budgetBytes / 8;
     return `${namesThem ? `close some of the ${open} client connections, ` : ''}delete keys and compact`;
-  }
-
-  get #connectionBytes(): number {
-    return this.#hasTls ? TLS_BYTES.most : CONNECTION_BYTES;
-  }
-
-  /** Connections are objects in the heap, and a collection that moves many of them needs room. */
-  get #connectionLevel(): number {
-    const perByte = this.#connections.open / this.#options.budgetBytes;
-    if (this.#hasTls) return CONNECTION_LEVEL - perByte * TLS_BYTES.growth;
-    return Math.max(SHRINK_LEVEL, CONNECTION_LEVEL - (perByte * CONNECTION_BYTES) / 2);
   }
 
   /** Whether {@link admits} may refuse. */
@@ -230,16 +206,15 @@ export class MemoryGuard {
     const reserve = Math.ceil(Math.max(this.#store?.deletionBytes ?? 0, this.#leases.size * LISTED_LEASE_BYTES));
     const isNear = own + reserve >= COLLECT_LEVEL * budgetBytes;
     const allocated = isNear ? memory.allocatedBytes() : Number.POSITIVE_INFINITY;
-    const { open } = this.#connections;
     // The allocator keeps freed memory, and uses it again before the process grows.
-    const used = Math.min(own, Math.ceil(NODE_BYTES + open * this.#connectionBytes + FRAGMENTATION * allocated));
+    const used = Math.min(own, Math.ceil(NODE_BYTES + this.#connections.bytes + FRAGMENTATION * allocated));
     const share = (used + reserve) / budgetBytes;
     /** The share, raised so that it reaches the level of this growth when only the headroom is left. */
     const fillFor = (growth: Growth): number =>
       Math.max(share, (used + MIN_HEADROOM_BYTES) / budgetBytes - (1 - FULL_LEVELS[growth][0]));
     [this.#share, this.#usedShare] = [share, used / budgetBytes];
     if (share <= DELETION_LEVEL && this.#store !== undefined) this.#fittedMs = nowMs;
-    if (this.#usedShare < this.#connectionLevel) this.#fittingConnections = open;
+    this.#connections.onMeasured(this.#usedShare);
     this.#measureAtMs = nowMs + (share < 1 / 4 ? WATCH_MS : WATCH_MS / 10);
     if (share >= SHRINK_LEVEL) this.#store?.clearCaches();
     // A collection also returns free pages of the heap, which `used` does not count.
