@@ -12,6 +12,19 @@ it('a body consists of its chunks, in at most twice their memory', () => {
   expect(budget.bytes).toBe(0);
 });
 
+it('a body of a known length takes at most four times what has arrived, and leaves little garbage', () => {
+  const total = 1_100_000;
+  const budget = new BodyBudget(total);
+  const body = new BodyBuffer(budget);
+  const sizes = new Set<number>();
+  while (body.length < total) {
+    expect(body.append(new Uint8Array(10_000), total)).toBe(true);
+    expect(budget.bytes).toBeLessThanOrEqual(4 * body.length);
+    sizes.add(budget.bytes);
+  }
+  expect([...sizes].reduce((sum, size) => sum + size)).toBeLessThan(1.4 * total);
+});
+
 it('bodies never exceed their common budget, and return their memory to it', () => {
   const budget = new BodyBudget(4096);
   const [first, second] = [new BodyBuffer(budget), new BodyBuffer(budget)];

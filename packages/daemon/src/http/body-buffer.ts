@@ -21,6 +21,13 @@ export class BodyBudget {
 
 const FIRST_BYTES = 1024;
 
+/** The size of a block for `bytes` of a body. It grows fourfold and ends at the total, so that little becomes garbage. */
+function partOf(totalBytes: number, bytes: number): number {
+  let size = totalBytes;
+  while (size >= 4 * Math.max(bytes, FIRST_BYTES)) size = Math.ceil(size / 4);
+  return size;
+}
+
 /** One request body, in one growing block: a million small chunks need no more memory than a single large one. */
 export class BodyBuffer {
   readonly #budget: BodyBudget;
@@ -47,7 +54,8 @@ export class BodyBuffer {
   append(chunk: Uint8Array, totalBytes = 0): boolean {
     const length = this.#length + chunk.length;
     if (length > this.#block.length) {
-      const size = Math.max(length, Math.min(Math.max(2 * this.#block.length, FIRST_BYTES), totalBytes || Infinity));
+      const size =
+        totalBytes < length ? Math.max(length, 2 * this.#block.length, FIRST_BYTES) : partOf(totalBytes, length);
       if (!this.#budget.allocate(size - this.#block.length)) return false;
       const grown = new Uint8Array(size);
       grown.set(this.bytes);

@@ -26,7 +26,11 @@ export function fromBase64(base64: string): Uint8Array {
   if ((isUrlSafe ? /[^\w-]/ : /[^A-Za-z0-9+/]/).test(digits))
     throw new Error('a character that is not of the alphabet');
   if (isPadded ? bare.length % 4 !== 0 : digits.length % 4 === 1) throw new Error('not a whole number of bytes');
-  if (HAS_BUFFER) return new Uint8Array(Buffer.from(digits, 'base64'));
+  if (HAS_BUFFER) {
+    const decoded = Buffer.from(digits, 'base64');
+    // A short one is a part of Node's pool, which it must not keep in memory.
+    return decoded.length === decoded.buffer.byteLength ? new Uint8Array(decoded.buffer) : new Uint8Array(decoded);
+  }
   const text = atob(isUrlSafe ? digits.replaceAll('-', '+').replaceAll('_', '/') : digits);
   const bytes = new Uint8Array(text.length);
   for (let i = 0; i < text.length; i++) bytes[i] = text.charCodeAt(i);

@@ -136,6 +136,13 @@ describe('BinaryWriter', () => {
     }
   });
 
+  it('leaves a message with one long field intact when further ones are written', () => {
+    const messages = [1, 2, 3].map((byte) => new BinaryWriter().raw(new Uint8Array(2 << 20).fill(byte)).finish());
+    expect(messages.map((message) => [message.length, ...new Set(message)])).toEqual(
+      [1, 2, 3].map((n) => [2 << 20, n]),
+    );
+  });
+
   it('rejects numbers that are out of range', () => {
     const writer = new BinaryWriter();
     for (const value of [-1, 2 ** 32, 1.5, Number.NaN]) expect(() => writer.uint32(value)).toThrow(RangeError);

@@ -5,7 +5,7 @@ import { writeUtf8 } from './utf8.js';
  * Encodes protobuf; used by the generated code.
  *
  * - A message is written into a slab, after earlier messages, and `finish` returns a view of it. A message that exceeds the slab moves
- *   to a scratch buffer, and `finish` returns a copy of the exact size.
+ *   to a scratch buffer, and `finish` returns a copy of the exact size, or the buffer if it is long and nearly full.
  * - Invariant: a slab or scratch buffer belongs to one writer at a time, until `finish` releases it. Concurrent writers use others.
  *   That of an abandoned writer is not reused.
  * - Numbers out of range throw `RangeError`; they are never truncated.
@@ -43,6 +43,8 @@ export class BinaryWriter {
       giveBack(slab, end);
       return new Uint8Array(buffer.buffer, start, end - start);
     }
+    // A message with one long field fills its buffer, and needs no copy.
+    if (buffer.length > SCRATCH_MAX_BYTES && 8 * (end - start) >= 7 * buffer.length) return buffer.subarray(start, end);
     if (buffer.length > scratch.length && buffer.length <= SCRATCH_MAX_BYTES) scratch = buffer;
     return buffer.slice(start, end);
   }
@@ -175,7 +177,7 @@ export class BinaryWriter {
       larger = scratch;
       scratch = NOTHING;
     }
-    if (larger.length < needed) larger = new Uint8Array(Math.max(buffer.length, SLAB_BYTES, needed) * 2);
+    if (larger.length < needed) larger = new Uint8Array(Math.max(2 * buffer.length, needed + SLAB_BYTES));
     larger.set(buffer.subarray(this.#start, this.#position), this.#start);
     this.#buffer = larger;
     if (slab === undefined) return;
