@@ -60,9 +60,14 @@ class Get implements Reader {
       seconds(false).observe((member.consensus.nowMs() - startedMs) / 1000);
       return this.failed(error);
     }
-    if (entry !== null) return this.#respond(entry, member.consensus.revision(), startedMs);
+    if (entry === null) this.#queueForDisk(startedMs);
+    else this.#respond(entry, member.consensus.revision(), startedMs);
+  }
+
+  #queueForDisk(startedMs: number): void {
+    const { member, plans } = this.#dependencies;
     const bytes = member.store.cached.fetchBytes(this.#key);
-    this.#dependencies.plans.longReads.run(this.#call.client, bytes, () => this.#readFromDisk(startedMs));
+    plans.longReads.run(this.#call.client, bytes, () => this.#readFromDisk(startedMs));
   }
 
   async #readFromDisk(startedMs: number): Promise<void> {

@@ -52,6 +52,6 @@ export function fieldHead(tag: number, value: number): Uint8Array {
 const MIN_SHARED_BYTES = 32 * 1024;
 
 /** Whether many responses should refer to these bytes instead of copying them: they are long, and keep little else in memory. */
-export function isWorthSharing({ length, buffer }: Uint8Array): boolean {
-  return length >= MIN_SHARED_BYTES && 4 * length >= buffer.byteLength;
+export function isWorthSharing(bytes: Uint8Array): boolean {
+  return bytes.length >= MIN_SHARED_BYTES && 4 * bytes.length >= bytes.buffer.byteLength;
 }
