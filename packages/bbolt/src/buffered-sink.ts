@@ -82,6 +82,6 @@ export class BufferedSink {
       this.#failure = { error };
     }
     this.#unwritten--;
-    if (this.#free.length === 0) this.#free.push(buffer);
+    this.#free.push(buffer);
   }
 }

@@ -5,6 +5,9 @@ import { BUCKET_BYTES, ELEMENT_BYTES, HEADER_BYTES, MAX_COUNT, MIN_SPLIT_COUNT, 
 import type { BranchElement, PageWriter } from './page-writer.js';
 import type { RecordCursor } from './ports.js';
 
+/** A longer leaf gets no second element, since writers and readers hold it whole. bbolt needs two only in branches. */
+const LONG_LEAF_BYTES = 2 ** 20;
+
 /** Maximum lengths of pages with more than two elements. */
 export interface FillBytes {
   readonly leaf: number;
@@ -58,7 +61,8 @@ export class TreeWriter {
 
   #closeLeafIfFull(dataBytes: number): void {
     const { count, bytes } = this.#leaf;
-    if (isFull(count, bytes + ELEMENT_BYTES + dataBytes, this.#fill.leaf)) this.#closeLeaf();
+    const isLong = bytes > Math.max(LONG_LEAF_BYTES, this.#fill.leaf);
+    if (isLong || isFull(count, bytes + ELEMENT_BYTES + dataBytes, this.#fill.leaf)) this.#closeLeaf();
   }
 
   /**

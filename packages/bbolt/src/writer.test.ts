@@ -80,6 +80,22 @@ describe('pages of the writer', () => {
     ).toBe(true);
   });
 
+  it('hold one value each if those are long, and are written from few buffers', async () => {
+    const pages = new MemoryPages();
+    const buffers = new Set<ArrayBufferLike>();
+    const writer = new DatabaseWriter({
+      write(bytes, position) {
+        buffers.add(bytes.buffer);
+        return pages.write(bytes, position);
+      },
+    });
+    await writer.bucket(bytesOf('b'), [numbered(8, 'v'.repeat(3 << 20))]);
+    await writer.finish();
+    const leaves = readNaively(pages.bytes).pages.filter(({ kind, depth }) => kind === 'leaf' && depth === 2);
+    expect(leaves.map(({ count }) => count)).toEqual(Array(8).fill(1));
+    expect(buffers.size).toBeLessThan(10);
+  });
+
   it('have fewer than 65,535 elements, which is a special count of freelists', async () => {
     const pages = new MemoryPages();
     const writer = new DatabaseWriter(pages, { pageSize: 16 << 20, fillPercent: 100 });

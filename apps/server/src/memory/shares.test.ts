@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type MemoryShares, sharesOf } from './shares.js';
+import { type MemoryShares, maxSnapshotsOf, sharesOf } from './shares.js';
 
 const MIB = 2 ** 20;
 const budgets = fc.oneof(fc.integer({ min: 128 * MIB, max: 4096 * MIB }), fc.integer({ min: 128 * MIB, max: 2 ** 40 }));
@@ -31,4 +31,8 @@ describe('the shares of a budget', () => {
       for (const bytes of Object.values(sharesOf(budget))) expect(Number.isSafeInteger(bytes) && bytes > 0).toBe(true);
     }
   });
+});
+
+it('fewer snapshots run at a time if values can be long', () => {
+  expect([1.5, 4, 8].map((mebibytes) => maxSnapshotsOf(256 * MIB, mebibytes * MIB))).toEqual([2, 1, 0.5]);
 });

@@ -92,7 +92,7 @@ export function createServices(
     maintenanceService(member, {
       clock,
       logger,
-      maxSnapshots: maxSnapshotsOf(options.limits.memoryBudgetBytes),
+      maxSnapshots: maxSnapshotsOf(options.limits.memoryBudgetBytes, options.limits.maxRequestBytes),
       hasSpareMemory: () => (member.memory?.spareBytes ?? 1) > 0,
       status: pausesForDefrag ? status : undefined,
       compacted: () => plans.holds.awaitCompaction(member.store.compacted()),
