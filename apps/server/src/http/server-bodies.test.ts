@@ -148,6 +148,23 @@ describe('a body', () => {
     expect(handling.most).toBe(1);
   });
 
+  it('waits while those whose responses are still being sent fill the budget', async () => {
+    async function* slowly(): AsyncGenerator<Uint8Array> {
+      yield Buffer.from('o');
+      for (let i = 0; i < 20; i++) await post(port, '/echo', ['']);
+      yield Buffer.from('k');
+    }
+    const routes = new Map([
+      ['/slow', readingBody(() => ({ status: 200, headers: {}, body: slowly() }))],
+      ['/echo', echo],
+    ]);
+    const limits = { maxAdmittedBodyBytes: 1, maxTotalBodyBytes: 150_000 };
+    const port = await serve(routes, { clock: new ManualClock(), limits });
+    const send = async (): Promise<string> =>
+      (await fetch(`http://127.0.0.1:${port}/slow`, { method: 'POST', body: 'x'.repeat(60_000) })).text();
+    expect(await Promise.all(Array.from({ length: 6 }, send))).toEqual(Array(6).fill('ok'));
+  });
+
   it('that waits is not read, also if much of it came with the first bytes of its connection', async () => {
     const requests: IncomingMessage[] = [];
     const port = await serve(

@@ -11,9 +11,13 @@ export class BodyBudget {
     return this.#bytes;
   }
 
+  fits(bytes: number): boolean {
+    return this.#bytes + bytes <= this.#maxBytes;
+  }
+
   /** Allocates bytes, or frees them if negative. @returns false if the budget is exceeded and nothing was allocated */
   allocate(bytes: number): boolean {
-    if (this.#bytes + bytes > this.#maxBytes) return false;
+    if (!this.fits(bytes)) return false;
     this.#bytes += bytes;
     return true;
   }

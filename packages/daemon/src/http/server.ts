@@ -306,7 +306,8 @@ export class HttpServer {
       else if (body.length > SHORT_BODY_BYTES) release ??= this.#admission.admit(request, maxBodyBytes, body);
     });
     request.once('end', () => {
-      if (!isRejected) void respond(body.bytes).then(release);
+      // The body counts until its response is sent. If another one would not fit beside it, that waits so long.
+      if (!isRejected) void respond(body.bytes).then(() => this.#bodyBudget.fits(maxBodyBytes) && release?.());
     });
   }
 
