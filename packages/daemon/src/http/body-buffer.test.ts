@@ -25,6 +25,15 @@ it('a body of a known length takes at most four times what has arrived, and leav
   expect([...sizes].reduce((sum, size) => sum + size)).toBeLessThan(1.4 * total);
 });
 
+it('a body that was taken is not kept, and counts until it is freed', () => {
+  const budget = new BodyBudget(4096);
+  const body = new BodyBuffer(budget);
+  body.append(new Uint8Array(3000));
+  expect([body.take().length, body.bytes.length, budget.bytes]).toEqual([3000, 0, 3000]);
+  body.free();
+  expect(budget.bytes).toBe(0);
+});
+
 it('bodies never exceed their common budget, and return their memory to it', () => {
   const budget = new BodyBudget(4096);
   const [first, second] = [new BodyBuffer(budget), new BodyBuffer(budget)];

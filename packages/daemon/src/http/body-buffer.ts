@@ -37,6 +37,8 @@ export class BodyBuffer {
   readonly #budget: BodyBudget;
   #block: Uint8Array = new Uint8Array(0);
   #length = 0;
+  /** Of the budget. */
+  #allocatedBytes = 0;
 
   constructor(budget: BodyBudget) {
     this.#budget = budget;
@@ -64,16 +66,24 @@ export class BodyBuffer {
       const grown = new Uint8Array(size);
       grown.set(this.bytes);
       this.#block = grown;
+      this.#allocatedBytes = size;
     }
     this.#block.set(chunk, this.#length);
     this.#length = length;
     return true;
   }
 
+  /** Hands the complete body over, so that it is garbage once its handler has no use for it. It counts until {@link free}. */
+  take(): Uint8Array {
+    const { bytes } = this;
+    this.#block = new Uint8Array(0);
+    return bytes;
+  }
+
   /** Gives the memory back to the budget. */
   free(): void {
-    this.#budget.allocate(-this.#block.length);
+    this.#budget.allocate(-this.#allocatedBytes);
     this.#block = new Uint8Array(0);
-    this.#length = 0;
+    this.#length = this.#allocatedBytes = 0;
   }
 }

@@ -307,7 +307,7 @@ export class HttpServer {
     });
     request.once('end', () => {
       // The body counts until its response is sent. If another one would not fit beside it, that waits so long.
-      if (!isRejected) void respond(body.bytes).then(() => this.#bodyBudget.fits(maxBodyBytes) && release?.());
+      if (!isRejected) void respond(body.take()).then(() => this.#bodyBudget.fits(maxBodyBytes) && release?.());
     });
   }
 
