@@ -155,7 +155,7 @@ describe('a body', () => {
       yield Buffer.from('k');
     }
     const routes = new Map([
-      ['/slow', readingBody(() => ({ status: 200, headers: {}, body: slowly() }))],
+      ['/slow', readingBody(async () => ({ status: 200, headers: {}, body: slowly() }))],
       ['/echo', echo],
     ]);
     const limits = { maxAdmittedBodyBytes: 1, maxTotalBodyBytes: 150_000 };
