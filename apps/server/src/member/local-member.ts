@@ -95,9 +95,10 @@ export async function openLocalMember(options: ServerOptions, dependencies: Memb
 
 function guardMemory({ options, dependencies, trouble, onStop }: StartContext): MemoryGuard | undefined {
   const { processMemory: memory, clock, metrics } = dependencies;
-  const budgetBytes = options.limits.memoryBudgetBytes;
+  const { memoryBudgetBytes: budgetBytes, maxRequestBytes } = options.limits;
   if (budgetBytes === undefined || memory === undefined) return undefined;
-  const guard = new MemoryGuard({ budgetBytes, memory, trouble, clock, onRefused: () => metrics.memoryRefusals.add() });
+  const onRefused = (): void => metrics.memoryRefusals.add();
+  const guard = new MemoryGuard({ budgetBytes, maxRequestBytes, memory, trouble, clock, onRefused });
   const measuring = guard.start();
   onStop(async () => measuring.cancel());
   return guard;

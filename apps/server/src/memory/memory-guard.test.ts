@@ -7,7 +7,7 @@ import { MemoryGuard } from './memory-guard.js';
 const MIB = 2 ** 20;
 
 /** With a budget of 1000 MiB, a guard confirms a level in 4 s. */
-function setUp(budgetBytes = 1000 * MIB) {
+function setUp(budgetBytes = 1000 * MIB, maxRequestBytes = 1.5 * MIB) {
   const clock = new ManualClock();
   const trouble = new Trouble(noopLogger);
   const seen = { measurements: 0, collections: 0, refusals: 0, clearings: 0 };
@@ -19,7 +19,7 @@ function setUp(budgetBytes = 1000 * MIB) {
     encourageCollection: () => void seen.collections++,
   };
   const onRefused = (): void => void seen.refusals++;
-  const guard = new MemoryGuard({ budgetBytes, clock, memory, trouble, onRefused });
+  const guard = new MemoryGuard({ budgetBytes, maxRequestBytes, clock, memory, trouble, onRefused });
   const leases = { size: 0 };
   guard.follow(store, leases);
   guard.start();
@@ -201,4 +201,16 @@ it('leaves room for TLS connections to grow', async () => {
     await admittedAt(700);
     expect(connections.hasRoom()).toBe(!hasTls);
   }
+});
+
+it.each([
+  [1.5, 700],
+  [12, 620],
+  [100, 400],
+])('with requests of up to %d MiB, garbage is collected from %d MiB on', async (requestMib, level) => {
+  const { admittedAt, seen } = setUp(1000 * MIB, requestMib * MIB);
+  await admittedAt(level - 1);
+  expect(seen.collections).toBe(0);
+  await admittedAt(level + 1);
+  expect(seen.collections).toBe(1);
 });

@@ -18,6 +18,11 @@ export type Growth = 'entry' | 'version';
 const COLLECT_LEVEL = 0.7;
 const SHRINK_LEVEL = 0.8;
 const PACE_LEVEL = 0.85;
+/**
+ * A request of the usual length fits into what that leaves. A longer one is copied so often, into blocks for which the
+ * allocator's free memory is too scattered. Garbage is then collected so much earlier, but not below this share.
+ */
+const LONG_REQUEST = { usualBytes: 2 * 2 ** 20, copies: 8, minCollectLevel: 0.4 };
 /** If all that leaves so much in use, this growth does not fit. The refusal ends below the level before. */
 const FULL_LEVELS: Readonly<Record<Growth, readonly [begin: number, end: number]>> = {
   entry: [0.9, PACE_LEVEL],
@@ -68,6 +73,7 @@ interface Connections {
 
 export interface MemoryGuardOptions {
   readonly budgetBytes: number;
+  readonly maxRequestBytes?: number;
   readonly memory: ProcessMemory;
   readonly trouble: { begin(kind: 'low_memory', reason: string): void; end(kind: 'low_memory'): void };
   readonly clock: Pick<Clock, 'monotonic' | 'every'>;
@@ -85,6 +91,7 @@ export class MemoryGuard {
     entry: { sinceMs: Infinity, lastMs: 0, isFull: false },
     version: { sinceMs: Infinity, lastMs: 0, isFull: false },
   };
+  readonly #collectFromBytes: number;
   #store: Store | undefined;
   #leases: Leases = { size: 0 };
   /** The compacted revision when the refusal began. After a later compaction it ends as soon as growth fits. */
@@ -107,7 +114,11 @@ export class MemoryGuard {
 
   constructor(options: MemoryGuardOptions) {
     this.#options = options;
-    this.#connections = new ConnectionRoom(options.budgetBytes);
+    const { budgetBytes, maxRequestBytes = 0 } = options;
+    const { usualBytes, copies, minCollectLevel } = LONG_REQUEST;
+    const roomBytes = copies * Math.max(0, maxRequestBytes - usualBytes);
+    this.#collectFromBytes = Math.max(minCollectLevel * budgetBytes, COLLECT_LEVEL * budgetBytes - roomBytes);
+    this.#connections = new ConnectionRoom(budgetBytes);
   }
 
   start(): Timer {
@@ -204,7 +215,7 @@ export class MemoryGuard {
     const nowMs = clock.monotonic();
     const own = memory.ownBytes();
     const reserve = Math.ceil(Math.max(this.#store?.deletionBytes ?? 0, this.#leases.size * LISTED_LEASE_BYTES));
-    const isNear = own + reserve >= COLLECT_LEVEL * budgetBytes;
+    const isNear = own + reserve >= this.#collectFromBytes;
     const allocated = isNear ? memory.allocatedBytes() : Number.POSITIVE_INFINITY;
     // The allocator keeps freed memory, and uses it again before the process grows.
     const used = Math.min(own, Math.ceil(NODE_BYTES + this.#connections.bytes + FRAGMENTATION * allocated));
