@@ -82,6 +82,6 @@ export class BufferedSink {
       this.#failure = { error };
     }
     this.#unwritten--;
-    this.#free.push(buffer);
+    if (this.#free.length === 0) this.#free.push(buffer);
   }
 }

@@ -3,8 +3,6 @@ import { BUCKET_ELEMENT, ELEMENT_BYTES, HEADER_BYTES, LEAF_PAGE, writeHeader } f
 
 /** Longer keys are copied with `set`, which has a constant overhead. */
 const MAX_LOOP_COPY_BYTES = 32;
-/** A buffer grows to twice what is needed, but by no more than this. */
-const MAX_SPARE_BYTES = 2 ** 20;
 
 /**
  * Builds a leaf page. The data is collected separately, because its position depends on the final number of elements.
@@ -77,7 +75,7 @@ export class LeafBuilder {
 }
 
 function grow(bytes: Uint8Array, needed: number): Uint8Array {
-  const larger = new Uint8Array(needed + Math.min(needed, MAX_SPARE_BYTES));
+  const larger = new Uint8Array(Math.max(needed, 2 * bytes.length));
   larger.set(bytes);
   return larger;
 }

@@ -3,7 +3,6 @@ import { ELEMENT_BYTES, HEADER_BYTES } from './page.js';
 
 /** Like `LeafBuilder`, but only computes the length of the page, whose content is zeros. */
 export class LeafSizer {
-  #zeros: Uint8Array = new Uint8Array(4096);
   count = 0;
   bytes: number = HEADER_BYTES;
   firstKey: Uint8Array = EMPTY;
@@ -19,11 +18,15 @@ export class LeafSizer {
   }
 
   close(_id: number, _overflow: number): readonly [head: Uint8Array, data: Uint8Array] {
-    if (this.bytes > this.#zeros.length) this.#zeros = new Uint8Array(2 * this.bytes);
-    const page = this.#zeros.subarray(0, this.bytes);
+    const page = new Uint8Array(this.bytes);
+    this.clear();
+    return [page, EMPTY];
+  }
+
+  /** Starts an empty page, and allocates nothing for this one. */
+  clear(): void {
     this.count = 0;
     this.bytes = HEADER_BYTES;
     this.firstKey = EMPTY;
-    return [page, EMPTY];
   }
 }

@@ -1,9 +1,11 @@
 import { viewOf } from '@kontiki/std';
 import { BufferedSink } from './buffered-sink.js';
 import type { LeafBuilder } from './leaf-builder.js';
-import type { LeafSizer } from './leaf-sizer.js';
-import { BRANCH_PAGE, ELEMENT_BYTES, FREELIST_PAGE, HEADER_BYTES, writeHeader, writeU64 } from './page.js';
+import { LeafSizer } from './leaf-sizer.js';
+import { BRANCH_PAGE, ELEMENT_BYTES, FREELIST_PAGE, HEADER_BYTES, LEAF_PAGE, writeHeader, writeU64 } from './page.js';
 import type { PageSink } from './ports.js';
+
+const PIECE_BYTES = 256 * 1024;
 
 /** An element of a branch: a child page and its first key. */
 export interface BranchElement {
@@ -47,7 +49,28 @@ export class PageWriter {
   leaf(leaf: LeafBuilder | LeafSizer): number {
     const { bytes } = leaf;
     const { id, overflow } = this.#allocate(bytes);
-    for (const part of leaf.close(id, overflow)) this.#output?.append(part);
+    if (leaf instanceof LeafSizer) leaf.clear();
+    else for (const part of leaf.close(id, overflow)) this.#output?.append(part);
+    this.#pad(bytes);
+    return id;
+  }
+
+  /** Writes a leaf with one record, and waits for {@link room} meanwhile. @returns its id */
+  async leafOf(key: Uint8Array, value: Uint8Array): Promise<number> {
+    const head = new Uint8Array(HEADER_BYTES + ELEMENT_BYTES);
+    const bytes = head.length + key.length + value.length;
+    const { id, overflow } = this.#allocate(bytes);
+    const view = viewOf(head);
+    writeHeader(view, { id, flags: LEAF_PAGE, count: 1, overflow });
+    view.setUint32(HEADER_BYTES + 4, ELEMENT_BYTES, true);
+    view.setUint32(HEADER_BYTES + 8, key.length, true);
+    view.setUint32(HEADER_BYTES + 12, value.length, true);
+    this.#output?.append(head);
+    this.#output?.append(key);
+    for (let at = 0; at < value.length; at += PIECE_BYTES) {
+      this.#output?.append(value.subarray(at, at + PIECE_BYTES));
+      await this.room;
+    }
     this.#pad(bytes);
     return id;
   }

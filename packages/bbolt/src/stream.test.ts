@@ -1,13 +1,14 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Records } from './ports.js';
+import { DatabaseReader } from './reader.js';
 import { type Bucket, streamDatabase } from './stream.js';
 import { bytesOf, MemoryPages } from './testing/index.js';
 import { DatabaseWriter, type WriterOptions } from './writer.js';
 
 const record = (i: number, bytes: number): Records[number] => [
   bytesOf(String(i).padStart(8, '0')),
-  new Uint8Array(bytes).fill(i),
+  new Uint8Array(bytes).fill(i + 1),
 ];
 const bucketOf = (name: number, lengths: readonly number[]): Bucket => ({
   name: bytesOf(`bucket ${name}`),
@@ -33,6 +34,34 @@ describe('a streamed database', () => {
         expect(Buffer.concat(read).equals(pages.bytes)).toBe(true);
       }),
       { numRuns: 60 },
+    );
+  });
+
+  it('has long records anywhere among short ones', async () => {
+    const length = fc.oneof(
+      fc.nat({ max: 3000 }),
+      fc.integer({ min: 2 ** 20 - 10, max: 2 ** 20 - 6 }),
+      fc.constant(2.5e6),
+    );
+    await fc.assert(
+      fc.asyncProperty(fc.array(length, { minLength: 1, maxLength: 5 }), async (lengths) => {
+        const bucket = bucketOf(0, lengths);
+        const { sizeBytes, pieces } = await streamDatabase([bucket], [bucket]);
+        const pages = new MemoryPages();
+        for await (const piece of pieces) await pages.write(piece, pages.sizeBytes);
+        expect(pages.sizeBytes).toBe(sizeBytes);
+        const reader = await DatabaseReader.open(pages);
+        await reader.check();
+        const intact: number[] = [];
+        for await (const records of reader.records(bucket.name)) {
+          for (const [key, value] of records) {
+            const [wantedKey, wanted] = record(intact.length, value.length);
+            if (Buffer.compare(key, wantedKey) === 0 && Buffer.compare(value, wanted) === 0) intact.push(value.length);
+          }
+        }
+        expect(intact).toEqual(lengths);
+      }),
+      { numRuns: 25 },
     );
   });
 

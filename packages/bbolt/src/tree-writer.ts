@@ -1,12 +1,12 @@
-import { assert, viewOf } from '@kontiki/std';
+import { assert, copy, viewOf } from '@kontiki/std';
 import type { LeafBuilder } from './leaf-builder.js';
 import { LeafSizer } from './leaf-sizer.js';
 import { BUCKET_BYTES, ELEMENT_BYTES, HEADER_BYTES, MAX_COUNT, MIN_SPLIT_COUNT, writeU64 } from './page.js';
 import type { BranchElement, PageWriter } from './page-writer.js';
 import type { RecordCursor } from './ports.js';
 
-/** A longer leaf gets no second element, since writers and readers hold it whole. bbolt needs two only in branches. */
-const LONG_LEAF_BYTES = 2 ** 20;
+/** A longer record gets a leaf of its own, since readers hold a leaf whole. bbolt needs two elements only in branches. */
+export const LONG_RECORD_BYTES: number = 2 ** 20;
 
 /** Maximum lengths of pages with more than two elements. */
 export interface FillBytes {
@@ -50,19 +50,27 @@ export class TreeWriter {
     this.#leaf.add(key, value, isBucket);
   }
 
+  /** Like {@link add} for a record above {@link LONG_RECORD_BYTES}, which is copied piece by piece as it is written. */
+  async addLong(key: Uint8Array, value: Uint8Array): Promise<void> {
+    if (this.#leaf.count > 0) this.#closeLeaf();
+    this.#addBranch(0, { key: copy(key), child: await this.#pages.leafOf(key, value) });
+  }
+
   /** Like {@link add} with the record of a cursor, for a tree that is only measured. */
   measure(record: RecordCursor): void {
     const leaf = this.#leaf;
     assert(leaf instanceof LeafSizer, 'a leaf that is written needs the value');
     const dataBytes = (record.keyBytes ?? record.key.length) + record.valueBytes;
+    const isLong = dataBytes > LONG_RECORD_BYTES;
+    if (isLong && leaf.count > 0) this.#closeLeaf();
     this.#closeLeafIfFull(dataBytes);
     leaf.measure(record, dataBytes);
+    if (isLong) this.#closeLeaf();
   }
 
   #closeLeafIfFull(dataBytes: number): void {
     const { count, bytes } = this.#leaf;
-    const isLong = bytes > Math.max(LONG_LEAF_BYTES, this.#fill.leaf);
-    if (isLong || isFull(count, bytes + ELEMENT_BYTES + dataBytes, this.#fill.leaf)) this.#closeLeaf();
+    if (isFull(count, bytes + ELEMENT_BYTES + dataBytes, this.#fill.leaf)) this.#closeLeaf();
   }
 
   /**

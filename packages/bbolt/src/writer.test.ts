@@ -93,7 +93,7 @@ describe('pages of the writer', () => {
     await writer.finish();
     const leaves = readNaively(pages.bytes).pages.filter(({ kind, depth }) => kind === 'leaf' && depth === 2);
     expect(leaves.map(({ count }) => count)).toEqual(Array(8).fill(1));
-    expect(buffers.size).toBeLessThan(10);
+    expect(buffers.size).toBeLessThan(6);
   });
 
   it('have fewer than 65,535 elements, which is a special count of freelists', async () => {

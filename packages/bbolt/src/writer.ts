@@ -6,7 +6,7 @@ import { writeMeta } from './meta.js';
 import { isPageSize, MAX_KEY_BYTES, MAX_PAGE_BYTES, MAX_VALUE_BYTES, MIN_PAGE_BYTES } from './page.js';
 import { PageWriter } from './page-writer.js';
 import type { PageSink, RecordCursor, Records } from './ports.js';
-import { type FillBytes, TreeWriter } from './tree-writer.js';
+import { type FillBytes, LONG_RECORD_BYTES, TreeWriter } from './tree-writer.js';
 
 const MAX_LEAF_PAGES = 1024;
 
@@ -120,22 +120,28 @@ export class DatabaseWriter {
       const cursor = 'next' in chunk ? chunk : new ArrayCursor(chunk);
       // Checked when the complete file is written.
       if (this.#frontOnly) measureAll(tree, cursor);
-      else while (this.#addWhileRoom(tree, cursor, last, bucket)) await this.#pages.room;
+      else {
+        for (let stop = this.#addWhileRoom(tree, cursor, last, bucket); stop !== 'end'; ) {
+          await (stop === 'long' ? tree.addLong(cursor.key, cursor.value) : this.#pages.room);
+          stop = this.#addWhileRoom(tree, cursor, last, bucket);
+        }
+      }
     }
   }
 
-  /** Not part of the asynchronous loop, which V8 optimizes less. @returns false at the end of the records */
-  #addWhileRoom(tree: TreeWriter, cursor: RecordCursor, last: LastKey, bucket: Uint8Array): boolean {
+  /** Not part of the asynchronous loop, which V8 optimizes less. @returns why it stops; a long record is not added */
+  #addWhileRoom(tree: TreeWriter, cursor: RecordCursor, last: LastKey, bucket: Uint8Array): 'full' | 'long' | 'end' {
     while (cursor.next()) {
       const { key, value } = cursor;
       last.advance(key, bucket);
       if (value.length > MAX_VALUE_BYTES) {
         throw new BboltError('BBOLT_RECORD', `a value has ${value.length} bytes, more than ${MAX_VALUE_BYTES}`);
       }
+      if (key.length + value.length > LONG_RECORD_BYTES) return 'long';
       tree.add(key, value);
-      if (!this.#pages.hasRoom) return true;
+      if (!this.#pages.hasRoom) return 'full';
     }
-    return false;
+    return 'end';
   }
 
   async #run<T>(then: 'writing' | 'finished', work: () => Promise<T>): Promise<T> {
