@@ -13,8 +13,8 @@ RUN node deploy/image.mjs /image
 FROM scratch AS files
 COPY --from=build /image/system /
 ENV PATH=/usr/local/bin:/usr/bin
-# Otherwise the C library keeps freed memory: for each of Node's threads, and in the gaps that long values leave.
-ENV MALLOC_ARENA_MAX=1 MALLOC_MMAP_THRESHOLD_=2097152 MALLOC_TRIM_THRESHOLD_=4194304
+# Otherwise each of Node's threads keeps the memory that it has freed.
+ENV MALLOC_ARENA_MAX=1
 EXPOSE 2379 2380
 CMD ["node", "/usr/local/lib/kontiki/start.mjs"]
 

@@ -214,3 +214,10 @@ it.each([
   await admittedAt(level + 1);
   expect(seen.collections).toBe(1);
 });
+
+it('memory that this thread has not allocated is not left to other threads, since it may be theirs', async () => {
+  const { admittedAt, guard } = setUp();
+  await admittedAt(750, { allocated: 100 });
+  expect(guard.spareBytes).toBeGreaterThan(0);
+  expect(guard.unusedBytes).toBeCloseTo(-50 * MIB);
+});

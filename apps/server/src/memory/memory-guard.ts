@@ -19,8 +19,8 @@ const COLLECT_LEVEL = 0.7;
 const SHRINK_LEVEL = 0.8;
 const PACE_LEVEL = 0.85;
 /**
- * A request of the usual length fits into what that leaves. A longer one is copied so often, into blocks for which the
- * allocator's free memory is too scattered. Garbage is then collected so much earlier, but not below this share.
+ * The copies of a request of the usual length fit into what that leaves. If requests can be longer, garbage is collected
+ * earlier by the size of theirs, but not below this share.
  */
 const LONG_REQUEST = { usualBytes: 2 * 2 ** 20, copies: 8, minCollectLevel: 0.4 };
 /** If all that leaves so much in use, this growth does not fit. The refusal ends below the level before. */
@@ -105,6 +105,7 @@ export class MemoryGuard {
   /** Of the budget, with and without the reserve. */
   #share = 0;
   #usedShare = 0;
+  #unusedBytes = 0;
   /** When a delete of all keys last fitted. */
   #fittedMs = Number.NEGATIVE_INFINITY;
   /** The least that was allocated since the last request for a collection. */
@@ -184,6 +185,15 @@ export class MemoryGuard {
     return (COLLECT_LEVEL - this.#share) * this.#options.budgetBytes;
   }
 
+  /**
+   * Like {@link spareBytes}, by all that the process has. What this thread has not allocated may be free for reuse, but
+   * may also be the garbage of another thread, which no collection here frees.
+   */
+  get unusedBytes(): number {
+    this.#measureIfDue();
+    return this.#unusedBytes;
+  }
+
   /** What is left until updates are refused. */
   get freeBytes(): number {
     return this.spareBytes + (FULL_LEVELS.version[0] - COLLECT_LEVEL) * this.#options.budgetBytes;
@@ -215,7 +225,8 @@ export class MemoryGuard {
     const nowMs = clock.monotonic();
     const own = memory.ownBytes();
     const reserve = Math.ceil(Math.max(this.#store?.deletionBytes ?? 0, this.#leases.size * LISTED_LEASE_BYTES));
-    const isNear = own + reserve >= this.#collectFromBytes;
+    this.#unusedBytes = this.#collectFromBytes - own - reserve;
+    const isNear = this.#unusedBytes <= 0;
     const allocated = isNear ? memory.allocatedBytes() : Number.POSITIVE_INFINITY;
     // The allocator keeps freed memory, and uses it again before the process grows.
     const used = Math.min(own, Math.ceil(NODE_BYTES + this.#connections.bytes + FRAGMENTATION * allocated));

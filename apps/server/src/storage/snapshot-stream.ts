@@ -16,8 +16,8 @@ export interface SnapshotStream {
 }
 
 export interface SpareMemory {
-  /** What may be taken for speed alone. Negative while memory is short. */
-  readonly spareBytes: number;
+  /** What other threads may take for speed alone. Negative while memory is short. */
+  readonly unusedBytes: number;
 }
 
 /** Generates the snapshot in this thread. */
