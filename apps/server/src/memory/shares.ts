@@ -36,7 +36,7 @@ export interface MemoryShares {
   readonly youngGeneration: number;
 }
 
-/** How many snapshots clients get at a time, also while memory is short. Each holds its longest value four times, so this can be a fraction. */
+/** How many snapshots clients get at a time, also while memory is short. Each holds copies of its longest value, so this can be a fraction. */
 export function maxSnapshotsOf(budgetBytes: number = Number.POSITIVE_INFINITY, maxRequestBytes = 0): number {
   return Math.max(1, Math.floor(budgetBytes / (128 * MIB))) / Math.max(1, maxRequestBytes / (2 * MIB));
 }
