@@ -1,10 +1,11 @@
 /**
  * Measures responses of any size: how far a member's own memory grows, how long they take, what another client notices,
  * and whether the bytes are those of etcd. Exits with 1 if the memory grows too far or the bytes differ.
+ *
+ * Its script gives V8 a large initial heap. Otherwise the received buffers cause three full collections a second in
+ * this process, each of which takes the cores from the member for 50 ms.
  */
-import { fork } from 'node:child_process';
 import { createCipheriv } from 'node:crypto';
-import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
 import { type AnyMethodDefinition, rpc } from '@kontiki/proto';
@@ -20,19 +21,23 @@ import {
 import { Command, Option } from 'commander';
 import { parseStatusBytes, usageOf } from '../process-usage.js';
 import { spread } from '../spread.js';
+import { type Latency, ProbeProcess } from './probe-process.js';
 import { type Digest, TRANSPORTS, type Transport } from './transports.js';
 
 const MB = 1e6;
 const MAX_GROWTH_BYTES = 64 * MB;
 /** etcd needs several times the size of a response. */
 const MAX_ETCD_MEGABYTES = 200;
+const WARM_UP_MEGABYTES = 100;
+const SETTLE_MS = 2000;
+const CALM_MS = 3000;
 const LARGE_PRIME = 1_000_003;
 const KV = rpc.KVDefinition.methods;
 const { watch } = rpc.WatchDefinition.methods;
 
-interface Latency {
-  readonly p99Ms: number;
-  readonly maxMs: number;
+interface Request {
+  readonly name: string;
+  run(): Promise<Digest[]>;
 }
 
 interface Measurement {
@@ -56,11 +61,21 @@ const options = new Command('npm run bench:large --')
   .option('--runs <count>', 'runs of Kontiki; the table has their medians', integerArgument(1, 99), 1)
   .addOption(new Option('--only <transport>').choices(Object.keys(TRANSPORTS)))
   .option('--shuffle', 'write the keys in another order than they are listed')
+  .option('--warm', 'measure a member that has served such requests, not one that has just started; without etcd')
   .option('--node <version>', 'the version or path of the Node that runs the member', process.execPath)
   .parse()
-  .opts<{ megabytes: number[]; valueBytes: number; runs: number; only?: string; shuffle?: boolean; node: string }>();
+  .opts<{
+    megabytes: number[];
+    valueBytes: number;
+    runs: number;
+    only?: string;
+    shuffle?: boolean;
+    warm?: boolean;
+    node: string;
+  }>();
 const node = nodeBinary(options.node).path;
 
+const keysFor = (megabytes: number): number => Math.ceil((megabytes * MB) / options.valueBytes);
 const keyOf = (index: number): Buffer => Buffer.from(`data/${String(index).padStart(9, '0')}`);
 
 /** Writes the same keys at the same revisions to every server. @returns the last revision */
@@ -84,52 +99,34 @@ async function load(server: ServerProcess, keys: number): Promise<number> {
   return revision;
 }
 
-/** Restarts the server first, so that no earlier work has made room in its memory. */
-async function measure(server: ServerProcess, name: string, run: () => Promise<Digest[]>): Promise<Measurement> {
-  await server.stop();
-  await server.startAgain();
-  const probe = fork(new URL('probe.ts', import.meta.url), [server.endpoint]);
-  const latency = async (): Promise<Latency> => {
-    probe.send('');
-    return (await once(probe, 'message'))[0];
-  };
+async function measure(server: ServerProcess, probe: ProbeProcess, { name, run }: Request): Promise<Measurement> {
   const anonymousBytes = (): number =>
     parseStatusBytes(readFileSync(`/proc/${server.pid}/status`, 'latin1'), 'RssAnon');
-  let sampler: NodeJS.Timeout | undefined;
+  await setTimeout(SETTLE_MS);
+  await probe.latency();
+  await setTimeout(CALM_MS);
+  const calm = await probe.latency();
+  const before = anonymousBytes();
+  let peak = before;
+  const sampler = setInterval(() => (peak = Math.max(peak, anonymousBytes())), 5);
   try {
-    await setTimeout(2500);
-    await latency();
-    await setTimeout(1500);
-    const calm = await latency();
-    const before = anonymousBytes();
-    let peak = before;
-    sampler = setInterval(() => (peak = Math.max(peak, anonymousBytes())), 5);
     const cpuBefore = usageOf(server.pid!).cpuSeconds;
     const startedMs = performance.now();
     const digests = await run();
     const seconds = (performance.now() - startedMs) / 1000;
     const cpuSeconds = usageOf(server.pid!).cpuSeconds - cpuBefore;
-    return { name, digests, seconds, cpuSeconds, growthBytes: peak - before, calm, beside: await latency() };
+    return { name, digests, seconds, cpuSeconds, growthBytes: peak - before, calm, beside: await probe.latency() };
   } finally {
     clearInterval(sampler);
-    if (probe.kill()) await once(probe, 'exit');
   }
 }
 
-async function* measureAll(kind: ServerKind, transport: Transport, keys: number): AsyncGenerator<Measurement> {
-  const server = await ServerProcess.start({
-    kind,
-    node,
-    flags: ['--quota-backend-bytes=8000000000'],
-    readyMs: 300_000,
-  });
-  const open = (method: AnyMethodDefinition, request: object, count = 1): AsyncGenerator<Digest, void> =>
-    transport(
-      server.endpoint,
-      method,
-      method.requestType.encode(method.requestType.fromPartial(request)).finish(),
-      count,
-    );
+/** Writes the keys. @returns the requests, which must run in this order and delete the keys again */
+async function prepare(server: ServerProcess, transport: Transport, keys: number, hashes: boolean): Promise<Request[]> {
+  const open = (method: AnyMethodDefinition, request: object, count = 1): AsyncGenerator<Digest, void> => {
+    const message = method.requestType.encode(method.requestType.fromPartial(request)).finish();
+    return transport(server.endpoint, method, message, count, hashes);
+  };
   const last = async (responses: AsyncGenerator<Digest, void>): Promise<Digest> => {
     let digest!: Digest;
     for await (digest of responses);
@@ -141,42 +138,76 @@ async function* measureAll(kind: ServerKind, transport: Transport, keys: number)
   });
   const watcher = (startRevision: number): AsyncGenerator<Digest, void> =>
     open(watch, { requestUnion: { $case: 'createRequest', value: { ...part(0, 1), prevKv: true, startRevision } } }, 2);
+  const success = [
+    { request: { $case: 'requestPut', value: { key: Buffer.from('other') } } },
+    ...Array.from({ length: 10 }, (_, i) => ({
+      request: { $case: 'requestRange', value: part(i / 10, (i + 1) / 10) },
+    })),
+  ];
+  const deleteAndWatch = async (): Promise<Digest[]> => {
+    const events = watcher(0);
+    await events.next();
+    return Promise.all([last(open(KV.deleteRange, { ...part(0, 1), prevKv: true })), last(events)]);
+  };
+  const revision = await load(server, keys);
+  return [
+    { name: 'range', run: async () => [await last(open(KV.range, part(0, 1)))] },
+    { name: 'put and ten ranges', run: async () => [await last(open(KV.txn, { success }))] },
+    { name: 'delete and watcher', run: deleteAndWatch },
+    { name: 'later watcher', run: async () => [await last(watcher(revision + 2))] },
+  ];
+}
+
+async function* measureAll(
+  kind: ServerKind,
+  transport: Transport,
+  keys: number,
+  hashes: boolean,
+): AsyncGenerator<Measurement> {
+  const server = await ServerProcess.start({
+    kind,
+    node,
+    flags: ['--quota-backend-bytes=8000000000'],
+    readyMs: 300_000,
+  });
+  let probe: ProbeProcess | undefined;
   try {
-    const revision = await load(server, keys);
-    yield await measure(server, 'range', async () => [await last(open(KV.range, part(0, 1)))]);
-    const success = [
-      { request: { $case: 'requestPut', value: { key: Buffer.from('other') } } },
-      ...Array.from({ length: 10 }, (_, i) => ({
-        request: { $case: 'requestRange', value: part(i / 10, (i + 1) / 10) },
-      })),
-    ];
-    yield await measure(server, 'put and ten ranges', async () => [await last(open(KV.txn, { success }))]);
-    yield await measure(server, 'delete and watcher', async () => {
-      const events = watcher(0);
-      await events.next();
-      return Promise.all([last(open(KV.deleteRange, { ...part(0, 1), prevKv: true })), last(events)]);
-    });
-    yield await measure(server, 'later watcher', async () => [await last(watcher(revision + 2))]);
+    if (options.warm === true) {
+      probe = await ProbeProcess.start(server.endpoint);
+      for (const { run } of await prepare(server, transport, keysFor(WARM_UP_MEGABYTES), false)) await run();
+    }
+    for (const request of await prepare(server, transport, keys, hashes)) {
+      if (options.warm !== true) {
+        // No earlier work shall have made room in its memory.
+        await probe?.stop();
+        await server.stop();
+        await server.startAgain();
+        probe = await ProbeProcess.start(server.endpoint);
+      }
+      yield await measure(server, probe!, request);
+    }
   } finally {
+    await probe?.stop();
     await server.dispose();
   }
 }
 
 console.log(
-  '| data | transport | request | sent | time (CPU) | memory growth | p99 of gets: calm, beside (max) | ratio in each run | as etcd (its growth) |',
+  '| data | transport | request | sent | time (CPU) | memory growth | p99 of gets: calm, beside (max) | ratio in each run | as etcd (its growth, p99 beside) |',
 );
 console.log('| --- | --- | --- | --- | --- | --- | --- | --- | --- |');
 for (const megabytes of options.megabytes) {
-  const keys = Math.ceil((megabytes * MB) / options.valueBytes);
+  const keys = keysFor(megabytes);
+  const compares = options.warm !== true && megabytes <= MAX_ETCD_MEGABYTES && findEtcd() !== undefined;
   for (const [name, transport] of Object.entries(TRANSPORTS)) {
     if ((options.only ?? name) !== name) continue;
     const ofEtcd: Measurement[] = [];
-    if (megabytes <= MAX_ETCD_MEGABYTES && findEtcd() !== undefined) {
-      for await (const each of measureAll('etcd', transport, keys)) ofEtcd.push(each);
+    if (compares) {
+      for await (const each of measureAll('etcd', transport, keys, true)) ofEtcd.push(each);
     }
     const ofKontiki: Measurement[] = [];
     for (let run = 0; run < options.runs; run++) {
-      for await (const each of measureAll('kontiki', transport, keys)) ofKontiki.push(each);
+      for await (const each of measureAll('kontiki', transport, keys, compares)) ofKontiki.push(each);
     }
     for (const request of new Set(ofKontiki.map((each) => each.name))) {
       const isOfRow = (each: Measurement): boolean => each.name === request;
@@ -200,6 +231,8 @@ function cellsOf(runs: readonly Measurement[], etcd: Measurement | undefined): r
     inMb(growthBytes),
     `${medianOf(({ calm }) => calm.p99Ms)}, ${medianOf(({ beside }) => beside.p99Ms)} (${maxMs}) ms`,
     runs.map(({ calm, beside }) => (beside.p99Ms / calm.p99Ms).toFixed(1)).join(', '),
-    etcd === undefined ? '' : `${isEqual ? 'yes' : 'NO'} (${inMb(etcd.growthBytes)})`,
+    etcd === undefined
+      ? ''
+      : `${isEqual ? 'yes' : 'NO'} (${inMb(etcd.growthBytes)}, ${etcd.beside.p99Ms.toFixed(1)} ms)`,
   ];
 }

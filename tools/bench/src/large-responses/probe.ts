@@ -1,8 +1,15 @@
-/** Another client, in a process of its own. It gets one key again and again, and answers each message with its p99 since the last. */
+/**
+ * Another client, in a process of its own. It gets one key again and again, sends a message when it has warmed up, and
+ * answers each message with its p99 since the last.
+ */
 import { setTimeout } from 'node:timers/promises';
 import { Client, ok } from '@kontiki-tools/harness';
 
+/** Until V8 has compiled the code of a get in both processes, the p99 is several times as high. */
+const WARM_UP_GETS = 12_000;
+
 const client = new Client(process.argv[2]!);
+const get = (): Promise<unknown> => ok(client.kv.range({ key: Buffer.from('probe') }, { timeoutMs: 600_000 }));
 let latenciesMs: number[] = [];
 /** A get that is still waiting counts too. */
 let startedMs: number | undefined;
@@ -15,9 +22,11 @@ process.on('message', () => {
   latenciesMs = [];
 });
 
+for (let i = 0; i < WARM_UP_GETS; i++) await get();
+process.send!('');
 for (;;) {
   startedMs = performance.now();
-  await ok(client.kv.range({ key: Buffer.from('probe') }, { timeoutMs: 600_000 }));
+  await get();
   latenciesMs.push(performance.now() - startedMs);
   startedMs = undefined;
   await setTimeout(1);

@@ -1,5 +1,5 @@
 /** Clients that keep no response: they hash its bytes as they arrive. */
-import { createHash } from 'node:crypto';
+import { createHash, type Hash } from 'node:crypto';
 import { once } from 'node:events';
 import { type IncomingMessage, request } from 'node:http';
 import { connect } from 'node:http2';
@@ -10,15 +10,19 @@ import { grpcFrame } from '../grpc-frame.js';
 /** A response without its header, which names the member. */
 export interface Digest {
   readonly bytes: number;
-  readonly sha256: string;
+  readonly sha256: string | undefined;
 }
 
-/** Makes a call, and yields the digests of its first `count` responses. */
+/**
+ * Makes a call, and yields the digests of its first `count` responses.
+ * @param hashes  whether the bytes are hashed, which takes half as much CPU time as the member needs to send them
+ */
 export type Transport = (
   endpoint: string,
   method: AnyMethodDefinition,
   message: Uint8Array,
   count: number,
+  hashes: boolean,
 ) => AsyncGenerator<Digest, void>;
 
 const PREFIX_BYTES = 5;
@@ -26,20 +30,24 @@ const PREFIX_BYTES = 5;
 const WINDOW_BYTES = 16 * 2 ** 20;
 
 class Hasher {
-  readonly #hash = createHash('sha256');
+  readonly #hash: Hash | undefined;
   #bytes = 0;
 
+  constructor(hashes: boolean) {
+    this.#hash = hashes ? createHash('sha256') : undefined;
+  }
+
   add(bytes: Uint8Array): void {
-    this.#hash.update(bytes);
+    this.#hash?.update(bytes);
     this.#bytes += bytes.length;
   }
 
   digest(): Digest {
-    return { bytes: this.#bytes, sha256: this.#hash.digest('hex') };
+    return { bytes: this.#bytes, sha256: this.#hash?.digest('hex') };
   }
 }
 
-async function* grpc(...[endpoint, { path }, message, count]: Parameters<Transport>): ReturnType<Transport> {
+async function* grpc(...[endpoint, { path }, message, count, hashes]: Parameters<Transport>): ReturnType<Transport> {
   const session = connect(`http://${endpoint}`, {
     settings: { initialWindowSize: WINDOW_BYTES },
     maxSessionMemory: 100,
@@ -67,7 +75,11 @@ async function* grpc(...[endpoint, { path }, message, count]: Parameters<Transpo
           head = Buffer.concat([head, chunk]);
           const end = PREFIX_BYTES + 2 + (head[PREFIX_BYTES + 1] ?? 0);
           if (head.length < end) break;
-          [hasher, remaining, chunk] = [new Hasher(), PREFIX_BYTES + head.readUInt32BE(1) - end, head.subarray(end)];
+          [hasher, remaining, chunk] = [
+            new Hasher(hashes),
+            PREFIX_BYTES + head.readUInt32BE(1) - end,
+            head.subarray(end),
+          ];
           head = Buffer.alloc(0);
         }
         const part = chunk.subarray(0, remaining);
@@ -86,7 +98,7 @@ async function* grpc(...[endpoint, { path }, message, count]: Parameters<Transpo
   }
 }
 
-async function* json(...[endpoint, { path }, message, count]: Parameters<Transport>): ReturnType<Transport> {
+async function* json(...[endpoint, { path }, message, count, hashes]: Parameters<Transport>): ReturnType<Transport> {
   const call = request(`http://${endpoint}${httpPathOf(path)}`, { method: 'POST', agent: false });
   try {
     call.end(JSON.stringify(toJson(messagesOf(path).request, message)));
@@ -100,7 +112,7 @@ async function* json(...[endpoint, { path }, message, count]: Parameters<Transpo
         if (hasher === undefined) {
           const headerEnd = chunk.indexOf('}');
           if (headerEnd < 0) break;
-          [hasher, chunk] = [new Hasher(), chunk.subarray(headerEnd)];
+          [hasher, chunk] = [new Hasher(hashes), chunk.subarray(headerEnd)];
         }
         const lineEnd = chunk.indexOf('\n');
         const part = lineEnd < 0 ? chunk : chunk.subarray(0, lineEnd);
