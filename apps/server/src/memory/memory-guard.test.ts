@@ -219,5 +219,5 @@ it('memory that this thread has not allocated is not left to other threads, sinc
   const { admittedAt, guard } = setUp();
   await admittedAt(750, { allocated: 100 });
   expect(guard.spareBytes).toBeGreaterThan(0);
-  expect(guard.unusedBytes).toBeCloseTo(-50 * MIB);
+  expect(guard.processSpareBytes).toBeCloseTo(-50 * MIB);
 });

@@ -105,7 +105,7 @@ export class MemoryGuard {
   /** Of the budget, with and without the reserve. */
   #share = 0;
   #usedShare = 0;
-  #unusedBytes = 0;
+  #processSpareBytes = 0;
   /** When a delete of all keys last fitted. */
   #fittedMs = Number.NEGATIVE_INFINITY;
   /** The least that was allocated since the last request for a collection. */
@@ -189,9 +189,9 @@ export class MemoryGuard {
    * Like {@link spareBytes}, by all that the process has. What this thread has not allocated may be free for reuse, but
    * may also be the garbage of another thread, which no collection here frees.
    */
-  get unusedBytes(): number {
+  get processSpareBytes(): number {
     this.#measureIfDue();
-    return this.#unusedBytes;
+    return this.#processSpareBytes;
   }
 
   /** What is left until updates are refused. */
@@ -225,8 +225,8 @@ export class MemoryGuard {
     const nowMs = clock.monotonic();
     const own = memory.ownBytes();
     const reserve = Math.ceil(Math.max(this.#store?.deletionBytes ?? 0, this.#leases.size * LISTED_LEASE_BYTES));
-    this.#unusedBytes = this.#collectFromBytes - own - reserve;
-    const isNear = this.#unusedBytes <= 0;
+    this.#processSpareBytes = this.#collectFromBytes - own - reserve;
+    const isNear = this.#processSpareBytes <= 0;
     const allocated = isNear ? memory.allocatedBytes() : Number.POSITIVE_INFINITY;
     // The allocator keeps freed memory, and uses it again before the process grows.
     const used = Math.min(own, Math.ceil(NODE_BYTES + this.#connections.bytes + FRAGMENTATION * allocated));

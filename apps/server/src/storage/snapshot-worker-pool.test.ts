@@ -9,7 +9,7 @@ const VIEW: ReadView = { directory: '/none', segments: [], endOrdinal: 0, rows: 
 
 function setUp(spareMebibytes: number) {
   const clock = new ManualClock();
-  const memory = { unusedBytes: spareMebibytes * MIB };
+  const memory = { processSpareBytes: spareMebibytes * MIB };
   const threads = { running: 0 };
   const build = createSnapshotBuilder(clock, () => {
     threads.running++;
@@ -40,7 +40,7 @@ it('an idle thread ends when memory becomes short', async () => {
   await first.release();
   await clock.advance(10_000);
   expect(threads.running).toBe(2);
-  memory.unusedBytes = -1;
+  memory.processSpareBytes = -1;
   await second.release();
   expect(threads.running).toBe(1);
   await clock.advance(100);

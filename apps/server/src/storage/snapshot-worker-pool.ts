@@ -47,7 +47,7 @@ export function createSnapshotBuilder(
     });
     idle.set(thread, timer);
   };
-  const take = (unusedBytes: number): Thread | undefined => {
+  const take = (processSpareBytes: number): Thread | undefined => {
     const [first] = idle;
     if (first !== undefined) {
       const [thread, timer] = first;
@@ -56,15 +56,15 @@ export function createSnapshotBuilder(
       return thread;
     }
     // Workers that have just started are not measured yet.
-    if (workers === MAX_WORKERS || unusedBytes < (workers + 1) * WORKER_BYTES) return undefined;
+    if (workers === MAX_WORKERS || processSpareBytes < (workers + 1) * WORKER_BYTES) return undefined;
     const thread = startThread();
     if (thread !== undefined) workers++;
     return thread;
   };
-  return async (view, memory = { unusedBytes: Number.POSITIVE_INFINITY }) => {
-    const thread = take(memory.unusedBytes);
+  return async (view, memory = { processSpareBytes: Number.POSITIVE_INFINITY }) => {
+    const thread = take(memory.processSpareBytes);
     if (thread === undefined) return streamSnapshot(nodeFileSystem, view, sha256());
-    const isShort = (): boolean => memory.unusedBytes < 0;
+    const isShort = (): boolean => memory.processSpareBytes < 0;
     try {
       const stream = await thread.stream(view);
       return { ...stream, release: async () => (thread.isIdle && !isShort() ? rest(thread, isShort) : end(thread)) };
