@@ -1,4 +1,4 @@
-/** Clients that keep no response: they hash its bytes as they arrive. */
+/** Clients that keep no response: they count and hash its bytes as they arrive. */
 import { createHash, type Hash } from 'node:crypto';
 import { once } from 'node:events';
 import { type IncomingMessage, request } from 'node:http';
