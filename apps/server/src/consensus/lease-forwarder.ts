@@ -1,7 +1,7 @@
 import type { Member } from '@kontiki/cluster';
 import { LeaseError, type LeaseTable, type Lessor } from '@kontiki/lease';
-import { fromLatin1 } from '@kontiki/std';
 import { asLeader, callLeader, type LeaderCallOptions } from './call-leader.js';
+import type { LeaseKeys } from './time-to-live.js';
 
 /** TTL in the response to a keepalive of a lease that does not exist. */
 export const LEASE_NOT_FOUND_TTL = 0;
@@ -17,7 +17,7 @@ export interface TimeToLive {
   readonly ttlSeconds: number;
   readonly grantedSeconds: number;
   /** Attached keys; empty if they were not requested. */
-  readonly keys: Iterable<Uint8Array>;
+  readonly keys: LeaseKeys;
 }
 
 /** Lease requests to another member. */
@@ -174,17 +174,8 @@ export class LeaseForwarder {
       return {
         ttlSeconds: Math.max(0, table.remainingSeconds(id, clock.monotonic())),
         grantedSeconds: lease.ttlSeconds,
-        keys: keys ? asBytes([...table.keys(id)]) : [],
+        keys: keys ? [...table.keys(id)] : [],
       };
     });
   }
-}
-
-/** An array of buffers would take several times the memory of the keys. */
-function asBytes(keys: readonly string[]): Iterable<Uint8Array> {
-  return {
-    *[Symbol.iterator]() {
-      for (const key of keys) yield fromLatin1(key);
-    },
-  };
 }

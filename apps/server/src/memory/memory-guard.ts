@@ -50,8 +50,11 @@ const FRAGMENTATION = 1.4;
 const WATCH_MS = 100;
 /** The pause between two requests for a collection. V8 begins one at every second or third. */
 const COLLECT_MS_PER_BYTE = 0.5 / 2 ** 20;
-/** A level must last for so many of these pauses, and at least for this time, to be more than garbage. */
-const CONFIRM = { pauses: 8, minMs: 2000 };
+/**
+ * A level must last for so many of these pauses, and at least for this time, to be more than garbage. There is no room
+ * to wait for that once the reserve has grown by this share of the budget meanwhile, as with a few very long keys.
+ */
+const CONFIRM = { pauses: 8, minMs: 2000, reserveGrowth: 0.02 };
 /** A refusal also ends when its growth has fitted for so long. */
 const RETRY_MS = 30_000;
 
@@ -86,10 +89,10 @@ export interface MemoryGuardOptions {
  */
 export class MemoryGuard {
   readonly #options: MemoryGuardOptions;
-  /** Since when each level has lasted, when it was last reached, and whether that growth is refused. */
+  /** Since when each level has lasted and the reserve then, when it was last reached, and whether that growth is refused. */
   readonly #levels = {
-    entry: { sinceMs: Infinity, lastMs: 0, isFull: false },
-    version: { sinceMs: Infinity, lastMs: 0, isFull: false },
+    entry: { sinceMs: Infinity, reserve: 0, lastMs: 0, isFull: false },
+    version: { sinceMs: Infinity, reserve: 0, lastMs: 0, isFull: false },
   };
   readonly #collectFromBytes: number;
   #store: Store | undefined;
@@ -247,10 +250,13 @@ export class MemoryGuard {
     const hasCompacted = this.#refusedAtCompaction !== this.#store?.compactedRevision;
     for (const growth of ['entry', 'version'] as const) {
       const [level, [begin, end], fill] = [this.#levels[growth], FULL_LEVELS[growth], fillFor(growth)];
+      if (level.sinceMs > nowMs || fill < begin) level.reserve = reserve;
       level.sinceMs = fill >= begin ? Math.min(level.sinceMs, nowMs) : Number.POSITIVE_INFINITY;
       if (fill >= begin) level.lastMs = nowMs;
       const mayRetry = hasCompacted || nowMs - level.lastMs >= RETRY_MS;
-      level.isFull = level.isFull ? fill >= (mayRetry ? begin : end) : nowMs - level.sinceMs >= confirmMs;
+      const isConfirmed =
+        nowMs - level.sinceMs >= confirmMs || reserve - level.reserve >= CONFIRM.reserveGrowth * budgetBytes;
+      level.isFull = level.isFull ? fill >= (mayRetry ? begin : end) : isConfirmed;
     }
     // The reserve is a reason to wait only until it is known whether more fits.
     const pressure = !this.isLow && fillFor('entry') >= FULL_LEVELS.entry[0] ? fillFor('entry') : this.#usedShare;

@@ -4,11 +4,12 @@ import {
   type HttpResponse,
   type Routes,
   readingBody,
+  type StreamedHttpResponse,
   textResponse,
 } from '@kontiki/daemon/http';
 import { LeaseError } from '@kontiki/lease';
 import { lease, rpc } from '@kontiki/proto';
-import { encodeTimeToLive, type TimeToLiveResponse } from '../consensus/time-to-live.js';
+import { TimeToLiveEncoder, type TimeToLiveResponse } from '../consensus/time-to-live.js';
 import { ServerError } from '../errors.js';
 import { toRpcError } from '../rpc/errors.js';
 
@@ -28,6 +29,8 @@ export type RemainingLease = Pick<TimeToLiveResponse, 'TTL' | 'grantedTTL' | 'ke
 
 /** Of the only field of `LeaseInternalResponse`. */
 const RESPONSE_TAG = (1 << 3) | 2;
+/** A longer response is encoded as the peer reads it. */
+const CHUNK_BYTES = 16 * 1024;
 const NO_HEADER: rpc.ResponseHeader = { clusterId: 0n, memberId: 0n, revision: 0, raftTerm: 0 };
 
 /** Handles `/leases` (renewals) and `/leases/internal` (remaining time). Requests and responses are protobuf. */
@@ -46,18 +49,23 @@ export function leaseHandlers(ports: LeasePorts): Routes {
         const { ID, keys } = query ?? { ID: 0n, keys: false };
         const remaining = await ports.timeToLive(ID, keys);
         if (remaining === undefined) return undefined;
-        return encodeTimeToLive({ header: NO_HEADER, ID, ...remaining }, RESPONSE_TAG);
+        const encoder = new TimeToLiveEncoder({ header: NO_HEADER, ID, ...remaining }, RESPONSE_TAG);
+        return encoder.byteLength <= CHUNK_BYTES ? encoder.take(CHUNK_BYTES) : chunksOf(encoder);
       }),
     ],
   ]);
 }
 
+async function* chunksOf(encoder: TimeToLiveEncoder): AsyncGenerator<Uint8Array> {
+  for (let chunk = encoder.take(CHUNK_BYTES); chunk.length > 0; chunk = encoder.take(CHUNK_BYTES)) yield chunk;
+}
+
 /** @param handle  resolves with the encoded response; `undefined` if the lease does not exist */
 function protobufHandler<T>(
   type: { decode(bytes: Uint8Array): T },
-  handle: (request: T, signal: AbortSignal) => Promise<Uint8Array | undefined>,
+  handle: (request: T, signal: AbortSignal) => Promise<Uint8Array | AsyncIterable<Uint8Array> | undefined>,
 ): HttpHandler {
-  return readingBody(async ({ method, body, signal }: HttpRequest): Promise<HttpResponse> => {
+  return readingBody(async ({ method, body, signal }: HttpRequest): Promise<HttpResponse | StreamedHttpResponse> => {
     if (method !== 'POST') return textResponse(405, 'Method Not Allowed');
     let request: T;
     try {
@@ -67,9 +75,10 @@ function protobufHandler<T>(
       return textResponse(400, 'error unmarshalling request');
     }
     try {
-      const bytes = await handle(request, signal);
-      if (bytes === undefined) return textResponse(404, 'lease not found');
-      return { status: 200, headers: { 'Content-Type': 'application/protobuf' }, body: bytes };
+      const response = await handle(request, signal);
+      if (response === undefined) return textResponse(404, 'lease not found');
+      const head = { status: 200, headers: { 'Content-Type': 'application/protobuf' } };
+      return response instanceof Uint8Array ? { ...head, body: response } : { ...head, body: response };
     } catch (error) {
       if (error instanceof LeaseError && error.code === 'NOT_FOUND') return textResponse(404, 'lease not found');
       if (error instanceof ServerError && error.condition === 'TimeoutWaitAppliedIndex') {

@@ -1,7 +1,6 @@
 import { type kv, rpc } from '@kontiki/proto';
-import { equals } from '@kontiki/std';
 import { type Condition, ServerError } from '../errors.js';
-import { type CandidateList, Candidates } from './candidates.js';
+import { Candidates, type Place } from './candidates.js';
 import type { DelegatedCalls } from './delegated-calls.js';
 
 const { txn } = rpc.KVDefinition.methods;
@@ -14,8 +13,8 @@ export interface CandidateKey {
   readonly createRevision: number;
   /** The key if it existed before. */
   readonly before: kv.KeyValue | undefined;
-  /** All candidates at that time; `undefined` if the revision has been compacted. */
-  readonly list: CandidateList | undefined;
+  /** At that time; `undefined` if it takes more reads to find. */
+  readonly place: Place | undefined;
 }
 
 /** One candidate for a lock or an election: a key below its name. */
@@ -44,20 +43,20 @@ export class Candidate {
   /** Creates the key unless it exists with this lease. */
   async createKey(value: Uint8Array): Promise<CandidateKey> {
     const { key, lease } = this;
-    const page = { request: { $case: 'requestRange', value: this.#candidates.firstPage } } as const;
+    const page = { request: { $case: 'requestRange', value: this.#candidates.newest() } } as const;
     for (;;) {
       const { header, succeeded, responses } = await this.#calls.ask(txn, {
         compare: [createdAt(key, 0)],
         success: [{ request: { $case: 'requestPut', value: { key, value, lease } } }, page],
         failure: [{ request: { $case: 'requestRange', value: { key } } }, page],
       });
-      const [own, all] = responses.map(({ response }) =>
+      const [own, newest] = responses.map(({ response }) =>
         response?.$case === 'responseRange' ? response.value : undefined,
       );
       const before = own?.kvs[0];
       if (before === undefined || this.#candidates.includes(before)) {
         const createRevision = succeeded ? header!.revision : before!.createRevision;
-        return { createRevision, before, list: await this.#candidates.complete(header!, all!) };
+        return { createRevision, before, place: this.#candidates.placeIn(header!, newest!, { key, createRevision }) };
       }
       // The key exists but is not a candidate, so other clients would ignore it. It is deleted, then created again.
       await deleteKey(this.#calls, key, before.createRevision);
@@ -69,16 +68,13 @@ export class Candidate {
    * it fails.
    * @param deletedError  thrown if the key was deleted, for example because its lease has expired
    */
-  async waitUntilOldest({ createRevision, list }: CandidateKey, deletedError: Condition): Promise<rpc.ResponseHeader> {
+  async waitUntilOldest({ createRevision, place }: CandidateKey, deletedError: Condition): Promise<rpc.ResponseHeader> {
     try {
-      for (let latest = list ?? (await this.#candidates.list()); ; latest = await this.#candidates.list()) {
-        const { header, candidates } = latest;
-        const position = candidates.findIndex(
-          (each) => each.createRevision === createRevision && equals(each.key, this.key),
-        );
-        if (position < 0) throw new ServerError(deletedError);
-        if (position === 0) return header;
-        await this.#waitForDeletion([this.key, candidates[position - 1]!.key], header.revision + 1);
+      for (let known = place; ; known = undefined) {
+        const { header, exists, ahead } = known ?? (await this.#candidates.placeOf({ key: this.key, createRevision }));
+        if (!exists) throw new ServerError(deletedError);
+        if (ahead === undefined) return header;
+        await this.#waitForDeletion([this.key, ahead], header.revision + 1);
       }
     } catch (error) {
       await deleteKey(this.#calls.detached, this.key, createRevision).catch(() => {});

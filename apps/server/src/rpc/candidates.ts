@@ -7,25 +7,32 @@
 
 import { RpcError } from '@kontiki/daemon/grpc';
 import { errors, type kv, rpc } from '@kontiki/proto';
-import { fromLatin1, toLatin1 } from '@kontiki/std';
+import { compare, fromLatin1, toLatin1 } from '@kontiki/std';
 import type { DelegatedCalls } from './delegated-calls.js';
+import type { LargeResponse } from './large-response.js';
 
 const { range } = rpc.KVDefinition.methods;
 
-/** Keys per request. */
+/** So many of the newest or oldest keys are read first. They suffice unless most of them are no candidates. */
+const SORTED_KEYS = 8;
+/** Keys per request, if all are read. */
 const PAGE_KEYS = 1000;
 /** A lease id as Go formats it; it can be negative. */
 const LEASE_ID = /^-?[1-9a-f][0-9a-f]{0,15}$/;
 /** Suffix by which `@kontiki/client` distinguishes several candidates with one lease: `-2`, `-3`. */
 const COUNTER = /(?<=[0-9a-f])-\d+$/;
 
-/** All candidates at one revision, the oldest first, without values. */
-export interface CandidateList {
+export type Created = Pick<kv.KeyValue, 'key' | 'createRevision'>;
+
+/** Of one candidate, at the revision in the header. Those that wait keep no more, since they can be many. */
+export interface Place {
   readonly header: rpc.ResponseHeader;
-  readonly candidates: readonly kv.KeyValue[];
+  readonly exists: boolean;
+  /** The key of the next older candidate. */
+  readonly ahead: Uint8Array | undefined;
 }
 
-/** The leader at the revision in the header; `kv` is `undefined` if there is none. */
+/** The leader at the revision in the header, without its value; `kv` is `undefined` if there is none. */
 export interface Leader {
   readonly header: rpc.ResponseHeader;
   readonly kv: kv.KeyValue | undefined;
@@ -36,15 +43,12 @@ export class Candidates {
   readonly name: Uint8Array;
   /** All keys below the name, including those that are not candidates. */
   readonly range: { readonly key: Uint8Array; readonly rangeEnd: Uint8Array };
-  /** Request for the first page of keys. Unlike etcd 3.7, this server returns leases with `keysOnly`. */
-  readonly firstPage: Partial<rpc.RangeRequest>;
   readonly #calls: DelegatedCalls;
 
   constructor(calls: DelegatedCalls, name: Uint8Array) {
     const text = toLatin1(name);
     this.name = name;
     this.range = { key: fromLatin1(`${text}/`), rangeEnd: fromLatin1(`${text}0`) };
-    this.firstPage = { ...this.range, limit: PAGE_KEYS, keysOnly: true };
     this.#calls = calls;
   }
 
@@ -65,50 +69,94 @@ export class Candidates {
     return isOwn || (version > 1 && LEASE_ID.test(id));
   }
 
-  async list(): Promise<CandidateList> {
-    for (;;) {
-      const page = await this.#calls.ask(range, this.firstPage);
-      const list = await this.complete(page.header!, page);
-      if (list !== undefined) return list;
-    }
+  /** Request for the newest keys, up to a create revision if that is not 0. */
+  newest(maxCreateRevision = 0): Partial<rpc.RangeRequest> {
+    return { ...this.#byAge(rpc.RangeRequest_SortOrder.DESCEND), maxCreateRevision };
   }
 
-  /**
-   * Reads the pages after the first one at the same revision.
-   * @param header  of the response that contained the first page
-   * @returns undefined if the revision has been compacted
-   */
-  async complete(header: rpc.ResponseHeader, first: rpc.RangeResponse): Promise<CandidateList | undefined> {
-    const candidates: kv.KeyValue[] = [];
-    for (let page: rpc.RangeResponse | undefined = first; page !== undefined; ) {
-      candidates.push(...page.kvs.filter((each) => this.includes(each)));
-      if (!page.more) {
-        candidates.sort((a, b) => a.createRevision - b.createRevision);
-        return { header, candidates };
-      }
-      const key = fromLatin1(`${toLatin1(page.kvs.at(-1)!.key)}\0`);
-      page = await this.#readAt(header.revision, { ...this.firstPage, key });
-    }
-    return undefined;
+  /** @param page  the response to {@link newest}. @returns undefined if it has too few keys to tell */
+  placeIn(header: rpc.ResponseHeader, page: rpc.RangeResponse, own: Created): Place | undefined {
+    const place = this.#place(header, wholeRevisionsOf(page), own);
+    if (!page.more) return place;
+    const isKnown = place.exists ? place.ahead !== undefined : page.kvs.at(-1)!.createRevision < own.createRevision;
+    return isKnown ? place : undefined;
+  }
+
+  async placeOf(own: Created): Promise<Place> {
+    const page = await this.#calls.ask(range, this.newest(own.createRevision));
+    const place = this.placeIn(page.header!, page, own);
+    if (place !== undefined) return place;
+    const { header, kept } = await this.#scan((sorted) => sorted.filter((each) => byAge(each, own) <= 0).slice(-2));
+    return this.#place(header, kept, own);
   }
 
   async leader(): Promise<Leader> {
-    for (;;) {
-      const { header, candidates } = await this.list();
-      const [oldest] = candidates;
-      if (oldest === undefined) return { header, kv: undefined };
-      const found = await this.#readAt(header.revision, { key: oldest.key });
-      if (found !== undefined) return { header, kv: found.kvs[0] };
-    }
+    const page = await this.#calls.ask(range, this.#byAge(rpc.RangeRequest_SortOrder.ASCEND));
+    const [oldest] = this.#sorted(wholeRevisionsOf(page));
+    if (oldest !== undefined || !page.more) return { header: page.header!, kv: oldest };
+    const { header, kept } = await this.#scan((sorted) => sorted.slice(0, 1));
+    return { header, kv: kept[0] };
   }
 
-  /** Reads at a revision that this member has applied. @returns undefined if it has been compacted */
-  async #readAt(revision: number, request: Partial<rpc.RangeRequest>): Promise<rpc.RangeResponse | undefined> {
-    try {
-      return await this.#calls.ask(range, { ...request, revision, serializable: true });
-    } catch (error) {
-      if (error instanceof RpcError && error.message === errors.etcdErrors.Compacted.message) return undefined;
-      throw error;
+  /** Reads a key that exists at that revision. @returns undefined if the revision has been compacted */
+  read(key: Uint8Array, revision: number): Promise<rpc.RangeResponse | LargeResponse | undefined> {
+    return unlessCompacted(this.#calls.askUnread(range, { key, revision, serializable: true }));
+  }
+
+  /** Unlike etcd 3.7, this server returns leases with `keysOnly`. */
+  #byAge(sortOrder: rpc.RangeRequest['sortOrder']): Partial<rpc.RangeRequest> {
+    const sortTarget = rpc.RangeRequest_SortTarget.CREATE;
+    return { ...this.range, limit: SORTED_KEYS, keysOnly: true, sortTarget, sortOrder };
+  }
+
+  /** The candidates among these keys, the oldest first. */
+  #sorted(kvs: readonly kv.KeyValue[]): kv.KeyValue[] {
+    return kvs.filter((each) => this.includes(each)).sort(byAge);
+  }
+
+  #place(header: rpc.ResponseHeader, kvs: readonly kv.KeyValue[], own: Created): Place {
+    const sorted = this.#sorted(kvs);
+    const position = sorted.findIndex((each) => byAge(each, own) === 0);
+    return { header, exists: position >= 0, ahead: sorted[position - 1]?.key };
+  }
+
+  /**
+   * Reads all keys at one revision, in pages.
+   * @param select  gets the candidates of a page and those that it has selected before, the oldest first
+   */
+  async #scan(
+    select: (sorted: readonly kv.KeyValue[]) => readonly kv.KeyValue[],
+  ): Promise<{ readonly header: rpc.ResponseHeader; readonly kept: readonly kv.KeyValue[] }> {
+    const request = { ...this.range, limit: PAGE_KEYS, keysOnly: true };
+    for (;;) {
+      let page: rpc.RangeResponse | undefined = await this.#calls.ask(range, request);
+      const header = page.header!;
+      for (let kept: readonly kv.KeyValue[] = []; page !== undefined; ) {
+        kept = select(this.#sorted([...kept, ...page.kvs]));
+        if (!page.more) return { header, kept };
+        const key = fromLatin1(`${toLatin1(page.kvs.at(-1)!.key)}\0`);
+        const next = { ...request, key, revision: header.revision, serializable: true };
+        page = await unlessCompacted(this.#calls.ask(range, next));
+      }
     }
   }
+}
+
+async function unlessCompacted<T>(response: Promise<T>): Promise<T | undefined> {
+  try {
+    return await response;
+  } catch (error) {
+    if (error instanceof RpcError && error.message === errors.etcdErrors.Compacted.message) return undefined;
+    throw error;
+  }
+}
+
+/** Keys of one transaction are in the order of their bytes. */
+function byAge(a: Created, b: Created): number {
+  return a.createRevision - b.createRevision || compare(a.key, b.key);
+}
+
+/** The limit of a sorted page may have cut the keys of its last create revision. */
+function wholeRevisionsOf({ kvs, more }: rpc.RangeResponse): readonly kv.KeyValue[] {
+  return more ? kvs.filter(({ createRevision }) => createRevision !== kvs.at(-1)!.createRevision) : kvs;
 }

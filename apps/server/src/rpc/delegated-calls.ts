@@ -8,26 +8,43 @@ import {
   type ResponseOf,
   rpc,
 } from '@kontiki/proto';
-import { type CallMetadata, InProcessStreamCall, InProcessUnaryCall } from './in-process-call.js';
+import { type CallMetadata, InProcessStreamCall, InProcessUnaryCall, type Outcome } from './in-process-call.js';
+import { LargeResponse } from './large-response.js';
+import type { LongEvents } from './long-events.js';
 import type { Call } from './service.js';
 
 /** The method handlers by path. */
 export type Methods = ReadonlyMap<string, Method>;
 
+/** What all delegated calls of a server share. */
+export interface Services {
+  /** Not available before the server is created. */
+  methods(): Methods;
+  readonly longEvents: LongEvents;
+}
+
 const { GrpcCode } = errors;
+
+/** A longer value is not held for a caller, since very many may wait for the same key. */
+const MAX_WHOLE_BYTES = 16 * 1024;
+
+export interface WatchedEvents extends Pick<rpc.WatchResponse, 'header' | 'events'> {
+  /** False if the response was long: the values of its events are empty. */
+  readonly hasValues: boolean;
+}
 
 /**
  * Calls from one service to another on behalf of the original caller. They pass the same checks as the caller's own
  * calls.
  */
 export class DelegatedCalls {
-  readonly #methods: Methods;
+  readonly #services: Services;
   readonly #caller: Call;
   readonly #cancelled: AbortSignal | undefined;
 
   /** @param options.outlive  do not cancel the calls when the caller disconnects */
-  constructor(methods: Methods, caller: Call, options: { readonly outlive?: boolean } = {}) {
-    this.#methods = methods;
+  constructor(services: Services, caller: Call, options: { readonly outlive?: boolean } = {}) {
+    this.#services = services;
     this.#caller = caller;
     if (options.outlive === true) return;
     const cancelled = new AbortController();
@@ -37,25 +54,47 @@ export class DelegatedCalls {
 
   /** The same calls, but not cancelled when the caller disconnects. For cleaning up. */
   get detached(): DelegatedCalls {
-    return new DelegatedCalls(this.#methods, this.#caller, { outlive: true });
+    return new DelegatedCalls(this.#services, this.#caller, { outlive: true });
   }
 
   /** @throws RpcError */
   ask<M extends AnyMethodDefinition>(method: M, request: DeepPartial<RequestOf<M>>): Promise<ResponseOf<M>> {
-    const { path, requestType, responseType } = method;
+    return this.#ask(method, request, false) as Promise<ResponseOf<M>>;
+  }
+
+  /** Like {@link ask}, but a long response is left to the caller, who must read it to its end or be cancelled. */
+  askUnread<M extends AnyMethodDefinition>(
+    method: M,
+    request: DeepPartial<RequestOf<M>>,
+  ): Promise<ResponseOf<M> | LargeResponse> {
+    return this.#ask(method, request, true);
+  }
+
+  #ask<M extends AnyMethodDefinition>(
+    { path, requestType, responseType }: M,
+    request: DeepPartial<RequestOf<M>>,
+    leavesLong: boolean,
+  ): Promise<ResponseOf<M> | LargeResponse> {
     const message = requestType.encode(requestType.fromPartial(request)).finish();
     return new Promise((resolve, reject) => {
-      const call = new InProcessUnaryCall(this.#metadata(path), message, (outcome) => {
+      const settle = (outcome: Outcome): void => {
         stopWaiting();
         // Copied, because the memory is reused.
         if (outcome instanceof Uint8Array) resolve(responseType.decode(outcome.slice()));
         else reject(failure(outcome));
-      });
+      };
+      const leave = (large: LargeResponse): void => {
+        large.sent.then(stopWaiting, stopWaiting);
+        resolve(large);
+      };
+      const call = leavesLong
+        ? new InProcessUnaryCall({ ...this.#metadata(path), maxWholeBytes: MAX_WHOLE_BYTES }, message, settle, leave)
+        : new InProcessUnaryCall(this.#metadata(path), message, settle);
       const stopWaiting = this.#onCancel(() => {
         call.cancel();
         reject(failure(CANCELLED));
       });
-      const handler = this.#methods.get(path);
+      const handler = this.#services.methods().get(path);
       if (handler?.kind === 'unary') handler.handle(call);
     });
   }
@@ -65,26 +104,33 @@ export class DelegatedCalls {
    * and watch from there.
    * @throws RpcError
    */
-  async *watch(
-    ranges: readonly DeepPartial<rpc.WatchCreateRequest>[],
-  ): AsyncGenerator<rpc.WatchResponse, void, undefined> {
+  async *watch(ranges: readonly DeepPartial<rpc.WatchCreateRequest>[]): AsyncGenerator<WatchedEvents, void, undefined> {
     const { path } = rpc.WatchDefinition.methods.watch;
     const requests = ranges.map((value) => {
       const request = rpc.WatchRequest.fromPartial({ requestUnion: { $case: 'createRequest', value } });
       return rpc.WatchRequest.encode(request).finish();
     });
-    const call = new InProcessStreamCall(this.#metadata(path), requests[Symbol.iterator]());
+    const call = new InProcessStreamCall(
+      { ...this.#metadata(path), maxWholeBytes: MAX_WHOLE_BYTES },
+      requests[Symbol.iterator](),
+    );
     const stopWaiting = this.#onCancel(() => call.cancel());
-    const handler = this.#methods.get(path);
+    const handler = this.#services.methods().get(path);
     if (handler?.kind === 'stream') handler.open(call);
     try {
       for (;;) {
-        const outcome = await call.next();
+        const outcome = await call.nextUnread();
+        if (outcome instanceof LargeResponse) {
+          const events = await this.#services.longEvents.withoutValues(outcome);
+          if ('code' in events) throw failure(events);
+          yield { ...events, hasValues: false };
+          continue;
+        }
         if (!(outcome instanceof Uint8Array)) throw failure(outcome);
         const response = rpc.WatchResponse.decode(outcome);
         if (response.compactRevision > 0) return;
         if (response.canceled) throw new RpcError(GrpcCode.Unknown, response.cancelReason);
-        yield response;
+        yield { ...response, hasValues: true };
       }
     } finally {
       stopWaiting();

@@ -1,18 +1,22 @@
-import { election, type kv, type rpc } from '@kontiki/proto';
+import type { MessageSource } from '@kontiki/grpc';
+import { election, type rpc } from '@kontiki/proto';
 import { equals } from '@kontiki/std';
 import { ServerError } from '../errors.js';
 import { Candidate, deleteKey, proclaim } from './candidate.js';
 import { Candidates } from './candidates.js';
-import { DelegatedCalls, type Methods } from './delegated-calls.js';
+import { DelegatedCalls, type Services } from './delegated-calls.js';
+import { LargeResponse } from './large-response.js';
+import { leaderSource } from './leader-source.js';
+import { respondEncoded } from './respond-encoded.js';
 import { type Service, service } from './service.js';
 
 const PUT = 0;
 
 /** The service for elections without a client library. */
-export function electionService(methods: () => Methods): Service {
+export function electionService(services: Services): Service {
   return service(election.ElectionDefinition, {
     async campaign({ name, lease, value }, call) {
-      const calls = new DelegatedCalls(methods(), call);
+      const calls = new DelegatedCalls(services, call);
       const candidate = await Candidate.create(calls, name, lease);
       const candidateKey = await candidate.createKey(value);
       const { before, createRevision } = candidateKey;
@@ -22,33 +26,58 @@ export function electionService(methods: () => Methods): Service {
     },
 
     async proclaim({ leader, value }, call) {
-      const { header } = await proclaim(new DelegatedCalls(methods(), call), requireLeaderKey(leader), value);
+      const { header } = await proclaim(new DelegatedCalls(services, call), requireLeaderKey(leader), value);
       return { header };
     },
 
     async resign({ leader }, call) {
       const { key, rev } = requireLeaderKey(leader);
-      const { header } = await deleteKey(new DelegatedCalls(methods(), call), key, rev);
+      const { header } = await deleteKey(new DelegatedCalls(services, call), key, rev);
       return { header };
     },
 
-    async leader({ name }, call) {
-      const { header, kv } = await new Candidates(new DelegatedCalls(methods(), call), name).leader();
-      if (kv === undefined) throw new ServerError('ElectionNoLeader');
-      return { header, kv };
+    leader({ name }, call) {
+      const respond = async (): Promise<void> => {
+        const candidates = new Candidates(new DelegatedCalls(services, call), name);
+        for (;;) {
+          const { header, kv } = await candidates.leader();
+          if (kv === undefined) throw new ServerError('ElectionNoLeader');
+          const response = await responseOf(candidates, header, kv.key);
+          if (response === undefined) continue;
+          if ('read' in response) return call.respondFrom({ ...response, summary: { header } }, header.revision);
+          return respondEncoded(call, election.LeaderResponse.encode(response).finish(), { header });
+        }
+      };
+      return void respond().catch((error: unknown) => call.fail(error));
     },
 
     observe(stream) {
-      const calls = new DelegatedCalls(methods(), stream);
+      const calls = new DelegatedCalls(services, stream);
       return stream.receive(async ({ name }) => {
-        for await (const response of leadersOf(calls, name)) if (!stream.write(response)) await stream.drained();
+        for await (const response of leadersOf(calls, name)) {
+          if ('read' in response) await stream.writeFrom(response);
+          else if (!stream.write(response)) await stream.drained();
+        }
       });
     },
   });
 }
 
+/** One with a long value is read from the files as its client takes it. */
+type Response = election.LeaderResponse | MessageSource;
+
+/** @returns the response with the key at the revision of the header; undefined if that has been compacted */
+async function responseOf(
+  candidates: Candidates,
+  header: rpc.ResponseHeader,
+  key: Uint8Array,
+): Promise<Response | undefined> {
+  const found = await candidates.read(key, header.revision);
+  return found instanceof LargeResponse ? leaderSource(header, found) : found && { header, kv: found.kvs[0] };
+}
+
 /** Yields each leader and each of its values, with the revision at which it was the leader. */
-async function* leadersOf(calls: DelegatedCalls, name: Uint8Array): AsyncGenerator<election.LeaderResponse> {
+async function* leadersOf(calls: DelegatedCalls, name: Uint8Array): AsyncGenerator<Response> {
   const candidates = new Candidates(calls, name);
   /** Mod revision of the last value. */
   let lastRevision = 0;
@@ -59,11 +88,15 @@ async function* leadersOf(calls: DelegatedCalls, name: Uint8Array): AsyncGenerat
       await waitForCandidate(calls, candidates, startRevision);
       continue;
     }
-    if (kv.modRevision !== lastRevision) yield { header, kv };
+    if (kv.modRevision !== lastRevision) {
+      const response = await responseOf(candidates, header, kv.key);
+      if (response === undefined) continue;
+      yield response;
+    }
     lastRevision = kv.modRevision;
-    for await (const next of valuesOf(calls, candidates, { key: kv.key, startRevision })) {
-      yield next;
-      lastRevision = next.kv.modRevision;
+    for await (const [revision, response] of valuesOf(calls, candidates, { key: kv.key, startRevision })) {
+      yield response;
+      lastRevision = revision;
     }
   }
 }
@@ -80,12 +113,15 @@ async function* valuesOf(
   calls: DelegatedCalls,
   candidates: Candidates,
   leader: Pick<rpc.WatchCreateRequest, 'key' | 'startRevision'>,
-): AsyncGenerator<{ readonly header: rpc.ResponseHeader; readonly kv: kv.KeyValue }> {
-  for await (const { header, events } of calls.watch([leader])) {
+): AsyncGenerator<readonly [modRevision: number, response: Response]> {
+  for await (const { header: latest, events, hasValues } of calls.watch([leader])) {
     for (const { type, kv } of events) {
       if (type !== PUT || !candidates.includes(kv!)) return;
       // Not the revision of the response, which may contain a later event that deletes the key.
-      yield { header: { ...header!, revision: kv!.modRevision }, kv: kv! };
+      const header = { ...latest!, revision: kv!.modRevision };
+      const response = hasValues ? { header, kv } : await responseOf(candidates, header, kv!.key);
+      if (response === undefined) return;
+      yield [header.revision, response];
     }
   }
 }

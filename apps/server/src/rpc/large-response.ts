@@ -53,8 +53,8 @@ export class LargeResponse {
     }
   }
 
-  async readWhole(): Promise<Uint8Array | Status> {
-    const whole = new Uint8Array(this.byteLength);
+  /** Reads as many bytes as `whole` has. The response must have so many left. */
+  async readWhole(whole: Uint8Array = new Uint8Array(this.byteLength)): Promise<Uint8Array | Status> {
     for (let at = 0; at < whole.length; ) {
       const bytes = await this.read(whole.subarray(at));
       if (typeof bytes !== 'number') return bytes;

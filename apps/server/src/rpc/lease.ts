@@ -5,16 +5,19 @@ import { type Counter, toLatin1 } from '@kontiki/std';
 import { costOfLease } from '../apply/quota.js';
 import { LEASE_NOT_FOUND_TTL } from '../consensus/lease-forwarder.js';
 import { RenewalStream } from '../consensus/renewal-stream.js';
-import { encodeTimeToLive } from '../consensus/time-to-live.js';
+import { TimeToLiveEncoder } from '../consensus/time-to-live.js';
 import type { Parts } from '../member-parts.js';
 import { checkQuota } from './check-quota.js';
 import { lackOfMemory } from './errors.js';
 import { encodeLeaseList } from './lease-list.js';
+import { respondEncoded } from './respond-encoded.js';
 import { ResponseWithHeader } from './response-with-header.js';
-import { type Service, service, type UnaryCall } from './service.js';
+import { type Service, service } from './service.js';
 
 /** TTL in the response of LeaseTimeToLive if the lease does not exist. */
 const NOT_FOUND = -1;
+/** A longer list of keys is encoded as the client reads it. */
+const MAX_WHOLE_BYTES = 16 * 1024;
 
 export interface LeaseServiceOptions {
   /** Counts renewals. */
@@ -73,9 +76,14 @@ export function leaseService(
       const respond = async (): Promise<void> => {
         const lease = await member.renewals.timeToLive(ID, withKeys);
         const { ttlSeconds: TTL = NOT_FOUND, grantedSeconds: grantedTTL = 0, keys = [] } = lease ?? {};
-        for (const key of keys) member.auth.checkSessionPermission(call.by, 'read', single(toLatin1(key)));
+        for (const key of keys)
+          member.auth.checkSessionPermission(call.by, 'read', single(typeof key === 'string' ? key : toLatin1(key)));
         const fields = { header: header(member.consensus), ID, TTL, grantedTTL };
-        respondEncoded(call, encodeTimeToLive({ ...fields, keys }), fields);
+        const encoder = new TimeToLiveEncoder({ ...fields, keys });
+        const { byteLength } = encoder;
+        if (byteLength <= MAX_WHOLE_BYTES) return respondEncoded(call, encoder.take(byteLength), fields);
+        const read = async (into: Uint8Array): Promise<number> => encoder.read(into);
+        await call.respondFrom({ byteLength, read, summary: fields }, fields.header.revision);
       };
       return void respond().catch((error: unknown) => call.fail(error));
     },
@@ -89,16 +97,6 @@ export function leaseService(
       return respondEncoded(call, encodeLeaseList(fields.header, ids), fields);
     },
   });
-}
-
-/** @param summary  the short fields, for logs */
-function respondEncoded(
-  call: UnaryCall,
-  bytes: Uint8Array,
-  summary: { readonly header: rpc.ResponseHeader },
-): undefined {
-  const writeTo = (into: Uint8Array, at: number): void => into.set(bytes, at);
-  call.respond({ byteLength: bytes.length, parts: [bytes], writeTo, summary }, summary.header.revision);
 }
 
 function unusedId(member: Parts<'consensus' | 'leases' | 'auth' | 'quota' | 'renewals'>): bigint {

@@ -1,20 +1,20 @@
 import { lock, rpc } from '@kontiki/proto';
 import { EMPTY } from '@kontiki/std';
 import { Candidate } from './candidate.js';
-import { DelegatedCalls, type Methods } from './delegated-calls.js';
+import { DelegatedCalls, type Services } from './delegated-calls.js';
 import { type Service, service } from './service.js';
 
 /** The service for locks without a client library. */
-export function lockService(methods: () => Methods): Service {
+export function lockService(services: Services): Service {
   return service(lock.LockDefinition, {
     async lock({ name, lease }, call) {
-      const candidate = await Candidate.create(new DelegatedCalls(methods(), call), name, lease);
+      const candidate = await Candidate.create(new DelegatedCalls(services, call), name, lease);
       const candidateKey = await candidate.createKey(EMPTY);
       return { header: await candidate.waitUntilOldest(candidateKey, 'MutexSessionExpired'), key: candidate.key };
     },
 
     async unlock({ key }, call) {
-      const { header } = await new DelegatedCalls(methods(), call).ask(rpc.KVDefinition.methods.deleteRange, { key });
+      const { header } = await new DelegatedCalls(services, call).ask(rpc.KVDefinition.methods.deleteRange, { key });
       return { header };
     },
   });

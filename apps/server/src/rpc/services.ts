@@ -16,6 +16,7 @@ import { kvService } from './kv.js';
 import { leaseService } from './lease.js';
 import { limitUsage } from './limit-usage.js';
 import { lockService } from './lock.js';
+import { LongEvents } from './long-events.js';
 import { maintenanceService } from './maintenance.js';
 import type { PlanSender } from './plan-sender.js';
 import type { RangeScheduler } from './range-scheduler.js';
@@ -28,8 +29,8 @@ import { watchService } from './watch.js';
 /** Difference between the limits for a gRPC message and for a log entry. */
 export const RPC_OVERHEAD_BYTES: number = 512 * 1024;
 
-/** So many watchers a member accepts even at its memory budget. */
-const FREE_WATCHERS = 1000;
+/** So many watchers a member accepts even at its memory budget, if their keys are no longer than this. */
+const FREE_WATCHERS = { count: 1000, keyBytes: 1024 };
 
 export interface ServiceDependencies {
   readonly clock: Clock;
@@ -61,6 +62,7 @@ export function createServices(
   };
   followTrouble();
   member.trouble.onChange(followTrouble);
+  const delegated = { methods, longEvents: new LongEvents() };
   const limits = clientLimitsOf(options);
   const pausesForDefrag = options.featureGates.get('StopGRPCServiceOnDefrag') === true;
   return [
@@ -77,10 +79,11 @@ export function createServices(
       fragmentBytes: options.limits.maxRequestBytes + RPC_OVERHEAD_BYTES,
       clock,
       random,
-      refusal: () =>
-        member.store.watchStatus.watchers < FREE_WATCHERS || member.memory?.admits('entry') !== false
-          ? undefined
-          : lackOfMemory(member.memory).message,
+      refusal({ key, rangeEnd }) {
+        const { count, keyBytes } = FREE_WATCHERS;
+        if (member.store.watchStatus.watchers < count && Math.max(key.length, rangeEnd.length) <= keyBytes) return;
+        return member.memory?.admits('entry') === false ? lackOfMemory(member.memory).message : undefined;
+      },
       streams: metrics.watch.streams,
       events: metrics.watch.events,
       sendSeconds: metrics.watch.sendSeconds,
@@ -100,8 +103,8 @@ export function createServices(
       hasInvalidCertificateFiles: dependencies.hasInvalidCertificateFiles,
     }),
     authService(member, logger),
-    lockService(methods),
-    electionService(methods),
+    lockService(delegated),
+    electionService(delegated),
     healthService(status),
   ];
 }

@@ -76,6 +76,6 @@ export interface WatchSessionOptions {
   maxWholeBytes?(stream: WatchStream): number;
   /** Absent: only the send buffer of a stream holds its events back. */
   readonly pacing?: EventPacing | undefined;
-  /** Why no further watcher may be created now; `undefined` if one may. */
-  readonly refusal?: () => string | undefined;
+  /** Why this watcher may not be created now; `undefined` if it may. */
+  readonly refusal?: (request: rpc.WatchCreateRequest) => string | undefined;
 }

@@ -131,7 +131,7 @@ export class WatchSession implements WatchConsumer {
     if (this.#ended) return;
     // Checked before the range, as in etcd.
     if (request.startRevision < 0) return this.#rejectCreate(errors.etcdErrors.Compacted.message);
-    const refusal = this.#options.refusal?.();
+    const refusal = this.#options.refusal?.(request);
     if (refusal !== undefined) return this.#rejectCreate(refusal);
     // The revision of the response. A watcher without a start revision begins directly after it.
     const revision = this.#source.revision();
