@@ -58,6 +58,28 @@ function observe(): { readonly told: election.LeaderResponse[]; stop(): void } {
   return { told, stop: () => stream.cancel() };
 }
 
+it('observers and `leader` get long values whole, and each one in its order', async () => {
+  const values = [300_000, 1, 20_000, 1_000_000, 2].map((length, i) => String(i).padEnd(length, 'abc'));
+  await grant(5n);
+  const { leader } = await done(client.election.campaign({ name, lease: 5n, value: bytes(values[0]!) }));
+  const observers = [observe(), observe()];
+  const told = (): number[] => observers.map((each) => each.told.length);
+  await expect.poll(told).toEqual([1, 1]);
+  const stored: unknown[] = [];
+  const comparable = ({ header, kv }: election.LeaderResponse) => ({ header, ...kv, value: toLatin1(kv!.value) });
+  for (const [i, value] of values.entries()) {
+    if (i > 0) await done(client.election.proclaim({ leader, value: bytes(value) }));
+    const { header, kvs } = await done(client.kv.range({ key: leader!.key }));
+    stored.push({ header, ...kvs[0], value });
+    expect(comparable(await done(client.election.leader({ name })))).toEqual(stored[i]);
+  }
+  await expect.poll(told).toEqual([5, 5]);
+  for (const observer of observers) {
+    observer.stop();
+    expect(observer.told.map(comparable)).toEqual(stored);
+  }
+});
+
 describe('a candidate whose lease ends while it waits', () => {
   it('is told so, and does not lead when its turn would have come', async () => {
     for (const lease of [11n, 12n, 13n]) await grant(lease);

@@ -124,6 +124,17 @@ it('lets Kubernetes begin a compaction', async () => {
   await ok(announce('12345'));
 });
 
+it('refuses a watcher of a very long key, even the first', async () => {
+  await use(0.97);
+  const responses: rpc.WatchResponse[] = [];
+  const watching = client.watch((response) => void responses.push(response));
+  const long = new Uint8Array(2000).fill(255);
+  for (const value of [{ key: long }, { key, rangeEnd: long }])
+    watching.send({ requestUnion: { $case: 'createRequest', value } });
+  await expect.poll(() => responses).toMatchObject(Array(2).fill({ cancelReason: REFUSED.details }));
+  watching.cancel();
+});
+
 it('refuses watchers beyond a thousand', async () => {
   await use(0.97);
   const responses: rpc.WatchResponse[] = [];

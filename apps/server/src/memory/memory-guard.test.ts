@@ -45,6 +45,16 @@ it('refuses new entries first, then new versions, and is in trouble until clearl
   expect([trouble.kinds, seen.refusals]).toEqual([[], 4]);
 });
 
+it('refuses before the level is confirmed if the reserve grows fast at that level', async () => {
+  const { admittedAt, store } = setUp();
+  store.deletionBytes = 100 * MIB;
+  expect(await admittedAt(810, { ms: 200 })).toEqual(ALL);
+  store.deletionBytes = 119 * MIB;
+  expect(await admittedAt(810, { ms: 200 })).toEqual(ALL);
+  store.deletionBytes = 121 * MIB;
+  expect(await admittedAt(810, { ms: 200 })).toEqual(['version']);
+});
+
 it('after a compaction the refusal ends as soon as growth fits', async () => {
   const { admittedAt, store } = setUp();
   await admittedAt(900);

@@ -66,10 +66,12 @@ describe.skipIf(findEtcdctl() === undefined)('three members', () => {
     const leader = await cluster.leader('m1', 'm2', 'm3');
     const [one, two] = others(leader) as [string, string];
     const { ID } = await ok(client(one).lease.leaseGrant({ TTL: 600 }));
-    await ok(client(two).kv.put({ key: text('kept'), value: text('x'), lease: ID }));
+    // Too long for a response that is sent whole.
+    const long = new Uint8Array(text('kept'.repeat(10_000)));
+    for (const key of [text('kept'), long]) await ok(client(two).kv.put({ key, value: text('x'), lease: ID }));
     for (const name of [one, two, leader]) {
       const left = await ok(client(name).lease.leaseTimeToLive({ ID, keys: true }));
-      expect(left).toMatchObject({ ID, grantedTTL: 600, keys: [new Uint8Array(text('kept'))] });
+      expect(left).toMatchObject({ ID, grantedTTL: 600, keys: [new Uint8Array(text('kept')), long] });
       const renewed: rpc.LeaseKeepAliveResponse[] = [];
       const stream = client(name).raw.duplex('/etcdserverpb.Lease/LeaseKeepAlive', (bytes) =>
         renewed.push(rpc.LeaseKeepAliveResponse.decode(bytes)),

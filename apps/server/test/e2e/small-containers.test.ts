@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { request } from 'node:http';
 import { connect } from 'node:http2';
-import { rpc } from '@kontiki/proto';
+import { election, rpc } from '@kontiki/proto';
 import { Client, Cluster, Container, freePorts, ok, programOf, ServerProcess } from '@kontiki-tools/harness';
 import { expect, it, onTestFinished } from 'vitest';
 
@@ -46,6 +46,19 @@ it.runIf(Container.isPossible())('128 MiB hold 400 JSON watchers of a value of 2
   }
   await ok(client.kv.put({ key: bytes('a'), value: new Uint8Array(200_000) }, PATIENCE));
   await expect.poll(() => container.hasKilled || Math.min(...received) > 266_000, POLLING).toBe(true);
+  expect(container.hasKilled).toBe(false);
+});
+
+it.runIf(Container.isPossible())('128 MiB hold 100 observers of an election with values of 1 MB', async () => {
+  const { container, client } = await startSmallMember();
+  const [name, value] = [bytes('e'), new Uint8Array(1_000_000)];
+  const { leader } = await ok(client.election.campaign({ name, value }, PATIENCE));
+  const { path, requestType } = election.ElectionDefinition.methods.observe;
+  let told = 0;
+  for (let i = 0; i < 100; i++) client.raw.duplex(path, () => void told++).send(requestType.encode({ name }).finish());
+  await expect.poll(() => container.hasKilled || told === 100, POLLING).toBe(true);
+  await ok(client.election.proclaim({ leader, value }, PATIENCE));
+  await expect.poll(() => container.hasKilled || told === 200, POLLING).toBe(true);
   expect(container.hasKilled).toBe(false);
 });
 
