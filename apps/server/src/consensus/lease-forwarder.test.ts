@@ -230,4 +230,17 @@ describe('the remaining time of a lease', () => {
     barriers[0]!.resolve();
     expect(await left).toEqual({ ttlSeconds: 7, grantedSeconds: 10, keys: [] });
   });
+
+  it('has the keys that a follower has after a read barrier, and is missing if the lease was revoked meanwhile', async () => {
+    depose();
+    remote.timeToLive = async () => ({ ttlSeconds: 7, grantedSeconds: 10 });
+    const [first, second] = [renewals.timeToLive(LEASE, true), renewals.timeToLive(LEASE, true)];
+    await clock.advance(1);
+    table.attach(LEASE, 'late');
+    barriers[0]!.resolve();
+    expect(await first).toEqual({ ttlSeconds: 7, grantedSeconds: 10, keys: ['late'] });
+    table.revoke(LEASE);
+    barriers[1]!.resolve();
+    expect(await second).toBeUndefined();
+  });
 });

@@ -1,7 +1,6 @@
 import type { Member } from '@kontiki/cluster';
 import { LeaseError, type LeaseTable, type Lessor } from '@kontiki/lease';
 import { asLeader, callLeader, type LeaderCallOptions } from './call-leader.js';
-import type { LeaseKeys } from './time-to-live.js';
 
 /** TTL in the response to a keepalive of a lease that does not exist. */
 export const LEASE_NOT_FOUND_TTL = 0;
@@ -17,7 +16,7 @@ export interface TimeToLive {
   readonly ttlSeconds: number;
   readonly grantedSeconds: number;
   /** Attached keys; empty if they were not requested. */
-  readonly keys: LeaseKeys;
+  readonly keys: readonly string[];
 }
 
 /** Lease requests to another member. */
@@ -32,7 +31,7 @@ export interface RemoteLeases {
     signal?: AbortSignal,
   ): Promise<RenewedBatch | undefined>;
   /** @returns undefined if the lease does not exist */
-  timeToLive(leader: Member, id: bigint, keys: boolean, timeoutMs: number): Promise<TimeToLive | undefined>;
+  timeToLive(leader: Member, id: bigint, timeoutMs: number): Promise<Omit<TimeToLive, 'keys'> | undefined>;
 }
 
 export interface LeaseForwarderOptions extends LeaderCallOptions {
@@ -141,9 +140,16 @@ export class LeaseForwarder {
 
   /** @returns undefined if the lease does not exist */
   timeToLive(id: bigint, keys: boolean): Promise<TimeToLive | undefined> {
+    const { remote, table, readBarrier } = this.#options;
     return callLeader(this.#options, {
       local: () => this.timeToLiveAsLeader(id, keys),
-      forward: (leader, timeoutMs) => this.#options.remote.timeToLive(leader, id, keys, timeoutMs),
+      async forward(leader, timeoutMs) {
+        const lease = await remote.timeToLive(leader, id, timeoutMs);
+        if (lease === undefined || !keys) return lease && { ...lease, keys: [] };
+        // They may be all keys of the store, which this member need not receive: it has them.
+        await readBarrier();
+        return table.has(id) ? { ...lease, keys: [...table.keys(id)] } : undefined;
+      },
     });
   }
 

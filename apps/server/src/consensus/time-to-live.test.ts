@@ -12,8 +12,8 @@ it('gives the bytes of the generated encoder, in chunks of any length', () => {
       const expected = isField
         ? lease.LeaseInternalResponse.encode({ LeaseTimeToLiveResponse: response }).finish()
         : rpc.LeaseTimeToLiveResponse.encode(response).finish();
-      const mixed = keys.map((each, i) => (i % 2 === 0 ? toLatin1(each) : each));
-      const encoder = new TimeToLiveEncoder({ ...response, keys: mixed }, isField ? 10 : undefined);
+      const texts = keys.map((each) => toLatin1(each));
+      const encoder = new TimeToLiveEncoder({ ...response, keys: texts }, isField ? 10 : undefined);
       const chunks = Array.from({ length: Math.ceil(expected.length / chunkBytes) + 1 }, () =>
         encoder.take(chunkBytes),
       );

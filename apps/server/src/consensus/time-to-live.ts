@@ -4,18 +4,18 @@ import { putLatin1, varintSize, writeVarint } from '@kontiki/std';
 const KEYS_TAG = (5 << 3) | 2;
 const MAX_PREFIX_BYTES = 6;
 
-/** Those of this member's table are latin1 strings. */
-export type LeaseKeys = readonly (string | Uint8Array)[];
+/** Bytes, or a latin1 string. */
+type Part = Uint8Array | string;
 
 export interface TimeToLiveResponse extends Omit<rpc.LeaseTimeToLiveResponse, 'keys'> {
-  readonly keys: LeaseKeys;
+  readonly keys: readonly Part[];
 }
 
 /** Encodes a response as it is read, without a copy of its keys: a lease can have all keys of the store. */
 export class TimeToLiveEncoder {
   readonly byteLength: number;
-  readonly #parts: Iterator<LeaseKeys[number], void>;
-  #part: LeaseKeys[number] | undefined;
+  readonly #parts: Iterator<Part, void>;
+  #part: Part | undefined;
   /** What was read of the part. */
   #offset = 0;
 
@@ -51,7 +51,7 @@ export class TimeToLiveEncoder {
 }
 
 /** Each part is valid until the next one is taken. */
-function* partsOf(head: Uint8Array, keys: LeaseKeys): Generator<LeaseKeys[number], void> {
+function* partsOf(head: Uint8Array, keys: readonly Part[]): Generator<Part, void> {
   const buffer = new Uint8Array(MAX_PREFIX_BYTES);
   yield head;
   for (const key of keys) {

@@ -190,9 +190,9 @@ function createProcedures(
       remote: {
         renew: (leader, id, ms, signal) => remote.renewLease(leader.peerUrls, id, ms, signal),
         renewBatch: (leader, ids, ms, signal) => remote.renewLeases(leader.peerUrls, ids, ms, signal),
-        async timeToLive(leader, id, keys, ms) {
-          const lease = await remote.leaseTimeToLive(leader.peerUrls, { id, keys }, ms);
-          return lease && { ttlSeconds: lease.TTL, grantedSeconds: lease.grantedTTL, keys: lease.keys };
+        async timeToLive(leader, id, ms) {
+          const lease = await remote.leaseTimeToLive(leader.peerUrls, { id, keys: false }, ms);
+          return lease && { ttlSeconds: lease.TTL, grantedSeconds: lease.grantedTTL };
         },
       },
     }),

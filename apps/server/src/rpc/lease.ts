@@ -1,7 +1,7 @@
 import { single } from '@kontiki/mvcc';
 import { KeepAliveResponseFields, rpc } from '@kontiki/proto';
 import { CallerPermissions, checkKeepAlivePermission, HeaderField, header } from '@kontiki/rules';
-import { type Counter, toLatin1 } from '@kontiki/std';
+import type { Counter } from '@kontiki/std';
 import { costOfLease } from '../apply/quota.js';
 import { LEASE_NOT_FOUND_TTL } from '../consensus/lease-forwarder.js';
 import { RenewalStream } from '../consensus/renewal-stream.js';
@@ -76,8 +76,7 @@ export function leaseService(
       const respond = async (): Promise<void> => {
         const lease = await member.renewals.timeToLive(ID, withKeys);
         const { ttlSeconds: TTL = NOT_FOUND, grantedSeconds: grantedTTL = 0, keys = [] } = lease ?? {};
-        for (const key of keys)
-          member.auth.checkSessionPermission(call.by, 'read', single(typeof key === 'string' ? key : toLatin1(key)));
+        for (const key of keys) member.auth.checkSessionPermission(call.by, 'read', single(key));
         const fields = { header: header(member.consensus), ID, TTL, grantedTTL };
         const encoder = new TimeToLiveEncoder({ ...fields, keys });
         const { byteLength } = encoder;

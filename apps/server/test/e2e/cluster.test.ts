@@ -66,12 +66,13 @@ describe.skipIf(findEtcdctl() === undefined)('three members', () => {
     const leader = await cluster.leader('m1', 'm2', 'm3');
     const [one, two] = others(leader) as [string, string];
     const { ID } = await ok(client(one).lease.leaseGrant({ TTL: 600 }));
-    // Too long for a response that is sent whole.
-    const long = new Uint8Array(text('kept'.repeat(10_000)));
-    for (const key of [text('kept'), long]) await ok(client(two).kv.put({ key, value: text('x'), lease: ID }));
+    // Too long for a response that is sent whole, also between members.
+    const long = 'kept'.repeat(300_000);
+    for (const key of ['kept', long]) await ok(client(two).kv.put({ key: text(key), value: text('x'), lease: ID }));
     for (const name of [one, two, leader]) {
       const left = await ok(client(name).lease.leaseTimeToLive({ ID, keys: true }));
-      expect(left).toMatchObject({ ID, grantedTTL: 600, keys: [new Uint8Array(text('kept')), long] });
+      expect(left).toMatchObject({ ID, grantedTTL: 600 });
+      expect(left.keys.map((key) => Buffer.from(key).toString())).toEqual(['kept', long]);
       const renewed: rpc.LeaseKeepAliveResponse[] = [];
       const stream = client(name).raw.duplex('/etcdserverpb.Lease/LeaseKeepAlive', (bytes) =>
         renewed.push(rpc.LeaseKeepAliveResponse.decode(bytes)),
