@@ -77,6 +77,11 @@ export interface UnaryCall extends CallInfo {
   respondFrom(source: MessageSource): Promise<boolean>;
   /** @param trailers  sent with the status; names in lower case */
   fail(code: number, details: string, trailers?: Readonly<Record<string, string>>): void;
+  /**
+   * For a handler that waits long and keeps nothing of the request: `message` becomes empty, and the call no longer
+   * counts for `maxLongRequestBytesOfAll`. The calls of this package's server have it.
+   */
+  releaseRequest?(): void;
 }
 
 /** A call with any number of messages in both directions. */

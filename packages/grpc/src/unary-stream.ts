@@ -44,6 +44,11 @@ export class UnaryStream extends ServerStream implements UnaryCall {
     if (this.canRespond) this.connection.finish(this, { code, details, trailers });
   }
 
+  releaseRequest(): void {
+    this.message = EMPTY;
+    this.endAdmission();
+  }
+
   data(bytes: Buffer, start: number, end: number): void {
     const { messages } = this.connection;
     if (!this.#received && this.reader === undefined && isWholeMessage(bytes, start, end, messages.maxReceiveBytes)) {

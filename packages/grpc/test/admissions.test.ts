@@ -41,6 +41,16 @@ it('a long request gets its window when an earlier one has its response, and sho
   expect(describe(peer.send(frame(FrameType.RstStream, 0, 3, [0, 0, 0, 8])))).toEqual([admitted(7)]);
 });
 
+it('a handler that releases its request lets the next one in, and responds later', () => {
+  const { peer, calls, send, begin } = setUp({ maxLongRequestBytesOfAll: 1 });
+  expect([1, 3].flatMap(begin)).toEqual([admitted(1)]);
+  send(1, WINDOW, LONG.length);
+  calls[0]!.releaseRequest!();
+  expect([calls[0]!.message.length, ...describe(peer.taken())]).toEqual([0, admitted(3)]);
+  calls[0]!.respond();
+  expect(describe(peer.taken())).toContainEqual(expect.stringMatching(/^Data 1/));
+});
+
 it('a client that stalls, and a handler that waits for long, keep nobody waiting', () => {
   const { peer, calls, send, begin } = setUp({ maxLongRequestBytesOfAll: 1, messageMs: 5000 });
   expect([1, 3, 5].flatMap(begin)).toEqual([admitted(1)]);

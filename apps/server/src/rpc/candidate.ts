@@ -68,7 +68,10 @@ export class Candidate {
    * it fails.
    * @param deletedError  thrown if the key was deleted, for example because its lease has expired
    */
-  async waitUntilOldest({ createRevision, place }: CandidateKey, deletedError: Condition): Promise<rpc.ResponseHeader> {
+  async waitUntilOldest(
+    { createRevision, place }: Omit<CandidateKey, 'before'>,
+    deletedError: Condition,
+  ): Promise<rpc.ResponseHeader> {
     try {
       for (let known = place; ; known = undefined) {
         const { header, exists, ahead } = known ?? (await this.#candidates.placeOf({ key: this.key, createRevision }));

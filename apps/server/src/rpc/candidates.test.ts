@@ -6,7 +6,7 @@ import { Candidates } from './candidates.js';
 
 const entryOf = (lease: number, createRevision: number, isCandidate = true): kv.KeyValue =>
   kv.KeyValue.fromPartial({
-    key: fromLatin1(`n/${lease.toString(16)}`),
+    key: new TextEncoder().encode(`n/${lease.toString(16)}`),
     lease: isCandidate ? BigInt(lease) : 0n,
     createRevision,
     version: 1,
@@ -47,7 +47,7 @@ it('finds the leader and the place of each key like a sorted list of all candida
 it('reads only a few keys of a long queue', async () => {
   const queue = Array.from({ length: 2500 }, (_, i) => entryOf(i + 1, i + 1));
   const { candidates, seen } = setUp(queue);
-  expect((await candidates.placeOf(queue[2000]!)).ahead).toBe(queue[1999]!.key);
+  expect((await candidates.placeOf(queue[2000]!)).ahead).toEqual(queue[1999]!.key);
   expect((await candidates.placeOf(entryOf(9999, 2000))).exists).toBe(false);
   expect((await candidates.leader()).kv).toBe(queue[0]);
   expect(seen.keys).toBeLessThan(30);
@@ -60,6 +60,6 @@ it('finds candidates among more other keys than a page has', async () => {
     second,
     ...Array.from({ length: 2500 }, (_, i) => entryOf(i + 1, i + 1, false)),
   ]);
-  expect((await candidates.placeOf(second)).ahead).toBe(first.key);
+  expect((await candidates.placeOf(second)).ahead).toEqual(first.key);
   expect((await candidates.leader()).kv).toBe(first);
 });

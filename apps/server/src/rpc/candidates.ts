@@ -7,7 +7,7 @@
 
 import { RpcError } from '@kontiki/daemon/grpc';
 import { errors, type kv, rpc } from '@kontiki/proto';
-import { compare, fromLatin1, toLatin1 } from '@kontiki/std';
+import { compare, copy, fromLatin1, toLatin1 } from '@kontiki/std';
 import type { DelegatedCalls } from './delegated-calls.js';
 import type { LargeResponse } from './large-response.js';
 
@@ -117,7 +117,8 @@ export class Candidates {
   #place(header: rpc.ResponseHeader, kvs: readonly kv.KeyValue[], own: Created): Place {
     const sorted = this.#sorted(kvs);
     const position = sorted.findIndex((each) => byAge(each, own) === 0);
-    return { header, exists: position >= 0, ahead: sorted[position - 1]?.key };
+    const ahead = sorted[position - 1];
+    return { header, exists: position >= 0, ahead: ahead && copy(ahead.key) };
   }
 
   /**

@@ -1,9 +1,9 @@
 import type { MessageSource } from '@kontiki/grpc';
 import { election, type rpc } from '@kontiki/proto';
-import { equals } from '@kontiki/std';
+import { copy, EMPTY, equals } from '@kontiki/std';
 import { ServerError } from '../errors.js';
 import { Candidate, deleteKey, proclaim } from './candidate.js';
-import { Candidates } from './candidates.js';
+import { Candidates, type Place } from './candidates.js';
 import { DelegatedCalls, type Services } from './delegated-calls.js';
 import { LargeResponse } from './large-response.js';
 import { leaderSource } from './leader-source.js';
@@ -11,18 +11,21 @@ import { respondEncoded } from './respond-encoded.js';
 import { type Service, service } from './service.js';
 
 const PUT = 0;
+/** A candidate with a longer name counts as a long request while it waits. */
+const MAX_KEPT_NAME_BYTES = 1024;
 
 /** The service for elections without a client library. */
 export function electionService(services: Services): Service {
   return service(election.ElectionDefinition, {
-    async campaign({ name, lease, value }, call) {
-      const calls = new DelegatedCalls(services, call);
-      const candidate = await Candidate.create(calls, name, lease);
-      const candidateKey = await candidate.createKey(value);
-      const { before, createRevision } = candidateKey;
-      const leader = { name, key: candidate.key, rev: createRevision, lease: candidate.lease };
-      if (before !== undefined && !equals(before.value, value)) await proclaim(calls, leader, value);
-      return { header: await candidate.waitUntilOldest(candidateKey, 'ElectionNotLeader'), leader };
+    // Not async: the function would keep its request, and so the value, while it waits.
+    campaign(request, call) {
+      const { lease } = request;
+      return enter(new DelegatedCalls(services, call), request).then(async ({ candidate, leader, place }) => {
+        const { name } = leader;
+        if (name.length <= MAX_KEPT_NAME_BYTES) call.releaseRequest({ name, lease, value: EMPTY });
+        const header = await candidate.waitUntilOldest({ createRevision: leader.rev, place }, 'ElectionNotLeader');
+        return { header, leader };
+      });
     },
 
     async proclaim({ leader, value }, call) {
@@ -61,6 +64,19 @@ export function electionService(services: Services): Service {
       });
     },
   });
+}
+
+/** Stores the candidate with its value. The result keeps nothing of the request in memory. */
+async function enter(
+  calls: DelegatedCalls,
+  { name: given, lease, value }: election.CampaignRequest,
+): Promise<{ readonly candidate: Candidate; readonly leader: election.LeaderKey; readonly place: Place | undefined }> {
+  const name = copy(given);
+  const candidate = await Candidate.create(calls, name, lease);
+  const { before, createRevision, place } = await candidate.createKey(value);
+  const leader = { name, key: candidate.key, rev: createRevision, lease: candidate.lease };
+  if (before !== undefined && !equals(before.value, value)) await proclaim(calls, leader, value);
+  return { candidate, leader, place };
 }
 
 /** One with a long value is read from the files as its client takes it. */

@@ -65,6 +65,11 @@ export interface UnaryCall extends Call {
   respondFrom(response: MessageSource & Pick<OutgoingMessage, 'summary'>, revision: number): Promise<void>;
   /** @param error  converted to a status as if the handler had thrown it */
   fail(error: unknown): void;
+  /**
+   * Lets other long requests in while the handler waits. It must keep nothing of its request.
+   * @param summary  replaces the decoded request, for the logs
+   */
+  releaseRequest(summary: unknown): void;
 }
 
 /** A streaming call. */

@@ -191,6 +191,11 @@ class GrpcUnaryCall extends GrpcCall implements UnaryCall {
     if (this.#isSlow(tookMs)) this.#logSlow(tookMs, 0, undefined);
   }
 
+  releaseRequest(summary: unknown): void {
+    this.#request = summary;
+    this.#raw.releaseRequest?.();
+  }
+
   #respond(response: unknown): void {
     const { metrics, counts, method } = this.#method;
     let bytes: Uint8Array;

@@ -1,4 +1,5 @@
 import type { CallInfo, MessageSource, OutgoingMessage, StreamCall, UnaryCall } from '@kontiki/grpc';
+import { EMPTY } from '@kontiki/std';
 
 const CANCELLED = 1;
 
@@ -53,7 +54,7 @@ class TracedCall<Call extends CallInfo> implements CallInfo {
 }
 
 export class TracedUnaryCall extends TracedCall<UnaryCall> implements UnaryCall {
-  readonly message: Uint8Array;
+  message: Uint8Array;
 
   /** @param message  replaces that of the call */
   constructor(call: UnaryCall, message: Uint8Array, ended: (code: number, details: string) => void) {
@@ -80,6 +81,11 @@ export class TracedUnaryCall extends TracedCall<UnaryCall> implements UnaryCall 
   fail(code: number, details: string, trailers?: Readonly<Record<string, string>>): void {
     this.call.fail(code, details, trailers);
     this.finish(code, details);
+  }
+
+  releaseRequest(): void {
+    this.message = EMPTY;
+    this.call.releaseRequest?.();
   }
 }
 

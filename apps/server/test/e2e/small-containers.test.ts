@@ -62,6 +62,17 @@ it.runIf(Container.isPossible())('128 MiB hold 100 observers of an election with
   expect(container.hasKilled).toBe(false);
 });
 
+it.runIf(Container.isPossible())('128 MiB hold 150 waiting candidates with values of 1 MB', async () => {
+  const { container, client } = await startSmallMember();
+  const request = { name: bytes('e'), value: new Uint8Array(1_000_000) };
+  for (let i = 0; i < 150; i++) void client.election.campaign(request, { timeoutMs: 120_000 });
+  const all = { key: bytes('e/'), rangeEnd: bytes('e0'), countOnly: true };
+  await expect
+    .poll(async () => container.hasKilled || (await ok(client.kv.range(all))).count === 150, POLLING)
+    .toBe(true);
+  expect(container.hasKilled).toBe(false);
+});
+
 it.runIf(Container.isPossible())('128 MiB hold bursts of short requests for large values', async () => {
   const { container, server, client } = await startSmallMember();
   const keys = Array.from({ length: 90 }, (_, i) => bytes(`k/${i}`));
