@@ -79,7 +79,7 @@ export interface UnaryCall extends CallInfo {
   fail(code: number, details: string, trailers?: Readonly<Record<string, string>>): void;
   /**
    * For a handler that waits long and keeps nothing of the request: `message` becomes empty, and the call no longer
-   * counts for `maxLongRequestBytesOfAll`. The calls of this package's server have it.
+   * counts as a long request or as received bytes. The calls of this package's server have it.
    */
   releaseRequest?(): void;
 }

@@ -46,6 +46,8 @@ export class UnaryStream extends ServerStream implements UnaryCall {
 
   releaseRequest(): void {
     this.message = EMPTY;
+    if (!this.canRespond) return;
+    this.setHeldBytes(0);
     this.endAdmission();
   }
 

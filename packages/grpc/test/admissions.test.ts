@@ -42,10 +42,12 @@ it('a long request gets its window when an earlier one has its response, and sho
 });
 
 it('a handler that releases its request lets the next one in, and responds later', () => {
-  const { peer, calls, send, begin } = setUp({ maxLongRequestBytesOfAll: 1 });
+  const { peer, calls, send, begin } = setUp({ maxLongRequestBytesOfAll: 1, maxReceivedBytesOfAll: 1_000_000 });
   expect([1, 3].flatMap(begin)).toEqual([admitted(1)]);
   send(1, WINDOW, LONG.length);
+  expect(peer.shared.received.isAbove(0.05)).toBe(true);
   calls[0]!.releaseRequest!();
+  expect(peer.shared.received.isAbove(0.05)).toBe(false);
   expect([calls[0]!.message.length, ...describe(peer.taken())]).toEqual([0, admitted(3)]);
   calls[0]!.respond();
   expect(describe(peer.taken())).toContainEqual(expect.stringMatching(/^Data 1/));

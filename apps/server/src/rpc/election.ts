@@ -3,6 +3,7 @@ import { election, type rpc } from '@kontiki/proto';
 import { copy, EMPTY, equals } from '@kontiki/std';
 import { ServerError } from '../errors.js';
 import { Candidate, deleteKey, proclaim } from './candidate.js';
+import type { CandidateTurns } from './candidate-turns.js';
 import { Candidates, type Place } from './candidates.js';
 import { DelegatedCalls, type Services } from './delegated-calls.js';
 import { LargeResponse } from './large-response.js';
@@ -15,12 +16,14 @@ const PUT = 0;
 const MAX_KEPT_NAME_BYTES = 1024;
 
 /** The service for elections without a client library. */
-export function electionService(services: Services): Service {
+export function electionService(services: Services, turns: CandidateTurns): Service {
   return service(election.ElectionDefinition, {
     // Not async: the function would keep its request, and so the value, while it waits.
     campaign(request, call) {
       const { lease } = request;
-      return enter(new DelegatedCalls(services, call), request).then(async ({ candidate, leader, place }) => {
+      // Bound, because closures of one function share the variables that any of them uses.
+      const entered = turns.run(call.client, enter.bind(undefined, new DelegatedCalls(services, call), request));
+      return entered.then(async ({ candidate, leader, place }) => {
         const { name } = leader;
         if (name.length <= MAX_KEPT_NAME_BYTES) call.releaseRequest({ name, lease, value: EMPTY });
         const header = await candidate.waitUntilOldest({ createRevision: leader.rev, place }, 'ElectionNotLeader');

@@ -1,15 +1,18 @@
 import { lock, rpc } from '@kontiki/proto';
 import { EMPTY } from '@kontiki/std';
 import { Candidate } from './candidate.js';
+import type { CandidateTurns } from './candidate-turns.js';
 import { DelegatedCalls, type Services } from './delegated-calls.js';
 import { type Service, service } from './service.js';
 
 /** The service for locks without a client library. */
-export function lockService(services: Services): Service {
+export function lockService(services: Services, turns: CandidateTurns): Service {
   return service(lock.LockDefinition, {
     async lock({ name, lease }, call) {
-      const candidate = await Candidate.create(new DelegatedCalls(services, call), name, lease);
-      const candidateKey = await candidate.createKey(EMPTY);
+      const [candidate, candidateKey] = await turns.run(call.client, async () => {
+        const created = await Candidate.create(new DelegatedCalls(services, call), name, lease);
+        return [created, await created.createKey(EMPTY)] as const;
+      });
       return { header: await candidate.waitUntilOldest(candidateKey, 'MutexSessionExpired'), key: candidate.key };
     },
 

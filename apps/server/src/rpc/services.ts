@@ -7,6 +7,7 @@ import { maxSnapshotsOf } from '../memory/shares.js';
 import type { ServerMetrics } from '../observability/server-metrics.js';
 import { authService } from './auth.js';
 import type { BackgroundReads } from './background-reads.js';
+import { CandidateTurns } from './candidate-turns.js';
 import { clusterService } from './cluster.js';
 import type { Methods } from './delegated-calls.js';
 import { electionService } from './election.js';
@@ -63,6 +64,7 @@ export function createServices(
   followTrouble();
   member.trouble.onChange(followTrouble);
   const delegated = { methods, longEvents: new LongEvents() };
+  const turns = new CandidateTurns(clock, () => member.memory?.pauseMs() ?? 0);
   const limits = clientLimitsOf(options);
   const pausesForDefrag = options.featureGates.get('StopGRPCServiceOnDefrag') === true;
   return [
@@ -103,8 +105,8 @@ export function createServices(
       hasInvalidCertificateFiles: dependencies.hasInvalidCertificateFiles,
     }),
     authService(member, logger),
-    lockService(delegated),
-    electionService(delegated),
+    lockService(delegated, turns),
+    electionService(delegated, turns),
     healthService(status),
   ];
 }
