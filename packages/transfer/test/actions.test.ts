@@ -51,6 +51,18 @@ const overwritten = fc
   )
   .map((puts): Disturbance[] => [{ kind: 'lost response' }, ...puts]);
 const episode = fc.oneof({ weight: 8, arbitrary: disturbance.map((each) => [each]) }, overwritten);
+/** A move into its own folder writes a name that it has left, and does not learn whether it has. */
+const UNCERTAIN_REUSE = {
+  earlier: [],
+  removed: [],
+  later: [['a/c/0', 'x', '']],
+  to: 'a/c/',
+  maxTxnOps: 2,
+  disturbances: 'none,none,compact,compact,none,put,compact,put,compact,compact,none,lost response,lost request'
+    .split(',')
+    .map((kind) => (kind === 'put' ? { kind, key: 'a/0', value: 'x' } : { kind })),
+  choices: ['same', 'with'],
+};
 const scenario = fc.record({
   earlier: pairs,
   removed: fc.array(source, { maxLength: 4 }),
@@ -220,7 +232,7 @@ it.each(KINDS)('%s writes only what was confirmed and reports the truth, whateve
       }
       expect(plan.steps).toEqual(planned.steps);
     }),
-    { numRuns: 300 },
+    { numRuns: 300, examples: [[UNCERTAIN_REUSE as never]] },
   );
   expect([...seenEndings].sort()).toEqual(['changed', 'complete', 'failed', 'stopped', 'unknown']);
 });

@@ -306,7 +306,8 @@ class Run {
   }
 
   async #verify(): Promise<readonly Key[]> {
-    const changedSince = await findChangedSince(this.#store, this.#plan, this.#done, this.#options);
+    const open = [...this.#left(), ...this.#changed.map(({ step }) => step)];
+    const changedSince = await findChangedSince(this.#store, this.#plan, { done: this.#done, open }, this.#options);
     await this.#findUnplanned({ onProgress: (_, done, total) => this.#options.onProgress?.('verifying', done, total) });
     return changedSince;
   }

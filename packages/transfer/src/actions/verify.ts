@@ -4,16 +4,20 @@ import type { ActionOptions, Plan, Step } from './plan.js';
 import { type ChangedKey, type DoneStep, review } from './review.js';
 import { pagesOf, rangeOf, readKeys } from './selection.js';
 
-/** The keys that somebody else has written or deleted after the action had done so. */
+/**
+ * The keys that somebody else has written or deleted after the action had done so.
+ * @param open  the steps that are not done, as far as is known
+ */
 export async function findChangedSince(
   store: Store,
   { limits: { maxTxnOps } }: Plan,
-  done: readonly DoneStep[],
+  { done, open }: { readonly done: readonly DoneStep[]; readonly open: readonly Step[] },
   { onProgress }: ActionOptions,
 ): Promise<readonly Key[]> {
   const keys: Key[] = [];
   // In a move into its own folder, a key that is included later can get the name that another one has left.
-  const targets = new Set(done.flatMap(({ step }) => (step.source?.isRemoved ? [step.key] : [])));
+  const taken = [...done.map(({ step }) => step), ...open.filter(({ isUncertain }) => isUncertain)];
+  const targets = new Set(taken.flatMap((step) => (step.source?.isRemoved ? [step.key] : [])));
   for (let at = 0; at < done.length; at += maxTxnOps) {
     const expected = new Map<Key, number>();
     for (const { step, revision } of done.slice(at, at + maxTxnOps)) {
