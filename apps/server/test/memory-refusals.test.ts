@@ -12,7 +12,8 @@ const REFUSED = { code: errors.GrpcCode.ResourceExhausted, details: expect.strin
 const bytes = (text: string): Uint8Array => Buffer.from(text);
 const key = bytes('key');
 const large = { key: bytes('large/'), rangeEnd: bytes('large0') };
-const put = { request: { $case: 'requestPut', value: { key } } } as const;
+const value = new Uint8Array(17_000);
+const put = { request: { $case: 'requestPut', value: { key, value } } } as const;
 
 let server: InProcess;
 let client: Client;
@@ -23,7 +24,7 @@ let created = 0;
 /** Resolves when the member has taken note that this share of its budget is in use. */
 async function use(share: 0.5 | 0.92 | 0.97): Promise<void> {
   usedBytes = share * BUDGET_BYTES;
-  const admitted = async (name: string): Promise<boolean> => (await client.kv.put({ key: bytes(name) })).ok;
+  const admitted = async (name: string): Promise<boolean> => (await client.kv.put({ key: bytes(name), value })).ok;
   const state = async (): Promise<boolean[]> => [await admitted(`new/${created++}`), await admitted('probe')];
   await expect.poll(state).toEqual([share < 0.9, share < 0.95]);
 }
@@ -86,7 +87,8 @@ it('refuses what grows, proposes nothing, and says so', async () => {
   await use(0.97);
   const { raftIndex } = await ok(client.maintenance.status({}));
   const unchanged = { key, targetUnion: { $case: 'modRevision', value: 0 }, target: 2 } as const;
-  expect(await client.kv.put({ key })).toMatchObject(REFUSED);
+  expect(await client.kv.put({ key, value })).toMatchObject(REFUSED);
+  expect(await client.kv.put({ key, lease })).toMatchObject(REFUSED);
   expect(await client.kv.put({ key, ignoreValue: true, prevKv: true })).toMatchObject(REFUSED);
   expect(await client.kv.txn({ compare: [unchanged], success: [put] })).toMatchObject(REFUSED);
   expect(await client.kv.txn({ failure: [put] })).toMatchObject(REFUSED);
@@ -98,6 +100,17 @@ it('refuses what grows, proposes nothing, and says so', async () => {
   expect(server.lines).toContainEqual(
     expect.objectContaining({ level: 'error', message: expect.stringContaining('low on memory') }),
   );
+});
+
+it('serves the short updates with which Kubernetes leads and deletes', async () => {
+  await use(0.97);
+  const update = { request: { $case: 'requestPut', value: { key } } } as const;
+  const { header } = await ok(client.kv.put({ key }));
+  const unchanged = { key, targetUnion: { $case: 'modRevision', value: header!.revision }, target: 2 } as const;
+  expect(await ok(client.kv.txn({ compare: [unchanged], success: [update] }))).toMatchObject({ succeeded: true });
+  await ok(client.kv.txn({ failure: [update] }));
+  const create = { request: { $case: 'requestPut', value: { key: bytes('missing') } } } as const;
+  expect(await client.kv.txn({ success: [update, create] })).toMatchObject(REFUSED);
 });
 
 it('serves small reads, renewals, and what frees memory', async () => {
@@ -180,7 +193,7 @@ it('an empty store accepts one write, so that a compaction can free the last del
   expect(await client.kv.put({ key })).toMatchObject(REFUSED);
   await ok(client.kv.compact({ revision: header!.revision, physical: true }));
   await ok(client.kv.put({ key }));
-  expect(await client.kv.put({ key })).toMatchObject(REFUSED);
+  expect(await client.kv.put({ key: bytes('second') })).toMatchObject(REFUSED);
 });
 
 it('a store too large for its budget is deleted only in parts that fit', async () => {

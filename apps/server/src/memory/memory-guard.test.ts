@@ -11,7 +11,7 @@ function setUp(budgetBytes = 1000 * MIB, maxRequestBytes = 1.5 * MIB) {
   const clock = new ManualClock();
   const trouble = new Trouble(noopLogger);
   const seen = { measurements: 0, collections: 0, refusals: 0, clearings: 0 };
-  const store = { deletionBytes: 0, compactedRevision: -1, clearCaches: () => void seen.clearings++ };
+  const store = { deletionBytes: 0, revision: 1, compactedRevision: -1, clearCaches: () => void seen.clearings++ };
   let bytes = { own: 0, allocated: 0 };
   const memory = {
     ownBytes: () => ++seen.measurements && bytes.own,
@@ -44,6 +44,20 @@ it('refuses new entries first, then new versions, and is in trouble until clearl
   expect(await admittedAt(860)).toEqual(['version']);
   expect(await admittedAt(849, { ms: 100 })).toEqual(ALL);
   expect([trouble.kinds, seen.refusals]).toEqual([[], 4]);
+});
+
+it('accepts 10,000 short updates beyond their level, and as many more as a compaction has reached', async () => {
+  const { admittedAt, guard, store, seen } = setUp();
+  await admittedAt(900);
+  expect(guard.admitsShortUpdates(20_000)).toBe(true);
+  await admittedAt(950);
+  const refusals = seen.refusals;
+  expect(guard.admitsShortUpdates(4000)).toBe(true);
+  store.revision = 5;
+  expect([6001, 6000, 1].map((count) => guard.admitsShortUpdates(count))).toEqual([false, true, false]);
+  store.compactedRevision = 5;
+  expect([4001, 4000, 1].map((count) => guard.admitsShortUpdates(count))).toEqual([false, true, false]);
+  expect(seen.refusals - refusals).toBe(4);
 });
 
 it('says once that memory is short while the store is not open yet', async () => {

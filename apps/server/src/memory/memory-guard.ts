@@ -28,6 +28,11 @@ const FULL_LEVELS: Readonly<Record<Growth, readonly [begin: number, end: number]
   entry: [0.9, PACE_LEVEL],
   version: [0.95, 0.9],
 };
+/**
+ * So many versions that no compaction has reached are accepted beyond their level. Programs such as Kubernetes must update
+ * keys before they can delete others.
+ */
+const SPARE_VERSIONS = 10_000;
 /** What stays free at these levels, also in a small budget: for the garbage between two collections, or for a snapshot. */
 const MIN_HEADROOM_BYTES = 20 * 2 ** 20;
 /** From this share on, a delete of all keys does not fit. Growth that was accepted stays below it. */
@@ -60,6 +65,7 @@ const RETRY_MS = 30_000;
 
 interface Store {
   readonly deletionBytes: number;
+  readonly revision: number;
   readonly compactedRevision: number;
   clearCaches(): void;
 }
@@ -97,6 +103,8 @@ export class MemoryGuard {
     version: { sinceMs: Infinity, reserve: 0, lastMs: 0, isFull: false },
   };
   readonly #collectFromBytes: number;
+  /** For each spare version in use, the revision at which it was accepted. */
+  #spareRevisions: number[] = [];
   #store: Store | undefined;
   #leases: Leases = { size: 0 };
   /** The compacted revision when the refusal began. After a later compaction it ends as soon as growth fits. */
@@ -172,6 +180,17 @@ export class MemoryGuard {
     if (!this.#levels[growth].isFull) return true;
     this.#options.onRefused();
     return false;
+  }
+
+  /** Like `admits('version')` for puts that take no memory beside their versions. They may use the spare ones. */
+  admitsShortUpdates(count: number): boolean {
+    if (!this.#levels.version.isFull) return true;
+    const { revision = 0, compactedRevision = 0 } = this.#store ?? {};
+    if (this.#spareRevisions[0]! < compactedRevision)
+      this.#spareRevisions = this.#spareRevisions.filter((each) => each >= compactedRevision);
+    if (this.#spareRevisions.length + count > SPARE_VERSIONS) return this.admits('version');
+    for (let i = 0; i < count; i++) this.#spareRevisions.push(revision);
+    return true;
   }
 
   /** How long the server should wait between two rounds of requests. */

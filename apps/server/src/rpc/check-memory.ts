@@ -7,23 +7,29 @@ import { lackOfMemory, tooManyCopies, tooManyDeletes } from './errors.js';
 
 /** Kubernetes writes it before each compaction, which frees memory. */
 const COMPACTION_KEY = 'compact_rev_key';
+/** The copies of a longer request need memory of their own. */
+const MAX_SHORT_BYTES = 16 * 1024;
+
+type Put = Pick<rpc.PutRequest, 'key' | 'lease'> & { readonly ignoreValue?: boolean };
 
 /**
  * Rejects the puts of a member that is low on memory. Any branch of a transaction may be taken.
  * @throws RpcError ResourceExhausted
  */
-export function checkMemory({ memory, store }: Parts<'memory' | 'store'>, keys: Iterable<Uint8Array>): void {
+export function checkMemory(
+  { memory, store }: Parts<'memory' | 'store'>,
+  puts: readonly Put[],
+  requestBytes: number,
+): void {
   // A compaction keeps the deletes of its own revision. To free them takes a later one, which only a put can make here.
   if (store.size === 0 && store.revision === store.compactedRevision) return;
-  for (const bytes of keys) {
-    const key = toLatin1(bytes);
-    if (key === COMPACTION_KEY) continue;
-    if (memory?.admits(store.modRevision(key) === 0 ? 'entry' : 'version') === false) throw lackOfMemory(memory);
-  }
-}
-
-export function keysPutBy(txn: rpc.TxnRequest): readonly Uint8Array[] {
-  return putsOf(txn).map(({ key }) => key);
+  const keys = puts.map(({ key }) => toLatin1(key)).filter((key) => key !== COMPACTION_KEY);
+  if (memory === undefined || keys.length === 0) return;
+  const growth = keys.some((key) => store.modRevision(key) === 0) ? 'entry' : 'version';
+  // No compaction frees what a lease keeps of its keys.
+  const isShort = requestBytes <= MAX_SHORT_BYTES && puts.every((put) => put.lease === 0n && put.ignoreValue !== true);
+  const fits = growth === 'version' && isShort ? memory.admitsShortUpdates(keys.length) : memory.admits(growth);
+  if (!fits) throw lackOfMemory(memory);
 }
 
 /**

@@ -14,12 +14,13 @@ import {
   type WriteReply,
 } from '@kontiki/rules';
 import { EMPTY, type Histogram, toLatin1 } from '@kontiki/std';
+import { putsOf } from '../apply/puts-of.js';
 import { costOfPut, costOfTxn } from '../apply/quota.js';
 import type { ResponseFields, Waiter } from '../apply/waiter.js';
 import type { Reader } from '../consensus/read-barrier.js';
 import { ServerError } from '../errors.js';
 import type { Parts } from '../member-parts.js';
-import { checkCopiedValues, checkDeletes, checkMemory, copiesSeveralValues, keysPutBy } from './check-memory.js';
+import { checkCopiedValues, checkDeletes, checkMemory, copiesSeveralValues } from './check-memory.js';
 import { checkQuota } from './check-quota.js';
 import { getFastPath } from './get-fast-path.js';
 import type { PlannedResponse, PlanSender } from './plan-sender.js';
@@ -69,7 +70,7 @@ export function kvService(
 
     put(request, call) {
       checkQuota(member, costOfPut(request));
-      if (member.memory?.isLow) checkMemory(member, [request.key]);
+      if (member.memory?.isLow) checkMemory(member, [request], call.message.length);
       checkPut(request);
       member.consensus.submit('put', call.message, new Operation(ranges, call), call.by);
       return undefined;
@@ -84,7 +85,7 @@ export function kvService(
 
     txn(request, call) {
       checkQuota(member, costOfTxn(request));
-      if (member.memory?.isLow) checkMemory(member, keysPutBy(request));
+      if (member.memory?.isLow) checkMemory(member, putsOf(request), call.message.length);
       checkTxn(request, options.maxTxnOps);
       checkDeletes(member, request);
       if (isReadOnly(request)) readTxn(ranges, request, call).catch((error) => call.fail(error));

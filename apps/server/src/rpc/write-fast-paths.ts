@@ -17,6 +17,8 @@ export function writeFastPaths(
 ): { readonly put: FastPath; readonly txn: FastPath } {
   const put = new PutRequestView();
   const txn = new ConditionalPutView();
+  const checkMemoryOf = ({ keyStart, keyEnd, lease }: PutRequestView, message: Uint8Array): void =>
+    checkMemory(member, [{ key: message.subarray(keyStart, keyEnd), lease }], message.length);
   return {
     put: {
       matches: (message) => put.read(message, 0, message.length) && hasKey(put),
@@ -26,7 +28,7 @@ export function writeFastPaths(
       },
       handle(call) {
         checkQuota(member, costOf(put));
-        if (member.memory?.isLow) checkMemory(member, [call.message.subarray(put.keyStart, put.keyEnd)]);
+        if (member.memory?.isLow) checkMemoryOf(put, call.message);
         member.consensus.submit('put', call.message, waiterOf(call), call.by);
       },
     },
@@ -39,7 +41,7 @@ export function writeFastPaths(
       },
       handle(call) {
         checkQuota(member, costOf(txn.put));
-        if (member.memory?.isLow) checkMemory(member, [call.message.subarray(txn.put.keyStart, txn.put.keyEnd)]);
+        if (member.memory?.isLow) checkMemoryOf(txn.put, call.message);
         member.consensus.submit('txn', call.message, waiterOf(call), call.by);
       },
     },
