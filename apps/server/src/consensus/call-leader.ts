@@ -94,7 +94,7 @@ function untilElected(
 }
 
 /** Rejects when the leader changes, because a deposed leader may never respond. */
-async function untilLeaderChanges<T>(leadership: Leadership, response: Promise<T>): Promise<T> {
+export async function untilLeaderChanges<T>(leadership: Leadership, response: Promise<T>): Promise<T> {
   // It may reject after the leader has changed.
   response.catch(() => {});
   let stopListening!: () => void;

@@ -105,6 +105,20 @@ describe('a renewal', () => {
     expect(forwarded).toEqual([LEASE]);
   });
 
+  it('does not wait until a deposed leader has caught up, nor does a batch or a query', async () => {
+    remote.timeToLive = async () => ({ ttlSeconds: 3, grantedSeconds: 10 });
+    const responses: unknown[] = [];
+    void renewals.renew(LEASE).then((ttl) => responses.push(ttl));
+    void renewals.renewAll([LEASE], (_, ttl) => void responses.push(ttl));
+    void renewals.timeToLive(LEASE, false).then((lease) => responses.push(lease?.grantedSeconds));
+    depose();
+    await clock.advance(100);
+    expect([responses, forwarded]).toEqual([
+      [10, 10, 10],
+      [LEASE, LEASE],
+    ]);
+  });
+
   it('shares a heartbeat round with others that arrive together, in their order', async () => {
     table.grant(8n, 5, clock.monotonic());
     const answers: [bigint, number][] = [];

@@ -1,5 +1,5 @@
 import { LeaseError, type LeaseTable, type Lessor } from '@kontiki/lease';
-import { asLeader, callLeader, type LeaderCallOptions } from './call-leader.js';
+import { asLeader, callLeader, type LeaderCallOptions, untilLeaderChanges } from './call-leader.js';
 import { LeaderLeases, type LeaseTimes, type RemoteLeases, type RenewedBatch } from './leader-leases.js';
 
 /** TTL in the response to a keepalive of a lease that does not exist. */
@@ -125,7 +125,7 @@ export class LeaseForwarder {
 
   /** Handles a renewal that another member may have forwarded. @throws LeaderUnavailableError, ServerError */
   renewAsLeader(id: bigint, signal?: AbortSignal): Promise<number> {
-    return asLeader(async () => {
+    return this.#whileLeading(async () => {
       try {
         return await this.#options.lessor.renew(id, signal);
       } catch (error) {
@@ -137,13 +137,13 @@ export class LeaseForwarder {
 
   /** Handles a batch that another member may have forwarded. @throws LeaderUnavailableError, ServerError */
   renewBatchAsLeader(ids: readonly bigint[]): Promise<RenewedBatch> {
-    return asLeader(() => this.#options.lessor.renewAll(ids));
+    return this.#whileLeading(() => this.#options.lessor.renewAll(ids));
   }
 
   /** Handles a query that another member may have forwarded. @throws LeaderUnavailableError, ServerError */
   timeToLiveAsLeader(id: bigint, keys: boolean): Promise<TimeToLive | undefined> {
     const { table, clock, readBarrier } = this.#options;
-    return asLeader(async () => {
+    return this.#whileLeading(async () => {
       await readBarrier();
       const lease = table.get(id);
       if (lease === undefined) return undefined;
@@ -153,5 +153,10 @@ export class LeaseForwarder {
         keys: keys ? [...table.keys(id)] : [],
       };
     });
+  }
+
+  /** The read barrier of a deposed leader waits until it has caught up, and a lease can expire in that time. */
+  #whileLeading<T>(work: () => Promise<T>): Promise<T> {
+    return untilLeaderChanges(this.#options.leadership, asLeader(work));
   }
 }
