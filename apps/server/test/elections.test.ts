@@ -3,7 +3,8 @@ import { election, type kv } from '@kontiki/proto';
 import { toLatin1 } from '@kontiki/std';
 import { Client } from '@kontiki-tools/harness';
 import fc from 'fast-check';
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { CandidateTurns } from '../src/rpc/candidate-turns.js';
 import { InProcess } from './in-process.js';
 
 const bytes = (text: string): Uint8Array => Uint8Array.from(text, (character) => character.charCodeAt(0));
@@ -57,6 +58,26 @@ function observe(): { readonly told: election.LeaderResponse[]; stop(): void } {
   stream.end();
   return { told, stop: () => stream.cancel() };
 }
+
+it('an observer looks for the leader only in its turn', async () => {
+  await grant(6n);
+  await done(client.election.campaign({ name, lease: 6n, value: bytes('first') }));
+  const turns: (() => void)[] = [];
+  const run = vi
+    .spyOn(CandidateTurns.prototype, 'run')
+    .mockImplementation((_, enter) => new Promise<void>((resolve) => turns.push(resolve)).then(enter));
+  const observer = observe();
+  onTestFinished(() => run.mockRestore());
+  await expect.poll(() => turns.length).toBe(1);
+  await done(client.election.leader({ name }));
+  expect(observer.told).toEqual([]);
+  turns[0]!();
+  await expect.poll(() => observer.told.length).toBe(1);
+  await done(client.lease.leaseRevoke({ ID: 6n }));
+  await expect.poll(() => turns.length).toBe(2);
+  observer.stop();
+  turns[1]!();
+});
 
 it('observers and `leader` get long values whole, and each one in its order', async () => {
   const values = [300_000, 1, 20_000, 1_000_000, 2].map((length, i) => String(i).padEnd(length, 'abc'));
