@@ -9,6 +9,7 @@ import {
   checkBytes,
   EMPTY,
   int64Of,
+  putLatin1,
   toLatin1,
   VARINT_TRUNCATED,
   VarintReader,
@@ -34,6 +35,8 @@ const KVS = 0x12;
 /** Node's method for a part of a buffer. Takes a third of the time of `toLatin1`, since it needs no view. */
 const latin1Slice: ((this: Uint8Array, start: number, end: number) => string) | undefined =
   typeof Buffer === 'undefined' ? undefined : Buffer.prototype.latin1Slice;
+
+const BEYOND_LATIN1 = /[\u0100-\uffff]/;
 
 const allocateNew: Allocate = (length) => new Uint8Array(length);
 
@@ -268,13 +271,9 @@ function writeNumber(bytes: Uint8Array, at: number, tag: number, value: number):
 
 function checkKey(key: Key): void {
   assert(typeof key === 'string', 'a key is a latin1 string: convert bytes with toLatin1(bytes)');
-  let seen = 0;
-  for (let i = 0; i < key.length; i++) seen |= key.charCodeAt(i);
-  assert(seen <= 0xff, 'a key is a latin1 string: make one of other text with toLatin1(bytes)');
+  assert(!BEYOND_LATIN1.test(key), 'a key is a latin1 string: make one of other text with toLatin1(bytes)');
 }
 
 function writeKey(bytes: Uint8Array, start: number, key: Key): number {
-  const at = writeNumber(bytes, start, KEY, key.length);
-  for (let i = 0; i < key.length; i++) bytes[at + i] = key.charCodeAt(i);
-  return at + key.length;
+  return putLatin1(bytes, writeNumber(bytes, start, KEY, key.length), key);
 }

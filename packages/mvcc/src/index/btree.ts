@@ -153,6 +153,12 @@ export class BTree {
     return this.leaf.hasKeyAt(this.at, key);
   }
 
+  /** Makes an entry the current one, without a search if its leaf has the current one. */
+  moveTo(leaf: Leaf, at: number): void {
+    if (this.leaf !== leaf || this.at === NO_ENTRY) this.#search(leaf.keyAt(at)!);
+    this.at = at;
+  }
+
   /** Like {@link find}, directly after a `find` or `insert`. Fast if the key follows the current entry. */
   findNext(key: Key): boolean {
     if (this.leaf.packed !== undefined) return this.find(key);

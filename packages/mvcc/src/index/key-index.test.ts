@@ -68,7 +68,7 @@ function build(
     const key = name(step.key);
     const tombstone = step.dead === 0 && model.at(key, main) !== undefined;
     model.changes.push({ key, main, ordinal, tombstone });
-    if (tombstone) undos.push(index.tombstone(key, main, ordinal));
+    if (tombstone) undos.push(index.tombstone(key, main, ordinal)!);
     else {
       const put = index.put(key, main, ordinal);
       undos.push(put.undo);

@@ -114,15 +114,20 @@ export class KeyIndex {
     return { main, ordinal, createRevision, version, undo };
   }
 
-  /** Deletes a key, which must exist. */
-  tombstone(key: Key, main: number, ordinal: number): Undo {
+  /** Deletes a key. @returns undefined if it does not exist */
+  tombstone(key: Key, main: number, ordinal: number): Undo | undefined {
     const tree = this.#tree;
-    assert(tree.find(key), 'only an existing key is deleted');
-    const { rows } = tree.leaf;
-    const row = tree.at * ROW;
-    assert(!isTombstoneCode(rows[row + CODE]!), 'only an existing key is deleted');
+    return tree.find(key) ? this.tombstoneAt(tree.leaf, tree.at, main, ordinal, key) : undefined;
+  }
+
+  /** Like {@link tombstone}, for an entry of a {@link walk}, which may go on afterwards. */
+  tombstoneAt(leaf: Leaf, at: number, main: number, ordinal: number, key: Key = leaf.keyAt(at)!): Undo | undefined {
+    const { rows } = leaf;
+    const row = at * ROW;
+    if (isTombstoneCode(rows[row + CODE]!)) return undefined;
     const undo: Undo = { key, inserted: false, createRevision: rows[row + CREATED]!, version: rows[row + VERSION]! };
-    tree.push(main, codeOf(ordinal, true), 0, 0);
+    this.#tree.moveTo(leaf, at);
+    this.#tree.push(main, codeOf(ordinal, true), 0, 0);
     return undo;
   }
 

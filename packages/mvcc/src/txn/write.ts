@@ -9,6 +9,7 @@
  */
 import type { VersionLog } from '../backend/backend.js';
 import { decodeKey, encodePut, encodeTombstone, readFields } from '../codec.js';
+import type { Leaf } from '../index/btree-node.js';
 import type { Undo } from '../index/key-index.js';
 import { appendOlder, type Older, valueAt } from '../index/older-versions.js';
 import { checkRange } from '../range.js';
@@ -23,9 +24,6 @@ export type Change =
 
 export type VersionSink = Pick<VersionLog, 'next' | 'add' | 'drop'>;
 
-/** So many keys of a deleted range, or keys of this length in all, are strings at a time. */
-const DELETE_BATCH_KEYS = 256;
-const DELETE_BATCH_BYTES = 256 * 1024;
 /** In place of the version of a key that had none. */
 const INSERTED = -1;
 
@@ -78,22 +76,13 @@ export class Write {
     checkRange(range);
     const { index } = this.#source;
     const before = this.#count;
-    if (range.single) {
-      if (index.head(range.start) !== undefined) this.#delete(range.start);
-      return this.#count - before;
-    }
-    for (let start: Key | undefined = range.start; start !== undefined; ) {
-      const keys: Key[] = [];
-      let bytes = 0;
-      const hasRoom = (): boolean => keys.length < DELETE_BATCH_KEYS && bytes < DELETE_BATCH_BYTES;
-      index.forEachHead({ ...range, start }, (key) => {
-        keys.push(key);
-        bytes += key.length;
-        return hasRoom();
-      });
-      for (const key of keys) this.#delete(key);
-      start = hasRoom() ? undefined : keys.at(-1);
-    }
+    const main = this.#base + 1;
+    const visit = (leaf: Leaf, from: number, to: number): boolean => {
+      for (let at = from; at < to; at++) this.#addDelete(index.tombstoneAt(leaf, at, main, this.nextOrdinal));
+      return true;
+    };
+    if (range.single) this.#addDelete(index.tombstone(range.start, main, this.nextOrdinal));
+    else index.walk(range, { enter: (node) => node.live > 0, visit });
     return this.#count - before;
   }
 
@@ -142,9 +131,9 @@ export class Write {
     this.#folder.changes.length = 0;
   }
 
-  #delete(key: Key): void {
-    const undo = this.#source.index.tombstone(key, this.#base + 1, this.nextOrdinal);
-    this.#add(undo, 'delete', () => encodeTombstone(key, this.#allocateTombstone));
+  /** @param undo  undefined if the key did not exist */
+  #addDelete(undo: Undo | undefined): void {
+    if (undo !== undefined) this.#add(undo, 'delete', () => encodeTombstone(undo.key, this.#allocateTombstone));
   }
 
   /** Completes a change that the index has. */
