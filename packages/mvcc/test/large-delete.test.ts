@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { decodeKey } from '../src/codec.js';
 import { KeyIndex } from '../src/index/key-index.js';
-import { all, MvccStore, prefix, type Txn } from '../src/index.js';
+import { all, between, from, MvccStore, prefix, type Txn } from '../src/index.js';
 import { openMemoryBackend } from '../src/testing/index.js';
 import { TimeSlicer } from '../src/time-slicer.js';
 import { IncrementalView } from '../src/txn/incremental-view.js';
@@ -29,6 +29,16 @@ it('a write keeps one object for a long run of deletes', async () => {
   expect(write.deleteRange(all())).toBe(2000);
   expect(write.stored).toHaveLength(1);
   expect([...write.changes()]).toEqual(keysOf(2000).map((key) => ({ kind: 'delete', key })));
+});
+
+it('a delete across the branches of a tall index leaves every range counted correctly', async () => {
+  const keys = Array.from({ length: 20_000 }, (_, i) => `k/${10_000 + i}`);
+  const store = await storeWith(keys);
+  expect(store.deleteRange(between('k/12345', 'k/25000')).deleted).toBe(12_655);
+  const left = keys.filter((key) => key < 'k/12345' || key >= 'k/25000');
+  for (const start of keys.filter((_, i) => i % 1000 === 0)) {
+    expect(store.range(from(start), { countOnly: true }).count).toBe(left.filter((key) => key >= start).length);
+  }
 });
 
 it('runs of deletes have the effects of single ones, also in a transaction that is rolled back', async () => {

@@ -123,6 +123,32 @@ describe('KeyIndex', () => {
       { numRuns: 60 },
     ));
 
+  it('deletes the entries of a walk like the reference model, and reverts that', () =>
+    fc.assert(
+      fc.property(histories, ranges, ranges, (list, deleted, range) => {
+        const { index, model, undos } = build(list);
+        const before = build(list);
+        const main = list.length + 3;
+        const changes = model.shown(deleted, main).map(({ key }, i) => ({ key, ordinal: undos.length + 1 + i }));
+        model.changes.push(...changes.map((change) => ({ ...change, main, tombstone: true })));
+        index.walk(deleted.single ? between(deleted.start, `${deleted.start}\0`) : deleted, {
+          enter: (node) => node.live > 0,
+          visit(leaf, first, end) {
+            for (let at = first; at < end; at++) {
+              const undo = index.tombstoneAt(leaf, at, main, undos.length + 1);
+              if (undo !== undefined) undos.push(undo);
+            }
+            return true;
+          },
+        });
+        for (const revision of [main - 1, main]) agree(index, model, range, revision, 1000);
+        expect(index.live).toBe(model.shown(all(), main).length);
+        while (undos.length > before.undos.length) index.revert(undos.pop()!);
+        agree(index, before.model, range, main, 1000);
+      }),
+      { numRuns: 40 },
+    ));
+
   it('reverts changes in reverse order', () =>
     fc.assert(
       fc.property(histories, fc.nat(600), ranges, (list, keep, range) => {
