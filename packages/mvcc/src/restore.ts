@@ -30,19 +30,17 @@ export interface RestoreOptions {
   readonly yieldIfDue?: () => Promise<void>;
 }
 
-/** Size of one read from the backend. */
-const CHUNK_BYTES = 4 << 20;
-
-/** Versions are sorted by key before they are added to the index, so that consecutive ones are in the same node. */
-const BATCH_VERSIONS = 200_000;
-/** Fewer if their keys are long: a key is a string for each of its versions in the batch. */
-const BATCH_KEY_BYTES = 4 << 20;
-/** The same after a cached index. Its leaves exist already, so that a larger batch only makes more keys outlive a garbage collection. */
-const REPLAY_BATCH_VERSIONS = 20_000;
-
-/** The same for a restore that yields: both take only a few milliseconds. */
-const SMALL_BATCH_VERSIONS = 500;
-const SMALL_CHUNK_BYTES = 128 * 1024;
+/**
+ * How much is read from the backend at a time, and how many versions are sorted by key before they are added to the index, so that
+ * consecutive ones are in the same node. Fewer if their keys are long: a key is a string for each of its versions in the batch.
+ */
+const STEPS = {
+  rebuild: { chunkBytes: 4 << 20, batchSize: 200_000, batchKeyBytes: 4 << 20 },
+  /** After a cached index, which may fill the memory. The keys of a larger batch would outlive a garbage collection. */
+  replay: { chunkBytes: 512 << 10, batchSize: 20_000, batchKeyBytes: 256 << 10 },
+  /** Each takes only a few milliseconds. */
+  yielding: { chunkBytes: 128 << 10, batchSize: 500, batchKeyBytes: 4 << 20 },
+} as const;
 
 /** Columns of a version: main revision, ordinal, 1 for a tombstone, createRevision, version. */
 const COLUMNS = 5;
@@ -65,10 +63,8 @@ export async function restore(
     leases: new LargeMap<Key, bigint>(),
     revision: 0,
   };
-  const { chunkBytes, batchSize } =
-    yieldIfDue === undefined
-      ? { chunkBytes: CHUNK_BYTES, batchSize: cached === undefined ? BATCH_VERSIONS : REPLAY_BATCH_VERSIONS }
-      : { chunkBytes: SMALL_CHUNK_BYTES, batchSize: SMALL_BATCH_VERSIONS };
+  const { chunkBytes, batchSize, batchKeyBytes } =
+    STEPS[yieldIfDue !== undefined ? 'yielding' : cached === undefined ? 'rebuild' : 'replay'];
   let batch = new Batch();
   let newest = Math.max(1, revision);
   const scan = backend.history.scan({ fromMain: revision + 1, chunkBytes, passing: true, keysOnly: true });
@@ -82,7 +78,7 @@ export async function restore(
       batch.add(key, main, versions.ordinal, versions.tombstone, fields.createRevision, fields.version);
       if (fields.hasLease) leases.set(key, fields.lease());
       else if (leases.size > 0) leases.delete(key);
-      if (batch.size < batchSize && batch.keyBytes < BATCH_KEY_BYTES) continue;
+      if (batch.size < batchSize && batch.keyBytes < batchKeyBytes) continue;
       batch.addTo(index);
       batch = new Batch();
       await yieldIfDue?.();
