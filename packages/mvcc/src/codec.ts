@@ -85,8 +85,8 @@ export function encodeTombstone(key: Key, allocate: Allocate = allocateNew): Uin
 }
 
 /** Encodes the KeyValue of a delete event: the key, and the revision of the delete. */
-export function encodeDeleted(key: Key, modRevision: number): Uint8Array {
-  return encodePut(key, 0, modRevision, 0, EMPTY, 0n);
+export function encodeDeleted(key: Key, modRevision: number, allocate: Allocate = allocateNew): Uint8Array {
+  return encodePut(key, 0, modRevision, 0, EMPTY, 0n, allocate);
 }
 
 export function encodeKeyValue(kv: KeyValue): Uint8Array {

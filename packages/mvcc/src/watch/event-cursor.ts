@@ -1,4 +1,4 @@
-import { encodeDeleted } from '../codec.js';
+import { type Allocate, encodeDeleted } from '../codec.js';
 import type { Leaf } from '../index/btree-node.js';
 import { isDeletedBetween, ordinalAt } from '../index/key-index.js';
 import { overlapOf } from '../txn/delete-runs.js';
@@ -27,6 +27,19 @@ interface StoredPut extends Pick<PlannedChange, 'key' | 'isCreation'> {
 const NO_VERSION = -1;
 /** A batch of deletes ends when its keys have this length. */
 const BATCH_KEY_BYTES = 64 * 1024;
+
+const BLOCK_BYTES = 8 * 1024;
+
+let block = new ArrayBuffer(0);
+let blockAt = 0;
+
+/** For bytes that are soon garbage. A buffer for each event would take half of the time of sending it. */
+const allocateInBlock: Allocate = (length) => {
+  if (length > BLOCK_BYTES / 4) return new Uint8Array(length);
+  if (blockAt + length > block.byteLength) [block, blockAt] = [new ArrayBuffer(BLOCK_BYTES), 0];
+  blockAt += length;
+  return new Uint8Array(block, blockAt - length, length);
+};
 
 /** The events of a plan, in order. Its `oldestRevision` must stay pinned. */
 export class EventCursor implements Cursor<EventItem> {
@@ -106,7 +119,7 @@ export class EventCursor implements Cursor<EventItem> {
 
   #itemOf(event: Event | Key, encodedPrevKv: Uint8Array | undefined): EventItem {
     const isKey = typeof event === 'string';
-    const encodedKv = isKey ? encodeDeleted(event, this.#planned.eventRevision) : event.encodedKv;
+    const encodedKv = isKey ? encodeDeleted(event, this.#planned.eventRevision, allocateInBlock) : event.encodedKv;
     const type = isKey ? 'delete' : event.type;
     return { type, encodedKv, encodedPrevKv, kvBytes: encodedKv.length, prevKvBytes: encodedPrevKv?.length };
   }
