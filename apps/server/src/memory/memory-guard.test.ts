@@ -60,6 +60,16 @@ it('accepts 10,000 short updates beyond their level, and as many more as a compa
   expect(seen.refusals - refusals).toBe(4);
 });
 
+it.each([
+  [940, ALL],
+  [950, ['version']],
+])('a store that opens with %i MiB admits %j before a level is confirmed', async (own, admitted) => {
+  const { admittedAt, guard, store } = setUp();
+  await admittedAt(own, { ms: 0 });
+  guard.follow(store);
+  expect(await admittedAt(own, { ms: 100 })).toEqual(admitted);
+});
+
 it('says once that memory is short while the store is not open yet', async () => {
   const [clock, said] = [new ManualClock(), [] as number[]];
   let own = 790 * MIB;

@@ -144,7 +144,7 @@ export class MemoryGuard {
   follow(store: Store, leases: Leases = { size: 0 }): void {
     this.#store = store;
     this.#leases = leases;
-    this.#measureAtMs = Number.NEGATIVE_INFINITY;
+    this.#measure(true);
   }
 
   /** To be called before clients are served. */
@@ -245,7 +245,7 @@ export class MemoryGuard {
     if (this.#options.clock.monotonic() >= this.#measureAtMs) this.#measure();
   }
 
-  #measure(): void {
+  #measure(isOpening = false): void {
     const { budgetBytes, memory, trouble, clock } = this.#options;
     const nowMs = clock.monotonic();
     const own = memory.ownBytes();
@@ -280,8 +280,12 @@ export class MemoryGuard {
       level.sinceMs = fill >= begin ? Math.min(level.sinceMs, nowMs) : Number.POSITIVE_INFINITY;
       if (fill >= begin) level.lastMs = nowMs;
       const mayRetry = hasCompacted || nowMs - level.lastMs >= RETRY_MS;
+      // Otherwise a full member would accept a little more after each restart, until it cannot start.
+      const opensFarBeyond = isOpening && growth === 'entry' && fill >= FULL_LEVELS.version[0];
       const isConfirmed =
-        nowMs - level.sinceMs >= confirmMs || reserve - level.reserve >= CONFIRM.reserveGrowth * budgetBytes;
+        opensFarBeyond ||
+        nowMs - level.sinceMs >= confirmMs ||
+        reserve - level.reserve >= CONFIRM.reserveGrowth * budgetBytes;
       level.isFull = level.isFull ? fill >= (mayRetry ? begin : end) : isConfirmed;
     }
     // The reserve is a reason to wait only until it is known whether more fits.
