@@ -61,11 +61,12 @@ it('accepts 10,000 short updates beyond their level, and as many more as a compa
 });
 
 it.each([
-  [940, ALL],
-  [950, ['version']],
+  [899, ALL],
+  [900, ['version']],
 ])('a store that opens with %i MiB admits %j before a level is confirmed', async (own, admitted) => {
   const { admittedAt, guard, store } = setUp();
   await admittedAt(own, { ms: 0 });
+  store.deletionBytes = 10 * MIB;
   guard.follow(store);
   expect(await admittedAt(own, { ms: 100 })).toEqual(admitted);
 });

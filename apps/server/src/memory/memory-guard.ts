@@ -281,9 +281,9 @@ export class MemoryGuard {
       if (fill >= begin) level.lastMs = nowMs;
       const mayRetry = hasCompacted || nowMs - level.lastMs >= RETRY_MS;
       // Otherwise a full member would accept a little more after each restart, until it cannot start.
-      const opensFarBeyond = isOpening && growth === 'entry' && fill >= FULL_LEVELS.version[0];
+      const opensFull = isOpening && this.#usedShare >= begin;
       const isConfirmed =
-        opensFarBeyond ||
+        opensFull ||
         nowMs - level.sinceMs >= confirmMs ||
         reserve - level.reserve >= CONFIRM.reserveGrowth * budgetBytes;
       level.isFull = level.isFull ? fill >= (mayRetry ? begin : end) : isConfirmed;
