@@ -50,7 +50,10 @@ export class Member {
   readonly clientUrls: readonly string[];
   /** URLs for other members. */
   readonly peerUrls: readonly string[];
-  /** Resolves when clients are served. Rejects with the error if the member could not start. */
+  /**
+   * Resolves when clients are served, or after waiting five seconds for the cluster, so that the members of one cluster
+   * can be started one after another. Rejects with the error if the member could not start.
+   */
   readonly ready: Promise<void>;
   /**
    * Resolves after `stop`. Rejects with the error if the member had to stop by itself, for example because a sync failed or it was

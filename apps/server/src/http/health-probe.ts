@@ -10,7 +10,7 @@ const STALL_ATTEMPTS = 7;
 /** Checks the health of a member by reading one key, as a client would. */
 export function createHealthProbe(
   member: Parts<'consensus' | 'store' | 'alarms' | 'trouble' | 'autopilot'>,
-): HealthProbe {
+): Omit<HealthProbe, 'gateRefusal'> {
   const { consensus, autopilot } = member;
   const readOne = async (): Promise<void> => {
     // From the index alone: a liveness probe must not depend on the disk.

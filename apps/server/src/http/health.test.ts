@@ -25,6 +25,7 @@ class FakeMember implements HealthProbe {
   }
   alarms = (): readonly AlarmName[] => this.alarm;
   trouble = (kind: TroubleKind): string | undefined => (this.troubles.includes(kind) ? 'the reason' : undefined);
+  gateRefusal = (): string | undefined => undefined;
   hasLeader = (): boolean => this.leader;
   isLearner = (): boolean => this.learner;
 }
@@ -152,7 +153,7 @@ describe('/livez and /readyz', () => {
     expect((await get('/livez?verbose')).body).toBe('[+]serializable_read ok\nok\n');
     expect((await get('/readyz?verbose=false')).body).toBe(
       '[+]serializable_read ok\n[+]data_corruption ok\n[+]linearizable_read ok\n[+]non_learner ok\n' +
-        '[+]disk_space ok\n[+]disk_stall ok\n[+]memory ok\nok\n',
+        '[+]disk_space ok\n[+]disk_stall ok\n[+]memory ok\n[+]client_gate ok\nok\n',
     );
     expect(counted).toContain('readyz linearizable_read true');
   });
@@ -172,6 +173,7 @@ describe('/livez and /readyz', () => {
         '[+]disk_space ok',
         '[+]disk_stall ok',
         '[+]memory ok',
+        '[+]client_gate ok',
         '',
         '',
       ].join('\n'),
@@ -197,7 +199,7 @@ describe('/livez and /readyz', () => {
   it('skip excluded checks, and log those that do not exist', async () => {
     member.linear = TIMED_OUT;
     expect((await get('/readyz?verbose&exclude=linearizable_read&exclude=non_learner&exclude=odd')).body).toBe(
-      '[+]serializable_read ok\n[+]data_corruption ok\n[+]disk_space ok\n[+]disk_stall ok\n[+]memory ok\nok\n',
+      '[+]serializable_read ok\n[+]data_corruption ok\n[+]disk_space ok\n[+]disk_stall ok\n[+]memory ok\n[+]client_gate ok\nok\n',
     );
     expect(logged).toEqual([['some health checks cannot be excluded', { 'missing-health-checks': ['odd'] }]]);
     expect((await get('/livez?verbose&exclude=serializable_read')).body).toBe('ok\n');

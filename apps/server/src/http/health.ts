@@ -21,6 +21,8 @@ export interface HealthProbe {
   alarms(): readonly AlarmName[];
   /** Why clients should use another member for that trouble; `undefined` if they need not. */
   trouble(kind: TroubleKind): string | undefined;
+  /** Why the member does not serve clients yet; `undefined` if it does. */
+  gateRefusal(): string | undefined;
   hasLeader(): boolean;
   isLearner(): boolean;
 }
@@ -71,6 +73,10 @@ function checksOf(probe: HealthProbe): readonly Check[] {
     const reason = probe.trouble(kind);
     if (reason !== undefined) throw new Error(reason);
   };
+  const checkGate = async (): Promise<void> => {
+    const refusal = probe.gateRefusal();
+    if (refusal !== undefined) throw new Error(refusal);
+  };
   return [
     { name: 'serializable_read', on: ['livez', 'readyz'], run: () => probe.serializableRead() },
     {
@@ -81,7 +87,8 @@ function checksOf(probe: HealthProbe): readonly Check[] {
         checkTrouble('corruption');
       },
     },
-    { name: 'linearizable_read', on: ['readyz'], run: () => probe.linearizableRead() },
+    // The read would wait until the member has caught up.
+    { name: 'linearizable_read', on: ['readyz'], run: () => checkGate().then(() => probe.linearizableRead()) },
     {
       name: 'non_learner',
       on: ['readyz'],
@@ -99,6 +106,7 @@ function checksOf(probe: HealthProbe): readonly Check[] {
     },
     { name: 'disk_stall', on: ['readyz'], run: async () => checkTrouble('disk_stall') },
     { name: 'memory', on: ['readyz'], run: async () => checkTrouble('low_memory') },
+    { name: 'client_gate', on: ['readyz'], run: checkGate },
   ];
 }
 
@@ -158,6 +166,8 @@ async function whyUnhealthy(
   }
   if (!serializable && !probe.hasLeader())
     return { reason: 'RAFT NO LEADER', message: 'serving /health false; no leader' };
+  const refusal = serializable ? undefined : probe.gateRefusal();
+  if (refusal !== undefined) return { reason: refusal, message: 'serving /health false; clients are not served yet' };
   try {
     await (serializable ? probe.serializableRead() : probe.linearizableRead());
     return undefined;

@@ -1,6 +1,7 @@
 import { storageVersionOf } from '@kontiki/cluster';
 import type { Logger } from '@kontiki/std';
 import type { Parts } from '../member-parts.js';
+import type { ClientGate } from '../membership/client-gate.js';
 import type { ServerMetrics } from '../observability/server-metrics.js';
 import type { RaftStatus } from './debug-vars.js';
 import { createHealthProbe } from './health-probe.js';
@@ -9,11 +10,12 @@ import type { EndpointDependencies } from './routes.js';
 /** Connects the operational endpoints to a running member. */
 export function createEndpointDependencies(
   member: Parts<'consensus' | 'store' | 'membership' | 'alarms' | 'trouble' | 'autopilot'>,
+  gate: ClientGate,
   metrics: ServerMetrics,
   logger: Logger,
 ): EndpointDependencies {
   return {
-    probe: createHealthProbe(member),
+    probe: { ...createHealthProbe(member), gateRefusal: () => gate.refusal },
     metrics,
     versions: {
       clusterVersion: () => member.membership.clusterVersion,

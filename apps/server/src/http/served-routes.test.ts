@@ -31,6 +31,7 @@ function endpoints(over: Partial<EndpointDependencies> = {}): EndpointDependenci
       linearizableRead: async () => {},
       alarms: () => [],
       trouble: () => undefined,
+      gateRefusal: () => undefined,
       hasLeader: () => true,
       isLearner: () => false,
     },

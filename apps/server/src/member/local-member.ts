@@ -26,6 +26,8 @@ export interface LocalMember extends MemberParts {
   readonly proposer: Proposer;
   readonly leadership: Leadership;
   readonly checks: CorruptionCheck;
+  /** The commit index in the member's own log at its start. */
+  readonly recoveredCommit: number;
   /** Rejects with the error that made the member stop by itself. */
   readonly failed: Promise<never>;
   /** Undoes {@link openLocalMember}, in reverse order. */
@@ -86,7 +88,8 @@ export async function openLocalMember(options: ServerOptions, dependencies: Memb
     const checks = startLeaderTasks(context, member, leadership);
     const watching = dependencies.diskWatchdog?.start(dependencies.clock, trouble);
     context.onStop(async () => watching?.cancel());
-    return { ...member, driver, proposer, leadership, checks, failed: failure.promise, stop };
+    const recoveredCommit = storage.log.hardState?.commit ?? 0;
+    return { ...member, driver, proposer, leadership, checks, recoveredCommit, failed: failure.promise, stop };
   } catch (error) {
     await stop();
     throw error;

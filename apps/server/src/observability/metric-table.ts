@@ -112,6 +112,7 @@ export const METRICS: readonly MetricSpec[] = [
       'Open connections by CA key and common name, while several CAs are trusted',
       ['ca', 'name'],
     ],
+    ['kontiki_server_client_gate', '1 for the current state of this member; only `serving` admits clients', ['state']],
     ['kontiki_server_flood_paced', '1 while a flood of requests is slowed down in favour of quiet clients'],
     ['kontiki_server_leader_priority', 'The value of --leader-priority'],
     ['kontiki_server_memory_budget_bytes', 'The memory budget: that of the flag, the container or the machine'],

@@ -210,6 +210,7 @@ export function createMetrics(
       memoryBudgetBytes: value('kontiki_server_memory_budget_bytes'),
       memoryRefusals: value('kontiki_server_memory_refusals_total'),
       leaderPriority: value('kontiki_server_leader_priority'),
+      clientGate: (state) => value('kontiki_server_client_gate', state),
       trouble: (kind) => value('kontiki_server_trouble', kind),
       quotaBytes: value('etcd_server_quota_backend_bytes'),
       authRevision: value('etcd_debugging_auth_revision'),

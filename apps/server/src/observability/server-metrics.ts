@@ -88,6 +88,7 @@ export interface ServiceMetrics {
   readonly memoryRefusals: Counter;
   readonly leaderPriority: LiveGauge;
   trouble(kind: string): LiveGauge;
+  clientGate(state: string): LiveGauge;
   readonly quotaBytes: LiveGauge;
   readonly authRevision: LiveGauge;
   /** @param op  name of the request: Put, Range, Txn, ... */

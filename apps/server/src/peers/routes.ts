@@ -1,4 +1,4 @@
-import type { HttpHandler, Routes } from '@kontiki/daemon/http';
+import { type HttpHandler, type Routes, textResponse } from '@kontiki/daemon/http';
 import type { Lifetime } from '@kontiki/daemon/tls';
 import { downgradeHandler } from '../http/version.js';
 import type { Parts } from '../member-parts.js';
@@ -37,8 +37,11 @@ export function peerApiRoutes(
   const { clusterId, memberId } = consensus;
   const authorize = (token: string | undefined): Promise<void> =>
     new CallAuthorization(member, { metadata: () => token, identity: undefined }).admit('root', undefined as never);
+  const members = membersHandler({ clusterId, membership });
+  // Another new member would take the incomplete list of a joining one for that of the cluster.
+  const isJoining = (): boolean => membership.member(memberId) === undefined && !membership.isRemoved(memberId);
   return new Map<string, HttpHandler>([
-    ['/members', membersHandler({ clusterId, membership })],
+    ['/members', (request) => (isJoining() ? textResponse(503, 'this member is still joining') : members(request))],
     [STATUS_PATH, statusHandler(clusterId, () => memberStatusOf(member, lifetimes?.()))],
     [MAJORITY_PATH, majorityHandler(clusterId, (id) => member.clusterTrouble.reachesMajorityWithout(id))],
     ['/downgrade/enabled', downgradeHandler({ clusterId, membership, readBarrier: () => consensus.readBarrier() })],

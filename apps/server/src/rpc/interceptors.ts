@@ -1,7 +1,9 @@
-import { type AnyMethodDefinition, rpc, type ServiceDefinition } from '@kontiki/proto';
+import { RpcError } from '@kontiki/daemon/grpc';
+import { type AnyMethodDefinition, errors, rpc, type ServiceDefinition } from '@kontiki/proto';
 import type { Counter } from '@kontiki/std';
 import type { Consensus } from '../consensus/consensus.js';
 import { ServerError } from '../errors.js';
+import type { ClientGate } from '../membership/client-gate.js';
 import type { RpcMetrics } from './metrics.js';
 import type { Call } from './service.js';
 
@@ -47,6 +49,14 @@ export function countClient(metrics: RpcMetrics): Interceptor {
       }
       last.counter.add();
     };
+  };
+}
+
+/** Rejects every method while the gate is closed, on whichever way the call has arrived. */
+export function refuseUntilGateOpens(gate: ClientGate): Interceptor {
+  return () => () => {
+    if (!gate.isOpen)
+      throw new RpcError(errors.GrpcCode.Unavailable, `etcdserver: ${gate.refusal}; use another member`);
   };
 }
 

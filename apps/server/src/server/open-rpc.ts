@@ -7,11 +7,12 @@ import type { CallLogs } from '../console/logs.js';
 import type { MemberPorts } from '../member/dependencies.js';
 import type { LocalMember } from '../member/local-member.js';
 import { rpcMetrics } from '../member/metrics-wiring.js';
+import type { ClientGate } from '../membership/client-gate.js';
 import { EventPacer } from '../memory/event-pacer.js';
 import { sharesOf } from '../memory/shares.js';
 import { createAuthorizer } from '../rpc/authorization.js';
 import { BackgroundReads } from '../rpc/background-reads.js';
-import { countClient, refuseOnLearner } from '../rpc/interceptors.js';
+import { countClient, refuseOnLearner, refuseUntilGateOpens } from '../rpc/interceptors.js';
 import { refuseOutOfService } from '../rpc/out-of-service.js';
 import { PlanSender } from '../rpc/plan-sender.js';
 import { RangeScheduler } from '../rpc/range-scheduler.js';
@@ -42,6 +43,7 @@ export function openRpc(
   { options, logger, metrics, onStopped }: StartContext,
   { clock, random, nextIteration, tracing, limits, createGrpcEngine }: MemberPorts,
   member: LocalMember,
+  gate: ClientGate,
   eventLoop: EventLoop,
   hasInvalidCertificateFiles: () => boolean,
 ): Rpc {
@@ -104,6 +106,7 @@ export function openRpc(
     tracing,
     audit: audit && new Auditor(audit, options.audit!.reads),
     interceptors: [
+      refuseUntilGateOpens(gate),
       refuseOnLearner(member.consensus),
       refuseOutOfService(member),
       countClient(callMetrics),

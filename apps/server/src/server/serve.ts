@@ -7,7 +7,7 @@ import { ActivityRecorder } from '../console/activity.js';
 import { consoleRoutes } from '../console/routes.js';
 import { gatewayRoutes, maxJsonBytes } from '../gateway/gateway.js';
 import { limitsHandler } from '../http/limits.js';
-import { clientRoutes, type EndpointDependencies } from '../http/routes.js';
+import { clientRoutes } from '../http/routes.js';
 import type { LocalMember } from '../member/local-member.js';
 import type { PreloadedModules } from '../member/preload.js';
 import { sharesOf } from '../memory/shares.js';
@@ -15,9 +15,10 @@ import { logServing } from '../observability/events.js';
 import { kontikictlCommand } from '../observability/kontikictl-command.js';
 import { memberStatusOf } from '../peers/status.js';
 import { receiveLimitsOf } from '../rpc/server.js';
+import { connectionsBehindGate } from './behind-gate.js';
 import type { Network, PeerSide } from './open-network.js';
 import { maxReceiveBytes, type Rpc } from './open-rpc.js';
-import type { Listeners } from './serving-member.js';
+import type { Listeners, ServingMember } from './serving-member.js';
 import type { StartContext } from './start-context.js';
 
 /** A long JSON body is copied so many times as often as a gRPC message. */
@@ -42,10 +43,8 @@ export function listenersOf({ tls, frontends }: Network, { peerNetwork, routes }
 /** Serves gRPC and, on the same addresses or on their own, HTTP with the JSON gateway. @param optional  routes of parts that are not always on */
 export function serveClients(
   { options, logger }: StartContext,
-  { listeners, frontends }: Network,
-  member: LocalMember,
-  { server: rpc }: Rpc,
-  endpoints: EndpointDependencies,
+  { tls, listeners, frontends }: Network,
+  { member, rpc: { server: rpc }, gate, endpoints }: ServingMember,
   optional: Routes,
 ): void {
   const { corsOrigins, hostWhitelist, pageGuard, jsonGateway, clientHttpUrls } = options.listening;
@@ -91,12 +90,19 @@ export function serveClients(
     return connections > 0;
   });
   frontends.add((graceMs) => rpc.drain(graceMs));
-  listeners.serve('grpc', (socket, { secure, identity, onFirstRequest }) =>
-    rpc.accept(socket, { identity, onGreeted: onFirstRequest, ...(secure && web && { web }) }),
+  // HTTP/2 connections wait for the gate, so probes and Prometheus must not negotiate that protocol meanwhile.
+  if (!gate.isOpen) tls.client?.preferHttp1Until(gate.opened);
+  listeners.serve(
+    'grpc',
+    connectionsBehindGate(gate, (socket, { secure, identity, onFirstRequest }) =>
+      rpc.accept(socket, { identity, onGreeted: onFirstRequest, ...(secure && web && { web }) }),
+    ),
   );
   frontends.serveHttp('http', http, maxBodyBytes, limits);
-  logger.named('server').info('ready to serve client requests', { urls: listeners.urls });
-  logServing(options.listening, logger.named('server'));
+  void gate.opened.then(() => {
+    logger.named('server').info('ready to serve client requests', { urls: listeners.urls });
+    logServing(options.listening, logger.named('server'));
+  });
 }
 
 /** The web console. Nothing is recorded for it if it is off. */

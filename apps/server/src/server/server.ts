@@ -11,6 +11,7 @@ import { systemPorts } from '../member/system-ports.js';
 import type { Parts } from '../member-parts.js';
 import { logStart } from '../observability/events.js';
 import { createMetrics } from '../observability/metrics.js';
+import { routesBehindGate } from './behind-gate.js';
 import { advertiseBoundPorts } from './bound-ports.js';
 import { checkFilePermissions, openPeerNetwork, openTlsAndListeners } from './open-network.js';
 import { listenersOf, openConsole, serveClients } from './serve.js';
@@ -47,8 +48,8 @@ export class Server {
   ) {}
 
   /**
-   * Resolves when clients are served. Clients that connect before that wait; other members get answers as soon as the
-   * member runs.
+   * Resolves when clients are served, or after waiting five seconds for the cluster. Clients that connect earlier wait;
+   * other members get answers as soon as the member runs.
    * @param onListening  called when every address is bound, which is long before `start` resolves
    * @param signal  ends the wait for the cluster, for a caller that is going to stop the server
    * @throws an Error whose message names the problem and, for a damaged directory, the remedy; MemberRemovedError
@@ -113,9 +114,10 @@ export async function startServer(
       ...plain,
       serve: (routes, member) => plain.serve({ ...routes, metrics: mapMetricsRoutes(routes.metrics, member) }, member),
     };
-    const { member, rpc, endpoints, ready } = await startServingMember(context, ports, listeners, signal);
-    const page = openConsole(context, member, peerSide, rpc, modules);
-    serveClients(context, network, member, rpc, endpoints, new Map([...(modules.profiles?.routes ?? []), ...page]));
+    const serving = await startServingMember(context, ports, listeners, signal);
+    const { member, rpc, gate, ready } = serving;
+    const page = routesBehindGate(gate, openConsole(context, member, peerSide, rpc, modules));
+    serveClients(context, network, serving, new Map([...(modules.profiles?.routes ?? []), ...page]));
     return { member, stop, hasConsole: modules.consoleFiles.size > 0, ready };
   } catch (error) {
     await stop();

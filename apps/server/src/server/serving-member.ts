@@ -11,14 +11,16 @@ import type { MemberPorts } from '../member/dependencies.js';
 import { type LocalMember, openLocalMember } from '../member/local-member.js';
 import { recordOptionMetrics, registerMemberGauges } from '../member/metrics-wiring.js';
 import type { MemberParts } from '../member-parts.js';
+import { CLUSTER_WAIT_MS, ClientGate, GATE_STATES } from '../membership/client-gate.js';
 import { publishMember, republishLostAttributes } from '../membership/publish-member.js';
 import { logAuthentication, logMembers } from '../observability/events.js';
 import { peerApiRoutes } from '../peers/routes.js';
+import { openGateWhenReady } from './open-gate.js';
 import { openRpc, type Rpc } from './open-rpc.js';
 import type { StartContext } from './start-context.js';
 
-/** How long clients have to wait for a member that has not joined its cluster yet. */
-const CLUSTER_READY_MS = 5000;
+/** Timeout of the request for the member list of another member. */
+const ASK_MEMBERS_MS = 5000;
 
 /** How long a leader that stops waits for the next one. */
 const LEADERSHIP_TRANSFER_MS = 2000;
@@ -36,14 +38,16 @@ export interface Listeners {
 export interface ServingMember {
   readonly member: LocalMember;
   readonly rpc: Rpc;
+  readonly gate: ClientGate;
   readonly endpoints: EndpointDependencies;
   /** Resolves when the cluster has stored name and client URLs of this member; never if it stops first. */
   readonly ready: Promise<void>;
 }
 
 /**
- * Recovers, bootstraps or joins, starts raft and creates the services. Resolves when clients may be served. On stop the
- * listeners are closed before the member.
+ * Recovers, bootstraps or joins, starts raft and creates the services. Resolves when the gate for clients opens, or
+ * after {@link CLUSTER_WAIT_MS}, so that the client addresses can answer health checks. On stop the listeners are
+ * closed before the member.
  *
  * @param signal  ends the wait for the cluster
  */
@@ -64,9 +68,11 @@ export async function startServingMember(
   logAuthentication(member.auth, logger.named('auth'));
   recordOptionMetrics(metrics, options);
   registerMemberGauges(metrics, member);
+  const gate = new ClientGate(logger.named('server'));
+  for (const state of GATE_STATES) metrics.service.clientGate(state).readFrom(() => (gate.state === state ? 1 : 0));
   // Before anything is served, because it fails if the audit log cannot be written.
-  const rpc = openRpc(context, ports, member, scheduler, () => listeners.hasInvalidCertificateFiles?.() ?? false);
-  const endpoints = createEndpointDependencies(member, metrics, logger.named('http'));
+  const rpc = openRpc(context, ports, member, gate, scheduler, () => listeners.hasInvalidCertificateFiles?.() ?? false);
+  const endpoints = createEndpointDependencies(member, gate, metrics, logger.named('http'));
   // Before everything that waits for the cluster: that may be waiting for this member, and monitoring has to see it.
   const peers = new Map([...peerApiRoutes(member, options.tuning, context.lifetimes), ...peerRoutes(endpoints)]);
   listeners.serve({ peers, metrics: metricsRoutes(endpoints) }, member);
@@ -74,8 +80,9 @@ export async function startServingMember(
   if (options.tuning.initialCorruptCheck && !member.trouble.has('corruption')) await member.checks.initial();
   // Before clients are served, so that the cluster can tell them the addresses of this member.
   const ready = publish(context, ports, member);
-  await waitForCluster(context, ports, Promise.race([ready, member.failed]), signal);
-  return { member, rpc, endpoints, ready };
+  openGateWhenReady(context, ports.clock, member, gate, ready);
+  await waitForCluster(ports, Promise.race([gate.opened, member.failed]), signal);
+  return { member, rpc, gate, endpoints, ready };
 }
 
 /** The others need not wait for an election timeout. */
@@ -118,26 +125,18 @@ async function publish(
   void republishLostAttributes({
     membership,
     unpublished,
-    membersOf: async ({ peerUrls }) => (await remote.members(peerUrls, CLUSTER_READY_MS)).members,
+    membersOf: async ({ peerUrls }) => (await remote.members(peerUrls, ASK_MEMBERS_MS)).members,
     readBarrier: () => consensus.readBarrier(),
     propose: (name, clientUrls, id) => consensus.publish(name, clientUrls, id),
     logger: logger.named('server'),
   });
 }
 
-/** Waits at most {@link CLUSTER_READY_MS}: a cluster that cannot elect a leader must still let operators inspect its members. */
-async function waitForCluster(
-  { logger }: StartContext,
-  { clock }: MemberPorts,
-  ready: Promise<void>,
-  signal?: AbortSignal,
-): Promise<void> {
+/** Waits at most {@link CLUSTER_WAIT_MS}. */
+async function waitForCluster({ clock }: MemberPorts, ready: Promise<void>, signal?: AbortSignal): Promise<void> {
   const timeout = new Deferred<void>();
   if (signal?.aborted) timeout.resolve();
   signal?.addEventListener('abort', () => timeout.resolve(), { once: true });
-  const timer = clock.after(CLUSTER_READY_MS, () => {
-    logger.named('server').warn('timed out waiting for the cluster to be ready; clients are served anyway');
-    timeout.resolve();
-  });
+  const timer = clock.after(CLUSTER_WAIT_MS, () => timeout.resolve());
   await Promise.race([ready, timeout.promise]).finally(() => timer.cancel());
 }

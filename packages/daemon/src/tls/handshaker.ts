@@ -59,7 +59,8 @@ interface Contexts {
 export class TlsHandshaker {
   readonly #options: TlsHandshakerOptions;
   /** For clients that need no certificate. */
-  readonly #server: Server;
+  #server: Server;
+  #protocols: readonly string[];
   #contexts: Contexts;
   readonly #handshakes = new Map<Socket, HandshakeHandler>();
   /** Open connections with a certificate. */
@@ -71,17 +72,19 @@ export class TlsHandshaker {
     this.#options = options;
     const { credentials, protocols } = options;
     this.#contexts = this.#createContexts();
-    this.#server = createServer({ ...this.#listenContext(), ALPNProtocols: [...protocols] });
-    this.#server.on('secureConnection', (secure) => {
-      const handler = this.#takeHandler(secure);
-      if (handler === undefined) secure.destroy();
-      else handler.secured(secure, undefined);
-    });
-    this.#server.on('tlsClientError', (error, secure) => {
-      this.#takeHandler(secure)?.refused(reasonOf(error), serverNameOf(secure));
-      secure.destroy();
-    });
+    this.#protocols = protocols;
+    this.#server = this.#createServer();
     credentials.onChange(() => this.#onCredentialsChanged());
+  }
+
+  /** Until `end` resolves, clients that offer both HTTP/1.1 and HTTP/2 get HTTP/1.1. */
+  preferHttp1Until(end: Promise<void>): void {
+    const offer = (protocols: readonly string[]): void => {
+      this.#protocols = protocols;
+      this.#server = this.#createServer();
+    };
+    offer([...new Set(['http/1.1', ...this.#options.protocols])]);
+    void end.then(() => offer(this.#options.protocols));
   }
 
   /** Resolves when replaced files are in use. @see CredentialReloader.refresh */
@@ -156,7 +159,7 @@ export class TlsHandshaker {
     const secure = new TLSSocket(socket, {
       isServer: true,
       secureContext: this.#contexts.listen,
-      ALPNProtocols: [...this.#options.protocols],
+      ALPNProtocols: [...this.#protocols],
       requestCert: true,
       rejectUnauthorized: true,
     });
@@ -259,6 +262,20 @@ export class TlsHandshaker {
     const handler = this.#handshakes.get(socket);
     this.#handshakes.delete(socket);
     return handler;
+  }
+
+  #createServer(): Server {
+    const server = createServer({ ...this.#listenContext(), ALPNProtocols: [...this.#protocols] });
+    server.on('secureConnection', (secure) => {
+      const handler = this.#takeHandler(secure);
+      if (handler === undefined) secure.destroy();
+      else handler.secured(secure, undefined);
+    });
+    server.on('tlsClientError', (error, secure) => {
+      this.#takeHandler(secure)?.refused(reasonOf(error), serverNameOf(secure));
+      secure.destroy();
+    });
+    return server;
   }
 }
 

@@ -24,6 +24,7 @@ export const BRANCHES: ReadonlyMap<string, string> = new Map([
   ['added the address of a rebuilt member anew', 'replacement added'],
   ['this member was removed and added anew; it joins again with empty data', 'rejoin'],
   ['finished compaction hash check', 'hashes compared'],
+  ['this member does not serve clients yet', 'gate stays closed'],
   ['timed out waiting for the cluster to be ready; clients are served anyway', 'serves without a cluster'],
   ['ended a response that its client read too slowly: a compaction was waiting for it', 'slow reader ended'],
   ['an endpoint does not serve clients', 'proxy leaves a member'],

@@ -73,7 +73,7 @@ export class MemberProcess {
       onStopped: (step: () => Promise<unknown>) => void this.#stopSteps.unshift(step),
     };
     context.onStop(() => this.#closeListeners());
-    const { member, rpc } = await startServingMember(context, ports, {
+    const { member, rpc, gate } = await startServingMember(context, ports, {
       serve: ({ peers }, started) => {
         this.#peerRoutes = peers;
         this.member = started;
@@ -87,7 +87,9 @@ export class MemberProcess {
       const excess = excessOf(path, message, limits.responses!.maxWholeBytes);
       if (excess !== undefined) process.host.world.fail('bounded memory', `${process.host.name} holds ${excess}`);
     };
+    // While the gate is closed, calls are refused as those of the JSON gateway are.
     this.clients.serve(rpc.server.methods);
+    await Promise.race([gate.opened, member.failed]);
     this.isServing = true;
     return member.failed;
   }

@@ -1,0 +1,92 @@
+import { Deferred, type Logger } from '@kontiki/std';
+
+/** What a member waits for in each state in which it serves no clients. */
+const WAITING_FOR = {
+  joining: "it has not received the cluster's state yet",
+  catching_up: 'it is applying the changes that it missed',
+  waiting_for_leader: 'it is waiting for a leader',
+} as const;
+
+export type GateState = keyof typeof WAITING_FOR | 'serving';
+
+/** The names are those of the log, the metric and the health checks. */
+export const GATE_STATES: readonly GateState[] = [...(Object.keys(WAITING_FOR) as GateState[]), 'serving'];
+
+/** How long a restarted member waits for its cluster before it serves its own data. */
+export const CLUSTER_WAIT_MS = 5000;
+
+export interface GateFacts {
+  /** The member has applied an entry that it proposed after this start, and so all that was committed before. */
+  readonly hasCaughtUp: boolean;
+  /** It had caught up in an earlier run, so its data is a state that clients of the cluster could have seen. */
+  readonly hasJoinedBefore: boolean;
+  /** It has applied the committed entries of its own log. */
+  readonly hasReplayed: boolean;
+  /** Its disk is full or hangs, or its data is corrupt, so it may never catch up. */
+  readonly hasStorageTrouble: boolean;
+  readonly uptimeMs: number;
+  /** How long it has been without a leader; `undefined` while it has one. */
+  readonly leaderlessMs: number | undefined;
+}
+
+/**
+ * Decides whether a starting member serves clients. One that has its own data and cannot catch up does, because
+ * operators must be able to inspect it and to save a snapshot.
+ */
+export function gateStateOf(facts: GateFacts): GateState {
+  if (facts.hasCaughtUp) return 'serving';
+  if (!facts.hasJoinedBefore) return 'joining';
+  if (facts.hasStorageTrouble && facts.uptimeMs >= CLUSTER_WAIT_MS) return 'serving';
+  if (!facts.hasReplayed || facts.leaderlessMs === undefined) return 'catching_up';
+  return facts.leaderlessMs >= CLUSTER_WAIT_MS ? 'serving' : 'waiting_for_leader';
+}
+
+/** Keeps clients away from a member that does not know its cluster's keys and users yet. Once open, it stays open. */
+export class ClientGate {
+  readonly #logger: Logger;
+  readonly #opened = new Deferred<void>();
+  #state: GateState = 'joining';
+  #logged: GateState | undefined;
+
+  constructor(logger: Logger) {
+    this.#logger = logger;
+  }
+
+  get state(): GateState {
+    return this.#state;
+  }
+
+  get isOpen(): boolean {
+    return this.#state === 'serving';
+  }
+
+  /** Stays pending if the member stops first. */
+  get opened(): Promise<void> {
+    return this.#opened.promise;
+  }
+
+  /** Why clients are not served; `undefined` if they are. */
+  get refusal(): string | undefined {
+    const state = this.#state;
+    return state === 'serving' ? undefined : `this member does not serve clients yet (${state}): ${WAITING_FOR[state]}`;
+  }
+
+  update(facts: GateFacts): void {
+    if (this.isOpen) return;
+    const state = gateStateOf(facts);
+    this.#state = state;
+    if (state === 'serving') {
+      if (!facts.hasCaughtUp)
+        this.#logger.warn('timed out waiting for the cluster to be ready; clients are served anyway');
+      this.#opened.resolve();
+    } else if (facts.uptimeMs >= CLUSTER_WAIT_MS && state !== this.#logged) {
+      this.#logged = state;
+      const hasLeader = facts.leaderlessMs === undefined;
+      this.#logger.warn('this member does not serve clients yet', {
+        state,
+        reason: WAITING_FOR[state],
+        'has-leader': hasLeader,
+      });
+    }
+  }
+}
