@@ -73,7 +73,18 @@ export function finalError(
     );
   }
   const text = failure.notProcessed && !last.isReached ? `${endpoint} ${NEVER_ANSWERED}` : failure.message;
-  return toError({ ...failure, message: withEarlier(text, earlier) }, code, endpoint, attempts);
+  return toError(
+    { ...failure, message: withEarlier(lookupProblem(failure) ?? text, earlier) },
+    code,
+    endpoint,
+    attempts,
+  );
+}
+
+/** The transport's explanation, if the call timed out while the host name was being resolved. */
+function lookupProblem(failure: Failure & { readonly cause?: unknown }): string | undefined {
+  const { cause } = (failure.cause ?? {}) as { readonly cause?: Error & { readonly code?: string } };
+  return cause?.code === 'EAI_AGAIN' ? `${cause.message}: check the name and the name servers` : undefined;
 }
 
 export function withEarlier(message: string, earlier: FailedAttempt | undefined): string {

@@ -4,7 +4,7 @@
 
 import { openLogger, type ServerLogger } from '@kontiki/daemon/log';
 import { SystemdNotifier, shutDownOnSignal } from '@kontiki/daemon/process';
-import type { ProcessSignals } from '@kontiki/std/node';
+import { type ProcessSignals, systemResolver } from '@kontiki/std/node';
 import { type ProxyFlags, parseArguments, usageOf, type ValuesOf } from './arguments.js';
 import { GATEWAY_PURPOSE, gatewayFlags } from './gateway-flags.js';
 import { startGateway } from './gateway-program.js';
@@ -43,6 +43,7 @@ async function run<Flags extends ProxyFlags>(
     outputs: [{ kind: 'stderr' }],
     rotation: undefined,
   });
+  systemResolver.logTo(logger.named('dns'));
   const systemd = new SystemdNotifier(process.env, logger.named('systemd'));
   try {
     const stop = await start(parsed.values, logger, parsed.given);

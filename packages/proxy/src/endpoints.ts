@@ -3,7 +3,7 @@ import { isIP } from 'node:net';
 import { type ConnectionOptions, checkServerIdentity, connect } from 'node:tls';
 import type { DialTlsOptions } from '@kontiki/daemon/tls';
 import type { Logger } from '@kontiki/std';
-import { lookUpSrv } from '@kontiki/std/node';
+import { lookUpSrv, systemResolver } from '@kontiki/std/node';
 
 /** A server behind a proxy. */
 export interface ProxiedEndpoint {
@@ -113,7 +113,7 @@ function isVerified({ address, secure }: ProxiedEndpoint, domain: string, tls: D
         return error === undefined || tls.ca === undefined ? error : checkServerIdentity(host, certificate);
       },
     };
-    const socket = tls.createConnection?.(options) ?? connect(options);
+    const socket = tls.createConnection?.(options) ?? connect({ ...options, lookup: systemResolver.lookup });
     const end = (isValid: boolean): void => {
       socket.destroy();
       resolve(isValid);

@@ -1,8 +1,8 @@
 import type { LookupAddress } from 'node:dns';
-import dns from 'node:dns/promises';
 import { BlockList, isIP } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import type { Logger } from '@kontiki/std';
+import { systemResolver } from '@kontiki/std/node';
 import { type ProxiedEndpoint, splitAddress } from './endpoints.js';
 
 /** Finds all addresses of a name, at least one. */
@@ -26,7 +26,7 @@ export class OwnAddress {
   }
 
   /** @param text  `host:port`; without a host all addresses of the machine. @throws Error if the name is unknown */
-  static async of(text: string, lookup: Lookup = (host) => dns.lookup(host, { all: true })): Promise<OwnAddress> {
+  static async of(text: string, lookup: Lookup = systemResolver.addresses): Promise<OwnAddress> {
     const { host } = splitAddress(text);
     const found = await addressesOf(host || '::', lookup).catch((cause: unknown) => {
       throw new Error(`--listen-addr: failed to resolve listen host: ${host}`, { cause });

@@ -2,6 +2,7 @@ import { request as requestSecure } from 'node:https';
 import type { ConnectionOptions } from 'node:tls';
 import { type HttpHandler, type HttpResponse, onlyGet, type Routes, textResponse } from '@kontiki/daemon/http';
 import { EXPOSITION_CONTENT_TYPE } from '@kontiki/daemon/metrics';
+import { systemResolver } from '@kontiki/std/node';
 import { type ProxiedEndpoint, splitAddress } from './endpoints.js';
 import type { RangeCache } from './range-cache.js';
 import type { Upstream } from './upstream.js';
@@ -58,11 +59,14 @@ export function proxyRoutes({ upstream, tls, watches, cache }: ProxyRoutesOption
 /** The metrics of the server in use, as they are. */
 async function metricsOf({ address, secure }: ProxiedEndpoint, tls: ConnectionOptions): Promise<HttpResponse> {
   const target = { ...splitAddress(address), path: '/metrics', timeout: TIMEOUT_MS };
+  const { lookup } = systemResolver;
   // An agent would make the connection itself.
   const agent = secure && 'createConnection' in tls ? undefined : false;
   return new Promise((resolve) => {
     const failed = (): void => resolve(textResponse(500, 'Internal server error'));
-    const request = secure ? requestSecure({ ...tls, ...target, agent }) : requestPlain({ ...target, agent });
+    const request = secure
+      ? requestSecure({ ...tls, ...target, agent, lookup })
+      : requestPlain({ ...target, agent, lookup });
     request.once('error', failed);
     request.once('timeout', () => request.destroy(new Error('timeout')));
     request.once('response', async (response) => {

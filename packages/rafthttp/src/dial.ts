@@ -2,6 +2,7 @@ import type { Agent, AgentOptions, ClientRequest, RequestOptions } from 'node:ht
 import { connect, isIP, type NetConnectOpts, type OnReadOpts, type Socket } from 'node:net';
 import type { ConnectionOptions, TLSSocket } from 'node:tls';
 import { type EndpointUrl, isSecure, parseUrls } from '@kontiki/daemon/flags';
+import { systemResolver } from '@kontiki/std/node';
 
 const { Agent: HttpAgent, request } = process.getBuiltinModule('node:http');
 
@@ -50,7 +51,7 @@ class PeerAgent extends HttpAgent {
     options: DialOptions,
     done?: (error: Error | null, socket: Socket) => void,
   ): Socket | undefined {
-    if (options.secure !== true) return connect(options as NetConnectOpts);
+    if (options.secure !== true) return connect({ ...(options as NetConnectOpts), lookup: systemResolver.lookup });
     if (this.#tls === undefined) {
       done?.(new Error(NO_TLS), undefined as never);
       return undefined;
@@ -90,7 +91,7 @@ export function createDialer(secure?: SecureDialer, localAddress?: string): Dial
     connect(url, onRead) {
       const onread = { buffer: Buffer.allocUnsafeSlow(READ_BUFFER_BYTES), callback: onRead };
       const address = url.kind === 'unix' ? { path: url.path } : { host: url.host, port: url.port, ...local };
-      if (!isSecure(url)) return connect({ ...address, onread });
+      if (!isSecure(url)) return connect({ ...address, lookup: systemResolver.lookup, onread });
       if (tls === undefined) throw new Error(NO_TLS);
       return tls.connect({ ...address, ...secureOptions(url.kind === 'unix' ? 'localhost' : url.host), onread });
     },

@@ -1,6 +1,6 @@
 /**
  * Implementations of the ports of `@kontiki/std` for Node: system time, system randomness and the file system.
- * Also the signals of a command line program, the files that its user names, and the lookup of SRV records.
+ * Also the signals of a command line program, the files that its user names, and the lookup of host names and SRV records.
  *
  * @packageDocumentation
  */
@@ -12,3 +12,5 @@ export { lookUpSrv } from './adapters/srv-lookup.js';
 export { stayAlive } from './adapters/stay-alive.js';
 export { systemClock } from './adapters/system-clock.js';
 export { systemRandom } from './adapters/system-random.js';
+export { systemResolver } from './adapters/system-resolver.js';
+export { HostResolver } from './host-resolver.js';

@@ -10,6 +10,7 @@ import { expectations } from '../src/rules/expectations.js';
 import { ioBoundaries } from '../src/rules/io-boundaries.js';
 import { layers } from '../src/rules/layers.js';
 import { machinePaths } from '../src/rules/machine-paths.js';
+import { nameLookups } from '../src/rules/name-lookups.js';
 import { relativeImports } from '../src/rules/relative-imports.js';
 
 describe('the repository', () => {
@@ -30,6 +31,7 @@ describe('the repository', () => {
     'no relative import leaves its package': relativeImports,
     'only drivers and adapters perform I/O': ioBoundaries,
     'programs do not load fetch': costlyImports,
+    'host names are resolved by systemResolver': nameLookups,
     'no file contains a local path': machinePaths,
     'tests that are linked in documents exist': documentedTests,
     'there are no expectations in promise executors': expectations,

@@ -1,6 +1,7 @@
 import { isIP } from 'node:net';
 import { connect } from 'node:tls';
 import { presentedWith } from '@kontiki/daemon/tls';
+import { systemResolver } from '@kontiki/std/node';
 import type { Chain } from './chain.js';
 import { hostOf, portOf } from './member-address.js';
 
@@ -45,6 +46,7 @@ function ask(url: string, { identity, timeoutMs }: ProbeOptions, isHttp2: boolea
   const socket = connect({
     host,
     port: portOf(url),
+    lookup: systemResolver.lookup,
     ...servername,
     ...identity,
     ...(isHttp2 && { ALPNProtocols: ['h2'] }),

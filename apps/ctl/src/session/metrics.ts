@@ -1,4 +1,5 @@
 import { request as requestTls } from 'node:https';
+import { systemResolver } from '@kontiki/std/node';
 import type { Settings } from './settings.js';
 
 const { request: requestPlain } = process.getBuiltinModule('node:http');
@@ -11,8 +12,11 @@ export async function fetchMetrics(endpoint: string, tls: Settings['tls'], timeo
   const isTls = endpoint.startsWith('https://') || (tls !== undefined && !endpoint.startsWith('http://'));
   const url = `${/^https?:/.test(endpoint) ? '' : isTls ? 'https://' : 'http://'}${endpoint}/metrics`;
   const signal = timeoutMs === undefined ? undefined : AbortSignal.timeout(timeoutMs);
+  const { lookup } = systemResolver;
   const text = await new Promise<string>((resolve, reject) => {
-    const request = isTls ? requestTls(url, { ...tls?.(), defaultPort: 443, signal }) : requestPlain(url, { signal });
+    const request = isTls
+      ? requestTls(url, { ...tls?.(), defaultPort: 443, signal, lookup })
+      : requestPlain(url, { signal, lookup });
     request.on('error', reject);
     request.on('response', (response) => {
       const chunks: Buffer[] = [];

@@ -1,11 +1,10 @@
-import { lookup } from 'node:dns/promises';
 import { existsSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import { checkBootstrap, KONTIKI_VERSION } from '@kontiki/cluster';
 import { openLogger, type ServerLogger } from '@kontiki/daemon/log';
 import { errorText, SystemdNotifier, shutDownOnSignal } from '@kontiki/daemon/process';
 import { MemberRemovedError } from '@kontiki/datadir';
-import { type ProcessSignals, readSmallFileSync } from '@kontiki/std/node';
+import { type ProcessSignals, readSmallFileSync, systemResolver } from '@kontiki/std/node';
 import { auditCommand } from '../audit/command.js';
 import { MAX_CONFIG_BYTES } from '../config/file.js';
 import { parseCommandLine } from '../config/parse.js';
@@ -48,7 +47,8 @@ export async function kontikid(signals: ProcessSignals): Promise<void> {
   // A member with data ignores the bootstrap flags, so only a new one needs valid ones.
   const { dataDirectory, walDirectory = `${dataDirectory}/member/wal` } = parsed.options.member;
   const isPod = parsed.options.clustering.statefulSet !== undefined;
-  const problem = isPod || existsSync(walDirectory) ? undefined : await checkBootstrap(parsed.options, lookup);
+  const problem =
+    isPod || existsSync(walDirectory) ? undefined : await checkBootstrap(parsed.options, systemResolver.address);
   if (problem !== undefined) return exitWithUsageError(problem);
 
   const isOnTerminal = parsed.hasDefaultLog && process.stderr.isTTY;
@@ -61,6 +61,7 @@ export async function kontikid(signals: ProcessSignals): Promise<void> {
   // Files of the database must not be readable by other users.
   process.umask(0o077);
   for (const warning of parsed.warnings) logger.named('config').warn(warning.message, warning.fields);
+  systemResolver.logTo(logger.named('dns'));
   const systemd = new SystemdNotifier(process.env, logger.named('systemd'));
   const exitWithError = (message: string, error: unknown): never => {
     logger.fatal(message, { error: errorText(error) });

@@ -2,11 +2,10 @@
  * Entry point of discovery: loaded only by a server whose flags ask for it.
  */
 
-import dns from 'node:dns/promises';
 import { checkBootstrap, hexId, memberId } from '@kontiki/cluster';
 import { sha1 } from '@kontiki/datadir';
 import type { Logger } from '@kontiki/std';
-import { lookUpSrv, systemClock, systemRandom } from '@kontiki/std/node';
+import { lookUpSrv, systemClock, systemRandom, systemResolver } from '@kontiki/std/node';
 import type { DiscoveryOptions, ServerOptions } from '../config/options.js';
 import { joinByRegistry } from './registry.js';
 import { RegistryClient } from './registry-client.js';
@@ -22,7 +21,7 @@ export interface DiscoveredCluster {
 
 const resolver: NameResolver = {
   services: lookUpSrv,
-  address: async (host) => (await dns.lookup(host)).address,
+  address: async (host) => (await systemResolver.address(host)).address,
 };
 
 /**
@@ -48,7 +47,7 @@ export async function discoverCluster(
   const { initialClusterState } = clustering;
   const problem = await checkBootstrap(
     { member, advertise, clustering: { initialCluster, initialClusterState } },
-    dns.lookup,
+    systemResolver.address,
   );
   if (problem !== undefined) throw new Error(problem);
   return discovered;

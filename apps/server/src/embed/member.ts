@@ -1,9 +1,8 @@
-import { lookup } from 'node:dns/promises';
 import { existsSync } from 'node:fs';
 import { checkBootstrap } from '@kontiki/cluster';
 import { openLogger, type ServerLogger } from '@kontiki/daemon/log';
 import { Deferred, noopLogger } from '@kontiki/std';
-import { stayAlive } from '@kontiki/std/node';
+import { stayAlive, systemResolver } from '@kontiki/std/node';
 import { type ListenAddresses, Server } from '../server/server.js';
 import { EmbeddedLogger } from './embedded-logger.js';
 import { type MemberOptions, MemberOptionsError, parseMemberOptions } from './member-options.js';
@@ -18,7 +17,7 @@ import { type MemberOptions, MemberOptionsError, parseMemberOptions } from './me
 export async function startMember(options: MemberOptions): Promise<Member> {
   const { options: parsed, warnings } = parseMemberOptions(options);
   const { dataDirectory, walDirectory = `${dataDirectory}/member/wal` } = parsed.member;
-  const problem = existsSync(walDirectory) ? undefined : await checkBootstrap(parsed, lookup);
+  const problem = existsSync(walDirectory) ? undefined : await checkBootstrap(parsed, systemResolver.address);
   if (problem !== undefined) throw new MemberOptionsError(problem);
   const logger = openMemberLogger(options, parsed.logging);
   for (const { message, fields } of warnings) logger.named('config').warn(message, fields);
@@ -62,6 +61,7 @@ export class Member {
   readonly stopped: Promise<void>;
   readonly #server: Promise<Server>;
   readonly #logger: ServerLogger;
+  readonly #stopDnsLog: () => void;
   readonly #end = new Deferred<void>();
   #stopping: Promise<void> | undefined;
 
@@ -72,6 +72,8 @@ export class Member {
     this.endpoints = clientUrls.map((url) => url.replace(/^https?:\/\//, ''));
     this.#server = server;
     this.#logger = logger;
+    this.#stopDnsLog = systemResolver.logTo(logger.named('dns'));
+    server.catch(this.#stopDnsLog);
     this.stopped = this.#end.promise;
     this.ready = server.then(({ failed }) => {
       failed.catch((error: unknown) => this.#stop(() => this.#end.reject(error)));
@@ -96,6 +98,7 @@ export class Member {
   async #close(): Promise<void> {
     // A failed start has closed everything; `ready` has its error.
     const server = await this.#server.catch(() => undefined);
+    this.#stopDnsLog();
     await server?.stop();
     await this.#logger.close();
   }

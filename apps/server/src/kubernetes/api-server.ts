@@ -4,6 +4,7 @@ import type { IncomingMessage } from 'node:http';
 import { Agent, request } from 'node:https';
 import { text } from 'node:stream/consumers';
 import { messageOf } from '@kontiki/std';
+import { systemResolver } from '@kontiki/std/node';
 import { type ClusterRecord, ordinalsBelow, type Release } from './facts.js';
 import { MAX_PODS, type Names } from './names.js';
 
@@ -56,7 +57,7 @@ export class NoStatefulSetError extends ApiError {}
 /** The requests of a pod to the API server of Kubernetes. All methods throw ApiError. */
 export class ApiServer {
   readonly #names: Names;
-  readonly #agent = new Agent({ keepAlive: true });
+  readonly #agent = new Agent({ keepAlive: true, lookup: systemResolver.lookup });
 
   constructor(names: Names) {
     this.#names = names;

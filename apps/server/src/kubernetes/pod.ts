@@ -1,11 +1,10 @@
-import { lookup } from 'node:dns/promises';
 import { setTimeout as delay } from 'node:timers/promises';
 import { ClusterBootstrapError } from '@kontiki/cluster';
 import { type HttpHandler, type Routes, textResponse } from '@kontiki/daemon/http';
 import type { ServerLogger } from '@kontiki/daemon/log';
 import { MemberRemovedError } from '@kontiki/datadir';
 import { messageOf } from '@kontiki/std';
-import { systemClock } from '@kontiki/std/node';
+import { systemClock, systemResolver } from '@kontiki/std/node';
 import type { ClusteringOptions, ServerOptions } from '../config/options.js';
 import { type StartedServer, startServer } from '../server/server.js';
 import { STAY_REASONS } from './advice.js';
@@ -153,7 +152,10 @@ export class Pod {
   async #stepUnguided(known: Pick<UnguidedFacts, 'hasStayed' | 'isOverdue' | 'isRefused'>): Promise<boolean> {
     const { log, names } = this.#around;
     const member = this.#member;
-    const [peers, address] = await Promise.all([this.#peers(() => true), lookup(names.service).catch(() => undefined)]);
+    const [peers, address] = await Promise.all([
+      this.#peers(() => true),
+      systemResolver.address(names.service).catch(() => undefined),
+    ]);
     const isLeader = member?.consensus.isLeader === true;
     const step = decideLeavingUnguided({ ...peers, ...known, isLeader, hasService: address !== undefined });
     if ('seat' in step) await changeMember(step, this.#around, member!).catch((error) => log.warn(messageOf(error)));

@@ -1,10 +1,9 @@
-import { lookup } from 'node:dns/promises';
 import { rm } from 'node:fs/promises';
 import { BcryptPasswords } from '@kontiki/auth/node';
 import { resolveAll } from '@kontiki/cluster';
 import type { ServerLogger } from '@kontiki/daemon/log';
 import { findEtcdLock, lockMemberDirectory, removeDatabaseDir } from '@kontiki/datadir';
-import { nodeFileSystem, nonBlockingFileSystem, systemClock, systemRandom } from '@kontiki/std/node';
+import { nodeFileSystem, nonBlockingFileSystem, systemClock, systemRandom, systemResolver } from '@kontiki/std/node';
 import { withGradualRemoval } from '../storage/gradual-removal.js';
 import type { MemberPorts } from './dependencies.js';
 import type { PeerNetwork } from './peer-network.js';
@@ -29,7 +28,7 @@ export function systemPorts(modules: PreloadedModules, peerNetwork: PeerNetwork,
     discover: modules.discover && discovering(modules.discover, peerNetwork),
     connect: (peers) => peerNetwork.connect(peers),
     remote: peerNetwork.remote,
-    resolve: (urls) => resolveAll(urls, lookup),
+    resolve: (urls) => resolveAll(urls, systemResolver.address),
     createGrpcEngine: modules.createGrpcEngine,
     tracing: modules.tracing,
   };

@@ -1,5 +1,6 @@
-import { connect as connectPlain, type NetConnectOpts, type Socket } from 'node:net';
+import { connect as connectPlain, type Socket } from 'node:net';
 import { connect as connectTls } from 'node:tls';
+import { systemResolver } from '@kontiki/std/node';
 import type { Endpoint } from '../endpoint.js';
 import { isEtcdError } from '../errors.js';
 
@@ -109,7 +110,7 @@ function addressOf({ address }: Endpoint): Address {
 
 /** Whether the server responds to HTTP/2 without TLS. */
 function speaksPlain(address: Address): Promise<boolean> {
-  const socket = connectPlain(address as NetConnectOpts);
+  const socket = connectPlain({ ...address, lookup: systemResolver.lookup });
   socket.on('connect', () => socket.write(HTTP2_PREFACE));
   const isSettings = (chunk: Buffer): boolean => chunk.length >= 9 && chunk[3] === 4;
   return answered(socket, (settle) => {
@@ -119,7 +120,12 @@ function speaksPlain(address: Address): Promise<boolean> {
 
 /** Whether the server accepts a TLS handshake. Its certificate does not matter, because nothing is sent. */
 function speaksTls(address: Address): Promise<boolean> {
-  const socket = connectTls({ ...address, ALPNProtocols: ['h2'], rejectUnauthorized: false });
+  const socket = connectTls({
+    ...address,
+    lookup: systemResolver.lookup,
+    ALPNProtocols: ['h2'],
+    rejectUnauthorized: false,
+  });
   return answered(socket, (settle) => {
     socket.on('secureConnect', () => settle(true));
     // The server rejects the handshake with a TLS alert.

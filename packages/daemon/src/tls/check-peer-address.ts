@@ -26,10 +26,19 @@ export async function checkPeerAddress(
     // As in etcd, a wildcard matches any number of labels here: pods have names below that of their service.
     if (hostnames.some((san) => (san.startsWith('*.') ? host.endsWith(san.slice(1)) : host === san))) return undefined;
   }
-  for (const name of hostnames.filter((each) => !each.startsWith('*.'))) {
-    if ((await emptyOnError(names.lookup(name))).includes(address)) return undefined;
-  }
+  // All at once: a certificate that members share may list the slow name of a member that is down.
+  const matches = hostnames
+    .filter((name) => !name.startsWith('*.'))
+    .map(async (name) => (await emptyOnError(names.lookup(name))).includes(address));
+  if (await isAnyTrue(matches)) return undefined;
   return `"${address}" does not match any of DNSNames ${JSON.stringify(hostnames)}`;
+}
+
+/** Resolves at the first result that is true, without waiting for the others. */
+function isAnyTrue(results: readonly Promise<boolean>[]): Promise<boolean> {
+  return new Promise((resolve, reject) => {
+    Promise.all(results.map(async (result) => (await result) && resolve(true))).then(() => resolve(false), reject);
+  });
 }
 
 function emptyOnError(names: Promise<readonly string[]>): Promise<readonly string[]> {

@@ -1,6 +1,6 @@
-import { lookup, reverse } from 'node:dns/promises';
 import { join } from 'node:path';
 import type { Clock, Logger } from '@kontiki/std';
+import { systemResolver } from '@kontiki/std/node';
 import { type EndpointUrl, isSecure } from '../flags/urls.js';
 import type { NameService } from './check-peer-address.js';
 import { CredentialReloader } from './credential-reloader.js';
@@ -80,7 +80,7 @@ function nameService(clock: Clock): NameService {
       query.then(resolve, reject).finally(() => timer.cancel());
     });
   return {
-    reverse: (address) => withTimeout(reverse(address)),
-    lookup: (host) => withTimeout(lookup(host, { all: true }).then((all) => all.map(({ address }) => address))),
+    reverse: (address) => withTimeout(systemResolver.reverse(address)),
+    lookup: (host) => withTimeout(systemResolver.addresses(host).then((all) => all.map(({ address }) => address))),
   };
 }

@@ -10,6 +10,7 @@ import {
   TLSSocket,
 } from 'node:tls';
 import type { Clock, Logger } from '@kontiki/std';
+import { systemResolver } from '@kontiki/std/node';
 import { remoteAddressOf, unmapped } from '../address/remote-address.js';
 import { keyIdOf, PeerCertificate, presentedWith } from './certificate.js';
 import type { Purpose } from './certificate-fields.js';
@@ -129,6 +130,7 @@ export class TlsHandshaker {
     // The caller needs its socket now. If the server rejects a certificate that was just replaced, the next attempt succeeds.
     void this.refresh();
     const secure = connect({
+      lookup: systemResolver.lookup,
       ...options,
       secureContext: this.#contexts.dial,
       // OpenSSL verifies the chains of public CAs. All else, and the name, is verified below.

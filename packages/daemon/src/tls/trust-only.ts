@@ -1,5 +1,6 @@
 import { isIP } from 'node:net';
 import { type ConnectionOptions, checkServerIdentity, connect, type TLSSocket } from 'node:tls';
+import { systemResolver } from '@kontiki/std/node';
 import { presentedWith } from './certificate.js';
 import { ChainVerifier, UNKNOWN_AUTHORITY } from './chain-verifier.js';
 
@@ -19,6 +20,7 @@ export function trustOnly(ca: Buffer): DialTlsOptions {
   const createConnection = (options: ConnectionOptions): TLSSocket => {
     const name = options.servername || options.host || 'localhost';
     const secure = connect({
+      lookup: systemResolver.lookup,
       ...options,
       ...(isIP(name) === 0 && { servername: name }),
       rejectUnauthorized: false,

@@ -1,9 +1,8 @@
 import { randomUUID } from 'node:crypto';
-import { lookup } from 'node:dns/promises';
 import { lchown, lstat, readdir, realpath, rm, stat } from 'node:fs/promises';
 import { basename, dirname, join, resolve, sep } from 'node:path';
 import type { Sha1 } from '@kontiki/cluster';
-import { nodeFileSystem } from '@kontiki/std/node';
+import { nodeFileSystem, systemResolver } from '@kontiki/std/node';
 import type { DirectoryHost } from '../etcd/write-directory.js';
 import { lockMemberDirectory } from '../layout/member-lock.js';
 import { sha1 } from '../snapshot/sha256.js';
@@ -42,7 +41,7 @@ export const nodeHost: Host = {
   },
   uniqueName: randomUUID,
   sha1,
-  lookup,
+  lookup: systemResolver.address,
   resolvePath: (path) => resolve(path),
   async adoptOwner(dataDirectory) {
     // Only root may change the owner of files.

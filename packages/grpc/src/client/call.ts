@@ -41,6 +41,8 @@ export interface CallHost {
   readonly aborts: AbortListeners;
   /** Removes a call that has ended before it was sent. */
   removeWaiting(call: ClientCall): void;
+  /** Why calls wait for a connection, if that is known. */
+  connectDelay(): Error | undefined;
 }
 
 export const CANCELLED: Status = { code: StatusCode.Cancelled, details: 'context canceled' };
@@ -138,7 +140,8 @@ export abstract class ClientCall implements OutgoingStream, Expiring, Abortable 
   }
 
   expire(): void {
-    this.cancelWith(EXPIRED);
+    const cause = this.connection === undefined ? this.host.connectDelay() : undefined;
+    this.cancelWith(cause === undefined ? EXPIRED : { ...EXPIRED, cause });
   }
 
   abstract onDrain(): void;

@@ -12,6 +12,8 @@ export interface DispatcherOptions {
   readonly keepalive: KeepaliveOptions;
   /** Opens a connection. Must return before the connection calls {@link Dispatcher.availabilityChanged}. */
   connect(keepalive: KeepaliveOptions): ClientConnection;
+  /** Why a new connection is not established yet, if that is known. */
+  connectDelay?(): Error | undefined;
 }
 
 const PATH = /^\/[\x21-\x7e]*$/;
@@ -54,6 +56,10 @@ export class Dispatcher implements CallHost {
 
   removeWaiting(call: ClientCall): void {
     this.#waiting.delete(call);
+  }
+
+  connectDelay(): Error | undefined {
+    return this.#connection?.settingsReceived === false ? this.#options.connectDelay?.() : undefined;
   }
 
   /** The connection may have room, or accepts no further calls. */

@@ -11,6 +11,7 @@ import { requireOptions } from '../errors.js';
 import { BlockPool } from '../output.js';
 import { ClientSocket, type TlsMaterial } from './client-socket.js';
 import { DeadlineTimer } from './deadline-timer.js';
+import { lookupDelay } from './dial.js';
 import { nodeInflate } from './gunzip.js';
 
 export interface GrpcChannelOptions extends ChannelLimitOptions {
@@ -80,6 +81,7 @@ export class GrpcChannel implements AsyncClosable {
     this.#dispatcher = new Dispatcher({
       maxWaitingCalls: limits.maxWaitingCalls,
       keepalive: limits.keepalive,
+      connectDelay: () => lookupDelay(common.address),
       connect: (keepalive) => {
         const socket = new ClientSocket({ ...common, keepalive });
         this.#sockets.add(socket);

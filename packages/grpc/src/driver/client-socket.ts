@@ -4,7 +4,7 @@ import { type Clock, messageOf, type Timer } from '@kontiki/std';
 import type { Address } from '../client/address.js';
 import { ClientConnection, type ClientConnectionOptions } from '../client/connection.js';
 import { compactChunk } from './compact-chunk.js';
-import { dial } from './dial.js';
+import { dial, lookupDelay } from './dial.js';
 import { SocketWriter } from './socket-writer.js';
 
 /** Options for `tls.connect`. A function is called for each connection, so that certificates can be renewed. */
@@ -50,7 +50,9 @@ export class ClientSocket {
     this.#connectTimer = clock.after(connectTimeoutMs, () => {
       // After pending socket events: this process may have been blocked, not the server.
       setImmediate(() => {
-        if (!this.connection.settingsReceived) this.#socketClosed(`no answer within ${connectTimeoutMs} ms`);
+        if (this.connection.settingsReceived) return;
+        const cause = lookupDelay(options.address);
+        this.#socketClosed(`${cause?.message ?? 'no answer'} within ${connectTimeoutMs} ms`, cause);
       });
     });
     void this.#connect();

@@ -1,13 +1,20 @@
 import { connect as connectPlain, isIP, type Socket } from 'node:net';
 import { type ConnectionOptions, checkServerIdentity, connect as connectTls, type TLSSocket } from 'node:tls';
+import { systemResolver } from '@kontiki/std/node';
 import type { Address } from '../client/address.js';
 
 /** As for `https.request`, `createConnection` is called in place of `tls.connect`. */
 type TlsOptions = ConnectionOptions & { readonly createConnection?: (options: ConnectionOptions) => TLSSocket };
 
+/** The cause of a timeout, if the host name is still being resolved. */
+export function lookupDelay(address: Address): Error | undefined {
+  const reason = 'host' in address ? systemResolver.explainDelay(address.host) : undefined;
+  return reason === undefined ? undefined : Object.assign(new Error(reason), { code: 'EAI_AGAIN' });
+}
+
 /** Opens a connection. @param authority  name of the server, unless `tls` or the address has it */
 export function dial(address: Address, authority: string | undefined, tls: TlsOptions | undefined): Socket {
-  if (tls === undefined) return connectPlain(address);
+  if (tls === undefined) return connectPlain({ ...address, lookup: systemResolver.lookup });
   const name = authority === undefined ? undefined : authority.replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1');
   const serverName = tls.servername || (name ?? ('host' in address ? address.host : 'localhost'));
   return (tls.createConnection ?? connectTls)({
@@ -15,6 +22,7 @@ export function dial(address: Address, authority: string | undefined, tls: TlsOp
     ...(isIP(serverName) === 0
       ? { servername: serverName }
       : { checkServerIdentity: (_, certificate) => checkServerIdentity(serverName, certificate) }),
+    lookup: systemResolver.lookup,
     ...tls,
     ...address,
     ALPNProtocols: ['h2'],

@@ -3,7 +3,7 @@ import type { Clock } from '@kontiki/std';
 import { frame } from './frames.js';
 import { decodeReply, encodeHello, type Hello, type HelloReply, needsVersion1 } from './hello.js';
 import { MAX_REPLY_BYTES } from './peer-link.js';
-import { dial, SocketReader, type TransportTls } from './sockets.js';
+import { dial, SocketReader, type TransportTls, timeoutError } from './sockets.js';
 
 /** The timeout is counted in so many timers: a pause of this process is only one of them, and not blamed on the peer. */
 const TIMEOUT_STEPS = 10;
@@ -36,7 +36,8 @@ export async function exchange<T>(
   const reader = new SocketReader(socket, MAX_REPLY_BYTES);
   let steps = 0;
   const timeout = clock.every(timeoutMs / TIMEOUT_STEPS, () => {
-    if (++steps === TIMEOUT_STEPS) socket.destroy(new Error('the peer does not accept the connection'));
+    if (++steps === TIMEOUT_STEPS)
+      socket.destroy(timeoutError(socket, address, 'the peer does not accept the connection'));
   });
   try {
     const reply = await nextReply(reader);

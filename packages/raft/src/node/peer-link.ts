@@ -3,7 +3,7 @@ import { backoffMs, type Clock, type Logger, type Random, type Timer } from '@ko
 import type { NodeId } from '../types.js';
 import { frame } from './frames.js';
 import { decodeReply, encodeHello, type Hello, needsVersion1 } from './hello.js';
-import { dial, SocketReader, type TransportTls } from './sockets.js';
+import { dial, SocketReader, type TransportTls, timeoutError } from './sockets.js';
 
 const BACKOFF = { firstMs: 50, maxMs: 1000 };
 /** Time for a peer to accept a connection. */
@@ -96,7 +96,9 @@ export class PeerLink {
     const socket = dial(this.#address, tls, () => socket.write(frame(encodeHello({ ...hello(), ...version }))));
     this.#socket = socket;
     const reader = new SocketReader(socket, MAX_REPLY_BYTES);
-    const timeout = clock.after(ACCEPT_MS, () => socket.destroy(new Error('the peer does not accept the connection')));
+    const timeout = clock.after(ACCEPT_MS, () =>
+      socket.destroy(timeoutError(socket, this.#address, 'the peer does not accept the connection')),
+    );
     void this.#read(socket, reader, timeout)
       .catch((error: unknown) => this.#warn(String(error)))
       .finally(() => {

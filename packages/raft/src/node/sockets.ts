@@ -1,6 +1,7 @@
 import { connect, isIPv6, type Socket } from 'node:net';
 import { connect as connectTls } from 'node:tls';
 import type { Clock, Timer } from '@kontiki/std';
+import { systemResolver } from '@kontiki/std/node';
 import { RaftError } from '../errors.js';
 import { FrameReader, frame } from './frames.js';
 
@@ -38,12 +39,19 @@ export function formatAddress(host: string, port: number): string {
 /** Starts to connect; `connected` runs when data can be written. */
 export function dial(address: string, tls: TransportTls | undefined, connected: () => void): Socket {
   const { host, port } = parseAddress(address);
+  const { lookup } = systemResolver;
   const socket =
     tls === undefined
-      ? connect({ host, port, noDelay: true }, connected)
-      : connectTls({ host, port, ca: pem(tls.ca), cert: pem(tls.cert), key: pem(tls.key) }, connected);
+      ? connect({ host, port, lookup, noDelay: true }, connected)
+      : connectTls({ host, port, lookup, ca: pem(tls.ca), cert: pem(tls.cert), key: pem(tls.key) }, connected);
   socket.setNoDelay(true);
   return socket;
+}
+
+/** The error for a connection that has timed out. It names DNS if the lookup is the cause. */
+export function timeoutError(socket: Socket, address: string, otherwise: string): Error {
+  const delay = socket.connecting ? systemResolver.explainDelay(parseAddress(address).host) : undefined;
+  return new Error(delay ?? otherwise);
 }
 
 export function pem(text: string | Uint8Array): string | Buffer {

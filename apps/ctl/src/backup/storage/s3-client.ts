@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { Agent as HttpsAgent } from 'node:https';
 import { homedir } from 'node:os';
 import { S3Client, type S3ClientConfig } from '@aws-sdk/client-s3';
+import { systemResolver } from '@kontiki/std/node';
 import { loadSharedConfigFiles, parseKnownFiles } from '@smithy/core/config';
 import { BackupError } from '../errors.js';
 
@@ -50,9 +51,13 @@ export async function createS3Client(settings: S3Settings): Promise<S3Sender> {
   const config = await configOf(settings, first.profiles[profileName()] ?? {});
   const create = async (files: Files): Promise<{ readonly of: string; readonly client: S3Client }> => {
     const timeouts = { connectionTimeout: CONNECT_TIMEOUT_MS, socketTimeout: SILENCE_MS };
+    const { lookup } = systemResolver;
     const agents = await agentsOf(files.ca);
     // With `Expect: 100-continue`, the agent for a proxy without a tunnel would send the header twice.
-    const transport = { requestHandler: { ...timeouts, ...agents }, ...(agents && { expectContinueHeader: false }) };
+    const transport = {
+      requestHandler: { ...timeouts, httpAgent: { lookup }, httpsAgent: { lookup }, ...agents },
+      ...(agents && { expectContinueHeader: false }),
+    };
     return { of: JSON.stringify(files), client: new S3Client({ ...config, ...transport }) };
   };
   let current = await create(first);
@@ -121,7 +126,10 @@ async function configuredEndpoint(profile: Profile): Promise<string | undefined>
 /** @returns undefined if those of the library will do */
 async function agentsOf(ca: string | undefined): Promise<object | undefined> {
   const hasProxy = Object.entries(process.env).some(([name, value]) => /^https?_proxy$/i.test(name) && value);
-  if (!hasProxy) return ca === undefined ? undefined : { httpsAgent: new HttpsAgent({ keepAlive: true, ca }) };
+  if (!hasProxy)
+    return ca === undefined
+      ? undefined
+      : { httpsAgent: new HttpsAgent({ keepAlive: true, ca, lookup: systemResolver.lookup }) };
   const agent = new (await import('./s3-proxy.js')).ProxyAgent(ca);
   return { httpAgent: agent, httpsAgent: agent };
 }

@@ -1,6 +1,7 @@
 import type { ClientRequest, Agent as HttpAgent } from 'node:http';
 import { Agent as HttpsAgent } from 'node:https';
 import { BlockList, isIP } from 'node:net';
+import { systemResolver } from '@kontiki/std/node';
 import { Agent, type AgentConnectOpts } from 'agent-base';
 import { HttpProxyAgent } from 'http-proxy-agent';
 import { HttpsProxyAgent } from 'https-proxy-agent';
@@ -35,10 +36,11 @@ export class ProxyAgent extends Agent {
   }
 
   #create(isTls: boolean, proxy: string | undefined): HttpAgent {
-    const options = { keepAlive: true, ...this.#tls };
+    const { lookup } = systemResolver;
+    const options = { keepAlive: true, lookup, ...this.#tls };
     if (proxy === undefined) return isTls ? new HttpsAgent(options) : new PlainAgent(options);
     // The agent without a tunnel puts the whole URL only into the first request of a connection.
-    return isTls ? new HttpsProxyAgent(proxy, options) : new HttpProxyAgent(proxy, this.#tls);
+    return isTls ? new HttpsProxyAgent(proxy, options) : new HttpProxyAgent(proxy, { lookup, ...this.#tls });
   }
 }
 
