@@ -66,6 +66,7 @@ export class Conditions {
       disk.readMs = NO_TIME;
       disk.grantsDurableWrites = this.#grantsDurableWrites;
       host.busyMs = 0;
+      host.lookupMs = 0;
       disk.capacityBytes = Number.POSITIVE_INFINITY;
       host.refused.clear();
       host.isHeldDown = false;

@@ -203,6 +203,16 @@ export const MACHINE_FAULTS: Readonly<Record<string, Fault>> = {
   'slow links': (strike) =>
     degrade(strike, { ...GOOD_LINK, delayMs: { min: 20, max: between(strike.random, 50, 900) } }),
   'lossy links': (strike) => degrade(strike, { ...GOOD_LINK, lossPerMille: between(strike.random, 10, 300) }),
+  /** Mostly of a machine that is gone, which the others keep dialling. */
+  'slow name'(strike) {
+    const { target, random } = strike;
+    const [lookupMs, isGone] = [pick(random, [700, 2000, 5000]), chance(random, 700)];
+    lasting(strike, () => {
+      target.lookupMs = lookupMs;
+    });
+    if (isGone) takeDown(strike, target, 'kill');
+    return `${isGone ? 'is down, and ' : ''}fails to resolve after ${lookupMs} ms`;
+  },
 
   'slow disk'(strike) {
     const max = between(strike.random, 20, 900);

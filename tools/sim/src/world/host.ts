@@ -48,6 +48,8 @@ export class Host {
   isDisabled = false;
   /** Up to how long a callback waits for the processor. Above 0, work takes time too: see `busyClock`. */
   busyMs = 0;
+  /** Above 0, lookups of its name fail after this time. */
+  lookupMs = 0;
   /** Called when its program is the first to apply an entry. */
   onCommit: (() => void) | undefined;
   /** Called when a process has been created, before its program runs. */

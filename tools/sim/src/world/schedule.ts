@@ -119,7 +119,7 @@ export class Schedule {
 
 const STOPPING_KINDS = [
   ...['kill', 'power cut', 'crash in recovery', 'pause', 'isolation', 'one-way cut', 'refused links'],
-  ...['hanging disk', 'full disk', 'nearly full disk'],
+  ...['hanging disk', 'full disk', 'nearly full disk', 'slow name'],
 ];
 const DELAYING_KINDS = ['flapping links', 'slow links', 'lossy links', 'slow disk', 'slow reads', 'busy processor'];
 

@@ -1,8 +1,9 @@
 import type { Timer } from '@kontiki/std';
 import type { Host, Process } from './host.js';
+import { resolveName } from './name-service.js';
 
 /** `refused`: nothing listens. `reset`: the other end has closed it, or its process has ended. */
-export type CloseReason = 'refused' | 'reset' | 'timeout';
+export type CloseReason = 'refused' | 'reset' | 'timeout' | 'unresolved';
 
 export interface SocketOptions {
   /** Sent with the request for the connection. */
@@ -66,7 +67,12 @@ export class Socket<Message = unknown> {
     const socket = new Socket<Message>(process, remote ?? process.host, options);
     socket.#timer = process.life.after(options.dialMs, () => socket.#end('timeout'));
     // A name without a machine does not answer.
-    if (remote !== undefined && process.life.alive) socket.#transmit(() => socket.#arrive(Number(port), options));
+    if (remote === undefined || !process.life.alive) return socket;
+    void resolveName(process, remote.name).then((isFound) => {
+      if (!process.life.alive || socket.#isClosed) return;
+      if (isFound) socket.#transmit(() => socket.#arrive(Number(port), options));
+      else socket.#end('unresolved');
+    });
     return socket;
   }
 

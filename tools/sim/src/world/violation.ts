@@ -28,6 +28,7 @@ export type Rule =
   | 'healthy majority'
   | 'common trouble'
   | 'preferred leader'
+  | 'name lookups'
   | 'recovery'
   | 'calls end'
   | 'no leak';
