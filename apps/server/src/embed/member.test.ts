@@ -5,7 +5,7 @@ it('completes a stop that waits only for a timer which does not keep the process
   const program = `
     import { Member } from '${new URL('member.ts', import.meta.url).href}';
     const server = { failed: new Promise(() => {}), stop: () => new Promise((resolve) => setTimeout(resolve, 200).unref()) };
-    await new Member({ clientUrls: [], peerUrls: [] }, Promise.resolve(server), { close() {} }).stop();
+    await new Member({ clientUrls: [], peerUrls: [] }, Promise.resolve(server), { named() {}, close() {} }).stop();
     console.log('stopped');
   `;
   const flags = ['--import=tsx', '--conditions=@kontiki/source', '--input-type=module', '--eval', program];
