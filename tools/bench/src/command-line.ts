@@ -87,6 +87,7 @@ export function parseArguments(argv: readonly string[]): Arguments {
 function command(): Command {
   return new Command('bench')
     .description('Sends the same requests to Kontiki and etcd alternately, and compares the results.')
+    .addHelpText('after', "\nFor everyday workloads through etcd's Go client, see: bench sweep --help")
     .addOption(
       new Option('--suite <name>', 'the loads of a published page')
         .choices(Object.keys(SUITES))
@@ -166,7 +167,7 @@ function command(): Command {
     .option('--profile-follower', 'with --profile of a cluster: profile a follower instead of the leader', false);
 }
 
-function positive(text: string): number {
+export function positive(text: string): number {
   const number = Number(text);
   if (!(number > 0)) throw new InvalidArgumentError('it must be a number above 0');
   return number;

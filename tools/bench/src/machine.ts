@@ -6,6 +6,9 @@ import { findEtcd, findEtcdctl, findKontiki, repositoryRoot } from '@kontiki-too
 import { h2loadVersion } from './h2load/h2load.js';
 import { findKine } from './kine/find-kine.js';
 
+/** The exit code if something is not installed or not built. */
+export const EXIT_MISSING = 2;
+
 /** The machine and versions of a measurement. */
 export interface Machine {
   readonly cpu: string;
@@ -43,13 +46,19 @@ export function describeMachine(node: string, etcd?: string): Machine {
 
 /** What is required and missing on this machine, as text; empty if nothing is missing. */
 export function missing(kinds: readonly string[], etcd?: string): string[] {
+  const lacks = missingServers(kinds, etcd);
+  if (h2loadVersion() === undefined) lacks.push('h2load: apt install nghttp2-client');
+  if (findEtcdctl(etcd) === undefined) lacks.push('etcdctl, beside etcd: it saves the snapshots of every server');
+  return lacks;
+}
+
+/** The part of `missing` that is required to run the servers. */
+export function missingServers(kinds: readonly string[], etcd?: string): string[] {
   const lacks: string[] = [];
   if (process.platform !== 'linux') lacks.push('Linux: CPU and memory of the servers are read from /proc');
-  if (h2loadVersion() === undefined) lacks.push('h2load: apt install nghttp2-client');
   if (kinds.includes('etcd') && findEtcd(etcd) === undefined) {
     lacks.push('etcd: run tools/setup/install-etcd.sh, or say where one is with --etcd PATH or KONTIKI_ETCD');
   }
-  if (findEtcdctl(etcd) === undefined) lacks.push('etcdctl, beside etcd: it saves the snapshots of every server');
   if (kinds.includes('kine') && findKine() === undefined) {
     lacks.push('Kine: run tools/setup/install-kine.sh, or say where it is with KONTIKI_KINE');
   }

@@ -13,7 +13,7 @@ import { fsyncLimit } from './limits/fsync.js';
 import { http2Limits } from './limits/http2.js';
 import type { Limit } from './limits/limit.js';
 import type { Load, LoadSettings } from './load.js';
-import { describeMachine, isOfCommit, type Machine, missing, openScratch } from './machine.js';
+import { describeMachine, EXIT_MISSING, isOfCommit, type Machine, missing, openScratch } from './machine.js';
 import { profileLoad } from './profile/profile-load.js';
 import { profileText } from './profile/text.js';
 import { type Report, reportText, saveReport } from './report/report.js';
@@ -23,16 +23,17 @@ import { stepsPicture } from './steps/picture.js';
 import { stepsText } from './steps/text.js';
 import { tracePuts } from './steps/trace-puts.js';
 import { estimateMinutes, MAX_SUITE_MINUTES } from './suites.js';
+import { sweep } from './sweep/sweep.js';
 import { compareInTurns } from './turns.js';
 
-/** The exit code if something is not installed or not built. */
-const EXIT_MISSING = 2;
 const FUNCTIONS_SHOWN = 40;
 
 process.once('SIGINT', () => process.exit(130));
 process.once('SIGTERM', () => process.exit(143));
 try {
-  process.exitCode = await main(parseArguments(process.argv));
+  process.exitCode = await (process.argv[2] === 'sweep'
+    ? sweep(process.argv.slice(3))
+    : main(parseArguments(process.argv)));
 } catch (error) {
   console.error(`bench: ${error instanceof Error ? error.message : String(error)}`);
   process.exitCode = 1;

@@ -37,6 +37,8 @@ export class Site {
   readonly volumes: Volume[] = [];
   /** The ports that other members connect to. */
   readonly dialedPorts: number[] = [];
+  /** Where each member serves the JSON gateway. */
+  readonly httpUrls: string[] = [];
   readonly #links: DelayedLink[] = [];
   readonly #directory = mkdtempSync(join(tmpdir(), 'kontiki-bench-'));
   readonly #remove = (): void => rmSync(this.#directory, { recursive: true, force: true, maxRetries: 5 });
@@ -59,12 +61,14 @@ export class Site {
       peers.push(`${name}=${advertisedPeerUrl}`);
       const flags = [...(options.flags ?? [])];
       // Without a port for HTTP, etcd serves gRPC over TLS through Go's HTTP server, at a fraction of its speed.
-      if (options.kind === 'etcd' && options.tls) flags.push(`--listen-client-http-urls=https://127.0.0.1:${httpPort}`);
+      const httpUrl = options.kind === 'etcd' && options.tls ? `https://127.0.0.1:${httpPort}` : undefined;
+      if (httpUrl !== undefined) flags.push(`--listen-client-http-urls=${httpUrl}`);
       if (hasAuditLog) flags.push(`--audit-log=${join(directory, 'audit')}`, '--audit-log-reads');
       mkdirSync(directory);
       const cluster = { initialCluster: () => peers.join(), initialClusterState: () => 'new' as const };
       const member = { name, directory, clientPort, peerPort, advertisedPeerUrl, ...cluster };
       this.members.push(ServerProcess.ofMember({ ...options, flags, member }));
+      this.httpUrls.push(httpUrl ?? this.members[i]!.clientUrl);
       if (volume !== undefined) await this.replaceVolume(this.members[i]!);
     }
     for (const member of this.members) member.launch();

@@ -71,7 +71,7 @@ function cell(spread: Spread | undefined, format: Format): string {
   return spread === undefined ? '' : format(spread.median);
 }
 
-function cellWithRange(spread: Spread | undefined, format: Format): string {
+export function cellWithRange(spread: Spread | undefined, format: Format): string {
   if (spread === undefined) return '';
   const [median, min, max] = [format(spread.median), format(spread.min), format(spread.max)];
   return min === max ? median : `${median} (${min}-${max})`;

@@ -1,0 +1,59 @@
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { fileURLToPath } from 'node:url';
+import { repositoryRoot } from '@kontiki-tools/harness';
+import type { BenchServer } from '../server.js';
+import type { Run, Sample } from './report.js';
+
+const SOURCES = fileURLToPath(new URL('go', import.meta.url));
+
+/** The Go program that runs the workloads through etcd's client. */
+export class ClientProgram {
+  readonly #path: string;
+
+  /** Builds it with the module and the options of `install-etcd.sh`, so that Go's cache has its dependencies. */
+  constructor(directory: string) {
+    this.#path = join(directory, 'sweep');
+    const files = readdirSync(SOURCES).map((name) => join(SOURCES, name));
+    execFileSync('go', ['build', '-trimpath', '-ldflags=-s -w', '-o', this.#path, ...files], {
+      cwd: join(repositoryRoot, 'tools', 'setup', 'etcd', '3.7'),
+      env: { ...process.env, GOTOOLCHAIN: 'local', CGO_ENABLED: '0' },
+    });
+  }
+
+  static hasCompiler(): boolean {
+    return spawnSync('go', ['version']).status === 0;
+  }
+
+  /** The names of all workloads, in the order in which they run. */
+  workloads(): string[] {
+    return execFileSync(this.#path, ['list'], { encoding: 'utf8' }).trim().split('\n');
+  }
+
+  /** @param server must be empty */
+  async run(server: BenchServer, settings: { workloads: readonly string[]; scale: number }): Promise<Run> {
+    const urls = server.members.map(({ clientUrl }) => clientUrl);
+    const endpoints = [...new Set([server.url, ...urls])];
+    const gateway = server.site.httpUrls[urls.indexOf(server.url)];
+    const child = spawn(this.#path);
+    const kill = (): void => void child.kill('SIGKILL');
+    process.once('exit', kill);
+    let error: string | undefined;
+    // The client would wait for a member that has ended until every remaining workload has timed out.
+    for (const member of server.members) {
+      void member.exited.then(({ code, signal }) => {
+        error ??= `a member ended with ${code ?? signal}:\n${member.log(2000)}`;
+        kill();
+      });
+    }
+    child.stdin.end(JSON.stringify({ ...settings, endpoints, gateway, ca: server.tls?.ca }));
+    const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')]);
+    process.removeListener('exit', kill);
+    if (child.exitCode !== 0) error ??= `the client ended with ${child.exitCode ?? child.signalCode}:\n${stderr}`;
+    const lines = stdout.split('\n').slice(0, -1);
+    return { server: server.contestant.name, samples: lines.map((line) => JSON.parse(line) as Sample), error };
+  }
+}

@@ -1,0 +1,70 @@
+package main
+
+import (
+	"context"
+	"crypto/tls"
+	"crypto/x509"
+	"net/http"
+	"time"
+
+	etcd "go.etcd.io/etcd/client/v3"
+	"go.uber.org/zap"
+)
+
+// session holds the connections of a run, and what its workloads pass to later ones.
+type session struct {
+	settings
+	config        etcd.Config
+	client, quiet *etcd.Client
+	pool          []*etcd.Client
+	http          *http.Client
+
+	objects, small []entry
+	// The number of puts that have written the objects.
+	objectWrites int
+	hash         *etcd.HashKVResponse
+	leases       []etcd.LeaseID
+}
+
+func openSession(given settings) (*session, error) {
+	s := &session{settings: given, config: etcd.Config{Endpoints: given.Endpoints, Logger: zap.NewNop()}}
+	if given.CA != "" {
+		s.config.TLS = &tls.Config{RootCAs: x509.NewCertPool()}
+		s.config.TLS.RootCAs.AppendCertsFromPEM([]byte(given.CA))
+	}
+	s.http = &http.Client{Transport: &http.Transport{TLSClientConfig: s.config.TLS.Clone(), MaxIdleConnsPerHost: 16}}
+	s.objects = createEntries(objectPrefix, s.scaled(50_000), mixedSize)
+	s.small = createEntries(smallPrefix, s.scaled(1000)*putsPerTxn, func() int { return 100 })
+	s.leases = make([]etcd.LeaseID, s.scaled(4000))
+
+	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
+	defer cancel()
+	clients := make([]*etcd.Client, 102)
+	s.pool = clients[2:]
+	err := inParallel(len(clients), 8, func(i int) (err error) {
+		if clients[i], err = etcd.New(s.config); err != nil {
+			return err
+		}
+		return checkKeyCount(ctx, clients[i], "/", 0)
+	})
+	s.client, s.quiet = clients[0], clients[1]
+	return s, err
+}
+
+func (s *session) scaled(count int) int {
+	return max(1, int(float64(count)*s.Scale))
+}
+
+// onEachMember calls task with a client that is connected to that member only.
+func onEachMember(s *session, task func(member *etcd.Client) error) error {
+	return inParallel(len(s.Endpoints), len(s.Endpoints), func(i int) error {
+		config := s.config
+		config.Endpoints = s.Endpoints[i : i+1]
+		member, err := etcd.New(config)
+		if err != nil {
+			return err
+		}
+		defer member.Close()
+		return task(member)
+	})
+}

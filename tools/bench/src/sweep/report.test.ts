@@ -1,0 +1,47 @@
+import { expect, it } from 'vitest';
+import { failuresOf, type Run, sweepText } from './report.js';
+
+const workloads = ['put', 'list'];
+
+function run(server: string, ...times: number[]): Run {
+  return { server, samples: times.map((ms, i) => ({ workload: workloads[i]!, ms, longestWaitMs: ms / 100 })) };
+}
+
+function textOf(...runs: Run[]): string {
+  return sweepText({ servers: [...new Set(runs.map(({ server }) => server))], workloads, runs });
+}
+
+it('shows medians, ranges, and the ratio of the medians', () => {
+  const ours = [900, 100, 200].map((ms) => run('kontiki', ms, 800));
+  expect(textOf(...ours, run('etcd', 400, 100)).split('\n')).toEqual([
+    '| workload | kontiki, ms | etcd, ms | kontiki / etcd | wait on kontiki, ms | wait on etcd, ms |',
+    '| --- | --: | --: | --: | --: | --: |',
+    '| put | 200 (100-900) | 400 | 0.50x | 2 (1-9) | 4 |',
+    '| list | 800 | 100 | 8.00x | 8 | 1 |',
+    '',
+    'Time of kontiki / etcd: geometric mean 2.00x; worst row list, 8.00x.',
+  ]);
+});
+
+it('summarizes each opponent separately', () => {
+  const text = textOf(run('kontiki', 100, 100), run('etcd', 400, 100), run('baseline', 200, 800));
+  expect(text).toContain('kontiki / etcd: geometric mean 0.50x; worst row list, 1.00x');
+  expect(text).toContain('kontiki / baseline: geometric mean 0.25x; worst row put, 0.50x');
+});
+
+it('gives no time and no mean if a workload has failed in one of the runs', () => {
+  const wrong = { workload: 'list', ms: 1, longestWaitMs: 1, error: 'a key is missing' };
+  const failed = { server: 'kontiki', samples: [...run('kontiki', 100).samples, wrong] };
+  const text = textOf(run('kontiki', 100, 100), failed, run('etcd', 100, 100));
+  expect(text).toContain('| put | 100 | 100 | 1.00x |');
+  expect(text).toContain('| list | failed | 100 |  |');
+  expect(text).toContain('Failed: kontiki, list: a key is missing');
+  expect(text).not.toContain('geometric mean');
+});
+
+it('counts the workloads that a run has not reached as failed', () => {
+  const ended = { ...run('etcd', 100), error: 'a member ended' };
+  expect(textOf(run('kontiki', 100, 100), ended)).toContain('| list | 100 | failed |');
+  expect(failuresOf(ended)).toEqual(['etcd: a member ended']);
+  expect(failuresOf(run('etcd', 100, 100))).toEqual([]);
+});

@@ -1,0 +1,71 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { nodeBinary } from '@kontiki-tools/harness';
+import type { BenchTarget } from '../bench-target.js';
+import { describeMachine, EXIT_MISSING, type Machine, missingServers } from '../machine.js';
+import { BenchServer, type Setup } from '../server.js';
+import { ClientProgram } from './client-program.js';
+import { parseSweepArguments, type SweepArguments } from './command-line.js';
+import { failuresOf, type Run, sweepText } from './report.js';
+
+const DEFAULT_QUOTA_BYTES = 2 ** 31;
+
+/** Runs `bench sweep`, and prints its report. @returns the exit code */
+export async function sweep(args: readonly string[]): Promise<number> {
+  const options = parseSweepArguments(args);
+  const etcd = options.etcd || undefined;
+  const lacks = missingServers(options.etcd === false ? ['kontiki'] : ['kontiki', 'etcd'], etcd);
+  if (!ClientProgram.hasCompiler()) lacks.push('Go, in the version of tools/setup/etcd/3.7/go.mod');
+  for (const lack of lacks) console.error(`bench needs ${lack}`);
+  if (lacks.length > 0) return EXIT_MISSING;
+
+  const directory = mkdtempSync(join(tmpdir(), 'kontiki-sweep-'));
+  process.once('exit', () => rmSync(directory, { recursive: true, force: true }));
+  const client = new ClientProgram(directory);
+  const workloads = select(client.workloads(), options.only);
+  const node = nodeBinary(options.nodeVersion);
+  const machine = describeMachine(node.version, etcd);
+  const targets = targetsOf(options, node.path);
+  const runs: Run[] = [];
+  for (let round = 1; round <= options.runs; round++) {
+    for (const contestant of round % 2 === 1 ? targets : [...targets].reverse()) {
+      console.error(`${(performance.now() / 60_000).toFixed(1)} min: run ${round}, ${contestant.name}`);
+      const server = await BenchServer.start({ contestant, setup: setupOf(options, contestant) });
+      const run = await client.run(server, { workloads, scale: options.scale }).finally(() => server.dispose());
+      for (const failure of failuresOf(run)) console.error(`failed: ${failure}`);
+      runs.push(run);
+    }
+  }
+  console.log(headerOf(args, machine));
+  console.log(sweepText({ servers: targets.map(({ name }) => name), workloads, runs }));
+  return runs.flatMap(failuresOf).length > 0 ? 1 : 0;
+}
+
+function select(all: readonly string[], only: readonly string[] = all): string[] {
+  const unknown = only.find((name) => !all.includes(name));
+  if (unknown !== undefined) throw new Error(`there is no workload "${unknown}": choose from ${all.join(',')}`);
+  return all.filter((name) => only.includes(name));
+}
+
+function targetsOf({ etcd, baseline, node: nodeOptions }: SweepArguments, node: string): BenchTarget[] {
+  const kontiki: BenchTarget = { name: 'kontiki', kind: 'kontiki', node, ...(nodeOptions && { nodeOptions }) };
+  const targets = [kontiki];
+  if (etcd !== false) targets.push({ name: 'etcd', kind: 'etcd', ...(etcd && { etcd }) });
+  if (baseline !== undefined) targets.push({ ...kontiki, name: 'baseline', kontiki: baseline });
+  return targets;
+}
+
+function setupOf({ members, tls, memoryBudget, scale }: SweepArguments, { kind }: BenchTarget): Setup {
+  const flags = scale > 1 ? [`--quota-backend-bytes=${Math.ceil(scale * DEFAULT_QUOTA_BYTES)}`] : [];
+  if (kind === 'kontiki' && memoryBudget !== undefined) flags.push(`--memory-budget=${memoryBudget}`);
+  return { members, tls, flags };
+}
+
+function headerOf(args: readonly string[], { kontiki, node, etcd, cores, cpu, fileSystem }: Machine): string {
+  return [
+    `\`${['npm run bench -- sweep', ...args].join(' ')}\``,
+    `Kontiki ${kontiki} on Node ${node}, etcd ${etcd}; ${cores} cores of ${cpu}; ${fileSystem}.`,
+    'Figures are medians, with the range of the runs. The wait is the longest of the quiet client.\n',
+  ].join('\n');
+}
