@@ -14,7 +14,7 @@ import type { Backend, VersionCursor } from './backend/backend.js';
 import { latin1Between, readFields } from './codec.js';
 import type { KeyIndex } from './index/key-index.js';
 import { all } from './range.js';
-import { encodeRevision } from './revision.js';
+import { REVISION_BYTES, writeRevision } from './revision.js';
 import type { TimeSlicer } from './time-slicer.js';
 import type { Key } from './types.js';
 
@@ -54,13 +54,16 @@ export async function hashHistory(job: HashJob): Promise<HistoryHash> {
   const isShown = await hasKeys(job);
   const shownAt = isShown ? revision : compactedRevision;
   let hash = crc32c(fromLatin1(BUCKET));
+  const revisionKey = new Uint8Array(REVISION_BYTES + 1);
   let processed = 0;
   for await (const versions of backend.history.scan({ chunkBytes: CHUNK_BYTES, passing: true })) {
     while (versions.next()) {
       const { main, sub, tombstone, bytes, start, end } = versions;
       if (main > revision) return { hash, compactRevision: compactedRevision, hashRevision: revision };
       if (isIncluded(index, versions, shownAt, compactedRevision)) {
-        hash = crc32c(bytes.subarray(start, end), crc32c(encodeRevision(main, sub, tombstone), hash));
+        writeRevision(revisionKey, main, sub, tombstone);
+        hash = crc32c(revisionKey, hash, 0, tombstone ? REVISION_BYTES + 1 : REVISION_BYTES);
+        hash = crc32c(bytes, hash, start, end);
       }
       if (++processed % STRIDE !== 0 || !slices.isExpired) continue;
       await slices.yield();

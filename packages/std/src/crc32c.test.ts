@@ -43,6 +43,16 @@ describe('crc32c', () => {
       }),
     ));
 
+  it('matches a bitwise implementation for long parts of a buffer at any alignment', () => {
+    const buffer = Uint8Array.from({ length: 5000 }, (_, i) => Math.imul(i * i, 0x9e3779b1) >>> 24);
+    fc.assert(
+      fc.property(fc.nat(20), fc.nat(20), fc.nat(4900), fc.nat(0xffff_ffff), (offset, start, length, previous) => {
+        const [bytes, end] = [buffer.subarray(offset), start + length];
+        expect(crc32c(bytes, previous, start, end)).toBe(bitwise(bytes.subarray(start, end), previous));
+      }),
+    );
+  });
+
   it('continues from its saved state', () =>
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), fc.nat({ max: 200 }), (bytes, cut) => {

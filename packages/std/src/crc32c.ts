@@ -7,6 +7,9 @@ const POLYNOMIAL = 0x82f63b78;
  */
 const TABLES: Int32Array = makeTables();
 
+/** From this length on, reading words saves more time than creating a `DataView` takes. */
+const MIN_VIEW_BYTES = 512;
+
 function makeTables(): Int32Array {
   const tables = new Int32Array(16 * 256);
   for (let byte = 0; byte < 256; byte++) {
@@ -35,6 +38,10 @@ export function crc32c(bytes: Uint8Array, previous = 0, start = 0, end: number =
   const whole = end - 15;
   let crc = ~previous;
   let i = start;
+  if (end - start >= MIN_VIEW_BYTES && start >= 0 && end <= bytes.length) {
+    i = end - ((end - start) % 16);
+    crc = updateByWords(crc, new DataView(bytes.buffer, bytes.byteOffset + start, i - start));
+  }
   for (; i < whole; i += 16) {
     crc =
       table[0xf00 | ((crc ^ bytes[i]!) & 0xff)]! ^
@@ -56,4 +63,36 @@ export function crc32c(bytes: Uint8Array, previous = 0, start = 0, end: number =
   }
   for (; i < end; i++) crc = table[(crc ^ bytes[i]!) & 0xff]! ^ (crc >>> 8);
   return ~crc >>> 0;
+}
+
+/** @param view its length must be a multiple of 16 */
+function updateByWords(remainder: number, view: DataView): number {
+  const table = TABLES;
+  const length = view.byteLength;
+  let crc = remainder | 0;
+  for (let i = 0; i < length; i += 16) {
+    const a = view.getInt32(i, true) ^ crc;
+    const b = view.getInt32(i + 4, true);
+    const c = view.getInt32(i + 8, true);
+    const d = view.getInt32(i + 12, true);
+    // Only `a` depends on the previous iteration, so it comes last.
+    crc =
+      table[d >>> 24]! ^
+      table[0x100 + ((d >>> 16) & 0xff)]! ^
+      table[0x200 + ((d >>> 8) & 0xff)]! ^
+      table[0x300 + (d & 0xff)]! ^
+      table[0x400 + (c >>> 24)]! ^
+      table[0x500 + ((c >>> 16) & 0xff)]! ^
+      table[0x600 + ((c >>> 8) & 0xff)]! ^
+      table[0x700 + (c & 0xff)]! ^
+      table[0x800 + (b >>> 24)]! ^
+      table[0x900 + ((b >>> 16) & 0xff)]! ^
+      table[0xa00 + ((b >>> 8) & 0xff)]! ^
+      table[0xb00 + (b & 0xff)]! ^
+      table[0xc00 + (a >>> 24)]! ^
+      table[0xd00 + ((a >>> 16) & 0xff)]! ^
+      table[0xe00 + ((a >>> 8) & 0xff)]! ^
+      table[0xf00 + (a & 0xff)]!;
+  }
+  return crc;
 }
