@@ -1,5 +1,5 @@
 import type { Clock } from '@kontiki/std';
-import { expect, it } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import { AuthState } from '../auth-state.js';
 import { PlainPasswords } from '../testing/plain-passwords.js';
 import { Authenticator } from './authenticator.js';
@@ -80,4 +80,56 @@ it('checks no password of a caller that has given up waiting, and counts no fail
   hasGivenUp = true;
   expect(new Set(await Promise.all(attempts))).toEqual(new Set(['TRY_LATER']));
   expect(await patient).toMatchObject({ user: 'ann' });
+});
+
+describe('concurrent logins with the same credentials', () => {
+  afterEach(() => void vi.restoreAllMocks());
+
+  const outcomes = (attempts: readonly Promise<{ user: string }>[]): Promise<string[]> =>
+    Promise.all(attempts.map((attempt) => attempt.then(({ user }) => user).catch(({ code }) => code)));
+
+  it('share one password check, which a later login does not use', async () => {
+    const { authenticator } = await setup();
+    const verify = vi.spyOn(PlainPasswords.prototype, 'verify');
+    await Promise.all(['a', 'a', 'b', 'c'].map((address) => authenticator.authenticate('ann', 'ann!', address)));
+    expect(verify).toHaveBeenCalledTimes(1);
+    await authenticator.authenticate('ann', 'ann!', 'a');
+    expect(verify).toHaveBeenCalledTimes(2);
+  });
+
+  it('do not admit another password or another user', async () => {
+    const { authenticator } = await setup();
+    const attempts = [
+      authenticator.authenticate('ann', 'ann!', 'a'),
+      authenticator.authenticate('ann', '', 'a'),
+      authenticator.authenticate('root', 'ann!', 'a'),
+    ];
+    expect(await outcomes(attempts)).toEqual(['ann', 'AUTHENTICATION_FAILED', 'AUTHENTICATION_FAILED']);
+  });
+
+  it('each count as a failure, and do not avoid the delay of their address', async () => {
+    const { authenticator } = await setup();
+    await outcomes(Array.from({ length: 20 }, () => authenticator.authenticate('ann', 'wrong', 'a')));
+    const attempts = ['b', 'a'].map((address) => authenticator.authenticate('ann', 'ann!', address));
+    expect(await outcomes(attempts)).toEqual(['ann', 'TRY_LATER']);
+  });
+
+  it('are checked again if the stored password has changed meanwhile', async () => {
+    const { state, authenticator } = await setup();
+    const passwordHash = await new PlainPasswords().hash('new');
+    vi.spyOn(PlainPasswords.prototype, 'verify').mockImplementationOnce(async () => {
+      state.deleteUser('ann');
+      state.addUser('ann', { passwordHash });
+      return true;
+    });
+    const attempts = [1, 2].map(() => authenticator.authenticate('ann', 'ann!', 'a'));
+    expect(await outcomes(attempts)).toEqual(['ann', 'AUTHENTICATION_FAILED']);
+  });
+
+  it('are checked again if the first check could not run', async () => {
+    const { authenticator } = await setup();
+    vi.spyOn(PlainPasswords.prototype, 'verify').mockRejectedValueOnce({ code: 'TRY_LATER' });
+    const attempts = [1, 2].map(() => authenticator.authenticate('ann', 'ann!', 'a'));
+    expect(await outcomes(attempts)).toEqual(['TRY_LATER', 'ann']);
+  });
 });

@@ -23,16 +23,28 @@ interface Queue {
   length: number;
 }
 
+/** The password check of all pending attempts that have the same user and password. */
+interface SharedCheck {
+  started?: { readonly hash: string | undefined; readonly isCorrect: Promise<boolean> } | undefined;
+}
+
+/** Longer credentials are checked separately, to limit the memory of the keys. */
+const MAX_SHARED_LENGTH = 1024;
+
 /**
  * Authenticates users by password. Failed attempts cause increasing delays, but only for the address they come from, so an attacker
  * cannot lock a user out elsewhere. Attempts from one address are processed one at a time, so they do not delay others. Unknown
  * users, users without password and wrong passwords result in the same error after the same time.
+ *
+ * Concurrent attempts with the same user and password share one password check. Each is still delayed and counted by itself.
  */
 export class Authenticator {
   readonly #options: AuthenticatorOptions;
   readonly #users: Backoff;
   readonly #addresses: Backoff;
   readonly #queues = new Map<string, Queue>();
+  /** By user and password. An entry is removed when the first of its attempts ends, so no password is cached. */
+  readonly #checks = new Map<string, SharedCheck>();
 
   constructor(options: AuthenticatorOptions) {
     this.#options = options;
@@ -55,18 +67,22 @@ export class Authenticator {
     queue.last = finished.promise;
     queue.length++;
     this.#queues.set(address, queue);
+    const key = user.length + password.length <= MAX_SHARED_LENGTH ? JSON.stringify([user, password]) : '';
+    const check = this.#checks.get(key) ?? {};
+    if (key !== '') this.#checks.set(key, check);
     try {
       await previous;
       if (isAbandoned?.() === true) throw new AuthError('TRY_LATER', 'the caller has given up waiting');
-      return await this.#attempt(user, password, address);
+      return await this.#attempt(user, password, address, check);
     } finally {
+      if (this.#checks.get(key) === check) this.#checks.delete(key);
       if (--queue.length === 0) this.#queues.delete(address);
       finished.resolve();
     }
   }
 
-  async #attempt(user: string, password: string, address: string): Promise<Identity> {
-    const { state, passwords, clock } = this.#options;
+  async #attempt(user: string, password: string, address: string, check: SharedCheck): Promise<Identity> {
+    const { state, clock } = this.#options;
     if (!state.enabled) throw new AuthError('NOT_ENABLED', 'authentication is not enabled');
     const pair = `${address} ${user}`;
     const nowMs = clock.monotonic();
@@ -74,12 +90,25 @@ export class Authenticator {
       throw new AuthError('TRY_LATER', `too many failed attempts from ${address}`);
     }
     const { revision } = state;
-    if (!(await passwords.verify(password, state.find(user)?.passwordHash))) {
+    if (!(await this.#verify(password, state.find(user)?.passwordHash, check))) {
       this.#users.failed(pair, clock.monotonic());
       this.#addresses.failed(address, clock.monotonic());
       throw new AuthError('AUTHENTICATION_FAILED', 'unknown user or wrong password');
     }
     this.#users.succeeded(pair);
     return { user, revision };
+  }
+
+  async #verify(password: string, hash: string | undefined, check: SharedCheck): Promise<boolean> {
+    // The user may have been deleted, or given a new password, while this attempt waited.
+    if (check.started === undefined || check.started.hash !== hash) {
+      check.started = { hash, isCorrect: this.#options.passwords.verify(password, hash) };
+    }
+    try {
+      return await check.started.isCorrect;
+    } catch (error) {
+      check.started = undefined;
+      throw error;
+    }
   }
 }
