@@ -274,3 +274,9 @@ describe('values', () => {
     expect(message(['--cors=a.com'])).toContain('URL scheme must be');
   });
 });
+
+it.each(['a,stderr', 'stdout,a,stderr'])('the file among the outputs %s is rotated', (outputs) => {
+  const { logging } = options(['--enable-log-rotation', `--log-outputs=${outputs}`]);
+  expect(logging.outputs).toHaveLength(outputs.split(',').length);
+  expect(logging.rotation).toBeDefined();
+});

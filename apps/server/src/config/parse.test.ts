@@ -259,7 +259,11 @@ describe('conflicting flags', () => {
     ],
     [['--log-outputs=default,stdout'], 'multi logoutput for "default" is not supported yet: name stderr instead'],
     [['--log-outputs='], '--log-outputs needs at least one output'],
-    [['--enable-log-rotation'], '--enable-log-rotation needs --log-outputs to be a single file path'],
+    [['--enable-log-rotation'], '--enable-log-rotation needs exactly one file path in --log-outputs'],
+    [
+      ['--enable-log-rotation', '--log-outputs=a,b'],
+      '--enable-log-rotation needs exactly one file path in --log-outputs',
+    ],
     [
       ['--enable-log-rotation', '--log-outputs=a', '--log-rotation-config-json={'],
       'improperly formatted log rotation config: { is not JSON',

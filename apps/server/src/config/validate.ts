@@ -201,8 +201,10 @@ export function logRotation(values: FlagValues): Parsed<LogRotationOptions | und
   if (!values['enable-log-rotation']) return { value: undefined };
   const outputs = logOutputs(values['log-outputs']);
   if ('problem' in outputs) return outputs;
-  if (outputs.value.length !== 1 || outputs.value[0]?.kind !== 'file') {
-    return { problem: '--enable-log-rotation needs --log-outputs to be a single file path' };
+  const files = outputs.value.filter(({ kind }) => kind === 'file').length;
+  // etcd also starts with several outputs of which none is a file.
+  if (files > 1 || (files === 0 && values['log-outputs'].length === 1)) {
+    return { problem: '--enable-log-rotation needs exactly one file path in --log-outputs' };
   }
   const text = values['log-rotation-config-json'];
   let config: unknown;

@@ -101,8 +101,12 @@ export async function findLockHolder(directory: string): Promise<string | undefi
  */
 async function lockAmongProcesses(directory: string, prefersFlock: boolean): Promise<DirectoryLock> {
   if (process.platform === 'win32') return lockByPipe(directory);
-  const socket = await lockBySocket(directory).catch((error: unknown) => {
-    if (UNSUPPORTED.has((error as NodeJS.ErrnoException).code)) return undefined;
+  const socket = await lockBySocket(directory).catch(async (error: unknown) => {
+    const { code, syscall } = error as NodeJS.ErrnoException;
+    if (UNSUPPORTED.has(code)) return undefined;
+    // FUSE drivers without sockets, such as exFAT's, cause EIO. On a local file system it is a disk error, and an owner there
+    // would have no heartbeat file to be found by.
+    if (code === 'EIO' && syscall === 'listen' && !(await isLocal(directory))) return undefined;
     throw error;
   });
   if (socket === undefined) return lockAmongHosts(directory, undefined, await hostId());
@@ -110,8 +114,7 @@ async function lockAmongProcesses(directory: string, prefersFlock: boolean): Pro
   try {
     const owner = await findFlockOwner(directory, hostId, true);
     if (owner !== undefined) throw new DirectoryLockedError(directory, owner);
-    const isLocal = process.platform !== 'linux' || LOCAL_FILE_SYSTEMS.has((await fs.statfs(directory)).type);
-    if (!isLocal) lock = await lockAmongHosts(directory, socket, await hostId());
+    if (!(await isLocal(directory))) lock = await lockAmongHosts(directory, socket, await hostId());
     // Not earlier: a mark may be that of a live owner on another host.
     await removeFlockMarks(directory);
     const flock = prefersFlock ? await lockByFlock(directory, await hostId()) : undefined;
@@ -122,6 +125,10 @@ async function lockAmongProcesses(directory: string, prefersFlock: boolean): Pro
     await lock.release();
     throw error;
   }
+}
+
+async function isLocal(directory: string): Promise<boolean> {
+  return process.platform !== 'linux' || LOCAL_FILE_SYSTEMS.has((await fs.statfs(directory)).type);
 }
 
 /** @param socket the lock among the processes of this host; undefined if sockets are not supported */
@@ -186,7 +193,11 @@ async function tryLock(directory: string, pathOf: (name: string) => string): Pro
   const port = createPort(directory, pathOf, (found) => {
     owner = found;
   });
-  const server = await createLockSocket(pathOf(port.ownName));
+  const server = await createLockSocket(pathOf(port.ownName)).catch(async (error: unknown) => {
+    // exFAT creates a regular file before it fails. If that cannot be removed, the first error is the one to report.
+    await port.remove(port.ownName).catch(() => {});
+    throw error;
+  });
   try {
     const outcome = await claim(port).finally(() => port.remove(port.ownName));
     if (outcome === 'taken') throw new DirectoryLockedError(directory, owner!);
