@@ -68,3 +68,13 @@ describe('an error response', () => {
     expect(parseRejection(500, good, '', identity)).toEqual({ reason: 'status 500' });
   });
 });
+
+it('members with different origins are advised to keep the data of a healthy majority', () => {
+  const own = mismatchOf({ ...good, 'x-kontiki-origin': 'a' }, { ...identity, origin: 'b' })!;
+  const ofEarlierRelease =
+    'the members were restored from different points, or one was not restored; restore all of them';
+  expect(own).toMatch(/majority is healthy.*member rebuild/);
+  for (const body of [own, ofEarlierRelease]) {
+    expect(parseRejection(412, good, body, identity)).toEqual({ reason: `status 412, ${own}` });
+  }
+});

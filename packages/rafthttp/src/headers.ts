@@ -20,8 +20,8 @@ export interface LocalPeerInfo {
 /** Reason why a request is rejected. The first two texts are etcd's, because the sender recognizes them. */
 export type Mismatch = 'incompatible version' | 'cluster ID mismatch' | typeof OTHER_ORIGIN;
 
-const OTHER_ORIGIN =
-  'the members were restored from different points, or one was not restored; restore all of them from one point with the same flags';
+const ORIGINS_DIFFER = 'the members were restored from different points, or one was not restored';
+const OTHER_ORIGIN: `${typeof ORIGINS_DIFFER}. ${string}` = `${ORIGINS_DIFFER}. If a majority is healthy, keep its data and replace only the refused member with "kontikictl member rebuild". If you are restoring the whole cluster, use the same backup point and flags for each member`;
 
 const UNKNOWN_ORIGIN = 'unknown';
 
@@ -112,6 +112,8 @@ export function parseRejection(
   const removed = status === 410 || (status === 403 && body.includes('removed member'));
   if (removed && isOurCluster(headers, identity)) return 'removed';
   const text = body.trim().slice(0, 200);
+  // The text was cut above, and a peer of an earlier release adds advice that would discard the majority's writes.
+  if (text.startsWith(ORIGINS_DIFFER)) return { reason: `status ${status}, ${OTHER_ORIGIN}` };
   if (text === 'cluster ID mismatch') {
     return { reason: `${text}: the peer is in cluster ${headers['x-etcd-cluster-id'] ?? 'unknown'}` };
   }
