@@ -1,6 +1,6 @@
 import { ClusterTooNewError } from '@kontiki/cluster';
 import { encodeRequest } from '@kontiki/datadir';
-import { internal } from '@kontiki/proto';
+import { etcdserver, internal } from '@kontiki/proto';
 import type { Entry } from '@kontiki/raft';
 import { MemoryFileSystem } from '@kontiki/std/testing';
 import { describe, expect, it } from 'vitest';
@@ -72,5 +72,25 @@ describe('an entry of another member', () => {
     const data = Uint8Array.of(0x22, 5, 0x0a, 1, 0x61, 0x78, 1, 0xa2, 6, 2, 8, 7);
     machine.apply([entry(1, data)]);
     expect(tables.store.size).toBe(1);
+  });
+});
+
+describe('a request of the v2 API', () => {
+  const v2 = (Method: string): Uint8Array =>
+    etcdserver.Request.encode(etcdserver.Request.fromPartial({ ID: 1n, Method, Path: '/1/a' })).finish();
+
+  it.each(['QGET', 'SYNC', 'DELETE'])('%s stores nothing, and is skipped', async (method) => {
+    const { machine, tables } = await openStateMachine();
+    machine.apply([entry(1, v2(method))]);
+    expect(tables.meta.applied().index).toBe(1);
+  });
+
+  it.each(['PUT', 'POST'])('%s stops the member, and earlier entries are recorded as applied', async (method) => {
+    const { machine, tables } = await openStateMachine();
+    const put = encodeRequest(
+      internal.InternalRaftRequest.fromPartial({ header: { ID: 7n }, put: { key: Uint8Array.of(1) } }),
+    );
+    expect(() => machine.apply([entry(1, put), entry(2, v2(method))])).toThrow('/1/a');
+    expect([tables.store.size, tables.meta.applied().index]).toEqual([1, 1]);
   });
 });

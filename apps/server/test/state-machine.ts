@@ -51,6 +51,9 @@ export async function openStateMachine(
     saveConfState: (state) => tables.meta.saveConfState(state),
     restore: () => Promise.reject(new Error('no snapshot is sent here')),
     onOverQuota: () => {},
+    discardV2Data: (path) => {
+      throw new Error(`v2 data at ${path}`);
+    },
   });
   return { tables, leases, machine };
 }

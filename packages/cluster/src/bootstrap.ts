@@ -281,6 +281,6 @@ function wasStarted({ clientUrls }: KnownMember): boolean {
 function alreadyBootstrapped(id: bigint): ClusterBootstrapError {
   return new ClusterBootstrapError(
     `member ${hexId(id)} has already been bootstrapped: it has run in this cluster and its data is gone. ` +
-      `Run "kontikictl member rebuild ${hexId(id)}", or remove it and add it anew; then start it again`,
+      `Run "kontikictl member rebuild ${hexId(id)}", or remove it and add it anew; then start it with the settings that the command prints`,
   );
 }

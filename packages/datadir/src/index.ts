@@ -11,6 +11,7 @@ export { foundOnDatabase } from './etcd/found-on-database.js';
 export { checkNoLeftover } from './etcd/leftovers.js';
 export { checkNotRunning, type EtcdMigrationOptions, migrateFromEtcd } from './etcd/migration.js';
 export { correctMembers, readMembers } from './etcd/read-members.js';
+export { findV2Data, storesV2Data, v2DataError } from './etcd/v2-data.js';
 export { encodeV2Store } from './etcd/v2-store.js';
 export { readCorruptionMark, setCorruptionMark } from './layout/corruption-mark.js';
 export {

@@ -1,6 +1,6 @@
 import { AuthError } from '@kontiki/auth';
 import { ETCD_VERSION } from '@kontiki/cluster';
-import { decodeRequest } from '@kontiki/datadir';
+import { decodeRequest, storesV2Data } from '@kontiki/datadir';
 import { LeaseError } from '@kontiki/lease';
 import { MvccError } from '@kontiki/mvcc';
 import type { Applied, AsyncStateMachine, ConfState, Entry, MembershipChange, Snapshot } from '@kontiki/raft';
@@ -49,6 +49,8 @@ export interface StateMachinePorts {
    * @returns a promise if the entry should wait until the changes so far have left the memory
    */
   whenWritten?(): Promise<void> | undefined;
+  /** Called for an entry that stores data of etcd's v2 API. Must throw unless the entry may be skipped. */
+  discardV2Data(path: string): void;
   /** Called when an applied request has exceeded the quota. */
   onOverQuota(): void;
   /**
@@ -110,11 +112,13 @@ export class ServerStateMachine implements AsyncStateMachine<Outcome> {
       this.#puts.flushMetrics();
       const request = decodeRequest(data);
       try {
-        applied.push(this.#applyRequest(request, index));
+        if (request.v2 === undefined) applied.push(this.#applyRequest(request, index));
+        else if (storesV2Data(request.v2)) this.#ports.discardV2Data(request.v2.Path);
       } catch (error) {
         // The database stays open, and commits the changes of the earlier entries.
         const before = entries.findLast((entry) => entry.index < index);
-        if (isDamage(error) && before !== undefined) this.#ports.saveApplied(before.index, before.term);
+        const hasChangedNothing = isDamage(error) || request.v2 !== undefined;
+        if (hasChangedNothing && before !== undefined) this.#ports.saveApplied(before.index, before.term);
         throw error;
       }
       this.#hasCopied = copiesValues(request);

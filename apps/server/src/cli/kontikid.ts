@@ -7,7 +7,8 @@ import { MemberRemovedError } from '@kontiki/datadir';
 import { type ProcessSignals, readSmallFileSync, systemResolver } from '@kontiki/std/node';
 import { auditCommand } from '../audit/command.js';
 import { MAX_CONFIG_BYTES } from '../config/file.js';
-import { parseCommandLine } from '../config/parse.js';
+import { configFileHint } from '../config/ignored-settings.js';
+import { findConfigFile, parseCommandLine } from '../config/parse.js';
 import { availableMemoryBytes } from '../member/process-memory.js';
 import { kontikictlCommand } from '../observability/kontikictl-command.js';
 import { Server } from '../server/server.js';
@@ -44,12 +45,16 @@ export async function kontikid(signals: ProcessSignals): Promise<void> {
     return;
   }
   if (parsed.kind === 'fail') return exitWithUsageError(parsed.message);
+  const configFile = findConfigFile(process.argv.slice(2), process.env);
   // A member with data ignores the bootstrap flags, so only a new one needs valid ones.
   const { dataDirectory, walDirectory = `${dataDirectory}/member/wal` } = parsed.options.member;
   const isPod = parsed.options.clustering.statefulSet !== undefined;
   const problem =
     isPod || existsSync(walDirectory) ? undefined : await checkBootstrap(parsed.options, systemResolver.address);
-  if (problem !== undefined) return exitWithUsageError(problem);
+  if (problem !== undefined) {
+    const hint = configFileHint(problem, configFile);
+    return exitWithUsageError(hint === undefined ? problem : `${problem} (${hint})`);
+  }
 
   const isOnTerminal = parsed.hasDefaultLog && process.stderr.isTTY;
   let logger: ServerLogger;
@@ -64,7 +69,8 @@ export async function kontikid(signals: ProcessSignals): Promise<void> {
   systemResolver.logTo(logger.named('dns'));
   const systemd = new SystemdNotifier(process.env, logger.named('systemd'));
   const exitWithError = (message: string, error: unknown): never => {
-    logger.fatal(message, { error: errorText(error) });
+    const hint = configFileHint(errorText(error), configFile);
+    logger.fatal(message, { error: errorText(error), ...(hint !== undefined && { hint }) });
     logger.flushSync();
     process.exit(EXIT_FAILED);
   };

@@ -101,6 +101,7 @@ export function buildOptions(flags: FlagValues, given: ReadonlySet<FlagName>): S
       recoversFromNoSpace: flags['nospace-recovery'],
       rejoins: given.has('rejoin') ? flags.rejoin : undefined,
       forceNewCluster: flags['force-new-cluster'],
+      ...(!['not-yet', 'write-only'].includes(flags['v2-deprecation']) && { discardsV2Data: true }),
       downgradeCheckIntervalMs: flags['downgrade-check-time'],
     },
     logging: {

@@ -141,8 +141,20 @@ export interface ClusteringOptions {
   readonly rejoins?: boolean | undefined;
   /** Start as a new cluster with this member only and its existing data. */
   readonly forceNewCluster: boolean;
+  /** Reasons why a member without data must not bootstrap a cluster. It may still join one. */
+  readonly bootstrapConflicts?: readonly BootstrapConflict[];
+  /** Whether data of etcd's v2 API is discarded. By default it stops the member. */
+  readonly discardsV2Data?: boolean;
   /** Interval in which the leader checks whether a downgrade is complete; 0 disables it. */
   readonly downgradeCheckIntervalMs: number;
+}
+
+/** A flag or variable that refers to an existing cluster, but is ignored because a configuration file is in use. */
+export interface BootstrapConflict {
+  /** The cause and the remedy. */
+  readonly message: string;
+  /** If present, the conflict applies only if this directory has the data of a member. */
+  readonly dataDirectory?: string;
 }
 
 export type DiscoveryOptions = SrvDiscoveryOptions | RegistryOptions;

@@ -6,6 +6,7 @@ import { type Environment, readEnvironment } from './environment.js';
 import { readConfigFile } from './file.js';
 import { FLAGS } from './flags.js';
 import { helpText, type Runtime, versionText } from './help.js';
+import { findBootstrapConflicts, ignoredRecoveryProblem } from './ignored-settings.js';
 import { merge } from './merge.js';
 import type { ServerOptions } from './options.js';
 import type { Settings, Warning } from './settings.js';
@@ -56,6 +57,14 @@ export function parseCommandLine(
   return run(new Map([...environment.settings, ...line.settings]), warnings, 'flags', runtime);
 }
 
+/** The path of the configuration file that {@link parseCommandLine} reads; undefined if there is none. */
+export function findConfigFile(argv: readonly string[], env: Environment): string | undefined {
+  const line = readCommandLine(argv);
+  if (line.kind === 'help' || line.kind === 'problem') return undefined;
+  const path = configPath(line.settings, env);
+  return 'value' in path && path.value !== '' ? path.value : undefined;
+}
+
 function configPath(typed: Settings, env: Environment): { readonly value: string } | { readonly problem: string } {
   const flag = typed.get('config-file')?.value as string | undefined;
   if (flag !== undefined && flag !== '') return { value: flag };
@@ -95,7 +104,14 @@ function fromFile(
     });
   }
   warnings.push(...file.warnings);
-  return run(file.settings, warnings, 'file', runtime);
+  const outcome = run(file.settings, warnings, 'file', runtime);
+  if (outcome.kind !== 'run') return outcome;
+  const { options } = outcome;
+  const problem = ignoredRecoveryProblem({ path, typed, env }, options);
+  if (problem !== undefined) return fail(problem);
+  const bootstrapConflicts = findBootstrapConflicts({ path, typed, env }, options);
+  const clustering = { ...options.clustering, ...(bootstrapConflicts.length > 0 && { bootstrapConflicts }) };
+  return { ...outcome, options: { ...options, clustering } };
 }
 
 function run(

@@ -74,7 +74,9 @@ export class CorruptionCheck {
     if (isContradicted(comparison)) {
       throw new CorruptDataError(
         `${hexId(memberId)} found data inconsistency with peers: its history differs from theirs. ` +
-          'Remove the member, and add it anew with an empty data directory',
+          (comparison.isSplit
+            ? 'No majority agrees on the data, so this member may have the correct copy. Keep every data directory, and compare the members with "kontikictl endpoint hashkv"'
+            : 'Remove the member, and add it anew with an empty data directory'),
       );
     }
     this.#log('the data of this member is equal to that of the others', comparison);

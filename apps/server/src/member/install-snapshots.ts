@@ -8,14 +8,17 @@ import type { SnapshotStream, SpareMemory } from '../storage/snapshot-stream.js'
 import { MemberSnapshots } from '../storage/snapshots.js';
 import type { MemberStorage } from './open-storage.js';
 import type { StartContext } from './start-context.js';
+import { createV2DataPolicy } from './v2-data-policy.js';
 
 /** Creates the snapshots of the database in use. */
 export function createSnapshots(
-  { dependencies, trouble, fail }: StartContext,
+  context: StartContext,
   { dataDir, backend, databasePath }: MemberStorage,
   memory?: SpareMemory,
 ): MemberSnapshots {
+  const { dependencies, trouble, fail } = context;
   const { fileSystem, clock } = dependencies;
+  const discardV2Data = createV2DataPolicy(context, "the leader's snapshot");
   const sha256 = (): Sha256 => dependencies.sha256();
   return new MemberSnapshots({
     fileSystem,
@@ -28,6 +31,15 @@ export function createSnapshots(
     stream: (view) => streamIfSound(trouble, () => dependencies.streamSnapshot(view, memory)),
     streamFiles: (view, parts) =>
       whileSound(trouble, streamCopy(view, { fileSystem, clock, createHash: sha256, parts })),
+    discardV2Data: (path) => {
+      try {
+        discardV2Data(path);
+      } catch (error) {
+        // If the snapshot were only rejected, the leader would send it again and again.
+        fail(error);
+        throw error;
+      }
+    },
     sha256,
     clock,
     logger: dependencies.logger('storage/snapshots'),

@@ -70,6 +70,7 @@ async function open({ options, dependencies, onStop, fail }: StartContext): Prom
     remove: (directory) => dependencies.removeDatabase(directory),
     findEtcdLock: async (database, wal) => dependencies.findEtcdLock?.(database, wal),
     allowMissingLog: options.clustering.forceNewCluster,
+    discardsV2Data: options.clustering.discardsV2Data,
   };
   // Before anything is created in the directory, including locks.
   const paths = dataDirPaths(dataDirectory, walDirectory);

@@ -17,6 +17,7 @@ import {
   bootstrap,
   checkNoLeftover,
   type DataDir,
+  dataDirPaths,
   endRejoin,
   type FoundDatabases,
   findDatabase,
@@ -159,7 +160,10 @@ async function openLog(
     founding: async () => {
       await checkNoOrphan(world, dataDir);
       const initial = await findInitialMembers(options, world, dataDir, rejoin);
-      if (initial.members.length > 0) await checkNoLeftover(world.fileSystem, dataDir);
+      if (initial.members.length > 0) {
+        await checkNoLeftover(world.fileSystem, dataDir);
+        await checkNoConflict(options, world);
+      }
       known = initial.known;
       return { memberId: initial.memberId, clusterId: initial.clusterId, members: initial.members };
     },
@@ -207,6 +211,16 @@ async function findInitialMembers(
       'To join that cluster, set --initial-cluster-state=existing and name all members in --initial-cluster; ' +
       'to bootstrap a new one, move that folder away',
   );
+}
+
+/** @throws ClusterBootstrapError if an ignored flag or variable shows that no new cluster is wanted */
+async function checkNoConflict({ clustering }: ServerOptions, { fileSystem }: MemberDependencies): Promise<void> {
+  for (const { message, dataDirectory } of clustering.bootstrapConflicts ?? []) {
+    if (dataDirectory === undefined) throw new ClusterBootstrapError(message);
+    // A directory that is missing or unreadable has no data for this member.
+    const names = await fileSystem.list(dataDirPaths(dataDirectory, undefined).snap).catch(() => []);
+    if (names.length > 0) throw new ClusterBootstrapError(message);
+  }
 }
 
 /** @throws DataDirError if there is a database without a log: it must not be used for a new member */

@@ -123,7 +123,7 @@ export async function rejoinReadiness(
     const mebibytes = (bytes: number): number => Math.ceil(bytes / 2 ** 20);
     const obstacle =
       `the member needs ${mebibytes(neededBytes)} MiB beside its old data, but the disk of ${directory} has ` +
-      `${mebibytes(availableBytes)} MiB free: make room, or stop the member and delete its data first`;
+      `${mebibytes(availableBytes)} MiB free: make room, or stop the member and move its data to another disk first`;
     return { rejoins: true, obstacle };
   }
   return { rejoins: true };

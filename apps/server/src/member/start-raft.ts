@@ -15,9 +15,11 @@ import { createCatchUpFiles } from './catch-up-files.js';
 import type { PeerTransportPort } from './dependencies.js';
 import { SnapshotInstaller } from './install-snapshots.js';
 import type { MemberTables } from './load-tables.js';
+import { explainLostLog } from './lost-log.js';
 import { type MemberStorage, NO_MEMBERS } from './open-storage.js';
 import { inquireAboutRemoval, removalError } from './removal.js';
 import type { StartContext } from './start-context.js';
+import { createV2DataPolicy } from './v2-data-policy.js';
 
 /** Time after which an unanswered request for a read index is repeated. */
 const READ_RETRY_MS = 500;
@@ -153,7 +155,7 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
       // The process goes on without raft, to say what is wrong and to notice its removal.
       if (corruptionIn(error) !== undefined) leaveRaft(driver.status(), transport, leadership);
       void catchUpFiles.close();
-      fail(error);
+      fail(explainLostLog(error, memberId));
     },
   });
   // A window admits one request of any length.
@@ -190,9 +192,11 @@ interface StateMachineParts extends RaftParts {
 }
 
 function createStateMachine(
-  { options, dependencies: { clock, metrics, limits, shares } }: StartContext,
+  context: StartContext,
   { storage, tables, quota, tokens, installer, claim, onOverQuota }: StateMachineParts,
 ): ServerStateMachine {
+  const { options } = context;
+  const { clock, metrics, limits, shares } = context.dependencies;
   const { store, leases, leaseStore, alarms, auth, membership, meta } = tables;
   const { unwrittenCopyBytes = shares.unwrittenCopies } = limits ?? {};
   const lastRecovered = storage.log.entries.at(-1)?.index ?? 0;
@@ -209,6 +213,7 @@ function createStateMachine(
       nowMs: () => clock.monotonic(),
     },
     quota,
+    discardV2Data: createV2DataPolicy(context, "the cluster's log"),
     storedIndex: () => meta.applied().index,
     saveApplied: (index, term) => meta.saveApplied({ index, term }),
     saveConfState: (state) => {

@@ -161,7 +161,7 @@ export function logStart(options: ServerOptions, logger: Logger): void {
     'downgrade-check-interval': formatDuration(clustering.downgradeCheckIntervalMs),
     'max-learners': clustering.maxLearners,
     // The flag has no effect.
-    'v2-deprecation': 'write-only',
+    'v2-deprecation': clustering.discardsV2Data === true ? 'write-only-drop-data' : 'write-only',
   });
 }
 

@@ -2,6 +2,7 @@ import { storageVersionOf } from '@kontiki/cluster';
 import {
   correctMembers,
   databaseDirOf,
+  findV2Data,
   listDatabases,
   loadSnapshotFile,
   type MemberBackend,
@@ -38,6 +39,8 @@ export interface MemberSnapshotsOptions {
   /** Generates a snapshot while it is read. */
   stream(view: ReadView): Promise<SnapshotStream>;
   streamFiles(view: ReadView, parts: readonly CopiedPart[]): AsyncIterable<Uint8Array>;
+  /** Called for a received snapshot with data of etcd's v2 API. Must throw unless that data may be left out. */
+  discardV2Data?(path: string): void;
   sha256(): Sha256;
   readonly clock: Clock;
   readonly logger: Logger;
@@ -124,6 +127,8 @@ export class MemberSnapshots implements SnapshotStore {
     sha256: () => Uint8Array | undefined,
   ): Promise<Uint8Array> {
     const { fileSystem, directory, clock, metrics } = this.#options;
+    const v2Path = findV2Data({ v2Store: snapshot.data, entries: [] });
+    if (v2Path !== undefined) this.#options.discardV2Data?.(v2Path);
     await this.#incoming.discard();
     const number = ++this.#files;
     const path = `${directory}/received-${number}${SUFFIX}`;

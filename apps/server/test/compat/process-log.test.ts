@@ -21,7 +21,7 @@ describe.each(kinds)('%s', (kind) => {
     const server = await start(
       ...['--snapshot-count=5', '--snapshot-catchup-entries=7', '--bootstrap-defrag-threshold-megabytes=100'],
       ...['--feature-gates=CompactHashCheck=true', '--compact-hash-check-time=200ms'],
-      ...['--auto-compaction-retention=010', '--v2-deprecation=gone'],
+      ...['--auto-compaction-retention=010', '--v2-deprecation=write-only'],
     );
     await server.stop();
     await server.startAgain();

@@ -28,6 +28,8 @@ it.skipIf(missing)('it stops while the leader counts on those entries, and catch
   server.launch();
   expect((await server.exited).code).toBe(1);
   expect(server.log()).toContain('remove the member and add it anew');
+  expect(server.log()).toContain(`kontikictl member rebuild ${c.id('m3')}`);
+  expect(server.log()).not.toContain(`member ${BigInt(`0x${c.id('m3')}`)}`);
 
   await c.lead('m2');
   await server.startAgain();

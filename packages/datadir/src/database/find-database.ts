@@ -6,6 +6,7 @@ import { mayBeCutShort } from '@kontiki/wal';
 import { type DataDir, DataDirError } from '../layout/data-dir.js';
 import { databasesUpTo } from '../layout/database-dirs.js';
 import { NAMES, type Names } from '../layout/names.js';
+import { REBUILD_OR_RESTORE } from '../layout/remedies.js';
 import { canContinue, fitLog } from '../log/fit-log.js';
 import { isCovered } from '../log/open-log.js';
 import type { RecoveredRaftLog } from '../log/raft-log.js';
@@ -21,9 +22,6 @@ export interface FoundDatabase {
   open(): Promise<MemberBackend>;
   close(): Promise<void>;
 }
-
-const REMEDY =
-  'restore the data directory from a backup, into an empty directory, or remove the member and add it anew';
 
 export interface Candidate {
   readonly path: string;
@@ -81,7 +79,9 @@ export async function findDatabase(
     readable.sort((a, b) => a.applied - b.applied);
     const inUse = readable.findLast(({ applied }) => isCovered(log, applied)) ?? readable.at(-1);
     if (inUse === undefined || (corrupt.length > 0 && !isCovered(log, inUse.applied))) {
-      throw corrupt[0] ?? new DataDirError(`no database in ${snap} belongs to the log in ${wal}; ${REMEDY}`);
+      throw (
+        corrupt[0] ?? new DataDirError(`no database in ${snap} belongs to the log in ${wal}. ${REBUILD_OR_RESTORE}`)
+      );
     }
     const files = { ...world.limits?.wal, fileSystem, directory: wal, suffix: names.logSuffix };
     const fitted = await fitLog(log, inUse.found, wal, () => mayBeCutShort(files));
@@ -113,9 +113,12 @@ export async function findOne(
     return await world.findBackend(path, fail, canReplay);
   } catch (error) {
     const reason = error instanceof Error ? rootMessage(error) : String(error);
-    throw new DataDirError(`the database in ${path} cannot be opened: ${reason}. Nothing was changed; ${REMEDY}`, {
-      cause: error,
-    });
+    throw new DataDirError(
+      `the database in ${path} cannot be opened: ${reason}. Nothing was changed. ${REBUILD_OR_RESTORE}`,
+      {
+        cause: error,
+      },
+    );
   }
 }
 

@@ -1,9 +1,11 @@
+import { etcdserver } from '@kontiki/proto';
 import type { ConfState } from '@kontiki/raft';
 import { EMPTY } from '@kontiki/std';
 import type { WalRecord } from '@kontiki/wal';
 import type { RecoveredRaftLog } from '../log/raft-log.js';
 import { decodeEntry, ENTRY, encodeEntry } from '../log/raft-records.js';
 import { concernsMembers } from './read-members.js';
+import { v2WriteOf } from './v2-data.js';
 
 /** The smallest member keeps so much between two of its own snapshots. etcd may keep gigabytes. */
 const MAX_BYTES = 8 * 2 ** 20;
@@ -23,7 +25,11 @@ export class AppliedEntries {
     const entry = decodeEntry(record.data);
     if (entry.index > this.#appliedIndex) return record;
     this.#bytes += record.data.length;
-    return this.#bytes <= MAX_BYTES || concernsMembers(entry) ? record : encodeEntry({ ...entry, data: EMPTY });
+    if (this.#bytes <= MAX_BYTES || concernsMembers(entry)) return record;
+    // The database does not have v2 writes, so the conversion must still find them here.
+    const write = v2WriteOf(entry);
+    const data = write === undefined ? EMPTY : etcdserver.Request.encode({ ...write, Val: '', PrevValue: '' }).finish();
+    return encodeEntry({ ...entry, data });
   }
 
   /**

@@ -22,6 +22,7 @@ import type { EtcdDatabase } from './read-database.js';
 import { isRemovedMember, openForConversion, openLoneDatabase } from './read-directory.js';
 import { correctMembers, type EtcdMembers, readMembers } from './read-members.js';
 import { hasReplacedDatabase, openReplacedDatabase } from './replaced-database.js';
+import { v2DataError } from './v2-data.js';
 import { commandsToGoBack, commandsToReplace, quoted } from './way-back.js';
 
 export interface EtcdMigrationOptions {
@@ -36,6 +37,8 @@ export interface EtcdMigrationOptions {
   findEtcdLock(database: string, walDirectory: string): Promise<string | undefined>;
   /** A database without a log is converted too, for `--force-new-cluster`. Default false. */
   readonly allowMissingLog?: boolean;
+  /** A directory with data of the v2 API is converted without that data. By default it is refused. */
+  readonly discardsV2Data?: boolean | undefined;
 }
 
 /** What is converted. */
@@ -45,6 +48,7 @@ interface Source {
   /** The part of the log that is converted. Default: all. */
   readonly kept?: RecoveredRaftLog;
   readonly membership: EtcdMembers;
+  readonly v2Path?: string | undefined;
 }
 
 /**
@@ -75,14 +79,20 @@ export async function migrateFromEtcd(dataDir: DataDirPaths, options: EtcdMigrat
     options.allowMissingLog === true && !(await hasLog(fileSystem, dataDir.wal))
       ? await withoutLog(await openLoneDatabase(fileSystem, `${dataDir.snap}/db`))
       : await (isReplaced ? openReplacedDatabase : openForConversion)(fileSystem, dataDir);
-  const { database, log, membership } = source;
+  const { database, log, membership, v2Path } = source;
   const { members } = membership;
-  logger.info('checked the files of etcd; writing the converted ones', {
-    'applied-index': appliedIn(database.tables).index,
-    'database-size-bytes': database.reader.sizeBytes,
-  });
   try {
     if (log !== undefined && isRemovedMember({ log, database, membership })) throw new MemberRemovedError();
+    if (v2Path !== undefined) {
+      if (options.discardsV2Data !== true) throw v2DataError(dataDir.root, v2Path);
+      logger.warn("discarding data of etcd's v2 API, as --v2-deprecation allows; it remains only in etcd's files", {
+        path: v2Path,
+      });
+    }
+    logger.info('checked the files of etcd; writing the converted ones', {
+      'applied-index': appliedIn(database.tables).index,
+      'database-size-bytes': database.reader.sizeBytes,
+    });
     await convert(source, dataDir, options);
   } finally {
     await database.close();
@@ -94,7 +104,7 @@ export async function migrateFromEtcd(dataDir: DataDirPaths, options: EtcdMigrat
   const keptDirectories = [kept.snap, ...(kept.wal === undefined ? [] : [kept.wal])];
   if (isReplaced) {
     logger.warn(
-      'a file was put in the place of member/snap/db and is the database now; the replaced files can be removed',
+      'a file was put in the place of member/snap/db and is the database now; check the data before you remove the replaced files',
       {
         'kept-in': keptDirectories,
       },
@@ -112,11 +122,12 @@ export async function migrateFromEtcd(dataDir: DataDirPaths, options: EtcdMigrat
   const self = members.find(({ id }) => id === log?.metadata.nodeId);
   logger.info("converted the data directory of etcd; etcd's files are kept unchanged", {
     'kept-in': keptDirectories,
+    note: `etcd's files do not receive new writes; to return to etcd with the current data, see docs/guides/move-out-to-etcd.md`,
     'to-go-back':
       self !== undefined && isOneOfSeveral(log!, members)
         ? `stop this server, then: ${commandsToReplace(paths, kept, self)}; start etcd with --initial-cluster-state=existing`
         : `stop this server, then: ${await commandsToGoBack(fileSystem, paths, kept)}`,
-    'to-remove-them': `when you will not go back${hadOwn ? ', and need no write that only Kontiki had' : ''}: rm -r ${keptDirectories.map(quoted).join(' ')}`,
+    'to-remove-them': `when you will not go back${hadOwn ? ', and need no write that only Kontiki had' : ''}${v2Path === undefined ? '' : ', and need none of the v2 data'}: rm -r ${keptDirectories.map(quoted).join(' ')}`,
   });
 }
 

@@ -1,5 +1,6 @@
 import { DatabaseWriter, fileSink } from '@kontiki/bbolt';
 import { encodeMemberChange } from '@kontiki/cluster';
+import { etcdserver } from '@kontiki/proto';
 import { type Entry, encodeChange } from '@kontiki/raft';
 import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
 import { beforeEach, expect, it } from 'vitest';
@@ -118,4 +119,30 @@ it('a removed member is told by its database, or by an entry that was committed 
   // The tools of etcd 3.4 kept the removed members in a restore, which gives the same id to the same URL.
   expect(await isRemoved(22, 22, { 'members_removed/abc': 'removed' })).toBe(false);
   expect(await isRemoved(22, 22, { 'members_removed/abd': 'removed' })).toBe(false);
+});
+
+it.each([
+  ['PUT', '/1/key', '/1/key'],
+  ['QGET', '/1/key', undefined],
+  ['PUT', '/0/version', undefined],
+])('the v2 data of a log that ends with %s %s is %s', async (Method, Path, found) => {
+  // A write must also be found in a log that is too large to be kept in memory.
+  const request = etcdserver.Request.encode(etcdserver.Request.fromPartial({ ID: 1n, Method, Path })).finish();
+  const entries = Array.from(
+    { length: 10 },
+    (_, i): Entry => ({
+      index: 21 + i,
+      term: 2,
+      kind: 'normal',
+      data: i === 9 ? request : new Uint8Array(found === undefined ? 3 : 1_000_000),
+    }),
+  );
+  await writeLog({ entries });
+  await writeDatabase('db', 30);
+  expect((await openForConversion(disk, DIRECTORIES)).v2Path).toBe(found);
+});
+
+it('a member without its log is advised a rebuild before a new cluster', async () => {
+  await writeDatabase('db', 25);
+  await expect(openEtcdDirectory(disk, DIRECTORIES)).rejects.toThrow(/member rebuild.*Only if.*--force-new-cluster/);
 });

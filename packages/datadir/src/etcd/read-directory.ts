@@ -3,6 +3,7 @@ import { type ConfState, decodeChange, stepsOf } from '@kontiki/raft';
 import type { FileSystem } from '@kontiki/std';
 import { mayBeCutShort, WalError } from '@kontiki/wal';
 import { DataDirError } from '../layout/data-dir.js';
+import { REBUILD_OR_FORCE, REBUILD_OR_RESTORE } from '../layout/remedies.js';
 import { fitLog } from '../log/fit-log.js';
 import type { RecoveredRaftLog } from '../log/raft-log.js';
 import { DatabaseFile } from '../snapshot/database-file.js';
@@ -12,12 +13,15 @@ import { type EtcdDatabase, openEtcdDatabase } from './read-database.js';
 import { ETCD_SEGMENT_BYTES, readEtcdLog } from './read-log.js';
 import { type EtcdMembers, readMembers } from './read-members.js';
 import { readMembersHistory } from './read-snapshot-file.js';
+import { findV2Data } from './v2-data.js';
 
 /** The log and the database of a stopped etcd member. */
 export interface EtcdDirectory {
   readonly log: RecoveredRaftLog;
   readonly database: EtcdDatabase;
   readonly membership: EtcdMembers;
+  /** The path of some data of the v2 API, if the directory has any. */
+  readonly v2Path?: string | undefined;
 }
 
 const encoder = new TextEncoder();
@@ -42,7 +46,8 @@ export async function openEtcdDirectory(
     checkHasTerm(database);
     const log = await fitTogether(fileSystem, written, database, wal);
     await explained(unreadable(database.path), () => database.reader.check());
-    return { log, database, membership: await findMembers(fileSystem, snap, database, { written, log }) };
+    const v2Path = findV2Data(await readMembersHistory(fileSystem, snap, written));
+    return { log, database, v2Path, membership: await findMembers(fileSystem, snap, database, { written, log }) };
   } catch (error) {
     await database.close();
     throw error;
@@ -170,8 +175,7 @@ async function fitTogether(
     const files = { fileSystem, directory: wal, segmentBytes: ETCD_SEGMENT_BYTES };
     return await fitLog(log, database.tables, wal, () => mayBeCutShort(files));
   } catch (error) {
-    const remedy = 'To found a new cluster on the database alone, move the log away and start with --force-new-cluster';
-    throw new DataDirError(`${(error as Error).message}. ${remedy}`);
+    throw new DataDirError(`${(error as Error).message}. ${REBUILD_OR_FORCE}`);
   }
 }
 
@@ -191,18 +195,13 @@ async function readLog(fileSystem: FileSystem, wal: string, applied?: AppliedEnt
     return await readEtcdLog(fileSystem, wal, applied && ((record) => applied.thin(record)));
   } catch (error) {
     const isMissing = error instanceof WalError && error.code === 'WAL_MISSING';
-    const hint = isMissing
-      ? '. If etcd had a --wal-dir, start with the same. To found a new cluster on the database alone, start with --force-new-cluster'
-      : '';
+    const hint = isMissing ? `. If etcd had a --wal-dir, start with the same. ${REBUILD_OR_FORCE}` : '';
     throw new DataDirError(`cannot read the log of etcd in ${wal}; nothing was changed${hint}`, { cause: error });
   }
 }
 
 function unreadable(path: string): string {
-  return (
-    `cannot read the database of etcd in ${path}; nothing was changed. Restore the data directory from a backup, ` +
-    'or remove the member and add it anew with an empty one'
-  );
+  return `cannot read the database of etcd in ${path}; nothing was changed. ${REBUILD_OR_RESTORE}`;
 }
 
 /** Wraps an error: the cause says what is wrong and where. */

@@ -134,7 +134,7 @@ function eventOf(entry: Entry): MemberEvent | undefined {
     if (id === undefined) return undefined;
     return { kind: 'publish', id, name: memberAttributes?.name ?? '', clientUrls: memberAttributes?.clientUrls ?? [] };
   } catch {
-    // A request about keys of the v2 API, which etcd has applied. It concerns no member.
+    // An entry that cannot be decoded concerns no member.
     return undefined;
   }
 }

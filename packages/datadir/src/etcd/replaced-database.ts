@@ -11,6 +11,7 @@ import { isDatabaseName } from '../layout/database-dirs.js';
 import { hasEtcdDatabase } from '../layout/etcd-database.js';
 import { isSegmentName, NAMES } from '../layout/names.js';
 import { listEtcdSegments } from '../layout/placeholder.js';
+import { REBUILD_OR_FORCE } from '../layout/remedies.js';
 import { canContinue, fitLog } from '../log/fit-log.js';
 import { BOOTSTRAP_TERM, boundsOf, checkEnd } from '../log/open-log.js';
 import { type RecoveredRaftLog, recoverRaftLog } from '../log/raft-log.js';
@@ -55,8 +56,7 @@ export async function openReplacedDatabase(fileSystem: FileSystem, paths: Paths)
     throw new DataDirError(
       `the log in ${wal} is of Kontiki, and cannot continue the file ${snap}/db: ${messageOf(error)}. Nothing was changed. ` +
         (hasOwn ? 'To go on with the data of Kontiki, remove that file. ' : '') +
-        'A member of a cluster can take a new snapshot of a healthy member, or be rebuilt ("kontikictl member rebuild"). To ' +
-        'found a new cluster on the file alone, move the log away and start with --force-new-cluster',
+        REBUILD_OR_FORCE,
       { cause: (error as Error).cause },
     );
   }

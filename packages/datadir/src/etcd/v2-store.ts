@@ -66,6 +66,19 @@ export function decodeV2Members(store: Uint8Array | undefined): Pick<PersistedMe
   }
 }
 
+/** The path of one key, user or role that clients have put into a store; undefined if there is none, or no valid store. */
+export function findV2StoreData(store: Uint8Array | undefined): string | undefined {
+  try {
+    const { Root } = JSON.parse(new TextDecoder().decode(store)) as { readonly Root: Node };
+    const { 1: keys, 2: auth } = Root.Children!;
+    const folders = [keys, auth?.Children?.['users'], auth?.Children?.['roles']];
+    return folders.flatMap((folder) => Object.values(folder?.Children ?? {}))[0]?.Path;
+  } catch {
+    // etcd 3.7 needs no store.
+    return undefined;
+  }
+}
+
 function textsOf(value: unknown): readonly string[] {
   return Array.isArray(value) ? value.filter((one) => typeof one === 'string') : [];
 }

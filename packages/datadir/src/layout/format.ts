@@ -18,6 +18,7 @@ import { hasEtcdDatabase, isSnapshotFile } from './etcd-database.js';
 import { freeName, moveAll } from './move-files.js';
 import { ETCD_NAMES, isSegmentName, NAMES, type Names } from './names.js';
 import { listEtcdSegments } from './placeholder.js';
+import { REBUILD_OR_FORCE } from './remedies.js';
 
 /** `upgrading`: some files have the names of format 1, others those of format 2. `format 2` may be empty. */
 export type Format = 'etcd' | 'format 1' | 'upgrading' | 'format 2';
@@ -162,8 +163,7 @@ export async function upgradeFormat(paths: Paths, options: UpgradeOptions): Prom
 /** @param finding  why the directory is not that of a new member */
 export function missingLog(wal: string, finding: string): DataDirError {
   return new DataDirError(
-    `${wal} has no log, but ${finding}: the log was removed or --wal-dir points elsewhere. Put it back, restore the data ` +
-      'directory from a backup, or found a new cluster on the database alone with --force-new-cluster',
+    `${wal} has no log, but ${finding}: the log was removed or --wal-dir points elsewhere. Put it back if you can. ${REBUILD_OR_FORCE}`,
   );
 }
 

@@ -5,6 +5,7 @@ import { checkOneHistory, Wal, type WalOptions, type WalRecord } from '@kontiki/
 import { DataDirError } from '../layout/data-dir.js';
 import { NAMES } from '../layout/names.js';
 import { listEtcdSegments } from '../layout/placeholder.js';
+import { REBUILD_OR_RESTORE } from '../layout/remedies.js';
 import { RaftLog, type RecoveredRaftLog, recoverRaftLog } from './raft-log.js';
 import {
   checkRecord,
@@ -143,7 +144,7 @@ export function checkEnd(log: RecoveredRaftLog, walDirectory: string): void {
   if (committed <= last) return;
   throw new DataDirError(
     `the log in ${walDirectory} ends at entry ${last}, but its hard state has commit index ${committed}: its end is ` +
-      'missing. Restore the data directory from a backup, or remove the member and add it anew',
+      `missing. ${REBUILD_OR_RESTORE}`,
   );
 }
 

@@ -2,6 +2,7 @@ import type { Entry, HardState, LogWriter, Persist, RecoveredLog } from '@kontik
 import type { Logger } from '@kontiki/std';
 import { type NewRecord, Wal, type WalOptions, type WalRecord } from '@kontiki/wal';
 import { NAMES } from '../layout/names.js';
+import { REBUILD_OR_RESTORE } from '../layout/remedies.js';
 import {
   decodeEntry,
   decodeHardState,
@@ -73,7 +74,7 @@ export async function recoverRaftLog(
         if (index > next) {
           throw new RaftLogError(
             `entry ${next - 1} of the log is followed by entry ${index}: the entries between them are missing. ` +
-              'Restore the data directory from a backup, or remove the member and add it anew',
+              REBUILD_OR_RESTORE,
           );
         }
         if (index < first) {
@@ -95,7 +96,7 @@ export async function recoverRaftLog(
   if (kept.length > 0 && kept[0]!.index !== from + 1) {
     throw new RaftLogError(
       `the log begins at entry ${kept[0]!.index}, but the last snapshot ends at ${from}: a log segment is missing. ` +
-        'Restore the data directory from a backup, or remove the member and add it anew',
+        REBUILD_OR_RESTORE,
     );
   }
   return {

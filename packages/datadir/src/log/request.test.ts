@@ -49,9 +49,9 @@ describe('requests of the v2 API', () => {
     expect(decoded.v2).toBeUndefined();
   });
 
-  it('that change the v2 store are rejected, not skipped', () => {
+  it('that change the v2 store are returned untranslated', () => {
     const data = v2({ ID: 1n, Method: 'DELETE', Path: '/1/a' });
-    expect(() => decodeRequest(data)).toThrow('DELETE /1/a');
+    expect(decodeRequest(data).v2).toMatchObject({ Method: 'DELETE', Path: '/1/a' });
   });
 
   it('are never confused with v3 requests', () =>

@@ -17,7 +17,7 @@ export function headerOf(id: bigint, by: Identity | undefined): internal.Request
 }
 
 /**
- * Decodes a log entry. Requests of the v2 API, which members of etcd up to 3.5 propose, are translated.
+ * Decodes a log entry. Requests of the v2 API, which members of etcd up to 3.5 propose, are translated if possible.
  * @throws Error if the bytes are not a request, which never happens for entries that Kontiki proposed
  */
 export function decodeRequest(data: Uint8Array): Request {
@@ -30,7 +30,7 @@ function decodeAny(data: Uint8Array): Request {
     return { ...translateV2Request(v2), ID: v2.ID };
   }
   const decoded = internal.InternalRaftRequest.decode(data);
-  return decoded.v2 === undefined ? decoded : { ...decoded, v2: undefined, ...translateV2Request(decoded.v2) };
+  return decoded.v2 === undefined ? decoded : { ...decoded, ...translateV2Request(decoded.v2) };
 }
 
 /** Reused by every call. */

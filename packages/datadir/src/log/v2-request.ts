@@ -2,8 +2,8 @@ import { etcdserver, type internal } from '@kontiki/proto';
 import { RequestTag } from '@kontiki/proto/tags';
 import { VarintReader } from '@kontiki/std';
 
-/** The v3 request that a v2 request is translated to. */
-type Translated = Pick<internal.InternalRaftRequest, 'clusterMemberAttrSet' | 'clusterVersionSet'>;
+/** The v3 request that a v2 request is translated to, or the v2 request itself if there is none. */
+type Translated = Pick<internal.InternalRaftRequest, 'clusterMemberAttrSet' | 'clusterVersionSet' | 'v2'>;
 
 const ATTRIBUTES = /^\/0\/members\/([0-9a-f]{1,16})\/attributes$/;
 const CLUSTER_VERSION = '/0/version';
@@ -26,11 +26,9 @@ export function decodeV2Request(data: Uint8Array): etcdserver.Request {
   return etcdserver.Request.decode(data);
 }
 
-/**
- * Translates a request to the v3 API.
- * @throws Error if it changes keys of the v2 store, which Kontiki does not have
- */
-export function translateV2Request({ Method, Path, Val }: etcdserver.Request): Translated {
+/** Translates a request about a member or the cluster version to the v3 API. Any other request is returned as `v2`. */
+export function translateV2Request(request: etcdserver.Request): Translated {
+  const { Method, Path, Val } = request;
   const [, member] = ATTRIBUTES.exec(Path) ?? [];
   if (Method === 'PUT' && member !== undefined) {
     const { name, clientURLs } = JSON.parse(Val) as { name?: string; clientURLs?: string[] | null };
@@ -40,10 +38,11 @@ export function translateV2Request({ Method, Path, Val }: etcdserver.Request): T
         memberAttributes: { name: name ?? '', clientUrls: clientURLs ?? [] },
       },
       clusterVersionSet: undefined,
+      v2: undefined,
     };
   }
   if (Method === 'PUT' && Path === CLUSTER_VERSION) {
-    return { clusterMemberAttrSet: undefined, clusterVersionSet: { ver: Val } };
+    return { clusterMemberAttrSet: undefined, clusterVersionSet: { ver: Val }, v2: undefined };
   }
-  throw new Error(`the log contains a request of etcd's v2 API (${Method} ${Path}), whose store Kontiki does not have`);
+  return { clusterMemberAttrSet: undefined, clusterVersionSet: undefined, v2: request };
 }

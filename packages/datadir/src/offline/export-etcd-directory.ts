@@ -137,11 +137,18 @@ async function lowerVersions(tables: SmallTables, version: MinorVersion): Promis
   members.saveDowngrade(NO_DOWNGRADE);
 }
 
-/** @throws OfflineError `OFFLINE_VERSION` if one of them raises the cluster version above `version`: etcd would exit when it applies it */
+/** @throws OfflineError `OFFLINE_VERSION` if one is a v2 request, or raises the cluster version above `version`: etcd would exit when it applies it */
 function checkEntries(entries: readonly Entry[], version: MinorVersion): void {
   for (const { kind, data } of entries) {
     if (kind !== 'normal' || data.length === 0) continue;
-    const cluster = parseMinorVersion(decodeRequest(data).clusterVersionSet?.ver ?? '');
+    const { v2, clusterVersionSet } = decodeRequest(data);
+    if (v2 !== undefined) {
+      throw new OfflineError(
+        'OFFLINE_VERSION',
+        'the log has an unapplied request of the v2 API: start and stop kontikid once, then export again',
+      );
+    }
+    const cluster = parseMinorVersion(clusterVersionSet?.ver ?? '');
     if (cluster === undefined || compareMinorVersions(cluster, version) <= 0) continue;
     throw new OfflineError(
       'OFFLINE_VERSION',

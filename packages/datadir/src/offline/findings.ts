@@ -12,7 +12,7 @@ export interface Finding {
 }
 
 const REPLACE_MEMBER: string =
-  'If a majority of its cluster is healthy, rebuild this member ("member rebuild") and start it without its data; otherwise restore a backup';
+  'If a majority of its cluster is healthy, rebuild this member ("member rebuild") and start it without its data; only if no other member has the data, restore a backup';
 
 /** The database does not need the log, so it is the last resort. */
 export const REPLACE_LOG: string = `${REPLACE_MEMBER}, or the database alone if that is sound ("snapshot restore --skip-hash-check")`;

@@ -72,14 +72,15 @@ function append(state: State, message: AppendMessage): void {
 }
 
 /** A leader has all committed entries (§5.4), unless a majority has returned to earlier copies of its files. */
-function checkCommitted({ id, log }: State, { from, prevIndex, prevTerm, entries }: AppendMessage): void {
+function checkCommitted({ log }: State, { prevIndex, prevTerm, entries }: AppendMessage): void {
   const index = Math.min(prevIndex + entries.length, log.committed);
   const [own, theirs] = [log.term(index), index === prevIndex ? prevTerm : entries[index - prevIndex - 1]!.term];
   if (own === undefined || own === theirs) return;
   throw new RaftError(
     'LOG_LOST',
-    `member ${id} has committed entry ${index} of term ${own}, but leader ${from} has it of term ${theirs}: a majority runs on old copies ` +
-      'or was restored without this member. Found the cluster anew on the data of this member, or remove the member and add it anew',
+    `this member has committed entry ${index} of term ${own}, but the leader has it of term ${theirs}: a majority runs on old copies ` +
+      'or was restored without this member. Each side may have writes that the other lacks, so keep a copy of the data of this member. ' +
+      'To continue with the data of the majority, remove the member and add it anew',
   );
 }
 
@@ -88,7 +89,8 @@ function heartbeat(state: State, message: HeartbeatMessage): void {
     // A leader sends at most the index that this member has acknowledged: these entries were on its disk.
     throw new RaftError(
       'LOG_LOST',
-      `member ${state.id} acknowledged entries up to ${message.commit} but its log ends at ${state.log.last}: its disk lost them; remove the member and add it anew`,
+      `this member acknowledged entries up to ${message.commit} but its log ends at ${state.log.last}: its disk lost them, ` +
+        'or was rolled back to an older copy. The leader still has them: remove the member and add it anew',
     );
   }
   state.log.commitTo(message.commit);

@@ -49,7 +49,7 @@ export const cluster = {
     'Nothing can be written until one is elected. That takes {needed} of {voters} members; this one is connected to {connected}, itself included.',
   'health.noLogin': 'Until then nobody can log in. Without a login, this is all that the member tells.',
   'health.quorumRemedy':
-    'Start them again with their data, or repair the network. Only if the data of most members is lost: restart one that has survived with --force-new-cluster, which removes all others.',
+    'Start them again with their data, or repair the network. Only if the data of most members is lost: restart one that has survived with --force-new-cluster (in a configuration file: “force-new-cluster: true”), then remove that setting. This removes all other members, and loses writes that only they had.',
   'health.remedy':
     'Start them again with their data, or repair the network. Remove a member only if its data is lost, then add a new one.',
   'health.silent': 'No connection to {members}.',
@@ -99,7 +99,7 @@ export const cluster = {
   'member.silent': 'does not respond',
   'member.start': 'Start command',
   'member.startExplained':
-    'Run this on the machine of the new member, without an earlier data directory. Add the flags that the other members have, such as those for certificates and the quota.',
+    'Run this on the machine of the new member, without an earlier data directory. Add the flags that the other members have, such as those for certificates and the quota. A member that uses --config-file ignores flags: write each --name=value into its file as “name: value”.',
   'member.started': '{member} has joined.',
   'member.state': 'State',
   'member.this': 'this one',

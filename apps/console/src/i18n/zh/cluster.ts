@@ -46,7 +46,7 @@ export const cluster: Readonly<Record<keyof typeof english, string>> = {
     '选出领导者之前无法写入。选举需要 {voters} 个成员中的 {needed} 个；此成员（含自身）已连接 {connected} 个。',
   'health.noLogin': '在此之前任何人都无法登录。未登录时，该成员只提供以上信息。',
   'health.quorumRemedy':
-    '请使用原有数据重新启动它们，或修复网络。仅当多数成员的数据已丢失时：使用 --force-new-cluster 重新启动一个幸存的成员，这会移除所有其他成员。',
+    '请使用原有数据重新启动它们，或修复网络。仅当多数成员的数据已丢失时：使用 --force-new-cluster（在配置文件中为“force-new-cluster: true”）重新启动一个幸存的成员，然后删除该设置。这会移除所有其他成员，仅存于这些成员上的写入将丢失。',
   'health.remedy': '请使用原有数据重新启动它们，或修复网络。仅当数据已丢失时才移除成员，然后添加新成员。',
   'health.silent': '无法连接 {members}。',
   'health.silentExplained': '其余成员仍构成多数：集群可以工作。还可以发生故障的成员数：{spare}。',
@@ -91,7 +91,7 @@ export const cluster: Readonly<Record<keyof typeof english, string>> = {
   'member.silent': '没有响应',
   'member.start': '启动命令',
   'member.startExplained':
-    '请在新成员的机器上运行此命令，不要使用旧的数据目录。并加上其他成员使用的参数，例如证书和配额参数。',
+    '请在新成员的机器上运行此命令，不要使用旧的数据目录。并加上其他成员使用的参数，例如证书和配额参数。使用 --config-file 的成员会忽略命令行参数：请将每个 --name=value 以“name: value”的形式写入其配置文件。',
   'member.started': '{member} 已加入。',
   'member.state': '状态',
   'member.this': '当前',

@@ -27,26 +27,38 @@ export const add: Run = async (invocation) => {
     const response = await session.call(methods.memberAdd, request, limited).catch(exitWith());
     print.show('memberAdd', { response });
     if (print.format !== 'simple') return;
-    host.stdout.write(joinSettings(name, peerUrls, response.member?.ID, response.members));
+    const { variables, forConfigFile } = joinSettings(name, peerUrls, response.member?.ID, response.members);
+    host.stdout.write(variables);
+    // Scripts evaluate stdout, so it stays as etcdctl prints it.
+    if (host.name !== 'etcdctl') host.stderr.write(forConfigFile);
   });
 };
 
-/** What a new member needs to be told at its first start. */
+/** What a new member needs to be told at its first start: as variables, and as instructions for a configuration file. */
 export function joinSettings(
   name: string,
   peerUrls: string,
   id: bigint | undefined,
   members: readonly rpc.Member[],
-): string {
+): { readonly variables: string; readonly forConfigFile: string } {
   const cluster = members.flatMap((member) =>
     member.peerURLs.map((url) => `${member.ID === id ? name : member.name}=${url}`),
   );
-  return `
+  const variables = `
 ETCD_NAME=${quote(name)}
 ETCD_INITIAL_CLUSTER=${quote(cluster.join(','))}
 ETCD_INITIAL_ADVERTISE_PEER_URLS=${quote(peerUrls)}
 ETCD_INITIAL_CLUSTER_STATE="existing"
 `;
+  const forConfigFile = `
+A member that uses --config-file ignores variables and flags. Set these keys in its file instead:
+
+name: ${quote(name)}
+initial-cluster: ${quote(cluster.join(','))}
+initial-advertise-peer-urls: ${quote(peerUrls)}
+initial-cluster-state: existing
+`;
+  return { variables, forConfigFile };
 }
 
 export const remove: Run = async (invocation) => {

@@ -145,10 +145,11 @@ class RebuildCalls {
 }
 
 function startHint(name: string, peerUrls: readonly string[], id: bigint, members: readonly rpc.Member[]): string {
+  const { variables, forConfigFile } = joinSettings(name, peerUrls.join(','), id, members);
   return (
-    'If the process of the member does not run, start it. If it does not join by itself, because it does not start ' +
-    'or has lost its data, move its data away and start it with these settings:\n' +
-    `${joinSettings(name, peerUrls.join(','), id, members)}\n`
+    'If the member is stopped and still has its data, start it. If it has lost its data or does not join by itself, ' +
+    'stop it, move its data directory away, and start it with these settings:\n' +
+    `${variables}${forConfigFile}\n`
   );
 }
 

@@ -152,15 +152,11 @@ export const clusteringFlags: FlagTable<ClusteringFlags> = {
     '3.4',
     'Start as a new cluster that consists of this member and its data. Only for recovery from a permanent loss of the majority',
   ),
-  'v2-deprecation': {
-    ...flag(
-      'Clustering',
-      type.choice('not-yet', 'write-only', 'write-only-skip-check', 'write-only-drop-data', 'gone'),
-      'write-only',
-      '3.5',
-      'Deprecated and without effect, as in etcd since 3.6: there is no v2 store, so not-yet is rejected except in a configuration file',
-    ),
-    deprecated:
-      '--v2-deprecation is deprecated and scheduled for removal in v3.8. The default value is enforced, ignoring user input.',
-  },
+  'v2-deprecation': flag(
+    'Clustering',
+    type.choice('not-yet', 'write-only', 'write-only-skip-check', 'write-only-drop-data', 'gone'),
+    'write-only',
+    '3.5',
+    'What to do with v2 API data from etcd 3.5. With write-only the member stops; write-only-skip-check, write-only-drop-data and gone discard the data. not-yet is accepted only in a configuration file, and acts as write-only',
+  ),
 };

@@ -128,7 +128,7 @@ export const observingFlags: FlagTable<ObservingFlags> = {
     type.boolean,
     'false',
     '3.5',
-    'Rotate the log; requires a single file in --log-outputs',
+    'Rotate the log file. --log-outputs must name one file, and may also name stdout and stderr',
   ),
   'log-rotation-config-json': flag(
     'Logging',

@@ -1,0 +1,41 @@
+import { expect, it } from 'vitest';
+import { message, options } from '../testing/parse-options.js';
+import { configFileHint } from './ignored-settings.js';
+import type { Environment } from './parse.js';
+
+const TWO = 'a=http://127.0.0.1:1,b=http://127.0.0.1:2';
+
+function conflicts(flags: readonly string[], env: Environment, file = 'name: a'): unknown {
+  return options(['--config-file=c.yml', ...flags], env, { 'c.yml': file }).clustering.bootstrapConflicts;
+}
+
+it.each([
+  ['initial-cluster-state', 'existing'],
+  ['read-replica', 'true'],
+  ['initial-cluster', TWO],
+  ['discovery-srv', 'example.test'],
+  ['discovery-endpoints', '127.0.0.1:1'],
+])('an ignored %s prevents a bootstrap, as a flag and as a variable', (name, value) => {
+  expect(conflicts([`--${name}=${value}`], {})).toEqual([{ message: expect.stringContaining(`--${name} is set`) }]);
+  const suffix = name.toUpperCase().replaceAll('-', '_');
+  expect(conflicts([], { [`ETCD_${suffix}`]: value, [`KONTIKI_${suffix}`]: `"${value}"` })).toHaveLength(2);
+});
+
+it('harmless and invalid settings are ignored, as in etcd', () => {
+  const env = { ETCD_INITIAL_CLUSTER_STATE: 'new', ETCD_FORCE_NEW_CLUSTER: 'false', ETCD_READ_REPLICA: 'maybe' };
+  expect(conflicts(['--name=b', '--discovery-srv='], env)).toBeUndefined();
+  expect(conflicts([], { ETCD_INITIAL_CLUSTER: TWO }, `initial-cluster: ${TWO}`)).toBeUndefined();
+});
+
+it('--force-new-cluster stops the start, unless the file has it too', () => {
+  const files = { plain: 'name: a', forced: 'force-new-cluster: true' };
+  expect(message(['--config-file=plain', '--force-new-cluster'], {}, files)).toContain(files.forced);
+  expect(message([], { ETCD_CONFIG_FILE: 'plain', ETCD_FORCE_NEW_CLUSTER: '1' }, files)).toContain(files.forced);
+  expect(options(['--config-file=forced', '--force-new-cluster'], {}, files).clustering.forceNewCluster).toBe(true);
+});
+
+it('advice that names a flag of the server is explained for a configuration file', () => {
+  expect(configFileHint('start with --force-new-cluster', 'c.yml')).toContain('c.yml');
+  expect(configFileHint('start with --force-new-cluster', undefined)).toBeUndefined();
+  expect(configFileHint('run member add --learner', 'c.yml')).toBeUndefined();
+});

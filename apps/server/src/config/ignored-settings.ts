@@ -1,0 +1,98 @@
+/*
+ * A configuration file replaces all flags and variables, as in etcd. This finds those that are unsafe to ignore.
+ */
+import { parseInitialCluster } from '@kontiki/cluster';
+import type { Environment } from './environment.js';
+import { envName, FLAGS, type FlagName } from './flags.js';
+import type { BootstrapConflict, ServerOptions } from './options.js';
+import type { Settings } from './settings.js';
+
+/** A configuration file, and the sources that it replaces. */
+export interface ReplacedSources {
+  readonly path: string;
+  readonly typed: Settings;
+  readonly env: Environment;
+}
+
+interface IgnoredSetting {
+  /** The name of the flag or variable. */
+  readonly source: string;
+  readonly value: unknown;
+}
+
+/**
+ * An ignored `--force-new-cluster` stops the start. Obeying it instead would let a forgotten variable remove all other members.
+ * @returns the problem, if any
+ */
+export function ignoredRecoveryProblem(sources: ReplacedSources, { clustering }: ServerOptions): string | undefined {
+  const forced = findIgnored(sources, 'force-new-cluster').find(({ value }) => value === true);
+  if (forced === undefined || clustering.forceNewCluster) return undefined;
+  return (
+    `${describe(forced, sources)}. Nothing was changed. To recover from the loss of the quorum, add the line ` +
+    `"force-new-cluster: true" to that file for one start. Otherwise remove ${forced.source}`
+  );
+}
+
+/** Finds the ignored settings that place this member in an existing cluster. They are harmless unless it bootstraps a new one. */
+export function findBootstrapConflicts(sources: ReplacedSources, options: ServerOptions): BootstrapConflict[] {
+  const find = (name: FlagName): IgnoredSetting[] => findIgnored(sources, name);
+  const { discovery, initialCluster } = options.clustering;
+  const joining = [
+    ...find('initial-cluster-state').filter(({ value }) => value === 'existing'),
+    ...find('read-replica').filter(({ value }) => value === true),
+  ];
+  const withPeers = [
+    ...find('initial-cluster').filter(({ value }) => hasSeveralMembers(String(value))),
+    ...find('discovery-srv'),
+    ...find('discovery-endpoints'),
+  ];
+  const isAlone = discovery === undefined && !hasSeveralMembers(initialCluster);
+  const conflict = (setting: IgnoredSetting, remedy: string): BootstrapConflict => ({
+    message:
+      `refusing to bootstrap a new, empty cluster: ${describe(setting, sources)}. ${remedy}. ` +
+      `If you do want a new cluster, remove ${setting.source}`,
+  });
+  const toJoin =
+    'To join a cluster, set "initial-cluster-state: existing" in that file, and set "initial-cluster" to the list ' +
+    'that "member add" printed';
+  return [
+    ...joining.map((setting) => conflict(setting, toJoin)),
+    ...(isAlone ? withPeers : []).map((setting) =>
+      conflict(setting, 'That file names no other member: move the setting into it'),
+    ),
+    ...find('data-dir')
+      .filter(({ value }) => value !== options.member.dataDirectory)
+      .map((setting) => ({
+        ...conflict(setting, `To use the data in ${setting.value}, set "data-dir" in that file`),
+        dataDirectory: String(setting.value),
+      })),
+  ];
+}
+
+/** Tells how to follow a message that names flags. @returns undefined if it names none, or no file is in use */
+export function configFileHint(message: string, path: string | undefined): string | undefined {
+  const namesFlag = [...message.matchAll(/--([a-z][a-z\d-]+)/g)].some(([, name]) => Object.hasOwn(FLAGS, name!));
+  if (path === undefined || !namesFlag) return undefined;
+  return `this member reads its settings only from ${path}: write --name=value there as "name: value", and --name as "name: true"`;
+}
+
+/** Invalid and empty values are left out. */
+function findIgnored({ typed, env }: ReplacedSources, name: FlagName): IgnoredSetting[] {
+  const found: IgnoredSetting[] = [{ source: `--${name}`, value: typed.get(name)?.value }];
+  for (const source of [envName('ETCD', name), envName('KONTIKI', name)]) {
+    // `docker --env-file` keeps the quotes that `member add` prints.
+    const text = (env[source] ?? '').trim().replace(/^(["'])(.*)\1$/s, '$2');
+    const parsed = FLAGS[name].type.parse(text);
+    if (text !== '' && 'value' in parsed) found.push({ source, value: parsed.value });
+  }
+  return found.filter(({ value }) => String(value ?? '') !== '');
+}
+
+function hasSeveralMembers(initialCluster: string): boolean {
+  const parsed = parseInitialCluster(initialCluster);
+  return 'value' in parsed && parsed.value.size > 1;
+}
+
+function describe({ source }: IgnoredSetting, { path }: ReplacedSources): string {
+  return `${source} is set, but has no effect because the configuration file ${path} replaces all flags and variables`;
+}
