@@ -43,10 +43,17 @@ async function expectClosedUntilCaughtUp({ expect }: TestContext, cluster: Clust
   expect(await http(second, '/livez')).toMatch(/^200/);
   expect(await http(second, '/metrics')).toContain(`kontiki_server_client_gate{state="${state}"} 1`);
 
-  const waiting = second.client.kv.range({ key, serializable: true });
-  expect(await second.client.maintenance.status({}, { timeoutMs: 300 })).toMatchObject({ code: DEADLINE_EXCEEDED });
+  // A connection that has waited too long is closed, and the client opens another.
+  const waiting = until(async () => {
+    const reply = await second.client.kv.range({ key, serializable: true });
+    return reply.ok && reply.response;
+  });
+  const fresh = second.connect();
+  expect(await fresh.maintenance.status({}, { timeoutMs: 300 })).toMatchObject({ code: DEADLINE_EXCEEDED });
+  fresh.close();
   cluster.links.heal();
-  expect((await ok(waiting)).kvs.map(({ value }) => Buffer.from(value).toString())).toEqual(['current']);
+  for (const member of cluster.members) member.resetConnections();
+  expect((await waiting).kvs.map(({ value }) => Buffer.from(value).toString())).toEqual(['current']);
   expect(await http(second, '/readyz/client_gate')).toMatch(/^200/);
 }
 
