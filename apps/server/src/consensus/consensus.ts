@@ -132,6 +132,11 @@ export class Consensus {
     );
   }
 
+  /** Whether {@link readBarrier} has nothing to wait for, as on a leader without other voters. */
+  get isCurrent(): boolean {
+    return this.#dependencies.driver.canReadLocally;
+  }
+
   /** Resolves when every write acknowledged before this call is visible on this member. */
   readBarrier(): Promise<void> {
     return this.#barrier.pass();

@@ -19,13 +19,19 @@ export interface RemoteLeases {
   /** @returns the TTL; 0 if the lease does not exist */
   renew(leader: Member, id: bigint, timeoutMs: number, signal?: AbortSignal): Promise<number>;
   /** @returns undefined if the leader takes no batches, as etcd does not */
-  renewBatch(leader: Member, ids: readonly bigint[], timeoutMs: number): Promise<RenewedBatch | undefined>;
+  renewBatch(
+    leader: Member,
+    ids: readonly bigint[],
+    timeoutMs: number,
+    authRevision?: number,
+  ): Promise<RenewedBatch | undefined>;
   /** @returns undefined if the lease does not exist */
   timeToLive(leader: Member, id: bigint, timeoutMs: number): Promise<LeaseTimes | undefined>;
 }
 
 interface Batch {
   readonly ids: bigint[];
+  readonly authRevision: number | undefined;
   readonly renewed: Promise<RenewedBatch>;
 }
 
@@ -49,11 +55,19 @@ export class LeaderLeases {
   }
 
   /** @returns no TTLs if the leader takes no batches */
-  async renewBatch(leader: Member, ids: readonly bigint[], timeoutMs: number): Promise<RenewedBatch> {
+  async renewBatch(
+    leader: Member,
+    ids: readonly bigint[],
+    timeoutMs: number,
+    authRevision?: number,
+  ): Promise<RenewedBatch> {
     if (!this.#takesBatches) return [];
     const unsent = this.#unsent;
-    const fits = unsent !== undefined && unsent.ids.length + ids.length <= MAX_BATCH_LEASES;
-    const batch = fits ? unsent : this.#begin(leader, timeoutMs);
+    const fits =
+      unsent !== undefined &&
+      unsent.authRevision === authRevision &&
+      unsent.ids.length + ids.length <= MAX_BATCH_LEASES;
+    const batch = fits ? unsent : this.#begin(leader, timeoutMs, authRevision);
     const end = batch.ids.push(...ids);
     return (await batch.renewed).slice(end - ids.length, end);
   }
@@ -66,17 +80,17 @@ export class LeaderLeases {
     return this.#inTurn(this.#others, timeoutMs, (leftMs) => this.#remote.timeToLive(leader, id, leftMs));
   }
 
-  #begin(leader: Member, timeoutMs: number): Batch {
+  #begin(leader: Member, timeoutMs: number, authRevision: number | undefined): Batch {
     const ids: bigint[] = [];
     const renewed = this.#inTurn(this.#batches, timeoutMs, async (leftMs) => {
       // The caller adds its leases first.
       await undefined;
       if (this.#unsent?.ids === ids) this.#unsent = undefined;
-      const ttls = await this.#remote.renewBatch(leader, ids, leftMs);
+      const ttls = await this.#remote.renewBatch(leader, ids, leftMs, authRevision);
       this.#takesBatches &&= ttls !== undefined;
       return ttls ?? [];
     });
-    this.#unsent = { ids, renewed };
+    this.#unsent = { ids, authRevision, renewed };
     return this.#unsent;
   }
 

@@ -60,6 +60,7 @@ beforeEach(() => {
     timeoutMs: 1000,
     table,
     lessor,
+    auth: { enabled: false, revision: 1 },
     isCurrent: () => alone,
     readBarrier,
     remote,

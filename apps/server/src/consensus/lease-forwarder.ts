@@ -1,4 +1,5 @@
 import { LeaseError, type LeaseTable, type Lessor } from '@kontiki/lease';
+import { ServerError } from '../errors.js';
 import { asLeader, callLeader, type LeaderCallOptions, untilLeaderChanges } from './call-leader.js';
 import { LeaderLeases, type LeaseTimes, type RemoteLeases, type RenewedBatch } from './leader-leases.js';
 
@@ -8,6 +9,11 @@ export const LEASE_NOT_FOUND_TTL = 0;
 /** Renewals of one batch that are requested separately at the same time. */
 export const MAX_SEPARATE_RENEWALS = 128;
 
+/** Whether the leader has refused renewals because they were admitted with other users and roles than its own. */
+export function isStaleAuth(error: unknown): boolean {
+  return error instanceof ServerError && error.condition === 'AuthOldRevision';
+}
+
 export interface TimeToLive extends LeaseTimes {
   /** Attached keys; empty if they were not requested. */
   readonly keys: readonly string[];
@@ -15,6 +21,7 @@ export interface TimeToLive extends LeaseTimes {
 
 export interface LeaseForwarderOptions extends LeaderCallOptions {
   readonly table: LeaseTable;
+  readonly auth: { readonly enabled: boolean; readonly revision: number };
   /** Its `confirmPrimary` must be the read barrier of this member. */
   readonly lessor: Lessor;
   readonly remote: RemoteLeases;
@@ -46,6 +53,12 @@ export class LeaseForwarder {
     this.#options = options;
   }
 
+  /** Identifies the users and roles of this member; 0 while authentication is disabled. */
+  get authRevision(): number {
+    const { enabled, revision } = this.#options.auth;
+    return enabled ? revision : 0;
+  }
+
   /**
    * Renews a lease synchronously, which is possible on a leader that is the only voter.
    * @returns the TTL; undefined if the caller must use {@link renew}
@@ -72,16 +85,19 @@ export class LeaseForwarder {
    * separately, {@link MAX_SEPARATE_RENEWALS} at a time.
    * @param respond  called with the result of {@link renew} for each lease, in order; the next call waits for the
    *   returned promise
+   * @param authRevision  at which the renewals were admitted; absent if that was after a read barrier
+   * @throws before any response, an error for which {@link isStaleAuth} holds
    */
   async renewAll(
     ids: readonly bigint[],
     respond: (id: bigint, ttlSeconds: number) => void | Promise<void>,
     signal?: AbortSignal,
+    authRevision?: number,
   ): Promise<void> {
     if (ids.length === 0) return;
     const renewed = await callLeader(this.#options, {
-      local: () => this.renewBatchAsLeader(ids),
-      forward: (leader, timeoutMs) => this.#leaderLeases().renewBatch(leader, ids, timeoutMs),
+      local: () => this.renewBatchAsLeader(ids, authRevision),
+      forward: (leader, timeoutMs) => this.#leaderLeases().renewBatch(leader, ids, timeoutMs, authRevision),
       ...(signal !== undefined && { signal }),
     });
     // One request for each lease, because the results of two could contradict each other in the order of the responses.
@@ -136,8 +152,17 @@ export class LeaseForwarder {
   }
 
   /** Handles a batch that another member may have forwarded. @throws LeaderUnavailableError, ServerError */
-  renewBatchAsLeader(ids: readonly bigint[]): Promise<RenewedBatch> {
-    return this.#whileLeading(() => this.#options.lessor.renewAll(ids));
+  renewBatchAsLeader(ids: readonly bigint[], authRevision?: number): Promise<RenewedBatch> {
+    const checkAuth = (): void => {
+      if (authRevision !== undefined && authRevision !== this.authRevision) throw new ServerError('AuthOldRevision');
+    };
+    return this.#whileLeading(async () => {
+      checkAuth();
+      const renewed = await this.#options.lessor.renewAll(ids);
+      // Only now has this member applied all that was committed before the request.
+      checkAuth();
+      return renewed;
+    });
   }
 
   /** Handles a query that another member may have forwarded. @throws LeaderUnavailableError, ServerError */

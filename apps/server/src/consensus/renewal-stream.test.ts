@@ -21,7 +21,9 @@ beforeEach(() => {
   answers = [];
   failures = [];
   stream = new RenewalStream({
+    readBarrier: async () => {},
     leases: {
+      authRevision: 0,
       renewNow: () => (alone ? 10 : undefined),
       async renewAll(ids, respond) {
         const go = new Deferred<void>();

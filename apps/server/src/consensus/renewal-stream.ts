@@ -1,10 +1,12 @@
-import type { LeaseForwarder } from './lease-forwarder.js';
+import { isStaleAuth, type LeaseForwarder } from './lease-forwarder.js';
 
 /** Renewals that may wait in one stream before reading from the client is paused. */
 const MAX_WAITING = 1000;
 
 export interface RenewalStreamOptions {
-  readonly leases: Pick<LeaseForwarder, 'renewNow' | 'renewAll'>;
+  readonly leases: Pick<LeaseForwarder, 'renewNow' | 'renewAll' | 'authRevision'>;
+  /** Resolves when this member has the current users and roles. */
+  readBarrier(): Promise<void>;
   /** Current revision of the store, for the response headers. */
   revision(): number;
   /**
@@ -86,7 +88,18 @@ export class RenewalStream {
     return taken;
   }
 
+  /** Waits for a read barrier only if users or roles have changed: leases could expire while a member catches up. */
   async #process(ids: readonly bigint[]): Promise<void> {
+    try {
+      await this.#admitAndRenew(ids, this.#options.leases.authRevision);
+    } catch (error) {
+      if (!isStaleAuth(error)) throw error;
+      await this.#options.readBarrier();
+      await this.#admitAndRenew(ids, undefined);
+    }
+  }
+
+  async #admitAndRenew(ids: readonly bigint[], authRevision: number | undefined): Promise<void> {
     const { leases, respond, revision, isOpen, admit, signal } = this.#options;
     let admitted = 0;
     let failure: { readonly error: unknown } | undefined;
@@ -97,7 +110,7 @@ export class RenewalStream {
     }
     const revisionBefore = revision();
     const allowed = failure === undefined ? ids : ids.slice(0, admitted);
-    await leases.renewAll(allowed, (id, ttlSeconds) => respond(revisionBefore, id, ttlSeconds), signal);
+    await leases.renewAll(allowed, (id, ttlSeconds) => respond(revisionBefore, id, ttlSeconds), signal, authRevision);
     // Requests before the one that is not permitted still get a response.
     if (failure !== undefined) throw failure.error;
   }

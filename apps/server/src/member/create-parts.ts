@@ -186,11 +186,12 @@ function createProcedures(
       timeoutMs,
       table: leases,
       lessor,
+      auth: tables.auth,
       isCurrent: () => driver.canReadLocally,
       readBarrier,
       remote: {
         renew: (leader, id, ms, signal) => remote.renewLease(leader.peerUrls, id, ms, signal),
-        renewBatch: (leader, ids, ms) => remote.renewLeases(leader.peerUrls, ids, ms),
+        renewBatch: (leader, ids, ms, authRevision) => remote.renewLeases(leader.peerUrls, ids, ms, authRevision),
         async timeToLive(leader, id, ms) {
           const lease = await remote.leaseTimeToLive(leader.peerUrls, { id, keys: false }, ms);
           return lease && { ttlSeconds: lease.TTL, grantedSeconds: lease.grantedTTL };

@@ -142,6 +142,7 @@ export interface PeerClientPort {
     peerUrls: readonly string[],
     ids: readonly bigint[],
     timeoutMs: number,
+    authRevision?: number,
   ): Promise<readonly (number | undefined)[] | undefined>;
   leaseTimeToLive(
     peerUrls: readonly string[],

@@ -1,11 +1,15 @@
 /*
  * Renewals of many leases in one request to the leader, which etcd does not have. The request has a lease id in each 8
- * bytes, big-endian, and the response the TTL of each in seconds: 0 if the lease must be renewed by `/leases`.
+ * bytes, big-endian, and the response the TTL of each in seconds: 0 if the lease must be renewed by `/leases`. The query
+ * parameter `auth` is the auth revision at which the sender admitted the renewals; the leader responds with 409 if it
+ * has another.
  */
 import { type HttpHandler, type HttpResponse, readingBody, textResponse } from '@kontiki/daemon/http';
+import { isStaleAuth } from '../consensus/lease-forwarder.js';
 import { toRpcError } from '../rpc/errors.js';
 
 export const LEASE_BATCH_PATH = '/leases/batch';
+export const STALE_AUTH_STATUS = 409;
 
 const ITEM_BYTES = 8;
 /** Twice what a follower sends. */
@@ -14,15 +18,19 @@ const MAX_LEASES = 8192;
 type Ttls = readonly (number | undefined)[];
 
 /** @param renew  resolves with the TTL of each lease, or `undefined` for one that needs a request of its own */
-export function leaseBatchHandler(renew: (ids: readonly bigint[]) => Promise<Ttls>): HttpHandler {
+export function leaseBatchHandler(
+  renew: (ids: readonly bigint[], authRevision?: number) => Promise<Ttls>,
+): HttpHandler {
   return readingBody(
-    async ({ method, body }): Promise<HttpResponse> => {
+    async ({ method, query, body }): Promise<HttpResponse> => {
       if (method !== 'POST') return textResponse(405, 'Method Not Allowed');
       if (body.length % ITEM_BYTES !== 0) return textResponse(400, 'error unmarshalling request');
       try {
-        const ttls = (await renew(decodeItems(body))).map((ttlSeconds) => BigInt(ttlSeconds ?? 0));
+        const authRevision = query.has('auth') ? Number(query.get('auth')) : undefined;
+        const ttls = (await renew(decodeItems(body), authRevision)).map((ttlSeconds) => BigInt(ttlSeconds ?? 0));
         return { status: 200, headers: { 'Content-Type': 'application/octet-stream' }, body: encodeIds(ttls) };
       } catch (error) {
+        if (isStaleAuth(error)) return textResponse(STALE_AUTH_STATUS, toRpcError(error).message);
         // Not 400 as for one renewal: the sender takes that for a leader that does not know batches.
         return textResponse(503, toRpcError(error).message);
       }

@@ -4,7 +4,7 @@ import type { Logger } from '@kontiki/std';
 import { type Condition, ServerError } from '../errors.js';
 import type { RejoinReadiness } from '../membership/rebuilds.js';
 import { CORRUPT_PATH } from './corruption-report.js';
-import { decodeTtls, encodeIds, LEASE_BATCH_PATH } from './lease-batch.js';
+import { decodeTtls, encodeIds, LEASE_BATCH_PATH, STALE_AUTH_STATUS } from './lease-batch.js';
 import { MAJORITY_PATH } from './majority.js';
 import type { PeerHttpPort, PeerHttpRequest, PeerHttpResponse } from './peer-http-client.js';
 import { PeerRequestError } from './peer-request-error.js';
@@ -170,9 +170,11 @@ export class PeerClient {
     peerUrls: readonly string[],
     ids: readonly bigint[],
     timeoutMs: number,
+    authRevision?: number,
   ): Promise<readonly (number | undefined)[] | undefined> {
-    const how = { timeoutMs, repeatable: true };
-    const response = await this.#post(peerUrls, LEASE_BATCH_PATH, encodeIds(ids), how);
+    const path = authRevision === undefined ? LEASE_BATCH_PATH : `${LEASE_BATCH_PATH}?auth=${authRevision}`;
+    const response = await this.#post(peerUrls, path, encodeIds(ids), { timeoutMs, repeatable: true });
+    if (response.status === STALE_AUTH_STATUS) this.#checkStatus(response, 'AuthOldRevision');
     if (response.status >= 300 && response.status < 500) return undefined;
     this.#checkStatus(response);
     const ttls = decodeTtls(response.body, ids.length);

@@ -35,8 +35,13 @@ export function peerApiRoutes(
 ): Routes {
   const { consensus, membership } = member;
   const { clusterId, memberId } = consensus;
-  const authorize = (token: string | undefined): Promise<void> =>
-    new CallAuthorization(member, { metadata: () => token, identity: undefined }).admit('root', undefined as never);
+  const authorize = async (token: string | undefined): Promise<void> => {
+    await consensus.readBarrier();
+    await new CallAuthorization(member, { metadata: () => token, identity: undefined }).admit(
+      'root',
+      undefined as never,
+    );
+  };
   const members = membersHandler({ clusterId, membership });
   // Another new member would take the incomplete list of a joining one for that of the cluster.
   const isJoining = (): boolean => membership.member(memberId) === undefined && !membership.isRemoved(memberId);
@@ -61,7 +66,7 @@ export function peerApiRoutes(
         revision: () => consensus.revision(),
       }),
     ],
-    [LEASE_BATCH_PATH, leaseBatchHandler((ids) => member.renewals.renewBatchAsLeader(ids))],
+    [LEASE_BATCH_PATH, leaseBatchHandler((ids, authRevision) => member.renewals.renewBatchAsLeader(ids, authRevision))],
     ...rebuildHandlers({ clusterId, membership, rejoinReadiness: member.rejoinReadiness }),
     ...leaseHandlers({
       renew: (id, signal) => member.renewals.renewAsLeader(id, signal),

@@ -6,8 +6,11 @@ import { type Service, service } from './service.js';
 
 export function clusterService(local: Parts<'consensus' | 'membership' | 'members'>): Service {
   return service(rpc.ClusterDefinition, {
-    async memberList(request) {
-      if (request.linearizable) await local.consensus.readBarrier();
+    async memberList(request, call) {
+      if (request.linearizable) {
+        await local.consensus.readBarrier();
+        await call.admitAgain();
+      }
       return { header: clusterHeader(local.consensus), members: local.membership.list().map(fromMember) };
     },
 

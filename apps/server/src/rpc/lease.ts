@@ -65,6 +65,7 @@ export function leaseService(
       return new Promise<void>((resolve, reject) => {
         const renewals = new RenewalStream({
           leases: member.renewals,
+          readBarrier: () => member.consensus.readBarrier(),
           revision: () => headers.shown(),
           respond(revision, id, ttlSeconds) {
             if (ttlSeconds !== LEASE_NOT_FOUND_TTL) options.renewed.add();

@@ -19,8 +19,8 @@ export function rebuildsService(member: Parts<'consensus' | 'membership' | 'rebu
       return { header: clusterHeader(member.consensus), rebuild: fromRebuild(rebuild), members, rejoins };
     },
 
-    async list() {
-      await member.consensus.readBarrier();
+    // The call has passed a read barrier before its authorization.
+    list() {
       return {
         header: clusterHeader(member.consensus),
         rebuilds: member.membership.rebuilds().filter(isRunning).map(fromRebuild),

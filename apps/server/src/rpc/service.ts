@@ -56,6 +56,8 @@ export interface UnaryCall extends Call {
   readonly by: Identity | undefined;
   /** Checks the permissions again. Must be called before results are sent that took time. @throws AuthError */
   reauthorize(): void;
+  /** Authenticates and authorizes the call from the start, after a read barrier. @throws AuthError */
+  admitAgain(): Promise<void>;
   /**
    * Sends the response. A handler that returns undefined must call `respond` or `fail` once.
    * @param revision  in the header of the response

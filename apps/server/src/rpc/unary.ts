@@ -104,6 +104,10 @@ class GrpcUnaryCall extends GrpcCall implements UnaryCall {
     else this.#authorization.mustStill(this.#fastPath.rule, this.message);
   }
 
+  async admitAgain(): Promise<void> {
+    await this.#authorize();
+  }
+
   start(): void {
     const { method, checks, metrics, counts, audit, fastPath } = this.#method;
     counts.started.add();

@@ -11,6 +11,7 @@ import type { ClientGate } from '../membership/client-gate.js';
 import { EventPacer } from '../memory/event-pacer.js';
 import { sharesOf } from '../memory/shares.js';
 import { createAuthorizer } from '../rpc/authorization.js';
+import { authorizeOnCurrentState } from '../rpc/authorize-on-current-state.js';
 import { BackgroundReads } from '../rpc/background-reads.js';
 import { countClient, refuseOnLearner, refuseUntilGateOpens } from '../rpc/interceptors.js';
 import { refuseOutOfService } from '../rpc/out-of-service.js';
@@ -111,6 +112,7 @@ export function openRpc(
       refuseOutOfService(member),
       countClient(callMetrics),
       requireLeader(member.consensus, { clock, electionMs: options.member.electionMs }),
+      authorizeOnCurrentState(member.consensus),
     ],
     metrics: callMetrics,
     slowRequests: new SlowRequestLog({

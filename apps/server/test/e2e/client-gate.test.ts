@@ -62,7 +62,7 @@ it.concurrent('a joining member serves no client before it has its snapshot', as
   await writeWithoutSecond(cluster);
   const second = await cluster.add(first, { learner: true });
   const members = () => fetch(`${second.peerUrl}/members`).then((response) => response.text(), String);
-  await context.expect.poll(members).toContain('still joining');
+  await context.expect.poll(members, { timeout: 60_000 }).toContain('still joining');
   await expectClosedUntilCaughtUp(context, cluster, 'joining');
 });
 

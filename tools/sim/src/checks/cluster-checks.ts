@@ -21,6 +21,8 @@ export class ClusterChecks {
   /** By the index of an entry: the revision after it, and the error with which it was rejected. */
   readonly results: { readonly revision: number; readonly error: string | undefined }[] = [];
   roster: Roster = { index: 0, members: [], rebuilds: [] };
+  /** By member id: the revision and the position in `model.auth` at which the member was added. */
+  readonly additions: Map<bigint, { readonly revision: number; readonly auth: number }> = new Map();
   clusterId: bigint | undefined;
   /** The smallest number of voters so far. */
   fewestVoters: number;

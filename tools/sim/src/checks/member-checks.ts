@@ -146,6 +146,10 @@ export class MemberChecks {
     const { membership } = this.#member;
     const cluster = this.#cluster;
     cluster.roster = { index, members: membership.list(), rebuilds: membership.rebuilds() };
+    const { additions, model } = cluster;
+    for (const { id } of membership.list()) {
+      if (!additions.has(id)) additions.set(id, { revision: model.keys.revision, auth: model.auth.length - 1 });
+    }
     // The founders are added one by one.
     if (index > cluster.fewestVoters) cluster.fewestVoters = Math.min(cluster.fewestVoters, membership.voters().length);
   }

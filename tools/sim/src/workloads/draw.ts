@@ -6,6 +6,7 @@ import { compactions, keyRequests, readers, typedPuts } from './keys.js';
 import { leases, lockServices, recipes, renewals } from './leases.js';
 import { maintenance } from './maintenance.js';
 import { operator } from './operator.js';
+import { unauthorizedCalls } from './unauthorized.js';
 import { administration, guest } from './users.js';
 import { typedWatch, watchRequests } from './watches.js';
 import type { Workload } from './workload.js';
@@ -27,11 +28,12 @@ export function drawWorkloads(random: Random, clocksDrift: boolean): ReadonlyMap
     [200, { renewals }],
     [250, { holder1: holder, holder2: holder }],
     [150, { candidate1: lockServices, candidate2: lockServices }],
-    [200, { admin: administration, guest }],
+    [200, { admin: administration, guest, stranger1: unauthorizedCalls }],
     [300, { runbook: maintenance }],
     [400, { operator }],
     [80, { backup }],
     [200, { bulk: bulkRequests }],
+    [400, { stranger2: unauthorizedCalls }],
   ];
   return new Map(groups.flatMap(([perMille, users]) => (chance(random, perMille) ? Object.entries(users) : [])));
 }

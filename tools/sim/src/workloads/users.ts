@@ -4,6 +4,8 @@ import { ROOT } from '../cluster/cluster.js';
 import type { User } from './workload.js';
 
 const GUEST = { username: 'guest', password: 'welcome' };
+/** Has the role root at times, and no other. */
+export const DEPUTY = { username: 'deputy', password: 'acting' } as const;
 
 /** Runs before any fault. The guest may always use `open/`, at times `shared/`, and never `secret/`. */
 export async function createUsers({ auth: { users, roles } }: Client): Promise<void> {
@@ -12,6 +14,8 @@ export async function createUsers({ auth: { users, roles } }: Client): Promise<v
     await roles.add(username);
     await users.grantRole(username, username);
   }
+  await users.add(DEPUTY.username, { password: DEPUTY.password });
+  await users.grantRole(DEPUTY.username, 'root');
   await roles.grant('guest', { prefix: 'open/', access: 'readwrite' });
 }
 
@@ -33,6 +37,8 @@ export async function administration(user: User): Promise<void> {
         .revokeRole('guest', 'guest')
         .finally(() => user.think(500))
         .then(() => users.grantRole('guest', 'guest')),
+    () => users.revokeRole(DEPUTY.username, 'root'),
+    () => users.grantRole(DEPUTY.username, 'root'),
     () => users.setPassword('guest', GUEST.password),
     () => users.add('other', { password: 'x' }).finally(() => users.delete('other')),
     () => roles.add('other').finally(() => roles.delete('other')),
