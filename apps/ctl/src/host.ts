@@ -36,6 +36,8 @@ export interface Input {
   readAll(maxBytes: number): Promise<Uint8Array>;
   /** The next line without its end; undefined once there is no whole line left. @throws Exit beyond {@link MAX_INPUT_BYTES} */
   readLine(): Promise<string | undefined>;
+  /** The next line as a secret, with or without a final newline; empty at the end of the input. @throws Exit if it is not text */
+  readSecret(): Promise<string>;
   /**
    * Asks on the terminal of the user without showing what is typed.
    *

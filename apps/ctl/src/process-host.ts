@@ -2,9 +2,10 @@ import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as delay } from 'node:timers/promises';
+import { decodeSecret } from '@kontiki/daemon/flags';
 import type { ProcessSignals } from '@kontiki/std/node';
 import { runChild } from './child-program.js';
-import { inputTooLarge } from './exit.js';
+import { badArguments, inputTooLarge } from './exit.js';
 import { type Host, type Input, MAX_INPUT_BYTES } from './host.js';
 import { inheritedDescriptors } from './inherited-descriptors.js';
 import { ProcessOutput } from './process-output.js';
@@ -66,6 +67,24 @@ class ProcessInput implements Input {
   }
 
   async readLine(): Promise<string | undefined> {
+    const line = await this.#nextLine();
+    return line && toText(line.subarray(0, -1));
+  }
+
+  async readSecret(): Promise<string> {
+    const line = (await this.#nextLine()) ?? (await this.readAll(MAX_INPUT_BYTES));
+    // UTF-16 must be decoded before it can be split into lines. Text in UTF-8 has none of these bytes.
+    const isUtf16 = line.some((byte) => byte === 0 || byte >= 0xfe);
+    if (!isUtf16) return decodeInput(line);
+    const [secret = '', ...others] = decodeInput(Buffer.concat([line, await this.readAll(MAX_INPUT_BYTES)])).split(
+      '\n',
+    );
+    this.#rest = Buffer.from(others.map((other) => `${other}\n`).join(''));
+    return secret;
+  }
+
+  /** Includes the newline. */
+  async #nextLine(): Promise<Buffer | undefined> {
     const chunks: Buffer[] = [];
     let last = this.#rest;
     let end = last.indexOf('\n');
@@ -83,13 +102,13 @@ class ProcessInput implements Input {
       end = last.indexOf('\n');
     }
     this.#rest = last.subarray(end + 1);
-    return toText(Buffer.concat([...chunks, last.subarray(0, end)]));
+    return Buffer.concat([...chunks, last.subarray(0, end + 1)]);
   }
 
   async askSecret(prompt: string, output: 'stdout' | 'stderr' = 'stdout'): Promise<string> {
     process[output].write(prompt);
     try {
-      return process.stdin.isTTY ? await readHidden() : ((await this.readLine()) ?? '');
+      return process.stdin.isTTY ? await readHidden() : await this.readSecret();
     } finally {
       process[output].write('\n');
     }
@@ -101,6 +120,14 @@ class ProcessInput implements Input {
     const { done, value } = await this.#chunks.next();
     this.#hasEnded = done === true;
     return this.#hasEnded ? undefined : value;
+  }
+}
+
+function decodeInput(bytes: Uint8Array): string {
+  try {
+    return decodeSecret(bytes);
+  } catch (error) {
+    throw badArguments(`the password on standard input ${(error as Error).message}`);
   }
 }
 

@@ -36,6 +36,7 @@ export async function runInProcess(words: readonly string[], options: RunOptions
     stdin: {
       readAll: async () => toBytes(stdin),
       readLine: async () => undefined,
+      readSecret: async () => stdin,
       askSecret: async (prompt, name = 'stdout') => {
         texts[name] += prompt;
         return stdin;

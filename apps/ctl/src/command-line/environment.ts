@@ -1,3 +1,4 @@
+import { decodeSecret } from '@kontiki/daemon/flags';
 import { Exit, ExitCode } from '../exit.js';
 import type { Log } from '../log.js';
 import type { Flag, Flags } from './flag.js';
@@ -5,6 +6,8 @@ import type { Flag, Flags } from './flag.js';
 const PREFIX = 'ETCDCTL_';
 /** A user may be given as `name:password`. */
 const MAY_BE_SECRET = /PASS|PWD|SECRET|TOKEN|USER/;
+/** Their variables are often filled from a file with its final newline, as by a Kubernetes Secret. */
+const CREDENTIAL_FLAGS: readonly string[] = ['user', 'password', 'auth-jwt-token'];
 
 export function variableOf({ name }: Flag): string {
   return `${PREFIX}${name.toUpperCase().replaceAll('-', '_')}`;
@@ -27,7 +30,8 @@ export function applyEnvironment(
   const shadowed = new Set([...byVariable].filter(([, { name }]) => flags.isSet(name)).map(([variable]) => variable));
   for (const [variable, flag] of byVariable) {
     const value = env[variable];
-    if (value !== undefined && value !== '' && !shadowed.has(variable)) flags.set(flag, value);
+    if (value === undefined || value === '' || shadowed.has(variable)) continue;
+    flags.set(flag, CREDENTIAL_FLAGS.includes(flag.name) ? decodeSecret(value) : value);
   }
   for (const [variable, value = ''] of Object.entries(env)) {
     if (shadowed.has(variable)) {

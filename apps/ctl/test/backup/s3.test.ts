@@ -59,6 +59,13 @@ async function expectToStore(storage: S3Storage, { objects }: S3Mock): Promise<v
   expect([objects.get('small')?.equals(small), objects.get('large')?.equals(large)]).toEqual([true, true]);
 }
 
+it('ignores a final newline in the variables of a Secret', async () => {
+  using mock = await S3Mock.start({});
+  vi.stubEnv('AWS_ACCESS_KEY_ID', 'first\n');
+  vi.stubEnv('AWS_SECRET_ACCESS_KEY', 'secret\r\n');
+  await expectToStore(await open(`http://s3.test:${mock.port}`), mock);
+});
+
 describe('conditional writes', () => {
   it.each([
     { conditions: [501, 'NotImplemented'] },

@@ -116,6 +116,7 @@ function inputOf(text: string, stdout: Output): Host['stdin'] {
   return {
     readAll: async () => toBytes(rest),
     readLine,
+    readSecret: async () => (await readLine()) ?? '',
     askSecret: async (prompt) => {
       stdout.write(`${prompt}\n`);
       return (await readLine()) ?? '';

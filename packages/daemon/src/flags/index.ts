@@ -5,6 +5,7 @@ export { canonicalHost, isHostName } from './host.js';
 export { parseInteger } from './integer.js';
 export { openProblem } from './open-problem.js';
 export type { Parsed } from './parsed.js';
+export { decodeSecret, readPasswordFile } from './secret.js';
 export { decodeText } from './text-file.js';
 export {
   bindProblem,

@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { Agent as HttpsAgent } from 'node:https';
 import { homedir } from 'node:os';
 import { S3Client, type S3ClientConfig } from '@aws-sdk/client-s3';
+import { decodeSecret } from '@kontiki/daemon/flags';
 import { systemResolver } from '@kontiki/std/node';
 import { loadSharedConfigFiles, parseKnownFiles } from '@smithy/core/config';
 import { BackupError } from '../errors.js';
@@ -41,6 +42,8 @@ const CONTAINER_VARIABLES = ['AWS_CONTAINER_CREDENTIALS_RELATIVE_URI', 'AWS_CONT
  */
 export async function createS3Client(settings: S3Settings): Promise<S3Sender> {
   const { env } = process;
+  // A Kubernetes Secret that was created from files passes their final newlines on.
+  for (const [name, value = ''] of Object.entries(env)) if (name.startsWith('AWS_')) env[name] = decodeSecret(value);
   // The version is pinned, so what later ones require is of no concern to users.
   env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true';
   if (!settings.usesMetadataService) {

@@ -97,9 +97,13 @@ async function newUser(
   return { name: argument.slice(0, colon), password: argument.slice(colon + 1) };
 }
 
-/** Asked for twice, or with `--interactive=false` the first word of the input. */
+/** Asked for twice, or with `--interactive=false` the first line of the input. */
 async function newPassword(name: string, { flags, host: { stdin } }: Invocation): Promise<string> {
-  if (!flags.isOn('interactive')) return (await stdin.readLine())?.trim().split(/\s/, 1)[0] ?? '';
+  if (!flags.isOn('interactive')) {
+    const line = await stdin.readSecret();
+    if (line === '') throw badArguments('empty password: pass it as the first line of standard input');
+    return line;
+  }
   const ask = (prompt: string): Promise<string> =>
     stdin.askSecret(prompt).catch((error: Error) => {
       throw badArguments(`failed to ask password: ${error.message}`);

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
+import { readPasswordFile } from '@kontiki/daemon/flags';
 import { commonNameOf, readCertificates } from '@kontiki/daemon/tls';
 import { rpc } from '@kontiki/proto';
 import { ADMIN } from '../../certificates/cluster-folder.js';
@@ -30,7 +30,7 @@ export const enableAuth: Run = async (invocation) => {
     if (!users.includes('root')) {
       // For the console, and as a way in if a member does not take certificates as logins.
       if (!existsSync(passwordFile)) await replaceFile(passwordFile, `${randomBytes(16).toString('hex')}\n`);
-      await admin.call(methods.userAdd, { name: 'root', password: (await readFile(passwordFile, 'utf8')).trim() });
+      await admin.call(methods.userAdd, { name: 'root', password: await readPasswordFile(passwordFile) });
     }
     const { roles } = await admin.call(methods.roleList, {});
     if (!roles.includes('root')) await admin.call(methods.roleAdd, { name: 'root' });

@@ -24,7 +24,12 @@ export async function keyNames(word: string, invocation: Invocation): Promise<re
   const { flags } = invocation;
   // The user is typing: nothing may be printed, and no password be asked for.
   const askSecret = (): Promise<string> => Promise.reject(new Error('no password'));
-  const stdin = { readAll: async () => new Uint8Array(), readLine: async () => undefined, askSecret };
+  const stdin = {
+    readAll: async () => new Uint8Array(),
+    readLine: async () => undefined,
+    readSecret: askSecret,
+    askSecret,
+  };
   const host: Host = { ...invocation.host, stdin, stdout: SILENT, stderr: SILENT };
   const { settings, log } = await readSettings({ ...invocation, host });
   const timeoutMs = flags.isSet('command-timeout') ? flags.number('command-timeout') : DEFAULT_TIMEOUT_MS;

@@ -1,6 +1,7 @@
 import { lchown, lstat, readFile, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname } from 'node:path';
+import { decodeSecret } from '@kontiki/daemon/flags';
 import type { FileSystem, Logger } from '@kontiki/std';
 import { nodeFileSystem, systemClock } from '@kontiki/std/node';
 import { BackupError } from '../../backup/errors.js';
@@ -92,10 +93,12 @@ export async function openEncryptor(flags: Flags): Promise<Encryptor | undefined
 export async function openDecryptor(flags: Flags): Promise<Decryptor | undefined> {
   if (!flags.isSet('identity-file')) return undefined;
   const path = flags.text('identity-file');
-  const text = await readFile(path, 'utf8').catch((cause: Error) => {
-    const reason = /AGE-SECRET-KEY-/i.test(path) ? 'it takes the name of a file, not the key' : cause.message;
-    throw new BackupError('KEY', `--identity-file cannot be read: ${reason}`);
-  });
+  const text = await readFile(path)
+    .then(decodeSecret)
+    .catch((cause: Error) => {
+      const reason = /AGE-SECRET-KEY-/i.test(path) ? 'it takes the name of a file, not the key' : cause.message;
+      throw new BackupError('KEY', `--identity-file cannot be read: ${reason}`);
+    });
   return (await import('../../backup/storage/age.js')).ageDecryptor(path, text);
 }
 
