@@ -26,7 +26,7 @@ function findProblem() {
   }
   const password = ['ETCD_ROOT_PASSWORD', 'ETCD_ROOT_PASSWORD_FILE'].find((name) => env[name]);
   if (password !== undefined) {
-    return `${password} has no effect in this image. Remove it; if the data has no users yet, run "etcdctl user add root" and "etcdctl auth enable"`;
+    return `${password} has no effect in this image. Remove it; if the data has no users yet, set ETCD_INITIAL_ROOT_PASSWORD_FILE, or run "etcdctl user add root" and "etcdctl auth enable"`;
   }
   if (existsSync('/bitnami/etcd') && !setting('DATA_DIR') && !setting('CONFIG_FILE')) {
     return 'the data would not be in the volume /bitnami/etcd. Set ETCD_DATA_DIR=/bitnami/etcd/data, and run as user 1001';

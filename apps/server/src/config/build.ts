@@ -72,6 +72,7 @@ export function buildOptions(flags: FlagValues, given: ReadonlySet<FlagName>): S
       bcryptCost: flags['bcrypt-cost'],
       tokenTtlSeconds: flags['auth-token-ttl'],
       jwt: unwrapParsed(authToken(flags['auth-token'])),
+      initialRootPasswordFile: flags['initial-root-password-file'] || undefined,
     },
     audit:
       flags['audit-log'] === ''

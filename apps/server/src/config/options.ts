@@ -88,6 +88,8 @@ export interface AuthOptions {
   readonly tokenTtlSeconds: number;
   /** `undefined` for simple tokens. */
   readonly jwt: JwtOptions | undefined;
+  /** Contains the password that root gets if the member finds authentication disabled at its start, and enables it. */
+  readonly initialRootPasswordFile?: string | undefined;
 }
 
 export interface JwtOptions {

@@ -127,6 +127,7 @@ const valid: Record<Exclude<FlagName, 'config-file' | 'version' | 'help'>, fc.Ar
     ),
     'bcrypt-cost': int(4, 31),
     'auth-token-ttl': int(1, 31_536_000),
+    'initial-root-password-file': word,
     'audit-log': word,
     'audit-log-keys': fc.constantFrom('plain', 'hashed', 'off'),
     'audit-log-reads': bool,

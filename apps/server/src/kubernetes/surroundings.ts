@@ -3,6 +3,7 @@ import { createDialer } from '@kontiki/rafthttp';
 import type { Logger } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
 import type { ServerOptions } from '../config/options.js';
+import { readInitialRootPassword } from '../member/initial-root.js';
 import { PeerHttpClient } from '../peers/peer-http-client.js';
 import { openServerTls, type ServerTls } from '../server/server-tls.js';
 import { ApiServer } from './api-server.js';
@@ -25,9 +26,11 @@ export interface Surroundings {
   readonly volume: Volume;
 }
 
-/** @throws Error if the options are not those of a pod, or a certificate cannot be used */
+/** @throws Error if the options are not those of a pod, or a certificate or the password file cannot be used */
 export async function openSurroundings(options: ServerOptions, logger: ServerLogger): Promise<Surroundings> {
   const names = new Names(options);
+  // The member reads it again, but by then the pod has recorded a new cluster or was added to one.
+  await readInitialRootPassword(options.auth);
   const log = logger.named('kubernetes');
   const tls = await openServerTls(options, logger);
   const http = new PeerHttpClient({ clock: systemClock, dialer: createDialer(tls.peer, options.member.dialFrom) });

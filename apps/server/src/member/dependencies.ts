@@ -54,6 +54,8 @@ export interface MemberPorts {
   openPasswords(cost: number): Passwords;
   /** Signs user tokens; undefined if tokens are random. */
   readonly jwt: JwtTokens | undefined;
+  /** The content of `--initial-root-password-file`. Absent without that flag. */
+  readonly initialRootPassword?: string | undefined;
   /** Finds the initial members of a cluster. Absent if the options name them. */
   readonly discover?: (() => Promise<{ readonly initialCluster: string; readonly token: string }>) | undefined;
   /** Creates the transport of raft messages. */

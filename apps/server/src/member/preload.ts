@@ -12,9 +12,12 @@ import type { DiscoveredCluster } from '../discovery/main.js';
 import { createSnapshotBuilder } from '../storage/snapshot-worker-pool.js';
 import type { Tracing } from '../tracing/tracing.js';
 import type { MemberDependencies } from './dependencies.js';
+import { readInitialRootPassword } from './initial-root.js';
 import { readTokenKeys } from './token-keys.js';
 
 export interface PreloadedModules extends Pick<MemberDependencies, 'jwt' | 'streamSnapshot' | 'createGrpcEngine'> {
+  /** `undefined` without `--initial-root-password-file`. */
+  readonly initialRootPassword: string | undefined;
   /** `undefined` if `--initial-cluster` names the members. */
   readonly discover: (() => Promise<DiscoveredCluster>) | undefined;
   /** `undefined` without `--enable-distributed-tracing`. */
@@ -25,9 +28,10 @@ export interface PreloadedModules extends Pick<MemberDependencies, 'jwt' | 'stre
   readonly consoleFiles: ConsoleFiles;
 }
 
-/** @throws Error that names a key file that cannot be used, or a package that is missing */
+/** @throws Error that names a key or password file that cannot be used, or a package that is missing */
 export async function preloadModules(options: ServerOptions, logger: ServerLogger): Promise<PreloadedModules> {
   return {
+    initialRootPassword: await readInitialRootPassword(options.auth),
     createGrpcEngine: await loadGrpcEngine(options, logger),
     discover: await loadDiscovery(options, logger),
     tracing: await loadTracing(options, logger),

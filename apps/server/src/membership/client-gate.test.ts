@@ -10,6 +10,7 @@ const anyFacts = fc.record<GateFacts>({
   hasJoinedBefore: fc.boolean(),
   hasReplayed: fc.boolean(),
   hasStorageTrouble: fc.boolean(),
+  mustEnableAuth: fc.constant(false),
   uptimeMs: duration,
   leaderlessMs: fc.option(duration, { nil: undefined }),
 });
@@ -25,6 +26,17 @@ it.each([
   ['has data on a failing disk', 'serving', { hasJoinedBefore: true, hasStorageTrouble: true, uptimeMs: HOUR_MS }],
 ])('a member that %s is %s, whatever else holds', (_, state, given) => {
   fc.assert(fc.property(anyFacts, (facts) => void expect(gateStateOf({ ...facts, ...given })).toBe(state)));
+});
+
+it('a member that must enable authentication never serves', () => {
+  fc.assert(
+    fc.property(anyFacts, (facts) => {
+      const otherwise = gateStateOf(facts);
+      expect(gateStateOf({ ...facts, mustEnableAuth: true })).toBe(
+        otherwise === 'serving' ? 'enabling_auth' : otherwise,
+      );
+    }),
+  );
 });
 
 it('the gate names its state until it opens, and then stays open', () => {

@@ -5,6 +5,7 @@ const WAITING_FOR = {
   joining: "it has not received the cluster's state yet",
   catching_up: 'it is applying the changes that it missed',
   waiting_for_leader: 'it is waiting for a leader',
+  enabling_auth: 'it must enable authentication first (--initial-root-password-file), which needs a quorum',
 } as const;
 
 export type GateState = keyof typeof WAITING_FOR | 'serving';
@@ -24,6 +25,8 @@ export interface GateFacts {
   readonly hasReplayed: boolean;
   /** Its disk is full or hangs, or its data is corrupt, so it may never catch up. */
   readonly hasStorageTrouble: boolean;
+  /** It has an initial root password still to apply, and authentication is disabled in its data. */
+  readonly mustEnableAuth: boolean;
   readonly uptimeMs: number;
   /** How long it has been without a leader; `undefined` while it has one. */
   readonly leaderlessMs: number | undefined;
@@ -31,9 +34,14 @@ export interface GateFacts {
 
 /**
  * Decides whether a starting member serves clients. One that has its own data and cannot catch up does, because
- * operators must be able to inspect it and to save a snapshot.
+ * operators must be able to inspect it and to save a snapshot, unless it must enable authentication first.
  */
 export function gateStateOf(facts: GateFacts): GateState {
+  const state = catchUpStateOf(facts);
+  return state === 'serving' && facts.mustEnableAuth ? 'enabling_auth' : state;
+}
+
+function catchUpStateOf(facts: GateFacts): GateState {
   if (facts.hasCaughtUp) return 'serving';
   if (!facts.hasJoinedBefore) return 'joining';
   if (facts.hasStorageTrouble && facts.uptimeMs >= CLUSTER_WAIT_MS) return 'serving';

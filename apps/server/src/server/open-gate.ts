@@ -8,19 +8,22 @@ const UPDATE_INTERVAL_MS = 250;
 /**
  * Reports the progress of a starting member to its gate, until the gate opens.
  * @param published  resolves when the member has applied the entry with which it published its client URLs
+ * @param authEnabled  resolves when the initial root password is applied or not needed; `undefined` if there is none
  */
 export function openGateWhenReady(
   { onStop }: StartContext,
   clock: Clock,
-  { consensus, membership, driver, trouble, recoveredCommit }: LocalMember,
+  { auth, consensus, membership, driver, trouble, recoveredCommit }: LocalMember,
   gate: ClientGate,
   published: Promise<void>,
+  authEnabled: Promise<void> | undefined,
 ): void {
   const isPublished = (): boolean => (membership.member(consensus.memberId)?.clientUrls.length ?? 0) > 0;
   const startedMs = clock.monotonic();
   const progress = { hasCaughtUp: false, hasJoinedBefore: isPublished(), hasReplayed: false };
   let leaderLostMs = consensus.hasLeader ? undefined : startedMs;
   let timer: Timer | undefined;
+  let awaitsAuth = authEnabled !== undefined;
   let isStopped = false;
 
   const update = (change: Partial<typeof progress> = {}): void => {
@@ -30,6 +33,7 @@ export function openGateWhenReady(
     gate.update({
       ...Object.assign(progress, change),
       hasStorageTrouble: trouble.kinds.some((kind) => kind !== 'low_memory'),
+      mustEnableAuth: awaitsAuth && !auth.enabled,
       uptimeMs: nowMs - startedMs,
       leaderlessMs: leaderLostMs === undefined ? undefined : nowMs - leaderLostMs,
     });
@@ -45,6 +49,10 @@ export function openGateWhenReady(
     () => {},
   );
   void published.then(() => update({ hasCaughtUp: true }));
+  void authEnabled?.then(() => {
+    awaitsAuth = false;
+    update();
+  });
   onStop(async () => {
     isStopped = true;
     timer?.cancel();

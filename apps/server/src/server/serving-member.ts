@@ -8,6 +8,7 @@ import { createEndpointDependencies } from '../http/member-endpoints.js';
 import { type EndpointDependencies, metricsRoutes, peerRoutes } from '../http/routes.js';
 import { createMemberDependencies } from '../member/create-dependencies.js';
 import type { MemberPorts } from '../member/dependencies.js';
+import { ensureAuthEnabled } from '../member/initial-root.js';
 import { type LocalMember, openLocalMember } from '../member/local-member.js';
 import { recordOptionMetrics, registerMemberGauges } from '../member/metrics-wiring.js';
 import type { MemberParts } from '../member-parts.js';
@@ -40,7 +41,10 @@ export interface ServingMember {
   readonly rpc: Rpc;
   readonly gate: ClientGate;
   readonly endpoints: EndpointDependencies;
-  /** Resolves when the cluster has stored name and client URLs of this member; never if it stops first. */
+  /**
+   * Resolves when the cluster has stored name and client URLs of this member and, with an initial root password, has
+   * authentication enabled; never if the member stops first.
+   */
   readonly ready: Promise<void>;
 }
 
@@ -79,10 +83,11 @@ export async function startServingMember(
   // Before clients can read corrupt data.
   if (options.tuning.initialCorruptCheck && !member.trouble.has('corruption')) await member.checks.initial();
   // Before clients are served, so that the cluster can tell them the addresses of this member.
-  const ready = publish(context, ports, member);
-  openGateWhenReady(context, ports.clock, member, gate, ready);
+  const published = publish(context, ports, member);
+  const authEnabled = applyInitialRootPassword(context, ports, member, published);
+  openGateWhenReady(context, ports.clock, member, gate, published, authEnabled);
   await waitForCluster(ports, Promise.race([gate.opened, member.failed]), signal);
-  return { member, rpc, gate, endpoints, ready };
+  return { member, rpc, gate, endpoints, ready: authEnabled ?? published };
 }
 
 /** The others need not wait for an election timeout. */
@@ -129,6 +134,31 @@ async function publish(
     readBarrier: () => consensus.readBarrier(),
     propose: (name, clientUrls, id) => consensus.publish(name, clientUrls, id),
     logger: logger.named('server'),
+  });
+}
+
+/** Resolves when authentication is enabled, and never if the member stops first. `undefined` without a password. */
+function applyInitialRootPassword(
+  { logger, onStop }: StartContext,
+  { clock, random, initialRootPassword: password }: MemberPorts,
+  { auth, users, failed }: LocalMember,
+  caughtUp: Promise<void>,
+): Promise<void> | undefined {
+  if (password === undefined) return undefined;
+  const stopping = new AbortController();
+  onStop(async () => stopping.abort());
+  failed.catch(() => stopping.abort());
+  return caughtUp.then(async () => {
+    await ensureAuthEnabled({
+      auth,
+      password,
+      propose: (request) => users.manage(request, undefined),
+      clock,
+      random,
+      logger: logger.named('auth'),
+      signal: stopping.signal,
+    });
+    if (stopping.signal.aborted) await new Promise(() => {});
   });
 }
 

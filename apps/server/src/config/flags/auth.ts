@@ -5,6 +5,7 @@ export interface AuthFlags {
   readonly 'auth-token': string;
   readonly 'bcrypt-cost': number;
   readonly 'auth-token-ttl': number;
+  readonly 'initial-root-password-file': string;
   readonly 'audit-log': string;
   readonly 'audit-log-keys': 'plain' | 'hashed' | 'off';
   readonly 'audit-log-reads': boolean;
@@ -32,6 +33,13 @@ export const authFlags: FlagTable<AuthFlags> = {
     '300',
     '3.4',
     'Seconds after its last use at which a simple token expires',
+  ),
+  'initial-root-password-file': flag(
+    'Auth',
+    type.text,
+    '',
+    'Kontiki',
+    'File with a password for root. If authentication is disabled at the start, the member sets this password and enables authentication before it serves clients',
   ),
   'audit-log': flag('Auth', type.text, '', 'Kontiki', 'Audit log file, with one line for each call; empty disables it'),
   'audit-log-keys': flag(
