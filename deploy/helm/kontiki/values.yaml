@@ -95,7 +95,8 @@ tls:
     secret: ""
 
 auth:
-  # A secret whose key `password` has the password of the user root. With it, a job creates this user and enables authentication.
+  # A secret whose key `password` has the password of the user root. With it, the members enable authentication before
+  # they serve clients. It must exist whenever a pod starts. Changing it does not change the password of a running cluster.
   rootPasswordSecret: ""
 
 # With `existing`, the pods only join a cluster, and never bootstrap one.

@@ -61,11 +61,6 @@ readOnlyRootFilesystem: true
 capabilities: { drop: [ALL] }
 {{- end -}}
 
-{{/* The address for clients, which reaches members that are ready. */}}
-{{- define "kontiki.serviceUrl" -}}
-{{ include "kontiki.clientScheme" . }}://{{ include "kontiki.name" . }}.{{ .Release.Namespace }}.svc:2379
-{{- end -}}
-
 {{/* The address of the member in this pod. */}}
 {{- define "kontiki.memberUrl" -}}
 {{ include "kontiki.clientScheme" . }}://$(POD_NAME).{{ include "kontiki.domain" . }}:2379

@@ -98,6 +98,10 @@ spec:
             - --peer-client-cert-auth
             - --peer-trusted-ca-file=/etc/kontiki/peer/ca.crt
             {{- end }}
+            {{- if .Values.auth.rootPasswordSecret }}
+            {{- /* Not a variable: an image that is too old would ignore it, and serve without authentication. */}}
+            - --initial-root-password-file=/etc/kontiki/root-password/password
+            {{- end }}
             {{- with .Values.flags }}
             {{- include "kontiki.flags" . | trim | nindent 12 }}
             {{- end }}
@@ -151,6 +155,9 @@ spec:
             {{- if include "kontiki.peerSecret" . }}
             - { name: peer-tls, mountPath: /etc/kontiki/peer, readOnly: true }
             {{- end }}
+            {{- if .Values.auth.rootPasswordSecret }}
+            - { name: initial-root-password, mountPath: /etc/kontiki/root-password, readOnly: true }
+            {{- end }}
             {{- with .Values.extraVolumeMounts }}{{ toYaml . | nindent 12 }}{{ end }}
       volumes:
         - name: account
@@ -172,6 +179,11 @@ spec:
         {{- if include "kontiki.peerSecret" . }}
         - name: peer-tls
           secret: { secretName: {{ include "kontiki.peerSecret" . }}, defaultMode: 0440 }
+        {{- end }}
+        {{- with .Values.auth.rootPasswordSecret }}
+        - name: initial-root-password
+          # The server must be able to read it also in a pod without fsGroup.
+          secret: { secretName: {{ quote . }}, defaultMode: 0444, items: [{ key: password, path: password }] }
         {{- end }}
         {{- if not .Values.persistence.enabled }}
         - name: data

@@ -222,6 +222,7 @@ describe.skipIf(!canCheckManifests && !hasHelm)('the members of a chart with TLS
   let folder: string;
   let members: readonly LocalMember[] = [];
   let objects: readonly KubernetesObject[];
+  const password = 'a secret of several words\n';
   /** Names files of the secrets where the containers have them. */
   const localize = (text: string): string => text.replaceAll('/etc/kontiki/', `${folder}/`);
 
@@ -234,6 +235,8 @@ describe.skipIf(!canCheckManifests && !hasHelm)('the members of a chart with TLS
       const files = { 'tls.crt': cert, 'tls.key': key, 'ca.crt': authority.certificate };
       for (const [name, content] of Object.entries(files)) writeFileSync(join(folder, side, name), content);
     }
+    mkdirSync(join(folder, 'root-password'));
+    writeFileSync(join(folder, 'root-password', 'password'), password);
     objects = renderChart(EVERYTHING);
     const { spec } = find(objects, 'StatefulSet');
     const [{ args, env }] = spec.template.spec.containers;
@@ -258,10 +261,9 @@ describe.skipIf(!canCheckManifests && !hasHelm)('the members of a chart with TLS
     rmSync(folder, { recursive: true, force: true });
   });
 
-  it('form a cluster, whose users the job creates', () => {
-    const job = objects.find(({ metadata }) => metadata.name === 'kontiki-enable-auth')!.spec.template.spec
-      .containers[0];
-    const env = { ...variables(job.env), ROOT_PASSWORD: 'secret' };
+  it('form a cluster with authentication, in which the backup logs in with the same secret', () => {
+    const [backup] = find(objects, 'CronJob').spec.jobTemplate.spec.template.spec.containers;
+    const env = { ...variables(backup.env), ETCDCTL_ENDPOINTS: `https://${members[0]!.server.endpoint}` };
     const run = (args: readonly string[], more: Readonly<Record<string, string>> = {}): string => {
       const [program, ...rest] = args;
       const { status, stdout, stderr } = spawnSync(program!, rest, {
@@ -271,29 +273,19 @@ describe.skipIf(!canCheckManifests && !hasHelm)('the members of a chart with TLS
       expect({ status, stderr, stdout }).toEqual({ status: 0, stderr: '', stdout: expect.any(String) });
       return stdout;
     };
-    // A second time it changes nothing.
-    expect(run(job.args)).toContain('Authentication Enabled');
-    expect(run(job.args)).toContain('Status: true');
-    const root = {
-      ETCDCTL_USER: 'root',
-      ETCDCTL_PASSWORD: 'secret',
-      ETCDCTL_DIAL_TIMEOUT: '20s',
-      ETCDCTL_COMMAND_TIMEOUT: '20s',
-    };
+    const root = { ETCDCTL_PASSWORD: password, ETCDCTL_COMMAND_TIMEOUT: '20s' };
+    expect(run(['kontikictl', 'auth', 'status'], root)).toContain('Status: true');
     expect(run(['kontikictl', 'member', 'list'], root).match(/kontiki-\d/g)).toEqual(
       expect.arrayContaining(['kontiki-0', 'kontiki-1', 'kontiki-2']),
     );
   });
 
-  /** The variables of a container that have a plain value. The service is the first member here. */
+  /** The variables of a container that have a plain value. */
   function variables(
     env: readonly { readonly name: string; readonly value?: string }[],
   ): Readonly<Record<string, string>> {
-    const service = /kontiki\.default\.svc:2379/;
     return Object.fromEntries(
-      env
-        .filter(({ value }) => value !== undefined)
-        .map(({ name, value }) => [name, localize(value!).replace(service, members[0]?.server.endpoint ?? '$&')]),
+      env.filter(({ value }) => value !== undefined).map(({ name, value }) => [name, localize(value!)]),
     );
   }
 });

@@ -45,19 +45,6 @@ export class Installation {
     return this.#context.plane.helm(findHelm()!, command, 'kontiki', chart, ...this.#flags, `--set=${settings}`);
   }
 
-  /** As {@link helm}, for a release that will not work yet: the job for authentication would wait for it. */
-  async helmWithoutHooks(command: 'install' | 'upgrade', settings: string): Promise<void> {
-    await this.#context.plane.helm(
-      findHelm()!,
-      command,
-      'kontiki',
-      CHART,
-      ...this.#flags,
-      `--set=${settings}`,
-      '--no-hooks',
-    );
-  }
-
   /** An upgrade whose pods find no node, so that Helm rolls it back. */
   async failUpgrade(settings: string): Promise<void> {
     const flags = [
@@ -76,7 +63,7 @@ export class Installation {
     await this.#context.plane.helm(findHelm()!, 'rollback', 'kontiki', `${revision}`, `--namespace=${NAMESPACE}`);
   }
 
-  /** `helm template | kubectl apply`. The job for authentication cannot be changed, and runs anew. */
+  /** `helm template | kubectl apply`. An earlier chart's job for authentication cannot be changed, and runs anew. */
   async apply(settings: string, chart: string = CHART): Promise<void> {
     const file = this.#context.workspace.write('manifests.yaml', await this.helm('template', settings, chart));
     await this.kubectl('delete', 'job', 'kontiki-enable-auth', '--ignore-not-found');
@@ -102,7 +89,7 @@ export class Installation {
   async startWriting(): Promise<void> {
     const isEnabled = async (): Promise<boolean> =>
       (await this.kontikictl(0, 'auth', 'status')).includes('Status: true');
-    await until('the job has enabled authentication', () => this.pod(0).isReady && isEnabled(), CHANGE_MS);
+    await until('authentication is enabled', () => this.pod(0).isReady && isEnabled(), CHANGE_MS);
     const options = { tls: { ca: this.#ca, servername: SERVICE }, auth: { username: 'root', password: PASSWORD } };
     this.#writer = new Writer(() => this.#context.kubelet.addressesOf('kontiki'), { ...options, timeout: '1m' });
   }

@@ -129,7 +129,8 @@ export async function createNamespace(plane: ControlPlane): Promise<string> {
   const pods = [0, 1, 2, 3, 4].map((i) => `kontiki-${i}.${DOMAIN}`);
   await plane.create(
     { apiVersion: 'v1', kind: 'Namespace', metadata: { name: NAMESPACE, labels } },
-    secret('root', { password: PASSWORD }),
+    // As `kubectl create secret --from-file` makes it.
+    secret('root', { password: `${PASSWORD}\n` }),
     await certificate('client-tls', [SERVICE, `*.${DOMAIN}`]),
     await certificate('peer-tls', pods),
   );

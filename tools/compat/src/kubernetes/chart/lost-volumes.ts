@@ -18,7 +18,7 @@ export async function loseVolumes(context: Context): Promise<void> {
   await step('an installation over these volumes with other addresses can be corrected', async () => {
     const old = release.pod(0);
     await plane.helm(findHelm()!, 'uninstall', 'kontiki', `--namespace=${NAMESPACE}`);
-    await release.helmWithoutHooks('install', 'members=3,clusterDomain=wrong.test');
+    await release.helm('install', 'members=3,clusterDomain=wrong.test');
     await until('the pod is replaced', () => release.pod(0) !== old);
     await release.awaitLog(0, /the members know each other by/);
     await release.helm('upgrade', 'members=3');
@@ -93,7 +93,7 @@ export async function restoreRelease(context: Context): Promise<void> {
     const command = await release.requestInLog(0, 'bootstrap');
     const first = release.pod(0);
     const restore = 'restore.backup=/restore,restore.claim=kontiki-backup,restore.credentialsSecret=backup-s3';
-    await release.helmWithoutHooks('upgrade', `members=3,${restore}`);
+    await release.helm('upgrade', `members=3,${restore}`);
     await plane.kubectl(...command);
     await release.settle(3);
     assert.doesNotMatch(first.log(), /Restored revision/);

@@ -1,6 +1,7 @@
 /** A scenario of the Helm chart in a real control plane. `run.ts` starts this in a network that is empty. */
 import { findKubernetes } from '@kontiki-tools/harness';
 import { runControlPlane } from '../control-plane/run.js';
+import { requireAuthentication } from './authentication.js';
 import { backUpControlPlane } from './backup.js';
 import { takeOverFromBitnami } from './from-bitnami.js';
 import { exerciseGeneratedTls } from './generated-tls.js';
@@ -30,6 +31,7 @@ try {
         'chart-ipv6': () => exerciseChart(context),
         'chart-backup': () => backUpControlPlane(context, backup),
         'chart-tls': () => exerciseGeneratedTls(context, apiPort),
+        'chart-auth': () => requireAuthentication(context),
         'chart-bitnami': () => takeOverFromBitnami(context),
         'chart-resize': () => resize(context),
         'chart-address': () => changeAddressWithSize(context),

@@ -87,8 +87,7 @@ export async function shrinkWithMishaps(context: Context, network: PodNetwork): 
     await release.stopWriting();
     await release.loseVolumes(0);
     await release.awaitLog(0, /data-kontiki-1, data-kontiki-2.*--set members=3/);
-    // The job for authentication would wait for a cluster.
-    await release.helm('upgrade', 'members=3,auth.rootPasswordSecret=');
+    await release.helm('upgrade', 'members=3');
     const command = await release.requestInLog(0, 'recover-1');
     await release.kubectl('patch', 'configmap', 'kontiki-cluster', '--patch={"data":{"request":"recover"}}');
     await release.awaitLog(1, /does not follow the request/);

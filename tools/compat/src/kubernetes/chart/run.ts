@@ -10,6 +10,7 @@ export const CHART_SCENARIOS = [
   'chart-ipv6',
   'chart-backup',
   'chart-tls',
+  'chart-auth',
   'chart-bitnami',
   'chart-resize',
   'chart-address',
