@@ -23,7 +23,8 @@ export async function readInitialRootPassword({
 }: AuthOptions): Promise<string | undefined> {
   if (path === undefined) return undefined;
   const password = await readPasswordFile(path).catch((cause: unknown) => {
-    throw new Error(`${FLAG}: ${messageOf(cause)}`, { cause });
+    // The log appends the message of a `cause`, and would show it twice.
+    throw new Error(`${FLAG}: ${messageOf(cause)}`);
   });
   if (Buffer.byteLength(password) > PASSWORD_BYTES_MAX) {
     throw new Error(
@@ -71,7 +72,7 @@ export async function ensureAuthEnabled(options: InitialRootOptions): Promise<vo
   };
   try {
     await retry(attempt, { clock, random, backoff: BACKOFF, signal, onFailure });
-    logger.info(wasDisabled ? 'enabled authentication' : `authentication is already enabled; ${FLAG} changes nothing`);
+    if (!wasDisabled) logger.info(`authentication is already enabled; ${FLAG} changes nothing`);
   } catch (error) {
     if (!signal.aborted) throw error;
   }
