@@ -80,7 +80,7 @@ export async function unauthorizedCalls(user: User): Promise<void> {
       const { memberId, revision } = attempt.method.responseType.decode(response).header!;
       const added = checks.additions.get(memberId)!;
       if (revision < added.revision) {
-        world.fail('known state', `${name} serves revision ${revision}, and was added at ${added.revision}`);
+        world.fail('linearizability', `${name} serves revision ${revision}, and was added at ${added.revision}`);
       }
       firstAuth = added.auth;
     }
