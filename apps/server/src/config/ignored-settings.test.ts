@@ -39,3 +39,10 @@ it('advice that names a flag of the server is explained for a configuration file
   expect(configFileHint('start with --force-new-cluster', undefined)).toBeUndefined();
   expect(configFileHint('run member add --learner', 'c.yml')).toBeUndefined();
 });
+
+it('an initial root password that the file lacks stops the start', () => {
+  const start = (file: string) =>
+    parseCommandLine(['--config-file=c.yml'], { ETCD_INITIAL_ROOT_PASSWORD_FILE: '/secret' }, () => file);
+  expect(start('name: a')).toMatchObject({ kind: 'fail', message: expect.stringContaining('has no effect') });
+  expect(start('initial-root-password-file: /secret')).toMatchObject({ kind: 'run' });
+});

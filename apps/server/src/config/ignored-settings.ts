@@ -33,6 +33,13 @@ export function ignoredRecoveryProblem(sources: ReplacedSources, { clustering }:
   );
 }
 
+/** An ignored `--initial-root-password-file` stops the start, because the member could serve without authentication. */
+export function ignoredPasswordProblem(sources: ReplacedSources, { auth }: ServerOptions): string | undefined {
+  const [ignored] = findIgnored(sources, 'initial-root-password-file');
+  if (ignored === undefined || auth.initialRootPasswordFile !== undefined) return undefined;
+  return `${describe(ignored, sources)}. Set "initial-root-password-file" in that file, or remove ${ignored.source}`;
+}
+
 /** Finds the ignored settings that place this member in an existing cluster. They are harmless unless it bootstraps a new one. */
 export function findBootstrapConflicts(sources: ReplacedSources, options: ServerOptions): BootstrapConflict[] {
   const find = (name: FlagName): IgnoredSetting[] => findIgnored(sources, name);

@@ -6,7 +6,7 @@ import { type Environment, readEnvironment } from './environment.js';
 import { readConfigFile } from './file.js';
 import { FLAGS } from './flags.js';
 import { helpText, type Runtime, versionText } from './help.js';
-import { findBootstrapConflicts, ignoredRecoveryProblem } from './ignored-settings.js';
+import { findBootstrapConflicts, ignoredPasswordProblem, ignoredRecoveryProblem } from './ignored-settings.js';
 import { merge } from './merge.js';
 import type { ServerOptions } from './options.js';
 import type { Settings, Warning } from './settings.js';
@@ -107,9 +107,10 @@ function fromFile(
   const outcome = run(file.settings, warnings, 'file', runtime);
   if (outcome.kind !== 'run') return outcome;
   const { options } = outcome;
-  const problem = ignoredRecoveryProblem({ path, typed, env }, options);
+  const sources = { path, typed, env };
+  const problem = ignoredRecoveryProblem(sources, options) ?? ignoredPasswordProblem(sources, options);
   if (problem !== undefined) return fail(problem);
-  const bootstrapConflicts = findBootstrapConflicts({ path, typed, env }, options);
+  const bootstrapConflicts = findBootstrapConflicts(sources, options);
   const clustering = { ...options.clustering, ...(bootstrapConflicts.length > 0 && { bootstrapConflicts }) };
   return { ...outcome, options: { ...options, clustering } };
 }
