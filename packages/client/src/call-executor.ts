@@ -16,6 +16,7 @@ import { CallMetadata, type Metadata } from './call-metadata.js';
 import { canceled, unlessAborted } from './cancellation.js';
 import { ClusterCheck } from './cluster-check.js';
 import { DURATION, type Duration, toMs } from './duration.js';
+import { EndpointPicker, failedStream } from './endpoint-picker.js';
 import type { EndpointPool, PooledEndpoint } from './endpoint-pool.js';
 import { codeOf, EtcdError, isEtcdError } from './errors.js';
 import { History } from './history.js';
@@ -107,6 +108,7 @@ export class CallExecutor {
   readonly history: History;
   readonly responses: ResponseCheck;
   readonly #endpoints: EndpointPool;
+  readonly #picker: EndpointPicker;
   readonly #clusters: ClusterCheck;
   readonly #token: Token | undefined;
   readonly #metadata: CallMetadata;
@@ -119,6 +121,7 @@ export class CallExecutor {
     this.options = options;
     this.history = new History(options.clock);
     this.#endpoints = endpointPool;
+    this.#picker = new EndpointPicker(endpointPool, options.clock);
     this.#clusters = new ClusterCheck(endpointPool, (method, message, timeout, only) =>
       this.unary(method, message, { timeout }, only),
     );
@@ -146,10 +149,12 @@ export class CallExecutor {
     const suspicion = only === undefined ? this.#clusters.verify() : undefined;
     if (suspicion) await unlessAborted(suspicion, signal);
     await this.#ensureToken(signal);
+    const picked = this.#picker.pick(only, this.options.clock.monotonic(), signal);
+    const { target, failure: unreachable } = picked instanceof Promise ? await picked : picked;
     const token = this.#token?.value;
-    const target = only === undefined ? this.#endpoints.next(this.options.clock.monotonic()) : this.#endpoints.at(only);
     const metadata = this.#metadata.ofAttempt(this.#metadata.ofCall(), token, true);
-    const stream = target.transport.stream(path, signal === undefined ? { metadata } : { metadata, signal });
+    const options = signal === undefined ? { metadata } : { metadata, signal };
+    const stream = unreachable === undefined ? target.transport.stream(path, options) : failedStream(unreachable);
     return {
       stream,
       succeeded: (message) => {
@@ -234,8 +239,10 @@ export class CallExecutor {
     if (method === AUTHENTICATE) this.#authenticationFailure = undefined;
     for (let attempts = 1; ; attempts++) {
       const nowMs = clock.monotonic();
-      let leftMs = timeoutMs - (nowMs - startedMs);
-      const target = only === undefined ? this.#endpoints.next(nowMs) : this.#endpoints.at(only);
+      const picked = this.#picker.pick(only, nowMs, signal, startedMs + timeoutMs);
+      const mustWait = picked instanceof Promise;
+      const { target, failure: unreachable } = mustWait ? await picked : picked;
+      let leftMs = timeoutMs - ((mustWait ? clock.monotonic() : nowMs) - startedMs);
       const token = method.needsNoToken ? undefined : this.#token?.value;
       const endpoints = only === undefined ? this.#endpoints.size : 1;
       // A server that hangs must not use up the whole time of a read if there are others.
@@ -243,6 +250,7 @@ export class CallExecutor {
       let failure: Failure & { readonly cause?: unknown };
       const mark = this.history.mark();
       try {
+        if (unreachable !== undefined) throw unreachable;
         const answer = await target.transport.unary(
           method.path,
           message,

@@ -1,11 +1,11 @@
 import { ConnectionEvents } from './connection-events.js';
 import { EndpointBalancer } from './policy/endpoint-balancer.js';
-import type { Transport } from './transport.js';
+import type { ConnectingTransport, Transport } from './transport.js';
 
 /** A server and its transport. */
 export interface PooledEndpoint {
   readonly endpoint: string;
-  readonly transport: Transport;
+  readonly transport: ConnectingTransport;
   /** A call has reached the server, so later connection failures may be temporary. */
   isReached: boolean;
   /** Why no call can reach the server, from the latest attempt. */
@@ -46,6 +46,11 @@ export class EndpointPool {
   /** The endpoint for the next call. */
   next(nowMs: number): PooledEndpoint {
     return this.#balancer.pick(nowMs);
+  }
+
+  /** Like {@link next}. @returns `undefined` if all are excluded */
+  nextExcept(nowMs: number, excluded: Pick<ReadonlySet<PooledEndpoint>, 'has'>): PooledEndpoint | undefined {
+    return this.#balancer.pickExcept(nowMs, excluded);
   }
 
   /** A specific endpoint, which need not be in the rotation. */

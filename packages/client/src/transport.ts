@@ -24,6 +24,17 @@ export interface Transport {
   close(): Promise<void>;
 }
 
+/** What the built-in gRPC transports add. Other transports count as always connected. */
+export interface ConnectingTransport extends Transport {
+  /**
+   * Connects without a call. Must not keep the process alive, and must give up after some time.
+   *
+   * @returns `undefined` if it is connected or closed. Otherwise a promise, the same for the whole attempt, that may
+   * reject with a {@link TransportFailure}
+   */
+  prepareConnection?(): Promise<void> | undefined;
+}
+
 /** Options of a call. */
 export interface CallOptions {
   /** Request headers; names in lower case. */

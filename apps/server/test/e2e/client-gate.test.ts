@@ -4,6 +4,8 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connect } from 'node:tls';
+import { createClient } from '@kontiki/client';
+import { createClient as createWebClient } from '@kontiki/client/web';
 import { Cluster, type ClusterMember, freePorts, ok, until } from '@kontiki-tools/harness';
 import { it, type TestContext } from 'vitest';
 import { startMember } from '../../src/index.js';
@@ -42,6 +44,12 @@ async function expectClosedUntilCaughtUp({ expect }: TestContext, cluster: Clust
   expect(await http(second, '/health')).toMatch(/^503/);
   expect(await http(second, '/livez')).toMatch(/^200/);
   expect(await http(second, '/metrics')).toContain(`kontiki_server_client_gate{state="${state}"} 1`);
+
+  const endpoints = [second, cluster.member('m1')].map(({ process }) => process.clientUrl);
+  for (const create of [createClient, createWebClient]) {
+    await using client = create({ endpoints });
+    await expect(client.put('other', 'value')).resolves.toBeDefined();
+  }
 
   // A connection that has waited too long is closed, and the client opens another.
   const waiting = until(async () => {

@@ -121,12 +121,27 @@ export class Maintenance {
   async moveLeader(to: MemberId, options?: RequestOptions): Promise<void> {
     check('to', to, MEMBER_ID);
     if (options !== undefined) checkOptions(options, REQUEST_OPTIONS);
-    for (const endpoint of this.#endpoints()) {
-      const { id, leader } = await this.status({ ...options, endpoint });
-      if (id === leader)
-        return void (await callWrite(this.#calls, methods.moveLeader, { targetID: to }, { ...options, endpoint }));
+    const endpoint = await this.#findLeader(options);
+    await callWrite(this.#calls, methods.moveLeader, { targetID: to }, { ...options, endpoint });
+  }
+
+  /** Asks all endpoints at once, because some may not answer. */
+  async #findLeader(options: RequestOptions = {}): Promise<string> {
+    const found = new AbortController();
+    const signals = options.signal === undefined ? [found.signal] : [found.signal, options.signal];
+    const noLeader = new EtcdError('NO_LEADER', 'only the leader can do this, and none of the endpoints is it');
+    const ask = async (endpoint: string): Promise<string> => {
+      const { id, leader } = await this.status({ ...options, endpoint, signal: AbortSignal.any(signals) });
+      if (id !== leader) throw noLeader;
+      return endpoint;
+    };
+    try {
+      return await Promise.any(this.#endpoints().map(ask));
+    } catch (error) {
+      throw (error as AggregateError).errors.find((each) => each !== noLeader) ?? noLeader;
+    } finally {
+      found.abort();
     }
-    throw new EtcdError('NO_LEADER', 'only the leader can do this, and none of the endpoints is it');
   }
 
   /**

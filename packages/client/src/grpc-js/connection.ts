@@ -83,7 +83,8 @@ export class GrpcJsConnection {
       if (channel.getConnectivityState(false) === state) {
         await new Promise((resolve) => channel.watchConnectivityState(state, Number.POSITIVE_INFINITY, resolve));
       }
-      state = channel.getConnectivityState(true);
+      // Asking a closed channel to connect would make it connect again.
+      state = channel.getConnectivityState(channel.getConnectivityState(false) !== connectivityState.SHUTDOWN);
     }
     const details = state === connectivityState.TRANSIENT_FAILURE ? await this.#whyNotConnected() : undefined;
     clearTimeout(timer);

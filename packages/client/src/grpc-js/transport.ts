@@ -2,7 +2,7 @@ import { type Client, Metadata, status } from '@grpc/grpc-js';
 import { diagnose } from '../adapters/diagnosis.js';
 import type { Endpoint } from '../endpoint.js';
 import { EtcdError } from '../errors.js';
-import type { CallOptions, MessageStream, Transport } from '../transport.js';
+import type { CallOptions, ConnectingTransport, MessageStream, Transport } from '../transport.js';
 import { asBuffer, GrpcJsConnection, type GrpcJsOptions, MAX_DELAY_MS } from './connection.js';
 import { failureOfCall, GrpcJsFailure } from './failure.js';
 import { GrpcJsStream } from './stream.js';
@@ -27,11 +27,12 @@ export function connectGrpcJs(endpoint: Endpoint, options: GrpcJsOptions): Trans
  * grpc-js does not report whether a failed call was sent, which decides whether a write may be repeated. So it gets a
  * call only when the connection is ready: those that fail before are certainly unsent, and all others may not be.
  */
-class GrpcJsTransport implements Transport {
+class GrpcJsTransport implements ConnectingTransport {
   readonly #endpoint: Endpoint;
   readonly #options: GrpcJsOptions;
   #connection: GrpcJsConnection | undefined;
   #isConnecting = false;
+  #handshake: Promise<void> | undefined;
   /** Each takes the result of the connection attempt. */
   readonly #waiting: Set<(failure?: GrpcJsFailure) => void> = new Set();
   /** The functions that cancel the calls, whether they wait or have started. */
@@ -82,6 +83,23 @@ class GrpcJsTransport implements Transport {
     return stream;
   }
 
+  prepareConnection(): Promise<void> | undefined {
+    if (this.#isClosed || (!this.#isConnecting && this.#connection?.isReady)) return undefined;
+    this.#handshake ??= new Promise((resolve, reject) => {
+      const settle = (failure?: GrpcJsFailure): void => {
+        this.#waiting.delete(settle);
+        this.#handshake = undefined;
+        if (failure === undefined) resolve();
+        else reject(failure);
+      };
+      this.#waiting.add(settle);
+    });
+    // The attempt may fail, and clear the field, before `#connect` returns.
+    const handshake = this.#handshake;
+    if (!this.#isConnecting) void this.#connect();
+    return handshake;
+  }
+
   diagnose(failure: unknown): Promise<string | undefined> {
     return diagnose(this.#endpoint, failure);
   }
@@ -89,6 +107,7 @@ class GrpcJsTransport implements Transport {
   async close(): Promise<void> {
     this.#isClosed = true;
     for (const cancel of this.#open) cancel();
+    for (const settle of this.#waiting) settle(unsent(status.CANCELLED, 'context canceled'));
     this.#connection?.close();
   }
 

@@ -27,23 +27,28 @@ export class EndpointBalancer<T> {
 
   /** The next endpoint without a backoff, or the one whose backoff ends first. Requires at least one endpoint. */
   pick(nowMs: number): T {
+    if (this.#nextIndex >= this.#states.length) this.#nextIndex = 0;
+    return this.#failedCount === 0 ? this.#states[this.#nextIndex++]!.endpoint : this.pickExcept(nowMs)!;
+  }
+
+  /** Like {@link pick}. @returns `undefined` if all are excluded */
+  pickExcept(nowMs: number, excluded?: Pick<ReadonlySet<T>, 'has'>): T | undefined {
     const states = this.#states;
     const count = states.length;
-    if (this.#nextIndex >= count) this.#nextIndex = 0;
-    if (this.#failedCount === 0) return states[this.#nextIndex++]!.endpoint;
     let best: EndpointState<T> | undefined;
     let bestAt = 0;
     for (let step = 0; step < count; step++) {
       const at = (this.#nextIndex + step) % count;
       const state = states[at]!;
+      if (excluded?.has(state.endpoint)) continue;
       if (state.backoffUntilMs <= nowMs) {
         this.#nextIndex = at + 1;
         return state.endpoint;
       }
       if (best === undefined || state.backoffUntilMs < best.backoffUntilMs) [best, bestAt] = [state, at];
     }
-    this.#nextIndex = bestAt + 1;
-    return best!.endpoint;
+    if (best !== undefined) this.#nextIndex = bestAt + 1;
+    return best?.endpoint;
   }
 
   /** Skips the endpoint for a while. */

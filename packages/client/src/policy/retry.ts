@@ -27,6 +27,9 @@ const REFUSED: ReadonlySet<string> = new Set([
   'RequestTooManyRequests',
 ] satisfies errors.ErrorName[]);
 
+/** How the error of a member begins that is still joining or catching up. It has not processed the request. */
+const NOT_SERVING = 'etcdserver: this member does not serve clients yet';
+
 const STALE_TOKEN: ReadonlySet<string> = new Set([
   'AuthOldRevision',
   'InvalidAuthToken',
@@ -44,7 +47,7 @@ const LOST: ReadonlySet<number> = new Set([
 export function outcomeOf({ grpcCode, message, notProcessed }: Failure): Outcome {
   const name = errors.rpcErrorOf(message)?.name ?? '';
   if (STALE_TOKEN.has(name)) return 'stale-token';
-  if (notProcessed || REFUSED.has(name)) return 'refused';
+  if (notProcessed || REFUSED.has(name) || message.startsWith(NOT_SERVING)) return 'refused';
   // Only maintenance methods return it, before they do anything.
   if (name === 'Unhealthy') return 'answered';
   return LOST.has(grpcCode) || name === 'RequestCancelled' ? 'lost' : 'answered';

@@ -1,7 +1,9 @@
+import { Deferred } from '@kontiki/std';
 import { Deadlines } from '../deadlines.js';
 import { type Status, StatusCode } from '../status.js';
 import { AbortListeners } from './abort-listeners.js';
 import { CANCELLED, type CallHost, type ClientCall, EXPIRED } from './call.js';
+import { GrpcCallError } from './call-error.js';
 import type { ClientConnection } from './connection.js';
 import type { KeepaliveOptions } from './keepalive.js';
 import { metadataError } from './metadata.js';
@@ -31,6 +33,7 @@ export class Dispatcher implements CallHost {
   readonly #waiting = new Set<ClientCall>();
   #keepalive: KeepaliveOptions;
   #connection: ClientConnection | undefined;
+  #handshake: Deferred<void> | undefined;
   #closed = false;
 
   constructor(options: DispatcherOptions) {
@@ -54,6 +57,20 @@ export class Dispatcher implements CallHost {
       this.#connection = this.#options.connect(this.#keepalive);
   }
 
+  /** Connects without a call. @returns `undefined` if a call would not wait for a handshake */
+  prepareConnection(): Promise<void> | undefined {
+    if (this.#closed) return undefined;
+    if (this.#connection === undefined || this.#connection.goAwayReceived)
+      this.#connection = this.#options.connect(this.#keepalive);
+    if (this.#connection.settingsReceived) return undefined;
+    if (this.#handshake === undefined) {
+      this.#handshake = new Deferred();
+      // The caller need not wait for the outcome.
+      this.#handshake.promise.catch(() => undefined);
+    }
+    return this.#handshake.promise;
+  }
+
   removeWaiting(call: ClientCall): void {
     this.#waiting.delete(call);
   }
@@ -65,6 +82,10 @@ export class Dispatcher implements CallHost {
   /** The connection may have room, or accepts no further calls. */
   availabilityChanged(connection: ClientConnection, nowMs: number): void {
     if (connection !== this.#connection) return;
+    if (this.#handshake !== undefined && connection.settingsReceived) {
+      this.#handshake.resolve();
+      this.#handshake = undefined;
+    }
     for (const call of this.#waiting) {
       if (!connection.hasRoom) break;
       this.#waiting.delete(call);
@@ -106,6 +127,8 @@ export class Dispatcher implements CallHost {
   }
 
   #failWaiting(status: Status): void {
+    this.#handshake?.reject(new GrpcCallError(status, true));
+    this.#handshake = undefined;
     const waiting = [...this.#waiting];
     this.#waiting.clear();
     for (const call of waiting) call.finish(status, true);

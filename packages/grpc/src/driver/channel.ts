@@ -76,6 +76,7 @@ export class GrpcChannel implements AsyncClosable {
       pool: new BlockPool(MAX_FREE_BYTES),
       clock,
       onAvailabilityChange: (connection: ClientConnection) => this.#availabilityChanged(connection),
+      hasWaitingCalls: () => this.#dispatcher.waiting > 0,
       onClosed: (socket: ClientSocket) => this.#socketClosed(socket),
     } as const;
     this.#dispatcher = new Dispatcher({
@@ -120,6 +121,16 @@ export class GrpcChannel implements AsyncClosable {
     return call;
   }
 
+  /**
+   * Connects without a call, for callers that choose among servers. The handshake does not keep the process alive.
+   *
+   * @returns `undefined` if the channel is connected or closed. Otherwise a promise, the same for the whole attempt,
+   * that resolves with the server's SETTINGS frame or rejects with a GrpcCallError
+   */
+  prepareConnection(): Promise<void> | undefined {
+    return this.#dispatcher.prepareConnection();
+  }
+
   /** Cancels all open calls. Resolves when all sockets are closed. */
   close(): Promise<void> {
     this.#closing ??= new Promise((resolve) => {
@@ -138,6 +149,7 @@ export class GrpcChannel implements AsyncClosable {
 
   #start(call: ClientCall, nowMs: number): void {
     this.#dispatcher.start(call, nowMs);
+    if (this.#dispatcher.waiting > 0) for (const socket of this.#sockets) socket.updateRef();
     this.#deadlineTimer.update();
   }
 

@@ -20,6 +20,8 @@ export interface ClientSocketOptions extends Omit<ClientConnectionOptions, 'wake
   readonly connectTimeoutMs: number;
   readonly clock: Clock;
   onAvailabilityChange(connection: ClientConnection): void;
+  /** Whether calls wait for a connection. */
+  hasWaitingCalls(): boolean;
   /** The socket is closed, or was never opened. May be called twice. */
   onClosed(socket: ClientSocket): void;
 }
@@ -60,6 +62,7 @@ export class ClientSocket {
 
   tick(nowMs: number): void {
     this.connection.tick(nowMs);
+    this.updateRef();
   }
 
   async #connect(): Promise<void> {
@@ -82,7 +85,7 @@ export class ClientSocket {
     socket.setNoDelay(true);
     socket.on('data', (chunk: Buffer) => {
       this.connection.receive(compactChunk(chunk), clock.monotonic());
-      this.#updateRef();
+      this.updateRef();
     });
     socket.on('drain', () => {
       this.connection.congested = false;
@@ -110,7 +113,7 @@ export class ClientSocket {
     if (connection.endedReason !== undefined) return this.#close(socket);
     // If the socket is full, `drain` ends the congestion.
     connection.congested = socket.writableNeedDrain && (connection.congested || socket.writableLength > 1024 * 1024);
-    this.#updateRef();
+    this.updateRef();
   }
 
   /** Pending output is written first. */
@@ -119,8 +122,10 @@ export class ClientSocket {
     this.#connectTimer.cancel();
     this.#closeTimer = this.#options.clock.after(CLOSE_GRACE_MS, () => socket.destroy());
     // The process must not exit before `close()` of the channel resolves.
-    this.#updateRef();
-    socket.end();
+    this.updateRef();
+    // A server that has sent nothing may not be reading either, and would not notice the end.
+    if (socket.bytesRead === 0) socket.destroy();
+    else socket.end();
   }
 
   #socketClosed(reason: string, cause?: unknown): void {
@@ -130,12 +135,15 @@ export class ClientSocket {
     else this.#socket.destroy();
   }
 
-  #updateRef(): void {
-    const held = this.connection.calls > 0 || !this.connection.settingsReceived || this.#closeTimer !== undefined;
+  /** Keeps the process alive while calls use the socket or wait for it. */
+  updateRef(): void {
+    if (this.#socket === undefined) return;
+    const isAwaited = !this.connection.settingsReceived && this.#options.hasWaitingCalls();
+    const held = this.connection.calls > 0 || isAwaited || this.#closeTimer !== undefined;
     if (held === this.#isRef) return;
     this.#isRef = held;
-    if (held) this.#socket!.ref();
-    else this.#socket!.unref();
+    if (held) this.#socket.ref();
+    else this.#socket.unref();
   }
 }
 
