@@ -21,6 +21,19 @@ export function isFromLearner({ message }: GrpcCallError): boolean {
   return message === NotSupportedForLearner.message;
 }
 
+/** The server is still joining or catching up, and has not processed the call. */
+export function isNotServingYet({ message }: GrpcCallError): boolean {
+  return message.startsWith('etcdserver: this member does not serve clients yet');
+}
+
+/** The proxy has taken back a call that was waiting for a handshake. The handshake goes on. */
+export class SlowHandshakeError extends GrpcCallError {
+  constructor(address: string) {
+    const details = `kontikid grpc-proxy: ${address} has not completed the handshake: it is starting or unreachable`;
+    super({ code: StatusCode.Unavailable, details }, true);
+  }
+}
+
 export function isWithoutLeader({ message }: GrpcCallError): boolean {
   return message === NoLeader.message;
 }

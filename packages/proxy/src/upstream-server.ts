@@ -1,10 +1,10 @@
 import type { CallInfo } from '@kontiki/grpc';
 import { type CallOptions, type ClientStream, GrpcCallError, type GrpcChannel } from '@kontiki/grpc/client';
 import type { Clock } from '@kontiki/std';
-import { isWithoutSpace, mayBeOfServer, unavailable } from './call-errors.js';
+import { isNotServingYet, isWithoutSpace, mayBeOfServer, SlowHandshakeError, unavailable } from './call-errors.js';
 import type { ProxiedEndpoint } from './endpoints.js';
 
-export type Channel = Pick<GrpcChannel, 'unary' | 'stream' | 'close'>;
+export type Channel = Pick<GrpcChannel, 'unary' | 'stream' | 'close'> & Partial<Pick<GrpcChannel, 'prepareConnection'>>;
 
 /** `unary`: is answered at once. `wait`: waits for a lock or an election. Each kind has connections of its own. */
 export type CallKind = 'unary' | 'wait' | 'stream';
@@ -28,6 +28,8 @@ const MAX_LONG_CALLS = 100;
 const MIN_CALL_MS = 200;
 /** Age from which a call that should be answered at once makes its server suspect. */
 const SLOW_CALL_MS = 1000;
+/** How long a call waits for a handshake, which a joining member delays for minutes, before it tries another server. */
+const HANDSHAKE_MS = 500;
 
 interface Connection {
   readonly channel: Channel;
@@ -42,6 +44,8 @@ interface OpenCall {
   readonly aborted: AbortController;
   /** The proxy has ended it, because it has given up the server. */
   isInterrupted: boolean;
+  /** The reason for that is a slow handshake. */
+  isHandshakeSlow?: boolean;
 }
 
 /** One of the servers behind a proxy: its connections, and the calls on them. */
@@ -150,7 +154,22 @@ export class UpstreamServer {
     const call = { kind, connection, startedMs, isRepeatable, aborted: new AbortController(), isInterrupted: false };
     connection.calls++;
     this.#calls.add(call);
+    this.#limitHandshake(call);
     return call;
+  }
+
+  #limitHandshake(call: OpenCall): void {
+    const handshake = call.connection.channel.prepareConnection?.();
+    if (handshake === undefined) return;
+    const timer = this.#clock.after(HANDSHAKE_MS, () => {
+      // A server that has answered on another connection is only busy.
+      if (call.aborted.signal.aborted || this.#connectionFor('unary').channel.prepareConnection?.() === undefined)
+        return;
+      call.isHandshakeSlow = true;
+      this.#interrupt(call);
+    });
+    const end = (): void => timer.cancel();
+    handshake.then(end, end);
   }
 
   #end(call: OpenCall): void {
@@ -173,8 +192,10 @@ export class UpstreamServer {
   }
 
   /** @returns the error for the caller */
-  #failed({ isInterrupted }: OpenCall, error: unknown): unknown {
+  #failed({ isInterrupted, isHandshakeSlow }: OpenCall, error: unknown): unknown {
     if (!(error instanceof GrpcCallError)) return error;
+    if (isHandshakeSlow && error.unsent) return new SlowHandshakeError(this.endpoint.address);
+    if (isNotServingYet(error)) return unavailable(error.message, true);
     if (isInterrupted) return unavailable(`${this.endpoint.address} does not serve clients`, error.unsent);
     if (mayBeOfServer(error)) this.#hasFailed = true;
     if (isWithoutSpace(error)) this.#lackOfSpace = error;

@@ -1,6 +1,6 @@
 import { StatusCode } from '@kontiki/grpc/client';
 import { lock, rpc } from '@kontiki/proto';
-import { EMPTY } from '@kontiki/std';
+import { Deferred, EMPTY } from '@kontiki/std';
 import { describe, expect, it } from 'vitest';
 import {
   callError,
@@ -12,10 +12,12 @@ import {
   NO_LEADER,
   NO_SPACE,
   REFUSED,
+  settled,
 } from './testing/fake-servers.js';
 
 const { range, put } = rpc.KVDefinition.methods;
 const TIMED_OUT = callError(StatusCode.Unavailable, 'etcdserver: request timed out');
+const JOINING = callError(StatusCode.Unavailable, 'etcdserver: this member does not serve clients yet (joining)');
 const current = ({ upstream }: FakeCluster): string => upstream.current.endpoint.address;
 const puts = ({ servers }: FakeCluster): number[] =>
   servers.map(({ calls }) => calls.filter((path) => path === put.path).length);
@@ -35,11 +37,42 @@ function start({ upstream }: FakeCluster, path: string, options = {}): () => str
   return () => outcome;
 }
 
+describe('a write that waits for a handshake', () => {
+  const pass = async ({ clock }: FakeCluster, durationMs: number): Promise<void> => {
+    for (let passedMs = 0; passedMs < durationMs; passedMs += 100) {
+      await clock.advance(100);
+      await settled();
+    }
+  };
+
+  it.each([
+    ['at once', 0],
+    ['late', 3000],
+  ])('is sent only to the server that completes its own %s', async (_, delayMs) => {
+    const cluster = fakeCluster();
+    const handshakes = cluster.servers.map(() => new Deferred<void>());
+    for (const [i, server] of cluster.servers.entries()) server.handshake = handshakes[i]!.promise;
+    const complete = (i: 0 | 1): Promise<void> => {
+      cluster.servers[i].handshake = undefined;
+      handshakes[i]!.resolve();
+      return pass(cluster, 3000);
+    };
+    const outcome = start(cluster, put.path);
+    await pass(cluster, delayMs);
+    await complete(1);
+    expect(outcome()).toBe('ok');
+    await complete(0);
+    expect(puts(cluster)).toEqual([0, 1, 0]);
+    expect(current(cluster)).toBe('1');
+  });
+});
+
 describe('a call goes to the next server', () => {
   it.each([
     ['a read', 'is lost', range.path, LOST],
     ['a read', 'has no leader', range.path, NO_LEADER],
     ['a write', 'refuses connections', put.path, REFUSED],
+    ['a write', 'is joining', put.path, JOINING],
     ['a write', 'is a learner', put.path, LEARNER],
   ])('if it is %s and the first one %s', async (_what, _why, path, error) => {
     const { upstream, servers } = fakeCluster();

@@ -2,7 +2,7 @@ import type { CallInfo } from '@kontiki/grpc';
 import { type CallOptions, GrpcCallError, StatusCode } from '@kontiki/grpc/client';
 import { election, health, lock, rpc } from '@kontiki/proto';
 import { type Clock, type Logger, pause, type Timer } from '@kontiki/std';
-import { isConnectionLost, isFromLearner, isWithoutLeader, unavailable } from './call-errors.js';
+import { isConnectionLost, isFromLearner, isWithoutLeader, SlowHandshakeError, unavailable } from './call-errors.js';
 import type { ProxiedEndpoint } from './endpoints.js';
 import { checkHealth, checkReading } from './probes.js';
 import { type Channel, type ServerCallOptions, UpstreamServer } from './upstream-server.js';
@@ -53,6 +53,8 @@ const CHECK_MS = 1000;
 const HEAD_START_MS = 500;
 /** Silence after which a server is taken for lost, with the calls that cannot be repeated. */
 const SILENCE_MS = 5000;
+/** How often a call goes round the servers while none answers and a handshake is still in progress. */
+const MAX_ROUNDS = 20;
 
 /** The headers of a client, as the server behind the proxy must get them. */
 export function metadataOf(call: Pick<CallInfo, 'metadata'>): Headers {
@@ -183,7 +185,8 @@ export class Upstream {
     return { timeoutMs: Math.max(1, deadlineMs - this.#options.clock.monotonic()) };
   }
 
-  async #callNext<T>(attempt: (server: UpstreamServer) => Promise<T>, isRead: boolean): Promise<T> {
+  async #callNext<T>(attempt: (server: UpstreamServer) => Promise<T>, isRead: boolean, round = 1): Promise<T> {
+    let isConnecting = false;
     const tried = new Set<UpstreamServer>();
     let answered: GrpcCallError | undefined;
     let lost = unavailable('it is stopping', true);
@@ -196,11 +199,13 @@ export class Upstream {
       } catch (error) {
         if (!(error instanceof GrpcCallError)) throw error;
         this.failed(server, error);
+        isConnecting ||= error instanceof SlowHandshakeError;
         if (isConnectionLost(error) && (error.unsent || isRead)) lost = error;
         else if (isFromLearner(error) || (isRead && isWithoutLeader(error))) answered = error;
         else throw error;
       }
     }
+    if (isConnecting && answered === undefined && round < MAX_ROUNDS) return this.#callNext(attempt, isRead, round + 1);
     throw answered ?? lost;
   }
 

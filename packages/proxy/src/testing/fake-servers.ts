@@ -79,6 +79,8 @@ export class FakeServer {
   readonly calls: string[] = [];
   readonly #streams: FakeStream[] = [];
   connections = 0;
+  /** While it is set, unary calls wait unsent, and streams get no response. */
+  handshake: Promise<void> | undefined;
 
   get streams(): readonly FakeStream[] {
     return this.#streams.filter(({ responses }) => !responses.isEnded);
@@ -101,11 +103,18 @@ export class FakeServer {
         if (this.state instanceof GrpcCallError) stream.responses.end(this.state);
         return stream.client;
       },
+      prepareConnection: () => this.handshake,
       close: async () => void this.connections--,
     };
   }
 
   #unary(clock: ManualClock, path: string, { signal, timeoutMs }: CallOptions = {}): Promise<Uint8Array> {
+    if (this.handshake !== undefined) {
+      return new Promise<void>((resolve, reject) => {
+        signal?.addEventListener('abort', () => reject(callError(StatusCode.Cancelled, CANCELLED.message, true)));
+        void this.handshake?.then(resolve);
+      }).then(() => this.#unary(clock, path));
+    }
     this.calls.push(path);
     const { state } = this;
     if (state instanceof GrpcCallError) return Promise.reject(state);
