@@ -16,3 +16,18 @@ it('a call ends with the connection, and does not wait for its member to return'
   closed.resolve(undefined);
   await expect(status).rejects.toThrow('the connection to a:1 has ended');
 });
+
+it('connects past a joining member, and does not wait for it again', async () => {
+  const client = { endpoints: ['joining:1', 'b:1'], stream: async () => ({ receive: () => new Deferred().promise }) };
+  const called: string[] = [];
+  const call = async (_method: unknown, _request: unknown, { endpoint }: { endpoint: string }): Promise<unknown> => {
+    called.push(endpoint);
+    if (endpoint === 'joining:1') throw new Error('context deadline exceeded');
+    return { header: { memberId: 1n } };
+  };
+  const metrics = async (endpoint: string) =>
+    new Map([['kontiki_server_client_gate{state="serving"}', Number(endpoint === 'b:1')]]);
+  const connection = await new ClusterSource({ client, call, metrics } as never).connect(new AbortController().signal);
+  await connection.processes();
+  expect(called).toEqual(['joining:1', 'b:1', 'b:1']);
+});

@@ -14,6 +14,8 @@ const { authStatus: AUTH_STATUS } = rpc.AuthDefinition.methods;
 /** The first key there can be, and as the end of a range: none. */
 const NUL = Uint8Array.of(0);
 const TIMEOUT_MS = 10_000;
+/** For the first call to a member, while there are others to try. One that is joining does not answer for minutes. */
+const FIRST_CALL_TIMEOUT_MS = 1_000;
 /** For each question to a member. A member that hangs delays a run by this much. */
 const PROCESS_TIMEOUT_MS = 5_000;
 const NO_PERMISSION = /permission denied|user name is empty/;
@@ -34,9 +36,22 @@ export class ClusterSource implements BackupSource {
   }
 
   async connect(signal: AbortSignal): Promise<SourceConnection> {
+    const { length } = this.#session.client.endpoints;
+    for (let tried = 0; length > 1 && tried < length; tried++) {
+      try {
+        return await this.#connectNext(signal, FIRST_CALL_TIMEOUT_MS);
+      } catch (error) {
+        // If all fail, the last attempt reports why.
+        if (error instanceof BackupError) throw error;
+      }
+    }
+    return this.#connectNext(signal, TIMEOUT_MS);
+  }
+
+  async #connectNext(signal: AbortSignal, timeoutMs: number): Promise<SourceConnection> {
     const { endpoints } = this.#session.client;
     const connection = new MemberConnection(this.#session, endpoints[this.#next++ % endpoints.length]!, signal);
-    await connection.open();
+    await connection.open(timeoutMs);
     return connection;
   }
 }
@@ -54,9 +69,9 @@ class MemberConnection implements SourceConnection {
   }
 
   /** The client connects again by itself. A stream without watchers, which ends with its connection, shows when it has. */
-  async open(): Promise<void> {
+  async open(timeoutMs: number): Promise<void> {
     // Unlike a stream, a call gives up on a member that does not answer, and renews its token. This one needs root.
-    await this.#call(rpc.AuthDefinition.methods.userList, {}).catch((cause: Error) => {
+    await this.#call(rpc.AuthDefinition.methods.userList, {}, timeoutMs).catch((cause: Error) => {
       if (!NO_PERMISSION.test(cause.message)) throw cause;
       const remedy = 'a backup needs a user with the role root: name it with --user';
       throw new BackupError('REFUSED', `${cause.message}: ${remedy}`, { cause });
@@ -82,6 +97,7 @@ class MemberConnection implements SourceConnection {
   /** Only the metrics tell one process of a member from the next. They are read around a call that needs a quorum. */
   async #processAt(endpoint: string): Promise<string | undefined> {
     const before = await this.#session.metrics(endpoint, PROCESS_TIMEOUT_MS);
+    if (before.get('kontiki_server_client_gate{state="serving"}') === 0) return undefined;
     const { header } = await this.#session.call(AUTH_STATUS, {}, { endpoint, timeoutMs: PROCESS_TIMEOUT_MS });
     const after = await this.#session.metrics(endpoint, PROCESS_TIMEOUT_MS);
     const id = header!.memberId.toString(16);
@@ -124,9 +140,10 @@ class MemberConnection implements SourceConnection {
   async #call<Request, Response>(
     method: MethodDefinition<Request, Response>,
     request: DeepPartial<Request>,
+    timeoutMs: number = TIMEOUT_MS,
   ): Promise<Response> {
     this.#signal.throwIfAborted();
-    const options = { timeoutMs: TIMEOUT_MS, endpoint: this.#endpoint, signal: this.#signal };
+    const options = { timeoutMs, endpoint: this.#endpoint, signal: this.#signal };
     const response = await this.#session.call(method, request, options).catch((error: unknown) => {
       this.#signal.throwIfAborted();
       rethrow(error);

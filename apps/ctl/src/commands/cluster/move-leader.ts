@@ -2,8 +2,8 @@ import { rpc } from '@kontiki/proto';
 import type { Run } from '../../command-line/command.js';
 import { badArguments } from '../../exit.js';
 import { parseUint64 } from '../../go/integer.js';
+import { Session } from '../../session/session.js';
 import { exitWith, prepare } from '../with-session.js';
-import { openEndpoint } from './endpoints.js';
 
 const { methods } = rpc.MaintenanceDefinition;
 
@@ -13,14 +13,19 @@ export const moveLeader: Run = async (invocation) => {
   if (args.length !== 1) throw badArguments('move-leader command needs 1 argument');
   const target = parseUint64(args[0]!, 16);
   if ('problem' in target) throw badArguments(target.problem);
-  const prepared = await prepare(invocation);
-  const { settings, limited, print } = prepared;
-  for (const endpoint of settings.endpoints) {
-    await using session = await openEndpoint(prepared, endpoint);
-    const { header, leader } = await session.call(methods.status, {}, limited).catch(exitWith());
-    if (header?.memberId !== leader) continue;
-    const response = await session.call(methods.moveLeader, { targetID: target.value }, limited).catch(exitWith());
-    return print.show('moveLeader', { from: leader, to: target.value, response });
-  }
-  throw badArguments(`no leader endpoint given at [${settings.endpoints.join(' ')}]`);
+  const { settings, log, limited, print } = await prepare(invocation);
+  await using session = await Session.open(settings, log);
+  const noLeader = badArguments(`no leader endpoint given at [${settings.endpoints.join(' ')}]`);
+  // All are asked at once, because some may not answer.
+  const answers = session.client.endpoints.map(async (endpoint) => {
+    const { header, leader } = await session.call(methods.status, {}, { ...limited, endpoint }).catch(exitWith());
+    if (header?.memberId !== leader) throw noLeader;
+    return { endpoint, leader };
+  });
+  const { endpoint, leader } = await Promise.any(answers).catch(({ errors }: AggregateError) => {
+    throw errors.find((error) => error !== noLeader) ?? noLeader;
+  });
+  const request = { targetID: target.value };
+  const response = await session.call(methods.moveLeader, request, { ...limited, endpoint }).catch(exitWith());
+  return print.show('moveLeader', { from: leader, to: target.value, response });
 };
