@@ -17,6 +17,7 @@ import { BACKUP_PATIENCE, backUpAndRestore } from './control-plane/backup.js';
 import { replaceCertificates } from './control-plane/certificates.js';
 import { exchangeMembers } from './control-plane/exchange.js';
 import { runControlPlane } from './control-plane/run.js';
+import { joinSlowly, SLOW_JOIN } from './control-plane/slow-join.js';
 import { outgrowMemory, SMALL_CONTAINERS } from './control-plane/small-containers.js';
 import { missingGo, runGoTests } from './go-test.js';
 import { PACKAGE_NAMES, type PackageName } from './packages.js';
@@ -35,6 +36,7 @@ const SCENARIOS = [
   'guide',
   'backup',
   'small-containers',
+  'slow-join',
   'certificates',
   'from-3.5',
   'from-3.6',
@@ -121,6 +123,7 @@ async function runScenario(name: Scenario): Promise<boolean> {
       if (name === 'certificates') await replaceCertificates(options);
       else if (name === 'backup') await runControlPlane({ ...options, ...BACKUP_PATIENCE }, backUpAndRestore);
       else if (name === 'small-containers') await runControlPlane({ ...options, ...SMALL_CONTAINERS }, outgrowMemory);
+      else if (name === 'slow-join') await runControlPlane({ ...options, ...SLOW_JOIN }, joinSlowly);
       else if (oldEtcd !== undefined) await runControlPlane({ ...options, oldEtcd }, exchangeMembers);
       else await runControlPlane(options);
     }

@@ -3,6 +3,9 @@ import { responseOf, type Store } from './store.js';
 import type { Traffic } from './traffic.js';
 import { FinalError, until } from './until.js';
 
+/** Hashing 500 MB takes minutes on a busy machine, and a member goes on with it after the call has timed out. */
+const HASH_MS = 600_000;
+
 /** Kills the leader with SIGKILL, and starts it again when the others accept writes. @returns how long that took, in ms */
 export async function killLeader(store: Store, traffic: Traffic): Promise<number> {
   await traffic.progress();
@@ -46,7 +49,9 @@ export async function compareHashes({ members }: Store): Promise<void> {
   // A compaction between two requests makes their hashes incomparable.
   const hashes = await until('all members have a hash of the same revisions', async () => {
     const { revision } = (await responseOf(members[0]!.client.maintenance.status({}))).header!;
-    const all = await Promise.all(members.map(({ client }) => responseOf(client.maintenance.hashKV({ revision }))));
+    const all = await Promise.all(
+      members.map(({ client }) => responseOf(client.maintenance.hashKV({ revision }, { timeoutMs: HASH_MS }))),
+    );
     return new Set(all.map(({ compactRevision }) => compactRevision)).size === 1 && all.map(({ hash }) => hash);
   });
   assert.equal(new Set(hashes).size, 1, `the members have different hashes: ${hashes.join(', ')}`);

@@ -1,4 +1,4 @@
-import { mkdirSync } from 'node:fs';
+import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import {
   Authority,
@@ -28,6 +28,10 @@ export interface StoreOptions extends ProgramOptions {
   readonly founders?: number;
   /** The memory limit of each member. Default: none. */
   readonly containerMebibytes?: number;
+  /** The user that the certificate names. Default: none. */
+  readonly commonName?: string;
+  /** Further flags of each member. */
+  readonly memberFlags?: readonly string[];
 }
 
 /** Paths of PEM files. The certificate serves on loopback, and is accepted as that of a client. */
@@ -39,7 +43,7 @@ export interface TlsFiles {
 
 export interface Member {
   readonly name: string;
-  /** Another one after {@link Store.exchange}. */
+  /** Another one after {@link Store.exchange} and {@link Store.replace}. */
   process: ServerProcess;
   readonly client: Client;
   readonly container: Container | undefined;
@@ -71,6 +75,8 @@ export class Store {
   readonly #options: StoreOptions;
   readonly #members: Member[] = [];
   readonly #ports: readonly number[];
+  /** The advertised peer URLs of members that have replaced another, by index. */
+  readonly #replacementUrls = new Map<number, string>();
   #proxyEndpoint: string | undefined;
 
   private constructor(
@@ -92,8 +98,9 @@ export class Store {
   /** Does not start it. */
   static async create(workspace: Workspace, options: StoreOptions): Promise<Store> {
     const authority = await Authority.create('control plane');
-    // Without a common name, which a proxy must not have: its clients would all be that user.
+    // By default without a common name, which a proxy must not have: its clients would all be that user.
     const identity = await authority.issue({
+      ...(options.commonName !== undefined && { commonName: options.commonName }),
       addresses: ['127.0.0.1'],
       names: ['localhost', 'kubernetes.default.svc'],
     });
@@ -140,6 +147,20 @@ export class Store {
     await member.process.stop();
     member.process = this.#createProcess(this.members.indexOf(member), generation, member.container);
     await member.process.startAgain();
+  }
+
+  /** Removes a member, and launches a new one with its ports and an empty directory. Does not wait until it serves. */
+  async replace(member: Member, advertisedPeerUrl: string): Promise<void> {
+    const { cluster } = this.members.find((other) => other !== member)!.client;
+    const { memberId } = (await responseOf(member.client.maintenance.status({}))).header!;
+    await until('the member is removed', () => responseOf(cluster.memberRemove({ ID: memberId })));
+    await member.process.stop();
+    rmSync(member.process.dataDirectory, { recursive: true });
+    await until('the cluster accepts a member', () => responseOf(cluster.memberAdd({ peerURLs: [advertisedPeerUrl] })));
+    const index = this.members.indexOf(member);
+    this.#replacementUrls.set(index, advertisedPeerUrl);
+    member.process = this.#createProcess(index, 'new', member.container);
+    member.process.launch();
   }
 
   async stop(): Promise<void> {
@@ -193,7 +214,8 @@ export class Store {
   #createProcess(index: number, generation: Generation, container: Container | undefined): ServerProcess {
     const { tls } = this;
     const { oldEtcd } = this.#options;
-    const peerUrl = (i: number): string => `https://127.0.0.1:${this.#ports[i]}`;
+    const peerUrl = (i: number): string => this.#replacementUrls.get(i) ?? `https://127.0.0.1:${this.#ports[i]}`;
+    const isFounder = index < (oldEtcd === undefined ? FOUNDERS : 1) && !this.#replacementUrls.has(index);
     const directory = join(this.#workspace.directory, nameOf(index));
     mkdirSync(directory, { recursive: true });
     return ServerProcess.ofMember({
@@ -203,14 +225,14 @@ export class Store {
       readyMs: PATIENCE_MS,
       tls: { ...tls, clients: tls },
       peerTls: tls,
-      flags: this.#flags,
+      flags: [...this.#flags, ...(this.#options.memberFlags ?? [])],
       member: {
         name: nameOf(index),
         peerPort: this.#ports[index]!,
         clientPort: this.#ports[MAX_MEMBERS + index]!,
         advertisedPeerUrl: peerUrl(index),
         initialCluster: () => this.members.map(({ name }, i) => `${name}=${peerUrl(i)}`).join(),
-        initialClusterState: () => (index < (oldEtcd === undefined ? FOUNDERS : 1) ? 'new' : 'existing'),
+        initialClusterState: () => (isFounder ? 'new' : 'existing'),
         directory,
       },
     });
