@@ -107,7 +107,7 @@ export function decodeKeyValue(bytes: Uint8Array): KeyValue {
 }
 
 /** @returns the length of a stored KeyValue as a field of a RangeResponse */
-export function kvFieldLength({ length }: Uint8Array): number {
+export function kvFieldLength({ length }: { readonly length: number }): number {
   return 1 + varintSize(length) + length;
 }
 

@@ -40,8 +40,9 @@ export { decodeRevision, encodeRevision, isTombstone } from './revision.js';
 export type { Scans } from './scans.js';
 export { MvccStore } from './store.js';
 export type { Compare } from './txn/compare.js';
+export type { MeasuredRange, MeasureOptions } from './txn/measure-range.js';
 export type { Selection } from './txn/plan.js';
-export type { MeasuredRange, MeasureOptions, RangeItem } from './txn/range-cursor.js';
+export type { RangeItem } from './txn/range-cursor.js';
 export type { Cursor, Steps } from './txn/steps.js';
 export {
   type DeleteOp,

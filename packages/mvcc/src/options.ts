@@ -31,6 +31,11 @@ export interface MvccOptions {
    * saved.
    */
   readonly attached?: () => Iterable<readonly [key: Key, lease: bigint]>;
+  /**
+   * Must return the lease of an existing key as of the last write: 0n for none, `undefined` if it is not known. With it,
+   * `keysOnly` ranges of `scan` and `planned` come from the index. Absent: they read the stored versions for their leases.
+   */
+  readonly leaseOf?: (key: Key) => bigint | undefined;
   /** The index is saved again after this many versions, or more if it is large. Default 100,000. */
   readonly indexSaveVersions?: number;
   /**

@@ -4,14 +4,9 @@ import { countOperations, type MvccMetrics } from './metrics.js';
 import { checkRange } from './range.js';
 import type { StoreState } from './store-state.js';
 import { TimeSlicer } from './time-slicer.js';
+import { type MeasuredRange, type MeasureOptions, measureRange } from './txn/measure-range.js';
 import { planRange, type Selection, selectionOf } from './txn/plan.js';
-import {
-  type MeasuredRange,
-  type MeasureOptions,
-  measureRange,
-  RangeCursor,
-  type RangeItem,
-} from './txn/range-cursor.js';
+import { RangeCursor, type RangeItem } from './txn/range-cursor.js';
 import { type Cursor, runInSlices, type Steps } from './txn/steps.js';
 import { isReadOnly, type PlannedTxnResult, planTxn, type Txn } from './txn/txn.js';
 import type { KeyRange, PauseRead, RangeOptions } from './types.js';
@@ -104,9 +99,19 @@ export class PlanReader {
     return measureRange(this.#state.versions, selection, options);
   }
 
-  /** @param options.packs  see {@link MeasureOptions} */
-  entries(selection: Selection, { packs }: Pick<MeasureOptions, 'packs'>): Cursor<RangeItem> {
-    return new RangeCursor(this.#state.versions, selection, packs);
+  /**
+   * @param options.packs  see {@link MeasureOptions}
+   * @param options.responseBytes  the length of the whole response: one that fits the caches fills them. Absent: it does not
+   */
+  entries(
+    selection: Selection,
+    {
+      packs,
+      responseBytes = Number.POSITIVE_INFINITY,
+    }: Pick<MeasureOptions, 'packs'> & { readonly responseBytes?: number | undefined },
+  ): Cursor<RangeItem> {
+    const { versions } = this.#state;
+    return new RangeCursor(versions, selection, packs, responseBytes <= versions.cacheBytes ? 0 : undefined);
   }
 
   events(planned: PlannedEvents): Cursor<EventItem> {

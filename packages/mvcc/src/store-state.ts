@@ -96,6 +96,8 @@ export class StoreState {
   /** Aborts the running compaction. Resolves when the backend is not used any more. No read may begin after this call. */
   async retire(): Promise<void> {
     this.#retired = true;
+    // It describes the new state from now on.
+    this.versions.leaseOf = undefined;
     if (this.#readers === 0) this.#released.resolve();
     await Promise.all([this.compactor.close(), this.indexSaver.stop(), this.#released.promise]);
   }
@@ -108,6 +110,7 @@ export function createStoreState(
   metrics: MvccMetrics,
 ): StoreState {
   const versions = new VersionReader(backend, restored, options.rangeCacheBytes);
+  versions.leaseOf = options.leaseOf;
   const pinned = new PinnedRevisions();
   const logger = options.logger ?? noopLogger;
   const indexSaver = new IndexSaver({

@@ -60,6 +60,14 @@ export interface File {
   /** Like `read`, but synchronous: it blocks the thread. For small reads only. */
   readNow(buffer: Uint8Array, position: number): number;
   /**
+   * Reads many ranges into `buffer`, one after another, faster than `read` would. Bytes beyond the end of the file become
+   * zeros. Optional.
+   * @param buffer  should be shared memory
+   * @param ranges  position and length of each
+   * @returns false if the caller must use `read` instead, which also reports errors
+   */
+  readRanges?(buffer: Uint8Array, ranges: readonly number[]): Promise<boolean>;
+  /**
    * Writes all chunks consecutively from `position`. If it fails, any part of them may have been written.
    * @returns undefined if the write is already complete
    */

@@ -89,6 +89,9 @@ export class DiskWatchdog {
       size: () => this.#track('fstat', path, file.size()),
       read: (buffer, position) => this.#track('read', path, file.read(buffer, position)),
       readNow: (buffer, position) => file.readNow(buffer, position),
+      ...(file.readRanges && {
+        readRanges: (buffer, ranges) => this.#track('read', path, file.readRanges!(buffer, ranges)),
+      }),
       write: (chunks, position) => {
         const writing = file.write(chunks, position);
         return writing && this.#track('write', path, writing);

@@ -53,9 +53,12 @@ export interface TablesOptions {
  */
 export async function openTables(options: TablesOptions): Promise<Tables> {
   const { leases, backend } = options;
+  /** Whether the table knows the lease of every key. */
+  let hasAllLeases = true;
   const attach = (key: string, lease: bigint): void => {
     if (leases.has(lease)) leases.attach(lease, key);
     else {
+      hasAllLeases = false;
       options.mvcc.logger?.warn('a key is attached to a lease that does not exist', {
         key: printable(fromLatin1(key)),
         lease: BigInt.asUintN(64, lease).toString(16),
@@ -69,6 +72,7 @@ export async function openTables(options: TablesOptions): Promise<Tables> {
     backend: backend.current,
     onAttached: attach,
     attached: () => leases.attached(),
+    leaseOf: (key) => leases.leaseOf(key) ?? (hasAllLeases ? 0n : undefined),
   });
   const alarms = new Alarms(new AlarmsTable(backend), loaded.alarms, options.onAlarm);
   const auth = new AuthState(new AuthTable(backend));

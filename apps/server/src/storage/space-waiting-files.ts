@@ -80,6 +80,7 @@ export class SpaceWaitingFiles {
       size: () => file.size(),
       read: (buffer, position) => file.read(buffer, position),
       readNow: (buffer, position) => file.readNow(buffer, position),
+      ...(file.readRanges && { readRanges: (buffer, ranges) => file.readRanges!(buffer, ranges) }),
       write: (chunks, position) => {
         const write = async (): Promise<void> => file.write(chunks, position);
         try {

@@ -77,6 +77,8 @@ export interface VersionLog {
   readPassing?(ordinal: number): Uint8Array | undefined;
   /** Like `read`, into one buffer: valid until the next call, or until the synchronous code ends. Optional. */
   readPassingNow?(ordinal: number): Uint8Array;
+  /** @returns the length of a stored KeyValue, if that is known without a read. Optional. */
+  lengthOf?(ordinal: number): number | undefined;
   /** @returns about how many bytes `fetch` reads for a version that is not in memory */
   fetchBytes?(ordinal: number): number;
   /**

@@ -14,13 +14,14 @@ export class Block {
   readonly #offset: number;
   readonly #first: number;
   /** Offset of each KeyValue in `bytes`. */
-  readonly starts: number[];
+  readonly starts: number[] = [];
+  /** In a block that was written: the offset of each of its frames in the extent. */
+  frameOffsets: number[] | undefined = undefined;
   /** Ordinal for each of `starts`; undefined as long as they are consecutive. */
   #ordinals: number[] | undefined;
 
-  constructor(bytes: Uint8Array, first: number, starts: number[] = []) {
+  constructor(bytes: Uint8Array, first: number) {
     this.bytes = bytes;
-    this.starts = starts;
     this.#buffer = bytes.buffer;
     this.#offset = bytes.byteOffset;
     this.#first = first;
@@ -37,7 +38,10 @@ export class Block {
 
   /** @returns the stored KeyValue; undefined if the block does not contain it */
   find(ordinal: number): Uint8Array | undefined {
-    const index = this.#ordinals === undefined ? ordinal - this.#first : indexOf(this.#ordinals, ordinal);
+    const index =
+      this.#ordinals === undefined
+        ? ordinal - this.#first
+        : searchOrdinal(this.#ordinals, ordinal, 0, this.#ordinals.length);
     const start = this.starts[index];
     if (start === undefined) return undefined;
     return new Uint8Array(this.#buffer, this.#offset + start, lengthAt(this.bytes, start));
@@ -48,12 +52,6 @@ export class Block {
     const last = this.starts.at(-1)!;
     return this.bytes.subarray(this.starts[0]! - SINGLE_VERSION_OVERHEAD, last + lengthAt(this.bytes, last));
   }
-}
-
-/** One of the `PassingBuffers`, with the extents that follow each other in it. */
-export interface PassingBuffer {
-  readonly bytes: Uint8Array;
-  readonly extents: readonly Extent[];
 }
 
 /** Some consecutive versions in a file, about 16 KiB. They are read together. */
@@ -75,8 +73,9 @@ export class Extent {
   block: Block | undefined = undefined;
   /** The block was read since the last eviction of the `ExtentCache`. */
   used = false;
-  /** Has its bytes for a large read. */
-  passing: PassingBuffer | undefined = undefined;
+  /** Contains its layout at `layoutAt`, if that is known: see extent-layout.ts. */
+  layout: Uint32Array | undefined = undefined;
+  layoutAt = 0;
 
   constructor(ordinal: number, main: number) {
     this.ordinal = ordinal;
@@ -123,20 +122,18 @@ export function checkFrames(bytes: Uint8Array, path: string, position: number, c
   }
 }
 
-/**
- * @param bytes  of the extent
- * @param starts  an empty array for the block to fill
- */
-export function createBlock(extent: Extent, bytes: Uint8Array, starts?: number[]): Block {
-  const block = new Block(bytes, extent.ordinal, starts);
+/** @param bytes  of the extent */
+export function createBlock(extent: Extent, bytes: Uint8Array): Block {
+  const block = new Block(bytes, extent.ordinal);
   const versions = new FileVersionCursor(bytes, 0, bytes.length);
   while (versions.next()) block.add(versions.ordinal, versions.start);
   return block;
 }
 
-function indexOf(ordinals: readonly number[], ordinal: number): number {
-  let low = 0;
-  let high = ordinals.length - 1;
+/** @returns the index of the ordinal among the ascending ones from `start` to `end`, or -1 */
+export function searchOrdinal(ordinals: ArrayLike<number>, ordinal: number, start: number, end: number): number {
+  let low = start;
+  let high = end - 1;
   while (low <= high) {
     const middle = (low + high) >>> 1;
     const found = ordinals[middle]!;

@@ -4,13 +4,15 @@ import { MvccError } from '../errors.js';
 import type { DroppedVersions } from './dropped-versions.js';
 import type { Extent } from './extent.js';
 import { ExtentCache } from './extent-cache.js';
+import { versionLength } from './extent-layout.js';
 import type { Checksum } from './frame.js';
 import { longVersionsOf } from './long-versions.js';
-import { PASSING_FETCH_BYTES, PassingBuffers } from './passing-buffers.js';
 import { acquireSegments, HistoryScan, type SegmentSnapshot, scanBounds } from './scan.js';
+import { ScatteredReader } from './scattered-reader.js';
 import type { Segment } from './segment.js';
 import { TailWriter } from './tail-writer.js';
 import { UncachedReader } from './uncached-reader.js';
+import { RING_OVERHEAD_BYTES, VersionRing } from './version-ring.js';
 
 /** The owner of the files. */
 export interface VersionLogHost {
@@ -31,9 +33,10 @@ const MAX_FETCH_VERSIONS = 4096;
 const MAX_READING_BYTES = 4 * 2 ** 20;
 /** What it reads must still be in the cache when it is used. */
 const FETCH_CACHE_SHARE = 1 / 16;
-/** The buffers of large reads take this share of the cache's size, but hold two values of the usual maximum. */
+/** The ring of large reads takes this share of the cache's size, but holds two values of the usual maximum. */
 const PASSING_SHARE = 1 / 8;
 const MIN_PASSING_BYTES = 4 * 2 ** 20;
+const MAX_PASSING_BYTES = 32 * 2 ** 20;
 
 /** All versions, in segments. New versions are appended to the last one. */
 export class FileVersionLog implements VersionLog {
@@ -41,7 +44,9 @@ export class FileVersionLog implements VersionLog {
   readonly #checksum: Checksum;
   readonly #cache: ExtentCache;
   readonly #uncached: UncachedReader;
-  readonly #passing: PassingBuffers;
+  readonly #ring: VersionRing;
+  readonly #scattered: ScatteredReader;
+  readonly #fillingRing = new Semaphore(1);
   readonly #maxFetchBytes: number;
   /** Extents that another thread is reading. */
   readonly #fetching = new Map<Extent, Promise<void>>();
@@ -62,7 +67,8 @@ export class FileVersionLog implements VersionLog {
     this.#next = next;
     this.#cache = new ExtentCache(cacheBytes);
     this.#uncached = new UncachedReader(checksum);
-    this.#passing = new PassingBuffers(Math.max(MIN_PASSING_BYTES, PASSING_SHARE * cacheBytes), checksum);
+    this.#ring = new VersionRing(Math.min(Math.max(MIN_PASSING_BYTES, PASSING_SHARE * cacheBytes), MAX_PASSING_BYTES));
+    this.#scattered = new ScatteredReader(checksum, (ordinal) => this.#segmentOf(ordinal));
     this.#maxFetchBytes = FETCH_CACHE_SHARE * cacheBytes;
     this.#checksum = checksum;
     this.#host = host;
@@ -170,26 +176,43 @@ export class FileVersionLog implements VersionLog {
     return this.#segmentOf(ordinal)?.extentOf(ordinal)?.bytes ?? 0;
   }
 
-  readPassing(ordinal: number): Uint8Array | undefined {
+  lengthOf(ordinal: number): number | undefined {
     const extent = this.#segmentOf(ordinal)?.extentOf(ordinal);
-    return extent && this.#passing.blockOf(extent)?.find(ordinal);
+    return extent && versionLength(extent, ordinal);
   }
 
-  async fetchPassing(ordinals: readonly number[], from: number): Promise<number> {
+  readPassing(ordinal: number): Uint8Array | undefined {
+    return this.#ring.find(ordinal);
+  }
+
+  fetchPassing(ordinals: readonly number[], from: number): Promise<number> {
+    return this.#fillingRing.run(async () => {
+      // The caller's synchronous code may still use versions of the ring.
+      await undefined;
+      return this.#fillRing(ordinals, from);
+    });
+  }
+
+  async #fillRing(ordinals: readonly number[], from: number): Promise<number> {
     this.#host.assertUsable();
-    const extents = new Map<Extent, Segment>();
-    const end = Math.min(ordinals.length, from + MAX_FETCH_VERSIONS);
+    const wanted: number[] = [];
+    /** Their versions have unknown lengths, which together are below the length of the extent. */
+    const withoutLayout = new Set<Extent>();
+    let bytes = 0;
     let at = from;
-    for (let bytes = 0; at < end && extents.size < MAX_FETCH_EXTENTS; at++) {
-      const segment = this.#segmentOf(ordinals[at]!);
-      const extent = segment?.extentOf(ordinals[at]!);
-      if (extent === undefined || extent.block !== undefined || extents.has(extent)) continue;
-      bytes += extent.bytes;
-      if (bytes > PASSING_FETCH_BYTES && extents.size > 0) break;
-      extents.set(extent, segment!);
+    for (; at < ordinals.length; at++) {
+      const ordinal = ordinals[at]!;
+      const extent = this.#segmentOf(ordinal)?.extentOf(ordinal);
+      if (extent === undefined || extent.block !== undefined) continue;
+      const length = versionLength(extent, ordinal);
+      const needed = RING_OVERHEAD_BYTES + (length ?? (withoutLayout.has(extent) ? 0 : extent.bytes));
+      if (bytes + needed > this.#ring.batchBytes && wanted.length > 0) break;
+      if (length === undefined) withoutLayout.add(extent);
+      bytes += needed;
+      wanted.push(ordinal);
     }
     try {
-      if (extents.size > 0) await this.#passing.fetch([...extents].sort(([a], [b]) => a.ordinal - b.ordinal));
+      if (wanted.length > 0) await this.#ring.fill(wanted, bytes, this.#scattered);
       return at;
     } catch (error) {
       this.#host.onReadError(error);
@@ -200,6 +223,7 @@ export class FileVersionLog implements VersionLog {
   clearCache(): void {
     this.#cache.clear();
     this.#uncached.clear();
+    for (const { layouts, extents } of this.#segments) layouts.clear(extents);
   }
 
   longVersions(): Iterable<readonly LongVersion[]> {
@@ -277,8 +301,11 @@ export class FileVersionLog implements VersionLog {
   onWritten(segment: Segment): void {
     const { extents } = segment;
     const end = segment === this.last ? this.#completeExtents : extents.length;
-    for (; segment.cachedExtents < end; segment.cachedExtents++)
-      this.#cache.addWritten(extents[segment.cachedExtents]!);
+    for (; segment.cachedExtents < end; segment.cachedExtents++) {
+      const extent = extents[segment.cachedExtents]!;
+      segment.layouts.recordWritten(extent);
+      this.#cache.addWritten(extent);
+    }
   }
 
   /** New versions are appended to this segment from now on. All frames must have been taken for the previous one. */

@@ -103,7 +103,10 @@ export async function rewrite(old: readonly Segment[], options: RewriteOptions):
     }
     await write(tail.takeFrames(segment.sizeBytes));
     // The last extent may still take more versions.
-    for (; releasedBlocks < extents.length - 1; releasedBlocks++) tail.releaseBlock(releasedBlocks);
+    for (; releasedBlocks < extents.length - 1; releasedBlocks++) {
+      segment.layouts.recordWritten(extents[releasedBlocks]!);
+      tail.releaseBlock(releasedBlocks);
+    }
   }
   if (extents.length > 0) extents[extents.length - 1]!.block = undefined;
   segment.cachedExtents = extents.length;

@@ -1,5 +1,6 @@
 import type { File, Semaphore } from '@kontiki/std';
 import { type Block, checkFrames, createBlock, type Extent, extentIndexOf } from './extent.js';
+import { LayoutRecorder } from './extent-layout.js';
 import type { Checksum } from './frame.js';
 import { OrdinalList } from './ordinal-list.js';
 import type { SegmentName } from './segment-name.js';
@@ -13,6 +14,7 @@ export class Segment {
   /** Set when the file is published; undefined if it could not be created. */
   file!: File;
   readonly extents: Extent[];
+  readonly layouts: LayoutRecorder = new LayoutRecorder();
   sizeBytes: number;
   /** Last segment: size of its initial content, up to its first commit. */
   initialBytes = 0;

@@ -80,6 +80,9 @@ export class TailWriter {
     let at = position;
     return frames.map(({ bytes, extent }) => {
       if (extent.position < 0) extent.position = at;
+      const block = extent.block!;
+      block.frameOffsets ??= [];
+      block.frameOffsets.push(at - extent.position);
       at += bytes.length;
       extent.bytes = at - extent.position;
       return bytes;

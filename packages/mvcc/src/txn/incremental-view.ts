@@ -1,5 +1,5 @@
-import { synchronous, toLatin1 } from '@kontiki/std';
-import { decodeKeyValue, withoutValue } from '../codec.js';
+import { synchronous } from '@kontiki/std';
+import { decodeKey, decodeKeyValue } from '../codec.js';
 import type { Leaf } from '../index/btree-node.js';
 import { ordinalAt } from '../index/key-index.js';
 import { checkRange } from '../range.js';
@@ -16,9 +16,10 @@ import type {
   RangeResult,
   VisitKey,
 } from '../types.js';
+import { measureRange } from './measure-range.js';
 import { type Plan, planRange, selectionOf } from './plan.js';
-import { measureRange } from './range-cursor.js';
-import { runInSlices } from './steps.js';
+import { RangeCursor } from './range-cursor.js';
+import { runInSlices, type Steps } from './steps.js';
 import type { VersionReader } from './version-reader.js';
 
 /** Entries processed between two checks of the time slice. */
@@ -80,33 +81,22 @@ export class IncrementalView {
   async part(range: KeyRange, { maxBytes, ...options }: RangePartOptions): Promise<RangePart> {
     checkRange(range);
     const plan = planRange(options, this.#revision, this.#oldest);
-    const maxEntries = Math.min(plan.limit, MAX_PART_ENTRIES);
+    const limit = Math.min(plan.limit, MAX_PART_ENTRIES);
+    // One more entry shows whether the range goes on.
+    const cursor = new RangeCursor(this.#source, selectionOf(range, { ...plan, limit: limit + 1 }), false, limit);
     const kvs: Uint8Array[] = [];
-    let bytes = 0;
-    let last: Uint8Array | undefined;
-    let hits: number[] = [];
-    let loaded = 0;
-    /** Not looked up in the index yet. */
-    let unread: KeyRange | null = range;
-    for (;;) {
-      if (loaded < hits.length) {
-        // There is at least one more entry.
-        if (kvs.length >= maxEntries || bytes >= maxBytes) break;
-        last = this.#source.loadCached(hits[loaded]!) ?? (await this.#fetch(hits, loaded));
-        loaded++;
-        const shown = plan.keysOnly ? withoutValue(last) : last;
-        bytes += shown.length;
-        if (kvs.push(shown) % STRIDE === 0) await this.#yieldIfDue();
-      } else if (unread !== null) {
-        hits = [];
-        loaded = 0;
-        unread = this.#source.index.collectStep(unread, plan.revision, Number.POSITIVE_INFINITY, false, hits, STRIDE);
-        await this.#yieldIfDue();
-      } else break;
+    function* read(): Steps<boolean> {
+      for (let bytes = 0; bytes < maxBytes && (yield* cursor.fill()); ) {
+        for (const kv of cursor.take(maxBytes - bytes) as Uint8Array[]) {
+          if (kvs.length === limit) return true;
+          kvs.push(kv);
+          bytes += kv.length;
+        }
+      }
+      return yield* cursor.nextBatch();
     }
-    const isComplete = last === undefined || loaded === hits.length;
-    const rest = isComplete ? undefined : { ...range, start: `${toLatin1(decodeKeyValue(last!).key)}\0` };
-    return { revision: this.#revision, kvs, rest };
+    const last = (await runInSlices(read(), this.#slices, this.#check)) ? kvs.at(-1) : undefined;
+    return { revision: this.#revision, kvs, rest: last && { ...range, start: `${decodeKey(last)}\0` } };
   }
 
   /** See `MvccStore.scan.keys`. */
@@ -168,14 +158,6 @@ export class IncrementalView {
     const steps = measureRange(this.#source, selectionOf(range, plan), options);
     const { kvs, more, count } = await runInSlices(steps, this.#slices, this.#check);
     return { revision: this.#revision, kvs: kvs!, more, count };
-  }
-
-  /** Waits without blocking for a version that is not in memory, and fetches the next ones with it. */
-  async #fetch(hits: readonly number[], at: number): Promise<Uint8Array> {
-    await this.#slices.waitFor(this.#source.fetch(hits, at));
-    this.#check();
-    // If it was evicted meanwhile, the system still has it in memory.
-    return this.#source.load(hits[at]!);
   }
 
   /** Yields to the event loop if the time slice is over. */

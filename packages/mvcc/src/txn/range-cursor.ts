@@ -1,8 +1,8 @@
-import { copy } from '@kontiki/std';
-import { kvFieldLength, withoutValue } from '../codec.js';
-import { packEntries } from '../encoded-leaf-cache.js';
+import { EMPTY } from '@kontiki/std';
+import { encodePut, kvFieldLength, withoutValue } from '../codec.js';
 import type { Leaf } from '../index/btree-node.js';
-import { ordinalAt } from '../index/key-index.js';
+import { countersAt, ordinalAt } from '../index/key-index.js';
+import { allocateInBlock } from '../short-lived-bytes.js';
 import type { KeyRange, KvFields } from '../types.js';
 import { INDEX_STRIDE, Matches } from './matches.js';
 import type { Selection } from './plan.js';
@@ -11,91 +11,25 @@ import type { Cursor, Steps } from './steps.js';
 import { VersionLoader } from './version-loader.js';
 import type { VersionReader } from './version-reader.js';
 
-/** Keys that one step counts one by one. */
-const COUNT_STRIDE = 4096;
-/** Entries that are packed together. */
-const PACKED_ENTRIES = 1024;
+/** A batch of a keys-only range ends when its entries have this length. */
+const BATCH_KEY_BYTES = 16 * 1024;
+/** Longer keys are read from the files, so that a batch stays small. */
+const MAX_INDEXED_KEY_BYTES = 1024;
 /** From this size of an entry on, it is worth a copy to be rid of its value. */
 const LARGE_BYTES = 1024;
 
 /** A stored KeyValue, or several as the fields of a RangeResponse. */
 export type RangeItem = Uint8Array | KvFields;
 
-/** Counts the entries that one or several measurements keep. */
-export interface HeldBytes {
-  heldBytes: number;
-}
-
-export interface MeasureOptions {
-  /** Whether consecutive entries may be packed, as the fields `kvs` of a RangeResponse. */
-  readonly packs: boolean;
-  readonly held: HeldBytes;
-  /** Once `held` has passed this size, no entries are kept. */
-  readonly maxHeldBytes: number;
-  /** Whether a read that fits the caches may fill them. Default true. */
-  readonly fillsCaches?: boolean | undefined;
-  /** How many ranges the response has. Each may fill only its share of the caches. Default 1. */
-  readonly ranges?: number;
-}
-
-export interface MeasuredRange {
-  readonly count: number;
-  readonly more: boolean;
-  /** The length of all entries, each as a field with a tag of one byte. */
-  readonly byteLength: number;
-  /** `undefined` if they were not kept. */
-  readonly kvs: readonly RangeItem[] | undefined;
-}
-
-/** Reads a selection once to find its length, and keeps its entries if they are few. Throws `CORRUPT`. */
-export function* measureRange(
-  source: VersionReader,
-  selection: Selection,
-  options: MeasureOptions,
-): Steps<MeasuredRange> {
-  const { packs, held, maxHeldBytes, fillsCaches = true, ranges = 1 } = options;
-  const { plan, revision, endOrdinal } = selection;
-  let count = 0;
-  for (let rest: KeyRange | null = selection.range; rest !== null; ) {
-    const step = source.index.countStep(rest, revision, COUNT_STRIDE, endOrdinal);
-    count += step.count;
-    rest = step.rest;
-    if (rest !== null) yield;
-  }
-  if (plan.countOnly || count === 0) return { count, more: false, byteLength: 0, kvs: [] };
-  const expectedEntries = fillsCaches ? ranges * Math.min(count, plan.limit) : undefined;
-  const cursor = new RangeCursor(source, selection, packs, expectedEntries);
-  const kvs: RangeItem[] = [];
-  let single: Uint8Array[] = [];
-  const pack = (): void => {
-    if (single.length === 0) return;
-    kvs.push(...(packs ? packEntries(single) : single));
-    single = [];
-  };
-  let byteLength = 0;
-  while (yield* cursor.fill()) {
-    for (let item = cursor.peek(); item !== undefined; item = cursor.peek()) {
-      const bytes = item instanceof Uint8Array ? kvFieldLength(item) : item.fields.length;
-      byteLength += bytes;
-      held.heldBytes += bytes;
-      if (held.heldBytes > maxHeldBytes) kvs.length = single.length = 0;
-      else if (!(item instanceof Uint8Array)) {
-        pack();
-        kvs.push(item);
-      } else if (single.push(cursor.mustCopy ? copy(item) : item) >= PACKED_ENTRIES) pack();
-      cursor.advance();
-    }
-    yield;
-  }
-  pack();
-  const more = (cursor.matchCount ?? count) > plan.limit;
-  return { count, more, byteLength, kvs: held.heldBytes > maxHeldBytes ? undefined : kvs };
+/** The length of an item in a response. */
+export function fieldLengthOf(item: RangeItem): number {
+  return item instanceof Uint8Array ? kvFieldLength(item) : item.fields.length;
 }
 
 /** The entries of a selection, in the order of the response. Its revision must stay pinned. */
 export class RangeCursor implements Cursor<RangeItem> {
   /** Whether the last entry from `peek` is in memory that is reused, or is a small part of a large value. */
-  mustCopy = false;
+  #mustCopy = false;
   readonly #source: VersionReader;
   readonly #selection: Selection;
   readonly #loader: VersionLoader;
@@ -106,8 +40,10 @@ export class RangeCursor implements Cursor<RangeItem> {
   #rest: KeyRange | null;
   /** Of the limit. */
   #remaining: number;
-  /** The current batch: ordinals, and parts of encoded leaves. */
-  #items: readonly (number | KvFields)[] = [];
+  /** The current batch: ordinals, and items that need no read. */
+  #items: readonly (number | RangeItem)[] = [];
+  /** Leaves of the batch that were read before, and are cached when their versions have been loaded. */
+  #uncachedLeaves: Leaf[] = [];
   #at = 0;
 
   /** @param expectedEntries  absent: the caches are used, but not filled */
@@ -129,11 +65,12 @@ export class RangeCursor implements Cursor<RangeItem> {
 
   peek(): RangeItem | undefined {
     const item = this.#items[this.#at];
+    this.#mustCopy = false;
     if (typeof item !== 'number') return item;
     const stored = this.#loader.peek(item);
     if (stored === undefined) return undefined;
     const { keysOnly } = this.#selection.plan;
-    this.mustCopy = this.#loader.isPassing || (keysOnly && stored.length >= LARGE_BYTES);
+    this.#mustCopy = this.#loader.isTransient || (keysOnly && stored.length >= LARGE_BYTES);
     return keysOnly ? withoutValue(stored) : stored;
   }
 
@@ -142,45 +79,123 @@ export class RangeCursor implements Cursor<RangeItem> {
   }
 
   *fill(): Steps<boolean> {
+    if (!(yield* this.nextBatch())) return false;
+    if (this.peek() !== undefined) return true;
+    yield* this.#loader.load(this.#ordinalsLeft(), 0);
+    if (this.#loader.fillsCaches)
+      for (const leaf of this.#uncachedLeaves) this.#source.encodedLeaves.get(leaf, leaf.width);
+    return true;
+  }
+
+  /** Looks up the next batch of entries if the current one is used up. @returns false at the end */
+  *nextBatch(): Steps<boolean> {
     while (this.#at === this.#items.length) {
       if (this.#rest === null) return false;
       yield;
       this.#items = this.#matches === undefined ? this.#nextInKeyOrder(this.#rest) : yield* this.#nextOf(this.#matches);
       this.#at = 0;
     }
-    if (this.peek() !== undefined) return true;
-    yield* this.#loader.load(
-      this.#items.slice(this.#at).filter((item) => typeof item === 'number'),
-      0,
-    );
     return true;
   }
 
-  #nextInKeyOrder(range: KeyRange): (number | KvFields)[] {
+  /** Takes the items that are loaded, until they have `maxBytes`. Unlike those of `peek`, they stay valid. */
+  take(maxBytes: number): RangeItem[] {
+    const items: RangeItem[] = [];
+    const transient: number[] = [];
+    for (let bytes = 0; bytes < maxBytes; this.#at++) {
+      const item = this.peek();
+      if (item === undefined) break;
+      if (this.#mustCopy) transient.push(items.length);
+      items.push(item);
+      bytes += item instanceof Uint8Array ? item.length : item.fields.length;
+    }
+    if (transient.length > 0) copyTogether(items as Uint8Array[], transient);
+    return items;
+  }
+
+  /** Whether the rest of the batch needs a read, and is known to be longer than `maxBytes` without one. */
+  isBatchLongerThan(maxBytes: number): boolean {
+    if (this.#selection.plan.keysOnly || maxBytes === Number.POSITIVE_INFINITY || this.peek() !== undefined)
+      return false;
+    const { history } = this.#source;
+    return this.#ordinalsLeft().reduce((sum, ordinal) => sum + (history.lengthOf?.(ordinal) ?? 0), 0) > maxBytes;
+  }
+
+  /** Skips the rest of the batch, and reads only versions of unknown length. @returns its length in a response */
+  *skipBatch(): Steps<number> {
+    const loader = this.#loader;
+    loader.stopFillingCaches();
+    const { keysOnly } = this.#selection.plan;
+    const lengthOf = (ordinal: number): number | undefined => {
+      if (!keysOnly) return loader.lengthOf(ordinal);
+      const stored = loader.peek(ordinal);
+      return stored && withoutValue(stored).length;
+    };
+    let bytes = 0;
+    let items = this.#items.slice(this.#at);
+    this.#at = this.#items.length;
+    for (;;) {
+      const unknown: number[] = [];
+      for (const item of items) {
+        const length = typeof item === 'number' ? lengthOf(item) : undefined;
+        if (typeof item !== 'number') bytes += fieldLengthOf(item);
+        else if (length === undefined) unknown.push(item);
+        else bytes += kvFieldLength({ length });
+      }
+      if (unknown.length === 0) return bytes;
+      yield* loader.load(unknown, 0);
+      items = unknown;
+    }
+  }
+
+  #ordinalsLeft(): number[] {
+    return this.#items.slice(this.#at).filter((item) => typeof item === 'number');
+  }
+
+  /** Encodes the entry that `ordinalAt` has just found, without its value. @returns `undefined` if it must be read */
+  #keyFromIndex(leaf: Leaf, at: number): Uint8Array | undefined {
+    const { createRevision, modRevision, version } = countersAt(leaf, at);
+    const key = leaf.keyAt(at)!;
+    // Counters and lease are known only for the newest version of a key.
+    const lease = version === 0 || key.length > MAX_INDEXED_KEY_BYTES ? undefined : this.#source.leaseOf?.(key);
+    if (lease === undefined) return undefined;
+    return encodePut(key, createRevision, modRevision, version, EMPTY, lease, allocateInBlock);
+  }
+
+  #nextInKeyOrder(range: KeyRange): (number | RangeItem)[] {
     const { plan, revision, endOrdinal } = this.#selection;
-    const { backwards } = plan;
+    const { backwards, keysOnly } = plan;
     const { index, encodedLeaves } = this.#source;
-    const items: (number | KvFields)[] = [];
+    const items: (number | RangeItem)[] = [];
+    const stride = Math.max(INDEX_STRIDE, this.#loader.readAhead);
     let remaining = this.#remaining;
     let visited = 0;
+    let keyBytes = 0;
+    this.#uncachedLeaves = [];
     const visit = (leaf: Leaf, from: number, to: number): boolean => {
       // Encoded leaves have the newest versions. Wanting none of them takes a leaf only if it is cached already.
-      const wanted = this.#loader.isPassing ? 0 : Math.min(to - from, remaining);
-      const encoded = this.#usesLeaves && leaf.newest <= revision ? encodedLeaves.get(leaf, wanted) : undefined;
+      const wanted = this.#loader.fillsCaches ? Math.min(to - from, remaining) : 0;
+      const isCacheable = this.#usesLeaves && leaf.newest <= revision;
+      const wasRead = leaf.encoded !== undefined;
+      const encoded = isCacheable ? encodedLeaves.get(leaf, wanted) : undefined;
+      if (isCacheable && wasRead && encoded === undefined && wanted > 0) this.#uncachedLeaves.push(leaf);
       if (encoded !== undefined) {
         const slice = encoded.slice(from, to, remaining);
         if (slice.count > 0) items.push(slice.kvs);
         remaining -= slice.count;
       } else {
         for (let i = from; i < to && remaining > 0; i++) {
-          const ordinal = ordinalAt(leaf, backwards ? from + to - 1 - i : i, revision, endOrdinal);
+          const at = backwards ? from + to - 1 - i : i;
+          const ordinal = ordinalAt(leaf, at, revision, endOrdinal);
           if (ordinal < 0) continue;
-          items.push(ordinal);
+          const key = keysOnly ? this.#keyFromIndex(leaf, at) : undefined;
+          items.push(key ?? ordinal);
+          keyBytes += key?.length ?? 0;
           remaining--;
         }
       }
       visited += to - from;
-      return remaining > 0 && visited < INDEX_STRIDE;
+      return remaining > 0 && visited < stride && keyBytes < BATCH_KEY_BYTES;
     };
     const rest = index.leavesStep(range, revision, visit, backwards);
     this.#rest = remaining > 0 ? rest : null;
@@ -201,5 +216,15 @@ export class RangeCursor implements Cursor<RangeItem> {
     const ordinals = next?.slice(0, this.#remaining).map(({ ordinal }) => ordinal) ?? [];
     this.#remaining -= ordinals.length;
     return ordinals;
+  }
+}
+
+/** Replaces the items at these indexes by copies that share one buffer. */
+function copyTogether(items: Uint8Array[], indexes: readonly number[]): void {
+  const buffer = new Uint8Array(indexes.reduce((sum, index) => sum + items[index]!.length, 0));
+  let at = 0;
+  for (const index of indexes) {
+    buffer.set(items[index]!, at);
+    items[index] = buffer.subarray(at, (at += items[index]!.length));
   }
 }

@@ -1,40 +1,62 @@
 import type { Steps } from './steps.js';
 import type { VersionReader } from './version-reader.js';
 
+/** A read that lacks at most this many versions loads them into the value cache, with their neighbours in the files. */
+const MAX_CACHED_VERSIONS = 128;
+/** The number of versions in one fetch. The more it has, the more small ones share a read. */
+const READ_AHEAD = { first: 512, max: 8192 };
+
 /**
- * Loads the versions of one read. A read that is larger than the caches goes past them: it would only evict what others
- * need, and turn all that it reads into garbage.
+ * Loads the versions of one read. Larger reads bypass the value cache: their keys were mostly written at different
+ * times, so they would fill it with neighbours that nobody needs.
  */
 export class VersionLoader {
+  /** Whether the last result of `peek` or `load` is valid only until the synchronous code ends. */
+  isTransient = false;
   readonly #source: VersionReader;
   readonly #expectedVersions: number;
-  #isPassing: boolean;
+  #fillsCaches: boolean;
+  #bypassesValueCache = false;
   #loadedVersions = 0;
   #loadedBytes = 0;
+  #readAhead = READ_AHEAD.first;
   /** The versions of the last fetch. */
   #fetched: readonly number[] = [];
-  /** A version that was evicted between its fetch and its use. Each use reads it again, so that a waiting read holds no value. */
+  /** A version that was evicted before its fetch had returned. Each use reads it again, so that a waiting read holds no value. */
   #evicted: number | undefined;
 
   /** @param expectedVersions  how many will be loaded; absent: the caches are never filled */
   constructor(source: VersionReader, expectedVersions?: number) {
     this.#source = source;
     this.#expectedVersions = expectedVersions ?? 0;
-    this.#isPassing = expectedVersions === undefined;
+    this.#fillsCaches = expectedVersions !== undefined;
   }
 
-  /** Whether the read goes past the caches. Loaded bytes are then valid only until the synchronous code ends. */
-  get isPassing(): boolean {
-    return this.#isPassing;
+  /** False for a read that is larger than the caches. */
+  get fillsCaches(): boolean {
+    return this.#fillsCaches;
+  }
+
+  /** How many versions the next fetch should be given. */
+  get readAhead(): number {
+    return this.#readAhead;
+  }
+
+  stopFillingCaches(): void {
+    this.#fillsCaches = false;
+  }
+
+  /** @returns `undefined` if the version must be loaded to find its length */
+  lengthOf(ordinal: number): number | undefined {
+    return this.#source.history.lengthOf?.(ordinal) ?? this.peek(ordinal)?.length;
   }
 
   /** Throws `CORRUPT`. @returns `undefined` if the version must be loaded first */
   peek(ordinal: number): Uint8Array | undefined {
     const source = this.#source;
-    const bytes =
-      source.loadCached(ordinal) ??
-      (this.#isPassing ? source.history.readPassing?.(ordinal) : undefined) ??
-      (this.#evicted === ordinal ? this.#readNow(ordinal) : undefined);
+    let bytes = source.loadCached(ordinal);
+    this.isTransient = bytes === undefined;
+    bytes ??= source.history.readPassing?.(ordinal) ?? (this.#evicted === ordinal ? this.#readNow(ordinal) : undefined);
     if (bytes === undefined) return undefined;
     this.#loadedVersions++;
     this.#loadedBytes += bytes.length;
@@ -44,12 +66,12 @@ export class VersionLoader {
   /** Loads `ordinals[at]`, and fetches the next ones with it. {@link peek} then returns it, too. Throws `CORRUPT`. */
   *load(ordinals: readonly number[], at: number): Steps<Uint8Array> {
     const ordinal = ordinals[at]!;
-    // What other reads have evicted is not fetched again, since they could evict it again. The system still has it in memory.
-    yield this.#fetched.includes(ordinal) ? undefined : () => this.#fetch(ordinals, at);
+    yield () => this.#fetch(ordinals, at);
     const fetched = this.peek(ordinal);
     if (fetched !== undefined) return fetched;
+    // Other reads could evict it again. The system has it in memory now.
     this.#evicted = ordinal;
-    this.#isPassing = true;
+    this.#fillsCaches = false;
     return this.#readNow(ordinal);
   }
 
@@ -65,9 +87,15 @@ export class VersionLoader {
 
   async #fetch(ordinals: readonly number[], from: number): Promise<void> {
     const source = this.#source;
+    // If other reads have evicted the rest of the last fetch, this one asks only for as much as was used of it.
+    const used = this.#fetched.indexOf(ordinals[from]!);
+    const grown = Math.min(Math.max(this.#readAhead, 2 * this.#fetched.length), READ_AHEAD.max);
+    this.#readAhead = used < 0 ? grown : Math.max(1, used);
     const expectedBytes = (this.#loadedBytes / Math.max(1, this.#loadedVersions)) * this.#expectedVersions;
-    this.#isPassing ||= expectedBytes > source.cacheBytes;
-    const passing = this.#isPassing ? source.history.fetchPassing?.(ordinals, from) : undefined;
-    this.#fetched = ordinals.slice(from, await (passing ?? source.fetch(ordinals, from)));
+    this.#fillsCaches &&= expectedBytes <= source.cacheBytes;
+    this.#bypassesValueCache ||= !this.#fillsCaches || ordinals.length - from > MAX_CACHED_VERSIONS;
+    const wanted = ordinals.slice(from, from + this.#readAhead);
+    const passing = this.#bypassesValueCache ? source.history.fetchPassing?.(wanted, 0) : undefined;
+    this.#fetched = wanted.slice(0, await (passing ?? source.fetch(wanted, 0)));
   }
 }

@@ -1,6 +1,7 @@
 import type { Backend, VersionLog } from '../backend/backend.js';
 import { DEFAULT_CACHE_BYTES, EncodedLeafCache } from '../encoded-leaf-cache.js';
 import type { KeyIndex } from '../index/key-index.js';
+import type { Key } from '../types.js';
 import type { VersionSource } from './view.js';
 
 /** Reads versions: their ordinals from the index, their bytes from the log. */
@@ -11,6 +12,8 @@ export class VersionReader implements VersionSource {
   readonly encodedLeaves: EncodedLeafCache;
   /** Larger reads do not fill the caches. */
   readonly cacheBytes: number;
+  /** See `MvccOptions.leaseOf`. */
+  leaseOf: ((key: Key) => bigint | undefined) | undefined;
 
   constructor(
     { history }: Backend,
@@ -21,7 +24,10 @@ export class VersionReader implements VersionSource {
     this.cacheBytes = cacheBytes;
     this.index = state.index;
     this.compactedRevision = state.compactedRevision;
-    this.encodedLeaves = new EncodedLeafCache((ordinal) => this.loadCached(ordinal), cacheBytes);
+    this.encodedLeaves = new EncodedLeafCache(
+      (ordinal) => this.loadCached(ordinal) ?? history.readPassing?.(ordinal),
+      cacheBytes,
+    );
   }
 
   load(ordinal: number): Uint8Array {

@@ -1,6 +1,7 @@
-import { type Allocate, encodeDeleted } from '../codec.js';
+import { encodeDeleted } from '../codec.js';
 import type { Leaf } from '../index/btree-node.js';
 import { isDeletedBetween, ordinalAt } from '../index/key-index.js';
+import { allocateInBlock } from '../short-lived-bytes.js';
 import { overlapOf } from '../txn/delete-runs.js';
 import { INDEX_STRIDE } from '../txn/matches.js';
 import type { Cursor, Steps } from '../txn/steps.js';
@@ -27,19 +28,6 @@ interface StoredPut extends Pick<PlannedChange, 'key' | 'isCreation'> {
 const NO_VERSION = -1;
 /** A batch of deletes ends when its keys have this length. */
 const BATCH_KEY_BYTES = 64 * 1024;
-
-const BLOCK_BYTES = 8 * 1024;
-
-let block = new ArrayBuffer(0);
-let blockAt = 0;
-
-/** For bytes that are soon garbage. A buffer for each event would take half of the time of sending it. */
-const allocateInBlock: Allocate = (length) => {
-  if (length > BLOCK_BYTES / 4) return new Uint8Array(length);
-  if (blockAt + length > block.byteLength) [block, blockAt] = [new ArrayBuffer(BLOCK_BYTES), 0];
-  blockAt += length;
-  return new Uint8Array(block, blockAt - length, length);
-};
 
 /** The events of a plan, in order. Its `oldestRevision` must stay pinned. */
 export class EventCursor implements Cursor<EventItem> {

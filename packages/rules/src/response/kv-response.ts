@@ -1,6 +1,6 @@
 /*
  * The responses of the KV service, from plans of the store. One pass finds their length. If they are small, that pass
- * keeps the entries; otherwise they are read again while they are sent.
+ * reads the entries; otherwise they are read while they are sent.
  */
 import type { MeasuredRange, OpOutcome, PlanReader, RangeItem, Selection, Steps } from '@kontiki/mvcc';
 import {
@@ -55,7 +55,7 @@ export function* measureResponse(outcome: KvOutcome, options: KvResponseOptions)
   const { parts, byteLength, isWhole } = builder;
   if (!isWhole)
     return new PlannedMessage(
-      parts.map((part) => toPiece(part, options.reader)),
+      parts.map((part) => toPiece(part, options.reader, options.fillsCaches === false ? undefined : byteLength)),
       summary,
     );
   if (outcome.kind !== 'range') return new WholeResponse(parts, byteLength, summary);
@@ -169,7 +169,7 @@ class ResponseBuilder {
   }
 }
 
-function toPiece(part: Part, reader: PlanReader): Piece {
+function toPiece(part: Part, reader: PlanReader, responseBytes: number | undefined): Piece {
   if (part instanceof Uint8Array) return part;
   if ('value' in part) {
     const bytes = new Uint8Array(bytesFieldBytes(part.value) - part.value);
@@ -181,7 +181,8 @@ function toPiece(part: Part, reader: PlanReader): Piece {
   if (byteLength === 0) return EMPTY;
   const fields: StoredFields<RangeItem> = {
     byteLength,
-    open: () => reader.entries(selection, { packs: tag === RangeResponseTag.kvs }),
+    open: () =>
+      reader.entries(selection, tag === RangeResponseTag.kvs ? { packs: true, responseBytes } : { packs: false }),
     encode: (item, chunk: ChunkWriter) =>
       item instanceof Uint8Array ? chunk.field(tag, item) : chunk.bytes(item.fields),
   };

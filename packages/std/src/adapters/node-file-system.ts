@@ -6,6 +6,7 @@ import { Deferred } from '../deferred.js';
 import type { File, FileSystem } from '../file-system.js';
 import { lockDirectory } from './node-directory-lock.js';
 import { availableBytes } from './node-free-space.js';
+import { readInThread } from './reader-thread.js';
 
 /**
  * Creates a directory with its parents, for its owner only. Node's own `recursive` never ends where the system refuses a new
@@ -140,6 +141,12 @@ export class NodeFile implements File {
       filled += bytesRead;
     }
     return filled;
+  }
+
+  async readRanges(buffer: Uint8Array, ranges: readonly number[]): Promise<boolean> {
+    if (!(buffer.buffer instanceof SharedArrayBuffer)) return false;
+    this.#calls++;
+    return readInThread({ fd: this.#handle.fd, buffer, ranges }).finally(() => this.#callEnded());
   }
 
   readNow(buffer: Uint8Array, position: number): number {

@@ -1,0 +1,89 @@
+import { packEntries } from '../encoded-leaf-cache.js';
+import type { KeyRange } from '../types.js';
+import type { Selection } from './plan.js';
+import { fieldLengthOf, RangeCursor, type RangeItem } from './range-cursor.js';
+import type { Steps } from './steps.js';
+import type { VersionReader } from './version-reader.js';
+
+/** Keys that one step counts one by one. */
+const COUNT_STRIDE = 4096;
+/** Entries that are packed together. */
+const PACKED_ENTRIES = 1024;
+
+/** Counts the entries that one or several measurements keep. */
+export interface HeldBytes {
+  heldBytes: number;
+}
+
+export interface MeasureOptions {
+  /** Whether consecutive entries may be packed, as the fields `kvs` of a RangeResponse. */
+  readonly packs: boolean;
+  readonly held: HeldBytes;
+  /** Once `held` has passed this size, no entries are kept. */
+  readonly maxHeldBytes: number;
+  /** Whether a read that fits the caches may fill them. Default true. */
+  readonly fillsCaches?: boolean | undefined;
+  /** How many ranges the response has. Each may fill only its share of the caches. Default 1. */
+  readonly ranges?: number;
+}
+
+export interface MeasuredRange {
+  readonly count: number;
+  readonly more: boolean;
+  /** The length of all entries, each as a field with a tag of one byte. */
+  readonly byteLength: number;
+  /** `undefined` if they were not kept. */
+  readonly kvs: readonly RangeItem[] | undefined;
+}
+
+/** Finds the length of a selection. Its entries are read and kept only if they are few. Throws `CORRUPT`. */
+export function* measureRange(
+  source: VersionReader,
+  selection: Selection,
+  options: MeasureOptions,
+): Steps<MeasuredRange> {
+  const { packs, held, maxHeldBytes, fillsCaches = true, ranges = 1 } = options;
+  const { plan, revision, endOrdinal } = selection;
+  let count = 0;
+  for (let rest: KeyRange | null = selection.range; rest !== null; ) {
+    const step = source.index.countStep(rest, revision, COUNT_STRIDE, endOrdinal);
+    count += step.count;
+    rest = step.rest;
+    if (rest !== null) yield;
+  }
+  if (plan.countOnly || count === 0) return { count, more: false, byteLength: 0, kvs: [] };
+  const expectedEntries = fillsCaches ? ranges * Math.min(count, plan.limit) : undefined;
+  const cursor = new RangeCursor(source, selection, packs, expectedEntries);
+  const kvs: RangeItem[] = [];
+  let single: Uint8Array[] = [];
+  const pack = (): void => {
+    if (single.length === 0) return;
+    kvs.push(...(packs ? packEntries(single) : single));
+    single = [];
+  };
+  let byteLength = 0;
+  const add = (bytes: number): void => {
+    byteLength += bytes;
+    held.heldBytes += bytes;
+  };
+  while (yield* cursor.nextBatch()) {
+    const roomBytes = maxHeldBytes - held.heldBytes;
+    if (roomBytes < 0 || cursor.isBatchLongerThan(roomBytes)) {
+      kvs.length = single.length = 0;
+      add(yield* cursor.skipBatch());
+      continue;
+    }
+    yield* cursor.fill();
+    for (const item of cursor.take(roomBytes + 1)) {
+      add(fieldLengthOf(item));
+      if (!(item instanceof Uint8Array)) {
+        pack();
+        kvs.push(item);
+      } else if (single.push(item) >= PACKED_ENTRIES) pack();
+    }
+    yield;
+  }
+  pack();
+  const more = (cursor.matchCount ?? count) > plan.limit;
+  return { count, more, byteLength, kvs: held.heldBytes > maxHeldBytes ? undefined : kvs };
+}
