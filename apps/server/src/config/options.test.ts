@@ -82,7 +82,7 @@ describe('defaults', () => {
         maxRequestBytes: 1_572_864,
         maxConcurrentStreams: 4_294_967_295,
         keepsArrivalOrder: false,
-        floodPauseMs: 3,
+        floodPauseMs: 0,
         grpcKeepAlive: { intervalMs: 7_200_000, timeoutMs: 20_000 },
         grpcMinPingIntervalMs: 5000,
         requestTimeoutMs: 7000,

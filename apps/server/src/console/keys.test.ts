@@ -32,8 +32,7 @@ async function handlerOf(
   return consoleKeysHandler({
     methods: new Map([[rpc.KVDefinition.methods.range.path, range]]),
     store,
-    tables: { run: (_client, read) => read(pause) },
-    searches: { run: (_client, read) => read(async () => {}) },
+    scheduler: { run: (_client, read) => read(pause) },
     clock: { monotonic: () => (now += msPerKey) },
   });
 }

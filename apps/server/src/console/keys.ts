@@ -17,8 +17,7 @@ export interface ConsoleKeysPorts {
   readonly methods: ReadonlyMap<string, Method>;
   readonly store: Pick<MvccStore, 'scan'>;
   /** Clients take turns with these reads and all others. */
-  readonly tables: Pick<RangeScheduler, 'run'>;
-  readonly searches: Pick<RangeScheduler, 'run'>;
+  readonly scheduler: Pick<RangeScheduler, 'run'>;
   readonly clock: Pick<Clock, 'monotonic'>;
 }
 
@@ -104,7 +103,7 @@ function countRange(
 
 /** @returns the page as JSON */
 async function readPage(
-  { store, tables, searches, clock }: ConsoleKeysPorts,
+  { store, scheduler, clock }: ConsoleKeysPorts,
   { peer, signal }: HttpRequest,
   query: KeysQuery,
   { key, rangeEnd }: Pick<rpc.RangeRequest, 'key' | 'rangeEnd'>,
@@ -135,7 +134,7 @@ async function readPage(
   };
   const options = { revision: query.revision };
   const range = fromEtcd(key, rangeEnd);
-  return (find === '' ? tables : searches).run(peer, async (pause) => {
+  return scheduler.run(peer, async (pause) => {
     await store.scan.keys(range, visit, options, signal, pause);
     const json = toJson(
       await addDetails(page, range, query, (reads, take) => store.scan.ranges(reads, take, options, signal, pause)),

@@ -30,6 +30,8 @@ export interface GatewayOptions extends Pick<JsonConverterOptions, 'freeBytes'> 
   /** Whether gRPC clients are authenticated by certificate. The gateway does not support that and rejects such requests. */
   readonly authenticatesByCertificate: () => boolean;
   readonly clock: Clock;
+  /** See `JsonConverterOptions`. */
+  readonly nextIteration?: (callback: () => void) => void;
 }
 
 type Unary = Extract<Method, { kind: 'unary' }>;
@@ -65,6 +67,7 @@ class Gateway {
   constructor(options: GatewayOptions) {
     this.#options = options;
     this.#converter = new JsonConverter(options.clock, {
+      nextIteration: options.nextIteration,
       ...options,
       maxChunkBytes: options.maxWholeBytes * STREAM_SHARE,
     });

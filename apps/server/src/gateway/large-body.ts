@@ -17,6 +17,8 @@ export interface JsonConverterOptions {
   readonly maxChunkBytes?: number;
   /** What is left of the budget. Absent: there is none. */
   freeBytes?(): number;
+  /** Calls back in the next event-loop iteration. Default: a timer, which takes a millisecond. */
+  readonly nextIteration?: ((callback: () => void) => void) | undefined;
 }
 
 /**
@@ -30,11 +32,18 @@ export class JsonConverter {
   readonly #clock: Clock;
   readonly #chunkBytes: number;
   readonly #freeBytes: () => number;
+  readonly #nextIteration: (callback: () => void) => void;
+  /** Pauses for memory add up until they are as long as the shortest timer. */
+  #owedMs = 0;
   /** Converted since the last pause. */
   #turnBytes: number = CHUNK_BYTES;
 
-  constructor(clock: Clock, { maxChunkBytes = CHUNK_BYTES, freeBytes = () => Infinity }: JsonConverterOptions = {}) {
+  constructor(
+    clock: Clock,
+    { maxChunkBytes = CHUNK_BYTES, freeBytes = () => Infinity, nextIteration }: JsonConverterOptions = {},
+  ) {
     this.#freeBytes = freeBytes;
+    this.#nextIteration = nextIteration ?? ((callback) => void clock.after(0, callback));
     this.#clock = clock;
     this.#chunkBytes = Math.min(Math.ceil(maxChunkBytes), CHUNK_BYTES);
   }
@@ -82,7 +91,10 @@ export class JsonConverter {
 
   async #takeTurn(bytes: number): Promise<void> {
     if (this.#turnBytes + bytes > CHUNK_BYTES) {
-      await pause(this.#clock, Math.min(MAX_PAUSE_MS, (FILL_MS * CHUNK_BYTES) / Math.max(1, this.#freeBytes())));
+      this.#owedMs += Math.min(MAX_PAUSE_MS, (FILL_MS * CHUNK_BYTES) / Math.max(1, this.#freeBytes()));
+      const pauseMs = Math.floor(this.#owedMs);
+      this.#owedMs -= pauseMs;
+      await (pauseMs > 0 ? pause(this.#clock, pauseMs) : new Promise<void>(this.#nextIteration));
       this.#turnBytes = 0;
     }
     this.#turnBytes += bytes;

@@ -32,10 +32,6 @@ export class GrpcCall implements Call {
     return this.#call.peer;
   }
 
-  get deadlineMs(): number {
-    return this.#call.deadlineMs;
-  }
-
   get maxWholeBytes(): number | undefined {
     return this.#call.maxWholeBytes;
   }

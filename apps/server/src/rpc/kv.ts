@@ -1,5 +1,5 @@
-import { type EncodedRangeResult, fromEtcd, MvccError } from '@kontiki/mvcc';
-import { PreencodedRangeResponse, rpc } from '@kontiki/proto';
+import { fromEtcd, MvccError } from '@kontiki/mvcc';
+import { rpc } from '@kontiki/proto';
 import {
   checkDelete,
   checkPut,
@@ -13,7 +13,7 @@ import {
   toRangeOptions,
   type WriteReply,
 } from '@kontiki/rules';
-import { EMPTY, type Histogram, toLatin1 } from '@kontiki/std';
+import type { Histogram } from '@kontiki/std';
 import { putsOf } from '../apply/puts-of.js';
 import { costOfPut, costOfTxn } from '../apply/quota.js';
 import type { ResponseFields, Waiter } from '../apply/waiter.js';
@@ -24,7 +24,7 @@ import { checkCopiedValues, checkDeletes, checkMemory, copiesSeveralValues } fro
 import { checkQuota } from './check-quota.js';
 import { getFastPath } from './get-fast-path.js';
 import type { PlannedResponse, PlanSender } from './plan-sender.js';
-import type { Pause, RangeScheduler } from './range-scheduler.js';
+import type { RangeScheduler } from './range-scheduler.js';
 import { type RangeStreamOptions, streamRange } from './range-stream.js';
 import { ResponseWithHeader } from './response-with-header.js';
 import { type FastPath, type Handlers, type Service, service, type UnaryCall } from './service.js';
@@ -121,15 +121,6 @@ export function kvService(
   return service(rpc.KVDefinition, handlers, options.maxTxnOps > 0 ? { range, put, txn } : { range, put });
 }
 
-class RangeResponse extends PreencodedRangeResponse {
-  readonly summary: { readonly count: number };
-
-  constructor(header: Uint8Array, result: EncodedRangeResult) {
-    super(header, result);
-    this.summary = { count: result.count };
-  }
-}
-
 /** Dependencies of all range reads. */
 interface RangeDependencies extends RangeStreamOptions {
   readonly member: Parts<'consensus' | 'store' | 'auth' | 'memory'>;
@@ -154,44 +145,30 @@ class Range implements Reader {
   }
 
   read(): void {
-    const { member, scheduler } = this.#ranges;
-    if (this.#request.rangeEnd.length > 0 || this.#mayBeTooLong()) {
-      return void scheduler.run(this.#call.client, (pause) => this.#readInSlices(pause));
-    }
-    this.#startedMs = member.consensus.nowMs();
-    try {
-      this.#call.reauthorize();
-      const result = member.store.cached.rangeEncoded(
-        fromEtcd(this.#request.key, EMPTY),
-        toRangeOptions(this.#request),
-      );
-      if (result instanceof Promise) void this.#respondLater(result);
-      else this.#respond(result);
-    } catch (error) {
-      this.#fail(error);
-    }
-  }
-
-  /** Whether the entry of a single key may be longer than the transport takes whole. */
-  #mayBeTooLong(): boolean {
-    const { key, revision } = this.#request;
-    const { maxWholeBytes } = this.#call;
-    if (maxWholeBytes === undefined) return false;
-    return revision > 0 || this.#ranges.member.store.cached.fetchBytes(toLatin1(key)) > maxWholeBytes;
-  }
-
-  async #readInSlices(pause: Pause): Promise<void> {
-    const { member, plans } = this.#ranges;
+    const { scheduler, plans } = this.#ranges;
     const call = this.#call;
-    if (call.cancelled) return;
-    this.#startedMs = member.consensus.nowMs();
+    if (this.#request.rangeEnd.length === 0) {
+      const response = this.#plan();
+      return response && plans.respond(call, response);
+    }
+    void scheduler.run(call.client, async (pause) => {
+      const response = call.cancelled ? undefined : this.#plan();
+      if (response !== undefined) await plans.respondInTurn(call, response, pause);
+    });
+  }
+
+  /** @returns `undefined` if the call has failed */
+  #plan(): PlannedResponse | undefined {
+    const { store, consensus } = this.#ranges.member;
+    const call = this.#call;
+    this.#startedMs = consensus.nowMs();
     try {
       call.reauthorize();
-      const read = member.store.planned.range(
+      const read = store.planned.range(
         fromEtcd(this.#request.key, this.#request.rangeEnd),
         toRangeOptions(this.#request),
       );
-      const { revision } = member.store;
+      const { revision } = store;
       const response = planResponse(this.#ranges, call, { kind: 'range', revision, read }, revision, read.revision);
       response.onMeasured = () => {
         // Permissions may have changed during the read.
@@ -199,35 +176,15 @@ class Range implements Reader {
         this.#measure(true);
       };
       response.onFailed = () => this.#measure(false);
-      await plans.respondInTurn(call, response, pause);
+      return response;
     } catch (error) {
-      this.#fail(error);
-    }
-  }
-
-  async #respondLater(reading: Promise<EncodedRangeResult>): Promise<void> {
-    try {
-      const result = await reading;
-      // Permissions may have changed during the read.
-      this.#call.reauthorize();
-      this.#respond(result);
-    } catch (error) {
-      this.#fail(error);
+      this.#measure(false);
+      call.fail(error);
+      return undefined;
     }
   }
 
   failed(error: unknown): void {
-    this.#call.fail(error);
-  }
-
-  #respond(result: EncodedRangeResult): void {
-    const { revision } = result;
-    this.#measure(true);
-    this.#call.respond(new RangeResponse(this.#ranges.headers.encode(revision), result), revision);
-  }
-
-  #fail(error: unknown): void {
-    this.#measure(false);
     this.#call.fail(error);
   }
 

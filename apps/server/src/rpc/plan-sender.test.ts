@@ -11,10 +11,10 @@ import { RangeScheduler } from './range-scheduler.js';
 import type { UnaryCall } from './service.js';
 
 /** A large range whose client has read its first bytes. Its values are overwritten afterwards. */
-async function stalledRange(isShort = false) {
+async function stalledRange(isShort = false, valueBytes = 100) {
   const clock = new ManualClock();
   const store = await MvccStore.open({ backend: await openMemoryBackend({ clock }), clock });
-  store.put('a', new Uint8Array(100).fill(1));
+  store.put('a', new Uint8Array(valueBytes).fill(1));
   const warn = vi.fn();
   const scheduler = new RangeScheduler({ clock, nextIteration: (callback) => void clock.after(0, callback) });
   const sender = new PlanSender({
@@ -79,13 +79,29 @@ it('after 30 s the compaction goes on, the call fails as unavailable, and the lo
   await expect(clock.until(source.read(new Uint8Array(1)))).rejects.toThrow('released');
 });
 
-it.each(['somebody waits for the compaction', 'space is short'])('while %s, it goes on within 2 s', async (cause) => {
-  const { store, sender, fail, compact, pass } = await stalledRange(cause === 'space is short');
-  await pass(5);
-  expect(fail).not.toHaveBeenCalled();
-  const done = compact();
-  if (cause !== 'space is short') void sender.holds.awaitCompaction(store.compacted());
-  await pass(2);
-  expect(fail.mock.calls).toMatchObject([[{ code: errors.GrpcCode.Unavailable }]]);
-  await expect.poll(() => pass(1).then(() => done.mock.calls.length)).toBe(1);
+it.each(['somebody waits for the compaction', 'space is short'])(
+  'while %s, it goes on within the timeout of etcdctl',
+  async (cause) => {
+    const { store, sender, fail, compact, pass } = await stalledRange(cause === 'space is short');
+    await pass(5);
+    expect(fail).not.toHaveBeenCalled();
+    const done = compact();
+    if (cause !== 'space is short') void sender.holds.awaitCompaction(store.compacted());
+    await pass(4);
+    expect(fail.mock.calls).toMatchObject([[{ code: errors.GrpcCode.Unavailable }]]);
+    await expect.poll(() => pass(1).then(() => done.mock.calls.length)).toBe(1);
+  },
+);
+
+it.each([
+  ['reads steadily keeps', 200_000, 0],
+  ['takes a few bytes now and then loses', 10, 1],
+])('a client that %s its response during an urgent compaction', async (_, bytesPerSecond, failures) => {
+  const { clock, source, fail, compact, pass } = await stalledRange(true, 10_000_000);
+  compact();
+  for (let second = 0; second < 45 && fail.mock.calls.length === 0; second++) {
+    await clock.until(source.read(new Uint8Array(bytesPerSecond)));
+    await pass(1);
+  }
+  expect(fail).toHaveBeenCalledTimes(failures);
 });

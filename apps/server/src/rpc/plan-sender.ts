@@ -3,11 +3,10 @@ import type { MessageSource } from '@kontiki/grpc';
 import type { PlanReader, Steps } from '@kontiki/mvcc';
 import { errors } from '@kontiki/proto';
 import { type KvResponseOptions, PlannedMessage, type PlannedResponses } from '@kontiki/rules';
-import type { Logger, Timer } from '@kontiki/std';
-import { CompactionHolds, type CompactionHoldsOptions } from './compaction-holds.js';
+import type { Logger } from '@kontiki/std';
+import { type CompactionHold, CompactionHolds, type CompactionHoldsOptions } from './compaction-holds.js';
 import { LongReads } from './long-reads.js';
 import type { Pause, RangeScheduler } from './range-scheduler.js';
-import type { ReadPacer } from './read-pacer.js';
 import type { Call, OutgoingMessage, StreamCall, UnaryCall } from './service.js';
 
 /** A response with more bytes of entries or previous values is sent from the files. */
@@ -23,8 +22,6 @@ const MAX_MESSAGE_BYTES = 2 ** 32 - 1;
 
 export interface PlanSenderOptions extends CompactionHoldsOptions {
   readonly scheduler: RangeScheduler;
-  /** Absent: responses are read at full speed. */
-  readonly pacer?: ReadPacer;
   readonly logger: Logger;
   /** Whether many responses wait in memory for their clients. Default: no. */
   isQueueLong?(): boolean;
@@ -107,8 +104,7 @@ export class PlanSender {
     reader.pin();
     this.#measuring++;
     try {
-      const paced = this.#options.pacer?.forResponse(call.deadlineMs)(pause) ?? pause;
-      const message = await reader.run(measurement, paced, () => checkWanted(call));
+      const message = await reader.run(measurement, pause, () => checkWanted(call));
       if (!(message instanceof PlannedMessage)) this.#options.scheduler.responded(call.client, message.byteLength);
       this.#send(call, response, message);
     } catch (error) {
@@ -172,22 +168,20 @@ class Transfer {
   readonly #call: Call;
   readonly #reader: PlanReader;
   readonly #scheduler: RangeScheduler;
-  readonly #pace: ((pause: Pause) => Pause) | undefined;
-  readonly #timer: Timer;
+  readonly #hold: CompactionHold;
   #isReading = false;
 
   constructor(
     call: Call,
     reader: PlanReader,
-    { scheduler, pacer, holds, logger }: PlanSenderOptions & { readonly holds: CompactionHolds },
+    { scheduler, holds, logger }: PlanSenderOptions & { readonly holds: CompactionHolds },
     fail: (error: unknown) => void,
   ) {
     this.#call = call;
     this.#reader = reader;
     this.#scheduler = scheduler;
-    this.#pace = pacer?.forResponse(call.deadlineMs);
     const isHolding = (): boolean => reader.isInTheWay && !this.#isReading;
-    this.#timer = holds.limit(isHolding, () => {
+    this.#hold = holds.limit(isHolding, () => {
       logger.warn('ended a response that its client read too slowly: a compaction was waiting for it', {
         remote: call.peer,
       });
@@ -195,7 +189,7 @@ class Transfer {
       fail(
         new RpcError(
           errors.GrpcCode.Unavailable,
-          'the response was read too slowly, and its revision is compacted: try again',
+          'the response was read too slowly, and its revision is compacted; a write in the request was applied',
         ),
       );
     });
@@ -204,10 +198,11 @@ class Transfer {
   /** @param bytes  what the steps produce for the socket */
   async run<T>(steps: Steps<T>, bytes = 0): Promise<T> {
     const call = this.#call;
+    this.#hold.progressed(bytes);
     this.#isReading = true;
     try {
       return await this.#scheduler.run(call.client, async (pause) => {
-        const result = await this.#reader.run(steps, this.#pace?.(pause) ?? pause, () => checkWanted(call));
+        const result = await this.#reader.run(steps, pause, () => checkWanted(call));
         this.#scheduler.responded(call.client, bytes);
         return result;
       });
@@ -222,7 +217,7 @@ class Transfer {
   }
 
   end(): void {
-    this.#timer.cancel();
+    this.#hold.cancel();
     this.#reader.release();
   }
 }

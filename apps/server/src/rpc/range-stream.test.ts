@@ -136,7 +136,7 @@ it('ends if its revision is compacted because the client is too slow', async () 
     // The compaction does not wait for the client.
     await compacted;
   });
-  await expect(query).rejects.toMatchObject({ code: 'COMPACTED' });
+  await expect(query).rejects.toMatchObject({ condition: 'Compacted' });
 });
 
 it('a sort target without an order gives what a range gives', async () => {

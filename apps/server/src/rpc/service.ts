@@ -15,8 +15,6 @@ export interface Call {
   readonly peer: string;
   /** Equal (`===`) for all calls of a connection. */
   readonly client: unknown;
-  /** When the client gives up, in monotonic time. Absent or infinite: never. */
-  readonly deadlineMs?: number;
   /** Longer responses should come from a source, because the transport needs several times their size. Absent: it does not. */
   readonly maxWholeBytes?: number | undefined;
   /** True if the client has cancelled the call, its deadline is exceeded, or the connection is closed. */

@@ -6,7 +6,6 @@ import type { MemberParts } from '../member-parts.js';
 import { maxSnapshotsOf } from '../memory/shares.js';
 import type { ServerMetrics } from '../observability/server-metrics.js';
 import { authService } from './auth.js';
-import type { BackgroundReads } from './background-reads.js';
 import { CandidateTurns } from './candidate-turns.js';
 import { clusterService } from './cluster.js';
 import type { Methods } from './delegated-calls.js';
@@ -38,7 +37,6 @@ export interface ServiceDependencies {
   readonly scheduler: RangeScheduler;
   readonly plans: PlanSender;
   readonly pacing?: EventPacing;
-  readonly usageReads: BackgroundReads;
   readonly recentRevisions: RecentRevisions;
   readonly random: Random;
   readonly logger: Logger;
@@ -93,7 +91,7 @@ export function createServices(
     leaseService(member, { renewed: metrics.lease.renewed }),
     clusterService(member),
     rebuildsService(member),
-    usageService(member, { scheduler: dependencies.usageReads, recentRevisions }),
+    usageService(member, { scheduler, recentRevisions }),
     maintenanceService(member, {
       clock,
       logger,

@@ -35,7 +35,7 @@ export function usageService(
         };
         const { revision, entries } = await member.store.scan.usage(options, cancelled.signal, pause);
         const converted = entries.map(fromEntry);
-        // Writes go first again, before the response is encoded.
+        // Other requests get a turn before the response is encoded.
         await pause();
         // Permissions may have changed during the read.
         call.reauthorize();

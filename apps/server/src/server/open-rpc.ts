@@ -12,12 +12,10 @@ import { EventPacer } from '../memory/event-pacer.js';
 import { sharesOf } from '../memory/shares.js';
 import { createAuthorizer } from '../rpc/authorization.js';
 import { authorizeOnCurrentState } from '../rpc/authorize-on-current-state.js';
-import { BackgroundReads } from '../rpc/background-reads.js';
 import { countClient, refuseOnLearner, refuseUntilGateOpens } from '../rpc/interceptors.js';
 import { refuseOutOfService } from '../rpc/out-of-service.js';
 import { PlanSender } from '../rpc/plan-sender.js';
 import { RangeScheduler } from '../rpc/range-scheduler.js';
-import { ReadPacer } from '../rpc/read-pacer.js';
 import { RecentRevisions } from '../rpc/recent-revisions.js';
 import { requireLeader } from '../rpc/require-leader.js';
 import { createRpcServer, type RpcServer } from '../rpc/server.js';
@@ -29,15 +27,9 @@ import type { StartContext } from './start-context.js';
 /** The gRPC services, and who may call them. */
 export interface Rpc {
   readonly server: RpcServer;
-  readonly tableReads: BackgroundReads;
-  /** Searches and sizes, which look at every key. */
-  readonly scanReads: BackgroundReads;
+  readonly scheduler: RangeScheduler;
   readonly logs: CallLogs;
 }
-
-/** A table of the console is about 5 ms of work, and the sizes of a million keys are 300 ms. */
-const TABLES = { burstMs: 20, share: 1 / 20 };
-const SCANS = { burstMs: 400, share: 1 / 5 };
 
 /** Creates the gRPC services. */
 export function openRpc(
@@ -55,12 +47,6 @@ export function openRpc(
     isBusy: () => server.isBusy,
     keepsArrivalOrder: options.limits.keepsArrivalOrder === true,
   });
-  const { proposer, driver } = member;
-  const pendingWrite = (): Promise<unknown> | undefined =>
-    proposer.pending === 0 ? undefined : driver.applied.reached(driver.applied.value + 1);
-  const inBackground = (budget: typeof TABLES): BackgroundReads =>
-    new BackgroundReads({ scheduler, store: member.store, clock, nextIteration, pendingWrite, ...budget });
-  const scanReads = inBackground(SCANS);
   const recentRevisions = new RecentRevisions(member.store, clock);
   onStopped(async () => recentRevisions.close());
   const shares = sharesOf(options.limits.memoryBudgetBytes);
@@ -70,7 +56,6 @@ export function openRpc(
     scheduler,
     plans: new PlanSender({
       scheduler,
-      pacer: new ReadPacer(clock, () => metrics.service.receivedBytes.value),
       clock,
       logger: logger.named('rpc'),
       isSpaceShort: () => member.database.sizeBytes() > (member.quota.limitBytes ?? Number.POSITIVE_INFINITY) / 2,
@@ -84,7 +69,6 @@ export function openRpc(
       freeBytes: () => member.memory?.freeBytes ?? Number.POSITIVE_INFINITY,
       pauseMs: () => member.memory?.pauseMs() ?? 0,
     }),
-    usageReads: scanReads,
     recentRevisions,
     random,
     metrics,
@@ -138,8 +122,7 @@ export function openRpc(
   metrics.service.floodPaced.readFrom(() => (server.isPacing ? 1 : 0));
   return {
     server,
-    tableReads: inBackground(TABLES),
-    scanReads,
+    scheduler,
     logs: { authorizer, recent: audit && (() => audit.recent), slowest: () => slowest.recent },
   };
 }

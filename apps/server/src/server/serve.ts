@@ -58,6 +58,7 @@ export function serveClients(
       corsOrigins,
       authenticatesByCertificate: () => member.auth.enabled,
       clock: systemClock,
+      nextIteration: (callback) => void setImmediate(callback),
     });
   const maxBodyBytes = maxJsonBytes(maxReceiveBytes(options));
   const limits = receiveLimitsOf(shares, maxBodyBytes);
@@ -110,7 +111,7 @@ export function openConsole(
   { options, metrics, onStop, lifetimes }: StartContext,
   member: LocalMember,
   { peerNetwork }: PeerSide,
-  { server: { methods }, tableReads, scanReads, logs }: Rpc,
+  { server: { methods }, scheduler, logs }: Rpc,
   { consoleFiles: files }: PreloadedModules,
 ): Routes {
   if (files.size === 0) return new Map();
@@ -137,6 +138,6 @@ export function openConsole(
       status: () => memberStatusOf(member, lifetimes?.()),
       statusOf: (peerUrls) => peerNetwork.remote.status(peerUrls, STATUS_TIMEOUT_MS),
     },
-    keys: { methods, store: member.store, tables: tableReads, searches: scanReads, clock: systemClock },
+    keys: { methods, store: member.store, scheduler, clock: systemClock },
   });
 }

@@ -152,11 +152,9 @@ describe('the files for another member', () => {
     return (endedMs - startedMs) / (readMs * reads) - 1;
   }
 
-  it('take a quarter of the time while clients write, up to half on a slow disk, and all of it otherwise', async () => {
+  it('are sent without pauses, also while clients write', async () => {
     const write = () => backend.history.add(backend.history.next + 1, 0, false, 1);
-    expect(await pausedShare(5, () => {})).toBe(0);
-    expect(await pausedShare(1, write)).toBe(3);
-    expect(await pausedShare(8, write)).toBe(1.5);
+    expect(await pausedShare(5, write)).toBe(0);
   });
 
   it('are kept until their last read has ended, although the transport has given up', async () => {

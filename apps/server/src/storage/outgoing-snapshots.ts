@@ -2,7 +2,7 @@ import { encodeV2Store, MembersTable } from '@kontiki/datadir';
 import { COPY_FORMAT, type CopiedPart, estimateCopyBytes, type HeldReadView, type ReadView } from '@kontiki/mvcc/files';
 import type { SnapshotMeta } from '@kontiki/raft';
 import type { OutgoingFiles } from '@kontiki/rafthttp';
-import { type Clock, type FileSystem, type Histogram, type Logger, pause } from '@kontiki/std';
+import type { Clock, FileSystem, Histogram, Logger } from '@kontiki/std';
 import type { SnapshotStream } from './snapshot-stream.js';
 import type { SwappableBackend } from './swappable-backend.js';
 
@@ -29,18 +29,6 @@ export interface PeerSnapshot extends SnapshotStream {
 
 /** Time in which raft passes a captured snapshot to the transport. */
 const HANDOVER_MS = 5000;
-
-/** Shorter pauses are left until they add up. */
-const MIN_PAUSE_MS = 2;
-/** A disk that has hung once must not delay the transfer as long again. */
-const MAX_PAUSE_MS = 20;
-/** Up to so much of the time of a chunk is taken for CPU time, and the rest for a wait for the disk. */
-const CHUNK_CPU_MS = 2;
-/** Clients count as writing for so long after a write. */
-const WRITING_MS = 1000;
-
-/** Leaves half of the time of the disk to clients, and three quarters of the time of this thread. */
-const pauseAfter = (chunkMs: number): number => chunkMs + 2 * Math.min(chunkMs, CHUNK_CPU_MS);
 
 /**
  * Snapshots for clients and other members. Each is generated from a view of the database while the receiver reads it, so none is written to the
@@ -104,7 +92,7 @@ export class OutgoingSnapshots {
     return {
       offer: { format: COPY_FORMAT, sizeBytes: estimateCopyBytes(view) },
       messageData: captured.messageData,
-      chunks: (parts) => this.#chunks({ chunks: this.#paced(captured, parts), release }, captured),
+      chunks: (parts) => this.#chunks({ chunks: this.#fileChunks(captured, parts), release }, captured),
       release,
     };
   }
@@ -127,29 +115,14 @@ export class OutgoingSnapshots {
     return captured;
   }
 
-  /** Pauses between the chunks while clients write. */
-  async *#paced(captured: CapturedState, parts: readonly CopiedPart[]): AsyncGenerator<Uint8Array> {
-    const { backend, clock, streamFiles, writeSeconds } = this.#options;
+  async *#fileChunks(captured: CapturedState, parts: readonly CopiedPart[]): AsyncGenerator<Uint8Array> {
+    const { clock, streamFiles, writeSeconds } = this.#options;
     const { view } = captured.held;
     // The transport does not wait for a read when it gives up. A file that is removed under that read would look damaged.
     const releaseView = captured.acquire();
     const startedMs = clock.monotonic();
-    let [readingSinceMs, owedMs] = [startedMs, 0];
-    let [ordinal, writtenMs] = [view.endOrdinal, Number.NEGATIVE_INFINITY];
     try {
-      for await (const chunk of streamFiles(view, parts)) {
-        const nowMs = clock.monotonic();
-        if (backend.history.next !== ordinal) [ordinal, writtenMs] = [backend.history.next, nowMs];
-        if (nowMs - writtenMs < WRITING_MS) owedMs += pauseAfter(nowMs - readingSinceMs);
-        yield chunk;
-        // The wait for the receiver counts as a pause.
-        owedMs = Math.max(0, owedMs - (clock.monotonic() - nowMs));
-        if (owedMs >= MIN_PAUSE_MS) {
-          await pause(clock, Math.min(owedMs, MAX_PAUSE_MS));
-          owedMs = 0;
-        }
-        readingSinceMs = clock.monotonic();
-      }
+      yield* streamFiles(view, parts);
     } finally {
       releaseView();
       writeSeconds.observe((clock.monotonic() - startedMs) / 1000);

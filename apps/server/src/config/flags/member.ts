@@ -146,7 +146,7 @@ export const memberFlags: FlagTable<MemberFlags> = {
   'flood-pause': flag(
     'Member',
     type.duration,
-    '3ms',
+    '0s',
     'Kontiki',
     'Pause between the turns of clients while dozens of them flood the member beside quiet ones, at most 100ms: the flood gets fewer responses, and the quiet ones get theirs sooner; 0 for none',
   ),
