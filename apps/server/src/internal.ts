@@ -11,7 +11,7 @@ export { createMetrics } from './observability/metrics.js';
 export { PeerClient } from './peers/peer-client.js';
 export type { PeerHttpPort, PeerHttpRequest, PeerHttpResponse } from './peers/peer-http-client.js';
 export { PeerRequestError } from './peers/peer-request-error.js';
+export { LargeResponse } from './reads/large-response.js';
 export { InProcessStreamCall, InProcessUnaryCall } from './rpc/in-process-call.js';
-export { LargeResponse } from './rpc/large-response.js';
 export { type ServingMember, startServingMember } from './server/serving-member.js';
 export { streamSnapshot } from './storage/snapshot-stream.js';

@@ -108,7 +108,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       ['storage/', 'apply/'],
       ['consensus/'],
       ['membership/', 'maintenance/'],
-      ['member-parts.ts'],
+      ['member-parts.ts', 'reads/'],
       ['rpc/', 'autopilot/'],
       ['gateway/', 'http/'],
       ['peers/'],

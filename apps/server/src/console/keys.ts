@@ -5,9 +5,9 @@ import { prefix as below, folderOf, fromEtcd, type Key, type MvccStore, type Vis
 import { errors, rpc } from '@kontiki/proto';
 import { type Clock, fromLatin1, Semaphore, toLatin1 } from '@kontiki/std';
 import { metadataOf } from '../gateway/metadata.js';
+import type { RangeScheduler } from '../reads/range-scheduler.js';
 import { toRpcError } from '../rpc/errors.js';
 import { InProcessUnaryCall } from '../rpc/in-process-call.js';
-import type { RangeScheduler } from '../rpc/range-scheduler.js';
 import { addDetails, type KeyPage } from './key-details.js';
 import { jsonResponse } from './response.js';
 import { createTextFilter } from './text-filter.js';

@@ -1,7 +1,7 @@
 import { rpc } from '@kontiki/proto';
 import { ManualClock } from '@kontiki/std/testing';
 import { expect, it } from 'vitest';
-import { LargeResponse } from '../rpc/large-response.js';
+import { LargeResponse } from '../reads/large-response.js';
 import { JsonConverter } from './large-body.js';
 
 const message = rpc.RangeResponse.encode(

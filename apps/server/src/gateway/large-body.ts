@@ -1,7 +1,7 @@
 import { RpcError } from '@kontiki/daemon/grpc';
 import { JsonTranscoder } from '@kontiki/proto/json';
 import { type Clock, copy, EMPTY, pause, Semaphore } from '@kontiki/std';
-import type { LargeResponse } from '../rpc/large-response.js';
+import type { LargeResponse } from '../reads/large-response.js';
 
 /** Its conversion blocks the event loop for about a millisecond, and its JSON is a young object for V8. */
 const CHUNK_BYTES = 64 * 1024;

@@ -1,8 +1,8 @@
 import type { Status } from '@kontiki/grpc';
 import { errors } from '@kontiki/proto';
 import { toJson } from '@kontiki/proto/json';
+import { LargeResponse } from '../reads/large-response.js';
 import type { InProcessStreamCall, Outcome } from '../rpc/in-process-call.js';
-import { LargeResponse } from '../rpc/large-response.js';
 import type { JsonConverter } from './large-body.js';
 
 export interface ResponseLinesOptions {

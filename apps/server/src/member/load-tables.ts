@@ -1,6 +1,6 @@
 import { LeaseTable } from '@kontiki/lease';
 import { logAlarm } from '../observability/events.js';
-import { MAX_WHOLE_BYTES } from '../rpc/plan-sender.js';
+import { MAX_WHOLE_BYTES } from '../reads/plan-sender.js';
 import { openTables, type Tables } from '../storage/open-tables.js';
 import type { MemberStorage } from './open-storage.js';
 import { removalError } from './removal.js';

@@ -8,8 +8,8 @@
 import { RpcError } from '@kontiki/daemon/grpc';
 import { errors, type kv, rpc } from '@kontiki/proto';
 import { compare, copy, fromLatin1, toLatin1 } from '@kontiki/std';
+import type { LargeResponse } from '../reads/large-response.js';
 import type { DelegatedCalls } from './delegated-calls.js';
-import type { LargeResponse } from './large-response.js';
 
 const { range } = rpc.KVDefinition.methods;
 

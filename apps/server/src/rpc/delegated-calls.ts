@@ -8,9 +8,9 @@ import {
   type ResponseOf,
   rpc,
 } from '@kontiki/proto';
+import { LargeResponse } from '../reads/large-response.js';
+import type { LongEvents } from '../reads/long-events.js';
 import { type CallMetadata, InProcessStreamCall, InProcessUnaryCall, type Outcome } from './in-process-call.js';
-import { LargeResponse } from './large-response.js';
-import type { LongEvents } from './long-events.js';
 import type { Call } from './service.js';
 
 /** The method handlers by path. */

@@ -5,7 +5,7 @@ import { type Histogram, toLatin1 } from '@kontiki/std';
 import type { Reader } from '../consensus/read-barrier.js';
 import { ServerError } from '../errors.js';
 import type { Parts } from '../member-parts.js';
-import type { PlanSender } from './plan-sender.js';
+import type { PlanSender } from '../reads/plan-sender.js';
 import type { FastPath, UnaryCall } from './service.js';
 
 export interface GetDependencies {

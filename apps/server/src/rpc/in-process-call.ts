@@ -1,7 +1,7 @@
 import type { CallInfo, MessageSource, OutgoingMessage, Status, StreamCall, UnaryCall } from '@kontiki/grpc';
 import { errors } from '@kontiki/proto';
 import { concat, EMPTY } from '@kontiki/std';
-import { LargeResponse } from './large-response.js';
+import { LargeResponse } from '../reads/large-response.js';
 
 /** Properties of the request that the call belongs to. */
 export interface CallMetadata {

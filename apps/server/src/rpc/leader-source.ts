@@ -1,7 +1,7 @@
 import { RpcError } from '@kontiki/daemon/grpc';
 import type { MessageSource } from '@kontiki/grpc';
 import { election, type rpc } from '@kontiki/proto';
-import type { LargeResponse } from './large-response.js';
+import type { LargeResponse } from '../reads/large-response.js';
 
 /** A field's tag and a length or number below 128: the beginning of a header, or the count of one key. */
 const SHORT_FIELD_BYTES = 2;

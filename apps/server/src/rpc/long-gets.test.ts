@@ -5,9 +5,9 @@ import { HeaderField } from '@kontiki/rules';
 import { concat, noopHistogram, noopLogger } from '@kontiki/std';
 import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
 import { expect, it } from 'vitest';
+import { PlanSender } from '../reads/plan-sender.js';
 import { immediateScheduler } from '../testing/immediate-scheduler.js';
 import { getFastPath } from './get-fast-path.js';
-import { PlanSender } from './plan-sender.js';
 import type { OutgoingMessage } from './service.js';
 
 const KEYS = Array.from({ length: 10 }, (_, i) => `k${i}`);

@@ -8,8 +8,8 @@ import { ManualClock } from '@kontiki/std/testing';
 import fc from 'fast-check';
 import { beforeEach, expect, it } from 'vitest';
 import type { MemberParts } from '../member-parts.js';
+import { CompactionHolds } from '../reads/compaction-holds.js';
 import { immediateScheduler } from '../testing/immediate-scheduler.js';
-import { CompactionHolds } from './compaction-holds.js';
 import { streamRange } from './range-stream.js';
 import type { StreamCall } from './service.js';
 

@@ -11,8 +11,8 @@ import {
 } from '@kontiki/rules';
 import { EMPTY } from '@kontiki/std';
 import type { Parts } from '../member-parts.js';
-import type { PlanSender } from './plan-sender.js';
-import type { RangeScheduler } from './range-scheduler.js';
+import type { PlanSender } from '../reads/plan-sender.js';
+import type { RangeScheduler } from '../reads/range-scheduler.js';
 import type { StreamCall } from './service.js';
 
 /** Approximate size of one response. */

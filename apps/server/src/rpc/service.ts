@@ -3,7 +3,10 @@ import type { Identity } from '@kontiki/auth';
 import type { MessageSource } from '@kontiki/grpc';
 import type { AnyMethodDefinition, RequestOf, ResponseOf, ServiceDefinition } from '@kontiki/proto';
 import type { Caller, EncodedParts } from '@kontiki/rules';
+import type { OutgoingMessage } from '../reads/calls.js';
 import type { CallAuthorization } from './authorization.js';
+
+export type { OutgoingMessage };
 
 /** A call as its handler sees it. */
 export interface Call {
@@ -31,17 +34,6 @@ export interface StreamControl {
   end(error: unknown): void;
   /** Calls `callback` once when the stream has ended. */
   onEnd(callback: () => void): void;
-}
-
-/** A response that is encoded directly into the send buffer. */
-export interface OutgoingMessage {
-  readonly byteLength: number;
-  /** Writes exactly `byteLength` bytes at `at`, the same in every call. Must not throw. */
-  writeTo(into: Uint8Array, at: number): void;
-  /** The same bytes, if they are to be sent without a copy. They must not change. */
-  readonly parts?: readonly Uint8Array[] | undefined;
-  /** Replaces a message that can be very long in the log of slow requests. */
-  readonly summary?: unknown;
 }
 
 /** A call with one request and one response. */

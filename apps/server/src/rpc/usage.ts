@@ -4,7 +4,7 @@ import { errors, kontiki } from '@kontiki/proto';
 import { header, measuredRange } from '@kontiki/rules';
 import { fromLatin1, toLatin1 } from '@kontiki/std';
 import type { Parts } from '../member-parts.js';
-import type { RangeScheduler } from './range-scheduler.js';
+import type { RangeScheduler } from '../reads/range-scheduler.js';
 import type { RecentRevisions } from './recent-revisions.js';
 import { type Service, service } from './service.js';
 

@@ -1,7 +1,7 @@
 import { rpc } from '@kontiki/proto';
 import { WatchStreams, type WatchStreamsOptions } from '@kontiki/rules';
 import type { Parts } from '../member-parts.js';
-import type { PlanSender } from './plan-sender.js';
+import type { PlanSender } from '../reads/plan-sender.js';
 import { type Service, type StreamCall, service } from './service.js';
 
 export function watchService(

@@ -1,7 +1,7 @@
 import { noopLogger } from '@kontiki/std';
 import { ManualClock } from '@kontiki/std/testing';
-import { PlanSender } from '../rpc/plan-sender.js';
-import { RangeScheduler } from '../rpc/range-scheduler.js';
+import { PlanSender } from '../reads/plan-sender.js';
+import { RangeScheduler } from '../reads/range-scheduler.js';
 
 /** A scheduler for reads that take no time: each starts immediately. */
 export function immediateScheduler(): RangeScheduler {

@@ -4,10 +4,10 @@ import type { PlanReader, Steps } from '@kontiki/mvcc';
 import { errors } from '@kontiki/proto';
 import { type KvResponseOptions, PlannedMessage, type PlannedResponses } from '@kontiki/rules';
 import type { Logger } from '@kontiki/std';
+import type { Call, OutgoingMessage, StreamCall, UnaryCall } from './calls.js';
 import { type CompactionHold, CompactionHolds, type CompactionHoldsOptions } from './compaction-holds.js';
 import { LongReads } from './long-reads.js';
 import type { Pause, RangeScheduler } from './range-scheduler.js';
-import type { Call, OutgoingMessage, StreamCall, UnaryCall } from './service.js';
 
 /** A response with more bytes of entries or previous values is sent from the files. */
 export const MAX_WHOLE_BYTES: number = 1024 * 1024;
@@ -115,7 +115,7 @@ export class PlanSender {
   }
 
   /** See `WatchStreamsOptions.writePlanned`. */
-  async write(stream: StreamCall<never, never>, responses: PlannedResponses): Promise<void> {
+  async write(stream: StreamCall, responses: PlannedResponses): Promise<void> {
     const { reader } = responses;
     reader.pin();
     const transfer = this.#transfer(stream, reader, (error) => stream.stream!.end(error));

@@ -1,7 +1,7 @@
 import type { Status } from '@kontiki/grpc';
 import { rpc } from '@kontiki/proto';
 import { copy, EMPTY, Semaphore } from '@kontiki/std';
-import type { LargeResponse } from './large-response.js';
+import type { LargeResponse } from '../reads/large-response.js';
 
 /** Reads long watch responses one at a time and into one buffer, so that many watchers of a key make no garbage. */
 export class LongEvents {

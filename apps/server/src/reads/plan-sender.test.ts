@@ -6,9 +6,9 @@ import { measureResponse } from '@kontiki/rules';
 import { Deferred, EMPTY, noopLogger } from '@kontiki/std';
 import { ManualClock } from '@kontiki/std/testing';
 import { expect, it, vi } from 'vitest';
+import type { UnaryCall } from './calls.js';
 import { PlanSender } from './plan-sender.js';
 import { RangeScheduler } from './range-scheduler.js';
-import type { UnaryCall } from './service.js';
 
 /** A large range whose client has read its first bytes. Its values are overwritten afterwards. */
 async function stalledRange(isShort = false, valueBytes = 100) {
