@@ -224,8 +224,8 @@ it('ranges that fit the caches one by one, but not together, do not fill them', 
   const twins = await Twins.open({ cacheBytes: 2 ** 22, maxWholeBytes: 0, chunkBytes: 2 ** 20, meanwhile: [] });
   const { store, clock } = twins;
   const part = (i: number) => between(`large/${i}/`, `large/${i}0`);
-  for (let i = 0; i < 2000; i++) {
-    twins.write(only({ kind: 'put', key: `large/${Math.floor(i / 200)}/${i}`, value: new Uint8Array(10_000) }));
+  for (let i = 0; i < 1000; i++) {
+    twins.write(only({ kind: 'put', key: `large/${Math.floor(i / 100)}/${i}`, value: new Uint8Array(20_000) }));
   }
   for (let i = 0; i < 10; i++) await clock.advance(100);
   const cachedAfter = async (parts: number): Promise<number> => {
@@ -233,8 +233,8 @@ it('ranges that fit the caches one by one, but not together, do not fill them', 
     const results = Array.from({ length: parts }, (_, i) => {
       return { kind: 'range', revision: store.revision, read: store.planned.range(part(i)) } as const;
     });
-    await twins.respond({ kind: 'txn', succeeded: true, results }, store.revision, 0);
-    const middleKeys = Array.from({ length: parts }, (_, i) => `large/${i}/${200 * i + 180}`);
+    await twins.respond({ kind: 'txn', succeeded: true, results }, store.revision, 2 ** 30);
+    const middleKeys = Array.from({ length: parts }, (_, i) => `large/${i}/${100 * i + 90}`);
     return middleKeys.filter((key) => store.cached.getEncoded(key) !== null).length;
   };
   expect([await cachedAfter(1), await cachedAfter(10)]).toEqual([1, 0]);
