@@ -5,6 +5,7 @@ import { type HashJob, type HistoryHash, hashHistory, isSameBeforeCompaction } f
 import { checkRevision } from './revision.js';
 import type { StoreState } from './store-state.js';
 import { TimeSlicer } from './time-slicer.js';
+import type { PauseRead } from './types.js';
 
 export interface HistoryHashesOptions {
   /** @returns the current state */
@@ -33,7 +34,7 @@ export class HistoryHashes {
   }
 
   /** See `MvccStore.hash`. */
-  async hash(requested: number, compacting: boolean, ignoreStored: boolean): Promise<HistoryHash> {
+  async hash(requested: number, compacting: boolean, ignoreStored: boolean, pause?: PauseRead): Promise<HistoryHash> {
     const { assertOpen, clock, hashSeconds } = this.#options;
     assertOpen();
     checkRevision(requested);
@@ -44,7 +45,7 @@ export class HistoryHashes {
     const { compactedRevision } = state.versions;
     if (requested > 0 && requested < compactedRevision) throw compactedError(requested, compactedRevision);
     if (requested > revision) throw futureRevisionError(requested, revision);
-    const job = this.#createJob(state, requested === 0 ? revision : requested, compacting, assertOpen);
+    const job = this.#createJob(state, requested === 0 ? revision : requested, compacting, assertOpen, pause);
     const startedMs = clock.monotonic();
     const hash = await state.whileReading(() => state.compactor.whileSuspended(() => hashHistory(job)));
     hashSeconds.observe((clock.monotonic() - startedMs) / 1000);
@@ -79,9 +80,15 @@ export class HistoryHashes {
     this.#ofCompactions = this.#comparable = [];
   }
 
-  #createJob({ backend, versions }: StoreState, revision: number, compacting: boolean, check: () => void): HashJob {
+  #createJob(
+    { backend, versions }: StoreState,
+    revision: number,
+    compacting: boolean,
+    check: () => void,
+    pause?: PauseRead,
+  ): HashJob {
     const { compactedRevision, index } = versions;
-    const slices = new TimeSlicer(this.#options.clock);
+    const slices = new TimeSlicer(this.#options.clock, pause);
     return { backend, index, revision, compactedRevision, compacting, slices, check };
   }
 }

@@ -35,6 +35,7 @@ import type {
   Key,
   KeyRange,
   PackedRangeResult,
+  PauseRead,
   PinnedRevision,
   RangeOptions,
   RangePart,
@@ -280,12 +281,13 @@ export class MvccStore implements AsyncClosable {
    * @param options.asCompaction  the hash that a compaction at `revision` stores, and returns from then on. As in etcd, it
    *   differs if that revision deletes the last key.
    * @param options.ignoreStored  computes the hash even if a compaction has stored one, as a store does that was opened since
+   * @param options.pause  replaces the timer between two time slices
    */
   hash(
     revision = 0,
-    options: { readonly asCompaction?: boolean; readonly ignoreStored?: boolean } = {},
+    options: { readonly asCompaction?: boolean; readonly ignoreStored?: boolean; readonly pause?: PauseRead } = {},
   ): Promise<HistoryHash> {
-    return this.#hashes.hash(revision, options.asCompaction === true, options.ignoreStored === true);
+    return this.#hashes.hash(revision, options.asCompaction === true, options.ignoreStored === true, options.pause);
   }
 
   /** Throws `EMPTY_RANGE`. A compacted start revision is reported by the first batch; only a negative one throws `COMPACTED`. */

@@ -33,7 +33,10 @@ function setUp(hasSpareMemory = false) {
     maxSnapshots: 2,
     hasSpareMemory: () => hasSpareMemory,
   };
-  const { handlers } = maintenanceService(member as never, options);
+  const { handlers } = maintenanceService(member as never, {
+    ...options,
+    scheduler: { run: (_, read) => read(async () => {}) },
+  });
   const call = (name: string, ...args: object[]) => (handlers[name] as (...all: object[]) => Promise<void>)(...args);
   /** A client that reads nothing until `read` is called. */
   const snapshot = () => {

@@ -7,6 +7,7 @@ import { type Clock, EMPTY, formatDuration, type Logger, Semaphore } from '@kont
 import { ServerError } from '../errors.js';
 import type { Parts } from '../member-parts.js';
 import { Downgrades } from '../membership/downgrades.js';
+import type { RangeScheduler } from '../reads/range-scheduler.js';
 import { copyShared } from '../storage/copy-shared.js';
 import type { ServingStatus } from './health.js';
 import { type Call, type OutgoingMessage, type Service, service } from './service.js';
@@ -15,6 +16,7 @@ import { SnapshotQueue } from './snapshot-queue.js';
 export interface MaintenanceOptions {
   readonly clock: Clock;
   readonly logger: Logger;
+  readonly scheduler: Pick<RangeScheduler, 'run'>;
   /** Set to not serving during a defragmentation; `undefined` if health checks do not report it. */
   readonly status?: ServingStatus | undefined;
   /** How many snapshots clients get at a time. Default: any number. */
@@ -50,6 +52,7 @@ export function maintenanceService(
   {
     clock,
     logger,
+    scheduler,
     status,
     limits,
     compacted,
@@ -161,7 +164,9 @@ export function maintenanceService(
     },
 
     async hashKV(request, call) {
-      const { hash, compactRevision, hashRevision } = await hashFor(call, () => member.store.hash(request.revision));
+      const { hash, compactRevision, hashRevision } = await hashFor(call, () =>
+        scheduler.run(call.client, (pause) => member.store.hash(request.revision, { pause })),
+      );
       return { header: header(member.consensus), hash, compactRevision, hashRevision };
     },
   });

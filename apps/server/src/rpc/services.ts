@@ -95,6 +95,7 @@ export function createServices(
     maintenanceService(member, {
       clock,
       logger,
+      scheduler,
       maxSnapshots: maxSnapshotsOf(options.limits.memoryBudgetBytes, options.limits.maxRequestBytes),
       hasSpareMemory: () => (member.memory?.spareBytes ?? 1) > 0,
       status: pausesForDefrag ? status : undefined,

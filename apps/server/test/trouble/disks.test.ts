@@ -6,7 +6,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { createHealthProbe } from '../../src/http/health-probe.js';
 import { kvService } from '../../src/rpc/kv.js';
 import { maintenanceService } from '../../src/rpc/maintenance.js';
-import { immediatePlans } from '../../src/testing/immediate-scheduler.js';
+import { immediatePlans, immediateScheduler } from '../../src/testing/immediate-scheduler.js';
 import { MemoryCluster, type MemoryMember } from '../memory-cluster.js';
 
 const MIB = 2 ** 20;
@@ -114,7 +114,15 @@ describe('a member whose commits wait for space', () => {
   }
 
   const defragment = ({ running }: MemoryMember): Promise<unknown> =>
-    call(maintenanceService(running, { clock: systemClock, logger: noopLogger, limits: () => [] }), 'defragment');
+    call(
+      maintenanceService(running, {
+        clock: systemClock,
+        logger: noopLogger,
+        scheduler: immediateScheduler(),
+        limits: () => [],
+      }),
+      'defragment',
+    );
 
   it('sends snapshots with all that it has applied', async () => {
     const { snapshots, consensus } = (await startFull()).running;
