@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { message, options } from '../testing/parse-options.js';
 import { configFileHint } from './ignored-settings.js';
 import type { Environment } from './parse.js';
+import { parseCommandLine } from './parse.js';
 
 const TWO = 'a=http://127.0.0.1:1,b=http://127.0.0.1:2';
 
