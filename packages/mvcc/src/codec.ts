@@ -118,6 +118,31 @@ export function writeKvField(bytes: Uint8Array, start: number, kv: Uint8Array): 
   return at + kv.length;
 }
 
+/** Like {@link writeKvField} for a KeyValue without a value. Only the lease may be empty. */
+export function writeKeyOnlyField(
+  bytes: Uint8Array,
+  start: number,
+  key: Key,
+  createRevision: number,
+  modRevision: number,
+  version: number,
+  lease: bigint,
+): number {
+  const leaseBytes = lease === 0n ? 0 : 1 + bigVarintSize(lease);
+  const numberBytes =
+    varintSize(key.length) + varintSize(createRevision) + varintSize(modRevision) + varintSize(version);
+  let at = writeNumber(bytes, start, KVS, 4 + numberBytes + key.length + leaseBytes);
+  at = writeKey(bytes, at, key);
+  at = writeNumber(bytes, at, CREATE_REVISION, createRevision);
+  at = writeNumber(bytes, at, MOD_REVISION, modRevision);
+  at = writeNumber(bytes, at, VERSION, version);
+  if (leaseBytes > 0) {
+    bytes[at] = LEASE;
+    writeBigVarint(bytes, at + 1, lease);
+  }
+  return at + leaseBytes;
+}
+
 /** Throws `CORRUPT`. */
 export function decodeKey(bytes: Uint8Array): Key {
   const { keyStart, keyEnd } = readFields(bytes);

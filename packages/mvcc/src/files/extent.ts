@@ -3,9 +3,6 @@ import { type Checksum, frameAt } from './frame.js';
 import type { OrdinalList } from './ordinal-list.js';
 import { FileVersionCursor, lengthAt, SINGLE_VERSION_OVERHEAD } from './version-frames.js';
 
-/** Neighbours that are tried before an extent is searched by bisection. */
-const GUESSES = 3;
-
 /** The versions of an extent in memory. */
 export class Block {
   readonly bytes: Uint8Array;
@@ -82,23 +79,6 @@ export class Extent {
     this.last = ordinal;
     this.main = main;
   }
-}
-
-/** @returns the index of the last extent that begins at or below the ordinal; -1 if all begin above it */
-export function extentIndexOf(extents: readonly Extent[], ordinal: number): number {
-  let low = 0;
-  let high = extents.length;
-  if (high === 0) return -1;
-  const first = extents[0]!.ordinal;
-  const span = extents[high - 1]!.last + 1 - first;
-  // Each probe is a cache miss. Extents mostly have similar numbers of versions, so the first probes are around a guess.
-  let guess = Math.floor(((ordinal - first) / span) * high);
-  for (let probes = 0; low < high; probes++) {
-    const middle = probes < GUESSES && guess >= low && guess < high ? guess : (low + high) >>> 1;
-    if (extents[middle]!.ordinal <= ordinal) guess = low = middle + 1;
-    else guess = (high = middle) - 1;
-  }
-  return low - 1;
 }
 
 /** @returns the index of the first extent that may contain a version of main revision `main` or above */

@@ -8,7 +8,7 @@ import { MAX_GAP_BYTES } from './tail-writer.js';
 import { FileVersionCursor } from './version-frames.js';
 
 /** How much is read at a time, unless one frame is larger. Checking it takes less than a millisecond. */
-const READ_BYTES = 1.25 * 2 ** 20;
+const READ_BYTES = 512 * 1024;
 /** Reads in flight at a file without `readRanges`. Writes of the log wait for the same threads. */
 const MAX_SINGLE_READS = 8;
 
@@ -30,7 +30,8 @@ export type TakeVersion = (index: number, version: FileVersionCursor) => void;
 export class ScatteredReader {
   readonly #checksum: Checksum;
   readonly #segmentOf: (ordinal: number) => Segment | undefined;
-  #buffer: Uint8Array = new Uint8Array(0);
+  /** One is filled while the other is checked. */
+  readonly #buffers: Uint8Array[] = [new Uint8Array(0), new Uint8Array(0)];
 
   constructor(checksum: Checksum, segmentOf: (ordinal: number) => Segment | undefined) {
     this.#checksum = checksum;
@@ -42,12 +43,17 @@ export class ScatteredReader {
    * @param ordinals  ascending, each within a complete extent that is in its file
    */
   async read(ordinals: Float64Array, take: TakeVersion): Promise<void> {
-    for (let next = 0; next < ordinals.length; ) {
-      const { pieces, end } = this.#plan(ordinals, next);
-      next = end;
-      await this.#readPieces(pieces);
-      for (const piece of pieces) this.#takeVersions(piece, ordinals, take);
-    }
+    let next = 0;
+    const readWith = async (index: number): Promise<void> => {
+      while (next < ordinals.length) {
+        const { pieces, end } = this.#plan(ordinals, next);
+        next = end;
+        const buffer = await this.#readPieces(pieces, index);
+        for (const piece of pieces) this.#takeVersions(piece, buffer, ordinals, take);
+      }
+    };
+    // Reads that begin in the same synchronous code may also end together, and would not overlap with the checks.
+    await whenAllEnded([readWith(0), Promise.resolve(1).then(readWith)]);
   }
 
   /** Finds the pieces that fit the buffer. */
@@ -76,7 +82,8 @@ export class ScatteredReader {
     return { pieces, end };
   }
 
-  async #readPieces(pieces: readonly Piece[]): Promise<void> {
+  /** @returns the buffer with that index, which then has the pieces */
+  async #readPieces(pieces: readonly Piece[], index: number): Promise<Uint8Array> {
     const reads: { readonly segment: Segment; readonly at: number; readonly ranges: number[] }[] = [];
     let end = 0;
     let shift = 0;
@@ -88,22 +95,24 @@ export class ScatteredReader {
       shift = position - at;
       end = at + length;
     }
-    if (end > this.#buffer.length) {
-      this.#buffer = new Uint8Array(uncountedMemory(Math.ceil(end / READ_BYTES) * READ_BYTES));
+    if (end > this.#buffers[index]!.length) {
+      this.#buffers[index] = new Uint8Array(uncountedMemory(Math.ceil(end / READ_BYTES) * READ_BYTES));
     }
+    const buffer = this.#buffers[index]!;
     const reading = reads.map(({ segment, at, ranges }) => {
       segment.acquire();
-      return readRanges(segment.file, this.#buffer.subarray(at), ranges).finally(() => segment.release());
+      return readRanges(segment.file, buffer.subarray(at), ranges).finally(() => segment.release());
     });
     await whenAllEnded(reading);
+    return buffer;
   }
 
-  #takeVersions(piece: Piece, ordinals: Float64Array, take: TakeVersion): void {
+  #takeVersions(piece: Piece, buffer: Uint8Array, ordinals: Float64Array, take: TakeVersion): void {
     const { segment, extent, position, length, at, end } = piece;
-    const bytes = new Uint8Array(this.#buffer.buffer, at, length);
+    const bytes = buffer.subarray(at, at + length);
     checkFrames(bytes, segment.file.path, position, this.#checksum);
     if (length === extent.bytes) segment.layouts.record(extent, bytes);
-    const versions = new FileVersionCursor(this.#buffer, at, at + length);
+    const versions = new FileVersionCursor(buffer, at, at + length);
     for (let index = piece.first; index < end && versions.next(); ) {
       for (; index < end && ordinals[index]! <= versions.ordinal; index++) {
         if (ordinals[index] === versions.ordinal) take(index, versions);

@@ -1,5 +1,5 @@
 import type { File, Semaphore } from '@kontiki/std';
-import { type Block, checkFrames, createBlock, type Extent, extentIndexOf } from './extent.js';
+import { type Block, checkFrames, createBlock, type Extent } from './extent.js';
 import { LayoutRecorder } from './extent-layout.js';
 import type { Checksum } from './frame.js';
 import { OrdinalList } from './ordinal-list.js';
@@ -31,6 +31,8 @@ export class Segment {
    * be neither, and have their blocks.
    */
   cachedExtents: number;
+  /** Of the extents. A search among the extents themselves would miss the processor's cache at each step. */
+  readonly #firstOrdinals: number[] = [];
   #hasDropped = false;
   #readers = 0;
   #onReleased: (() => void) | undefined;
@@ -56,7 +58,16 @@ export class Segment {
 
   /** @returns the only extent that may contain the version */
   extentOf(ordinal: number): Extent | undefined {
-    return this.extents[extentIndexOf(this.extents, ordinal)];
+    const { extents } = this;
+    const firsts = this.#firstOrdinals;
+    while (firsts.length < extents.length) firsts.push(extents[firsts.length]!.ordinal);
+    let low = 0;
+    for (let high = firsts.length; low < high; ) {
+      const middle = (low + high) >>> 1;
+      if (firsts[middle]! <= ordinal) low = middle + 1;
+      else high = middle;
+    }
+    return extents[low - 1];
   }
 
   /** Notes that a version is garbage. No effect if it is outside of all extents. */

@@ -1,9 +1,8 @@
-import { EMPTY } from '@kontiki/std';
-import { encodePut, kvFieldLength, withoutValue } from '../codec.js';
+import { kvFieldLength, withoutValue } from '../codec.js';
 import type { Leaf } from '../index/btree-node.js';
-import { countersAt, ordinalAt } from '../index/key-index.js';
-import { allocateInBlock } from '../short-lived-bytes.js';
+import { ordinalAt } from '../index/key-index.js';
 import type { KeyRange, KvFields } from '../types.js';
+import { KeyEntries } from './key-entries.js';
 import { INDEX_STRIDE, Matches } from './matches.js';
 import type { Selection } from './plan.js';
 import { sortMatches } from './sort.js';
@@ -11,10 +10,6 @@ import type { Cursor, Steps } from './steps.js';
 import { VersionLoader } from './version-loader.js';
 import type { VersionReader } from './version-reader.js';
 
-/** A batch of a keys-only range ends when its entries have this length. */
-const BATCH_KEY_BYTES = 16 * 1024;
-/** Longer keys are read from the files, so that a batch stays small. */
-const MAX_INDEXED_KEY_BYTES = 1024;
 /** From this size of an entry on, it is worth a copy to be rid of its value. */
 const LARGE_BYTES = 1024;
 
@@ -33,7 +28,7 @@ export class RangeCursor implements Cursor<RangeItem> {
   readonly #source: VersionReader;
   readonly #selection: Selection;
   readonly #loader: VersionLoader;
-  readonly #usesLeaves: boolean;
+  readonly #packs: boolean;
   /** `undefined` without filter and sort. */
   readonly #matches: Matches | undefined;
   #sorted: Float64Array | undefined;
@@ -48,11 +43,11 @@ export class RangeCursor implements Cursor<RangeItem> {
 
   /** @param expectedEntries  absent: the caches are used, but not filled */
   constructor(source: VersionReader, selection: Selection, packs: boolean, expectedEntries?: number) {
-    const { filter, order, backwards, keysOnly, countOnly, limit } = selection.plan;
+    const { filter, order, countOnly, limit } = selection.plan;
     this.#source = source;
     this.#selection = selection;
     this.#loader = new VersionLoader(source, expectedEntries);
-    this.#usesLeaves = packs && !backwards && !keysOnly;
+    this.#packs = packs;
     this.#matches = filter === undefined && order === undefined ? undefined : new Matches(source, selection);
     this.#rest = countOnly ? null : selection.range;
     this.#remaining = limit;
@@ -152,16 +147,6 @@ export class RangeCursor implements Cursor<RangeItem> {
     return this.#items.slice(this.#at).filter((item) => typeof item === 'number');
   }
 
-  /** Encodes the entry that `ordinalAt` has just found, without its value. @returns `undefined` if it must be read */
-  #keyFromIndex(leaf: Leaf, at: number): Uint8Array | undefined {
-    const { createRevision, modRevision, version } = countersAt(leaf, at);
-    const key = leaf.keyAt(at)!;
-    // Counters and lease are known only for the newest version of a key.
-    const lease = version === 0 || key.length > MAX_INDEXED_KEY_BYTES ? undefined : this.#source.leaseOf?.(key);
-    if (lease === undefined) return undefined;
-    return encodePut(key, createRevision, modRevision, version, EMPTY, lease, allocateInBlock);
-  }
-
   #nextInKeyOrder(range: KeyRange): (number | RangeItem)[] {
     const { plan, revision, endOrdinal } = this.#selection;
     const { backwards, keysOnly } = plan;
@@ -170,12 +155,12 @@ export class RangeCursor implements Cursor<RangeItem> {
     const stride = Math.max(INDEX_STRIDE, this.#loader.readAhead);
     let remaining = this.#remaining;
     let visited = 0;
-    let keyBytes = 0;
+    const keys = keysOnly ? new KeyEntries(this.#source, items, this.#packs) : undefined;
     this.#uncachedLeaves = [];
     const visit = (leaf: Leaf, from: number, to: number): boolean => {
       // Encoded leaves have the newest versions. Wanting none of them takes a leaf only if it is cached already.
       const wanted = this.#loader.fillsCaches ? Math.min(to - from, remaining) : 0;
-      const isCacheable = this.#usesLeaves && leaf.newest <= revision;
+      const isCacheable = this.#packs && !backwards && !keysOnly && leaf.newest <= revision;
       const wasRead = leaf.encoded !== undefined;
       const encoded = isCacheable ? encodedLeaves.get(leaf, wanted) : undefined;
       if (isCacheable && wasRead && encoded === undefined && wanted > 0) this.#uncachedLeaves.push(leaf);
@@ -188,16 +173,16 @@ export class RangeCursor implements Cursor<RangeItem> {
           const at = backwards ? from + to - 1 - i : i;
           const ordinal = ordinalAt(leaf, at, revision, endOrdinal);
           if (ordinal < 0) continue;
-          const key = keysOnly ? this.#keyFromIndex(leaf, at) : undefined;
-          items.push(key ?? ordinal);
-          keyBytes += key?.length ?? 0;
+          if (keys === undefined) items.push(ordinal);
+          else keys.add(leaf, at);
           remaining--;
         }
       }
       visited += to - from;
-      return remaining > 0 && visited < stride && keyBytes < BATCH_KEY_BYTES;
+      return remaining > 0 && visited < stride && keys?.isFull !== true;
     };
     const rest = index.leavesStep(range, revision, visit, backwards);
+    keys?.flush();
     this.#rest = remaining > 0 ? rest : null;
     this.#remaining = remaining;
     return items;

@@ -4,11 +4,22 @@ import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { openFileBackend } from '../adapters/file-backend.js';
-import { encodeKeyValue, kvFieldLength } from '../codec.js';
+import { encodeKeyValue, kvFieldLength, writeKvField } from '../codec.js';
 import { all } from '../range.js';
 import { MvccStore } from '../store.js';
 import { NaiveStore } from '../testing/model.js';
 import type { RangeOptions } from '../types.js';
+import type { RangeItem } from './range-cursor.js';
+
+function encoded(items: readonly RangeItem[]): string {
+  const fields = items.map((item) => {
+    if (!(item instanceof Uint8Array)) return item.fields;
+    const field = new Uint8Array(kvFieldLength(item));
+    writeKvField(field, 0, item);
+    return field;
+  });
+  return Buffer.concat(fields).toString('hex');
+}
 
 async function usedStore(seed: number, keys: number, sizes: readonly number[]) {
   const [disk, clock, random, model] = [
@@ -78,6 +89,12 @@ async function usedStore(seed: number, keys: number, sizes: readonly number[]) {
     const measuring = reader.measure(selection, { packs: false, held: { heldBytes: 0 }, maxHeldBytes: 1000 });
     const { byteLength } = await reader.run(measuring);
     expect(byteLength).toBe(expected.reduce((sum, kv) => sum + kvFieldLength(kv), 0));
+    if (options.keysOnly) {
+      const { kvs } = await reader.run(
+        reader.measure(selection, { packs: true, held: { heldBytes: 0 }, maxHeldBytes: 2 ** 30 }),
+      );
+      expect(encoded(kvs!)).toBe(encoded(expected));
+    }
     await meanwhile();
     const cursor = reader.entries(selection, { packs: false });
     function* next() {

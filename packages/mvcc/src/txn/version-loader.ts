@@ -54,9 +54,15 @@ export class VersionLoader {
   /** Throws `CORRUPT`. @returns `undefined` if the version must be loaded first */
   peek(ordinal: number): Uint8Array | undefined {
     const source = this.#source;
-    let bytes = source.loadCached(ordinal);
-    this.isTransient = bytes === undefined;
-    bytes ??= source.history.readPassing?.(ordinal) ?? (this.#evicted === ordinal ? this.#readNow(ordinal) : undefined);
+    // A version is most likely where the previous one was.
+    const passing = this.isTransient ? source.history.readPassing?.(ordinal) : undefined;
+    const cached = passing === undefined ? source.loadCached(ordinal) : undefined;
+    this.isTransient = cached === undefined;
+    const bytes =
+      passing ??
+      cached ??
+      source.history.readPassing?.(ordinal) ??
+      (this.#evicted === ordinal ? this.#readNow(ordinal) : undefined);
     if (bytes === undefined) return undefined;
     this.#loadedVersions++;
     this.#loadedBytes += bytes.length;

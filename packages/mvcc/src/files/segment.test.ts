@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { Extent, extentIndexOf } from './extent.js';
+import { Extent } from './extent.js';
+import { Segment } from './segment.js';
 
 const size = fc.oneof({ weight: 5, arbitrary: fc.integer({ min: 50, max: 60 }) }, fc.integer({ min: 1, max: 2_000 }));
 
@@ -14,8 +15,9 @@ it('finds the extent of every ordinal, however unequal the extents and their gap
         next = extent.last + 1;
         return extent;
       });
+      const segment = new Segment({ first: 1, last: 1, rewrites: 0 }, undefined, extents, 0);
       for (const wanted of [0, ...extents.flatMap(({ ordinal, last }) => [ordinal - 1, ordinal, last]), next + 9_999]) {
-        expect(extentIndexOf(extents, wanted)).toBe(extents.findLastIndex(({ ordinal }) => ordinal <= wanted));
+        expect(segment.extentOf(wanted)).toBe(extents.findLast(({ ordinal }) => ordinal <= wanted));
       }
     }),
   ));

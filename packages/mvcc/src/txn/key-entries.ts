@@ -1,0 +1,69 @@
+import { EMPTY } from '@kontiki/std';
+import { encodePut, writeKeyOnlyField } from '../codec.js';
+import type { Leaf } from '../index/btree-node.js';
+import { countersAt } from '../index/key-index.js';
+import { allocateInBlock } from '../short-lived-bytes.js';
+import type { KvFields } from '../types.js';
+import type { VersionReader } from './version-reader.js';
+
+/** Longer keys are read from the files, so that a batch stays small. */
+const MAX_KEY_BYTES = 1024;
+/** A batch ends when its entries have this length. */
+const BATCH_BYTES = 16 * 1024;
+
+/** Used only within one piece of synchronous code. It has room for one more entry after `BATCH_BYTES`. */
+const scratch = new Uint8Array(BATCH_BYTES + 2 * MAX_KEY_BYTES);
+
+/** Builds one batch of a keys-only range from the index, synchronously. */
+export class KeyEntries {
+  readonly #source: VersionReader;
+  readonly #items: (number | Uint8Array | KvFields)[];
+  readonly #packs: boolean;
+  #scratchBytes = 0;
+  #bytes = 0;
+
+  /** @param items  gets the entries, and the ordinals of versions that must be read */
+  constructor(source: VersionReader, items: (number | Uint8Array | KvFields)[], packs: boolean) {
+    this.#source = source;
+    this.#items = items;
+    this.#packs = packs;
+  }
+
+  get isFull(): boolean {
+    return this.#bytes + this.#scratchBytes >= BATCH_BYTES;
+  }
+
+  /** Adds the version that `ordinalAt` has just found. */
+  add(leaf: Leaf, at: number): void {
+    const { ordinal, createRevision, modRevision, version } = countersAt(leaf, at);
+    const key = leaf.keyAt(at)!;
+    // Counters and lease are known only for the newest version of a key.
+    const isKnown = version > 0 && key.length > 0 && key.length <= MAX_KEY_BYTES;
+    const lease = isKnown ? this.#source.leaseOf?.(key) : undefined;
+    if (lease === undefined || this.#scratchBytes >= BATCH_BYTES) this.flush();
+    if (lease === undefined) this.#items.push(ordinal);
+    else if (this.#packs) {
+      this.#scratchBytes = writeKeyOnlyField(
+        scratch,
+        this.#scratchBytes,
+        key,
+        createRevision,
+        modRevision,
+        version,
+        lease,
+      );
+    } else {
+      const entry = encodePut(key, createRevision, modRevision, version, EMPTY, lease, allocateInBlock);
+      this.#items.push(entry);
+      this.#bytes += entry.length;
+    }
+  }
+
+  /** Must be called after the last {@link add}. */
+  flush(): void {
+    if (this.#scratchBytes === 0) return;
+    this.#items.push({ fields: scratch.slice(0, this.#scratchBytes) });
+    this.#bytes += this.#scratchBytes;
+    this.#scratchBytes = 0;
+  }
+}
