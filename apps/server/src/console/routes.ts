@@ -79,7 +79,7 @@ function filesHandler(files: ConsoleFiles): HttpHandler {
   };
 }
 
-/** Without a leader a call that lacks a login only times out, so the page cannot learn from it that one is needed. */
+/** Without a leader some calls only time out, so the page cannot learn from them that a login is needed. */
 function settingsHandler(settings: ConsoleSettings, authorizer: CallLogs['authorizer']): HttpHandler {
   return () =>
     jsonResponse(200, JSON.stringify({ version: KONTIKI_VERSION, ...settings, needsLogin: !authorizer.isOpen }));

@@ -71,16 +71,19 @@ export class MembershipChanges {
   /**
    * Adds a member that has not started yet. Its id is derived from its URLs and the time.
    * @param autoPromote  whether a learner is meant to become a voter
+   * @param authorize  called before the change is proposed; may reject
    * @throws ServerError MemberBadURLs, MemberNotEnoughStarted, Unhealthy, PeerURLExist, TooManyLearners
    */
   async add(
     peerUrls: readonly string[],
     isLearner: boolean,
     autoPromote = false,
+    authorize?: () => Promise<void>,
   ): Promise<{ member: Member; members: readonly Member[] }> {
     const { sha1, clock, membership } = this.#options;
     const urls = checkedUrls(peerUrls);
     this.#checkRisk(riskOfAdding(isLearner, await this.#workingView()));
+    await authorize?.();
     const id = memberId(urls, String(Math.floor(clock.now() / MS)), sha1);
     const isEven = (membership.voters().length + membership.returningVoters().length) % 2 === 0;
     const member: Member = {
@@ -95,8 +98,9 @@ export class MembershipChanges {
   }
 
   /** @throws ServerError MemberNotFound, MemberNotEnoughStarted, Unhealthy */
-  async remove(id: bigint): Promise<readonly Member[]> {
+  async remove(id: bigint, authorize?: () => Promise<void>): Promise<readonly Member[]> {
     this.#checkRisk(riskOfRemoving(id, await this.#workingView()));
+    await authorize?.();
     return this.#change({ kind: 'remove', id });
   }
 

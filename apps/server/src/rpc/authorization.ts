@@ -91,6 +91,8 @@ export class CallAuthorization {
 
   async #authorizeAgain<Request>(rule: AccessRule<Request>, request: Request, error: unknown): Promise<void> {
     if (!(error instanceof AuthError)) throw error;
+    // Without a quorum, an operator who has forgotten to log in would see only a timeout.
+    if (error.code === 'ANONYMOUS' && !this.#member.consensus.hasLeader) throw error;
     // Another member may have issued the token or granted the permission, and the entry is not applied here yet.
     await this.#member.consensus.readBarrier();
     await this.#authorize(rule, request);

@@ -13,6 +13,8 @@ const ADMITTED_LOCALLY: ReadonlySet<string> = new Set(
     ...[KV.put, KV.deleteRange, KV.txn],
     // The leader refuses a renewal that was admitted with other users and roles than its own.
     LEASE.leaseKeepAlive,
+    // These pass the barrier themselves, after the check that reports an unhealthy cluster instead of a timeout.
+    ...[rpc.ClusterDefinition.methods.memberAdd, rpc.ClusterDefinition.methods.memberRemove],
     // These read the local copy. Linearizable requests are checked again after their own read barrier.
     ...[KV.range, KV.rangeStream, rpc.WatchDefinition.methods.watch, kontiki.UsageDefinition.methods.measure],
     ...[LEASE.leaseLeases, LEASE.leaseTimeToLive, rpc.ClusterDefinition.methods.memberList],

@@ -45,7 +45,9 @@ async function survey(member: ClusterMember, tokens: Record<string, string>, tim
       const onMessage = (bytes: Uint8Array) =>
         resolve({ code: 0, details: name === 'Watch' ? rpc.WatchResponse.decode(bytes).cancelReason : '' });
       const stream = raw.duplex(path, onMessage, { timeoutMs, metadata: token ? { token } : {} });
-      stream.send(requestType.encode(requestType.create(FIELDS as never) as never).finish());
+      stream.send(
+        requestType.encode(requestType.create({ ...FIELDS, peerURLs: [member.peerUrl] } as never) as never).finish(),
+      );
       if (!requestStream) stream.end();
       void stream.ended.then(resolve);
     });
@@ -164,6 +166,10 @@ describe.runIf(findEtcdOf('3.7') !== undefined)('who gets in at a member that la
 
   it.each(['joining', 'rebuilding'] as const)('%s: nobody, as in etcd', (state) => {
     expect([etcd, ours].flatMap((each) => having(each[state], 'admitted'))).toEqual([]);
+  });
+
+  it('restarted: a call without a login is denied instead of timing out', () => {
+    expect(ours.restarted.get(`anonymous ${rpc.MaintenanceDefinition.methods.status.path}`)).toBe('denied');
   });
 
   it.each(['healthy', 'restarted'] as const)('%s: nobody who lacks the permission', (state) => {

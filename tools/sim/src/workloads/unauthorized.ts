@@ -33,7 +33,7 @@ const UNUSED_ID = 0x7777_7777n;
 /** These need the permission at some moment of the call. */
 const CHANGES: readonly Attempt[] = [
   attemptOf('root', KV.compact, { revision: 2 ** 40 }),
-  attemptOf('root', CLUSTER.memberAdd, {}),
+  attemptOf('root', CLUSTER.memberUpdate, { ID: UNUSED_ID, peerURLs: ['http://nowhere:2380'] }),
   attemptOf('root', CLUSTER.memberRemove, { ID: UNUSED_ID }),
   attemptOf('root', CLUSTER.memberPromote, { ID: UNUSED_ID }),
   attemptOf('root', MAINTENANCE.moveLeader, { targetID: UNUSED_ID }),
@@ -52,9 +52,9 @@ const LOGIN = attemptOf('login', rpc.AuthDefinition.methods.authenticate, { ...D
 
 /** Errors that only an admitted caller gets. */
 const AFTER_ADMISSION: ReadonlySet<string> = new Set(
-  (
-    ['FutureRev', 'MemberBadURLs', 'MemberNotFound', 'BadLeaderTransferee', 'RoleNotFound', 'LeaseNotFound'] as const
-  ).map((name) => errors.etcdErrors[name].message),
+  (['FutureRev', 'MemberNotFound', 'BadLeaderTransferee', 'RoleNotFound', 'LeaseNotFound'] as const).map(
+    (name) => errors.etcdErrors[name].message,
+  ),
 );
 
 /** Calls single members in whatever state they are, without a login or as a user who gains and loses the role root. */
