@@ -51,7 +51,7 @@ export function flagsReference(): string {
     '',
     'Some flags and variables are unsafe to ignore. If they are set along with a configuration file, the start fails:',
     '',
-    '- `--force-new-cluster`, unless the file sets it too.',
+    '- `--force-new-cluster` or `--initial-root-password-file`, unless the file sets it too.',
     '- `--initial-cluster-state=existing`, `--read-replica`, or a `--data-dir` that has data, if the member would',
     '  otherwise bootstrap a new cluster.',
     '- Discovery flags, or an `--initial-cluster` of several members, if it would otherwise bootstrap a cluster alone.',

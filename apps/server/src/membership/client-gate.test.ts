@@ -39,17 +39,26 @@ it('a member that must enable authentication never serves', () => {
   );
 });
 
-it('the gate names its state until it opens, and then stays open', () => {
+it('the gate follows lasting facts until the member has caught up, and then stays open', () => {
   fc.assert(
     fc.property(fc.array(anyFacts), (history) => {
       const gate = new ClientGate(noopLogger);
-      let wasServing = false;
-      for (const facts of history) {
+      let isFinal = false;
+      for (const [hour, drawn] of history.entries()) {
+        const facts = { ...drawn, uptimeMs: hour * HOUR_MS };
         gate.update(facts);
-        wasServing ||= gateStateOf(facts) === 'serving';
-        expect(gate.isOpen).toBe(wasServing);
-        expect(gate.refusal).toEqual(wasServing ? undefined : expect.stringContaining(gateStateOf(facts)));
+        isFinal ||= facts.hasCaughtUp && !facts.mustEnableAuth;
+        expect(gate.state).toBe(isFinal ? 'serving' : gateStateOf(facts));
+        expect(gate.refusal).toEqual(gate.isOpen ? undefined : expect.stringContaining(gate.state));
       }
     }),
   );
+});
+
+it('a member that has opened without a quorum keeps its clients during a short catch-up', () => {
+  const gate = new ClientGate(noopLogger);
+  const facts = { ...restarted, mustEnableAuth: false };
+  gate.update({ ...facts, uptimeMs: HOUR_MS, leaderlessMs: HOUR_MS });
+  gate.update({ ...facts, uptimeMs: HOUR_MS + 1, leaderlessMs: undefined });
+  expect(gate.isOpen).toBe(true);
 });

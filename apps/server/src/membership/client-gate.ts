@@ -16,6 +16,9 @@ export const GATE_STATES: readonly GateState[] = [...(Object.keys(WAITING_FOR) a
 /** How long a restarted member waits for its cluster before it serves its own data. */
 export const CLUSTER_WAIT_MS = 5000;
 
+/** A member that has opened without a quorum stays open for this long while it catches up, which is mostly enough. */
+const CATCH_UP_GRACE_MS = 2000;
+
 export interface GateFacts {
   /** The member has applied an entry that it proposed after this start, and so all that was committed before. */
   readonly hasCaughtUp: boolean;
@@ -49,10 +52,17 @@ function catchUpStateOf(facts: GateFacts): GateState {
   return facts.leaderlessMs >= CLUSTER_WAIT_MS ? 'serving' : 'waiting_for_leader';
 }
 
-/** Keeps clients away from a member that does not know its cluster's keys and users yet. Once open, it stays open. */
+/**
+ * Keeps clients away from a member that does not know its cluster's keys and users yet. If it has opened without a quorum,
+ * it closes again when the member turns out to be far behind.
+ */
 export class ClientGate {
   readonly #logger: Logger;
-  readonly #opened = new Deferred<void>();
+  readonly #closeListeners: (() => void)[] = [];
+  #opened = new Deferred<void>();
+  #isFinal = false;
+  /** The uptime at which the facts last allowed serving. */
+  #allowedMs = 0;
   #state: GateState = 'joining';
   #logged: GateState | undefined;
 
@@ -68,7 +78,12 @@ export class ClientGate {
     return this.#state === 'serving';
   }
 
-  /** Stays pending if the member stops first. */
+  /** Whether it is open and stays so, because the member has caught up. */
+  get isFinal(): boolean {
+    return this.#isFinal;
+  }
+
+  /** Resolves when it is open. Stays pending if the member stops first. */
   get opened(): Promise<void> {
     return this.#opened.promise;
   }
@@ -79,12 +94,26 @@ export class ClientGate {
     return state === 'serving' ? undefined : `this member does not serve clients yet (${state}): ${WAITING_FOR[state]}`;
   }
 
+  /** Calls `listener` whenever the gate closes again. */
+  onClose(listener: () => void): void {
+    this.#closeListeners.push(listener);
+  }
+
   update(facts: GateFacts): void {
-    if (this.isOpen) return;
+    if (this.#isFinal) return;
+    const wasOpen = this.isOpen;
     const state = gateStateOf(facts);
+    if (state === 'serving') this.#allowedMs = facts.uptimeMs;
+    else if (wasOpen && !facts.mustEnableAuth && facts.uptimeMs - this.#allowedMs < CATCH_UP_GRACE_MS) return;
     this.#state = state;
+    if (wasOpen && state !== 'serving') {
+      this.#opened = new Deferred();
+      for (const listener of this.#closeListeners) listener();
+    }
     if (state === 'serving') {
-      if (!facts.hasCaughtUp)
+      this.#isFinal = facts.hasCaughtUp;
+      this.#logged = undefined;
+      if (!wasOpen && !facts.hasCaughtUp)
         this.#logger.warn('timed out waiting for the cluster to be ready; clients are served anyway');
       this.#opened.resolve();
     } else if (facts.uptimeMs >= CLUSTER_WAIT_MS && state !== this.#logged) {

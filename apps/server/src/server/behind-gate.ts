@@ -12,12 +12,23 @@ import type { ClientGate } from '../membership/client-gate.js';
  */
 export function connectionsBehindGate(gate: ClientGate, serve: ConnectionHandler): ConnectionHandler {
   const waiting = new Set<Parameters<ConnectionHandler>>();
-  void gate.opened.then(() => {
-    for (const [socket, connection] of waiting) if (!socket.destroyed) serve(socket, connection);
+  /** Those that were served before the member had caught up. */
+  const provisional = new Set<Parameters<ConnectionHandler>[0]>();
+  const admit: ConnectionHandler = (socket, connection) => {
+    if (!gate.isFinal) provisional.add(socket.once('close', () => provisional.delete(socket)));
+    serve(socket, connection);
+  };
+  const admitWaiting = (): void => {
+    for (const [socket, connection] of waiting) if (!socket.destroyed) admit(socket, connection);
     waiting.clear();
+  };
+  void gate.opened.then(admitWaiting);
+  gate.onClose(() => {
+    for (const socket of provisional) socket.destroy();
+    void gate.opened.then(admitWaiting);
   });
   return (socket, connection) => {
-    if (gate.isOpen) return serve(socket, connection);
+    if (gate.isOpen) return admit(socket, connection);
     const accepted: Parameters<ConnectionHandler> = [socket, connection];
     waiting.add(accepted);
     socket.once('close', () => waiting.delete(accepted));

@@ -6,7 +6,7 @@ import type { StartContext } from './start-context.js';
 const UPDATE_INTERVAL_MS = 250;
 
 /**
- * Reports the progress of a starting member to its gate, until the gate opens.
+ * Reports the progress of a starting member to its gate, until the gate is open for good.
  * @param published  resolves when the member has applied the entry with which it published its client URLs
  * @param authEnabled  resolves when the initial root password is applied or not needed; `undefined` if there is none
  */
@@ -37,7 +37,7 @@ export function openGateWhenReady(
       uptimeMs: nowMs - startedMs,
       leaderlessMs: leaderLostMs === undefined ? undefined : nowMs - leaderLostMs,
     });
-    if (!gate.isOpen) timer = clock.after(UPDATE_INTERVAL_MS, () => update());
+    if (!gate.isFinal) timer = clock.after(UPDATE_INTERVAL_MS, () => update());
   };
 
   consensus.onLeader((hasLeader) => {

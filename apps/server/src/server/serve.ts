@@ -92,7 +92,9 @@ export function serveClients(
   });
   frontends.add((graceMs) => rpc.drain(graceMs));
   // HTTP/2 connections wait for the gate, so probes and Prometheus must not negotiate that protocol meanwhile.
-  if (!gate.isOpen) tls.client?.preferHttp1Until(gate.opened);
+  const preferHttp1 = (): void => tls.client?.preferHttp1Until(gate.opened);
+  if (!gate.isOpen) preferHttp1();
+  gate.onClose(preferHttp1);
   listeners.serve(
     'grpc',
     connectionsBehindGate(gate, (socket, { secure, identity, onFirstRequest }) =>

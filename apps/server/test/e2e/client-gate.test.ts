@@ -84,6 +84,22 @@ it.concurrent('nor does a restarted member that has a leader and is far behind',
   await expectClosedUntilCaughtUp(context, cluster, 'catching_up');
 });
 
+it.concurrent('nor one that has started before its leader, whose clients are disconnected', async (context) => {
+  const { cluster, first } = await start(context);
+  const second = await cluster.add(first, { learner: true });
+  const status = () => second.client.maintenance.status({}, { timeoutMs: 1000 });
+  await until(async () => (await status()).ok);
+  await second.stop();
+  await writeWithoutSecond(cluster);
+  await first.stop();
+  second.launch();
+  await until(async () => (await status()).ok);
+  first.launch();
+  await context.expect.poll(() => http(second, '/readyz/client_gate'), { timeout: 60_000 }).toContain('catching_up');
+  await context.expect.poll(status).toMatchObject({ code: DEADLINE_EXCEEDED });
+  await expectClosedUntilCaughtUp(context, cluster, 'catching_up');
+});
+
 it.concurrent('a member that was killed serves its own data without a quorum', async (context) => {
   const { first } = await start(context);
   await ok(first.client.kv.put({ key }));
