@@ -51,7 +51,7 @@ export class LeaseRenewals {
         if (error.message === LEASE_NOT_FOUND || this.#host.now() >= endsMs) return;
         this.#stream?.cancel();
         this.#stream = undefined;
-        await this.#host.sleep(RETRY_MS);
+        await Promise.all([this.#session.renewLoginAfter(error.message), this.#host.sleep(RETRY_MS)]);
       }
     }
   }

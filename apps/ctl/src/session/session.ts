@@ -10,6 +10,8 @@ const FOREVER_MS = 24 * 60 * 60 * 1000;
 /** Servers close a connection that pings more often than every 5 s. etcdctl raises shorter times to the same value. */
 const MIN_KEEPALIVE_MS = 10_000;
 const DEFAULT_KEEPALIVE_TIMEOUT_MS = 20_000;
+const LOGIN_CHECK_MS = 2000;
+const STALE_TOKEN = /invalid auth token|revision of auth store is old|user name is empty/;
 const { path: AUTHENTICATE } = rpc.AuthDefinition.methods.authenticate;
 
 /** Methods that only read, so that they can be asked again. */
@@ -95,6 +97,21 @@ export class Session implements AsyncDisposable {
     } catch (error) {
       throw this.#explained(toCallError(error), path);
     }
+  }
+
+  /**
+   * Logs in again if a stream has failed because its token has expired or is outdated.
+   * @returns whether a new stream may succeed
+   */
+  async renewLoginAfter(errorText: string): Promise<boolean> {
+    const { credentials } = this.settings;
+    if (credentials === undefined || 'token' in credentials || !STALE_TOKEN.test(errorText)) return false;
+    // The client replaces its token when a unary call is refused. A restarted member may be the only one to refuse it.
+    const { status } = rpc.MaintenanceDefinition.methods;
+    await Promise.allSettled(
+      this.client.endpoints.map((endpoint) => this.call(status, {}, { endpoint, timeoutMs: LOGIN_CHECK_MS })),
+    );
+    return true;
   }
 
   [Symbol.asyncDispose](): Promise<void> {

@@ -30,6 +30,7 @@ export class WatchStream {
   #unconfirmed: Watcher[] = [];
   #stream: MessageStream | undefined;
   #running: Promise<void> | undefined;
+  #hasNewLogin = false;
 
   constructor(session: Session, { sleep }: Pick<Host, 'sleep'>) {
     this.#session = session;
@@ -59,11 +60,24 @@ export class WatchStream {
       this.#unconfirmed = [...this.#watchers.values(), ...this.#unconfirmed];
       this.#watchers.clear();
       for (const watcher of this.#unconfirmed) this.#create(watcher);
-      for (let messages = await next(stream); messages !== undefined; messages = await next(stream)) {
-        for (const message of messages) await this.#receive(rpc.WatchResponse.decode(message));
-      }
+      await this.#receiveAll(stream);
       this.#stream = undefined;
       await this.#sleep(RETRY_MS);
+    }
+  }
+
+  /** Resolves when the stream must be opened again. */
+  async #receiveAll(stream: MessageStream): Promise<void> {
+    for (let messages = await next(stream); messages !== undefined; messages = await next(stream)) {
+      for (const message of messages) {
+        const response = rpc.WatchResponse.decode(message);
+        if (response.created) {
+          // If a new login has not helped, the refusal is final.
+          this.#hasNewLogin = !this.#hasNewLogin && (await this.#session.renewLoginAfter(response.cancelReason));
+          if (this.#hasNewLogin) return stream.cancel();
+        }
+        await this.#receive(response);
+      }
     }
   }
 

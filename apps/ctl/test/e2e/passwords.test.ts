@@ -1,7 +1,7 @@
-import { spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { join } from 'node:path';
-import { Client, ServerProcess } from '@kontiki-tools/harness';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { Client, ok, ServerProcess, until } from '@kontiki-tools/harness';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 
 const program = join(import.meta.dirname, '../../bin/kontikictl.js');
 /** In UTF-16, one byte of 上 is that of a newline. */
@@ -65,3 +65,25 @@ it.each([{ ETCDCTL_USER: 'admin', ETCDCTL_PASSWORD: `${PASSWORD}\n` }, { ETCDCTL
   'a final newline in %j is not part of the password',
   (env) => expect(kontikictl('user list', env)).toEqual(SUCCESS),
 );
+
+it('lease keep-alive and watch log in again after a restart has invalidated their tokens', async () => {
+  const { token } = await ok(client.auth.authenticate({ name: 'root', password: 'root' }));
+  const { header } = await ok(client.lease.leaseGrant({ ID: 1n, TTL: 15 }, { metadata: { token } }));
+  const printed = ['', ''];
+  for (const [i, command] of ['lease keep-alive 1', `watch key --rev=${header!.revision}`].entries()) {
+    const args = [program, `--endpoints=${server.endpoint}`, '--dial-timeout=1m', ...command.split(' ')];
+    const child = spawn(process.execPath, args, { env: ROOT });
+    onTestFinished(() => void child.kill());
+    child.stdout.on('data', (text) => (printed[i] += text));
+  }
+  const expectBothToWork = async (value: string) => {
+    expect(kontikictl(`put key ${value}`, ROOT)).toEqual(SUCCESS);
+    await expect.poll(() => printed).toEqual([expect.stringContaining('keepalived'), expect.stringContaining(value)]);
+  };
+  await expectBothToWork('before');
+  await server.stop();
+  printed.fill('');
+  server.launch();
+  await until(() => logsIn('root', 'root'));
+  await expectBothToWork('after');
+});
