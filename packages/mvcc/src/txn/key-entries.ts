@@ -1,9 +1,12 @@
 import { EMPTY } from '@kontiki/std';
 import { encodePut, writeKeyOnlyField } from '../codec.js';
 import type { Leaf } from '../index/btree-node.js';
-import { countersAt } from '../index/key-index.js';
+import { countersAt, ordinalAt } from '../index/key-index.js';
 import { allocateInBlock } from '../short-lived-bytes.js';
-import type { KvFields } from '../types.js';
+import type { KeyRange, KvFields } from '../types.js';
+import { INDEX_STRIDE } from './matches.js';
+import type { Selection } from './plan.js';
+import type { Steps } from './steps.js';
 import type { VersionReader } from './version-reader.js';
 
 /** Longer keys are read from the files, so that a batch stays small. */
@@ -66,4 +69,37 @@ export class KeyEntries {
     this.#bytes += this.#scratchBytes;
     this.#scratchBytes = 0;
   }
+}
+
+/**
+ * Looks up a few versions of a selection in the index again, since a sort keeps only their ordinals.
+ * @returns for each its entry without the value, or its ordinal if it must be read
+ */
+export function* findKeyEntries(
+  source: VersionReader,
+  { range, revision, endOrdinal }: Selection,
+  ordinals: readonly number[],
+): Steps<(number | Uint8Array | KvFields)[]> {
+  const items: (number | Uint8Array | KvFields)[] = [...ordinals];
+  const uncached = new Map<number, number>();
+  for (const [index, ordinal] of ordinals.entries())
+    if (source.loadCached(ordinal) === undefined) uncached.set(ordinal, index);
+  const found: typeof items = [];
+  const entries = new KeyEntries(source, found, false);
+  for (let rest: KeyRange | null = range; rest !== null && uncached.size > 0; yield) {
+    let visited = 0;
+    rest = source.index.leavesStep(rest, revision, (leaf, from, to) => {
+      for (let at = from; at < to; at++) {
+        const ordinal = ordinalAt(leaf, at, revision, endOrdinal);
+        const index = uncached.get(ordinal);
+        if (index === undefined) continue;
+        uncached.delete(ordinal);
+        entries.add(leaf, at);
+        items[index] = found.pop()!;
+      }
+      visited += to - from;
+      return visited < INDEX_STRIDE;
+    });
+  }
+  return items;
 }

@@ -2,7 +2,7 @@ import { kvFieldLength, withoutValue } from '../codec.js';
 import type { Leaf } from '../index/btree-node.js';
 import { ordinalAt } from '../index/key-index.js';
 import type { KeyRange, KvFields } from '../types.js';
-import { KeyEntries } from './key-entries.js';
+import { findKeyEntries, KeyEntries } from './key-entries.js';
 import { INDEX_STRIDE, Matches } from './matches.js';
 import type { Selection } from './plan.js';
 import { sortMatches } from './sort.js';
@@ -188,13 +188,17 @@ export class RangeCursor implements Cursor<RangeItem> {
     return items;
   }
 
-  *#nextOf(matches: Matches): Steps<number[]> {
-    const { order, limit } = this.#selection.plan;
+  *#nextOf(matches: Matches): Steps<readonly (number | RangeItem)[]> {
+    const { order, limit, keysOnly } = this.#selection.plan;
     if (order !== undefined) {
+      const isFirst = this.#sorted === undefined;
       const sorted = this.#sorted ?? (yield* sortMatches(this.#source, matches, order, limit));
       this.#sorted = sorted.subarray(INDEX_STRIDE);
       if (sorted.length <= INDEX_STRIDE) this.#rest = null;
-      return [...sorted.subarray(0, INDEX_STRIDE)];
+      const batch = [...sorted.subarray(0, INDEX_STRIDE)];
+      // A longer result would need a pass through the index for each of its batches.
+      const usesIndex = keysOnly && isFirst && this.#rest === null && this.#source.leaseOf !== undefined;
+      return usesIndex ? yield* findKeyEntries(this.#source, this.#selection, batch) : batch;
     }
     const next = yield* matches.next();
     if (next === undefined || matches.count > limit) this.#rest = null;

@@ -140,6 +140,7 @@ it('equal the model, across writes, rewrites of the files, restarts and emptied 
 it('read no value for keys alone, and otherwise each value once, without blocking', async () => {
   const { read, list } = await usedStore(1, 1500, [4000, 9000]);
   await list({ keysOnly: true });
+  await list({ keysOnly: true, sortTarget: 'create', sortOrder: 'descend', limit: 20 });
   expect(read.bytes).toBe(0);
   const bytes = await list({});
   expect(read.bytes / bytes).toBeCloseTo(1, 1);
