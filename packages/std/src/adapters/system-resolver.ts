@@ -5,7 +5,9 @@ import { systemClock } from './system-clock.js';
 
 /** libuv runs `getaddrinfo` on half of its threads, rounded up. */
 function maxLookups(): number {
-  const threads = Number.parseInt(process.env['UV_THREADPOOL_SIZE'] ?? '4', 10);
+  // Deno has no such pool, and needs a permission to read a variable.
+  const size = 'Deno' in globalThis ? undefined : process.env['UV_THREADPOOL_SIZE'];
+  const threads = Number.parseInt(size ?? '4', 10);
   return threads > 0 ? Math.ceil(threads / 2) : 1;
 }
 
