@@ -81,12 +81,16 @@ describe.skipIf(findKontiki() === undefined || !SmallDisk.isPossible())('a membe
   it('saves backups elsewhere, and leaves no part of one on the full disk', async () => {
     const timesFull = (): number => member.log().split('the disk is full: the member waits for space').length;
     const before = timesFull();
-    disk.fill();
-    // The log has allocated space for this write, the database has none.
-    await write(1);
-    // If an alarm came first and the write was refused, this is the commit that waits.
-    await client.maintenance.defragment({}, { timeoutMs: 20_000 });
-    await expect.poll(timesFull, { timeout: 20_000 }).toBeGreaterThan(before);
+    // Repeated, because the member may free space meanwhile by removing old files.
+    const fillAndCommit = async (): Promise<number> => {
+      disk.fill();
+      // The log has allocated space for this write, the database has none.
+      await write(1);
+      // If an alarm came first and the write was refused, this is the commit that waits.
+      await client.maintenance.defragment({}, { timeoutMs: 20_000 });
+      return timesFull();
+    };
+    await expect.poll(fillAndCommit, { timeout: 20_000 }).toBeGreaterThan(before);
     const save = (path: string): { status: number | null; stderr: string } =>
       spawnSync(process.execPath, [ctl, `--endpoints=${member.endpoint}`, 'snapshot', 'save', path], {
         encoding: 'utf8',
