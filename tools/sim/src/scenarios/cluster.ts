@@ -16,6 +16,7 @@ import { checkCommonStalls } from './common-stalls.js';
 import { compareMembers, readEverywhere } from './equal-members.js';
 import { checkCleanStop, checkHealthyMajority, leftOver, missingForRecovery, RECOVERY_BOUND_MS } from './liveness.js';
 import { checkLeadershipSettles, watchHandOvers } from './preferred-leader.js';
+import { checkMissedAuthChanges, checkStalledJoin } from './stale-members.js';
 
 const SERVICES: readonly ServiceDefinition[] = [
   ...[rpc.KVDefinition, rpc.WatchDefinition, rpc.LeaseDefinition, rpc.ClusterDefinition, rpc.MaintenanceDefinition],
@@ -49,12 +50,15 @@ export const CLUSTER: Scenario = {
 
     const [changing, working, onDuty] = [new AbortController(), new AbortController(), new AbortController()];
     const keeper = new User(cluster, 'on-call', onDuty.signal);
+    const hasStaleMembers = chance(world.randomFor('stale members'), 400) && schedule.has('stale');
     if (workloads.some(([id]) => id === 'admin' || id === 'guest')) {
       await world.settle('recovery', 30_000, 'adding users', createUsers(cluster.connect(keeper.process)));
       cluster.hasUsers = true;
+      if (hasStaleMembers) await checkMissedAuthChanges(keeper, schedule.conditions);
     }
     if (settings.hasLearner && schedule.has('learner')) {
-      await world.settle('recovery', 30_000, 'adding a learner', addLearner(keeper));
+      if (hasStaleMembers) await checkStalledJoin(keeper, schedule.conditions);
+      else await world.settle('recovery', 30_000, 'adding a learner', addLearner(keeper));
     }
     const users = workloads.map(
       ([id]) => new User(cluster, id, (id === 'operator' || id === 'runbook' ? changing : working).signal),

@@ -5,6 +5,7 @@ import { fromLatin1 } from '@kontiki/std';
 import type { AuthModel } from '../checks/auth-model.js';
 import { GrpcChannel } from '../cluster/grpc-channel.js';
 import { CLIENT_PORT } from '../cluster/grpc-frames.js';
+import type { MemberHost } from '../cluster/member-host.js';
 import { DEPUTY } from './users.js';
 import type { User } from './workload.js';
 
@@ -58,12 +59,15 @@ const AFTER_ADMISSION: ReadonlySet<string> = new Set(
 );
 
 /** Calls single members in whatever state they are, without a login or as a user who gains and loses the role root. */
-export async function unauthorizedCalls(user: User): Promise<void> {
+export async function unauthorizedCalls(
+  user: User,
+  targets: readonly MemberHost[] = user.cluster.hosts,
+): Promise<void> {
   const { random, cluster } = user;
   const { world, checks } = cluster;
   let deputyToken: string | undefined;
   await user.overlap(250, async () => {
-    const { name } = pick(random, cluster.hosts);
+    const { name } = pick(random, targets);
     if (cluster.hasUsers && chance(random, 100)) {
       const response = await send(user, name, LOGIN, undefined);
       if (typeof response !== 'string') deputyToken = rpc.AuthenticateResponse.decode(response).token;
