@@ -182,9 +182,10 @@ class ProxiedConnection {
 
   #learn(bytes: Buffer): void {
     if (this.#id !== undefined || this.#options.from !== undefined) return;
-    this.#head = (this.#head + bytes.toString('latin1')).slice(-MAX_HEAD_BYTES);
-    this.#id = /\r\nx-server-from: *([0-9a-f]+)\r\n/i.exec(this.#head)?.[1]?.toLowerCase();
-    if (this.#id !== undefined) this.#head = '';
+    // The headers may arrive in one chunk with a long body.
+    const text = this.#head + bytes.toString('latin1');
+    this.#id = /\r\nx-server-from: *([0-9a-f]+)\r\n/i.exec(text)?.[1]?.toLowerCase();
+    this.#head = this.#id === undefined ? text.slice(-MAX_HEAD_BYTES) : '';
   }
 }
 
