@@ -337,6 +337,11 @@ export class FileBackend implements Backend, AsyncClosable {
     await this.#collector.rewriteAll();
   }
 
+  /** Commits, because the process may end next, without a call of {@link close}. */
+  async storeClosed(): Promise<void> {
+    if (this.#failure === undefined && !this.#closed) await this.commit({ sync: true });
+  }
+
   close(): Promise<void> {
     this.#closing ??= this.#close();
     return this.#closing;
