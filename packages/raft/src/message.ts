@@ -40,11 +40,11 @@ export type Message =
 interface Envelope {
   readonly from: NodeId;
   readonly to: NodeId;
-  /** The sender's term; 0 in `propose` and `readIndex`, which are valid in any term. */
+  /** The sender's term. It is 0 in `readIndex`, and in a `propose` that may be appended in any term. */
   readonly term: Term;
 }
 
-/** Proposals that a follower forwards to the leader (§8). */
+/** Proposals that a follower forwards to the leader (§8). With `retryLostProposals` they are valid only in their term. */
 export interface ProposeMessage extends Envelope {
   readonly type: 'propose';
   readonly entries: readonly ProposedEntry[];

@@ -80,9 +80,15 @@ export class RawNode {
   /**
    * Proposes entries, in order. Accepted entries may still be lost; only applied entries are committed.
    * @param from index in `data` of the first entry to propose
+   * @param bindToTerm whether entries that are forwarded may be appended only in {@link currentTerm}
    */
-  propose(data: readonly Uint8Array[], from = 0): ProposeResult {
-    return this.#propose('normal', data, from);
+  propose(data: readonly Uint8Array[], from = 0, bindToTerm = false): ProposeResult {
+    return this.#propose('normal', data, from, bindToTerm ? this.#state.term : 0);
+  }
+
+  /** Cheaper than {@link status}. */
+  get currentTerm(): Term {
+    return this.#state.term;
   }
 
   /** Proposes a membership change. Throws RaftError CHANGE_PENDING, INVALID_CHANGE if this member is the leader. */
@@ -90,7 +96,7 @@ export class RawNode {
     const data = encodeChange(change);
     return this.#state.role === 'leader'
       ? appendChange(this.#state, { kind: change.kind, data })
-      : this.#propose(change.kind, [data], 0);
+      : this.#propose(change.kind, [data], 0, 0);
   }
 
   /** Applies a committed membership change, in order with the other entries, before they are reported as applied. */
@@ -254,7 +260,7 @@ export class RawNode {
     return this.#state.log.term(index);
   }
 
-  #propose(kind: EntryKind, data: readonly Uint8Array[], first: number): ProposeResult {
+  #propose(kind: EntryKind, data: readonly Uint8Array[], first: number, term: Term): ProposeResult {
     const { role, leader, id, outbox, options } = this.#state;
     if (role === 'leader') return propose(this.#state, kind, data, first);
     if (leader === NO_NODE) return { accepted: 0, refused: 'noLeader' };
@@ -266,7 +272,7 @@ export class RawNode {
         if (bytes > options.maxMessageBytes && entries.length > 0) break;
         entries.push(entry);
       }
-      outbox.send({ type: 'propose', from: id, to: leader, term: 0, entries });
+      outbox.send({ type: 'propose', from: id, to: leader, term, entries });
     }
     return { accepted: data.length - first };
   }

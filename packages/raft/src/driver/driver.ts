@@ -12,7 +12,7 @@ import type { LogIndex, NodeId, Term } from '../types.js';
 import { NO_NODE } from '../types.js';
 import { AppendGate } from './append-gate.js';
 import { Applier } from './applier.js';
-import type { RaftDriverOptions } from './options.js';
+import { type RaftDriverOptions, REQUIRED_OPTIONS } from './options.js';
 import type { ProposalBatch, Scheduler } from './ports.js';
 import { ProposalPromises } from './proposal-promises.js';
 import { ProposalQueue } from './proposal-queue.js';
@@ -21,18 +21,6 @@ import { ReadyExecutor } from './ready-executor.js';
 import { ReceiverLog } from './receiver-log.js';
 import { eventLoop } from './scheduler.js';
 import { TransferBuffer } from './transfer-buffer.js';
-
-const REQUIRED = {
-  raft: 'object',
-  confState: 'object',
-  log: 'object',
-  writer: 'object',
-  transport: 'object',
-  stateMachine: 'object',
-  snapshots: 'object',
-  clock: 'clock',
-  random: 'object',
-} as const;
 
 /**
  * Runs a {@link RawNode} with a clock, a disk, a network and callers: passes it ticks, messages and proposals, and has its
@@ -57,7 +45,6 @@ export class RaftDriver<Outcome> {
   readonly #reads: ReadIndexBatcher;
   readonly #gate: AppendGate | undefined;
   readonly #transfer: TransferBuffer;
-  readonly #electionTicks: number;
   readonly #waitTicks: number;
   readonly #readRetryTicks: number;
   readonly #timer: Timer;
@@ -79,12 +66,12 @@ export class RaftDriver<Outcome> {
 
   /** Throws RaftError INVALID_OPTIONS, LOG_LOST. */
   static start<Outcome>(options: RaftDriverOptions<Outcome>): RaftDriver<Outcome> {
-    checkOptions('RaftDriver.start', options, REQUIRED);
+    checkOptions('RaftDriver.start', options, REQUIRED_OPTIONS);
     return new RaftDriver(options);
   }
 
   private constructor(options: RaftDriverOptions<Outcome>) {
-    const { applied, raft, random, maxUnappliedBytes } = options;
+    const { applied, raft, random, maxUnappliedBytes, transport, retryLostProposals: retries = false } = options;
     const { hardState, snapshot, entries } = options.log;
     const { electionTicks, id } = resolveOptions(raft);
     const log = new MemoryLog(snapshot ?? { index: 0, term: 0 }, entries);
@@ -106,15 +93,21 @@ export class RaftDriver<Outcome> {
       maxProposals: options.maxWaitingProposals ?? 65_536,
       maxBytes: options.maxWaitingBytes ?? 64 * 1024 * 1024,
     };
-    this.#proposalQueue = new ProposalQueue(queueLimits);
-    this.#promises = new ProposalPromises(this.#proposalQueue, queueLimits);
+    const canBindTo = (leader: NodeId): boolean => leader === id || (transport.keepsProposalTerm?.(leader) ?? true);
+    this.#proposalQueue = new ProposalQueue({
+      ...queueLimits,
+      electionTicks,
+      canBindTo: retries ? canBindTo : undefined,
+    });
+    const mayRetry = typeof retries === 'function' ? retries : (): boolean => true;
+    this.#promises = new ProposalPromises(this.#proposalQueue, queueLimits, mayRetry);
     this.#executor = new ReadyExecutor(options, {
       node: this.#node,
       log,
       receiverLog,
       applier: new Applier(this.#node, options.stateMachine, this.#promises),
       applied: this.applied,
-      hasOwnProposals: () => this.#proposalQueue.hasSent,
+      hasOwnProposals: () => this.#proposalQueue.sent.hasCurrent,
       deliver: (input) => this.#deliver(input),
       iterate: () => this.#iterate(),
       fail: (error) => this.#fail(error),
@@ -122,7 +115,6 @@ export class RaftDriver<Outcome> {
     this.#reads = new ReadIndexBatcher(id, random, options.maxWaitingReads ?? 65_536);
     this.#gate = maxUnappliedBytes === undefined ? undefined : new AppendGate(this.#node, maxUnappliedBytes);
     this.#transfer = new TransferBuffer(this.#node, electionTicks, queueLimits.maxBytes);
-    this.#electionTicks = electionTicks;
     this.#waitTicks = options.waitTicks ?? 7 * electionTicks;
     this.#readRetryTicks = options.readRetryTicks ?? Math.max(1, Math.floor(electionTicks / 2));
     this.#timer = options.clock.every(options.tickMs ?? 100, () => this.#onTick());
@@ -291,8 +283,7 @@ export class RaftDriver<Outcome> {
     this.#deliver(() => this.#node.tick());
     this.#executor.tick();
     const expireBefore = this.#tick - this.#waitTicks;
-    this.#proposalQueue.expire(expireBefore);
-    this.#proposalQueue.failInDoubt(this.#tick - this.#electionTicks);
+    this.#proposalQueue.expire(this.#node, this.#tick, expireBefore);
     this.#transfer.expire(this.#tick);
     this.#reads.tick(this.#tick - this.#readRetryTicks, expireBefore);
   }
@@ -325,7 +316,8 @@ export class RaftDriver<Outcome> {
       if (this.#campaignRequested) this.#campaign();
       this.#transfer.passOn(this.#options.transport);
       this.#proposalQueue.takeBatches();
-      if (this.#leader !== NO_NODE) this.#proposalQueue.send(this.#node);
+      // A new term must be processed first, so that new proposals do not overtake those that it has put in doubt.
+      if (this.#leader !== NO_NODE && this.#term === this.#node.currentTerm) this.#proposalQueue.send(this.#node);
       this.#reads.flush(this.#tick, this.#requestRead);
       for (;;) {
         const ready = this.#node.ready({ canPersist: this.#executor.canWrite });
@@ -358,9 +350,11 @@ export class RaftDriver<Outcome> {
     if (this.#stopped) return;
     for (const read of reads) this.#reads.confirmed(read);
     if (reads.length > 0 && this.#reads.hasQueued) this.#schedule();
+    const { sent } = this.#proposalQueue;
+    if (ready.restore !== undefined) sent.onSnapshot();
     this.#executor.execute(ready);
     // Only now: the last commit of a leader may arrive together with the next election.
-    if (leaderChanged) this.#proposalQueue.failSent(leaderChanged, this.#tick, this.#transfer.isTransfer(this.#tick));
+    if (leaderChanged) sent.onLeaderChange(leaderChanged, this.#tick, this.#transfer.isTransfer(this.#tick));
   }
 
   /** @returns the error for the proposals that the previous leader has accepted, if there was one */

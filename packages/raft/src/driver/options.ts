@@ -15,6 +15,18 @@ import type {
 
 export const DEFAULT_CATCH_UP_BYTES: number = 64 * 1024 * 1024;
 
+export const REQUIRED_OPTIONS = {
+  raft: 'object',
+  confState: 'object',
+  log: 'object',
+  writer: 'object',
+  transport: 'object',
+  stateMachine: 'object',
+  snapshots: 'object',
+  clock: 'clock',
+  random: 'object',
+} as const;
+
 export interface RaftDriverOptions<Outcome> {
   readonly raft: RaftOptions;
   /** The members as of `applied`. */
@@ -59,6 +71,15 @@ export interface RaftDriverOptions<Outcome> {
   readonly maxWaitingReads?: number;
   /** Ticks after which a pending proposal or read fails. Default 7 × `electionTicks`. */
   readonly waitTicks?: number;
+  /**
+   * Whether proposals outlast a change of leader, within `waitTicks`. One that was committed gets its outcome, and one
+   * that is lost for certain is proposed again. Without proof it fails with LEADER_CHANGED. Those of `proposeInTerm` and
+   * `proposeChange` are never retried. A function is asked before each retry of `propose`, and can decline it.
+   *
+   * The state machine must report the id of every proposal that it applies, and the transport must deliver the `term`
+   * of `propose` messages. Otherwise an entry can be applied twice. Default false.
+   */
+  readonly retryLostProposals?: boolean | ((id: bigint) => boolean);
   /** Ticks after which an unanswered read-index request is repeated. Default half of `electionTicks`. */
   readonly readRetryTicks?: number;
   /** Maximum number of unfinished batches at the writer; further entries gather for the next one. Default 16. */

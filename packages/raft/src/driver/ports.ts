@@ -3,7 +3,7 @@ import type { LogReader } from '../log/log-reader.js';
 import type { MembershipChange } from '../membership/change.js';
 import type { Message } from '../message.js';
 import type { Persist } from '../ready.js';
-import type { ConfState, Entry, HardState, LogIndex, Snapshot, SnapshotMeta, Term } from '../types.js';
+import type { ConfState, Entry, HardState, LogIndex, NodeId, Snapshot, SnapshotMeta, Term } from '../types.js';
 
 /** The log as read back after a restart. */
 export interface RecoveredLog {
@@ -40,6 +40,11 @@ export interface LogWriter {
  */
 export interface Transport {
   send(messages: readonly Message[]): void;
+  /**
+   * For `retryLostProposals`: whether a `propose` can reach this member with its `term`. If not, proposals are sent with
+   * term 0 and never retried. A message with a term must be dropped rather than delivered without it. Default: true.
+   */
+  keepsProposalTerm?(to: NodeId): boolean;
 }
 
 /**
@@ -56,6 +61,11 @@ export interface ProposalBatch {
   readonly settled: boolean;
   /** Whether all callers of `[from, to)` have given up. Asked each tick until a leader accepts them; they then fail with NO_LEADER. */
   isAbandoned?(from: number, to: number): boolean;
+  /**
+   * For `retryLostProposals`: the data of the proposal at this position. Must return `undefined` if the state machine has
+   * applied it, and should if its caller has given up. A batch without this method is never retried.
+   */
+  dataToRetry?(at: number): Uint8Array | undefined;
   /**
    * The pending proposals in `[from, to)` will get no outcome; `to` may be beyond the end. If it is called before `take`,
    * `take` is never called. Must not throw.

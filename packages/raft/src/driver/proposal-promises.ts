@@ -22,6 +22,7 @@ class Batch<Outcome> implements ProposalBatch {
   readonly term: Term | undefined;
   readonly #onTaken: (batch: Batch<Outcome>) => void;
   readonly #settle: (proposal: PendingProposal<Outcome>) => void;
+  readonly #mayRetry: (id: bigint) => boolean;
   #proposals: PendingProposal<Outcome>[] = [];
   #entries: Uint8Array[] = [];
   bytes = 0;
@@ -31,10 +32,12 @@ class Batch<Outcome> implements ProposalBatch {
     term: Term | undefined,
     onTaken: (batch: Batch<Outcome>) => void,
     settle: (proposal: PendingProposal<Outcome>) => void,
+    mayRetry: (id: bigint) => boolean,
   ) {
     this.term = term;
     this.#onTaken = onTaken;
     this.#settle = settle;
+    this.#mayRetry = mayRetry;
   }
 
   get settled(): boolean {
@@ -65,6 +68,11 @@ class Batch<Outcome> implements ProposalBatch {
     this.#entries[at] = NO_DATA;
   }
 
+  dataToRetry(at: number): Uint8Array | undefined {
+    const { id, settled } = this.#proposals[at]!;
+    return settled || !this.#mayRetry(id) ? undefined : this.#entries[at];
+  }
+
   fail(error: unknown, from: number, to: number): void {
     for (const proposal of this.#proposals.slice(from, to)) {
       if (proposal.settled) continue;
@@ -82,14 +90,16 @@ class Batch<Outcome> implements ProposalBatch {
 export class ProposalPromises<Outcome> {
   readonly #queue: ProposalQueue;
   readonly #limits: ProposalQueueLimits;
+  readonly #mayRetry: (id: bigint) => boolean;
   readonly #pending: Map<bigint, PendingProposal<Outcome>> = new Map();
   /** The batch that further proposals join. */
   #openBatch: Batch<Outcome> | undefined;
   #openBytes = 0;
 
-  constructor(queue: ProposalQueue, limits: ProposalQueueLimits) {
+  constructor(queue: ProposalQueue, limits: ProposalQueueLimits, mayRetry: (id: bigint) => boolean) {
     this.#queue = queue;
     this.#limits = limits;
+    this.#mayRetry = mayRetry;
   }
 
   add(
@@ -144,7 +154,7 @@ export class ProposalPromises<Outcome> {
   #batchFor(content: Uint8Array | MembershipChange, term: Term | undefined, tick: number): Batch<Outcome> {
     const isChange = !(content instanceof Uint8Array);
     if (!isChange && this.#openBatch !== undefined && this.#openBatch.term === term) return this.#openBatch;
-    const batch = new Batch<Outcome>(term, this.#onTaken, this.#settle);
+    const batch = new Batch<Outcome>(term, this.#onTaken, this.#settle, this.#mayRetry);
     this.#queue.add(batch, tick, isChange ? { change: content, term } : { term });
     this.#openBatch = isChange ? undefined : batch;
     return batch;

@@ -1,13 +1,20 @@
 import { RaftError } from '../errors.js';
 import type { MembershipChange } from '../membership/change.js';
 import type { ProposeResult, RawNode } from '../raw-node.js';
-import type { Term } from '../types.js';
+import type { NodeId, Term } from '../types.js';
 import type { ProposalBatch } from './ports.js';
+import { SentProposals } from './sent-proposals.js';
 
 /** Limits on proposals that no leader has accepted yet. */
 export interface ProposalQueueLimits {
   readonly maxProposals: number;
   readonly maxBytes: number;
+}
+
+export interface ProposalQueueOptions extends ProposalQueueLimits {
+  readonly electionTicks: number;
+  /** Whether proposals for this leader can be bound to its term. Absent if lost proposals are not retried. */
+  readonly canBindTo: ((leader: NodeId) => boolean) | undefined;
 }
 
 export interface QueueOptions {
@@ -46,7 +53,7 @@ class ProposalRange {
  *
  * ```
  *   add            takeBatches          send             settled, expired, or the leader changed
- *   ---> #added ---------------> #unsent ------> #sent -------->
+ *   ---> #added ---------------> #unsent ------> sent --------->
  *        may grow                no leader has   may be committed
  *                                accepted them
  * ```
@@ -54,26 +61,20 @@ class ProposalRange {
  * over `#unsent`.
  */
 export class ProposalQueue {
-  readonly #limits: ProposalQueueLimits;
+  readonly sent: SentProposals;
+  readonly #options: ProposalQueueOptions;
   #added: ProposalRange[] = [];
   #unsent: ProposalRange[] = [];
-  #sent: ProposalRange[] = [];
-  /** What a previous leader has accepted, and the next one is likely to commit. */
-  #inDoubt: { readonly range: ProposalRange; readonly error: RaftError; readonly sinceTick: number }[] = [];
   #count = 0;
   #bytes = 0;
 
-  constructor(limits: ProposalQueueLimits) {
-    this.#limits = limits;
+  constructor(options: ProposalQueueOptions) {
+    this.#options = options;
+    this.sent = new SentProposals(options.electionTicks, options.canBindTo !== undefined);
   }
 
   get hasUnsent(): boolean {
     return this.#added.length + this.#unsent.length > 0;
-  }
-
-  /** Whether accepted proposals were without an outcome at the last {@link takeBatches}, or were sent since. */
-  get hasSent(): boolean {
-    return this.#sent.length > 0;
   }
 
   /** Bytes of the proposals that no leader has accepted, without batches that were not taken yet. */
@@ -87,11 +88,11 @@ export class ProposalQueue {
 
   /** Reads the entries of the added batches. Batches that exceed a limit fail with TOO_MANY_WAITING. */
   takeBatches(): void {
-    while (this.#sent.length > 0 && this.#sent[0]!.batch.settled) this.#sent.shift();
+    this.sent.dropSettled();
     if (this.#added.length === 0) return;
     const added = this.#added;
     this.#added = [];
-    const { maxProposals, maxBytes } = this.#limits;
+    const { maxProposals, maxBytes } = this.#options;
     for (const range of added) {
       const entries = range.batch.take();
       let bytes = 0;
@@ -112,6 +113,7 @@ export class ProposalQueue {
   /** Proposes as much as the leader accepts. The rest stays; what can never be accepted fails. */
   send(node: RawNode): void {
     this.#failOfOtherTerms(node);
+    if (this.sent.hasInDoubt && !this.#retryLost(node)) return;
     while (this.#unsent.length > 0) {
       const first = this.#unsent[0]!;
       // The callers may have aborted in the meantime.
@@ -122,41 +124,14 @@ export class ProposalQueue {
     }
   }
 
-  /**
-   * The leader that accepted them has changed: whether they will be applied is unknown. Membership changes wait for
-   * {@link failInDoubt}: the removal of a leader causes an election, which may arrive before its commit.
-   *
-   * @param isTransfer  then all proposals wait, because the successor has the whole log and gets what was forwarded
-   */
-  failSent(error: RaftError, tick: number, isTransfer: boolean): void {
-    const sent = this.#sent;
-    this.#sent = [];
-    for (const range of sent) {
-      if (range.change === undefined && !isTransfer) range.fail(error);
-      else this.#inDoubt.push({ range, error, sinceTick: tick });
-    }
-  }
-
-  /** Fails the proposals that have lost their leader before `tick`, and were not applied since. */
-  failInDoubt(tick: number): void {
-    while (this.#inDoubt.length > 0 && this.#inDoubt[0]!.sinceTick < tick) {
-      const { range, error } = this.#inDoubt.shift()!;
-      range.fail(error);
-    }
-  }
-
-  /** Fails the proposals that were added before `tick`, and unsent ones whose callers have given up. */
-  expire(tick: number): void {
+  /** Fails the proposals that were added before `queuedBefore`, and unsent ones whose callers have given up. */
+  expire(node: RawNode, tick: number, queuedBefore: number): void {
     this.takeBatches();
-    while (this.#sent.length > 0 && this.#sent[0]!.queuedTick < tick) {
-      const range = this.#sent.shift()!;
-      if (range.batch.settled) continue;
-      range.fail(new RaftError('PROPOSAL_TIMED_OUT', 'the proposal was not applied in time; it may still be'));
-    }
+    this.sent.expire(tick, queuedBefore, this.sent.hasInDoubt ? appliedTermOf(node) : 0);
     const unsent = this.#unsent;
     this.#unsent = [];
     for (const range of unsent) {
-      if (range.queuedTick >= tick && range.batch.isAbandoned?.(range.from, range.to) !== true) {
+      if (range.queuedTick >= queuedBefore && range.batch.isAbandoned?.(range.from, range.to) !== true) {
         this.#unsent.push(range);
         continue;
       }
@@ -166,21 +141,21 @@ export class ProposalQueue {
   }
 
   failAll(error: RaftError): void {
-    const all = [...this.#inDoubt.map(({ range }) => range), ...this.#sent, ...this.#unsent, ...this.#added];
-    this.#inDoubt = [];
-    this.#sent = [];
+    const all = [...this.#unsent, ...this.#added];
     this.#unsent = [];
     this.#added = [];
     this.#count = this.#bytes = 0;
+    this.sent.failAll(error);
     for (const range of all) range.fail(error);
   }
 
   /** @returns why not all of the range was accepted; `undefined` if it was, or if it has failed */
   #propose(node: RawNode, range: ProposalRange): ProposeResult['refused'] {
     const { batch, change, entries, from, queuedTick } = range;
+    const isRetryable = change === undefined && range.term === undefined && this.#canBind(node, batch);
     let result: ProposeResult;
     try {
-      result = change === undefined ? node.propose(entries, from) : node.proposeChange(change);
+      result = change === undefined ? node.propose(entries, from, isRetryable) : node.proposeChange(change);
     } catch (error) {
       if (change === undefined || !(error instanceof RaftError)) throw error;
       range.fail(error);
@@ -188,18 +163,30 @@ export class ProposalQueue {
     }
     const { accepted, refused } = result;
     if (accepted === 0) return refused;
-    const sent = new ProposalRange(batch, { change }, queuedTick);
-    sent.from = from;
-    sent.to = from + accepted;
-    this.#sent.push(sent);
+    const to = from + accepted;
+    this.sent.add({ batch, from, to, queuedTick, isChange: change !== undefined, term: node.currentTerm, isRetryable });
     if (refused === undefined) return undefined;
     let bytes = 0;
-    for (let at = from; at < sent.to; at++) bytes += entries[at]!.length;
-    range.from = sent.to;
+    for (let at = from; at < to; at++) bytes += entries[at]!.length;
+    range.from = to;
     range.bytes -= bytes;
     this.#count -= accepted;
     this.#bytes -= bytes;
     return refused;
+  }
+
+  #retryLost(node: RawNode): boolean {
+    const term = node.currentTerm;
+    return this.sent.retryLost(appliedTermOf(node), term, (range, entries) => {
+      const isRetryable = this.#canBind(node, range.batch);
+      const { accepted } = node.propose(entries, 0, isRetryable);
+      if (accepted > 0) this.sent.add({ ...range, to: range.from + accepted, term, isRetryable });
+      return accepted;
+    });
+  }
+
+  #canBind(node: RawNode, batch: ProposalBatch): boolean {
+    return batch.dataToRetry !== undefined && this.#options.canBindTo?.(node.proposalTarget) === true;
   }
 
   #subtract({ from, to, bytes }: ProposalRange): void {
@@ -223,6 +210,11 @@ export class ProposalQueue {
       range.fail(new RaftError('LEADER_CHANGED', `this member does not lead in term ${term}`));
     }
   }
+}
+
+/** 0 while a snapshot is being restored. */
+function appliedTermOf(node: RawNode): Term {
+  return node.term(node.status().applied) ?? 0;
 }
 
 const NO_ENTRIES: readonly Uint8Array[] = [];

@@ -46,8 +46,9 @@ export class TransferBuffer {
   /** Gives the held proposals to the successor, or to this member if the transfer has failed. */
   passOn(transport: Transport): void {
     if (this.#held.length === 0 || this.#node.proposalTarget === NO_NODE) return;
-    const { id, leader } = this.#node.status();
-    const messages = this.#held.map(({ message }) => message);
+    const { id, leader, term } = this.#node.status();
+    // Proposals that are bound to an earlier term are retried by their senders.
+    const messages = this.#held.map(({ message }) => message).filter((each) => each.term === 0 || each.term === term);
     [this.#held, this.#bytes] = [[], 0];
     if (leader === id) for (const message of messages) this.#node.step(message);
     // In the name of this member, because the successor ignores messages from itself.

@@ -36,6 +36,7 @@ class Run {
         snapshotEveryEntries: 8,
         catchUpEntries: 3,
         waitTicks: 40,
+        retryLostProposals: seed % 2 === 0,
         maxWritesInFlight: 2,
         raft: {
           id: 9n,
