@@ -47,6 +47,8 @@ export interface MemberParts {
   readonly candidacies: Candidacies;
   readonly autopilot: {
     readonly reasonsToAvoid: readonly TroubleKind[];
+    /** Set by a deployment while it waits for a promotion, or for this leader to hand over to one of these. */
+    wantedVoters: readonly bigint[] | undefined;
     notify(event: { readonly hasRefusedWrite?: true; readonly finding?: Finding }): void;
   };
 }

@@ -46,7 +46,7 @@ const SECTIONS: readonly { readonly title: string; readonly errors: Partial<Read
       LeaderChanged: 'Repeat a read. A write may have been applied',
       Timeout:
         'The request may have been applied. The cluster is overloaded, its disks are slow, or there is no majority',
-      TimeoutDueToLeaderFail: 'The request may have been applied. Another leader is being elected',
+      TimeoutDueToLeaderFail: 'The leader failed, and the request may have been applied',
       TimeoutDueToConnectionLost: 'The request may have been applied. The member has lost the connection to others',
       TimeoutWaitAppliedIndex: 'Repeat the read, at another member if this one stays behind',
       RequestTooManyRequests: 'The member is overloaded: repeat later',

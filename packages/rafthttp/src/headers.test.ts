@@ -7,6 +7,7 @@ const good = { 'x-etcd-cluster-id': 'c1', 'x-server-version': '3.5.30', 'x-min-c
 it('identifies this member in every request', () => {
   expect(requestHeaders(identity, ['http://a:1', 'http://b:2'])).toEqual({
     'X-Server-From': 'a1',
+    'X-Kontiki-Proposal-Term': '1',
     'X-Server-Version': '3.6.14',
     'X-Min-Cluster-Version': '3.0.0',
     'X-Etcd-Cluster-ID': 'c1',

@@ -37,6 +37,13 @@ export type PeerRejection = 'removed' | { readonly reason: string };
 /** Version of a member that sends no version header. */
 const OLDEST = '2.0.0';
 
+/** Sent with every request and every stream: this member accepts proposals that are bound to a term. */
+export const PROPOSAL_TERM_HEADER = { 'X-Kontiki-Proposal-Term': '1' } as const;
+
+export function hasProposalTermHeader(headers: IncomingHttpHeaders): boolean {
+  return headers['x-kontiki-proposal-term'] === '1';
+}
+
 /** Headers of every request to a peer. */
 export function requestHeaders(identity: LocalPeerInfo, ownPeerUrls: readonly string[]): Record<string, string> {
   const origin = identity.hasUnknownOrigin === true ? UNKNOWN_ORIGIN : identity.origin;
@@ -47,6 +54,7 @@ export function requestHeaders(identity: LocalPeerInfo, ownPeerUrls: readonly st
     'X-Min-Cluster-Version': identity.minClusterVersion,
     'X-Etcd-Cluster-ID': hexId(identity.clusterId),
     'X-PeerURLs': ownPeerUrls.join(','),
+    ...PROPOSAL_TERM_HEADER,
     ...(origin !== undefined && { 'X-Kontiki-Origin': origin }),
     ...(cofounders !== '' && { 'X-Kontiki-Cofounders': cofounders }),
   };

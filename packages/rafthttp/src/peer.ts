@@ -1,9 +1,10 @@
-import type { Agent } from 'node:http';
+import type { Agent, IncomingHttpHeaders } from 'node:http';
 import { hexId } from '@kontiki/cluster';
 import type { AppendMessage, Message } from '@kontiki/raft';
 import type { PeerContext } from './context.js';
 import { peerUrls, UrlPicker } from './dial.js';
 import type { EndlessResponse } from './endless-response.js';
+import { hasProposalTermHeader } from './headers.js';
 import { LinkStatus } from './link-status.js';
 import { type Traffic, trafficOf } from './metrics.js';
 import { Pipeline } from './pipeline.js';
@@ -46,6 +47,7 @@ export class Peer {
   readonly #others: Pipeline;
   readonly #snapshots: SnapshotSender;
   readonly #streams: Streams | undefined;
+  #keepsProposalTerm = false;
   #warnedMs = Number.NEGATIVE_INFINITY;
 
   constructor(id: bigint, urls: readonly string[], status: 'member' | 'unknown', context: PeerContext) {
@@ -67,6 +69,16 @@ export class Peer {
   /** Monotonic time since when the message streams of both directions are open; `undefined` if they are not. */
   get activeSince(): number | undefined {
     return this.#streams?.status.activeSince;
+  }
+
+  /** As the peer said last. This outlasts its connections: proposals sent just after its crash must be retryable too. */
+  get keepsProposalTerm(): boolean {
+    return this.#keepsProposalTerm;
+  }
+
+  /** To be called for each request and stream of the peer, which may have been restarted as another program. */
+  onHeaders(headers: IncomingHttpHeaders): void {
+    this.#keepsProposalTerm = hasProposalTermHeader(headers);
   }
 
   update(urls: readonly string[]): void {
@@ -157,11 +169,12 @@ interface Streams {
 }
 
 function openStreams(
-  { id }: Peer,
+  peer: Peer,
   shared: { readonly peer: bigint; readonly picker: UrlPicker; readonly traffic: Traffic; readonly agent: Agent },
   context: PeerContext,
 ): Streams {
   const { identity, metrics, limits, clock, logger } = context;
+  const { id } = peer;
   const remote = hexId(id);
   const status = new LinkStatus({
     clock,
@@ -204,7 +217,10 @@ function openStreams(
       ...shared,
       kind: 'message',
       createDecoder: () => new MessageDecoder(limits.frameBytes),
-      onUp: () => status.up('in'),
+      onUp: (headers) => {
+        peer.onHeaders(headers);
+        status.up('in');
+      },
       onProcessExit: () => context.events.reportProcessExit(id),
       onDown: (reason, silent) => {
         status.down('in', reason);

@@ -1,10 +1,10 @@
-import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http';
 import { hexId } from '@kontiki/cluster';
 import { type HttpResponse, NOT_FOUND, textResponse } from '@kontiki/daemon/http';
 import type { PeerContext } from './context.js';
 import { type EndlessResponse, endlessResponse } from './endless-response.js';
 import { PeerError } from './errors.js';
-import { mismatchOf, parseId, parseSenderInfo, type SenderInfo } from './headers.js';
+import { mismatchOf, PROPOSAL_TERM_HEADER, parseId, parseSenderInfo, type SenderInfo } from './headers.js';
 import { PROBING_PATH, probeResponse } from './prober.js';
 import { NO_CONTENT, rejectionResponse, SnapshotReceiver } from './snapshot-receiver.js';
 import type { StreamKind } from './stream-reader.js';
@@ -20,6 +20,8 @@ export interface PeerRegistry {
   attach(id: bigint, kind: StreamKind, response: EndlessResponse): void;
   /** Called with the sender of each request, which may be unknown. */
   onSender(sender: SenderInfo): void;
+  /** Called with the headers of each accepted request. */
+  onHeaders(id: bigint, headers: IncomingHttpHeaders): void;
 }
 
 const STREAM_PREFIX = '/raft/stream/';
@@ -88,6 +90,7 @@ export class PeerServer {
     if (mismatch !== undefined) return this.#rejectMismatch(request, mismatch);
     const sender = parseSenderInfo(request.headers);
     if (sender !== undefined && !this.#context.events.isRemoved(sender.id)) this.#peers.onSender(sender);
+    if (sender !== undefined) this.#peers.onHeaders(sender.id, request.headers);
     const remote = sender !== undefined && this.#peers.has(sender.id) ? hexId(sender.id) : 'unknown';
     if (path === '/raft') return this.#receiveMessage(request, remote);
     if (path === OFFER_PATH) return this.#snapshots.answerOffer(request, remote, files!);
@@ -161,7 +164,8 @@ export class PeerServer {
       send(request, response, { ...rejection, headers: { ...headers, ...rejection.headers } });
       return;
     }
-    this.#peers.attach(stream.id, stream.kind, endlessResponse(response, headers));
+    this.#peers.onHeaders(stream.id, request.headers);
+    this.#peers.attach(stream.id, stream.kind, endlessResponse(response, { ...headers, ...PROPOSAL_TERM_HEADER }));
   }
 
   #checkStreamRequest(

@@ -22,7 +22,7 @@ export interface StreamReaderOptions {
   readonly traffic: Traffic;
   createDecoder(): FrameDecoder;
   /** Called when the stream is open. */
-  onUp(): void;
+  onUp(headers: ResponseHead['headers']): void;
   /** Called if the peer closed an open stream and then refuses connections, so its process has probably ended. */
   onProcessExit?(): void;
   /** Called when the stream or an attempt to open it has ended. `silent` is true after a read timeout. */
@@ -163,7 +163,7 @@ export class StreamReader {
     this.#failures = 0;
     this.#lastWarning = '';
     this.#wasUp = true;
-    onUp();
+    onUp(headers);
     return {
       add: (bytes) => {
         traffic.receivedBytes.add(bytes.length);

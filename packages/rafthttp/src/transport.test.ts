@@ -1,6 +1,7 @@
 import { transportSuite } from '@kontiki/raft/testing';
 import { until } from '@kontiki-tools/harness';
 import { afterEach, describe, expect, it } from 'vitest';
+import { requestHeaders } from './headers.js';
 import { connected, introduce, LoopbackMember } from './testing/loopback.js';
 import type { PeerTransportOptions } from './transport.js';
 
@@ -66,4 +67,14 @@ it('reports a delivered snapshot', async () => {
   await until(() => one.snapshots.length > 0);
   expect(one.snapshots).toEqual([[2n, true]]);
   expect(two.received.map(({ type }) => type)).toEqual(['snapshot']);
+});
+
+it('remembers that a peer keeps the term of proposals until it returns as a program that does not', async () => {
+  const [one, two] = (await cluster(2)) as [LoopbackMember, LoopbackMember];
+  await running.pop()!.stop();
+  expect(one.transport.keepsProposalTerm(two.id)).toBe(true);
+  const identity = { memberId: two.id, clusterId: 0xc1n, serverVersion: '3.6.14', minClusterVersion: '3.0.0' };
+  const { 'X-Kontiki-Proposal-Term': _, ...headers } = requestHeaders(identity, [two.url]);
+  await (await fetch(`${one.url}/raft`, { method: 'POST', headers })).text();
+  expect(one.transport.keepsProposalTerm(two.id)).toBe(false);
 });

@@ -64,6 +64,7 @@ export class PeerTransport implements Transport {
       has: (id) => this.#peers.has(id),
       attach: (id, kind, response) => this.#peers.get(id)?.attach(kind, response),
       onSender: (sender) => this.#addUnknownPeer(sender),
+      onHeaders: (id, headers) => this.#peers.get(id)?.onHeaders(headers),
     });
   }
 
@@ -79,6 +80,10 @@ export class PeerTransport implements Transport {
       else this.#dropUnaddressed(message);
     }
     for (const peer of this.#peers.values()) peer.flush();
+  }
+
+  keepsProposalTerm(to: bigint): boolean {
+    return this.#peers.get(to)?.keepsProposalTerm === true;
   }
 
   /** Opens the streams from and to a member. Updates the URLs if it exists. */

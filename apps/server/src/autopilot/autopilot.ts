@@ -16,12 +16,14 @@ const STILL_SERVES = 'a member with corrupt data goes on serving clients: stop i
 const MESSAGES: Partial<Record<Action['kind'], string>> = {
   'hand-over': 'this leader is in trouble, and hands over to another member',
   prefer: 'this leader hands over to a member of higher priority',
+  leave: 'this leader is about to be removed, and hands over to a member that stays',
   'step-down': 'this leader steps down: its links are slow, and those between the other members are not',
   promote: 'promoted a learner that has caught up',
 };
 
 /** Gathers facts, decides and acts in one step, at every heartbeat and after each event. */
 export class Autopilot {
+  wantedVoters: Facts['wantedVoters'];
   readonly #parts: AutopilotParts;
   readonly #gatherer: Gatherer;
   readonly #timer: Timer;
@@ -70,6 +72,7 @@ export class Autopilot {
     const facts = this.#gatherer.gather({
       ...this.#events,
       alarmed: this.#alarmed,
+      wantedVoters: this.wantedVoters,
       resignedAgoMs: (id) => {
         const last = this.#resigned.get(id);
         return last && (id === undefined || last.term === consensus.term())
@@ -98,7 +101,7 @@ export class Autopilot {
     if (kind === 'resume' && this.#repeatAtMs.get(ownAlarm) === Number.POSITIVE_INFINITY) return;
     this.#repeatAtMs.set(key, Number.POSITIVE_INFINITY);
     const resigns = kind === 'hand-over' || kind === 'step-down';
-    if (resigns) this.#resigned.set(id, { term: consensus.term(), atMs: clock.monotonic() });
+    if (resigns || kind === 'leave') this.#resigned.set(id, { term: consensus.term(), atMs: clock.monotonic() });
     if (kind === 'prefer') this.#gatherer.candidates.onHandOver(action.id);
     const successor = resigns || kind === 'prefer' ? members.find((each) => each.id === id)?.candidate : undefined;
     const fields = {
@@ -134,6 +137,7 @@ async function perform(action: Action, parts: AutopilotParts): Promise<unknown> 
       return quota.unlessDiskFull(() => database.defragment());
     case 'hand-over':
     case 'prefer':
+    case 'leave':
       return driver.transferLeadership(action.id);
     case 'step-down':
       return driver.stepDown();

@@ -102,13 +102,14 @@ export class Candidates {
     const nowMs = clock.monotonic();
     const contact = this.#contact(id, raft.id);
     if (contact?.candidacy === undefined) return undefined;
-    const { priority = DEFAULT_PRIORITY, isStopping, unreachable = [] } = contact.candidacy;
+    const { priority = DEFAULT_PRIORITY, isStopping, isOverloaded, unreachable = [] } = contact.candidacy;
     const lagMs = this.#lagMs(match ?? -1);
     // As the leader it would leave out a voter that this leader serves.
     const cutsOff = (voter: bigint): boolean =>
       unreachable.includes(hexId(voter)) && (voter === raft.id || candidacies.connectedSince(voter) !== undefined);
     const isFit =
       !isStopping &&
+      !isOverloaded &&
       Number.isFinite(lagMs) &&
       nowMs - contact.quickAtMs <= 2 * POLL_MS + settings.electionMs &&
       !raft.confState.voters.some(cutsOff);

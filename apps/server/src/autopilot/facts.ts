@@ -41,7 +41,7 @@ export interface CandidateFacts {
   readonly lagMs: number;
   /**
    * How long it has kept up with the log, responded quickly, reached the voters that the leader reaches, and not been
-   * stopping. Counts from its last setback, and only for a priority above that of the leader.
+   * stopping or overloaded. Counts from its last setback, and only for a priority above that of the leader.
    */
   readonly fitMs: number;
   /** How often it has lately lost the leadership, or failed to take it over. */
@@ -83,6 +83,11 @@ export interface Facts extends Settings {
   readonly members: readonly MemberFacts[];
   /** Voters that a rebuild has removed, and whose replacement does not vote yet. */
   readonly returningVoters: number;
+  /**
+   * The voters that a deployment such as a StatefulSet waits for. A learner among them is promoted, and a leader that
+   * is not among them transfers leadership to one that is.
+   */
+  readonly wantedVoters?: readonly bigint[] | undefined;
   readonly alarms: readonly AlarmFacts[];
   readonly trouble: readonly TroubleKind[];
   /** The trouble for which this member has had an alarm. It is not raised again, so that an operator can overrule it. */
@@ -123,8 +128,8 @@ export type Action =
   | { readonly kind: 'raise' | 'end'; readonly id: bigint; readonly alarm: rpc.AlarmType; readonly message: string }
   /** Tells a member, which may be this one, that a majority has other data. */
   | { readonly kind: 'report-corrupt'; readonly id: bigint; readonly revision: number }
-  /** `prefer` is a hand-over for priority. */
-  | { readonly kind: 'hand-over' | 'prefer' | 'promote'; readonly id: bigint }
+  /** `prefer` is a hand-over for priority, and `leave` one before the removal of this leader. */
+  | { readonly kind: 'hand-over' | 'prefer' | 'leave' | 'promote'; readonly id: bigint }
   /** `resume` ends the trouble `corruption` of this member, and its alarm. */
   | { readonly kind: 'step-down' | 'defragment' | 'resume' };
 

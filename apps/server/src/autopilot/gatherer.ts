@@ -26,7 +26,7 @@ export interface AutopilotParts extends Omit<MemberParts, 'autopilot'> {
 }
 
 /** The facts that only the driver knows. */
-export interface History extends Pick<Facts, 'hasRefusedWrite' | 'finding' | 'alarmed'> {
+export interface History extends Pick<Facts, 'hasRefusedWrite' | 'finding' | 'alarmed' | 'wantedVoters'> {
   /** Time since the last hand-over to a member in this term; without an id, since the last step-down. */
   resignedAgoMs(id?: bigint): number;
 }
@@ -75,7 +75,7 @@ export class Gatherer {
       isOnlyDatabaseHanging: diskWatchdog?.isOnlyDatabaseHanging === true,
       members: membership.list().map((member) => ({
         ...member,
-        ...this.#observe(member, raft),
+        ...this.#observe(member, raft, events.wantedVoters?.includes(member.id)),
         isRebuiltVoter: returning.includes(member.id),
         triedAgoMs: resignedAgoMs(member.id),
       })),
@@ -85,7 +85,11 @@ export class Gatherer {
     };
   }
 
-  #observe(member: Member, raft: RaftStatus): Partial<MemberFacts> & Pick<MemberFacts, 'aheadMs'> {
+  #observe(
+    member: Member,
+    raft: RaftStatus,
+    isWantedVoter = false,
+  ): Partial<MemberFacts> & Pick<MemberFacts, 'aheadMs'> {
     const { trouble, alarms, settings, clusterTrouble, members, remote } = this.#parts;
     const { id, isLearner, peerUrls, autoPromote, promoteIfEven } = member;
     if (id === raft.id) return { aheadMs: 0 };
@@ -96,7 +100,8 @@ export class Gatherer {
     const prefers = !isLearner && this.candidates.hasPreferred;
     const needsReports = trouble.any || examines || prefers || (leads && alarms.has(NOSPACE));
     const mayVote =
-      settings.promoteLearnersAfterMs > 0 && (settings.promotesAllLearners || autoPromote || promoteIfEven);
+      settings.promoteLearnersAfterMs > 0 &&
+      (settings.promotesAllLearners || autoPromote || promoteIfEven || isWantedVoter);
     const match = raft.followers.find((each) => each.id === id && each.state === 'replicate')?.match;
     return {
       report: poll(`report ${trouble.kinds}`, needsReports, async () => (await clusterTrouble.of(id)) ?? 'silent'),

@@ -41,8 +41,17 @@ export function decideLeadership(facts: Facts): readonly Action[] {
     office.steppedDownAgoMs >= AGAIN_ELECTIONS * electionMs &&
     others.some(({ hasOwnMajority }) => hasOwnMajority?.value === true);
   if (resigns) return [{ kind: 'step-down' }];
+  if (facts.wantedVoters?.includes(self) === false) return leave(facts, others);
   const preferred = preferredSuccessor(facts, office, others);
   return preferred === undefined ? [] : [{ kind: 'prefer', id: preferred.id }];
+}
+
+function leave(facts: Facts, others: readonly MemberFacts[]): readonly Action[] {
+  const [successor] = others
+    .filter((each) => facts.wantedVoters!.includes(each.id) && isClose(facts, each))
+    .filter(({ triedAgoMs }) => triedAgoMs >= RETRY_ELECTIONS * facts.electionMs)
+    .sort(byPriority);
+  return successor === undefined ? [] : [{ kind: 'leave', id: successor.id }];
 }
 
 function maySnapshotBeCause({ electionMs }: Facts, { isSendingSnapshot, areLinksSlow, commitWaitMs }: Office): boolean {

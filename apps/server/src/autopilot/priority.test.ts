@@ -70,6 +70,7 @@ describe('a healthy leader', () => {
     ['is behind', { match: 9 }],
     ['receives a snapshot', { state: 'snapshot' }],
     ['is behind a slow link', { roundTripMs: 300 }],
+    ['lacks CPU time', { candidacy: { priority: 5, isOverloaded: true } }],
     ['is stopping', { candidacy: { priority: 5, isStopping: true } }],
     ['does not reach the third voter', { candidacy: { priority: 5, unreachable: ['3'] } }],
   ])('stays if the preferred member %s', async (_, change) => {
@@ -152,4 +153,10 @@ it('a leader in trouble hands over to the highest priority, also if another vote
   leader.log = () => ({ durable: 11, commit: 10 });
   leader.trouble.begin('low_memory', 'a test');
   expect((await leader.after(2000))[0]).toBe('hand-over 3');
+});
+
+it('a leader that its deployment no longer wants hands over to the highest priority that stays', async () => {
+  const leader = new PilotedMember([plain(), withPriority(2), withPriority(3)], { priority: 9 });
+  leader.autopilot.wantedVoters = [2n, 3n];
+  expect((await leader.after(1000))[0]).toBe('hand-over 3');
 });

@@ -67,3 +67,12 @@ it('a promotion that has failed is repeated, and 0 disables all of it', async ()
   const off = new PilotedMember([learner({ autoPromote: true })], { promoteLearnersAfterMs: 0 });
   expect([await off.after(600_000), off.requests]).toEqual([[], 0]);
 });
+
+it.each([
+  [{}, ['promote 4']],
+  [{ promoteLearnersAfterMs: 0 }, []],
+])('a learner that the deployment wants as a voter, with the settings %j, leads to %j', async (settings, actions) => {
+  const leader = new PilotedMember([voter(), learner(), learner()], settings);
+  leader.autopilot.wantedVoters = [1n, 2n, 4n];
+  expect(await leader.after(1000)).toEqual(actions);
+});

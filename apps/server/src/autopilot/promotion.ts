@@ -12,11 +12,14 @@ export function decidePromotion(facts: Facts): readonly Action[] {
   const voters = votersOf(facts);
   const coming = facts.members.filter((each) => each.isLearner && each.autoPromote && !each.isRebuiltVoter).length;
   const isEven = (voters.length + facts.returningVoters + coming) % 2 === 0;
-  const isDue = ({ isLearner, autoPromote, promoteIfEven, isRebuiltVoter, isReadyToVote }: MemberFacts): boolean =>
-    isLearner &&
-    (promotesAllLearners || autoPromote === true || (promoteIfEven === true && isEven)) &&
-    isReadyToVote?.value === true &&
-    isReadyToVote.steadyMs >= (isRebuiltVoter && !promotesAllLearners ? REBUILT_AFTER_MS : promoteLearnersAfterMs);
+  const delayMsOf = ({ id, autoPromote, promoteIfEven, isRebuiltVoter }: MemberFacts): number => {
+    if (promotesAllLearners) return promoteLearnersAfterMs;
+    if (facts.wantedVoters?.includes(id)) return 0;
+    if (!autoPromote && !(promoteIfEven && isEven)) return Number.POSITIVE_INFINITY;
+    return isRebuiltVoter ? REBUILT_AFTER_MS : promoteLearnersAfterMs;
+  };
+  const isDue = (each: MemberFacts): boolean =>
+    each.isLearner && each.isReadyToVote?.value === true && each.isReadyToVote.steadyMs >= delayMsOf(each);
   const due = facts.members.find(isDue);
   return due === undefined || riskOfPromoting({ voters }) !== undefined ? [] : [{ kind: 'promote', id: due.id }];
 }

@@ -9,10 +9,13 @@ import type { Waiter } from '../apply/waiter.js';
 import { ServerError } from '../errors.js';
 import type { Trouble } from '../observability/trouble.js';
 import type { Leadership } from './leadership.js';
-import type { Proposer } from './propose.js';
+import type { Origin, Proposer } from './propose.js';
 import { ReadBarrier, type ReadBarrierMetrics, type Reader } from './read-barrier.js';
 import type { RequestIds } from './request-ids.js';
 import type { UniformTimeout } from './uniform-timeout.js';
+
+/** For decisions that are made again, on current facts, if their request is lost. */
+const NEVER_RETRIED: Origin = { cancelled: true };
 
 export interface ConsensusDependencies {
   readonly memberId: bigint;
@@ -161,37 +164,37 @@ export class Consensus {
     this.#dependencies.proposer.submit(operation, body, waiter, by);
   }
 
-  compact(compaction: rpc.CompactionRequest): Promise<CompactionReply> {
-    return this.#propose({ compaction });
+  compact(compaction: rpc.CompactionRequest, origin?: Origin): Promise<CompactionReply> {
+    return this.#propose({ compaction }, origin);
   }
   /**
    * Raises a TTL below the minimum. This happens before the proposal, so that all members grant the same TTL even if
    * their minimums differ.
    */
-  leaseGrant(request: rpc.LeaseGrantRequest): Promise<rpc.LeaseGrantResponse> {
+  leaseGrant(request: rpc.LeaseGrantRequest, origin?: Origin): Promise<rpc.LeaseGrantResponse> {
     const TTL = Math.max(request.TTL, this.#dependencies.minLeaseTtlSeconds);
-    return this.#propose({ leaseGrant: { ...request, TTL } });
+    return this.#propose({ leaseGrant: { ...request, TTL } }, origin);
   }
-  leaseRevoke(leaseRevoke: rpc.LeaseRevokeRequest, by: Identity | undefined): Promise<rpc.LeaseRevokeResponse> {
-    return this.#propose({ leaseRevoke }, by);
+  leaseRevoke(leaseRevoke: rpc.LeaseRevokeRequest, origin: Origin | undefined): Promise<rpc.LeaseRevokeResponse> {
+    return this.#propose({ leaseRevoke }, origin);
   }
   /** Proposed only while this member leads in `term`, because lease expiry depends on the leader's clock. */
   leaseExpire(id: bigint, by: Identity | undefined, term: number): Promise<rpc.LeaseRevokeResponse> {
-    return this.#propose({ leaseRevoke: { ID: id } }, by, term);
+    return this.#propose({ leaseRevoke: { ID: id } }, { by, term });
   }
   /** Proposed only while this member leads in `term`. */
   leaseCheckpoint(leaseCheckpoint: rpc.LeaseCheckpointRequest, term: number): Promise<rpc.LeaseCheckpointResponse> {
-    return this.#propose({ leaseCheckpoint }, undefined, term);
+    return this.#propose({ leaseCheckpoint }, { term });
   }
-  alarm(alarm: rpc.AlarmRequest): Promise<rpc.AlarmResponse> {
-    return this.#propose({ alarm });
+  alarm(alarm: rpc.AlarmRequest, origin?: Origin): Promise<rpc.AlarmResponse> {
+    return this.#propose({ alarm }, origin);
   }
   /** @param memberID  0 for the whole cluster */
   raiseAlarm(memberID: bigint, alarm: rpc.AlarmType): Promise<rpc.AlarmResponse> {
-    return this.alarm({ action: rpc.AlarmRequest_AlarmAction.ACTIVATE, memberID, alarm });
+    return this.alarm({ action: rpc.AlarmRequest_AlarmAction.ACTIVATE, memberID, alarm }, NEVER_RETRIED);
   }
   endAlarm(memberID: bigint, alarm: rpc.AlarmType): Promise<rpc.AlarmResponse> {
-    return this.alarm({ action: rpc.AlarmRequest_AlarmAction.DEACTIVATE, memberID, alarm });
+    return this.alarm({ action: rpc.AlarmRequest_AlarmAction.DEACTIVATE, memberID, alarm }, NEVER_RETRIED);
   }
   publish(name: string, clientUrls: readonly string[], memberID: bigint = this.memberId): Promise<Reply> {
     return this.#propose({
@@ -200,15 +203,15 @@ export class Consensus {
   }
   /** Proposed only while this member leads in `term`: a deposed leader may not know the current version. */
   setClusterVersion(ver: string, term: number): Promise<Reply> {
-    return this.#propose({ clusterVersionSet: { ver } }, undefined, term);
+    return this.#propose({ clusterVersionSet: { ver } }, { term });
   }
   /** @param term  as for {@link setClusterVersion}; absent for a request of an operator */
   setDowngrade({ enabled, targetVersion }: Downgrade, term?: number): Promise<Reply> {
-    return this.#propose({ downgradeInfoSet: { enabled, ver: targetVersion } }, undefined, term);
+    return this.#propose({ downgradeInfoSet: { enabled, ver: targetVersion } }, { term });
   }
 
   /** The cast is valid because the state machine returns the matching reply for each kind of request. */
-  #propose<R extends Reply>(operation: Omit<Request, EncodedOperation>, by?: Identity, term?: number): Promise<R> {
-    return this.#dependencies.proposer.propose(operation, by, term) as Promise<R>;
+  #propose<R extends Reply>(operation: Omit<Request, EncodedOperation>, origin?: Origin): Promise<R> {
+    return this.#dependencies.proposer.propose(operation, origin) as Promise<R>;
   }
 }

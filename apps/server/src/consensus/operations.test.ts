@@ -59,6 +59,15 @@ describe('operations', () => {
     expect([batches[0]!.isAbandoned!(0, 3), batches[0]!.isAbandoned!(1, 3)]).toEqual([false, true]);
   });
 
+  it('are offered for a retry only if they are neither applied nor cancelled', () => {
+    const { operations, batches, apply } = start();
+    for (const isCancelled of [false, true, false])
+      operations.submit('put', Buffer.from('a'), { applied() {}, failed() {}, isCancelled });
+    const entries = batches[0]!.take();
+    apply(entries.slice(0, 1));
+    expect([0, 1, 2].map((at) => batches[0]!.dataToRetry!(at))).toEqual([undefined, undefined, entries[2]]);
+  });
+
   it('that have failed are released, although nothing is applied', async () => {
     const { operations, batches, submit } = start();
     submit('a');

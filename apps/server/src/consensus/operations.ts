@@ -127,7 +127,7 @@ class Batch implements ProposalBatch {
   readonly #first: number;
   readonly #sinceMs: number;
   readonly #owner: Operations;
-  /** Until raft has taken them. */
+  /** Kept for retries, until no operation waits. */
   #entries: Uint8Array[] = [];
   readonly #waiters: (Waiter | undefined)[] = [];
   #open = 0;
@@ -162,15 +162,18 @@ class Batch implements ProposalBatch {
     const waiter = this.#waiters[at];
     if (waiter === undefined) return undefined;
     this.#waiters[at] = undefined;
-    this.#open--;
+    this.#onSettled(1);
     return waiter;
   }
 
   take(): readonly Uint8Array[] {
     this.#owner.taken(this);
-    const entries = this.#entries;
-    this.#entries = [];
-    return entries;
+    return this.#entries;
+  }
+
+  dataToRetry(at: number): Uint8Array | undefined {
+    const waiter = this.#waiters[at];
+    return waiter === undefined || waiter.isCancelled === true ? undefined : this.#entries[at];
   }
 
   isAbandoned(from: number, to: number): boolean {
@@ -186,7 +189,13 @@ class Batch implements ProposalBatch {
       this.#waiters[at] = undefined;
       failed.push(waiter);
     }
-    this.#open -= failed.length;
+    this.#onSettled(failed.length);
     if (failed.length > 0) this.#owner.failed(error, failed, this.#sinceMs);
+  }
+
+  /** A settled batch stays in lists for as long as an earlier one waits, so it must release its data itself. */
+  #onSettled(count: number): void {
+    this.#open -= count;
+    if (this.#open === 0) this.#entries = [];
   }
 }

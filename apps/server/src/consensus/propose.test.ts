@@ -33,7 +33,7 @@ it('the cluster still revokes expired leases when clients are told that there ar
   const { proposer, proposed } = withBacklog(6000);
   const leaseRevoke = { ID: 7n };
   await expect(proposer.propose({ leaseRevoke })).rejects.toMatchObject({ condition: 'RequestTooManyRequests' });
-  await proposer.propose({ leaseRevoke }, undefined, 3);
+  await proposer.propose({ leaseRevoke }, { term: 3 });
   expect(proposed).toHaveLength(1);
 });
 

@@ -31,6 +31,16 @@ const CONDITIONS: Partial<Record<RaftErrorCode, Condition>> = {
 /** Delay before a membership change is proposed again because another one is pending. */
 const CHANGE_RETRY_MS = 50;
 
+/** On whose behalf a request is proposed. A call of a client is one. */
+export interface Origin {
+  /** The authenticated caller. */
+  readonly by?: Identity | undefined;
+  /** The request fails unless this member leads in this term; for decisions that a leader makes by its own clock. */
+  readonly term?: number | undefined;
+  /** Whether the request is no longer wanted. It is then not retried after a change of leader. */
+  readonly cancelled?: boolean;
+}
+
 export interface ProposerOptions {
   readonly driver: RaftDriver<Outcome>;
   readonly ids: RequestIds;
@@ -51,6 +61,8 @@ export class Proposer {
   readonly #options: ProposerOptions;
   readonly #operations: Operations;
   readonly #window: ProposalWindow;
+  /** Of the pending requests of {@link propose}, by id. */
+  readonly #origins = new Map<bigint, Origin>();
   /** Without those in `#operations` and `#window`. */
   #pending = 0;
   #onFailed: () => void = () => {};
@@ -93,12 +105,11 @@ export class Proposer {
 
   /**
    * Resolves with the reply when the request is applied on this member.
-   * @param by    the authenticated caller
-   * @param term  fails unless this member leads in this term; for decisions that a leader makes by its own clock
    * @throws the error of the outcome, or ServerError if there is none. After a timeout the request may still be applied
    *   later
    */
-  propose(request: Omit<Request, EncodedOperation>, by?: Identity, term?: number): Promise<Reply> {
+  propose(request: Omit<Request, EncodedOperation>, origin: Origin = {}): Promise<Reply> {
+    const { by, term } = origin;
     const { driver, ids, maxRequestBytes, clock } = this.#options;
     const id = ids.next();
     const data = encodeRequest({ ...request, header: headerOf(id, by) });
@@ -110,7 +121,11 @@ export class Proposer {
     if (data.length > maxRequestBytes) return Promise.reject(new ServerError('RequestTooLarge'));
     const startedMs = clock.monotonic();
     const outcome = term === undefined ? driver.propose(id, data) : driver.proposeInTerm(id, data, term);
-    const report = (isApplied: boolean): void => this.#onSettled(request, isApplied, clock.monotonic() - startedMs);
+    this.#origins.set(id, origin);
+    const report = (isApplied: boolean): void => {
+      this.#origins.delete(id);
+      this.#onSettled(request, isApplied, clock.monotonic() - startedMs);
+    };
     outcome.then(
       () => report(true),
       () => report(false),
@@ -125,6 +140,11 @@ export class Proposer {
     if (this.#isOverloaded()) waiter.failed(new ServerError('RequestTooManyRequests'));
     else if (body.length < LONG_PROPOSAL_BYTES) this.#operations.submit(operation, body, waiter, by);
     else this.#submitLong(operation, body, waiter, by);
+  }
+
+  /** Called by raft before it proposes a lost request of {@link propose} again. */
+  mayRetry(id: bigint): boolean {
+    return this.#origins.get(id)?.cancelled !== true;
   }
 
   /** Called by the state machine: see {@link Operations.claim}. */

@@ -4,6 +4,7 @@ import type { rpc } from '@kontiki/proto';
 import type { Reply, Request } from '@kontiki/rules';
 import type { Clock } from '@kontiki/std';
 import { ServerError } from '../errors.js';
+import type { Origin } from './propose.js';
 
 export interface UserAuthenticationOptions {
   /** Must not reject. Default: no. */
@@ -18,7 +19,7 @@ export interface UserAuthenticationOptions {
   readonly applied: { readonly value: number };
   /** Resolves when every write acknowledged before this call is applied on this member. */
   readBarrier(): Promise<void>;
-  propose(request: Request, by?: Identity): Promise<Reply>;
+  propose(request: Request, origin?: Origin): Promise<Reply>;
 }
 
 /** Credentials of a call. */
@@ -94,16 +95,16 @@ export class UserAuthentication {
    * Handles all requests about users and roles. Replaces passwords by their hashes, so that they are never written to
    * the log.
    */
-  async manage(request: Request, by: Identity | undefined): Promise<Reply> {
+  async manage(request: Request, origin: Origin | undefined): Promise<Reply> {
     const { propose } = this.#options;
     const { authUserAdd, authUserChangePassword } = request;
     if (authUserAdd !== undefined && authUserAdd.options?.noPassword !== true) {
-      return propose({ authUserAdd: await this.#hashed(authUserAdd) }, by);
+      return propose({ authUserAdd: await this.#hashed(authUserAdd) }, origin);
     }
     if (authUserChangePassword !== undefined) {
-      return propose({ authUserChangePassword: await this.#hashed(authUserChangePassword) }, by);
+      return propose({ authUserChangePassword: await this.#hashed(authUserChangePassword) }, origin);
     }
-    return propose(request, by);
+    return propose(request, origin);
   }
 
   /** Identity of proposals that this member makes by itself; `undefined` while authentication is disabled. */

@@ -36,8 +36,10 @@ export type LeadingStep =
   | Wait
   | { readonly kind: 'record'; readonly record: ClusterRecord }
   | { readonly kind: 'add'; readonly ordinal: number }
+  /** Only the autopilot promotes learners and transfers leadership. It is told which voters are wanted. */
+  | { readonly kind: 'want voters'; readonly voters: readonly Seat[] }
   /** `update`: give the member the peer URL of this pod. */
-  | { readonly kind: 'promote' | 'rebuild' | 'remove' | 'hand over' | 'update'; readonly seat: Seat };
+  | { readonly kind: 'rebuild' | 'remove' | 'update'; readonly seat: Seat };
 
 /**
  * The next step of the leader towards a voter for each of the first `members` pods, and no member for the others.
@@ -65,7 +67,8 @@ export function decideLeading(facts: LeadingFacts): LeadingStep | undefined {
   const lostLearner = learners.find(isLost);
   if (lostLearner !== undefined) return { kind: 'remove', seat: lostLearner };
   const learner = learners.find((seat) => seat.isStarted && pods.has(seat.ordinal!));
-  if (learner !== undefined) return { kind: 'promote', seat: learner };
+  if (learner !== undefined)
+    return { kind: 'want voters', voters: seats.filter((seat) => !seat.isLearner || seat === learner) };
   const lost = wanted.find(isLost);
   // A learner whose pod is down must not keep the only place for learners from a pod that is there.
   const absent = learners.find((seat) => !pods.has(seat.ordinal!) && !seat.isStarted);
@@ -89,10 +92,10 @@ export function decideLeading(facts: LeadingFacts): LeadingStep | undefined {
 function decideShrinking(facts: LeadingFacts, wanted: readonly Seat[], surplus: readonly Seat[]): LeadingStep {
   const { memberId, seats, healthy } = facts;
   const staying = seats.filter((seat) => !seat.isLearner && !surplus.includes(seat));
-  const successor = wanted.find(({ id }) => healthy.has(id));
-  if (successor === undefined || !hasQuorum(staying, healthy)) return wait({ kind: 'unsafe removal' });
+  const successors = wanted.filter(({ id }) => healthy.has(id));
+  if (successors.length === 0 || !hasQuorum(staying, healthy)) return wait({ kind: 'unsafe removal' });
   const seat = surplus.find(({ id }) => id !== memberId);
-  if (seat === undefined) return { kind: 'hand over', seat: successor };
+  if (seat === undefined) return { kind: 'want voters', voters: successors };
   return canSpare(seat, facts) ? { kind: 'remove', seat } : wait({ kind: 'unsafe removal' });
 }
 

@@ -158,7 +158,10 @@ export class Pod {
     ]);
     const isLeader = member?.consensus.isLeader === true;
     const step = decideLeavingUnguided({ ...peers, ...known, isLeader, hasService: address !== undefined });
-    if ('seat' in step) await changeMember(step, this.#around, member!).catch((error) => log.warn(messageOf(error)));
+    const warn = (error: unknown): void => log.warn(messageOf(error));
+    if (step.kind === 'hand over') await member!.members.moveLeader(step.seat.id).catch(warn);
+    if (step.kind === 'remove')
+      await changeMember({ kind: 'remove', seat: step.seat }, this.#around, member!).catch(warn);
     return step.kind !== 'stop';
   }
 

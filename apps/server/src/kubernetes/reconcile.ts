@@ -12,7 +12,7 @@ import { ordinalsBelow, type PodReport, podCountOf, type Seat, type Wait } from 
 import type { Names } from './names.js';
 import { createObstacleLog, type Surroundings } from './surroundings.js';
 
-export type RunningMember = Parts<'consensus' | 'membership' | 'members' | 'rebuilds' | 'clusterTrouble'>;
+export type RunningMember = Parts<'consensus' | 'membership' | 'members' | 'rebuilds' | 'clusterTrouble' | 'autopilot'>;
 
 const BUSY_MS = 500;
 /** The interval of a leader that has nothing to do. A follower makes no requests. */
@@ -49,6 +49,7 @@ export async function reconcile(
   for (let ledMs = systemClock.monotonic(); ; ) {
     let pauseMs = BUSY_MS;
     let obstacle: string | undefined;
+    let wantedVoters: readonly Seat[] | undefined;
     if (consensus.hasLeader) ledMs = systemClock.monotonic();
     try {
       const known = formerUrlOf(member, names);
@@ -65,6 +66,7 @@ export async function reconcile(
         signal.throwIfAborted();
         if (step === undefined) pauseMs = IDLE_MS;
         else if (step.kind === 'wait') obstacle = adviceOn(step.obstacle, names, release.record.request);
+        else if (step.kind === 'want voters') wantedVoters = step.voters;
         else if (consensus.isLeader) await take(step, around, member, release);
       } else if (systemClock.monotonic() - ledMs >= ELECTIONS * options.member.electionMs) {
         const release = await api.read();
@@ -80,9 +82,16 @@ export async function reconcile(
       signal.throwIfAborted();
       obstacle = `cannot follow the StatefulSet: ${messageOf(error)}`;
     }
-    logObstacle(obstacle);
+    member.autopilot.wantedVoters = wantedVoters?.map(({ id }) => id);
+    logObstacle(wantedVoters === undefined ? obstacle : awaitedChange(wantedVoters, names));
     await delay(pauseMs, undefined, { signal });
   }
+}
+
+function awaitedChange(wantedVoters: readonly Seat[], names: Names): string {
+  const learner = wantedVoters.find(({ isLearner }) => isLearner);
+  if (learner === undefined) return 'waiting until a member that stays has taken over the leadership';
+  return `waiting until ${names.pod(learner.ordinal!)} has caught up and is promoted. With --promote-learners-after=0, run "member promote ${hexId(learner.id)}"`;
 }
 
 async function gather(
@@ -119,10 +128,8 @@ export async function changeMember(
 ): Promise<void> {
   const { id, ordinal = names.ordinal } = seat;
   const actions = {
-    promote: () => members.promote(id),
     rebuild: () => rebuilds.start(id),
     remove: () => members.remove(id),
-    'hand over': () => members.moveLeader(id),
     update: () => members.update(id, [names.url(names.ordinal)]),
   };
   await actions[kind]().catch((cause: unknown) => {
@@ -132,7 +139,7 @@ export async function changeMember(
 }
 
 async function take(
-  step: Exclude<LeadingStep, Wait>,
+  step: Exclude<LeadingStep, Wait | { kind: 'want voters' }>,
   around: Surroundings,
   member: RunningMember,
   release: StoredRelease,

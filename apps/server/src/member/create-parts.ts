@@ -10,6 +10,7 @@ import { ClusterTrouble } from '../maintenance/cluster-trouble.js';
 import type { MemberParts, Parts } from '../member-parts.js';
 import { Candidacies, DEFAULT_PRIORITY } from '../membership/candidacy.js';
 import { EtcdMembers } from '../membership/etcd-members.js';
+import { EventLoopProbe } from '../membership/event-loop-probe.js';
 import { MembershipChanges } from '../membership/membership-changes.js';
 import { Rebuilds } from '../membership/rebuilds.js';
 import type { MemoryGuard } from '../memory/memory-guard.js';
@@ -131,9 +132,12 @@ function createProcedures(
     clock,
     applied: driver.applied,
     readBarrier,
-    propose: (request, by) => proposer.propose(request, by),
+    propose: (request, origin) => proposer.propose(request, origin),
   });
+  const probe = new EventLoopProbe(clock);
+  context.onStop(async () => probe.stop());
   const candidacies = new Candidacies({
+    isOverloaded: () => probe.poll(),
     memberId: storage.memberId,
     priority: options.clustering.leaderPriority ?? DEFAULT_PRIORITY,
     membership,

@@ -33,7 +33,7 @@ export function startLeaderTasks(context: StartContext, member: MemberParts, lea
     logger: logger('auto-compaction'),
     revision: () => member.consensus.revision(),
     compact: async (revision) => {
-      await member.consensus.compact({ revision, physical: false });
+      await member.consensus.compact({ revision, physical: false }, { term: leadership.term });
     },
   });
   const versions = versionOptions(context, member, leadership);

@@ -35,6 +35,8 @@ export interface RaftParts extends Required<Pick<StateMachinePorts, 'claim' | 'o
   readonly storage: MemberStorage;
   readonly tables: MemberTables;
   readonly snapshots: MemberSnapshots;
+  /** Whether a request that was lost with its leader is still wanted. */
+  readonly mayRetry: (id: bigint) => boolean;
 }
 
 export interface StartedRaft {
@@ -142,6 +144,7 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
     maxWaitingBytes: 2 * Math.max(dependencies.shares.unapplied, maxRequestBytes),
     ...limits?.catchUp,
     waitTicks: Math.ceil(options.limits.requestTimeoutMs / heartbeatMs),
+    retryLostProposals: parts.mayRetry,
     readRetryTicks: Math.max(1, Math.ceil(READ_RETRY_MS / heartbeatMs)),
     clock,
     ...(dependencies.scheduler && { scheduler: dependencies.scheduler }),

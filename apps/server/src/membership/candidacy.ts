@@ -7,6 +7,8 @@ export const DEFAULT_PRIORITY = 1;
 export interface Candidacy {
   readonly priority?: number;
   readonly isStopping?: true;
+  /** It lacks CPU time, and would slow down every write as the leader. */
+  readonly isOverloaded?: true;
   /** The voters to which it is not connected, by their hexadecimal ids. */
   readonly unreachable?: readonly string[];
   /** Its last `move-leader`: the hexadecimal id of the successor, and the term in which this member led. */
@@ -19,6 +21,7 @@ export interface CandidaciesOptions {
   readonly membership: Pick<Membership, 'member' | 'voters'>;
   /** Monotonic time since when messages have reached a member without interruption; `undefined` if they do not. */
   connectedSince(id: bigint): number | undefined;
+  isOverloaded(): boolean;
   /** Asks another member. Must settle; rejects if it does not respond. */
   request(member: Member): Promise<Candidacy>;
 }
@@ -47,6 +50,7 @@ export class Candidacies {
     return {
       ...(priority !== DEFAULT_PRIORITY && { priority }),
       ...(this.isStopping && { isStopping: true }),
+      ...(this.#options.isOverloaded() && { isOverloaded: true }),
       ...(unreachable.length > 0 && { unreachable }),
       ...(this.moved && { moved: this.moved }),
     };
@@ -66,11 +70,12 @@ export class Candidacies {
 
 /** Leaves out what it does not understand. */
 export function parseCandidacy(value: unknown): Candidacy {
-  const { priority, isStopping, unreachable, moved } = (value ?? {}) as Readonly<Record<string, unknown>>;
+  const { priority, isStopping, isOverloaded, unreachable, moved } = (value ?? {}) as Readonly<Record<string, unknown>>;
   const { to, term } = (moved ?? {}) as Readonly<Record<string, unknown>>;
   return {
     ...(Number.isSafeInteger(priority) && { priority: priority as number }),
     ...(isStopping === true && { isStopping }),
+    ...(isOverloaded === true && { isOverloaded }),
     ...(Array.isArray(unreachable) && { unreachable: unreachable.map(String) }),
     ...(typeof to === 'string' && typeof term === 'number' && { moved: { to, term } }),
   };

@@ -232,7 +232,7 @@ export class MembershipChanges {
     return (await this.#transferLeadership(best.id, timeoutMs)) ? 'transferred' : 'timed out';
   }
 
-  /** The priority of each voter; less than any for one that is behind, and still less in trouble or while it stops. */
+  /** The priority of each voter; less than any for one that is behind or slow, and least in trouble or while it stops. */
   async #ranksOf(ids: readonly bigint[], inTrouble: readonly bigint[]): Promise<ReadonlyMap<bigint, number>> {
     const { candidacies } = this.#options;
     const all = await Promise.all(ids.map(async (id) => (inTrouble.includes(id) ? undefined : candidacies.of(id))));
@@ -240,6 +240,7 @@ export class MembershipChanges {
     const ranks = ids.map(async (id, i): Promise<[bigint, number]> => {
       const candidacy = all[i];
       if (candidacy === undefined || candidacy.isStopping) return [id, -2];
+      if (candidacy.isOverloaded) return [id, -1];
       // A preferred member that has just been restarted may need longer to catch up than the transfer may take.
       return [id, hasPriorities && !(await this.keepsUp(id)) ? -1 : (candidacy.priority ?? DEFAULT_PRIORITY)];
     });

@@ -7,9 +7,9 @@ import { logFailedLogin, logManagement } from './auth-log.js';
 import { type Service, service, type UnaryCall } from './service.js';
 
 export function authService(member: Parts<'consensus' | 'users'>, logger: Logger): Service {
-  const manage = async <R extends Reply>(request: Request, { by }: UnaryCall): Promise<R> => {
-    const reply = (await member.users.manage(request, by)) as R;
-    logManagement(request, by, logger);
+  const manage = async <R extends Reply>(request: Request, call: UnaryCall): Promise<R> => {
+    const reply = (await member.users.manage(request, call)) as R;
+    logManagement(request, call.by, logger);
     return { ...reply, header: header(member.consensus, reply.header?.revision) };
   };
   return service(rpc.AuthDefinition, {

@@ -95,9 +95,9 @@ export function kvService(
       return undefined;
     },
 
-    async compact(request) {
+    async compact(request, call) {
       try {
-        const reply = await member.consensus.compact(request);
+        const reply = await member.consensus.compact(request, call);
         if (request.physical) await untilCompacted(reply.deleted);
         return { header: header(member.consensus, reply.header?.revision) };
       } catch (error) {

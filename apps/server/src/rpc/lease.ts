@@ -40,17 +40,18 @@ export function leaseService(
     else streams.byClient.set(client, count);
   };
   return service(rpc.LeaseDefinition, {
-    async leaseGrant(request) {
+    async leaseGrant(request, call) {
       checkQuota(member, costOfLease());
       if (member.memory?.admits('entry') === false) throw lackOfMemory(member.memory);
       const reply = await member.consensus.leaseGrant(
         request.ID === 0n ? { ...request, ID: unusedId(member) } : request,
+        call,
       );
       return { ...reply, header: header(member.consensus, reply.header?.revision) };
     },
 
-    async leaseRevoke(request, { by }) {
-      const reply = await member.consensus.leaseRevoke(request, by);
+    async leaseRevoke(request, call) {
+      const reply = await member.consensus.leaseRevoke(request, call);
       return { header: header(member.consensus, reply.header?.revision) };
     },
 

@@ -74,8 +74,8 @@ export function maintenanceService(
       return compute();
     });
   return service(rpc.MaintenanceDefinition, {
-    async alarm(request) {
-      const reply = await member.consensus.alarm(request);
+    async alarm(request, call) {
+      const reply = await member.consensus.alarm(request, call);
       return { ...reply, header: header(member.consensus, reply.header?.revision) };
     },
 

@@ -47,7 +47,10 @@ const last = { lastIndex: count, lastTerm: count };
 
 export const message: fc.Arbitrary<Message> = fc.oneof(
   append,
-  of('propose', { ...zero, entries: fc.array(fc.record({ kind, data: bytes }), { minLength: 1, maxLength: 3 }) }),
+  of('propose', {
+    term: fc.nat(3),
+    entries: fc.array(fc.record({ kind, data: bytes }), { minLength: 1, maxLength: 3 }),
+  }),
   of('appendReply', { index: count, reject: fc.boolean(), hintIndex: count, hintTerm: count }),
   of('vote', { ...last, transfer: fc.boolean() }),
   of('preVote', last),

@@ -17,6 +17,14 @@ it('decodes every message as it was encoded', () => {
   );
 });
 
+it('gives a proposal with a term a type that other programs ignore, since they could drop the term', () => {
+  const entries = [{ kind: 'normal', data: Uint8Array.of(1) }] as const;
+  const typeOf = (term: number) =>
+    raft.Message.decode(encodeMessage({ type: 'propose', from: 1n, to: 2n, term, entries })).type;
+  expect(typeOf(0)).toBe(raft.MessageType.MsgProp);
+  expect(Object.values(raft.MessageType)).not.toContain(typeOf(3));
+});
+
 it('estimates the size of a message', () =>
   fc.assert(
     fc.property(message, (one) => {

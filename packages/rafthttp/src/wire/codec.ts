@@ -4,6 +4,11 @@ import { EMPTY } from '@kontiki/std';
 import { PeerError } from '../errors.js';
 
 const TYPES = raft.MessageType;
+/**
+ * A MsgProp that may be appended only in its term. Earlier releases would discard the term of a MsgProp, whereas they
+ * and etcd ignore a message of an unknown type.
+ */
+const PROPOSAL_IN_TERM = 1002 as raft.MessageType;
 /** Indexed by the value of raftpb.EntryType. */
 const ENTRY_KINDS: readonly EntryKind[] = ['normal', 'change', 'changeV2'];
 const usualEntry = new EntryView();
@@ -57,7 +62,11 @@ function toWire(message: Message): raft.Message {
   const envelope = { ...EMPTY_MESSAGE, from, to, term };
   switch (message.type) {
     case 'propose':
-      return { ...envelope, type: TYPES.MsgProp, entries: message.entries.map(proposedToWire) };
+      return {
+        ...envelope,
+        type: term === 0 ? TYPES.MsgProp : PROPOSAL_IN_TERM,
+        entries: message.entries.map(proposedToWire),
+      };
     case 'append': {
       const { prevIndex, prevTerm, entries, commit } = message;
       const wired = entries.map(entryToWire);
@@ -113,8 +122,15 @@ function variantOf(wire: raft.Message): Message | undefined {
   const { from, to, term, index } = wire;
   switch (wire.type) {
     case TYPES.MsgProp:
+    case PROPOSAL_IN_TERM:
       if (wire.entries.length === 0) throw malformed('a proposal without entries');
-      return { type: 'propose', from, to, term: 0, entries: wire.entries.map(proposedFromWire) };
+      return {
+        type: 'propose',
+        from,
+        to,
+        term: wire.type === TYPES.MsgProp ? 0 : term,
+        entries: wire.entries.map(proposedFromWire),
+      };
     case TYPES.MsgApp: {
       const entries = wire.entries.map(entryFromWire);
       checkSequence(entries, index, wire.logTerm, term);

@@ -14,6 +14,7 @@ export interface RaftHello {
   readonly clusterId: bigint;
   readonly from: bigint;
   readonly to: bigint;
+  readonly keepsProposalTerm?: boolean;
   readonly offer?: Parameters<Files['accept']>[0];
   readonly snapshot?: SnapshotMessage;
   /** The snapshot is not in etcd's format. */
@@ -21,7 +22,7 @@ export interface RaftHello {
 }
 
 /** After the answer to a hello, messages. */
-type Link = Socket<Message | 'accepted' | 'removed'>;
+type Link = Socket<Message | 'accepted' | 'accepted without terms' | 'removed'>;
 
 interface Peer {
   url: string;
@@ -50,7 +51,12 @@ export class PeerTransport implements PeerTransportPort {
   readonly #accepted = new Map<bigint, Link>();
   readonly #stopping = new AbortController();
   readonly #transfers = new Set<Promise<void>>();
-  /** Undefined in a process that stands for an earlier release, which has only etcd's format. Each start decides anew. */
+  /** What each peer said when it last connected. */
+  readonly #keepsTerm = new Map<bigint, boolean>();
+  /**
+   * Undefined in a process that stands for etcd or an earlier release. It has only etcd's format of snapshots, forwards
+   * proposals without a term, and ignores those with one. Each start decides anew.
+   */
   readonly #files: Files | undefined;
 
   constructor(process: Process, options: PeerOptions, onSend: (message: Message) => void) {
@@ -70,6 +76,10 @@ export class PeerTransport implements PeerTransportPort {
       else if (link !== undefined) link.send(message);
       else if (peer !== undefined) this.#process.life.soon(() => this.#options.reportUnreachable(message.to));
     }
+  }
+
+  keepsProposalTerm(to: bigint): boolean {
+    return this.#files !== undefined && this.#keepsTerm.get(to) === true;
   }
 
   addPeer(id: bigint, [url = '']: readonly string[]): void {
@@ -100,7 +110,16 @@ export class PeerTransport implements PeerTransportPort {
   }
 
   accept(socket: Socket): void {
-    const { purpose, clusterId, from, to, offer, snapshot, isFiles = false } = socket.hello as RaftHello;
+    const {
+      purpose,
+      clusterId,
+      from,
+      to,
+      offer,
+      snapshot,
+      isFiles = false,
+      keepsProposalTerm = false,
+    } = socket.hello as RaftHello;
     const options = this.#options;
     const link = socket as Link;
     const isOurs = clusterId === options.clusterId && !this.#stopping.signal.aborted;
@@ -111,7 +130,8 @@ export class PeerTransport implements PeerTransportPort {
     if (snapshot !== undefined) return this.#track(this.#receiveSnapshot(socket, snapshot, isFiles));
     this.#accepted.get(from)?.close();
     this.#accepted.set(from, link);
-    link.send('accepted');
+    this.#keepsTerm.set(from, keepsProposalTerm);
+    link.send(this.#files === undefined ? 'accepted without terms' : 'accepted');
     link.onMessage = (message) => this.#receive(message as Message);
     link.onClose = () => {
       this.#accepted.delete(from);
@@ -126,13 +146,15 @@ export class PeerTransport implements PeerTransportPort {
   #dial(id: bigint, peer: Peer, wasUp: boolean): void {
     if (peer.dialled !== undefined || this.#stopping.signal.aborted) return;
     const { memberId, clusterId } = this.#options;
-    const hello: RaftHello = { purpose: 'messages', clusterId, from: memberId, to: id };
+    const keepsProposalTerm = this.#files !== undefined;
+    const hello: RaftHello = { purpose: 'messages', clusterId, from: memberId, to: id, keepsProposalTerm };
     const link: Link = Socket.connect(this.#process, peer.url, { ...LIMITS, hello });
     peer.retry?.cancel();
     peer.dialled = link;
     link.onMessage = (answer) => {
       if (answer === 'removed') return this.#options.onRemoved();
       link.onMessage = (message) => this.#receive(message as Message);
+      this.#keepsTerm.set(id, answer === 'accepted');
       peer.isAccepted = true;
       peer.failures = 0;
       this.#update(id);
@@ -148,6 +170,7 @@ export class PeerTransport implements PeerTransportPort {
   }
 
   #receive(message: Message): void {
+    if (message.type === 'propose' && message.term !== 0 && this.#files === undefined) return;
     if (!this.#options.isRemoved(message.from)) this.#options.receive(message);
   }
 

@@ -159,10 +159,11 @@ export class ReleaseModel {
     else if (step.kind === 'scale') this.#scale(step.replicas);
     else if (step.kind === 'record') [this.record, this.#mayBootstrap] = [step.record, false];
     else if (step.kind === 'add') cluster.seats = [...seats, this.#newSeat(step.ordinal)];
-    else if (step.kind === 'hand over') cluster.leader = step.seat.id;
-    else if (step.kind === 'promote') {
-      // The server refuses a learner that does not keep up.
-      if (this.#isUp(step.seat)) this.#change(step.seat, { isLearner: false });
+    else if (step.kind === 'want voters') {
+      const learner = step.voters.find(({ isLearner }) => isLearner);
+      if (!step.voters.some(({ id }) => id === own.id)) cluster.leader = step.voters[0]!.id;
+      // The autopilot promotes no learner that does not keep up.
+      else if (this.#isUp(learner!)) this.#change(learner!, { isLearner: false });
     } else {
       assert.ok(step.kind !== 'update' && step.kind !== 'replace');
       assert.notEqual(step.seat.id, own.id, 'the leader has removed itself');
