@@ -16,6 +16,7 @@ import { memoryBudget } from './loads/memory-budget.js';
 import { onVolumes, SLOW_VOLUME, VOLUME } from './loads/network-volumes.js';
 import { noisyClients } from './loads/noisy-clients.js';
 import { replaceMember } from './loads/replace-member.js';
+import { restarts } from './loads/restarts.js';
 import { saturatingLoad } from './loads/saturating-load.js';
 import { snapshots } from './loads/snapshots.js';
 import { clusterKeepalive, keepalive, watch, watcherStreams, watchers, watchInStep } from './loads/streams.js';
@@ -35,6 +36,7 @@ export const loads: readonly Load[] = [
   kubernetesLargest,
   controlPlane,
   failOver,
+  restarts,
   farLeader,
   saturatingLoad(put, PUT_TARGET),
   withH2load(put),

@@ -33,6 +33,7 @@ export const SUITES: Readonly<Record<'main' | 'large', Suite>> = {
       snapshots: 55,
       'ctl-get': 40,
       'fail-over': 70,
+      restarts: 110,
       put: 12,
       get: 12,
       'tls-put': 12,

@@ -33,6 +33,17 @@ export class ClientProgram {
     return execFileSync(this.#path, ['list'], { encoding: 'utf8' }).trim().split('\n');
   }
 
+  /** Sends steady puts and gets while `event` runs. */
+  async trafficDuring(
+    urls: readonly string[],
+    event: () => Promise<void>,
+  ): Promise<{ failed: number; longestMs: number }> {
+    const child = spawn(this.#path, ['traffic', ...urls], { stdio: ['pipe', 'pipe', 'inherit'] });
+    const output = text(child.stdout);
+    await event().finally(() => child.stdin.end());
+    return JSON.parse(await output);
+  }
+
   /** @param server must be empty */
   async run(server: BenchServer, settings: { workloads: readonly string[]; scale: number }): Promise<Run> {
     const urls = server.members.map(({ clientUrl }) => clientUrl);

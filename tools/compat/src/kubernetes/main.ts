@@ -16,6 +16,7 @@ import { CHART_SCENARIOS, type ChartScenario, runChart, whyChartCannotRun } from
 import { BACKUP_PATIENCE, backUpAndRestore } from './control-plane/backup.js';
 import { replaceCertificates } from './control-plane/certificates.js';
 import { exchangeMembers } from './control-plane/exchange.js';
+import { crashLeaders } from './control-plane/leader-crash.js';
 import { runControlPlane } from './control-plane/run.js';
 import { joinSlowly, SLOW_JOIN } from './control-plane/slow-join.js';
 import { outgrowMemory, SMALL_CONTAINERS } from './control-plane/small-containers.js';
@@ -37,6 +38,7 @@ const SCENARIOS = [
   'backup',
   'small-containers',
   'slow-join',
+  'leader-crash',
   'certificates',
   'from-3.5',
   'from-3.6',
@@ -124,6 +126,7 @@ async function runScenario(name: Scenario): Promise<boolean> {
       else if (name === 'backup') await runControlPlane({ ...options, ...BACKUP_PATIENCE }, backUpAndRestore);
       else if (name === 'small-containers') await runControlPlane({ ...options, ...SMALL_CONTAINERS }, outgrowMemory);
       else if (name === 'slow-join') await runControlPlane({ ...options, ...SLOW_JOIN }, joinSlowly);
+      else if (name === 'leader-crash') await runControlPlane({ ...options, avoidsFirstMember: true }, crashLeaders);
       else if (oldEtcd !== undefined) await runControlPlane({ ...options, oldEtcd }, exchangeMembers);
       else await runControlPlane(options);
     }

@@ -1,5 +1,6 @@
 // Runs the workloads of the sweep on an empty cluster. Reads its settings as JSON from standard input, and prints one
-// line of JSON for each workload. With the argument "list", it prints the names of the workloads instead.
+// line of JSON for each workload. With the argument "list", it prints the names of the workloads instead. With
+// "traffic" and client URLs, it counts the failures of steady puts and gets.
 package main
 
 import (
@@ -42,6 +43,12 @@ func main() {
 	if slices.Contains(os.Args[1:], "list") {
 		for _, w := range workloads {
 			fmt.Println(w.name)
+		}
+		return
+	}
+	if len(os.Args) > 2 && os.Args[1] == "traffic" {
+		if err := runTraffic(os.Args[2:]); err != nil {
+			log.Fatal(err)
 		}
 		return
 	}

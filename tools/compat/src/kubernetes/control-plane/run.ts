@@ -10,6 +10,8 @@ export interface RunOptions extends StoreOptions, ControlPlaneOptions {
   readonly objects: number;
   /** How often the leader is killed. */
   readonly kills: number;
+  /** Whether the API server leaves out the first member. */
+  readonly avoidsFirstMember?: boolean;
   /** Called with a line for each step that has passed, and for each kill. */
   report(line: string): void;
 }
@@ -44,7 +46,8 @@ export async function runControlPlane(options: RunOptions, scenario: Scenario = 
     const store = await Store.create(workspace, options);
     cleanups.push(() => store.stop());
     await store.start();
-    const plane = await ControlPlane.start(workspace, store, options);
+    const endpoints = store.endpoints.slice(options.avoidsFirstMember ? 1 : 0);
+    const plane = await ControlPlane.start(workspace, { endpoints, files: store.files, tls: store.tls }, options);
     cleanups.push(() => plane.api.close());
     await scenario(plane, store, options, step, workspace);
   } catch (error) {

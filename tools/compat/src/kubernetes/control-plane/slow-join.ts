@@ -3,11 +3,10 @@ import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { get } from 'node:https';
 import { text } from 'node:stream/consumers';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { Links, PeerProxy } from '@kontiki-tools/harness';
-import type { ApiClient } from './api-client.js';
 import { compareHashes } from './faults.js';
 import type { RunOptions, Scenario } from './run.js';
+import { type ApiRequest, errorsOf, SECRETS, sendRequests, summarize } from './secret-requests.js';
 import { type Member, responseOf, type Store } from './store.js';
 import { until } from './until.js';
 import { deploy, scale } from './workload.js';
@@ -19,9 +18,7 @@ const WRITERS = 16;
 const LINK_BYTES_PER_SECOND = 10_000_000;
 const MIN_JOINING_MS = 30_000;
 const MAX_JOINING_MS = 600_000;
-const SECRETS = '/api/v1/namespaces/default/secrets';
 const API_CLIENTS = 4;
-const REQUEST_PAUSE_MS = 100;
 /** Requests that must follow the join, so that the new member gets some. */
 const LATER_REQUESTS = 300;
 
@@ -32,12 +29,6 @@ export const SLOW_JOIN: Partial<RunOptions> = {
   compactionSeconds: 60,
   renewSeconds: 600,
 };
-
-interface ApiRequest {
-  readonly startedMs: number;
-  readonly endedMs: number;
-  readonly error: string | undefined;
-}
 
 /** With authentication and under load, a follower is replaced by an empty member at its address, over a slow link. */
 export const joinSlowly: Scenario = async (plane, store, { report }, step) => {
@@ -129,36 +120,4 @@ async function measureJoining({ tls }: Store, { process }: Member): Promise<numb
   const sinceMs = performance.now();
   await until('the new member serves', () => isIn('serving'), MAX_JOINING_MS);
   return performance.now() - sinceMs;
-}
-
-/** Creates Secrets and reads them back, without retries. */
-async function sendRequests(
-  api: ApiClient,
-  requests: ApiRequest[],
-  created: string[],
-  signal: AbortSignal,
-): Promise<void> {
-  const send = async (method: string, path: string, body?: object): Promise<boolean> => {
-    const startedMs = performance.now();
-    const error = await api.text(method, path, body).then(() => undefined, String);
-    requests.push({ startedMs, endedMs: performance.now(), error });
-    await sleep(REQUEST_PAUSE_MS);
-    return error === undefined;
-  };
-  while (!signal.aborted) {
-    const name = randomBytes(8).toString('hex');
-    if (!(await send('POST', SECRETS, { metadata: { name } }))) continue;
-    created.push(name);
-    await send('GET', `${SECRETS}/${name}`);
-  }
-}
-
-function errorsOf(requests: readonly ApiRequest[]): readonly string[] {
-  return requests.flatMap(({ error }) => error ?? []);
-}
-
-function summarize(requests: readonly ApiRequest[]): string {
-  const slowestMs = Math.round(Math.max(...requests.map(({ startedMs, endedMs }) => endedMs - startedMs)));
-  const errors = errorsOf(requests);
-  return [`${requests.length} requests, the slowest in ${slowestMs} ms, ${errors.length} failed`, ...errors].join('\n');
 }
