@@ -8,6 +8,7 @@ import type { LeaseForwarder } from './consensus/lease-forwarder.js';
 import type { UserAuthentication } from './consensus/user-authentication.js';
 import type { ClusterTrouble } from './maintenance/cluster-trouble.js';
 import type { Finding } from './maintenance/corruption-check.js';
+import type { EmergencyCompaction } from './maintenance/emergency-compaction.js';
 import type { Candidacies } from './membership/candidacy.js';
 import type { MembershipChanges } from './membership/membership-changes.js';
 import type { Rebuilds, RejoinReadiness } from './membership/rebuilds.js';
@@ -45,6 +46,8 @@ export interface MemberParts {
   readonly rebuilds: Rebuilds;
   readonly clusterTrouble: ClusterTrouble;
   readonly candidacies: Candidacies;
+  /** Absent without `--emergency-compaction-retention`. */
+  readonly emergencyCompaction?: EmergencyCompaction | undefined;
   readonly autopilot: {
     readonly reasonsToAvoid: readonly TroubleKind[];
     /** Set by a deployment while it waits for a promotion, or for this leader to hand over to one of these. */

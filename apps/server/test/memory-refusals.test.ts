@@ -1,8 +1,10 @@
+import { LeaseTable } from '@kontiki/lease';
 import { MvccStore } from '@kontiki/mvcc';
 import { errors, rpc } from '@kontiki/proto';
 import { type Client, ok } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { processMemory } from '../src/member/process-memory.js';
+import { ADMISSION, type MemoryState } from '../src/memory/states.js';
 import { InProcess } from './in-process.js';
 
 const MIB = 2 ** 20;
@@ -11,6 +13,7 @@ const REFUSED = { code: errors.GrpcCode.ResourceExhausted, details: expect.strin
 
 const bytes = (text: string): Uint8Array => Buffer.from(text);
 const key = bytes('key');
+const OBJECTS = ['/registry/namespaces/a', '/registry/leases/kube-node-lease/a'].map(bytes);
 const large = { key: bytes('large/'), rangeEnd: bytes('large0') };
 const value = new Uint8Array(17_000);
 const put = { request: { $case: 'requestPut', value: { key, value } } } as const;
@@ -19,24 +22,27 @@ let server: InProcess;
 let client: Client;
 let lease: bigint;
 let usedBytes = 0;
+let attachedKeys = 0;
 let created = 0;
 
-/** Resolves when the member has taken note that this share of its budget is in use. */
-async function use(share: 0.5 | 0.92 | 0.97): Promise<void> {
-  usedBytes = share * BUDGET_BYTES;
+/** Resolves when the member is in that state: `full` by its leases, the others by its measured memory too. */
+async function use(state: MemoryState): Promise<void> {
+  usedBytes = (state === 'normal' || state === 'full' ? 0.5 : 0.93) * BUDGET_BYTES;
+  attachedKeys = state === 'full' || state === 'exhausted' ? 1e8 : 0;
   const admitted = async (name: string): Promise<boolean> => (await client.kv.put({ key: bytes(name), value })).ok;
-  const state = async (): Promise<boolean[]> => [await admitted(`new/${created++}`), await admitted('probe')];
-  await expect.poll(state).toEqual([share < 0.9, share < 0.95]);
+  const probe = async (): Promise<boolean[]> => [await admitted(`new/${created++}`), await admitted('probe')];
+  await expect.poll(probe).toEqual([ADMISSION.growth.includes(state), ADMISSION.update.includes(state)]);
 }
 
 beforeAll(async () => {
   vi.spyOn(processMemory, 'ownBytes').mockImplementation(() => usedBytes);
   vi.spyOn(processMemory, 'allocatedBytes').mockImplementation(() => usedBytes);
   vi.spyOn(processMemory, 'encourageCollection').mockImplementation(() => {});
+  vi.spyOn(LeaseTable.prototype, 'attachedCount', 'get').mockImplementation(() => attachedKeys);
   server = await InProcess.start([`--memory-budget=${BUDGET_BYTES}`]);
   client = server.client();
   for (let i = 0; i < 24; i++) await ok(client.kv.put({ key: bytes(`large/${i}`), value: new Uint8Array(MIB) }));
-  for (const each of [key, bytes('probe')]) await ok(client.kv.put({ key: each }));
+  for (const each of [key, bytes('probe'), ...OBJECTS]) await ok(client.kv.put({ key: each }));
   lease = (await ok(client.lease.leaseGrant({ ID: 0n, TTL: 600 }))).ID;
   // Values are read from the files afterwards.
   await ok(client.maintenance.defragment({}));
@@ -49,7 +55,7 @@ afterAll(async () => {
 });
 
 it('refuses new keys and leases, but not the update of a key', async () => {
-  await use(0.92);
+  await use('full');
   const create = { request: { $case: 'requestPut', value: { key: bytes('missing') } } } as const;
   await ok(client.kv.txn({ success: [put] }));
   const nested = { request: { $case: 'requestTxn', value: { failure: [create] } } } as const;
@@ -60,7 +66,7 @@ it('refuses new keys and leases, but not the update of a key', async () => {
 });
 
 it('serves large ranges, also in a transaction and at the gateway', async () => {
-  await use(0.97);
+  await use('critical');
   expect((await ok(client.kv.range(large))).kvs).toHaveLength(24);
   await ok(client.kv.txn({ success: [{ request: { $case: 'requestRange', value: large } }] }));
   const body = JSON.stringify({ key: btoa('large/'), range_end: btoa('large0') });
@@ -69,7 +75,7 @@ it('serves large ranges, also in a transaction and at the gateway', async () => 
 });
 
 it('refuses a transaction that would copy more values than fit, and applies one that copies fewer', async () => {
-  await use(0.5);
+  await use('normal');
   const copies = (count: number) =>
     Array.from({ length: count }, (_, i) => ({
       request: { $case: 'requestPut', value: { key: bytes(`large/${i}`), ignoreValue: true } } as const,
@@ -84,7 +90,7 @@ it('refuses a transaction that would copy more values than fit, and applies one 
 });
 
 it('refuses what grows, proposes nothing, and says so', async () => {
-  await use(0.97);
+  await use('critical');
   const { raftIndex } = await ok(client.maintenance.status({}));
   const unchanged = { key, targetUnion: { $case: 'modRevision', value: 0 }, target: 2 } as const;
   expect(await client.kv.put({ key, value })).toMatchObject(REFUSED);
@@ -102,19 +108,28 @@ it('refuses what grows, proposes nothing, and says so', async () => {
   );
 });
 
-it('serves the short updates with which Kubernetes leads and deletes', async () => {
-  await use(0.97);
-  const update = { request: { $case: 'requestPut', value: { key } } } as const;
-  const { header } = await ok(client.kv.put({ key }));
-  const unchanged = { key, targetUnion: { $case: 'modRevision', value: header!.revision }, target: 2 } as const;
-  expect(await ok(client.kv.txn({ compare: [unchanged], success: [update] }))).toMatchObject({ succeeded: true });
-  await ok(client.kv.txn({ failure: [update] }));
-  const create = { request: { $case: 'requestPut', value: { key: bytes('missing') } } } as const;
-  expect(await client.kv.txn({ success: [update, create] })).toMatchObject(REFUSED);
+it.each(['full', 'critical'] as const)('a %s member serves the leases and namespaces of Kubernetes', async (state) => {
+  await use(state);
+  const { ID } = await ok(client.lease.leaseGrant({ ID: 0n, TTL: 15 }));
+  await ok(client.kv.put({ key: bytes(`/registry/masterleases/${state}`), lease: ID }));
+  await ok(client.kv.put({ key: bytes(`/registry/leases/kube-system/apiserver-${state}`) }));
+  for (const each of OBJECTS) await ok(client.kv.put({ key: each }));
+  expect(await client.kv.put({ key: bytes('/registry/namespaces/new') })).toMatchObject(REFUSED);
+  expect(await client.kv.put({ key, lease: ID })).toMatchObject(REFUSED);
+  await ok(client.lease.leaseRevoke({ ID }));
+  expect((await server.get('/health')).status).toBe(200);
+});
+
+it('a member that refuses even those fails /health, but stays reachable for deletes', async () => {
+  await use('exhausted');
+  expect(await client.lease.leaseGrant({ ID: 0n, TTL: 15 })).toMatchObject(REFUSED);
+  expect((await server.get('/health')).status).toBe(503);
+  for (const path of ['/readyz', '/livez', '/health?serializable=true'])
+    expect((await server.get(path)).status).toBe(200);
 });
 
 it('serves small reads, renewals, and what frees memory', async () => {
-  await use(0.97);
+  await use('critical');
   expect((await ok(client.kv.range({ key }))).kvs).toHaveLength(1);
   expect((await ok(client.kv.range({ ...large, limit: 4 }))).kvs).toHaveLength(4);
   expect((await ok(client.kv.range({ ...large, keysOnly: true }))).kvs).toHaveLength(24);
@@ -129,7 +144,7 @@ it('serves small reads, renewals, and what frees memory', async () => {
 });
 
 it('lets Kubernetes begin a compaction', async () => {
-  await use(0.97);
+  await use('exhausted');
   const announce = (value: string): ReturnType<typeof client.kv.txn> =>
     client.kv.txn({
       success: [{ request: { $case: 'requestPut', value: { key: bytes('compact_rev_key'), value: bytes(value) } } }],
@@ -138,7 +153,7 @@ it('lets Kubernetes begin a compaction', async () => {
 });
 
 it('refuses a watcher of a very long key, even the first', async () => {
-  await use(0.97);
+  await use('critical');
   const responses: rpc.WatchResponse[] = [];
   const watching = client.watch((response) => void responses.push(response));
   const long = new Uint8Array(2000).fill(255);
@@ -149,7 +164,7 @@ it('refuses a watcher of a very long key, even the first', async () => {
 });
 
 it('refuses watchers beyond a thousand', async () => {
-  await use(0.97);
+  await use('critical');
   const responses: rpc.WatchResponse[] = [];
   const watching = client.watch((response) => void responses.push(response));
   for (let i = 0; i < 1001; i++) watching.send({ requestUnion: { $case: 'createRequest', value: { key } } });
@@ -159,7 +174,7 @@ it('refuses watchers beyond a thousand', async () => {
 });
 
 it('refuses leaked streams of renewals, but not that of another client, nor one after the leak is closed', async () => {
-  await use(0.97);
+  await use('critical');
   const { path, requestType } = rpc.LeaseDefinition.methods.leaseKeepAlive;
   const request = requestType.encode({ ID: lease }).finish();
   const leaked: { cancel(): void }[] = [];
@@ -180,24 +195,15 @@ it('refuses leaked streams of renewals, but not that of another client, nor one 
 });
 
 it('serves everything again when memory is free', async () => {
-  await use(0.97);
-  await use(0.5);
+  await use('critical');
+  await use('normal');
   await ok(client.kv.put({ key }));
   await ok(client.lease.leaseGrant({ ID: 0n, TTL: 60 }));
   expect((await ok(client.kv.range(large))).kvs).toHaveLength(24);
 });
 
-it('an empty store accepts one write, so that a compaction can free the last deletes', async () => {
-  await use(0.97);
-  const { header } = await ok(client.kv.deleteRange({ key: bytes('\0'), rangeEnd: bytes('\0') }));
-  expect(await client.kv.put({ key })).toMatchObject(REFUSED);
-  await ok(client.kv.compact({ revision: header!.revision, physical: true }));
-  await ok(client.kv.put({ key }));
-  expect(await client.kv.put({ key: bytes('second') })).toMatchObject(REFUSED);
-});
-
 it('a store too large for its budget is deleted only in parts that fit', async () => {
-  await use(0.5);
+  await use('normal');
   const range = { key: bytes('many/'), rangeEnd: bytes('many0') };
   for (let i = 0; i < 10; i++) await ok(client.kv.put({ key: bytes(`many/${i}`) }));
   const { count } = await ok(client.kv.range({ key: bytes('\0'), rangeEnd: bytes('\0'), countOnly: true }));

@@ -14,6 +14,10 @@ image:
 # Flags of kontikid without the dashes, such as quota-backend-bytes: 8589934592. They are those of etcd.
 flags: {}
 
+# Compacts the oldest history when the quota or the memory limit is nearly reached, and always keeps this number of
+# revisions. Recommended in production: 10000. With 0, history that nobody compacts eventually stops all writes.
+emergencyCompactionRetention: 0
+
 # Further environment variables, as in the specification of a container.
 env: []
 

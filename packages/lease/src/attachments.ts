@@ -18,6 +18,10 @@ export class Attachments {
     this.#keysOf = new LargeMap(maxMapSize);
   }
 
+  get size(): number {
+    return this.#leaseOf.size;
+  }
+
   leaseOf(key: string): LeaseId | undefined {
     return this.#leaseOf.get(key);
   }

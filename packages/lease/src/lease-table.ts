@@ -61,6 +61,11 @@ export class LeaseTable {
     return this.#leases.size;
   }
 
+  /** Number of keys that are attached to a lease. */
+  get attachedCount(): number {
+    return this.#attachments.size;
+  }
+
   get primary(): boolean {
     return this.#deadlines !== undefined;
   }

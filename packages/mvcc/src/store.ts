@@ -102,12 +102,8 @@ export class MvccStore implements AsyncClosable {
     this.cached = new CachedReads({ state: openState, metrics: this.#metrics });
     this.planned = new PlannedReads({ state: openState, cached: this.cached, clock, metrics: this.#metrics });
     this.#hashes = new HistoryHashes({ ...access, clock, hashSeconds, maxStored });
-    this.#compactions = new Compactions({
-      ...access,
-      isClosed: () => this.#closed,
-      hashes: this.#hashes,
-      compactRevision,
-    });
+    const isClosed = (): boolean => this.#closed;
+    this.#compactions = new Compactions({ ...access, isClosed, hashes: this.#hashes, compactRevision });
     this.#replacements = new Replacements({ ...access, clock, switchTo: (...args) => this.#switchTo(...args) });
     this.#hub = new WatchHub(new HistoryReader(() => this.#state, options.watch?.plannedDeletes), clock, options.watch);
     this.#updateGauges();
@@ -133,11 +129,16 @@ export class MvccStore implements AsyncClosable {
     return deletionBytes(this.#state.versions.index);
   }
 
+  /** What the index holds in memory. Deleted keys count until they are compacted. */
+  get indexSize(): { readonly keys: number; readonly keyBytes: number; readonly oldVersions: number } {
+    const { size, live, keyBytes, stale } = this.#state.versions.index;
+    return { keys: size, keyBytes, oldVersions: stale - (size - live) };
+  }
+
   /** Empties the caches of values and of encoded ranges. */
   clearCaches(): void {
-    const { history, encodedLeaves } = this.#state.versions;
-    history.clearCache?.();
-    encodedLeaves.clear();
+    this.#state.versions.history.clearCache?.();
+    this.#state.versions.encodedLeaves.clear();
   }
 
   /** @returns the revision of the last change of a key; 0 if it does not exist */
@@ -201,8 +202,7 @@ export class MvccStore implements AsyncClosable {
   }
 
   #write<Result>(run: (write: Write) => Result): Result {
-    this.#assertOpen();
-    this.#state.assertOnlyWriter();
+    this.#openState().assertOnlyWriter();
     const { versions, revision } = this.#state;
     const write = new Write(versions, versions.history, revision, this.#options.watch?.plannedDeletes ?? Infinity);
     let result: Result;
@@ -219,8 +219,7 @@ export class MvccStore implements AsyncClosable {
 
   /** Puts one key. Faster than a transaction with a put. @returns the new revision */
   put(key: Key, value: Uint8Array, { lease = 0n }: { readonly lease?: bigint } = {}): { readonly revision: number } {
-    this.#assertOpen();
-    this.#state.assertOnlyWriter();
+    this.#openState().assertOnlyWriter();
     const { index, history } = this.#state.versions;
     const main = this.revision + 1;
     const { createRevision, version, undo } = index.put(key, main, history.next);

@@ -133,6 +133,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       ...[
         'member/system-ports.ts',
         'member/process-memory.ts',
+        'member/tmpfs-usage.ts',
         'member/peer-network.ts',
         'member/preload.ts',
         'peers/peer-http-client.ts',

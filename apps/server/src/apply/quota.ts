@@ -50,6 +50,7 @@ export class Quota {
   readonly #disk: Disk;
   /** Bytes that fit according to the last size, so that it need not be read for every request. */
   #allowanceBytes = 0;
+  #allowsOverdraft: () => boolean = () => false;
 
   /** @param limitBytes  `undefined` for no limit */
   constructor(
@@ -59,6 +60,11 @@ export class Quota {
   ) {
     this.#sizeBytes = sizeBytes;
     this.#disk = disk;
+  }
+
+  /** Admits writes beyond the limit while `condition` holds, because space is being freed. */
+  allowOverdraftWhile(condition: () => boolean): void {
+    this.#allowsOverdraft = condition;
   }
 
   /** No request may be proposed then. One that is in the log already is applied. */
@@ -82,7 +88,7 @@ export class Quota {
     }
     if (this.limitBytes === undefined) return true;
     const freeBytes = this.limitBytes - this.#sizeBytes();
-    if (cost >= freeBytes) return false;
+    if (cost >= freeBytes) return this.#allowsOverdraft();
     this.#allowanceBytes = Math.min(MAX_ALLOWANCE_BYTES, freeBytes - 1) - cost;
     return true;
   }

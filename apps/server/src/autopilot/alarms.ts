@@ -11,6 +11,8 @@ const RESUME_SHARE = 0.9;
 const DEFRAGMENT_SHARE = 0.8;
 /** Whoever has raised an alarm can see it for at least this time. */
 const MIN_ACTIVE_MS = 1000;
+const AT_QUOTA =
+  'the database has reached its quota: delete keys and compact; --emergency-compaction-retention compacts history automatically';
 
 export function* decideAlarms(facts: Facts): Iterable<Action> {
   for (const action of [...ownSpace(facts), ...ownData(facts), ...comparedData(facts), ...orphaned(facts)]) {
@@ -25,7 +27,7 @@ function* ownSpace(facts: Facts): Iterable<Action> {
   const { self, disk, database } = facts;
   const isVoter = votes(facts, self);
   // As in etcd. The quota of a learner concerns only itself.
-  if (facts.hasRefusedWrite && isVoter) yield raise(self, NOSPACE, 'the database has reached its quota');
+  if (facts.hasRefusedWrite && isVoter) yield raise(self, NOSPACE, AT_QUOTA);
   if (!facts.recoversFromNoSpace || disk.availableBytes === undefined) return;
   const isBelowQuota = isClearlyBelowQuota(facts);
   const fits = disk.availableBytes >= DISK_RESUME_BYTES + database.inUseBytes;

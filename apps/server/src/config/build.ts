@@ -127,6 +127,9 @@ export function buildOptions(flags: FlagValues, given: ReadonlySet<FlagName>): S
     leases: { checkpoint: on('LeaseCheckpoint'), checkpointPersist: on('LeaseCheckpointPersist') },
     compaction: {
       policy: unwrapParsed(compactionPolicy(flags['auto-compaction-mode'], flags['auto-compaction-retention'])),
+      ...(flags['emergency-compaction-retention'] > 0 && {
+        emergencyRetention: flags['emergency-compaction-retention'],
+      }),
       batchLimit: flags['compaction-batch-limit'],
       pauseMs: flags['compaction-sleep-interval'],
     },

@@ -227,6 +227,8 @@ export interface CompactionOptions {
     | { readonly mode: 'off' }
     | { readonly mode: 'periodic'; readonly periodMs: number }
     | { readonly mode: 'revision'; readonly revisions: number };
+  /** Revisions that a compaction near the quota or the memory budget keeps. Absent if there is no such compaction. */
+  readonly emergencyRetention?: number;
   readonly batchLimit: number;
   readonly pauseMs: number;
 }

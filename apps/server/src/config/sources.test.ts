@@ -80,6 +80,7 @@ const valid: Record<Exclude<FlagName, 'config-file' | 'version' | 'help'>, fc.Ar
     'promote-learners-after': duration,
     'leader-priority': int(0, 1000),
     'read-replica': bool,
+    'emergency-compaction-retention': int(0),
     'nospace-recovery': bool,
     rejoin: bool,
     statefulset: fc.constantFrom('default/kontiki', 'store/main'),

@@ -9,7 +9,7 @@ const STALL_ATTEMPTS = 7;
 
 /** Checks the health of a member by reading one key, as a client would. */
 export function createHealthProbe(
-  member: Parts<'consensus' | 'store' | 'alarms' | 'trouble' | 'autopilot'>,
+  member: Parts<'memory' | 'consensus' | 'store' | 'alarms' | 'trouble' | 'autopilot'>,
 ): Omit<HealthProbe, 'gateRefusal'> {
   const { consensus, autopilot } = member;
   const readOne = async (): Promise<void> => {
@@ -34,6 +34,7 @@ export function createHealthProbe(
       ...(member.alarms.has(CORRUPT) ? (['CORRUPT'] as const) : []),
     ],
     trouble: (kind) => (autopilot.reasonsToAvoid.includes(kind) ? member.trouble.reasonOf(kind) : undefined),
+    isMemoryExhausted: () => member.memory?.state === 'exhausted',
     hasLeader: () => consensus.hasLeader,
     isLearner: () => !consensus.servesClients,
   };

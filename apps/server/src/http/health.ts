@@ -23,6 +23,8 @@ export interface HealthProbe {
   trouble(kind: TroubleKind): string | undefined;
   /** Why the member does not serve clients yet; `undefined` if it does. */
   gateRefusal(): string | undefined;
+  /** Whether the member refuses nearly all writes for lack of memory. Like NOSPACE, that fails `/health` on any member. */
+  isMemoryExhausted?(): boolean;
   hasLeader(): boolean;
   isLearner(): boolean;
 }
@@ -158,8 +160,10 @@ async function whyUnhealthy(
       fields: { alarm: `alarm:${alarm}` },
     };
   }
+  const has = (kind: TroubleKind): boolean =>
+    probe.trouble(kind) !== undefined || (kind === 'low_memory' && probe.isMemoryExhausted?.() === true);
   // A restart mends none of these, and liveness probes ask for a serializable read.
-  const [kind] = TROUBLES.find(([each, name]) => !serializable && probe.trouble(each) && !excluded.has(name)) ?? [];
+  const [kind] = TROUBLES.find(([each, name]) => !serializable && has(each) && !excluded.has(name)) ?? [];
   if (kind !== undefined) {
     const reason = `TROUBLE ${kind}`;
     return { reason, message: 'serving /health false due to trouble of this member', fields: { reason } };

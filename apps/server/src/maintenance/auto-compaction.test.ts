@@ -9,11 +9,12 @@ function rig(policy: AutoCompactionPolicy) {
   const clock = new ManualClock();
   const log: string[] = [];
   const write = (message: string): void => void log.push(message);
-  const state = { revision: 1, compacted: [] as number[], fail: undefined as Error | undefined };
+  const state = { revision: 1, isFull: false, compacted: [] as number[], fail: undefined as Error | undefined };
   const compaction = new AutoCompaction(policy, {
     clock,
     logger: { ...noopLogger, info: write, warn: write },
     revision: () => state.revision,
+    isFull: () => state.isFull,
     compact: async (revision) => {
       if (state.fail !== undefined) throw state.fail;
       state.compacted.push(revision);
@@ -35,6 +36,16 @@ describe('AutoCompaction by revision', () => {
     await clock.advance(5 * MINUTE);
     expect(state.compacted).toEqual([150]);
   });
+});
+
+it('compacts by revision without delay on a full member, and still keeps the retention', async () => {
+  const { clock, state } = rig({ mode: 'revision', revisions: 100 });
+  state.revision = 250;
+  await clock.advance(MINUTE);
+  expect(state.compacted).toEqual([]);
+  state.isFull = true;
+  await clock.advance(MINUTE);
+  expect(state.compacted).toEqual([150]);
 });
 
 it('is logged with the messages of etcd', async () => {

@@ -8,6 +8,8 @@ export type AutoCompactionPolicy =
 
 const HOUR_MS = 3_600_000;
 const REVISION_CHECK_MS = 5 * 60_000;
+/** Divides {@link REVISION_CHECK_MS}. */
+const FULL_CHECK_MS = 5000;
 /** Samples of the revision taken in one period, or in one hour of a longer one. */
 const SAMPLES = 10;
 
@@ -16,6 +18,8 @@ export interface AutoCompactionPorts {
   readonly logger: Logger;
   /** The store's current revision. */
   revision(): number;
+  /** Whether this member refuses writes for lack of memory. */
+  isFull(): boolean;
   /** Proposes the compaction; rejects when it failed. */
   compact(revision: number): Promise<void>;
 }
@@ -23,7 +27,7 @@ export interface AutoCompactionPorts {
 /**
  * Compacts on the leader, on etcd's schedule.
  *
- * - `revision`: every 5 minutes to current − N.
+ * - `revision`: every 5 minutes to current − N; every 5 seconds while the member is full.
  * - `periodic`: samples the revision ten times per period (or per hour, if the period is longer); once a full period
  *   has been seen, compacts to the revision of one period ago, again after every period (or hour).
  *
@@ -52,7 +56,10 @@ export class AutoCompaction {
 
   #startRevision(revisions: number): void {
     let last = 0;
-    this.#timer = this.#ports.clock.every(REVISION_CHECK_MS, () => {
+    let elapsedMs = 0;
+    this.#timer = this.#ports.clock.every(FULL_CHECK_MS, () => {
+      elapsedMs += FULL_CHECK_MS;
+      if (elapsedMs % REVISION_CHECK_MS !== 0 && !this.#ports.isFull()) return;
       const target = this.#ports.revision() - revisions;
       if (target <= 0 || target === last) return;
       this.#compact(target, () => {

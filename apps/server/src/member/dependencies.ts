@@ -85,6 +85,8 @@ export interface MemberLimits {
   readonly unwrittenCopyBytes?: number;
   /** Replaces the shares `logTail`, for the receiver of a snapshot, and `unapplied`. */
   readonly catchUp?: { readonly afterSnapshotBytes: number; readonly maxUnappliedBytes: number };
+  /** Multiplies the estimated memory of the stored data. */
+  readonly memoryCostFactor?: number;
   readonly patience?: Patience;
 }
 

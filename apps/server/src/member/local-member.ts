@@ -5,7 +5,9 @@ import type { ServerOptions } from '../config/options.js';
 import type { Leadership } from '../consensus/leadership.js';
 import type { Proposer } from '../consensus/propose.js';
 import type { CorruptionCheck } from '../maintenance/corruption-check.js';
-import type { MemberParts } from '../member-parts.js';
+import { EmergencyCompaction } from '../maintenance/emergency-compaction.js';
+import type { MemberParts, Parts } from '../member-parts.js';
+import { estimateData } from '../memory/estimate.js';
 import { MemoryGuard } from '../memory/memory-guard.js';
 import { Trouble } from '../observability/trouble.js';
 import { corruptionIn } from '../storage/corruption.js';
@@ -67,7 +69,10 @@ export async function openLocalMember(options: ServerOptions, dependencies: Memb
     const storage = await openMemberStorage(context);
     await keepCorruptionMark(context, storage);
     const tables = await loadTables(context, storage, () => memory?.garbagePauseMs() ?? 0);
-    memory?.follow(tables.store, tables.leases);
+    memory?.follow({
+      estimate: () => estimateData(tables.store, tables.leases, dependencies.limits?.memoryCostFactor),
+      clearCaches: () => tables.store.clearCaches(),
+    });
     const snapshots = createSnapshots(context, storage, memory);
     // Raft applies its first entry in the next event-loop iteration and then needs `proposer` and `member`: no `await`
     // from here on.
@@ -85,7 +90,7 @@ export async function openLocalMember(options: ServerOptions, dependencies: Memb
     // The first leader of a cluster has term 2.
     const restoredIds = tables.meta.applied().term > 1 ? [] : tables.alarms.list(0).map(({ memberID }) => memberID);
     const autopilot = startAutopilot(context, { ...parts, proposer, driver, restoredIds, isSound });
-    const member: MemberParts = { ...parts, autopilot };
+    const member: MemberParts = { ...parts, autopilot, emergencyCompaction: startEmergencyCompaction(context, parts) };
     const checks = startLeaderTasks(context, member, leadership);
     const watching = dependencies.diskWatchdog?.start(dependencies.clock, trouble);
     context.onStop(async () => watching?.cancel());
@@ -97,17 +102,34 @@ export async function openLocalMember(options: ServerOptions, dependencies: Memb
   }
 }
 
+function startEmergencyCompaction(
+  { options, dependencies, onStop }: StartContext,
+  { store, database, memory, consensus, quota }: Parts<'store' | 'database' | 'memory' | 'consensus' | 'quota'>,
+): EmergencyCompaction | undefined {
+  const { emergencyRetention } = options.compaction;
+  if (emergencyRetention === undefined) return undefined;
+  const compaction = new EmergencyCompaction(emergencyRetention, {
+    ...{ store, database, memory, consensus },
+    clock: dependencies.clock,
+    logger: dependencies.logger('auto-compaction'),
+    quotaBytes: quota.limitBytes ?? Number.POSITIVE_INFINITY,
+  });
+  quota.allowOverdraftWhile(() => compaction.allowsOverdraft);
+  onStop(async () => compaction.stop());
+  return compaction;
+}
+
 function guardMemory({ options, dependencies, trouble, onStop }: StartContext): MemoryGuard | undefined {
   const { processMemory: memory, clock, metrics, logger } = dependencies;
   const { memoryBudgetBytes: budgetBytes, maxRequestBytes } = options.limits;
   if (budgetBytes === undefined || memory === undefined) return undefined;
-  const onRefused = (): void => metrics.memoryRefusals.add();
-  const onShortAtStart = (usedBytes: number): void =>
-    logger('node/trouble').warn('memory is short while the data is loaded: if this start is killed, raise the limit', {
-      'used-bytes': usedBytes,
-      'budget-bytes': budgetBytes,
-    });
-  const guard = new MemoryGuard({ budgetBytes, maxRequestBytes, memory, trouble, clock, onRefused, onShortAtStart });
+  const { dataDirectory, walDirectory = dataDirectory } = options.member;
+  const guard = new MemoryGuard({
+    ...{ budgetBytes, maxRequestBytes, memory, trouble, clock },
+    logger: logger('node/trouble'),
+    charges: memory.chargeMeter([dataDirectory, walDirectory], budgetBytes),
+    onRefused: () => metrics.memoryRefusals.add(),
+  });
   const measuring = guard.start();
   onStop(async () => measuring.cancel());
   return guard;

@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { totalmem } from 'node:os';
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
-import { containerLimitBytes } from '../memory/container-limit.js';
+import { containerLimitBytes, kernelMemoryMeter } from '../memory/container-limit.js';
 import type { ProcessMemory } from '../memory/memory-guard.js';
+import { tmpfsMeter } from './tmpfs-usage.js';
 
 /** V8 begins a collection, in small steps, when buffers have grown by so much, or by as much as is in use. */
 const MIN_PRESSURE_BYTES = 64 * 2 ** 20;
@@ -50,6 +51,15 @@ export const processMemory: ProcessMemory = {
   allocatedBytes() {
     const { heapTotal, arrayBuffers } = process.memoryUsage();
     return heapTotal + arrayBuffers - pressureBytes;
+  },
+  chargeMeter(directories, budgetBytes) {
+    const [files, kernel] = [tmpfsMeter(directories), kernelMemoryMeter(readIfPossible)];
+    // What fits between the budget and the real limit cannot cause an OOM kill.
+    const slackBytes = Math.max(0, availableMemoryBytes() - budgetBytes);
+    return () => {
+      const excessBytes = files() - slackBytes;
+      return { fileBytes: Math.max(0, excessBytes), kernelBytes: Math.max(0, kernel() + Math.min(0, excessBytes)) };
+    };
   },
   encourageCollection() {
     const bytes = Math.min(Math.max(MIN_PRESSURE_BYTES, this.allocatedBytes()), MAX_PRESSURE_BYTES);

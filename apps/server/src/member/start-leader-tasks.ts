@@ -32,6 +32,7 @@ export function startLeaderTasks(context: StartContext, member: MemberParts, lea
     clock,
     logger: logger('auto-compaction'),
     revision: () => member.consensus.revision(),
+    isFull: () => member.memory?.isLow === true,
     compact: async (revision) => {
       await member.consensus.compact({ revision, physical: false }, { term: leadership.term });
     },

@@ -17,7 +17,7 @@ export class ConnectionRoom {
   /** How many were open when the use was last below their level. */
   #fitting = 0;
 
-  constructor(budgetBytes: number, connections: { readonly open: number } = { open: 0 }, hasTls = false) {
+  constructor(budgetBytes: number, connections: { readonly open: number }, hasTls: boolean) {
     this.#budgetBytes = budgetBytes;
     this.#connections = connections;
     this.#hasTls = hasTls;

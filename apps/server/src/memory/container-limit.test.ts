@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { containerLimitBytes } from './container-limit.js';
+import { containerLimitBytes, kernelMemoryMeter } from './container-limit.js';
 
 const V2 = '30 25 0:26 / /sys/fs/cgroup rw shared:4 - cgroup2 cgroup2 rw,nsdelegate';
 const v1 = (root: string): string =>
@@ -38,4 +38,16 @@ it('cgroup v1 in a container that sees only its own group: also the limit of the
 
 it('there is no limit on a system without these files', () => {
   expect(containerLimitBytes(() => undefined)).toBe(Number.POSITIVE_INFINITY);
+});
+
+it('counts the socket buffers and unreclaimable kernel memory of the limited group, but no page cache', () => {
+  const files: Record<string, string> = {
+    '/proc/self/mountinfo': V2,
+    '/proc/self/cgroup': '0::/pod/app\n',
+    '/sys/fs/cgroup/pod/memory.stat':
+      'anon 9000\nfile 9000\nsock 300\npagetables 20\nslab_unreclaimable 1\nslab 9000\n',
+  };
+  expect(kernelMemoryMeter((path) => files[path])()).toBe(0);
+  files['/sys/fs/cgroup/pod/memory.max'] = '100000\n';
+  expect(kernelMemoryMeter((path) => files[path])()).toBe(321);
 });

@@ -26,6 +26,22 @@ export function containerLimitBytes(read: (path: string) => string | undefined):
   return Math.min(...limits);
 }
 
+/**
+ * Returns a function that reads the unreclaimable kernel memory of the innermost cgroup v2 with a limit. In v1, socket
+ * buffers do not count against the limit.
+ */
+export function kernelMemoryMeter(read: (path: string) => string | undefined): () => number {
+  const group = /^0::(.*)$/m.exec(read('/proc/self/cgroup') ?? '')?.[1];
+  const mounts = (read('/proc/self/mountinfo') ?? '').split('\n');
+  const directories = group === undefined ? [] : [...directoriesOf(group, mounts, true)];
+  const limited = directories.find((directory) => Number(read(`${directory}/memory.max`)) > 0);
+  return () => {
+    const stat = (limited && read(`${limited}/memory.stat`)) ?? '';
+    const lines = stat.matchAll(/^(?:sock|kernel_stack|pagetables|slab_unreclaimable) (\d+)$/gm);
+    return [...lines].reduce((sum, [, bytes]) => sum + Number(bytes), 0);
+  };
+}
+
 /** The directories of a group and of those above it, in each mount that shows the group. */
 function* directoriesOf(group: string, mounts: readonly string[], isV2: boolean): Iterable<string> {
   for (const line of mounts) {

@@ -15,7 +15,7 @@ export class CandidateTurns {
   readonly #clock: Clock;
   readonly #pauseMs: () => number;
 
-  /** @param pauseMs  see `MemoryGuard.pauseMs` */
+  /** @param pauseMs  see `Allowance.pauseMs` */
   constructor(clock: Clock, pauseMs: () => number) {
     this.#clock = clock;
     this.#pauseMs = pauseMs;

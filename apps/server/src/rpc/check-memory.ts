@@ -3,33 +3,27 @@ import type { rpc } from '@kontiki/proto';
 import { toLatin1 } from '@kontiki/std';
 import { putsOf } from '../apply/puts-of.js';
 import type { Parts } from '../member-parts.js';
+import { classOfGrant, classOfPut } from '../memory/request-classes.js';
 import { lackOfMemory, tooManyCopies, tooManyDeletes } from './errors.js';
 
-/** Kubernetes writes it before each compaction, which frees memory. */
-const COMPACTION_KEY = 'compact_rev_key';
-/** The copies of a longer request need memory of their own. */
-const MAX_SHORT_BYTES = 16 * 1024;
-
-type Put = Pick<rpc.PutRequest, 'key' | 'lease'> & { readonly ignoreValue?: boolean };
-
 /**
- * Rejects the puts of a member that is low on memory. Any branch of a transaction may be taken.
+ * Rejects puts that the memory state does not admit. Any branch of a transaction may be taken.
  * @throws RpcError ResourceExhausted
  */
 export function checkMemory(
-  { memory, store }: Parts<'memory' | 'store'>,
-  puts: readonly Put[],
-  requestBytes: number,
+  { memory, store, leases }: Parts<'memory' | 'store' | 'leases'>,
+  puts: readonly Pick<rpc.PutRequest, 'key' | 'lease'>[],
 ): void {
-  // A compaction keeps the deletes of its own revision. To free them takes a later one, which only a put can make here.
-  if (store.size === 0 && store.revision === store.compactedRevision) return;
-  const keys = puts.map(({ key }) => toLatin1(key)).filter((key) => key !== COMPACTION_KEY);
-  if (memory === undefined || keys.length === 0) return;
-  const growth = keys.some((key) => store.modRevision(key) === 0) ? 'entry' : 'version';
-  // No compaction frees what a lease keeps of its keys.
-  const isShort = requestBytes <= MAX_SHORT_BYTES && puts.every((put) => put.lease === 0n && put.ignoreValue !== true);
-  const fits = growth === 'version' && isShort ? memory.admitsShortUpdates(keys.length) : memory.admits(growth);
-  if (!fits) throw lackOfMemory(memory);
+  for (const put of puts) {
+    const key = toLatin1(put.key);
+    const grows = store.modRevision(key) === 0 || (put.lease !== 0n && leases.leaseOf(key) === undefined);
+    if (memory?.admits(classOfPut(key, grows)) === false) throw lackOfMemory(memory);
+  }
+}
+
+/** @throws RpcError ResourceExhausted */
+export function checkLeaseGrant({ memory }: Parts<'memory'>, { TTL }: rpc.LeaseGrantRequest): void {
+  if (memory?.admits(classOfGrant(TTL)) === false) throw lackOfMemory(memory);
 }
 
 /**
@@ -40,7 +34,7 @@ export function checkDeletes(
   { memory, store }: Parts<'memory' | 'store'>,
   request: rpc.DeleteRangeRequest | rpc.TxnRequest,
 ): void {
-  const maxBytes = memory?.maxDeletionBytes ?? Number.POSITIVE_INFINITY;
+  const maxBytes = memory?.poll().maxDeletionBytes ?? Number.POSITIVE_INFINITY;
   if (maxBytes === Number.POSITIVE_INFINITY) return;
   const keysOf = (each: typeof request): number => {
     if ('key' in each) return store.range(fromEtcd(each.key, each.rangeEnd), { countOnly: true }).count;
@@ -69,7 +63,8 @@ export async function checkCopiedValues(
   if (memory === undefined) return;
   // This member may not have applied the puts of the values yet.
   await consensus.readBarrier();
-  const { maxCopiedBytes } = memory;
+  // Each value is in memory when it is read, and again when it is written.
+  const maxCopiedBytes = Math.floor(Math.max(memory.stored.budgetBytes / 16, memory.poll().freeBytes / 3));
   const bytesOf = async ({ success, failure }: rpc.TxnRequest): Promise<number> => {
     let most = 0;
     for (const branch of [success, failure]) {

@@ -2,11 +2,11 @@ import { RpcError } from '@kontiki/daemon/grpc';
 import { errors } from '@kontiki/proto';
 import { statusOf } from '@kontiki/rules';
 
-/** A request was refused, and has changed nothing. */
-export function lackOfMemory({ remedy }: { readonly remedy: string }): RpcError {
+/** Records that a request is refused, and returns its error. The request has changed nothing. */
+export function lackOfMemory(memory: { recordRefusal(): string }): RpcError {
   return new RpcError(
     errors.GrpcCode.ResourceExhausted,
-    `the member is at its memory budget: ${remedy}, or give it more memory`,
+    `the member is at its memory budget: ${memory.recordRefusal()}, or give it more memory`,
   );
 }
 

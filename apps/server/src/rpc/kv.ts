@@ -41,7 +41,7 @@ export interface KvOptions {
 }
 
 export function kvService(
-  member: Parts<'consensus' | 'store' | 'auth' | 'quota' | 'autopilot' | 'memory'>,
+  member: Parts<'consensus' | 'store' | 'auth' | 'quota' | 'autopilot' | 'memory' | 'leases'>,
   options: KvOptions,
 ): Service {
   const headers = new HeaderField(member.consensus);
@@ -70,7 +70,7 @@ export function kvService(
 
     put(request, call) {
       checkQuota(member, costOfPut(request));
-      if (member.memory?.isLow) checkMemory(member, [request], call.message.length);
+      if (member.memory?.isLow) checkMemory(member, [request]);
       checkPut(request);
       member.consensus.submit('put', call.message, new Operation(ranges, call), call.by);
       return undefined;
@@ -85,7 +85,7 @@ export function kvService(
 
     txn(request, call) {
       checkQuota(member, costOfTxn(request));
-      if (member.memory?.isLow) checkMemory(member, putsOf(request), call.message.length);
+      if (member.memory?.isLow) checkMemory(member, putsOf(request));
       checkTxn(request, options.maxTxnOps);
       checkDeletes(member, request);
       if (isReadOnly(request)) readTxn(ranges, request, call).catch((error) => call.fail(error));

@@ -7,6 +7,7 @@ import { LEASE_NOT_FOUND_TTL } from '../consensus/lease-forwarder.js';
 import { RenewalStream } from '../consensus/renewal-stream.js';
 import { TimeToLiveEncoder } from '../consensus/time-to-live.js';
 import type { Parts } from '../member-parts.js';
+import { checkLeaseGrant } from './check-memory.js';
 import { checkQuota } from './check-quota.js';
 import { lackOfMemory } from './errors.js';
 import { encodeLeaseList } from './lease-list.js';
@@ -42,7 +43,7 @@ export function leaseService(
   return service(rpc.LeaseDefinition, {
     async leaseGrant(request, call) {
       checkQuota(member, costOfLease());
-      if (member.memory?.admits('entry') === false) throw lackOfMemory(member.memory);
+      checkLeaseGrant(member, request);
       const reply = await member.consensus.leaseGrant(
         request.ID === 0n ? { ...request, ID: unusedId(member) } : request,
         call,
@@ -59,7 +60,7 @@ export function leaseService(
       const { client } = stream;
       const isFree =
         streams.inAll < FREE_STREAMS.inAll || (streams.byClient.get(client) ?? 0) < FREE_STREAMS.perConnection;
-      if (!isFree && member.memory?.admits('entry') === false) throw lackOfMemory(member.memory);
+      if (!isFree && member.memory?.limitsClients) throw lackOfMemory(member.memory);
       countStream(client, 1);
       const cancelled = new AbortController();
       stream.onCancel(() => cancelled.abort());

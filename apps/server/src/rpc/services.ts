@@ -62,7 +62,7 @@ export function createServices(
   followTrouble();
   member.trouble.onChange(followTrouble);
   const delegated = { methods, longEvents: new LongEvents() };
-  const turns = new CandidateTurns(clock, () => member.memory?.pauseMs() ?? 0);
+  const turns = new CandidateTurns(clock, () => member.memory?.poll().pauseMs ?? 0);
   const limits = clientLimitsOf(options);
   const pausesForDefrag = options.featureGates.get('StopGRPCServiceOnDefrag') === true;
   return [
@@ -82,7 +82,7 @@ export function createServices(
       refusal({ key, rangeEnd }) {
         const { count, keyBytes } = FREE_WATCHERS;
         if (member.store.watchStatus.watchers < count && Math.max(key.length, rangeEnd.length) <= keyBytes) return;
-        return member.memory?.admits('entry') === false ? lackOfMemory(member.memory).message : undefined;
+        return member.memory?.limitsClients ? lackOfMemory(member.memory).message : undefined;
       },
       streams: metrics.watch.streams,
       events: metrics.watch.events,
@@ -97,7 +97,7 @@ export function createServices(
       logger,
       scheduler,
       maxSnapshots: maxSnapshotsOf(options.limits.memoryBudgetBytes, options.limits.maxRequestBytes),
-      hasSpareMemory: () => (member.memory?.spareBytes ?? 1) > 0,
+      hasSpareMemory: () => (member.memory?.poll().spareBytes ?? 1) > 0,
       status: pausesForDefrag ? status : undefined,
       compacted: () => plans.holds.awaitCompaction(member.store.compacted()),
       limits: () => limitUsage(limits, member, openCalls),

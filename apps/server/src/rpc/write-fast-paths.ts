@@ -12,13 +12,13 @@ import type { FastPath, UnaryCall } from './service.js';
  * is checked and proposed without decoding it. The regular handler handles all other requests.
  */
 export function writeFastPaths(
-  member: Parts<'consensus' | 'quota' | 'autopilot' | 'memory' | 'store'>,
+  member: Parts<'consensus' | 'quota' | 'autopilot' | 'memory' | 'store' | 'leases'>,
   waiterOf: (call: UnaryCall) => Waiter,
 ): { readonly put: FastPath; readonly txn: FastPath } {
   const put = new PutRequestView();
   const txn = new ConditionalPutView();
   const checkMemoryOf = ({ keyStart, keyEnd, lease }: PutRequestView, message: Uint8Array): void =>
-    checkMemory(member, [{ key: message.subarray(keyStart, keyEnd), lease }], message.length);
+    checkMemory(member, [{ key: message.subarray(keyStart, keyEnd), lease }]);
   return {
     put: {
       matches: (message) => put.read(message, 0, message.length) && hasKey(put),

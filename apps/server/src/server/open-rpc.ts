@@ -14,6 +14,7 @@ import { PlanSender } from '../reads/plan-sender.js';
 import { RangeScheduler } from '../reads/range-scheduler.js';
 import { createAuthorizer } from '../rpc/authorization.js';
 import { authorizeOnCurrentState } from '../rpc/authorize-on-current-state.js';
+import { waitForRoom } from '../rpc/check-quota.js';
 import { countClient, refuseOnLearner, refuseUntilGateOpens } from '../rpc/interceptors.js';
 import { refuseOutOfService } from '../rpc/out-of-service.js';
 import { RecentRevisions } from '../rpc/recent-revisions.js';
@@ -66,8 +67,8 @@ export function openRpc(
       clock,
       maxQueuedBytes: shares.responses,
       queuedBytes: () => server.queuedBytes - server.stalledBytes,
-      freeBytes: () => member.memory?.freeBytes ?? Number.POSITIVE_INFINITY,
-      pauseMs: () => member.memory?.pauseMs() ?? 0,
+      freeBytes: () => member.memory?.poll().freeBytes ?? Number.POSITIVE_INFINITY,
+      pauseMs: () => member.memory?.poll().pauseMs ?? 0,
     }),
     recentRevisions,
     random,
@@ -94,6 +95,7 @@ export function openRpc(
       refuseUntilGateOpens(gate),
       refuseOnLearner(member.consensus),
       refuseOutOfService(member),
+      waitForRoom(member),
       countClient(callMetrics),
       requireLeader(member.consensus, { clock, electionMs: options.member.electionMs }),
       authorizeOnCurrentState(member.consensus),
@@ -110,7 +112,7 @@ export function openRpc(
     maxReceiveBytes: maxReceiveBytes(options),
     maxConcurrentStreams: options.limits.maxConcurrentStreams,
     shares,
-    pauseMs: () => member.memory?.pauseMs() ?? 0,
+    pauseMs: () => member.memory?.poll().pauseMs ?? 0,
     floodPauseMs: options.limits.floodPauseMs,
     keepsArrivalOrder: options.limits.keepsArrivalOrder === true,
     keepalive: options.limits.grpcKeepAlive,

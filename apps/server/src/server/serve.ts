@@ -54,7 +54,7 @@ export function serveClients(
       methods: rpc.methods,
       maxReceiveBytes: maxReceiveBytes(options),
       maxWholeBytes: shares.jsonResponse,
-      freeBytes: () => member.memory?.freeBytes ?? Number.POSITIVE_INFINITY,
+      freeBytes: () => member.memory?.poll().freeBytes ?? Number.POSITIVE_INFINITY,
       corsOrigins,
       authenticatesByCertificate: () => member.auth.enabled,
       clock: systemClock,
@@ -84,12 +84,11 @@ export function serveClients(
   member.memory?.limitConnections(
     listeners.clients,
     [...options.listening.clientUrls, ...clientHttpUrls].some(isSecure),
+    (keep) => {
+      const connections = rpc.closeInactive(keep) + http.closeStalled(keep);
+      if (connections > 0) logger.named('server').warn(CLOSED_INACTIVE, { connections });
+    },
   );
-  member.memory?.onShortage((keep) => {
-    const connections = rpc.closeInactive(keep) + http.closeStalled(keep);
-    if (connections > 0) logger.named('server').warn(CLOSED_INACTIVE, { connections });
-    return connections > 0;
-  });
   frontends.add((graceMs) => rpc.drain(graceMs));
   // HTTP/2 connections wait for the gate, so probes and Prometheus must not negotiate that protocol meanwhile.
   const preferHttp1 = (): void => tls.client?.preferHttp1Until(gate.opened);

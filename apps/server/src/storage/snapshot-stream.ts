@@ -17,7 +17,7 @@ export interface SnapshotStream {
 
 export interface SpareMemory {
   /** What other threads may take for speed alone. Negative while memory is short. */
-  readonly processSpareBytes: number;
+  poll(): { readonly processSpareBytes: number };
 }
 
 /** Generates the snapshot in this thread. */

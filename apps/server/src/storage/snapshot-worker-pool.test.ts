@@ -9,7 +9,7 @@ const VIEW: ReadView = { directory: '/none', segments: [], endOrdinal: 0, rows: 
 
 function setUp(spareMebibytes: number) {
   const clock = new ManualClock();
-  const memory = { processSpareBytes: spareMebibytes * MIB };
+  const memory = { processSpareBytes: spareMebibytes * MIB, poll: () => memory };
   const threads = { running: 0 };
   const build = createSnapshotBuilder(clock, () => {
     threads.running++;

@@ -61,10 +61,10 @@ export function createSnapshotBuilder(
     if (thread !== undefined) workers++;
     return thread;
   };
-  return async (view, memory = { processSpareBytes: Number.POSITIVE_INFINITY }) => {
-    const thread = take(memory.processSpareBytes);
+  return async (view, memory = { poll: () => ({ processSpareBytes: Number.POSITIVE_INFINITY }) }) => {
+    const thread = take(memory.poll().processSpareBytes);
     if (thread === undefined) return streamSnapshot(nodeFileSystem, view, sha256());
-    const isShort = (): boolean => memory.processSpareBytes < 0;
+    const isShort = (): boolean => memory.poll().processSpareBytes < 0;
     try {
       const stream = await thread.stream(view);
       return { ...stream, release: async () => (thread.isIdle && !isShort() ? rest(thread, isShort) : end(thread)) };

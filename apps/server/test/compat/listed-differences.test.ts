@@ -48,7 +48,7 @@ it('each flag that etcd lacks is listed once', () => {
 it('a flag that is said to change nothing is off, or a setting of one that is', () => {
   // Priorities are off while every member has the one that members of etcd count as, and grpc-js while it is not chosen.
   const choices: Record<string, string> = { 'leader-priority': `${DEFAULT_PRIORITY}`, 'grpc-engine': 'builtin' };
-  const offValues = (name: string): string[] => (name in choices ? [choices[name]!] : ['', 'false', '0s']);
+  const offValues = (name: string): string[] => (name in choices ? [choices[name]!] : ['', 'false', '0', '0s']);
   const isOff = (name: string): boolean => isOurs(name) && offValues(name).includes(flags[name]!.defaultValue);
   const isInert = (name: string): boolean => page.inert.some((one) => isOff(one) && `${name}-`.startsWith(`${one}-`));
   expect(page.inert.filter((name) => !isInert(name))).toEqual([]);

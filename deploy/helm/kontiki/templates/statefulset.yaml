@@ -102,6 +102,9 @@ spec:
             {{- /* Not a variable: an image that is too old would ignore it, and serve without authentication. */}}
             - --initial-root-password-file=/etc/kontiki/root-password/password
             {{- end }}
+            {{- with .Values.emergencyCompactionRetention }}
+            - --emergency-compaction-retention={{ int64 . }}
+            {{- end }}
             {{- with .Values.flags }}
             {{- include "kontiki.flags" . | trim | nindent 12 }}
             {{- end }}

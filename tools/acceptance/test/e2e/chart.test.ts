@@ -22,6 +22,7 @@ const EVERYTHING = {
   members: 3,
   image: { repository: 'images.test/kontiki', tag: '1', pullSecrets: [{ name: 'registry' }] },
   flags: { 'quota-backend-bytes': 8589934592, 'auto-compaction-retention': '1h', 'max-txn-ops': 256 },
+  emergencyCompactionRetention: 10_000,
   env: [{ name: 'NODE_OPTIONS', value: '--max-old-space-size=1024' }],
   persistence: { size: '20Gi', storageClass: 'fast' },
   tls: { client: { secret: 'client-tls', verifyClients: true }, peer: { secret: 'peer-tls' } },
@@ -54,6 +55,12 @@ describe.skipIf(!canCheckManifests && !hasHelm)('the chart', () => {
       ...['Role', 'RoleBinding', 'Service', 'Service', 'ServiceAccount', 'StatefulSet'],
     ]);
     expect(find(objects, 'StatefulSet').spec.replicas).toBe(members);
+  });
+
+  it('enables emergency compaction only on request', () => {
+    expect(JSON.stringify(renderChart({}))).not.toContain('--emergency-compaction-retention');
+    const enabled = renderChart({ emergencyCompactionRetention: 2_000_000 });
+    expect(JSON.stringify(enabled)).toContain('"--emergency-compaction-retention=2000000"');
   });
 
   it('restarts no pod for another number of members', () => {

@@ -47,5 +47,8 @@ export const OBSERVED_BRANCHES: readonly string[] = [
   'backup restored',
   'minority in trouble',
   'all disks stall',
+  'memory full',
+  'memory critical',
+  'memory exhausted',
   'standby beside even voters',
 ];

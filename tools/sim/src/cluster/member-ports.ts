@@ -18,6 +18,13 @@ export function localPortsOf(process: Process): Omit<MemberPorts, 'connect' | 'r
     removeDatabase: (directory) => removeDatabaseDir(fileSystem, directory, (path) => removeTree(process, path)),
     streamSnapshot: (view) => streamSnapshot(fileSystem, view, sha256()),
     openPasswords: () => plainPasswords(process),
+    // Used only with a budget. Members differ in their garbage.
+    processMemory: {
+      ownBytes: () => (30 + random.int(50)) * 2 ** 20,
+      allocatedBytes: () => (10 + random.int(50)) * 2 ** 20,
+      encourageCollection() {},
+      chargeMeter: () => () => ({ fileBytes: 0, kernelBytes: 0 }),
+    },
     jwt: undefined,
     resolve: async (urls) => urls,
   };

@@ -14,6 +14,7 @@ import type { Scenario } from '../world/scenario.js';
 import { Schedule } from '../world/schedule.js';
 import { checkCommonStalls } from './common-stalls.js';
 import { compareMembers, readEverywhere } from './equal-members.js';
+import { checkFullMembers, withSmallBudget } from './full-members.js';
 import { checkCleanStop, checkHealthyMajority, leftOver, missingForRecovery, RECOVERY_BOUND_MS } from './liveness.js';
 import { checkLeadershipSettles, watchHandOvers } from './preferred-leader.js';
 import { checkMissedAuthChanges, checkStalledJoin } from './stale-members.js';
@@ -36,13 +37,22 @@ export const CLUSTER: Scenario = {
     const schedule = new Schedule(world, { ...FAULTS, ...dataFaults(() => cluster) }, plan);
     const clocksDrift = schedule.plans('clock drift');
     const drawn = drawSettings(world.randomFor('settings'));
-    const settings = { ...drawn, voters: plan.members ?? drawn.voters };
+    const memory = world.randomFor('memory');
+    const fillsMemory = chance(memory, 60) && schedule.has('memory');
+    const settings = {
+      ...(fillsMemory ? withSmallBudget(drawn, memory) : drawn),
+      voters: plan.members ?? drawn.voters,
+    };
     const workloads = [...drawWorkloads(world.randomFor('workloads'), clocksDrift)].filter(([id]) => schedule.has(id));
     const cluster: Cluster = new Cluster(world, settings, schedule.conditions, clocksDrift ? 1 - 3 * MAX_DRIFT : 1);
     world.note('flags', settings.flags.join(' '));
     watchHandOvers(cluster);
     const recover = (): Promise<void> => world.await('recovery', RECOVERY_BOUND_MS, () => missingForRecovery(cluster));
     await recover();
+    if (fillsMemory) {
+      await checkFullMembers(cluster);
+      return checkRest(cluster);
+    }
     if (chance(world.randomFor('stalls'), 120) && schedule.has('stalls')) {
       await checkCommonStalls(cluster, schedule.conditions);
       await recover();

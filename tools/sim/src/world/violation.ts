@@ -24,6 +24,7 @@ export type Rule =
   | 'equal members'
   | 'no crash'
   | 'bounded memory'
+  | 'memory policy'
   // Liveness.
   | 'healthy majority'
   | 'common trouble'

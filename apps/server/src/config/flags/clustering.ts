@@ -10,6 +10,7 @@ export interface ClusteringFlags {
   readonly 'pre-vote': boolean;
   readonly 'auto-compaction-retention': string;
   readonly 'auto-compaction-mode': 'periodic' | 'revision';
+  readonly 'emergency-compaction-retention': number;
   readonly 'strict-reconfig-check': boolean;
   readonly 'max-learners': number;
   readonly 'promote-learners-after': number;
@@ -74,6 +75,13 @@ export const clusteringFlags: FlagTable<ClusteringFlags> = {
     'periodic',
     '3.4',
     'Unit of --auto-compaction-retention: time or revisions',
+  ),
+  'emergency-compaction-retention': flag(
+    'Clustering',
+    type.integer(0),
+    '0',
+    'Kontiki',
+    'Compact the oldest history when the quota or the memory budget is nearly reached, but always keep this number of revisions; 0 disables it',
   ),
   'strict-reconfig-check': flag(
     'Clustering',
