@@ -27,6 +27,14 @@ const modeOf = (path: string): number => statSync(path).mode & 0o777;
 const code = (code: string): object => expect.objectContaining({ code });
 
 describe('folders', () => {
+  it('can be created by several callers below the same new parent', async () => {
+    for (let round = 0; round < 20; round++) {
+      const paths = ['a/b/c', 'a/b', 'a', ''].map((name) => join(directory, `${round}`, name));
+      await Promise.all(paths.map((path) => nodeFileSystem.makeDirectory(path)));
+      expect(statSync(paths[0]!).isDirectory()).toBe(true);
+    }
+  });
+
   it('are created with their parents, accessible to the owner only, and may exist already', async () => {
     const deep = join(directory, 'a', 'b');
     await nodeFileSystem.makeDirectory(deep);

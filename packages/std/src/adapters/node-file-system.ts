@@ -20,7 +20,8 @@ async function makeDirectory(directory: string): Promise<void> {
     });
   await make().catch(async (error: NodeJS.ErrnoException) => {
     const parent = dirname(directory);
-    if (error.code !== 'ENOENT' || (await nodeFileSystem.exists(parent))) throw error;
+    if (error.code !== 'ENOENT' || parent === directory) throw error;
+    // Also if the parent exists now: another caller may just have created it.
     await makeDirectory(parent);
     await make();
   });
