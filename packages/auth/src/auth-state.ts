@@ -2,6 +2,7 @@ import { assert, synchronous } from '@kontiki/std';
 import { AuthError } from './errors.js';
 import { KeyRanges, rangeOf } from './key-ranges.js';
 import { compareNames } from './names.js';
+import { warnUnlessHash } from './password-hash.js';
 import { type AuthStore, noStore } from './store.js';
 import type { Access, AuthContent, Identity, KeyRange, Permission, Role, User } from './types.js';
 
@@ -94,6 +95,7 @@ export class AuthState {
     const noPassword = 'noPassword' in credential;
     const passwordHash = noPassword ? '' : credential.passwordHash;
     checkText(passwordHash, 'passwordHash');
+    warnUnlessHash('addUser', passwordHash);
     this.#saveUser({ name, passwordHash, noPassword, roles: [] });
     this.#credentialRevisions.set(name, this.#revision + 1);
     this.#changed();
@@ -108,10 +110,11 @@ export class AuthState {
     this.#changed();
   }
 
-  /** A user with `noPassword` gets no password. @throws AuthError USER_NOT_FOUND */
+  /** Takes the result of `Passwords.hash`. A user with `noPassword` gets no password. @throws AuthError USER_NOT_FOUND */
   changePassword(name: string, passwordHash: string): void {
     const user = this.user(name);
     checkText(passwordHash, 'passwordHash');
+    warnUnlessHash('changePassword', passwordHash);
     this.#saveUser({ ...user, passwordHash: user.noPassword ? '' : passwordHash });
     this.#credentialRevisions.set(name, this.#revision + 1);
     this.#changed();

@@ -5,6 +5,7 @@
  * @packageDocumentation
  */
 
+export { warnOnce } from './adapters/warn-once.js';
 export { AssertionError, assert, unreachable } from './assert.js';
 export type { AsyncClosable } from './async-dispose.js';
 export {

@@ -43,7 +43,13 @@ async function raw(ahead: boolean): Promise<void> {
 
 async function appends(callers: number): Promise<void> {
   await rm(directory, { recursive: true, force: true });
-  const wal = await Wal.create({ fileSystem: nodeFileSystem, directory, clock: systemClock, head: () => [] });
+  const wal = await Wal.create({
+    fileSystem: nodeFileSystem,
+    directory,
+    clock: systemClock,
+    lock: true,
+    head: () => [],
+  });
   const latencies: number[] = [];
   let position = 0;
   const cpu = process.cpuUsage();
@@ -64,6 +70,7 @@ async function appends(callers: number): Promise<void> {
 async function reading(): Promise<void> {
   const started = performance.now();
   const { wal, records } = await Wal.open({
+    lock: true,
     fileSystem: nodeFileSystem,
     directory,
     clock: systemClock,

@@ -8,8 +8,8 @@ export interface WalOptions {
   /** The end of the names of segments, which must end with `.wal`. Segments with another one are not part of this log. Default `.wal`. */
   readonly suffix?: string;
   /**
-   * Whether to lock the folder until the log is closed. Then `create` and `open` throw DirectoryLockedError if it is in use. Default
-   * false: the caller must have locked it, or a folder above it, since two writers corrupt the log.
+   * Whether to lock the folder until the log is closed. Then `create` and `open` throw DirectoryLockedError if it is in use. With
+   * false, the caller must have locked it, or a folder above it, since two writers corrupt the log. Default: false, with a warning.
    */
   readonly lock?: boolean;
   /** Size after which a new segment is started. Default 64 MiB. The last append may exceed it. */

@@ -7,6 +7,7 @@ import {
   type FileSystem,
   noopLogger,
   synchronous,
+  warnOnce,
 } from '@kontiki/std';
 import { BatchEncoder } from './batch.js';
 import { join, listSegments, requireConsecutive, syncPath } from './directory.js';
@@ -71,6 +72,12 @@ const IGNORED_NAMES = /^(LOCK\..*|.*\.tmp|.*\.removed-\d+|(etcd|replaced)(-\d+)?
 function checkWalOptions(caller: string, options: WalOptions): void {
   checkOptions(caller, options, { fileSystem: 'fileSystem', directory: 'path', clock: 'clock', head: 'function' });
   assert(/^[\w.-]*\.wal$/.test(options.suffix ?? SUFFIX), 'suffix must be a part of a file name that ends with .wal');
+  // Locking by default would fail in programs that hold the lock of this folder themselves.
+  if (typeof options.lock === 'boolean') return;
+  warnOnce(
+    'KONTIKI_UNLOCKED_WAL',
+    '@kontiki/wal: the log is not locked, and a second writer would corrupt it. Pass lock: true, or lock: false if your program locks the directory',
+  );
 }
 
 /** Runs `open` with the lock that the options request, which it must release in the end. Releases it if that fails. */

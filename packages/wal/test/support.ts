@@ -20,7 +20,7 @@ export function record(type: number, data: string | Uint8Array): WalRecord {
 }
 
 export function options(fileSystem: FileSystem, more: Partial<OpenOptions> = {}): OpenOptions {
-  return { fileSystem, directory: DIRECTORY, clock: stoppedClock, head: () => [], ...more };
+  return { fileSystem, directory: DIRECTORY, clock: stoppedClock, lock: false, head: () => [], ...more };
 }
 
 export async function collect(records: AsyncIterable<WalRecord>): Promise<WalRecord[]> {

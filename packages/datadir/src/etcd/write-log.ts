@@ -34,6 +34,7 @@ export async function writeLog(
     fileSystem,
     directory,
     clock: systemClock,
+    lock: false,
     head: () => [encodeMetadata(metadata)],
     initial: [BEGINNING, ...entries.map(encodeEntry), encodeHardState(hardState), encodeSnapshotMark(snapshot)],
   });

@@ -76,6 +76,7 @@ export async function bootstrap(options: BootstrapOptions): Promise<Bootstrapped
   const { fileSystem, walDirectory } = options;
   const current: { metadata?: Metadata; hardState?: HardState | undefined; mark?: SnapshotMark | undefined } = {};
   const walOptions: WalOptions = {
+    lock: false,
     ...options.wal,
     fileSystem,
     directory: walDirectory,

@@ -132,7 +132,7 @@ export async function createRaftLog(
     ...(snapshot === undefined ? [] : [encodeSnapshotMark(snapshot)]),
   ];
   const initial = snapshot === undefined ? [EMPTY_SNAPSHOT_MARK] : [];
-  const wal = await Wal.create({ suffix: NAMES.logSuffix, ...options, head: () => head, initial });
+  const wal = await Wal.create({ lock: false, suffix: NAMES.logSuffix, ...options, head: () => head, initial });
   try {
     let [records, bytes]: [NewRecord[], number] = [[], 0];
     for (const entry of entries) {

@@ -7,6 +7,7 @@ import {
   type Logger,
   noopLogger,
   type Timer,
+  warnOnce,
 } from '@kontiki/std';
 import { LeaseError } from '../errors.js';
 import { checkExtension, type LeaseTable } from '../lease-table.js';
@@ -79,6 +80,8 @@ export class Lessor implements AsyncClosable {
   /** Number of promotions and demotions. Asynchronous work compares it before it continues. */
   #generation = 0;
   #timer: Timer | undefined;
+  /** Runs on a single member until `promote` or `demote` is called. */
+  #reminder: Timer | undefined;
   #checkedMs = 0;
   #confirming = false;
   /** The running call of `confirmPrimary` for renewals, and the next one, which has not started. */
@@ -109,6 +112,16 @@ export class Lessor implements AsyncClosable {
     assert(this.#checkMs > 0 && this.#maxRevokesPerCheck >= 1 && this.#maxInFlight >= 1, 'limits must be above 0');
     assert(!this.#table.checkpoints || this.#onCheckpoint !== undefined, 'a table with checkpoints needs onCheckpoint');
     this.#removeListener = this.#table.onRemoved((id) => this.#onLeaseRemoved(id));
+    if (this.#confirmPrimary === undefined) this.#reminder = this.#clock.every(2 * this.#checkMs, () => this.#remind());
+  }
+
+  #remind(): void {
+    if (this.#table.size === 0) return;
+    this.#reminder?.cancel();
+    warnOnce(
+      'KONTIKI_NOT_PROMOTED',
+      '@kontiki/lease: no lease expires until lessor.promote(0) is called. On a member that is not the primary, call lessor.demote()',
+    );
   }
 
   /** Makes this member the primary, and extends all leases by `extendMs`. Call it after it has applied all earlier changes. */
@@ -251,6 +264,7 @@ export class Lessor implements AsyncClosable {
   /** Starts no further work of the present generation. */
   #halt(): void {
     this.#generation++;
+    this.#reminder?.cancel();
     this.#timer?.cancel();
     this.#timer = undefined;
     this.#queue = [];

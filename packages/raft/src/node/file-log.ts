@@ -65,6 +65,7 @@ export class FileLog implements LogWriter {
         directory,
         fileSystem,
         clock,
+        lock: false,
         head: () => latest.head(),
         check: checkRecord,
         ...(logger !== undefined && { logger }),

@@ -16,6 +16,7 @@ const options = (fileSystem: MemoryFileSystem): OpenOptions => ({
   fileSystem,
   directory: DIRECTORY,
   clock,
+  lock: false,
   head: () => [{ type: 1, data: Buffer.from('head') }],
   // Segments are preallocated; with the usual size, that would take most of the time.
   segmentBytes: SEGMENT_BYTES,
