@@ -29,6 +29,7 @@ export { Links } from './cluster/link.js';
 export type { ClusterMember } from './cluster/member.js';
 export { PeerProxy } from './cluster/proxy.js';
 export { Container } from './container.js';
+export { damageLevelFile, runDamageSeeds } from './damage-level.js';
 export { freePorts } from './free-ports.js';
 export { publishedLibraries } from './libraries.js';
 export { nodeBinary } from './node-binary.js';

@@ -5,6 +5,7 @@ import { DirectoryLockedError } from '@kontiki/std';
 import { nodeFileSystem, systemClock } from '@kontiki/std/node';
 import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
 import { describe, expect, it, vi } from 'vitest';
+import { damageFiles } from '../../test/damage-files.js';
 import type { BackendPlace } from '../testing/backend-suite.js';
 import { backendSuite } from '../testing/backend-suite.js';
 import { openMemoryBackend } from '../testing/memory-backend.js';
@@ -12,20 +13,24 @@ import { openFileBackend } from './file-backend.js';
 
 function inMemory(): BackendPlace {
   const disk = new MemoryFileSystem();
-  return { open: () => openMemoryBackend({ clock: new ManualClock() }, disk) };
+  return {
+    open: () => openMemoryBackend({ clock: new ManualClock() }, disk),
+    damage: (bytes) => damageFiles('/db', bytes, disk),
+  };
 }
 
 async function onDisk(): Promise<BackendPlace> {
   const directory = await mkdtemp(join(tmpdir(), 'kontiki-backend-'));
   return {
     open: () => openFileBackend({ fileSystem: nodeFileSystem, directory, clock: systemClock }),
+    damage: (bytes) => damageFiles(directory, bytes),
     remove: () => rm(directory, { recursive: true }),
   };
 }
 
 describe('FileBackend', () => {
-  for (const { name, run } of backendSuite(inMemory, { durable: true })) it(`in memory: ${name}`, run);
-  for (const { name, run } of backendSuite(onDisk, { durable: true })) it(`on disk: ${name}`, run);
+  for (const { name, run } of backendSuite(inMemory, { durable: true, integrity: true })) it(`in memory: ${name}`, run);
+  for (const { name, run } of backendSuite(onDisk, { durable: true, integrity: true })) it(`on disk: ${name}`, run);
 
   it('rejects limits that are not numbers', async () => {
     const options = { fileSystem: new MemoryFileSystem(), directory: '/db', clock: new ManualClock() };

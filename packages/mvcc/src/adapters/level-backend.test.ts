@@ -5,6 +5,7 @@ import { SeededRandom, toLatin1 } from '@kontiki/std';
 import { ManualClock } from '@kontiki/std/testing';
 import { Level } from 'level';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { damageFiles } from '../../test/damage-files.js';
 import { rowsOf } from '../backend/rows.js';
 import { prefix } from '../range.js';
 import { MvccStore } from '../store.js';
@@ -16,12 +17,13 @@ async function onDisk(): Promise<BackendPlace> {
   const directory = await mkdtemp(join(tmpdir(), 'kontiki-level-'));
   return {
     open: () => openLevelBackend({ db: new Level(directory) }),
+    damage: (bytes) => damageFiles(directory, bytes),
     remove: () => rm(directory, { recursive: true }),
   };
 }
 
 describe('LevelBackend', () => {
-  for (const { name, run } of backendSuite(onDisk, { durable: true })) it(name, run);
+  for (const { name, run } of backendSuite(onDisk, { durable: true, integrity: true })) it(name, run);
 
   let directory: string;
   beforeEach(async () => {

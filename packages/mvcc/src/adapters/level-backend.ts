@@ -3,9 +3,11 @@ import type { Backend, Records, ScanOptions } from '../backend/backend.js';
 import { MvccError } from '../errors.js';
 import { PendingCommit } from '../files/pending-commit.js';
 import { Tables } from '../files/tables.js';
+import { damaged } from './level-checksums.js';
 import { portableClock } from './level-clock.js';
 import { LevelDiskLog } from './level-disk-log.js';
 import { buildHeaders } from './level-headers.js';
+import type { LevelOperation } from './level-keys.js';
 import type { LevelLog, LevelLogOptions } from './level-log.js';
 import { LevelMemoryLog, readVersions } from './level-memory-log.js';
 import { canReadSynchronously, LevelReader } from './level-reader.js';
@@ -13,7 +15,6 @@ import { LevelReclaimer } from './level-reclaimer.js';
 import {
   deleteIndex,
   deleteVersion,
-  type LevelOperation,
   LevelRecords,
   type LevelStorage,
   putIndex,
@@ -46,42 +47,54 @@ export interface LevelBackendOptions {
 }
 
 /**
- * Opens or creates a store in a database. Throws `CORRUPT` if that has other records.
+ * Opens or creates a store in a database. Throws `CORRUPT` if that is damaged or has other records.
  *
- * A database on disk with `getSync` is opened without a read of its values, except once after a commit without `getSync` or by an
- * earlier release.
+ * A database on disk with `getSync` is opened without a read of its values, except once after a commit by a release
+ * without checksums.
  */
 export async function openLevelBackend(options: LevelBackendOptions): Promise<LevelBackend> {
   const records = new LevelRecords(options.db);
-  await records.open();
+  await records.open().catch(rethrow);
   try {
-    const createLog = await openLog(options, records);
     const tables = new Tables();
     // Creates tables without rows, too.
     for await (const name of records.tables()) tables.write(name, '', null);
     for await (const { table, key, value } of records.rows()) tables.write(table, key, value);
     const hasIndex = (await records.indexParts()) !== undefined;
+    const createLog = await openLog(options, records);
     return new LevelBackend(options, records, { createLog, tables, hasIndex });
   } catch (error) {
     await records.close();
-    // A read past the end of a record. A lack of memory is a RangeError, too.
-    if (!(error instanceof RangeError) || !/bounds|out of range/i.test(error.message)) throw error;
-    const remedy = 'if the program stores records of its own there, move them to a sublevel';
-    throw new MvccError('CORRUPT', `the database has a record that is not of this store: ${remedy}`, { cause: error });
+    return rethrow(error);
   }
+}
+
+/** Converts reports of damage to `CORRUPT`. */
+function rethrow(error: unknown): never {
+  // A read past the end of a record. A lack of memory is a RangeError, too.
+  if (error instanceof RangeError && /bounds|out of range/i.test(error.message))
+    throw damaged('a record is not of this store', { cause: error });
+  const cause: unknown = [error, Object(error).cause].find((each) => each?.code === 'LEVEL_CORRUPTION');
+  throw cause === undefined ? error : damaged(String(cause), { cause });
 }
 
 async function openLog(options: LevelBackendOptions, records: LevelRecords): Promise<LevelContent['createLog']> {
   const { db, cacheBytes = DEFAULT_CACHE_BYTES } = options;
-  const stored = await records.nextOrdinal();
-  const { next } = stored;
+  const stored = await records.state();
+  const { next, digest } = stored;
+  const totals = stored.totals ?? (await buildHeaders(records, next));
+  await (digest === undefined ? records.buildChecksums(next, totals) : records.verify(next, totals, digest));
   if (!canReadSynchronously(db)) {
-    const versions = await readVersions(records);
+    const versions = await readVersions(records, next);
     return (logOptions) => new LevelMemoryLog(versions, next, logOptions);
   }
-  const totals = stored.totals ?? (await buildHeaders(records, next));
   return (logOptions) =>
-    new LevelDiskLog(new LevelReader(db, logOptions.assertUsable), { ...logOptions, next, totals, cacheBytes });
+    new LevelDiskLog(new LevelReader(db, records.checksums, logOptions.assertUsable), {
+      ...logOptions,
+      next,
+      totals,
+      cacheBytes,
+    });
 }
 
 interface LevelContent {
@@ -232,7 +245,7 @@ export class LevelBackend implements Backend, AsyncClosable {
   keep(parts: Iterable<Uint8Array>): Promise<void> {
     return this.#enqueue(async () => {
       await this.#commit();
-      await this.#records.write([...putIndex(parts)]);
+      await this.#records.commit([...putIndex(parts)]);
       this.#hasIndex = true;
     });
   }
@@ -319,10 +332,11 @@ export class LevelBackend implements Backend, AsyncClosable {
     this.#committing = changes;
     const operations = [...changes.operations()];
     if (!this.#hasIndex) operations.push(deleteIndex());
+    this.#records.checkOnlyWriter();
     await this.history.commit(changes.versions, async (more) => {
       const batch = operations.concat(more);
       await this.#reclaimer.admit(batch);
-      await this.#records.write(batch);
+      await this.#records.commit(batch);
     });
     this.#committing = undefined;
   }
@@ -333,6 +347,7 @@ export class LevelBackend implements Backend, AsyncClosable {
     } finally {
       this.#timer?.cancel();
       await this.#reclaimer.close();
+      if (this.#failure === undefined) await this.#reclaimer.flushLog();
       await this.#records.close();
     }
   }

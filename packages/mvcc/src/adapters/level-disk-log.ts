@@ -1,17 +1,11 @@
 import type { HistoryScanOptions, VersionCursor } from '../backend/backend.js';
 import { MvccError } from '../errors.js';
 import { ENTRY_OVERHEAD_BYTES, VersionCache } from './level-cache.js';
-import { headerOf, pageOf, writePage } from './level-headers.js';
+import { headerOf, writePage } from './level-headers.js';
+import { type LevelOperation, pageOf } from './level-keys.js';
 import { cursorsOf, type LevelLog, type LevelLogOptions, SCAN_CHUNK_BYTES, type VersionChanges } from './level-log.js';
 import type { LevelReader } from './level-reader.js';
-import {
-  keyValueOf,
-  type LevelOperation,
-  putNextOrdinal,
-  type StoredVersion,
-  type Totals,
-  VERSION_PREFIX_BYTES,
-} from './level-records.js';
+import { keyValueOf, putNextOrdinal, type StoredVersion, type Totals, VERSION_PREFIX_BYTES } from './level-records.js';
 
 /** Limits of one `fetch`. */
 const MAX_FETCH_VERSIONS = 256;

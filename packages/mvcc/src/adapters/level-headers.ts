@@ -8,21 +8,16 @@
  */
 import { viewOf } from '@kontiki/std';
 import { withoutValue } from '../codec.js';
+import { HEADERS, type LevelOperation, ordinalKey, pageOf, VERSION } from './level-keys.js';
 import {
   decodeVersion,
-  HEADERS,
-  type LevelOperation,
   type LevelRecords,
-  ordinalKey,
   putBoundary,
   putNextOrdinal,
   type StoredVersion,
   type Totals,
-  VERSION,
 } from './level-records.js';
 
-/** A record costs more time than its bytes do. But a drop rewrites its whole page. */
-export const PAGE_ORDINALS = 16;
 const PREFIX_BYTES = 22;
 /** Size of one batch of {@link buildHeaders}. */
 const BATCH_BYTES = 256 * 1024;
@@ -31,11 +26,6 @@ const BATCH_BYTES = 256 * 1024;
 export interface Header extends StoredVersion {
   /** Of the whole KeyValue. */
   readonly length: number;
-}
-
-/** @returns the first ordinal of its page */
-export function pageOf(ordinal: number): number {
-  return ordinal - (ordinal % PAGE_ORDINALS);
 }
 
 export function headerOf({ ordinal, main, sub, tombstone, bytes }: StoredVersion): Header {

@@ -1,5 +1,6 @@
 import type { VersionCursor, VersionLog } from '../backend/backend.js';
-import type { LevelOperation, StoredVersion } from './level-records.js';
+import type { LevelOperation } from './level-keys.js';
+import type { StoredVersion } from './level-records.js';
 
 /** Size of the chunks of a scan, unless its options say otherwise. */
 export const SCAN_CHUNK_BYTES: number = 256 * 1024;

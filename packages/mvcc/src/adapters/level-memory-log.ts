@@ -1,14 +1,9 @@
 import type { HistoryScanOptions, VersionCursor } from '../backend/backend.js';
 import { MvccError } from '../errors.js';
+import { headerOf, writePage } from './level-headers.js';
+import { type LevelOperation, PAGE_ORDINALS, pageOf, VERSION } from './level-keys.js';
 import { cursorsOf, type LevelLog, type LevelLogOptions, type VersionChanges } from './level-log.js';
-import {
-  decodeVersion,
-  type LevelOperation,
-  type LevelRecords,
-  putNextOrdinal,
-  type StoredVersion,
-  VERSION,
-} from './level-records.js';
+import { decodeVersion, type LevelRecords, putNextOrdinal, type StoredVersion } from './level-records.js';
 
 /** Dropped versions that are removed together from the list. */
 const MIN_REMOVED = 1000;
@@ -18,9 +13,14 @@ interface Version extends StoredVersion {
   droppedBefore: number;
 }
 
-export async function readVersions(records: LevelRecords): Promise<readonly StoredVersion[]> {
+export async function readVersions(records: LevelRecords, next: number): Promise<readonly StoredVersion[]> {
   const versions: StoredVersion[] = [];
-  for await (const chunk of records.all(VERSION)) versions.push(...chunk.map(decodeVersion));
+  const checksums = records.checksums.view(VERSION);
+  for await (const chunk of records.all(VERSION)) {
+    checksums.checkNext(chunk);
+    versions.push(...chunk.map(decodeVersion));
+  }
+  checksums.checkNoneBefore(next);
   return versions;
 }
 
@@ -79,8 +79,16 @@ export class LevelMemoryLog implements LevelLog {
     return cursorsOf(versionsOf(versions, { start, end: versions.length, scan: ++this.#scans }), chunkBytes);
   }
 
-  commit(_: VersionChanges, write: (operations: LevelOperation[]) => Promise<void>): Promise<void> {
-    return write([putNextOrdinal(this.next)]);
+  /** Also writes the headers, without which the record of a commit cannot have a digest. */
+  commit(changes: VersionChanges, write: (operations: LevelOperation[]) => Promise<void>): Promise<void> {
+    const pages = [...new Set(Array.from(changes.keys(), pageOf))].map((page) => {
+      const start = lowerBound(this.#versions, ({ ordinal }) => ordinal < page);
+      const kept = this.#versions
+        .slice(start, start + PAGE_ORDINALS)
+        .filter(({ ordinal, droppedBefore }) => pageOf(ordinal) === page && droppedBefore === Number.POSITIVE_INFINITY);
+      return writePage(page, kept.map(headerOf));
+    });
+    return write([...pages, putNextOrdinal(this.next, this)]);
   }
 
   #find(ordinal: number): Version | undefined {

@@ -1,17 +1,8 @@
 import { MvccError } from '../errors.js';
-import { decodePage, type Header, PAGE_ORDINALS, pageOf } from './level-headers.js';
-import {
-  BINARY,
-  CHUNK,
-  decodeVersion,
-  HEADERS,
-  keyValueOf,
-  type LevelStorage,
-  ordinalKey,
-  ordinalOf,
-  type StoredVersion,
-  VERSION,
-} from './level-records.js';
+import { damaged, type LevelChecksums } from './level-checksums.js';
+import { decodePage, type Header } from './level-headers.js';
+import { HEADERS, ordinalKey, ordinalOf, PAGE_ORDINALS, pageOf, VERSION } from './level-keys.js';
+import { BINARY, CHUNK, decodeVersion, keyValueOf, type LevelStorage, type StoredVersion } from './level-records.js';
 
 /** A scan reads at least so much at once, since each read is a call to another thread. */
 const MIN_CHUNK_BYTES = 16 * 1024;
@@ -48,12 +39,14 @@ export interface VersionSnapshot {
   close(): Promise<void>;
 }
 
-/** Reads committed versions. A read throws `CLOSED` if the backend closes meanwhile, and `CORRUPT` if the database reports damage. */
+/** Reads committed versions. A read throws `CLOSED` if the backend closes meanwhile, and `CORRUPT` if a record is not what was written. */
 export class LevelReader {
   readonly #db: SynchronousStorage;
+  readonly #checksums: LevelChecksums;
   readonly #assertUsable: () => void;
 
-  constructor(db: SynchronousStorage, assertUsable: () => void) {
+  constructor(db: SynchronousStorage, checksums: LevelChecksums, assertUsable: () => void) {
+    this.#checksums = checksums;
     this.#db = db;
     this.#assertUsable = assertUsable;
   }
@@ -61,7 +54,9 @@ export class LevelReader {
   /** @returns the KeyValue; undefined if the version does not exist */
   get(ordinal: number): Uint8Array | undefined {
     try {
-      const record = this.#db.getSync(ordinalKey(VERSION, ordinal), BINARY);
+      const key = ordinalKey(VERSION, ordinal);
+      const record = this.#db.getSync(key, BINARY);
+      this.#checksums.view(VERSION).check(key, record);
       return record && keyValueOf(record);
     } catch (error) {
       return this.#rethrow(error);
@@ -82,6 +77,7 @@ export class LevelReader {
   snapshot(end: number, options: { readonly keysOnly: boolean; readonly chunkBytes: number }): VersionSnapshot {
     const { keysOnly, chunkBytes } = options;
     const kind = keysOnly ? HEADERS : VERSION;
+    const checksums = this.#checksums.view(kind);
     const iterator = this.#db.iterator({
       ...BINARY,
       gte: ordinalKey(kind, 0),
@@ -90,7 +86,8 @@ export class LevelReader {
     });
     const seek = async (fromMain: number): Promise<void> => {
       const first = await this.#search(fromMain, end);
-      iterator.seek(ordinalKey(kind, keysOnly ? pageOf(first) : first));
+      checksums.position = keysOnly ? pageOf(first) : first;
+      iterator.seek(ordinalKey(kind, checksums.position));
     };
     const rethrow = (error: unknown): never => this.#rethrow(error);
     return {
@@ -98,9 +95,11 @@ export class LevelReader {
         try {
           if (fromMain > 1) await seek(fromMain);
           for (let read = await iterator.nextv(CHUNK); read.length > 0; read = await iterator.nextv(CHUNK)) {
+            checksums.checkNext(read);
             const versions = keysOnly ? read.flatMap(headersIn) : read.map(decodeVersion);
             yield versions.filter(({ ordinal, main }) => ordinal < end && main >= fromMain);
           }
+          checksums.checkNoneBefore(end);
         } catch (error) {
           rethrow(error);
         }
@@ -110,19 +109,21 @@ export class LevelReader {
   }
 
   /**
-   * A binary search in the headers. Drops meanwhile only lower the result.
+   * A binary search in the headers. Drops meanwhile and lost pages only lower the result.
    * @returns an ordinal below which all versions have a main revision below `main`
    */
   async #search(main: number, end: number): Promise<number> {
     let below = 0;
     for (let [low, high] = [0, pageOf(end) + PAGE_ORDINALS]; low < high; ) {
       const middle = pageOf(Math.floor((low + high) / 2));
+      const checksums = this.#checksums.view(HEADERS);
       const iterator = this.#db.iterator({
         ...BINARY,
         gte: ordinalKey(HEADERS, middle),
         lt: ordinalKey(HEADERS, high),
       });
       const [record] = await iterator.nextv(1).finally(() => iterator.close());
+      if (record !== undefined) checksums.check(...record);
       const last = record && headersIn(record).findLast((header) => header.main < main);
       if (last === undefined) high = middle;
       else [below, low] = [last.ordinal + 1, pageOf(last.ordinal) + PAGE_ORDINALS];
@@ -130,15 +131,20 @@ export class LevelReader {
     return Math.min(below, end);
   }
 
-  #getMany(kind: typeof VERSION | typeof HEADERS, ordinals: readonly number[]): Promise<(Uint8Array | undefined)[]> {
+  async #getMany(
+    kind: typeof VERSION | typeof HEADERS,
+    ordinals: readonly number[],
+  ): Promise<(Uint8Array | undefined)[]> {
     const keys = ordinals.map((ordinal) => ordinalKey(kind, ordinal));
-    return this.#db.getMany(keys, BINARY).catch((error: unknown) => this.#rethrow(error));
+    const checksums = this.#checksums.view(kind);
+    const records = await this.#db.getMany(keys, BINARY).catch((error: unknown) => this.#rethrow(error));
+    for (const [i, key] of keys.entries()) checksums.check(key, records[i]);
+    return records;
   }
 
   #rethrow(error: unknown): never {
     const { code } = Object(error) as { readonly code?: unknown };
-    if (code === 'LEVEL_CORRUPTION')
-      throw new MvccError('CORRUPT', `the database is damaged: ${String(error)}`, { cause: error });
+    if (code === 'LEVEL_CORRUPTION') throw damaged(String(error), { cause: error });
     if (code !== 'LEVEL_DATABASE_NOT_OPEN' && code !== 'LEVEL_ITERATOR_NOT_OPEN') throw error;
     this.#assertUsable();
     throw new MvccError('CLOSED', 'the database was closed before its backend', { cause: error });

@@ -1,6 +1,7 @@
 import { type Clock, Deferred } from '@kontiki/std';
+import { HEADERS, type LevelOperation, ordinalKey, VERSION } from './level-keys.js';
 import type { LevelLog } from './level-log.js';
-import { BINARY, HEADERS, type LevelOperation, type LevelStorage, ordinalKey, VERSION } from './level-records.js';
+import { BINARY, type LevelStorage } from './level-records.js';
 
 /** Space is reclaimed unasked when the garbage has this size, and this share of the data that is rewritten with it. */
 const MIN_GARBAGE_BYTES = 16 * 1024 * 1024;
@@ -87,6 +88,16 @@ export class LevelReclaimer {
   close(): Promise<void> {
     this.#hurry();
     return this.#queue;
+  }
+
+  /**
+   * Moves the last commits from LevelDB's log into a table, as its next open would. Damage at the end of the log looks like
+   * an interrupted write, and would undo them unnoticed. No key is in the range, so no table is rewritten.
+   */
+  async flushLog(): Promise<void> {
+    const key = Uint8Array.of(0);
+    // The commits are durable anyway, and the program may have closed the database.
+    await this.#db.compactRange?.(key, key, BINARY).catch(() => {});
   }
 
   #hurry(): void {

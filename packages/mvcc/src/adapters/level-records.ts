@@ -1,5 +1,20 @@
 import { fromLatin1, toLatin1, viewOf } from '@kontiki/std';
 import { MvccError } from '../errors.js';
+import { damaged, LevelChecksums } from './level-checksums.js';
+import {
+  BOUNDARY,
+  CHECKSUMS,
+  FORMAT,
+  HEADERS,
+  INDEX,
+  type LevelOperation,
+  NEXT_ORDINAL,
+  ordinalKey,
+  ordinalOf,
+  ROW,
+  TABLE,
+  VERSION,
+} from './level-keys.js';
 import { SingleWriter } from './level-writers.js';
 
 /** Keys and values are bytes, whatever encodings the database has by default. */
@@ -11,21 +26,10 @@ export const BINARY: { readonly keyEncoding: 'view'; readonly valueEncoding: 'vi
 export const CHUNK = 1000;
 /** Fewer if they have more bytes than this, and the database can tell. */
 const CHUNK_BYTES = 1024 * 1024;
-/** The first byte of each kind of key. */
-const FORMAT = 0x66;
-const NEXT_ORDINAL = 0x6e;
-export const VERSION = 0x76;
-export const HEADERS = 0x68;
-const BOUNDARY = 0x75;
-const TABLE = 0x65;
-const ROW = 0x74;
-const INDEX = 0x69;
+/** The next ordinal and the totals. */
+const STATE_BYTES = 24;
 const FORMAT_VERSION = 1;
 export const VERSION_PREFIX_BYTES = 13;
-
-export type LevelOperation =
-  | { readonly type: 'put'; readonly key: Uint8Array; readonly value: Uint8Array }
-  | { readonly type: 'del'; readonly key: Uint8Array };
 
 /** The methods that an `abstract-level` database or sublevel must have. */
 export interface LevelStorage {
@@ -61,7 +65,8 @@ export interface Totals {
  * The records of a store in a database:
  *
  *   f                    format, 1 byte
- *   n                    the next ordinal; then the totals, if the headers are complete
+ *   n                    the next ordinal; then the totals, if the headers are complete; then the digest, if the checksums are
+ *   0x02 <ordinal>       a page of checksums, see level-checksums.ts
  *   v <ordinal>          a version: main revision, sub revision, whether it is a tombstone, KeyValue
  *   h <ordinal>          a page of headers, see level-headers.ts
  *   u                    empty; ends a read of the rows, for which LevelDB would go on through all deleted versions
@@ -73,12 +78,15 @@ export interface Totals {
  * Ordinals, main revisions and totals are 8-byte floats, whose order is that of the numbers; other numbers have 4 bytes. All are big
  * endian.
  *
- * Every commit writes `n`. A writer that keeps no headers, as in a browser or in an earlier release, reads and writes only its first
- * number, and so marks the headers as outdated in the same batch that outdates them.
+ * Every commit writes `n`. A release without headers or checksums reads and writes only the beginning of that record, and so marks
+ * them as outdated in the same batch that outdates them.
  */
 export class LevelRecords {
+  readonly checksums: LevelChecksums = new LevelChecksums();
   readonly #db: LevelStorage;
   readonly #writer: SingleWriter;
+  /** The record `n` without its digest; undefined while the database is being opened. */
+  #state: Uint8Array | undefined;
 
   constructor(db: LevelStorage) {
     this.#db = db;
@@ -103,27 +111,92 @@ export class LevelRecords {
     return this.#writer.run(() => this.#db.batch(operations, { ...BINARY, sync: true }));
   }
 
+  /** @throws Error if another backend has written, whose records would look like damage */
+  checkOnlyWriter(): void {
+    this.#writer.check();
+  }
+
   close(): Promise<void> {
     return this.#db.close();
   }
 
-  /** @returns no totals if the headers are missing or outdated */
-  async nextOrdinal(): Promise<{ next: number; totals: Totals | undefined }> {
-    const [record] = await this.#first(Uint8Array.of(NEXT_ORDINAL), Uint8Array.of(NEXT_ORDINAL + 1));
-    if (record === undefined) return { next: 1, totals: undefined };
+  /** @returns no totals if the headers are missing or outdated, and no digest if the checksums are */
+  async state(): Promise<{ next: number; totals?: Totals; digest?: number }> {
+    const [record] = await this.#first(Uint8Array.of(NEXT_ORDINAL), Uint8Array.of(NEXT_ORDINAL, 0));
+    if (record === undefined) {
+      for (const kind of [CHECKSUMS, TABLE, ROW, VERSION]) {
+        const found = await this.#first(Uint8Array.of(kind), Uint8Array.of(kind + 1));
+        if (found.length > 0) throw damaged('the record of its last commit is missing');
+      }
+      return { next: 1 };
+    }
     const view = viewOf(record[1]);
-    const totals = view.byteLength > 8 ? { bytes: view.getFloat64(8), garbageBytes: view.getFloat64(16) } : undefined;
-    return { next: view.getFloat64(0), totals };
+    const next = view.getFloat64(0);
+    if (view.byteLength === 8) return { next };
+    const totals = { bytes: view.getFloat64(8), garbageBytes: view.getFloat64(16) };
+    return view.byteLength === STATE_BYTES ? { next, totals } : { next, totals, digest: view.getUint32(STATE_BYTES) };
+  }
+
+  /** Throws `CORRUPT`. Tables, rows and the saved index must have been read. */
+  async verify(next: number, totals: Totals, digest: number): Promise<void> {
+    for await (const pages of this.all(CHECKSUMS)) for (const page of pages) this.checksums.load(...page);
+    this.#state = putNextOrdinal(next, totals).value;
+    if (this.checksums.digest(this.#state) !== digest) throw damaged('its records do not match their digest');
+  }
+
+  /**
+   * Takes the place of {@link verify} if there is no digest. Only its last batch stores one: after a crash before that, the
+   * next open begins again.
+   */
+  async buildChecksums(next: number, totals: Totals): Promise<void> {
+    for await (const pages of this.all(CHECKSUMS)) await this.write(pages.map(([key]) => ({ type: 'del', key })));
+    let bytes = 0;
+    for (const kind of [VERSION, HEADERS]) {
+      for await (const records of this.all(kind)) {
+        if (!records.every(([key]) => ordinalOf(key) < next)) throw damaged('a record belongs to no commit');
+        if (kind === VERSION) for (const [, value] of records) bytes += value.length - VERSION_PREFIX_BYTES;
+        await this.write(this.checksums.beginBatch(records.map(([key, value]) => ({ type: 'put', key, value }))));
+        this.checksums.endBatch();
+      }
+    }
+    if (bytes !== totals.bytes) throw damaged('its versions do not have their recorded size');
+    await this.commit([putNextOrdinal(next, totals)]);
+  }
+
+  /** Writes a batch with its checksums and the new digest. One call at a time. */
+  async commit(operations: readonly LevelOperation[]): Promise<void> {
+    const batch: LevelOperation[] = [];
+    for (const operation of operations) {
+      if (operation.type === 'put' && operation.key[0] === NEXT_ORDINAL) this.#state = operation.value;
+      else batch.push(operation);
+    }
+    const pages = this.checksums.beginBatch(batch);
+    const value = new Uint8Array(STATE_BYTES + 4);
+    value.set(this.#state!);
+    viewOf(value).setUint32(STATE_BYTES, this.checksums.digest(this.#state!));
+    await this.write(batch.concat(pages, { type: 'put', key: Uint8Array.of(NEXT_ORDINAL), value }));
+    this.checksums.endBatch();
+  }
+
+  /** Like {@link all}, for records that are part of the digest. */
+  async *#digested(kind: number): AsyncGenerator<[Uint8Array, Uint8Array][], void, undefined> {
+    for await (const records of this.all(kind)) {
+      for (const [key, value] of records) {
+        if (this.#state === undefined) this.checksums.load(key, value);
+        else this.checksums.check(key, value);
+      }
+      yield records;
+    }
   }
 
   async *tables(): AsyncGenerator<string, void, undefined> {
-    for await (const records of this.all(TABLE)) {
+    for await (const records of this.#digested(TABLE)) {
       for (const [key] of records) yield toLatin1(key, 1);
     }
   }
 
   async *rows(): AsyncGenerator<{ table: string; key: string; value: Uint8Array }, void, undefined> {
-    for await (const records of this.all(ROW)) {
+    for await (const records of this.#digested(ROW)) {
       for (const [key, value] of records) {
         const end = 2 + key[1]!;
         yield { table: toLatin1(key, 2, end), key: toLatin1(key, end), value };
@@ -135,7 +208,7 @@ export class LevelRecords {
   async indexParts(): Promise<Uint8Array[] | undefined> {
     const parts: Uint8Array[] = [];
     let count: number | undefined;
-    for await (const records of this.all(INDEX)) {
+    for await (const records of this.#digested(INDEX)) {
       for (const [key, value] of records) {
         if (key.length === 1) count = viewOf(value).getUint32(0);
         else if (count !== undefined && parts.length < count) parts.push(value);
@@ -203,25 +276,9 @@ export function keyValueOf(record: Uint8Array): Uint8Array {
   return new Uint8Array(record.buffer, record.byteOffset + VERSION_PREFIX_BYTES, record.length - VERSION_PREFIX_BYTES);
 }
 
-/** For the keys below: the buffer of a small array is allocated outside the heap when a view of it is made. */
-const ordinalBytes = new Uint8Array(8);
-const ordinalView = new DataView(ordinalBytes.buffer);
-
-export function ordinalKey(kind: typeof VERSION | typeof HEADERS, ordinal: number): Uint8Array {
-  const key = new Uint8Array(9);
-  key[0] = kind;
-  ordinalView.setFloat64(0, ordinal);
-  key.set(ordinalBytes, 1);
-  return key;
-}
-
-export function ordinalOf(key: Uint8Array): number {
-  return viewOf(key).getFloat64(1);
-}
-
-/** @param totals  only if the headers are complete after this batch */
-export function putNextOrdinal(ordinal: number, totals?: Totals): LevelOperation {
-  const numbers = totals === undefined ? [ordinal] : [ordinal, totals.bytes, totals.garbageBytes];
+/** The headers must be complete after this batch. */
+export function putNextOrdinal(ordinal: number, totals: Totals): LevelOperation & { readonly type: 'put' } {
+  const numbers = [ordinal, totals.bytes, totals.garbageBytes];
   const value = new Uint8Array(8 * numbers.length);
   for (const [i, number] of numbers.entries()) viewOf(value).setFloat64(8 * i, number);
   return { type: 'put', key: Uint8Array.of(NEXT_ORDINAL), value };

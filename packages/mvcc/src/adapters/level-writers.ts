@@ -30,12 +30,16 @@ export class SingleWriter {
     this.#knownCount = this.#writes.count;
   }
 
-  /** @throws Error, without a call of `write`, if another backend has written */
+  /** @throws Error if another backend has written */
+  check(): void {
+    if (!this.#writes.isWriting && this.#writes.count === this.#knownCount) return;
+    throw new Error('another backend has written to this database: open only one, or give each its own sublevel');
+  }
+
+  /** @throws as {@link check}, without a call of `write` */
   async run(write: () => Promise<void>): Promise<void> {
     const writes = this.#writes;
-    if (writes.isWriting || writes.count !== this.#knownCount) {
-      throw new Error('another backend has written to this database: open only one, or give each its own sublevel');
-    }
+    this.check();
     writes.isWriting = true;
     try {
       await write();

@@ -11,4 +11,5 @@ export {
   /** @deprecated Use `LevelStorage`. */
   type LevelDatabase,
 } from './level-import.js';
-export type { LevelOperation, LevelStorage } from './level-records.js';
+export type { LevelOperation } from './level-keys.js';
+export type { LevelStorage } from './level-records.js';

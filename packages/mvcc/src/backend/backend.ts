@@ -169,7 +169,7 @@ export interface Backend extends BackendContent {
   keep(parts: Iterable<Uint8Array>): Promise<void>;
   /** @deprecated Use `loadIndexCache`. */
   kept(take: (part: Uint8Array) => void): Promise<boolean>;
-  /** A store calls it when it has closed. For a backend whose files its owner may close next, without a call of `close`. */
+  /** A store calls it when it has closed. Must commit durably, unless closed or failed: the process may end without a call of `close`. */
   storeClosed?(): Promise<void>;
   /** Commits with `sync`, then closes the files. */
   close(): Promise<void>;

@@ -5,6 +5,7 @@
  */
 import { assert, compare, equals, fromLatin1, SeededRandom, toLatin1 } from '@kontiki/std';
 import type { Backend, ScanOptions } from '../backend/backend.js';
+import { encodePut } from '../codec.js';
 import { HISTORY_CASES, is } from './history-cases.js';
 
 /** A storage location. Each opened backend has the content of the one before. */
@@ -12,6 +13,8 @@ export interface BackendPlace {
   open(): Promise<Backend>;
   /** Called at the end of a case, when its last backend is closed. */
   remove?(): Promise<void>;
+  /** Must alter these bytes wherever they are stored. Called while no backend is open. */
+  damage?(bytes: Uint8Array): Promise<void>;
 }
 
 export interface BackendCase {
@@ -22,13 +25,17 @@ export interface BackendCase {
 /**
  * @param newPlace  creates an empty location for each case
  * @param options.durable  false if a location loses its content when the backend is closed: omits the cases that reopen it
+ * @param options.integrity  adds the cases for `storeClosed` and for damage, which need {@link BackendPlace.damage}
  */
 export function backendSuite(
   newPlace: () => Promise<BackendPlace> | BackendPlace,
-  options: { readonly durable: boolean },
+  options: { readonly durable: boolean; readonly integrity?: boolean },
 ): readonly BackendCase[] {
   const cases: BackendCase[] = [];
-  const add = (name: string, body: (backend: Backend, reopen: () => Promise<Backend>) => Promise<void>): void => {
+  const add = (
+    name: string,
+    body: (backend: Backend, reopen: () => Promise<Backend>, place: BackendPlace) => Promise<void>,
+  ): void => {
     const run = async (): Promise<void> => {
       const place = await newPlace();
       let backend = await place.open();
@@ -38,7 +45,7 @@ export function backendSuite(
         return backend;
       };
       try {
-        await body(backend, reopen);
+        await body(backend, reopen, place);
       } finally {
         await backend.close();
         await place.remove?.();
@@ -277,6 +284,28 @@ export function backendSuite(
     const again = await reopen();
     is(again.sizeInUseBytes(), before);
   });
+  if (options.integrity !== true) return cases;
+
+  add('commits when its store closes, and may be closed before the store', async (backend) => {
+    backend.put('t', bytes('k'), bytes('1'));
+    await backend.storeClosed?.();
+    is(backend.pending.changes, 0);
+    await backend.close();
+    await backend.storeClosed?.();
+  });
+
+  for (const [seed, part] of ['row', 'version'].entries()) {
+    add(`reports a damaged ${part} as CORRUPT`, async (backend, reopen, place) => {
+      assert(place.damage !== undefined, 'the option integrity needs a place with the method damage');
+      const ordinal = backend.history.next;
+      backend.put('t', bytes('k'), noise(0));
+      encodePut('k', 2, 2, 1, noise(1), 0n, (length) => backend.history.add(2, 0, false, length));
+      await backend.close();
+      await place.damage(noise(seed).subarray(500, 516));
+      const use = (again: Backend): string => codeOf(() => [again.get('t', bytes('k')), again.history.read(ordinal)]);
+      is(await reopen().then(use, codeOfError), 'CORRUPT');
+    });
+  }
   return cases;
 }
 

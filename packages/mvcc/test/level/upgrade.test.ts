@@ -14,8 +14,8 @@ import type { Op } from '../../src/txn/txn.js';
 import type { KeyValue } from '../../src/types.js';
 import { interceptBatches, newFolder, simulatedDisk, withoutGetSync } from './databases.js';
 
-/** Those that have a backend on `level`, but no headers. */
-const RELEASES = ['b909698', 'ce01eb0'];
+/** Those that have a backend on `level`, but no checksums; the first two have no headers. */
+const RELEASES = ['b909698', 'ce01eb0', '31dd2cf'];
 const ROOT = fileURLToPath(new URL('../../../..', import.meta.url));
 const hasReleases = RELEASES.every(
   (id) => spawnSync('git', ['cat-file', '-e', `${id}^{commit}`], { cwd: ROOT }).status === 0,
@@ -84,13 +84,27 @@ it.skipIf(!hasReleases).each(RELEASES)('shares a database with the release %s, i
   await use(TODAY, new Level(folder), model, 0);
 });
 
-it('builds the headers again after a crash at any batch of that, also if an earlier release writes in between', async () => {
+/** Shortens the record of the last commit, as a release without headers and checksums writes it. */
+async function useAsEarlier(
+  db: ReturnType<typeof simulatedDisk>,
+  model: NaiveStore,
+  changes: number,
+  keyLength = 0,
+): Promise<void> {
+  await use(TODAY, withoutGetSync(db), model, changes, keyLength);
+  await db.open();
+  const options = { valueEncoding: 'view' };
+  await db.put('n', (await db.get<string, Uint8Array>('n', options))!.slice(0, 8), options);
+  await db.clear({ gte: 'h', lt: 'i', limit: 2 });
+}
+
+it('builds headers and checksums again after a crash at any batch of that, also if an earlier release writes in between', async () => {
   let crashes = 0;
   for (let isDone = false; !isDone; crashes++) {
     const [db, model] = [simulatedDisk(), new NaiveStore()];
     await use(TODAY, db, model, 40);
     // The headers of these need more than one batch.
-    await use(TODAY, withoutGetSync(db), model, 120, 5000);
+    await useAsEarlier(db, model, 120, 5000);
     let batches = 0;
     interceptBatches(db, (write) => (batches++ < crashes ? write() : Promise.reject(new Error('killed'))));
     isDone = await openLevelBackend({ db }).then(
@@ -98,7 +112,7 @@ it('builds the headers again after a crash at any batch of that, also if an earl
       () => false,
     );
     interceptBatches(db, (write) => write());
-    if (crashes % 2 === 0) await use(TODAY, withoutGetSync(db), model, 20);
+    if (crashes % 2 === 0) await useAsEarlier(db, model, 20);
     await use(TODAY, db, model, 0);
   }
   expect(crashes).toBeGreaterThan(3);
