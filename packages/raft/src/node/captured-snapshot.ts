@@ -37,6 +37,21 @@ export class CapturedSnapshot implements AsyncIterable<Uint8Array> {
     }
   }
 
+  /** Runs `read`, and releases the snapshot when that ends or the signal aborts. */
+  async consume(read: () => Promise<unknown>, signal: AbortSignal | undefined): Promise<void> {
+    const release = (): Promise<void> => this.release();
+    signal?.addEventListener('abort', release);
+    try {
+      signal?.throwIfAborted();
+      await read();
+    } catch (error) {
+      throw signal?.aborted === true ? signal.reason : error;
+    } finally {
+      signal?.removeEventListener('abort', release);
+      await release();
+    }
+  }
+
   /** Lets the state machine close its view. Never rejects: nobody needs the snapshot any more. */
   release(): Promise<void> {
     this.#released ??= this.begun.then(() => this.#iterator.return?.()).then(this.#onReleased, this.#onReleased);

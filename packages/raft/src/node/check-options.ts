@@ -1,4 +1,5 @@
-import { invalid } from '../options.js';
+import { editDistance, warnOnce } from '@kontiki/std';
+import { invalid, resolveOptions } from '../options.js';
 import type { NodeId } from '../types.js';
 import type { AnyNodeOptions, DiskRaftNodeOptions } from './options.js';
 import { isOnDisk } from './replicated-state-machine.js';
@@ -17,6 +18,12 @@ const NUMBERS = [
   'maxUnappliedBytes',
   'catchUpDiskBytes',
 ] as const;
+
+export const OPTION_NAMES: readonly string[] = [
+  ...NUMBERS,
+  ...['id', 'peers', 'join', 'directory', 'stateMachine', 'listen', 'cluster', 'tls', 'raft', 'logger', 'ports'],
+  ...['onState', 'catchUpEntries', 'catchUpBytes', 'afterSnapshotBytes', 'readRetryTicks', 'maxWritesInFlight'],
+];
 
 /**
  * Checks what the types say, before a file is created: callers may have none, or read the options from a configuration.
@@ -46,6 +53,13 @@ export function checkNodeOptions<Result>(options: AnyNodeOptions<Result>): void 
     if (value !== undefined && !(typeof value === 'number' && value >= 0)) {
       throw invalid(`${name} must be a number of at least 0, is ${String(value)}`);
     }
+  }
+  const names = [...OPTION_NAMES, ...Object.keys(resolveOptions({ id })).map((name) => `raft.${name}`)];
+  for (const name of [...Object.keys(options), ...Object.keys(options.raft ?? {}).map((each) => `raft.${each}`)]) {
+    if (names.includes(name)) continue;
+    const similar = names.find((known) => known === `raft.${name}` || editDistance(known, name) <= 2);
+    const remedy = similar === undefined ? 'remove it' : `did you mean "${similar}"?`;
+    warnOnce('KONTIKI_UNKNOWN_OPTION', `@kontiki/raft ignores the option "${name}": ${remedy}`);
   }
 }
 

@@ -1,4 +1,4 @@
-import { type Clock, type Logger, messageOf, pause, type Random } from '@kontiki/std';
+import { type Clock, type Logger, messageOf, pause, type Random, warnOnce } from '@kontiki/std';
 import type { RaftDriver } from '../driver/driver.js';
 import { RaftError } from '../errors.js';
 import type { ChangeStep } from '../membership/change.js';
@@ -12,6 +12,7 @@ import type { NodeRecords } from './node-records.js';
 import type { CallOptions, NodeTransport } from './options.js';
 import type { Attempt } from './repeat-until-timeout.js';
 import { parseAddress } from './sockets.js';
+import { transferLeadership } from './transfer-leadership.js';
 
 export interface ChangeOptions extends CallOptions {
   /** Makes the change although it may cost the cluster its quorum. Default false. */
@@ -81,6 +82,10 @@ export class MemberChanges {
     const message = 'the new voter does not run or is behind: it is a learner until it has connected and caught up';
     this.#context.logger?.warn(message, { id: String(step.node), address });
     if (identity.peer(step.node) !== undefined) void this.promoteIfDue(step.node);
+  }
+
+  transferLeadership(to: NodeId, signal: AbortSignal | undefined): Promise<void> {
+    return transferLeadership(this.#context, to, signal);
   }
 
   /** @returns false if the learner has not caught up within the timeout */
@@ -209,6 +214,11 @@ export class MemberChanges {
     const { action, node } = step;
     if (action === 'remove') {
       if (this.#leavesNoVoter(step)) throw rejected(step, 'it would leave no voter');
+      if (records().removed.has(node) || links.members.some(({ id }) => id === node)) return;
+      warnOnce(
+        'KONTIKI_UNKNOWN_MEMBER',
+        `@kontiki/raft: removeMember(${node}n) names no member: see node.members for the ids`,
+      );
     } else if (records().removed.has(node)) {
       throw rejected(step, 'the id was used by a removed member; choose a new one');
     } else if (action === 'addVoter' && address === '' && links.addressOf(node) === undefined) {

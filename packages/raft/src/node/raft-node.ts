@@ -99,7 +99,7 @@ export class RaftNode<Result> {
         else this.#founding.follow(state.leader);
         options.onState?.(state);
       },
-      onFatal: (error) => this.#stop(() => this.#end.reject(error)),
+      onFatal: (error) => this.fail(error),
     });
     this.#driver = driver;
     // The driver has its own list of them.
@@ -231,18 +231,9 @@ export class RaftNode<Result> {
       index: stateMachine.index,
       snapshot: stateMachine.snapshot(),
     }));
-    const release = (): Promise<void> => snapshot.release();
-    signal?.addEventListener('abort', release);
-    try {
-      signal?.throwIfAborted();
-      await writeSavedSnapshot(ports.fileSystem, { path, unique: randomId(ports.random) }, index, snapshot);
-      return { index };
-    } catch (error) {
-      throw signal?.aborted === true ? signal.reason : error;
-    } finally {
-      signal?.removeEventListener('abort', release);
-      await release();
-    }
+    const file = { path, unique: randomId(ports.random) };
+    await snapshot.consume(() => writeSavedSnapshot(ports.fileSystem, file, index, snapshot), signal);
+    return { index };
   }
 
   /**
@@ -259,9 +250,13 @@ export class RaftNode<Result> {
     return this.#leadership.own !== undefined;
   }
 
-  /** Asks the leader to transfer its leadership to a voter. `onState` reports the success. */
-  transferLeadership(to: NodeId): void {
-    this.#driver.transferLeadership(to);
+  /**
+   * Makes a voter the leader, and resolves when it leads. The promise may be ignored.
+   *
+   * @throws RaftError INVALID_CHANGE if it is no voter; PROPOSAL_TIMED_OUT if it has not taken over; NO_LEADER, STOPPED
+   */
+  transferLeadership(to: NodeId, options?: CallOptions): Promise<void> {
+    return this.#changes.transferLeadership(to, options?.signal);
   }
 
   /** The members as of the last change that was applied here. */
@@ -292,6 +287,11 @@ export class RaftNode<Result> {
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
+  }
+
+  /** @internal Stops the member, and rejects `closed`. */
+  fail(error: unknown): void {
+    void this.#stop(() => this.#end.reject(error));
   }
 
   /** @internal The members or the id of the cluster have changed. */

@@ -58,13 +58,13 @@ export async function recoverRaftNode(options: RecoverOptions): Promise<NewClust
     const { entries, snapshot } = log.recovered;
     const last = entries.at(-1) ?? snapshot;
     if (last === undefined || identity.unfinished === 'restore') throw empty;
-    const steps = stepsIn(log.recovered);
+    const steps = stepsIn(log.recovered).filter(({ node }) => node === id);
     const { voters, learners } = snapshot?.confState ?? { voters: [id], learners: [] };
-    if (
-      ![...voters, ...learners].includes(id) ||
-      steps.some(({ action, node }) => action === 'remove' && node === id)
-    ) {
-      throw invalid(`member ${id} was removed from its cluster: recover from the directory of another member`);
+    const wasAdded = [...voters, ...learners].includes(id) || steps.length > 0;
+    if (!wasAdded || steps.some(({ action }) => action === 'remove')) {
+      throw invalid(
+        `member ${id} was removed from its cluster, or had not finished joining it: recover from the directory of another member`,
+      );
     }
     if (!dryRun) {
       if (identity.unfinished === undefined)

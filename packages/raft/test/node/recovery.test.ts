@@ -133,3 +133,15 @@ it('a power cut at any step of a recovery or a restore is mended by calling it a
     }
   }
 });
+
+it('a cluster is recovered from a voter that was added after its last snapshot', async () => {
+  const { node } = await cluster.start(1n, { peers: cluster.peersOf(1), snapshotEveryEntries: 1000 });
+  for (const word of WORDS) await node.propose(encode(word));
+  await node.addLearner(4n, cluster.peersOf(4)[4]!);
+  const joining = { join: true, peers: cluster.peersOf(4), raft: { maxApplyBytes: 1 } };
+  await cluster.start(4n, joining);
+  await node.addVoter(4n);
+  for (const id of [1n, 4n]) await cluster.stop(id);
+  await recoverRaftNode({ id: 4n, directory: cluster.path(4n) });
+  expect(await (await cluster.start(4n, joining)).node.propose(encode('after'))).toBe(31);
+});
