@@ -25,6 +25,7 @@ describe('the README', () => {
       INVALID_MESSAGE: true,
       INVALID_OPTIONS: true,
       LOG_LOST: true,
+      CORRUPT: true,
       UNKNOWN_MEMBERS: true,
       STORAGE_FAILED: true,
       APPLY_FAILED: true,
@@ -43,14 +44,14 @@ describe('the README', () => {
       const section = readme.slice(readme.indexOf(`## ${title}`));
       const [, printed, output] = /```ts\n([\s\S]*?)```\n\n```text\n([\s\S]*?)```/.exec(section)!;
       const ports = await freePorts(3);
-      const code = printed!.replace(/710([123])/g, (_, id) => String(ports[id - 1]));
+      const folder = mkdtempSync(join(tmpdir(), 'raft-readme-'));
+      const code = printed!.replaceAll('data/', `${folder}/`).replace(/710([123])/g, (_, id) => String(ports[id - 1]));
       const { ES2022: target } = ts.ScriptTarget;
       const script = ts.transpile(code, { target, module: ts.ModuleKind.ES2022 });
       const args = ['--conditions=@kontiki/source', '--import=tsx', '--input-type=module', '--eval', script];
       const cwd = fileURLToPath(new URL('..', import.meta.url));
-      const folder = mkdtempSync(join(tmpdir(), 'raft-readme-'));
       onTestFinished(() => rmSync(folder, { recursive: true }));
-      const env = { ...process.env, TMPDIR: folder, FORCE_COLOR: '0' };
+      const env = { ...process.env, FORCE_COLOR: '0' };
       expect(execFileSync(process.execPath, args, { cwd, env, encoding: 'utf8' })).toBe(output);
     },
   );

@@ -45,7 +45,12 @@ function entryPointsOf(folder: string, name: string): readonly string[] {
     .filter((entry) => entry !== './internal')
     .map((entry) => `${name}${entry.slice(1)}`);
   // These are for programs that have grpc-js or abstract-level, which are optional peer dependencies.
-  const optional = ['@kontiki/proto/grpc', '@kontiki/client/grpc-js', '@kontiki/raft/level'];
+  const optional = [
+    '@kontiki/proto/grpc',
+    '@kontiki/client/grpc-js',
+    '@kontiki/raft/level',
+    '@kontiki/raft/abstract-level',
+  ];
   return entryPoints.filter((entry) => !optional.includes(entry));
 }
 

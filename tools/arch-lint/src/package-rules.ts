@@ -39,7 +39,7 @@ export const PACKAGES: Readonly<Record<string, PackageRules>> = {
   sim: { internal: ['std'], external: {}, ioAllowed: [] },
   // `@kontiki/raft/node` is a whole member for programs that have no log of their own; the algorithm and its driver know none.
   raft: {
-    ...independent({ 'abstract-level': ['level/'] }),
+    ...independent({ 'abstract-level': ['level/', 'abstract-level/'] }),
     optional: { wal: ['node/'] },
     ioAllowed: [...LIBRARY_IO, 'node/'],
   },

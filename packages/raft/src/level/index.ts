@@ -4,14 +4,14 @@
  *
  * @packageDocumentation
  */
-export type { LevelStore } from './level-state-machine.js';
+export type { Condition } from './encodings.js';
+export type { RaftLevelOptions } from './level-member.js';
 export {
   type BatchOperation,
   type BatchOptions,
-  type Condition,
   RaftLevel,
-  type RaftLevelOptions,
   type RangeOptions,
   startRaftLevel,
 } from './raft-level.js';
 export { RaftLevelIterator } from './raft-level-iterator.js';
+export type { LevelStore } from './store-layout.js';

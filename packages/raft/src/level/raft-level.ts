@@ -1,27 +1,16 @@
-import type { CallOptions, DiskRaftNodeOptions } from '../node/options.js';
+import type { AbstractIteratorOptions } from 'abstract-level';
+import type { CallOptions } from '../node/options.js';
 import type { RaftNode } from '../node/raft-node.js';
-import { startRaftNode } from '../node/start-node.js';
-import { invalid } from '../options.js';
-import { DATA, LevelStateMachine, type LevelStore } from './level-state-machine.js';
+import type { ByteEntry } from './checked-cursor.js';
+import { bytesOf, type Condition, decode, type Encoding, encode, requirementOf } from './encodings.js';
+import { type LevelMember, type RaftLevelOptions, startLevelMember } from './level-member.js';
 import { RaftLevelIterator } from './raft-level-iterator.js';
-import { encodeWrite, type Pair, type Requirement } from './write.js';
-
-export interface RaftLevelOptions<K, V> extends Omit<DiskRaftNodeOptions<boolean>, 'stateMachine'> {
-  /**
-   * Persistent, empty at the first start, and for this member alone: nothing else may write to it. Its `keyEncoding` and `valueEncoding` are
-   * those of the database, and must be the same on all members.
-   */
-  readonly store: LevelStore<K, V>;
-}
+import type { LevelStore } from './store-layout.js';
+import { encodeWrite, type Pair } from './write.js';
 
 export type BatchOperation<K, V> =
   | { readonly type: 'put'; readonly key: K; readonly value: V }
   | { readonly type: 'del'; readonly key: K };
-
-/** A key has this value, compared in its encoded form, where undefined means that it is absent; or it exists, or does not. */
-export type Condition<K, V> =
-  | { readonly key: K; readonly value: V | undefined }
-  | { readonly key: K; readonly exists: boolean };
 
 export interface BatchOptions<K, V> extends CallOptions {
   /** The batch is written only if all of them hold. */
@@ -37,41 +26,15 @@ export interface RangeOptions<K> extends CallOptions {
   readonly limit?: number;
 }
 
-/** The stores of members that start or run. */
-const storesInUse: WeakSet<object> = new WeakSet();
-
 /**
  * Starts a member whose state is a `level` database.
  *
- * @throws as `startRaftNode`; the error of the store. The store is closed then, unless another member uses it
+ * @throws as `startRaftNode`; RaftError CORRUPT; the error of the store. The store is closed then, unless another member uses it
  */
 export async function startRaftLevel<K = string, V = string>(
   options: RaftLevelOptions<K, V>,
 ): Promise<RaftLevel<K, V>> {
-  const store = options?.store;
-  if (typeof store?.sublevel !== 'function')
-    throw invalid('store must be an abstract-level database, such as new Level(path)');
-  const isShared = storesInUse.has(store);
-  storesInUse.add(store);
-  try {
-    return await startOn(store, options);
-  } catch (error) {
-    if (isShared) throw error;
-    storesInUse.delete(store);
-    // The error of the start says more than one of the store.
-    await store.close().catch(() => {});
-    throw error;
-  }
-}
-
-async function startOn<K, V>(store: LevelStore<K, V>, options: RaftLevelOptions<K, V>): Promise<RaftLevel<K, V>> {
-  if (store.supports.implicitSnapshots !== true) {
-    throw invalid(
-      'the iterators of the store must read from a snapshot (supports.implicitSnapshots), as from abstract-level 3 on',
-    );
-  }
-  const stateMachine = new LevelStateMachine(store as unknown as LevelStore<Uint8Array, Uint8Array>);
-  return new RaftLevel(await startRaftNode({ ...options, stateMachine }), store);
+  return new RaftLevel(await startLevelMember(options), options.store);
 }
 
 /**
@@ -81,34 +44,28 @@ async function startOn<K, V>(store: LevelStore<K, V>, options: RaftLevelOptions<
 export class RaftLevel<K = string, V = string> {
   /** For members, leadership, snapshots and monitoring. */
   readonly node: Omit<RaftNode<boolean>, 'propose'>;
-  readonly #node: RaftNode<boolean>;
-  readonly #propose: RaftNode<boolean>['propose'];
+  readonly #member: LevelMember;
+  /** Only for its encodings. */
   readonly #store: LevelStore<K, V>;
-  readonly #data: LevelStore<K, V>;
 
   /** @internal Use {@link startRaftLevel}. */
-  constructor(node: RaftNode<boolean>, store: LevelStore<K, V>) {
-    this.node = node;
-    this.#node = node;
-    this.#propose = node.propose.bind(node);
-    // Types do not stop JavaScript, and a committed command that is no write would stop every member at every start.
-    node.propose = () =>
-      Promise.reject(new TypeError('a replicated database takes no commands: use put, del or batch'));
+  constructor(member: LevelMember, store: LevelStore<K, V>) {
+    this.node = member.node;
+    this.#member = member;
     this.#store = store;
-    const encodings = { keyEncoding: store.keyEncoding(), valueEncoding: store.valueEncoding() };
-    this.#data = store.sublevel<K, V>(DATA, encodings) as unknown as LevelStore<K, V>;
   }
 
   /** @returns undefined if the key is absent */
   async get(key: K, options?: CallOptions): Promise<V | undefined> {
-    checkCallOptions(options);
-    return this.#read(() => this.#data.get(key), options);
+    return (await this.getMany([key], options))[0];
   }
 
   /** Reads all keys from one state. */
   async getMany(keys: readonly K[], options?: CallOptions): Promise<(V | undefined)[]> {
     checkCallOptions(options);
-    return this.#read(() => this.#data.getMany([...keys]), options);
+    const encoded = Array.from(keys, (key) => Buffer.from(this.#encodeKey(key)));
+    const values = await this.#member.read((store) => store.getMany(encoded), options);
+    return values.map((value) => value && decode(this.#store.valueEncoding(), value));
   }
 
   async put(key: K, value: V, options?: CallOptions): Promise<void> {
@@ -125,38 +82,52 @@ export class RaftLevel<K = string, V = string> {
   async batch(operations: readonly BatchOperation<K, V>[], options: BatchOptions<K, V> = {}): Promise<boolean> {
     checkNames(options, ['signal', 'sync', 'conditions']);
     if (!Array.isArray(operations)) throw new TypeError('batch needs an array of operations');
-    const requirements = (options.conditions ?? []).map((condition) => this.#requirementOf(condition));
+    const requirements = (options.conditions ?? []).map((condition) =>
+      requirementOf(condition, this.#store.keyEncoding(), this.#store.valueEncoding()),
+    );
     const changes = operations.map((operation) => this.#changeOf(operation));
-    return this.#propose(encodeWrite({ requirements, changes }), options);
+    return this.#member.write(encodeWrite({ requirements, changes }), options);
   }
 
   iterator(options: RangeOptions<K> = {}): RaftLevelIterator<[K, V]> {
-    return new RaftLevelIterator(this.#read(() => this.#data.iterator(options), options));
+    return this.#iterate(options, (key, value) => [key, value]);
   }
 
   keys(options: RangeOptions<K> = {}): RaftLevelIterator<K> {
-    return new RaftLevelIterator(this.#read(() => this.#data.keys(options), options));
+    return this.#iterate({ ...options, keys: true, values: false }, (key) => key);
   }
 
   values(options: RangeOptions<K> = {}): RaftLevelIterator<V> {
-    return new RaftLevelIterator(this.#read(() => this.#data.values(options), options));
+    return this.#iterate({ ...options, keys: false, values: true }, (_, value) => value);
   }
 
   /** Closes the member, and then the store. */
   async close(): Promise<void> {
-    await this.#node.close();
-    storesInUse.delete(this.#store);
-    await this.#store.close();
+    await this.#member.close();
   }
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
   }
 
-  async #read<T>(query: () => T, options: CallOptions | undefined): Promise<Awaited<T>> {
-    // A sublevel that is still opening would take its view later, possibly in the middle of a restore.
-    if (this.#data.status === 'opening') await this.#data.open({ passive: true });
-    return await this.#node.read(query, options);
+  #iterate<Item>(
+    options: RangeOptions<K> & AbstractIteratorOptions<K, V>,
+    itemOf: (key: K, value: V) => Item,
+  ): RaftLevelIterator<Item> {
+    const keys = this.#store.keyEncoding(options.keyEncoding as never) as Encoding<K>;
+    const values = this.#store.valueEncoding(options.valueEncoding as never) as Encoding<V>;
+    const opened = this.#member.read((store) => {
+      const [gt, gte, lt, lte] = (['gt', 'gte', 'lt', 'lte'] as const).map((name) =>
+        name in options ? bytesOf(keys.encode(options[name] as K)) : undefined,
+      );
+      return store.cursor({ ...options, gt, gte, lt, lte });
+    }, options);
+    const decodeEntry = ([key, value]: ByteEntry): Item =>
+      itemOf(
+        (options.keys === false ? undefined : decode(keys, key)) as K,
+        (options.values === false ? undefined : decode(values, value)) as V,
+      );
+    return new RaftLevelIterator(opened, decodeEntry, options);
   }
 
   #changeOf(operation: BatchOperation<K, V>): Pair {
@@ -167,35 +138,13 @@ export class RaftLevel<K = string, V = string> {
     return { key: this.#encodeKey(key), value: type === 'put' ? this.#encodeValue(operation.value) : undefined };
   }
 
-  #requirementOf(condition: Condition<K, V>): Requirement {
-    const key = this.#encodeKey(condition.key);
-    if ('value' in condition && !('exists' in condition)) {
-      return { key, value: condition.value === undefined ? undefined : this.#encodeValue(condition.value) };
-    }
-    if ('value' in condition || typeof condition.exists !== 'boolean') {
-      throw new TypeError('a condition must have either a value, or exists: true or false');
-    }
-    return { key, value: condition.exists || undefined };
-  }
-
   #encodeKey(key: K): Uint8Array {
-    return bytesOf(this.#store.keyEncoding().encode(present(key, 'key')));
+    return encode(this.#store.keyEncoding(), key, 'key');
   }
 
   #encodeValue(value: V): Uint8Array {
-    return bytesOf(this.#store.valueEncoding().encode(present(value, 'value')));
+    return encode(this.#store.valueEncoding(), value, 'value');
   }
-}
-
-function present<T>(value: T, name: string): T {
-  if (value === undefined || value === null) throw new TypeError(`a ${name} must not be ${value}`);
-  return value;
-}
-
-function bytesOf(encoded: unknown): Uint8Array {
-  if (encoded instanceof Uint8Array) return encoded;
-  if (typeof encoded === 'string') return Buffer.from(encoded);
-  throw new TypeError(`the encoding of the store must return text or bytes, not ${typeof encoded}`);
 }
 
 /** `sync` is what every write does. */

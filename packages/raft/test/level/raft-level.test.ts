@@ -2,6 +2,7 @@ import { cp } from 'node:fs/promises';
 import { SeededRandom } from '@kontiki/std';
 import { Level } from 'level';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { CheckedStore } from '../../src/level/checked-store.js';
 import {
   type BatchOperation,
   type Condition,
@@ -150,7 +151,10 @@ it('a recovered directory takes a store from before the recovery only without la
 
 it('a store whose restore has ended early has no index, and is whole after the next restore', async () => {
   const stores = ['from', 'to'].map((name) => storeOf<Uint8Array, Uint8Array>(name, {}));
-  const [from, to] = stores.map((store) => new LevelStateMachine(store)) as [LevelStateMachine, LevelStateMachine];
+  const [from, to] = stores.map((store) => new LevelStateMachine(new CheckedStore(store))) as [
+    LevelStateMachine,
+    LevelStateMachine,
+  ];
   const history = { id: 'owner', includes: () => true };
   const fill = async (machine: LevelStateMachine, prefix: string, index: number): Promise<void> => {
     const changes = Array.from({ length: 3000 }, (_, i) => ({

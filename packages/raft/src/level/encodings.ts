@@ -1,0 +1,54 @@
+/* Converts between the keys and values of a caller and bytes, with the encodings of `abstract-level`. */
+import type { Requirement } from './write.js';
+
+export interface Encoding<T> {
+  readonly format: string;
+  encode(data: T): unknown;
+  decode(data: never): T;
+}
+
+/** A key has this value, compared in its encoded form, where undefined means that it is absent; or it exists, or does not. */
+export type Condition<K, V> =
+  | { readonly key: K; readonly value: V | undefined }
+  | { readonly key: K; readonly exists: boolean };
+
+export function encode<T>(encoding: Encoding<T>, data: T, name: 'key' | 'value'): Uint8Array {
+  if (data !== undefined && data !== null) return bytesOf(encoding.encode(data));
+  throw Object.assign(new TypeError(`a ${name} must not be ${data}`), { code: `LEVEL_INVALID_${name.toUpperCase()}` });
+}
+
+export function decode<T>(encoding: Encoding<T>, bytes: Uint8Array): T {
+  const buffer = bufferOf(bytes);
+  try {
+    return encoding.decode((encoding.format === 'utf8' ? buffer.toString() : buffer) as never);
+  } catch (cause) {
+    throw levelError('LEVEL_DECODE_ERROR', 'the stored data does not have the requested encoding', { cause });
+  }
+}
+
+export function bytesOf(encoded: unknown): Uint8Array {
+  if (typeof encoded === 'string') return Buffer.from(encoded);
+  if (ArrayBuffer.isView(encoded)) return bufferOf(encoded);
+  throw new TypeError(`the encoding of the store must return text or bytes, not ${typeof encoded}`);
+}
+
+/** Does not copy the bytes. */
+export function bufferOf(bytes: ArrayBufferView): Buffer {
+  return Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+}
+
+export function requirementOf<K, V>(condition: Condition<K, V>, keys: Encoding<K>, values: Encoding<V>): Requirement {
+  const key = encode(keys, condition.key, 'key');
+  if ('value' in condition && !('exists' in condition)) {
+    return { key, value: condition.value === undefined ? undefined : encode(values, condition.value, 'value') };
+  }
+  if ('value' in condition || typeof condition.exists !== 'boolean') {
+    throw new TypeError('a condition must have either a value, or exists: true or false');
+  }
+  return { key, value: condition.exists || undefined };
+}
+
+/** An error with one of the codes that `abstract-level` defines. */
+export function levelError(code: `LEVEL_${string}`, message: string, options?: ErrorOptions): Error {
+  return Object.assign(new Error(message, options), { code });
+}

@@ -1,0 +1,91 @@
+import { createRequire } from 'node:module';
+import { Level } from 'level';
+import { afterEach, beforeEach, expect, expectTypeOf, it, vi } from 'vitest';
+import { type ReplicatedChange, ReplicatedLevel } from '../../src/abstract-level/index.js';
+import { type LevelStore, startRaftLevel } from '../../src/level/index.js';
+import { STEADY, TestCluster } from '../node/test-cluster.js';
+
+const require = createRequire(import.meta.url);
+
+let cluster: TestCluster;
+beforeEach(async () => {
+  cluster = await TestCluster.create(3);
+});
+afterEach(() => cluster.close());
+
+function optionsOf(id: number) {
+  const store = new Level<string, number>(cluster.path(`store-${id}`), { valueEncoding: 'json' });
+  return { ...cluster.optionsOf(BigInt(id)), ...STEADY, catchUpDiskBytes: 0, store };
+}
+const create = (id: number): ReplicatedLevel<string, number> => cluster.keep(new ReplicatedLevel(optionsOf(id)));
+
+it('emits the changes of all members on each, also beside a member of startRaftLevel', async () => {
+  const [one, two, three] = [create(1), create(2), cluster.keep(await startRaftLevel(optionsOf(3)))];
+  const seen: string[][] = [[], []];
+  for (const [i, db] of [one, two].entries())
+    db.on('change', (changes: ReplicatedChange[]) =>
+      seen[i]!.push(changes.map(({ type, key }) => `${type} ${key}`).join()),
+    );
+  await one.sublevel('s').put('é', '1');
+  await three.put('a', 2);
+  await two.batchIf([{ key: 'a', exists: false }], [{ type: 'del', key: 'a' }]);
+  expect(await two.get('a')).toBe(2);
+  await two.clear();
+  expect([await one.has('a'), await three.keys().all()]).toEqual([false, []]);
+  expect(seen).toEqual(Array(2).fill(['put !s!é', 'put a', 'del !s!é,del a']));
+});
+
+it('lets one of several conditional writes win', async () => {
+  const members = [1, 2, 3].map(create);
+  const onWrite = vi.fn();
+  const claims = members.map((db) => {
+    const sublevel = db.on('write', onWrite).sublevel('locks');
+    return db.batchIf(
+      [{ sublevel, key: 'job', exists: false }],
+      [{ type: 'put', sublevel, key: 'job', value: 'mine' }],
+    );
+  });
+  expect((await Promise.all(claims)).sort()).toEqual([false, false, true]);
+  expect(onWrite).toHaveBeenCalledOnce();
+  expect(await members[0]!.batchIf([{ key: 'job', exists: true }], [])).toBe(false);
+  await expect(members[0]!.put('a', 1, { conditions: [] } as object)).rejects.toThrow('batchIf');
+});
+
+it('emits restore on a member that returns by a snapshot', async () => {
+  const [one, , three] = [create(1), create(2), create(3)];
+  await three.put('k', 0);
+  await three.close();
+  for (let i = 1; i <= 50; i++) await one.put('k', i);
+  const onRestore = vi.fn();
+  await three.on('restore', onRestore).open();
+  expect(await three.get('k')).toBe(50);
+  expect(onRestore).toHaveBeenCalled();
+});
+
+it('keeps the order of calls that are not awaited, and completes them when it closes', async () => {
+  const db = cluster.keep(new ReplicatedLevel({ ...optionsOf(1), peers: cluster.peersOf(1) }));
+  await db.put('k', 0);
+  const [before] = await Promise.all([db.get('k'), db.put('k', 1), db.has('k'), db.put('k', 2), db.close()]);
+  await db.open();
+  expect([before, await db.get('k')]).toEqual([0, 2]);
+});
+
+it('closes the store if it is closed before it opens', async () => {
+  const options = optionsOf(1);
+  await new ReplicatedLevel(options).close();
+  expect(options.store.status).toBe('closed');
+});
+
+it('runs level-read-stream and level-web-stream', async () => {
+  const [one, two, three] = [create(1), create(2), create(3)];
+  const entries = Array.from({ length: 2500 }, (_, value) => ({ key: `k${1000 + value}`, value }));
+  await one.batch(entries.map((entry) => ({ type: 'put', ...entry })));
+  expect(await new (require('level-read-stream').EntryStream)(two).toArray()).toEqual(entries);
+  const keys: unknown[] = [];
+  for await (const key of new (require('level-web-stream').KeyStream)(three, { reverse: true })) keys.unshift(key);
+  expect(keys).toEqual(entries.map(({ key }) => key));
+});
+
+it('has a type for stores that does not depend on the order in which the compiler compares their hooks', () => {
+  expectTypeOf<LevelStore<string, number>['hooks']>().toBeAny();
+});
