@@ -140,8 +140,8 @@ function leaseHandlers(member: Member): Handlers<typeof rpc.LeaseDefinition> {
 
 /** ASCII only, like the hashes they replace. */
 const plainPasswords: Passwords = {
-  hash: async (password) => `plain:${encodeURIComponent(password)}`,
-  verify: async (password, hash) => hash === `plain:${encodeURIComponent(password)}`,
+  hash: async (password) => `$plain$${encodeURIComponent(password)}`,
+  verify: async (password, hash) => hash === `$plain$${encodeURIComponent(password)}`,
   close: async () => {},
 };
 

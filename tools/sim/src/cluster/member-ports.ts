@@ -33,8 +33,8 @@ export function localPortsOf(process: Process): Omit<MemberPorts, 'connect' | 'r
 /** They take as long as bcrypt, and no CPU time. */
 function plainPasswords({ clock }: Process): Passwords {
   return {
-    hash: (password) => pause(clock, HASH_MS).then(() => `plain ${password}`),
-    verify: (password, hash) => pause(clock, HASH_MS).then(() => hash === `plain ${password}`),
+    hash: (password) => pause(clock, HASH_MS).then(() => `$plain$${password}`),
+    verify: (password, hash) => pause(clock, HASH_MS).then(() => hash === `$plain$${password}`),
     close: () => pause(clock, HASH_MS),
   };
 }
