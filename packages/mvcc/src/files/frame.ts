@@ -65,12 +65,18 @@ export interface Frame {
   readonly end: number;
 }
 
+/** @returns the length, header included, that a frame header at `at` announces; undefined if there is no header */
+export function frameLengthAt(bytes: Uint8Array, at: number): number | undefined {
+  if (at + FRAME_HEADER_BYTES > bytes.length) return undefined;
+  for (let i = 0; i < MARK.length; i++) if (bytes[at + 9 + i] !== MARK[i]) return undefined;
+  return FRAME_HEADER_BYTES + uint32At(bytes, at + 4);
+}
+
 /** @returns the frame that begins at `at`; undefined if there is none, or it is incomplete or damaged */
 export function frameAt(bytes: Uint8Array, at: number, checksum: Checksum): Frame | undefined {
-  const start = at + FRAME_HEADER_BYTES;
-  if (start > bytes.length) return undefined;
-  for (let i = 0; i < MARK.length; i++) if (bytes[at + 9 + i] !== MARK[i]) return undefined;
-  const end = start + uint32At(bytes, at + 4);
+  const length = frameLengthAt(bytes, at);
+  if (length === undefined) return undefined;
+  const end = at + length;
   if (end > bytes.length || checksum(bytes.subarray(at + 4, end)) !== uint32At(bytes, at)) return undefined;
-  return { kind: bytes[at + 8]!, start, end };
+  return { kind: bytes[at + 8]!, start: at + FRAME_HEADER_BYTES, end };
 }

@@ -11,13 +11,14 @@ import {
   FOOTER,
   FRAME_HEADER_BYTES,
   type Frame,
-  frameAt,
+  frameLengthAt,
   INDEX_CHECKSUMS,
   INDEX_EPOCH,
   MANIFEST,
   SUCCESSOR,
   VERSIONS,
 } from './frame.js';
+import { CHUNK_BYTES, readFrameChunks } from './frame-chunks.js';
 import { decodeIndexChecksums } from './index-checksum.js';
 import { decodeManifest, type ManifestEntry } from './manifest.js';
 import { uint32At } from './numbers.js';
@@ -27,7 +28,7 @@ import { FileVersionCursor } from './version-frames.js';
 
 /** The content of the last file: everything except for the versions in the files before it. */
 export interface LastFile {
-  readonly bytes: Uint8Array;
+  readonly sizeBytes: number;
   readonly extents: Extent[];
   readonly tables: Tables;
   readonly drops: readonly DroppedVersions[];
@@ -53,7 +54,10 @@ export interface LastFile {
   readonly hasSuccessor: boolean;
 }
 
+const NO_FOOTER = { isComplete: false, footerChecksum: 0, hasSuccessor: false };
+
 /**
+ * Reads the file in chunks, because it may have been written with a larger segment size than this process has memory for.
  * @param isUsable  the content ends with the last commit whose manifest it accepts. Default: all commits count
  * @returns undefined if the file has no commit. Throws `CORRUPT` and errors of the file system.
  */
@@ -62,87 +66,99 @@ export async function readLastFile(
   checksum: Checksum,
   isUsable?: (manifest: readonly ManifestEntry[]) => boolean,
 ): Promise<LastFile | undefined> {
-  const bytes = new Uint8Array(await file.size());
-  await file.read(bytes, 0);
-  const frames = validFrames(bytes, file.path, checksum);
-  if (isUsable !== undefined) frames.length = countUsable(bytes, frames, isUsable);
-  const end = frames.findLastIndex(({ kind }) => kind === COMMIT || kind === FOOTER);
-  if (end < 0) return undefined;
+  const sizeBytes = await file.size();
+  const { content, validBytes } = await readUpTo(file, sizeBytes, checksum, isUsable);
+  await checkTail(file, validBytes, sizeBytes, checksum);
+  const { committedBytes } = content;
+  if (committedBytes === 0) return undefined;
+  if (committedBytes === validBytes) return { ...content, sizeBytes };
+  // The content includes frames that do not count.
+  const again = await readUpTo(file, committedBytes, checksum, isUsable);
+  if (again.validBytes < committedBytes) throw changedFile(file, again.validBytes);
+  return { ...again.content, sizeBytes };
+}
+
+/** The error for bytes that were valid when they were first read. */
+export function changedFile({ path }: File, position: number): Error {
+  return corruptFile(path, `changed at byte ${position} while it was read: check the disk, then open it again`);
+}
+
+/** Applies all frames before `end` and before the first damaged one, including those after `committedBytes`. */
+async function readUpTo(
+  file: File,
+  end: number,
+  checksum: Checksum,
+  isUsable: ((manifest: readonly ManifestEntry[]) => boolean) | undefined,
+): Promise<{ readonly content: Omit<LastFile, 'sizeBytes'>; readonly validBytes: number }> {
   const tables = new Tables();
   const drops: DroppedVersions[] = [];
-  const extents = new Extents(readFileHeader(bytes, frames[0]!, file.path));
+  const extents = new Extents();
   const manifests = new Manifests();
-  const commits: Frame[] = [];
-  let indexEpoch = 0;
+  const sizes = { initialBytes: 0, committedBytes: 0, durableBytes: 0 };
+  let footer = NO_FOOTER;
   let indexChecksums: readonly number[] = [];
-  for (const frame of frames.slice(0, end + 1)) {
-    if (frame.kind === VERSIONS) extents.add(bytes, frame);
-    else if (frame.kind === DROPS) {
-      const dropped = decodeDrops(bytes, frame);
-      drops.push(dropped);
-      indexEpoch = dropped.epoch;
-    } else if (frame.kind === INDEX_EPOCH) indexEpoch = decodeIndexEpoch(bytes, frame);
-    else if (frame.kind === INDEX_CHECKSUMS) indexChecksums = decodeIndexChecksums(bytes, frame);
-    else if (frame.kind === MANIFEST) manifests.add(decodeManifest(bytes, frame));
-    else if (frame.kind === COMMIT) {
-      commits.push(frame);
-      manifests.commit();
-      for (const { table, key, value } of writesIn(bytes, frame)) tables.write(table, key, value);
+  let [indexEpoch, validBytes, previousKind] = [0, 0, 0];
+  let [isManifestUsable, areVersionsCommitted] = [true, false];
+  for await (const { position, bytes, frames } of readFrameChunks(file, 0, end, checksum)) {
+    if (position === 0) extents.next = readFileHeader(bytes, frames[0]!, file.path);
+    for (const frame of frames) {
+      const { kind } = frame;
+      validBytes = position + frame.end;
+      if (kind === VERSIONS) extents.add(bytes, frame, position);
+      else if (kind === DROPS) {
+        const dropped = decodeDrops(bytes, frame);
+        drops.push(dropped);
+        indexEpoch = dropped.epoch;
+      } else if (kind === INDEX_EPOCH) indexEpoch = decodeIndexEpoch(bytes, frame);
+      else if (kind === INDEX_CHECKSUMS) indexChecksums = decodeIndexChecksums(bytes, frame);
+      else if (kind === MANIFEST) {
+        const manifest = decodeManifest(bytes, frame);
+        manifests.add(manifest);
+        if (manifest !== undefined && isUsable !== undefined) isManifestUsable = isUsable(manifest);
+      } else if (kind === COMMIT) {
+        manifests.commit();
+        for (const { table, key, value } of writesIn(bytes, frame)) tables.write(table, key, value);
+        sizes.durableBytes = durableBytesOf(bytes, frame);
+        // Only the commits of the initial content know no durable size.
+        if (sizes.durableBytes === 0) sizes.initialBytes = validBytes;
+        footer = NO_FOOTER;
+      } else if (kind === FOOTER) {
+        const footerChecksum = uint32At(bytes, frame.start - FRAME_HEADER_BYTES);
+        footer = { isComplete: true, footerChecksum, hasSuccessor: previousKind === SUCCESSOR };
+      }
+      // A segment of a copy ends with versions whose commit is in the last segment.
+      if (kind === COMMIT || kind === VERSIONS) areVersionsCommitted = kind === COMMIT;
+      const counts = isUsable === undefined || (isManifestUsable && areVersionsCommitted);
+      if (counts && (kind === COMMIT || kind === FOOTER)) sizes.committedBytes = validBytes;
+      previousKind = kind;
     }
   }
-  const last = frames[end]!;
-  const isComplete = last.kind === FOOTER;
-  return {
-    bytes,
-    extents: extents.extents,
-    tables,
-    drops,
-    indexEpoch,
-    indexChecksums,
-    next: extents.next,
-    // Only the commits of the initial content know no durable size.
-    initialBytes: commits.findLast((frame) => durableBytesOf(bytes, frame) === 0)?.end ?? 0,
-    committedBytes: last.end,
-    durableBytes: commits.length === 0 ? 0 : durableBytesOf(bytes, commits.at(-1)!),
-    manifest: manifests.committed,
-    isComplete,
-    footerChecksum: isComplete ? uint32At(bytes, last.start - FRAME_HEADER_BYTES) : 0,
-    hasSuccessor: isComplete && frames[end - 1]?.kind === SUCCESSOR,
-  };
+  const history = { extents: extents.extents, next: extents.next, drops, manifest: manifests.committed };
+  return { content: { ...history, ...sizes, ...footer, tables, indexEpoch, indexChecksums }, validBytes };
 }
 
-/** @returns all frames before the first damaged one. Throws `CORRUPT` if that one was durable. */
-function validFrames(bytes: Uint8Array, path: string, checksum: Checksum): Frame[] {
-  const frames: Frame[] = [];
-  let at = 0;
-  for (let frame = frameAt(bytes, 0, checksum); frame !== undefined; frame = frameAt(bytes, at, checksum)) {
-    frames.push(frame);
-    at = frame.end;
+/**
+ * Throws `CORRUPT` if the damaged frame at `validBytes` was durable. A power cut may lose a write and keep a later one, but
+ * the size that a later commit calls durable cannot be lost.
+ */
+async function checkTail(file: File, validBytes: number, sizeBytes: number, checksum: Checksum): Promise<void> {
+  // The reads overlap, so that each header is whole in one of them.
+  const buffer = new Uint8Array(Math.min(CHUNK_BYTES + FRAME_HEADER_BYTES - 1, sizeBytes - validBytes));
+  for (let position = validBytes + 1; position < sizeBytes; position += CHUNK_BYTES) {
+    const tail = buffer.subarray(0, await file.read(buffer, position));
+    for (let at = 0; at + FRAME_HEADER_BYTES <= tail.length; at++) {
+      const length = tail[at + 8] === COMMIT ? frameLengthAt(tail, at) : undefined;
+      const start = position + at;
+      if (length === undefined || start + length > sizeBytes) continue;
+      for await (const { bytes, frames } of readFrameChunks(file, start, start + length, checksum)) {
+        if (durableBytesOf(bytes, frames[0]!) <= validBytes) continue;
+        throw corruptFile(
+          file.path,
+          `is damaged at byte ${validBytes}, which was on the disk before: restore it from a copy or a peer`,
+        );
+      }
+    }
   }
-  // A power cut may lose a write and keep a later one. But the size that a later commit calls durable cannot be lost.
-  for (let later = at + 1; later + FRAME_HEADER_BYTES <= bytes.length; later++) {
-    const frame = bytes[later + 8] === COMMIT ? frameAt(bytes, later, checksum) : undefined;
-    if (frame === undefined || durableBytesOf(bytes, frame) <= at) continue;
-    throw corruptFile(path, `is damaged at byte ${at}, which was on the disk before: restore it from a copy or a peer`);
-  }
-  return frames;
-}
-
-/** The number of frames up to the last commit, or footer, with a usable manifest. */
-function countUsable(
-  bytes: Uint8Array,
-  frames: readonly Frame[],
-  isUsable: (manifest: readonly ManifestEntry[]) => boolean,
-): number {
-  let [count, isCurrentUsable, isCommitted] = [0, true, false];
-  for (const [i, frame] of frames.entries()) {
-    const manifest = frame.kind === MANIFEST ? decodeManifest(bytes, frame) : undefined;
-    if (manifest !== undefined) isCurrentUsable = isUsable(manifest);
-    // A segment of a copy ends with versions whose commit is in the last segment.
-    if (frame.kind === COMMIT || frame.kind === VERSIONS) isCommitted = frame.kind === COMMIT;
-    if (isCurrentUsable && isCommitted && (frame.kind === COMMIT || frame.kind === FOOTER)) count = i + 1;
-  }
-  return count;
 }
 
 /** Finds the manifest that is valid after each commit. */
@@ -168,17 +184,14 @@ class Manifests {
 /** Groups frames with versions into extents. */
 class Extents {
   readonly extents: Extent[] = [];
-  next: number;
+  /** The ordinal of the next version. */
+  next = 0;
   #end = 0;
 
-  /** @param next  ordinal of the first version */
-  constructor(next: number) {
-    this.next = next;
-  }
-
-  add(bytes: Uint8Array, frame: Frame): void {
-    const start = frame.start - FRAME_HEADER_BYTES;
-    const versions = new FileVersionCursor(bytes, start, frame.end);
+  /** @param position  offset of `bytes` in the file */
+  add(bytes: Uint8Array, frame: Frame, position: number): void {
+    const start = position + frame.start - FRAME_HEADER_BYTES;
+    const versions = new FileVersionCursor(bytes, frame.start - FRAME_HEADER_BYTES, frame.end);
     if (!versions.next()) return;
     let extent = this.extents.at(-1);
     if (extent === undefined || extent.bytes >= EXTENT_BYTES || start - this.#end > MAX_GAP_BYTES) {
@@ -190,7 +203,7 @@ class Extents {
     while (versions.next());
     extent.last = versions.ordinal;
     this.next = versions.ordinal + 1;
-    this.#end = frame.end;
-    extent.bytes = frame.end - extent.position;
+    this.#end = position + frame.end;
+    extent.bytes = this.#end - extent.position;
   }
 }

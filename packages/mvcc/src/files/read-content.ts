@@ -50,11 +50,11 @@ export async function readContent(location: BackendLocation): Promise<StoredCont
   const inspection = await inspect(readOnly(location));
   if (inspection.history === undefined) throw corruptFile(location.directory, 'has no file with a commit');
   const { complete, last } = inspection.history;
-  if (last.committedBytes < last.bytes.length) {
+  if (last.committedBytes < last.sizeBytes) {
     await closeInspection(inspection);
     throw corruptFile(
       last.file.path,
-      `is damaged or incomplete from byte ${last.committedBytes} of ${last.bytes.length} on. To go on without the changes ` +
+      `is damaged or incomplete from byte ${last.committedBytes} of ${last.sizeBytes} on. To go on without the changes ` +
         `in those bytes, cut a copy of it there (truncate -s ${last.committedBytes})`,
     );
   }

@@ -12,8 +12,9 @@ import type { File, Logger } from '@kontiki/std';
 import { corruptFile, type MvccError } from '../errors.js';
 import { publishFile } from './create-segment.js';
 import type { DroppedVersions } from './dropped-versions.js';
+import { readFrameChunks } from './frame-chunks.js';
 import { INDEX_CACHE_FILES, readIndexCacheVersion, UNFINISHED_INDEX_CACHE_FILE } from './index-cache.js';
-import type { LastFile } from './last-file.js';
+import { changedFile, type LastFile } from './last-file.js';
 import { type BackendLocation, pathIn } from './location.js';
 import type { ManifestEntry } from './manifest.js';
 import { uint32At, uint64At } from './numbers.js';
@@ -115,12 +116,12 @@ export async function recover(
       segment.footerChecksum = last.footerChecksum;
       segments.push(segment);
       if (predecessor !== undefined) {
-        await makeDurable(predecessor.file, predecessor, logger);
+        await makeDurable(predecessor.file, predecessor, location, logger);
         await predecessor.file.close();
         await last.file.close();
         await publishFile(segment, location);
       }
-      await makeDurable(segment.file, last, logger);
+      await makeDurable(segment.file, last, location, logger);
     }
     // Makes the names of new files durable before the files that they replace are removed.
     await fileSystem.syncDirectory(directory);
@@ -275,7 +276,7 @@ async function checkIndexCache(
     const cached = await readIndexCacheVersion(location, name);
     if (cached === undefined || (cached.next <= (last?.next ?? 1) && cached.epoch <= epoch)) continue;
     const proof = `${pathIn(location, name)} was made of a longer history`;
-    if (last !== undefined && last.committedBytes < last.bytes.length) {
+    if (last !== undefined && last.committedBytes < last.sizeBytes) {
       throw corruptFile(
         last.file.path,
         `is damaged behind byte ${last.committedBytes}, and not by a crash: ${proof}. Restore it from a copy or a peer`,
@@ -302,16 +303,21 @@ export function latestEpoch(
 /** Truncates a file behind its last commit, and writes again what may not be durable. */
 async function makeDurable(
   file: File,
-  { bytes, committedBytes, durableBytes, manifest }: LastFile,
+  { sizeBytes, committedBytes, durableBytes, manifest }: LastFile,
+  { checksum }: BackendLocation,
   logger: Logger,
 ): Promise<void> {
-  if (committedBytes < bytes.length) {
+  if (committedBytes < sizeBytes) {
     logger.info('truncated uncommitted data', { file: file.path, offset: committedBytes });
     await file.truncate(committedBytes);
   }
   // Releases without manifests also called bytes durable that they had only read.
-  const start = manifest === undefined ? 0 : durableBytes;
-  if (start < committedBytes) await file.write([bytes.subarray(start, committedBytes)], start);
+  let written = manifest === undefined ? 0 : Math.min(durableBytes, committedBytes);
+  for await (const { position, bytes } of readFrameChunks(file, written, committedBytes, checksum)) {
+    await file.write([bytes], position);
+    written += bytes.length;
+  }
+  if (written < committedBytes) throw changedFile(file, written);
   await file.datasync();
 }
 

@@ -1,6 +1,6 @@
 /*
  * Checks every byte of the files of a backend that nobody has open. Opening it checks only that the files fit together, and the last one.
- * One damaged file does not end the check. Memory holds the last file and one frame of the others.
+ * One damaged file does not end the check. Memory holds the tables and a few frames.
  */
 import { toLatin1 } from '@kontiki/std';
 import { corruptFile, MvccError } from '../errors.js';
@@ -61,13 +61,13 @@ export async function verifyBackend(writable: BackendLocation, canReplay?: CanRe
   } else {
     for (const { file, sizeBytes } of history.complete)
       await attempt(checkCompleteFile(location, file.path, sizeBytes));
-    const { file, committedBytes, bytes } = history.last;
+    const { file, committedBytes, sizeBytes } = history.last;
     if (inspection?.isEarlier === true) {
       // The file that keeps the later state from being opened, if there is one.
       await attempt(inspect(location, true).then(closeInspection), 'torn');
       const message = `${file.path} is the last file of a copy, and later ones are beside it`;
       if (problems.size === 0) report({ kind: 'torn', file: file.path, message });
-    } else if (committedBytes < bytes.length) {
+    } else if (committedBytes < sizeBytes) {
       const message = `${file.path} has an incomplete or damaged commit from byte ${committedBytes} on`;
       report({ kind: 'torn', file: file.path, message });
     }

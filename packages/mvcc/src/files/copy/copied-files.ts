@@ -1,7 +1,6 @@
 /*
  * The files of a copy. Each segment of the view keeps its bytes up to its last written version, and is completed behind it with the versions
- * that are only in memory, and a footer. A new last segment has the rows and the drops. The receiver reads only that one whole, so its memory
- * does not depend on how large the sender's segments are.
+ * that are only in memory, and a footer. A new last segment has the rows and the drops.
  */
 import type { TimeSlicer } from '../../time-slicer.js';
 import { initialFrames } from '../create-segment.js';
