@@ -8,6 +8,8 @@ import type { EncodedRangeResult, Key, KeyRange, RangeOptions } from './types.js
 export interface CachedReadsOptions {
   /** @returns the current state. Must throw once the store is closed. */
   state(): StoreState;
+  /** @returns what a new read must wait for, while there is no index */
+  loading(): Promise<void> | undefined;
   readonly metrics: MvccMetrics;
 }
 
@@ -75,6 +77,8 @@ export class CachedReads {
     use: (result: T) => U,
     fetches: number = MAX_FETCHES,
   ): U | Promise<U> {
+    const loading = this.#options.loading();
+    if (loading !== undefined) return loading.then(() => this.run(read, use, fetches));
     const state = this.#options.state();
     const { versions, revision } = state;
     if (fetches === 0) return use(read(versions, revision));

@@ -11,6 +11,8 @@ export interface CompactionsOptions {
   /** @returns the current state */
   state(): StoreState;
   isClosed(): boolean;
+  /** See `MvccStore.paused`. */
+  paused(): Promise<void> | undefined;
   /** Must throw once the store is closed. */
   assertOpen(): void;
   readonly hashes: HistoryHashes;
@@ -47,18 +49,21 @@ export class Compactions {
 
   /** Resolves when no compaction is running. */
   async idle(): Promise<void> {
-    let state: StoreState;
-    do {
-      state = this.#options.state();
-      await state.compactor.idle();
-    } while (state !== this.#options.state());
+    while (!(await this.#isIdleInCurrentState())) await this.#options.paused();
+  }
+
+  /** A function of its own, so that a caller that waits for a replacement does not keep the old state in memory. */
+  async #isIdleInCurrentState(): Promise<boolean> {
+    const state = this.#options.state();
+    await state.compactor.idle();
+    return state === this.#options.state() && this.#options.paused() === undefined;
   }
 
   #start(revision: number, before: BeforeCompaction | undefined): Promise<void> {
     this.#options.compactRevision.set(revision);
     const state = this.#options.state();
     const done = state.compactor.compact(revision, before).catch((error: unknown) => {
-      if (this.#options.isClosed() || state === this.#options.state()) throw error;
+      if (this.#options.isClosed() || !state.isRetired) throw error;
       return this.#compactedAfterSwitch(revision);
     });
     // The backend also reports its failures itself, so the caller need not handle them here.

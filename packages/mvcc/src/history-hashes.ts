@@ -12,6 +12,8 @@ export interface HistoryHashesOptions {
   state(): StoreState;
   /** Must throw once the store is closed. */
   assertOpen(): void;
+  /** @returns what a new read must wait for, while there is no index */
+  loading(): Promise<void> | undefined;
   readonly clock: Clock;
   readonly hashSeconds: Histogram;
   /** See `MvccOptions.compactionHashes`. */
@@ -38,6 +40,8 @@ export class HistoryHashes {
     const { assertOpen, clock, hashSeconds } = this.#options;
     assertOpen();
     checkRevision(requested);
+    const loading = this.#options.loading();
+    if (loading !== undefined) await loading;
     const state = this.#options.state();
     const stored = this.#ofCompactions.find(({ hashRevision }) => hashRevision === requested);
     if (stored !== undefined && !ignoreStored) return stored;
@@ -62,7 +66,7 @@ export class HistoryHashes {
     const state = this.#options.state();
     const check = (): void => {
       assertOpen();
-      if (state !== this.#options.state()) throw replacedError(revision);
+      if (state.isRetired) throw replacedError(revision);
     };
     const prepared = this.#createJob(state, revision, true, check);
     return async (slices) => {

@@ -45,6 +45,17 @@ export interface MvccOptions {
   readonly indexSavePauseMs?: () => number;
 }
 
+/**
+ * For `MvccStore.replace`.
+ *
+ * - Writes, compactions and other replacements are not allowed from the call until the switch.
+ * - Watchers continue with their next revision in the new history, without gap or repeat. If that revision is compacted there, they end
+ *   as `compacted`.
+ * - Asynchronous reads and hashes in progress end with the old state.
+ * - A compaction in progress ends at the switch. Its `done` resolves when the new state is compacted to the same revision, and rejects
+ *   with `CLOSED` if no such compaction was requested there. An interrupted compaction of the new state continues.
+ * - The hashes of earlier compactions are dropped.
+ */
 export interface ReplaceOptions {
   /**
    * Called for every key of the new state that has a lease, directly before the switch and in the same synchronous code. Must not use the
@@ -53,6 +64,17 @@ export interface ReplaceOptions {
   readonly onAttached?: (key: Key, lease: bigint) => Synchronous<void>;
   /** Called once, directly after the switch and in the same synchronous code. Must not throw. */
   readonly onSwitch?: () => Synchronous<void>;
+  /**
+   * Releases the current index before the new one is built, so that the two need not fit into memory together. The store
+   * is `paused` until the switch: asynchronous reads and watchers wait, synchronous reads may throw `CLOSED`, and `size`
+   * may be 0. If the replacement fails or is aborted, the store can only be closed.
+   */
+  readonly releaseFirst?: {
+    /** Whether to wait for the reads in progress. Otherwise they keep the old index in memory until they end. */
+    readonly waitForReads: boolean;
+    /** Called when the store has dropped the index and no longer calls `attached` or `leaseOf`. Loading waits for it. */
+    onReleased(): Promise<void>;
+  };
   /** Aborts with the signal's reason, if the switch was not made yet. Nothing has changed then. */
   readonly signal?: AbortSignal;
 }

@@ -16,6 +16,8 @@ import type { PlannedEvents } from './watch/planned-events.js';
 export interface PlannedReadsOptions {
   /** @returns the current state. Must throw once the store is closed. */
   state(): StoreState;
+  /** Must throw once the store is closed. */
+  assertOpen(): void;
   readonly cached: CachedReads;
   readonly clock: Clock;
   readonly metrics: MvccMetrics;
@@ -124,7 +126,7 @@ export class PlanReader {
    */
   async run<T>(steps: Steps<T>, pause?: PauseRead, check?: () => void): Promise<T> {
     const checkAll = (): void => {
-      this.#options.state();
+      this.#options.assertOpen();
       check?.();
       if (this.#isReleased) throw new Error('the versions of the plan were released');
     };

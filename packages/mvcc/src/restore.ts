@@ -28,6 +28,8 @@ export interface RestoreOptions {
   readonly useCachedIndex?: boolean;
   /** Called every few milliseconds; may throw to abort. Absent: the restore may block the event loop. */
   readonly yieldIfDue?: () => Promise<void>;
+  /** Nothing is served meanwhile, so the steps between two calls of `yieldIfDue` may be ten times as long. */
+  readonly isUrgent?: boolean;
 }
 
 /**
@@ -53,7 +55,7 @@ const COLUMNS = 5;
  */
 export async function restore(
   backend: Backend,
-  { useCachedIndex = false, yieldIfDue }: RestoreOptions = {},
+  { useCachedIndex = false, yieldIfDue, isUrgent = false }: RestoreOptions = {},
 ): Promise<Restored> {
   const { scheduled, finished } = readMarks(backend);
   const compactedRevision = Math.max(scheduled ?? -1, finished ?? -1);
@@ -64,8 +66,9 @@ export async function restore(
     revision: 0,
   };
   const { chunkBytes, batchSize, batchKeyBytes } =
-    STEPS[yieldIfDue !== undefined ? 'yielding' : cached === undefined ? 'rebuild' : 'replay'];
+    STEPS[isUrgent || cached !== undefined ? 'replay' : yieldIfDue === undefined ? 'rebuild' : 'yielding'];
   let batch = new Batch();
+  let lease = 0n;
   let newest = Math.max(1, revision);
   const scan = backend.history.scan({ fromMain: revision + 1, chunkBytes, passing: true, keysOnly: true });
   for await (const versions of scan) {
@@ -76,8 +79,12 @@ export async function restore(
       const fields = readFields(bytes, versions.start, versions.end);
       const key = latin1Between(bytes, fields.keyStart, fields.keyEnd);
       batch.add(key, main, versions.ordinal, versions.tombstone, fields.createRevision, fields.version);
-      if (fields.hasLease) leases.set(key, fields.lease());
-      else if (leases.size > 0) leases.delete(key);
+      if (fields.hasLease) {
+        // Consecutive keys often have the same lease, and then share one bigint.
+        const stored = fields.lease();
+        if (stored !== lease) lease = stored;
+        leases.set(key, lease);
+      } else if (leases.size > 0) leases.delete(key);
       if (batch.size < batchSize && batch.keyBytes < batchKeyBytes) continue;
       batch.addTo(index);
       batch = new Batch();

@@ -12,6 +12,8 @@ export interface SlicedReadsOptions {
   state(): StoreState;
   /** Must throw once the store is closed. */
   assertOpen(): void;
+  /** @returns what a new read must wait for, while there is no index */
+  loading(): Promise<void> | undefined;
   readonly clock: Clock;
   readonly ranges: Counter;
 }
@@ -33,18 +35,22 @@ export class SlicedReads {
    * @param options.revision  the revision that `read` requests
    * @param pause  see {@link PauseRead}
    */
-  read<T>(
+  async read<T>(
     { revision = 0 }: Pick<RangeOptions, 'revision'>,
     signal: AbortSignal | undefined,
     read: (view: IncrementalView) => Promise<T>,
     pause?: PauseRead,
   ): Promise<T> {
+    const loading = this.#options.loading();
+    if (loading !== undefined) await loading;
     const state = this.#options.state();
     return this.#read(state, revision, state.versions.compactedRevision, { signal, pause }, read);
   }
 
   /** See `MvccStore.scan.usage`. It reads old versions, too, so the oldest revision is pinned. */
-  usage(options: UsageOptions, control: ReadControl): Promise<Usage> {
+  async usage(options: UsageOptions, control: ReadControl): Promise<Usage> {
+    const loading = this.#options.loading();
+    if (loading !== undefined) await loading;
     const state = this.#options.state();
     const oldest = Math.max(state.versions.compactedRevision, 1);
     return this.#whilePinned(state, oldest, control, (view) =>

@@ -1,6 +1,7 @@
-import { assert, Deferred, noopLogger } from '@kontiki/std';
+import { assert, type Clock, Deferred, noopLogger } from '@kontiki/std';
 import type { Backend } from './backend/backend.js';
 import { Compactor } from './compactor.js';
+import { KeyIndex } from './index/key-index.js';
 import { IndexSaver } from './index-saver.js';
 import type { MvccMetrics } from './metrics.js';
 import type { MvccOptions } from './options.js';
@@ -23,7 +24,7 @@ export class StoreState {
   readonly #pinned: PinnedRevisions;
   /** Asynchronous reads in progress. */
   #readers = 0;
-  readonly #released = new Deferred<void>();
+  #released = new Deferred<void>();
   #retired = false;
 
   constructor(
@@ -56,13 +57,14 @@ export class StoreState {
     this.#nextOrdinal = this.versions.history.next;
   }
 
-  /** Whether the store has switched to another state. */
+  /** Whether the store has switched to another state, or is about to. */
   get isRetired(): boolean {
     return this.#retired;
   }
 
   /** An asynchronous read begins. */
   acquire(): void {
+    if (this.#retired && this.#readers === 0) this.#released = new Deferred();
     this.#readers++;
   }
 
@@ -93,7 +95,7 @@ export class StoreState {
     };
   }
 
-  /** Aborts the running compaction. Resolves when the backend is not used any more. No read may begin after this call. */
+  /** Aborts the running compaction. Resolves when the backend is not used any more. Must be called again if a read begins after that. */
   async retire(): Promise<void> {
     this.#retired = true;
     // It describes the new state from now on.
@@ -105,7 +107,7 @@ export class StoreState {
 
 export function createStoreState(
   backend: Backend,
-  restored: Restored,
+  restored: Omit<Restored, 'leases' | 'interrupted'>,
   options: Omit<MvccOptions, 'backend'>,
   metrics: MvccMetrics,
 ): StoreState {
@@ -138,4 +140,16 @@ export function createStoreState(
   });
   const state: StoreState = new StoreState(backend, versions, compactor, indexSaver, pinned, restored.revision);
   return state;
+}
+
+/** Stands in for a state whose index is released. It has the same backend and revisions, no keys, and saves no index. */
+export function withoutIndex(
+  { backend, revision, versions }: StoreState,
+  clock: Clock,
+  metrics: MvccMetrics,
+): StoreState {
+  const { compactedRevision, history } = versions;
+  history.clearCache?.();
+  const empty = { index: new KeyIndex(), revision, compactedRevision, savedFrom: undefined, retained: [] };
+  return createStoreState(backend, empty, { clock }, metrics);
 }

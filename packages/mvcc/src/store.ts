@@ -2,7 +2,6 @@ import { type AsyncClosable, assert, checkOptions, synchronous } from '@kontiki/
 import { assertBackend } from './backend/assert-backend.js';
 import type { Backend } from './backend/backend.js';
 import { CachedReads } from './cached-reads.js';
-import { encodePut } from './codec.js';
 import { Compactions } from './compactions.js';
 import { EncodedReads } from './encoded-reads.js';
 import { MvccError } from './errors.js';
@@ -17,7 +16,8 @@ import { Replacements } from './replacements.js';
 import { type Restored, restore } from './restore.js';
 import { Scans } from './scans.js';
 import { SlicedReads } from './sliced-reads.js';
-import { createStoreState, type StoreState } from './store-state.js';
+import { createStoreState, type StoreState, withoutIndex } from './store-state.js';
+import { putOne } from './txn/put-one.js';
 import {
   isReadOnly,
   type PlannedTxnResult,
@@ -94,17 +94,24 @@ export class MvccStore implements AsyncClosable {
     this.#state = createStoreState(backend, restored, options, this.#metrics);
     const { clock, compactionHashes: maxStored = 0 } = options;
     const { ranges, hashSeconds, compactRevision } = this.#metrics;
-    const access = { state: () => this.#state, assertOpen: () => this.#assertOpen() };
-    const openState = (): StoreState => this.#openState();
+    const loading = (): Promise<void> | undefined => this.#replacements.loading;
+    const assertOpen = (): void => this.#assertOpen();
+    const access = { state: () => this.#openState(), assertOpen, loading };
     this.#reads = new SlicedReads({ ...access, clock, ranges });
-    this.encoded = new EncodedReads({ state: openState, sliced: this.#reads, ranges });
+    this.encoded = new EncodedReads({ ...access, sliced: this.#reads, ranges });
     this.scan = new Scans(this.#reads);
-    this.cached = new CachedReads({ state: openState, metrics: this.#metrics });
-    this.planned = new PlannedReads({ state: openState, cached: this.cached, clock, metrics: this.#metrics });
+    this.cached = new CachedReads({ ...access, metrics: this.#metrics });
+    this.planned = new PlannedReads({ ...access, cached: this.cached, clock, metrics: this.#metrics });
     this.#hashes = new HistoryHashes({ ...access, clock, hashSeconds, maxStored });
-    const isClosed = (): boolean => this.#closed;
-    this.#compactions = new Compactions({ ...access, isClosed, hashes: this.#hashes, compactRevision });
-    this.#replacements = new Replacements({ ...access, clock, switchTo: (...args) => this.#switchTo(...args) });
+    const lifecycle = { state: () => this.#state, assertOpen, paused: () => this.paused, isClosed: () => this.#closed };
+    this.#compactions = new Compactions({ ...lifecycle, hashes: this.#hashes, compactRevision });
+    this.#replacements = new Replacements({
+      ...lifecycle,
+      clock,
+      switchTo: (...args) => this.#switchTo(...args),
+      pauseWatchers: () => this.#hub.watchers.pause(),
+      releaseIndex: () => void (this.#state = withoutIndex(this.#state, clock, this.#metrics)),
+    });
     this.#hub = new WatchHub(new HistoryReader(() => this.#state, options.watch?.plannedDeletes), clock, options.watch);
     this.#updateGauges();
   }
@@ -143,14 +150,14 @@ export class MvccStore implements AsyncClosable {
 
   /** @returns the revision of the last change of a key; 0 if it does not exist */
   modRevision(key: Key): number {
-    return this.#state.versions.index.head(key)?.main ?? 0;
+    return this.#indexedState().versions.index.head(key)?.main ?? 0;
   }
 
   /** Throws `COMPACTED`, `FUTURE_REVISION`. */
   range(range: KeyRange, options: RangeOptions = NO_OPTIONS): RangeResult {
-    this.#assertOpen();
+    const { versions, revision } = this.#openState();
     this.#metrics.ranges.add();
-    return new View(this.#state.versions, this.revision).range(range, options);
+    return new View(versions, revision).range(range, options);
   }
 
   /**
@@ -163,9 +170,9 @@ export class MvccStore implements AsyncClosable {
 
   /** Runs a read-only transaction, which creates no revision. Throws `COMPACTED`, `FUTURE_REVISION`. */
   read(txn: Txn): TxnResult {
-    this.#assertOpen();
+    const { versions, revision } = this.#openState();
     assert(isReadOnly(txn), 'a read-only transaction has ranges and nothing else');
-    const result = runTxn(txn, this.#state.versions, this.revision, undefined, NO_CHECK);
+    const result = runTxn(txn, versions, revision, undefined, NO_CHECK);
     countOperations(this.#metrics, result.results);
     return result;
   }
@@ -220,20 +227,8 @@ export class MvccStore implements AsyncClosable {
   /** Puts one key. Faster than a transaction with a put. @returns the new revision */
   put(key: Key, value: Uint8Array, { lease = 0n }: { readonly lease?: bigint } = {}): { readonly revision: number } {
     this.#openState().assertOnlyWriter();
-    const { index, history } = this.#state.versions;
     const main = this.revision + 1;
-    const { createRevision, version, undo } = index.put(key, main, history.next);
-    let encoded: Uint8Array;
-    try {
-      encoded = encodePut(key, createRevision, main, version, value, lease, (length) =>
-        history.add(main, 0, false, length),
-      );
-    } catch (error) {
-      // No version was added.
-      index.revert(undo);
-      throw error;
-    }
-    this.#publish([{ key, type: 'put', encoded, revision: { main, sub: 0 } }]);
+    this.#publish([putOne(this.#state.versions, main, key, value, lease)]);
     return { revision: main };
   }
 
@@ -256,7 +251,7 @@ export class MvccStore implements AsyncClosable {
    * `FUTURE_REVISION`.
    */
   compact(revision: number): { readonly done: Promise<void> } {
-    this.#assertOpen();
+    this.#openState();
     return { done: this.#compactions.request(revision) };
   }
 
@@ -310,19 +305,16 @@ export class MvccStore implements AsyncClosable {
    * first, while the current one is served, and then switches in one synchronous step. Rejects with `STALE` if the new state has a lower
    * revision, with `CORRUPT`, `CLOSED`, or errors of the new backend. Nothing has changed then.
    *
-   * - Writes, compactions and other replacements are not allowed from the call until the switch.
-   * - Watchers continue with their next revision in the new history, without gap or repeat. If that revision is compacted there, they end
-   *   as `compacted`.
-   * - Asynchronous reads and hashes in progress end with the old state.
-   * - A compaction in progress ends at the switch. Its `done` resolves when the new state is compacted to the same revision, and rejects
-   *   with `CLOSED` if no such compaction was requested there. An interrupted compaction of the new state continues.
-   * - The hashes of earlier compactions are dropped.
-   *
    * Resolves when the old backend is not used any more, which may be later than the switch. It stays open and unchanged, and may be closed
-   * then.
+   * then. {@link ReplaceOptions} says what happens to watchers, reads and compactions.
    */
   replace(backend: Backend, options: ReplaceOptions = {}): Promise<void> {
     return this.#replacements.replace(backend, options);
+  }
+
+  /** Set during a replacement with {@link ReplaceOptions.releaseFirst}. Resolves when that has switched or failed. */
+  get paused(): Promise<void> | undefined {
+    return this.#replacements.paused;
   }
 
   #switchTo(backend: Backend, restored: Restored): void {
@@ -389,7 +381,12 @@ export class MvccStore implements AsyncClosable {
 
   #openState(): StoreState {
     this.#assertOpen();
-    return this.#state;
+    return this.#indexedState();
+  }
+
+  #indexedState(): StoreState {
+    if (this.#replacements.hasIndex) return this.#state;
+    throw new MvccError('CLOSED', 'the store has released its index for a replacement');
   }
 
   #assertOpen(): void {

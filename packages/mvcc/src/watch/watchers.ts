@@ -54,6 +54,7 @@ export class Watchers implements NumberedWatchers, UnsyncedWatcherHost {
   readonly #fromHistory = new Map<number, UnsyncedWatcher>();
   unsyncedCount = 0;
   #closed = false;
+  #isPaused = false;
 
   constructor(dependencies: WatcherDependencies) {
     this.#history = dependencies.history;
@@ -126,6 +127,7 @@ export class Watchers implements NumberedWatchers, UnsyncedWatcherHost {
 
   #take(watcher: number, maxBytes: number): WatchBatch | UnreadBatch | undefined {
     this.#table.set(watcher, NOTIFY_ON_DATA);
+    if (this.#isPaused) return undefined;
     const unsynced = this.#fromHistory.get(watcher);
     if (unsynced !== undefined) return this.#takeFromHistory(watcher, unsynced, maxBytes);
     if (!this.#table.has(watcher, SYNCED)) return undefined;
@@ -221,11 +223,17 @@ export class Watchers implements NumberedWatchers, UnsyncedWatcherHost {
     this.onReadable(watcher);
   }
 
+  /** No watcher takes events until {@link historyReplaced}: previous values and long revisions need the index. */
+  pause(): void {
+    this.#isPaused = true;
+  }
+
   /**
    * The store has replaced its history. Every watcher reads what it has not taken from the new one, which equals the old one up to
    * `last`, the revision before, but may be compacted further.
    */
   historyReplaced(last: number): void {
+    this.#isPaused = false;
     for (const watcher of this.#all()) {
       if (this.#table.has(watcher, SYNCED)) this.#leaveSynced(watcher, this.#nextRevisionAfter(watcher, last));
       else this.#fromHistory.get(watcher)!.rewind();

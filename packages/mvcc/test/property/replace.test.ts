@@ -112,7 +112,8 @@ describe('a store whose state is replaced by a newer one', () => {
         steps,
         fc.array(fc.tuple(ranges, rangeOptions), { maxLength: 8 }),
         fc.array(fc.integer({ min: 1, max: 30 }), { maxLength: 6 }),
-        async (common, missed, after, reads, starts) => {
+        fc.constantFrom(undefined, true, false),
+        async (common, missed, after, reads, starts, waitForReads) => {
           const model = new NaiveStore();
           const behind = await openMember();
           const ahead = await openMember();
@@ -134,6 +135,7 @@ describe('a store whose state is replaced by a newer one', () => {
           const before = show(behind.store.range(all()));
           await clock.until(
             behind.store.replace(replacement, {
+              ...(waitForReads !== undefined && { releaseFirst: { waitForReads, onReleased: async () => {} } }),
               onAttached: (key, lease) => attached.push([key, lease]),
               onSwitch: () => {
                 switches++;
