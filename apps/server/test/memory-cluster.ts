@@ -126,8 +126,8 @@ export class MemoryMember {
   }
 
   /** Resolves when it is applied here. */
-  put(key: string, value: Uint8Array): Promise<void> {
-    const request = rpc.PutRequest.fromPartial({ key: new TextEncoder().encode(key), value });
+  put(key: string, value: Uint8Array, lease = 0n): Promise<void> {
+    const request = rpc.PutRequest.fromPartial({ key: new TextEncoder().encode(key), value, lease });
     return new Promise((resolve, reject) => {
       const waiter = { applied: () => resolve(), failed: reject };
       this.running.consensus.submit('put', rpc.PutRequest.encode(request).finish(), waiter, undefined);

@@ -23,7 +23,7 @@ export interface ConsensusDependencies {
   readonly proposer: Proposer;
   readonly leadership: Leadership;
   readonly ids: RequestIds;
-  readonly store: { readonly revision: number };
+  readonly store: { readonly revision: number; readonly paused?: Promise<void> | undefined };
   readonly membership: Membership;
   readonly trouble: Trouble;
   readonly minLeaseTtlSeconds: number;
@@ -41,7 +41,7 @@ export class Consensus {
 
   constructor(dependencies: ConsensusDependencies) {
     this.#dependencies = dependencies;
-    this.#barrier = new ReadBarrier(dependencies.driver, dependencies.readMetrics);
+    this.#barrier = new ReadBarrier(dependencies.driver, dependencies.readMetrics, () => dependencies.store.paused);
   }
 
   get memberId(): bigint {

@@ -35,11 +35,14 @@ export type ReadDriver = Pick<RaftDriver<Outcome>, 'canReadLocally' | 'readIndex
 export class ReadBarrier {
   readonly #driver: ReadDriver;
   readonly #metrics: ReadBarrierMetrics;
+  readonly #paused: (() => Promise<void> | undefined) | undefined;
   /** The latest read index requested from raft, and the reads that wait for it. */
   #readIndex: Promise<LogIndex> | undefined;
   #readers: Reader[] = [];
 
-  constructor(driver: ReadDriver, metrics: ReadBarrierMetrics) {
+  /** @param paused  must return a promise while a snapshot is loaded, because the applied state cannot be read then */
+  constructor(driver: ReadDriver, metrics: ReadBarrierMetrics, paused?: () => Promise<void> | undefined) {
+    this.#paused = paused;
     this.#driver = driver;
     this.#metrics = metrics;
   }
@@ -66,6 +69,7 @@ export class ReadBarrier {
     let failure: { readonly error: unknown } | undefined;
     try {
       await this.#driver.applied.reached(await this.#confirmed(readIndex));
+      while (this.#paused?.() !== undefined) await this.#paused();
     } catch (error) {
       failure = { error: this.#toServerError(error, readers.length) };
     }

@@ -13,6 +13,8 @@ export function createHealthProbe(
 ): Omit<HealthProbe, 'gateRefusal'> {
   const { consensus, autopilot } = member;
   const readOne = async (): Promise<void> => {
+    // Loading a snapshot can take longer than a liveness probe waits.
+    if (member.store.paused !== undefined) return;
     // From the index alone: a liveness probe must not depend on the disk.
     member.store.range(single('\0'), { countOnly: true });
   };

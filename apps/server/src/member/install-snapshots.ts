@@ -6,6 +6,7 @@ import { corruptionIn } from '../storage/corruption.js';
 import type { Tables } from '../storage/open-tables.js';
 import type { SnapshotStream, SpareMemory } from '../storage/snapshot-stream.js';
 import { MemberSnapshots } from '../storage/snapshots.js';
+import { awaitCollection, hasRoomForSecondIndex } from './make-room.js';
 import type { MemberStorage } from './open-storage.js';
 import type { StartContext } from './start-context.js';
 import { createV2DataPolicy } from './v2-data-policy.js';
@@ -77,6 +78,7 @@ function report(trouble: Trouble, error: unknown): never {
 }
 
 export interface SnapshotInstallerOptions {
+  readonly context: Pick<StartContext, 'options' | 'dependencies'>;
   readonly snapshots: MemberSnapshots;
   readonly tables: Tables;
   /** 1 during an installation. */
@@ -86,7 +88,10 @@ export interface SnapshotInstallerOptions {
   readonly onError: (error: unknown) => void;
 }
 
-/** Replaces the state of the member by a snapshot of the leader that raft has accepted. */
+/**
+ * Replaces the state of the member by a snapshot of the leader that raft has accepted. Its database is durable
+ * and the log has its mark by then, so a start after a kill at any step loads it.
+ */
 export class SnapshotInstaller {
   readonly #options: SnapshotInstallerOptions;
   readonly #stopping = new AbortController();
@@ -105,7 +110,15 @@ export class SnapshotInstaller {
     const { snapshots, tables, installing, logger, onError } = this.#options;
     installing.set(1);
     const { backend: next, removeBefore } = await snapshots.openReceived(index);
-    const { before, unused } = await tables.replace(next, this.#stopping.signal).catch(async (error: unknown) => {
+    const { options, dependencies } = this.#options.context;
+    const { signal } = this.#stopping;
+    const releaseFirst = {
+      // With enough memory, a slow client need not prolong the pause.
+      waitForReads: !hasRoomForSecondIndex(options, dependencies),
+      onReleased: () => awaitCollection(options, dependencies),
+    };
+    logger.info('loading the snapshot of the leader; requests for keys wait meanwhile', { 'snapshot-index': index });
+    const { before, unused } = await tables.replace(next, { signal, releaseFirst }).catch(async (error: unknown) => {
       await next.close();
       throw error;
     });

@@ -87,7 +87,9 @@ async function open({ options, dependencies, onStop, fail }: StartContext): Prom
   onStop(async () => {
     if (!isLockLost) await restoreDatabaseName(fileSystem, dataDir.snap, logger('storage/database'));
   });
-  onStop(() => opened.wal.close());
+  // A callback that refers to `opened` would keep this database in memory after a snapshot has replaced it.
+  const { wal } = opened;
+  onStop(() => wal.close());
   const backend = new SwappableBackend(opened.backend);
   onStop(() => backend.close());
   const database = databaseOf(backend, clock, metrics.database);

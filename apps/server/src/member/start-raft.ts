@@ -103,6 +103,7 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
     if (!isLeader) snapshots.abortTransfers('this member is not the leader any more');
   });
   const installer = new SnapshotInstaller({
+    context,
     snapshots,
     tables,
     installing: metrics.snapshots.installing,

@@ -1,4 +1,6 @@
 import { AuthState } from '@kontiki/auth';
+import { LeaseTable } from '@kontiki/lease';
+import { checkKeepAlivePermission } from '@kontiki/rules';
 import { expect, it } from 'vitest';
 import { type AuthorizerDependencies, CallAuthorization } from './authorization.js';
 
@@ -16,7 +18,7 @@ async function tokenOf(metadata: Readonly<Record<string, string>>): Promise<stri
       return { user: 'root', revision: auth.revision };
     },
   };
-  const node = { auth, users } as unknown as AuthorizerDependencies;
+  const node = { auth, users, store: {} } as unknown as AuthorizerDependencies;
   const showing = { metadata: (key: string) => metadata[key], identity: undefined };
   await new CallAuthorization(node, showing).admit('known', undefined);
   return shown;
@@ -28,4 +30,27 @@ it('accepts a token in either key, with or without `Bearer`', async () => {
   expect(await tokenOf({ authorization: 'Bearer a.1' })).toBe('a.1');
   expect(await tokenOf({ token: 'Bearer a.1', authorization: 'b.2' })).toBe('a.1');
   expect(await tokenOf({})).toBe(undefined);
+});
+
+it('decides on access to a lease only when a snapshot that is being loaded has attached its keys', async () => {
+  const auth = new AuthState();
+  for (const name of ['root', 'ann']) auth.addUser(name, { noPassword: true });
+  auth.addRole('root');
+  auth.grantRole('root', 'root');
+  auth.enable();
+  const leases = new LeaseTable();
+  leases.grant(7n, 60, 0);
+  const store: { paused: Promise<void> | undefined } = {
+    paused: Promise.resolve().then(() => {
+      leases.attach(7n, 'secret');
+      store.paused = undefined;
+    }),
+  };
+  const users = { identify: () => ({ user: 'ann', revision: auth.revision }) };
+  const member = { auth, users, leases, store, consensus: { readBarrier: async () => {} } };
+  const call = new CallAuthorization(member as unknown as AuthorizerDependencies, {
+    metadata: () => 't',
+    identity: undefined,
+  });
+  await expect(call.admit(checkKeepAlivePermission, { ID: 7n })).rejects.toMatchObject({ code: 'DENIED' });
 });

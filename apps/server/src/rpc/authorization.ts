@@ -15,7 +15,7 @@ export interface CallCredentials {
   readonly client?: unknown;
 }
 
-export type AuthorizerDependencies = Parts<'consensus' | 'leases' | 'auth' | 'users'>;
+export type AuthorizerDependencies = Parts<'consensus' | 'leases' | 'auth' | 'users' | 'store'>;
 
 /** Creates the authorization of each call. */
 export interface Authorizer {
@@ -85,8 +85,7 @@ export class CallAuthorization {
     const connection = typeof client === 'object' && client !== null ? client : undefined;
     const by = users.identify({ token: this.#token, commonName: this.#commonName, connection });
     if (by instanceof Promise) return by.then((identity) => this.#check(identity, rule, request));
-    this.#check(by, rule, request);
-    return undefined;
+    return this.#check(by, rule, request);
   }
 
   async #authorizeAgain<Request>(rule: AccessRule<Request>, request: Request, error: unknown): Promise<void> {
@@ -98,9 +97,14 @@ export class CallAuthorization {
     await this.#authorize(rule, request);
   }
 
-  #check<Request>(by: Identity | undefined, rule: AccessRule<Request>, request: Request): void {
+  #check<Request>(by: Identity | undefined, rule: AccessRule<Request>, request: Request): Promise<void> | undefined {
     this.#by = by;
-    checkRule(rule, new CallerPermissions(this.#member, by), request);
+    const caller = new CallerPermissions(this.#member, by);
+    const { paused } = this.#member.store;
+    // Access to a lease depends on its keys, which are unknown while a snapshot is loaded.
+    if (paused !== undefined && !caller.hasRole('root')) return paused.then(() => this.#authorize(rule, request));
+    checkRule(rule, caller, request);
+    return undefined;
   }
 
   get #token(): string | undefined {

@@ -1,4 +1,5 @@
 import { RpcError } from '@kontiki/daemon/grpc';
+import type { MvccStore } from '@kontiki/mvcc';
 import { type AnyMethodDefinition, errors, rpc, type ServiceDefinition } from '@kontiki/proto';
 import type { Counter } from '@kontiki/std';
 import type { Consensus } from '../consensus/consensus.js';
@@ -57,6 +58,17 @@ export function refuseUntilGateOpens(gate: ClientGate): Interceptor {
   return () => () => {
     if (!gate.isOpen)
       throw new RpcError(errors.GrpcCode.Unavailable, `etcdserver: ${gate.refusal}; use another member`);
+  };
+}
+
+/** Holds requests for keys while a snapshot of the leader is loaded. Status, health checks and lease renewals go on. */
+export function waitWhilePaused(store: Pick<MvccStore, 'paused'>): Interceptor {
+  return (service, method) => {
+    if (service !== rpc.KVDefinition && method !== rpc.LeaseDefinition.methods.leaseLeases) return undefined;
+    return (call) =>
+      store.paused?.then(() => {
+        if (call.cancelled) throw new RpcError(errors.GrpcCode.Canceled, 'context canceled');
+      });
   };
 }
 

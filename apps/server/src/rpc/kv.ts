@@ -157,10 +157,12 @@ class Range implements Reader {
     });
   }
 
-  /** @returns `undefined` if the call has failed */
+  /** @returns `undefined` if the call has failed, or is read again later */
   #plan(): PlannedResponse | undefined {
     const { store, consensus } = this.#ranges.member;
     const call = this.#call;
+    // It must not wait in its turn of the scheduler, which the responses in progress need.
+    if (store.paused !== undefined) return void store.paused.then(() => this.read());
     this.#startedMs = consensus.nowMs();
     try {
       call.reauthorize();

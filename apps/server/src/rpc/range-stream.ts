@@ -43,6 +43,7 @@ export async function streamRange(
   checkRangeStream(request);
   if (!request.serializable) await member.consensus.readBarrier();
   if (member.auth.enabled) await stream.admission.admit(checkRangePermission, request);
+  while (member.store.paused !== undefined) await member.store.paused;
   const header = options.headers.encode(member.consensus.revision());
   const { planned } = member.store;
   const selection = planned.range(fromEtcd(request.key, request.rangeEnd), toRangeOptions(request));

@@ -15,7 +15,7 @@ import { RangeScheduler } from '../reads/range-scheduler.js';
 import { createAuthorizer } from '../rpc/authorization.js';
 import { authorizeOnCurrentState } from '../rpc/authorize-on-current-state.js';
 import { waitForRoom } from '../rpc/check-quota.js';
-import { countClient, refuseOnLearner, refuseUntilGateOpens } from '../rpc/interceptors.js';
+import { countClient, refuseOnLearner, refuseUntilGateOpens, waitWhilePaused } from '../rpc/interceptors.js';
 import { refuseOutOfService } from '../rpc/out-of-service.js';
 import { RecentRevisions } from '../rpc/recent-revisions.js';
 import { requireLeader } from '../rpc/require-leader.js';
@@ -99,6 +99,7 @@ export function openRpc(
       countClient(callMetrics),
       requireLeader(member.consensus, { clock, electionMs: options.member.electionMs }),
       authorizeOnCurrentState(member.consensus),
+      waitWhilePaused(member.store),
     ],
     metrics: callMetrics,
     slowRequests: new SlowRequestLog({

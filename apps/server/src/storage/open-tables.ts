@@ -9,10 +9,10 @@ import {
   MembersTable,
   MetaTable,
 } from '@kontiki/datadir';
-import type { LeaseTable } from '@kontiki/lease';
-import { type Backend, type MvccOptions, MvccStore } from '@kontiki/mvcc';
+import { type Lease, LeaseTable } from '@kontiki/lease';
+import { type Backend, type MvccOptions, MvccStore, type ReplaceOptions } from '@kontiki/mvcc';
 import type { rpc } from '@kontiki/proto';
-import { Deferred, fromLatin1, printable } from '@kontiki/std';
+import { type Clock, Deferred, fromLatin1, printable } from '@kontiki/std';
 import type { SwappableBackend } from './swappable-backend.js';
 
 /** The state of the member, loaded from the tables of the database. */
@@ -25,15 +25,16 @@ export interface Tables {
   readonly auth: AuthState;
   readonly membership: Membership;
   /**
-   * Replaces the state by that of another database. Readers see the old state until the new one is loaded and then, atomically, the new one;
-   * watchers continue. Nothing may be applied meanwhile. Resolves after the switch.
-   * @param signal  cancels loading; ignored after the switch
+   * Replaces the state by that of another database. The index and the keys of leases are released first, and must not
+   * be read while `store.paused` is set. Users, members and alarms stay as they are until everything switches in one step.
+   * Nothing may be applied meanwhile. Resolves after the switch.
+   * @param options.signal  cancels loading; ignored after the switch
    * @returns the previous backend, which the caller must close when `unused` has settled
-   * @throws as {@link openTables}, before the switch
+   * @throws as {@link openTables}, before the switch. The member cannot serve keys any more then
    */
   replace(
     next: MemberBackend,
-    signal?: AbortSignal,
+    options: Required<Pick<ReplaceOptions, 'signal' | 'releaseFirst'>>,
   ): Promise<{ readonly before: Backend; readonly unused: Promise<void> }>;
 }
 
@@ -66,7 +67,7 @@ export async function openTables(options: TablesOptions): Promise<Tables> {
     }
   };
   const loaded = await load(backend);
-  leases.restore(loaded.leases);
+  leases.restore(await loadLeases(backend));
   const store = await MvccStore.open({
     ...options.mvcc,
     backend: backend.current,
@@ -91,16 +92,21 @@ export async function openTables(options: TablesOptions): Promise<Tables> {
     alarms,
     auth,
     membership,
-    async replace(next, signal) {
+    async replace(next, { signal, releaseFirst }) {
       const fresh = await load(next);
-      const attached: (readonly [key: string, lease: bigint])[] = [];
       const switched = new Deferred<Backend>();
       const unused = store.replace(next, {
-        ...(signal !== undefined && { signal }),
-        onAttached: (key, lease) => attached.push([key, lease]),
+        signal,
+        releaseFirst: {
+          ...releaseFirst,
+          async onReleased() {
+            // This also releases the attached keys.
+            leases.restore(await loadLeases(next));
+            await releaseFirst.onReleased();
+          },
+        },
+        onAttached: attach,
         onSwitch: () => {
-          leases.restore(fresh.leases);
-          for (const [key, lease] of attached) attach(key, lease);
           const before = backend.swap(next);
           alarms.restore(fresh.alarms);
           auth.restore(fresh.auth);
@@ -115,11 +121,34 @@ export async function openTables(options: TablesOptions): Promise<Tables> {
   };
 }
 
-type Leases = Parameters<LeaseTable['restore']>[0];
+/** Loads all tables and discards them. The saved index is neither read nor changed. @throws as {@link openTables} */
+export async function checkLoadable(backend: Backend, clock: Clock): Promise<void> {
+  await load(backend);
+  const leases = new LeaseTable();
+  leases.restore(await loadLeases(backend));
+  const onAttached = (key: string, lease: bigint): void => {
+    if (leases.has(lease)) leases.attach(lease, key);
+  };
+  await (await MvccStore.open({ backend, clock, onAttached })).close();
+}
 
-/** Loads all tables except the keys. */
+/** Holds them as numbers: an object for each lease would take several times the memory of the lease table. */
+async function loadLeases(backend: Backend): Promise<Iterable<Lease>> {
+  const chunks: { readonly ids: BigInt64Array; readonly ttls: number[]; readonly remaining: number[] }[] = [];
+  for await (const rows of new LeasesTable(backend).scan()) {
+    const ids = new BigInt64Array(rows.map(({ ID }) => ID));
+    chunks.push({ ids, ttls: rows.map(({ TTL }) => TTL), remaining: rows.map(({ RemainingTTL }) => RemainingTTL) });
+  }
+  return (function* (): Generator<Lease> {
+    for (const { ids, ttls, remaining } of chunks) {
+      for (const [i, id] of ids.entries())
+        yield { id, ttlSeconds: ttls[i]!, remainingSeconds: Math.max(0, remaining[i]!) };
+    }
+  })();
+}
+
+/** Loads all tables except keys and leases. */
 async function load(backend: Backend): Promise<{
-  readonly leases: Leases;
   readonly alarms: readonly rpc.AlarmMember[];
   readonly auth: AuthContent;
   readonly membership: Awaited<ReturnType<MembersTable['load']>>;
@@ -137,13 +166,7 @@ async function load(backend: Backend): Promise<{
   const members = stored.members.map((member) => (voters.has(member.id) ? { ...member, isLearner: false } : member));
   const membership = { ...stored, members };
   if (membership.clusterVersion !== undefined) checkClusterVersion(membership.clusterVersion);
-  const leases = (await new LeasesTable(backend).load()).map(({ ID, TTL, RemainingTTL }) => ({
-    id: ID,
-    ttlSeconds: TTL,
-    ...(RemainingTTL > 0 && { remainingSeconds: RemainingTTL }),
-  }));
   return {
-    leases,
     alarms: await new AlarmsTable(backend).load(),
     auth: await new AuthTable(backend).load(),
     membership,

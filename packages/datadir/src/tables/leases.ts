@@ -13,10 +13,14 @@ export class LeasesTable {
 
   async load(): Promise<readonly lease.Lease[]> {
     const leases: lease.Lease[] = [];
-    for await (const chunk of this.#backend.scan(LEASE_TABLE)) {
-      for (const [, value] of chunk) leases.push(lease.Lease.decode(value));
-    }
+    for await (const chunk of this.scan()) for (const row of chunk) leases.push(row);
     return leases;
+  }
+
+  /** The rows, a few at a time. */
+  async *scan(): AsyncGenerator<readonly lease.Lease[]> {
+    for await (const chunk of this.#backend.scan(LEASE_TABLE))
+      yield chunk.map(([, value]) => lease.Lease.decode(value));
   }
 
   /** @param remainingTtl  seconds left as of the last checkpoint; 0 for the full TTL */
