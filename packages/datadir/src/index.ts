@@ -6,6 +6,7 @@ export {
   findOne,
   type MemberBackend,
 } from './database/find-database.js';
+export { type FoundMember, findMember } from './database/find-member.js';
 export { findEtcdLock } from './etcd/etcd-lock.js';
 export { foundOnDatabase } from './etcd/found-on-database.js';
 export { checkNoLeftover } from './etcd/leftovers.js';
@@ -37,8 +38,8 @@ export { restrictDataDirectory } from './layout/file-permissions.js';
 export { missingLog, setAsideSuperseded, upgradeFormat } from './layout/format.js';
 export { lockMemberDirectory } from './layout/member-lock.js';
 export { MemberRemovedError } from './layout/member-removed-error.js';
+export type { Names } from './layout/names.js';
 export { endRejoin, findSetAside, recordRejoin, resumeRejoin } from './layout/rejoin.js';
-export { skipTo } from './log/fit-log.js';
 export { forceNewCluster } from './log/force-new-cluster.js';
 export { type BootstrapOptions, type Bootstrapped, bootstrap, type InitialClusterState } from './log/open-log.js';
 export { hasBeenLed, openOrigin, restoredIndexOf } from './log/origin.js';

@@ -56,6 +56,19 @@ describe.skipIf(findKontiki() === undefined)('a stopped member whose log is not 
     expect(JSON.parse(stdout.trimEnd().split('\n').at(-1)!)).toMatchObject({ totalKey: 389 });
   });
 
+  it('rollback refuses a running member and an unknown format, and converts a killed member', async () => {
+    const rollback = (format: number): SpawnSyncReturns<string> =>
+      run('rollback', '--data-dir=data', '--wal-dir=log', `--to-format=${format}`);
+    await member.startAgain();
+    expect(rollback(1)).toMatchObject({ status: 1, stderr: expect.stringContaining('stop the server first') });
+    await member.kill();
+    expect(rollback(3)).toMatchObject({ status: 1, stderr: expect.stringContaining('there is no format 3') });
+    expect(rollback(1)).toMatchObject({ status: 0, stdout: expect.stringContaining('has format 1') });
+    expect(readdirSync(join(member.directory, 'data/member/snap'))).toContain('db');
+    await member.startAgain();
+    await member.stop();
+  });
+
   it('verify exits with 0 only if all is sound, and names a damaged file', () => {
     expect(run('verify', 'data')).toMatchObject({ status: 1, stdout: expect.stringContaining('--wal-dir') });
     expect(run('verify', 'data/', '--wal-dir=log/')).toMatchObject({

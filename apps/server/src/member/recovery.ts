@@ -14,29 +14,28 @@ import {
 import {
   appliedIn,
   type Bootstrapped,
-  bootstrap,
   checkNoLeftover,
   type DataDir,
   dataDirPaths,
   endRejoin,
   type FoundDatabases,
-  findDatabase,
+  type FoundMember,
+  findMember,
   findOne,
   findSetAside,
   foundOnDatabase,
   listDatabases,
   type MemberBackend,
   missingLog,
-  type RecoveredRaftLog,
   removeBlankDatabase,
   resumeRejoin,
   setAsideSuperseded,
-  skipTo,
   upgradeFormat,
 } from '@kontiki/datadir';
 import type { ServerOptions } from '../config/options.js';
 import { removeStaleSnapshots } from '../storage/snapshots.js';
 import type { MemberDependencies } from './dependencies.js';
+import { trialLoad } from './trial-load.js';
 
 /** Timeout of the request for the member list of an existing cluster. */
 const ASK_MEMBERS_MS = 2000;
@@ -60,7 +59,6 @@ export async function openStorage(
   dataDir: DataDir,
   fail: (error: unknown) => void,
 ): Promise<OpenedStorage> {
-  let found: FoundDatabases[] = [];
   const rejoin = await resumeRejoin(world.fileSystem, dataDir);
   if (rejoin !== undefined) {
     world.logger('cluster/removal').warn('this member was removed and added anew; it joins again with empty data', {
@@ -72,7 +70,11 @@ export async function openStorage(
     fileSystem: world.waitingFiles?.fileSystem ?? world.fileSystem,
     logger: world.logger('storage/format'),
   };
-  await upgradeFormat(dataDir, { ...files, allowMissingLog: isForced });
+  await upgradeFormat(dataDir, {
+    ...files,
+    allowMissingLog: isForced,
+    check: (names) => trialLoad(options, world, dataDir, names),
+  });
   if (isForced) {
     await foundOnDatabase(dataDir, {
       fileSystem: world.fileSystem,
@@ -85,35 +87,18 @@ export async function openStorage(
       token: options.clustering.initialClusterToken,
     });
   }
+  const { databases, alignLog, ...log } = await openLog(options, world, dataDir, rejoin, fail);
+  let opened: Pick<OpenedStorage, 'backend' | 'path'> | undefined;
   try {
-    const log = await openLog(options, world, dataDir, rejoin, async (log) => {
-      found.push(await findDatabase(world, dataDir, log, fail));
-    });
-    const [databases] = found;
-    found = [];
-    let opened: Pick<OpenedStorage, 'backend' | 'path'> | undefined;
-    try {
-      if (rejoin !== undefined) await endRejoin(world.fileSystem, dataDir);
-      await setAsideSuperseded(dataDir, files);
-      await removeBlankDatabase(dataDir.snap, files);
-      opened = await openDatabase(world, dataDir, databases!);
-      if (databases!.log !== log.log) {
-        await skipTo(databases!.log, log.raftLog);
-        files.logger.warn(
-          'the database is ahead of the log, as in a copy of a running member; the log continues behind it',
-          {
-            'applied-index': databases!.inUse.applied,
-          },
-        );
-      }
-      return { ...log, ...opened, log: databases!.log, hasRejoined: rejoin !== undefined };
-    } catch (error) {
-      await opened?.backend.close();
-      await log.wal.close();
-      throw error;
-    }
+    if (rejoin !== undefined) await endRejoin(world.fileSystem, dataDir);
+    await setAsideSuperseded(dataDir, files);
+    await removeBlankDatabase(dataDir.snap, files);
+    opened = await openDatabase(world, dataDir, databases);
+    await alignLog();
+    return { ...log, ...opened, hasRejoined: rejoin !== undefined };
   } catch (error) {
-    for (const { inUse } of found) await inUse.found.close();
+    await opened?.backend.close();
+    await log.wal.close();
     throw error;
   }
 }
@@ -150,13 +135,13 @@ async function openLog(
   world: MemberDependencies,
   dataDir: DataDir,
   rejoin: Rejoin | undefined,
-  accept: (log: RecoveredRaftLog) => Promise<void>,
-): Promise<OpenedLog> {
+  fail: (error: unknown) => void,
+): Promise<OpenedLog & FoundMember> {
   let known: readonly KnownMember[] = [];
-  const bootstrapped = await bootstrap({
+  const bootstrapped = await findMember(world, dataDir, {
     fileSystem: world.waitingFiles?.fileSystem ?? world.fileSystem,
-    walDirectory: dataDir.wal,
-    accept,
+    fail,
+    maxEntryBytes: world.shares.replay,
     founding: async () => {
       await checkNoOrphan(world, dataDir);
       const initial = await findInitialMembers(options, world, dataDir, rejoin);

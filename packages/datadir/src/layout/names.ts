@@ -11,6 +11,9 @@ export const ETCD_NAMES: Names = { database: 'db', logSuffix: '.wal' };
 /** etcd ignores both. It takes the segments for a sign that the directory has a member, because they end with `.wal`. */
 export const NAMES: Names = { database: 'kontiki-db', logSuffix: '.kontiki.wal' };
 
+/** A file in `member/snap` during an upgrade or a rollback. While it exists, files with both sets of names belong together. */
+export const UPGRADE_MARK = 'kontiki-upgrade';
+
 /** Whether this is a segment of a log with these names. */
 export function isSegmentName(name: string, { logSuffix }: Names): boolean {
   return /^[0-9a-f]{16}-[0-9a-f]{16}(.*)$/.exec(name)?.[1] === logSuffix;

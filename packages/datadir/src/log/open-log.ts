@@ -6,7 +6,7 @@ import { DataDirError } from '../layout/data-dir.js';
 import { NAMES } from '../layout/names.js';
 import { listEtcdSegments } from '../layout/placeholder.js';
 import { REBUILD_OR_RESTORE } from '../layout/remedies.js';
-import { RaftLog, type RecoveredRaftLog, recoverRaftLog } from './raft-log.js';
+import { RaftLog, type RecoveredRaftLog } from './raft-log.js';
 import {
   checkRecord,
   decodeSnapshotMark,
@@ -19,6 +19,7 @@ import {
   SNAPSHOT,
   type SnapshotMark,
 } from './raft-records.js';
+import { readBounded } from './read-bounded.js';
 
 /** Ids of a new member, and the initial members of its cluster. */
 export interface InitialClusterState {
@@ -36,8 +37,15 @@ export interface BootstrapOptions {
   readonly wal: Omit<WalOptions, 'fileSystem' | 'directory' | 'suffix' | 'head' | 'check'>;
   /** Log segments kept behind a snapshot; 0 keeps all. */
   readonly maxSegments: number;
-  /** Called with the recovered log before any file is changed. If it rejects, so does `bootstrap`, and the log is unchanged. */
-  readonly accept?: (log: RecoveredRaftLog) => Promise<void>;
+  /** Default: that of the current format. */
+  readonly logSuffix?: string;
+  /** Beyond this size, the entries of the recovered log lack their data. Default: no limit. */
+  readonly maxEntryBytes?: number;
+  /**
+   * Called with the recovered log before any file is changed. If it rejects, so does `bootstrap`, and the log is unchanged.
+   * @param records  given if entries lack their data: the caller must read those that it needs again
+   */
+  readonly accept?: (log: RecoveredRaftLog, records?: AsyncIterable<WalRecord>) => Promise<void>;
 }
 
 export interface Bootstrapped {
@@ -80,7 +88,7 @@ export async function bootstrap(options: BootstrapOptions): Promise<Bootstrapped
     ...options.wal,
     fileSystem,
     directory: walDirectory,
-    suffix: NAMES.logSuffix,
+    suffix: options.logSuffix ?? NAMES.logSuffix,
     check: checkRecord,
     head: () => [
       ...(current.metadata === undefined ? [] : [encodeMetadata(current.metadata)]),
@@ -103,13 +111,16 @@ export async function bootstrap(options: BootstrapOptions): Promise<Bootstrapped
     from: neededFrom,
     checkpoints: { type: SNAPSHOT, position: firstNeeded },
     accept: async (records) => {
-      recovered = await recoverRaftLog(records);
+      const { log, isComplete } = await readBounded(records, options.maxEntryBytes ?? Number.POSITIVE_INFINITY);
+      recovered = log;
       checkEnd(recovered, walDirectory);
-      await options.accept?.(recovered);
+      await options.accept?.(recovered, isComplete ? undefined : records);
     },
   });
   try {
     const log = recovered!;
+    // The open log keeps the callbacks above, and with them this variable.
+    recovered = undefined;
     if (repaired !== undefined) {
       options.wal.logger?.warn('truncated an incomplete write at the end of the log', {
         segment: repaired.segment,

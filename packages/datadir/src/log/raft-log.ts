@@ -37,10 +37,12 @@ export interface RecoveredRaftLog extends RecoveredLog {
  * Recovers the state of raft from the records of a log, in write order. An entry replaces all entries from its index on (a new leader overwrote
  * them); a snapshot of the leader replaces the whole log; the last hard state and the last snapshot mark are valid.
  *
+ * @param replace  called with each record; its result is used instead
  * @throws RaftLogError if entries or the metadata are missing
  */
 export async function recoverRaftLog(
   records: AsyncIterable<WalRecord> | Iterable<WalRecord>,
+  replace: (record: WalRecord) => WalRecord = (record) => record,
 ): Promise<RecoveredRaftLog> {
   let metadata: Metadata | undefined;
   let hardState: HardState | undefined;
@@ -48,7 +50,8 @@ export async function recoverRaftLog(
   // Most entries are behind a snapshot, so they are decoded at the end. These are consecutive.
   let first = 0;
   let entries: Uint8Array[] = [];
-  for await (const { type, data } of records) {
+  for await (const record of records) {
+    const { type, data } = replace(record);
     switch (type) {
       case METADATA:
         metadata = decodeMetadata(data);

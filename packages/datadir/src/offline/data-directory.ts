@@ -10,9 +10,9 @@ import { OccupiedError } from '../etcd/write-directory.js';
 import { DataDirError, type DataDirPaths, isDirectory as isDirectoryOn, listIfExists } from '../layout/data-dir.js';
 import { isAnyDatabaseName } from '../layout/database-dirs.js';
 import { hasEtcdDatabase } from '../layout/etcd-database.js';
-import { findFormat, namesIn, UPGRADE_MARK } from '../layout/format.js';
+import { findFormat, namesIn } from '../layout/format.js';
 import { lockMemberDirectory } from '../layout/member-lock.js';
-import type { Names } from '../layout/names.js';
+import { type Names, UPGRADE_MARK } from '../layout/names.js';
 import { nodeHost } from './host.js';
 
 export type DataDirectory =
@@ -56,7 +56,7 @@ export async function findNames(fileSystem: FileSystem, paths: Pick<DataDirPaths
   if (format !== 'upgrading') return namesIn(format);
   throw new OfflineError(
     'OFFLINE_CORRUPT',
-    `${paths.snap}/${UPGRADE_MARK} is left from an upgrade that did not finish: start and stop kontikid once`,
+    `${paths.snap}/${UPGRADE_MARK} is left from an upgrade or a rollback that did not finish: start and stop kontikid once, or repeat the rollback`,
   );
 }
 

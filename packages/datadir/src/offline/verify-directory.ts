@@ -16,8 +16,8 @@ import {
   withoutEndSlash,
 } from '../layout/data-dir.js';
 import { isDatabaseName } from '../layout/database-dirs.js';
-import { findFormat, namesIn, UPGRADE_MARK } from '../layout/format.js';
-import { isSegmentName, NAMES, type Names } from '../layout/names.js';
+import { findFormat, namesIn } from '../layout/format.js';
+import { isSegmentName, NAMES, type Names, UPGRADE_MARK } from '../layout/names.js';
 import { intentPath } from '../layout/rejoin.js';
 import { type CommandOptions, Meter, meteredFiles } from '../progress.js';
 import { withReads } from '../read-only-files.js';

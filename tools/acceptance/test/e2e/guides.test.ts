@@ -24,6 +24,7 @@ const GUIDES: Readonly<Record<string, number>> = {
   'proxies.md': 120,
   'read-replicas.md': 120,
   'tls.md': 120,
+  'upgrade.md': 60,
   'users-and-roles.md': 120,
   '../five-minutes.md': 120,
 };

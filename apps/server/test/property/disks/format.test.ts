@@ -1,7 +1,8 @@
 /** Directories of format 1 get format 2, and of the files of two formats those count that came last. */
 import { hash } from 'node:crypto';
 import { dataDirPaths } from '@kontiki/datadir';
-import { verifyFiles } from '@kontiki/datadir/testing';
+import { rollBackFiles, verifyFiles } from '@kontiki/datadir/testing';
+import { noopLogger } from '@kontiki/std';
 import { MemoryFileSystem } from '@kontiki/std/testing';
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { PeerOptions } from '../../../src/member/dependencies.js';
@@ -80,6 +81,78 @@ describe.each(INTERRUPTIONS)('a %s at any moment of an upgrade, also a second on
       expect([...copyAtOnce(left).keys()].filter((path) => !path.includes('kontiki'))).toEqual([]);
     }
     expect(end).toBeGreaterThan(8);
+  });
+});
+
+it('format 1 stays, with its saved index, if its keys cannot be loaded', async () => {
+  const files = asFormat1(early!);
+  const disk = await diskWith(files);
+  // Only building the index reads the middle of a complete file.
+  disk.alter(`${DB}/00000001.kvs`, (bytes) => bytes.fill(0, 1000, 2000));
+  await expect(start(disk, options)).rejects.toThrow('damaged');
+  expect(disk.paths().toSorted()).toEqual([...files.keys()].toSorted());
+});
+
+describe('a rollback to format 1', () => {
+  const rollBack = (disk: MemoryFileSystem, walDirectory?: string): Promise<number> =>
+    time.until(
+      rollBackFiles(dataDirPaths('/data', walDirectory), 1, {
+        fileSystem: disk,
+        clock: time.clock,
+        logger: noopLogger,
+      }),
+      'a rollback',
+    );
+
+  /** The files of a member that started on `files`, and was killed after one more write. */
+  async function killedOn(files: Files): Promise<Files> {
+    const disk = await diskWith(files);
+    const member = await start(disk, options);
+    await time.until(put(member, 'after', 'the upgrade'), 'a write');
+    const left = copyAtOnce(disk);
+    await time.until(member.stop(), 'a stop');
+    return left;
+  }
+
+  describe.each(INTERRUPTIONS)('can be repeated or abandoned after a %s at any step', (how) => {
+    it.each([
+      ['killed with the database of a snapshot', async () => [await killedOn(withLaterName(asFormat1(early!)))], 42],
+      ['killed after a conversion from etcd', async () => [await killedOn(asEtcd(late!, lateSnapshot))], 82],
+      ['stopped, and put back over format 1', async () => [asFormat1(late!), early!], 41],
+    ])('%s', async (_, prepare, revision) => {
+      const copies = await prepare();
+      const interrupted = async (end: number): Promise<MemoryFileSystem | undefined> => {
+        const disk = await diskWith(...copies);
+        return interrupt(disk, how, end, () => rollBack(disk));
+      };
+      let end = 1;
+      for (let once = await interrupted(end); once !== undefined; once = await interrupted(++end)) {
+        expect([end, await revisionOn((await interrupted(end))!)]).toEqual([end, revision]);
+        const left = (await interrupt(once, how, 1 + ((end * 7) % 11), () => rollBack(once!))) ?? once;
+        expect(await rollBack(left)).toBe(1);
+        expect([...copyAtOnce(left).keys()].filter((path) => /kontiki(-db|-upgrade|\.wal$)/.test(path))).toEqual([]);
+        expect(photograph(left).some((file) => file.includes('No log of etcd'))).toBe(false);
+        expect([end, await revisionOn(left)]).toEqual([end, revision]);
+      }
+      expect(end).toBeGreaterThan(8);
+    });
+  });
+
+  it.each([
+    ['has no database', () => [], undefined],
+    ['has a database of etcd', () => [asEtcd(late!, lateSnapshot)], undefined],
+    ['/log has no log', () => [early!], '/log'],
+    [
+      'unfinished conversion or rebuild',
+      () => [early!, new Map([['/data/member/rejoin.json', new Uint8Array(1)]])],
+      undefined,
+    ],
+    ['cannot be opened', () => [new Map([...early!].filter(([path]) => !path.endsWith('01.kvs')))], undefined],
+  ])('is refused without a change: %s', async (text, copies, walDirectory) => {
+    const disk = await diskWith(...copies());
+    const before = photograph(disk);
+    await expect(rollBack(disk, walDirectory)).rejects.toThrow(text);
+    expect(photograph(disk)).toEqual(before);
   });
 });
 

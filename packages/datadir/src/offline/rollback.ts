@@ -1,0 +1,118 @@
+import { findFileBackend } from '@kontiki/mvcc/files';
+import type { Clock, DirectoryLock, FileSystem, Logger } from '@kontiki/std';
+import { nodeFileSystem, stayAlive, systemClock } from '@kontiki/std/node';
+import type { DatabaseDependencies } from '../database/find-database.js';
+import { findMember } from '../database/find-member.js';
+import { OfflineError } from '../errors.js';
+import { migrationPaths } from '../etcd/migration-switch.js';
+import { DataDirError, type DataDirPaths, dataDirPaths } from '../layout/data-dir.js';
+import { downgradeFormat, formatOf, missingLog, namesIn, upgradeFormat } from '../layout/format.js';
+import { readInventory } from '../layout/inventory.js';
+import type { Names } from '../layout/names.js';
+import { intentPath } from '../layout/rejoin.js';
+import { lockDirectory } from './data-directory.js';
+import { nodeHost } from './host.js';
+
+/** Of a longer log, only the entries that the database lacks are held in memory. */
+const MAX_ENTRY_BYTES = 8 * 2 ** 20;
+
+export interface RollbackOptions {
+  readonly dataDirectory: string;
+  /** Where the log is, when it is not in the data directory. */
+  readonly walDirectory?: string;
+  /** The newest format that the earlier release opens. */
+  readonly format: 1 | 2;
+  readonly logger: Logger;
+}
+
+interface RollbackDependencies {
+  readonly fileSystem: FileSystem;
+  readonly clock: Clock;
+  readonly logger: Logger;
+}
+
+/**
+ * Converts the directory of a stopped or killed member to an earlier format, with all its data. If this is interrupted,
+ * it can be repeated, and this release still starts on the directory.
+ *
+ * @returns the format that the directory has now
+ * @throws OfflineError `OFFLINE_IN_USE`, `OFFLINE_NOT_FOUND`; DataDirError; WalError
+ */
+export async function rollBack({ dataDirectory, walDirectory, format, logger }: RollbackOptions): Promise<1 | 2> {
+  const paths = dataDirPaths(dataDirectory, walDirectory);
+  const locks = new Map<string, DirectoryLock>();
+  const end = stayAlive();
+  try {
+    locks.set(paths.root, await lockDirectory(paths.root));
+    if (await nodeFileSystem.exists(paths.wal)) locks.set(paths.wal, await lockDirectory(paths.wal));
+    return await rollBackFiles(paths, format, { fileSystem: nodeFileSystem, clock: systemClock, logger });
+  } finally {
+    end();
+    for (const lock of [...locks.values()].reverse()) await lock.release();
+    // Without a log nothing was written, and the directory may not be that of a member.
+    if (locks.has(paths.wal)) for (const directory of locks.keys()) await nodeHost.adoptOwner(directory);
+  }
+}
+
+/** {@link rollBack} on directories that are locked. */
+export async function rollBackFiles(
+  paths: DataDirPaths,
+  target: 1 | 2,
+  dependencies: RollbackDependencies,
+): Promise<1 | 2> {
+  const { fileSystem } = dependencies;
+  const { snap, wal } = migrationPaths(paths);
+  for (const path of [snap.staging, wal.staging, intentPath(paths.root)]) {
+    if (!(await fileSystem.exists(path))) continue;
+    throw new DataDirError(`${path} is left from an unfinished conversion or rebuild: start and stop kontikid once`);
+  }
+  const inventory = await readInventory(fileSystem, paths);
+  const format = formatOf(inventory);
+  const { earlier, current } = inventory;
+  if (format === 'etcd' || earlier.databases.length + current.databases.length === 0) {
+    const finding = format === 'etcd' ? 'has a database of etcd, not of Kontiki' : 'has no database';
+    throw new OfflineError('OFFLINE_NOT_FOUND', `${paths.snap} ${finding}: check --data-dir`);
+  }
+  if (earlier.log.length + current.log.length === 0) throw logIsMissing(paths);
+  const isFormat1 = format === 'format 1' && current.log.length === 0;
+  // An interrupted rename is undone first, so that the files can be checked under one set of names.
+  if (!isFormat1) await upgradeFormat(paths, { ...dependencies, allowMissingLog: false });
+  await recover(paths, namesIn(isFormat1 ? 'format 1' : 'format 2'), dependencies);
+  if (isFormat1) return 1;
+  if (target === 1) await downgradeFormat(paths, dependencies);
+  return target;
+}
+
+function logIsMissing({ snap, wal }: DataDirPaths): DataDirError {
+  return missingLog(wal, `there is a database in ${snap}`);
+}
+
+/** Checks and repairs the files as a start does: an earlier release may lack some of these repairs. Loads no keys. */
+async function recover(
+  paths: DataDirPaths,
+  names: Names,
+  { fileSystem, clock, logger }: RollbackDependencies,
+): Promise<void> {
+  const dependencies: DatabaseDependencies = {
+    fileSystem,
+    logger: () => logger,
+    findBackend: (directory, _, canReplay) =>
+      findFileBackend({ fileSystem, directory, clock, logger, ...(canReplay && { canReplay }) }),
+  };
+  const { wal, databases, alignLog } = await findMember(dependencies, paths, {
+    fileSystem,
+    names,
+    founding: () => Promise.reject(logIsMissing(paths)),
+    wal: { clock, logger },
+    maxSegments: 0,
+    maxEntryBytes: MAX_ENTRY_BYTES,
+    // `close` reports it.
+    fail: () => {},
+  });
+  try {
+    await (await databases.inUse.found.open()).close();
+    await alignLog();
+  } finally {
+    await wal.close();
+  }
+}
