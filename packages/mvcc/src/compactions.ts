@@ -67,7 +67,7 @@ export class Compactions {
       return this.#compactedAfterSwitch(revision);
     });
     // The backend also reports its failures itself, so the caller need not handle them here.
-    done.catch(() => {});
+    done.catch(ignore);
     return done;
   }
 
@@ -79,3 +79,6 @@ export class Compactions {
     if (finished < revision) throw replacedError(revision);
   }
 }
+
+/** Not a closure, which would keep a replaced state in memory while its compaction is pending. */
+function ignore(): void {}
