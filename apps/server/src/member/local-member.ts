@@ -7,7 +7,7 @@ import type { Proposer } from '../consensus/propose.js';
 import type { CorruptionCheck } from '../maintenance/corruption-check.js';
 import { EmergencyCompaction } from '../maintenance/emergency-compaction.js';
 import type { MemberParts, Parts } from '../member-parts.js';
-import { estimateData } from '../memory/estimate.js';
+import { estimateData, NO_DATA } from '../memory/estimate.js';
 import { MemoryGuard } from '../memory/memory-guard.js';
 import { Trouble } from '../observability/trouble.js';
 import { corruptionIn } from '../storage/corruption.js';
@@ -69,8 +69,14 @@ export async function openLocalMember(options: ServerOptions, dependencies: Memb
     const storage = await openMemberStorage(context);
     await keepCorruptionMark(context, storage);
     const tables = await loadTables(context, storage, () => memory?.garbagePauseMs() ?? 0);
+    let estimate = NO_DATA;
     memory?.follow({
-      estimate: () => estimateData(tables.store, tables.leases, dependencies.limits?.memoryCostFactor),
+      estimate() {
+        // While a snapshot is loaded the store has no index, which must not look like the end of a shortage.
+        if (tables.store.paused !== undefined) return estimate;
+        estimate = estimateData(tables.store, tables.leases, dependencies.limits?.memoryCostFactor);
+        return estimate;
+      },
       clearCaches: () => tables.store.clearCaches(),
     });
     const snapshots = createSnapshots(context, storage, memory);

@@ -119,8 +119,10 @@ function createCorruptionCheck({ options, dependencies }: StartContext, member: 
       compactionHashes: () => store.compactionHashes,
       barrier: () => member.consensus.readBarrier(),
       revision: () => member.consensus.revision(),
+      // A hash can end while a snapshot is loaded. False is the cautious answer: fewer differences count then.
       hasKeys: (revision) =>
-        revision < store.compactedRevision || store.range(all(), { revision, countOnly: true }).count > 0,
+        store.paused === undefined &&
+        (revision < store.compactedRevision || store.range(all(), { revision, countOnly: true }).count > 0),
       hasClusterAlarm: () => member.alarms.hasOf(WHOLE_CLUSTER, CORRUPT),
       onFinding: (finding) => member.autopilot.notify({ finding }),
     },
