@@ -3,6 +3,7 @@ import { chance } from '@kontiki/sim';
 import { BRANCHES, OBSERVED_BRANCHES } from '../cluster/branches.js';
 import { Cluster } from '../cluster/cluster.js';
 import { dataFaults } from '../cluster/data-faults.js';
+import { leaderFaults } from '../cluster/leader-faults.js';
 import { drawSettings } from '../cluster/settings.js';
 import { drawWorkloads } from '../workloads/draw.js';
 import { addLearner, onCall } from '../workloads/operator.js';
@@ -28,13 +29,19 @@ const SERVICES: readonly ServiceDefinition[] = [
 /** Whole members with their users: faults of all kinds, then faults of a minority, then none. */
 export const CLUSTER: Scenario = {
   labels: [
-    ...Object.keys({ ...FAULTS, ...dataFaults(undefined as never) }).map((kind) => `fault ${kind}`),
+    ...Object.keys({ ...FAULTS, ...dataFaults(undefined as never), ...leaderFaults(undefined as never) }).map(
+      (kind) => `fault ${kind}`,
+    ),
     ...SERVICES.flatMap(({ methods }) => Object.values(methods).map(({ path }) => `call ${path}`)),
     ...[...BRANCHES.values(), ...OBSERVED_BRANCHES].map((branch) => `branch ${branch}`),
   ],
 
   async run(world, plan) {
-    const schedule = new Schedule(world, { ...FAULTS, ...dataFaults(() => cluster) }, plan);
+    const schedule = new Schedule(
+      world,
+      { ...FAULTS, ...dataFaults(() => cluster), ...leaderFaults(() => cluster) },
+      plan,
+    );
     const clocksDrift = schedule.plans('clock drift');
     const drawn = drawSettings(world.randomFor('settings'));
     const memory = world.randomFor('memory');
