@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Client, ok, type ServerProcess } from '@kontiki-tools/harness';
+import { ClientProgram } from '../go-client/client-program.js';
 import type { Load } from '../load.js';
 import { leaderOf } from '../server.js';
-import { ClientProgram } from '../sweep/client-program.js';
 
 const MAX_ROUNDS = 5;
 /** Before each event, for the client to connect. */

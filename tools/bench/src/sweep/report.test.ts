@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { failuresOf, type Run, sweepText } from './report.js';
+import type { Run } from '../go-client/client-program.js';
+import { failuresOf, sweepText } from './report.js';
 
 const workloads = ['put', 'list'];
 

@@ -1,22 +1,6 @@
+import type { Run } from '../go-client/client-program.js';
 import { cellWithRange, figure, markdown, ratio } from '../report/table.js';
 import { type Spread, spread } from '../spread.js';
-
-/** The result of one workload in one run. */
-export interface Sample {
-  readonly workload: string;
-  readonly ms: number;
-  /** The quiet client's longest put and get during the workload. */
-  readonly longestWaitMs: number;
-  readonly error?: string;
-}
-
-/** One pass through the workloads, on a new cluster. */
-export interface Run {
-  readonly server: string;
-  readonly samples: readonly Sample[];
-  /** Why the run ended early. */
-  readonly error?: string | undefined;
-}
 
 export interface Sweep {
   /** The first is compared with each of the others. */

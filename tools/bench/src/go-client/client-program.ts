@@ -6,9 +6,25 @@ import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { repositoryRoot } from '@kontiki-tools/harness';
 import type { BenchServer } from '../server.js';
-import type { Run, Sample } from './report.js';
 
 const SOURCES = fileURLToPath(new URL('go', import.meta.url));
+
+/** The result of one workload in one run. */
+interface Sample {
+  readonly workload: string;
+  readonly ms: number;
+  /** The quiet client's longest put and get during the workload. */
+  readonly longestWaitMs: number;
+  readonly error?: string;
+}
+
+/** One pass through the workloads, on a new cluster. */
+export interface Run {
+  readonly server: string;
+  readonly samples: readonly Sample[];
+  /** Why the run ended early. */
+  readonly error?: string | undefined;
+}
 
 /** The Go program that runs the workloads through etcd's client. */
 export class ClientProgram {
