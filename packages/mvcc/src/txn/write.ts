@@ -167,7 +167,7 @@ export function* keysOfRun(source: Pick<VersionSource, 'load'>, run: DeleteRun):
 /** So many bytes of further copies of the deleted keys wait for a collection. */
 const MAX_GARBAGE_BYTES = 8 * 2 ** 20;
 /** Beside its key: its record in the log, the older version in the index, and what a rollback needs. */
-const TOMBSTONE_OVERHEAD_BYTES = 128;
+const TOMBSTONE_OVERHEAD_BYTES = 64;
 
 /** See `MvccStore.deletionBytes`. */
 export function deletionBytes({ live, size, keyBytes }: VersionSource['index']): number {
