@@ -36,6 +36,8 @@ export class MemoryMember {
   readonly peerUrl: string;
   /** The peer URLs at which this member cannot ask for a status. */
   readonly unreachable: Set<string> = new Set();
+  /** Whether raft's messages to this member are lost. */
+  isCutOff = false;
   readonly #flags: readonly string[];
   readonly #byId: Map<bigint, MemoryMember>;
   readonly #founder: () => MemoryMember;
@@ -151,7 +153,7 @@ export class MemoryMember {
   async #deliver(message: Message, from: PeerOptions): Promise<void> {
     await new Promise((resolve) => setImmediate(resolve));
     const to = this.#byId.get(message.to);
-    if (this.#running === undefined || to === undefined || to.#running === undefined)
+    if (this.#running === undefined || to === undefined || to.#running === undefined || to.isCutOff)
       return from.reportUnreachable(message.to);
     const { receive, snapshots } = to.#links!;
     if (message.type !== 'snapshot') return receive(message);

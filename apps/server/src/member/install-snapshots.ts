@@ -81,6 +81,7 @@ export interface SnapshotInstallerOptions {
   readonly context: Pick<StartContext, 'options' | 'dependencies'>;
   readonly snapshots: MemberSnapshots;
   readonly tables: Tables;
+  readonly tokens: { clear(): void };
   /** 1 during an installation. */
   readonly installing: Gauge;
   readonly logger: Logger;
@@ -107,7 +108,7 @@ export class SnapshotInstaller {
    * @param index  of the snapshot
    */
   async install(index: number): Promise<void> {
-    const { snapshots, tables, installing, logger, onError } = this.#options;
+    const { snapshots, tables, tokens, installing, logger, onError } = this.#options;
     installing.set(1);
     const { backend: next, removeBefore } = await snapshots.openReceived(index);
     const { options, dependencies } = this.#options.context;
@@ -118,7 +119,9 @@ export class SnapshotInstaller {
       onReleased: () => awaitCollection(options, dependencies),
     };
     logger.info('loading the snapshot of the leader; requests for keys wait meanwhile', { 'snapshot-index': index });
-    const { before, unused } = await tables.replace(next, { signal, releaseFirst }).catch(async (error: unknown) => {
+    // Tokens are revoked by log entries, and the snapshot does not tell which of those it has skipped.
+    const replacing = tables.replace(next, { signal, releaseFirst, onAuthChange: () => tokens.clear() });
+    const { before, unused } = await replacing.catch(async (error: unknown) => {
       await next.close();
       throw error;
     });

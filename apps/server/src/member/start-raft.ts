@@ -102,7 +102,9 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
   leadership.onChange(({ isLeader }) => {
     if (!isLeader) snapshots.abortTransfers('this member is not the leader any more');
   });
+  const tokens = new SimpleTokens({ clock, random, ttlSeconds: options.auth.tokenTtlSeconds });
   const installer = new SnapshotInstaller({
+    tokens,
     context,
     snapshots,
     tables,
@@ -111,7 +113,6 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
     onError: fail,
   });
   onStop(() => installer.settled());
-  const tokens = new SimpleTokens({ clock, random, ttlSeconds: options.auth.tokenTtlSeconds });
   const logState = raftLog(memberId, logger('raft'));
   const stateMachine = createStateMachine(context, { ...parts, quota, tokens, installer });
   const { tracing } = dependencies;

@@ -29,12 +29,13 @@ export interface Tables {
    * be read while `store.paused` is set. Users, members and alarms stay as they are until everything switches in one step.
    * Nothing may be applied meanwhile. Resolves after the switch.
    * @param options.signal  cancels loading; ignored after the switch
+   * @param options.onAuthChange  called during the switch if the new state has other users, passwords or roles
    * @returns the previous backend, which the caller must close when `unused` has settled
    * @throws as {@link openTables}, before the switch. The member cannot serve keys any more then
    */
   replace(
     next: MemberBackend,
-    options: Required<Pick<ReplaceOptions, 'signal' | 'releaseFirst'>>,
+    options: Required<Pick<ReplaceOptions, 'signal' | 'releaseFirst'>> & { onAuthChange?(): void },
   ): Promise<{ readonly before: Backend; readonly unused: Promise<void> }>;
 }
 
@@ -92,7 +93,7 @@ export async function openTables(options: TablesOptions): Promise<Tables> {
     alarms,
     auth,
     membership,
-    async replace(next, { signal, releaseFirst }) {
+    async replace(next, { signal, releaseFirst, onAuthChange }) {
       const fresh = await load(next);
       const switched = new Deferred<Backend>();
       const unused = store.replace(next, {
@@ -109,6 +110,7 @@ export async function openTables(options: TablesOptions): Promise<Tables> {
         onSwitch: () => {
           const before = backend.swap(next);
           alarms.restore(fresh.alarms);
+          if (fresh.auth.revision !== auth.revision) onAuthChange?.();
           auth.restore(fresh.auth);
           membership.restore(fresh.membership);
           switched.resolve(before);

@@ -24,7 +24,7 @@ const options = (fileSystem: MemoryFileSystem): OpenOptions => ({
 
 async function log(lengths: readonly number[]): Promise<Uint8Array> {
   const disk = new MemoryFileSystem();
-  const wal = await Wal.create(options(disk));
+  const wal = await Wal.create({ ...options(disk), lock: false });
   for (const length of lengths) {
     await wal.append([{ type: 2, data: new Uint8Array(length).fill(length) }], { sync: true, nextPosition: 0 });
   }
@@ -51,7 +51,7 @@ export const wal: Target = {
 
 /** @returns the number of records */
 async function read(disk: MemoryFileSystem, more: Uint8Array | undefined): Promise<number> {
-  const { wal: opened, records } = await Wal.open(options(disk));
+  const { wal: opened, records } = await Wal.open({ ...options(disk), lock: false });
   let count = 0;
   try {
     for await (const _ of records) count++;
