@@ -97,6 +97,7 @@ it('sockets the stream with the id of this member', () => {
       'X-Min-Cluster-Version: 3.0.0',
       'X-Etcd-Cluster-ID: c1',
       'X-PeerURLs: http://127.0.0.1:2380',
+      'X-Kontiki-Proposal-Term: 1',
       'X-Raft-To: 2',
       'Connection: close',
       '',

@@ -133,7 +133,7 @@ export class EmergencyCompaction {
     const hasFailed = this.#quotaUsage() >= 1 && !mayFreeMore;
     if (hasFailed && !this.#last.hasFailed) {
       logger.warn(
-        'emergency compaction cannot free enough space: delete keys, lower --emergency-compaction-retention, or raise --quota-backend-bytes',
+        'emergency compaction cannot free enough space: delete keys and compact to the current revision, lower --emergency-compaction-retention, or raise --quota-backend-bytes',
       );
     }
     this.#last = { atMs: clock.monotonic(), usage: this.#usage(), hasFailed };
