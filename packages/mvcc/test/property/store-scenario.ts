@@ -181,8 +181,8 @@ export class StoreScenario {
   async crash(tear: PowerCutMode | undefined, seed: number): Promise<void> {
     const disk = this.#disk;
     this.#disk = tear === undefined ? disk.restart() : disk.powerCut(new SeededRandom(seed), tear);
-    // The killed process still runs, on a disk that is not used any more.
-    void this.store.close();
+    // The killed process still runs, on a disk that is not used any more. Its last commit fails.
+    this.store.close().catch(() => {});
     await this.#open();
   }
 
