@@ -39,9 +39,14 @@ export class ExtentCache {
     }
   }
 
+  /** These bytes had to be read from a file, so more of what is written from now on stays in memory. */
+  onMiss(bytes: number): void {
+    this.#maxWrittenBytes = Math.min(this.#maxWrittenBytes + bytes, this.#halfBytes);
+  }
+
   /** The extent was read from its file. */
   addRead(extent: Extent): void {
-    this.#maxWrittenBytes = Math.min(this.#maxWrittenBytes + extent.bytes, this.#halfBytes);
+    this.onMiss(extent.bytes);
     this.#read.push(extent);
     this.#readBytes += extent.bytes;
     if (this.#readBytes > this.#halfBytes) this.#evict();

@@ -211,6 +211,7 @@ export class FileVersionLog implements VersionLog {
       bytes += needed;
       wanted.push(ordinal);
     }
+    this.#cache.onMiss(bytes);
     try {
       if (wanted.length > 0) await this.#ring.fill(wanted, bytes, this.#scattered);
       return at;
