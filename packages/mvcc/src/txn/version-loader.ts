@@ -54,14 +54,17 @@ export class VersionLoader {
   /** Throws `CORRUPT`. @returns `undefined` if the version must be loaded first */
   peek(ordinal: number): Uint8Array | undefined {
     const source = this.#source;
+    // A few versions that are read repeatedly, such as the ends of a cached range, belong in the value cache: each use of
+    // a passing version needs a copy.
+    const history = this.#bypassesValueCache || !this.#fillsCaches ? source.history : undefined;
     // A version is most likely where the previous one was.
-    const passing = this.isTransient ? source.history.readPassing?.(ordinal) : undefined;
+    const passing = this.isTransient ? history?.readPassing?.(ordinal) : undefined;
     const cached = passing === undefined ? source.loadCached(ordinal) : undefined;
     this.isTransient = cached === undefined;
     const bytes =
       passing ??
       cached ??
-      source.history.readPassing?.(ordinal) ??
+      history?.readPassing?.(ordinal) ??
       (this.#evicted === ordinal ? this.#readNow(ordinal) : undefined);
     if (bytes === undefined) return undefined;
     this.#loadedVersions++;
