@@ -1,4 +1,5 @@
 import { packEntries } from '../encoded-leaf-cache.js';
+import { ordinalAt } from '../index/key-index.js';
 import type { KeyRange } from '../types.js';
 import type { Selection } from './plan.js';
 import { fieldLengthOf, RangeCursor, type RangeItem } from './range-cursor.js';
@@ -9,6 +10,8 @@ import type { VersionReader } from './version-reader.js';
 const COUNT_STRIDE = 4096;
 /** Entries that are packed together. */
 const PACKED_ENTRIES = 1024;
+/** Gets of one response whose values are fetched together. */
+const PREFETCHED_GETS = 64;
 
 /** Counts the entries that one or several measurements keep. */
 export interface HeldBytes {
@@ -25,6 +28,8 @@ export interface MeasureOptions {
   readonly fillsCaches?: boolean | undefined;
   /** How many ranges the response has. Each may fill only its share of the caches. Default 1. */
   readonly ranges?: number;
+  /** The single keys whose values the response has, in order. Those that are not in memory are fetched together. */
+  readonly gets?: readonly Selection[];
 }
 
 export interface MeasuredRange {
@@ -42,7 +47,7 @@ export function* measureRange(
   selection: Selection,
   options: MeasureOptions,
 ): Steps<MeasuredRange> {
-  const { packs, held, maxHeldBytes, fillsCaches = true, ranges = 1 } = options;
+  const { packs, held, maxHeldBytes, fillsCaches = true, ranges = 1, gets = [] } = options;
   const { plan, revision, endOrdinal } = selection;
   let count = 0;
   for (let rest: KeyRange | null = selection.range; rest !== null; ) {
@@ -73,6 +78,7 @@ export function* measureRange(
       add(yield* cursor.skipBatch());
       continue;
     }
+    if (fillsCaches && gets.length > 1 && cursor.peek() === undefined) yield* prefetch(source, gets, selection);
     yield* cursor.fill();
     for (const item of cursor.take(roomBytes + 1)) {
       add(fieldLengthOf(item));
@@ -86,4 +92,19 @@ export function* measureRange(
   pack();
   const more = (cursor.matchCount ?? count) > plan.limit;
   return { count, more, byteLength, kvs: held.heldBytes > maxHeldBytes ? undefined : kvs };
+}
+
+/** Fetches the value of one get with those of the next ones, so that they do not wait for the disk one after another. */
+function* prefetch(source: VersionReader, gets: readonly Selection[], first: Selection): Steps<void> {
+  const from = gets.indexOf(first);
+  if (from < 0) return;
+  const ordinals: number[] = [];
+  for (const { range, revision, endOrdinal } of gets.slice(from, from + PREFETCHED_GETS)) {
+    source.index.leavesStep(range, revision, (leaf, at, end) => {
+      const ordinal = at < end ? ordinalAt(leaf, at, revision, endOrdinal) : -1;
+      if (ordinal >= 0) ordinals.push(ordinal);
+      return true;
+    });
+  }
+  yield () => source.fetch(ordinals, 0);
 }

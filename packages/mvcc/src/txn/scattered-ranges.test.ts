@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { openFileBackend } from '../adapters/file-backend.js';
 import { encodeKeyValue, kvFieldLength, writeKvField } from '../codec.js';
-import { all } from '../range.js';
+import { all, single } from '../range.js';
 import { MvccStore } from '../store.js';
 import { NaiveStore } from '../testing/model.js';
 import type { RangeOptions } from '../types.js';
@@ -162,4 +162,28 @@ it.each<[string, (bytes: Uint8Array) => Uint8Array]>([
   const { disk, list } = await usedStore(3, 300, [4000]);
   for (const path of disk.paths()) if (path.endsWith('.kvs')) disk.alter(path, damage);
   await expect(list({})).rejects.toMatchObject({ code: 'CORRUPT' });
+});
+
+it('the gets of one response share their waits for the disk', async () => {
+  const clock = new ManualClock();
+  const backend = await openFileBackend({ fileSystem: new MemoryFileSystem(), directory: '/db', clock });
+  const store = await MvccStore.open({ backend, clock });
+  const keys = Array.from({ length: 20 }, (_, i) => `key/${i}`);
+  for (const [i, key] of keys.entries()) store.put(key, new Uint8Array(20_000).fill(i));
+  const expected = keys.map((key) => encoded(store.range(single(key)).kvs.map(encodeKeyValue)));
+  await backend.commit();
+  store.clearCaches();
+  const gets = keys.map((key) => store.planned.range(single(key)));
+  const reader = store.planned.reader(store.revision);
+  reader.pin();
+  let waits = 0;
+  const pause = async (waiting?: Promise<unknown>) => {
+    if (waiting !== undefined) waits++;
+    await waiting;
+  };
+  const options = { packs: false, held: { heldBytes: 0 }, maxHeldBytes: 2 ** 20, gets };
+  for (const [i, get] of gets.entries())
+    expect(encoded((await reader.run(reader.measure(get, options), pause)).kvs!)).toBe(expected[i]);
+  expect(waits).toBeGreaterThan(0);
+  expect(waits).toBeLessThan(keys.length / 2);
 });

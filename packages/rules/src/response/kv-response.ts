@@ -50,7 +50,7 @@ const OP_TAGS = {
 
 /** Measures the response to a request. Throws `CORRUPT`. */
 export function* measureResponse(outcome: KvOutcome, options: KvResponseOptions): Steps<WholeMessage | PlannedMessage> {
-  const builder = new ResponseBuilder(options, countRanges(outcome));
+  const builder = new ResponseBuilder(options, countRanges(outcome), getsOf(outcome));
   const summary = yield* builder.add(outcome, options.header);
   const { parts, byteLength, isWhole } = builder;
   if (!isWhole)
@@ -67,6 +67,13 @@ export function* measureResponse(outcome: KvOutcome, options: KvResponseOptions)
 function countRanges(outcome: KvOutcome): number {
   if (outcome.kind === 'txn') return outcome.results.reduce((sum, result) => sum + countRanges(result), 0);
   return outcome.kind === 'range' && !outcome.read.range.single ? 1 : 0;
+}
+
+/** The single keys whose current or previous values are returned. */
+function getsOf(outcome: KvOutcome): readonly Selection[] {
+  if (outcome.kind === 'txn') return outcome.results.flatMap(getsOf);
+  const selection = outcome.kind === 'range' ? outcome.read : outcome.previous;
+  return selection?.range.single && !selection.plan.keysOnly && !selection.plan.countOnly ? [selection] : [];
 }
 
 /** Encoded bytes; a number or the length of a message, with its tag; or the entries of a read. */
@@ -90,10 +97,12 @@ class ResponseBuilder {
   heldBytes = 0;
   readonly #options: KvResponseOptions;
   readonly #ranges: number;
+  readonly #gets: readonly Selection[];
 
-  constructor(options: KvResponseOptions, ranges: number) {
+  constructor(options: KvResponseOptions, ranges: number, gets: readonly Selection[]) {
     this.#options = options;
     this.#ranges = ranges;
+    this.#gets = gets;
   }
 
   get isWhole(): boolean {
@@ -160,6 +169,7 @@ class ResponseBuilder {
       held: this,
       maxHeldBytes,
       ranges: Math.max(1, this.#ranges),
+      gets: this.#gets,
       // The values of a deleted range are hardly read again.
       fillsCaches: tag === DeleteRangeResponseTag.prevKvs && !selection.range.single ? false : fillsCaches,
     });
