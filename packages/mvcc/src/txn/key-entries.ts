@@ -72,12 +72,12 @@ export class KeyEntries {
 }
 
 /**
- * Looks up a few versions of a selection in the index again, since a sort keeps only their ordinals.
+ * Looks up versions of a selection in the index again, since sorts and filters keep only their ordinals.
  * @returns for each its entry without the value, or its ordinal if it must be read
  */
 export function* findKeyEntries(
   source: VersionReader,
-  { range, revision, endOrdinal }: Selection,
+  { range, revision, endOrdinal, plan }: Selection,
   ordinals: readonly number[],
 ): Steps<(number | Uint8Array | KvFields)[]> {
   const items: (number | Uint8Array | KvFields)[] = [...ordinals];
@@ -88,7 +88,7 @@ export function* findKeyEntries(
   const entries = new KeyEntries(source, found, false);
   for (let rest: KeyRange | null = range; rest !== null && uncached.size > 0; yield) {
     let visited = 0;
-    rest = source.index.leavesStep(rest, revision, (leaf, from, to) => {
+    const visit = (leaf: Leaf, from: number, to: number): boolean => {
       for (let at = from; at < to; at++) {
         const ordinal = ordinalAt(leaf, at, revision, endOrdinal);
         const index = uncached.get(ordinal);
@@ -99,7 +99,8 @@ export function* findKeyEntries(
       }
       visited += to - from;
       return visited < INDEX_STRIDE;
-    });
+    };
+    rest = source.index.leavesStep(rest, revision, visit, plan.backwards);
   }
   return items;
 }

@@ -32,6 +32,11 @@ export class Matches {
     this.#rest = selection.range;
   }
 
+  /** The keys that have not been visited yet. */
+  get rest(): KeyRange | null {
+    return this.#rest;
+  }
+
   /** @returns the next ones, possibly none; `undefined` at the end */
   *next(): Steps<Match[] | undefined> {
     const { plan, revision, endOrdinal } = this.#selection;

@@ -12,6 +12,8 @@ import type { VersionReader } from './version-reader.js';
 
 /** From this size of an entry on, it is worth a copy to be rid of its value. */
 const LARGE_BYTES = 1024;
+/** Each batch of a sorted keys-only range takes one pass through the index. For longer results, reading is faster. */
+const SORTED_KEYS = { batch: 8192, max: 32 * 8192 };
 
 /** A stored KeyValue, or several as the fields of a RangeResponse. */
 export type RangeItem = Uint8Array | KvFields;
@@ -32,6 +34,7 @@ export class RangeCursor implements Cursor<RangeItem> {
   /** `undefined` without filter and sort. */
   readonly #matches: Matches | undefined;
   #sorted: Float64Array | undefined;
+  #sortedAt = 0;
   #rest: KeyRange | null;
   /** Of the limit. */
   #remaining: number;
@@ -190,21 +193,23 @@ export class RangeCursor implements Cursor<RangeItem> {
 
   *#nextOf(matches: Matches): Steps<readonly (number | RangeItem)[]> {
     const { order, limit, keysOnly } = this.#selection.plan;
+    const usesIndex = keysOnly && this.#source.leaseOf !== undefined;
     if (order !== undefined) {
-      const isFirst = this.#sorted === undefined;
-      const sorted = this.#sorted ?? (yield* sortMatches(this.#source, matches, order, limit));
-      this.#sorted = sorted.subarray(INDEX_STRIDE);
-      if (sorted.length <= INDEX_STRIDE) this.#rest = null;
-      const batch = [...sorted.subarray(0, INDEX_STRIDE)];
-      // A longer result would need a pass through the index for each of its batches.
-      const usesIndex = keysOnly && isFirst && this.#rest === null && this.#source.leaseOf !== undefined;
-      return usesIndex ? yield* findKeyEntries(this.#source, this.#selection, batch) : batch;
+      this.#sorted ??= yield* sortMatches(this.#source, matches, order, limit);
+      const isLookedUp = usesIndex && this.#sorted.length <= SORTED_KEYS.max;
+      const from = this.#sortedAt;
+      this.#sortedAt += isLookedUp ? SORTED_KEYS.batch : INDEX_STRIDE;
+      if (this.#sortedAt >= this.#sorted.length) this.#rest = null;
+      const batch = [...this.#sorted.subarray(from, this.#sortedAt)];
+      return isLookedUp ? yield* findKeyEntries(this.#source, this.#selection, batch) : batch;
     }
+    const range = matches.rest;
     const next = yield* matches.next();
     if (next === undefined || matches.count > limit) this.#rest = null;
     const ordinals = next?.slice(0, this.#remaining).map(({ ordinal }) => ordinal) ?? [];
     this.#remaining -= ordinals.length;
-    return ordinals;
+    if (!usesIndex || range === null) return ordinals;
+    return yield* findKeyEntries(this.#source, { ...this.#selection, range }, ordinals);
   }
 }
 

@@ -116,6 +116,7 @@ it('equal the model, across writes, rewrites of the files, restarts and emptied 
   const options = fc.record<RangeOptions>({
     keysOnly: fc.boolean(),
     limit: fc.constantFrom(0, 5, 150),
+    minModRevision: fc.constantFrom(0, 0, 300),
     sortOrder: fc.constantFrom('none', 'descend'),
     sortTarget: fc.constantFrom('key', 'key', 'mod'),
   });
@@ -141,6 +142,9 @@ it('read no value for keys alone, and otherwise each value once, without blockin
   const { read, list } = await usedStore(1, 1500, [4000, 9000]);
   await list({ keysOnly: true });
   await list({ keysOnly: true, sortTarget: 'create', sortOrder: 'descend', limit: 20 });
+  await list({ keysOnly: true, sortTarget: 'mod', sortOrder: 'ascend' });
+  for (const sortOrder of ['ascend', 'descend'] as const)
+    await list({ keysOnly: true, sortOrder, minModRevision: 900 });
   expect(read.bytes).toBe(0);
   const bytes = await list({});
   expect(read.bytes / bytes).toBeCloseTo(1, 1);
