@@ -56,13 +56,16 @@ describe.skipIf(findKontiki() === undefined)('a stopped member whose log is not 
     expect(JSON.parse(stdout.trimEnd().split('\n').at(-1)!)).toMatchObject({ totalKey: 389 });
   });
 
-  it('rollback refuses a running member and an unknown format, and converts a killed member', async () => {
-    const rollback = (format: number): SpawnSyncReturns<string> =>
-      run('rollback', '--data-dir=data', '--wal-dir=log', `--to-format=${format}`);
+  it('rollback refuses a running member, an unknown format and a foreign log, and converts a killed member', async () => {
+    const rollback = (format: number, name = member.name): SpawnSyncReturns<string> =>
+      run('rollback', '--data-dir=data', '--wal-dir=log', `--to-format=${format}`, `--name=${name}`);
     await member.startAgain();
     expect(rollback(1)).toMatchObject({ status: 1, stderr: expect.stringContaining('stop the server first') });
     await member.kill();
     expect(rollback(3)).toMatchObject({ status: 1, stderr: expect.stringContaining('there is no format 3') });
+    expect(rollback(1, '')).toMatchObject({ status: 1, stderr: expect.stringContaining('--name') });
+    expect(rollback(1, 'other')).toMatchObject({ status: 1, stderr: expect.stringContaining('belongs to member') });
+    expect(readdirSync(join(member.directory, 'data/member/snap'))).not.toContain('db');
     expect(rollback(1)).toMatchObject({ status: 0, stdout: expect.stringContaining('has format 1') });
     expect(readdirSync(join(member.directory, 'data/member/snap'))).toContain('db');
     await member.startAgain();

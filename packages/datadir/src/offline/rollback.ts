@@ -1,3 +1,4 @@
+import { hexId, parseMember } from '@kontiki/cluster';
 import { findFileBackend } from '@kontiki/mvcc/files';
 import type { Clock, DirectoryLock, FileSystem, Logger } from '@kontiki/std';
 import { nodeFileSystem, stayAlive, systemClock } from '@kontiki/std/node';
@@ -10,6 +11,7 @@ import { downgradeFormat, formatOf, missingLog, namesIn, upgradeFormat } from '.
 import { readInventory } from '../layout/inventory.js';
 import type { Names } from '../layout/names.js';
 import { intentPath } from '../layout/rejoin.js';
+import type { Rows } from '../tables/meta.js';
 import { lockDirectory } from './data-directory.js';
 import { nodeHost } from './host.js';
 
@@ -20,6 +22,8 @@ export interface RollbackOptions {
   readonly dataDirectory: string;
   /** Where the log is, when it is not in the data directory. */
   readonly walDirectory?: string;
+  /** The member that must own the log. Required with `walDirectory`, since a database does not record its member. */
+  readonly name?: string | undefined;
   /** The newest format that the earlier release opens. */
   readonly format: 1 | 2;
   readonly logger: Logger;
@@ -36,16 +40,23 @@ interface RollbackDependencies {
  * it can be repeated, and this release still starts on the directory.
  *
  * @returns the format that the directory has now
- * @throws OfflineError `OFFLINE_IN_USE`, `OFFLINE_NOT_FOUND`; DataDirError; WalError
+ * @throws OfflineError `OFFLINE_IN_USE`, `OFFLINE_NOT_FOUND`, `OFFLINE_OPTION`; DataDirError; WalError
  */
-export async function rollBack({ dataDirectory, walDirectory, format, logger }: RollbackOptions): Promise<1 | 2> {
+export async function rollBack(options: RollbackOptions): Promise<1 | 2> {
+  const { dataDirectory, walDirectory, name, format, logger } = options;
+  if (walDirectory !== undefined && name === undefined) {
+    throw new OfflineError(
+      'OFFLINE_OPTION',
+      "--wal-dir requires the member's --name, to check that the log is its own",
+    );
+  }
   const paths = dataDirPaths(dataDirectory, walDirectory);
   const locks = new Map<string, DirectoryLock>();
   const end = stayAlive();
   try {
     locks.set(paths.root, await lockDirectory(paths.root));
     if (await nodeFileSystem.exists(paths.wal)) locks.set(paths.wal, await lockDirectory(paths.wal));
-    return await rollBackFiles(paths, format, { fileSystem: nodeFileSystem, clock: systemClock, logger });
+    return await rollBackFiles(paths, format, { fileSystem: nodeFileSystem, clock: systemClock, logger }, name);
   } finally {
     end();
     for (const lock of [...locks.values()].reverse()) await lock.release();
@@ -59,6 +70,7 @@ export async function rollBackFiles(
   paths: DataDirPaths,
   target: 1 | 2,
   dependencies: RollbackDependencies,
+  name?: string,
 ): Promise<1 | 2> {
   const { fileSystem } = dependencies;
   const { snap, wal } = migrationPaths(paths);
@@ -77,7 +89,7 @@ export async function rollBackFiles(
   const isFormat1 = format === 'format 1' && current.log.length === 0;
   // An interrupted rename is undone first, so that the files can be checked under one set of names.
   if (!isFormat1) await upgradeFormat(paths, { ...dependencies, allowMissingLog: false });
-  await recover(paths, namesIn(isFormat1 ? 'format 1' : 'format 2'), dependencies);
+  await recover(paths, namesIn(isFormat1 ? 'format 1' : 'format 2'), dependencies, name);
   if (isFormat1) return 1;
   if (target === 1) await downgradeFormat(paths, dependencies);
   return target;
@@ -92,6 +104,7 @@ async function recover(
   paths: DataDirPaths,
   names: Names,
   { fileSystem, clock, logger }: RollbackDependencies,
+  name: string | undefined,
 ): Promise<void> {
   const dependencies: DatabaseDependencies = {
     fileSystem,
@@ -99,7 +112,7 @@ async function recover(
     findBackend: (directory, _, canReplay) =>
       findFileBackend({ fileSystem, directory, clock, logger, ...(canReplay && { canReplay }) }),
   };
-  const { wal, databases, alignLog } = await findMember(dependencies, paths, {
+  const { wal, log, databases, alignLog } = await findMember(dependencies, paths, {
     fileSystem,
     names,
     founding: () => Promise.reject(logIsMissing(paths)),
@@ -110,9 +123,22 @@ async function recover(
     fail: () => {},
   });
   try {
-    await (await databases.inUse.found.open()).close();
+    const { found } = databases.inUse;
+    const owner = nameOf(log.metadata.nodeId, found);
+    if (name !== undefined && owner !== name) {
+      await found.close();
+      const finding = `the log in ${paths.wal} belongs to member "${owner}", not to "${name}"`;
+      throw new OfflineError('OFFLINE_OPTION', `${finding}: check --wal-dir and --name`);
+    }
+    await (await found.open()).close();
     await alignLog();
   } finally {
     await wal.close();
   }
+}
+
+/** @returns the hexadecimal id if the database has no name for the member */
+function nameOf(id: bigint, database: Rows): string {
+  const row = database.get('members', new TextEncoder().encode(hexId(id)));
+  return (row && parseMember(id, new TextDecoder().decode(row)).name) || hexId(id);
 }

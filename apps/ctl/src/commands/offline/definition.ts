@@ -141,6 +141,7 @@ export const offlineCommands: readonly Command[] = [
       { name: 'data-dir', type: 'string', isRequired: true, usage: 'data directory of the member' },
       { name: 'to-format', type: 'uint', isRequired: true, usage: 'format of the earlier release: 1 or 2' },
       SEPARATE_LOG,
+      { name: 'name', type: 'string', usage: 'name of the member that must own the log; required with --wal-dir' },
       TIMEOUT,
     ],
     load: async () => (await import('./rollback.js')).rollback,

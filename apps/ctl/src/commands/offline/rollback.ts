@@ -12,7 +12,7 @@ export const rollback: Run = async (invocation) => {
       `there is no format ${format}: --to-format is 1 or 2, see "kontikictl help rollback"`,
     );
   }
-  const member = memberOf(flags);
+  const member = { ...memberOf(flags), name: flags.text('name') || undefined };
   const result = await runOffline(invocation, 'rollback', ({ logger }) => rollBack({ ...member, format, logger }));
   host.stdout.write(
     `The data directory ${member.dataDirectory} has format ${result}. Start the earlier release now.\n`,
