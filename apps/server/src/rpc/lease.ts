@@ -19,6 +19,8 @@ import { type Service, service } from './service.js';
 const NOT_FOUND = -1;
 /** A longer list of keys is encoded as the client reads it. */
 const MAX_WHOLE_BYTES = 16 * 1024;
+/** Clients cancel a stream for each single renewal. The default reason would capture a stack trace each time. */
+const CANCELLED = new DOMException('This operation was aborted', 'AbortError');
 
 /** At its memory budget, a member refuses a stream of renewals only beyond both numbers, which a leak reaches. */
 const FREE_STREAMS = { inAll: 1000, perConnection: 16 };
@@ -63,7 +65,7 @@ export function leaseService(
       if (!isFree && member.memory?.limitsClients) throw lackOfMemory(member.memory);
       countStream(client, 1);
       const cancelled = new AbortController();
-      stream.onCancel(() => cancelled.abort());
+      stream.onCancel(() => cancelled.abort(CANCELLED));
       return new Promise<void>((resolve, reject) => {
         const renewals = new RenewalStream({
           leases: member.renewals,

@@ -216,14 +216,12 @@ describe('a file', () => {
           disk.set(whole.subarray(0, written), at);
           return written;
         };
-        const handle = {
-          read: async (buffer: Uint8Array, offset: number, length: number, at: number) => {
+        const file = new NodeFile('file', {} as FileHandle, {
+          readAsync: (_, buffer, offset, length, at, done) => {
             const bytesRead = little(length);
             buffer.set(disk.subarray(at, at + bytesRead), offset);
-            return { bytesRead };
+            queueMicrotask(() => done(null, bytesRead));
           },
-        };
-        const file = new NodeFile('file', handle as unknown as FileHandle, {
           writeSync: (_, buffers, at) => write(buffers, at ?? 0),
           writeAsync: (_, buffers, at, done) => queueMicrotask(() => done(null, write(buffers, at))),
           maxSyncBytes: 20,

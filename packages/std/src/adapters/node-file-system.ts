@@ -1,4 +1,4 @@
-import { constants, fdatasync, fdatasyncSync, fsync, readSync, writev, writevSync } from 'node:fs';
+import { constants, fdatasync, fdatasyncSync, fsync, read, readSync, writev, writevSync } from 'node:fs';
 import * as fs from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { promisify } from 'node:util';
@@ -102,10 +102,20 @@ type WriteAsync = (
   done: (error: Error | null, written: number) => void,
 ) => void;
 
+type ReadAsync = (
+  fd: number,
+  buffer: Uint8Array,
+  offset: number,
+  length: number,
+  position: number,
+  done: (error: Error | null, bytesRead: number) => void,
+) => void;
+
 /** One open file. Exported for tests with partial reads and writes. */
 export class NodeFile implements File {
   readonly hasDurableWrites: boolean;
   readonly #handle: fs.FileHandle;
+  readonly #readAsync: ReadAsync;
   readonly #writeSync: WriteSync;
   readonly #writeAsync: WriteAsync;
   readonly #maxSyncBytes: number;
@@ -117,14 +127,22 @@ export class NodeFile implements File {
     readonly path: string,
     handle: fs.FileHandle,
     {
+      readAsync = read,
       writeSync = writevSync,
       writeAsync = writev,
       maxSyncBytes = MAX_SYNC_WRITE_BYTES,
       hasDurableWrites = false,
-    }: { writeSync?: WriteSync; writeAsync?: WriteAsync; maxSyncBytes?: number; hasDurableWrites?: boolean } = {},
+    }: {
+      readAsync?: ReadAsync;
+      writeSync?: WriteSync;
+      writeAsync?: WriteAsync;
+      maxSyncBytes?: number;
+      hasDurableWrites?: boolean;
+    } = {},
   ) {
     this.hasDurableWrites = hasDurableWrites;
     this.#handle = handle;
+    this.#readAsync = readAsync;
     this.#writeSync = writeSync;
     this.#writeAsync = writeAsync;
     this.#maxSyncBytes = maxSyncBytes;
@@ -134,14 +152,21 @@ export class NodeFile implements File {
     return (await this.#handle.stat()).size;
   }
 
-  async read(buffer: Uint8Array, position: number): Promise<number> {
-    let filled = 0;
-    while (filled < buffer.length) {
-      const { bytesRead } = await this.#handle.read(buffer, filled, buffer.length - filled, position + filled);
-      if (bytesRead === 0) break;
-      filled += bytesRead;
-    }
-    return filled;
+  /** Uses the callback API: the handle's method makes gets of uncached keys a quarter slower. */
+  read(buffer: Uint8Array, position: number): Promise<number> {
+    return new Promise((resolve, reject) => {
+      const { fd } = this.#handle;
+      if (fd < 0) throw Object.assign(new Error('file closed'), { code: 'EBADF', syscall: 'read' });
+      const readFrom = (filled: number): void =>
+        this.#readAsync(fd, buffer, filled, buffer.length - filled, position + filled, (error, bytesRead) => {
+          if (error !== null) reject(error);
+          else if (bytesRead === 0 || filled + bytesRead === buffer.length) resolve(filled + bytesRead);
+          else return readFrom(filled + bytesRead);
+          this.#callEnded();
+        });
+      readFrom(0);
+      this.#calls++;
+    });
   }
 
   async readRanges(buffer: Uint8Array, ranges: readonly number[]): Promise<boolean> {
@@ -153,9 +178,9 @@ export class NodeFile implements File {
   readNow(buffer: Uint8Array, position: number): number {
     let filled = 0;
     while (filled < buffer.length) {
-      const read = readSync(this.#handle.fd, buffer, filled, buffer.length - filled, position + filled);
-      if (read === 0) break;
-      filled += read;
+      const bytesRead = readSync(this.#handle.fd, buffer, filled, buffer.length - filled, position + filled);
+      if (bytesRead === 0) break;
+      filled += bytesRead;
     }
     return filled;
   }
