@@ -57,7 +57,7 @@ describe.skipIf(findKontiki() === undefined)('a stopped member whose log is not 
   });
 
   it('rollback refuses a running member, an unknown format and a foreign log, and converts a killed member', async () => {
-    const rollback = (format: number, name = member.name): SpawnSyncReturns<string> =>
+    const rollback = (format: number, name = 'default'): SpawnSyncReturns<string> =>
       run('rollback', '--data-dir=data', '--wal-dir=log', `--to-format=${format}`, `--name=${name}`);
     await member.startAgain();
     expect(rollback(1)).toMatchObject({ status: 1, stderr: expect.stringContaining('stop the server first') });
