@@ -24,6 +24,11 @@ export class ExtentCache {
     this.#maxWrittenBytes = Math.min(MIN_WRITTEN_BYTES, this.#halfBytes);
   }
 
+  /** Whether extents of this total size can be read without an eviction. */
+  canHold(bytes: number): boolean {
+    return bytes <= this.#halfBytes;
+  }
+
   /** The extent takes no more versions and is in its file. */
   addWritten(extent: Extent): void {
     this.#written.push(extent);

@@ -186,6 +186,10 @@ export class FileVersionLog implements VersionLog {
   }
 
   fetchPassing(ordinals: readonly number[], from: number): Promise<number> {
+    // A small history evicts nothing from the cache. Past the cache, each batch of small values would read most of it.
+    if (this.#cache.canHold(this.#segments.reduce((sum, { versionBytes }) => sum + versionBytes, 0))) {
+      return this.fetch(ordinals, from);
+    }
     return this.#fillingRing.run(async () => {
       // The caller's synchronous code may still use versions of the ring.
       await undefined;

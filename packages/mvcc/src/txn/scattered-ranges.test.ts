@@ -21,7 +21,7 @@ function encoded(items: readonly RangeItem[]): string {
   return Buffer.concat(fields).toString('hex');
 }
 
-async function usedStore(seed: number, keys: number, sizes: readonly number[]) {
+async function usedStore(seed: number, keys: number, sizes: readonly number[], cacheBytes = 0) {
   const [disk, clock, random, model] = [
     new MemoryFileSystem(),
     new ManualClock(),
@@ -48,7 +48,7 @@ async function usedStore(seed: number, keys: number, sizes: readonly number[]) {
       fileSystem,
       directory: '/db',
       clock,
-      cacheBytes: 0,
+      cacheBytes,
       segmentBytes: 2 ** 20,
     });
     const leaseOf = (key: string) => leases.get(key);
@@ -149,6 +149,14 @@ it('read no value for keys alone, and otherwise each value once, without blockin
   const bytes = await list({});
   expect(read.bytes / bytes).toBeCloseTo(1, 1);
   expect(read.blocking).toBe(0);
+});
+
+it('read a history that fits the cache only once', async () => {
+  const { read, changes, list } = await usedStore(3, 1500, [100], 2 ** 24);
+  await changes.clear();
+  const bytes = await list({});
+  // The history has about 2.3 versions for each key.
+  expect(read.bytes / bytes).toBeLessThan(3);
 });
 
 it('are complete while many of them compete for the buffers', async () => {
