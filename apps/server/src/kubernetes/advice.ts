@@ -15,10 +15,10 @@ export const STAY_REASONS: Readonly<Record<StayReason, string>> = {
   'next address':
     'the next pod would have another peer address than the other member knows, which takes the quorum, so this member ' +
     `runs as long as its grace period allows. ${GO_BACK}`,
-  'cannot tell':
-    'without the API server this pod cannot tell whether it is surplus, so its member runs until the lower pods are back ' +
-    'and are a quorum. After three minutes it leaves the cluster instead, if a lower pod remains, and joins again only ' +
-    'when the pods can reach the API server. Allow them egress to it',
+  quorum:
+    'the cluster would lose its quorum without this member, so it runs until another member is back or the grace ' +
+    'period of the pod ends. Repair the pods that are down; a deleted pod returns with the current settings. If ' +
+    '`members` was lowered, let the pods reach the API server, or raise it again',
 };
 
 /** Why a pod changes nothing, and what an operator can do. @param request  of an operator, which is answered */

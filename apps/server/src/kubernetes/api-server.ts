@@ -52,8 +52,6 @@ export class ApiError extends Error {
   }
 }
 
-export class NoStatefulSetError extends ApiError {}
-
 /** The requests of a pod to the API server of Kubernetes. All methods throw ApiError. */
 export class ApiServer {
   readonly #names: Names;
@@ -63,13 +61,8 @@ export class ApiServer {
     this.#names = names;
   }
 
-  async read(timeoutMs: number = TIMEOUT_MS): Promise<StoredRelease> {
-    const reading = this.#call('GET', this.#record, undefined, timeoutMs);
-    reading.catch(() => {});
-    const set = await this.#call('GET', this.#statefulSet, undefined, timeoutMs).catch((error: ApiError) => {
-      throw error.status === 404 ? new NoStatefulSetError(error.message, 404) : error;
-    });
-    const map = await reading;
+  async read(): Promise<StoredRelease> {
+    const [set, map] = await Promise.all([this.#call('GET', this.#statefulSet), this.#call('GET', this.#record)]);
     const { 'kontiki/members': members = '', 'kontiki/restore': restore } = set.metadata.annotations ?? {};
     if (!/^[1-9]$/.test(members))
       throw new ApiError('the StatefulSet has no number in its annotation kontiki/members', 404);
@@ -153,12 +146,7 @@ export class ApiServer {
     return `/apis/apps/v1/namespaces/${this.#names.namespace}/statefulsets/${this.#names.statefulSet}`;
   }
 
-  async #call(
-    method: 'GET' | 'PATCH' | 'DELETE',
-    path: string,
-    body?: object,
-    timeoutMs = TIMEOUT_MS,
-  ): Promise<ApiObject> {
+  async #call(method: 'GET' | 'PATCH' | 'DELETE', path: string, body?: object): Promise<ApiObject> {
     const { KUBERNETES_SERVICE_HOST: host, KUBERNETES_SERVICE_PORT: port } = process.env;
     let status: number | undefined;
     try {
@@ -173,7 +161,7 @@ export class ApiServer {
         'Content-Length': Buffer.byteLength(payload),
         'User-Agent': 'kontikid',
       };
-      const signal = AbortSignal.timeout(timeoutMs);
+      const signal = AbortSignal.timeout(TIMEOUT_MS);
       const sent = request({ host, port, path, method, headers, ca, signal, agent: this.#agent });
       // After the response has begun, its stream reports errors.
       sent.on('error', () => {}).end(payload);

@@ -1,3 +1,4 @@
+import { quorum } from '@kontiki/raft';
 import { type PodReports, type Release, type Scale, type Seat, sizeOf } from './facts.js';
 
 /** What a member knows without the API server. */
@@ -12,14 +13,14 @@ export interface LeavingFacts extends PeerFacts {
   /** The address of this pod. */
   readonly url: string;
   readonly release: Release;
-  /** Whether an earlier decision since the signal was to stay. */
+  /** Whether an earlier decision since the signal was to stay, for another reason than `quorum`. */
   readonly hasStayed: boolean;
   /** Whether the grace period of the pod nears its end. */
   readonly isOverdue: boolean;
 }
 
 /** `advice.ts` has the words. */
-export type StayReason = 'surplus' | 'shrinking' | 'next address' | 'turns' | 'cannot tell';
+export type StayReason = 'surplus' | 'shrinking' | 'next address' | 'turns' | 'quorum';
 
 export type LeavingStep = Scale | { readonly kind: 'stop' } | { readonly kind: 'stay'; readonly reason: StayReason };
 
@@ -46,12 +47,30 @@ export function decideLeaving({ ordinal, url, release, seats, pods, hasStayed, i
     // The next pod could not take the place of this one.
     if (nextUrl !== url && others.length === 1) return stay('next address');
   }
-  if (!hasStayed) return STOP;
+  const peers = { ordinal, seats, pods };
+  if (!hasStayed) return isNeededForQuorum(peers) ? stay('quorum') : STOP;
   // This pod is wanted, but cannot be kept, and neither can the others that have stayed: they take turns.
-  const mayGo = others.every((seat) => {
-    if (seat.ordinal === undefined) return true;
-    const report = pods.get(seat.ordinal);
-    return report?.state === 'running' && report.hasLeader && !(report.isLeaving && seat.ordinal > ordinal);
-  });
-  return mayGo ? STOP : stay('turns');
+  return others.every((seat) => remainsAvailable(seat, peers)) ? STOP : stay('turns');
+}
+
+/**
+ * Whether stopping now would cost a quorum that waiting can save. Kubernetes updates the highest pod even if a lower one
+ * is down, and evicts a pod while DNS caches still have the old address of another.
+ */
+export function isNeededForQuorum(peers: PeerFacts): boolean {
+  const { ordinal, seats, pods } = peers;
+  const voters = seats.filter(({ isLearner }) => !isLearner);
+  const others = voters.filter((seat) => seat.ordinal !== ordinal);
+  // Of two voters, neither can ever be spared.
+  if (voters.length <= 2 || others.length === voters.length) return false;
+  const running = [...pods.values()].filter((pod) => pod.state === 'running');
+  const isServing = running.length >= quorum(voters.length) && running.some(({ isLeaving }) => !isLeaving);
+  return isServing && others.filter((seat) => remainsAvailable(seat, peers)).length < quorum(voters.length);
+}
+
+/** Of several terminated pods, the highest stops first. */
+function remainsAvailable(seat: Seat, { ordinal, pods }: PeerFacts): boolean {
+  if (seat.ordinal === undefined) return true;
+  const report = pods.get(seat.ordinal);
+  return report?.state === 'running' && report.hasLeader && !(report.isLeaving && seat.ordinal > ordinal);
 }

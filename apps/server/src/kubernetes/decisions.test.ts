@@ -4,7 +4,6 @@ import type { ServerOptions } from '../config/options.js';
 import { adviceOn } from './advice.js';
 import { decideLeading } from './decide-leading.js';
 import { decideLeaving, type LeavingFacts } from './decide-leaving.js';
-import { decideLeavingUnguided } from './decide-leaving-unguided.js';
 import { decideMisaddressed } from './decide-misaddressed.js';
 import { decideWaiting, type WaitingFacts } from './decide-waiting.js';
 import { decideWithoutLeader } from './decide-without-quorum.js';
@@ -238,58 +237,17 @@ describe('a member whose pod is terminated', () => {
     ['stay', 'for an update during a shrink', 0, 'ttt', 1, 'https'],
     ['stay', 'for an update during a shrink that keeps the address', 2, 'rrttt', 3, 'http'],
     ['stop', 'for an update after a shrink', 0, 't', 1, 'https'],
+    ['stay', 'for an update while the first pod is down', 2, 'drt', 3, 'http'],
+    ['stay', 'while it cannot reach the pod that was replaced before', 1, 'rtd', 3, 'http'],
+    ['stay', 'as the lower of two deleted pods', 1, 'rtt', 3, 'http'],
+    ['stop', 'as the higher of two deleted pods', 2, 'rtt', 3, 'http'],
+    ['stop', 'if the others are a quorum although one is down', 4, 'drrrt', 5, 'http'],
+    ['stop', 'if there is no quorum anyway', 4, 'rdddt', 5, 'http'],
+    ['stop', 'if all pods are deleted', 0, 'ttt', 3, 'http'],
     ['stop', 'for an update', 1, 'rt', 2, 'http'],
     ['stay', 'for an address that would take the quorum', 1, 'rt', 2, 'https'],
   ])('decides to %s %s', (kind, _, own, letters, members, nextUrl) => {
     const facts = { ordinal: own, url: 'http', hasStayed: false, isOverdue: false, ...peers(letters) };
     expect(decideLeaving({ ...facts, release: { ...release, members, replicas: members, nextUrl } }).kind).toBe(kind);
-  });
-
-  const unguided = { hasStayed: false, isOverdue: false, isRefused: false, isLeader: false, hasService: true };
-
-  it.each([
-    ['stop', 'as the lowest in a shrink from 3 to 1, to see whether it returns', 1, 'rtt', {}],
-    ['stay', 'as the highest in a shrink from 3 to 1', 2, 'rtt', {}],
-    ['stay', 'in a shrink from 2 to 1', 1, 'rt', {}],
-    ['stop', 'in a rollback of two members', 1, 'rt', { isRefused: true }],
-    ['stop', 'in a restart', 2, 'rrt', {}],
-    ['stay', 'while an update goes on in a shrink from 4 to 3', 3, 'rrrt', { hasStayed: true }],
-    ['stop', 'in a restart of the only member', 0, 't', {}],
-    ['stop', 'in a restart below a pod that remains', 1, 'dtr', {}],
-    ['stop', 'in an uninstallation', 2, 'ttt', { hasService: false }],
-    ['stay', 'while no pod remains', 2, 'dtt', { isOverdue: true }],
-    ['stay', 'if the pods that remain would be no quorum', 3, 'ddrtt', { isOverdue: true }],
-    ['hand over', 'before it leaves', 1, 'rt', { isOverdue: true, isLeader: true }],
-    ['stop', 'if there is no quorum anyway', 4, 'rdddt', {}],
-  ])('decides without the API server to %s %s', (kind, _, own, letters, facts) => {
-    expect(decideLeavingUnguided({ ordinal: own, ...peers(letters), ...unguided, ...facts }).kind).toBe(kind);
-  });
-
-  it('keeps the quorum without the API server, and removes no pod that returns but the last of an even number', () => {
-    const order = fc.infiniteStream(ordinal);
-    fc.assert(
-      fc.property(size, size, fc.nat(PODS), order, (before, wanted, restarted, turns) => {
-        fc.pre(before > 2 && wanted <= before);
-        // Kubernetes ends the surplus pods, and the highest of the others for an update or by hand.
-        const states = ordinalsBelow(before).map((each): string => (each >= wanted - restarted ? 't' : 'r'));
-        let seats = peers(states.join('')).seats;
-        const hasStayed = new Set<number>();
-        for (let turn = 0; turn < 1000; turn++) {
-          const own = turns.next().value;
-          if (states[own] === 'd' && own < wanted) states[own] = 'r';
-          if (states[own] !== 't') continue;
-          const facts = { ordinal: own, seats, hasStayed: hasStayed.has(own), isOverdue: turn > 500 };
-          const step = decideLeavingUnguided({ ...unguided, ...peers(states.join('')), ...facts });
-          hasStayed.add(own);
-          if (step.kind === 'stop') states[own] = 'd';
-          if (step.kind === 'remove') seats = seats.filter((seat) => seat !== step.seat);
-          expect(seats.filter((seat) => states[seat.ordinal!] !== 'd').length).toBeGreaterThan(seats.length / 2);
-        }
-        expect(states).not.toContain('t');
-        const kept = Math.min(wanted, before - 1 + (before % 2));
-        expect(seats.slice(0, kept).map((seat) => seat.ordinal)).toEqual(ordinalsBelow(kept));
-        expect(seats.length).toBeLessThanOrEqual(wanted + 1);
-      }),
-    );
   });
 });

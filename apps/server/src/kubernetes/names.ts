@@ -33,11 +33,6 @@ export class Names {
     return `${this.statefulSet}-cluster`;
   }
 
-  /** The host name of the headless service. */
-  get service(): string {
-    return new URL(this.#ownUrl).hostname.slice(this.pod(this.ordinal).length + 1);
-  }
-
   pod(ordinal: number): string {
     return `${this.statefulSet}-${ordinal}`;
   }

@@ -4,27 +4,22 @@ import { type HttpHandler, type Routes, textResponse } from '@kontiki/daemon/htt
 import type { ServerLogger } from '@kontiki/daemon/log';
 import { MemberRemovedError } from '@kontiki/datadir';
 import { messageOf } from '@kontiki/std';
-import { systemClock, systemResolver } from '@kontiki/std/node';
+import { systemClock } from '@kontiki/std/node';
 import type { ClusteringOptions, ServerOptions } from '../config/options.js';
 import { type StartedServer, startServer } from '../server/server.js';
 import { STAY_REASONS } from './advice.js';
-import { ApiError, NoStatefulSetError } from './api-server.js';
-import { decideLeaving, type PeerFacts, type StayReason } from './decide-leaving.js';
-import { decideLeavingUnguided, type UnguidedFacts } from './decide-leaving-unguided.js';
-import { type PodReport, type Seat, sizeOf } from './facts.js';
+import { ApiError } from './api-server.js';
+import { decideLeaving, isNeededForQuorum, type PeerFacts, type StayReason } from './decide-leaving.js';
+import type { PodReport } from './facts.js';
 import { POD_PATH, podHandler } from './other-pods.js';
-import { changeMember, formerUrlOf, type RunningMember, reconcile } from './reconcile.js';
+import { formerUrlOf, type RunningMember, reconcile } from './reconcile.js';
 import { createObstacleLog, openSurroundings, type Surroundings } from './surroundings.js';
 import { waitForCluster } from './wait-for-cluster.js';
 
 const INTERVAL_MS = 500;
 /** Times since the signal. The chart gives a pod 300 s. */
-const REFUSED_MS = 2000;
-const UNANSWERED_MS = 5000;
 const OVERDUE_MS = 180_000;
 const LAST_MS = 285_000;
-/** So many decisions in a row end a stay without the API server: one response may merely be late. */
-const STOPS = 3;
 /** How long a stop waits for the end of a start. */
 const START_GRACE_MS = 1000;
 
@@ -119,58 +114,32 @@ export class Pod {
     const signalMs = systemClock.monotonic();
     const elapsedMs = (): number => systemClock.monotonic() - signalMs;
     let reason: StayReason | undefined;
-    let stops = 0;
     for (; this.#starting !== undefined && elapsedMs() < LAST_MS; await delay(INTERVAL_MS)) {
+      const hasStayed: boolean = reason !== undefined && reason !== 'quorum';
       try {
-        // The removals that are due must not wait for an API server that has not responded so far.
-        const release = await api.read(reason === 'cannot tell' && elapsedMs() >= OVERDUE_MS ? INTERVAL_MS : undefined);
-        const hasStayed = reason !== undefined;
-        const peers = await this.#peers((seats) => hasStayed || sizeOf(seats) > release.members);
+        const release = await api.read();
         const isOverdue = elapsedMs() >= OVERDUE_MS;
-        const step = decideLeaving({ ...peers, url: names.url(0), release, hasStayed, isOverdue });
+        const step = decideLeaving({ ...(await this.#peers()), url: names.url(0), release, hasStayed, isOverdue });
         if (step.kind === 'stop') return;
         reason = step.kind === 'stay' ? step.reason : 'surplus';
         if (step.kind === 'scale') await api.scale(release, step.replicas);
       } catch (error) {
         logError(messageOf(error));
-        if (error instanceof NoStatefulSetError) return;
-        const isRefused = error instanceof ApiError && [401, 403, 404].includes(error.status ?? 0);
-        const isOverdue = elapsedMs() >= OVERDUE_MS;
-        // What the API server has told still holds. By this time, the pods that end with this one have their signal.
-        const isTold = (reason ?? 'cannot tell') !== 'cannot tell' && !isRefused && !isOverdue;
-        if (isTold || elapsedMs() < (isRefused ? REFUSED_MS : UNANSWERED_MS)) continue;
-        const stays = await this.#stepUnguided({ hasStayed: reason !== undefined, isOverdue, isRefused });
-        stops = stays ? 0 : stops + 1;
-        if (stays) reason = 'cannot tell';
-        else if (reason === undefined || stops === STOPS) return;
+        // The StatefulSet or the pod's account is gone, as after an uninstallation.
+        if (error instanceof ApiError && [401, 403, 404].includes(error.status ?? 0)) return;
+        // A reason that the API server gave earlier still holds.
+        if (!hasStayed && !isNeededForQuorum(await this.#peers())) return;
+        reason ??= 'quorum';
       }
-      logReason(reason && STAY_REASONS[reason]);
+      logReason(STAY_REASONS[reason]);
     }
   }
 
-  /** @returns whether the member stays */
-  async #stepUnguided(known: Pick<UnguidedFacts, 'hasStayed' | 'isOverdue' | 'isRefused'>): Promise<boolean> {
-    const { log, names } = this.#around;
-    const member = this.#member;
-    const [peers, address] = await Promise.all([
-      this.#peers(() => true),
-      systemResolver.address(names.service).catch(() => undefined),
-    ]);
-    const isLeader = member?.consensus.isLeader === true;
-    const step = decideLeavingUnguided({ ...peers, ...known, isLeader, hasService: address !== undefined });
-    const warn = (error: unknown): void => log.warn(messageOf(error));
-    if (step.kind === 'hand over') await member!.members.moveLeader(step.seat.id).catch(warn);
-    if (step.kind === 'remove')
-      await changeMember({ kind: 'remove', seat: step.seat }, this.#around, member!).catch(warn);
-    return step.kind !== 'stop';
-  }
-
-  /** @param isWorthAsking  a pod that is down delays the stop */
-  async #peers(isWorthAsking: (seats: readonly Seat[]) => boolean): Promise<PeerFacts> {
+  async #peers(): Promise<PeerFacts> {
     const { names, others } = this.#around;
     const member = this.#member;
     const seats = others.seatsOf(member?.membership.list() ?? []);
-    const ordinals = isWorthAsking(seats) ? seats.flatMap(({ ordinal }) => ordinal ?? []) : [];
+    const ordinals = seats.flatMap(({ ordinal }) => ordinal ?? []);
     const pods = member ? await others.reports(ordinals, this.#report(member)) : new Map();
     return { ordinal: names.ordinal, seats, pods };
   }

@@ -121,7 +121,7 @@ async function gather(
   return { ...own, release, seats, healthy: new Set(healthy.map(({ id }) => id)), pods, isRebuilding };
 }
 
-export async function changeMember(
+async function changeMember(
   { kind, seat }: Extract<LeadingStep, { seat: Seat }>,
   { log, names }: Surroundings,
   { members, rebuilds }: RunningMember,

@@ -165,6 +165,11 @@ export class Installation {
   /** Deletes pods with their volume claims. Resolves when the next pods are there. */
   async loseVolumes(...ordinals: readonly number[]): Promise<void> {
     const old = ordinals.map((each) => this.pod(each));
+    // A member that is only terminated would run on until the others can do without it.
+    for (const pod of old) {
+      pod.isDown = true;
+      pod.kill();
+    }
     await this.kubectl('delete', ...ordinals.flatMap((each) => [`pvc/data-kontiki-${each}`, `pod/kontiki-${each}`]));
     await until('the pods are replaced', () => ordinals.every((each) => !old.includes(this.pod(each))));
   }

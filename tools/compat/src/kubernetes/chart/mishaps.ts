@@ -67,13 +67,14 @@ export async function shrinkWithMishaps(context: Context, network: PodNetwork): 
     await assert.rejects(release.helm('upgrade', 'members=1'), /let them reach the API server/);
     await record('3');
   });
-  await step('3 to 1 with an update keeps the quorum, and ends without the API server', async () => {
-    await release.moveLeaderTo(2);
-    await release.helm('upgrade', 'members=1,podLabels.updated=once');
-    await release.awaitLog(2, /cannot tell whether it is surplus/);
+  await step('3 to 1 removes no member without the API server, and completes when it is back', async () => {
+    await release.helm('upgrade', 'members=1');
+    await release.awaitLog(1, /would lose its quorum/);
     await assert.rejects(release.helm('upgrade', `members=1,${PLAIN}`), /when the other pods are gone/);
+    assert.equal((await release.kontikictl(0, 'member', 'list')).trim().split('\n').length, 3);
+    // As at the end of its grace period.
+    release.pod(1).kill();
     await release.awaitPods(1);
-    await release.verifyWrites(1);
     blockApiServer(false);
     return release.verify(1);
   });

@@ -101,7 +101,8 @@ export async function upgradeEarlierChart(context: Context, how: 'helm' | 'apply
     await step('a lost volume', () => release.loseVolumes(0).then(() => release.verify(3)));
     await step('3 to 1', () => upgrade(1));
     await step('1 to 5', () => upgrade(5));
-    await step('a rollback to three members', async () => {
+    await step('5 to 3, and then a rollback', async () => {
+      await upgrade(3);
       await release.rollback(1);
       await verifyEarlier(3);
       await release.awaitPods(3);
@@ -116,12 +117,6 @@ export async function upgradeEarlierChart(context: Context, how: 'helm' | 'apply
       return verifyEarlier(1);
     });
     await step('1 to 3', () => upgrade(1).then(() => upgrade(3)));
-    await step('the earlier manifests, and 3 to 1 with them', async () => {
-      await release.apply(`members=1,image.tag=${EARLIER_TAG}`, earlier);
-      await verifyEarlier(1);
-      await release.awaitPods(1);
-      return release.verifyWrites(1);
-    });
   }
   assert.equal(release.countBootstraps(), 0);
   await release.stopWriting();
