@@ -1,3 +1,4 @@
+import { statSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { Level } from 'level';
 import { afterEach, beforeEach, expect, expectTypeOf, it, vi } from 'vitest';
@@ -6,6 +7,10 @@ import { type LevelStore, startRaftLevel } from '../../src/level/index.js';
 import { STEADY, TestCluster } from '../node/test-cluster.js';
 
 const require = createRequire(import.meta.url);
+// Node's loader follows no symbolic links while the last `stat` of the process, as in an earlier test, was of a socket.
+statSync('.');
+const { EntryStream } = require('level-read-stream');
+const { KeyStream } = require('level-web-stream');
 
 let cluster: TestCluster;
 beforeEach(async () => {
@@ -80,9 +85,9 @@ it('runs level-read-stream and level-web-stream', async () => {
   const [one, two, three] = [create(1), create(2), create(3)];
   const entries = Array.from({ length: 2500 }, (_, value) => ({ key: `k${1000 + value}`, value }));
   await one.batch(entries.map((entry) => ({ type: 'put', ...entry })));
-  expect(await new (require('level-read-stream').EntryStream)(two).toArray()).toEqual(entries);
+  expect(await new EntryStream(two).toArray()).toEqual(entries);
   const keys: unknown[] = [];
-  for await (const key of new (require('level-web-stream').KeyStream)(three, { reverse: true })) keys.unshift(key);
+  for await (const key of new KeyStream(three, { reverse: true })) keys.unshift(key);
   expect(keys).toEqual(entries.map(({ key }) => key));
 });
 

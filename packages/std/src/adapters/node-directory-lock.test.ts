@@ -1,10 +1,10 @@
 import { type StatsFs, writeFileSync } from 'node:fs';
 import fs from 'node:fs/promises';
-import { syncBuiltinESMExports } from 'node:module';
+import { createRequire, syncBuiltinESMExports } from 'node:module';
 import { Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { lockDirectory } from './node-directory-lock.js';
 
 const FUSE = 0x65735546;
@@ -44,4 +44,15 @@ describe.skipIf(process.platform !== 'linux')('a socket that fails with EIO', ()
     failSockets(EXT4);
     await expect(lockDirectory(directory)).rejects.toThrow('listen EIO');
   });
+});
+
+it.skipIf(process.platform === 'win32')('modules behind symbolic links still resolve after a lock', async () => {
+  const directory = await fs.realpath(await fs.mkdtemp(join(tmpdir(), 'kontiki-lock-')));
+  onTestFinished(() => fs.rm(directory, { recursive: true }));
+  await fs.writeFile(join(directory, 'real.js'), '');
+  await fs.symlink('real.js', join(directory, 'link.js'));
+  const { resolve } = createRequire(join(directory, 'main.js'));
+  const real = resolve('./real.js');
+  await (await lockDirectory(directory)).release();
+  expect(resolve('./link.js')).toBe(real);
 });

@@ -241,13 +241,20 @@ function createPort(
     ownName,
     names: () => fs.readdir(directory),
     link: (name) => link(join(directory, ownName), join(directory, name)),
-    remove: (name) => fs.rm(join(directory, name), { force: true }),
+    remove: (name) => removeSocket(join(directory, name)),
     async answers(name) {
       const owner = await readLockOwner(pathOf(name));
       if (owner !== undefined) onOwner(owner);
       return owner !== undefined;
     },
   };
+}
+
+/** Avoids `rm`: after its `lstat` of a socket, Node's module loader stops following symbolic links, such as pnpm's. */
+async function removeSocket(path: string): Promise<void> {
+  await fs.unlink(path).catch((error: NodeJS.ErrnoException) => {
+    if (error.code !== 'ENOENT') throw error;
+  });
 }
 
 /** Random, so that one of several claimants gets ahead. */
