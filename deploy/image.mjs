@@ -5,8 +5,17 @@
 //
 // TARGET/system is the root directory: Node.js with the libraries that it loads, the programs with the packages that they import,
 // and the files that the C library reads. TARGET/data is the empty data directory, which has another owner.
-import { execFileSync } from 'node:child_process';
-import { chmodSync, cpSync, mkdirSync, readFileSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
+import { execFileSync, spawnSync } from 'node:child_process';
+import {
+  chmodSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  realpathSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { createRequire } from 'node:module';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -18,11 +27,14 @@ const system = join(target, 'system');
 const programs = join(system, 'usr/local/lib/kontiki');
 mkdirSync(join(target, 'data'), { recursive: true });
 
+/** The programs and libraries that were copied from this system. */
+const systemFiles = new Set();
 addProgram(process.execPath, '/usr/local/bin/node');
 // The first line of each program names it.
 addProgram('/usr/bin/env', '/usr/bin/env');
 // Without it, the lock of a data directory is a socket, on which some tools that copy files fail.
 addProgram('/usr/bin/flock', '/usr/bin/flock');
+addLicenses();
 
 /** The versions of the packages that were copied. */
 const versions = new Map();
@@ -63,7 +75,24 @@ function addProgram(file, path) {
   for (const [from, to] of [[file, path], ...libraries.map((library) => [library, library])]) {
     mkdirSync(join(system, dirname(to)), { recursive: true });
     cpSync(realpathSync(from), join(system, to));
+    systemFiles.add(from).add(realpathSync(from));
   }
+}
+
+/** Copies the licences of Node.js and of Debian's files. The folder of each npm package already contains its own. */
+function addLicenses() {
+  const copy = (from, to = from) =>
+    cpSync(realpathSync(from), join(system, to), { recursive: true, verbatimSymlinks: true });
+  const node = join(process.execPath, '../../LICENSE');
+  if (existsSync(node)) copy(node, '/usr/share/doc/nodejs/copyright');
+  // Its status is 1, because it knows a file by only one of its paths.
+  const { stdout, error } = spawnSync('dpkg-query', ['--search', ...systemFiles], { encoding: 'utf8' });
+  if (error !== undefined) return console.warn('without dpkg-query, the image lacks the licences of its libraries');
+  const packages = new Set(stdout.match(/^[a-z0-9.+-]+(?=:)/gm));
+  for (const name of packages) copy(`/usr/share/doc/${name}/copyright`);
+  copy('/usr/share/common-licenses');
+  // The versions identify the source code in Debian's archive.
+  add('/usr/share/doc/packages.txt', execFileSync('dpkg-query', ['--show', ...packages]));
 }
 
 /**

@@ -3,6 +3,36 @@ rule_files: [rules.yml]
 evaluation_interval: 1m
 
 tests:
+  - name: all targets vanish for longer than a restart takes
+    interval: 1m
+    input_series:
+      - { series: 'up{job="kontiki", cluster="bad", instance="b1"}', values: 1+0x5 stale }
+      - { series: 'up{job="kontiki", cluster="good", instance="g1"}', values: 1+0x14 stale 1+0x10 }
+    promql_expr_test:
+      - expr: count by (alertname, cluster) (ALERTS{alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - { labels: '{alertname="KontikiClusterAbsent", cluster="bad"}', value: 1 }
+  - name: a target vanishes although its member was not removed
+    interval: 1m
+    input_series:
+      - { series: 'up{job="kontiki", cluster="bad", instance="b1"}', values: 1+0x30 }
+      - { series: 'up{job="kontiki", cluster="bad", instance="b2"}', values: 1+0x5 stale }
+      - series: 'etcd_network_known_peers{job="kontiki", cluster="bad", instance="b1", Remote="1"}'
+        values: 1+0x30
+      - series: 'etcd_network_known_peers{job="kontiki", cluster="bad", instance="b1", Remote="2"}'
+        values: 1+0x30
+      - { series: 'up{job="kontiki", cluster="good", instance="g1"}', values: 1+0x30 }
+      - { series: 'up{job="kontiki", cluster="good", instance="g2"}', values: 1+0x5 stale }
+      - series: 'etcd_network_known_peers{job="kontiki", cluster="good", instance="g1", Remote="1"}'
+        values: 1+0x30
+      - series: 'etcd_network_known_peers{job="kontiki", cluster="good", instance="g1", Remote="2"}'
+        values: 1+0x5 0+0x25
+    promql_expr_test:
+      - expr: count by (alertname, cluster) (ALERTS{alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - { labels: '{alertname="KontikiMemberAbsent", cluster="bad"}', value: 1 }
   - name: half of the members is no majority
     interval: 1m
     input_series:

@@ -22,9 +22,34 @@ groups:
         expr: |
           max by (cluster) (etcd_server_proposals_committed_total{job="kontiki"})
             - on (cluster) group_right () etcd_server_proposals_applied_total{job="kontiki"}
+      # Service discovery drops a pod that is Pending or deleted, so `up` ends instead of becoming 0. A cluster that has
+      # lost all its targets has the value 0 for a day.
+      - record: cluster:kontiki_targets:count
+        expr: |
+          count by (cluster) (up{job="kontiki"})
+            or 0 * group by (cluster) (present_over_time(up{job="kontiki"}[1d]))
 
   - name: kontiki-alerts
     rules:
+      - alert: KontikiClusterAbsent
+        expr: cluster:kontiki_targets:count == 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: Prometheus finds no member of cluster {{ $labels.cluster }}
+          description: All pods are Pending or deleted. If the cluster was removed on purpose, silence this alert for a day.
+          guide: docs/guides/deploy.md#missing-pods
+      - alert: KontikiMemberAbsent
+        # A member counts itself among its known peers.
+        expr: |
+          min by (cluster) (sum by (cluster, instance) (etcd_network_known_peers{job="kontiki"}))
+            - count by (cluster) (up{job="kontiki"}) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: Prometheus does not find {{ $value }} of the members of cluster {{ $labels.cluster }}
+          description: Their pods are Pending or deleted, or they are missing from the list of targets.
+          guide: docs/guides/deploy.md#missing-pods
       - alert: KontikiNoQuorum
         expr: sum by (cluster) (up{job="kontiki"}) <= count by (cluster) (up{job="kontiki"}) / 2
         for: 1m
@@ -64,7 +89,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: Member {{ $labels.instance }} has no connection to another member
-          description: All members run. Look for blocked ports and expired certificates; the log of the member has the reason.
+          description: All members that Prometheus finds run. Look for blocked ports and expired certificates; the log of the member has the reason.
           guide: docs/guides/monitoring.md#no-leader-no-connection
       - alert: KontikiMemberBehind
         expr: instance:kontiki_unapplied_entries:max > 5000

@@ -27,8 +27,35 @@ jobs:
           name: packages
           path: dist/packages/*.tgz
           if-no-files-found: error
+  # Pushes nothing: the image and the chart are artifacts of the run.
+  image-and-chart:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with: { persist-credentials: false }
+      - name: Package the chart
+        run: |
+          helm lint --strict deploy/helm/kontiki
+          helm package deploy/helm/kontiki --destination dist/deploy
+          helm show chart dist/deploy/*.tgz | grep -Fx "appVersion: ${GITHUB_REF_NAME#v}"
+      - name: Build the image, and write a key with it
+        run: |
+          version=${GITHUB_REF_NAME#v}
+          docker build --tag "kontiki:$version" .
+          docker run --detach --name member --network none "kontiki:$version"
+          docker exec member kontikictl --dial-timeout=1m --command-timeout=1m put greeting hello
+          docker rm --force member
+          docker save --output "dist/deploy/kontiki-image-$version.tar" "kontiki:$version"
+      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        with:
+          name: image-and-chart
+          path: dist/deploy
+          if-no-files-found: error
   publish:
-    needs: [test, pack]
+    needs: [test, pack, image-and-chart]
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     environment: release

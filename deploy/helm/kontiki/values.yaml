@@ -2,6 +2,10 @@
 # The cluster follows a change by any step, one member at a time.
 members: 3
 
+# How long an update waits after a pod is ready before it replaces the next one. It must exceed the time for which DNS
+# caches keep the old address of a pod: 30 seconds with the usual settings of CoreDNS.
+minReadySeconds: 35
+
 image:
   # The image that the Dockerfile of the repository builds, in your registry.
   repository: kontiki
@@ -76,9 +80,17 @@ restore:
   claim: ""
   # A secret whose key `identity` has the secret key of age. It may be deleted after the restore.
   identitySecret: ""
-  # A secret whose keys become variables, as backup.s3.credentialsSecret.
+  # As in backup.s3. The members perform the restore, so their pods get these secrets and this service account.
+  s3:
+    endpoint: ""
+    credentialsSecret: ""
+    profileSecret: ""
+    caSecret: ""
+    serviceAccount: ""
+    metadataService: false
+  # Another name for s3.credentialsSecret.
   credentialsSecret: ""
-  # Flags of `kontikictl backup restore` or `snapshot restore` without the dashes, such as at (default: latest) or s3-endpoint.
+  # Flags of `kontikictl backup restore` or `snapshot restore` without the dashes, such as at (default: latest).
   flags: {}
 
 tls:
@@ -113,10 +125,21 @@ service:
   type: ClusterIP
   annotations: {}
 
+networkPolicy:
+  # Restricts connections to the members. Only members can then reach the peer port.
+  enabled: false
+  # Who may reach the client port besides the members and the backup, as in `from` of a NetworkPolicy. Default: everyone.
+  clients: []
+  # Who may reach the metrics port. Default: everyone.
+  metrics: []
+
 resources:
   requests:
     cpu: 250m
     memory: 256Mi
+
+# Omits runAsUser, runAsGroup and fsGroup from all pods, so that OpenShift can assign them.
+openshift: false
 
 podSecurityContext:
   runAsNonRoot: true

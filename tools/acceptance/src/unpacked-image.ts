@@ -103,6 +103,11 @@ export class UnpackedImage {
     renameSync(`${file}.new`, file);
   }
 
+  /** Sets `/etc/resolv.conf` for the containers that start afterwards. */
+  setResolvConf(text: string): void {
+    writeFileSync(join(this.#root, 'etc', 'resolv.conf'), text);
+  }
+
   /** Runs a command in a container of its own. */
   run(
     command: readonly string[],

@@ -7,6 +7,10 @@ const GO_BACK =
   'Go back to the earlier values of clusterDomain and TLS between members, with `helm rollback RELEASE REVISION` or the ' +
   'earlier manifests. To change them, set `members` to 1 first, and wait until the other pods are gone';
 
+export const UNUSED_RESTORE: string =
+  'the value `restore` of the chart is set, but this volume has data, so nothing is restored. If that is the data you ' +
+  'want, remove the value. Otherwise see "Recovery" in docs/guides/deploy.md';
+
 /** Why a member runs although its pod is terminated. */
 export const STAY_REASONS: Readonly<Record<StayReason, string>> = {
   surplus: 'this pod is surplus; its member runs until the leader has removed it',

@@ -7,7 +7,7 @@ import { messageOf } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
 import type { ClusteringOptions, ServerOptions } from '../config/options.js';
 import { type StartedServer, startServer } from '../server/server.js';
-import { STAY_REASONS } from './advice.js';
+import { STAY_REASONS, UNUSED_RESTORE } from './advice.js';
 import { ApiError } from './api-server.js';
 import { decideLeaving, isNeededForQuorum, type PeerFacts, type StayReason } from './decide-leaving.js';
 import type { PodReport } from './facts.js';
@@ -45,8 +45,10 @@ export class Pod {
     const { volume, log } = this.#around;
     const { signal } = this.#stopping;
     try {
+      const hasMember = await volume.hasMember();
+      if (hasMember) void this.#warnOfUnusedRestore();
       // A member with data starts whether or not the API server responds.
-      for (let next = (await volume.hasMember()) ? {} : undefined; ; ) {
+      for (let next = hasMember ? {} : undefined; ; ) {
         try {
           await this.#runMember(next ?? (await waitForCluster(this.#around, signal)));
           log.warn('no quorum can return: this member goes on alone, and the other pods join it anew');
@@ -70,6 +72,12 @@ export class Pod {
     const starting = this.#starting?.catch(() => undefined);
     this.#stopping.abort();
     await (await Promise.race([starting, delay(START_GRACE_MS)]))?.stop();
+  }
+
+  async #warnOfUnusedRestore(): Promise<void> {
+    // The leader reports an API server that fails.
+    const release = await this.#around.api.read().catch(() => undefined);
+    if (release?.restore !== undefined) this.#around.log.warn(UNUSED_RESTORE);
   }
 
   /** Resolves when the member has stopped in order to recover. */

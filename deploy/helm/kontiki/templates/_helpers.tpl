@@ -5,7 +5,7 @@
 {{- else if contains .Chart.Name .Release.Name -}}
 {{- .Release.Name | trunc 43 | trimSuffix "-" -}}
 {{- else -}}
-{{- printf "%s-%s" .Release.Name .Chart.Name | trunc 43 | trimSuffix "-" -}}
+{{- printf "%s-%s" .Release.Name (lower .Chart.Name) | trunc 43 | trimSuffix "-" -}}
 {{- end -}}
 {{- end -}}
 
@@ -54,6 +54,13 @@ serviceAccountName: {{ quote . }}
 serviceAccount: {{ quote . }}
 {{- end -}}
 
+{{/* The security context of every pod. OpenShift assigns the ids itself, and rejects others. */}}
+{{- define "kontiki.podSecurity" -}}
+{{- $context := .Values.podSecurityContext | default dict -}}
+{{- if .Values.openshift }}{{ $context = omit $context "runAsUser" "runAsGroup" "fsGroup" }}{{ end -}}
+{{- toYaml $context -}}
+{{- end -}}
+
 {{/* The rights of every container. */}}
 {{- define "kontiki.containerSecurity" -}}
 allowPrivilegeEscalation: false
@@ -100,7 +107,7 @@ restartPolicy: Never
 {{- define "kontiki.clientPod" -}}
 automountServiceAccountToken: false
 enableServiceLinks: false
-securityContext: {{- toYaml .Values.podSecurityContext | nindent 2 }}
+securityContext: {{- include "kontiki.podSecurity" . | nindent 2 }}
 {{- with .Values.image.pullSecrets }}
 imagePullSecrets: {{- toYaml . | nindent 2 }}
 {{- end }}
@@ -132,5 +139,19 @@ tolerations: {{- toYaml . | nindent 2 }}
 - name: ETCDCTL_KEY
   value: /etc/kontiki/client/tls.key
 {{- end }}
+{{- end }}
+{{- end -}}
+
+{{/* Variables that name the mounted secrets of backup.s3 or restore.s3. */}}
+{{- define "kontiki.s3Environment" -}}
+{{- if .profileSecret }}
+- name: AWS_SHARED_CREDENTIALS_FILE
+  value: /etc/kontiki/s3-profile/credentials
+- name: AWS_CONFIG_FILE
+  value: /etc/kontiki/s3-profile/config
+{{- end }}
+{{- if .caSecret }}
+- name: AWS_CA_BUNDLE
+  value: /etc/kontiki/s3-ca/ca.crt
 {{- end }}
 {{- end -}}

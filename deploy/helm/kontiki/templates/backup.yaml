@@ -83,6 +83,8 @@ spec:
     spec:
       backoffLimit: 2
       template:
+        metadata:
+          labels: {{- include "kontiki.backupSelector" . | nindent 12 }}
         spec:
           restartPolicy: Never
           {{- include "kontiki.backupPod" . | nindent 10 }}
@@ -207,16 +209,7 @@ volumes:
   valueFrom: { secretKeyRef: { name: {{ .Values.auth.rootPasswordSecret }}, key: password } }
 {{- end }}
 {{- include "kontiki.clientEnvironment" . }}
-{{- if .Values.backup.s3.profileSecret }}
-- name: AWS_SHARED_CREDENTIALS_FILE
-  value: /etc/kontiki/s3-profile/credentials
-- name: AWS_CONFIG_FILE
-  value: /etc/kontiki/s3-profile/config
-{{- end }}
-{{- if .Values.backup.s3.caSecret }}
-- name: AWS_CA_BUNDLE
-  value: /etc/kontiki/s3-ca/ca.crt
-{{- end }}
+{{- include "kontiki.s3Environment" .Values.backup.s3 }}
 {{- with .Values.backup.env }}
 {{ toYaml . }}
 {{- end }}

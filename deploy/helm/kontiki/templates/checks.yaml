@@ -1,4 +1,8 @@
 {{- /* Refuses what cannot work, before Helm changes anything. It renders no object. */}}
+{{- if eq (toString .Values.enabled) "false" }}
+{{- fail (printf "enabled=false takes effect only in a parent chart whose dependency has `condition: %s.enabled`" .Chart.Name) }}
+{{- end }}
+
 {{- if and .Values.tls.client.verifyClients (not (include "kontiki.clientSecret" .)) }}
 {{- fail "tls.client.verifyClients needs tls.client.secret or tls.generate: without TLS, clients have no certificates and all would be let in" }}
 {{- end }}
@@ -11,8 +15,25 @@
 {{- if and .backup .snapshot }}
 {{- fail "restore.backup and restore.snapshot are two sources for the first data: set one of them" }}
 {{- end }}
-{{- if and (not (or .backup .snapshot)) (or .claim .identitySecret .credentialsSecret .flags) }}
+{{- if and (not (or .backup .snapshot)) (or .claim .identitySecret .credentialsSecret .flags (.s3 | default dict | values | compact)) }}
 {{- fail "the values of restore need restore.backup or restore.snapshot: without a source the cluster would begin empty" }}
+{{- end }}
+{{- if and .credentialsSecret (.s3).credentialsSecret }}
+{{- fail "restore.credentialsSecret and restore.s3.credentialsSecret are the same setting: set one of them" }}
+{{- end }}
+{{- if and (or .backup .snapshot) $.Release.IsInstall $.Values.persistence.enabled }}
+{{- $kept := list }}
+{{- range $i := until 7 }}
+{{- $name := printf "data-%s-%d" (include "kontiki.name" $) $i }}
+{{- $claim := lookup "v1" "PersistentVolumeClaim" $.Release.Namespace $name }}
+{{- /* A StatefulSet has created a claim with this label. One that was provisioned by hand may be empty. */}}
+{{- if and (dig "metadata" "labels" "app.kubernetes.io/instance" "" $claim) (dig "spec" "volumeName" "" $claim) }}
+{{- $kept = append $kept $name }}
+{{- end }}
+{{- end }}
+{{- with $kept }}
+{{- fail (printf "restore never replaces data, and volumes of an earlier release still exist. To use their data, remove the value restore. To restore, install under another name, or discard their data: kubectl --namespace %s delete pvc %s" $.Release.Namespace (join " " .)) }}
+{{- end }}
 {{- end }}
 {{- end }}
 

@@ -42,3 +42,6 @@ metadata:
 roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $name }}-member }
 subjects:
   - { kind: ServiceAccount, name: {{ $name }}-member, namespace: {{ .Release.Namespace | quote }} }
+  {{- with ((.Values.restore).s3).serviceAccount }}
+  - { kind: ServiceAccount, name: {{ quote . }}, namespace: {{ $.Release.Namespace | quote }} }
+  {{- end }}

@@ -27,7 +27,21 @@ metadata:
   name: {{ include "kontiki.name" $ }}
   labels: {{- include "kontiki.labels" $ | nindent 4 }}
     {{- with .labels }}{{ toYaml . | nindent 4 }}{{ end }}
-spec: {{- $.Files.Get "files/rules.yml" | nindent 2 }}
+spec: {{- $.Files.Get "files/rules.yml" | trim | nindent 2 }}
+    {{- if .serviceMonitor }}
+    {{- $cluster := printf "%s/%s" $.Release.Namespace (include "kontiki.name" $) }}
+    - name: kontiki-release
+      rules:
+        # The general rule knows only clusters that had a target within the last day.
+        - alert: KontikiClusterAbsent
+          expr: absent_over_time(up{job="kontiki", cluster={{ quote $cluster }}}[1d])
+          for: 10m
+          labels: { severity: critical }
+          annotations:
+            summary: Prometheus finds no member of cluster {{ $cluster }}
+            description: All pods are Pending or deleted, or Prometheus does not select the ServiceMonitor.
+            guide: docs/guides/deploy.md#missing-pods
+    {{- end }}
 ---
 {{- end }}
 {{- if and .serviceMonitor $.Values.backup.enabled }}
@@ -74,6 +88,14 @@ spec:
           annotations:
             summary: The backup of {{ $.Release.Namespace }}/{{ include "kontiki.name" $ }} is not written
             description: The log of the last job has the reason.
+            guide: docs/guides/back-up-and-restore.md#know-when-it-stops
+        - alert: KontikiBackupJobAbsent
+          expr: absent(kube_cronjob_created{{ $job }})
+          for: 30m
+          labels: { severity: warning }
+          annotations:
+            summary: The backup job of {{ $.Release.Namespace }}/{{ include "kontiki.name" $ }} has no metrics
+            description: The CronJob was deleted, or Prometheus does not scrape kube-state-metrics.
             guide: docs/guides/back-up-and-restore.md#know-when-it-stops
 {{- end }}
 ---

@@ -1,3 +1,4 @@
+{{- $s3 := (.Values.restore).s3 | default dict -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -14,6 +15,8 @@ spec:
   serviceName: {{ include "kontiki.name" . }}-headless
   # All pods must run before a cluster is bootstrapped, or has a quorum. Updates still wait for each pod.
   podManagementPolicy: Parallel
+  {{- /* The value is missing after `helm upgrade --reuse-values` from an earlier chart. */}}
+  minReadySeconds: {{ kindIs "invalid" .Values.minReadySeconds | ternary 35 .Values.minReadySeconds }}
   updateStrategy:
     # OnDelete is for tools that apply the manifests themselves: the chart cannot refuse their upgrades.
     {{- if include "kontiki.isDisposable" . }}
@@ -34,13 +37,13 @@ spec:
       annotations: {{- toYaml . | nindent 8 }}
       {{- end }}
     spec:
-      {{- include "kontiki.account" (printf "%s-member" (include "kontiki.name" .)) | nindent 6 }}
+      {{- include "kontiki.account" ($s3.serviceAccount | default (printf "%s-member" (include "kontiki.name" .))) | nindent 6 }}
       automountServiceAccountToken: false
       # Kubernetes would set variables such as KONTIKI_PORT, which the server would take for its flags.
       enableServiceLinks: false
-      # While the cluster shrinks, members run until the surplus ones are removed. Otherwise they stop at once.
+      # A member runs on while the cluster shrinks or the quorum needs it. Otherwise it stops at once.
       terminationGracePeriodSeconds: 300
-      securityContext: {{- toYaml .Values.podSecurityContext | nindent 8 }}
+      securityContext: {{- include "kontiki.podSecurity" . | nindent 8 }}
       {{- with .Values.image.pullSecrets }}
       imagePullSecrets: {{- toYaml . | nindent 8 }}
       {{- end }}
@@ -115,8 +118,9 @@ spec:
             - name: ETCDCTL_ENDPOINTS
               value: {{ include "kontiki.memberUrl" . }}
             {{- include "kontiki.clientEnvironment" . | nindent 12 }}
+            {{- include "kontiki.s3Environment" $s3 | nindent 12 }}
             {{- with .Values.env }}{{ toYaml . | nindent 12 }}{{ end }}
-          {{- with (.Values.restore).credentialsSecret }}
+          {{- with $s3.credentialsSecret | default (.Values.restore).credentialsSecret }}
           envFrom:
             - secretRef: { name: {{ . }}, optional: true }
           {{- end }}
@@ -152,6 +156,12 @@ spec:
             {{- if (.Values.restore).identitySecret }}
             - { name: restore-identity, mountPath: /etc/kontiki/restore, readOnly: true }
             {{- end }}
+            {{- if $s3.profileSecret }}
+            - { name: restore-s3-profile, mountPath: /etc/kontiki/s3-profile, readOnly: true }
+            {{- end }}
+            {{- if $s3.caSecret }}
+            - { name: restore-s3-ca, mountPath: /etc/kontiki/s3-ca, readOnly: true }
+            {{- end }}
             {{- if include "kontiki.clientSecret" . }}
             {{- include "kontiki.clientTlsMount" . | nindent 12 }}
             {{- end }}
@@ -174,6 +184,14 @@ spec:
         {{- end }}
         {{- with (.Values.restore).identitySecret }}
         - name: restore-identity
+          secret: { secretName: {{ . }}, defaultMode: 0440, optional: true }
+        {{- end }}
+        {{- with $s3.profileSecret }}
+        - name: restore-s3-profile
+          secret: { secretName: {{ . }}, defaultMode: 0440, optional: true }
+        {{- end }}
+        {{- with $s3.caSecret }}
+        - name: restore-s3-ca
           secret: { secretName: {{ . }}, defaultMode: 0440, optional: true }
         {{- end }}
         {{- if include "kontiki.clientSecret" . }}
@@ -218,6 +236,8 @@ spec:
 {{- $flags = dict "bump-revision" 1000000000 "mark-compacted" true }}
 {{- end }}
 {{- if .identitySecret }}{{ $flags = set $flags "identity-file" "/etc/kontiki/restore/identity" }}{{ end }}
+{{- with (.s3).endpoint }}{{ $flags = set $flags "s3-endpoint" . }}{{ end }}
+{{- if (.s3).metadataService }}{{ $flags = set $flags "s3-metadata-service" true }}{{ end }}
 {{- range $name, $value := .flags }}{{ $flags = set $flags $name $value }}{{ end }}
 {{- concat $args (include "kontiki.flags" $flags | fromYamlArray) | toJson }}
 {{- end }}

@@ -117,7 +117,7 @@ describe.skipIf(!canCheckManifests && !hasHelm)('the chart', () => {
         nodeSelector: EVERYTHING.nodeSelector,
       });
     }
-    expect(find(objects, 'PrometheusRule').spec.groups).toHaveLength(2);
+    expect(find(objects, 'PrometheusRule').spec.groups).toHaveLength(3);
   });
 
   it.each([{ enabled: true }, { schedule: '0 * * * *' }])(

@@ -1,6 +1,6 @@
 /** The container image, from the commands of the Dockerfile. */
 
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { freePorts, repositoryRoot } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -45,6 +45,12 @@ describe.skipIf(!isSupported)('the image', () => {
       UnpackedImage.signal(container, 'SIGTERM');
       expect(await exited).toBe(0);
     }
+  });
+
+  it.skipIf(!existsSync('/etc/debian_version'))('has the licences of its programs and libraries', () => {
+    const files = ['nodejs', 'libc6', 'libstdc++6', 'util-linux'].map((name) => `doc/${name}/copyright`);
+    const script = [...files, 'common-licenses/GPL'].map((file) => `fs.readFileSync('/usr/share/${file}');`).join('');
+    expect(image.run(['node', '--eval', script])).toEqual({ status: 0, output: '' });
   });
 
   it('has all that the packages import which the programs load only for some commands', () => {

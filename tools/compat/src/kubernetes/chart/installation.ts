@@ -133,12 +133,15 @@ export class Installation {
   async verify(members: number): Promise<string> {
     await this.settle(members);
     const figures = await this.#writer!.verify(members);
-    const list = await this.kontikictl(0, 'member', 'list');
+    const list = await until('the first member responds', () => this.kontikictl(0, 'member', 'list'));
     assert.deepEqual(
       [...list.matchAll(/^\w+, (\w+), ([\w-]*), .*, (\w+)$/gm)].map((row) => row.slice(1).join()).sort(),
       Array.from({ length: members }, (_, i) => `started,kontiki-${i},false`),
     );
-    const status = await this.kontikictl(0, 'endpoint', 'status', '--cluster', '--write-out=json');
+    // DNS may still have the old address of a pod.
+    const status = await until('all members respond', () =>
+      this.kontikictl(0, 'endpoint', 'status', '--cluster', '--write-out=json'),
+    );
     const ids = [...status.matchAll(/"cluster_id":(\d+)/g)].map(([, id]) => id);
     this.#clusterId ??= ids[0];
     assert.deepEqual(ids, Array(members).fill(this.#clusterId));

@@ -3,6 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { UnpackedImage } from '@kontiki-tools/acceptance/image';
 import type { ApiClient } from '../control-plane/api-client.js';
 import type { ControlPlane } from '../control-plane/control-plane.js';
+import type { ClusterDns } from './cluster-dns.js';
 import { CORE, type EndpointSlice, NAMESPACE, type Pod } from './objects.js';
 import type { PodNetwork } from './pod-network.js';
 import { PodWorker } from './pod-worker.js';
@@ -15,7 +16,7 @@ export const EARLIER_TAG = 'earlier';
 const EARLIER_CHECKOUT = process.env['KONTIKI_EARLIER_RELEASE'];
 
 /**
- * Stands in for the kubelet and the DNS of a node without a container engine. It runs the pods of one namespace in the
+ * Stands in for the kubelet of a node without a container engine. It runs the pods of one namespace in the
  * image of the Dockerfile, whatever image they name. The name of a service has the addresses of its ready pods.
  */
 export class Kubelet {
@@ -23,6 +24,7 @@ export class Kubelet {
   readonly failed: Promise<void>;
   readonly #api: ApiClient;
   readonly #network: PodNetwork;
+  readonly #dns: ClusterDns;
   readonly #directory: string;
   readonly #image = new UnpackedImage();
   readonly #earlierImage = EARLIER_CHECKOUT === undefined ? this.#image : new UnpackedImage(EARLIER_CHECKOUT);
@@ -31,15 +33,21 @@ export class Kubelet {
   #addresses: ReadonlyMap<string, readonly string[]> = new Map();
   #isStopped = false;
 
-  private constructor(api: ApiClient, network: PodNetwork, directory: string) {
+  private constructor(api: ApiClient, network: PodNetwork, dns: ClusterDns, directory: string) {
     this.#api = api;
     this.#network = network;
     this.#directory = directory;
+    this.#dns = dns;
+    for (const image of [this.#image, this.#earlierImage]) {
+      // A kubelet gives pods the address of the API server, so they reach it without DNS.
+      image.setHosts(`127.0.0.1 localhost\n${network.nodeAddress} kubernetes.default.svc\n`);
+      image.setResolvConf(dns.resolvConf);
+    }
     this.failed = new Promise((_, reject) => this.#run(reject).catch(reject));
   }
 
   /** Creates the node, and volumes that are bound when a pod needs one, as those of most storage classes are. */
-  static async start(plane: ControlPlane, network: PodNetwork, directory: string): Promise<Kubelet> {
+  static async start(plane: ControlPlane, network: PodNetwork, dns: ClusterDns, directory: string): Promise<Kubelet> {
     const capacity = { cpu: '16', memory: '64Gi', pods: '100' };
     await plane.create(
       { apiVersion: 'v1', kind: 'Node', metadata: { name: 'node' }, status: { capacity, allocatable: capacity } },
@@ -62,7 +70,7 @@ export class Kubelet {
         },
       })),
     );
-    return new Kubelet(plane.api, network, directory);
+    return new Kubelet(plane.api, network, dns, directory);
   }
 
   /** Of all pods so far, the oldest first. */
@@ -119,8 +127,6 @@ export class Kubelet {
       }
     }
     this.#addresses = byName;
-    const lines = [...byName].flatMap(([name, all]) => all.map((each) => `${each} ${name}.cluster.local ${name}\n`));
-    lines.push(`${this.#network.nodeAddress} kubernetes.default.svc\n`);
-    if (!this.#isStopped) for (const image of [this.#image, this.#earlierImage]) image.setHosts(lines.join(''));
+    this.#dns.publish(byName);
   }
 }

@@ -53,12 +53,7 @@ export async function resize(context: Context): Promise<void> {
 /** Upgrades an installation of the earlier chart, with Helm or by rendered manifests. */
 export async function upgradeEarlierChart(context: Context, how: 'helm' | 'apply'): Promise<void> {
   const { step, workspace } = context;
-  const input = execFileSync('git', ['archive', RELEASE, 'deploy/helm', 'ops'], {
-    cwd: repositoryRoot,
-    maxBuffer: 2 ** 28,
-  });
-  execFileSync('tar', ['-x'], { cwd: workspace.directory, input });
-  const earlier = join(workspace.directory, 'deploy', 'helm', 'kontiki');
+  const earlier = extractChart(RELEASE, workspace.directory);
   const release = await Installation.prepare(context);
   const upgrade = async (members: number): Promise<string> => {
     await (how === 'helm' ? release.helm('upgrade', `members=${members}`) : release.apply(`members=${members}`));
@@ -120,4 +115,14 @@ export async function upgradeEarlierChart(context: Context, how: 'helm' | 'apply
   }
   assert.equal(release.countBootstraps(), 0);
   await release.stopWriting();
+}
+
+/** Extracts the chart of a commit into a directory. @returns the folder of the chart */
+export function extractChart(commit: string, directory: string): string {
+  const input = execFileSync('git', ['archive', commit, 'deploy/helm', 'ops'], {
+    cwd: repositoryRoot,
+    maxBuffer: 2 ** 28,
+  });
+  execFileSync('tar', ['-x'], { cwd: directory, input });
+  return join(directory, 'deploy', 'helm', 'kontiki');
 }

@@ -17,6 +17,7 @@ export const CHART_SCENARIOS = [
   'chart-shrink',
   'chart-volumes',
   'chart-restore',
+  'chart-update',
   'chart-upgrade',
   'chart-upgrade-applied',
   'chart-kill-actor',

@@ -1,0 +1,56 @@
+import assert from 'node:assert/strict';
+import { findHelm } from '@kontiki-tools/harness';
+import { until } from '../control-plane/until.js';
+import { Installation } from './installation.js';
+import { EARLIER_TAG } from './kubelet.js';
+import type { Context } from './lifecycle.js';
+import { NAMESPACE } from './objects.js';
+import { extractChart } from './resize.js';
+
+/** The first release whose pods follow their StatefulSet. */
+const RELEASE = '31dd2cf';
+
+/** Upgrades an earlier release with peer TLS, and updates it further. Each step reports the longest pause of writes. */
+export async function updateUnderDnsCache(context: Context): Promise<void> {
+  const { plane, step, workspace } = context;
+  const release = await Installation.prepare(context);
+  const update = async (settings: string): Promise<string> => {
+    const before = release.pods.length;
+    await release.helm('upgrade', settings);
+    const figures = await release.verify(3);
+    assert.deepEqual(
+      release.pods.slice(before).map(({ pod, restarts }) => [pod.metadata.name, restarts]),
+      [2, 1, 0].map((ordinal) => [`kontiki-${ordinal}`, 0]),
+    );
+    return figures;
+  };
+  await step(`three members of ${RELEASE}`, async () => {
+    await release.helm('install', `image.tag=${EARLIER_TAG}`, extractChart(RELEASE, workspace.directory));
+    await release.startWriting();
+    return release.verify(3);
+  });
+  await step('the upgrade', () => update('networkPolicy.enabled=true'));
+  await step('a rolling update', () => update('podLabels.update=first'));
+  await step('an update without minReadySeconds, while the first pod is down', async () => {
+    await release.moveLeaderTo(1);
+    const first = release.pod(0);
+    first.isDown = true;
+    first.kill();
+    await release.helm('upgrade', 'podLabels.update=second,minReadySeconds=0');
+    await release.awaitLog(2, /would lose its quorum/);
+    await release.kontikictl(1, 'put', 'greeting', 'with a quorum');
+    first.isDown = false;
+    return release.verify(3);
+  });
+  assert.equal(release.countBootstraps(), 1);
+  await release.stopWriting();
+  await step('a restore over kept volumes is refused by Helm, and reported by the pods', async () => {
+    const [old, restore] = [release.pod(0), 'restore.snapshot=/restore/snapshot.db'];
+    await plane.helm(findHelm()!, 'uninstall', 'kontiki', `--namespace=${NAMESPACE}`);
+    await release.awaitPods(0, 60_000);
+    await assert.rejects(release.helm('install', restore), /delete pvc data-kontiki-0 data-kontiki-1 data-kontiki-2/);
+    await release.apply(restore);
+    await until('the pod is replaced', () => release.pod(0) !== old);
+    await release.awaitLog(0, /nothing is restored/);
+  });
+}
