@@ -15,17 +15,28 @@ export interface Entry {
 export interface Note {
   readonly id: MessageId;
   readonly count: number;
+  /** The first of the keys concerned, if the message names them. */
+  readonly keys?: string;
 }
+
+const MAX_NOTED_KEYS = 10;
 
 /** Collects the keys of a file, whatever its format is. */
 export class Entries {
   readonly budget: Budget;
   /** Their keys are not looked at before all limits are checked: until then, joined names share their memory. */
-  readonly #all: Entry[] = [];
+  #all: Entry[] = [];
   readonly #notes = new Map<MessageId, number>();
+  readonly #repeated = new Set<Key>();
 
-  constructor(fileBytes: number) {
-    this.budget = new Budget(fileBytes);
+  /** @param file  its size in bytes; or, for a part of a file, the budget of the whole */
+  constructor(file: number | Budget) {
+    this.budget = typeof file === 'number' ? new Budget(file) : file;
+  }
+
+  /** In the order of the file. */
+  get all(): readonly Entry[] {
+    return this.#all;
   }
 
   /** @throws TransferError */
@@ -52,8 +63,35 @@ export class Entries {
     this.#notes.set(id, (this.#notes.get(id) ?? 0) + 1);
   }
 
+  /** Notes that a later value has replaced a different one. */
+  noteRepeated(key: Key): void {
+    this.#repeated.add(key);
+  }
+
+  /** Keeps only the last value of each key. */
+  keepLast(): void {
+    const byKey = new Map<Key, Entry>();
+    for (const entry of this.#all) {
+      if ((byKey.get(entry.key) ?? entry).value !== entry.value) this.noteRepeated(entry.key);
+      byKey.set(entry.key, entry);
+    }
+    this.#all = [...byKey.values()];
+  }
+
+  /** Takes over the notes of a part, except those that {@link add} makes again. */
+  addNotesOf(part: Entries): void {
+    for (const [id, count] of part.#notes) {
+      if (id !== 'transfer.note.path') this.#notes.set(id, (this.#notes.get(id) ?? 0) + count);
+    }
+    for (const key of part.#repeated) this.noteRepeated(key);
+  }
+
   get notes(): readonly Note[] {
-    return [...this.#notes].map(([id, count]) => ({ id, count }));
+    const notes = [...this.#notes].map(([id, count]) => ({ id, count }));
+    const count = this.#repeated.size;
+    if (count === 0) return notes;
+    const named = [...this.#repeated].slice(0, MAX_NOTED_KEYS).map(nameOf).join(', ');
+    return [...notes, { id: 'transfer.note.repeated', count, keys: count > MAX_NOTED_KEYS ? `${named}, …` : named }];
   }
 
   /** The folder that all keys are in, as the file has them. */
@@ -74,6 +112,11 @@ export class Entries {
       throw new TransferError('transfer.expanded');
     const byKey = new Map<Key, Entry>();
     for (const { key: name, value, line } of this.#all) {
+      // Consul has an empty key for each folder, also for those that the prefix consists of.
+      if (value === '' && name.endsWith('/') && from.startsWith(name) && (name !== from || to === '')) {
+        this.note('transfer.note.folder');
+        continue;
+      }
       if (!name.startsWith(from))
         throw new TransferError('transfer.prefix', { line, key: nameOf(name), prefix: nameOf(from) });
       const key = to + name.slice(from.length);

@@ -37,7 +37,7 @@ export const MESSAGES = {
   'transfer.env.hash':
     'line {line}: some programs end a value at #, and others do not; put the value in quotes, or a space before a comment',
   'transfer.env.quote':
-    'line {line}: text follows the quote that ends the value in line {last}; a backslash does not escape it, so put the value in quotes of another kind',
+    'line {line}: text follows the quote that ends the value in line {last}; put the value in double quotes, and a backslash before each double quote in it',
   'transfer.escapes':
     'line {line}: the backslashes of {key} can be part of the name, or escapes of an earlier export; choose the format plain or escaped',
   'transfer.expanded': 'the file has too many values, or its aliases and nested names repeat too much; split it',
@@ -54,6 +54,8 @@ export const MESSAGES = {
   'transfer.field': 'line {line}: the field {name} is not known here, and would be lost; remove it',
   'transfer.fileSize': 'the file has more than {max} bytes; split it, or copy a whole cluster with a snapshot',
   'transfer.infinite': 'line {line}: a list is stored as JSON, which has no number {text}; put it in quotes',
+  'transfer.ini.dialect':
+    'line {line}: INI dialects disagree about this line; choose the format with the dialect of the program that reads the file: {formats}',
   'transfer.invisible':
     'line {line}: the invisible character {character} is not a space in this format; remove it, or type a space',
   'transfer.json': 'line {line}, column {column}: this is not valid JSON; expected {expected}',
@@ -72,9 +74,11 @@ export const MESSAGES = {
   'transfer.parts': 'the file has more than {max} names, values and signs; split it, or convert it to JSON',
   'transfer.prefix':
     'line {line}: the key {key} does not begin with {prefix}; correct the prefix that is removed, or remove the key',
-  'transfer.properties.escape': 'line {line}: \\u needs four hexadecimal digits; write a backslash as \\\\',
   'transfer.profile':
-    'line {line}: Spring applies this part of the file only under a condition, which keys cannot have; split the file at --- or #---, and import each part with its own prefix',
+    'line {line}: Spring applies this part of the file only under a condition; choose the profile with one or more of these names: {choices}',
+  'transfer.profile.format': 'a file in {format} has no profiles; leave the profile out',
+  'transfer.profile.unknown': 'the file has no profile {name}; it has: {choices}',
+  'transfer.properties.escape': 'line {line}: \\u needs four hexadecimal digits; write a backslash as \\\\',
   'transfer.quota':
     'the import needs {bytes} bytes, and {free} are left of the quota; compact, or raise --quota-backend-bytes',
   'transfer.shape': 'line {line}: expected {expected}',
@@ -98,18 +102,26 @@ export const MESSAGES = {
   'transfer.note.continued': 'Values continue in the indented lines below them: {count}',
   'transfer.note.control':
     'Lines in which \\t, \\n, \\r or \\f becomes a control character, as in Java (a path needs \\\\): {count}',
+  'transfer.note.cut': 'Values end at a # or ; that may have been meant as part of them: {count}',
   'transfer.note.default': 'Keys that sections inherit from [DEFAULT] are written too: {count}',
   'transfer.note.documents': 'Lines #---, at which Spring begins another document, are read as comments: {count}',
   'transfer.note.dropped': 'Lines lose a backslash that begins no escape, as in Java: {count}',
+  'transfer.note.escapedQuotes': 'Values in which \\" becomes a quote, as in Docker Compose but not in Node: {count}',
   'transfer.note.flags': 'Keys with flags of Consul are written without them: {count}',
+  'transfer.note.folder': 'Empty keys for the folders of the removed prefix are left out: {count}',
+  'transfer.note.inactive': 'Documents for other profiles or for a cloud platform are left out: {count}',
+  'transfer.note.include': 'Lines with !include or !includedir are skipped; import those files separately: {count}',
   'transfer.note.json': 'Lists and empty maps are written as JSON, each in one key: {count}',
   'transfer.note.latin1': 'The file is not UTF-8, so it is read as ISO-8859-1, as in Java.',
   'transfer.note.lease': 'Keys that had a lease do not get it, so new ones never expire: {count}',
+  'transfer.note.noValue': 'Options without a value are written as empty values: {count}',
   'transfer.note.null': 'Nulls are written as empty values: {count}',
   'transfer.note.partial': 'The file is the first part of a longer range: it was read with a limit.',
   'transfer.note.path':
     'Values begin like a Windows path, but an escape such as \\t or \\n became a control character: {count}',
   'transfer.note.quotes': 'Values keep the quotes around them: {count}',
+  'transfer.note.reference': 'Values keep references such as %(name)s, which are not replaced: {count}',
+  'transfer.note.repeated': 'Names that are set more than once get their last value: {count} ({keys})',
   'transfer.note.spaces': 'Values keep the spaces at their ends: {count}',
   'transfer.note.title': 'Lines above the header are left out: {count}',
   'transfer.note.variable': 'Values keep their $VARIABLES, which are not replaced: {count}',

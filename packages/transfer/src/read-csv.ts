@@ -11,6 +11,8 @@ const MAX_HEADER_LENGTH = 10_000;
 interface Header {
   readonly delimiter: string;
   readonly line: number;
+  /** As in `key, value`. The spaces before each cell are then skipped. */
+  readonly isPadded: boolean;
   /** In lower case. */
   readonly names: readonly string[];
   /** The columns. */
@@ -40,7 +42,8 @@ export async function readCsv(text: string, lineEnds: readonly string[], entries
   for (const name of header.names.filter((_, i) => i !== header.key && i !== header.value))
     if (name !== '') entries.note('transfer.note.columns');
 
-  const table = text.slice(above.reduce((sum, { length }) => sum + length + 1, 0));
+  const rows = text.slice(above.reduce((sum, { length }) => sum + length + 1, 0));
+  const table = header.isPadded ? withoutPadding(rows, header.delimiter) : rows;
   checkVisible(table[0]!, header.line);
   const lineAt = lineCounter(table);
   let start = 0;
@@ -63,19 +66,26 @@ export async function readCsv(text: string, lineEnds: readonly string[], entries
 function headerOf(lines: readonly string[], split: (line: string, delimiter: string) => readonly string[]): Header {
   for (const [i, source] of lines.entries()) {
     for (const delimiter of source.length > MAX_HEADER_LENGTH ? [] : DELIMITERS) {
-      const cells = split(source, delimiter);
+      const cells = split(withoutPadding(source, delimiter), delimiter);
       const names = cells.map((cell) => cell.trim().toLowerCase());
       const keyName = names.includes('key') ? 'key' : 'name';
       const [key, value, line] = [names.indexOf(keyName), names.indexOf('value'), i + 1];
       if (key < 0 || value < 0) continue;
       if (names.lastIndexOf(keyName) !== key || names.lastIndexOf('value') !== value)
         throw new TransferError('transfer.csv.twice', { line });
-      // After `key, value` nobody can tell whether a space belongs to a value.
+      // After `value ,key` nobody can tell whether a space belongs to a value.
       if (cells[value]!.length !== 'value'.length) throw new TransferError('transfer.csv.spaces', { line });
-      return { delimiter, line, names, key, value };
+      const written = split(source, delimiter);
+      const isPadded = written[key] !== cells[key] || written[value] !== cells[value];
+      return { delimiter, isPadded, line, names, key, value };
     }
   }
   throw new TransferError('transfer.csv.header', { max: MAX_HEADER_LINE });
+}
+
+/** Removes the spaces before each cell, like `skipinitialspace` of Python. */
+function withoutPadding(text: string, delimiter: string): string {
+  return text.replace(new RegExp(` *((?:"[^"]*")*[^${delimiter}\\n]*.?)`, 'gs'), '$1');
 }
 
 /** Finds each cell in the source of its row. The library drops spaces behind a closing quote, which Python does not. */

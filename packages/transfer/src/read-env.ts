@@ -6,9 +6,11 @@ const SPACE = /[ \t]/;
 const NO_VALUE = /^[ \t]*(?:#|$)/;
 const ASSIGNMENT = /^[ \t]*(?:export +)?([^\s=#"'`:\u200b\u2060]+)[ \t]*=[ \t]*/;
 const VARIABLE = /\$[{(A-Za-z_]/;
+const ESCAPED_STRING = /"([^"\\]*(?:\\.[^"\\]*)*)"[ \t]*(?=[#\n]|$)/sy;
 
 /**
- * Reads `.env` as `util.parseEnv` of Node does, and refuses the lines of which that would drop a part.
+ * Reads `.env` as `util.parseEnv` of Node does, and refuses the lines of which that would drop a part. A value with
+ * `\"`, which Node would cut short, is read as Docker Compose reads it.
  *
  * @param text  with LF
  * @throws TransferError
@@ -32,7 +34,12 @@ export function readEnv(text: string, entries: Entries): void {
     const start = at + head.length;
     const quote = text[start];
     let value: string;
-    if (quote === '"' || quote === "'" || quote === '`') {
+    const escaped = withEscapedQuotes(text, start);
+    if (escaped !== undefined) {
+      end = endOfLine(start + escaped.length + 1);
+      value = escaped.replace(/\\(["\\n])/g, (_, letter: string) => (letter === 'n' ? '\n' : letter));
+      entries.note('transfer.note.escapedQuotes');
+    } else if (quote === '"' || quote === "'" || quote === '`') {
       const close = text.indexOf(quote, start + 1);
       if (close < 0) throw new TransferError('transfer.openQuote', { line });
       end = endOfLine(close);
@@ -51,4 +58,13 @@ export function readEnv(text: string, entries: Entries): void {
     if (quote !== "'" && VARIABLE.test(value)) entries.note('transfer.note.variable');
     entries.addText(name, value, line);
   }
+  entries.keepLast();
+}
+
+/** The text between the double quotes at `start`, if it contains an escaped quote. */
+function withEscapedQuotes(text: string, start: number): string | undefined {
+  ESCAPED_STRING.lastIndex = start;
+  const [, inner = ''] = ESCAPED_STRING.exec(text) ?? [];
+  // A first quote that ends its line also ends the value, as in "C:\data\".
+  return inner.includes('"') && !/^[^"]*"[ \t]*(?:#[^\n]*)?\n/.test(inner) ? inner : undefined;
 }

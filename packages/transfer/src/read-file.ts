@@ -13,16 +13,18 @@ import { parseYaml } from './parse-yaml.js';
 import { checkUnambiguous, readEscaped, readPlain } from './plain-format.js';
 import { readCsv } from './read-csv.js';
 import { readEnv } from './read-env.js';
-import { readIni } from './read-ini.js';
+import { agreedDialect, readIni } from './read-ini.js';
 import { readProperties } from './read-properties.js';
 import { beginsAsJson, checkUnnamed, syntaxOfName } from './recognize.js';
-import { checkUnconditional } from './spring-profiles.js';
+import { hasCondition, mergeProfiles } from './spring-profiles.js';
 
 export interface ReadOptions {
   /** Of the file. Its extension tells the format. */
   readonly name?: string;
   /** Default: that of the name, else JSON or YAML. A file that can be read in two ways is refused. */
   readonly format?: FileFormat | undefined;
+  /** The active profiles of a Spring file, separated by commas. */
+  readonly profile?: string;
   /** Is removed from each key. A key without it is refused. */
   readonly stripPrefix?: Key;
   /** Is then put before each key. */
@@ -57,9 +59,12 @@ export async function readImportFile(bytes: Uint8Array, options: ReadOptions = {
   const syntax = syntaxOf(bytes, options);
   checkFileSize(bytes.length, { format: syntax });
   const entries = new Entries(bytes.length);
+  const profiles = options.profile?.match(/[^\s,]+/g) ?? [];
+  if (profiles.length > 0 && isText(syntax) && syntax !== 'properties')
+    throw new TransferError('transfer.profile.format', { format: syntax });
   const format = isText(syntax)
-    ? await readText(bytes, syntax, entries)
-    : await readDocuments(bytes, syntax, isLayout(options.format) ? options.format : undefined, entries);
+    ? await readText(bytes, syntax, profiles, entries)
+    : await readDocuments(bytes, syntax, isLayout(options.format) ? options.format : undefined, profiles, entries);
   const sorted = entries.sorted(options.stripPrefix ?? '', options.prefix ?? '');
   return { format, entries: sorted, notes: entries.notes, commonPrefix: entries.commonPrefix };
 }
@@ -70,15 +75,21 @@ function isText(format: FileFormat | undefined): format is TextSyntax {
 
 /** @returns `undefined` if neither the user nor the name tells it */
 function syntaxOf(bytes: Uint8Array, { name = '', format }: ReadOptions): Syntax | undefined {
-  if (format !== undefined && !isLayout(format)) return format;
   const named = syntaxOfName(name);
+  if (format === 'ini' && named?.startsWith('ini-')) return named;
+  if (format !== undefined && !isLayout(format)) return format;
   if (!isText(named)) return named;
   // An export says what it is, also after `kv export > prod.env`.
   if (EXPORT_START.test(decodeStart(bytes))) return 'json';
   return format === undefined || format === 'plain' ? named : undefined;
 }
 
-async function readText(bytes: Uint8Array, syntax: TextSyntax, entries: Entries): Promise<TextSyntax> {
+async function readText(
+  bytes: Uint8Array,
+  syntax: TextSyntax,
+  profiles: readonly string[],
+  entries: Entries,
+): Promise<TextSyntax> {
   const source = syntax === 'properties' ? decodeProperties(bytes, entries) : decodeFile(bytes);
   if (hasMoreThan(MAX_LINES, LINE_END, source))
     throw new TransferError('transfer.lines', { format: syntax, max: MAX_LINES });
@@ -86,10 +97,10 @@ async function readText(bytes: Uint8Array, syntax: TextSyntax, entries: Entries)
   const text = normalized(source);
   if (text.trim() === '') throw new TransferError('transfer.empty');
   if (syntax === 'env') readEnv(text, entries);
-  else if (syntax === 'ini') readIni(text, entries);
-  else if (syntax === 'properties') await readProperties(text, entries);
+  else if (syntax === 'properties') await readProperties(text, profiles, entries);
   else if (syntax === 'csv') await readCsv(text, source.match(LINE_END) ?? [], entries);
-  else readPlain(await parseToml(text), entries);
+  else if (syntax === 'toml') readPlain(await parseToml(text), entries);
+  else readIni(text, syntax === 'ini' ? agreedDialect(text) : syntax, entries);
   return syntax;
 }
 
@@ -109,6 +120,7 @@ async function readDocuments(
   bytes: Uint8Array,
   syntax: 'json' | 'yaml' | undefined,
   chosen: Layout | undefined,
+  profiles: readonly string[],
   entries: Entries,
 ): Promise<Layout> {
   // The limit of YAML counts characters, which have up to three bytes.
@@ -121,13 +133,15 @@ async function readDocuments(
   const text = normalized(decodeFile(bytes));
   if (syntax === undefined && chosen === undefined) checkUnnamed(text);
   const documents = await parse(text, syntax);
-  if (documents.length > 1) for (const document of documents) checkUnconditional(document);
-  const [first] = documents.map((document) => {
+  const isSpring = profiles.length > 0 || (documents.length > 1 && documents.some((each) => hasCondition(each)));
+  const parts = isSpring ? documents.map(() => new Entries(entries.budget)) : [];
+  const [first] = documents.map((document, i) => {
     const layout = chosen ?? layoutOf(document);
-    readDocument(document, layout, entries, chosen !== undefined);
+    readDocument(document, layout, parts[i] ?? entries, chosen !== undefined);
     return layout;
   });
   if (first === undefined) throw new TransferError('transfer.empty');
+  if (isSpring) mergeProfiles(parts, profiles, entries);
   return first;
 }
 

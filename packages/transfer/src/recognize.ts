@@ -7,6 +7,12 @@ const EXTENSIONS: readonly (readonly [RegExp, Syntax])[] = [
   [/\.ya?ml$/i, 'yaml'],
   [/\.properties$/i, 'properties'],
   [/\.toml$/i, 'toml'],
+  [/(?:^|[/\\])(?:php(?:-\w+)?\.ini(?:-\w+)?|\.user\.ini|php-fpm\.conf)$/i, 'ini-php'],
+  // Not every .cnf: OpenSSL has another syntax.
+  [/(?:^|[/\\])(?:\.?my|(?:mysql|mariadb)[\w-]*|\d+-(?:server|client))\.cnf$/i, 'ini-mysql'],
+  [/(?:^|[/\\])supervisord?\.(?:conf|ini)$/i, 'ini-supervisor'],
+  [/(?:^|[/\\])(?:setup\.cfg|(?:tox|mypy|alembic)\.ini)$/i, 'ini-python'],
+  [/(?:^|[/\\])grafana\.ini$/i, 'ini-go'],
   [/\.ini$/i, 'ini'],
   [/\.[ct]sv$/i, 'csv'],
   // The last one, because `.env.yaml` is YAML.
@@ -27,7 +33,7 @@ const EXAMINED_LENGTH = 1000;
 const FIRST_LINE = /^[ \t]*[^\s#;!].*/m;
 const SECTION = /^[ \t]*\[\[?[\p{L}_][^[\]{},\n]{0,200}\]\]?[ \t]*(?:[#;].*)?$/mu;
 const ASSIGNMENT = /^[ \t]*(export[ \t]+)?[\p{L}\p{N}_./-]+[ \t]*=/u;
-const CSV_HEADER = /^"?(?:key|name)"?[,;\t|]"?value"?(?:[,;\t|]|$)/i;
+const CSV_HEADER = /^"?(?:key|name)"?[,;\t|] *"?value"?(?:[,;\t|]|$)/i;
 /** A name and a value without any of YAML's quotes, brackets and indentation. */
 const BARE_PAIR = /^[\p{L}\p{N}_./-]{1,200}:[ \t]+[^\s"'[{|>&*!#]/u;
 /** A comment for YAML and text for Java; text for YAML and an escape for Java. */

@@ -111,7 +111,9 @@ it('.env has the values of Node', async () => {
   // end, and `export` before an empty value.
   const misread = /(?<=^|\n) +(?=[#\r\n])|(?<==) +(?=[\r\n])|export (?=[^=]*= *[\r\n])/g;
   const agreed = file.map((each) => `${each.replaceAll('\t', ' ')}\n`.replace(misread, ''));
-  await compare('env', agreed, (files) => files.map((each) => parseEnv(each.toString()) as Values));
+  // Node has no escaped quotes.
+  const unescaped = agreed.filter((each) => !each.includes('\\"'));
+  await compare('env', unescaped, (files) => files.map((each) => parseEnv(each.toString()) as Values));
 });
 
 it.skipIf(!hasPython)('INI has the values of configparser (needs Python 3.11)', async () => {
@@ -136,7 +138,7 @@ it.skipIf(!hasPython)('INI has the values of configparser (needs Python 3.11)', 
     sequence(space, one('', '# a', '; a')),
     sequence(' ', text()),
   );
-  await compare('ini', sequence(one('[s]\n', '[DEFAULT]\n'), lines(line), '\n', lines(line)), python('ini'));
+  await compare('ini-python', sequence(one('[s]\n', '[DEFAULT]\n'), lines(line), '\n', lines(line)), python('ini'));
 });
 
 it.skipIf(!hasPython)('CSV has the values of csv (needs Python 3.11)', async () => {

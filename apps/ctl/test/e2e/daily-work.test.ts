@@ -85,6 +85,9 @@ describe('kv', () => {
       stderr: expect.stringContaining('with --relative'),
     });
     expect((await ctl('kv import -', { stdin: '[db]\nhost = "a"' })).stderr).toContain('toml, ini; add --format');
+    const spring = { stdin: 'port: 1\n---\nspring.profiles: dev\nport: 2' };
+    expect((await ctl('kv import -', spring)).stderr).toContain('add --profile');
+    expect((await ctl('kv import - --profile dev --dry-run', spring)).stdout).toContain('+ port\n  + 2');
   });
 
   it('shows the values and writes nothing in a dry run, and keeps the lease of a changed key', async () => {

@@ -27,6 +27,7 @@ import { usePlan } from './use-plan.js';
 interface Source {
   readonly file?: File | undefined;
   readonly format?: FileFormat | undefined;
+  readonly profile: string;
   /** Both as they are shown. */
   readonly stripPrefix: string;
   readonly prefix: string;
@@ -40,7 +41,7 @@ const SETTLE_MS = 250;
 /** Reads a file, and shows what it would change. */
 export function ImportDialog({ onClose }: { readonly onClose: () => void }): JSX.Element {
   const { transferStore } = useSession();
-  const [source, setSource] = useState<Source>({ stripPrefix: '', prefix: '' });
+  const [source, setSource] = useState<Source>({ stripPrefix: '', prefix: '', profile: '' });
   const { file } = source;
   const planning = usePlan(file && ((options) => planFile(transferStore, file, source, options)), [source], SETTLE_MS);
   const { result: plan } = planning;
@@ -72,9 +73,9 @@ export function ImportDialog({ onClose }: { readonly onClose: () => void }): JSX
               </button>
             )}
           </p>
-          {plan.notes.map(({ id, count }) => (
+          {plan.notes.map(({ id, count, keys = '' }) => (
             <p key={id} class="note">
-              {t(id, { count })}
+              {t(id, { count, keys })}
             </p>
           ))}
           <ChangesPreview plan={plan} wanted={t('import.inFile')} />
@@ -85,8 +86,8 @@ export function ImportDialog({ onClose }: { readonly onClose: () => void }): JSX
 }
 
 async function planFile(store: Store, file: File, source: Source, planning: ActionOptions): Promise<FilePlan> {
-  const { format, prefix, stripPrefix } = source;
-  const options = { name: file.name, format, prefix: parseKey(prefix), stripPrefix: parseKey(stripPrefix) };
+  const { format, profile, prefix, stripPrefix } = source;
+  const options = { name: file.name, format, profile, prefix: parseKey(prefix), stripPrefix: parseKey(stripPrefix) };
   checkFileSize(file.size, options);
   const entries: Entry[] = [];
   const onPart = (part: readonly Entry[]): void => void entries.push(...part);
@@ -130,7 +131,7 @@ function SourceFields({ source, onChange }: SourceFieldsProps): JSX.Element {
           ))}
         </select>
       </label>
-      {(['stripPrefix', 'prefix'] as const).map((name) => (
+      {(['stripPrefix', 'prefix', 'profile'] as const).map((name) => (
         <label key={name} class="field">
           {t(`import.${name}`)}
           <input

@@ -59,6 +59,11 @@ export const kvCommand: Command = {
         },
         { name: 'prefix', type: 'string', takesKey: true, usage: 'is put before each key' },
         {
+          name: 'profile',
+          type: 'string',
+          usage: 'the active profiles of a Spring file, separated by commas; default for none',
+        },
+        {
           name: 'strip-prefix',
           type: 'string',
           takesKey: true,

@@ -44,9 +44,9 @@ export const importCommand: Run = async (invocation) => {
   const prefix = toLatin1(toBytes(flags.text('prefix')));
   const stripPrefix = toLatin1(toBytes(flags.text('strip-prefix')));
   const { entries, notes } = await contentOf(name, host)
-    .then((bytes) => readImportFile(bytes, { name, format, prefix, stripPrefix }))
+    .then((bytes) => readImportFile(bytes, { name, format, profile: flags.text('profile'), prefix, stripPrefix }))
     .catch(refuse);
-  for (const { id, count } of notes) host.stderr.write(`${messageText(id, { count })}\n`);
+  for (const { id, ...values } of notes) host.stderr.write(`${messageText(id, values)}\n`);
 
   await withSession(invocation, async (connected) => {
     const store = storeOf(connected, flags);
@@ -79,7 +79,7 @@ async function contentOf(path: string, { stdin }: Host): Promise<Uint8Array> {
 function refusalOf(error: unknown, file: string): unknown {
   if (!(error instanceof TransferError || error instanceof CallError)) return error;
   const source = error instanceof CallError ? '' : `${file === '-' ? 'standard input' : file}: `;
-  const message = error.message.replace(/choose the format(?: of the file$)?/, 'add --format');
+  const message = error.message.replace(/choose the (format|profile)(?: of the file$)?/, 'add --$1');
   return new Exit(ExitCode.Error, `${source}${message}\nNothing was written`, { cause: error });
 }
 
