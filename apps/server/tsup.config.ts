@@ -1,21 +1,6 @@
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
-import { bundled, preset, writeEntryPoints } from '@kontiki-tools/build/tsup';
+import { bundled, inlineBcrypt, preset, writeEntryPoints } from '@kontiki-tools/build/tsup';
 import type { Options } from 'tsup';
-
-const READS_BCRYPT = "readFileSync(createRequire(import.meta.url).resolve('bcryptjs'), 'utf8')";
-
-/** Has the source of bcryptjs, which runs in a worker thread, as text: a program that is bundled has no such file to read. */
-const inlineBcrypt: NonNullable<Options['esbuildPlugins']>[number] = {
-  name: 'inline-bcrypt',
-  setup: ({ onLoad }) =>
-    onLoad({ filter: /bcrypt-passwords\.ts$/ }, ({ path }) => {
-      const [before, after] = readFileSync(path, 'utf8').split(READS_BCRYPT);
-      if (after === undefined) throw new Error(`${path} does not contain ${READS_BCRYPT} any more`);
-      const text = readFileSync(createRequire(path).resolve('bcryptjs'), 'utf8');
-      return { contents: before + JSON.stringify(text) + after, loader: 'ts' };
-    }),
-};
 
 /** Removes the references to source maps, which are built for profiles but not published. */
 const withoutMapReferences: NonNullable<Options['plugins']>[number] = {
@@ -51,8 +36,10 @@ const server: Options = {
   // Programs may bundle these files again, also as CommonJS, where `import.meta` is empty.
   banner: {
     js:
-      "import { createRequire as requireAt } from 'node:module'; import { pathToFileURL as urlOfFile } from 'node:url'; " +
-      'const moduleUrl = import.meta.url ?? urlOfFile(__filename).href; const require = requireAt(moduleUrl);',
+      "import { pathToFileURL as urlOfFile } from 'node:url'; " +
+      'const moduleUrl = import.meta.url ?? urlOfFile(__filename).href; ' +
+      // webpack replaces the call of an imported `createRequire` with `undefined`.
+      "const require = globalThis.process.getBuiltinModule('node:module').createRequire(moduleUrl);",
   },
   // `ws` is CommonJS, whose `require` fails in bundles that are ES modules. So it is part of the build.
   noExternal: [/^@kontiki\//, 'ws'],

@@ -1,3 +1,11 @@
-import { library } from '@kontiki-tools/build/tsup';
+import { copyIntoFallback, inlineBcrypt, preset, writeEntryPoints } from '@kontiki-tools/build/tsup';
+import type { Options } from 'tsup';
 
-export default library('src/index.ts', 'src/node.ts', 'src/testing/index.ts');
+export default {
+  ...preset('src/index.ts', 'src/node.ts', 'src/testing/index.ts'),
+  esbuildPlugins: [inlineBcrypt],
+  async onSuccess() {
+    writeEntryPoints({ hasFallback: true });
+    copyIntoFallback('jose', { importer: 'node.js', license: 'LICENSE.md' });
+  },
+} satisfies Options;

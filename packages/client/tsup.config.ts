@@ -1,6 +1,4 @@
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { bundled, preset, writeEntryPoints } from '@kontiki-tools/build/tsup';
-import { transformSync } from 'esbuild';
+import { bundled, preset, writeCommonJs, writeEntryPoints } from '@kontiki-tools/build/tsup';
 import type { Options } from 'tsup';
 
 export default {
@@ -10,10 +8,6 @@ export default {
   async onSuccess() {
     writeEntryPoints();
     // Jest loads the client into a sandbox without ES modules, so it also has its code as CommonJS.
-    for (const name of readdirSync('dist', { recursive: true, encoding: 'utf8' })) {
-      if (!/^(?!commonjs).*\.js$/.test(name)) continue;
-      const { code } = transformSync(readFileSync(`dist/${name}`, 'utf8'), { format: 'cjs', platform: 'node' });
-      writeFileSync(`dist/commonjs/${name}`, code);
-    }
+    writeCommonJs('dist/commonjs');
   },
 } satisfies Options;

@@ -2,6 +2,8 @@
 // What the packages' tsup.config.ts share. It is JavaScript, because Node 20 loads it without a compiler.
 import { writeEntryPoints } from './entry-points.mjs';
 
+export { copyIntoFallback, writeCommonJs } from './commonjs.mjs';
+export { inlineBcrypt } from './inline-bcrypt.mjs';
 export { writeEntryPoints };
 
 /** @import { Options } from 'tsup' */
@@ -37,7 +39,7 @@ export function preset(...files) {
  * @returns {Options}
  */
 export function library(...files) {
-  return { ...preset(...files), onSuccess: async () => writeEntryPoints() };
+  return { ...preset(...files), onSuccess: async () => writeEntryPoints({ hasFallback: true }) };
 }
 
 /**

@@ -28,7 +28,7 @@ const WORKER = `
 
 let program: string | undefined;
 
-/** The source of the worker. Read at the start, because the installed files may be replaced before the first password. */
+/** The source of the worker. The build replaces the read with the file's text: see `tools/build/src/inline-bcrypt.mjs`. */
 function workerProgram(): string {
   program ??= `${readFileSync(createRequire(import.meta.url).resolve('bcryptjs'), 'utf8')};${WORKER}`;
   return program;

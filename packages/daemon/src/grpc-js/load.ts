@@ -1,4 +1,3 @@
-import { createRequire } from 'node:module';
 import type { Logger } from '@kontiki/std';
 import type { CreateGrpcEngine } from '../grpc/engine.js';
 import type { GrpcJs } from './call.js';
@@ -29,7 +28,8 @@ export function loadGrpcJs(options: LoadOptions): CreateGrpcEngine {
   const {
     logger,
     memoryBudgetBytes = Number.POSITIVE_INFINITY,
-    require: load = createRequire(import.meta.url),
+    // webpack replaces the call of an imported `createRequire` with `undefined`.
+    require: load = process.getBuiltinModule('node:module').createRequire(import.meta.url),
   } = options;
   const needs = `--grpc-engine=grpc-js needs the package ${PACKAGE} 1.${MIN_MINOR} or a later 1.x`;
   let version: string;

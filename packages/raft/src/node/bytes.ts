@@ -52,8 +52,8 @@ export class ByteWriter {
     return this;
   }
 
-  /** A view, valid until the next write. */
-  finish(): Uint8Array<ArrayBuffer> {
+  /** A view, valid until the next write. The type is `Uint8Array<ArrayBuffer>`, in a form that TypeScript 5.0 accepts. */
+  finish(): ReturnType<Uint8Array['slice']> {
     return this.#bytes.subarray(0, this.#length);
   }
 

@@ -26,6 +26,12 @@ describe('timers', () => {
     expect(rung).toHaveLength(1);
   });
 
+  it('advance together with the monotonic time when they are fake', () => {
+    const startMs = systemClock.monotonic();
+    vi.advanceTimersByTime(60_000);
+    expect(systemClock.monotonic() - startMs).toBe(60_000);
+  });
+
   it('never fire synchronously, even for a time in the past', () => {
     const rung = record((ring) => systemClock.after(-5, ring));
     expect(rung).toEqual([]);

@@ -1,4 +1,3 @@
-import { performance } from 'node:perf_hooks';
 import type { Clock, Timer } from '../clock.js';
 
 /** The maximum delay of Node's timers; a longer one would fire immediately. */
@@ -7,6 +6,7 @@ const MAX_TIMER_MS = 2 ** 31 - 1;
 /** System time. Its timers do not keep the process alive, unless `ref` is called. */
 export const systemClock: Clock = {
   now: () => Date.now(),
+  // The global, which fake timers replace. They do not replace the export of `node:perf_hooks`.
   monotonic: () => performance.now(),
   after(delayMs: number, callback: () => void): Timer {
     let handle: NodeJS.Timeout;
