@@ -55,9 +55,9 @@ function entryPointsOf(folder: string, name: string): readonly string[] {
 }
 
 /** Runs a program. @returns all that it prints, and how it failed */
-export function run(program: string, args: readonly string[], cwd: string): Promise<string> {
+export function run(program: string, args: readonly string[], cwd: string, timeoutMs = 60_000): Promise<string> {
   return new Promise((resolve) => {
-    execFile(program, args, { cwd, timeout: 60_000 }, (error, stdout, stderr) =>
+    execFile(program, args, { cwd, timeout: timeoutMs }, (error, stdout, stderr) =>
       resolve(stdout + stderr + (error === null ? '' : error.message)),
     );
   });

@@ -1,7 +1,8 @@
 /**
  * `npm run acceptance:matrix`: publishes the packages to a registry on loopback, installs each by its name into an empty
  * project, and uses it with all supported versions of Node and TypeScript; then the same from git; then installs with every
- * package manager. Prints a table for each, and the problems below it. Arguments select: `-- raft server ctl git managers`.
+ * package manager; then uses the tarballs with test runners and bundlers. Prints a table for each, and the problems below it.
+ * Arguments select: `-- raft server ctl git managers setups`.
  */
 import { execFileSync, execSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
@@ -11,10 +12,17 @@ import { nodeBinary, publishedLibraries, repositoryRoot, ServerProcess } from '@
 import { checkBundles, MEMBER_SAMPLE } from '../bundle.js';
 import { compilerVersion } from '../compile.js';
 import { run, writeExamples } from '../examples.js';
-import { inEmptyProject, packPackages } from '../installation.js';
+import { Installation, inEmptyProject, packPackages } from '../installation.js';
 import { attwProblems, publintMessages } from '../package-checks.js';
 import { type QuickStart, readQuickStart } from '../quick-start.js';
 import { LoopbackRegistry, REPOSITORY } from '../registry.js';
+import {
+  checkBundlers,
+  checkLevelTypes,
+  checkTestRunners,
+  SETUP_PACKAGES,
+  SETUP_TOOLS,
+} from '../setups/check-setups.js';
 import { canFilterSystemCalls, runUnderUnitFilter } from '../system-call-filter.js';
 import { checkExample, checkRuntime, checkServer, checkSession, checkTypes } from './checks.js';
 import { readInstallPage } from './install-page.js';
@@ -26,17 +34,17 @@ const NODE_VERSIONS = ['20.19.0', '22.12.0', '24', '26'];
 const compilers = ['oldest', 'newest'] as const;
 
 const examples = [...publishedLibraries(), 'server'].map(readQuickStart);
-const parts = [...examples.map(({ name }) => name), 'ctl', 'git', 'managers'];
+const parts = [...examples.map(({ name }) => name), 'ctl', 'git', 'managers', 'setups'];
 const selected = process.argv.length > 2 ? process.argv.slice(2) : parts;
 const unknown = selected.filter((name) => !parts.includes(name));
 if (unknown.length > 0) throw new Error(`there is no part ${unknown.join(', ')}: choose from ${parts.join(', ')}`);
-const versions = selected.every((name) => name === 'managers') ? [] : NODE_VERSIONS;
+const versions = selected.every((name) => name === 'managers' || name === 'setups') ? [] : NODE_VERSIONS;
 const nodes = versions.map(nodeBinary).map(({ version, path }) => ({ column: `Node ${version}`, node: path }));
 const nameOf = ({ installs }: QuickStart): string => installs[0]!;
 
 const server = await ServerProcess.start({ kind: 'kontiki' });
 try {
-  if (selected.some((name) => name !== 'git' && name !== 'managers'))
+  if (selected.some((name) => !['git', 'managers', 'setups'].includes(name)))
     await print('By name, from a registry', fromRegistry);
   if (selected.includes('git')) await print('From git', fromGit);
   if (server.pid === undefined) throw new Error(`the server of the examples has ended:\n${server.log()}`);
@@ -44,6 +52,7 @@ try {
   await server.dispose();
 }
 if (selected.includes('managers')) await print('With each package manager', (table) => checkInstalls(table, examples));
+if (selected.includes('setups')) await print(`With test runners and bundlers, on Node ${process.version}`, inSetups);
 
 async function print(title: string, fill: (table: ResultTable) => Promise<void>): Promise<void> {
   const table = new ResultTable();
@@ -92,6 +101,17 @@ function fromGit(table: ResultTable): Promise<void> {
     await checkExamples(table, project.folder, examples);
     checkCtl(table, project.folder);
   });
+}
+
+async function inSetups(table: ResultTable): Promise<void> {
+  const project = Installation.make(...SETUP_PACKAGES);
+  try {
+    project.install('--prefer-offline', '--ignore-scripts', ...SETUP_TOOLS);
+    for (const checkAll of [checkTestRunners, checkBundlers, checkLevelTypes])
+      await checkAll(project.folder, table.check.bind(table));
+  } finally {
+    project.dispose();
+  }
 }
 
 /** @param folder  in which their packages are installed */
