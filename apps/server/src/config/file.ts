@@ -1,4 +1,3 @@
-import { createRequire } from 'node:module';
 import { booleanFromYaml, closestMatch, decodeText } from '@kontiki/daemon/flags';
 import type { LineCounter, Node, Pair, YAMLMap } from 'yaml';
 import { BLOCKS, DISCOVERY_BLOCK, flagOfKey, kebabCase } from './file-keys.js';
@@ -42,7 +41,8 @@ export function readConfigFile(content: string | Uint8Array, path: string): From
   } catch (error) {
     return { problem: `${path} ${(error as Error).message}` };
   }
-  yaml = createRequire(import.meta.url)('yaml') as typeof yaml;
+  // webpack warns about the call of an imported `createRequire`.
+  yaml = process.getBuiltinModule('node:module').createRequire(import.meta.url)('yaml') as typeof yaml;
   const tooLarge = sizeProblem(yaml, text);
   if (tooLarge !== undefined) return { problem: `${path} ${tooLarge}` };
   const lines = new yaml.LineCounter();
