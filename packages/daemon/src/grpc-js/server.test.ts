@@ -251,3 +251,26 @@ it.each([
   };
   expect(() => loadGrpcJs({ logger: noopLogger, require })).toThrow(`${cause}. Run "npm install @grpc/grpc-js@1"`);
 });
+
+it('announces its flow-control windows', async () => {
+  const { session } = await serve({ limits: { streamWindowBytes: 2 * MIB, connectionWindowBytes: 3 * MIB } });
+  await expect.poll(() => session.remoteSettings.initialWindowSize).toBe(2 * MIB);
+  await expect.poll(() => session.state.remoteWindowSize).toBe(3 * MIB);
+});
+
+it('keeps a call open while its client cancels 1,500 others at once', async () => {
+  const served = await serve();
+  const kept = call(served, 'Stream');
+  const stream = await arrived(served.streams);
+  let lastId = 3_001;
+  served.session.once('goaway', (_code, id) => {
+    lastId = id;
+  });
+  const others = Array.from({ length: 1_500 }, () => call(served, 'Stream').stream);
+  // Exactly the calls that were not refused have reached their handlers.
+  await expect.poll(() => served.streams.length * 2 - 1 - lastId, { timeout: 20_000 }).toBe(0);
+  for (const other of others) other.close(constants.NGHTTP2_CANCEL);
+  await expect.poll(() => served.streams.at(-1)!.cancelled, { timeout: 20_000 }).toBe(true);
+  stream.end();
+  expect((await kept.finish()).code).toBe(0);
+});

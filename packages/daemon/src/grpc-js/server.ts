@@ -4,6 +4,7 @@ import { DEFAULT_LIMITS, StatusCode } from '@kontiki/grpc';
 import { remoteAddressOf } from '../address/remote-address.js';
 import type { GrpcEngine, GrpcEngineOptions } from '../grpc/engine.js';
 import type { GrpcJs, LibraryCall } from './call.js';
+import { createInjector } from './http2-limits.js';
 import { GrpcJsStreamCall } from './stream-call.js';
 import { GrpcJsUnaryCall, LargeResponses, type UnaryConnection } from './unary-call.js';
 
@@ -60,15 +61,26 @@ export class GrpcJsServer implements GrpcEngine {
     if (socket.destroyed) return;
     const { Server, ServerCredentials, ServerInterceptingCall } = this.#grpc;
     const connection = this.#createConnection(socket, identity);
+    let isGoingAway = false;
     const server = new Server({
       ...this.#serverOptions,
       // The interceptor serves the call, and never passes it on to a handler.
       interceptors: [
-        ({ path }, call) => new ServerInterceptingCall(call, { start: () => this.#serve(path, call, connection) }),
+        ({ path }, call) =>
+          new ServerInterceptingCall(call, { start: () => isGoingAway || this.#serve(path, call, connection) }),
       ],
     });
     for (const path of this.#options.methods.keys()) server.register(path, unreachable, asIs, asIs, 'bidi');
-    const injector = server.createConnectionInjector(ServerCredentials.createInsecure());
+    const { clock, limits, methods } = this.#options;
+    const injector = createInjector(server, ServerCredentials.createInsecure(), {
+      ...DEFAULT_LIMITS,
+      ...limits,
+      clock,
+      isStreaming: (path) => methods.get(path)?.kind === 'stream',
+      onGoAway: () => {
+        isGoingAway = true;
+      },
+    });
     this.#connections.set(socket, injector);
     socket.once('close', () => this.#connections.delete(socket));
     injector.injectConnection(socket);
