@@ -1,5 +1,5 @@
+import { warnOnce } from '@kontiki/std';
 import { EtcdError } from './errors.js';
-import { warnOnce } from './warning.js';
 
 /**
  * Runtime checks of arguments, for callers without TypeScript. Each public function first checks its arguments, and its

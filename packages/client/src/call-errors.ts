@@ -1,4 +1,6 @@
-import { codeOf, EtcdError, type EtcdErrorCode, isEtcdError } from './errors.js';
+import { errors } from '@kontiki/proto';
+import { codeOf } from './error-table.js';
+import { EtcdError, type EtcdErrorCode, isEtcdError } from './errors.js';
 import type { Failure } from './policy/retry.js';
 import type { TransportFailure } from './transport.js';
 
@@ -23,6 +25,12 @@ export function closed(): EtcdError {
 export function toFailure(error: unknown): Failure & { readonly cause: unknown } {
   const { grpcCode = 14, unsent = false, message = String(error) } = error as Partial<TransportFailure>;
   return { grpcCode, notProcessed: unsent, message, cause: error };
+}
+
+/** etcd resets a call at its deadline, which may arrive before the client's own timer fires. */
+export function atDeadline(failure: Failure): Failure {
+  const { code, message } = errors.etcdErrors.ContextDeadlineExceeded;
+  return failure.grpcCode === errors.GrpcCode.Canceled ? { ...failure, grpcCode: code, message } : failure;
 }
 
 export function misconfigured(obstacle: string, failure: Failure, endpoint: string, attempts: number): EtcdError {

@@ -1,6 +1,7 @@
 import type { Clock, Random } from '@kontiki/std';
 import { type KindsOf, SIGNAL } from './arguments.js';
 import {
+  atDeadline,
   closed,
   type FailedAttempt,
   finalError,
@@ -12,20 +13,24 @@ import {
   withEarlier,
 } from './call-errors.js';
 import { callListener } from './call-listener.js';
-import { CallMetadata, type Metadata } from './call-metadata.js';
+import { CallMetadata, callOptions, type Metadata } from './call-metadata.js';
+import { CallsInFlight } from './calls-in-flight.js';
 import { canceled, unlessAborted } from './cancellation.js';
 import { ClusterCheck } from './cluster-check.js';
 import { DURATION, type Duration, toMs } from './duration.js';
 import { EndpointPicker, failedStream } from './endpoint-picker.js';
 import type { EndpointPool, PooledEndpoint } from './endpoint-pool.js';
-import { codeOf, EtcdError, isEtcdError } from './errors.js';
+import { codeOf } from './error-table.js';
+import { EtcdError, isEtcdError } from './errors.js';
 import { History } from './history.js';
 import { createProbe, PROBE } from './history-probe.js';
 import type { CallEnd, Observer } from './observer.js';
 import { type Backoff, decideRetry, type Failure, outcomeOf, waitMs } from './policy/retry.js';
 import { ResponseCheck } from './response-check.js';
+import { RetryEvents } from './retry-events.js';
 import { type Credentials, Token } from './token.js';
-import type { CallOptions, MessageStream } from './transport.js';
+import type { MessageStream } from './transport.js';
+import { withTimeout } from './with-timeout.js';
 
 /** Options of every call. */
 export interface RequestOptions {
@@ -107,6 +112,8 @@ export class CallExecutor {
   readonly options: CallsOptions;
   readonly history: History;
   readonly responses: ResponseCheck;
+  readonly inFlight: CallsInFlight = new CallsInFlight();
+  readonly retries: RetryEvents = new RetryEvents();
   readonly #endpoints: EndpointPool;
   readonly #picker: EndpointPicker;
   readonly #clusters: ClusterCheck;
@@ -138,9 +145,19 @@ export class CallExecutor {
    * @param only  the endpoint to call; default: chosen by the balancer
    * @throws EtcdError
    */
-  unary(method: Method, message: Uint8Array, options: RequestOptions = NO_OPTIONS, only?: string): Promise<Uint8Array> {
-    if (this.options.observers.length === 0) return this.#call(method, message, options, only);
-    return this.#observed(method, message, options, only);
+  async unary(
+    method: Method,
+    message: Uint8Array,
+    options: RequestOptions = NO_OPTIONS,
+    only?: string,
+  ): Promise<Uint8Array> {
+    this.inFlight.begin();
+    try {
+      if (this.options.observers.length === 0) return await this.#call(method, message, options, only);
+      return await this.#observed(method, message, options, only);
+    } finally {
+      this.inFlight.end();
+    }
   }
 
   /** Opens a stream without a time limit. @throws EtcdError if no token can be obtained */
@@ -229,7 +246,7 @@ export class CallExecutor {
     if (!method.needsNoToken) await this.#ensureToken(signal, timeoutMs);
     const suspicion = only === undefined && !method.needsNoToken ? this.#clusters.verify() : undefined;
     if (suspicion) {
-      await this.#withTimeout(timeoutMs - (clock.monotonic() - startedMs), unlessAborted(suspicion, signal), () => {
+      await withTimeout(clock, timeoutMs - (clock.monotonic() - startedMs), unlessAborted(suspicion, signal), () => {
         throw new EtcdError('DEADLINE_EXCEEDED', 'the endpoints have answered with different cluster ids');
       });
     }
@@ -258,7 +275,7 @@ export class CallExecutor {
         );
         if (method.hasRevision || method.isLinearizable) {
           const doubt = only === undefined ? this.#clusters.received(target.endpoint, answer) : undefined;
-          if (doubt) await this.#withTimeout(timeoutMs - (clock.monotonic() - startedMs), doubt, () => undefined);
+          if (doubt) await withTimeout(clock, timeoutMs - (clock.monotonic() - startedMs), doubt, () => undefined);
           const verify = this.responses.check(method, mark, message, answer);
           if (verify) await verify({ signal, timeout: Math.max(1, timeoutMs - (clock.monotonic() - startedMs)) });
         }
@@ -276,6 +293,7 @@ export class CallExecutor {
       if (this.#closed) throw closed();
       if (signal?.aborted) throw canceled(signal, { endpoint: target.endpoint, attempts });
       leftMs = timeoutMs - (clock.monotonic() - startedMs);
+      if (leftMs < 1) failure = atDeadline(failure);
       this.#endpoints.events.failed(target, failure);
       const outcome = outcomeOf(failure);
       if (failure.notProcessed && !target.isReached && leftMs > 0) {
@@ -358,7 +376,7 @@ export class CallExecutor {
     const late = (): never => {
       throw new EtcdError('DEADLINE_EXCEEDED', withEarlier('there was no token in time', this.#authenticationFailure));
     };
-    await this.#withTimeout(leftMs, renewal, late);
+    await withTimeout(this.options.clock, leftMs, renewal, late);
   }
 
   /** Why no server can be reached, however long the call waits; `undefined` if that is not found out in time. */
@@ -370,26 +388,6 @@ export class CallExecutor {
     leftMs: number,
   ): Promise<string | undefined> {
     const diagnosis = unlessAborted(this.#endpoints.obstacle(target, failure.cause, others), signal);
-    return this.#withTimeout(leftMs, diagnosis, () => undefined);
+    return withTimeout(this.options.clock, leftMs, diagnosis, () => undefined);
   }
-
-  /** Resolves like the promise, or after `limitMs` with the result of `late`. */
-  #withTimeout<T>(limitMs: number, promise: Promise<T>, late: () => T): Promise<T> {
-    return new Promise((resolve, reject) => {
-      const timer = this.options.clock.after(limitMs, () => {
-        try {
-          resolve(late());
-        } catch (error) {
-          reject(error);
-        }
-      });
-      promise.then(resolve, reject).finally(() => timer.cancel());
-    });
-  }
-}
-
-function callOptions(metadata: Metadata, leftMs: number, signal: AbortSignal | undefined): CallOptions {
-  // 0 would not be a valid timeout.
-  const timeoutMs = Math.max(Math.ceil(leftMs), 1);
-  return signal === undefined ? { metadata, timeoutMs } : { metadata, timeoutMs, signal };
 }

@@ -1,5 +1,6 @@
 import { invalid, type Kind } from './arguments.js';
 import { EtcdError } from './errors.js';
+import type { CallOptions } from './transport.js';
 
 /** Request headers. Names are in lower case. Values are printable ASCII; for `…-bin`, one character for each byte. */
 export type Metadata = Readonly<Record<string, string>>;
@@ -78,4 +79,10 @@ function ask(metadata: () => Metadata): Metadata {
     const reason = cause instanceof Error ? cause.message : String(cause);
     throw new EtcdError('INVALID_ARGUMENT', `the function given as \`metadata\` has failed: ${reason}`, { cause });
   }
+}
+
+export function callOptions(metadata: Metadata, leftMs: number, signal: AbortSignal | undefined): CallOptions {
+  // 0 would not be a valid timeout.
+  const timeoutMs = Math.max(Math.ceil(leftMs), 1);
+  return signal === undefined ? { metadata, timeoutMs } : { metadata, timeoutMs, signal };
 }

@@ -23,8 +23,8 @@ import {
 } from './arguments.js';
 import { CallExecutor, REQUEST_OPTIONS, type RequestOptions } from './call-executor.js';
 import { callListener } from './call-listener.js';
-import type { ConnectionEvent } from './connection-events.js';
-import { toMs } from './duration.js';
+import type { ConnectionEvent, ConnectionStatus } from './connection-events.js';
+import { DURATION, type Duration, toMs } from './duration.js';
 import { type Endpoint, endpointOf } from './endpoint.js';
 import { EndpointPool } from './endpoint-pool.js';
 import { EtcdError } from './errors.js';
@@ -111,6 +111,11 @@ export class Client extends Namespace implements AsyncClosable {
     }
   }
 
+  /** Whether the cluster can be reached, as the latest calls and streams have found. An idle client does not check. */
+  get status(): ConnectionStatus {
+    return this.#endpointPool.events.status;
+  }
+
   /** The endpoints in use. */
   get endpoints(): readonly string[] {
     return this.#endpointPool.endpoints;
@@ -123,12 +128,18 @@ export class Client extends Namespace implements AsyncClosable {
    * @returns a function that removes it
    */
   on(event: 'reset', observer: (error: EtcdError) => void): () => void;
+  /** Calls `observer` when {@link status} changes. */
+  on(event: 'status', observer: (status: ConnectionStatus) => void): () => void;
+  /** Calls `observer` with each error after which a recipe, a watch or the renewal of leases tries again. */
+  on(event: 'retry', observer: (error: EtcdError) => void): () => void;
   /** Calls `observer` when a call or a stream finds that an endpoint has begun or ceased to respond. */
   on(event: 'connection', observer: (event: ConnectionEvent) => void): () => void;
-  on(event: 'reset' | 'connection', observer: (event: never) => void): () => void {
-    check('event', event, oneOf('reset', 'connection'));
+  on(event: 'reset' | 'connection' | 'status' | 'retry', observer: (event: never) => void): () => void {
+    check('event', event, oneOf('reset', 'connection', 'status', 'retry'));
     check('observer', observer, CALLBACK);
-    const listener = observer as (event: EtcdError | ConnectionEvent) => void;
+    const listener = observer as (event: EtcdError | ConnectionEvent | ConnectionStatus) => void;
+    if (event === 'status') return this.#endpointPool.events.onStatus(listener);
+    if (event === 'retry') return this.connection.calls.retries.on(listener);
     if (event === 'connection') return this.#endpointPool.events.on(listener);
     return this.connection.calls.history.onChange((error) => callListener(listener, error), { includesBumps: true });
   }
@@ -165,6 +176,20 @@ export class Client extends Namespace implements AsyncClosable {
     check('path', path, NAME);
     checkOptions(options, MEMBER_OPTIONS);
     return (await this.connection.calls.stream(path, options.signal, options.endpoint)).stream;
+  }
+
+  /**
+   * Waits for the calls in flight, then closes the client. It does not wait for watches or other streams.
+   *
+   * @param options  `timeout`: default 10 s. In its second half, new calls fail with `CLOSED` and are not sent
+   * @returns false if calls were still in flight after the timeout
+   */
+  async drain(options: { readonly timeout?: Duration | undefined } = {}): Promise<boolean> {
+    checkOptions(options, { timeout: DURATION });
+    const { calls } = this.connection;
+    const isComplete = await calls.inFlight.drain(calls.options.clock, toMs(options.timeout ?? '10s', 'timeout'));
+    await this.close();
+    return isComplete;
   }
 
   /** Ends all calls, watches and leases. Leases that were not revoked expire. Idempotent. */

@@ -20,3 +20,15 @@ it('each change of a connection is reported once, and an error of the server is 
   await environment.until(client.get('a'));
   expect(seen).toEqual(['connected', 'UNAVAILABLE', 'connected']);
 });
+
+it('the status follows the connection until the client is closed', async () => {
+  const client = environment.client();
+  const seen = [client.status];
+  client.on('status', (status) => void seen.push(status));
+  await client.touch('missing').catch(() => undefined);
+  environment.etcd.faults.disconnect();
+  environment.etcd.faults.refuse(3);
+  await environment.until(client.get('a'));
+  await client.close();
+  expect(seen).toEqual(['connecting', 'connected', 'disconnected', 'connected', 'closed']);
+});

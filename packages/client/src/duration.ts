@@ -1,9 +1,9 @@
 import { invalid, type Kind } from './arguments.js';
 
-/** Milliseconds, or a number with a unit: `'250ms'`, `'15s'`, `'5m'`, `'1h'`. */
-export type Duration = number | `${number}${'ms' | 's' | 'm' | 'h'}`;
+/** Milliseconds, or a number with a unit: `'250ms'`, `'15s'`, `'5m'`, `'1h'`, `'7d'`. */
+export type Duration = number | `${number}${'ms' | 's' | 'm' | 'h' | 'd'}`;
 
-const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000 };
+const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 
 export const DURATION: Kind = {
   description: "a duration: milliseconds, or text such as '15s' or '5m'",
@@ -23,6 +23,6 @@ export function toMs(duration: Duration, what: string): number {
 /** @returns NaN if invalid */
 function msOf(duration: unknown): number {
   if (typeof duration === 'number') return duration;
-  const [, amount, unit = ''] = (typeof duration === 'string' && /^([\d.]+)(ms|s|m|h)$/.exec(duration)) || [];
+  const [, amount, unit = ''] = (typeof duration === 'string' && /^([\d.]+)(ms|s|m|h|d)$/.exec(duration)) || [];
   return Number(amount) * UNIT_MS[unit]!;
 }

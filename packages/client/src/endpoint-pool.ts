@@ -36,6 +36,7 @@ export class EndpointPool {
   /** Replaces the rotation, and closes connections to other endpoints. */
   replace(endpoints: readonly string[]): void {
     this.#balancer.replace(endpoints.map((endpoint) => this.at(endpoint)));
+    this.events.setTargets(this.#balancer.all);
     for (const [endpoint, { transport }] of this.#endpoints) {
       if (endpoints.includes(endpoint)) continue;
       this.#endpoints.delete(endpoint);
@@ -90,6 +91,7 @@ export class EndpointPool {
   }
 
   async close(): Promise<void> {
+    this.events.close();
     await Promise.all([...this.#endpoints.values()].map(({ transport }) => transport.close()));
   }
 }

@@ -1,5 +1,3 @@
-import { errors } from '@kontiki/proto';
-
 /** Error codes, explained in the README. */
 export type EtcdErrorCode =
   | 'ALREADY_EXISTS'
@@ -98,55 +96,3 @@ export function isEtcdError<Code extends EtcdErrorCode = EtcdErrorCode>(
   if (!(error instanceof Error) || error.name !== 'EtcdError') return false;
   return codes.length === 0 || codes.includes((error as EtcdError).code as Code);
 }
-
-/** The code for a gRPC status: by its text if etcd defines one, else by the gRPC code. */
-export function codeOf(grpcCode: number, message: string): EtcdErrorCode {
-  const name = errors.rpcErrorOf(message)?.name;
-  return (name && BY_NAME[name]) ?? BY_GRPC_CODE[grpcCode] ?? 'INTERNAL';
-}
-
-/** Errors that are more specific than their gRPC code. */
-const BY_NAME: Readonly<Partial<Record<errors.ErrorName, EtcdErrorCode>>> = {
-  KeyNotFound: 'KEY_NOT_FOUND',
-  Compacted: 'COMPACTED',
-  FutureRev: 'FUTURE_REVISION',
-  NoSpace: 'NO_SPACE',
-  LeaseNotFound: 'LEASE_NOT_FOUND',
-  LeaseExist: 'ALREADY_EXISTS',
-  LeaseTTLTooLarge: 'INVALID_ARGUMENT',
-  MemberExist: 'ALREADY_EXISTS',
-  PeerURLExist: 'ALREADY_EXISTS',
-  MemberNotEnoughStarted: 'FAILED_PRECONDITION',
-  RequestTooLarge: 'TOO_LARGE',
-  RequestTooManyRequests: 'TOO_MANY_REQUESTS',
-  UserAlreadyExist: 'ALREADY_EXISTS',
-  UserEmpty: 'UNAUTHENTICATED',
-  UserNotFound: 'NOT_FOUND',
-  RoleAlreadyExist: 'ALREADY_EXISTS',
-  RoleNotFound: 'NOT_FOUND',
-  AuthFailed: 'UNAUTHENTICATED',
-  NoPasswordUser: 'UNAUTHENTICATED',
-  RoleNotGranted: 'NOT_FOUND',
-  PermissionNotGranted: 'NOT_FOUND',
-  AuthNotEnabled: 'AUTH_NOT_ENABLED',
-  AuthOldRevision: 'UNAUTHENTICATED',
-  NoLeader: 'NO_LEADER',
-  PasswordTooLong: 'INVALID_ARGUMENT',
-};
-
-const BY_GRPC_CODE: Readonly<Record<number, EtcdErrorCode>> = {
-  1: 'CANCELED',
-  3: 'INVALID_ARGUMENT',
-  4: 'DEADLINE_EXCEEDED',
-  5: 'NOT_FOUND',
-  6: 'ALREADY_EXISTS',
-  7: 'PERMISSION_DENIED',
-  8: 'TOO_LARGE',
-  9: 'FAILED_PRECONDITION',
-  10: 'FAILED_PRECONDITION',
-  11: 'INVALID_ARGUMENT',
-  12: 'UNIMPLEMENTED',
-  14: 'UNAVAILABLE',
-  15: 'CORRUPT',
-  16: 'UNAUTHENTICATED',
-};

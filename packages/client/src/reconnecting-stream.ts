@@ -97,6 +97,7 @@ export class ReconnectingStream {
       this.#callbacks.closed(error, isFinal);
       // Rejects if the client is closed. The next attempt then fails with `CLOSED`.
       if (this.#callbacks.isNeeded()) {
+        this.#calls.retries.report(error);
         await this.#calls.sleep(waitMs(backoff, failures, random.int(1024) / 1024)).catch(() => undefined);
       }
     }

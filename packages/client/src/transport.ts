@@ -1,6 +1,6 @@
 /** The port through which the client reaches one server. Endpoint choice and retries are above it. */
 
-/** Calls to one endpoint. Connects with the first call, and reconnects after a disconnect. Never retries a call. */
+/** Calls to one endpoint. Connects with the first call, and after a disconnect. Never repeats a processed call. */
 export interface Transport {
   /**
    * Makes a unary call.

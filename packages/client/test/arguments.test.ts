@@ -86,6 +86,7 @@ beforeAll(async () => {
     'Maintenance.downgrade': [maintenance, 'validate', '3.5', options],
     'Client.compact': [client, 1, options],
     'Client.call': [client, { path: '/etcdserverpb.KV/Range', isRepeatable: true }, new Uint8Array(), options],
+    'Client.drain': [client, {}],
     'Client.on': [client, 'reset', nothing],
     'Client.stream': [client, '/etcdserverpb.Watch/Watch', options],
     'Namespace.namespace': [client, 'a/', { keys: 'bytes' }],

@@ -1,10 +1,10 @@
 import { rpc } from '@kontiki/proto';
-import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type Client, type ClientOptions, createClient, type Transport } from '../src/index.js';
 import { configuration, lock, stm } from '../src/recipes/index.js';
 import { type MemoryEtcd, memoryEtcd } from '../src/testing/index.js';
-import { forgetWarnings } from '../src/warning.js';
 import { TestEnvironment } from './support/environment.js';
+import { recordWarnings } from './support/warnings.js';
 
 let environment: TestEnvironment;
 /** The server behind the endpoint. */
@@ -154,13 +154,11 @@ describe('a watch from a revision that the cluster has not reached', () => {
     ['wait', 0],
     [undefined, 1],
   ] as const)('waits with ifFuture: %s, and warns %i times', async (ifFuture, count) => {
-    forgetWarnings();
-    const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
-    onTestFinished(() => warn.mockRestore());
+    const warnings = recordWarnings();
     const watch = client.watch('a', { from: 14, ifFuture });
     await environment.clock.advance(100);
     for (const value of ['1', '2']) await client.put('a', value);
-    expect([(await watch.batches().next()).value.revision, warn.mock.calls.length]).toEqual([14, count]);
+    expect([(await watch.batches().next()).value.revision, warnings.length]).toEqual([14, count]);
   });
 });
 

@@ -2,8 +2,9 @@ import { GrpcChannel, type TlsMaterial } from '@kontiki/grpc/client';
 import type { Clock } from '@kontiki/std';
 import type { Endpoint } from '../endpoint.js';
 import { EtcdError } from '../errors.js';
-import type { Transport } from '../transport.js';
+import type { CallOptions, Transport } from '../transport.js';
 import { diagnose } from './diagnosis.js';
+import { ResendingStream } from './resending-stream.js';
 
 export interface GrpcOptions {
   readonly tls: TlsMaterial | undefined;
@@ -20,7 +21,11 @@ export function connectGrpc(endpoint: Endpoint, { tls = {}, keepalive, clock }: 
   try {
     const options = { address, keepalive, clock, maxMessageBytes: MAX_MESSAGE_BYTES, userAgent: 'kontiki-client' };
     const channel = new GrpcChannel(isTls ? { ...options, tls } : options);
-    return Object.assign(channel, { diagnose: (failure: unknown) => diagnose(endpoint, failure) });
+    const open = channel.stream.bind(channel);
+    return Object.assign(channel, {
+      stream: (path: string, call?: CallOptions) => new ResendingStream(() => open(path, call)),
+      diagnose: (failure: unknown) => diagnose(endpoint, failure),
+    });
   } catch (cause) {
     throw new EtcdError('INVALID_ARGUMENT', (cause as Error).message, { cause });
   }

@@ -1,5 +1,7 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { TestEnvironment } from '../../test/support/environment.js';
+import { recordWarnings } from '../../test/support/warnings.js';
+import { json } from '../typed/codec.js';
 
 let environment: TestEnvironment;
 beforeEach(() => {
@@ -36,8 +38,47 @@ it('a rejected put leaves no lease, and one without a response keeps its key', a
   expect(await client.count({ prefix: '' })).toBe(1);
 });
 
-it('the error for a ttl in days names the units', async () => {
-  await expect(environment.client().put('a', '1', { ttl: '1d' as never })).rejects.toThrow('ms, s, m or h');
+it('a ttl can be given in days', async () => {
+  expect((await environment.client().lease({ ttl: '7d' })).ttlMs).toBe(604_800_000);
+});
+
+it('a ttl that looks like seconds causes a warning', async () => {
+  const warnings = recordWarnings();
+  for (const ttl of [1_500, 60_000, 86_400, 86_400_000]) await environment.client().put('a', '1', { ttl });
+  expect(warnings).toEqual([expect.stringContaining('KONTIKI_TTL_UNIT')]);
+});
+
+it('a key keeps one lease, however many clients refresh its ttl', async () => {
+  const open = () => environment.client().namespace('café/');
+  await Promise.all(Array.from({ length: 10 }, () => open().put('a', '1', { ttl: '1h' })));
+  const { revision } = await open().touch('a', { ttl: '2h' });
+  await open().update('a', '2', { ifModRevision: revision, ttl: '3h' });
+  expect(await environment.client().leases.list()).toEqual([(await open().get('a'))!.lease]);
+});
+
+it('a refresh spares the leases of the application, adopted ones, and those with other keys', async () => {
+  const client = environment.client();
+  await client.put('owned', '1', { lease: await environment.client().lease({ ttl: '1h' }) });
+  for (const key of ['shared', 'adopted']) await client.put(key, '1', { ttl: '1h' });
+  await client.put('other', '1', { lease: (await client.get('shared'))!.lease });
+  await client.leases.adopt((await client.get('adopted'))!.lease!);
+  for (const key of ['owned', 'shared', 'adopted']) await client.put(key, '2', { ttl: '1h' });
+  expect(await client.leases.list()).toHaveLength(6);
+});
+
+it('a refresh depends neither on the previous value nor on the revocation', async () => {
+  const client = environment.client();
+  const key = Uint8Array.of(255);
+  await client.put(key, 'no JSON', { ttl: '1h' });
+  environment.etcd.faults.answer('PermissionDenied', 1, { method: 'LeaseRevoke' });
+  expect(await client.store({ value: json<number>() }).put(key, 1, { ttl: '1h' })).toEqual({ revision: 3 });
+});
+
+it('a user who may not read the previous value can put with a ttl', async () => {
+  const warnings = recordWarnings();
+  environment.etcd.faults.answer('PermissionDenied', 1, { method: 'Put' });
+  await environment.client().put('a', '1', { ttl: '1h' });
+  expect(warnings).toEqual([expect.stringContaining('KONTIKI_TTL_LEASES')]);
 });
 
 it('create, update and touch take a ttl, and leave no lease if they write nothing', async () => {

@@ -1,14 +1,16 @@
 import { BinaryReader, BinaryWriter } from '@kontiki/proto';
 import { RangeRequestTag } from '@kontiki/proto/tags';
+import { warnOnce } from '@kontiki/std';
 import { CHECKED, COUNT, checkOptions, type KindsOf, required } from '../arguments.js';
 import { type CallExecutor, type Method, REQUEST_OPTIONS, type RequestOptions } from '../call-executor.js';
-import { type Duration, toMs } from '../duration.js';
-import { EtcdError, isEtcdError } from '../errors.js';
+import type { Duration } from '../duration.js';
+import { isTransient } from '../error-table.js';
+import { isEtcdError } from '../errors.js';
 import { createProbe, PROBE } from '../history-probe.js';
-import { LEASE, LEASE_OR_KEEP, type LeaseId, type LeaseRef } from '../ids.js';
+import { LEASE, LEASE_OR_KEEP, type LeaseRef } from '../ids.js';
 import { checkRange, type Key, type Range, type Target } from '../key.js';
 import type { KeyValue } from '../key-value.js';
-import { grantLease, TTL } from '../lease/lease.js';
+import { TTL } from '../lease/lease.js';
 import { Conditions } from '../txn/condition.js';
 import {
   DELETE_OPTIONS,
@@ -21,21 +23,23 @@ import {
   type TouchOptions,
 } from '../txn/op.js';
 import { Txn } from '../txn/txn.js';
-import { AS, type CodecOrName } from '../typed/codec.js';
-import { warnOnce } from '../warning.js';
+import { AS, type CodecOrName, none } from '../typed/codec.js';
 import { RangeCache, REPLICA_OPTIONS, type ReplicaOptions } from '../watch/range-cache.js';
 import { type OnCompacted, type ResetEvent, WATCH_OPTIONS, Watch, type WatchOptions } from '../watch/watch.js';
-import type { Format, ValueAs } from '../wire/format.js';
+import { Format, type ValueAs } from '../wire/format.js';
 import { READ_OPTIONS, type ReadOptions, writeRange, writeRangeFields } from '../wire/range-request.js';
 import type { DeleteResult, Page, PutResult } from '../wire/reader.js';
 import type { KeyEvent } from '../wire/watch-response.js';
 import { type PutFields, writeDelete, writePut } from '../wire/write-request.js';
 import type { Connection } from './connection.js';
 import { LIST_OPTIONS, type List, type ListOptions, LOCAL_RANGE, list, RANGE } from './list.js';
+import { writeWithTtl } from './ttl-lease.js';
 
 const NO_OPTIONS = {};
 /** Interval of progress requests while a caller waits for a revision. */
 const PROGRESS_INTERVAL_MS = 100;
+const WRITE_ONLY_WARNING =
+  '@kontiki/client leaves a lease behind with each ttl, until it expires: let the user read the keys that it writes';
 const WRITE = { isRepeatable: false, hasRevision: true, isLinearizable: true };
 const PUT: Method = { path: '/etcdserverpb.KV/Put', ...WRITE };
 const DELETE: Method = { path: '/etcdserverpb.KV/DeleteRange', ...WRITE };
@@ -51,7 +55,7 @@ export interface StorePutOptions extends PutOptions, TtlOptions {}
 
 /** Options of the writes of one key outside a transaction. */
 export interface TtlOptions extends RequestOptions {
-  /** Time after which the key is deleted, a second or more. The key gets a lease of its own that nobody renews. */
+  /** Time after which the key is deleted, a second or more. The key gets a lease of its own, until its next `ttl`. */
   readonly ttl?: Duration | undefined;
 }
 
@@ -140,7 +144,7 @@ export class Store<V, In = V, K extends Key = string> {
     if (options !== NO_OPTIONS) checkOptions(options, PUTTING);
     const fields = putFields(this.format.encode(key, value), options);
     if (!hasTtl(options)) return this.#put(key, fields, options);
-    return this.#withTtl(options, (lease, limits) => this.#put(key, { ...fields, lease }, limits));
+    return this.#putWithTtl(key, fields, options);
   }
 
   /**
@@ -152,14 +156,18 @@ export class Store<V, In = V, K extends Key = string> {
     checkOptions(options, TOUCHING);
     const fields = putFields(undefined, options);
     if (!hasTtl(options)) return this.#put(key, fields, options);
-    return this.#withTtl(options, (lease, limits) => this.#put(key, { ...fields, lease }, limits));
+    return this.#putWithTtl(key, fields, options);
   }
 
   /** Puts a value if the key does not exist. */
   async create(key: Key, value: In, options: CreateOptions = NO_OPTIONS): Promise<CreateResult<V, K>> {
     checkOptions(options, CREATE_OPTIONS);
-    if (hasTtl(options))
-      return this.#withTtl(options, (lease, limits) => this.create(key, value, { ...limits, lease }));
+    if (hasTtl(options)) {
+      return writeWithTtl(this.connection, this.#checkedKey(key, value), options, async (lease, limits) => {
+        const result = await this.create(key, value, { ...limits(), lease });
+        return { result, unused: result.ok ? undefined : lease };
+      });
+    }
     const { lease, signal, timeout } = options;
     const result = await this.txn()
       .if((t) => [t.missing(key)])
@@ -174,9 +182,7 @@ export class Store<V, In = V, K extends Key = string> {
   async update(key: Key, value: In, options: UpdateOptions): Promise<UpdateResult<V, K>> {
     checkOptions(options, UPDATE);
     const { ifModRevision, lease, signal, timeout } = options;
-    if (hasTtl(options)) {
-      return this.#withTtl(options, (lease, limits) => this.update(key, value, { ...limits, lease, ifModRevision }));
-    }
+    if (hasTtl(options)) return this.#updateWithTtl(key, value, options);
     const result = await this.txn()
       .if((t) => [t.mod(key).eq(ifModRevision)])
       .then((t) => [t.put(key, value, lease === undefined ? {} : { lease })])
@@ -265,42 +271,61 @@ export class Store<V, In = V, K extends Key = string> {
     }
   }
 
-  /** If the outcome of the put is unknown, the lease is left to expire: it may have the key. */
-  async #withTtl<Result extends object>(
-    options: TtlOptions,
-    write: (lease: LeaseId, limits: RequestOptions) => Promise<Result>,
-  ): Promise<Result> {
-    const { calls, leases } = this.connection;
-    const { clock, timeoutMs } = calls.options;
-    const { signal, timeout = timeoutMs } = options;
-    const deadlineMs = clock.monotonic() + toMs(timeout, 'timeout');
-    const lease = await grantLease(calls, leases, { ttl: options.ttl!, keepAlive: false, signal, timeout });
-    const { id } = lease;
-    // Its timer would keep the process alive.
-    leases.end(id, new EtcdError('CLOSED', 'nothing relies on the lease'));
-    const leftMs = deadlineMs - clock.monotonic();
-    if (leftMs <= 0) throw new EtcdError('DEADLINE_EXCEEDED', 'there was no lease for the ttl in time');
-    // If this fails, the lease expires.
-    const revoke = (): Promise<unknown> =>
-      lease.revoke({ signal, timeout: Math.max(1, deadlineMs - clock.monotonic()) }).catch(() => undefined);
-    try {
-      const result = await write(id, { signal, timeout: leftMs });
-      if ('ok' in result && !result.ok) await revoke();
-      return result;
-    } catch (error) {
-      if (
-        isEtcdError(error, 'INVALID_ARGUMENT', 'KEY_NOT_FOUND', 'PERMISSION_DENIED', 'TOO_LARGE', 'TOO_MANY_REQUESTS')
-      ) {
-        await revoke();
-      }
-      throw error;
-    }
+  /** Reads the lease of any key, whatever the codec makes of its value. */
+  get #rawFormat(): Format<unknown, never, Uint8Array> {
+    return new Format<unknown, never, Uint8Array>(this.format.scope.nested<Uint8Array>('', 'bytes'), none, 'throw');
+  }
+
+  /** Rejects invalid arguments before a lease is granted for them. @returns the key with its prefix */
+  #checkedKey(key: Key, value: In): Uint8Array {
+    this.op.put(key, value);
+    return this.format.scope.full(key);
+  }
+
+  async #putWithTtl(key: Key, fields: PutFields, options: TtlOptions): Promise<PutResult<V, K>> {
+    const { connection, format } = this;
+    const { message, revision } = await writeWithTtl(
+      connection,
+      format.scope.full(key),
+      options,
+      async (lease, limits) => {
+        const send = (prevKv: boolean): Promise<Uint8Array> =>
+          this.#sendPut(key, { ...fields, lease, prevKv }, limits());
+        const message = await send(true).catch(async (error: unknown) => {
+          if (fields.prevKv || !isEtcdError(error, 'PERMISSION_DENIED')) throw error;
+          const response = await send(false);
+          warnOnce('KONTIKI_TTL_LEASES', WRITE_ONLY_WARNING);
+          return response;
+        });
+        const { revision, prev } = this.#rawFormat.reader.put(new BinaryReader(message), message.length);
+        return { result: { message, revision }, unused: prev?.lease };
+      },
+    );
+    return fields.prevKv ? format.reader.put(new BinaryReader(message), message.length) : { revision, prev: undefined };
+  }
+
+  #updateWithTtl(key: Key, value: In, options: UpdateOptions): Promise<UpdateResult<V, K>> {
+    const fullKey = this.#checkedKey(key, value);
+    return writeWithTtl<UpdateResult<V, K>>(this.connection, fullKey, options, async (lease, limits) => {
+      const txn = await this.txn()
+        .if((t) => [t.mod(key).eq(options.ifModRevision)])
+        // Not as 'none': a server may leave the lease out of a response without values.
+        .then((t) => [new Ops(this.#rawFormat).get(key, { as: 'bytes' }), t.put(key, value, { lease })])
+        .else((t) => [t.get(key)])
+        .commit(limits());
+      if (!txn.succeeded) return { result: { ok: false, current: txn.results[0].kv }, unused: lease };
+      return { result: { ok: true, revision: txn.revision }, unused: txn.results[0].kv?.lease };
+    });
+  }
+
+  #sendPut(key: Key, fields: PutFields, options: RequestOptions): Promise<Uint8Array> {
+    const writer = new BinaryWriter();
+    writePut(writer, this.format.scope, key, fields);
+    return this.connection.calls.unary(PUT, writer.finish(), options);
   }
 
   async #put(key: Key, fields: PutFields, options: RequestOptions): Promise<PutResult<V, K>> {
-    const writer = new BinaryWriter();
-    writePut(writer, this.format.scope, key, fields);
-    const message = await this.connection.calls.unary(PUT, writer.finish(), options);
+    const message = await this.#sendPut(key, fields, options);
     return this.format.reader.put(new BinaryReader(message), message.length);
   }
 }
@@ -311,7 +336,8 @@ async function retryRead<T>(calls: CallExecutor, signal: AbortSignal, read: () =
     try {
       return await read();
     } catch (error) {
-      if (!isEtcdError(error) || !error.retryable) throw error;
+      if (!isTransient(error)) throw error;
+      calls.retries.report(error);
       await calls.sleep(calls.options.backoff.maxMs, signal);
     }
   }

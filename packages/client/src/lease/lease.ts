@@ -1,5 +1,5 @@
 import { rpc } from '@kontiki/proto';
-import type { AsyncClosable } from '@kontiki/std';
+import { type AsyncClosable, warnOnce } from '@kontiki/std';
 import { check, checkOptions, FLAG, type Kind, type KindsOf, required } from '../arguments.js';
 import { type CallExecutor, type Method, REQUEST_OPTIONS, type RequestOptions } from '../call-executor.js';
 import { DURATION, type Duration, toMs } from '../duration.js';
@@ -30,7 +30,7 @@ export interface LeaseStatus {
 }
 
 export const TTL: Kind = {
-  description: "a second or more, as milliseconds or text with the unit ms, s, m or h, such as '24h'",
+  description: "a second or more, as milliseconds or text with the unit ms, s, m, h or d, such as '24h'",
   accepts: (value) =>
     DURATION.accepts(value) && toMs(value as Duration, 'ttl') >= 1_000 && value !== Number.POSITIVE_INFINITY,
 };
@@ -100,14 +100,29 @@ export class Lease implements AsyncClosable {
   }
 }
 
-/** @throws EtcdError */
-export async function grantLease(calls: CallExecutor, stream: LeaseStream, options: LeaseOptions): Promise<Lease> {
+/** Warns of numbers such as 3600 and 2592000, which are round as seconds but not as milliseconds. */
+function warnOfSeconds(ttl: Duration): void {
+  if (typeof ttl !== 'number') return;
+  if ((ttl % 600 === 0 && ttl % 1_000 !== 0) || (ttl % 86_400 === 0 && ttl % 60_000 !== 0)) {
+    const problem = '@kontiki/client reads a number as milliseconds, but a ttl looks like seconds';
+    warnOnce('KONTIKI_TTL_UNIT', `${problem}: give it a unit, as in '86400s' or '1d'`);
+  }
+}
+
+/** @param randomId  replaces the default id @throws EtcdError */
+export async function grantLease(
+  calls: CallExecutor,
+  stream: LeaseStream,
+  options: LeaseOptions,
+  randomId?: LeaseId,
+): Promise<Lease> {
   checkOptions(options, LEASE_OPTIONS);
   const { ttl, keepAlive = true, id: chosen, ...request } = options;
+  warnOfSeconds(ttl);
   const requestedMs = toMs(ttl, 'ttl');
   const { clock, random } = calls.options;
   // Chosen by the client, so that a retry after a lost response does not create a second lease.
-  const id = chosen ?? leaseId(BigInt.asUintN(63, random.bits64()) || 1n);
+  const id = chosen ?? randomId ?? leaseId(BigInt.asUintN(63, random.bits64()) || 1n);
   const message = rpc.LeaseGrantRequest.encode({ ID: id, TTL: Math.ceil(requestedMs / 1_000) }).finish();
   const sentMs = clock.monotonic();
   try {

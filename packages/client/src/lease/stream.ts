@@ -92,6 +92,10 @@ export class LeaseStream {
     return tracked;
   }
 
+  isTracked(id: LeaseId): boolean {
+    return this.#tracked.has(id);
+  }
+
   /** Notifies everything that relies on the lease. Does nothing if this client does not track it. */
   end(id: LeaseId, error: EtcdError): void {
     const tracked = this.#tracked.get(id);

@@ -29,6 +29,21 @@ describe('a failed call', () => {
     ['LeaseNotFound', 'answered'],
   ])('with %s is %s', (name, outcome) => expect(outcomeOf(of(name))).toBe(outcome));
 
+  it("may have been applied if it has timed out behind etcd's proxy", () => {
+    expect(decideRetry({ ...of('Timeout'), grpcCode: 2 }, write, backoff, 0)).toMatchObject({ code: 'MAYBE_APPLIED' });
+  });
+
+  it('is not CANCELED if the server has cancelled it', () => {
+    const read = { ...write, isRepeatable: true, leftMs: 0 };
+    expect(decideRetry(of('ContextCanceled'), read, backoff, 0)).toMatchObject({ code: 'UNAVAILABLE' });
+  });
+
+  it('goes from a learner to another endpoint, if there is one', () => {
+    const decide = (endpoints: number) =>
+      decideRetry(of('NotSupportedForLearner'), { ...write, endpoints }, backoff, 0);
+    expect([decide(2).kind, decide(1).kind]).toEqual(['again', 'over']);
+  });
+
   it('is retried if it was never sent, also for writes', () => {
     expect(decideRetry(of('Stopped', true), write, backoff, 0.5)).toEqual({ kind: 'again', delayMs: 0 });
   });

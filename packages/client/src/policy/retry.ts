@@ -1,5 +1,6 @@
 import { errors } from '@kontiki/proto';
-import { codeOf, type EtcdErrorCode } from '../errors.js';
+import { classify, codeOf, type Outcome } from '../error-table.js';
+import type { EtcdErrorCode } from '../errors.js';
 
 /** A failed attempt. */
 export interface Failure {
@@ -10,47 +11,9 @@ export interface Failure {
   readonly notProcessed: boolean;
 }
 
-/**
- * What a failure means for the call:
- * - `refused`: it had no effect, and may succeed soon on this or another server
- * - `stale-token`: it had no effect, because the token is invalid
- * - `lost`: its effect is unknown
- * - `answered`: a retry would fail in the same way
- */
-export type Outcome = 'refused' | 'stale-token' | 'lost' | 'answered';
-
-/** Temporary errors that a server reports before it processes a request. */
-const REFUSED: ReadonlySet<string> = new Set([
-  'NoLeader',
-  'NotCapable',
-  'ProposalDropped',
-  'RequestTooManyRequests',
-] satisfies errors.ErrorName[]);
-
-/** How the error of a member begins that is still joining or catching up. It has not processed the request. */
-const NOT_SERVING = 'etcdserver: this member does not serve clients yet';
-
-const STALE_TOKEN: ReadonlySet<string> = new Set([
-  'AuthOldRevision',
-  'InvalidAuthToken',
-  'UserEmpty',
-] satisfies errors.ErrorName[]);
-
-/** Codes that do not tell whether the call was processed. */
-const LOST: ReadonlySet<number> = new Set([
-  errors.GrpcCode.Canceled,
-  errors.GrpcCode.DeadlineExceeded,
-  errors.GrpcCode.Internal,
-  errors.GrpcCode.Unavailable,
-]);
-
 export function outcomeOf({ grpcCode, message, notProcessed }: Failure): Outcome {
-  const name = errors.rpcErrorOf(message)?.name ?? '';
-  if (STALE_TOKEN.has(name)) return 'stale-token';
-  if (notProcessed || REFUSED.has(name) || message.startsWith(NOT_SERVING)) return 'refused';
-  // Only maintenance methods return it, before they do anything.
-  if (name === 'Unhealthy') return 'answered';
-  return LOST.has(grpcCode) || name === 'RequestCancelled' ? 'lost' : 'answered';
+  const { outcome = 'answered' } = classify(grpcCode, message);
+  return notProcessed && outcome !== 'stale-token' ? 'refused' : outcome;
 }
 
 /** Delays between attempts. */
@@ -97,7 +60,8 @@ export function decideRetry(failure: Failure, call: FailedCall, backoff: Backoff
   // Each endpoint is tried once before there is a delay.
   const rounds = Math.floor(call.attempts / call.endpoints);
   const delayMs = call.attempts % call.endpoints === 0 ? waitMs(backoff, rounds, chance) : 0;
-  if (outcome === 'answered' || call.attempts >= call.attemptsMax || delayMs >= call.leftMs) {
+  const hasOnlyLearner = call.endpoints === 1 && failure.message === errors.etcdErrors.NotSupportedForLearner.message;
+  if (outcome === 'answered' || hasOnlyLearner || call.attempts >= call.attemptsMax || delayMs >= call.leftMs) {
     return { kind: 'over', code: codeOf(failure.grpcCode, failure.message) };
   }
   return { kind: 'again', delayMs };

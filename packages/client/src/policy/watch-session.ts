@@ -1,5 +1,6 @@
 import { errors } from '@kontiki/proto';
-import { codeOf, EtcdError } from '../errors.js';
+import { codeOf } from '../error-table.js';
+import { EtcdError } from '../errors.js';
 import type { WatchHead } from '../wire/watch-response.js';
 import { ProgressRequests, type ProgressState } from './progress-requests.js';
 import { type Failure, outcomeOf } from './retry.js';

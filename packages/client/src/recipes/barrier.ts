@@ -7,6 +7,7 @@ import { Candidates } from './candidates.js';
 import { HeldKey } from './held-key.js';
 import { checkNamed } from './named.js';
 import { ACQUIRE_OPTIONS, type AcquireOptions, acquireInOrder, type QueuedKey } from './queued-key.js';
+import { retryUntilAnswered } from './retry-until-answered.js';
 import { WAIT_OPTIONS, type WaitOptions, withWaitLimit } from './wait-limit.js';
 import { type WaitStrategy, waitUntilFewerThan } from './wait-strategy.js';
 
@@ -116,9 +117,11 @@ export async function doubleBarrier(
  * revision, even if some leave immediately afterwards.
  */
 function waitUntilComplete(parties: number): WaitStrategy {
-  return async (_, { blockers, own, signal }, onMustWait) => {
+  return async (space, { blockers, own, signal }, onMustWait) => {
     const revision = own.createRevision;
-    const page = await blockers.store.list({ prefix: '', revision, signal }).all();
+    const page = await retryUntilAnswered(space.connection.calls, signal, () =>
+      blockers.store.list({ prefix: '', revision, signal }).all(),
+    );
     const present = new Set(page.kvs.filter((kv) => blockers.has(kv)).map((kv) => blockers.keyOf(kv)));
     if (present.size > parties) throw new EtcdError('FAILED_PRECONDITION', `there are ${parties} parties already`);
     if (present.size === parties) return;

@@ -15,15 +15,39 @@ export async function deleteLatePuts(
   signal: AbortSignal,
   value?: string,
 ): Promise<void> {
-  const txn = space
-    .txn()
-    .if((t) => (value === undefined ? [] : [t.value(key).eq(value)]))
-    .then((t) => [t.delete(key)]);
   try {
     for await (const _ of space.watch(key, { from, only: 'put', as: 'none', onCompacted: 'resync', signal })) {
-      await retryUntilAnswered(space.connection.calls, signal, () => txn.commit());
+      await deleteKey(space, key, signal, value);
     }
   } catch {
     // The keys of an ended session expire.
   }
+}
+
+/** Deletes a key whose put has failed, but may have been applied or may still be. Never throws. */
+export async function deleteUncertainPut(
+  space: Namespace,
+  key: string,
+  signal: AbortSignal,
+  value?: string,
+): Promise<void> {
+  try {
+    const { revision } = await deleteKey(space, key, signal, value);
+    void deleteLatePuts(space, key, revision + 1, signal, value);
+  } catch {
+    // The keys of an ended session expire.
+  }
+}
+
+function deleteKey(
+  space: Namespace,
+  key: string,
+  signal: AbortSignal,
+  value?: string,
+): Promise<{ readonly revision: number }> {
+  const txn = space
+    .txn()
+    .if((t) => (value === undefined ? [] : [t.value(key).eq(value)]))
+    .then((t) => [t.delete(key)]);
+  return retryUntilAnswered(space.connection.calls, signal, () => txn.commit());
 }

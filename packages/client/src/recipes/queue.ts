@@ -1,12 +1,13 @@
 import { type AsyncClosable, toLatin1 } from '@kontiki/std';
 import { check, checkOptions, type Kind, type KindsOf, listOf, made } from '../arguments.js';
 import { REQUEST_OPTIONS, type RequestOptions } from '../call-executor.js';
+import { mayBeApplied, needsOperator } from '../error-table.js';
 import { EtcdError } from '../errors.js';
 import type { Namespace } from '../kv/namespace.js';
 import type { Condition } from '../txn/condition.js';
 import type { Op } from '../txn/op.js';
 import { CODEC, type Codec, text } from '../typed/codec.js';
-import { deleteLatePuts } from './delete-late-puts.js';
+import { deleteLatePuts, deleteUncertainPut } from './delete-late-puts.js';
 import { LinkedAbortController } from './linked-abort-controller.js';
 import { checkNamed } from './named.js';
 import { type AcquireOptions, checkAcquireOptions } from './queued-key.js';
@@ -96,8 +97,8 @@ export class QueueItem<V> implements AsyncClosable {
       this.#space.connection.calls,
       this.signal,
       () => txn.commit(),
-      () => {
-        outcomeUnknown = true;
+      (error) => {
+        outcomeUnknown ||= mayBeApplied(error);
       },
     ).catch((error: unknown) => {
       throw this.signal.aborted ? this.signal.reason : error;
@@ -217,7 +218,13 @@ export class Queue<V = string, In = V> {
         .filter(({ id }) => !taken.has(id))
         .sort((a, b) => priorityOf(a.id) - priorityOf(b.id) || a.createRevision - b.createRevision);
       for (const { id } of free) {
-        const own = await this.#claim(`${this.name}/items/${id}`, `${this.name}/taken/${id}`, session);
+        const own = await this.#claim(
+          `${this.name}/items/${id}`,
+          `${this.name}/taken/${id}`,
+          session,
+          signal,
+          onMustWait,
+        );
         if (own !== undefined) return own;
       }
       // Other consumers have taken all of them. There may be new ones.
@@ -234,7 +241,13 @@ export class Queue<V = string, In = V> {
   }
 
   /** Takes an item unless another consumer has it. The unique value identifies the claim if the response is lost. */
-  async #claim(item: string, key: string, session: Session): Promise<Claim<V> | undefined> {
+  async #claim(
+    item: string,
+    key: string,
+    session: Session,
+    signal: AbortSignal,
+    onMustWait: () => void,
+  ): Promise<Claim<V> | undefined> {
     const id = this.#unique();
     const txn = this.#space
       .txn()
@@ -247,8 +260,14 @@ export class Queue<V = string, In = V> {
       calls,
       session.signal,
       () => txn.commit(),
-      () => {
-        mayArriveLate = true;
+      (error) => {
+        mayArriveLate ||= mayBeApplied(error);
+        if (!needsOperator(error)) return;
+        // This can take long, so the caller's `wait` and `signal` apply.
+        onMustWait();
+        if (!signal.aborted) return;
+        if (mayArriveLate) void deleteUncertainPut(this.#space, key, session.signal, id);
+        throw error;
       },
     );
     const claim = { item, key, id, mayArriveLate, value: taken.results[1].kv?.value as V };

@@ -1,11 +1,12 @@
 import { checkOptions, type KindsOf } from '../arguments.js';
 import { unlessAborted } from '../cancellation.js';
 import { DURATION } from '../duration.js';
+import { mayBeApplied, needsOperator } from '../error-table.js';
 import { EtcdError } from '../errors.js';
 import type { Namespace } from '../kv/namespace.js';
 import type { Condition } from '../txn/condition.js';
 import { Candidates } from './candidates.js';
-import { deleteLatePuts } from './delete-late-puts.js';
+import { deleteLatePuts, deleteUncertainPut } from './delete-late-puts.js';
 import { LinkedAbortController } from './linked-abort-controller.js';
 import { retryUntilAnswered } from './retry-until-answered.js';
 import { openSession, SESSION, type Session, type SessionOrTtl } from './session.js';
@@ -49,6 +50,8 @@ export class QueuedKey {
   readonly #ownsSession: boolean;
   readonly #end: LinkedAbortController;
   readonly #creation: Promise<CreatedKey>;
+  /** The creation has failed, but may have been applied. */
+  #mayExist = false;
   #release: Promise<void> | undefined;
   #created: CreatedKey = { createRevision: 0, existedBefore: false, mayArriveLate: false };
 
@@ -117,8 +120,12 @@ export class QueuedKey {
       space.connection.calls,
       session.signal,
       () => txn.commit(),
-      () => {
-        mayArriveLate = true;
+      (error) => {
+        mayArriveLate ||= mayBeApplied(error);
+        if (!needsOperator(error)) return;
+        // Like the grant of a session, this fails at once: `wait` only limits the wait for other holders.
+        this.#mayExist = mayArriveLate;
+        throw error;
       },
     );
     if (result.succeeded) return { createRevision: result.revision, existedBefore: false, mayArriveLate };
@@ -149,6 +156,7 @@ export class QueuedKey {
       if (mayArriveLate) return void deleteLatePuts(space, key, createRevision + 1, session.signal);
     } catch {
       // The key was never created, or the session or the client is closed and the key expires.
+      if (this.#mayExist) return deleteUncertainPut(space, key, session.signal);
     }
     session.releaseKeyName(key);
   }

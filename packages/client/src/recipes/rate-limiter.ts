@@ -2,7 +2,7 @@ import { checkOptions, type Kind, type KindsOf, POSITIVE, required } from '../ar
 import { DURATION, type Duration, toMs } from '../duration.js';
 import type { Namespace } from '../kv/namespace.js';
 import { checkNamed } from './named.js';
-import { backOff } from './retry-until-answered.js';
+import { backOff, retryUntilAnswered } from './retry-until-answered.js';
 import { WAIT_OPTIONS, type WaitOptions, withWaitLimit } from './wait-limit.js';
 import { waitUntilFewerThan } from './wait-strategy.js';
 
@@ -50,16 +50,22 @@ export class RateLimiter {
     const space = this.#space;
     const { calls } = space.connection;
     return withWaitLimit(calls, options, name, async (signal, onMustWait) => {
+      let hasWaited = false;
+      // A repeated write can waste a permit, but never exceeds the limit.
+      const request = <T>(call: () => Promise<T>): Promise<T> =>
+        hasWaited ? retryUntilAnswered(calls, signal, call) : call();
       for (let failures = 0; ; failures++) {
         if (failures > 0) await backOff(calls, { baseMs: 4, maxMs: 500 }, failures, signal);
         const read = space.txn().then((t) => [t.get(name)]);
-        const { revision, results } = await read.commit({ signal });
+        const { revision, results } = await request(() => read.commit({ signal }));
         const { kv } = results[0];
         if (kv === undefined) {
-          if (await this.#openWindow(signal)) return;
+          const { ok } = await request(() => space.create(name, '1', { ttl: `${this.#perMs}ms`, signal }));
+          if (ok) return;
           // Another value than a number blocks the limiter.
         } else if (!(Number(kv.value) < this.#limit)) {
           onMustWait();
+          hasWaited = true;
           await waitUntilFewerThan(
             space,
             { start: name, end: `${name}\0` },
@@ -69,19 +75,13 @@ export class RateLimiter {
           failures = 0;
         } else {
           const value = `${Number(kv.value) + 1}`;
-          const { ok } = await space.update(name, value, { ifModRevision: kv.modRevision, lease: 'keep', signal });
+          const { ok } = await request(() =>
+            space.update(name, value, { ifModRevision: kv.modRevision, lease: 'keep', signal }),
+          );
           if (ok) return;
         }
       }
     });
-  }
-
-  /** Starts a time window. @returns false if another process has started one */
-  async #openWindow(signal: AbortSignal): Promise<boolean> {
-    const lease = await this.#space.lease({ ttl: this.#perMs, keepAlive: false, signal });
-    const { ok } = await this.#space.create(this.name, '1', { lease, signal });
-    if (!ok) await lease[Symbol.asyncDispose]();
-    return ok;
   }
 }
 

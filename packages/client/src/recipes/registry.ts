@@ -1,7 +1,7 @@
-import type { AsyncClosable } from '@kontiki/std';
+import { type AsyncClosable, messageOf, warnOnce } from '@kontiki/std';
 import { CALLBACK, checkOptions, checkProperties, type KindsOf, NAME, required } from '../arguments.js';
 import { DURATION, type Duration, toMs } from '../duration.js';
-import { EtcdError } from '../errors.js';
+import { EtcdError, isEtcdError } from '../errors.js';
 import type { KeyValue } from '../key-value.js';
 import type { Namespace } from '../kv/namespace.js';
 import { type Codec, json } from '../typed/codec.js';
@@ -96,7 +96,9 @@ export class Registration implements AsyncClosable {
       try {
         await this.#runSession(session.lease.id, sessionSignal.signal, onSettled);
       } catch (error) {
-        if (!sessionSignal.signal.aborted) throw error;
+        // The server may report the end of the lease before a renewal does.
+        if (isEtcdError(error, 'LEASE_NOT_FOUND')) calls.retries.report(error);
+        else if (!sessionSignal.signal.aborted) throw error;
       } finally {
         this.#isListed = false;
         sessionSignal.unlink();
@@ -155,7 +157,16 @@ export async function register(
   checkOptions(options, REGISTER_OPTIONS);
   let registration: Registration | undefined;
   await new Promise<void>((resolve, reject) => {
-    registration = new Registration(client, service, instance, options, (error) => (error ? reject(error) : resolve()));
+    let hasReturned = false;
+    registration = new Registration(client, service, instance, options, (error) => {
+      if (hasReturned && error && !isEtcdError(error, 'CLOSED', 'CANCELED')) {
+        const problem = `${instance.address} is no longer listed in ${service}: ${messageOf(error)}`;
+        warnOnce('KONTIKI_REGISTRATION_ENDED', `${problem}. Correct that, and register it again`);
+      }
+      hasReturned = true;
+      if (error) reject(error);
+      else resolve();
+    });
   });
   return registration!;
 }

@@ -1,31 +1,33 @@
 import type { CallExecutor } from '../call-executor.js';
 import { canceled } from '../cancellation.js';
-import { isEtcdError } from '../errors.js';
+import { isTransient } from '../error-table.js';
+import type { EtcdError } from '../errors.js';
 import { type Backoff, waitMs } from '../policy/retry.js';
 
 /** Resolution of random numbers. */
 const RANDOM_STEPS = 1 << 16;
 
 /**
- * Retries a call until it succeeds, is rejected, or the signal aborts. The call must be idempotent, because it is also
+ * Retries a call until it succeeds, fails for good, or the signal aborts. The call must be idempotent, because it is also
  * repeated if its outcome is unknown. An early attempt may arrive long after the last one and must do no harm then.
  *
- * @param onUnknownOutcome  called if an attempt may have been applied
+ * @param onTransient  called before each retry; it may throw to give up
  * @throws EtcdError
  */
 export async function retryUntilAnswered<T>(
   calls: CallExecutor,
   signal: AbortSignal,
   call: () => Promise<T>,
-  onUnknownOutcome?: () => void,
+  onTransient?: (error: EtcdError) => void,
 ): Promise<T> {
   for (let failures = 1; ; failures++) {
     if (signal.aborted) throw canceled(signal);
     try {
       return await call();
     } catch (error) {
-      if (!isEtcdError(error) || !(error.retryable || error.code === 'MAYBE_APPLIED')) throw error;
-      if (error.code === 'MAYBE_APPLIED') onUnknownOutcome?.();
+      if (!isTransient(error)) throw error;
+      onTransient?.(error);
+      calls.retries.report(error);
       await backOff(calls, calls.options.backoff, failures, signal);
     }
   }

@@ -1,7 +1,7 @@
 import { SeededRandom } from '@kontiki/std';
-import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { afterEach, beforeEach, expect, it } from 'vitest';
 import { TestEnvironment } from '../../test/support/environment.js';
-import { forgetWarnings } from '../warning.js';
+import { recordWarnings } from '../../test/support/warnings.js';
 import { type ScheduleOptions, schedule, type Timetable } from './schedule.js';
 
 let environment: TestEnvironment;
@@ -76,15 +76,13 @@ it('a foreign value in the key is left alone', async () => {
 });
 
 it('a claim by a clock that is a day ahead is reported, and the schedule goes on when it is deleted', async () => {
-  forgetWarnings();
-  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
-  onTestFinished(() => warn.mockRestore());
+  const warnings = recordWarnings();
   const runs: [number, number][] = [];
   const client = environment.client();
   await client.put('job/last', `${new Date(environment.clock.now() + 86_400_000).toISOString()} 1`);
   start(runs, 1_000);
   await environment.clock.advance(5_000);
-  expect([runs, warn.mock.calls]).toEqual([[], [[expect.stringContaining('delete job/last'), expect.anything()]]]);
+  expect([runs, warnings]).toEqual([[], [expect.stringContaining('delete job/last')]]);
   await client.delete('job/last');
   await environment.clock.advance(3_000);
   expect(gapsOf(runs, 0)).toEqual([1_000, 1_000]);
@@ -101,4 +99,23 @@ it('a task sees that its schedule is canceled', async () => {
   const running = schedule(environment.client(), 'job', every(1_000), task, { signal: stop.signal });
   await expect(environment.until(running)).rejects.toMatchObject({ code: 'CANCELED' });
   expect(seen).toEqual([false, true]);
+});
+
+// In minutes from the start, as croner 10 responds for a job at 02:30.
+it.each<[string, (after: number) => number | null, number[]]>([
+  ['begins', (after) => (after < 10 ? 40 : null), [40]],
+  ['ends', (after) => (after < 25 ? -35 : after < 50 ? 50 : null), [50]],
+])('a job runs when daylight saving time %s', async (_, next, expected) => {
+  const startMs = environment.clock.now();
+  const minutesOf = (time: Date): number => (+time - startMs) / 60_000;
+  const nextRun = (after: Date): Date | null => {
+    const minutes = next(minutesOf(after));
+    return minutes === null ? null : new Date(startMs + minutes * 60_000);
+  };
+  const runs: number[] = [];
+  await environment.until(
+    schedule(environment.client(), 'job', { nextRun }, ({ time }) => runs.push(minutesOf(time))),
+    7_200_000,
+  );
+  expect(runs).toEqual(expected);
 });

@@ -1,3 +1,4 @@
+import { warnOnce } from '@kontiki/std';
 import { CALLBACK, check, checkOptions, isObject, type Kind, type KindsOf, SIGNAL } from '../arguments.js';
 import { canceled } from '../cancellation.js';
 import { DURATION, type Duration, toMs } from '../duration.js';
@@ -5,7 +6,6 @@ import { EtcdError } from '../errors.js';
 import type { KeyValue } from '../key-value.js';
 import type { Namespace } from '../kv/namespace.js';
 import type { Condition } from '../txn/condition.js';
-import { warnOnce } from '../warning.js';
 import { checkNamed } from './named.js';
 import { retryUntilAnswered } from './retry-until-answered.js';
 
@@ -40,7 +40,7 @@ const TIMETABLE: Kind = {
   accepts: (value) => isObject(value) && typeof value['nextRun'] === 'function',
 };
 const DELAY: Kind = {
-  description: "a second or more, as milliseconds or text with the unit ms, s, m or h, such as '24h'",
+  description: "a second or more, as milliseconds or text with the unit ms, s, m, h or d, such as '24h'",
   accepts: (value) => DURATION.accepts(value) && toMs(value as Duration, 'maxDelay') >= 1_000,
 };
 const OPTIONS: KindsOf<ScheduleOptions> = { maxDelay: DELAY, signal: SIGNAL };
@@ -48,6 +48,9 @@ const OPTIONS: KindsOf<ScheduleOptions> = { maxDelay: DELAY, signal: SIGNAL };
 const MAX_SLEEP_MS = 60_000;
 /** A claim that is further in the future shows a wrong clock, but not whose. */
 const MAX_SKEW_MS = 60_000;
+const MINUTE_MS = 60_000;
+/** The most by which a time zone sets its clocks back. */
+const MAX_REPEATED_MS = 120 * MINUTE_MS;
 
 /**
  * Runs a task at the times of a timetable, each time in one of the instances that call this function with the name.
@@ -118,7 +121,8 @@ export async function schedule(
     const last = await read();
     const nowMs = clock.now();
     doneMs = Math.max(doneMs, claimedUntil(last) ?? doneMs, nowMs - maxDelayMs);
-    const dueMs = latestBetween(timetable, doneMs, nowMs);
+    // croner moves a time that daylight saving time skips, but only if it is asked from before the change.
+    const dueMs = latestBetween(timetable, doneMs, nowMs) ?? (doneMs < nextMs && nextMs <= nowMs ? nextMs : undefined);
     if (dueMs === undefined) continue;
     const fencingToken = await claim(dueMs, last?.modRevision ?? 0);
     // Another instance may have claimed an earlier occurrence, so this one is looked at again.
@@ -138,10 +142,13 @@ function timeOf(kv: KeyValue | undefined): number | undefined {
 }
 
 function nextAfter(timetable: Timetable, afterMs: number): number | undefined {
-  const next = timetable.nextRun(new Date(afterMs));
-  if (next === null) return undefined;
-  const nextMs = next?.getTime?.();
-  if (nextMs > afterMs) return nextMs;
+  // In the hour that repeats when daylight saving time ends, croner returns times of its first pass.
+  for (let fromMs = afterMs; fromMs <= afterMs + MAX_REPEATED_MS; fromMs += MINUTE_MS - ((fromMs + 1) % MINUTE_MS)) {
+    const next = timetable.nextRun(new Date(fromMs));
+    if (next === null) return undefined;
+    const nextMs = next?.getTime?.();
+    if (nextMs > fromMs) return nextMs;
+  }
   throw new EtcdError('INVALID_ARGUMENT', 'timetable.nextRun must return a later Date or null, and no promise');
 }
 

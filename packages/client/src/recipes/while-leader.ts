@@ -45,8 +45,9 @@ export async function whileLeader<T>(
       const leadership = await retryUntilAnswered(client.connection.calls, end.signal, () =>
         candidates.campaign(value, { ttl, signal }).catch((error: unknown) => {
           // Lost while waiting: queues again.
-          if (isEtcdError(error, 'LEASE_LOST')) return undefined;
-          throw error;
+          if (!isEtcdError(error, 'LEASE_LOST', 'LEASE_NOT_FOUND')) throw error;
+          client.connection.calls.retries.report(error);
+          return undefined;
         }),
       );
       if (leadership === undefined) continue;

@@ -1,4 +1,5 @@
 import type { AsyncClosable } from '@kontiki/std';
+import { warnOnce } from '@kontiki/std';
 import { CALLBACK, COUNT, check, FLAG, type KindsOf, oneOf, orInfinity, SIGNAL } from '../arguments.js';
 import { callListener } from '../call-listener.js';
 import { canceled } from '../cancellation.js';
@@ -7,7 +8,6 @@ import { type History, historyChanged } from '../history.js';
 import type { Key, WireRange } from '../key.js';
 import type { KeyValue } from '../key-value.js';
 import { AS, type CodecOrName } from '../typed/codec.js';
-import { warnOnce } from '../warning.js';
 import type { Page, Reader } from '../wire/reader.js';
 import { batchesOf, type KeyEvent, type ReadHead, readEvents, type WatchBatch } from '../wire/watch-response.js';
 import { Fifo } from './fifo.js';

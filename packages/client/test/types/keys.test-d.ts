@@ -10,6 +10,7 @@ import {
   type Condition,
   type Conditions,
   type ConnectionEvent,
+  type ConnectionStatus,
   type CreateOptions,
   type CreateResult,
   createClient,
@@ -341,6 +342,8 @@ async function replicas(): Promise<void> {
     expectTypeOf(event.status).toEqualTypeOf<'connected' | 'disconnected'>();
     expectTypeOf([event.endpoint, event.error?.message]).toEqualTypeOf<(string | undefined)[]>();
   });
+  expectTypeOf(client.status).toEqualTypeOf<ConnectionStatus>();
+  expectTypeOf(client.drain({ timeout: '1s' })).resolves.toBeBoolean();
   view.on('reset', () => undefined);
   client.on('reset', (error) => expectTypeOf(error).toEqualTypeOf<EtcdError>());
   expectTypeOf(view.signal).toEqualTypeOf<AbortSignal>();

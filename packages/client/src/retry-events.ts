@@ -1,0 +1,24 @@
+import { warnOnce } from '@kontiki/std';
+import { callListener } from './call-listener.js';
+import { needsOperator } from './error-table.js';
+import type { EtcdError } from './errors.js';
+
+/** Reports the errors that no caller receives, because a recipe or a stream tries again. */
+export class RetryEvents {
+  readonly #observers: Set<(error: EtcdError) => void> = new Set();
+
+  on(observer: (error: EtcdError) => void): () => void {
+    this.#observers.add(observer);
+    return () => void this.#observers.delete(observer);
+  }
+
+  report(error: EtcdError): void {
+    for (const observer of this.#observers) callListener(observer, error);
+    if (this.#observers.size > 0 || !needsOperator(error)) return;
+    const problem = `@kontiki/client keeps retrying a request that fails with ${error.code}`;
+    warnOnce(
+      'KONTIKI_RETRYING',
+      `${problem}: check the cluster's alarms and memory. client.on('retry') has the errors`,
+    );
+  }
+}
