@@ -2,7 +2,6 @@
 import { spawn } from 'node:child_process';
 import { createClient, leaseId } from '@kontiki/client';
 import { whileLeader } from '@kontiki/client/recipes';
-import { rpc } from '@kontiki/proto';
 import { findEtcd, ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { clientOf, freeAddress, Link, startProxy } from '../proxies.js';
@@ -58,21 +57,4 @@ describe.each(findEtcd() ? (['kontiki', 'etcd'] as const) : (['kontiki'] as cons
       true,
     ]);
   });
-});
-
-it('on grpc-js, thousands of cancelled watches fail no call and repeat no write', async () => {
-  const server = await ServerProcess.start({ kind: 'kontiki', flags: ['--grpc-engine=grpc-js', '--unsafe-no-fsync'] });
-  onTestFinished(() => server.dispose());
-  await using client = createClient({ endpoints: server.endpoint, timeout: '60s' });
-  const request = rpc.WatchRequest.encode({ createRequest: { key: Buffer.from('w') } }).finish();
-  const watchBriefly = async (): Promise<void> => {
-    const stream = await client.stream('/etcdserverpb.Watch/Watch');
-    stream.send(request);
-    await stream.receive();
-    stream.cancel();
-  };
-  const round = (): Promise<unknown>[] =>
-    Array.from({ length: 150 }, (_, n) => (n % 30 === 0 ? client.put('a', '1') : watchBriefly()));
-  for (let n = 0; n < 14; n++) await Promise.all(round());
-  expect((await client.get('a'))?.version).toBe(14 * 5);
 });

@@ -98,9 +98,9 @@ async function options(transport: Transport, tracer: Tracer, password: () => Pro
 
 /** Time is milliseconds, or says its unit. */
 function durations(): void {
-  expectTypeOf<250 | '250ms' | '1.5s' | '5m' | '1h'>().toExtend<Duration>();
+  expectTypeOf<250 | '250ms' | '1.5s' | '5m' | '1h' | '7d'>().toExtend<Duration>();
   expectTypeOf<'5 minutes'>().not.toExtend<Duration>();
-  expectTypeOf<'5d'>().not.toExtend<Duration>();
+  expectTypeOf<'5w'>().not.toExtend<Duration>();
   expectTypeOf<string>().not.toExtend<Duration>();
 }
 

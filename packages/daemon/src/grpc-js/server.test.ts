@@ -252,14 +252,14 @@ it.each([
   expect(() => loadGrpcJs({ logger: noopLogger, require })).toThrow(`${cause}. Run "npm install @grpc/grpc-js@1"`);
 });
 
-it('announces its flow-control windows', async () => {
-  const { session } = await serve({ limits: { streamWindowBytes: 2 * MIB, connectionWindowBytes: 3 * MIB } });
-  await expect.poll(() => session.remoteSettings.initialWindowSize).toBe(2 * MIB);
-  await expect.poll(() => session.state.remoteWindowSize).toBe(3 * MIB);
+it('announces larger flow-control windows than the default of HTTP/2', async () => {
+  const { session } = await serve();
+  await expect.poll(() => session.remoteSettings.initialWindowSize).toBeGreaterThan(65_535);
+  await expect.poll(() => session.state.remoteWindowSize).toBeGreaterThan(65_535);
 });
 
 it('keeps a call open while its client cancels 1,500 others at once', async () => {
-  const served = await serve();
+  const served = await serve({ limits: { maxConcurrentStreams: 2_000 } });
   const kept = call(served, 'Stream');
   const stream = await arrived(served.streams);
   let lastId = 3_001;

@@ -71,10 +71,9 @@ export class GrpcJsServer implements GrpcEngine {
       ],
     });
     for (const path of this.#options.methods.keys()) server.register(path, unreachable, asIs, asIs, 'bidi');
-    const { clock, limits, methods } = this.#options;
+    const { clock, methods } = this.#options;
     const injector = createInjector(server, ServerCredentials.createInsecure(), {
       ...DEFAULT_LIMITS,
-      ...limits,
       clock,
       isStreaming: (path) => methods.get(path)?.kind === 'stream',
       onGoAway: () => {
