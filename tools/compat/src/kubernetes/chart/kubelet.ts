@@ -3,6 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { UnpackedImage } from '@kontiki-tools/acceptance/image';
 import type { ApiClient } from '../control-plane/api-client.js';
 import type { ControlPlane } from '../control-plane/control-plane.js';
+import { until } from '../control-plane/until.js';
 import type { ClusterDns } from './cluster-dns.js';
 import { CORE, type EndpointSlice, NAMESPACE, type Pod } from './objects.js';
 import type { PodNetwork } from './pod-network.js';
@@ -96,6 +97,8 @@ export class Kubelet {
   }
 
   async #run(fail: (error: unknown) => void): Promise<void> {
+    // Unpacking the images blocks this process, and the API server may have closed idle connections meanwhile.
+    await until('the API server responds', () => this.#api.list<Pod>(`${CORE}/pods`));
     for (; !this.#isStopped; await sleep(SYNC_INTERVAL_MS)) {
       const pods = await this.#api.list<Pod>(`${CORE}/pods`);
       for (const pod of pods) {
