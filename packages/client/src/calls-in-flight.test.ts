@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { TestEnvironment } from '../test/support/environment.js';
 
 let environment: TestEnvironment;
@@ -30,4 +30,10 @@ it('drain gives up after its timeout', async () => {
   const client = environment.client();
   const both = Promise.all([client.get('a').catch(({ code }) => code), client.drain({ timeout: 20 })]);
   expect(await environment.until(both)).toEqual(['CLOSED', false]);
+});
+
+it('drain of an idle client does not wait for fake timers', async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  expect(await environment.client().drain()).toBe(true);
 });

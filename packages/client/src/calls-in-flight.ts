@@ -1,5 +1,5 @@
 import type { Clock } from '@kontiki/std';
-import { refClock } from './adapters/clock.js';
+import { nextTask } from './adapters/clock.js';
 import { closed } from './call-errors.js';
 import { withTimeout } from './with-timeout.js';
 
@@ -36,7 +36,7 @@ export class CallsInFlight {
     do {
       if (this.#count > 0) await new Promise<void>((resolve) => this.#waiters.push(resolve));
       // Lets the callers continue with their next calls.
-      await new Promise<void>((resolve) => refClock.after(0, resolve));
+      await nextTask();
     } while (this.#count > 0);
   }
 }

@@ -28,3 +28,12 @@ export const refClock: Clock = {
     return { cancel: () => timer.cancel() };
   },
 };
+
+/** Resolves after all pending promise callbacks. Unlike a timer, a message is not held back by fake timers. */
+export function nextTask(): Promise<void> {
+  const { port1, port2 } = new MessageChannel();
+  return new Promise<void>((resolve) => {
+    Object.assign(port1, { onmessage: () => resolve() });
+    port2.postMessage(undefined);
+  }).finally(() => port1.close());
+}
