@@ -165,6 +165,9 @@ importers:
       '@codemirror/view':
         specifier: 6.43.15
         version: 6.43.15
+      '@kontiki/diagnosis':
+        specifier: workspace:^
+        version: link:../../packages/diagnosis
       '@kontiki/transfer':
         specifier: workspace:^
         version: link:../../packages/transfer
@@ -266,6 +269,9 @@ importers:
       '@kontiki/datadir':
         specifier: workspace:^
         version: link:../../packages/datadir
+      '@kontiki/diagnosis':
+        specifier: workspace:^
+        version: link:../../packages/diagnosis
       '@kontiki/proto':
         specifier: workspace:^
         version: link:../../packages/proto
@@ -593,6 +599,8 @@ importers:
       '@kontiki/wal':
         specifier: workspace:^
         version: link:../wal
+
+  packages/diagnosis: {}
 
   packages/grpc:
     dependencies:

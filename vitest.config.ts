@@ -55,7 +55,7 @@ const THOROUGH = [
 ];
 /** Files that would take `npm test` past ten minutes. They run with KONTIKI_SLOW=1, or if arguments select tests. */
 const SLOW = [
-  'apps/ctl/test/e2e/{backup,certificates,emergency-compaction,stopped-member}.test.ts',
+  'apps/ctl/test/e2e/{backup,certificates,doctor,emergency-compaction,stopped-member}.test.ts',
   'apps/server/test/e2e/{memory-budget,restored-differently,small-containers}.test.ts',
   'tools/acceptance/test/e2e/{acceptance,guides,packages}.test.ts',
   'tools/nemesis/test/e2e/{cluster,power-cuts}.test.ts',

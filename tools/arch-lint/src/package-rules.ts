@@ -81,6 +81,7 @@ export const PACKAGES: Readonly<Record<string, PackageRules>> = {
   },
   rafthttp: { internal: ['std', 'proto', 'raft', 'daemon', 'cluster'], external: {}, ioAllowed: [''] },
   proxy: { internal: ['std', 'proto', 'grpc', 'auth', 'daemon'], external: {}, ioAllowed: [''] },
+  diagnosis: { internal: [], external: {}, ioAllowed: [] },
   transfer: {
     internal: [],
     external: {
@@ -145,7 +146,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
     ],
   },
   ctl: {
-    internal: ['std', 'proto', 'client', 'daemon', 'datadir', 'transfer'],
+    internal: ['std', 'proto', 'client', 'daemon', 'datadir', 'diagnosis', 'transfer'],
     internalInTests: ['bbolt'],
     external: {
       '@aws-sdk/client-s3': ['backup/storage/s3-client.ts', 'backup/storage/s3-storage.ts'],
@@ -175,6 +176,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       'session/',
       'certificates/',
       'commands/certificates/',
+      'commands/doctor/',
       'backup/hashes.ts',
       'backup/metrics.ts',
       'backup/storage/age-program.ts',
@@ -195,7 +197,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
     bundled: true,
   },
   console: {
-    internal: ['transfer'],
+    internal: ['diagnosis', 'transfer'],
     internalInTests: ['client'],
     // Built into the files of the page; nothing of it is installed with the server.
     external: {

@@ -1,7 +1,8 @@
+import { assessHealth } from '@kontiki/diagnosis';
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { t } from '../i18n/index.js';
-import { quorumOf, readConnections } from '../pages/cluster/cluster-state.js';
+import { readConnections } from '../pages/cluster/cluster-state.js';
 import { useSession } from '../session/session.js';
 import { usePolling } from '../ui/polling.js';
 
@@ -15,16 +16,14 @@ const REFRESH_MS = 1500;
 export function TroubleBar({ isExplained }: { readonly isExplained: boolean }): JSX.Element | null {
   const { gateway, isQuorumLost, isLoginNeeded } = useSession();
   const { result: members = [], error } = usePolling((signal) => readConnections(gateway, signal), REFRESH_MS);
-  const { voters, connected, needed } = quorumOf(members);
-  const isLost = error === undefined && voters > 0 && connected < needed;
+  const health = assessHealth(members);
+  const isLost = error === undefined && health.isQuorumLost;
   useEffect(() => {
     isQuorumLost.value = isLost;
   }, [isLost]);
   if (isExplained) return null;
-  const silent = members.filter(({ isConnected }) => !isConnected).map(({ id, name }) => name || id);
-  const troubles = members.flatMap(({ id, name, trouble }) =>
-    trouble.map((kind) => `${name || id}: ${t(`trouble.${kind}`)}.`),
-  );
+  const silent = [...health.disconnected, ...health.unstarted].map(({ id, name }) => name || id);
+  const troubles = health.troubles.map(({ member, kind }) => `${member.name || member.id}: ${t(`trouble.${kind}`)}.`);
   const alarms = new Set(members.flatMap((member) => member.alarms));
   const alarmed = (['NOSPACE', 'CORRUPT'] as const).filter((each) => alarms.has(each)).map((each) => t(`bar.${each}`));
   const missing = silent.length > 0 ? [t('health.silent', { members: silent.join(', ') })] : [];
@@ -35,7 +34,7 @@ export function TroubleBar({ isExplained }: { readonly isExplained: boolean }): 
         ? [[t('health.noLeader'), ...missing], t(isLoginNeeded.value ? 'bar.noLogin' : 'bar.noQuorum')]
         : [
             [...alarmed, ...missing, ...troubles],
-            silent.length > 0 ? t('health.silentExplained', { spare: connected - needed }) : '',
+            silent.length > 0 ? t('health.silentExplained', { spare: health.spare }) : '',
           ];
   if (facts.length === 0) return null;
   return (

@@ -26,10 +26,27 @@ export async function fetchMetrics(endpoint: string, tls: Settings['tls'], timeo
     });
     request.end();
   });
+  return parseMetrics(text);
+}
+
+export function parseMetrics(text: string): Metrics {
   const metrics = new Map<string, number>();
   for (const [, name = '', labels, value] of text.matchAll(/^(\w+)(\{.*\})? (\S+)$/gm)) {
     metrics.set(name, (metrics.get(name) ?? 0) + Number(value));
     if (labels !== undefined) metrics.set(name + labels, Number(value));
   }
   return metrics;
+}
+
+/** The series of a metric that has labels. A label that is absent reads as empty. */
+export function seriesOf(
+  metrics: Metrics,
+  metric: string,
+): readonly { readonly value: number; readonly label: (name: string) => string }[] {
+  return [...metrics]
+    .filter(([series]) => series.startsWith(`${metric}{`))
+    .map(([series, value]) => {
+      const labels = new Map([...series.matchAll(/(\w+)="((?:[^"\\]|\\.)*)"/g)].map(([, name, text]) => [name, text]));
+      return { value, label: (name) => labels.get(name)?.replace(/\\(["\\])/g, '$1') ?? '' };
+    });
 }

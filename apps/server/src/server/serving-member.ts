@@ -12,6 +12,7 @@ import { ensureAuthEnabled } from '../member/initial-root.js';
 import { type LocalMember, openLocalMember } from '../member/local-member.js';
 import { recordOptionMetrics, registerMemberGauges } from '../member/metrics-wiring.js';
 import type { MemberParts } from '../member-parts.js';
+import { warnOfContradictions } from '../membership/check-settings.js';
 import { CLUSTER_WAIT_MS, ClientGate, GATE_STATES } from '../membership/client-gate.js';
 import { publishMember, republishLostAttributes } from '../membership/publish-member.js';
 import { logAuthentication, logMembers } from '../observability/events.js';
@@ -69,6 +70,7 @@ export async function startServingMember(
   onStop(() => listeners.close());
   onStop(() => transferLeadershipBeforeStop(context, ports, member));
   logMembers(member.membership, member.consensus.memberId, logger.named('cluster'));
+  checkSettingsAfterReplay(context, member);
   logAuthentication(member.auth, logger.named('auth'));
   recordOptionMetrics(metrics, options);
   registerMemberGauges(metrics, member);
@@ -88,6 +90,21 @@ export async function startServingMember(
   openGateWhenReady(context, ports.clock, member, gate, published, authEnabled);
   await waitForCluster(ports, Promise.race([gate.opened, member.failed]), signal);
   return { member, rpc, gate, endpoints, ready: authEnabled ?? published };
+}
+
+/** The log may have changes of the membership that the database lacks. */
+function checkSettingsAfterReplay({ options, logger }: StartContext, member: LocalMember): void {
+  const { driver, recoveredCommit, membership, consensus } = member;
+  driver.applied.reached(recoveredCommit).then(
+    () =>
+      warnOfContradictions(
+        options,
+        { memberId: consensus.memberId, members: membership.list() },
+        logger.named('cluster'),
+      ),
+    // Raft has stopped, which the member reports itself.
+    () => {},
+  );
 }
 
 /** The others need not wait for an election timeout. */

@@ -68,8 +68,14 @@ export class GuideSession {
     const { line, commands, ends, expected } = step;
     this.#guide = guide;
     this.#start = this.#output().length;
+    // The guide's own machines are part of the sandbox.
+    const checked = commands.map((command) =>
+      command.replace(/\bhttps?:\/\/([\d.]+):\d+(?![\w@])/g, (url, host: string) =>
+        this.#sandbox.machines.includes(host) ? '' : url,
+      ),
+    );
     for (const [pattern, problem] of REFUSED) {
-      const refused = commands.findIndex((command) => pattern.test(command));
+      const refused = checked.findIndex((command) => pattern.test(command));
       if (refused >= 0) throw this.#error(line + refused, problem, step);
     }
     // The commands have the line numbers of the guide, which bash reports.

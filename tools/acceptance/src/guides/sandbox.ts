@@ -22,6 +22,8 @@ export class Sandbox {
   readonly env: NodeJS.ProcessEnv;
   /** The command line that runs its arguments in the network of the guide; empty if the guide has one machine. */
   readonly enter: readonly string[];
+  /** The addresses of the machines in that network. */
+  readonly machines: readonly string[];
   readonly #root: string;
   readonly #portOf: ReadonlyMap<string, string>;
 
@@ -31,6 +33,7 @@ export class Sandbox {
     programs: Programs,
     machines: readonly string[],
   ) {
+    this.machines = machines;
     this.#root = root;
     this.#portOf = portOf;
     this.directory = join(root, 'operator');

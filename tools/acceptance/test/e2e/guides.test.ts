@@ -11,6 +11,7 @@ import { runGuide, runSessions } from '../../src/guides/run-guide.js';
 /** The guides that are followed, each with its time limit in seconds. */
 const GUIDES: Readonly<Record<string, number>> = {
   'back-up-and-restore.md': 240,
+  'change-addresses.md': 420,
   'damaged-member.md': 180,
   'deploy.md': 60,
   'disk-full.md': 120,
@@ -66,11 +67,11 @@ for (const [name, seconds] of Object.entries(GUIDES)) {
 /** What the guide says in words: etcd takes the same file, and is restarted when its CA file has changed. */
 function withEtcd(guide: string): string {
   const restart = `restart() { for i in 1 2 3; do
-  ssh 10.0.0.$i 'kill $(cat pid); while ss -Hltn | grep -q .; do sleep 0.1; done'; start $i
+  stop $i; start $i
   until ETCDCTL_ENDPOINTS=https$(echo ://10.0.0.$i:2379) etcdctl endpoint health; do sleep 0.2; done
 done; }`;
   return guide
-    .replace(/nohup kontikid (.*) &"/, 'nohup etcd $1 & echo \\$! > pid"')
+    .replace('nohup kontikid', 'nohup etcd')
     .replace('copy() {', () => `${restart}\ncopy() {`)
     .replace(/replace-ca (?:start|finish).*\ncopy$/gm, '$&; restart');
 }

@@ -1,15 +1,14 @@
+import { type Expiry, expiryStateOf } from '@kontiki/diagnosis';
 import type { JSX } from 'preact';
 import { locale, t } from '../../i18n/index.js';
-import type { Expiry, MemberState } from './cluster-state.js';
-
-const WARNING_MS = 30 * 86_400_000;
+import type { MemberState } from './cluster-state.js';
 
 /** When the first certificate or CA of the members ends: a line, and a warning from the time at which the alert fires. */
 export function CertificateExpiry({ members }: { readonly members: readonly MemberState[] }): JSX.Element | null {
   const known = members.flatMap(({ id, name, expiry }) => (expiry ? [{ ...expiry, member: name || id }] : []));
   if (known.length === 0) return null;
   const now = Date.now();
-  const due = known.filter(({ fromMs, untilMs }) => untilMs - now < Math.min(WARNING_MS, (untilMs - fromMs) / 4));
+  const due = known.filter((expiry) => ['due', 'expired'].includes(expiryStateOf(expiry, now)));
   if (due.length === 0) {
     const date = dateText(Math.min(...known.map(({ untilMs }) => untilMs)));
     return <p class="muted">{t('certificates.valid', { date })}</p>;

@@ -1,3 +1,4 @@
+import { type Alarm, type Expiry, parseAlarm } from '@kontiki/diagnosis';
 import type { Gateway } from '../../api/gateway.js';
 
 const TROUBLE_KINDS = ['low_space', 'corruption', 'disk_stall', 'low_memory'] as const;
@@ -11,6 +12,7 @@ export interface MemberState {
   readonly peerUrls: readonly string[];
   readonly clientUrls: readonly string[];
   readonly isLearner: boolean;
+  readonly isStarted: boolean;
   readonly isLeader: boolean;
   /** The member that serves the page. */
   readonly isThis: boolean;
@@ -29,18 +31,6 @@ export interface MemberState {
   readonly alarms: readonly string[];
   /** Its certificate or CA that ends first; absent without TLS. */
   readonly expiry?: Expiry | undefined;
-}
-
-export interface Expiry {
-  readonly kind: string;
-  readonly name: string;
-  readonly fromMs: number;
-  readonly untilMs: number;
-}
-
-export interface Alarm {
-  readonly memberId: string;
-  readonly name: string;
 }
 
 export interface ClusterState {
@@ -77,7 +67,7 @@ export async function readCluster(gateway: Gateway, signal: AbortSignal): Promis
   });
   return {
     members: members.sort(byName),
-    alarms: (status.errors ?? []).flatMap(alarmOf),
+    alarms: (status.errors ?? []).flatMap(parseAlarm),
     term: Number(status.raftTerm ?? 0),
     revision: Number(status.header.revision ?? 0),
     version: status.version ?? '',
@@ -104,6 +94,7 @@ function memberOf(id: string, state: StateBody): MemberState {
     id,
     name,
     isLearner,
+    isStarted: name !== '',
     isConnected,
     lag,
     version,
@@ -121,19 +112,6 @@ function byName(a: MemberState, b: MemberState): number {
   return a.name.localeCompare(b.name, 'en', { numeric: true });
 }
 
-/** How many voting members can fail, and how many of them this member is connected to. */
-export interface Quorum {
-  readonly voters: number;
-  readonly connected: number;
-  readonly needed: number;
-}
-
-export function quorumOf(members: readonly MemberState[]): Quorum {
-  const voters = members.filter(({ isLearner }) => !isLearner);
-  const connected = voters.filter(({ isConnected }) => isConnected).length;
-  return { voters: voters.length, connected, needed: Math.floor(voters.length / 2) + 1 };
-}
-
 /** The id for requests of an id as it is shown. */
 export function idOf(hex: string): string {
   return BigInt(`0x${hex}`).toString();
@@ -141,15 +119,6 @@ export function idOf(hex: string): string {
 
 export function hexOf(id: string): string {
   return BigInt(id).toString(16);
-}
-
-/**
- * Alarms are read from the status, because audit logs have a line for each call about alarms.
- * @param error  `memberID:77 alarm:NOSPACE`; without the id if it concerns the whole cluster
- */
-export function alarmOf(error: string): readonly Alarm[] {
-  const [, id = '0', name] = /^(?:memberID:(\d+) )?alarm:(\w+)/.exec(error) ?? [];
-  return name === undefined ? [] : [{ memberId: hexOf(id), name }];
 }
 
 interface MemberListBody {

@@ -1,6 +1,7 @@
+import { assessHealth } from '@kontiki/diagnosis';
 import type { ComponentChildren, JSX } from 'preact';
 import { t } from '../../i18n/index.js';
-import { type ClusterState, quorumOf } from './cluster-state.js';
+import type { ClusterState } from './cluster-state.js';
 
 interface HealthProps {
   readonly state: Pick<ClusterState, 'members' | 'alarms'>;
@@ -10,18 +11,17 @@ interface HealthProps {
 /** Whether the cluster works, and what to do if it does not. */
 export function Health({ state, children }: HealthProps): JSX.Element {
   const { members, alarms } = state;
-  const { voters, connected, needed } = quorumOf(members);
-  const silent = members.filter(({ isConnected, name }) => !isConnected && name !== '').map(nameOf);
-  const unstarted = members.filter(({ isConnected, name }) => !isConnected && name === '').map(nameOf);
   const hasLeader = members.some(({ isLeader }) => isLeader);
-  const troubles = members.flatMap((member) => member.trouble.map((kind) => ({ kind, member: nameOf(member) })));
-  const isGood = hasLeader && troubles.length === 0 && silent.length + unstarted.length === 0 && alarms.length === 0;
+  const health = assessHealth(members, { hasLeader, hasAlarm: alarms.length > 0 });
+  const { level, voters, connected, needed, spare, isQuorumLost, troubles } = health;
+  const silent = health.disconnected.map(nameOf);
+  const unstarted = health.unstarted.map(nameOf);
   return (
-    <div class={`health ${isGood ? 'good' : hasLeader && alarms.length === 0 ? 'warning' : 'bad'}`} role="status">
+    <div class={`health ${level}`} role="status">
       {!hasLeader && (
         <p>
           <strong>{t('health.noLeader')}</strong> {t('health.noLeaderExplained', { needed, voters, connected })}{' '}
-          {t(connected >= needed ? 'health.electing' : 'health.stillWorks')}
+          {t(isQuorumLost ? 'health.stillWorks' : 'health.electing')}
         </p>
       )}
       {alarms.map(({ memberId, name }) => (
@@ -34,9 +34,9 @@ export function Health({ state, children }: HealthProps): JSX.Element {
         </p>
       ))}
       {troubles.map(({ kind, member }) => (
-        <p key={`${member} ${kind}`}>
+        <p key={`${member.id} ${kind}`}>
           <strong>
-            {member}: {t(`trouble.${kind}`)}.
+            {nameOf(member)}: {t(`trouble.${kind}`)}.
           </strong>{' '}
           {t(`trouble.${kind}Remedy`)}
         </p>
@@ -44,8 +44,8 @@ export function Health({ state, children }: HealthProps): JSX.Element {
       {silent.length > 0 && (
         <p>
           <strong>{t('health.silent', { members: silent.join(', ') })}</strong>{' '}
-          {hasLeader && t('health.silentExplained', { spare: Math.max(0, connected - needed) })}{' '}
-          {t(connected >= needed ? 'health.remedy' : 'health.quorumRemedy')}
+          {hasLeader && t('health.silentExplained', { spare })}{' '}
+          {t(isQuorumLost ? 'health.quorumRemedy' : 'health.remedy')}
         </p>
       )}
       {unstarted.length > 0 && (
@@ -53,10 +53,9 @@ export function Health({ state, children }: HealthProps): JSX.Element {
           <strong>{t('health.unstarted', { members: unstarted.join(', ') })}</strong> {t('health.unstartedRemedy')}
         </p>
       )}
-      {isGood && (
+      {level === 'good' && (
         <p>
-          <strong>{t('health.good')}</strong>{' '}
-          {t(voters === 1 ? 'health.single' : 'health.spare', { voters, spare: voters - needed })}
+          <strong>{t('health.good')}</strong> {t(voters === 1 ? 'health.single' : 'health.spare', { voters, spare })}
         </p>
       )}
       {children}

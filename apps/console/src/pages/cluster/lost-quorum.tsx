@@ -1,8 +1,9 @@
+import { assessHealth } from '@kontiki/diagnosis';
 import type { JSX } from 'preact';
 import { t } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
 import { usePolling } from '../../ui/polling.js';
-import { quorumOf, readConnections } from './cluster-state.js';
+import { readConnections } from './cluster-state.js';
 import { Health } from './health.js';
 
 const REFRESH_MS = 3000;
@@ -15,8 +16,7 @@ export function LostQuorum(): JSX.Element | null {
   const { gateway } = useSession();
   const { result: members, error } = usePolling((signal) => readConnections(gateway, signal), REFRESH_MS);
   if (members === undefined || error !== undefined) return null;
-  const { connected, needed } = quorumOf(members);
-  if (connected >= needed) return null;
+  if (!assessHealth(members).isQuorumLost) return null;
   return (
     <Health state={{ members, alarms: [] }}>
       <p>{t('health.noLogin')}</p>

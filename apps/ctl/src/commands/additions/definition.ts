@@ -17,12 +17,28 @@ member has started or compacted.
 
 Counts are exact. A size with ~ is estimated from a sample; a longer prefix gives a more precise one.
 `;
+const DOCTOR_DESCRIPTION = `
+Asks the endpoints and all members that they list, and prints what is wrong, most urgent first, with the evidence and
+the remedy. It changes nothing, works with etcd and without a quorum, and says what it could not check. Name all
+members in --endpoints, so that it can find those that have formed a separate cluster.
+
+The exit code is 1 if something needs action. --command-timeout limits the whole run, and defaults to 6s here.
+`;
 
 export const additionalCommands: readonly Command[] = [
   backupCommand,
   kvCommand,
   clusterCommand,
   certCommand,
+  {
+    use: 'doctor',
+    summary: 'Finds what is wrong with a cluster, and says how to fix it',
+    description: DOCTOR_DESCRIPTION,
+    group,
+    isAddition: true,
+    check: (args) => (args.length === 0 ? undefined : 'doctor takes no arguments: name the members with --endpoints'),
+    load: async () => (await import('../doctor/doctor.js')).doctor,
+  },
   {
     use: 'tree [prefix]',
     takesKey: true,

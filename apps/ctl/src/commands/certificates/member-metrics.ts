@@ -1,4 +1,4 @@
-import { fetchMetrics } from '../../session/metrics.js';
+import { fetchMetrics, type Metrics, seriesOf } from '../../session/metrics.js';
 import type { Settings } from '../../session/settings.js';
 
 /** What only a member of Kontiki tells about its certificates. */
@@ -25,26 +25,20 @@ export interface MemberMetrics {
 
 /** Expiries and clients are empty for etcd. @throws Error if the member does not answer */
 export async function readMemberMetrics(url: string, tls: Settings['tls'], timeoutMs: number): Promise<MemberMetrics> {
-  const metrics = [...(await fetchMetrics(url, tls, timeoutMs))];
-  const seriesOf = (metric: string) =>
-    metrics
-      .filter(([series]) => series.startsWith(`${metric}{`))
-      .map(([series, value]) => {
-        const labels = new Map(
-          [...series.matchAll(/(\w+)="((?:[^"\\]|\\.)*)"/g)].map(([, name, text]) => [name, text]),
-        );
-        return { value, label: (name: string): string => labels.get(name)?.replace(/\\(["\\])/g, '$1') ?? '' };
-      });
-  const starts = seriesOf('kontiki_server_certificate_start_timestamp_seconds');
+  return memberMetricsOf(await fetchMetrics(url, tls, timeoutMs));
+}
+
+export function memberMetricsOf(metrics: Metrics): MemberMetrics {
+  const starts = seriesOf(metrics, 'kontiki_server_certificate_start_timestamp_seconds');
   const labelsOf = (metric: string, name: string): readonly string[] =>
-    seriesOf(metric).flatMap(({ value, label }) => (value > 0 ? [label(name)] : []));
+    seriesOf(metrics, metric).flatMap(({ value, label }) => (value > 0 ? [label(name)] : []));
   return {
     id: labelsOf('etcd_server_id', 'server_id')[0],
     knownPeers: labelsOf('etcd_network_known_peers', 'Remote'),
     activePeers: labelsOf('etcd_network_active_peers', 'Remote'),
-    hasInvalidFiles: seriesOf('kontiki_server_certificate_files_invalid').some(({ value }) => value > 0),
-    lacksLeader: metrics.some(([series, value]) => series === 'etcd_server_has_leader' && value === 0),
-    expiries: seriesOf('kontiki_server_certificate_expiry_timestamp_seconds').map(({ value, label }, i) => ({
+    hasInvalidFiles: seriesOf(metrics, 'kontiki_server_certificate_files_invalid').some(({ value }) => value > 0),
+    lacksLeader: metrics.get('etcd_server_has_leader') === 0,
+    expiries: seriesOf(metrics, 'kontiki_server_certificate_expiry_timestamp_seconds').map(({ value, label }, i) => ({
       side: label('side'),
       kind: label('kind'),
       name: label('name'),
@@ -52,7 +46,7 @@ export async function readMemberMetrics(url: string, tls: Settings['tls'], timeo
       fromMs: (starts[i]?.value ?? 0) * 1000,
       untilMs: value * 1000,
     })),
-    clients: seriesOf('kontiki_server_client_connections_by_ca').map(({ label }) => ({
+    clients: seriesOf(metrics, 'kontiki_server_client_connections_by_ca').map(({ label }) => ({
       ca: label('ca'),
       name: label('name'),
     })),

@@ -1,0 +1,40 @@
+import type { Diagnosis, Finding } from '@kontiki/diagnosis';
+import { forCell } from '../text.js';
+
+/** The report of `doctor` for people. */
+export function diagnosisLines({ members, findings, unchecked }: Diagnosis): readonly string[] {
+  const rows = [
+    ['MEMBER', 'ID', 'STATE', 'ENDPOINT', 'VERSION'],
+    ...members.map(({ name, id, state, endpoint, version }) =>
+      [name, id, state, endpoint, version].map((cell) => cell || '-'),
+    ),
+  ];
+  const widthOf = (column: number): number => Math.max(...rows.map((row) => row[column]!.length));
+  const table = rows.map((row) =>
+    row
+      .map((cell, i) => cell.padEnd(widthOf(i)))
+      .join('  ')
+      .trimEnd(),
+  );
+  const count = findings.filter(({ severity }) => severity !== 'advice').length;
+  const good = unchecked.length === 0 ? 'No problems found.' : 'No problems found in what could be checked.';
+  return [
+    ...(members.length === 0 ? [] : [...table, '']),
+    ...findings.flatMap(findingLines),
+    ...(unchecked.length === 0 ? [] : ['Not checked:', ...unchecked.map((text) => `  - ${text}`), '']),
+    count === 0 ? good : `${count} ${count === 1 ? 'problem needs' : 'problems need'} action.`,
+  ].map(forCell);
+}
+
+function findingLines({ rule, severity, summary, evidence, remedy, guide }: Finding): readonly string[] {
+  return [
+    `${severity.toUpperCase()}: ${summary} [${rule}]`,
+    ...evidence.map((text) => `  - ${text}`),
+    '  What to do:',
+    ...remedy.flatMap(({ text, command }, i) =>
+      command === undefined ? [`  ${i + 1}. ${text}`] : [`  ${i + 1}. ${text}:`, `       ${command}`],
+    ),
+    ...(guide === undefined ? [] : [`  Guide: ${guide}`]),
+    '',
+  ];
+}

@@ -1,0 +1,77 @@
+import { type Cluster, clustersOf, type Member } from './clusters.js';
+import type { Facts } from './facts.js';
+import type { Diagnosis, Finding } from './finding.js';
+import { checkAddresses } from './rules/addresses.js';
+import { checkAvailability } from './rules/availability.js';
+import { checkCertificates } from './rules/certificates.js';
+import { checkEndpoints } from './rules/endpoints.js';
+import { checkPerformance } from './rules/performance.js';
+import { separateClusters } from './rules/separate-clusters.js';
+import { checkSettings } from './rules/settings.js';
+import { checkStorage, hasEqualData } from './rules/storage.js';
+import { labels, versionOf } from './rules/text.js';
+
+const SEVERITIES: readonly Finding['severity'][] = ['critical', 'warning', 'advice'];
+/** Causes come before their symptoms. */
+const CLUSTER_RULES = [checkAddresses, checkAvailability, checkStorage, checkPerformance, checkSettings];
+
+export function diagnose(facts: Facts): Diagnosis {
+  const clusters = clustersOf(facts);
+  // Advice for one of several clusters could destroy the one that is to be kept.
+  const only = clusters.length === 1 ? clusters[0] : undefined;
+  const findings = [
+    ...(clusters.length > 1 ? [separateClusters(clusters)] : []),
+    ...checkCertificates(facts),
+    ...(only === undefined ? [] : CLUSTER_RULES.flatMap((rule) => [...rule(only)])),
+    ...checkEndpoints(facts, clusters),
+  ];
+  const reason = clusters.length === 0 ? 'no member responds' : 'the servers are not one cluster';
+  return {
+    members: clusters
+      .flatMap(({ members }) => members)
+      .map((member) => ({
+        id: member.id,
+        name: member.name,
+        state: stateOf(member),
+        endpoint: member.server?.url ?? member.clientUrls[0] ?? '',
+        version: member.server === undefined ? '' : versionOf(member.server),
+      })),
+    findings: findings.sort((a, b) => SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity)),
+    unchecked: only === undefined ? [`Quorum, data and performance: ${reason}.`] : [...uncheckedOf(only)],
+  };
+}
+
+export function needsAction({ findings }: Diagnosis): boolean {
+  return findings.some(({ severity }) => severity !== 'advice');
+}
+
+function stateOf({ server, isConnected, isStarted, isLearner }: Member): string {
+  if (server === undefined) return isConnected ? 'unknown' : isStarted ? 'down' : 'unstarted';
+  if (!server.hasLeader) return 'leaderless';
+  return server.isLeader ? 'leader' : isLearner ? 'learner' : 'follower';
+}
+
+function* uncheckedOf({ members, running, hasList }: Cluster): Iterable<string> {
+  if (!hasList) {
+    const reason = running[0]?.server.callError ?? 'no endpoint returns the member list';
+    yield `The stored membership, and members that are not among the endpoints: ${reason}. With authentication this needs a login, and a login by password needs a quorum.`;
+  }
+  const isCompared = (member: (typeof running)[number]): boolean =>
+    running.length === 1 || running.some((other) => other !== member && hasEqualData(member, other) !== undefined);
+  const gaps: readonly (readonly [what: string, members: readonly Member[], why: string])[] = [
+    ['The state', members.filter(({ server }) => server === undefined), 'no response at a client URL'],
+    ['The alarms', running.filter(({ server }) => server.clusterId === undefined), 'only the metrics can be read'],
+    [
+      'Connections, disk and elections',
+      running.filter(({ server }) => !server.activePeers),
+      'no metrics at the client URL',
+    ],
+    ['The peer URL', running.filter(({ peers }) => peers.some(({ failure }) => failure)), 'no response from here'],
+    [
+      'The data',
+      running.filter((member) => !isCompared(member)),
+      'no hash to compare, which needs the role root, a small database and a common revision',
+    ],
+  ];
+  for (const [what, affected, why] of gaps) if (affected.length > 0) yield `${what} of ${labels(affected)}: ${why}.`;
+}

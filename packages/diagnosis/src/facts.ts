@@ -1,0 +1,125 @@
+/*
+ * What was observed, without any judgement. Ids are hexadecimal. An absent field is unknown.
+ */
+import type { Alarm, Expiry } from './health.js';
+
+type Optional<T> = { readonly [Name in keyof T]?: T[Name] | undefined };
+
+export interface Facts {
+  readonly latest: Sample;
+  /** Taken at least a second before. It shows whether members make progress. */
+  readonly first: Sample;
+  /** The certificate with which the facts were collected. */
+  readonly ownCertificate?: CertificateFacts | undefined;
+}
+
+export interface Sample {
+  readonly atMs: number;
+  readonly endpoints: readonly EndpointFacts[];
+  readonly peers: readonly PeerFacts[];
+}
+
+export interface Failure {
+  /** `silent`: it accepts the connection and does not respond. `unreachable`: no connection is made. */
+  readonly kind: 'refused' | 'dns' | 'unreachable' | 'silent' | 'expects-tls' | 'expects-plain' | 'tls' | 'other';
+  readonly message: string;
+}
+
+export interface StoredMember {
+  readonly id: string;
+  readonly name: string;
+  readonly peerUrls: readonly string[];
+  /** Empty until it has joined. */
+  readonly clientUrls: readonly string[];
+  readonly isLearner: boolean;
+}
+
+export interface CertificateFacts {
+  readonly issuer: string;
+  readonly expiries: readonly Expiry[];
+  /** Why it might be rejected. They count only where a connection fails. */
+  readonly problems: readonly { readonly cause: string; readonly remedy: string }[];
+}
+
+interface UrlFacts {
+  readonly url: string;
+  /** Whether the user has named it. Other URLs are from a member list. */
+  readonly isGiven: boolean;
+  readonly failure?: Failure | undefined;
+  readonly certificate?: CertificateFacts | undefined;
+}
+
+/** A client URL. It has either a server or a failure. */
+export interface EndpointFacts extends UrlFacts {
+  readonly server?: ServerFacts | undefined;
+}
+
+/** A peer URL. A port that admits only members has neither a failure nor a member list. */
+export interface PeerFacts extends UrlFacts, Optional<{ clusterId: string; members: readonly StoredMember[] }> {}
+
+/** Cumulative counts in ascending order. The last bound is infinite. */
+export type Histogram = readonly { readonly seconds: number; readonly count: number }[];
+
+/** A running process. */
+export interface ServerFacts extends Optional<RaftFacts & StoreFacts & ProcessFacts> {
+  readonly url: string;
+  readonly id: string;
+  readonly hasLeader: boolean;
+  readonly isLeader: boolean;
+  readonly isLearner: boolean;
+  readonly alarms: readonly Alarm[];
+  readonly trouble: readonly string[];
+}
+
+interface RaftFacts {
+  clusterId: string;
+  members: readonly StoredMember[];
+  /** From the metrics, which need no login. */
+  knownPeers: readonly string[];
+  activePeers: readonly string[];
+  commitIndex: number;
+  appliedIndex: number;
+  /** Since its start, including the first leader that it saw. */
+  leaderChanges: number;
+  /** Whether a linearizable read has timed out although it knows a leader. */
+  isStalled: boolean;
+  /** The state in which a member of Kontiki does not serve clients yet. */
+  waitingState: string;
+  roundTrips: Histogram;
+}
+
+interface StoreFacts {
+  revision: number;
+  compactRevision: number;
+  keys: number;
+  sizeBytes: number;
+  usedBytes: number;
+  quotaBytes: number;
+  hash: { readonly revision: number; readonly compactRevision: number; readonly value: number };
+  fsyncs: Histogram;
+  slowWatchers: number;
+}
+
+interface ProcessFacts {
+  /** Of etcd, or the one that Kontiki is compatible with. */
+  version: string;
+  /** Empty for etcd. */
+  kontikiVersion: string;
+  isReadReplica: boolean;
+  startedMs: number;
+  /** Its clock minus that of this machine lies in this range. */
+  clockOffsetMs: readonly [least: number, most: number];
+  memoryBytes: number;
+  memoryBudgetBytes: number;
+  openFiles: number;
+  maxOpenFiles: number;
+  expiries: readonly Expiry[];
+  hasInvalidCertificateFiles: boolean;
+  /** From its command line. */
+  configuredPeerUrls: string;
+  forcesNewCluster: boolean;
+  /** Why its status or its member list could not be read. */
+  callError: string;
+  /** The server's response to wrong credentials. */
+  loginError: string;
+}

@@ -1,0 +1,32 @@
+export interface Finding {
+  /** A stable name for programs. */
+  readonly rule: string;
+  /** `critical`: requests fail or data is at risk. `warning`: needs action. `advice`: needs none. */
+  readonly severity: 'critical' | 'warning' | 'advice';
+  readonly summary: string;
+  readonly evidence: readonly string[];
+  /** In the order in which they are to be taken. */
+  readonly remedy: readonly Step[];
+  /** The path of a page of the documentation. */
+  readonly guide?: string;
+}
+
+export interface Step {
+  readonly text: string;
+  /** A shell command. Words in capitals are to be replaced. */
+  readonly command?: string;
+}
+
+export interface Diagnosis {
+  readonly members: readonly {
+    readonly id: string;
+    readonly name: string;
+    readonly state: string;
+    readonly endpoint: string;
+    readonly version: string;
+  }[];
+  /** The most urgent one first. */
+  readonly findings: readonly Finding[];
+  /** What could not be checked, and why. */
+  readonly unchecked: readonly string[];
+}

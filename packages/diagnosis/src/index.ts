@@ -1,0 +1,15 @@
+/** The rules that find what is wrong with a cluster. No I/O. */
+export { diagnose, needsAction } from './diagnose.js';
+export type {
+  CertificateFacts,
+  EndpointFacts,
+  Facts,
+  Failure,
+  Histogram,
+  PeerFacts,
+  Sample,
+  ServerFacts,
+  StoredMember,
+} from './facts.js';
+export type { Diagnosis, Finding } from './finding.js';
+export { type Alarm, assessHealth, type Expiry, expiryStateOf, parseAlarm } from './health.js';

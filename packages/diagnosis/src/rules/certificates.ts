@@ -1,0 +1,49 @@
+import type { Facts } from '../facts.js';
+import type { Finding } from '../finding.js';
+import { type Expiry, expiryStateOf } from '../health.js';
+
+const STATES = [
+  ['expired', 'critical', 'Certificates have expired, so new connections fail'],
+  ['due', 'warning', 'Certificates expire soon'],
+  ['short-lived', 'advice', 'Short-lived certificates expire soon, unless they are renewed automatically'],
+] as const;
+
+/** Finds certificates that expire, and certificate files with which a member could not start. */
+export function* checkCertificates({ latest, ownCertificate }: Facts): Iterable<Finding> {
+  const places = [
+    ...[...latest.endpoints, ...latest.peers].map(({ url, certificate }) => ({ url, expiries: certificate?.expiries })),
+    ...latest.endpoints.map(({ url, server }) => ({ url, expiries: server?.expiries })),
+    { url: '--cert', expiries: ownCertificate?.expiries },
+  ];
+  for (const [state, severity, summary] of STATES) {
+    const urlsOf = new Map<string, Set<string>>();
+    for (const { url, expiries = [] } of places) {
+      for (const text of expiries.filter((each) => expiryStateOf(each, latest.atMs) === state).map(describe)) {
+        urlsOf.set(text, (urlsOf.get(text) ?? new Set<string>()).add(url));
+      }
+    }
+    if (urlsOf.size === 0) continue;
+    yield {
+      rule: state === 'expired' ? 'certificate-expired' : 'certificate-expiring',
+      severity,
+      summary,
+      evidence: [...urlsOf].map(([text, urls]) => `${text} (${[...urls].join(', ')})`),
+      remedy: [{ text: 'Renew them. This prints the command for each', command: 'kontikictl cert check' }],
+      guide: 'docs/guides/expired-certificates.md',
+    };
+  }
+  const invalid = latest.endpoints.filter(({ server }) => server?.hasInvalidCertificateFiles);
+  if (invalid.length === 0) return;
+  yield {
+    rule: 'certificate-files',
+    severity: 'warning',
+    summary: 'Certificate files on disk are invalid, so a restart would fail',
+    evidence: invalid.map(({ url }) => `${url} runs with its previous files.`),
+    remedy: [{ text: 'Give the member valid files before you restart it. Its log names the invalid one' }],
+  };
+}
+
+function describe({ kind, name, untilMs }: Expiry): string {
+  const what = kind === 'client' ? 'certificate of a connected client' : kind === 'certificate' ? kind : 'CA';
+  return `The ${what}${name && ` ${JSON.stringify(name)}`} is valid until ${new Date(untilMs).toISOString()}`;
+}

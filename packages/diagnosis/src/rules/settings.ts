@@ -1,0 +1,43 @@
+import type { Cluster } from '../clusters.js';
+import type { Finding } from '../finding.js';
+import { versionOf } from './text.js';
+
+const MAX_CLOCK_SKEW_MS = 1000;
+
+/** Finds members that differ in version or time, or have a dangerous flag. */
+export function* checkSettings({ running, members }: Cluster): Iterable<Finding> {
+  const known = running.filter(({ server }) => versionOf(server) !== '');
+  if (new Set(known.map(({ server }) => versionOf(server))).size > 1) {
+    const minors = new Set(known.map(({ server }) => server.version?.split('.', 2).join('.')));
+    yield {
+      rule: 'mixed-versions',
+      severity: minors.size > 1 ? 'warning' : 'advice',
+      summary: 'The members run different versions',
+      evidence: known.map(({ label, server }) => `${label}: ${versionOf(server)}`),
+      remedy: [{ text: 'Save a snapshot, and complete the upgrade, one member at a time' }],
+      guide: 'docs/guides/upgrade.md',
+    };
+  }
+  const clocks = running.flatMap(({ label, server: { clockOffsetMs: range } }) => (range ? [{ label, range }] : []));
+  if (clocks.some((a) => clocks.some((b) => a.range[0] - b.range[1] > MAX_CLOCK_SKEW_MS))) {
+    yield {
+      rule: 'clock-skew',
+      severity: 'warning',
+      summary: 'The clocks of the members differ, which affects tokens and certificates',
+      evidence: clocks.map(
+        ({ label, range }) => `${label}: ${Math.round((range[0] + range[1]) / 2000)} s from this machine`,
+      ),
+      remedy: [{ text: 'Synchronize the clocks with NTP' }],
+    };
+  }
+  for (const { label, server } of running) {
+    if (!server.forcesNewCluster) continue;
+    yield {
+      rule: 'force-new-cluster',
+      severity: members.length > 1 ? 'warning' : 'advice',
+      summary: `Member ${label} still runs with --force-new-cluster`,
+      evidence: ['Each start with this flag drops all other members from its list, and so splits the cluster.'],
+      remedy: [{ text: 'Remove the flag, and then restart the member' }],
+    };
+  }
+}
