@@ -62,8 +62,12 @@ const BUNDLERS: Readonly<Record<string, (entry: string, target: string) => Promi
       String,
     ),
   webpack(entry, target) {
-    const config = JSON.stringify({ mode: 'production', target: 'node', entry, output: { path: target } });
-    const report = `(error, stats) => process.stdout.write(String(error ?? stats.toString('errors-warnings')))`;
+    // Minifying would take most of the time of these checks.
+    const options = { mode: 'production', target: 'node', optimization: { minimize: false } };
+    const config = JSON.stringify({ ...options, entry, output: { path: target } });
+    const report = `(error, stats) => {
+      if (error || stats.hasErrors() || stats.hasWarnings()) console.log(error ?? stats.toString('errors-warnings'));
+    }`;
     return run(process.execPath, ['--eval', `require('webpack')(${config}, ${report})`], join(entry, '..'), TIMEOUT_MS);
   },
 };
