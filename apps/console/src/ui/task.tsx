@@ -62,6 +62,7 @@ function explanationOf(error: Error): string | undefined {
   if (error instanceof TransferError)
     return t(error.code.startsWith('transfer.export') ? 'export.refused' : 'import.refused');
   if (!(error instanceof GatewayError)) return undefined;
+  if (error.message.startsWith('CommonName of client')) return t('error.certificate');
   if (error.code === Code.Unavailable)
     return t(/^etcdserver:/.test(error.message) ? 'error.cluster' : 'error.unavailable');
   if (error.code === Code.PermissionDenied) return t('error.permission');

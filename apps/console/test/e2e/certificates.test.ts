@@ -36,3 +36,21 @@ it.skipIf(launchOptions === undefined)(
     await page.getByText('certificates and CAs of the members are valid until').waitFor();
   },
 );
+
+it.skipIf(launchOptions === undefined)('the login explains a certificate that has a common name', async () => {
+  const server = await ServerProcess.start({ kind: 'kontiki' });
+  onTestFinished(() => server.dispose());
+  const browser = await chromium.launch(launchOptions);
+  onTestFinished(() => browser.close());
+  const page = await browser.newPage({ locale: 'en' });
+  page.setDefaultTimeout(60_000);
+  // As a member with authentication responds to such a browser.
+  const body = 'CommonName of client sending a request against gateway will be ignored and not used as expected\n';
+  await page.route('**/v3/**', (route) => route.fulfill({ status: 400, body }));
+  await page.route('**/settings.json', (route) => route.fulfill({ json: { member: 'm1', needsLogin: true } }));
+  await page.goto(`${server.clientUrl}/console/`);
+  await page.locator('form input').first().fill('root');
+  await page.locator('input[type=password]').fill('secret');
+  await page.keyboard.press('Enter');
+  expect(await page.locator('.problem').textContent()).toContain('--no-login');
+});

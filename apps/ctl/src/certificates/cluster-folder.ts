@@ -26,6 +26,7 @@ const STATE_FILE = 'cluster.json';
 const PLAN_FILE = 'cluster.json.planned';
 const LOCK_FOLDER = '.lock';
 const FORMAT = 1;
+const INITIAL_CLUSTER = /^initial-cluster: "(.*)"\ninitial-cluster-state: \w+$/m;
 
 /** The content of cluster.json. Writing it is the one step that decides; the other files are brought in line after it. */
 export interface State {
@@ -124,12 +125,30 @@ export class ClusterFolder implements AsyncDisposable {
     this.#state = state;
   }
 
-  /** Records the members, also in the `env` of every client. */
+  /** Records the members, also in the `env` of every client and the `config.yml` of every member. */
   async setMembers(members: readonly MemberUrls[]): Promise<void> {
     await this.update({ members });
     for (const { name, kind } of await this.holders()) {
       if (kind === 'client') await replaceFile(this.at(name, 'env'), this.environment(name));
+      else if (members.some((member) => member.name === name)) await this.#updateInitialCluster(name);
     }
+  }
+
+  /** A changed list must never bootstrap a cluster. A line that the user has put into another form is left alone. */
+  async #updateInitialCluster(name: string): Promise<void> {
+    const file = this.at(name, 'config.yml');
+    const text = existsSync(file) ? await readFile(file, 'utf8') : '';
+    const pairs = this.#state.members
+      .map((member) => `${member.name}=${member.peerUrl}`)
+      .sort()
+      .join();
+    const listed = INITIAL_CLUSTER.exec(text)?.[1];
+    if (listed === undefined || listed.split(',').sort().join() === pairs) return;
+    const lines = `initial-cluster: ${JSON.stringify(pairs)}\ninitial-cluster-state: existing`;
+    await replaceFile(
+      file,
+      text.replace(INITIAL_CLUSTER, () => lines),
+    );
   }
 
   /** Creates a subfolder, which belongs to the owner of this folder also if root creates it. */

@@ -65,6 +65,8 @@ listen-peer-urls: ${listenUrl(peerUrl)}
 initial-advertise-peer-urls: ${peerUrl}
 initial-cluster: ${JSON.stringify(members.map((each) => `${each.name}=${each.peerUrl}`).join())}
 initial-cluster-state: ${state}${token === undefined ? '' : `\ninitial-cluster-token: ${token}`}
+# The web console of kontikid. etcd ignores this key.
+console: "on"
 client-transport-security:
 ${security}
 peer-transport-security:

@@ -3,6 +3,8 @@ import type { TlsHandshaker } from '@kontiki/daemon/tls';
 
 /** Clients choose how many names there are. Further ones are counted as `other`. */
 const MAX_CLIENT_NAMES = 100;
+/** Metrics need no login, so a client is named only when its certificate is about to expire. */
+const NAMED_BEFORE_EXPIRY_MS = 30 * 86_400_000;
 
 type Side = Pick<TlsHandshaker, 'lifetimes' | 'clients' | 'hasInvalidFiles'> | undefined;
 
@@ -10,6 +12,7 @@ type Side = Pick<TlsHandshaker, 'lifetimes' | 'clients' | 'hasInvalidFiles'> | u
 export function collectCertificates(
   family: (name: string) => MetricFamily,
   sides: { readonly client: Side; readonly peer: Side },
+  nowMs: number,
 ): void {
   const starts = family('kontiki_server_certificate_start_timestamp_seconds');
   const expiries = family('kontiki_server_certificate_expiry_timestamp_seconds');
@@ -23,11 +26,27 @@ export function collectCertificates(
       expiries.value(side, kind, name, key).set(untilMs / 1000);
     }
   }
+  collectClientExpiries(family, sides.client, nowMs);
   // The names of users are shown only while they are needed: to see who has not changed to a new CA.
   if ((sides.client?.lifetimes() ?? []).filter(({ kind }) => kind === 'ca').length < 2) return;
   const names = new Set<string>();
   for (const { ca, name } of sides.client!.clients()) {
     if (names.size < MAX_CLIENT_NAMES) names.add(name);
     connections.value(ca, names.has(name) ? name : 'other').add();
+  }
+}
+
+/** For each name, the certificate that expires first. Clients that are not named share the empty name. */
+function collectClientExpiries(family: (name: string) => MetricFamily, side: Side, nowMs: number): void {
+  const starts = family('kontiki_server_client_certificate_start_timestamp_seconds');
+  const expiries = family('kontiki_server_client_certificate_expiry_timestamp_seconds');
+  for (const each of [starts, expiries]) each.clear();
+  const labels = new Set<string>();
+  for (const { name, fromMs, untilMs } of [...(side?.clients() ?? [])].sort((a, b) => a.untilMs - b.untilMs)) {
+    const label = untilMs - nowMs < NAMED_BEFORE_EXPIRY_MS && labels.size < MAX_CLIENT_NAMES ? name : '';
+    if (labels.has(label)) continue;
+    labels.add(label);
+    starts.value(label).set(fromMs / 1000);
+    expiries.value(label).set(untilMs / 1000);
   }
 }

@@ -108,6 +108,12 @@ export const METRICS: readonly MetricSpec[] = [
     ],
     ['kontiki_server_certificate_start_timestamp_seconds', 'Start of its validity', ['side', 'kind', 'name', 'key']],
     [
+      'kontiki_server_client_certificate_expiry_timestamp_seconds',
+      'First expiry among connected clients; named in the last 30 days',
+      ['name'],
+    ],
+    ['kontiki_server_client_certificate_start_timestamp_seconds', 'Start of that certificate', ['name']],
+    [
       'kontiki_server_client_connections_by_ca',
       'Open connections by CA key and common name, while several CAs are trusted',
       ['ca', 'name'],

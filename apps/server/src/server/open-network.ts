@@ -32,7 +32,7 @@ export async function checkFilePermissions({ options, logger }: StartContext): P
 export async function openTlsAndListeners({ options, logger, metrics, onStop }: StartContext): Promise<Network> {
   const tls = await openServerTls(options, logger);
   onStop(async () => tls.close());
-  metrics.onScrape((family) => collectCertificates(family, tls));
+  metrics.onScrape((family) => collectCertificates(family, tls, systemClock.now()));
   const listeners = await openListeners(options, tls, logger);
   const frontends = new Frontends(listeners, systemClock, logger.named('http'));
   onStop(() => frontends.close());

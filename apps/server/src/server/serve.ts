@@ -1,5 +1,5 @@
 import { isSecure } from '@kontiki/daemon/flags';
-import { createHttp2Handler, createPageGuard, type Routes } from '@kontiki/daemon/http';
+import { createHttp2Handler, createPageGuard, type Routes, textResponse } from '@kontiki/daemon/http';
 import { rpc as messages } from '@kontiki/proto';
 import { systemClock } from '@kontiki/std/node';
 import { clientLimitsOf } from '../config/client-limits.js';
@@ -24,6 +24,8 @@ import type { StartContext } from './start-context.js';
 /** A long JSON body is copied so many times as often as a gRPC message. */
 const JSON_COPIES = 4;
 const CLOSED_INACTIVE = 'closed connections for lack of memory: they were idle, or their clients had stopped reading';
+const CONSOLE_OFF =
+  'The web console is off. Start this member with --console=on, or put `console: "on"` into its configuration file. It also needs the JSON gateway (--enable-grpc-gateway).';
 
 /** How long the console waits for the state of another member. */
 const STATUS_TIMEOUT_MS = 1000;
@@ -115,6 +117,7 @@ export function openConsole(
   { server: { methods }, scheduler, logs }: Rpc,
   { consoleFiles: files }: PreloadedModules,
 ): Routes {
+  if (options.listening.console === 'off') return new Map([['/console/', () => textResponse(404, CONSOLE_OFF)]]);
   if (files.size === 0) return new Map();
   const activity = new ActivityRecorder(metrics, systemClock);
   onStop(async () => activity.close());

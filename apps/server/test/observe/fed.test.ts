@@ -19,6 +19,8 @@ const NOT_SEEN = [
   'kontiki_server_certificate_expiry_timestamp_seconds',
   'kontiki_server_certificate_files_invalid',
   'kontiki_server_certificate_start_timestamp_seconds',
+  'kontiki_server_client_certificate_expiry_timestamp_seconds',
+  'kontiki_server_client_certificate_start_timestamp_seconds',
   'kontiki_server_client_connections_by_ca',
   // Above 0 for moments.
   'etcd_debugging_mvcc_pending_events_total',

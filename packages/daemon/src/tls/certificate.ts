@@ -13,6 +13,9 @@ export class PeerCertificate {
   readonly hasAddresses: boolean;
   /** The certificate of the CA file at which its chain ends. */
   readonly anchor: X509Certificate | undefined;
+  /** When its validity begins and ends. */
+  readonly fromMs: number;
+  readonly untilMs: number;
   readonly #certificate: X509Certificate;
 
   /** @param issuers  of its verified chain, which a resumed session does not present */
@@ -23,12 +26,14 @@ export class PeerCertificate {
     const alternatives = alternativesOf(certificate.subjectAltName ?? '');
     this.hostnames = alternatives.filter(({ kind }) => kind === 'DNS').map(({ value }) => value);
     this.hasAddresses = alternatives.some(({ kind }) => kind === 'IP Address');
+    this.fromMs = Date.parse(certificate.validFrom);
+    this.untilMs = Date.parse(certificate.validTo);
     this.#certificate = certificate;
   }
 
   /** Must be checked for every connection: TLS does not check the validity when a session is resumed. */
   isValidAt(nowMs: number): boolean {
-    return Date.parse(this.#certificate.validFrom) <= nowMs && nowMs <= Date.parse(this.#certificate.validTo);
+    return this.fromMs <= nowMs && nowMs <= this.untilMs;
   }
 
   /** Whether a SAN matches a host name or IP address. The common name is ignored; `*.` matches one label. */

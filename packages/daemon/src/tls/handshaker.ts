@@ -65,7 +65,10 @@ export class TlsHandshaker {
   #contexts: Contexts;
   readonly #handshakes = new Map<Socket, HandshakeHandler>();
   /** Open connections with a certificate. */
-  readonly #open = new Map<TLSSocket, Pick<PeerCertificate, 'serials' | 'commonName' | 'anchor'>>();
+  readonly #open = new Map<
+    TLSSocket,
+    Pick<PeerCertificate, 'serials' | 'commonName' | 'anchor' | 'fromMs' | 'untilMs'>
+  >();
   /** Read when they are first asked for. */
   #lifetimes: readonly Lifetime[] | undefined;
 
@@ -104,13 +107,13 @@ export class TlsHandshaker {
     return this.#lifetimes;
   }
 
-  /** For each open connection with a certificate: its common name, and the key id of the CA that has admitted it. */
-  *clients(): Iterable<{ readonly ca: string; readonly name: string }> {
+  /** For each open connection with a certificate: its common name, its dates, and the key id of its CA. */
+  *clients(): Iterable<{ readonly ca: string } & Pick<Lifetime, 'name' | 'fromMs' | 'untilMs'>> {
     const ids = new Map<X509Certificate, string>();
-    for (const { anchor, commonName } of this.#open.values()) {
+    for (const { anchor, commonName, fromMs, untilMs } of this.#open.values()) {
       if (anchor === undefined) continue;
       if (!ids.has(anchor)) ids.set(anchor, keyIdOf(anchor));
-      yield { ca: ids.get(anchor)!, name: commonName ?? '' };
+      yield { ca: ids.get(anchor)!, name: commonName ?? '', fromMs, untilMs };
     }
   }
 
@@ -218,9 +221,9 @@ export class TlsHandshaker {
     return checkPeerAddress(certificate, unmapped(remoteAddress), dns);
   }
 
-  #track(secure: TLSSocket, { serials, commonName, anchor }: PeerCertificate): void {
+  #track(secure: TLSSocket, { serials, commonName, anchor, fromMs, untilMs }: PeerCertificate): void {
     if (secure.destroyed) return;
-    this.#open.set(secure, { serials, commonName, anchor });
+    this.#open.set(secure, { serials, commonName, anchor, fromMs, untilMs });
     secure.once('close', () => this.#open.delete(secure));
   }
 

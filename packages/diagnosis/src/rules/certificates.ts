@@ -18,7 +18,7 @@ export function* checkCertificates({ latest, ownCertificate }: Facts): Iterable<
   for (const [state, severity, summary] of STATES) {
     const urlsOf = new Map<string, Set<string>>();
     for (const { url, expiries = [] } of places) {
-      for (const text of expiries.filter((each) => expiryStateOf(each, latest.atMs) === state).map(describe)) {
+      for (const text of expiries.filter((each) => stateOf(each, latest.atMs) === state).map(describe)) {
         urlsOf.set(text, (urlsOf.get(text) ?? new Set<string>()).add(url));
       }
     }
@@ -41,6 +41,13 @@ export function* checkCertificates({ latest, ownCertificate }: Facts): Iterable<
     evidence: invalid.map(({ url }) => `${url} runs with its previous files.`),
     remedy: [{ text: 'Give the member valid files before you restart it. Its log names the invalid one' }],
   };
+}
+
+/** A client that renews its certificate keeps its open connections, which still have the old one. */
+function stateOf(expiry: Expiry, nowMs: number): ReturnType<typeof expiryStateOf> {
+  const state = expiryStateOf(expiry, nowMs);
+  if (expiry.kind !== 'client' || state === 'valid') return state;
+  return expiryStateOf(expiry, expiry.fromMs) === 'short-lived' ? 'short-lived' : state === 'expired' ? 'due' : state;
 }
 
 function describe({ kind, name, untilMs }: Expiry): string {

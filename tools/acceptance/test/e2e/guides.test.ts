@@ -22,6 +22,7 @@ const GUIDES: Readonly<Record<string, number>> = {
   'monitoring.md': 120,
   'move-in-from-etcd.md': 180,
   'move-out-to-etcd.md': 180,
+  'operate-a-secure-cluster.md': 600,
   'proxies.md': 120,
   'read-replicas.md': 120,
   'tls.md': 120,

@@ -10,6 +10,8 @@ export const common = {
   'copy.as': 'Copy as {form}',
   delete: 'Delete',
   download: 'Download',
+  'error.certificate':
+    'The certificate of this browser names a user, which the console does not accept. Use one from “kontikictl cert issue browser --no-login”, and log in with a password.',
   'error.cluster': 'The cluster cannot do this at the moment.',
   'error.compacted': 'This part of the history has been removed by a compaction.',
   'error.permission': 'Your user lacks the permission.',

@@ -11,6 +11,8 @@ export const common: Readonly<Record<keyof typeof english, string>> = {
   'copy.as': '复制为 {form}',
   delete: '删除',
   download: '下载',
+  'error.certificate':
+    '此浏览器的证书含有用户名，控制台不接受这种证书。请改用“kontikictl cert issue browser --no-login”签发的证书，并用密码登录。',
   'error.cluster': '集群目前无法执行此操作。',
   'error.compacted': '这部分历史已被压缩删除。',
   'error.permission': '当前用户没有权限。',

@@ -77,6 +77,14 @@ export async function checkAnswer(
     const cause = `${what} ${untilMs < report.nowMs ? 'expired' : 'expires'} at ${timeText(untilMs)}`;
     report.add(url, error(cause, kind === 'certificate' ? remedies.renew('') : remedies.renewAuthority));
   }
+  for (const { name, untilMs } of metrics?.clientExpiries ?? []) {
+    if (untilMs >= report.nowMs + report.withinMs) continue;
+    const who = name === '' ? 'a connected client' : `the connected client ${JSON.stringify(name)}`;
+    const cause = `the certificate of ${who} ${untilMs < report.nowMs ? 'expired' : 'expires'} at ${timeText(untilMs)}`;
+    const remedy =
+      'renew it with `kontikictl cert renew`, unless that was done; copy it to the client, and restart the client';
+    report.add(url, error(cause, remedy));
+  }
   return { answer, metrics };
 }
 

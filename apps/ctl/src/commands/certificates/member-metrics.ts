@@ -1,3 +1,4 @@
+import type { Expiry } from '@kontiki/diagnosis';
 import { fetchMetrics, type Metrics, seriesOf } from '../../session/metrics.js';
 import type { Settings } from '../../session/settings.js';
 
@@ -11,6 +12,8 @@ export interface MemberMetrics {
     readonly fromMs: number;
     readonly untilMs: number;
   }[];
+  /** Of connected clients. The name is empty if the member does not tell it. */
+  readonly clientExpiries: readonly Expiry[];
   /** Whether it would fail to start with the files that it has on disk. */
   readonly hasInvalidFiles: boolean;
   /** etcd tells this too, and the ids, which are hexadecimal. */
@@ -30,6 +33,7 @@ export async function readMemberMetrics(url: string, tls: Settings['tls'], timeo
 
 export function memberMetricsOf(metrics: Metrics): MemberMetrics {
   const starts = seriesOf(metrics, 'kontiki_server_certificate_start_timestamp_seconds');
+  const clientStarts = seriesOf(metrics, 'kontiki_server_client_certificate_start_timestamp_seconds');
   const labelsOf = (metric: string, name: string): readonly string[] =>
     seriesOf(metrics, metric).flatMap(({ value, label }) => (value > 0 ? [label(name)] : []));
   return {
@@ -46,6 +50,14 @@ export function memberMetricsOf(metrics: Metrics): MemberMetrics {
       fromMs: (starts[i]?.value ?? 0) * 1000,
       untilMs: value * 1000,
     })),
+    clientExpiries: seriesOf(metrics, 'kontiki_server_client_certificate_expiry_timestamp_seconds').map(
+      ({ value, label }, i) => ({
+        kind: 'client',
+        name: label('name'),
+        fromMs: (clientStarts[i]?.value ?? 0) * 1000,
+        untilMs: value * 1000,
+      }),
+    ),
     clients: seriesOf(metrics, 'kontiki_server_client_connections_by_ca').map(({ label }) => ({
       ca: label('ca'),
       name: label('name'),

@@ -6,5 +6,7 @@ export const sync: Run = async (invocation) => {
   await using admin = await Administrator.connect(invocation, folder);
   const members = await admin.memberUrls();
   await folder.setMembers(members);
-  invocation.host.stdout.write(`Each env now has the endpoints of ${members.map(({ name }) => name).join(', ')}.\n`);
+  invocation.host.stdout.write(
+    `Each env and config.yml in the folder now has the members ${members.map(({ name }) => name).join(', ')}.\n`,
+  );
 };

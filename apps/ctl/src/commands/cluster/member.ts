@@ -8,6 +8,10 @@ import { exitWith, withSession } from '../with-session.js';
 
 const { methods } = rpc.ClusterDefinition;
 const NO_URLS = 'member peer urls not provided';
+const FOLDER_HINT = `
+If the cluster was made by \`cluster init\`, run \`kontikictl cluster add NAME=HOST\` for this member. It writes the
+certificate and the configuration file, and needs no \`member add\` before it.
+`;
 
 export const add: Run = async (invocation) => {
   const { args, flags, host } = invocation;
@@ -30,7 +34,8 @@ export const add: Run = async (invocation) => {
     const { variables, forConfigFile } = joinSettings(name, peerUrls, response.member?.ID, response.members);
     host.stdout.write(variables);
     // Scripts evaluate stdout, so it stays as etcdctl prints it.
-    if (host.name !== 'etcdctl') host.stderr.write(forConfigFile);
+    if (host.name !== 'etcdctl')
+      host.stderr.write((peerUrls.startsWith('https://') ? FOLDER_HINT : '') + forConfigFile);
   });
 };
 

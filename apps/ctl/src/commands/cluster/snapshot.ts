@@ -14,6 +14,7 @@ import { Session } from '../../session/session.js';
 import { systemMessage } from '../../session/settings.js';
 import { openSnapshotTarget } from '../storage/snapshot-object.js';
 import { prepare } from '../with-session.js';
+import { chooseSnapshotSource } from './snapshot-source.js';
 
 const { path: SNAPSHOT, requestType, responseType } = rpc.MaintenanceDefinition.methods.snapshot;
 /** A database is whole pages; behind it comes its SHA-256. */
@@ -26,19 +27,21 @@ export const save: Run = async (invocation) => {
   const path = args[0]!;
   const { settings, log, limited } = await prepare(invocation);
   const { endpoints } = settings;
-  if (endpoints.length !== 1) {
+  // etcdctl refuses to choose.
+  if (endpoints.length === 0 || (endpoints.length > 1 && host.name === 'etcdctl')) {
     const given = `[${endpoints.join(' ')}]`;
     throw interrupted(`snapshot must be requested to one selected node, not multiple ${given}`);
   }
   const { encode, upload } = await openSnapshotTarget(flags, path);
-  await using session = await Session.open(settings, log).catch((error: Error) => {
+  const endpoint = endpoints.length === 1 ? endpoints[0]! : await chooseSnapshotSource(settings, limited);
+  await using session = await Session.open({ ...settings, endpoints: [endpoint] }, log).catch((error: Error) => {
     throw interrupted(error.message);
   });
   let version = '';
   async function* receive(): AsyncGenerator<Uint8Array, void, undefined> {
     const startedMs = host.now();
     const bar = await openProgress(host, 'snapshot');
-    log.write('info', 'fetching snapshot', { endpoint: endpoints[0]! });
+    log.write('info', 'fetching snapshot', { endpoint });
     const database = new Checksum();
     let tail = Buffer.alloc(0);
     try {
@@ -70,7 +73,7 @@ export const save: Run = async (invocation) => {
       throw interrupted('the snapshot does not have the sha256 that the member has sent');
     const took = formatDuration(host.now() - startedMs);
     log.write('info', 'fetched snapshot', {
-      endpoint: endpoints[0]!,
+      endpoint,
       size: humanBytes(bytes),
       took,
       'etcd-version': version,

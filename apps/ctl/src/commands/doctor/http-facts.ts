@@ -9,7 +9,8 @@ import { type HttpResult, parseJson } from './http.js';
 /** @returns `undefined` if these are not the metrics of a member */
 export function metricsFacts(url: string, text: string): ServerFacts | undefined {
   const metrics = parseMetrics(text);
-  const { id, knownPeers, activePeers, lacksLeader, expiries, hasInvalidFiles } = memberMetricsOf(metrics);
+  const { id, knownPeers, activePeers, lacksLeader, expiries, clientExpiries, hasInvalidFiles } =
+    memberMetricsOf(metrics);
   if (id === undefined || !/^[\da-f]+$/.test(id)) return undefined;
   const active = (metric: string) => seriesOf(metrics, metric).filter(({ value }) => value > 0);
   const histogram = (metric: string): Histogram => {
@@ -24,7 +25,8 @@ export function metricsFacts(url: string, text: string): ServerFacts | undefined
   const started = metrics.get('process_start_time_seconds');
   const isLeader = metrics.get('etcd_server_is_leader') === 1;
   return {
-    ...{ url, id, activePeers, expiries, isLeader },
+    ...{ url, id, activePeers, isLeader },
+    expiries: [...expiries, ...clientExpiries],
     // etcd 3.5 does not report them. But a leader that has never had a connection is alone.
     knownPeers:
       knownPeers.length > 0 || (isLeader && !metrics.has('etcd_network_active_peers')) ? knownPeers : undefined,

@@ -1,0 +1,76 @@
+import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { Client, findKontiki, freePorts, ok } from '@kontiki-tools/harness';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { get } from '../../src/commands/doctor/http.js';
+import { Workbench } from '../certificates/workbench.js';
+
+const bench = new Workbench();
+const PATIENCE = '--command-timeout 30s';
+const AS_ADMIN = '--cacert @/c/admin/ca.crt --cert @/c/admin/client.crt --key @/c/admin/client.key';
+let ports: readonly number[];
+let member: ChildProcess;
+
+const withFolder = (line: string) => bench.ctl(`${line} --dir @/c ${PATIENCE}`);
+const urlOf = (i: number): string => `https://127.0.0.1:${ports[i]}`;
+const asAdmin = (line: string, endpoints = urlOf(0)) => bench.ctl(`${line} --endpoints ${endpoints} ${AS_ADMIN}`);
+
+function tlsOf(name: string): { readonly ca: string; readonly cert: string; readonly key: string } {
+  const read = (file: string): string => bench.read(`c/${name}/${file}`);
+  return { ca: read('ca.crt'), cert: read('client.crt'), key: read('client.key') };
+}
+
+beforeAll(async () => {
+  ports = await freePorts(4);
+  await withFolder(`cluster init m1=127.0.0.1:${ports[0]}:${ports[1]}`);
+  member = spawn(process.execPath, [findKontiki()!, '--config-file', 'm1/config.yml'], {
+    cwd: bench.at('c'),
+    stdio: 'ignore',
+  });
+  expect(await withFolder('cluster enable-auth')).toMatchObject({ code: 0 });
+}, 120_000);
+
+afterAll(async () => {
+  if (member?.kill('SIGKILL')) await once(member, 'exit');
+  bench[Symbol.dispose]();
+});
+
+it('cert check and doctor name a connected client whose certificate expires', async () => {
+  await withFolder('cert issue alice --role root --valid-for 2d');
+  const client = new Client(`127.0.0.1:${ports[0]}`, tlsOf('alice'));
+  onTestFinished(() => client.close());
+  await ok(client.kv.put({ key: Uint8Array.of(97) }));
+  // The folder has a new certificate, which the client has not received.
+  await withFolder('cert renew alice');
+  expect(await withFolder('cert check')).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining('connected client "alice" expires'),
+  });
+  const { stdout } = await asAdmin(`doctor ${PATIENCE}`);
+  expect(stdout).toContain('connected client "alice"');
+  expect(stdout).not.toMatch(/Not checked|mismatch|endpoint-/);
+  client.close();
+  await expect.poll(() => withFolder('cert check')).toMatchObject({ code: 0 });
+});
+
+it('the metrics name no client whose certificate is far from its expiry', async () => {
+  const deadline = { signal: new AbortController().signal };
+  expect((await get(urlOf(0), '/metrics', tlsOf('admin'), deadline)).body).not.toContain('"root"');
+});
+
+it('snapshot save chooses among several endpoints, of which one is down', async () => {
+  expect(await asAdmin('snapshot save @/s.db', `${urlOf(2)},${urlOf(0)}`)).toMatchObject({ code: 0 });
+  expect(await bench.ctl('snapshot status @/s.db')).toMatchObject({ code: 0 });
+});
+
+it('member add points to cluster add, which keeps initial-cluster up to date', async () => {
+  const added = await asAdmin(`member add m2 --learner --peer-urls ${urlOf(3)} ${PATIENCE}`);
+  expect.soft(added.stderr).toContain('cluster add');
+  bench.write('c/m1/config.yml', `${bench.read('c/m1/config.yml')}log-level: warn\n`);
+  expect(await withFolder(`cluster add m2=127.0.0.1:${ports[2]}:${ports[3]}`)).toMatchObject({ code: 0 });
+  expect(bench.read('c/m1/config.yml')).toContain(`m2=${urlOf(3)}"\ninitial-cluster-state: existing\n`);
+  await asAdmin(`member remove ${/Member +(\w+)/.exec(added.stdout)![1]} ${PATIENCE}`);
+  await withFolder('cluster sync');
+  expect(bench.read('c/m1/config.yml')).not.toContain('m2=');
+  expect(bench.read('c/m1/config.yml')).toContain('log-level: warn');
+});
