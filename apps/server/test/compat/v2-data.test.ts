@@ -63,6 +63,8 @@ describe.skipIf(missing || etcd === undefined)('v2 keys', () => {
     await cluster.lead('m1');
     await cluster.server('m3').stop();
     await writeKeys();
+    // etcd keeps its log for a while if m3 has joined by snapshot. After a restart, the log begins at the last snapshot.
+    for (const name of ['m2', 'm1']) await cluster.exchange(name, 'etcd');
     cluster.server('m3').launch();
     await expectRefusal('m3', 'snapshot');
     await expectDiscarding('m3');
