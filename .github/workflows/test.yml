@@ -19,7 +19,7 @@ jobs:
           # With etcd, Prometheus and the other programs that tests compare with.
           - { os: ubuntu-24.04, command: KONTIKI_THOROUGH=1 .ci/run, go: true }
           # Compiling these takes longer than running them.
-          - { os: ubuntu-24.04, command: npm run kubernetes -- etcd3, go: true }
+          - { os: ubuntu-24.04, command: npm run tool -- kubernetes etcd3, go: true }
           - { os: macos-15, command: npm test }
           - { os: windows-2025, command: npm test }
           # The documentation site, with its links.

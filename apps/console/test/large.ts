@@ -1,4 +1,4 @@
-// Fills a server with keys and measures the console with them: `npm run console -- --keys 1000000 --rounds 5`
+// Fills a server with keys and measures the console with them: `npm run tool -- console --keys 1000000 --rounds 5`
 // `--steps` is a regular expression for the titles of the steps in the browser.
 import { parseArgs } from 'node:util';
 import { findChromium, ServerProcess } from '@kontiki-tools/harness';

@@ -1,6 +1,6 @@
 // Measures the first load, and the longest task of the page with values of a megabyte:
 //
-//   npm run console:tasks [-- TEXT]      only the steps whose name contains the text
+//   npm run tool -- console:tasks [TEXT]      only the steps whose name contains the text
 //
 // Times are processor time of the page's thread. It fails if a figure is above its limit.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';

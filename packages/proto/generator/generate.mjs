@@ -22,7 +22,7 @@ const generated = generate();
 if (values.check) {
   const differing = differences(generated, out);
   if (differing.length > 0) {
-    console.error(`not what the .proto files say: ${differing.join(', ')}\nrun: npm run generate`);
+    console.error(`not what the .proto files say: ${differing.join(', ')}\nrun: npm run tool -- generate`);
     process.exit(1);
   }
 } else {

@@ -35,7 +35,7 @@ export function publish(packages, { npm, tag, provenance }) {
   }
   if (tag !== undefined && tag !== `v${server.version}`) {
     throw new Error(
-      `the tag is ${tag}, but kontiki has the version ${server.version}: run \`npm run release:version\``,
+      `the tag is ${tag}, but kontiki has the version ${server.version}: run \`npm run tool -- release:version\``,
     );
   }
   const published = new Map(packages.map((each) => [each.name, publishedVersionsOf(each, npm)]));

@@ -140,7 +140,7 @@ async function start({ size, dir, server, etcd }: StartArguments): Promise<void>
 
 async function runScenario(one: Scenario, options: NemesisArguments): Promise<void> {
   const { server, seed, members, rounds, minutes, clients, keep, etcd } = options;
-  const line = `npm run nemesis -- ${one.name} --server ${server} --members ${members} --rounds ${rounds} --minutes ${minutes} --clients ${clients} --seed ${seed}`;
+  const line = `npm run tool -- nemesis ${one.name} --server ${server} --members ${members} --rounds ${rounds} --minutes ${minutes} --clients ${clients} --seed ${seed}`;
   console.log(line);
   const startedAt = performance.now();
   const report = await one.run({

@@ -30,7 +30,7 @@ it('sees what was changed, added or taken away, and says how to mend it', () => 
   rmSync(join(folder, 'wal.ts'));
   expect(generate('--check', '--out', folder)).toEqual({
     status: 1,
-    text: 'not what the .proto files say: kv.ts, wal.ts, extra.ts\nrun: npm run generate\n',
+    text: 'not what the .proto files say: kv.ts, wal.ts, extra.ts\nrun: npm run tool -- generate\n',
   });
 });
 

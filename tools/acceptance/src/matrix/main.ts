@@ -1,5 +1,5 @@
 /**
- * `npm run acceptance:matrix`: publishes the packages to a registry on loopback, installs each by its name into an empty
+ * `npm run tool -- acceptance:matrix`: publishes the packages to a registry on loopback, installs each by its name into an empty
  * project, and uses it with all supported versions of Node and TypeScript; then the same from git; then installs with every
  * package manager; then uses the tarballs with test runners and bundlers. Prints a table for each, and the problems below it.
  * Arguments select: `-- raft server ctl git managers setups`.

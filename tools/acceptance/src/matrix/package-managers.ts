@@ -51,7 +51,7 @@ export const PACKAGE_MANAGERS: readonly PackageManager[] = [
   },
   {
     name: 'Bun',
-    // `npm run acceptance:matrix` installs it.
+    // `npm run tool -- acceptance:matrix` installs it.
     program: () => runtimeBinary('bun')!,
     files: (_, cache) => ({ 'bunfig.toml': `telemetry = false\n[install.cache]\ndir = "${cache}"\n` }),
   },

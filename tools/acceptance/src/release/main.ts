@@ -1,6 +1,6 @@
 /**
- * `npm run release:rehearse`: makes two releases of the last commit, in a clone and to a registry on loopback, with
- * `npm run release:version` and the commands of the release workflow. Its job `test` is left out, which is `npm test`.
+ * `npm run tool -- release:rehearse`: makes two releases of the last commit, in a clone and to a registry on loopback, with
+ * `npm run tool -- release:version` and the commands of the release workflow. Its job `test` is left out, which is `npm test`.
  */
 import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -47,7 +47,11 @@ try {
   assert.deepEqual(await cluster.versions(), Array(3).fill(first.version));
 
   writeFileSync(join(clone, '.changeset', 'rehearsal.md'), CHANGESET);
-  shell(`npm run release:version && git add --all && ${GIT} commit --quiet --message release`, clone, developer);
+  shell(
+    `npm run tool -- release:version && git add --all && ${GIT} commit --quiet --message release`,
+    clone,
+    developer,
+  );
   const second = tagAndPack();
   console.log(`${second.version}: ${publish(second.run).length} packages have a new version`);
   await runExamples();

@@ -1,4 +1,4 @@
-/** What the chart renders for `tls.generate`. `npm run kubernetes -- chart-tls` runs it. */
+/** What the chart renders for `tls.generate`. `npm run tool -- kubernetes chart-tls` runs it. */
 import { describe, expect, it } from 'vitest';
 import { canCheckManifests, hasHelm, type KubernetesObject, renderChart } from '../../src/manifests.js';
 

@@ -83,7 +83,7 @@ it.skipIf(analyze === undefined).each(UNITS)('systemd understands every line of 
   }
 });
 
-// `npm run acceptance:matrix` has the oldest and the newest version, too.
+// `npm run tool -- acceptance:matrix` has the oldest and the newest version, too.
 it.skipIf(!canFilterSystemCalls).each(['20', '22', '24'])(
   'a member makes no system call that the unit denies, on Node %s',
   (version) => runUnderUnitFilter(join(repositoryRoot, 'bin', 'kontikid'), nodeBinary(version).path),

@@ -1,4 +1,4 @@
-/** The built libraries with loaders other than Node's. `npm run acceptance:matrix -- setups` uses Jest and webpack themselves. */
+/** The built libraries with loaders other than Node's. `npm run tool -- acceptance:matrix setups` uses Jest and webpack themselves. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { repositoryRoot } from '@kontiki-tools/harness';

@@ -1,7 +1,7 @@
 /**
  * The packages as their users get them: packed, and installed by npm into an empty folder. The example at the beginning of each
  * README is compiled as printed, as an ES module and as CommonJS, and its output is compared with the README.
- * `npm run acceptance:matrix` does this with each package alone, and on every supported Node.
+ * `npm run tool -- acceptance:matrix` does this with each package alone, and on every supported Node.
  */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -50,7 +50,7 @@ interface Measurement {
   readonly beside: Latency;
 }
 
-const options = new Command('npm run bench:large --')
+const options = new Command('npm run tool -- bench:large')
   .option(
     '--megabytes <sizes>',
     'the sizes of the data',

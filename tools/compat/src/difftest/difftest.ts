@@ -211,8 +211,8 @@ class Session {
       ...(length === undefined ? [] : [`--length ${length}`]),
       ...(etcd === undefined ? [] : [`--etcd ${etcd}`]),
     ].join(' ');
-    if (!needsPast) return `npm run difftest -- ${common} --seed ${seed} --path ${path}`;
-    return `npm run difftest -- ${common} --seed ${seed} --runs ${this.#runs}   (only on servers that played the runs before)`;
+    if (!needsPast) return `npm run tool -- difftest ${common} --seed ${seed} --path ${path}`;
+    return `npm run tool -- difftest ${common} --seed ${seed} --runs ${this.#runs}   (only on servers that played the runs before)`;
   }
 
   #elapsed(): number {

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // Packs the last commit in a new clone and compares the tarballs with those of this checkout, or of a folder: anyone can rebuild a release.
 //
-//   npm run release:reproduce [-- FOLDER]
+//   npm run tool -- release:reproduce [FOLDER]
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

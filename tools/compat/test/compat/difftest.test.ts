@@ -49,7 +49,7 @@ it.each(['ignoreValue', 'ignoreLease'])('knows the crash of etcd at a put with %
 it('Kontiki answers random histories as etcd does', async () => {
   const summary = await runDifftest({
     runs: 1_000_000,
-    // A fixed seed; `npm run difftest` uses new ones.
+    // A fixed seed; `npm run tool -- difftest` uses new ones.
     seed: Number(process.env['KONTIKI_SEED'] ?? 20_261_125),
     against: 'kontiki',
     timeMs: 60_000,

@@ -25,7 +25,7 @@ const SERVED: ReadonlySet<Operation['kind']> = new Set([
   'memberList',
 ]);
 
-/** A short run; `npm run difftest` runs more. */
+/** A short run; `npm run tool -- difftest` runs more. */
 const RUNS = 10;
 
 it('an etcd in memory answers random histories as etcd does', async (context) => {

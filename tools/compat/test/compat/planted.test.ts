@@ -173,7 +173,7 @@ describe.skipIf(etcd === undefined).concurrent('the differential test', () => {
     async ({ alteration, seed }) => {
       const summary = await compareWithAltered(alteration, seed);
       expect(summary.found).toHaveLength(1);
-      expect(summary.found[0]!.text).toContain('reproduce: npm run difftest');
+      expect(summary.found[0]!.text).toContain('reproduce: npm run tool -- difftest');
     },
   );
 

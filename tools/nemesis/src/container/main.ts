@@ -12,7 +12,7 @@ const PATIENCE = { timeoutMs: 60_000 };
 const LANES = 16;
 const LEASE_SECONDS = 86_400;
 
-const options = new Command('npm run container --')
+const options = new Command('npm run tool -- container')
   .option('--mebibytes <n>', 'the limit of the container', integerArgument(128), 128)
   .option('--keys <n>', 'keys of 40 bytes', integerArgument(1), 20_000)
   .option('--value-bytes <n>', 'the size of each value', integerArgument(0, 1_000_000), 1000)

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { isToolBuilt, runTool } from '../../src/backups/backup-process.js';
 import { runBackups } from '../../src/backups/run.js';
 
-// A fixed seed repeats load and faults; `npm run nemesis -- backups` draws new seeds.
+// A fixed seed repeats load and faults; `npm run tool -- nemesis backups` draws new seeds.
 const seed = Number(process.env['KONTIKI_SEED'] ?? 20_261_220);
 const kinds: readonly ServerKind[] = findEtcd() === undefined ? ['kontiki'] : ['kontiki', 'etcd'];
 const BUMP = 1_000_000_000;

@@ -3,7 +3,7 @@ import { expect, type TestContext } from 'vitest';
 import { NEMESES, runNemesis } from '../../src/faults/run.js';
 import type { NemesisReport, RunOptions } from '../../src/scenario.js';
 
-// A fixed seed repeats load and faults; `npm run nemesis` draws new seeds.
+// A fixed seed repeats load and faults; `npm run tool -- nemesis` draws new seeds.
 export const seed = Number(process.env['KONTIKI_SEED'] ?? 20_261_125);
 
 export function runScenario(name: string, options: Partial<RunOptions>): Promise<NemesisReport> {

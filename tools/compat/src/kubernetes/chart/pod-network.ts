@@ -24,7 +24,7 @@ export class PodNetwork {
   /** @throws Error unless this process has an empty network namespace */
   constructor(family: Family) {
     if (Object.keys(networkInterfaces()).length > 0) {
-      throw new Error('this would change the network of the machine: use `npm run kubernetes -- chart-ipv4`');
+      throw new Error('this would change the network of the machine: use `npm run tool -- kubernetes chart-ipv4`');
     }
     this.#family = family;
     this.serviceRange = family === 'IPv4' ? '10.96.0.0/16' : 'fd00:96::/112';

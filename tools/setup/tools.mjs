@@ -1,0 +1,61 @@
+// The specialist tools that `npm run tool` offers.
+
+/** @typedef {{ name: string, summary: string, stage: string, command: readonly string[] }} Tool */
+
+/**
+ * A tool that is a script of a workspace package. The script has the last part of the tool's name.
+ *
+ * @param {string} name
+ * @param {string} folder  of the package
+ * @param {string} summary
+ * @param {string} [stage]  what setup.mjs installs and builds first
+ * @returns {Tool}
+ */
+function script(name, folder, summary, stage = 'built') {
+  return { name, summary, stage, command: ['pnpm', '-sC', folder, 'run', name.replace(/.*:/, '')] };
+}
+
+/**
+ * @param {string} name
+ * @param {readonly string[]} command
+ * @param {string} summary
+ * @returns {Tool}
+ */
+function program(name, command, summary) {
+  return { name, summary, stage: 'installed', command };
+}
+
+/** @type {Readonly<Record<string, readonly Tool[]>>} */
+export const TOOLS = {
+  Compatibility: [
+    script('difftest', 'tools/compat', 'compare with a real etcd on random histories'),
+    script('kubernetes', 'tools/compat', "run a control plane, Kubernetes' storage tests and the Helm chart"),
+    script('acceptance:matrix', 'tools/acceptance', 'use the packages with each Node and package manager', 'all'),
+  ],
+  Faults: [
+    script('nemesis', 'tools/nemesis', 'inject faults into a real cluster under load'),
+    script('crash', 'tools/nemesis', 'kill a server, or cut its power'),
+    script('copies', 'tools/nemesis', 'copy the data of a running member, and restore the copy'),
+    script('flood', 'tools/nemesis', 'flood a server with connections'),
+    script('container', 'tools/nemesis', 'run a member in a mock container of 128 MiB'),
+    script('raft-level', 'tools/nemesis', 'take @kontiki/raft/level with 2 GB through kills and quorum loss'),
+    script('mvcc-level', 'tools/nemesis', 'take @kontiki/mvcc/level with 2 GB through kills'),
+    script('fuzz', 'tools/fuzz', 'feed damaged input to the parsers', 'installed'),
+  ],
+  Measurements: [
+    script('bench:large', 'tools/bench', 'measure the memory and time of very large responses'),
+    script('console', 'apps/console', 'measure the web console with a million keys'),
+    script('console:tasks', 'apps/console', 'check that no action in the web console blocks the page'),
+  ],
+  Build: [
+    script('generate', 'packages/proto', 'generate the code for the .proto files', 'installed'),
+    program('turbo', ['turbo', 'run'], 'run tasks of single packages'),
+    script('sbom', 'tools/build', 'print a software bill of materials', 'installed'),
+  ],
+  Releases: [
+    script('release:rehearse', 'tools/acceptance', 'run the release workflow against a local registry', 'installed'),
+    program('release:version', ['node', 'tools/compat/src/releases/set-version.mjs'], 'set the next version'),
+    script('release:record', 'tools/compat', 'record the data, exports and flags of a release'),
+    program('release:reproduce', ['node', 'tools/compat/src/releases/reproduce.mjs'], 'check that builds are equal'),
+  ],
+};
