@@ -1,0 +1,23 @@
+/** Checks the layout of the Markdown files, as a part of `npm run lint`. */
+import { fileURLToPath } from 'node:url';
+import { proseLines } from './markdown.js';
+import { readRepositoryPages } from './repository-pages.js';
+
+const MAX_COLUMNS = 120;
+
+for (const { file, markdown } of readRepositoryPages(fileURLToPath(new URL('../../..', import.meta.url)))) {
+  for (const [line, text] of proseLines(markdown)) {
+    const problem = problemOf(text);
+    if (problem === undefined) continue;
+    console.error(`${file}:${line}: ${problem}`);
+    process.exitCode = 1;
+  }
+}
+
+/** Table rows and link targets cannot be wrapped, so they may have any length. */
+function problemOf(line: string): string | undefined {
+  if (/^ *\|/.test(line)) return / {3}\||-{6}/.test(line) ? 'remove the padding from this table' : undefined;
+  return line.replace(/\]\([^)]*\)/g, ']').length > MAX_COLUMNS
+    ? `wrap this line at ${MAX_COLUMNS} columns`
+    : undefined;
+}
