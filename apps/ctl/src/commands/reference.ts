@@ -21,13 +21,14 @@ export function commandReference(): string {
   return `${[
     '# Commands of kontikictl',
     '<!-- Generated from apps/ctl/src/commands: change the tables there, then run `vitest -u`. -->',
-    'Commands, flags and output are those of `etcdctl` and `etcdutl` 3.7, with\n' +
+    'This page lists every command and flag. They match `etcdctl` and `etcdutl` 3.7, with\n' +
       '[some additions](../../apps/ctl/README.md#beyond-etcds-tools). A flag without a type is a boolean. The guides and\n' +
       '`--help` have examples.',
     '## Global flags',
-    'Each has an environment variable: `ETCDCTL_ENDPOINTS` for `--endpoints`.',
+    'Each global flag can also be set by an environment variable, such as `ETCDCTL_ENDPOINTS` for `--endpoints`.',
     flagTable(GLOBAL_FLAGS),
     `## ${COMMON}`,
+    'Several commands share these flags. Each command lists the ones that it accepts.',
     flagTable(common),
     ...sections,
   ].join('\n\n')}\n`;

@@ -11,7 +11,7 @@ const interactive: Flag = {
 };
 const rangeFlags: readonly Flag[] = [
   { name: 'prefix', type: 'bool', usage: 'all keys that begin with <key>' },
-  { name: 'from-key', type: 'bool', usage: 'all keys from <key> on, in the order of their bytes' },
+  { name: 'from-key', type: 'bool', usage: 'all keys greater than or equal to <key>, in byte order' },
 ];
 
 export const authCommand: Command = {
@@ -39,8 +39,8 @@ export const userCommand: Command = {
       summary: 'Adds a user',
       flags: [
         interactive,
-        { name: 'new-user-password', type: 'string', usage: 'the password' },
-        { name: 'no-password', type: 'bool', usage: 'without a password: certificates only' },
+        { name: 'new-user-password', type: 'string', usage: 'password of the new user' },
+        { name: 'no-password', type: 'bool', usage: 'create a user who logs in with a client certificate only' },
       ],
       load: async () => (await import('./user.js')).add,
     },

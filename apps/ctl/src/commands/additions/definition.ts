@@ -8,12 +8,12 @@ import { kvCommand } from '../transfer/definition.js';
 /* What etcd's tools do not have. */
 
 const group = GROUPS.additions;
-const REV: Flag = { name: 'rev', type: 'int', usage: 'the keys as they were at this revision' };
+const REV: Flag = { name: 'rev', type: 'int', usage: 'read the keys at this revision' };
 const DU_ORDERS = ['size', 'keys', 'writes', 'name'];
 const DU_DESCRIPTION = `
-Prints the folders and keys directly below a prefix, largest first. SIZE is that of the keys that exist. HISTORY is that
-of replaced and deleted versions, which a compaction frees. The rates are those of the last five minutes, or since the
-member has started or compacted.
+Prints the folders and keys directly under a prefix, largest first. SIZE is the size of the current keys. HISTORY is the
+size of old versions and deleted keys, which a compaction frees. The rates cover the last five minutes, or less if the
+member has recently started or compacted.
 
 Counts are exact. A size with ~ is estimated from a sample; a longer prefix gives a more precise one.
 `;
@@ -56,16 +56,16 @@ export const additionalCommands: readonly Command[] = [
     group,
     isAddition: true,
     flags: [
-      { name: 'separator', type: 'string', initial: '/', usage: 'ends the names of folders' },
+      { name: 'separator', type: 'string', initial: '/', usage: 'separator between folder names' },
       { name: 'sort', type: 'string', initial: 'size', choices: DU_ORDERS, usage: `order: ${DU_ORDERS.join(', ')}` },
-      { name: 'from', type: 'string', takesKey: true, usage: 'leave out the keys before this one' },
+      { name: 'from', type: 'string', takesKey: true, usage: 'start at this key' },
     ],
     load: async () => (await import('./du.js')).du,
   },
   {
     use: 'edit <key>',
     takesKey: true,
-    summary: 'Edits a value in $EDITOR; written only if the key is unchanged',
+    summary: 'Edits a value in $EDITOR, and saves it unless another client changed the key',
     group,
     isAddition: true,
     load: async () => (await import('./edit.js')).edit,
@@ -75,16 +75,16 @@ export const additionalCommands: readonly Command[] = [
     summary: 'Prints the changes between two revisions (default: up to the latest)',
     group,
     isAddition: true,
-    flags: [{ name: 'prefix', type: 'string', takesKey: true, usage: 'only keys that begin with it' }],
+    flags: [{ name: 'prefix', type: 'string', takesKey: true, usage: 'only keys with this prefix' }],
     load: async () => (await import('./diff.js')).diff,
   },
   {
     use: 'top',
-    summary: 'Live view of members: requests, latencies, sizes',
+    summary: 'Shows live request rates, latencies and sizes of members',
     group,
     isAddition: true,
     flags: [
-      { name: 'cluster', type: 'bool', usage: 'all members of the cluster instead of --endpoints' },
+      { name: 'cluster', type: 'bool', usage: 'use all members of the cluster, not only --endpoints' },
       { name: 'interval', type: 'duration', initial: 2_000, usage: 'time between updates' },
       { name: 'count', type: 'int', usage: 'number of updates (0: until interrupted)' },
     ],

@@ -6,33 +6,37 @@ import { IDENTITY_FILE, RECIPIENT, s3Flags, TEMP_DIR } from '../storage/flags.js
 
 /** For every command that reads a backup. */
 const FROM: readonly Flag[] = [
-  { name: 'from', type: 'string', isRequired: true, usage: 'the backup: a directory, or s3://bucket/prefix' },
+  { name: 'from', type: 'string', isRequired: true, usage: 'backup location: a directory, or s3://bucket/prefix' },
   ...s3Flags,
   TEMP_DIR,
 ];
 const CHAIN: Flag = {
   name: 'chain',
   type: 'uint',
-  usage: 'only this chain of the backup, as `backup list` numbers them',
+  usage: 'use only the chain with this number, as shown by `backup list`',
 };
 /** For `prune`, and for `run`, which then prunes by itself. */
 const KEEP: readonly Flag[] = [
-  { name: 'keep', type: 'string', usage: 'keep every point in time of this last period, such as 7d or 12h' },
+  { name: 'keep', type: 'string', usage: 'keep every restore point for this period, such as 7d or 12h' },
   {
     name: 'keep-full',
     type: 'uint',
-    usage: 'keep this number of sound full snapshots, and all changes since the oldest',
+    usage: 'keep the latest N intact full snapshots, and all changes since the oldest of them',
   },
-  { name: 'keep-hourly', type: 'uint', usage: 'keep the last full snapshot of this many hours' },
-  { name: 'keep-daily', type: 'uint', usage: 'keep the last full snapshot of this many days (UTC)' },
-  { name: 'keep-weekly', type: 'uint', usage: 'keep the last full snapshot of this many weeks' },
+  { name: 'keep-hourly', type: 'uint', usage: 'keep one full snapshot per hour, for the last N hours that have one' },
+  {
+    name: 'keep-daily',
+    type: 'uint',
+    usage: 'keep one full snapshot per day (UTC), for the last N days that have one',
+  },
+  { name: 'keep-weekly', type: 'uint', usage: 'keep one full snapshot per week, for the last N weeks that have one' },
 ];
-const POINT = 'revision, time (2026-12-20T17:30:00Z, local without a zone)';
+const POINT = 'revision, time (2026-12-20T17:30:00Z, local time if it has no zone)';
 
-const RUN_EXAMPLES = `  # Follow the cluster until the program is ended, and keep a week
+const RUN_EXAMPLES = `  # Back up continuously, and keep a week
   kontikictl --endpoints=10.0.0.1:2379,10.0.0.2:2379 backup run --to /backups/main --keep 7d
 
-  # A full snapshot now; if a service runs, that takes it
+  # Take a full snapshot now, even if a backup service is running
   kontikictl backup run --to /backups/main --once --full-every 1ms
 
   # Encrypted, in object storage
@@ -47,38 +51,43 @@ const RESTORE_EXAMPLES = `  # As it was ten minutes ago
   # As of a revision
   kontikictl backup restore --from /backups/main --at 123456 --data-dir restored.etcd
 
-  # Show what it takes to put one prefix back into the running cluster
+  # Preview restoring one prefix into the running cluster
   kontikictl backup restore --from /backups/main --at 123456 --prefix app/ --into-cluster`;
 
 export const backupCommand: Command = {
   use: 'backup <subcommand>',
-  summary: 'Backs up every change, and restores any point in time',
+  summary: 'Manages continuous backups and point-in-time recovery',
   group: GROUPS.additions,
   isAddition: true,
   commands: [
     {
       use: 'run --to <place> [options]',
       summary: 'Takes full snapshots and records every change between them',
-      description: `Takes a full snapshot, then records every change of the cluster until it is ended. It continues where it was if it is started again.
+      description: `Takes a full snapshot, then records every change until you stop it. After a restart, it resumes where it stopped.
 
-It reads each new file back, and with a --keep flag it prunes. With authentication it needs a user with the role root.`,
+Each new file is read back and verified. With a --keep flag, old files are pruned. If authentication is enabled, the
+user needs the root role.`,
       examples: RUN_EXAMPLES,
       flags: [
-        { name: 'to', type: 'string', isRequired: true, usage: 'the backup: a directory, or s3://bucket/prefix' },
+        { name: 'to', type: 'string', isRequired: true, usage: 'backup location: a directory, or s3://bucket/prefix' },
         { name: 'full-every', type: 'duration', initial: 24 * 60 * 60_000, usage: 'time between full snapshots' },
-        { name: 'once', type: 'bool', usage: 'end when the backup is up to date; asks the service if one runs' },
+        {
+          name: 'once',
+          type: 'bool',
+          usage: 'update the backup and exit; if a backup service is running, it performs the update',
+        },
         ...KEEP,
         { name: 'compress', type: 'bool', initial: true, usage: 'compress files with gzip' },
         {
           name: 'interval',
           type: 'duration',
-          usage: 'longest time until a change is stored (default: 1s, for s3:// 10s)',
+          usage: 'interval at which changes are written to the backup (default: 1s, for s3:// 10s)',
         },
         RECIPIENT,
         {
           name: 'change-recipients',
           type: 'bool',
-          usage: 'accept that the backup was encrypted for other keys so far',
+          usage: 'allow --recipient to differ from the keys that the backup has used so far',
         },
         {
           name: 'listen-metrics',
@@ -88,7 +97,7 @@ It reads each new file back, and with a --keep flag it prunes. With authenticati
         {
           name: 'metrics-file',
           type: 'string',
-          usage: 'file for the metrics, for the textfile collector of the node exporter',
+          usage: "write metrics to this file, for the node exporter's textfile collector",
         },
         ...s3Flags,
         TEMP_DIR,
@@ -104,8 +113,9 @@ It reads each new file back, and with a --keep flag it prunes. With authenticati
     {
       use: 'log --from <place> [options]',
       summary: 'Prints the recorded changes, to find the revision of a mistake',
-      description: `Prints revision, time, kind and key of the recorded changes. One that was made while the backup was not following has two times,
-between which it lies. USERS is a change of users, roles or authentication. Gaps and new histories are named on standard error.`,
+      description: `Prints the revision, time, type and key of each recorded change. A change that was made while the backup was not
+running shows a time range. USERS marks a change to users, roles or authentication. Gaps in the backup, and points at
+which the cluster was restored or replaced, are reported on standard error.`,
       examples: LOG_EXAMPLES,
       flags: [
         ...FROM,
@@ -121,28 +131,29 @@ between which it lies. USERS is a change of users, roles or authentication. Gaps
     },
     {
       use: 'verify --from <place>',
-      summary: 'Reads all files and checks that they are sound and complete',
+      summary: 'Checks that all backup files are present and intact',
       description:
-        'Reads all files and checks that they are sound and complete. Ends with code 1 and the revisions that are lost otherwise.',
+        'Checks that all backup files are present and intact. If not, prints the lost revisions and exits with code 1.',
       flags: [...FROM, IDENTITY_FILE],
       load: async () => (await import('./verify.js')).verify,
     },
     {
       use: 'prune --from <place> [options]',
-      summary: 'Removes what none of the --keep flags keeps',
+      summary: 'Deletes the backup files that no --keep flag retains',
       flags: [...FROM, ...KEEP, { name: 'dry-run', type: 'bool', usage: 'print what would be removed' }],
       load: async () => (await import('./prune.js')).prune,
     },
     {
       use: 'restore --from <place> --at <revision|time> [options]',
-      summary: 'Writes the data directory of a new cluster with the state at a revision or time',
-      description: `Writes the data directory of a new cluster with the state at a revision or time. etcd and Kontiki start from it.
+      summary: 'Restores a cluster, or selected keys, to a revision or time',
+      description: `Restores the state at a revision or time into a data directory for a new Kontiki or etcd cluster. It also prints the
+flags that restore the same state for the other members.
 
-By default 1,000,000,000 is added to the revision, and all history counts as compacted, so that watches and caches of clients start anew.
---bump-revision=0 keeps revisions and history. It prints the flags that give the other members the same state.
+By default, the revision is increased by 1,000,000,000 and all history is marked as compacted, so that clients restart
+their watches and reload their caches. Use --bump-revision=0 to keep the original revisions and history.
 
-With --into-cluster it puts keys back into the running cluster instead. It prints the differences and writes nothing, until
-it is repeated with --apply. Keys that have changed since that dry run are left alone.`,
+With --into-cluster, it restores keys into the running cluster instead. The first run is a dry run that prints the
+differences. Repeat it with the printed flags to write them. Keys that have changed since the dry run are skipped.`,
       examples: RESTORE_EXAMPLES,
       flags: [
         ...FROM,
@@ -158,37 +169,37 @@ it is repeated with --apply. Keys that have changed since that dry run are left 
           name: 'users-from',
           type: 'string',
           choices: ['before', 'after'],
-          usage: 'for a revision whose users are not known: take those of the poll before or after it',
+          usage: 'if the users and roles at the revision are unknown, use those recorded "before" or "after" it',
         },
         ...newMemberFlags,
         {
           name: 'bump-revision',
           type: 'uint',
           initial: 1_000_000_000,
-          usage: 'add this to the latest revision, so that none comes a second time',
+          usage: 'increase the restored revision by this amount, so that no revision is reused',
         },
         {
           name: 'mark-compacted',
           type: 'bool',
           initial: true,
-          usage: 'count all history as compacted; goes with --bump-revision',
+          usage: 'mark all history as compacted; use with --bump-revision',
         },
-        { name: 'into-cluster', type: 'bool', usage: 'put keys back into the cluster at --endpoints' },
+        { name: 'into-cluster', type: 'bool', usage: 'restore keys into the running cluster at --endpoints' },
         {
           name: 'prefix',
           type: 'stringArray',
-          usage: 'with --into-cluster: the keys with this prefix; can be repeated',
+          usage: 'with --into-cluster: restore the keys with this prefix; can be repeated',
         },
-        { name: 'exact-key', type: 'stringArray', usage: 'with --into-cluster: this key; can be repeated' },
+        { name: 'exact-key', type: 'stringArray', usage: 'with --into-cluster: restore this key; can be repeated' },
         {
           name: 'apply',
           type: 'uint',
-          usage: 'with --into-cluster: write the differences from this revision, which the dry run names',
+          usage: 'with --into-cluster: write the changes; takes the revision that the dry run printed',
         },
         {
           name: 'plan',
           type: 'string',
-          usage: 'with --apply: write nothing unless the dry run that names this had the same flags',
+          usage: 'with --apply: plan ID from the dry run; nothing is written if the flags differ from that run',
         },
         {
           name: 'ended-leases',
@@ -196,7 +207,7 @@ it is repeated with --apply. Keys that have changed since that dry run are left 
           initial: 'skip',
           choices: ['skip', 'grant', 'detach'],
           usage:
-            'with --into-cluster, for keys whose lease has ended: skip them, grant it again, or detach them from it',
+            'with --into-cluster, for keys whose lease is gone: skip, grant (recreate the lease) or detach (restore without a lease)',
         },
       ],
       load: async () => (await import('./restore.js')).restore,

@@ -3,37 +3,45 @@ import type { Flag } from '../../command-line/flag.js';
 import { Exit, ExitCode } from '../../exit.js';
 import { GROUPS } from '../groups.js';
 
-const DIR: Flag = { name: 'dir', type: 'string', initial: 'cluster', usage: 'the folder of the cluster' };
+const DIR: Flag = {
+  name: 'dir',
+  type: 'string',
+  initial: 'cluster',
+  usage: 'cluster folder, which cluster init creates',
+};
 const VALID_FOR: Flag = { name: 'valid-for', type: 'string', initial: '365d', usage: 'lifetime of the certificates' };
-const CA_KEY: Flag = { name: 'ca-key', type: 'string', usage: 'the key of the CA, if it is not in the folder' };
+const CA_KEY: Flag = { name: 'ca-key', type: 'string', usage: 'private key file of the CA, if it is not in --dir' };
 const existingCa = (usage: string): readonly Flag[] => [
   { name: 'ca-cert', type: 'string', usage },
-  { ...CA_KEY, usage: 'the key of --ca-cert, or of the CA of the folder if it is kept elsewhere' },
+  { ...CA_KEY, usage: "private key file for --ca-cert, or for the cluster's CA if the key is not in --dir" },
 ];
 
 const INIT = `
 Writes a CA, a folder for each member and one for the administrator. Each member gets a certificate, a configuration
 file for kontikid or etcd, and a README.txt. Nothing is copied or started.
 
-A member is NAME=HOST[:CLIENT_PORT[:PEER_PORT]][,OTHER_HOST...]. The ports are 2379 and the next one. Other hosts go
-into the certificate: a load balancer, or another address from which the member connects to its peers.
+Specify each member as NAME=HOST[:CLIENT_PORT[:PEER_PORT]][,OTHER_HOST...]. The client port defaults to 2379, and the
+peer port to the client port plus one. Each OTHER_HOST is added to the certificate. Use it for a load balancer, or for
+another address from which the member connects to its peers.
 `;
 const RENEW = `
-Renews all certificates of the folder, or the named ones; \`ca\` names the CA. Keys stay, so only .crt files change.
-It needs no running member. With --ca-cert, the arguments are certificate files of that CA, or the CA's own file.
-\`cert renew ca --ca-cert FILE\` brings a CA that was renewed elsewhere, such as an intermediate CA, into the folder.
+Renews the named certificates in the cluster folder, or all member and client certificates. Use the name \`ca\` to renew
+the CA. Private keys are kept, so only .crt files change. The cluster does not need to be running.
+
+With --ca-cert, the arguments are certificate files that this CA issued, or the CA's own file. To import a CA that was
+renewed elsewhere, such as an intermediate CA, run \`cert renew ca --ca-cert FILE\`.
 `;
 const REPLACE = `
 Each step checks on every member that the one before has taken effect, and otherwise changes nothing. After each step,
-copy the .crt files to the members and clients. A step that was interrupted is run again.
+copy the .crt files to the members and clients. If a step is interrupted, run it again.
 `;
 const CHECK = `
-Lists what expires when, and prints each problem with its remedy on standard error. The exit code is 1 if something is
-wrong, expires soon or could not be checked.
+Lists expiry dates, and prints each problem with its fix on standard error. The exit code is 1 if something is wrong,
+expires soon or could not be checked.
 
-Without arguments it checks the folder of the cluster and its running members, or else the cluster of --endpoints. An
-argument is a certificate, a directory of certificates, or the configuration file of a member. The key and the CA of a
-certificate are found beside it, or are those of --key and --cacert.
+Without arguments, it checks the cluster folder and its running members. If there is no such folder, it checks the
+cluster at --endpoints. An argument can be a certificate, a directory of certificates, or a member's configuration file.
+A certificate's key and CA are taken from the same directory, or from --key and --cacert.
 `;
 
 export const clusterCommand: Command = {
@@ -67,7 +75,7 @@ export const clusterCommand: Command = {
     },
     {
       use: 'sync',
-      summary: 'Writes the present members into the folder, as after `member remove`',
+      summary: 'Updates the member list in the cluster folder, for example after `member remove`',
       flags: [DIR],
       check: accepts(0),
       load: async () => explained((await import('./sync.js')).sync),
@@ -83,26 +91,38 @@ export const certCommand: Command = {
   commands: [
     {
       use: 'issue <name>',
-      summary: 'Writes a folder with a certificate for a client, and creates its user',
+      summary: 'Issues a client certificate, and creates its user',
       examples: 'kontikictl cert issue apiserver --role root',
       flags: [
-        ...[DIR, VALID_FOR, ...existingCa('issue with this CA into ./NAME, without a folder of a cluster')],
+        ...[
+          DIR,
+          VALID_FOR,
+          ...existingCa('sign with this CA certificate and write to ./NAME, without a cluster folder'),
+        ],
         { name: 'role', type: 'strings', usage: 'roles to grant to the user' },
-        { name: 'no-login', type: 'bool', usage: 'no common name: for browsers, proxies and the JSON gateway' },
-        { name: 'host', type: 'strings', usage: 'names and addresses at which it is also a server, such as a proxy' },
-        { name: 'offline', type: 'bool', usage: 'only write the files: ask no member, and create no user' },
+        {
+          name: 'no-login',
+          type: 'bool',
+          usage: 'omit the common name, as needed for browsers, proxies and the JSON gateway',
+        },
+        {
+          name: 'host',
+          type: 'strings',
+          usage: 'also make it a server certificate for these hosts, for example for a proxy',
+        },
+        { name: 'offline', type: 'bool', usage: 'only write the files; do not contact the cluster or create a user' },
       ],
       check: accepts(1),
       load: async () => explained((await import('./issue.js')).issue),
     },
     {
       use: 'renew [name]...',
-      summary: 'Renews certificates, also expired ones',
+      summary: 'Renews certificates, including expired ones',
       description: RENEW,
       flags: [
-        ...[DIR, ...existingCa('renew files of this CA, without a folder of a cluster')],
-        { name: 'valid-for', type: 'string', usage: 'lifetime of the certificates (default 365d; of a CA, 3650d)' },
-        { name: 'add-host', type: 'strings', usage: 'names and addresses to add' },
+        ...[DIR, ...existingCa('renew files that this CA certificate issued, without a cluster folder')],
+        { name: 'valid-for', type: 'string', usage: 'lifetime of the certificates (default 365d, or 3650d for a CA)' },
+        { name: 'add-host', type: 'strings', usage: 'host names and IP addresses (SANs) to add' },
         { name: 'add-usage', type: 'strings', choices: ['client', 'server'], usage: 'usages to add: client, server' },
       ],
       load: async () => explained((await import('./renew.js')).renew),
@@ -115,7 +135,7 @@ export const certCommand: Command = {
         {
           use: 'start',
           summary: 'Creates the new CA, and adds it to every CA file',
-          flags: [DIR, ...existingCa('an existing CA to change to')],
+          flags: [DIR, ...existingCa('use this existing CA certificate instead of creating a CA')],
           check: accepts(0),
           load: async () => explained((await import('./replace-ca.js')).start),
         },
@@ -127,7 +147,7 @@ export const certCommand: Command = {
             {
               name: 'clients-updated',
               type: 'bool',
-              usage: 'all clients have the new CA file; needed only if it says so',
+              usage: 'confirm that all clients have the new CA file; needed only if the command asks for it',
             },
           ],
           check: accepts(0),
@@ -138,15 +158,19 @@ export const certCommand: Command = {
           summary: 'Removes the old CA from every CA file, once nobody uses it',
           flags: [
             DIR,
-            { name: 'clients-updated', type: 'bool', usage: 'all clients have their new certificates' },
-            { name: 'lock-out', type: 'strings', usage: 'common names that may lose their access, as after a theft' },
+            { name: 'clients-updated', type: 'bool', usage: 'confirm that all clients have their new certificates' },
+            {
+              name: 'lock-out',
+              type: 'strings',
+              usage: 'common names that are allowed to lose access, for example after a key was stolen',
+            },
           ],
           check: accepts(0),
           load: async () => explained((await import('./replace-ca.js')).finish),
         },
         {
           use: 'abort',
-          summary: 'Gives up a replacement before its switch, and removes the new CA from every CA file',
+          summary: 'Cancels a replacement before the switch step, and removes the new CA from every CA file',
           flags: [DIR],
           check: accepts(0),
           load: async () => explained((await import('./replace-ca.js')).abort),
@@ -155,14 +179,19 @@ export const certCommand: Command = {
     },
     {
       use: 'check [file]...',
-      summary: 'Checks the certificates of a running cluster, or files',
+      summary: 'Checks certificate files, or the certificates of a running cluster',
       description: CHECK,
       flags: [
         DIR,
-        { name: 'within', type: 'string', initial: '30d', usage: 'an expiry within this time is a problem' },
+        { name: 'within', type: 'string', initial: '30d', usage: 'fail if a certificate expires within this period' },
         { name: 'host', type: 'strings', usage: 'names and addresses that the files must be valid for' },
-        { name: 'usage', type: 'strings', choices: ['client', 'server'], usage: 'usages that the files must have' },
-        { name: 'cluster', type: 'bool', initial: true, usage: 'also the members that --endpoints does not name' },
+        {
+          name: 'usage',
+          type: 'strings',
+          choices: ['client', 'server'],
+          usage: 'extended key usages that the certificates must have: client, server',
+        },
+        { name: 'cluster', type: 'bool', initial: true, usage: 'also check the members that are not in --endpoints' },
       ],
       load: async () => explained((await import('./check.js')).check),
     },

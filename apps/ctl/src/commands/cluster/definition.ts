@@ -5,7 +5,7 @@ import { defragFlags, snapshotFileCommands } from '../offline/definition.js';
 import { RECIPIENT, s3Flags } from '../storage/flags.js';
 
 const group = GROUPS.cluster;
-const CLUSTER: Flag = { name: 'cluster', type: 'bool', usage: 'all members of the cluster instead of --endpoints' };
+const CLUSTER: Flag = { name: 'cluster', type: 'bool', usage: 'use all members of the cluster, not only --endpoints' };
 const peerUrls = (usage: string): Flag => ({ name: 'peer-urls', type: 'string', usage });
 
 const SNAPSHOT_EXAMPLES = `  # From the member of this machine
@@ -34,13 +34,13 @@ export const clusterCommands: readonly Command[] = [
   },
   {
     use: 'endpoint <subcommand>',
-    summary: 'Health, status and hashes of single members',
+    summary: 'Prints the health, status or data hash of each endpoint',
     group,
     sharedFlags: [CLUSTER],
     commands: [
       {
         use: 'health',
-        summary: 'Checks that members can commit',
+        summary: 'Checks that each endpoint serves linearizable reads and reports no alarm',
         load: async () => (await import('./endpoint.js')).health,
       },
       {
@@ -71,10 +71,10 @@ is learner, raft term, raft index, raft applied index, errors, downgrade target 
     commands: [
       {
         use: 'add <memberName> [options]',
-        summary: 'Adds a member, which can be started then',
+        summary: 'Adds a member, and prints the settings to start it with',
         flags: [
           peerUrls('peer URLs of the member, separated by commas'),
-          { name: 'learner', type: 'bool', usage: 'add it as a learner, without a vote' },
+          { name: 'learner', type: 'bool', usage: 'add the member as a non-voting learner' },
         ],
         load: async () => (await import('./member.js')).add,
       },
@@ -95,29 +95,29 @@ is learner, raft term, raft index, raft applied index, errors, downgrade target 
             type: 'string',
             initial: 'l',
             choices: ['l', 's'],
-            usage: 'l: linearizable; s: serializable, as the asked member knows them',
+            usage: 'l: linearizable; s: serializable, which may be stale',
           },
         ],
         load: async () => (await import('./member.js')).list,
       },
       {
         use: 'promote <memberID>',
-        summary: 'Gives a learner its vote',
+        summary: 'Promotes a learner to a voting member',
         load: async () => (await import('./member.js')).promote,
       },
       {
         use: 'rebuild <memberID> [options]',
-        summary: 'Replaces the data of a member by that of the others',
-        description: `Has the cluster remove the member and add its address anew. Its process sets the old data aside and joins again.
-Everything is checked before the first step. After it the cluster completes the rebuild by itself, so this
-command can be interrupted, and repeated with the same ID.`,
-        flags: [{ name: 'wait', type: 'bool', usage: 'wait until the member has the data and its vote again' }],
+        summary: "Replaces a member's data with a fresh copy from the cluster",
+        description: `Removes the member from the cluster and adds it again. The member moves its old data aside and rejoins.
+All safety checks run before anything changes. Once the rebuild has started, the cluster completes it automatically.
+You can safely interrupt this command, and repeat it with the same ID.`,
+        flags: [{ name: 'wait', type: 'bool', usage: 'wait until the rebuild is complete' }],
         isAddition: true,
         load: async () => (await import('./rebuild.js')).rebuild,
       },
       {
         use: 'rebuilds',
-        summary: 'Prints the rebuilds that have not ended',
+        summary: 'Prints the rebuilds in progress',
         description: 'Prints a line for each rebuild: name, former ID, new ID, peer addresses, step.',
         isAddition: true,
         load: async () => (await import('./rebuild.js')).rebuilds,
@@ -126,7 +126,7 @@ command can be interrupted, and repeated with the same ID.`,
   },
   {
     use: 'snapshot <subcommand>',
-    summary: 'Saves the database of a member',
+    summary: 'Saves, checks and restores snapshots',
     examples: SNAPSHOT_EXAMPLES,
     group,
     commands: [

@@ -4,7 +4,7 @@ import { DELETE, GET, PUT, WATCH_FLAGS } from './flags.js';
 
 const group = GROUPS.keys;
 const PUT_DESCRIPTION = `
-Sets a key to a value. Without <value> it is read from standard input:
+Sets a key to a value. If <value> is omitted, it is read from standard input:
 
 $ cat file | put <key>
 
@@ -13,9 +13,10 @@ A value that begins with '-' needs a '--' before it:
 $ put <key> -- <value>
 `;
 
-const TXN_DESCRIPTION = `Reads a transaction from standard input and applies it as one change.
+const TXN_DESCRIPTION = `Reads a transaction from standard input and applies it atomically.
 
-It has three parts, each ended by an empty line: conditions, commands for when all of them hold, and commands for when not.
+The input has three parts, each followed by an empty line: the conditions, the commands to run if all conditions are
+true, and the commands to run otherwise.
 
 mod("key1") > "0"
 
@@ -53,14 +54,14 @@ export const keyCommands: readonly Command[] = [
     summary: 'Runs a transaction of conditions and operations',
     description: TXN_DESCRIPTION,
     group,
-    flags: [{ name: 'interactive', short: 'i', type: 'bool', usage: 'say what is to be typed next' }],
+    flags: [{ name: 'interactive', short: 'i', type: 'bool', usage: 'prompt for each part of the transaction' }],
     load: async () => (await import('./txn.js')).txn,
   },
   {
     use: 'compaction [options] <revision>',
     summary: 'Compacts the history up to a revision',
     group,
-    flags: [{ name: 'physical', type: 'bool', usage: 'wait until it is removed from the database' }],
+    flags: [{ name: 'physical', type: 'bool', usage: 'wait until the old revisions are removed from the database' }],
     load: async () => (await import('./compaction.js')).compaction,
   },
 ];
@@ -68,7 +69,7 @@ export const keyCommands: readonly Command[] = [
 export const watchCommand: Command = {
   takesKey: true,
   use: 'watch [options] [key or prefix] [range_end] [--] [exec-command arg1 arg2 ...]',
-  summary: 'Prints events of keys, or runs a command for each',
+  summary: 'Watches keys and prints each change, or runs a command for it',
   group,
   flags: WATCH_FLAGS,
   load: async () => (await import('./watch.js')).watch,
@@ -99,7 +100,7 @@ export const leaseCommand: Command = {
     {
       use: 'keep-alive [options] <leaseID>',
       summary: 'Keeps a lease alive until it is revoked',
-      flags: [{ name: 'once', type: 'bool', usage: 'renew it once only' }],
+      flags: [{ name: 'once', type: 'bool', usage: 'renew the lease once and exit' }],
       load: async () => (await import('./lease.js')).keepAlive,
     },
   ],

@@ -7,8 +7,8 @@ const fromKey = (usage: string): Flag => ({ name: 'from-key', type: 'bool', usag
 const PUT_FLAGS: readonly Flag[] = [
   { name: 'lease', type: 'string', initial: '0', usage: 'lease ID in hexadecimal to attach to the key' },
   { name: 'prev-kv', type: 'bool', usage: 'also print the previous pair' },
-  { name: 'ignore-value', type: 'bool', usage: 'keep the value the key has' },
-  { name: 'ignore-lease', type: 'bool', usage: 'keep the lease the key has' },
+  { name: 'ignore-value', type: 'bool', usage: "keep the key's current value" },
+  { name: 'ignore-lease', type: 'bool', usage: "keep the key's current lease" },
 ];
 
 const GET_FLAGS: readonly Flag[] = [
@@ -28,11 +28,11 @@ const GET_FLAGS: readonly Flag[] = [
   },
   { name: 'limit', type: 'int', usage: 'maximum number of keys' },
   prefix('all keys that begin with <key>'),
-  fromKey('all keys from <key> on, in the order of their bytes'),
-  { name: 'rev', type: 'int', usage: 'the keys as they were at this revision' },
-  { name: 'keys-only', type: 'bool', usage: 'leave out the values' },
+  fromKey('all keys greater than or equal to <key>, in byte order'),
+  { name: 'rev', type: 'int', usage: 'read the keys at this revision' },
+  { name: 'keys-only', type: 'bool', usage: 'print only the keys' },
   { name: 'count-only', type: 'bool', usage: 'only count the keys (with -w fields)' },
-  { name: 'print-value-only', type: 'bool', usage: 'leave out the keys (with -w simple)' },
+  { name: 'print-value-only', type: 'bool', usage: 'print only the values (with -w simple)' },
   { name: 'min-create-rev', type: 'int', usage: 'leave out keys created before this revision' },
   { name: 'max-create-rev', type: 'int', usage: 'leave out keys created after this revision' },
   { name: 'min-mod-rev', type: 'int', usage: 'leave out keys last changed before this revision' },
@@ -43,8 +43,8 @@ const GET_FLAGS: readonly Flag[] = [
 const DELETE_FLAGS: readonly Flag[] = [
   prefix('all keys that begin with <key>'),
   { name: 'prev-kv', type: 'bool', usage: 'also print the deleted pairs' },
-  fromKey('all keys from <key> on, in the order of their bytes'),
-  { name: 'range', type: 'bool', usage: 'delete [key, range_end) without a delay' },
+  fromKey('all keys greater than or equal to <key>, in byte order'),
+  { name: 'range', type: 'bool', usage: 'delete [key, range_end) without the warning and its 2s delay' },
 ];
 
 export const WATCH_FLAGS: readonly Flag[] = [

@@ -10,14 +10,18 @@ const TIMEOUT: Flag = {
   name: 'timeout',
   type: 'duration',
   initial: 10_000,
-  usage: 'time to wait for a process that uses the files (0: as long as it takes)',
+  usage: 'time to wait for another process to release the files (0: no limit)',
 };
 const walDirectory = (usage: string): Flag => ({ name: 'wal-dir', type: 'string', usage });
 /** For members that were started with `--wal-dir`. */
-const SEPARATE_LOG: Flag = walDirectory('where the log is, if the server was started with that flag');
+const SEPARATE_LOG: Flag = walDirectory('write-ahead log directory, if the member uses --wal-dir');
 
 export const defragFlags: readonly Flag[] = [
-  { name: 'data-dir', type: 'string', usage: 'defragment this data directory of a stopped server, not --endpoints' },
+  {
+    name: 'data-dir',
+    type: 'string',
+    usage: 'defragment this data directory of a stopped member instead of --endpoints',
+  },
   SEPARATE_LOG,
   TIMEOUT,
 ];
@@ -25,7 +29,7 @@ export const defragFlags: readonly Flag[] = [
 /** For the data directory that a command writes. */
 export const newMemberFlags: readonly Flag[] = [
   { name: 'data-dir', type: 'string', usage: 'directory to write (default: <name>.etcd)' },
-  walDirectory('directory for the log (default: in the data directory)'),
+  walDirectory('directory for the write-ahead log (default: in the data directory)'),
   {
     name: 'initial-cluster',
     type: 'string',
@@ -36,29 +40,30 @@ export const newMemberFlags: readonly Flag[] = [
     name: 'initial-cluster-token',
     type: 'string',
     initial: 'etcd-cluster',
-    usage: 'tells this cluster from others',
+    usage: 'token that distinguishes the new cluster from other clusters',
   },
   {
     name: 'initial-advertise-peer-urls',
     type: 'string',
     initial: 'http://localhost:2380',
-    usage: 'where the others will find this member',
+    usage: 'peer URLs of the restored member',
   },
-  { name: 'name', type: 'string', initial: 'default', usage: 'of this member' },
+  { name: 'name', type: 'string', initial: 'default', usage: 'name of the restored member' },
 ];
 
 export const snapshotFileCommands: readonly Command[] = [
   {
     use: 'status <filename>',
     summary: 'Checks a snapshot and prints what is in it',
-    description: 'Checks a snapshot, or a member/snap/db, and prints hash, revision, total keys, total size, version.',
+    description:
+      "Checks a snapshot or a member's database, and prints its hash, revision, key count, size and version.",
     isAddition: true,
     flags: [TIMEOUT],
     load: async () => (await import('./snapshot.js')).status,
   },
   {
     use: 'restore <filename> --data-dir {output dir} [options]',
-    summary: 'Makes the data directory of a new cluster of a snapshot',
+    summary: 'Restores a snapshot into a data directory for a new cluster',
     isAddition: true,
     flags: [
       ...newMemberFlags,
@@ -71,14 +76,14 @@ export const snapshotFileCommands: readonly Command[] = [
         name: 'initial-memory-map-size',
         type: 'uint',
         initial: 10 * 1024 ** 3,
-        usage: 'has no effect: nothing is mapped',
+        usage: 'ignored; accepted for compatibility with etcdutl',
       },
       {
         name: 'bump-revision',
         type: 'uint',
-        usage: 'add this to the latest revision, so that none comes a second time',
+        usage: 'increase the restored revision by this amount, so that no revision is reused',
       },
-      { name: 'mark-compacted', type: 'bool', usage: 'count all history as compacted; goes with --bump-revision' },
+      { name: 'mark-compacted', type: 'bool', usage: 'mark all history as compacted; use with --bump-revision' },
       IDENTITY_FILE,
       ...s3Flags,
       TEMP_DIR,
@@ -91,10 +96,10 @@ export const snapshotFileCommands: readonly Command[] = [
 export const offlineCommands: readonly Command[] = [
   {
     use: 'verify <data-dir>',
-    summary: 'Reads a whole data directory of a stopped server and names what is damaged',
+    summary: 'Checks the data directory of a stopped member for corruption',
     description:
-      'Checks the log, the snapshots, the database and its index, and that they belong together. Changes nothing. ' +
-      'Names each damaged file and what to do; exits with 0 only if all is sound.',
+      "Checks that a stopped member's log, snapshots, database and index are intact and consistent. Changes nothing. " +
+      'Prints each damaged file with its fix, and exits with code 0 only if all files are intact.',
     group,
     isAddition: true,
     check: (args) => (args.length === 1 ? undefined : `accepts 1 arg(s), received ${args.length}`),
@@ -120,9 +125,14 @@ export const offlineCommands: readonly Command[] = [
     group,
     isAddition: true,
     flags: [
-      { name: 'data-dir', type: 'string', isRequired: true, usage: 'of a stopped server' },
-      { name: 'target-version', type: 'string', isRequired: true, usage: 'version to start from it, such as 3.6' },
-      { name: 'force', type: 'bool', usage: 'set the version even if the data may not fit it' },
+      { name: 'data-dir', type: 'string', isRequired: true, usage: 'data directory of a stopped member' },
+      {
+        name: 'target-version',
+        type: 'string',
+        isRequired: true,
+        usage: 'etcd version that will use the directory, such as 3.6',
+      },
+      { name: 'force', type: 'bool', usage: 'set the version even if the data may be incompatible with it' },
       SEPARATE_LOG,
       TIMEOUT,
     ],
@@ -141,14 +151,18 @@ export const offlineCommands: readonly Command[] = [
       { name: 'data-dir', type: 'string', isRequired: true, usage: 'data directory of the member' },
       { name: 'to-format', type: 'uint', isRequired: true, usage: 'format of the earlier release: 1 or 2' },
       SEPARATE_LOG,
-      { name: 'name', type: 'string', usage: 'name of the member that must own the log; required with --wal-dir' },
+      {
+        name: 'name',
+        type: 'string',
+        usage: 'member name, to check that the log belongs to it; required with --wal-dir',
+      },
       TIMEOUT,
     ],
     load: async () => (await import('./rollback.js')).rollback,
   },
   {
     use: 'export <data-dir> <new-data-dir>',
-    summary: 'Writes the data of a stopped Kontiki as a data directory of etcd',
+    summary: "Copies a stopped Kontiki member's data into a new etcd data directory",
     group,
     isAddition: true,
     check: (args) => (args.length === 2 ? undefined : `accepts 2 arg(s), received ${args.length}`),
@@ -157,7 +171,7 @@ export const offlineCommands: readonly Command[] = [
         name: 'target-version',
         type: 'string',
         initial: '3.7',
-        usage: 'of the etcd that will start from it: 3.6 or 3.7',
+        usage: 'etcd version that will use the new directory: 3.6 or 3.7',
       },
       SEPARATE_LOG,
       TIMEOUT,

@@ -5,12 +5,12 @@ export const s3Flags: readonly Flag[] = [
   {
     name: 's3-endpoint',
     type: 'string',
-    usage: 'URL of the service for s3:// (default: AWS_ENDPOINT_URL, or Amazon S3)',
+    usage: 'URL of the S3 service (default: AWS_ENDPOINT_URL, or Amazon S3)',
   },
   {
     name: 's3-addressing-style',
     type: 'string',
-    usage: 'where requests name the bucket: path, or virtual for the host name (default: that of the profile, or auto)',
+    usage: 'S3 bucket addressing: path or virtual (default: from the AWS profile, or auto)',
   },
   {
     name: 's3-metadata-service',
@@ -22,13 +22,13 @@ export const s3Flags: readonly Flag[] = [
 export const RECIPIENT: Flag = {
   name: 'recipient',
   type: 'strings',
-  usage: 'encrypt for this public key of age (age1…); can be repeated',
+  usage: 'encrypt with this age public key (age1…); can be repeated',
 };
 
 export const IDENTITY_FILE: Flag = {
   name: 'identity-file',
   type: 'string',
-  usage: 'file with the secret key of age, for what is encrypted',
+  usage: 'age secret key file, for decrypting a backup or snapshot',
 };
 
 export const TEMP_DIR: Flag = {

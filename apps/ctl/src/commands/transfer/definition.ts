@@ -3,16 +3,18 @@ import type { Command } from '../../command-line/command.js';
 import { GROUPS } from '../groups.js';
 
 const EXPORT_DESCRIPTION = `
-Prints the keys of one revision. The format kontiki holds every key. The formats json and yaml are nested at the
-slashes, and env has a variable for each key. They print nothing if they cannot hold a key or a value.
+Prints the keys at one revision. The default format, kontiki, can represent any key and value. The json and yaml formats
+nest keys at each slash, and env prints one variable per key. These three fail without output if they cannot represent
+a key or value.
 `;
 
 const IMPORT_DESCRIPTION = `
-Writes the keys of a file; - is standard input. The file is JSON, YAML, .env, Java .properties, TOML, INI or CSV, as its
-name or --format says. JSON and YAML can be flat or nested, an export, the output of "get -w json", or from Consul.
+Imports keys from a file, or from standard input if <file> is "-". The file name or --format selects JSON, YAML, .env,
+Java .properties, TOML, INI or CSV. JSON and YAML can be flat or nested maps, or the output of "kv export", "get -w json"
+or "consul kv export".
 
-All of it is checked before the first write. Keys that have their value already are skipped, so the same command
-continues an interrupted import. No key is deleted.
+The whole file is checked before the first write. Keys that already have the right value are skipped, so repeating the
+command resumes an interrupted import. No key is deleted.
 `;
 
 export const kvCommand: Command = {
@@ -32,16 +34,16 @@ export const kvCommand: Command = {
           name: 'format',
           type: 'string',
           choices: EXPORT_FORMATS,
-          usage: `${EXPORT_FORMATS.join(', ')}; without it, kontiki`,
+          usage: `output format: ${EXPORT_FORMATS.join(', ')} (default: kontiki)`,
         },
         { name: 'relative', type: 'bool', usage: 'print the keys without the prefix' },
-        { name: 'rev', type: 'int', usage: 'the keys as they were at this revision' },
+        { name: 'rev', type: 'int', usage: 'read the keys at this revision' },
       ],
       load: async () => (await import('./export.js')).exportCommand,
     },
     {
       use: 'import <file>',
-      summary: 'Writes the keys of a file in JSON, YAML, .env, .properties, TOML, INI or CSV',
+      summary: 'Imports keys from a JSON, YAML, .env, .properties, TOML, INI or CSV file',
       description: IMPORT_DESCRIPTION,
       flags: [
         { name: 'dry-run', type: 'bool', usage: 'print the new, changed and equal values, and write nothing' },
@@ -49,7 +51,7 @@ export const kvCommand: Command = {
           name: 'format',
           type: 'string',
           choices: FILE_FORMATS,
-          usage: FILE_FORMATS.join(', '),
+          usage: `input format: ${FILE_FORMATS.join(', ')}`,
         },
         {
           name: 'on-conflict',
@@ -57,17 +59,17 @@ export const kvCommand: Command = {
           choices: ['stop', 'skip', 'overwrite'],
           usage: 'for keys that others change during the import: stop (default), skip, overwrite',
         },
-        { name: 'prefix', type: 'string', takesKey: true, usage: 'is put before each key' },
+        { name: 'prefix', type: 'string', takesKey: true, usage: 'prefix to add to each key' },
         {
           name: 'profile',
           type: 'string',
-          usage: 'the active profiles of a Spring file, separated by commas; default for none',
+          usage: 'active Spring profiles, separated by commas; use "default" for none',
         },
         {
           name: 'strip-prefix',
           type: 'string',
           takesKey: true,
-          usage: 'is removed from each key first, so that --prefix replaces it',
+          usage: 'prefix to remove from each key before --prefix is added',
         },
       ],
       load: async () => (await import('./import.js')).importCommand,

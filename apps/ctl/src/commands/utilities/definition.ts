@@ -31,10 +31,10 @@ export const utilityCommands: readonly Command[] = [
     summary: 'Copies keys to another cluster and keeps the copy up to date',
     group,
     flags: [
-      { name: 'prefix', type: 'string', usage: 'only keys that begin with it' },
+      { name: 'prefix', type: 'string', usage: 'only keys with this prefix' },
       { name: 'rev', type: 'int', usage: 'start with the changes of this revision instead of a full copy' },
       { name: 'max-txn-ops', type: 'uint', initial: 128, usage: 'maximum number of changes in one transaction' },
-      { name: 'dest-prefix', type: 'string', usage: 'replaces the prefix in the destination' },
+      { name: 'dest-prefix', type: 'string', usage: 'prefix that replaces --prefix in the destination' },
       { name: 'no-dest-prefix', type: 'bool', usage: 'leave out the prefix in the destination' },
       { name: 'dest-cert', type: 'string', usage: 'as --cert, for the destination' },
       { name: 'dest-key', type: 'string', usage: 'as --key, for the destination' },
@@ -68,7 +68,7 @@ export const utilityCommands: readonly Command[] = [
   },
   {
     use: 'check <subcommand>',
-    summary: 'Load tests of a cluster',
+    summary: 'Runs load tests against a cluster',
     group,
     commands: [
       {
@@ -79,7 +79,7 @@ export const utilityCommands: readonly Command[] = [
       },
       {
         use: 'datascale [options]',
-        summary: 'Measures the memory that many keys take in the first endpoint',
+        summary: 'Writes many keys and measures the memory usage of the first endpoint',
         flags: checkFlags('/etcdctl-check-datascale/'),
         load: async () => (await import('./check-datascale.js')).checkDatascale,
       },
@@ -95,7 +95,7 @@ Zsh:         source <(kontikictl completion zsh)
 fish:        kontikictl completion fish | source
 PowerShell:  kontikictl completion powershell | Out-String | Invoke-Expression
 
-Put the line into the start-up file of the shell to have it in each new one.`,
+To enable completion permanently, add the line to your shell's startup file.`,
     group,
     hidesFlags: true,
     check: (args, path) => {
