@@ -19,6 +19,6 @@ export const gatewayFlags: GatewayFlags = {
   'discovery-srv': proxyFlag(type.text, '', 'DNS domain whose SRV records name the endpoints'),
   'discovery-srv-name': proxyFlag(type.text, '', 'Suffix of the service names: _etcd-client-NAME._tcp'),
   'insecure-discovery': proxyFlag(type.boolean, 'false', 'Accept discovered servers without a valid certificate'),
-  'trusted-ca-file': proxyFlag(type.text, '', 'PEM file with the CAs of discovered servers'),
-  'retry-delay': proxyFlag(type.duration, '1m', 'Time after which a failed endpoint is tried again'),
+  'trusted-ca-file': proxyFlag(type.text, '', 'PEM file with the CAs that verify discovered servers'),
+  'retry-delay': proxyFlag(type.duration, '1m', 'Delay before a failed endpoint is retried'),
 };

@@ -28,8 +28,7 @@ export const FEATURE_GATES: ReadonlyMap<FeatureGate, FeatureGateSpec> = new Map<
     {
       stage: 'ALPHA',
       defaultValue: false,
-      meaning:
-        'report NOT_SERVING to gRPC health checks while the database is defragmented; requests are served all the same',
+      meaning: 'report NOT_SERVING to gRPC health checks while the database is defragmented; requests are still served',
     },
   ],
   [
@@ -37,7 +36,7 @@ export const FEATURE_GATES: ReadonlyMap<FeatureGate, FeatureGateSpec> = new Map<
     {
       stage: 'ALPHA',
       defaultValue: false,
-      meaning: 'compare data with the other members before serving, and do not start when it differs',
+      meaning: 'compare data with the other members before serving, and refuse to start if it differs',
     },
   ],
   [
@@ -45,7 +44,7 @@ export const FEATURE_GATES: ReadonlyMap<FeatureGate, FeatureGateSpec> = new Map<
     {
       stage: 'ALPHA',
       defaultValue: false,
-      meaning: 'the leader compares the hashes of compactions between members; a difference raises the alarm CORRUPT',
+      meaning: 'the leader compares the hashes of compactions between members; a difference raises the CORRUPT alarm',
     },
   ],
   [
@@ -62,8 +61,7 @@ export const FEATURE_GATES: ReadonlyMap<FeatureGate, FeatureGateSpec> = new Map<
     {
       stage: 'ALPHA',
       defaultValue: false,
-      meaning:
-        'tell the other members now and then how long leases have left, so that a new leader need not begin anew',
+      meaning: 'replicate the remaining TTL of leases periodically, so that a leader change does not reset it',
     },
   ],
   [
@@ -71,7 +69,7 @@ export const FEATURE_GATES: ReadonlyMap<FeatureGate, FeatureGateSpec> = new Map<
     {
       stage: 'ALPHA',
       defaultValue: false,
-      meaning: 'keep that across restarts; requires LeaseCheckpoint',
+      meaning: 'keep lease checkpoints across restarts; requires LeaseCheckpoint',
     },
   ],
   [
@@ -96,7 +94,7 @@ export const FEATURE_GATES: ReadonlyMap<FeatureGate, FeatureGateSpec> = new Map<
     {
       stage: 'ALPHA',
       defaultValue: false,
-      meaning: 'under overload, reject the revocation of leases later than other requests',
+      meaning: 'under overload, keep accepting lease revocations for longer than other requests',
     },
   ],
 ]);

@@ -23,7 +23,7 @@ const processFlags: FlagTable<ProcessFlags> = {
     type.text,
     '',
     '3.4',
-    'YAML file with the configuration; everything else is then ignored',
+    'YAML configuration file. If set, other flags and environment variables are ignored',
   ),
   version: flag('Process', type.boolean, 'false', '3.4', 'Print the version and exit'),
   help: flag('Process', type.boolean, 'false', '3.4', 'Print this text and exit'),

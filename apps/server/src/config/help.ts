@@ -31,7 +31,7 @@ export function helpText(): string {
     '  kontikid [flags]                  start a server',
     '  kontikid --config-file FILE       start a server; other flags and the environment are ignored',
     '  kontikid gateway start            forward TCP connections to the servers of a cluster',
-    '  kontikid grpc-proxy start         forward gRPC calls, and combine equal watchers',
+    '  kontikid grpc-proxy start         forward gRPC calls, and coalesce identical watches',
     '  kontikid audit verify FILE...     check that no line of an audit log was changed or removed',
     '  kontikid --version | --help',
     '',
@@ -41,7 +41,7 @@ export function helpText(): string {
     lines.push('', `${group}:`);
     for (const [name, { defaultValue, help }] of flags) lines.push(`  --${name} '${defaultValue}'`, `    ${help}.`);
   }
-  lines.push('', 'Known from etcd, accepted with any value and without effect:');
+  lines.push('', 'Flags of etcd that are accepted with any value and have no effect:');
   for (const [name, { defaultValue, help }] of flagsWithoutEffect)
     lines.push(`  --${name} '${defaultValue}'`, `    ${help}.`);
   return `${lines.join('\n')}\n`;

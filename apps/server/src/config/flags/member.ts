@@ -37,20 +37,26 @@ const count = type.integer(0);
 
 export const memberFlags: FlagTable<MemberFlags> = {
   name: flag('Member', type.text, 'default', '3.4', 'Human-readable name of this member, as in --initial-cluster'),
-  'data-dir': flag('Member', type.text, '', '3.4', 'Data directory; empty means the name followed by .etcd'),
+  'data-dir': flag(
+    'Member',
+    type.text,
+    '',
+    '3.4',
+    'Data directory; empty means NAME.etcd, where NAME is the value of --name',
+  ),
   'wal-dir': flag(
     'Member',
     type.text,
     '',
     '3.4',
-    'Separate directory of the write-ahead log, for example on a dedicated disk',
+    'Separate directory for the write-ahead log (WAL), for example on a dedicated disk',
   ),
   'snapshot-count': flagOrDefault(
     'Member',
     type.integer(0),
     '10000',
     '3.4',
-    'Applied entries between two raft snapshots',
+    'Number of applied entries between two Raft snapshots',
   ),
   'heartbeat-interval': flag('Member', count, '100', '3.4', 'Heartbeat interval in milliseconds'),
   'election-timeout': flag(
@@ -58,7 +64,7 @@ export const memberFlags: FlagTable<MemberFlags> = {
     count,
     '1000',
     '3.4',
-    'Milliseconds without a leader before an election; at least five heartbeats and at most 50000. Request timeouts and the shortest lease follow from it',
+    'Election timeout in milliseconds; at least five heartbeat intervals and at most 50000. It also determines the request timeout and the minimum lease TTL',
   ),
   'initial-election-tick-advance': flag(
     'Member',
@@ -73,7 +79,7 @@ export const memberFlags: FlagTable<MemberFlags> = {
     type.urls,
     'http://localhost:2379',
     '3.4',
-    'Listen addresses for clients: gRPC, and HTTP unless --listen-client-http-urls is set. IP addresses, localhost or unix sockets',
+    'Listen addresses for clients. They serve gRPC, and also HTTP unless --listen-client-http-urls is set. Use IP addresses, localhost or Unix sockets',
   ),
   'listen-client-http-urls': flag(
     'Member',
@@ -98,7 +104,7 @@ export const memberFlags: FlagTable<MemberFlags> = {
     type.integer(),
     '0',
     '3.4',
-    'Size of the database at which writes are rejected; 0 means 2 GiB, a negative value no limit',
+    'Database size in bytes at which the NOSPACE alarm is raised and writes are rejected; 0 means 2 GiB, and a negative value means no limit',
   ),
   'backend-batch-interval': flag(
     'Member',
@@ -119,7 +125,7 @@ export const memberFlags: FlagTable<MemberFlags> = {
     count,
     '128',
     '3.4',
-    'Maximum number of compares, and of operations in each branch, of a transaction',
+    'Maximum number of comparisons in a transaction, and of operations in each of its branches',
   ),
   'max-request-bytes': flag('Member', type.integer(1), '1572864', '3.4', 'Maximum size of a request in bytes'),
   'max-concurrent-streams': flagOrDefault(
@@ -134,35 +140,35 @@ export const memberFlags: FlagTable<MemberFlags> = {
     type.choice('fair', 'arrival'),
     'fair',
     'Kontiki',
-    'Order of requests when more arrive than can be served: fair lets connections take turns, those first that have caused the least work; arrival is the order of etcd',
+    'Order in which an overloaded member serves requests: fair prefers the connections that have caused the least work; arrival is first come, first served, as in etcd',
   ),
   'memory-budget': flag(
     'Member',
     type.size,
     '0',
     'Kontiki',
-    'Memory of the process, such as 512MiB: caches and buffers are sized from it, and keys that do not fit are refused; 0 means the hard limit of the container, or all memory',
+    'Memory that the member may use, such as 512MiB. To avoid an OOM kill, it sizes its caches from this budget and refuses writes that do not fit; 0 means the hard limit of the container, or else the memory of the machine',
   ),
   'flood-pause': flag(
     'Member',
     type.duration,
     '0s',
     'Kontiki',
-    'Pause between the turns of clients while dozens of them flood the member beside quiet ones, at most 100ms: the flood gets fewer responses, and the quiet ones get theirs sooner; 0 for none',
+    'Throttle request floods: pause this long between rounds of requests while dozens of connections overload the member. Light clients get lower latency, and the flood gets less throughput. At most 100ms; 0 disables throttling',
   ),
   'grpc-engine': flag(
     'Member',
     type.choice(...GRPC_ENGINES),
     'builtin',
     'Kontiki',
-    'HTTP/2 and gRPC implementation for clients; grpc-js is slower and has fewer limits',
+    'HTTP/2 and gRPC implementation for client connections: builtin, or grpc-js, which is slower and has less overload protection',
   ),
   'grpc-keepalive-min-time': flag(
     'Member',
     type.duration,
     '5s',
     '3.4',
-    'Minimum interval between pings of a client, which are allowed only while it has open calls; otherwise its connection is closed (GOAWAY)',
+    'Minimum interval between pings from a client. A client that pings more often, or without an open call, is disconnected (GOAWAY)',
   ),
   'grpc-keepalive-interval': flag(
     'Member',
@@ -176,7 +182,7 @@ export const memberFlags: FlagTable<MemberFlags> = {
     type.duration,
     '20s',
     '3.4',
-    'Time without a response to a ping after which the connection is closed',
+    'Timeout for a ping to a client, after which the connection is closed',
   ),
   'raft-read-timeout': flag(
     'Member',
@@ -190,6 +196,6 @@ export const memberFlags: FlagTable<MemberFlags> = {
     type.duration,
     '5s',
     '3.5',
-    'Time without progress of a write after which a connection to another member is closed; at least 5s',
+    'How long a write to another member may stall before the connection is closed; at least 5s',
   ),
 };

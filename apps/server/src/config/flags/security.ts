@@ -39,16 +39,19 @@ const toggle = (since: '3.4' | '3.6' | 'Kontiki', help: string) => flag('Securit
 export const securityFlags: FlagTable<SecurityFlags> = {
   'cert-file': file(
     '3.4',
-    'PEM file with the certificate for clients, followed by its intermediate certificates; required for https',
+    'PEM file with the server certificate that clients see, followed by its intermediate certificates; required for https',
   ),
   'key-file': file(
     '3.4',
-    'PEM file with the unencrypted private key of --cert-file; only the user of the server should be able to read it',
+    'PEM file with the unencrypted private key for --cert-file; it should be readable only by the user that runs the server',
   ),
-  'client-cert-auth': toggle('3.4', 'The common name of a client certificate is its user; needs --trusted-ca-file'),
+  'client-cert-auth': toggle(
+    '3.4',
+    'Authenticate each client as the user named by the common name (CN) of its certificate; requires --trusted-ca-file',
+  ),
   'trusted-ca-file': file(
     '3.4',
-    'PEM file with the CAs of clients, which then need a certificate; it is a login only with --client-cert-auth',
+    'PEM file with the CAs that verify clients. If set, every client needs a certificate. The certificate identifies a user only with --client-cert-auth',
   ),
   'client-crl-file': file('3.4', 'Certificate revocation list for clients, DER or PEM'),
   'client-cert-allowed-cn': list('Kontiki', 'Allowed common names of client certificates; empty allows any'),
@@ -58,15 +61,21 @@ export const securityFlags: FlagTable<SecurityFlags> = {
   ),
   'skip-client-san-verification': toggle(
     'Kontiki',
-    'Do not compare the address of a client of --listen-metrics-urls with its certificate',
+    'On --listen-metrics-urls, do not check that the address of a client matches the SANs of its certificate',
   ),
   'client-cert-file': file('3.5', 'Validated but not used: this server never connects to itself'),
-  'client-key-file': file('3.5', 'The key of --client-cert-file'),
+  'client-key-file': file('3.5', 'Private key file for --client-cert-file'),
   'auto-tls': toggle('3.4', 'Without --cert-file, create a self-signed certificate in the data directory'),
   'peer-cert-file': file('3.4', 'Certificate for connections with other members, incoming and outgoing'),
-  'peer-key-file': file('3.4', 'The key of --peer-cert-file'),
-  'peer-client-cert-auth': toggle('3.4', 'Accept only members with a certificate of --peer-trusted-ca-file'),
-  'peer-trusted-ca-file': file('3.4', 'PEM file with the CAs of members, which then need a certificate'),
+  'peer-key-file': file('3.4', 'Private key file for --peer-cert-file'),
+  'peer-client-cert-auth': toggle(
+    '3.4',
+    'Accept only members with a certificate signed by a CA in --peer-trusted-ca-file',
+  ),
+  'peer-trusted-ca-file': file(
+    '3.4',
+    'PEM file with the CAs that verify other members. If set, every member needs a certificate',
+  ),
   'peer-crl-file': file('3.4', 'Certificate revocation list for members'),
   'peer-cert-allowed-cn': list('3.4', 'Allowed common names of member certificates; empty allows any'),
   'peer-cert-allowed-hostname': list(
@@ -77,12 +86,15 @@ export const securityFlags: FlagTable<SecurityFlags> = {
     '3.5',
     'Client certificate for connections to other members; empty means --peer-cert-file',
   ),
-  'peer-client-key-file': file('3.5', 'The key of --peer-client-cert-file'),
+  'peer-client-key-file': file('3.5', 'Private key file for --peer-client-cert-file'),
   'peer-skip-client-san-verification': toggle(
     '3.6',
     'Do not check that the address of a connecting member matches the SANs of its certificate',
   ),
-  'peer-auto-tls': toggle('3.4', 'Like --auto-tls, for other members; their certificates are then not verified'),
+  'peer-auto-tls': toggle(
+    '3.4',
+    'Like --auto-tls, for connections between members. Peer certificates are then not verified',
+  ),
   'self-signed-cert-validity': flag(
     'Security',
     type.integer(0, 1000),
@@ -95,21 +107,21 @@ export const securityFlags: FlagTable<SecurityFlags> = {
     type.optionalBoolean,
     '',
     'Kontiki',
-    'Whether private keys may be readable by every user of the machine; empty accepts them with a warning',
+    'Whether to accept world-readable private key files; empty accepts them with a warning',
   ),
   'reload-trusted-ca': flag(
     'Security',
     type.boolean,
     'true',
     'Kontiki',
-    'Whether a replaced --trusted-ca-file or --peer-trusted-ca-file applies without a restart',
+    'Reload --trusted-ca-file and --peer-trusted-ca-file when they change, without a restart',
   ),
   'cipher-suites': flag(
     'Security',
     type.list,
     '',
     '3.4',
-    'Cipher suites of TLS 1.2 by their Go names, the preferred one first; empty means those with forward secrecy and authenticated encryption. Those of TLS 1.3 cannot be configured',
+    'TLS 1.2 cipher suites by their Go names, in order of preference; empty means the suites with forward secrecy and authenticated encryption. TLS 1.3 suites cannot be configured',
   ),
   'tls-min-version': flag('Security', type.text, 'TLS1.2', '3.5', 'Minimum TLS version: TLS1.2 or TLS1.3'),
   'tls-max-version': file('3.5', 'Maximum TLS version: TLS1.2 or TLS1.3; empty means TLS1.3'),
