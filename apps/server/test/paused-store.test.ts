@@ -4,47 +4,42 @@ import { MvccStore } from '@kontiki/mvcc';
 import { openMemoryBackend } from '@kontiki/mvcc/testing';
 import { Deferred } from '@kontiki/std';
 import { systemClock as clock } from '@kontiki/std/node';
-import { ok, until } from '@kontiki-tools/harness';
+import { ok } from '@kontiki-tools/harness';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { InProcess } from './in-process.js';
-import { MemoryCluster } from './memory-cluster.js';
+import { SimulatedCluster } from './simulated-cluster.js';
 
 const key = Buffer.from('k');
 
 afterEach(() => void vi.restoreAllMocks());
 
-it('a member releases its keys before it reads those of a snapshot, and keeps its members', async () => {
-  const cluster = new MemoryCluster();
-  onTestFinished(() => cluster.stop());
-  const flags = ['--snapshot-count=20', '--snapshot-catchup-entries=5'];
-  const [leader, late] = [
-    cluster.member('m1', flags),
-    cluster.member('m2', [...flags, '--initial-cluster-state=existing']),
-  ];
-  await leader.start();
-  await until(() => leader.running.consensus.isLeader && leader.running.membership.clusterVersion !== undefined);
-  await leader.running.consensus.leaseGrant({ ID: 7n, TTL: 600 });
-  await leader.put('leased', key, 7n);
-  await leader.running.members.add([late.peerUrl], true);
-  await late.start(`m1=${leader.peerUrl},m2=${late.peerUrl}`);
-  await until(() => late.running.membership.list().length === 2);
-  await late.stop();
-  for (let i = 0; i < 50; i++) await leader.put(`missed/${i}`, key);
-  // A leader that has restarted keeps no entries for its followers.
-  await leader.stop();
-  await leader.start();
+it('a member releases its keys before it reads those of a snapshot, and keeps its members', () =>
+  SimulatedCluster.run(async (cluster) => {
+    const [leader] = await cluster.bootstrap(1);
+    await leader.running.consensus.leaseGrant({ ID: 7n, TTL: 600 });
+    await leader.put('leased', key, 7n);
+    const late = await cluster.announce(true);
+    await late.open();
+    await cluster.eventually(() => late.running.membership.list().length === 2);
+    await late.stop();
+    for (let i = 0; i < 50; i++) await leader.put(`missed/${i}`, key);
+    // A leader that has restarted keeps no entries for its followers.
+    await leader.stop();
+    await leader.open();
 
-  await late.start();
-  const { store, leases, membership } = late.running;
-  const state = (): object => ({ keys: store.size, leased: [...leases.keys(7n)], members: membership.list().length });
-  let whileLoading: object | undefined;
-  late.disk.before = ({ kind, path }) => {
-    if (kind === 'read' && path.includes('/kontiki-db-') && store.revision === 2) whileLoading = state();
-  };
-  await until(() => store.revision === leader.running.store.revision);
-  expect(whileLoading).toEqual({ keys: 0, leased: [], members: 2 });
-  expect(state()).toEqual({ keys: 51, leased: ['leased'], members: 2 });
-});
+    late.isCutOff = true;
+    await late.open();
+    const { store, leases, membership } = late.running;
+    const state = (): object => ({ keys: store.size, leased: [...leases.keys(7n)], members: membership.list().length });
+    let whileLoading: object | undefined;
+    late.onDisk = ({ kind, path }) => {
+      if (kind === 'read' && path.includes('/kontiki-db-') && store.revision === 2) whileLoading = state();
+    };
+    late.isCutOff = false;
+    await cluster.eventually(() => store.revision === leader.running.store.revision);
+    expect(whileLoading).toEqual({ keys: 0, leased: [], members: 2 });
+    expect(state()).toEqual({ keys: 51, leased: ['leased'], members: 2 });
+  }));
 
 it('requests for keys wait for the new state, while status and liveness are answered', async () => {
   const opening = vi.spyOn(MvccStore, 'open');

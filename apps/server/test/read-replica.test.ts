@@ -1,56 +1,54 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { all } from '@kontiki/mvcc';
 import { SeededRandom, toLatin1 } from '@kontiki/std';
-import { until } from '@kontiki-tools/harness';
-import { afterEach, beforeEach, expect, it } from 'vitest';
-import { MemoryCluster, type MemoryMember } from './memory-cluster.js';
+import { expect, it } from 'vitest';
+import { type Machine, SimulatedCluster } from './simulated-cluster.js';
 
 /** Snapshots and promotions so early that they would happen in every test. */
 const FLAGS = ['--snapshot-count=20', '--snapshot-catchup-entries=5', '--promote-learners-after=100ms'];
-const ELECTION_MS = 200;
+const ELECTION_MS = 500;
 
-let cluster: MemoryCluster;
-let voter: MemoryMember;
-let replica: MemoryMember;
+let cluster: SimulatedCluster;
+let voter: Machine;
+let replica: Machine;
 
 const value = new Uint8Array(10);
 
 /** Adds a member and waits until it serves. */
-async function join(name: string, isLearner: boolean, flags: readonly string[] = []): Promise<MemoryMember> {
-  const member = cluster.member(name, [...FLAGS, '--initial-cluster-state=existing', ...flags]);
-  await voter.running.members.add([member.peerUrl], isLearner);
-  const others = voter.running.membership.list().filter(({ peerUrls }) => !peerUrls.includes(member.peerUrl));
-  await member.start([...others.map((other) => `${other.name}=${other.peerUrls}`), `${name}=${member.peerUrl}`].join());
-  await until(() => member.running.consensus.servesClients && member.running.consensus.hasLeader);
+async function join(isLearner: boolean, flags: readonly string[] = []): Promise<Machine> {
+  const member = await cluster.announce(isLearner, [...FLAGS, ...flags]);
+  await member.open();
+  await cluster.eventually(() => member.running.consensus.servesClients && member.running.consensus.hasLeader);
   return member;
 }
 
-beforeEach(async () => {
-  cluster = new MemoryCluster();
-  voter = cluster.member('m1', FLAGS);
-  await voter.start();
-  await until(() => voter.running.consensus.isLeader && voter.running.membership.clusterVersion !== undefined);
-  replica = await join('r1', true, ['--read-replica']);
-});
-afterEach(() => cluster.stop());
+function scenario(name: string, body: () => Promise<void>): void {
+  it(name, () =>
+    SimulatedCluster.run(async (created) => {
+      cluster = created;
+      [voter] = await cluster.bootstrap(1, FLAGS);
+      replica = await join(true, ['--read-replica']);
+      await body();
+    }),
+  );
+}
 
-it('a read replica is never promoted, and does not replace a voter', async () => {
+scenario('a read replica is never promoted, and does not replace a voter', async () => {
   await replica.put('forwarded', value);
   await replica.running.consensus.readBarrier();
   const promotion = voter.running.members.promoteAsLeader(replica.running.consensus.memberId);
   await expect(promotion).rejects.toMatchObject({ condition: 'LearnerNotReady' });
-  await sleep(1500);
+  await cluster.time.sleep(1500);
   expect(replica.running.consensus.isLearner).toBe(true);
 
-  const second = await join('m2', false);
+  const second = await join(false);
   await second.stop();
   // Without a majority of the voters a leader steps down, however many replicas follow it.
-  await until(() => !voter.running.consensus.isLeader);
-  await sleep(5 * ELECTION_MS);
+  await cluster.eventually(() => !voter.running.consensus.isLeader);
+  await cluster.time.sleep(5 * ELECTION_MS);
   expect([voter.running.consensus.isLeader, replica.running.consensus.raft().role]).toEqual([false, 'follower']);
-  await second.start();
+  await second.open();
   // An election may still be in progress.
-  await until(() =>
+  await cluster.eventually(() =>
     replica.put('with a quorum', value).then(
       () => true,
       () => false,
@@ -58,7 +56,7 @@ it('a read replica is never promoted, and does not replace a voter', async () =>
   );
 });
 
-it('a watch on a read replica has every event once, over restarts and snapshots', async () => {
+scenario('a watch on a read replica has every event once, over restarts and snapshots', async () => {
   const random = new SeededRandom(Number(process.env['KONTIKI_SEED'] ?? Date.now()) % 2 ** 31);
   const seen: string[] = [];
   let next = 1;
@@ -91,10 +89,10 @@ it('a watch on a read replica has every event once, over restarts and snapshots'
       expected.push(`${voter.running.consensus.revision()} ${key}`);
     }
     if (isAway) {
-      await replica.start();
+      await replica.open();
       watching = watch();
     }
-    await until(() => seen.length >= expected.length);
+    await cluster.eventually(() => seen.length >= expected.length);
   }
   expect(seen).toEqual(expected);
   await replica.stop();

@@ -1,9 +1,10 @@
 import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process';
 import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, promises, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { createSecureServer } from 'node:http2';
 import { globalAgent } from 'node:https';
+import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
 import { Client, findEtcd, findEtcdctl, findKontiki, freePorts, repositoryRoot } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
@@ -14,13 +15,18 @@ import { Session } from '../../src/session/session.js';
 import { CA_EXTENSIONS, hasOpenssl, Workbench } from '../certificates/workbench.js';
 
 /** A file or folder appears by a rename. After so many of them, the command is as good as killed: it cleans up nothing. */
-const life = vi.hoisted(() => ({ renames: Number.POSITIVE_INFINITY }));
-vi.mock('node:fs/promises', async (original) => {
-  const real = await original<typeof import('node:fs/promises')>();
+const life = { renames: Number.POSITIVE_INFINITY };
+beforeAll(() => {
+  const real = { rename: promises.rename, rm: promises.rm };
   const killed = (): Promise<never> => Promise.reject(new Error('killed'));
-  const rename: typeof real.rename = (...args) => (life.renames-- > 0 ? real.rename(...args) : killed());
-  const rm: typeof real.rm = (...args) => (life.renames >= 0 ? real.rm(...args) : killed());
-  return { ...real, rename, rm };
+  promises.rename = (...args) => (life.renames-- > 0 ? real.rename(...args) : killed());
+  promises.rm = (...args) => (life.renames >= 0 ? real.rm(...args) : killed());
+  syncBuiltinESMExports();
+  // Other test files share the modules of this worker.
+  return () => {
+    Object.assign(promises, real);
+    syncBuiltinESMExports();
+  };
 });
 
 const etcdctl = findEtcdctl(findEtcd());

@@ -23,21 +23,19 @@ const LOAD = `
   console.log(largest);
 `;
 
-/** Replaces long-lived objects. Prints the number of full collections. */
+/** Replaces long-lived objects. Prints the largest size of the heap. */
 const churn = (budgetBytes: number): string => `
-  import { constants, PerformanceObserver } from 'node:perf_hooks';
+  import { getHeapStatistics } from 'node:v8';
   ${IMPORT}
   configureHeap(${budgetBytes});
-  let collections = 0;
-  new PerformanceObserver((list) => {
-    collections += list.getEntries().filter(({ detail }) => detail.kind === constants.NODE_PERFORMANCE_GC_MAJOR).length;
-  }).observe({ type: 'gc' });
   const alive = new Array(80_000);
-  for (let at = 0; at < 10 * alive.length; ) {
+  let largest = 0;
+  for (let at = 0; at < 4 * alive.length; ) {
     for (let i = 0; i < 1000; i++) alive[at++ % alive.length] = new Array(100).fill(at);
     await new Promise(setImmediate);
+    largest = Math.max(largest, getHeapStatistics().used_heap_size);
   }
-  console.log(collections);
+  console.log(largest);
 `;
 
 const largestYoungGeneration = (flags: readonly string[], NODE_OPTIONS = ''): Promise<number> =>
@@ -52,9 +50,11 @@ async function numberPrintedBy(program: string, flags: readonly string[], NODE_O
   return Number(stdout);
 }
 
-it('the heap is collected more often near the budget', async () => {
-  const collections = (budgetBytes: number) => numberPrintedBy(churn(budgetBytes), ['--max-semi-space-size=2']);
-  expect(await collections(200 * MIB)).toBeGreaterThan(1.3 * (await collections(100_000 * MIB)));
+it('the heap holds less garbage near the budget', async () => {
+  // With these flags, collections depend on allocations alone, not on the speed of the machine.
+  const flags = ['--max-semi-space-size=2', '--single-threaded-gc', '--no-incremental-marking'];
+  const largestHeap = (budgetBytes: number) => numberPrintedBy(churn(budgetBytes), flags);
+  expect(await largestHeap(100_000 * MIB)).toBeGreaterThan(1.3 * (await largestHeap(100 * MIB)));
 });
 
 describe('the young generation', () => {

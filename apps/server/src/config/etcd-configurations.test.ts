@@ -28,7 +28,7 @@ const OTHERS: readonly (readonly [name: string, defaultValue: string, harmless: 
 ];
 
 const own = Object.entries(FLAGS)
-  .filter(([name]) => !['config-file', 'version', 'help'].includes(name))
+  .filter(([name]) => !['config-file', 'version', 'help', 'listen-client-urls'].includes(name))
   .map(([name, { defaultValue }]) => [name, defaultValue, defaultValue] as const);
 const renamed = [...OLD_NAMES]
   .map(([old, name]) => [old, ...[...own, ...OTHERS].find((each) => each[0] === name)!.slice(1)])
@@ -52,9 +52,12 @@ function kinds(name: string, value: string): readonly string[] {
 describe('a flag of any etcd since 3.3', () => {
   it.each([...own, ...OTHERS, ...renamed, ...gates])('starts a server with --%s=%s, and with %s', (...row) => {
     const [name, ...values] = row;
-    // No URL at all is a mistake here, as it is in etcd.
-    if (name === 'listen-client-urls') return;
     for (const value of values) expect(kinds(name, value)).toEqual(['run', 'run', 'run']);
+  });
+
+  it('--listen-client-urls needs --advertise-client-urls, except in a configuration file', () => {
+    const refusal = expect.stringContaining('--advertise-client-urls is required');
+    expect(kinds('listen-client-urls', 'http://localhost:2379')).toEqual([refusal, refusal, 'run']);
   });
 });
 

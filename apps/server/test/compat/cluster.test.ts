@@ -447,7 +447,7 @@ describe.skipIf(missing)('etcdctl prints against three Kontiki members what it p
     it.each(['new', 'existing'] as const)('without its data it is not let in again, as %s', async (state) => {
       const c = clusters.kontiki;
       await c.server('m3').kill();
-      const wiped = c.wiped('m3', state, ['m2', 'm3', 'm5']);
+      const wiped = await c.wiped('m3', state, ['m2', 'm3', 'm5']);
       wiped.launch();
       expect(await ended(wiped)).toEqual({ code: 1, signal: null });
       expect(wiped.log()).toContain(`member ${c.id('m3')} has already been bootstrapped`);

@@ -64,7 +64,7 @@ describe.skipIf(missing)('`kontikictl member rebuild` in a cluster with a member
     expect(printed?.split(',').sort()).toEqual(c.initialCluster().split(',').sort());
     await ended(c.server('m1'));
     for (let i = 0; i < 10; i++) await c.ctl('m2', 'put', `key${i}`, 'later');
-    c.wiped('m1', 'existing', ['m1', 'm2', 'm3']).launch();
+    (await c.wiped('m1', 'existing', ['m1', 'm2', 'm3'])).launch();
     await expectThreeEqualVoters();
   });
 });

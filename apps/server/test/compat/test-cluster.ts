@@ -1,10 +1,9 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Authority, freePorts, type Identity, type ServerKind, ServerProcess } from '@kontiki-tools/harness';
+import { type Certificates, Cluster, type ServerKind, type ServerProcess } from '@kontiki-tools/harness';
 import { normal, type Printed, type RunOptions, runEtcdctl } from './etcdctl.js';
 
-/** One who is, was or will be in the cluster. */
+/** A past, present or future member. */
 export interface TestMember {
   readonly name: string;
   readonly server: ServerProcess;
@@ -13,140 +12,101 @@ export interface TestMember {
 }
 
 export interface TestClusterOptions {
-  /** The kinds of the founders; their names are m1, m2, … */
+  /** The kinds of the initial members; their names are m1, m2, … */
   readonly kinds: readonly ServerKind[];
-  /** Beyond what every member needs. */
   readonly flags?: (kind: ServerKind) => readonly string[];
-  /** The program of those that are etcd; absent: the one that is found by itself. */
+  /** The path of etcd; default: see `findEtcd`. */
   readonly etcd?: string;
   /** Called for each member before the first start, for example to write its data directory. */
   readonly prepare?: (member: ServerProcess, name: string, initialCluster: string) => Promise<void>;
-  /** Makes the certificates with which everybody proves who he is; absent: plain text. */
-  readonly authority?: Authority;
+  readonly certificates?: Certificates;
 }
 
-/** One certificate for all members, one for clients. */
-interface Certificates {
-  readonly member: Identity;
-  readonly client: Identity;
-  readonly ca: string;
-}
-
-const directories = new Set<string>();
-process.once('exit', () => {
-  for (const directory of directories) rmSync(directory, { recursive: true, force: true, maxRetries: 3 });
-});
-
-/** A cluster of real processes on loopback, whose members may be of both kinds, come and go. */
+/** Operates the harness's `Cluster` with etcdctl, and makes the output of two clusters comparable. */
 export class TestCluster {
-  readonly members: Map<string, TestMember> = new Map();
-  readonly #directory: string = mkdtempSync(join(tmpdir(), 'kontiki-compat-'));
+  readonly #cluster: Cluster;
   readonly #flags: (kind: ServerKind) => readonly string[];
-  readonly #certificates: Certificates | undefined;
-  readonly #etcd: string | undefined;
-  /** Ids as the tools print them, by the name of their member. */
+  /** Placeholders for the ids that the tools print. */
   readonly #ids = new Map<string, string>();
-  /** Everyone there ever was. */
-  readonly #servers: ServerProcess[] = [];
 
-  private constructor(
-    flags: (kind: ServerKind) => readonly string[],
-    certificates: Certificates | undefined,
-    etcd: string | undefined,
-  ) {
+  private constructor(cluster: Cluster, flags: (kind: ServerKind) => readonly string[]) {
+    this.#cluster = cluster;
     this.#flags = flags;
-    this.#certificates = certificates;
-    this.#etcd = etcd;
-    directories.add(this.#directory);
   }
 
-  /** Starts the founders, and waits until all of them answer. */
-  static async found({ kinds, flags = () => [], authority, etcd, prepare }: TestClusterOptions): Promise<TestCluster> {
-    const certificates = authority && {
-      member: await authority.issue({ commonName: 'member', addresses: ['127.0.0.1'] }),
-      client: await authority.issue({ commonName: 'client', usages: ['client'] }),
-      ca: authority.certificate,
-    };
-    for (let attempt = 1; ; attempt++) {
-      const cluster = new TestCluster(flags, certificates, etcd);
-      try {
-        let initial = '';
-        for (const kind of kinds) await cluster.member(`m${cluster.members.size + 1}`, kind, 'new', () => initial);
-        initial = cluster.initialCluster();
-        await Promise.all([...cluster.members.values()].map(({ server, name }) => prepare?.(server, name, initial)));
-        await cluster.startAll();
-        await cluster.learnIds();
-        return cluster;
-      } catch (error) {
-        const taken = [...cluster.members.values()].some(({ server }) => /address already in use/.test(server.log()));
-        await cluster.dispose();
-        // Somebody took a port between our asking and its listening.
-        if (attempt >= 3 || !taken) throw error;
-      }
-    }
+  /** Starts the initial members, and waits until all of them answer. */
+  static async found({ kinds, flags = () => [], prepare, ...options }: TestClusterOptions): Promise<TestCluster> {
+    const started = await Cluster.start({
+      ...options,
+      size: kinds.length,
+      kind: kinds[0]!,
+      flags: ['--log-level=info'],
+      readyMs: 120_000,
+      isDirect: true,
+      settingsOf: (index) => ({ kind: kinds[index]!, flags: flags(kinds[index]!) }),
+      prepare: async ({ process, name }, initialCluster) => prepare?.(process, name, initialCluster),
+    });
+    const cluster = new TestCluster(started, flags);
+    await cluster.learnIds();
+    return cluster;
   }
 
-  /** One that is not started. Whoever had the name goes on without it. */
+  get members(): ReadonlyMap<string, TestMember> {
+    const { members } = this.#cluster;
+    return new Map(
+      members.map(({ name, process, id }) => [name, { name, server: process, id: id?.toString(16) ?? '' }]),
+    );
+  }
+
+  /** Creates a member that is not started. */
   async member(
     name: string,
     kind: ServerKind,
     state: 'new' | 'existing',
     initialCluster: () => string = () => this.initialCluster(),
   ): Promise<ServerProcess> {
-    const [clientPort, peerPort] = (await freePorts(2)) as [number, number];
-    const server = this.#process({ name, kind, state, clientPort, peerPort, initialCluster });
-    this.members.set(name, { name, server, id: '' });
-    return server;
+    const settings = { name, kind, flags: this.#flags(kind), directory: this.#emptyDirectory(name) };
+    return (await this.#cluster.create(state, initialCluster, settings)).process;
   }
 
-  /** The same member with nothing in its directory, not started. */
-  wiped(name: string, state: 'new' | 'existing', among: readonly string[]): ServerProcess {
-    const { kind, clientPort, peerPort } = this.server(name);
-    return this.#process({
-      name,
-      kind,
-      state,
-      clientPort,
-      peerPort,
-      initialCluster: () => this.initialCluster(...among),
-    });
+  /** The same member with an empty directory, not started. */
+  async wiped(name: string, state: 'new' | 'existing', among: readonly string[]): Promise<ServerProcess> {
+    const {
+      ports,
+      id,
+      process: { kind },
+    } = this.#cluster.member(name);
+    const settings = { name, kind, ports, flags: this.#flags(kind), directory: this.#emptyDirectory(name) };
+    const member = await this.#cluster.create(state, () => this.initialCluster(...among), settings);
+    member.id = id;
+    return member.process;
   }
 
   /** Stops a member, and starts another program with its directory and ports. @param etcd  default: that of the cluster */
   async exchange(name: string, kind: ServerKind, etcd?: string): Promise<void> {
-    const member = this.#member(name);
-    await member.server.stop();
-    const { clientPort, peerPort, directory } = member.server;
-    const initialCluster = (): string => this.initialCluster();
-    const server = this.#process({
-      name,
-      kind,
-      state: 'existing',
-      clientPort,
-      peerPort,
-      initialCluster,
-      directory,
-      etcd,
-    });
-    this.members.set(name, { ...member, server });
-    await server.startAgain();
+    const { ports, id, process } = this.#cluster.member(name);
+    await process.stop();
+    const settings = { name, kind, etcd, ports, flags: this.#flags(kind), directory: process.directory };
+    const member = await this.#cluster.create('existing', () => this.initialCluster(), settings);
+    member.id = id;
+    await member.process.startAgain();
   }
 
   server(name: string): ServerProcess {
-    return this.#member(name).server;
+    return this.#cluster.member(name).process;
   }
 
   /** In hexadecimal. */
   id(name: string): string {
-    const { id } = this.#member(name);
-    if (id === '') throw new Error(`${name} is not in the cluster yet`);
-    return id;
+    const { id } = this.#cluster.member(name);
+    if (id === undefined) throw new Error(`${name} is not in the cluster yet`);
+    return id.toString(16);
   }
 
   endpoints(...names: readonly string[]): readonly string[] {
     return (names.length > 0 ? names : [...this.members.keys()]).map((name) => {
       const { clientUrl, endpoint } = this.server(name);
-      return this.#certificates === undefined ? endpoint : clientUrl;
+      return this.#cluster.certificates === undefined ? endpoint : clientUrl;
     });
   }
 
@@ -183,9 +143,9 @@ export class TestCluster {
     };
     this.#named(header.cluster_id, '<cluster>');
     for (const { ID, peerURLs } of members) {
-      for (const member of this.members.values()) {
-        if (!peerURLs.includes(member.server.peerUrl)) continue;
-        this.members.set(member.name, { ...member, id: BigInt(ID).toString(16) });
+      for (const member of this.#cluster.members) {
+        if (!peerURLs.includes(member.peerUrl)) continue;
+        member.id = BigInt(ID);
         this.#named(ID, `<${member.name}>`);
       }
     }
@@ -234,63 +194,24 @@ export class TestCluster {
     return { stdout: ('unordered' in printed ? lines.sort() : lines).join('\n'), stderr: clean(stderr), code };
   }
 
-  async dispose(): Promise<void> {
-    await Promise.all(this.#servers.map((server) => server.dispose()));
-    directories.delete(this.#directory);
-    rmSync(this.#directory, { recursive: true, force: true, maxRetries: 5 });
+  dispose(): Promise<void> {
+    return this.#cluster.dispose();
   }
 
-  #process(as: {
-    readonly name: string;
-    readonly kind: ServerKind;
-    readonly state: 'new' | 'existing';
-    readonly clientPort: number;
-    readonly peerPort: number;
-    readonly initialCluster: () => string;
-    readonly directory?: string;
-    readonly etcd?: string | undefined;
-  }): ServerProcess {
-    const { directory = join(this.#directory, `${as.name}-${this.#servers.length}`), etcd = this.#etcd } = as;
-    mkdirSync(directory, { recursive: true });
-    const certificates = this.#certificates;
-    const server = ServerProcess.ofMember({
-      kind: as.kind,
-      ...(etcd !== undefined && { etcd }),
-      ...(certificates && {
-        tls: { ...certificates.member, ca: certificates.ca, clients: { ...certificates.client, ca: certificates.ca } },
-        peerTls: { ...certificates.member, ca: certificates.ca },
-      }),
-      flags: this.#flags(as.kind),
-      readyMs: 120_000,
-      member: {
-        name: as.name,
-        clientPort: as.clientPort,
-        peerPort: as.peerPort,
-        advertisedPeerUrl: `${certificates === undefined ? 'http' : 'https'}://127.0.0.1:${as.peerPort}`,
-        initialCluster: as.initialCluster,
-        initialClusterState: () => as.state,
-        directory,
-      },
-    });
-    this.#servers.push(server);
-    return server;
+  #emptyDirectory(name: string): string {
+    return mkdtempSync(join(this.#cluster.directory, `${name}-`));
   }
 
   /** Writes the files they name. */
   #ctlFlags(): readonly string[] {
-    if (this.#certificates === undefined) return [];
-    const { client, ca } = this.#certificates;
-    return Object.entries({ cacert: ca, cert: client.cert, key: client.key }).map(([name, content]) => {
-      const path = join(this.#directory, `${name}.pem`);
-      writeFileSync(path, content);
+    const { certificates, directory } = this.#cluster;
+    if (certificates === undefined) return [];
+    const { ca, cert, key } = certificates.user;
+    return Object.entries({ cacert: ca, cert, key }).map(([name, content]) => {
+      const path = join(directory, `${name}.pem`);
+      writeFileSync(path, content!);
       return `--${name}=${path}`;
     });
-  }
-
-  #member(name: string): TestMember {
-    const member = this.members.get(name);
-    if (member === undefined) throw new Error(`there is no ${name}`);
-    return member;
   }
 
   #named(decimal: string, name: string): void {

@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { connect } from 'node:tls';
 import {
   Authority,
+  Certificates,
   Client,
   findEtcd,
   findEtcdctl,
@@ -145,7 +146,7 @@ describe
     const names = ['m1', 'm2', 'm3'];
 
     beforeAll(async () => {
-      cluster = await TestCluster.found({ kinds, authority: await Authority.create('test root') });
+      cluster = await TestCluster.found({ kinds, certificates: await Certificates.create() });
     });
     afterAll(() => cluster?.dispose());
 

@@ -1,94 +1,95 @@
 import { CORRUPT, NOSPACE } from '@kontiki/cluster';
 import { rpc } from '@kontiki/proto';
 import { Deferred, noopHistogram, noopLogger } from '@kontiki/std';
-import { systemClock } from '@kontiki/std/node';
-import { afterEach, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { createHealthProbe } from '../../src/http/health-probe.js';
 import { kvService } from '../../src/rpc/kv.js';
 import { maintenanceService } from '../../src/rpc/maintenance.js';
 import { immediatePlans, immediateScheduler } from '../../src/testing/immediate-scheduler.js';
-import { MemoryCluster, type MemoryMember } from '../memory-cluster.js';
+import { type Machine, SimulatedCluster } from '../simulated-cluster.js';
 
 const MIB = 2 ** 20;
 const VALUE = new Uint8Array(100);
-const PATIENCE = { timeout: 20_000, interval: 50 };
+const FLAGS = ['--heartbeat-interval=20', '--election-timeout=200', '--snapshot-count=10000'];
 
-let cluster: MemoryCluster;
-let resume: Deferred<void> | undefined;
-afterEach(() => {
-  resume?.resolve();
-  return cluster.stop();
-});
+let cluster: SimulatedCluster;
 
-/** @returns the voters, the leader first */
-async function startVoters(count: number): Promise<readonly [MemoryMember, MemoryMember, MemoryMember]> {
-  cluster = new MemoryCluster();
-  const members = Array.from({ length: count }, (_, i) => cluster.member(`m${i}`, ['--initial-cluster-token=t']));
-  const initial = members.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join();
-  await Promise.all(members.map((member) => member.start(initial)));
-  await acceptsWrites(members[0]!);
-  return members.toSorted((a, b) => Number(leads(b)) - Number(leads(a))) as [MemoryMember, MemoryMember, MemoryMember];
+function scenario(name: string, body: () => Promise<void>): void {
+  it(name, () =>
+    SimulatedCluster.run((created) => {
+      cluster = created;
+      return body();
+    }),
+  );
 }
 
-async function addReplica(leader: MemoryMember, flags: readonly string[] = []): Promise<MemoryMember> {
-  const replica = cluster.member('replica', ['--read-replica', '--initial-cluster-state=existing', ...flags]);
-  await leader.running.members.add([replica.peerUrl], true);
-  await replica.start(`${leader.name}=${leader.peerUrl},replica=${replica.peerUrl}`);
-  await expect.poll(() => replica.running.consensus.isLearner, PATIENCE).toBe(true);
+/** @returns the voters, the leader first */
+async function startVoters(count: number): Promise<readonly [Machine, Machine, Machine]> {
+  const members = await cluster.bootstrap(count, FLAGS);
+  await acceptsWrites(members[0]);
+  return members;
+}
+
+async function addReplica(flags: readonly string[] = []): Promise<Machine> {
+  const replica = await cluster.announce(true, [...FLAGS, '--read-replica', ...flags]);
+  await replica.open();
+  await cluster.eventually(() => expect(replica.running.consensus.isLearner).toBe(true));
   return replica;
 }
 
-const leads = (member: MemoryMember): boolean => member.running.consensus.isLeader;
-const troubleOf = (member: MemoryMember): readonly string[] => member.running.trouble.kinds;
-const hasAlarm = (member: MemoryMember): boolean => member.running.alarms.any;
+const leads = (member: Machine): boolean => member.running.consensus.isLeader;
+const troubleOf = (member: Machine): readonly string[] => member.running.trouble.kinds;
+const hasAlarm = (member: Machine): boolean => member.running.alarms.any;
 
-function acceptsWrites(member: MemoryMember): Promise<void> {
-  return expect.poll(() => member.put('k', VALUE).catch(String), PATIENCE).toBeUndefined();
+function acceptsWrites(member: Machine): Promise<void> {
+  return cluster.eventually(async () => expect(await member.put('k', VALUE).catch(String)).toBeUndefined());
 }
 
-async function leave(member: MemoryMember, bytes: number): Promise<void> {
+async function leave(member: Machine, bytes: number): Promise<void> {
   member.disk.capacityBytes = bytes;
-  await expect.poll(() => troubleOf(member), PATIENCE).toEqual(bytes < 64 * MIB ? ['low_space'] : []);
+  await cluster.eventually(() => expect(troubleOf(member)).toEqual(bytes < 64 * MIB ? ['low_space'] : []));
 }
 
 /** Resolves when all that `member` has proposed so far is applied. */
-async function settle(member: MemoryMember): Promise<void> {
+async function settle(member: Machine): Promise<void> {
   for (let i = 0; i < 3; i++) await member.put('k', VALUE);
 }
 
 describe('a disk that is nearly full', () => {
-  it('stops no write if it is that of a read replica', async () => {
+  scenario('stops no write if it is that of a read replica', async () => {
     const [leader] = await startVoters(1);
-    const replica = await addReplica(leader);
+    const replica = await addReplica();
     await leave(replica, 50 * MIB);
     await settle(replica);
     expect(hasAlarm(leader)).toBe(false);
     expect(await leader.running.clusterTrouble.isHealthy(replica.running.consensus.memberId)).toBe(false);
   });
 
-  it('makes a leader hand over, and stops writes only while no majority has space', async () => {
+  scenario('makes a leader hand over, and stops writes only while no majority has space', async () => {
     const [first, second, third] = await startVoters(3);
     await leave(first, 50 * MIB);
-    await expect.poll(() => leads(second) || leads(third), PATIENCE).toBe(true);
+    await cluster.eventually(() => expect(leads(second) || leads(third)).toBe(true));
     await acceptsWrites(first);
     expect(hasAlarm(first)).toBe(false);
 
     await leave(second, 50 * MIB);
-    await expect.poll(() => third.put('k', VALUE).catch(String), PATIENCE).toContain('NoSpace');
-    await expect.poll(() => leads(third), PATIENCE).toBe(true);
+    await cluster.eventually(async () => expect(await third.put('k', VALUE).catch(String)).toContain('NoSpace'));
+    await cluster.eventually(() => expect(leads(third)).toBe(true));
 
     // The alarm of the second member must not outlast its process.
-    await expect.poll(() => third.running.alarms.list(NOSPACE).length, PATIENCE).toBe(2);
+    await cluster.eventually(() => expect(third.running.alarms.list(NOSPACE).length).toBe(2));
     await second.stop();
     await leave(first, 500 * MIB);
     await acceptsWrites(third);
   });
 });
 
-it('a leader whose disk is full leaves the writes to the others, and catches up when it has space', async () => {
+scenario('a leader whose disk is full leaves the writes to the others, and catches up when it has space', async () => {
   const [leader, other] = await startVoters(3);
   leader.disk.capacityBytes = 0;
-  await expect.poll(() => other.put('k', VALUE).then(() => leads(leader), String), PATIENCE).toBe(false);
+  await cluster.eventually(async () =>
+    expect(await other.put('k', VALUE).then(() => leads(leader), String)).toBe(false),
+  );
   await acceptsWrites(other);
   expect(hasAlarm(other)).toBe(false);
   await leave(leader, 500 * MIB);
@@ -99,13 +100,13 @@ describe('a member whose commits wait for space', () => {
   const LAST = 'applied, and not in the files of the database';
 
   /** The log has space left, as on a real disk, where it is allocated in advance. */
-  async function startFull(): Promise<MemoryMember> {
+  async function startFull(): Promise<Machine> {
     const [member] = await startVoters(1);
-    member.disk.before = ({ kind, path }) => {
+    member.onDisk = ({ kind, path }) => {
       if (kind === 'write' && path.includes('/snap/')) throw Object.assign(new Error('ENOSPC'), { code: 'ENOSPC' });
     };
     await member.put('last', Buffer.from(LAST));
-    await expect.poll(() => member.running.quota.isDiskFull(), PATIENCE).toBe(true);
+    await cluster.eventually(() => expect(member.running.quota.isDiskFull()).toBe(true));
     return member;
   }
 
@@ -113,10 +114,10 @@ describe('a member whose commits wait for space', () => {
     return (handlers as Record<string, (request: object) => Promise<unknown>>)[method]!(request);
   }
 
-  const defragment = ({ running }: MemoryMember): Promise<unknown> =>
+  const defragment = ({ running }: Machine): Promise<unknown> =>
     call(
       maintenanceService(running, {
-        clock: systemClock,
+        clock: cluster.time.clock,
         logger: noopLogger,
         scheduler: immediateScheduler(),
         limits: () => [],
@@ -124,7 +125,7 @@ describe('a member whose commits wait for space', () => {
       'defragment',
     );
 
-  it('sends snapshots with all that it has applied', async () => {
+  scenario('sends snapshots with all that it has applied', async () => {
     const { snapshots, consensus } = (await startFull()).running;
     const { applied: index, term } = consensus.raft();
     const captured = await snapshots.capture({ index, term } as never);
@@ -136,22 +137,22 @@ describe('a member whose commits wait for space', () => {
     }
   });
 
-  it('computes the same hash of its keys as with space, and one of its database', async () => {
+  scenario('computes the same hash of its keys as with space, and one of its database', async () => {
     const member = await startFull();
     const { store, database } = member.running;
     const hash = await store.hash(0);
     await expect(database.hash()).resolves.toBeTypeOf('number');
-    member.disk.before = () => {};
-    await expect.poll(() => member.running.quota.isDiskFull(), PATIENCE).toBe(false);
+    member.onDisk = () => {};
+    await cluster.eventually(() => expect(member.running.quota.isDiskFull()).toBe(false));
     expect(await store.hash(0)).toEqual(hash);
   });
 
-  it('says why a physical compaction does not end, and ends it when there is space', async () => {
+  scenario('says why a physical compaction does not end, and ends it when there is space', async () => {
     const member = await startFull();
     const options = {
       maxTxnOps: 1,
       plans: immediatePlans(),
-      clock: systemClock,
+      clock: cluster.time.clock,
       scheduler: undefined as never,
       rangeSeconds: () => noopHistogram,
     };
@@ -159,12 +160,12 @@ describe('a member whose commits wait for space', () => {
     const compact = (): Promise<unknown> => call(kvService(member.running, options), 'compact', request);
     await expect(compact()).rejects.toThrow('disk of this member is full');
     await expect(compact()).rejects.toThrow('disk of this member is full');
-    member.disk.before = () => {};
+    member.onDisk = () => {};
     await member.running.store.compacted();
     await expect(compact()).rejects.toMatchObject({ code: 'COMPACTED' });
   });
 
-  it('fails a defragmentation, also one that is the first to find no space', async () => {
+  scenario('fails a defragmentation, also one that is the first to find no space', async () => {
     const [member] = await startVoters(1);
     member.disk.capacityBytes = 0;
     await expect(defragment(member)).rejects.toThrow('disk of this member is full');
@@ -174,17 +175,17 @@ describe('a member whose commits wait for space', () => {
   });
 });
 
-it('the alarm of a member whose disk is too full to learn of it ends', async () => {
+scenario('the alarm of a member whose disk is too full to learn of it ends', async () => {
   const [leader, other, full] = await startVoters(3);
   full.disk.capacityBytes = 0;
   await leader.put('big', new Uint8Array(MIB));
-  await expect.poll(() => troubleOf(full), PATIENCE).toEqual(['low_space']);
+  await cluster.eventually(() => expect(troubleOf(full)).toEqual(['low_space']));
   await leader.running.consensus.raiseAlarm(full.running.consensus.memberId, NOSPACE);
   await acceptsWrites(other);
   await leave(full, 500 * MIB);
 });
 
-it('the alarm of a member ends although it does not reach the majority that has space', async () => {
+scenario('the alarm of a member ends although it does not reach the majority that has space', async () => {
   const [leader, other, low] = await startVoters(3);
   low.unreachable.add(other.peerUrl);
   await leave(low, 50 * MIB);
@@ -192,31 +193,30 @@ it('the alarm of a member ends although it does not reach the majority that has 
   await acceptsWrites(other);
 });
 
-it('a read replica with a smaller quota than the voters raises no alarm', async () => {
+scenario('a read replica with a smaller quota than the voters raises no alarm', async () => {
   const [leader] = await startVoters(1);
-  const replica = await addReplica(leader, ['--quota-backend-bytes=20000']);
+  const replica = await addReplica(['--quota-backend-bytes=20000']);
   for (let i = 0; i < 10; i++) await leader.put(`big${i}`, new Uint8Array(5000));
-  await expect.poll(() => troubleOf(replica), PATIENCE).toEqual(['low_space']);
+  await cluster.eventually(() => expect(troubleOf(replica)).toEqual(['low_space']));
   await settle(leader);
   expect(hasAlarm(leader)).toBe(false);
 });
 
-it('the alarms of a removed member end, and no others', async () => {
+scenario('the alarms of a removed member end, and no others', async () => {
   const [leader] = await startVoters(1);
   const member = leader.running;
   const { member: added } = await member.members.add(['http://127.0.0.1:1'], true);
   for (const id of [added.id, 77n]) await member.consensus.raiseAlarm(id, CORRUPT);
   await member.members.remove(added.id);
-  await expect.poll(() => member.alarms.list(0), PATIENCE).toEqual([{ memberID: 77n, alarm: CORRUPT }]);
+  await cluster.eventually(() => expect(member.alarms.list(0)).toEqual([{ memberID: 77n, alarm: CORRUPT }]));
 });
 
-it('a leader whose disk hangs hands over, answers its probes, and catches up afterwards', async () => {
+scenario('a leader whose disk hangs hands over, answers its probes, and catches up afterwards', async () => {
   const [leader, ...others] = await startVoters(3);
   const hanging = new Deferred<void>();
-  resume = hanging;
-  leader.disk.before = () => hanging.promise;
+  leader.onDisk = () => hanging.promise;
   leader.put('k', VALUE).catch(() => {});
-  await expect.poll(() => others.some(leads), PATIENCE).toBe(true);
+  await cluster.eventually(() => expect(others.some(leads)).toBe(true));
   expect(troubleOf(leader)).toEqual(['disk_stall']);
   await acceptsWrites(others[0]);
 
@@ -227,44 +227,44 @@ it('a leader whose disk hangs hands over, answers its probes, and catches up aft
   await acceptsWrites(leader);
 });
 
-it('members whose disks all hang keep their leader, stay ready, and accept a change of the members', async () => {
+scenario('members whose disks all hang keep their leader, stay ready, and accept a change of the members', async () => {
   const members = await startVoters(3);
   const [leader] = members;
   const term = leader.running.consensus.term();
   const hanging = new Deferred<void>();
-  resume = hanging;
-  for (const { disk } of members) disk.before = () => hanging.promise;
+  for (const member of members) member.onDisk = () => hanging.promise;
   const put = leader.put('k', VALUE).catch(() => {});
-  await expect.poll(() => members.flatMap(troubleOf), PATIENCE).toHaveLength(3);
+  await cluster.eventually(() => expect(members.flatMap(troubleOf)).toHaveLength(3));
   const probes = members.map(({ running }) => createHealthProbe(running));
   const reads = Promise.all(probes.map((probe) => probe.linearizableRead()));
   // Longer than a report needs to be confirmed.
-  await new Promise((resolve) => setTimeout(resolve, 1500));
+  await cluster.time.sleep(1500);
   hanging.resolve();
   await Promise.all([put, reads]);
   expect(members.flatMap(troubleOf)).toHaveLength(3);
   expect(probes.map((probe) => probe.trouble('disk_stall'))).toEqual([undefined, undefined, undefined]);
   expect(await leader.running.clusterTrouble.isHealthy(members[1].running.consensus.memberId)).toBe(true);
-  await expect.poll(() => members.flatMap(troubleOf), PATIENCE).toEqual([]);
+  await cluster.eventually(() => expect(members.flatMap(troubleOf)).toEqual([]));
   expect(leader.running.consensus.term()).toBe(term);
 });
 
-it('the comparison of data before a start does not wait for members that do not respond', async () => {
+scenario('the comparison of data before a start does not wait for members that do not respond', async () => {
   const [leader, ...others] = await startVoters(3);
   for (const member of others) await member.stop();
   await expect(leader.running.checks.initial()).resolves.toBeUndefined();
 });
 
-it('a member whose database hangs while its log does not keeps a limited amount in memory', async () => {
+scenario('a member whose database hangs while its log does not keeps a limited amount in memory', async () => {
   const [leader] = await startVoters(1);
-  const replica = await addReplica(leader);
+  const replica = await addReplica();
   const hanging = new Deferred<void>();
-  resume = hanging;
-  replica.disk.before = ({ path }) => (path.includes('/snap/') ? hanging.promise : undefined);
+  replica.onDisk = ({ path }) => (path.includes('/snap/') ? hanging.promise : undefined);
   await leader.put('k', VALUE);
-  await expect.poll(() => troubleOf(replica), PATIENCE).toEqual(['disk_stall']);
+  await cluster.eventually(() => expect(troubleOf(replica)).toEqual(['disk_stall']));
   for (let i = 0; i < 80; i++) await leader.put('big', new Uint8Array(MIB));
   expect(replica.running.database.sizeBytes()).toBeLessThan(70 * MIB);
   hanging.resolve();
-  await expect.poll(() => replica.running.consensus.revision(), PATIENCE).toBe(leader.running.consensus.revision());
+  await cluster.eventually(() =>
+    expect(replica.running.consensus.revision()).toBe(leader.running.consensus.revision()),
+  );
 });

@@ -19,6 +19,12 @@ export interface ClusterOptions {
   readonly flags?: readonly string[];
   /** Additional environment variables of a member, by its name: m1, m2, … */
   env?(name: string): Readonly<Record<string, string>>;
+  /** The settings in which an initial member differs from the others, by its index. */
+  settingsOf?(index: number): MemberSettings;
+  /** Called for each initial member before it starts, for example to write its data directory. */
+  prepare?(member: ClusterMember, initialCluster: string): Promise<void>;
+  /** Whether members reach each other without proxies, so that `links` has no effect. Default: no. */
+  readonly isDirect?: boolean;
   /** The certificates of members and clients; without them they use plain text. */
   readonly certificates?: Certificates;
   /**
@@ -30,6 +36,17 @@ export interface ClusterOptions {
   readonly readyMs?: number;
   /** 0 ≤ n < 1, for the jitter of links. */
   readonly chance?: () => number;
+}
+
+/** The defaults are the cluster's program, a new name, free ports and an empty directory. */
+export interface MemberSettings {
+  readonly name?: string;
+  readonly kind?: ServerKind;
+  readonly etcd?: string | undefined;
+  /** In addition to the cluster's flags. */
+  readonly flags?: readonly string[] | undefined;
+  readonly ports?: MemberPorts | undefined;
+  readonly directory?: string;
 }
 
 /** A member's status. */
@@ -64,8 +81,6 @@ export class Cluster {
   readonly #options: ClusterOptions;
   readonly #members = new Map<string, ClusterMember>();
   readonly #temporary: boolean;
-  /** The bootstrap settings of a member, which are used again if it is recreated. */
-  readonly #bootstraps = new Map<string, { initialCluster: string; state: 'new' | 'existing' }>();
   #named = 0;
 
   private constructor(options: ClusterOptions) {
@@ -189,8 +204,8 @@ export class Cluster {
     via: ClusterMember,
     options: { readonly learner?: boolean; readonly timeoutMs?: number; readonly flags?: readonly string[] } = {},
   ): Promise<ClusterMember> {
-    const member = await this.#prepare(undefined, options.flags);
-    const founding = this.#bootstraps.get(member.name)!;
+    let initialCluster = '';
+    const member = await this.create('existing', () => initialCluster, { flags: options.flags });
     const { cluster } = via.client;
     const request = { peerURLs: [member.peerUrl], isLearner: options.learner ?? false };
     await this.#retried(
@@ -204,11 +219,8 @@ export class Cluster {
     if (!list.ok) throw new Error(`no list of members: ${list.details}`);
     const { members } = list.response;
     member.id = members.find(({ peerURLs }) => peerURLs.includes(member.peerUrl))?.ID;
-    founding.state = 'existing';
     // A member that has not published its name yet is identified by its id.
-    founding.initialCluster = members
-      .map(({ ID, name, peerURLs }) => `${this.byId(ID)?.name ?? name}=${peerURLs[0]}`)
-      .join(',');
+    initialCluster = members.map(({ ID, name, peerURLs }) => `${this.byId(ID)?.name ?? name}=${peerURLs[0]}`).join(',');
     member.launch();
     return member;
   }
@@ -244,17 +256,17 @@ export class Cluster {
   async #bootstrap(size: number): Promise<void> {
     const known = this.#temporary ? undefined : readPorts(this.directory);
     const members: ClusterMember[] = [];
-    for (let i = 0; i < (known?.length ?? size); i++) members.push(await this.#prepare(known?.[i]));
+    const initialCluster = (): string => members.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join(',');
+    for (let i = 0; i < (known?.length ?? size); i++) {
+      members.push(await this.create('new', initialCluster, { ports: known?.[i], ...this.#options.settingsOf?.(i) }));
+    }
     if (!this.#temporary)
       writePorts(
         this.directory,
         members.map(({ ports }) => ports),
       );
-    const initialCluster = members.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join(',');
-    for (const member of members) {
-      this.#bootstraps.get(member.name)!.initialCluster = initialCluster;
-      member.launch();
-    }
+    await Promise.all(members.map((member) => this.#options.prepare?.(member, initialCluster())));
+    for (const member of members) member.launch();
     await Promise.all(members.map((member) => member.process.ready()));
     const list = await members[0]!.client.cluster.memberList({ linearizable: true });
     if (!list.ok) throw new Error(`no list of members: ${list.details}`);
@@ -265,14 +277,23 @@ export class Cluster {
     await this.waitHealthy(this.#options.readyMs);
   }
 
-  async #prepare(known?: MemberPorts, ownFlags: readonly string[] = []): Promise<ClusterMember> {
-    const name = `m${++this.#named}`;
-    const [client, peer, proxy] = known === undefined ? await freePorts(3) : [known.client, known.peer, known.proxy];
-    const directory = join(this.directory, name);
+  /** Creates a member, but neither starts it nor changes the membership. A member of the same name is stopped. */
+  async create(
+    state: 'new' | 'existing',
+    initialCluster: () => string,
+    settings: MemberSettings = {},
+  ): Promise<ClusterMember> {
+    const {
+      name = `m${++this.#named}`,
+      directory = join(this.directory, name),
+      ports,
+      flags: ownFlags = [],
+    } = settings;
+    const { kind = this.kind, etcd = this.#options.etcd } = settings;
+    const { flags, readyMs, isDirect } = this.#options;
+    const [client, peer, proxy] = ports === undefined ? await freePorts(3) : [ports.client, ports.peer, ports.proxy];
+    await this.#members.get(name)?.dispose();
     mkdirSync(directory, { recursive: true });
-    const founding: { initialCluster: string; state: 'new' | 'existing' } = { initialCluster: '', state: 'new' };
-    this.#bootstraps.set(name, founding);
-    const { kind, etcd, flags, readyMs } = this.#options;
     const member = await ClusterMember.prepare({
       server: {
         kind,
@@ -285,12 +306,12 @@ export class Cluster {
         name,
         clientPort: client!,
         peerPort: peer!,
-        initialCluster: () => founding.initialCluster,
-        initialClusterState: () => founding.state,
+        initialCluster,
+        initialClusterState: () => state,
         directory,
       },
       certificates: this.#options.certificates,
-      proxyPort: proxy!,
+      proxyPort: isDirect ? peer! : proxy!,
       links: this.links,
       nameOf: (id) => this.byId(BigInt(`0x${id}`))?.name,
       chance: this.#options.chance ?? Math.random,

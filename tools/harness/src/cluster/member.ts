@@ -15,7 +15,7 @@ export interface ClusterMemberOptions {
   /** Without it, everything is plain text. */
   readonly certificates: Certificates | undefined;
   readonly member: Omit<MemberOptions, 'advertisedPeerUrl'>;
-  /** The advertised peer URL. */
+  /** The port of the advertised peer URL. If it is the member's own peer port, there is no proxy. */
   readonly proxyPort: number;
   readonly links: Links;
   nameOf(id: string): string | undefined;
@@ -44,7 +44,7 @@ export class ClusterMember {
   /** Known after the cluster has started. */
   id: bigint | undefined;
   readonly process: ServerProcess;
-  readonly #proxy: PeerProxy;
+  readonly #proxy: PeerProxy | undefined;
   readonly #client: Client;
   readonly #certificates: Certificates | undefined;
   #incarnation = 0;
@@ -53,7 +53,7 @@ export class ClusterMember {
   #expectedEnd = true;
   #crash: Exit | undefined;
 
-  private constructor(options: ClusterMemberOptions, proxy: PeerProxy, peerUrl: string) {
+  private constructor(options: ClusterMemberOptions, proxy: PeerProxy | undefined, peerUrl: string) {
     this.name = options.member.name;
     this.peerUrl = peerUrl;
     const { clientPort, peerPort } = options.member;
@@ -73,7 +73,10 @@ export class ClusterMember {
   static async prepare(options: ClusterMemberOptions): Promise<ClusterMember> {
     const { proxyPort, links, member, nameOf, chance } = options;
     const { name, peerPort } = member;
-    const proxy = await PeerProxy.listen({ port: proxyPort, targetPort: peerPort, name, links, nameOf, chance });
+    const proxy =
+      proxyPort === peerPort
+        ? undefined
+        : await PeerProxy.listen({ port: proxyPort, targetPort: peerPort, name, links, nameOf, chance });
     const scheme = options.certificates === undefined ? 'http' : 'https';
     return new ClusterMember(options, proxy, `${scheme}://127.0.0.1:${proxyPort}`);
   }
@@ -173,7 +176,7 @@ export class ClusterMember {
 
   /** Resets the connections that `from` opened to it; undefined: all connections to its peer address. */
   resetConnections(from?: string): void {
-    this.#proxy.reset(from);
+    this.#proxy?.reset(from);
   }
 
   /** Stops the process, the proxy and its connections. The directory is kept. */
@@ -181,6 +184,6 @@ export class ClusterMember {
     this.#expectedEnd = true;
     this.#client.close();
     await this.process.dispose();
-    await this.#proxy.close();
+    await this.#proxy?.close();
   }
 }

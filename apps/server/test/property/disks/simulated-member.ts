@@ -1,4 +1,4 @@
-import { BcryptPasswords } from '@kontiki/auth/node';
+import { PlainPasswords } from '@kontiki/auth/testing';
 import { isFile, removeDatabaseDir, sha1, sha256 } from '@kontiki/datadir';
 import { findFileBackend } from '@kontiki/mvcc/files';
 import { type Clock, type Logger, noopLogger, type Random } from '@kontiki/std';
@@ -105,7 +105,7 @@ export function openMember(options: ServerOptions, surroundings: Surroundings): 
     connect,
     remote,
     resolve: async (urls) => urls,
-    openPasswords: (cost) => new BcryptPasswords({ cost }),
+    openPasswords: () => new PlainPasswords(),
     jwt: undefined,
     logger: () => logger,
     metrics: createMemberMetrics(metrics, options, noopLogger),

@@ -1,8 +1,8 @@
 import { MemberRemovedError } from '@kontiki/datadir';
 import { rpc } from '@kontiki/proto';
 import { afterEach, expect, it } from 'vitest';
+import { Machine, SimulatedCluster } from '../../simulated-cluster.js';
 import { put } from '../disks/requests.js';
-import { Machine, SimulatedCluster } from './cluster.js';
 
 let cluster: SimulatedCluster;
 afterEach(() => cluster.stop());

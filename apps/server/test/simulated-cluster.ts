@@ -1,23 +1,26 @@
 import { ETCD_VERSION, removalOf } from '@kontiki/cluster';
 import { MemberRemovedError } from '@kontiki/datadir';
+import { rpc } from '@kontiki/proto';
 import type { Message } from '@kontiki/raft';
 import { noopLogger, SeededRandom } from '@kontiki/std';
 import { MemoryFileSystem } from '@kontiki/std/testing';
-import { parseCommandLine } from '../../../src/config/parse.js';
-import type { PeerClientPort, PeerOptions, PeerTransportPort } from '../../../src/member/dependencies.js';
-import type { LocalMember } from '../../../src/member/local-member.js';
-import type { MemberParts } from '../../../src/member-parts.js';
-import { publishMember } from '../../../src/membership/publish-member.js';
-import { memberStatusOf } from '../../../src/peers/status.js';
-import { put } from '../disks/requests.js';
-import { openMember } from '../disks/simulated-member.js';
-import { SimulatedTime } from '../disks/time.js';
+import { parseCommandLine } from '../src/config/parse.js';
+import type { PeerClientPort, PeerOptions, PeerTransportPort } from '../src/member/dependencies.js';
+import type { LocalMember } from '../src/member/local-member.js';
+import type { MemberParts } from '../src/member-parts.js';
+import { publishMember } from '../src/membership/publish-member.js';
+import { memberStatusOf } from '../src/peers/status.js';
+import { put } from './property/disks/requests.js';
+import { openMember } from './property/disks/simulated-member.js';
+import { SimulatedTime } from './property/disks/time.js';
 
 /** Whole members that join, are removed and are killed, on simulated disks and in simulated time. */
 export class SimulatedCluster {
   readonly time = new SimulatedTime();
   readonly machines: Machine[] = [];
   readonly random: SeededRandom;
+  /** Whether members wait for disk space and notice stalls, as in the server. */
+  watchesDisks = false;
 
   constructor(seed = 1) {
     this.random = new SeededRandom(seed);
@@ -34,9 +37,52 @@ export class SimulatedCluster {
     return cluster;
   }
 
+  /** Runs a scenario while simulated time passes. The scenario waits with `eventually` and `time.sleep`. */
+  static async run(scenario: (cluster: SimulatedCluster) => Promise<void>): Promise<void> {
+    const cluster = new SimulatedCluster();
+    cluster.watchesDisks = true;
+    await cluster.time.clock.until(scenario(cluster), STEP_MS).finally(() => cluster.stop());
+  }
+
+  /** In a scenario: starts a new cluster. @returns its voters, the leader first */
+  async bootstrap(voters: number, flags: readonly string[] = []): Promise<[Machine, Machine, Machine]> {
+    const machines = Array.from({ length: voters }, () => new Machine(this, flags));
+    for (const machine of machines) machine.flags = [...flags, `--initial-cluster=${this.#initialCluster}`];
+    await Promise.all(machines.map((machine) => machine.open()));
+    await this.eventually(() => machines.every(({ running }) => running.membership.clusterVersion === '3.7.0'));
+    const { leader } = this;
+    return [leader, ...machines.filter((each) => each !== leader)] as [Machine, Machine, Machine];
+  }
+
+  /** In a scenario: adds a member to the membership, without starting it. */
+  async announce(isLearner: boolean, flags: readonly string[] = []): Promise<Machine> {
+    const machine = new Machine(this, flags);
+    machine.joins = this.#initialCluster;
+    await this.leader!.running.members.add([machine.peerUrl], isLearner);
+    return machine;
+  }
+
+  /** In a scenario: repeats a check until it neither fails nor returns `false`. */
+  async eventually(check: () => unknown): Promise<void> {
+    const endMs = this.time.clock.monotonic() + 20_000;
+    for (;;) {
+      try {
+        if ((await check()) !== false) return;
+        throw new Error(`timed out waiting for: ${check}`);
+      } catch (error) {
+        if (this.time.clock.monotonic() > endMs) throw error;
+      }
+      await this.time.sleep(STEP_MS);
+    }
+  }
+
+  get #initialCluster(): string {
+    return this.machines.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join();
+  }
+
   async add({ isLearner = false, autoPromote = false, flags = [] as readonly string[] } = {}): Promise<Machine> {
     const machine = new Machine(this, flags);
-    machine.joins = this.machines.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join();
+    machine.joins = this.#initialCluster;
     await this.wait(this.leader!.member!.members.add([machine.peerUrl], isLearner, autoPromote));
     machine.start();
     await this.until('a join', () => this.leader?.member?.membership.list().every(({ name }) => name !== ''));
@@ -98,6 +144,10 @@ export class Machine {
   onDisk: MemoryFileSystem['before'] = () => {};
   /** The delay of each message to this machine. */
   delayMs = 1;
+  /** Whether raft's messages to this machine are lost. */
+  isCutOff = false;
+  /** The peer URLs to which this machine cannot send requests. */
+  readonly unreachable: Set<string> = new Set();
   /** Why the process has ended by itself. */
   exit: unknown;
   readonly #cluster: SimulatedCluster;
@@ -112,6 +162,12 @@ export class Machine {
 
   get member(): MemberParts | undefined {
     return this.#process?.member;
+  }
+
+  get running(): LocalMember {
+    const member = this.#process?.member;
+    if (member === undefined) throw new Error(`${this.name} does not run: ${this.exit}`);
+    return member;
   }
 
   get isRunning(): boolean {
@@ -132,6 +188,29 @@ export class Machine {
       if (rejoins) return this.start();
       this.exit = error;
       this.log.push(`${this.name} has ended: ${error}`);
+    });
+  }
+
+  /** In a scenario: starts the member, and waits until it has opened its data. */
+  async open(): Promise<void> {
+    this.start();
+    await this.#cluster.eventually(() => this.running);
+  }
+
+  /** Stops the member cleanly. */
+  async stop(): Promise<void> {
+    const process = this.#process;
+    this.#process = undefined;
+    process?.ended.abort();
+    await process?.member?.stop();
+  }
+
+  /** Resolves when the write is applied on this member. */
+  put(key: string, value: Uint8Array, lease = 0n): Promise<void> {
+    const request = rpc.PutRequest.fromPartial({ key: new TextEncoder().encode(key), value, lease });
+    return new Promise((resolve, reject) => {
+      const waiter = { applied: () => resolve(), failed: reject };
+      this.running.consensus.submit('put', rpc.PutRequest.encode(request).finish(), waiter, undefined);
     });
   }
 
@@ -163,6 +242,7 @@ export class Machine {
       void this.log.push(`${this.name}: ${message} ${JSON.stringify(fields)}`);
     const member = await openMember(parsed.options, {
       disk: this.disk,
+      watchesDisk: this.#cluster.watchesDisks,
       clock: time.clock,
       random,
       logger: { ...noopLogger, warn: say, error: say },
@@ -192,6 +272,7 @@ export class Machine {
   #remote(): Partial<PeerClientPort> {
     const at = async (urls: readonly string[]): Promise<MemberParts> => {
       await this.#cluster.time.sleep(1);
+      if (urls.some((url) => this.unreachable.has(url))) throw new Error('no route');
       const member = this.#cluster.machines.find(({ peerUrl }) => urls.includes(peerUrl))?.member;
       if (member === undefined) throw new Error('connection refused');
       return member;
@@ -206,6 +287,8 @@ export class Machine {
         const { isReadReplica } = consensus;
         return { server: ETCD_VERSION, cluster: membership.clusterVersion ?? '3.7.0', isReadReplica };
       },
+      // In scenarios, the request is never answered, as by a member that is cut off.
+      ...(this.#cluster.watchesDisks && { hashKv: () => new Promise<never>(() => {}) }),
       reachesMajority: async () => false,
       isDowngrading: async (urls) => (await at(urls)).membership.downgrade.enabled,
       status: async (urls) => memberStatusOf(await at(urls)),
@@ -222,7 +305,7 @@ export class Machine {
       await time.sleep(machineOf(message.to)?.delayMs ?? 1);
       const to = machineOf(message.to);
       if (ended.aborted) return;
-      const receiver = to === undefined ? undefined : to.#process?.links;
+      const receiver = to === undefined || to.isCutOff ? undefined : to.#process?.links;
       if (receiver?.isRemoved(links.memberId)) return links.onRemoved();
       if (message.type !== 'snapshot')
         return receiver ? receiver.receive(message) : links.reportUnreachable(message.to);
