@@ -4,12 +4,12 @@ import { figure, markdown } from './table.js';
 
 /** The README's table, with wins and losses: real use first, then full load. */
 const ROWS: readonly (readonly [load: string, figure: string, title: string])[] = [
-  ['volume-1ms-20', 'p50Ms', 'Kubernetes, 20 writes/s, 3 members on 1 ms volumes: p50, ms'],
-  ['volume-1ms-200', 'p99Ms', 'Kubernetes, 200 writes/s, 3 members on 1 ms volumes: p99, ms'],
-  ['volume-4ms-200', 'p50Ms', 'Kubernetes, 200 writes/s, 3 members on 4 ms volumes: p50, ms'],
-  ['volume-1ms-200', 'memberPeakMegabytes', 'peak memory of a member at 200 writes/s, MB'],
-  ['fail-over', 'medianPauseMs', 'pause of writes after a kill of the leader, ms'],
-  ['replace-member', 'servesSeconds', 'until a new member with 1 GB serves, s'],
+  ['volume-1ms-20', 'p50Ms', 'median write latency, Kubernetes traffic of 20 writes/s on 1 ms volumes, ms'],
+  ['volume-4ms-200', 'p50Ms', 'median write latency, Kubernetes traffic of 200 writes/s on 4 ms volumes, ms'],
+  ['volume-1ms-20', 'memberCpuSeconds', 'CPU time of a member during the run at 20 writes/s, s'],
+  ['fail-over', 'medianPauseMs', 'pause in writes after the leader is killed, ms'],
+  ['replace-member', 'servesSeconds', 'time until a new member serves 1 GB of data, s'],
+  ['snapshots', 'restoreSeconds', 'time to restore a snapshot of 1 GB, s'],
   ['put', 'perSecond', 'puts/s of one member on a local disk, 1,000 in flight'],
   ['get', 'perSecond', 'linearizable gets/s of one member, 1,000 in flight'],
 ];
@@ -35,8 +35,21 @@ export function headline(summaries: readonly Summary[], { cores, node, etcd, kon
     `etcd ${etcd}`,
     'Kontiki is',
   ];
-  const origin = `All figures are of the commit ${kontiki}, on one machine. Volumes and the network between members are simulated.`;
-  return `${markdown({ rows: [head, ...rows], left: 1 })}\n\n${origin}`;
+  const origin = `Measured at commit ${kontiki} on one machine. Clusters have three members, with simulated volumes and network.`;
+  return `${markdown({ rows: [head, ...rows], left: 1 })}\n\n${memoryRange(summaries)}\n${origin}`;
+}
+
+/** The range over all loads, because the ratio depends on the load. */
+function memoryRange(summaries: readonly Summary[]): string {
+  const peakOf = (summary: Summary, server: string): number | undefined =>
+    medianOf(summary, server, 'memberPeakMegabytes') ?? medianOf(summary, server, 'peakRssMegabytes');
+  const peaks = summaries.flatMap((summary) => {
+    const [ours, theirs] = [peakOf(summary, 'kontiki'), peakOf(summary, REFERENCE)];
+    return ours === undefined || theirs === undefined ? [] : [{ megabytes: ours, ratio: ours / theirs }];
+  });
+  const range = (name: 'megabytes' | 'ratio', digits: number): string =>
+    [Math.min, Math.max].map((end) => end(...peaks.map((peak) => peak[name])).toFixed(digits)).join(' to ');
+  return `Depending on the load, a member's peak memory is ${range('megabytes', 0)} MB, which is ${range('ratio', 1)} times etcd's.`;
 }
 
 /** Replaces the text between the two marks of the README. @throws Error if it does not have them */

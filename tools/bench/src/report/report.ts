@@ -40,9 +40,11 @@ trips, measured without a server. Bytes and requests are those of one member's d
 
 /** Formats the report for a terminal. */
 export function reportText(report: Report): string {
+  const targets = targetsTable(report.compared.map(summarize).filter(({ rows }) => rows.length > 0));
   return [
     ...facts(report),
     ...sectionsOf(report).flatMap(({ tables }) => tables.flatMap((table) => ['', plain(table)])),
+    ...(targets.rows.length > 1 ? ['', plain(targets)] : []),
     '',
     ...warnings(report).map((warning) => `Note: ${warning}`),
   ].join('\n');
@@ -116,7 +118,6 @@ function sectionsOf({ compared, limits }: Report): readonly Section[] {
     { title: 'Waits and resources', tables: summaries.filter(isLocal).map(ownTable) },
     { title: 'Requests on a local disk', tables: [workTable(working.filter(isLocal), workFigures, ['perSecond'])] },
     { title: 'Limits of the machine', tables: [limitsTable(limits)] },
-    { title: 'Targets', tables: [targetsTable(summaries)] },
   ];
   return sections
     .map((section) => ({ ...section, tables: section.tables.filter(({ rows }) => rows.length > 1) }))
