@@ -62,6 +62,7 @@ const SLOW = [
 ];
 const runsSlow = process.env['KONTIKI_SLOW'] === '1' || process.argv.slice(3).some((each) => !each.startsWith('-'));
 const LEFT_OUT = process.env['KONTIKI_THOROUGH'] === '1' ? [] : [...THOROUGH, ...(runsSlow ? [] : SLOW)];
+const omitted = LEFT_OUT.includes(SLOW[0]!) ? 'The slowest files run only with KONTIKI_SLOW=1 npm test.' : undefined;
 /** It needs the whole machine. */
 const FLOOD = 'tools/nemesis/test/e2e/connection-flood.test.ts';
 
@@ -69,7 +70,7 @@ export default defineConfig({
   test: {
     // One more than there are cores, since many tests wait for timers and servers.
     maxWorkers: availableParallelism() + 1,
-    reporters: ['default', '@kontiki-tools/build/reporter'],
+    reporters: ['default', ['@kontiki-tools/build/reporter', { omitted }]],
     sequence: { sequencer: LongestFirst },
     projects: [
       {

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
@@ -41,7 +41,14 @@ const good = "it('a', () => {}); describe('s', () => { it('b', () => {}); });";
 it('counts what passed, failed and was skipped', async () => {
   const mixed = "it('a', () => {}); it('b', () => { throw new Error('b'); }); it.skip('c', () => {}); it.todo('d');";
   const { lines } = await run({ 'mixed.test.js': mixed, 'good.test.js': good });
-  expect(lines).toEqual(['2 skipped in mixed.test.js', '3 passed, 1 failed, 2 skipped']);
+  expect(lines.at(-1)).toBe('3 passed, 1 failed, 2 skipped');
+});
+
+it('names the command that installs each missing program, if tests were skipped', async () => {
+  mkdirSync(join(directory, '.setup', 'etcd'), { recursive: true });
+  const { lines } = await run({ 'skipped.test.js': "it.skip('a', () => {});" });
+  expect(lines).toContain('  Helm: run tools/setup/install-helm.sh');
+  expect(lines.join()).not.toContain('install-etcd.sh');
 });
 
 it('says so shortly when all is well', async () => {

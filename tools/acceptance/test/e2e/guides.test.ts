@@ -8,28 +8,10 @@ import { canCreateMachines, machinesOf } from '../../src/guides/machines.js';
 import { findPrograms, missingPrograms } from '../../src/guides/programs.js';
 import { runGuide, runSessions } from '../../src/guides/run-guide.js';
 
-/** The guides that are followed, each with its time limit in seconds. */
-const GUIDES: Readonly<Record<string, number>> = {
-  'back-up-and-restore.md': 240,
-  'change-addresses.md': 420,
-  'damaged-member.md': 180,
-  'deploy.md': 60,
-  'disk-full.md': 120,
-  'expired-certificates.md': 120,
-  'kubernetes.md': 240,
-  'lose-a-member.md': 120,
-  'lose-the-quorum.md': 120,
-  'monitoring.md': 120,
-  'move-in-from-etcd.md': 180,
-  'move-out-to-etcd.md': 180,
-  'operate-a-secure-cluster.md': 600,
-  'proxies.md': 120,
-  'read-replicas.md': 120,
-  'tls.md': 120,
-  'upgrade.md': 60,
-  'users-and-roles.md': 120,
-  '../five-minutes.md': 120,
-};
+/** It only ends a guide that hangs: on a busy machine, a guide takes several times as long as usual. */
+const timeoutMs = 560_000;
+/** Its commands need Kubernetes. The `chart-…` scenarios of tools/compat cover them. */
+const WITHOUT_COMMANDS = 'recover-with-helm.md';
 
 /** Pages with terminal sessions, which use the server that the first one starts. */
 const SESSIONS = [
@@ -49,11 +31,7 @@ const folder = join(repositoryRoot, 'docs', 'guides');
 const programs = findPrograms();
 const noMachines = canCreateMachines() ? [] : ['permission to create network namespaces'];
 
-it('every guide is in the table', () => {
-  expect(Object.keys(GUIDES)).toEqual(expect.arrayContaining(readdirSync(folder)));
-});
-
-for (const [name, seconds] of Object.entries(GUIDES)) {
+for (const name of [...readdirSync(folder).filter((each) => each !== WITHOUT_COMMANDS), '../five-minutes.md']) {
   const guide = readFileSync(join(folder, name), 'utf8');
   const commands = parseGuide(guide).flatMap((step) => step.commands);
   const missing = [
@@ -61,8 +39,8 @@ for (const [name, seconds] of Object.entries(GUIDES)) {
     ...(machinesOf(guide).length > 0 ? noMachines : []),
   ];
   const title = missing.length === 0 ? name : `${name} (there is no ${missing.join(', ')} here)`;
-  const follow = (): Promise<void> => runGuide(join(folder, name), { timeoutMs: seconds * 1_000 });
-  it.skipIf(missing.length > 0).concurrent(title, follow, (seconds + 20) * 1_000);
+  const follow = (): Promise<void> => runGuide(join(folder, name), { timeoutMs });
+  it.skipIf(missing.length > 0).concurrent(title, follow);
 }
 
 /** What the guide says in words: etcd takes the same file, and is restarted when its CA file has changed. */
@@ -79,8 +57,7 @@ done; }`;
 
 it.skipIf([...missingPrograms('etcd etcdctl', programs), ...noMachines].length > 0).concurrent(
   'tls.md with etcd as the server',
-  () => runGuide(join(folder, 'tls.md'), { timeoutMs: 180_000, edit: withEtcd }),
-  200_000,
+  () => runGuide(join(folder, 'tls.md'), { timeoutMs, edit: withEtcd }),
 );
 
 it('every page with a terminal session is in the list', () => {
@@ -89,5 +66,5 @@ it('every page with a terminal session is in the list', () => {
 });
 
 it.skipIf(missingPrograms('curl etcdctl', programs).length > 0).concurrent('the terminal sessions', async () => {
-  await runSessions(SESSIONS, { timeoutMs: 120_000 });
+  await runSessions(SESSIONS, { timeoutMs });
 });

@@ -1,10 +1,18 @@
 import type { Reporter, TestCase, TestModule } from 'vitest/node';
+import { skipSummary } from './skip-summary.js';
 
 /**
- * A reporter for Vitest: lists the slowest files, those with skipped tests and the tests that needed a second attempt,
+ * A reporter for Vitest: lists the slowest files, the causes of skipped tests and the tests that needed a second attempt,
  * and ends with the line `N passed, N failed`. A second attempt without a listed reason fails the run.
  */
 export default class ClosingLine implements Reporter {
+  readonly #omitted: string | undefined;
+
+  /** @param options.omitted  a line about the files that this run leaves out */
+  constructor(options: { readonly omitted?: string } = {}) {
+    this.#omitted = options.omitted;
+  }
+
   onTestRunEnd(modules: readonly TestModule[], unhandled: readonly unknown[]): void {
     const count = { passed: 0, failed: unhandled.length, skipped: 0 };
     const notes: string[] = [];
@@ -13,7 +21,6 @@ export default class ClosingLine implements Reporter {
       if (module.errors().length > 0) count.failed += 1;
       // Tests are not run if a hook fails: it counts as one failure.
       for (const suite of module.children.allSuites()) if (suite.errors().length > 0) count.failed += 1;
-      const skippedBefore = count.skipped;
       for (const test of module.children.allTests()) {
         const { state } = test.result();
         if (test.diagnostic()?.flaky) {
@@ -23,15 +30,14 @@ export default class ClosingLine implements Reporter {
           count[reason === undefined ? 'failed' : 'passed'] += 1;
         } else count[state === 'passed' || state === 'failed' ? state : 'skipped'] += 1;
       }
-      if (count.skipped > skippedBefore) {
-        notes.push(`${count.skipped - skippedBefore} skipped in ${module.relativeModuleId}`);
-      }
     }
     const slowest = modules
       .map((module) => ({ id: module.relativeModuleId, ms: module.diagnostic().duration }))
       .sort((a, b) => b.ms - a.ms)
       .slice(0, 5);
     console.log(`\nslowest: ${slowest.map(({ id, ms }) => `${id} ${(ms / 1000).toFixed(1)}s`).join(', ')}`);
+    notes.push(...skipSummary(count.skipped, modules[0]?.project.config.root ?? '.'));
+    if (this.#omitted !== undefined) notes.push(this.#omitted);
     for (const note of notes) console.log(note);
     const skipped = count.skipped > 0 ? `, ${count.skipped} skipped` : '';
     console.log(`${count.passed} passed, ${count.failed} failed${skipped}`);
