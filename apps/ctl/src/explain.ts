@@ -22,7 +22,7 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
   [/is a future revision/, '"%s endpoint status -w fields" shows the current revision'],
   [
     /database space exceeded/,
-    '"%s du" shows what fills it; free space with "%s compaction REVISION" and "%s defrag", then run "%s alarm disarm"',
+    '"%s du" shows what fills it; free space with "%s compaction REVISION"; etcd then also needs "%s defrag" and "%s alarm disarm"',
   ],
   [/request is too large/, 'split the value, or start the members with a higher --max-request-bytes'],
   [/send message larger than max/, 'split the value, or raise --max-request-bytes here and for the members'],
@@ -37,12 +37,9 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
   [/too many requests/, 'the cluster is overloaded: try again later'],
   [
     /no leader|request timed out|unhealthy cluster|not enough started members/,
-    'a majority of the members must run and reach each other: see "%s endpoint status --cluster -w table"',
+    'a majority of the members must run and reach each other: "%s doctor" finds the cause',
   ],
-  [
-    /context deadline exceeded/,
-    'check --endpoints, and that a majority of the members runs; a slow call needs a higher --command-timeout',
-  ],
+  [/context deadline exceeded/, 'check --endpoints, and run "%s doctor"; a slow call needs a higher --command-timeout'],
   [/^accepts 2 arg.* export$/, 'this command converts a data directory; keys are exported by "%s kv export PREFIX"'],
 ];
 

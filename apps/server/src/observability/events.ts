@@ -160,7 +160,6 @@ export function logStart(options: ServerOptions, logger: Logger): void {
     'auto-compaction-retention': formatDuration(retentionMsOf(compaction.policy)),
     'downgrade-check-interval': formatDuration(clustering.downgradeCheckIntervalMs),
     'max-learners': clustering.maxLearners,
-    // The flag has no effect.
     'v2-deprecation': clustering.discardsV2Data === true ? 'write-only-drop-data' : 'write-only',
   });
 }
