@@ -1,5 +1,5 @@
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { bundled, inlineBcrypt, preset, writeEntryPoints } from '@kontiki-tools/build/tsup';
+import { buildId, bundled, inlineBcrypt, preset, writeEntryPoints } from '@kontiki-tools/build/tsup';
 import type { Options } from 'tsup';
 
 /** Removes the references to source maps, which are built for profiles but not published. */
@@ -45,6 +45,7 @@ const server: Options = {
   noExternal: [/^@kontiki\//, 'ws'],
   footer: { js: `/*! May contain ws.\n${readFileSync('node_modules/ws/LICENSE', 'utf8')}*/` },
   define: {
+    KONTIKI_BUILD: JSON.stringify(buildId(['server', 'console'])),
     'import.meta.url': 'moduleUrl',
     // Native additions of `ws`, which are not installed.
     'process.env.WS_NO_BUFFER_UTIL': '"1"',

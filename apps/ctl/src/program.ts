@@ -38,8 +38,7 @@ async function dispatch(root: Command, host: Host): Promise<number> {
     await complete(root, host.words.slice(1), host);
     return ExitCode.Success;
   }
-  // People try it first. etcdctl refuses it, so programs get that.
-  const asksVersion = host.words.length === 1 && host.words[0] === '--version' && host.stderr.isTerminal;
+  const asksVersion = host.words.length === 1 && host.words[0] === '--version';
   const { resolved, words } = findCommand(root, asksVersion ? ['version'] : host.words);
   const { command } = resolved;
   const unknown = command === root ? firstArgument(words, resolved) : undefined;

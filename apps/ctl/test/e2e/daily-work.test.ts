@@ -218,11 +218,6 @@ describe('on a terminal', () => {
     expect((await ctl(line, TERMINAL)).stderr).toMatch(message);
   });
 
-  it('knows --version, which etcdctl refuses in a pipe', async () => {
-    expect(await ctl('--version', TERMINAL)).toEqual(await ctl('version'));
-    expect((await ctl('--version')).stderr).toMatch(/^Error: unknown flag: --version\nUsage:/);
-  });
-
   it.each([100, 80, 50])('fits top into %i columns', async (columns) => {
     const { stdout } = await ctl('top --count 1', { columns });
     expect(stdout).toContain('leader');

@@ -47,6 +47,9 @@ export function helpText(): string {
   return `${lines.join('\n')}\n`;
 }
 
+/** A hash of the sources, which the build defines. */
+declare const KONTIKI_BUILD: string | undefined;
+
 /** The runtime, in the terms of `process`. */
 export interface Runtime {
   readonly version: string;
@@ -64,6 +67,7 @@ export function versionText(runtime: Runtime): string {
     `Go Version: none (Node.js ${runtime.version})`,
     `Go OS/Arch: ${os}/${arch}`,
     `Kontiki Version: ${KONTIKI_VERSION}`,
+    `Kontiki Build: ${typeof KONTIKI_BUILD === 'undefined' ? 'unbuilt' : KONTIKI_BUILD}`,
     '',
   ].join('\n');
 }

@@ -3,7 +3,14 @@ import type { Run } from '../../command-line/command.js';
 /** The release of etcdctl whose commands these are. Scripts read the lines. */
 const ETCDCTL_VERSION = '3.7.4';
 
+/** The version of the package and a hash of its sources, which the build defines. */
+declare const KONTIKICTL_BUILD: { readonly version: string; readonly id: string } | undefined;
+
 export const version: Run = async ({ host }) => {
   const api = ETCDCTL_VERSION.split('.').slice(0, 2).join('.');
   host.stdout.write(`etcdctl version: ${ETCDCTL_VERSION}\nAPI version: ${api}\n`);
+  // The output of the command `version` is exactly etcdctl's.
+  if (host.words[0] !== '--version') return;
+  const build = typeof KONTIKICTL_BUILD === 'undefined' ? { version: 'unbuilt', id: 'unbuilt' } : KONTIKICTL_BUILD;
+  host.stdout.write(`Kontiki Version: ${build.version}\nKontiki Build: ${build.id}\n`);
 };
