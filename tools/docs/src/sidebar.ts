@@ -21,7 +21,7 @@ interface Section {
 }
 
 const SECTIONS: readonly Section[] = [
-  { title: { en: 'Start', zh: '入门' }, files: /^docs\/(?!testing)[^/]+\.md$/ },
+  { title: { en: 'Start', zh: '入门' }, files: /^docs\/(?!testing)[^/]+\.md$|^CHANGELOG\.md$/ },
   { title: { en: 'Coming from …', zh: '从其他系统迁移' }, files: /^docs\/coming-from\/|from-etcd3\.md$/ },
   { title: { en: 'Guides', zh: '操作指南' }, files: /^docs\/guides\// },
   {
