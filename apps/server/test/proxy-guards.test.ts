@@ -1,6 +1,7 @@
 /** What the proxies refuse, and what does not get through them. */
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { connect } from 'node:http2';
 import { request } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -173,6 +174,19 @@ describe('the addresses of a gRPC proxy', () => {
     expect(await opens(nobody)).toEqual([true, true, true]);
     expect(await opens(revoked)).toEqual([false, false, false]);
     expect(await opens(await (await Authority.create('other')).issue())).toEqual([false, false, false]);
+  });
+
+  it('serve health checks over HTTP/2, which curl chooses with TLS', async () => {
+    const metrics = await freeAddress();
+    const flags = [`--metrics-addr=https://${metrics}`, ...files({ 'cert-file': own.cert, 'key-file': own.key })];
+    const { address } = await startProxy('grpc-proxy', ...dialling(nobody), ...flags);
+    for (const at of [address, metrics]) {
+      const session = connect(`https://${at}`, { servername: 'localhost', ca: authority.certificate });
+      onTestFinished(() => session.destroy());
+      const status = async () =>
+        (await once(session.request({ ':path': '/health' }).resume(), 'response'))[0][':status'];
+      await expect.poll(status, SOON).toBe(200);
+    }
   });
 
   it('have no JSON gateway and no console for web pages to call', async () => {

@@ -2,7 +2,7 @@ import type { ConnectionOptions } from 'node:tls';
 import { bindProblem, distinctListeners, type EndpointUrl, isSecure, parseUrls } from '@kontiki/daemon/flags';
 import { type GrpcEngineOptions, needsBuiltinEngine, unknownPath } from '@kontiki/daemon/grpc';
 import { loadGrpcJs } from '@kontiki/daemon/grpc-js';
-import { createPageGuard, HttpServer } from '@kontiki/daemon/http';
+import { createHttp2Handler, createPageGuard, Http2Server, HttpServer } from '@kontiki/daemon/http';
 import type { ServerLogger } from '@kontiki/daemon/log';
 import { ConnectionLimit, listen } from '@kontiki/daemon/net';
 import { openProfiles } from '@kontiki/daemon/profiling';
@@ -104,8 +104,12 @@ async function start(values: Values, log: Logger, stopSteps: (() => unknown)[]):
   const http = new HttpServer({ ...httpOptions, routes: new Map([...routes, ...(profiles?.routes ?? [])]) });
   // Others than clients may reach that address, so it has no profiles.
   const metrics = new HttpServer({ ...httpOptions, routes });
+  // Over TLS, curl and Prometheus negotiate HTTP/2, unless the engine makes the listeners prefer HTTP/1.1.
+  const web = createHttp2Handler(http, true);
+  const metricsOverHttp2 = new Http2Server(metrics, { clock, logger: log });
   const handlers = {
-    grpc: (socket, { onFirstRequest }) => grpc.accept(socket, { onGreeted: onFirstRequest }),
+    grpc: (socket, { secure, onFirstRequest }) =>
+      grpc.accept(socket, { onGreeted: onFirstRequest, ...(secure && { web }) }),
     http: (socket, connection) => http.accept(socket, connection),
   } satisfies Parameters<typeof listen>[1];
 
@@ -123,13 +127,19 @@ async function start(values: Values, log: Logger, stopSteps: (() => unknown)[]):
   const options = { clock, logger: log, tls: handshaker?.handshaker, connectionLimit: ConnectionLimit.ofProcess() };
   const listeners = [await listen(clientUrls, handlers, options)];
   stopSteps.push(async () => {
-    await Promise.all([grpc.drain(GRACE_MS), ...[http, metrics, ...listeners].map((each) => each.close(GRACE_MS))]);
+    await Promise.all([
+      grpc.drain(GRACE_MS),
+      ...[http, metrics, metricsOverHttp2, ...listeners].map((each) => each.close(GRACE_MS)),
+    ]);
   });
   log.info('listening for gRPC proxy client requests', { address: values['listen-addr'] });
   listeners.push(
     await listen(
       metricsUrls,
-      { http: (socket, info) => metrics.accept(socket, info) },
+      {
+        http: (socket, info) => metrics.accept(socket, info),
+        ...(createEngine === undefined && { grpc: (socket, info) => metricsOverHttp2.accept(socket, info) }),
+      },
       { ...options, checkAddress: true },
     ),
   );
