@@ -60,7 +60,11 @@ function* uncheckedOf({ members, running, hasList }: Cluster): Iterable<string> 
     running.length === 1 || running.some((other) => other !== member && hasEqualData(member, other) !== undefined);
   const gaps: readonly (readonly [what: string, members: readonly Member[], why: string])[] = [
     ['The state', members.filter(({ server }) => server === undefined), 'no response at a client URL'],
-    ['The alarms', running.filter(({ server }) => server.clusterId === undefined), 'only the metrics can be read'],
+    [
+      'The alarms',
+      running.filter(({ server }) => server.clusterId === undefined),
+      'only the metrics can be read (a password is sent only to members that are named in --endpoints)',
+    ],
     [
       'Connections, disk and elections',
       running.filter(({ server }) => !server.activePeers),

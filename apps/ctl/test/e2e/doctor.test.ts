@@ -36,6 +36,8 @@ for (const { title, kind, path } of SERVERS) {
     await ok(m1.client.auth.userGrantRole({ user: 'root', role: 'root' }));
     await ok(m1.client.auth.authEnable({}));
     await finds();
+    // Its address comes from the member list, so it must not get the password.
+    expect((await m2.metrics()).text).not.toMatch(/^grpc_server_started_total\{.*"Authenticate".*\} [1-9]/m);
 
     m3.pause();
     await finds('member-down');

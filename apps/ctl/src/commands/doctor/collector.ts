@@ -79,11 +79,10 @@ export class Collector implements AsyncDisposable {
   }
 
   #readerOf(url: string): EndpointReader {
-    const isPlain = (each: string): boolean => each.startsWith('http://');
-    // A password that the user sends with TLS is never sent without it.
-    const credentials = isPlain(url) && !this.#given.some(isPlain) ? undefined : this.#settings.credentials;
-    const reader =
-      this.#readers.get(url) ?? new EndpointReader(url, this.#given.includes(url), { ...this.#settings, credentials });
+    const isGiven = this.#given.includes(url);
+    // A stored client URL may be outdated and lead to somebody else's server, which must not get the password.
+    const credentials = isGiven ? this.#settings.credentials : undefined;
+    const reader = this.#readers.get(url) ?? new EndpointReader(url, isGiven, { ...this.#settings, credentials });
     this.#readers.set(url, reader);
     return reader;
   }
