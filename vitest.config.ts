@@ -15,7 +15,7 @@ const shared = {
   // No `import` among them: Node would apply it to `require` too and hand modules of the wrong kind to CommonJS.
   ssr: { resolve: { conditions, externalConditions: conditions } },
 } as const;
-const setupFiles = ['@kontiki-tools/build/seed'];
+const setupFiles = ['@kontiki-tools/build/seed', '@kontiki-tools/build/equal-bytes'];
 /** The default of one second is too short for a busy machine. */
 const expect = { poll: { timeout: 20_000 } };
 /**
@@ -53,11 +53,14 @@ const THOROUGH = [
   'tools/nemesis/test/e2e/{scenarios,rebuilds,backups,trouble}.test.ts',
   'tools/compat/test/compat/planted.test.ts',
 ];
-/** Files that would take `npm test` past ten minutes. They run with KONTIKI_SLOW=1, or if arguments select tests. */
+/** The slowest files, which a first `npm test` should not wait for. They run with KONTIKI_SLOW=1, or if arguments select tests. */
 const SLOW = [
   'apps/ctl/test/e2e/{backup,certificates,doctor,emergency-compaction,stopped-member}.test.ts',
-  'apps/server/test/e2e/{memory-budget,restored-differently,small-containers}.test.ts',
-  'tools/acceptance/test/e2e/{acceptance,guides,packages}.test.ts',
+  'apps/server/test/e2e/{client-gate,many-clients,memory-budget,restored-differently,small-containers}.test.ts',
+  'apps/server/test/compat/{admission,mixed}.test.ts',
+  'apps/console/test/e2e/{actions,meanwhile,trouble}.test.ts',
+  'tools/acceptance/test/e2e/{acceptance,guides,image,packages,tarballs}.test.ts',
+  'tools/sim/test/property/sim.test.ts',
   'tools/nemesis/test/e2e/{cluster,power-cuts}.test.ts',
 ];
 const runsSlow = process.env['KONTIKI_SLOW'] === '1' || process.argv.slice(3).some((each) => !each.startsWith('-'));
@@ -94,7 +97,7 @@ export default defineConfig({
           ...sharedModules,
           setupFiles,
           include: ['{packages,apps,tools,examples}/*/test/**/*.test.ts'],
-          exclude: ['**/test/{e2e,compat}/**', '**/node_modules/**'],
+          exclude: ['**/test/{e2e,compat}/**', '**/node_modules/**', ...LEFT_OUT],
           testTimeout: 300_000,
         },
       },
