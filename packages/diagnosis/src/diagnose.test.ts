@@ -18,8 +18,8 @@ const members = IDS.map((id) => ({
 type Change = Partial<ServerFacts> & { readonly client?: Failure['kind']; readonly peer?: Failure['kind'] };
 type Changes = Readonly<Record<string, Change>>;
 
-/** Diagnoses three members, of which only the first is given as an endpoint. */
-function diagnoseWith(changes: Changes): Diagnosis {
+/** Diagnoses three members, of which by default only the first is given as an endpoint. */
+function diagnoseWith(changes: Changes, given = ['a']): Diagnosis {
   const parts = IDS.map((id) => {
     const { client, peer, ...change } = { ...changes['all'], ...changes[id] };
     const url = `http://${id}:2379`;
@@ -38,7 +38,11 @@ function diagnoseWith(changes: Changes): Diagnosis {
       ...change,
     };
     return {
-      endpoint: { url, isGiven: id === 'a', ...(client ? { failure: { kind: client, message: client } } : { server }) },
+      endpoint: {
+        url,
+        isGiven: given.includes(id),
+        ...(client ? { failure: { kind: client, message: client } } : { server }),
+      },
       peer: { url: `http://${id}:2380`, isGiven: false, failure: peer && { kind: peer, message: peer } },
     };
   });
@@ -74,6 +78,17 @@ it.each<[string, Changes]>([
   ['a rolling restart', { a: { leaderChanges: 5, startedMs: NOW_MS - 90_000 } }],
   ['elections over months', { all: { leaderChanges: 50, startedMs: NOW_MS - 90 * DAY_MS } }],
   ['a few slow fsyncs', { all: slowFsyncs(2) }],
+  [
+    'slow fsyncs during a start',
+    {
+      c: {
+        fsyncs: [
+          { seconds: 0.032, count: 7 },
+          { seconds: 0.128, count: 17 },
+        ],
+      },
+    },
+  ],
   ['a compaction between two hashes', { c: hashed(2, 50) }],
   ['a fresh short-lived certificate', { all: validFor(-1, 6) }],
 ])('raises no alarm for %s', (_, changes) => {
@@ -118,6 +133,22 @@ it('advises a restart and a snapshot before anything is discarded', () => {
   expect(remedyOf({ all: withoutC, c: down })).toMatch(/Start it again.*snapshot save.*member remove c/);
   expect(remedyOf({ all: full })).toMatch(/snapshot save.*compaction 100.*defrag.*alarm disarm/);
   expect(remedyOf({ c: hashed(2) })).toMatch(/snapshot save.*member remove c/);
+});
+
+it('rescues the keys of a member that differs, before it is replaced', () => {
+  expect(remedyOf({ c: hashed(2) })).toMatch(
+    /c:2379 kontikictl kv export.*a:2379 kontikictl kv import.*member remove c/,
+  );
+});
+
+it.each([
+  [true, 'members-dropped', /delete no data directory.*copy the missing keys/],
+  [undefined, 'endpoint-stale', /Keep its data directory/],
+])('protects the data of members that were dropped (flag visible: %s)', (forcesNewCluster, rule, advice) => {
+  const changes = { a: { members: members.slice(0, 1), forcesNewCluster }, b: down, c: down };
+  const [first] = diagnoseWith(changes, IDS).findings;
+  expect(first?.rule).toBe(rule);
+  expect(JSON.stringify(first?.remedy)).toMatch(advice);
 });
 
 it('forces nothing while a majority may run elsewhere', () => {

@@ -56,6 +56,9 @@ function* uncheckedOf({ members, running, hasList }: Cluster): Iterable<string> 
     const reason = running[0]?.server.callError ?? 'no endpoint returns the member list';
     yield `The stored membership, and members that are not among the endpoints: ${reason}. With authentication this needs a login, and a login by password needs a quorum.`;
   }
+  if (members.length === 1) {
+    yield 'Other machines: this cluster has only one member. If you expect more, name them all in --endpoints.';
+  }
   const isCompared = (member: (typeof running)[number]): boolean =>
     running.length === 1 || running.some((other) => other !== member && hasEqualData(member, other) !== undefined);
   const gaps: readonly (readonly [what: string, members: readonly Member[], why: string])[] = [

@@ -69,7 +69,9 @@ function wrongPeerUrl(cluster: Cluster, member: Member): Finding | undefined {
         command: commandAt(bestServer(cluster, member) ?? server, `member update ${id} --peer-urls=${target}`),
       }
     : {
-        text: 'If its address has changed, return to the stored one, and move one member at a time. If the old addresses are gone, follow the guide',
+        text: hasWrongScheme
+          ? 'Restart the members with their previous peer URLs and TLS flags. Then change one member at a time: run `member update` with its new URL, and restart it with the new flags'
+          : 'If its address has changed, return to the stored one, and move one member at a time. If the old addresses are gone, follow the guide',
       };
   return {
     rule: 'peer-url-mismatch',
@@ -81,7 +83,7 @@ function wrongPeerUrl(cluster: Cluster, member: Member): Finding | undefined {
       ...failuresOf(peers, 'Stored peer URL'),
       ...(server === undefined ? [] : [`It responds to clients at ${server.url}.`]),
       ...(configured === undefined ? [] : [`It was started with --initial-advertise-peer-urls=${configured}.`]),
-      ...(cutOff.length === 0 ? [] : [`It is not connected to ${labels(cutOff)}.`]),
+      ...(cutOff.length === 0 ? [] : [`Its connections with ${labels(cutOff)} fail in at least one direction.`]),
       'Members use the stored URL. Changing flags does not change it.',
     ],
     remedy: [update, { text: 'Otherwise correct its --listen-peer-urls, the firewall or the DNS record' }],

@@ -84,7 +84,10 @@ function memberDown(cluster: Cluster, member: Member): Finding {
               'Start it with its data, and repair its DNS record',
             ]
           : kinds.includes('refused')
-            ? ['is down: nothing listens at its stored addresses', 'Start it again with its data']
+            ? [
+                'is down: nothing listens at its stored addresses',
+                'Start it again with its data. If it exits, the end of its log says why, and `kontikictl verify DATA_DIR` checks its files',
+              ]
             : ['is down, or cut off by the network', 'Start it again with its data, or repair the network'];
   const server = bestServer(cluster);
   const works = cluster.hasLeader && !cluster.health.isQuorumLost;

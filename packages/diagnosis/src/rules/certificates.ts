@@ -18,7 +18,9 @@ export function* checkCertificates({ latest, ownCertificate }: Facts): Iterable<
   for (const [state, severity, summary] of STATES) {
     const urlsOf = new Map<string, Set<string>>();
     for (const { url, expiries = [] } of places) {
-      for (const text of expiries.filter((each) => stateOf(each, latest.atMs) === state).map(describe)) {
+      for (const text of expiries
+        .filter((each) => stateOf(each, latest.atMs) === state)
+        .map((each) => describe(each, latest.atMs))) {
         urlsOf.set(text, (urlsOf.get(text) ?? new Set<string>()).add(url));
       }
     }
@@ -50,7 +52,7 @@ function stateOf(expiry: Expiry, nowMs: number): ReturnType<typeof expiryStateOf
   return expiryStateOf(expiry, expiry.fromMs) === 'short-lived' ? 'short-lived' : state === 'expired' ? 'due' : state;
 }
 
-function describe({ kind, name, untilMs }: Expiry): string {
+function describe({ kind, name, untilMs }: Expiry, nowMs: number): string {
   const what = kind === 'client' ? 'certificate of a connected client' : kind === 'certificate' ? kind : 'CA';
-  return `The ${what}${name && ` ${JSON.stringify(name)}`} is valid until ${new Date(untilMs).toISOString()}`;
+  return `The ${what}${name && ` ${JSON.stringify(name)}`} ${untilMs < nowMs ? 'expired at' : 'is valid until'} ${new Date(untilMs).toISOString()}`;
 }

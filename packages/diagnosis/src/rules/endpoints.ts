@@ -1,7 +1,7 @@
-import type { Cluster } from '../clusters.js';
+import type { Cluster, Member } from '../clusters.js';
 import type { EndpointFacts, Facts, Failure } from '../facts.js';
 import type { Finding } from '../finding.js';
-import { failuresOf } from './text.js';
+import { failuresOf, snapshotStep } from './text.js';
 
 const EXPLANATIONS: Readonly<Record<Failure['kind'], readonly [state: string, remedy: string]>> = {
   refused: [
@@ -20,6 +20,9 @@ const EXPLANATIONS: Readonly<Record<Failure['kind'], readonly [state: string, re
   other: ['does not respond like a member', "Use a URL from the member's --listen-client-urls"],
 };
 
+const KEEP_DATA =
+  'Keep its data directory, unless you removed the member yourself. After --force-new-cluster or a restore, it may have writes that this cluster lacks';
+
 /** Finds endpoints that do not work, unless a finding about a member explains that. */
 export function* checkEndpoints({ latest, ownCertificate }: Facts, clusters: readonly Cluster[]): Iterable<Finding> {
   const members = clusters.flatMap((cluster) => cluster.members);
@@ -30,6 +33,8 @@ export function* checkEndpoints({ latest, ownCertificate }: Facts, clusters: rea
     yield noneServing(latest.endpoints);
     return;
   }
+  const forced = members.length === 1 && members[0]!.server?.forcesNewCluster ? members[0] : undefined;
+  const dropped: EndpointFacts[] = [];
   for (const endpoint of latest.endpoints) {
     const { url, failure, isGiven, certificate } = endpoint;
     if (failure === undefined || !(isGiven || failure.kind === 'tls')) continue;
@@ -40,6 +45,10 @@ export function* checkEndpoints({ latest, ownCertificate }: Facts, clusters: rea
       failure.kind === 'tls' ? (each?.problems ?? []) : [],
     );
     const isStale = isComplete && owner === undefined && !/tls|plain/.test(failure.kind);
+    if (isStale && forced !== undefined) {
+      dropped.push(endpoint);
+      continue;
+    }
     yield {
       rule: isStale ? 'endpoint-stale' : 'endpoint-failed',
       severity: clusters.length === 0 ? 'critical' : isGiven || owner?.server === undefined ? 'warning' : 'advice',
@@ -50,7 +59,8 @@ export function* checkEndpoints({ latest, ownCertificate }: Facts, clusters: rea
         ...ofClient!.map(({ cause }) => `The certificate of --cert: ${cause}`),
       ],
       remedy: [
-        ...[...ofServer!, ...ofClient!].map(({ remedy }) => ({ text: remedy })),
+        ...[...new Set([...ofServer!, ...ofClient!].map(({ remedy }) => remedy))].map((text) => ({ text })),
+        ...(isStale ? [{ text: KEEP_DATA }] : []),
         {
           text: isStale
             ? 'Update the endpoints of the clients; with a cluster folder, run `kontikictl cluster sync`'
@@ -59,6 +69,7 @@ export function* checkEndpoints({ latest, ownCertificate }: Facts, clusters: rea
       ],
     };
   }
+  if (dropped.length > 0) yield membersDropped(forced!, dropped);
   for (const { url, isGiven, members: stored = [], clusterId } of latest.peers) {
     if (!isGiven) continue;
     const list = stored.map(({ id, name, peerUrls }) => `${name || id}=${peerUrls.join()}`).join(', ');
@@ -84,6 +95,25 @@ export function* checkEndpoints({ latest, ownCertificate }: Facts, clusters: rea
   if (refusals.length === 0) return;
   const remedy = [{ text: 'Pass the credentials of a user with the role root' }];
   yield { rule: 'login-failed', severity: 'warning', summary: 'The login is refused', evidence: refusals, remedy };
+}
+
+function membersDropped({ label, server }: Member, dropped: readonly EndpointFacts[]): Finding {
+  return {
+    rule: 'members-dropped',
+    severity: 'critical',
+    summary: `${label} was started with --force-new-cluster, which removed all other members. They may have newer data`,
+    evidence: [
+      `${label} is the only member, and is at revision ${server?.revision}.`,
+      ...failuresOf(dropped, 'Endpoint'),
+      'Members that were running exit when they learn of their removal.',
+    ],
+    remedy: [
+      snapshotStep(server, `Stop the clients, delete no data directory, and save a snapshot of ${label}`),
+      { text: "If another member's data still exists, copy the missing keys from it, as the guide describes" },
+      { text: `Restart ${label} without the flag. Then add the other members again, with empty data directories` },
+    ],
+    guide: 'docs/guides/lose-the-quorum.md#if-you-forced-the-wrong-member',
+  };
 }
 
 /** etcd accepts connections at once, and responds only after it has been part of a quorum. */

@@ -7,6 +7,8 @@ const HOUR_MS = 3_600_000;
 const FREQUENT_ELECTIONS = 4;
 /** Fewer slow operations are outliers, as during a start. */
 const MIN_SLOW_OPERATIONS = 5;
+/** A start or a short CPU shortage delays more operations slightly than severely. */
+const MIN_DELAYED_OPERATIONS = 100;
 const NEAR_LIMIT = 0.9;
 
 const TROUBLES: Readonly<Record<string, readonly [rule: string, state: string, remedy: string]>> = {
@@ -45,8 +47,11 @@ function* checkMember({ label, server, earlier, trouble }: RunningMember): Itera
     seconds,
     count: count - (earlier?.fsyncs?.[i]?.count ?? 0),
   }));
-  const verySlow = slowPart(fsyncs, 0.128, 0.1) ?? slowPart(fsyncs, 0.032, 0.5) ?? slowPart(recent, 0.128, 0.5);
-  const slow = verySlow ?? slowPart(fsyncs, 0.016, 0.1);
+  const verySlow =
+    slowPart(fsyncs, 0.128, 0.1) ??
+    slowPart(fsyncs, 0.032, 0.5, MIN_DELAYED_OPERATIONS) ??
+    slowPart(recent, 0.128, 0.5);
+  const slow = verySlow ?? slowPart(fsyncs, 0.016, 0.1, MIN_DELAYED_OPERATIONS);
   if (slow !== undefined) {
     yield {
       rule: 'slow-disk',

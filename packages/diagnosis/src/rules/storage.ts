@@ -74,7 +74,7 @@ function* checkSpace(cluster: Cluster): Iterable<Finding> {
   });
   if (alarms.length > 0) {
     // The command also ends CORRUPT, which must stay until the data is repaired.
-    const disarm = alarmed(cluster, 'CORRUPT').length > 0 ? [] : [step('End the alarm', 'alarm disarm')];
+    const disarm = alarmed(cluster, 'CORRUPT').length > 0 ? [] : [step('Clear the alarm', 'alarm disarm')];
     const hasRoom = share > 0 && share < 0.5;
     const [cause, remedy] =
       share < NEARLY_FULL && cluster.health.troubles.some(({ kind }) => kind === 'low_space')
@@ -145,6 +145,19 @@ function* checkData(cluster: Cluster): Iterable<Finding> {
           command: commandAt(via, `member rebuild --wait ${id}`),
         };
   });
+  // A member that merely differs may be the one with the newer data.
+  const rescues = damaged
+    .filter((member) => !reporting.includes(member))
+    .flatMap(({ id, label, server }): readonly Step[] => [
+      {
+        text: `${label} may have keys that the others lack, and replacing it discards them. Export its keys`,
+        command: commandAt(server, `kv export '' > ${id}.json`),
+      },
+      {
+        text: 'List the keys that differ. To keep any of them, remove the unwanted ones from the file, and import it without --dry-run',
+        command: commandAt(sound[0]?.server, `kv import ${id}.json --dry-run`),
+      },
+    ]);
   const undecided = {
     text: 'Find out which data is right, as the guide describes. Until then, remove no member and leave any alarm raised',
   };
@@ -165,7 +178,7 @@ function* checkData(cluster: Cluster): Iterable<Finding> {
       ...running
         .filter((member) => !reporting.includes(member))
         .map(({ id, label, server }) => snapshotStep(server, `Save a snapshot of ${label}`, id)),
-      ...(damaged.length > 0 && sound.length >= health.needed ? repairs : [undecided]),
+      ...(damaged.length > 0 && sound.length >= health.needed ? [...rescues, ...repairs] : [undecided]),
     ],
     guide: 'docs/guides/damaged-member.md',
   };

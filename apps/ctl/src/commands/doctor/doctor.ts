@@ -11,6 +11,8 @@ import { ownCertificateOf } from './read-tls.js';
 const DEFAULT_TIMEOUT_MS = 6000;
 const MIN_TIMEOUT_MS = 2000;
 const PAUSE_MS = 1000;
+const SLOW_RESPONSES =
+  'Responses that came too late. If the machines or the network are slow, add --command-timeout=30s.';
 
 export const doctor: Run = async (invocation) => {
   const { flags, host } = invocation;
@@ -38,7 +40,12 @@ async function examine(settings: Settings, timeoutMs: number): Promise<Diagnosis
   const first = await collector.sample(sampleMs);
   for (;;) {
     await sleep(PAUSE_MS);
+    const startedMs = performance.now();
     const diagnosis = diagnose({ first, latest: await collector.sample(sampleMs), ownCertificate });
-    if (!needsAction(diagnosis) || performance.now() + PAUSE_MS + sampleMs > endMs) return diagnosis;
+    if (needsAction(diagnosis) && performance.now() + PAUSE_MS + sampleMs <= endMs) continue;
+    // A certificate probe gives up after half of the time.
+    const wasSlow =
+      performance.now() - startedMs >= sampleMs / 2 && (needsAction(diagnosis) || diagnosis.unchecked.length > 0);
+    return wasSlow ? { ...diagnosis, unchecked: [...diagnosis.unchecked, SLOW_RESPONSES] } : diagnosis;
   }
 }
