@@ -81,3 +81,7 @@
 {{- end }}
 
 {{- end }}
+
+{{- if and (gt (int .Values.members) 1) (has (get (default dict .Values.flags) "force-new-cluster" | toString | lower) (list "true" "t" "1")) }}
+{{- fail "flags.force-new-cluster would make every pod a separate cluster. Remove it, and recover from quorum loss as docs/guides/recover-with-helm.md describes" }}
+{{- end }}

@@ -34,6 +34,14 @@ describe.skipIf(!hasHelm)('the chart', () => {
     expect(() => renderChart({ enabled: false })).toThrow('condition');
   });
 
+  it('refuses force-new-cluster for several members', () => {
+    const render = (members: number, value: unknown) => () =>
+      renderChart({ members, flags: { 'force-new-cluster': value } });
+    for (const value of [true, 'true']) expect(render(3, value)).toThrow('separate cluster');
+    expect(render(3, false)).not.toThrow();
+    expect(render(1, true)).not.toThrow();
+  });
+
   it('outwaits the cache of CoreDNS between two pods, also with the values of an earlier chart', () => {
     const secondsOf = (values: object): number => find(renderChart(values), 'StatefulSet').spec.minReadySeconds ?? 0;
     expect(secondsOf({})).toBeGreaterThan(30);
