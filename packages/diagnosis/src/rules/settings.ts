@@ -18,6 +18,17 @@ export function* checkSettings({ running, members }: Cluster): Iterable<Finding>
       guide: 'docs/guides/upgrade.md',
     };
   }
+  const vulnerable = known.filter(({ server }) => server.kontikiVersion === '0.1.0');
+  if (vulnerable.length > 0) {
+    yield {
+      rule: 'security-advisories',
+      severity: 'advice',
+      summary: 'Members run a release with known vulnerabilities in authentication',
+      evidence: vulnerable.map(({ label, server }) => `${label}: ${versionOf(server)}`),
+      remedy: [{ text: 'Check which advisories affect you, and upgrade' }],
+      guide: 'SECURITY.md#advisories',
+    };
+  }
   const clocks = running.flatMap(({ label, server: { clockOffsetMs: range } }) => (range ? [{ label, range }] : []));
   if (clocks.some((a) => clocks.some((b) => a.range[0] - b.range[1] > MAX_CLOCK_SKEW_MS))) {
     yield {

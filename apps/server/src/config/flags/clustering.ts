@@ -108,7 +108,7 @@ export const clusteringFlags: FlagTable<ClusteringFlags> = {
     type.duration,
     '1m',
     'Kontiki',
-    'How long a learner must keep up before the leader promotes it to a voter; 0 disables automatic promotion, as in etcd. If this flag is not set, a learner added with etcdctl or another etcd client is promoted only if the number of voters was even then and still is',
+    'How long a learner must keep up before the leader promotes it to a voter; 0 disables automatic promotion, as in etcd. If this flag is not set, a learner added with etcdctl or another etcd client is promoted only if the cluster had an even number of voters when the learner was added, and still has',
   ),
   'leader-priority': flag(
     'Clustering',
