@@ -17,7 +17,7 @@ const shared = {
 } as const;
 const setupFiles = ['@kontiki-tools/build/seed', '@kontiki-tools/build/equal-bytes'];
 /** The default of one second is too short for a busy machine. */
-const expect = { poll: { timeout: 20_000 } };
+const expect = { poll: { timeout: 45_000 } };
 /**
  * Test files share the modules of their worker. Loading them anew for each file took half of the CPU time. So a test must
  * restore what it changes outside of itself.
@@ -25,7 +25,7 @@ const expect = { poll: { timeout: 20_000 } };
  * Workers are processes. A child that one thread starts holds the sockets of all threads until it has loaded its program,
  * so that a port which another test has closed would still be in use.
  */
-const sharedModules = { pool: 'forks', isolate: false } as const;
+const sharedModules = { pool: 'forks', isolate: false, hookTimeout: 120_000 } as const;
 
 /**
  * The only reasons for a second attempt. An end-to-end test names one as a tag: `it('…', { tags: ['name'] }, …)`. The
@@ -45,7 +45,7 @@ const endToEnd = {
   expect,
   setupFiles,
   testTimeout: 600_000,
-  hookTimeout: 60_000,
+  hookTimeout: 300_000,
   tags: secondAttempts.map((reason) => ({ ...reason, retry: 1 })),
 };
 /** Files that take minutes and repeat a part of a longer command. They run only with KONTIKI_THOROUGH=1. */
@@ -66,8 +66,12 @@ const SLOW = [
 const runsSlow = process.env['KONTIKI_SLOW'] === '1' || process.argv.slice(3).some((each) => !each.startsWith('-'));
 const LEFT_OUT = process.env['KONTIKI_THOROUGH'] === '1' ? [] : [...THOROUGH, ...(runsSlow ? [] : SLOW)];
 const omitted = LEFT_OUT.includes(SLOW[0]!) ? 'The slowest files run only with KONTIKI_SLOW=1 npm test.' : undefined;
-/** It needs the whole machine. */
-const FLOOD = 'tools/nemesis/test/e2e/connection-flood.test.ts';
+/** These assert that no request fails or times out under load, which holds only if the servers get CPU time. */
+const ALONE = [
+  'tools/nemesis/test/e2e/connection-flood.test.ts',
+  'apps/server/test/e2e/{hand-over,leader-crash}.test.ts',
+  'apps/ctl/test/e2e/emergency-compaction.test.ts',
+];
 
 export default defineConfig({
   test: {
@@ -86,7 +90,7 @@ export default defineConfig({
           ...sharedModules,
           setupFiles,
           include: ['{packages,apps,tools}/*/src/**/*.test.ts'],
-          testTimeout: 60_000,
+          testTimeout: 180_000,
         },
       },
       {
@@ -107,13 +111,23 @@ export default defineConfig({
           ...endToEnd,
           name: 'e2e',
           include: ['{apps,tools}/*/test/{e2e,compat}/**/*.test.ts'],
-          exclude: [FLOOD, '**/node_modules/**', ...LEFT_OUT],
+          exclude: [...ALONE, '**/node_modules/**', ...LEFT_OUT],
           // After everything else, which takes all of the machine.
           sequence: { groupOrder: 1 },
           isolate: false,
         },
       },
-      { ...shared, test: { ...endToEnd, name: 'alone', include: [FLOOD], sequence: { groupOrder: 2 } } },
+      {
+        ...shared,
+        test: {
+          ...endToEnd,
+          name: 'alone',
+          include: ALONE,
+          exclude: LEFT_OUT,
+          maxWorkers: 1,
+          sequence: { groupOrder: 2 },
+        },
+      },
     ],
   },
 });

@@ -52,10 +52,10 @@ it('a member that was told to join bootstraps no cluster, and joins with the key
   expect((await second.ctl('get', 'key', '--consistency=s')).stdout).toBe('key\nvalue\n');
   // A member with data ignores the variable.
   await first.restart(JOIN);
-}, 60_000);
+});
 
 it('an ignored data directory prevents a bootstrap only if it has data', async () => {
   const [first, second] = [await createMember('m1'), await createMember('m2')];
   await first.restart({ ETCD_DATA_DIR: second.directory });
   await expect(second.restart({ ETCD_DATA_DIR: first.directory })).rejects.toThrow('set "data-dir" in that file');
-}, 60_000);
+});

@@ -146,7 +146,7 @@ it('calls and watchers leave a server that hangs', async () => {
   for (const { versions } of watching) await expect.poll(() => versions, { timeout: 30_000 }).toEqual([1]);
   expect((await kv.put({ key })).ok).toBe(true);
   expect((await fetch(`http://${address}/metrics`)).status).toBe(200);
-}, 60_000);
+});
 
 it('a proxy that has taken its endpoints from the members no longer needs the first one', async () => {
   const link = await Link.to(server.endpoint);

@@ -39,7 +39,7 @@ beforeEach(async () => {
   for (const number of NUMBERS.filter((each) => !present.has(`k/${each}`))) {
     await ok(client.kv.put({ key: bytes(`k/${number}`), value: new Uint8Array(VALUE_BYTES).fill(number) }));
   }
-}, 120_000);
+});
 
 afterAll(async () => {
   client?.close();

@@ -39,7 +39,7 @@ beforeAll(async () => {
   direct = server.client();
   await prepare(direct);
   shown = await logIn(direct);
-}, 60_000);
+});
 afterAll(async () => {
   direct.close();
   await server.dispose();

@@ -45,7 +45,7 @@ beforeAll(async () => {
   client = new Client(`127.0.0.1:${ports[0]}`, showing(await authority.issue()));
   await prepare(client);
   shown = await logIn(client);
-}, 60_000);
+});
 afterAll(async () => {
   client.close();
   await server.dispose();

@@ -29,7 +29,7 @@ beforeAll(async () => {
   ports = await freePorts(ADDRESSES.length);
   const flags = tlsFlags(folder, ports, authority, own, await authority.revocationList([]));
   server = await InProcess.start([...flags, '--client-cert-auth', '--peer-client-cert-auth']);
-}, 60_000);
+});
 afterAll(async () => {
   await server.dispose();
   rmSync(folder, { recursive: true });

@@ -15,7 +15,7 @@ beforeAll(async () => {
     line = printed;
   }, 0);
   url = /http:\S+/.exec(line)![0];
-}, 60_000);
+});
 afterAll(() => server?.close());
 
 it('says where the page is', () => {
@@ -32,7 +32,7 @@ describe.skipIf(launchOptions === undefined)('in a browser', () => {
   let browser: Browser;
   beforeAll(async () => {
     browser = await chromium.launch(launchOptions);
-  }, 60_000);
+  });
   afterAll(() => browser?.close(), 60_000);
 
   it('keeps notes and their earlier versions when the page is opened again', async () => {

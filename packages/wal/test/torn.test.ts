@@ -211,7 +211,6 @@ describe('corruption', () => {
       expect(found.retyped).toBeLessThanOrEqual(8 * log.texts.length);
       expect(found).toMatchSnapshot();
     },
-    60_000,
   );
 
   it('of a type is detected by `check`', async () => {

@@ -29,7 +29,7 @@ async function changesNothing(bench: Workbench, line: string, cause: string): Pr
   expect(bench.contents('.')).toEqual(before);
 }
 
-describe.skipIf(!hasOpenssl)('changes of a folder and of files', { timeout: 60_000 }, () => {
+describe.skipIf(!hasOpenssl)('changes of a folder and of files', () => {
   it('renews the intermediate CA of a chain, and does not guess if the root is first', async () => {
     using bench = await prepared();
     await succeeds(bench, `cert renew @/chain.crt ${BY_ROOT}`);

@@ -32,7 +32,7 @@ async function check(metrics: (id: number, asked: number) => string, isByFolder 
   });
 }
 
-describe('cert check and the connections between members', { timeout: 60_000 }, () => {
+describe('cert check and the connections between members', () => {
   it.each([
     [{ isActive: 0 }, /not connected to each other\n.*"rejected connection".*--add-host/],
     [{ hasLeader: 0 }, /no leader\n.*"rejected connection".*--add-host/],

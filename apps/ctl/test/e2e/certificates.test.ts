@@ -110,7 +110,7 @@ afterAll(async () => {
   bench[Symbol.dispose]();
 });
 
-describe('the life of a cluster, with a kill between any two writes', { timeout: 120_000 }, () => {
+describe('the life of a cluster, with a kill between any two writes', () => {
   it('cluster init', async () => {
     await killEverywhere(`cluster init m1=127.0.0.1:${ports[0]}:${ports[1]}`, () =>
       changesNothing('cert renew', 'cluster init'),

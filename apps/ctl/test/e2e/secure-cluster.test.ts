@@ -28,7 +28,7 @@ beforeAll(async () => {
     stdio: 'ignore',
   });
   expect(await withFolder('cluster enable-auth')).toMatchObject({ code: 0 });
-}, 120_000);
+});
 
 afterAll(async () => {
   if (member?.kill('SIGKILL')) await once(member, 'exit');

@@ -13,4 +13,4 @@ it('completes a stop that waits only for a timer which does not keep the process
     stdout: 'stopped\n',
     status: 0,
   });
-}, 120_000);
+});

@@ -96,7 +96,7 @@ describe('the etcd3 client works against Kontiki', () => {
     await client.put('watched/a').value('2');
     await client.put('watched/b').value('3');
     await client.delete().key('watched/a');
-    await expect.poll(() => seen.length, { timeout: 10_000 }).toBe(6);
+    await expect.poll(() => seen.length).toBe(6);
     expect(seen.filter((line) => line.startsWith('now'))).toEqual(['now put watched/a=2', 'now delete watched/a']);
     expect(seen.filter((line) => line.startsWith('past'))).toEqual([
       'past put watched/a=1',

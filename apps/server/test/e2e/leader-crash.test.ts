@@ -62,4 +62,4 @@ it('no request fails or is applied twice when the leader freezes, and then its s
 
   expect(errors).toEqual([]);
   expect((await ok(survivors[0]!.client.kv.range({ key }))).kvs[0]!.version).toBe(acknowledged);
-}, 90_000);
+});

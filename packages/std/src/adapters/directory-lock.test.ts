@@ -201,7 +201,7 @@ describe('claim', () => {
     );
     // The runs must include crashes and owners to be meaningful.
     expect(Math.min(seen.owners, seen.crashes)).toBeGreaterThan(1000);
-  }, 120_000);
+  });
 
   it.each([
     ['this release', claim, claim],

@@ -107,7 +107,7 @@ it('has one owner at a time, and eventually one, for any order of steps, release
     { numRuns: 1000 },
   );
   expect(Math.min(seen.owners, seen.deaths)).toBeGreaterThan(500);
-}, 120_000);
+});
 
 it('a slow claimant gives up when there is a higher number', async () => {
   const simulation = new LockSimulation();

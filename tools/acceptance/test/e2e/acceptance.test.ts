@@ -49,7 +49,7 @@ describe('in use', () => {
   let server: ServerProcess;
   beforeAll(async () => {
     server = await startInstalled({ kontikid: kontikid() });
-  }, 60_000);
+  });
   afterAll(() => server?.dispose());
 
   describe.skipIf(prometheus === undefined)("by etcd's alert rules and dashboard", () =>
@@ -66,7 +66,7 @@ describe.skipIf(prometheus === undefined)('three members', () => {
   let servers: readonly ServerProcess[] = [];
   beforeAll(async () => {
     servers = await startCluster(kontikid());
-  }, 60_000);
+  });
   afterAll(() => Promise.all(servers.map((server) => server.dispose())));
   monitoring(prometheus!, () => servers, true);
 });

@@ -262,7 +262,7 @@ describe.skipIf(!canCheckManifests && !hasHelm)('the members of a chart with TLS
       })),
       localize,
     );
-  }, 120_000);
+  });
   afterAll(async () => {
     await Promise.all(members.map(({ server }) => server.dispose()));
     rmSync(folder, { recursive: true, force: true });

@@ -46,7 +46,7 @@ describe.skipIf(prometheusProgram === undefined)('with a cluster that works', ()
     });
     client = new Client(servers[0]!.endpoint);
     traffic = setInterval(() => void client.kv.put({ key: Uint8Array.of(97) }), 200);
-  }, 60_000);
+  });
   afterAll(async () => {
     clearInterval(traffic);
     client?.close();

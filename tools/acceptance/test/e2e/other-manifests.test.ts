@@ -25,7 +25,7 @@ if (!isSupported) console.warn('skipped: pods without a container engine need Li
 const kubernetes = findKubernetes();
 const PATIENCE = { timeout: 90_000, interval: 500 };
 
-describe.skipIf(!isSupported)('the image', { timeout: 240_000 }, () => {
+describe.skipIf(!isSupported)('the image', () => {
   let image: UnpackedImage;
   let folder: string;
   const processes: ChildProcess[] = [];
