@@ -67,7 +67,8 @@ function translationOf(page: RepositoryPage, pages: readonly RepositoryPage[]): 
 function rankByLinks(readme: RepositoryPage | undefined): (file: string) => number {
   const linked = linksOf(readme?.markdown ?? '').map(({ target }) => resolveLink('README.md', target).path);
   return (file) => {
-    const position = linked.findIndex((path) => path === file || `${path}/README.md` === file);
+    // The index of the documentation is at the end of the README.
+    const position = linked.findLastIndex((path) => path === file || `${path}/README.md` === file);
     return position < 0 ? linked.length : position;
   };
 }
