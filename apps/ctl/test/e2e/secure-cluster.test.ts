@@ -48,7 +48,8 @@ it('cert check and doctor name a connected client whose certificate expires', as
   });
   const { stdout } = await asAdmin(`doctor ${PATIENCE}`);
   expect(stdout).toContain('connected client "alice"');
-  expect(stdout).not.toMatch(/Not checked|mismatch|endpoint-/);
+  expect(stdout).not.toMatch(/mismatch|endpoint-/);
+  expect(stdout).toMatch(/Not checked:\n {2}- Other machines.*\n(?: {2}- Responses that came too late.*\n)?\n/);
   client.close();
   await expect.poll(() => withFolder('cert check')).toMatchObject({ code: 0 });
 });
