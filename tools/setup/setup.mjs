@@ -88,6 +88,9 @@ function installDependencies(needed) {
   const level = levels[Math.max(levels.indexOf(needed), levels.indexOf(present))];
   if (hash === manifestsHash() && present === level) return;
   console.log('Installing dependencies ...');
+  // pnpm hoists from among the packages that it adds, so a tool's own TypeScript would replace ours. Without its record
+  // of what is installed, it considers all packages.
+  if (present === 'product') rmSync('node_modules/.pnpm/lock.yaml', { force: true });
   run('pnpm', [
     'install',
     process.env.CI ? '--frozen-lockfile' : '--prefer-frozen-lockfile',
