@@ -215,7 +215,7 @@ describe.skipIf(!canCheckManifests && !hasHelm)('the chart', () => {
     const guide = readFileSync(join(repositoryRoot, 'docs', 'guides', 'deploy.md'), 'utf8');
     const [, values] = /cat > values.yml << EOF\n(.*?)EOF/s.exec(guide)!;
     expect(find(renderChart(values), 'StatefulSet').spec.template.spec.containers[0].args).toContain(
-      '--quota-backend-bytes=8589934592',
+      '--quota-backend-bytes=6442450944',
     );
   });
 
