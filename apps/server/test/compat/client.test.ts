@@ -66,6 +66,16 @@ describe.each(['kontiki', 'etcd'] as const)('the client works with %s', (kind) =
     expect([deleted, gone[0]?.value]).toEqual([1, 'two']);
   });
 
+  works('refreshes a ttl on the same lease, while another writer uses that lease', async () => {
+    await client.put('ttl/a', 'one', { ttl: '1h' });
+    const { lease } = (await client.get('ttl/a'))!;
+    for (let i = 0; i < 20; i++) {
+      await Promise.all([client.touch('ttl/a', { ttl: '1h' }), client.put('ttl/a', `${i}`, { lease })]);
+      expect(await client.get('ttl/a')).toMatchObject({ value: `${i}`, lease });
+    }
+    await client.leases.revoke(lease!);
+  });
+
   works('lists in pages of one revision', async () => {
     const space = client.namespace('list/');
     for (let i = 0; i < 10; i++) await space.put(`k${i}`, String(i));

@@ -50,10 +50,52 @@ it('a ttl that looks like seconds causes a warning', async () => {
 
 it('a key keeps one lease, however many clients refresh its ttl', async () => {
   const open = () => environment.client().namespace('café/');
+  await open().put('a', '0', { ttl: '1h' });
   await Promise.all(Array.from({ length: 10 }, () => open().put('a', '1', { ttl: '1h' })));
-  const { revision } = await open().touch('a', { ttl: '2h' });
-  await open().update('a', '2', { ifModRevision: revision, ttl: '3h' });
+  const { revision } = await open().touch('a', { ttl: '60m' });
+  await open().update('a', '2', { ifModRevision: revision, ttl: '1h' });
   expect(await environment.client().leases.list()).toEqual([(await open().get('a'))!.lease]);
+});
+
+it.each(['1h', '2h'] as const)('a lease that was read before a refresh to %s can still be used', async (ttl) => {
+  const [refresher, writer] = [environment.client(), environment.client()];
+  await refresher.put('session', '1', { ttl: '1h' });
+  const { lease } = (await writer.get('session'))!;
+  await refresher.touch('session', { ttl });
+  await writer.put('session/cart', '1', { lease });
+  await refresher.touch('session', { ttl });
+  expect(await writer.count({ prefix: 'session' })).toBe(2);
+});
+
+it.each([
+  ['the same ttl', 10_000, false],
+  ['a shorter ttl', 3_000, false],
+  ['a longer ttl', 20_000, false],
+  ['a renewal that fails', 10_000, true],
+])('a key expires as its last write says, with %s', async (_, ttl, fails) => {
+  const client = environment.client();
+  await client.put('a', '1', { ttl: '10s' });
+  await environment.clock.advance(4_000);
+  if (fails) environment.etcd.faults.answer('NoLeader', 1, { method: 'LeaseKeepAlive' });
+  await client.touch('a', { ttl });
+  await environment.clock.advance(ttl - 1_000);
+  expect(await client.update('a', '2', { ifModRevision: 1, ttl })).toMatchObject({
+    ok: false,
+    current: { value: '1' },
+  });
+  await environment.clock.advance(2_000);
+  expect(await client.get('a')).toBeUndefined();
+});
+
+it('a rejected refresh keeps the key, and one whose lease has just ended gets a new one', async () => {
+  const client = environment.client();
+  await client.put('a', '1', { ttl: '1h' });
+  await expect(client.put('a', 'x'.repeat(1_800_000), { ttl: '1h' })).rejects.toMatchObject({ code: 'TOO_LARGE' });
+  const before = await client.get('a');
+  expect(before?.value).toBe('1');
+  environment.etcd.faults.answer('LeaseNotFound', 1, { method: 'Put' });
+  await client.put('a', '2', { ttl: '1h' });
+  expect((await client.get('a'))!.lease).not.toBe(before!.lease);
 });
 
 it('a refresh spares the leases of the application, adopted ones, and those with other keys', async () => {
@@ -66,17 +108,16 @@ it('a refresh spares the leases of the application, adopted ones, and those with
   expect(await client.leases.list()).toHaveLength(6);
 });
 
-it('a refresh depends neither on the previous value nor on the revocation', async () => {
+it('a refresh does not decode the previous value', async () => {
   const client = environment.client();
   const key = Uint8Array.of(255);
   await client.put(key, 'no JSON', { ttl: '1h' });
-  environment.etcd.faults.answer('PermissionDenied', 1, { method: 'LeaseRevoke' });
   expect(await client.store({ value: json<number>() }).put(key, 1, { ttl: '1h' })).toEqual({ revision: 3 });
 });
 
 it('a user who may not read the previous value can put with a ttl', async () => {
   const warnings = recordWarnings();
-  environment.etcd.faults.answer('PermissionDenied', 1, { method: 'Put' });
+  environment.etcd.faults.answer('PermissionDenied', 1, { method: 'Range' });
   await environment.client().put('a', '1', { ttl: '1h' });
   expect(warnings).toEqual([expect.stringContaining('KONTIKI_TTL_LEASES')]);
 });

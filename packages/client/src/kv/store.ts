@@ -5,7 +5,6 @@ import { CHECKED, COUNT, checkOptions, type KindsOf, required } from '../argumen
 import { type CallExecutor, type Method, REQUEST_OPTIONS, type RequestOptions } from '../call-executor.js';
 import type { Duration } from '../duration.js';
 import { isTransient } from '../error-table.js';
-import { isEtcdError } from '../errors.js';
 import { createProbe, PROBE } from '../history-probe.js';
 import { LEASE, LEASE_OR_KEEP, type LeaseRef } from '../ids.js';
 import { checkRange, type Key, type Range, type Target } from '../key.js';
@@ -38,8 +37,6 @@ import { writeWithTtl } from './ttl-lease.js';
 const NO_OPTIONS = {};
 /** Interval of progress requests while a caller waits for a revision. */
 const PROGRESS_INTERVAL_MS = 100;
-const WRITE_ONLY_WARNING =
-  '@kontiki/client leaves a lease behind with each ttl, until it expires: let the user read the keys that it writes';
 const WRITE = { isRepeatable: false, hasRevision: true, isLinearizable: true };
 const PUT: Method = { path: '/etcdserverpb.KV/Put', ...WRITE };
 const DELETE: Method = { path: '/etcdserverpb.KV/DeleteRange', ...WRITE };
@@ -55,7 +52,7 @@ export interface StorePutOptions extends PutOptions, TtlOptions {}
 
 /** Options of the writes of one key outside a transaction. */
 export interface TtlOptions extends RequestOptions {
-  /** Time after which the key is deleted, a second or more. The key gets a lease of its own, until its next `ttl`. */
+  /** Time after which the key is deleted, a second or more. The key gets a lease of its own. */
   readonly ttl?: Duration | undefined;
 }
 
@@ -163,9 +160,10 @@ export class Store<V, In = V, K extends Key = string> {
   async create(key: Key, value: In, options: CreateOptions = NO_OPTIONS): Promise<CreateResult<V, K>> {
     checkOptions(options, CREATE_OPTIONS);
     if (hasTtl(options)) {
-      return writeWithTtl(this.connection, this.#checkedKey(key, value), options, async (lease, limits) => {
-        const result = await this.create(key, value, { ...limits(), lease });
-        return { result, unused: result.ok ? undefined : lease };
+      return writeWithTtl<CreateResult<V, K>>(this.connection, options, {
+        key: this.#checkedKey(key, value),
+        send: (lease, limits) => this.create(key, value, { ...limits, lease }),
+        isWritten: ({ ok }) => ok,
       });
     }
     const { lease, signal, timeout } = options;
@@ -271,9 +269,16 @@ export class Store<V, In = V, K extends Key = string> {
     }
   }
 
-  /** Reads the lease of any key, whatever the codec makes of its value. */
-  get #rawFormat(): Format<unknown, never, Uint8Array> {
-    return new Format<unknown, never, Uint8Array>(this.format.scope.nested<Uint8Array>('', 'bytes'), none, 'throw');
+  /** Reads any key, whatever the codec makes of it. With its value, because a server may otherwise omit the lease. */
+  async #getRaw(key: Key, options: RequestOptions): Promise<KeyValue<unknown, Uint8Array> | undefined> {
+    const format = new Format<unknown, never, Uint8Array>(
+      this.format.scope.nested<Uint8Array>('', 'bytes'),
+      none,
+      'throw',
+    );
+    const writer = new BinaryWriter();
+    format.scope.write(writer, RangeRequestTag.key, key);
+    return format.reader.first(await this.connection.calls.unary(RANGE, writer.finish(), options));
   }
 
   /** Rejects invalid arguments before a lease is granted for them. @returns the key with its prefix */
@@ -282,50 +287,31 @@ export class Store<V, In = V, K extends Key = string> {
     return this.format.scope.full(key);
   }
 
-  async #putWithTtl(key: Key, fields: PutFields, options: TtlOptions): Promise<PutResult<V, K>> {
-    const { connection, format } = this;
-    const { message, revision } = await writeWithTtl(
-      connection,
-      format.scope.full(key),
-      options,
-      async (lease, limits) => {
-        const send = (prevKv: boolean): Promise<Uint8Array> =>
-          this.#sendPut(key, { ...fields, lease, prevKv }, limits());
-        const message = await send(true).catch(async (error: unknown) => {
-          if (fields.prevKv || !isEtcdError(error, 'PERMISSION_DENIED')) throw error;
-          const response = await send(false);
-          warnOnce('KONTIKI_TTL_LEASES', WRITE_ONLY_WARNING);
-          return response;
-        });
-        const { revision, prev } = this.#rawFormat.reader.put(new BinaryReader(message), message.length);
-        return { result: { message, revision }, unused: prev?.lease };
-      },
-    );
-    return fields.prevKv ? format.reader.put(new BinaryReader(message), message.length) : { revision, prev: undefined };
-  }
-
-  #updateWithTtl(key: Key, value: In, options: UpdateOptions): Promise<UpdateResult<V, K>> {
-    const fullKey = this.#checkedKey(key, value);
-    return writeWithTtl<UpdateResult<V, K>>(this.connection, fullKey, options, async (lease, limits) => {
-      const txn = await this.txn()
-        .if((t) => [t.mod(key).eq(options.ifModRevision)])
-        // Not as 'none': a server may leave the lease out of a response without values.
-        .then((t) => [new Ops(this.#rawFormat).get(key, { as: 'bytes' }), t.put(key, value, { lease })])
-        .else((t) => [t.get(key)])
-        .commit(limits());
-      if (!txn.succeeded) return { result: { ok: false, current: txn.results[0].kv }, unused: lease };
-      return { result: { ok: true, revision: txn.revision }, unused: txn.results[0].kv?.lease };
+  #putWithTtl(key: Key, fields: PutFields, options: TtlOptions): Promise<PutResult<V, K>> {
+    return writeWithTtl(this.connection, options, {
+      key: this.format.scope.full(key),
+      currentLease: async (limits) => (await this.#getRaw(key, limits))?.lease,
+      send: (lease, limits) => this.#put(key, { ...fields, lease }, limits),
     });
   }
 
-  #sendPut(key: Key, fields: PutFields, options: RequestOptions): Promise<Uint8Array> {
-    const writer = new BinaryWriter();
-    writePut(writer, this.format.scope, key, fields);
-    return this.connection.calls.unary(PUT, writer.finish(), options);
+  #updateWithTtl(key: Key, value: In, options: UpdateOptions): Promise<UpdateResult<V, K>> {
+    const { ifModRevision } = options;
+    return writeWithTtl<UpdateResult<V, K>>(this.connection, options, {
+      key: this.#checkedKey(key, value),
+      currentLease: async (limits) => {
+        const current = await this.#getRaw(key, limits);
+        return current?.modRevision === ifModRevision ? current.lease : undefined;
+      },
+      send: (lease, limits) => this.update(key, value, { ...limits, ifModRevision, lease }),
+      isWritten: ({ ok }) => ok,
+    });
   }
 
   async #put(key: Key, fields: PutFields, options: RequestOptions): Promise<PutResult<V, K>> {
-    const message = await this.#sendPut(key, fields, options);
+    const writer = new BinaryWriter();
+    writePut(writer, this.format.scope, key, fields);
+    const message = await this.connection.calls.unary(PUT, writer.finish(), options);
     return this.format.reader.put(new BinaryReader(message), message.length);
   }
 }

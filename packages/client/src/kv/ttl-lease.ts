@@ -1,62 +1,104 @@
-import { equals } from '@kontiki/std';
+import { equals, warnOnce } from '@kontiki/std';
 import type { RequestOptions } from '../call-executor.js';
 import { type Duration, toMs } from '../duration.js';
 import { mayBeApplied } from '../error-table.js';
 import { EtcdError, isEtcdError } from '../errors.js';
 import { type LeaseId, leaseId } from '../ids.js';
 import { grantLease, leaseStatus, revokeLease } from '../lease/lease.js';
+import { renewOnce } from '../lease/renew-once.js';
 import type { Connection } from './connection.js';
 
-/** The result of a write with a new lease. */
+/** A write of one key with a `ttl`. */
 export interface TtlWrite<Result> {
-  readonly result: Result;
-  /** The lease that the key had before; the new one if nothing was written. */
-  readonly unused: LeaseId | undefined;
+  /** With the prefix of its namespace. */
+  readonly key: Uint8Array;
+  /** Reads the lease of the version that the write would replace. */
+  readonly currentLease?: (limits: RequestOptions) => Promise<LeaseId | undefined>;
+  readonly send: (lease: LeaseId, limits: RequestOptions) => Promise<Result>;
+  /** For a conditional write. */
+  readonly isWritten?: (result: Result) => boolean;
 }
 
-/** Waits for the leader, which reports the keys of a lease, and may apply a write later than the member that was called. */
-const LEADER_DELAYS_MS = [0, 5, 50, 500];
+/** Returns the options for a request that starts now. */
+type Limits = () => RequestOptions & { readonly timeout: number };
+
+const WRITE_ONLY_WARNING =
+  '@kontiki/client leaves a lease behind with each ttl, until it expires: let the user read the keys that it writes';
 
 /**
- * Writes a key with a lease of its own, and revokes the one that this replaces. A lease that cannot be revoked in time,
- * or whose write has an unknown outcome, is left to expire.
+ * Writes a key with a lease of its own: the one that it has, renewed, or else a new one.
  *
- * @param key  with the prefix of its namespace
- * @param write  `limits` returns the options for a request that starts now
+ * A lease that a key has ever had is never revoked. Another client may have read it and can attach a key at any moment,
+ * and etcd's API has no conditional revocation.
  */
 export async function writeWithTtl<Result>(
   connection: Connection,
-  key: Uint8Array,
   options: RequestOptions & { readonly ttl?: Duration | undefined },
-  write: (lease: LeaseId, limits: () => RequestOptions) => Promise<TtlWrite<Result>>,
+  write: TtlWrite<Result>,
 ): Promise<Result> {
-  const { calls, leases } = connection;
-  const { clock, random, timeoutMs } = calls.options;
+  const { clock, timeoutMs } = connection.calls.options;
   const { signal, timeout = timeoutMs } = options;
   const deadlineMs = clock.monotonic() + toMs(timeout, 'timeout');
-  const limits = (): RequestOptions => {
+  const limits: Limits = () => {
     const leftMs = deadlineMs - clock.monotonic();
     if (leftMs <= 0) throw new EtcdError('DEADLINE_EXCEEDED', 'there was no lease for the ttl in time');
     return { signal, timeout: leftMs };
   };
-  const id = idForKey(key, BigInt.asUintN(31, random.bits64()) || 1n);
-  await grantLease(calls, leases, { ttl: options.ttl!, keepAlive: false, signal, timeout }, id);
+  try {
+    const renewed = await renewOwnLease(connection, options.ttl!, write, limits);
+    if (renewed !== undefined) return await write.send(renewed, limits());
+  } catch (error) {
+    // The lease has just ended, and nothing was written.
+    if (!isEtcdError(error, 'LEASE_NOT_FOUND')) throw error;
+  }
+  return writeWithNewLease(connection, options.ttl!, write, limits);
+}
+
+/** Renews the key's lease if it was granted for this key and `ttl`, has no other keys, and this client has not adopted it. */
+async function renewOwnLease<Result>(
+  { calls, leases }: Connection,
+  ttl: Duration,
+  { key, currentLease }: TtlWrite<Result>,
+  limits: Limits,
+): Promise<LeaseId | undefined> {
+  try {
+    const lease = await currentLease?.(limits());
+    if (lease === undefined || lease !== idFor(key, ttl, lease >> 32n) || leases.isTracked(lease)) return undefined;
+    const { keys } = await leaseStatus(calls, lease, { ...limits(), keys: true });
+    if (keys.some((other) => !equals(other, key))) return undefined;
+    const { signal, timeout } = limits();
+    // The other half of the time remains for a new lease.
+    return (await renewOnce(calls, lease, timeout / 2, signal)) ? lease : undefined;
+  } catch (error) {
+    if (!isEtcdError(error, 'PERMISSION_DENIED')) throw error;
+    warnOnce('KONTIKI_TTL_LEASES', WRITE_ONLY_WARNING);
+    return undefined;
+  }
+}
+
+async function writeWithNewLease<Result>(
+  { calls, leases }: Connection,
+  ttl: Duration,
+  { key, send, isWritten }: TtlWrite<Result>,
+  limits: Limits,
+): Promise<Result> {
+  const id = idFor(key, ttl, BigInt.asUintN(31, calls.options.random.bits64()) || 1n);
+  await grantLease(calls, leases, { ttl, keepAlive: false, ...limits() }, id);
   // Its timer would keep the process alive.
   leases.end(id, new EtcdError('CLOSED', 'nothing relies on the lease'));
-  const release = async (lease: LeaseId): Promise<void> => {
+  const revokeUnused = async (): Promise<void> => {
     try {
-      if (lease !== id && !(await isAbandoned(connection, key, lease, limits))) return;
-      await revokeLease(calls, leases, lease, limits());
+      await revokeLease(calls, leases, id, limits());
     } catch {
       // The lease expires, and the result of the write stands.
     }
   };
   try {
-    const { result, unused } = await write(id, limits);
-    if (unused !== undefined) await release(unused);
+    const result = await send(id, limits());
+    if (isWritten?.(result) === false) await revokeUnused();
     return result;
   } catch (error) {
-    if (isRejection(error)) await release(id);
+    if (isRejection(error)) await revokeUnused();
     throw error;
   }
 }
@@ -67,29 +109,14 @@ function isRejection(error: unknown): boolean {
   return error.grpcCode !== undefined;
 }
 
-/** Whether the lease was granted for the `ttl` of this key, has no keys, and is not adopted by this client. */
-async function isAbandoned(
-  { calls, leases }: Connection,
-  key: Uint8Array,
-  lease: LeaseId,
-  limits: () => RequestOptions,
-): Promise<boolean> {
-  if (lease !== idForKey(key, lease >> 32n)) return false;
-  for (const delayMs of LEADER_DELAYS_MS) {
-    if (delayMs > 0) await calls.sleep(delayMs, limits().signal);
-    const { keys } = await leaseStatus(calls, lease, { ...limits(), keys: true });
-    if (keys.length === 0) return !leases.isTracked(lease);
-    if (keys.some((other) => !equals(other, key))) break;
-  }
-  return false;
-}
-
 /**
- * 31 random bits, followed by a 32-bit FNV-1a hash of the key that is seeded with them. Every process can thus tell such
- * a lease from one of the application. Clients of different releases must agree on this format.
+ * 31 random bits, followed by a 32-bit FNV-1a hash of the TTL in seconds and the key, which is seeded with them. Every
+ * process can thus tell such a lease from one of the application. Clients of 0.2.0 revoke leases with a hash of the key
+ * alone, so the ids must differ from theirs.
  */
-function idForKey(key: Uint8Array, nonce: bigint): LeaseId {
-  let hash = 0x811c9dc5 ^ Number(nonce);
-  for (const byte of key) hash = Math.imul(hash ^ byte, 0x01000193);
+function idFor(key: Uint8Array, ttl: Duration, nonce: bigint): LeaseId {
+  const prime = 0x01000193;
+  let hash = Math.imul(0x811c9dc5 ^ Number(nonce) ^ Math.ceil(toMs(ttl, 'ttl') / 1_000), prime);
+  for (const byte of key) hash = Math.imul(hash ^ byte, prime);
   return leaseId((nonce << 32n) | BigInt(hash >>> 0));
 }

@@ -7,7 +7,7 @@ import type { LeaseId } from '../ids.js';
 import { RenewalSchedule } from '../policy/renewal-schedule.js';
 import { ReconnectingStream } from '../reconnecting-stream.js';
 
-const KEEP_ALIVE = '/etcdserverpb.Lease/LeaseKeepAlive';
+export const KEEP_ALIVE = '/etcdserverpb.Lease/LeaseKeepAlive';
 
 /** A lease that this client relies on, shared by all of its `Lease` objects. */
 export interface TrackedLease {

@@ -1,7 +1,7 @@
 import { check } from '../arguments.js';
 import { NAMESPACE, type Namespace } from '../kv/namespace.js';
+import { LinkedAbortController } from '../linked-abort-controller.js';
 import type { RangeCache } from '../watch/range-cache.js';
-import { LinkedAbortController } from './linked-abort-controller.js';
 import { discover, type Instance } from './registry.js';
 import { retryUntilAnswered } from './retry-until-answered.js';
 

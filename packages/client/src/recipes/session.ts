@@ -5,8 +5,8 @@ import { DURATION, type Duration } from '../duration.js';
 import { EtcdError } from '../errors.js';
 import { NAMESPACE, type Namespace } from '../kv/namespace.js';
 import type { Lease } from '../lease/lease.js';
+import { LinkedAbortController } from '../linked-abort-controller.js';
 import { candidateKey } from './candidates.js';
-import { LinkedAbortController } from './linked-abort-controller.js';
 
 /** Default time until the keys of a crashed process are released. */
 const TTL: Duration = '15s';

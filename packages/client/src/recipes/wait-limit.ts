@@ -3,7 +3,7 @@ import type { CallExecutor } from '../call-executor.js';
 import { canceled } from '../cancellation.js';
 import { DURATION, type Duration, toMs } from '../duration.js';
 import { EtcdError, isEtcdError } from '../errors.js';
-import { LinkedAbortController } from './linked-abort-controller.js';
+import { LinkedAbortController } from '../linked-abort-controller.js';
 
 /** How long to wait. */
 export interface WaitOptions {

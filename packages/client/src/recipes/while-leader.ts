@@ -3,8 +3,8 @@ import { canceled } from '../cancellation.js';
 import { DURATION, type Duration } from '../duration.js';
 import { isEtcdError } from '../errors.js';
 import type { Namespace } from '../kv/namespace.js';
+import { LinkedAbortController } from '../linked-abort-controller.js';
 import { election, type Leadership } from './election.js';
-import { LinkedAbortController } from './linked-abort-controller.js';
 import { checkNamed } from './named.js';
 import { retryUntilAnswered } from './retry-until-answered.js';
 
