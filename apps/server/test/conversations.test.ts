@@ -1,4 +1,5 @@
 import { once } from 'node:events';
+import { createServer } from 'node:http';
 import { connect } from 'node:net';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { InProcess } from './in-process.js';
@@ -63,8 +64,11 @@ it('a request with Upgrade: h2c is served over HTTP/1.1, including its body', as
   const post = (more: string): string =>
     `POST /v3/kv/range HTTP/1.1\r\nHost: localhost\r\n${wish}${more}\r\nContent-Length: ${body.length}\r\n\r\n${body}`;
   expect(await answerTo(post(', close'))).toMatch(/^HTTP\/1\.1 200 OK.*"revision":"1"/s);
-  // A request that is pipelined behind it closes the connection.
-  expect(await answerTo(post('') + post(', close'))).toBe('');
+  // An upgrade that is pipelined after a request closes the connection.
+  const webSocket = 'GET /v3/watch HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\r\n';
+  expect(await answerTo(post('').replace(`${wish}\r\n`, '') + webSocket)).toBe('');
+  // Where Node itself can decline an upgrade, it discards a request that is pipelined after that.
+  if (!('shouldUpgradeCallback' in createServer())) expect(await answerTo(post('') + post(', close'))).toBe('');
 });
 
 it('an upgrade to a WebSocket is ignored on a path that is no method', async () => {

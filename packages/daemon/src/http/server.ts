@@ -115,6 +115,8 @@ export class HttpServer {
         requestTimeout: 0,
         keepAliveTimeout: this.#limits.idleTimeoutMs,
         connectionsCheckingInterval: this.#limits.checkIntervalMs,
+        // Node 26 consumes the body of an upgrade request, which `#upgrade` then cannot put back. Node 20 lacks the option.
+        ...{ shouldUpgradeCallback: (request: IncomingMessage) => this.#opensWebSocket(request) },
       },
       (request, response) => this.#serve(request, response),
     );
@@ -218,12 +220,7 @@ export class HttpServer {
       return;
     }
     const { identity, onFirstRequest } = this.#sockets.get(request.socket) ?? {};
-    const isWebSocket = request.headers.upgrade?.toLowerCase() === 'websocket';
-    if (
-      !isWebSocket ||
-      !acceptsWebSocket(this.#options.routes, request.url ?? '', identity) ||
-      !this.#isAdmitted(request)
-    ) {
+    if (!this.#opensWebSocket(request)) {
       // Node has detached the connection: it gets the request again, without the header.
       socket.unshift(Buffer.concat([withoutUpgrade(request), head]));
       this.#server.emit('connection', socket);
@@ -232,6 +229,14 @@ export class HttpServer {
     onFirstRequest?.();
     const caller = { peer: remoteAddressOf(request.socket), identity, secure: 'encrypted' in request.socket };
     webSockets.open(request, socket, head, (message) => this.handle({ ...message, ...caller }));
+  }
+
+  #opensWebSocket(request: IncomingMessage): boolean {
+    return (
+      request.headers.upgrade?.toLowerCase() === 'websocket' &&
+      acceptsWebSocket(this.#options.routes, request.url ?? '', this.#sockets.get(request.socket)?.identity) &&
+      this.#isAdmitted(request)
+    );
   }
 
   #isAdmitted({ method = '', url = '', headers, socket }: IncomingMessage): boolean {
