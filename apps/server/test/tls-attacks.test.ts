@@ -1,12 +1,13 @@
 /** Invalid certificates and slow clients, over real sockets on every listener of a server. */
 
+import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { connect as connectTls, type TLSSocket } from 'node:tls';
+import { connect as connectTls, TLSSocket } from 'node:tls';
 import { Authority, type CertificateOptions, Client, freePorts, type Identity } from '@kontiki-tools/harness';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { InProcess } from './in-process.js';
 import { tlsFlags } from './tls-flags.js';
 
@@ -20,6 +21,7 @@ let folder: string;
 let ports: readonly number[];
 let authority: Authority;
 let good: Identity;
+let flags: readonly string[];
 
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'kontiki-attacks-'));
@@ -27,8 +29,9 @@ beforeAll(async () => {
   good = await authority.issue(HERE);
   const own = await authority.issue(HERE);
   ports = await freePorts(ADDRESSES.length);
-  const flags = tlsFlags(folder, ports, authority, own, await authority.revocationList([]));
-  server = await InProcess.start([...flags, '--client-cert-auth', '--peer-client-cert-auth']);
+  const files = tlsFlags(folder, ports, authority, own, await authority.revocationList([]));
+  flags = [...files, '--client-cert-auth', '--peer-client-cert-auth'];
+  server = await InProcess.start(flags);
 });
 afterAll(async () => {
   await server.dispose();
@@ -125,15 +128,28 @@ const dawdlers: readonly (readonly [string, open: () => Socket, said: string, sl
 ];
 
 it('a client that sends too slowly is disconnected, at every stage of a connection', async () => {
-  const closed = dawdlers.map(async ([, open, said, slowly]) => {
-    const socket = open();
-    const gone = new Promise((resolve) => socket.once('close', resolve));
-    socket.write(said, 'latin1');
-    let at = 0;
-    const trickle = setInterval(() => socket.write(slowly.charAt(at++), 'latin1'), 900);
-    await gone;
-    clearInterval(trickle);
+  await server.stop();
+  vi.useFakeTimers({
+    toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'performance'],
+    shouldAdvanceTime: true,
   });
-  await Promise.all(closed);
+  onTestFinished(() => server.stop().finally(() => vi.useRealTimers()));
+  await server.startAgain(flags);
+  const clients = await Promise.all(
+    dawdlers.map(async ([stage, open, said, slowly]) => {
+      const socket = open();
+      await once(socket, socket instanceof TLSSocket ? 'secureConnect' : 'connect');
+      socket.write(said, 'latin1');
+      return { stage, socket, slowly };
+    }),
+  );
+  const connected = () => clients.filter(({ socket }) => !socket.closed);
+  for (let at = 0; at < 200 && connected().length > 0; at++) {
+    for (const { socket, slowly } of connected()) socket.write(slowly.charAt(at), 'latin1');
+    // The server has also read those bytes by the time it responds.
+    expect(await isLetIn(ports[0]!, good)).toBe(true);
+    vi.advanceTimersByTime(900);
+  }
+  expect(connected().map(({ stage }) => stage)).toEqual([]);
   expect(await isLetIn(ports[0]!, good)).toBe(true);
 });

@@ -9,6 +9,8 @@ import { Authority, freePorts, type Identity, until } from '@kontiki-tools/harne
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { type Client, type ClientOptions, createClient, type EtcdError } from '../src/index.js';
 
+const isWindows = process.platform === 'win32';
+
 const HOST = '127.0.0.1';
 const DAY_MS = 86_400_000;
 
@@ -137,7 +139,7 @@ describe('the first call fails immediately with the cause:', () => {
     await expect(client.watch('a').ready()).rejects.toMatchObject({ code: 'MISCONFIGURED' });
   });
 
-  it('a socket that does not exist', async () => {
+  it.skipIf(isWindows)('a socket that does not exist', async () => {
     const path = join(tmpdir(), `kontiki-${process.pid}`, 'etcd.sock');
     const error = await failureOf(connect({ endpoints: `unix:${path}` }));
     expect(error).toMatchObject({ code: 'MISCONFIGURED' });

@@ -13,6 +13,8 @@ import type { Method, StreamCall, UnaryCall } from '../src/method.js';
 import { outcome } from './client-raw.js';
 import { inPieces, type Serving, serve, stream, unary } from './support.js';
 
+const isWindows = process.platform === 'win32';
+
 const closing: (() => Promise<void>)[] = [];
 afterEach(async () => {
   for (const close of closing.splice(0).reverse()) await close();
@@ -271,7 +273,7 @@ it('closes although its certificates are never loaded', async () => {
   expect(await call).toBe('1 unsent: context canceled');
 });
 
-it('connects by Unix socket and IPv6, with the configured authority', async () => {
+it.skipIf(isWindows)('connects by Unix socket and IPv6, with the configured authority', async () => {
   const seen: (string | undefined)[] = [];
   const { server } = await served({
     '/t.T/Who': unary((call) => {

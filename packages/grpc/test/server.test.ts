@@ -235,6 +235,13 @@ it('responses that wait in the socket are not overwritten by later ones', async 
   expect(frames.filter(({ type }) => type === FrameType.Data).length).toBe(count);
 });
 
+/** After a collection, so that the garbage of other tests in this worker does not count. */
+function allocatedBytes(): number {
+  globalThis.gc!();
+  const { arrayBuffers, heapUsed } = process.memoryUsage();
+  return arrayBuffers + heapUsed;
+}
+
 describe('a client that never reads', () => {
   it('uses a bounded amount of memory and does not affect other clients', async () => {
     const size = 1_000_000;
@@ -258,19 +265,19 @@ describe('a client that never reads', () => {
         windowUpdate(0, 2 ** 31 - 1 - 65_535),
       ]),
     );
-    const before = process.memoryUsage();
+    const before = allocatedBytes();
     for (let id = 1; id < 1999; id += 2) greedy.write(call(id, '/t.T/Big'));
-    await until(() => requested > 3);
-    // Time in which a server without a limit would go on.
-    await wait(300);
-    const after = process.memoryUsage();
-    const grown = after.arrayBuffers + after.heapUsed - before.arrayBuffers - before.heapUsed;
+    await until(() => requested > 3 && greedy.writableLength === 0);
+    // Each round trip gives the server an event-loop iteration, in which one without a limit would go on.
+    const other = new Raw(one.port);
+    other.socket.write(HELLO);
+    for (let id = 1; id < 200; id += 2) {
+      other.socket.write(call(id, ECHO));
+      await other.until(ended(id));
+    }
     // Of 1000 responses with one megabyte each.
     expect(requested).toBeLessThan(50);
-    expect(grown).toBeLessThan(100_000_000);
-    const other = new Raw(one.port);
-    other.socket.write(Buffer.concat([HELLO, call(1, ECHO)]));
-    await other.until(ended(1));
+    expect(allocatedBytes() - before).toBeLessThan(100_000_000);
   });
 
   it('is not closed for a buffer that many connections send, which counts once', async () => {

@@ -84,7 +84,15 @@ it('reports once that the process of a peer has ended, but not a failure of the 
   expect(one.gone).toEqual([]);
   await two.stop();
   await until(() => one.gone.length > 0);
-  await new Promise((resolve) => setTimeout(resolve, 500));
+  // Further attempts fail as they do behind a proxy, where they can be counted.
+  let attempts = 0;
+  const proxy = createServer(({ url, socket }) => {
+    if (url!.includes('/stream/message/')) attempts++;
+    socket.destroy();
+  }).listen(port, '127.0.0.1');
+  await until(() => attempts >= 3);
+  proxy.closeAllConnections();
+  await once(proxy.close(), 'close');
   const again = await LoopbackMember.start(2n, {}, port);
   members.add(again);
   again.transport.addPeer(1n, [one.url]);
@@ -279,9 +287,11 @@ it('connects to the new URL of a peer', async () => {
 
 it('leaves no timer and no connection behind', async () => {
   const timers = new Set<object>();
+  let startedTimers = 0;
   const counted = (start: (callback: () => void) => Timer, once: boolean, callback: () => void): Timer => {
     const key = {};
     timers.add(key);
+    startedTimers++;
     const timer = start(() => {
       if (once) timers.delete(key);
       callback();
@@ -307,9 +317,12 @@ it('leaves no timer and no connection behind', async () => {
   await Promise.all([one.transport.stop(), two.transport.stop()]);
   await until(() => toOne.connections === 0 && toTwo.connections === 0);
   expect(timers.size).toBe(0);
+  const startedBefore = startedTimers;
   one.transport.send([heartbeat(3)]);
   one.transport.addPeer(4n, ['http://127.0.0.1:1']);
-  await new Promise((resolve) => setTimeout(resolve, 60));
-  expect([timers.size, toTwo.connections]).toEqual([0, 0]);
+  // Every attempt to connect starts a timer, at the latest when queued messages are flushed.
+  await new Promise(setImmediate);
+  await new Promise(setImmediate);
+  expect([startedTimers - startedBefore, timers.size, toTwo.connections]).toEqual([0, 0, 0]);
   await one.transport.stop();
 });

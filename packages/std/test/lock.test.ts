@@ -22,6 +22,8 @@ import { lockByPipe } from '../src/adapters/node-pipe-lock.js';
 import { type DirectoryLock, DirectoryLockedError } from '../src/index.js';
 import { findLockHolder, lockWithoutSocket, nodeFileSystem } from '../src/node.js';
 
+const isWindows = process.platform === 'win32';
+
 let directory: string;
 const children: ChildProcess[] = [];
 
@@ -89,7 +91,7 @@ describe('lock', () => {
     await (await lockBySocket(deep, 'darwin')).release();
   });
 
-  it('is a pipe named after the folder where there are no sockets', async () => {
+  it.skipIf(isWindows)('is a pipe named after the folder where there are no sockets', async () => {
     const names: string[] = [];
     const lock = (folder: string): Promise<DirectoryLock> =>
       lockByPipe(folder, (id) => {
@@ -164,7 +166,7 @@ describe('lock', () => {
     await lock.release();
   });
 
-  it('is kept by a suspended process, which cannot identify itself', async () => {
+  it.skipIf(isWindows)('is kept by a suspended process, which cannot identify itself', async () => {
     const { child } = await holder();
     child.kill('SIGSTOP');
     expect((await refusal(nodeFileSystem.lock(directory))).holder).toBe('another process');
@@ -199,7 +201,7 @@ describe('lock', () => {
     await (await nodeFileSystem.lock(deep)).release();
   });
 
-  it('is the same for all paths of a directory', async () => {
+  it.skipIf(isWindows)('is the same for all paths of a directory', async () => {
     const alias = join(directory, 'alias');
     const real = join(directory, 'real');
     mkdirSync(real);

@@ -37,7 +37,7 @@ describe('the machine’s time', () => {
     expect(othersCores(before, { busySeconds: 110, ownSeconds: 22 }, 4)).toBe(0);
   });
 
-  it('has the time of a load generator that is still running', async () => {
+  it.runIf(process.platform === 'linux')('has the time of a load generator that is still running', async () => {
     const before = machineTime();
     const useCpu = 'while (process.cpuUsage().user < 200_000); console.log(1); setInterval(() => {}, 1000)';
     const generator = spawn(process.execPath, ['-e', useCpu]);
@@ -46,7 +46,7 @@ describe('the machine’s time', () => {
     generator.kill();
   });
 
-  it('can be read on this machine', () => {
+  it.runIf(process.platform === 'linux')('can be read on this machine', () => {
     const { busySeconds, ownSeconds } = machineTime();
     expect(busySeconds).toBeGreaterThan(ownSeconds);
   });

@@ -1,3 +1,4 @@
+import { checkServerIdentity } from 'node:tls';
 import {
   type CallOptions,
   type ChannelCredentials,
@@ -55,11 +56,12 @@ export class RawClient {
    * @param tls      without it the connection is plain text
    */
   constructor(endpoint: string, tls?: ClientTls) {
-    this.#client = new Client(endpoint, credentialsOf(tls), {
+    this.#client = new Client(endpoint, credentialsOf(endpoint, tls), {
+      // grpc-js would send an IP address as the server name, which Node 26 refuses.
+      ...(tls && { 'grpc.ssl_target_name_override': 'localhost', 'grpc.default_authority': endpoint }),
       'grpc.max_receive_message_length': -1,
       'grpc.max_send_message_length': -1,
       'grpc.initial_reconnect_backoff_ms': 50,
-      'grpc.min_reconnect_backoff_ms': 50,
       'grpc.max_reconnect_backoff_ms': 200,
       // By default grpc-js shares connections within a process; each client must have its own.
       'grpc.use_local_subchannel_pool': 1,
@@ -137,9 +139,12 @@ function identity(message: Buffer): Uint8Array {
   return message;
 }
 
-function credentialsOf(tls: ClientTls | undefined): ChannelCredentials {
+function credentialsOf(endpoint: string, tls: ClientTls | undefined): ChannelCredentials {
   if (tls === undefined) return credentials.createInsecure();
   const { ca, cert, key } = tls;
   const own = cert === undefined || key === undefined ? [] : [Buffer.from(key), Buffer.from(cert)];
-  return credentials.createSsl(Buffer.from(ca), ...own);
+  const host = endpoint.startsWith('unix:') ? 'localhost' : endpoint.replace(/:\d+$|[[\]]/g, '');
+  return credentials.createSsl(Buffer.from(ca), own[0], own[1], {
+    checkServerIdentity: (_name, certificate) => checkServerIdentity(host, certificate),
+  });
 }

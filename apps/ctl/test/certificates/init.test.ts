@@ -3,6 +3,8 @@ import { existsSync, renameSync, statSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { CA_EXTENSIONS, hasOpenssl, Workbench } from './workbench.js';
 
+const isWindows = process.platform === 'win32';
+
 const INIT = 'cluster init --dir @/c m1=10.0.0.1,fd00::9 m2=[fd00:0::2]:3379,10.0.0.2 m3=DB.example.com.';
 const WITH_CA = `${INIT} --ca-cert @/ca.crt --ca-key @/ca.key`;
 const LEAVES = 'c/m1/member.crt c/m2/member.crt c/m3/member.crt c/admin/client.crt';
@@ -42,21 +44,24 @@ const AUTHORITIES: readonly (readonly [string, (bench: Workbench) => void])[] = 
 ];
 
 describe.skipIf(!hasOpenssl)('cluster init', () => {
-  it('writes certificates that strict verifiers accept, and keys that only their owner reads', async () => {
-    using bench = new Workbench();
-    const { code, stdout, stderr } = await bench.ctl(INIT);
-    expect([code, stderr]).toEqual([0, '']);
-    expect(stdout).not.toContain('KEY');
-    bench.openssl(`verify -x509_strict -purpose sslclient -CAfile c/admin/ca.crt ${LEAVES}`);
-    bench.openssl('verify -x509_strict -purpose sslserver -verify_ip fd00::2 -CAfile c/m1/ca.crt c/m2/member.crt');
-    const before = bench.contents('c');
-    const keys = Object.keys(before).filter((name) => before[name]!.includes('PRIVATE KEY'));
-    expect(keys.map((name) => statSync(bench.at(`c/${name}`)).mode & 0o777)).toEqual(Array(5).fill(0o600));
-    expect((await bench.ctl(INIT)).stderr).toContain('is not empty');
-    expect((await bench.ctl('cert issue m1 --offline --dir @/c')).stderr).toContain('exists');
-    expect(bench.contents('c')).toEqual(before);
-    expect((await bench.ctl('cert check @/c @/c/m2/config.yml @/c/m3/config.yml')).code).toBe(0);
-  });
+  it.skipIf(isWindows)(
+    'writes certificates that strict verifiers accept, and keys that only their owner reads',
+    async () => {
+      using bench = new Workbench();
+      const { code, stdout, stderr } = await bench.ctl(INIT);
+      expect([code, stderr]).toEqual([0, '']);
+      expect(stdout).not.toContain('KEY');
+      bench.openssl(`verify -x509_strict -purpose sslclient -CAfile c/admin/ca.crt ${LEAVES}`);
+      bench.openssl('verify -x509_strict -purpose sslserver -verify_ip fd00::2 -CAfile c/m1/ca.crt c/m2/member.crt');
+      const before = bench.contents('c');
+      const keys = Object.keys(before).filter((name) => before[name]!.includes('PRIVATE KEY'));
+      expect(keys.map((name) => statSync(bench.at(`c/${name}`)).mode & 0o777)).toEqual(Array(5).fill(0o600));
+      expect((await bench.ctl(INIT)).stderr).toContain('is not empty');
+      expect((await bench.ctl('cert issue m1 --offline --dir @/c')).stderr).toContain('exists');
+      expect(bench.contents('c')).toEqual(before);
+      expect((await bench.ctl('cert check @/c @/c/m2/config.yml @/c/m3/config.yml')).code).toBe(0);
+    },
+  );
 
   it.each(AUTHORITIES)('uses a CA with %s', async (_, make) => {
     using bench = new Workbench();

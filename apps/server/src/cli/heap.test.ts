@@ -12,6 +12,8 @@ const IMPORT = `import { configureHeap } from ${JSON.stringify(new URL('heap.ts'
 const LOAD = `
   import { getHeapSpaceStatistics } from 'node:v8';
   ${IMPORT}
+  // With a clock that stands still, the load counts as heavy on any machine.
+  performance.now = () => 0;
   configureHeap(${BUDGET_BYTES});
   const alive = new Array(20_000);
   let largest = 0;
@@ -45,7 +47,8 @@ async function numberPrintedBy(program: string, flags: readonly string[], NODE_O
   const { stdout } = await promisify(execFile)(
     process.execPath,
     [...flags, '--import=tsx', '--input-type=module', `--eval=${program}`],
-    { env: { ...process.env, NODE_OPTIONS } },
+    // tsx lists its cache at each start, and a long list enlarges the heap.
+    { env: { ...process.env, NODE_OPTIONS, TSX_DISABLE_CACHE: '1' } },
   );
   return Number(stdout);
 }

@@ -5,6 +5,8 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 
+const isWindows = process.platform === 'win32';
+
 let checkout: string;
 
 beforeEach(() => {
@@ -16,13 +18,13 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(checkout, { recursive: true }));
 
-it('explains how to build the server if it is not built', () => {
+it.skipIf(isWindows)('explains how to build the server if it is not built', () => {
   const { status, stderr, stdout } = spawnSync(join(checkout, 'bin/kontikid'), ['--version'], { encoding: 'utf8' });
   expect([status, stdout]).toEqual([1, '']);
   expect(stderr).toBe('kontikid: not built yet. Run `npm run build` in the checkout first.\n');
 });
 
-it('runs the built server, also through a symbolic link, with arguments and exit code', () => {
+it.skipIf(isWindows)('runs the built server, also through a symbolic link, with arguments and exit code', () => {
   mkdirSync(join(checkout, 'apps/server/dist'), { recursive: true });
   const main = 'console.log(JSON.stringify(process.argv.slice(2))); process.exitCode = 3;';
   writeFileSync(join(checkout, 'apps/server/dist/main.js'), main);

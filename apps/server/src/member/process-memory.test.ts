@@ -24,8 +24,11 @@ const REFUSING = `
 `;
 
 it('garbage is collected again and again on request, also while the memory is being measured', async () => {
-  const flags = ['--import=tsx', '--input-type=module', `--eval=${REFUSING}`];
-  const { stdout } = await promisify(execFile)(process.execPath, flags);
+  // Marking in background threads would make the number of collections depend on the load of the machine.
+  const flags = ['--single-threaded-gc', '--import=tsx', '--input-type=module', `--eval=${REFUSING}`];
+  const { stdout } = await promisify(execFile)(process.execPath, flags, {
+    env: { ...process.env, TSX_DISABLE_CACHE: '1' },
+  });
   const { collections, lowest, last } = JSON.parse(stdout);
   expect(collections).toBeGreaterThanOrEqual(COLLECTIONS);
   // The buffers that cause them are never counted, and never subtracted twice.

@@ -5,6 +5,8 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { readTokenKeys } from './token-keys.js';
 
+const isWindows = process.platform === 'win32';
+
 let folder: string;
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'kontiki-token-'));
@@ -29,7 +31,7 @@ it('are read in every text encoding that editors use', async () => {
   expect(await readTokenKeys(jwt(), undefined)).toEqual(pair);
 });
 
-it('are rejected with the file name and the remedy', async () => {
+it.skipIf(isWindows)('are rejected with the file name and the remedy', async () => {
   writeFileSync(jwt().publicKeyFile, 'x');
   writeFileSync(jwt().privateKeyFile, pair.privateKey);
   await expect(readTokenKeys(jwt(), undefined)).rejects.toThrow(/public: expected a public key/);

@@ -19,6 +19,8 @@ import { PeerHttpClient } from './peer-http-client.js';
 import { STATUS_PATH, statusHandler } from './status.js';
 import { CLUSTER, MEMBERS, PeerApi, TIMEOUT_MS, unusedUrl } from './testing/peer-api.js';
 
+const isWindows = process.platform === 'win32';
+
 const api = new PeerApi();
 afterEach(() => api.close());
 
@@ -58,7 +60,7 @@ describe('the members', () => {
     expect((await client.members([silent, await api.startMember(membersRoutes)], 1200)).members).toHaveLength(2);
   });
 
-  it('can be requested over a Unix socket', async () => {
+  it.skipIf(isWindows)('can be requested over a Unix socket', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'kontiki-remote-'));
     api.onClose(() => rmSync(folder, { recursive: true }));
     const front = new HttpServer({

@@ -8,6 +8,8 @@ import type { ServerOptions } from '../config/options.js';
 import { parseCommandLine } from '../config/parse.js';
 import { warnOfReadableKeys } from './readable-keys.js';
 
+const isWindows = process.platform === 'win32';
+
 let folder: string;
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'kontiki-keys-'));
@@ -50,7 +52,7 @@ it('lists all keys that every user can read in one warning', async () => {
   expect(await warned()).toEqual([[join(folder, 'open'), join(folder, 'token')]]);
 });
 
-it('logs nothing if the flag is set, or if no key is readable', async () => {
+it.skipIf(isWindows)('logs nothing if the flag is set, or if no key is readable', async () => {
   expect(await warned('--allow-readable-key-files')).toEqual([]);
   for (const name of ['open', 'token']) chmodSync(join(folder, name), 0o640);
   expect(await warned()).toEqual([]);

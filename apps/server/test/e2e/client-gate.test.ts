@@ -65,7 +65,7 @@ async function expectClosedUntilCaughtUp({ expect }: TestContext, cluster: Clust
   expect(await http(second, '/readyz/client_gate')).toMatch(/^200/);
 }
 
-it.concurrent('a joining member serves no client before it has its snapshot', async (context) => {
+it('a joining member serves no client before it has its snapshot', async (context) => {
   const { cluster, first } = await start(context);
   await writeWithoutSecond(cluster);
   const second = await cluster.add(first, { learner: true });
@@ -74,7 +74,7 @@ it.concurrent('a joining member serves no client before it has its snapshot', as
   await expectClosedUntilCaughtUp(context, cluster, 'joining');
 });
 
-it.concurrent('nor does a restarted member that has a leader and is far behind', async (context) => {
+it('nor does a restarted member that has a leader and is far behind', async (context) => {
   const { cluster, first } = await start(context);
   const second = await cluster.add(first, { learner: true });
   await until(async () => (await second.client.maintenance.status({})).ok);
@@ -84,7 +84,7 @@ it.concurrent('nor does a restarted member that has a leader and is far behind',
   await expectClosedUntilCaughtUp(context, cluster, 'catching_up');
 });
 
-it.concurrent('nor one that has started before its leader, whose clients are disconnected', async (context) => {
+it('nor one that has started before its leader, whose clients are disconnected', async (context) => {
   const { cluster, first } = await start(context);
   const second = await cluster.add(first, { learner: true });
   const status = () => second.client.maintenance.status({}, { timeoutMs: 1000 });
@@ -100,7 +100,7 @@ it.concurrent('nor one that has started before its leader, whose clients are dis
   await expectClosedUntilCaughtUp(context, cluster, 'catching_up');
 });
 
-it.concurrent('a member that was killed serves its own data without a quorum', async (context) => {
+it('a member that was killed serves its own data without a quorum', async (context) => {
   const { first } = await start(context);
   await ok(first.client.kv.put({ key }));
   await ok(first.client.cluster.memberAdd({ peerURLs: [`http://127.0.0.1:${(await freePorts(1))[0]}`] }));
@@ -111,7 +111,7 @@ it.concurrent('a member that was killed serves its own data without a quorum', a
     .toMatchObject({ response: { count: 1 } });
 });
 
-it.concurrent('probes on a TLS address get HTTP/1.1 until the gate opens', async ({ expect, onTestFinished }) => {
+it('probes on a TLS address get HTTP/1.1 until the gate opens', async ({ expect, onTestFinished }) => {
   const directory = await mkdtemp(join(tmpdir(), 'kontiki-gate-'));
   onTestFinished(() => rm(directory, { recursive: true }));
   const [a, b] = (await freePorts(2)).map((port) => `http://127.0.0.1:${port}`) as [string, string];

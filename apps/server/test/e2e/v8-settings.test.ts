@@ -1,5 +1,4 @@
-import { setTimeout as delay } from 'node:timers/promises';
-import { ServerProcess } from '@kontiki-tools/harness';
+import { Client, ok, ServerProcess } from '@kontiki-tools/harness';
 import { expect, it, onTestFinished } from 'vitest';
 
 /** Prints each flag that the program sets, and each command that it gives to the inspector, such as a collection. */
@@ -15,14 +14,28 @@ const OBSERVER = `
   process.getBuiltinModule('module').syncBuiltinESMExports();
 `;
 
-it('a member turns off no compiler and forces no collection', async () => {
-  const env = { NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(OBSERVER)}` };
-  const server = await ServerProcess.start({ kind: 'kontiki', env });
+const HEAP_SIZES =
+  /^--(heap-growing-percent|external-memory-accounted-in-global-limit|semi-space-growth-factor|scavenger-max-new-space-capacity-mb|no-optimize-for-size)$/;
+
+/** It is on by default from Node 24. */
+const HAS_MAGLEV = Number.parseInt(process.versions.node, 10) >= 24;
+
+it.each([
+  ['turns off no compiler', 4096, []],
+  ['with a small budget turns off only Maglev', 900, HAS_MAGLEV ? ['--no-maglev'] : []],
+])('a member %s and forces no collection', async (_, mebibytes, expected) => {
+  const server = await ServerProcess.start({
+    kind: 'kontiki',
+    flags: [`--memory-budget=${mebibytes}MiB`],
+    env: { NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(OBSERVER)}` },
+  });
   onTestFinished(() => server.dispose());
-  const observed = (): string[] => [...server.log(1 << 20).matchAll(/^observed (.*)$/gm)].map(([, what]) => what!);
-  await expect.poll(observed, { timeout: 30_000 }).not.toEqual([]);
-  await delay(1500);
-  const harmless =
-    /^--(heap-growing-percent|external-memory-accounted-in-global-limit|semi-space-growth-factor|no-optimize-for-size)$/;
-  expect(observed().filter((what) => !harmless.test(what))).toEqual([]);
+  const client = new Client(server.endpoint);
+  // Garbage, because a member adjusts its settings after collections.
+  for (let i = 0; i < 300; i++) await ok(client.kv.put({ key: Buffer.from('key'), value: Buffer.alloc(100_000) }));
+  client.close();
+  await server.stop();
+  const observed = [...server.log(1 << 20).matchAll(/^observed (.*)$/gm)].map(([, what]) => what!);
+  expect(observed).toContain('--heap-growing-percent');
+  expect(observed.filter((what) => !HEAP_SIZES.test(what))).toEqual(expected);
 });

@@ -93,11 +93,13 @@ describe('the log', () => {
     expect(read('a.log')).toContain('"msg":"both"');
   });
 
-  it('survives a full disk', async () => {
-    const logger = openLogger(options({ outputs: [{ kind: 'file', path: '/dev/full' }] }));
-    logger.info('nowhere');
-    logger.fatal('nowhere either');
+  it.runIf(process.platform === 'linux')('survives a full disk', async () => {
+    const outputs = ['/dev/full', join(directory, 'a.log')].map((path) => ({ kind: 'file', path }) as const);
+    const logger = openLogger(options({ outputs }));
+    logger.info('first');
+    logger.fatal('second');
     await logger.close();
+    for (const message of ['first', 'second']) expect(read('a.log')).toContain(`"msg":"${message}"`);
   });
 
   it('names the output that cannot be opened', () => {

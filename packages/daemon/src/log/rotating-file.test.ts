@@ -17,6 +17,8 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { LogRotationOptions } from './options.js';
 import { RotatingFile } from './rotating-file.js';
 
+const isWindows = process.platform === 'win32';
+
 const BASE: LogRotationOptions = { maxMegabytes: 1, maxAgeDays: 0, maxBackups: 0, localTime: false, compress: false };
 const START = Date.UTC(2026, 10, 24, 23, 31, 1);
 const DAY = 86_400_000;
@@ -45,7 +47,7 @@ function open(options: Partial<LogRotationOptions> = {}, name = 'kontiki.log'): 
 const names = (): readonly string[] => readdirSync(directory).sort();
 
 describe('a rotating log file', () => {
-  it('is renamed before it exceeds its limit, without losing data', async () => {
+  it.skipIf(isWindows)('is renamed before it exceeds its limit, without losing data', async () => {
     const file = open();
     for (let i = 0; i < 10; i++) await file.append(CHUNK);
     await file.close();
@@ -114,7 +116,7 @@ describe('a rotating log file', () => {
     expect(inside.length).toBe(3 * CHUNK.length);
   });
 
-  it('keeps its mode, so that other programs can go on reading it', async () => {
+  it.skipIf(isWindows)('keeps its mode, so that other programs can go on reading it', async () => {
     writeFileSync(join(directory, 'kontiki.log'), '');
     chmodSync(join(directory, 'kontiki.log'), 0o664);
     const file = open({ compress: true });

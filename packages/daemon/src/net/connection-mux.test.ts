@@ -18,6 +18,8 @@ import { type ConnectionMux, listen, type ProtocolHandlers } from './connection-
 import { ConnectionQueue } from './connection-queue.js';
 import type { PendingConnectionLimits } from './pending-connections.js';
 
+const isWindows = process.platform === 'win32';
+
 const PREFACE = 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n';
 const cleanups: (() => Promise<unknown> | unknown)[] = [];
 afterEach(async () => {
@@ -410,34 +412,37 @@ describe('addresses', () => {
     expect(again.mux.urls).toEqual([`http://127.0.0.1:${free}`]);
   });
 
-  it('can be unix sockets; a file left by a dead process is replaced, one in use is not', async () => {
-    const directory = mkdtempSync(join(tmpdir(), 'kontiki-listen-'));
-    cleanups.push(() => rmSync(directory, { recursive: true }));
-    const path = join(directory, 'k.sock');
-    const at = `unix://${path}`;
-    // A killed process leaves its socket file.
-    const { spawnSync } = await import('node:child_process');
-    const script = `require('net').createServer().listen(${JSON.stringify(path)}, () => process.kill(process.pid, 'SIGKILL'))`;
-    spawnSync(process.execPath, ['-e', script]);
-    expect(existsSync(path)).toBe(true);
+  it.skipIf(isWindows)(
+    'can be unix sockets; a file left by a dead process is replaced, one in use is not',
+    async () => {
+      const directory = mkdtempSync(join(tmpdir(), 'kontiki-listen-'));
+      cleanups.push(() => rmSync(directory, { recursive: true }));
+      const path = join(directory, 'k.sock');
+      const at = `unix://${path}`;
+      // A killed process leaves its socket file.
+      const { spawnSync } = await import('node:child_process');
+      const script = `require('net').createServer().listen(${JSON.stringify(path)}, () => process.kill(process.pid, 'SIGKILL'))`;
+      spawnSync(process.execPath, ['-e', script]);
+      expect(existsSync(path)).toBe(true);
 
-    const { mux } = await start(backends().protocols, {}, at);
-    expect(mux.urls).toEqual([at]);
-    expect(await say(client(`unix:${path}`), 'a')).toBe('a!');
-    const [response] = (await once(request({ socketPath: path, path: '/hello' }).end(), 'response')) as [
-      NodeJS.ReadableStream,
-    ];
-    response.resume();
-    await expect(listen(urls(at), {}, { clock: systemClock, logger: noopLogger })).rejects.toThrow(
-      'address already in use',
-    );
-    await mux.close(0);
-    expect(existsSync(path)).toBe(false);
+      const { mux } = await start(backends().protocols, {}, at);
+      expect(mux.urls).toEqual([at]);
+      expect(await say(client(`unix:${path}`), 'a')).toBe('a!');
+      const [response] = (await once(request({ socketPath: path, path: '/hello' }).end(), 'response')) as [
+        NodeJS.ReadableStream,
+      ];
+      response.resume();
+      await expect(listen(urls(at), {}, { clock: systemClock, logger: noopLogger })).rejects.toThrow(
+        'address already in use',
+      );
+      await mux.close(0);
+      expect(existsSync(path)).toBe(false);
 
-    writeFileSync(path, 'a regular file');
-    await expect(listen(urls(at), {}, { clock: systemClock, logger: noopLogger })).rejects.toThrow(
-      `cannot listen on ${at}`,
-    );
-    expect(existsSync(path)).toBe(true);
-  });
+      writeFileSync(path, 'a regular file');
+      await expect(listen(urls(at), {}, { clock: systemClock, logger: noopLogger })).rejects.toThrow(
+        `cannot listen on ${at}`,
+      );
+      expect(existsSync(path)).toBe(true);
+    },
+  );
 });

@@ -20,6 +20,8 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { CredentialReloader } from './credential-reloader.js';
 import { type CredentialFiles, readCredentials } from './credentials.js';
 
+const isWindows = process.platform === 'win32';
+
 const DAY_MS = 86_400_000;
 const VERSIONS = { min: 'TLSv1.2', max: 'TLSv1.3', ciphers: 'TLS_AES_128_GCM_SHA256' } as const;
 
@@ -187,7 +189,7 @@ describe('credentials', () => {
     expect(message.replaceAll(directory, '')).not.toMatch(/routines|ERR_|asn1|0x/i);
   });
 
-  it('can have a key that every user can read, unless that is forbidden', async () => {
+  it.skipIf(isWindows)('can have a key that every user can read, unless that is forbidden', async () => {
     chmodSync(at('key'), 0o644);
     await readCredentials(files);
     await expect(readCredentials({ ...files, readableKeys: false })).rejects.toThrow(
@@ -386,7 +388,7 @@ describe('the credential reloader', () => {
     await expect.poll(() => reloader.current).not.toBe(first);
   });
 
-  it('detects replaced symbolic links, as in a mounted Kubernetes secret', async () => {
+  it.skipIf(isWindows)('detects replaced symbolic links, as in a mounted Kubernetes secret', async () => {
     for (const name of ['crt', 'key']) {
       renameSync(at(name), at(`old-${name}`));
       symlinkSync(at(`old-${name}`), at(name));

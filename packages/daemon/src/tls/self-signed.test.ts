@@ -7,6 +7,8 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { PeerCertificate } from './certificate.js';
 import { selfSigned, selfSignedFiles } from './self-signed.js';
 
+const isWindows = process.platform === 'win32';
+
 const NOW = Date.parse('2026-05-04T03:02:01Z');
 const YEAR_MS = 365 * 86_400_000;
 const read = (pem: string): PeerCertificate => new PeerCertificate(new X509Certificate(pem));
@@ -44,7 +46,7 @@ describe('its files', () => {
   });
   afterEach(() => rmSync(directory, { recursive: true }));
 
-  it('are kept while they are valid, then replaced', async () => {
+  it.skipIf(isWindows)('are kept while they are valid, then replaced', async () => {
     const options = { hosts: ['127.0.0.1'], years: 1, nowMs: NOW };
     const place = join(directory, 'fixtures', 'client');
     const { certFile, keyFile } = await selfSignedFiles(place, options);

@@ -1,9 +1,21 @@
-import { chmodSync, mkdirSync, mkdtempSync, renameSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { noopLogger } from '@kontiki/std';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { restrictDataDirectory, restrictPermissions } from './file-permissions.js';
+
+const isWindows = process.platform === 'win32';
 
 let folder: string;
 beforeEach(() => {
@@ -13,7 +25,7 @@ afterEach(() => rmSync(folder, { recursive: true }));
 
 const OURS = /^(member|link)$/;
 
-it('leaves a folder and all that is in it to its owner, and says so once', async () => {
+it.skipIf(isWindows)('leaves a folder and all that is in it to its owner, and says so once', async () => {
   const data = join(folder, 'data');
   mkdirSync(join(data, 'member'), { recursive: true });
   writeFileSync(join(data, 'member', 'db'), '');
@@ -33,7 +45,7 @@ it('leaves a folder and all that is in it to its owner, and says so once', async
   expect(warned).toEqual([{ directory: data, changed: 3 }]);
 });
 
-it('touches nothing that is not ours, nor the folder it is in', async () => {
+it.skipIf(isWindows)('touches nothing that is not ours, nor the folder it is in', async () => {
   mkdirSync(join(folder, 'member'), { mode: 0o755 });
   writeFileSync(join(folder, 'notes'), '', { mode: 0o644 });
   chmodSync(folder, 0o755);
@@ -42,17 +54,20 @@ it('touches nothing that is not ours, nor the folder it is in', async () => {
   expect(modes).toEqual([0o755, 0o700, 0o644]);
 });
 
-it('leaves a file alone that was named in place of the folder', async () => {
+it.skipIf(isWindows)('leaves a file alone that was named in place of the folder', async () => {
   writeFileSync(join(folder, 'notes'), '', { mode: 0o644 });
   await restrictPermissions(join(folder, 'notes'), OURS, noopLogger);
   expect(statSync(join(folder, 'notes')).mode & 0o777).toBe(0o644);
 });
 
 it('has nothing to do where there is nothing yet', async () => {
-  await restrictPermissions(join(folder, 'none'), OURS, noopLogger);
+  const warn = vi.fn();
+  await restrictPermissions(join(folder, 'none'), OURS, { ...noopLogger, warn });
+  expect(readdirSync(folder)).toEqual([]);
+  expect(warn).not.toHaveBeenCalled();
 });
 
-it('leaves the files of etcd as they are, before and after they were converted', async () => {
+it.skipIf(isWindows)('leaves the files of etcd as they are, before and after they were converted', async () => {
   const modeOf = (path: string): number => statSync(join(folder, path)).mode & 0o777;
   mkdirSync(join(folder, 'member', 'snap'), { recursive: true });
   writeFileSync(join(folder, 'member', 'snap', 'db'), '');

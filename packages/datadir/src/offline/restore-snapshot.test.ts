@@ -22,6 +22,8 @@ import { loadSnapshotFile, openSnapshotFile } from '../snapshot/snapshot-file.js
 import { hashKv, type RecordedChanges, restoreSnapshot, snapshotStatus, verifyDirectory } from './index.js';
 import { makeRandomStore, steps, writeSnapshot } from './testing/random-store.js';
 
+const isWindows = process.platform === 'win32';
+
 const folder = mkdtempSync(join(tmpdir(), 'kontiki-restore-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 const file = join(folder, 'snapshot.db');
@@ -154,7 +156,7 @@ describe('restoreSnapshot', () => {
     expect((await verifyDirectory({ dataDirectory, walDirectory })).findings).toEqual([]);
   });
 
-  it('follows the links that operators made, and replaces none', async () => {
+  it.skipIf(isWindows)('follows the links that operators made, and replaces none', async () => {
     const [link, target] = [freshFolder(), freshFolder()];
     mkdirSync(target);
     symlinkSync(target, link);

@@ -17,6 +17,8 @@ import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { NodeFile, nodeFileSystem, nonBlockingFileSystem, syncDirectory } from './node-file-system.js';
 
+const isWindows = process.platform === 'win32';
+
 let directory: string;
 beforeEach(() => {
   directory = mkdtempSync(join(tmpdir(), 'kontiki-files-'));
@@ -84,7 +86,7 @@ describe('names', () => {
     await expect(nodeFileSystem.rename(a, b)).rejects.toEqual(code('ENOENT'));
   });
 
-  it('are missing below a file; an unreadable one is an error', async () => {
+  it.skipIf(isWindows)('are missing below a file; an unreadable one is an error', async () => {
     writeFileSync(join(directory, 'file'), '');
     expect(await nodeFileSystem.exists(join(directory, 'file', 'below'))).toBe(false);
     symlinkSync('loop', join(directory, 'loop'));
@@ -93,7 +95,7 @@ describe('names', () => {
 });
 
 describe('open', () => {
-  it('creates a file for the owner only, and fails if it exists', async () => {
+  it.skipIf(isWindows)('creates a file for the owner only, and fails if it exists', async () => {
     const path = join(directory, 'file');
     const file = await nodeFileSystem.open(path, 'create');
     expect(file.path).toBe(path);

@@ -42,7 +42,8 @@ describe.skipIf(!hasHelm)('the chart', () => {
     expect(render(1, true)).not.toThrow();
   });
 
-  it('outwaits the cache of CoreDNS between two pods, also with the values of an earlier chart', () => {
+  // Kubernetes applies it to parallel pods only from 1.34. The scenario `chart-update` observes a real update.
+  it('sets minReadySeconds above the cache time of CoreDNS, also with the values of an earlier chart', () => {
     const secondsOf = (values: object): number => find(renderChart(values), 'StatefulSet').spec.minReadySeconds ?? 0;
     expect(secondsOf({})).toBeGreaterThan(30);
     expect(secondsOf({ minReadySeconds: null, networkPolicy: null, restore: { s3: null } })).toBeGreaterThan(30);

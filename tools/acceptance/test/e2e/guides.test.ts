@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readRepositoryPages } from '@kontiki-tools/docs';
 import { repositoryRoot } from '@kontiki-tools/harness';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { parseGuide } from '../../src/guides/guide.js';
 import { canCreateMachines, machinesOf } from '../../src/guides/machines.js';
 import { findPrograms, missingPrograms } from '../../src/guides/programs.js';
@@ -24,9 +24,6 @@ const SESSIONS = [
   'docs/reference/versions.md',
 ];
 
-// They mostly wait for servers.
-vi.setConfig({ maxConcurrency: 2 });
-
 const folder = join(repositoryRoot, 'docs', 'guides');
 const programs = findPrograms();
 const noMachines = canCreateMachines() ? [] : ['permission to create network namespaces'];
@@ -40,7 +37,7 @@ for (const name of [...readdirSync(folder).filter((each) => each !== WITHOUT_COM
   ];
   const title = missing.length === 0 ? name : `${name} (there is no ${missing.join(', ')} here)`;
   const follow = (): Promise<void> => runGuide(join(folder, name), { timeoutMs });
-  it.skipIf(missing.length > 0).concurrent(title, follow);
+  it.skipIf(missing.length > 0)(title, follow);
 }
 
 /** What the guide says in words: etcd takes the same file, and is restarted when its CA file has changed. */
@@ -55,7 +52,7 @@ done; }`;
     .replace(/replace-ca (?:start|finish).*\ncopy$/gm, '$&; restart');
 }
 
-it.skipIf([...missingPrograms('etcd etcdctl', programs), ...noMachines].length > 0).concurrent(
+it.skipIf([...missingPrograms('etcd etcdctl', programs), ...noMachines].length > 0)(
   'tls.md with etcd as the server',
   () => runGuide(join(folder, 'tls.md'), { timeoutMs, edit: withEtcd }),
 );
@@ -65,6 +62,6 @@ it('every page with a terminal session is in the list', () => {
   expect(pages.map(({ file }) => file).sort()).toEqual([...SESSIONS].sort());
 });
 
-it.skipIf(missingPrograms('curl etcdctl', programs).length > 0).concurrent('the terminal sessions', async () => {
+it.skipIf(missingPrograms('curl etcdctl', programs).length > 0)('the terminal sessions', async () => {
   await runSessions(SESSIONS, { timeoutMs });
 });

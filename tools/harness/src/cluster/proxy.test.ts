@@ -72,8 +72,15 @@ async function dial(head: string): Promise<Dialled> {
 
 const from = (id: string): string => `GET /raft HTTP/1.1\r\nHost: x\r\nX-Server-From: ${id}\r\n\r\n`;
 
-/** Long enough on loopback for an unexpected event to happen. */
-const settle = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 60));
+/** A round trip through the proxy on a new connection, after which it has handled what was sent to it before. */
+async function settle(): Promise<void> {
+  const [number, before] = [accepted.length, proxy.dialled.length];
+  const probe = await dial(from('b2'));
+  await until(() => received[number] === from('b2'));
+  accepted[number]!.end('answer');
+  await probe.closed;
+  await until(() => proxy.dialled.length <= before);
+}
 
 describe('PeerProxy', () => {
   it('forwards both directions and identifies the caller, for any division of the headers', async () => {
@@ -155,7 +162,7 @@ describe('PeerProxy', () => {
   it('resets connections on demand, by caller', async () => {
     const one = await dial(from('a1'));
     const two = await dial(from('b2'));
-    await until(() => proxy.dialled.includes('m1') && proxy.dialled.includes('m2'));
+    await until(() => proxy.dialled.includes('m1') && proxy.dialled.includes('m2') && accepted.length === 2);
     proxy.reset('m1');
     expect(await one.closed).toBe(true);
     await settle();

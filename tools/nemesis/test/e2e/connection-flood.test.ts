@@ -18,26 +18,20 @@ beforeAll(async () => {
 });
 afterAll(() => server?.dispose());
 
-const options = { tags: ['flood-on-a-busy-machine'] };
-
-it.for(STAGES)(
-  'serves legitimate clients during a flood of connections in the stage: $name',
-  options,
-  async (stage) => {
-    const before = megabytesOf(server);
-    const flood = new AttackConnections(stage, server.clientPort, ['127.0.1.1']);
-    let connections = CONNECTIONS;
-    // An increasing number: each further connection makes the server close the oldest.
-    const timer = setInterval(() => flood.keep(connections++), 50);
-    const attack = { counts: () => flood.counts, stop: () => flood.stop() };
-    // Includes replaced connections, where the server must close them.
-    const isOver = (): boolean => {
-      const { open, dials } = flood.counts;
-      return dials > 200 && (!stage.isSilent || dials > open + 100);
-    };
-    const outcome = await runUnderAttack({ server, attack, isOver }, before);
-    clearInterval(timer);
-    expect([...outcome.arrivalsMs, ...outcome.callsMs]).not.toContain(Number.POSITIVE_INFINITY);
-    expect(outcome.mostMegabytes - before).toBeLessThan(MEGABYTES);
-  },
-);
+it.for(STAGES)('serves legitimate clients during a flood of connections in the stage: $name', async (stage) => {
+  const before = megabytesOf(server);
+  const flood = new AttackConnections(stage, server.clientPort, ['127.0.1.1']);
+  let connections = CONNECTIONS;
+  // An increasing number: each further connection makes the server close the oldest.
+  const timer = setInterval(() => flood.keep(connections++), 50);
+  const attack = { counts: () => flood.counts, stop: () => flood.stop() };
+  // Includes replaced connections, where the server must close them.
+  const isOver = (): boolean => {
+    const { open, dials } = flood.counts;
+    return dials > 200 && (!stage.isSilent || dials > open + 100);
+  };
+  const outcome = await runUnderAttack({ server, attack, isOver }, before);
+  clearInterval(timer);
+  expect([...outcome.arrivalsMs, ...outcome.callsMs]).not.toContain(Number.POSITIVE_INFINITY);
+  expect(outcome.mostMegabytes - before).toBeLessThan(MEGABYTES);
+});
