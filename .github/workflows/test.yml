@@ -11,30 +11,55 @@ concurrency:
   group: ${{ github.workflow }}-${{ github.ref }}
   cancel-in-progress: true
 jobs:
-  test:
+  quick:
     strategy:
       fail-fast: false
       matrix:
+        os: [ubuntu-24.04]
+        node: [20, 22, 24, 26]
         include:
-          # With etcd, Prometheus and the other programs that tests compare with.
-          - { os: ubuntu-24.04, command: KONTIKI_THOROUGH=1 .ci/run, go: true }
-          # Compiling these takes longer than running them.
-          - { os: ubuntu-24.04, command: npm run tool -- kubernetes etcd3, go: true }
-          - { os: macos-15, command: npm test }
-          - { os: windows-2025, command: npm test }
-          # The documentation site, with its links.
-          - { os: ubuntu-24.04, command: npm run docs }
+          - { os: macos-15, node: 24 }
+          - { os: windows-2025, node: 24 }
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 90
+    # These systems are untested (docs/reference/platforms.md), so their results do not hold up a release.
+    continue-on-error: ${{ matrix.os != 'ubuntu-24.04' }}
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with: { persist-credentials: false }
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with: { node-version: "${{ matrix.node }}" }
+      - run: npm test
+  full:
+    strategy:
+      fail-fast: false
+      matrix:
+        command:
+          - .ci/run --shard=1/3
+          - .ci/run --shard=2/3
+          - .ci/run --shard=3/3
+          # Compiling these takes longer than running them.
+          - npm run tool -- kubernetes etcd3
+          # The documentation site, with its links.
+          - npm run docs
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+      # With the history, from which tests take the sources of earlier releases.
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with: { persist-credentials: false, fetch-depth: 0 }
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with: { node-version: 24 }
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
-        if: matrix.go
         with:
           go-version-file: tools/setup/etcd/3.7/go.mod
           cache-dependency-path: "**/go.sum"
-      - run: ${{ matrix.command }}
-        shell: bash
+      - name: Install micromamba and the system programs, and allow user namespaces
+        run: |
+          "$CONDA/bin/conda" create --yes --quiet --prefix "$RUNNER_TEMP/mamba" --override-channels --channel conda-forge micromamba
+          sudo ln -s "$RUNNER_TEMP/mamba/bin/micromamba" /usr/local/bin/micromamba
+          sudo apt-get update
+          sudo apt-get install --yes default-jdk-headless e2fsprogs iproute2 libseccomp2 python3-venv xfsprogs
+          sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+      # Tests with mounts and network namespaces need root.
+      - run: sudo --preserve-env env "PATH=$PATH" KONTIKI_THOROUGH=1 ${{ matrix.command }}

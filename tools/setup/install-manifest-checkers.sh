@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Builds the checkers of the Dockerfile, the compose file, the Helm chart and the workflows into .setup/programs. They contain a large part of
-# Kubernetes, so that takes some minutes; `npm test` skips their tests until then.
+# Kubernetes, so that takes some minutes. Their tests are skipped until then.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 target="$PWD/.setup/programs/usr/bin"

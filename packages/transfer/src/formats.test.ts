@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { encodeText, fromUtf8, toBytes } from './bytes.js';
 import { type ReadOptions, readImportFile } from './read-file.js';
 
-/* The formats beside JSON and YAML, by example. `test/reference-readers.test.ts` compares them with their own readers. */
+/* The formats beside JSON and YAML, by example. `test/reference-readers.slow.test.ts` compares them with their own readers. */
 
 async function read(name: string, file: string | Uint8Array, options?: ReadOptions): Promise<readonly unknown[]> {
   const { entries } = await readImportFile(typeof file === 'string' ? encodeText(file) : file, { name, ...options });

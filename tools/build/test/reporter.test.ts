@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { startVitest } from 'vitest/node';
-import ClosingLine from '../src/vitest/reporter.js';
+import Summary from '../src/vitest/reporter.js';
 
 let directory: string;
 beforeEach(() => {
@@ -12,7 +12,7 @@ beforeEach(() => {
 afterEach(() => rmSync(directory, { recursive: true }));
 
 /** Returns the lines of a run with these test files that follow the slowest files, and whether it failed. */
-async function run(files: Record<string, string>): Promise<{ readonly lines: string[]; readonly failed: boolean }> {
+async function run(files: Record<string, string>, { allowedSkips = '', project = 'slow' } = {}) {
   for (const [name, text] of Object.entries(files)) {
     writeFileSync(join(directory, name), `const { describe, it, beforeAll } = globalThis;\n${text}`);
   }
@@ -24,14 +24,14 @@ async function run(files: Record<string, string>): Promise<{ readonly lines: str
     config: false,
     globals: true,
     watch: false,
-    tags: [{ name: 'slow-start', description: 'the browser starts slowly', retry: 1 }],
-    reporters: [new ClosingLine()],
+    name: project,
+    reporters: [new Summary({ allowedSkips })],
   });
   await vitest.close();
   log.mockRestore();
   const failed = process.exitCode === 1;
   process.exitCode = exitCode;
-  return { lines: lines.slice(1), failed };
+  return { lines: lines.slice(lines.findIndex((line) => line.includes('slowest:')) + 1), failed };
 }
 
 const closingLine = async (files: Record<string, string>) => (await run(files)).lines.at(-1);
@@ -61,15 +61,29 @@ it('counts a file that does not load, and a hook that fails, as failures', async
   expect(await closingLine(broken)).toBe('2 passed, 2 failed, 1 skipped');
 });
 
-it.each([
-  ["{ tags: ['slow-start'] }", 'the browser starts slowly', '1 passed, 0 failed', false],
-  ['{ retry: 1 }', 'no listed reason, so it failed', '0 passed, 1 failed', true],
-])('names a test that passes at the second attempt with %s', async (options, reason, last, failed) => {
-  const unsteady = `let attempts = 0; it('a', ${options}, () => { if (attempts++ === 0) throw new Error('first'); });`;
+it('fails a test that passes only at the second attempt', async () => {
+  const unsteady =
+    "let attempts = 0; it('a', { retry: 1 }, () => { if (attempts++ === 0) throw new Error('first'); });";
   expect(await run({ 'unsteady.test.js': unsteady })).toEqual({
-    lines: [`passed only at the second attempt: unsteady.test.js > a (${reason})`, last],
-    failed,
+    lines: ['passed only at the second attempt: unsteady.test.js > a', '0 passed, 1 failed'],
+    failed: true,
   });
+});
+
+it('with a list of allowed skips, fails every other skip', async () => {
+  const allowedSkips = join(directory, 'skips.json');
+  writeFileSync(allowedSkips, JSON.stringify([{ reason: 'needs Windows', tests: ['skipped.test.js > a'] }]));
+  const listed = "it.skip('a', () => {});";
+  expect(await run({ 'skipped.test.js': listed }, { allowedSkips })).toMatchObject({ failed: false });
+  const others = "it('ab', ({ skip }) => skip()); describe.skip('s', () => it('a', () => {}));";
+  const { lines, failed } = await run({ 'skipped.test.js': listed + others }, { allowedSkips });
+  expect(lines).toContain(`skipped, but not listed in ${allowedSkips}: skipped.test.js > ab`);
+  expect([lines.at(-1), failed]).toEqual(['0 passed, 2 failed, 1 skipped', true]);
+});
+
+it('ends the quick tier with the command for the full one', async () => {
+  const { lines } = await run({ 'good.test.js': `${good} it.skip('c', () => {});` }, { project: 'quick' });
+  expect(lines).toEqual(['2 passed, 0 failed, 1 skipped', expect.stringContaining('npm run test:full')]);
 });
 
 it('counts an error nobody caught', async () => {

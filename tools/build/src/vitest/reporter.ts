@@ -1,16 +1,39 @@
+import { readFileSync } from 'node:fs';
 import type { Reporter, TestCase, TestModule } from 'vitest/node';
 import { skipSummary } from './skip-summary.js';
 
-/**
- * A reporter for Vitest: lists the slowest files, the causes of skipped tests and the tests that needed a second attempt,
- * and ends with the line `N passed, N failed`. A second attempt without a listed reason fails the run.
- */
-export default class ClosingLine implements Reporter {
-  readonly #omitted: string | undefined;
+/** Tests that may be skipped, each as `file > suite > title`. */
+interface AllowedSkips {
+  readonly reason: string;
+  readonly tests: readonly string[];
+}
 
-  /** @param options.omitted  a line about the files that this run leaves out */
-  constructor(options: { readonly omitted?: string } = {}) {
-    this.#omitted = options.omitted;
+const PROGRESS_INTERVAL_MS = 30_000;
+
+/** A reporter for Vitest: prints the progress, the slowest files, the causes of skips and `N passed, N failed`. */
+export default class Summary implements Reporter {
+  readonly #skipsFile: string;
+  readonly #allowedSkips: ReadonlySet<string> | undefined;
+  #progress = { files: 0, done: 0, printedMs: 0 };
+
+  /** @param options.allowedSkips  a JSON file with an array of {@link AllowedSkips}; any other skip is then a failure */
+  constructor(options: { readonly allowedSkips?: string } = {}) {
+    this.#skipsFile = options.allowedSkips ?? process.env['KONTIKI_ALLOWED_SKIPS'] ?? '';
+    if (this.#skipsFile === '') return;
+    const groups = JSON.parse(readFileSync(this.#skipsFile, 'utf8')) as readonly AllowedSkips[];
+    this.#allowedSkips = new Set(groups.flatMap(({ reason, tests }) => (reason ? tests : [])));
+  }
+
+  onTestRunStart(files: readonly unknown[]): void {
+    this.#progress = { files: files.length, done: 0, printedMs: performance.now() };
+  }
+
+  onTestModuleEnd(): void {
+    const progress = this.#progress;
+    progress.done++;
+    if (performance.now() - progress.printedMs < PROGRESS_INTERVAL_MS) return;
+    progress.printedMs = performance.now();
+    console.log(`${progress.done} of ${progress.files} files`);
   }
 
   onTestRunEnd(modules: readonly TestModule[], unhandled: readonly unknown[]): void {
@@ -22,30 +45,37 @@ export default class ClosingLine implements Reporter {
       // Tests are not run if a hook fails: it counts as one failure.
       for (const suite of module.children.allSuites()) if (suite.errors().length > 0) count.failed += 1;
       for (const test of module.children.allTests()) {
-        const { state } = test.result();
-        if (test.diagnostic()?.flaky) {
-          const reason = reasonOf(test);
-          const name = `${module.relativeModuleId} > ${test.fullName}`;
-          notes.push(`passed only at the second attempt: ${name} (${reason ?? 'no listed reason, so it failed'})`);
-          count[reason === undefined ? 'failed' : 'passed'] += 1;
-        } else count[state === 'passed' || state === 'failed' ? state : 'skipped'] += 1;
+        const objection = this.#objectionTo(test);
+        if (objection !== undefined) notes.push(objection);
+        count[objection === undefined ? outcomeOf(test) : 'failed'] += 1;
       }
     }
     const slowest = modules
       .map((module) => ({ id: module.relativeModuleId, ms: module.diagnostic().duration }))
       .sort((a, b) => b.ms - a.ms)
       .slice(0, 5);
-    console.log(`\nslowest: ${slowest.map(({ id, ms }) => `${id} ${(ms / 1000).toFixed(1)}s`).join(', ')}`);
-    notes.push(...skipSummary(count.skipped, modules[0]?.project.config.root ?? '.'));
-    if (this.#omitted !== undefined) notes.push(this.#omitted);
+    console.log(`slowest:${slowest.map(({ id, ms }) => `\n  ${(ms / 1000).toFixed(1)} s  ${id}`).join('')}`);
+    const isQuick = modules.every(({ project }) => project.name === 'quick');
+    if (!isQuick && this.#allowedSkips === undefined) {
+      notes.push(...skipSummary(count.skipped, modules[0]!.project.config.root));
+    }
     for (const note of notes) console.log(note);
     const skipped = count.skipped > 0 ? `, ${count.skipped} skipped` : '';
     console.log(`${count.passed} passed, ${count.failed} failed${skipped}`);
+    if (isQuick) console.log('These were quick tests. To run the full tier: npm run test:full');
     if (count.failed > 0) process.exitCode = 1;
+  }
+
+  /** Why a test counts as failed although Vitest accepts its result. */
+  #objectionTo(test: TestCase): string | undefined {
+    const name = `${test.module.relativeModuleId} > ${test.fullName}`;
+    if (test.diagnostic()?.flaky) return `passed only at the second attempt: ${name}`;
+    const isUnlisted = outcomeOf(test) === 'skipped' && this.#allowedSkips?.has(name) === false;
+    return isUnlisted ? `skipped, but not listed in ${this.#skipsFile}: ${name}` : undefined;
   }
 }
 
-/** The description of the tag that gives a test its second attempt. */
-function reasonOf({ project, tags }: TestCase): string | undefined {
-  return project.config.tags.find(({ name, retry }) => retry && tags.includes(name))?.description;
+function outcomeOf(test: TestCase): 'passed' | 'failed' | 'skipped' {
+  const { state } = test.result();
+  return state === 'passed' || state === 'failed' ? state : 'skipped';
 }

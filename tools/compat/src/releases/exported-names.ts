@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import ts from 'typescript';
 
 interface Manifest {
@@ -23,7 +23,7 @@ export function exportedNames(root: string): readonly string[] {
     if (manifest.private) continue;
     for (const program of Object.keys(manifest.bin ?? {})) names.add(`${manifest.name}: program ${program}`);
     for (const [entry, { types }] of Object.entries(manifest.exports ?? {})) {
-      if (types !== undefined) modules.set(join(root, folder, types), join(manifest.name, entry));
+      if (types !== undefined) modules.set(join(root, folder, types), posix.join(manifest.name, entry));
     }
   }
   // One compiler program for all packages, since they share most of their declarations.

@@ -12,7 +12,7 @@ import { comparisons, operations, txnRequest } from './requests.js';
 
 const binary = findEtcd();
 if (binary === undefined) {
-  console.log('hash.test.ts is skipped: there is no etcd at KONTIKI_ETCD, beside the checkout or on the PATH');
+  console.log('hash.slow.test.ts is skipped: there is no etcd at KONTIKI_ETCD, beside the checkout or on the PATH');
 }
 
 /** A response of the JSON gateway, or the message of an error. */

@@ -30,6 +30,8 @@ const churn = (budgetBytes: number): string => `
   import { getHeapStatistics } from 'node:v8';
   ${IMPORT}
   configureHeap(${budgetBytes});
+  // The setting applies from the first full collection, for which Node 26 waits until the heap is large.
+  gc();
   const alive = new Array(80_000);
   let largest = 0;
   for (let at = 0; at < 4 * alive.length; ) {
@@ -55,7 +57,7 @@ async function numberPrintedBy(program: string, flags: readonly string[], NODE_O
 
 it('the heap holds less garbage near the budget', async () => {
   // With these flags, collections depend on allocations alone, not on the speed of the machine.
-  const flags = ['--max-semi-space-size=2', '--single-threaded-gc', '--no-incremental-marking'];
+  const flags = ['--expose-gc', '--max-semi-space-size=2', '--single-threaded-gc', '--no-incremental-marking'];
   const largestHeap = (budgetBytes: number) => numberPrintedBy(churn(budgetBytes), flags);
   expect(await largestHeap(100_000 * MIB)).toBeGreaterThan(1.3 * (await largestHeap(100 * MIB)));
 });

@@ -30,7 +30,7 @@ const NOT_SEEN = [
   'etcd_server_proposals_pending',
   // Needs hundreds of busy clients.
   'kontiki_server_flood_paced',
-  // Needs a member at its budget: see test/memory-refusals.test.ts.
+  // Needs a member at its budget: see test/memory-refusals.slow.test.ts.
   'kontiki_server_memory_refusals_total',
   // Needs three members: see test/property/rebuild.
   'kontiki_server_rebuilds',

@@ -1,8 +1,10 @@
 import { readdirSync } from 'node:fs';
 import { repositoryRoot } from '@kontiki-tools/harness';
 import { describe, expect, it } from 'vitest';
-import { exportedNames } from '../../src/releases/exported-names.js';
-import { ENDS, flags, kept, RELEASES, reopened } from '../../src/releases/release.js';
+import { exportedNames } from '../src/releases/exported-names.js';
+import { ENDS, flags, kept, RELEASES, reopened } from '../src/releases/release.js';
+
+let names: readonly string[] | undefined;
 
 /** Data, exports and flags of each release still work with this build. */
 describe.each(readdirSync(RELEASES))('release %s', (release) => {
@@ -11,7 +13,7 @@ describe.each(readdirSync(RELEASES))('release %s', (release) => {
   });
 
   it.each([
-    ['name that programs use', 'names.txt', () => exportedNames(repositoryRoot)],
+    ['name that programs use', 'names.txt', () => (names ??= exportedNames(repositoryRoot))],
     ['flag', 'flags.txt', flags],
   ] as const)('every %s is still there', (_what, file, today) => {
     const present = new Set(today());
