@@ -28,7 +28,7 @@ beforeEach(async () => {
     socket.on('error', () => undefined);
   });
   await new Promise<void>((resolve) => target.listen(targetPort, '127.0.0.1', resolve));
-  const nameOf = (id: string): string | undefined => ({ a1: 'm1', b2: 'm2' })[id];
+  const nameOf = (id: string): string | undefined => ({ a1: 'm1', b2: 'm2', c3: 'probe' })[id];
   proxy = await PeerProxy.listen({ port: proxyPort!, targetPort: targetPort!, name: 'm3', links, nameOf });
 });
 
@@ -74,12 +74,12 @@ const from = (id: string): string => `GET /raft HTTP/1.1\r\nHost: x\r\nX-Server-
 
 /** A round trip through the proxy on a new connection, after which it has handled what was sent to it before. */
 async function settle(): Promise<void> {
-  const [number, before] = [accepted.length, proxy.dialled.length];
-  const probe = await dial(from('b2'));
-  await until(() => received[number] === from('b2'));
+  const number = accepted.length;
+  const probe = await dial(from('c3'));
+  await until(() => received[number] === from('c3'));
   accepted[number]!.end('answer');
   await probe.closed;
-  await until(() => proxy.dialled.length <= before);
+  await until(() => !proxy.dialled.includes('probe'));
 }
 
 describe('PeerProxy', () => {
@@ -131,7 +131,7 @@ describe('PeerProxy', () => {
     await one.closed;
     expect(received[0]).toBe(from('a1'));
     const again = await dial(from('a1'));
-    await until(() => received[1] === from('a1'));
+    await until(() => received.at(-1) === from('a1'));
     expect(again.isClosed()).toBe(false);
   });
 
