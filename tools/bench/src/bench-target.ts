@@ -1,13 +1,10 @@
 import type { ServerKind } from '@kontiki-tools/harness';
 
-/** `kine`: on SQLite, see `kine/`. */
-export type BenchKind = ServerKind | 'kine';
-
 /** A server that is measured. */
 export interface BenchTarget {
   /** The name in tables and in the JSON: `kontiki`, `etcd`, `kontiki, Node 26.1.0`. */
   readonly name: string;
-  readonly kind: BenchKind;
+  readonly kind: ServerKind;
   /** The path of etcd; default: see `findEtcd`. */
   readonly etcd?: string;
   /** The `main.js` of Kontiki; default: see `findKontiki`. */

@@ -1,5 +1,5 @@
+import { type ServerKind, serverKindArgument } from '@kontiki-tools/harness';
 import { Command, InvalidArgumentError, Option } from 'commander';
-import type { BenchKind } from './bench-target.js';
 import type { Load } from './load.js';
 import { loads } from './loads.js';
 import { loadsOf, SUITES, type Suite } from './suites.js';
@@ -16,7 +16,7 @@ export interface Arguments {
   /** Absent if `--only` names the loads. */
   readonly suite?: Suite;
   readonly fresh: boolean;
-  readonly servers: readonly BenchKind[];
+  readonly servers: readonly ServerKind[];
   readonly limits: boolean;
   readonly repeats: boolean;
   readonly keys: number;
@@ -57,7 +57,7 @@ interface Given
   readonly keys?: number;
   readonly kills?: number;
   readonly only?: readonly Load[];
-  readonly servers?: readonly BenchKind[];
+  readonly servers?: readonly ServerKind[];
   readonly quick: boolean;
 }
 
@@ -96,7 +96,7 @@ function command(): Command {
     )
     .option('--only <loads>', `instead of a suite: of ${loads.map(({ name }) => name).join(',')}`, listOf(loadNamed))
     .option('--fresh', 'also measure the loads of the suite that this commit has finished on this machine', false)
-    .option('--servers <kinds>', 'of kontiki,etcd,kine (default: kontiki,etcd)', listOf(kindNamed))
+    .option('--servers <kinds>', 'of kontiki,etcd (default: both)', listOf(serverKindArgument))
     .option('--runs <n>', 'runs of each load on each server (default: 3, quick 1)', count)
     .option('--seconds <n>', 'approximate duration of each run (default: 3, quick 1)', positive)
     .option('--steady-seconds <n>', "duration of each run of Kubernetes' traffic (default: 25, quick 2)", positive)
@@ -114,7 +114,7 @@ function command(): Command {
     .option('--kills <n>', 'kills of the leader in fail-over (default: 20, quick 3)', count)
     .option(
       '--gigabytes <n>',
-      'values of replace-member and snapshots (default: 1), ctl-get (0.2) and largest-store (20); quick 0.02',
+      'values of replace-member and snapshots (default: 1) and ctl-get (0.2); quick 0.02',
       positive,
     )
     .addOption(
@@ -184,13 +184,6 @@ function loadNamed(name: string): Load {
   if (load === undefined)
     throw new InvalidArgumentError(`it must be one of ${loads.map((each) => each.name).join(', ')}`);
   return load;
-}
-
-function kindNamed(name: string): BenchKind {
-  if (name !== 'kontiki' && name !== 'etcd' && name !== 'kine') {
-    throw new InvalidArgumentError('it must be kontiki, etcd or kine');
-  }
-  return name;
 }
 
 function listOf<T>(read: (name: string) => T): (text: string) => T[] {

@@ -29,14 +29,6 @@ describe('the order of runs', () => {
   });
 });
 
-describe('Kine', () => {
-  it('gets only the loads that it can do', () => {
-    const kine = { name: 'k', kind: 'kine' as const };
-    const steps = [load('put'), { ...load('get'), canRunOnKine: true }].flatMap((each) => stepsOf(each, [kine], 1));
-    expect(steps.map(({ load: { name } }) => name)).toEqual(['get']);
-  });
-});
-
 describe('a step', () => {
   const disturbed = (othersCores: number) => ({ othersCores });
   const attempt = (...results: (Error | { othersCores: number })[]) => {

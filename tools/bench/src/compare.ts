@@ -51,12 +51,10 @@ export const STEPS_PER_REPEAT = 10;
 
 /**
  * The order of the runs of a load: the servers alternate, and so does the one that begins (A B, B A, A B, …), so that
- * temperature and disk state affect both equally. Kine only gets loads that it can do.
+ * temperature and disk state affect both equally.
  */
 export function stepsOf(load: Load, contestants: readonly BenchTarget[], runs: number): Step[] {
-  const able = contestants
-    .filter(({ kind }) => kind !== 'kine' || load.canRunOnKine === true)
-    .filter(({ kind }) => kind === 'kontiki' || load.onlyOnKontiki !== true);
+  const able = contestants.filter(({ kind }) => kind === 'kontiki' || load.onlyOnKontiki !== true);
   return Array.from({ length: Math.min(runs, load.runsMax ?? runs) }, (_, run) =>
     (run % 2 === 0 ? able : able.toReversed()).map((contestant) => ({ run, load, contestant })),
   ).flat();

@@ -11,15 +11,6 @@ export interface Figure {
   readonly onlyOnKontiki?: true;
 }
 
-/** What a figure of Kontiki is to reach: at most, or if more is better at least, a multiple of a base. */
-export interface Target {
-  /** The name of the figure. */
-  readonly figure: string;
-  readonly factor: number;
-  /** Default: etcd's figure of that name. */
-  readonly base?: { readonly server: 'kontiki' | 'etcd'; readonly figure: string; readonly title: string };
-}
-
 /** Numbers by the name of the figure. */
 export type Figures = Readonly<Record<string, number>>;
 

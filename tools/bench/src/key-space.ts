@@ -1,6 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Client, Reply } from '@kontiki-tools/harness';
-import type { BenchTarget } from './bench-target.js';
 
 /** The number of keys. A power of ten, so that any digits in a key's place are a valid key. */
 export const KEY_SPACE = 10_000;
@@ -28,23 +27,13 @@ export function randomKey(): number {
   return Math.floor(Math.random() * KEY_SPACE);
 }
 
-/**
- * Puts every key, in few large transactions, so that every key's revision has the same encoded length. Kine accepts only
- * single puts, and takes many at once longer than one after another.
- */
-export async function fillKeySpace(
-  { client, contestant }: { readonly client: Client; readonly contestant: BenchTarget },
-  valueBytes = VALUE_BYTES,
-): Promise<void> {
+/** Puts every key, in few large transactions, so that every key's revision has the same encoded length. */
+export async function fillKeySpace({ client }: { readonly client: Client }, valueBytes = VALUE_BYTES): Promise<void> {
   for (let first = 0; first < KEY_SPACE; first += FILL_BATCH) {
     const puts = Array.from({ length: FILL_BATCH }, (_, i) => ({
       key: keyOf(first + i),
       value: randomValue(valueBytes),
     }));
-    if (contestant.kind === 'kine') {
-      for (const put of puts) answered(await client.kv.put(put));
-      continue;
-    }
     const success = puts.map((value) => ({ request: { $case: 'requestPut' as const, value } }));
     answered(await client.kv.txn({ success }));
   }

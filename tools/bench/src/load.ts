@@ -1,4 +1,4 @@
-import type { Figure, Figures, Target } from './figure.js';
+import type { Figure, Figures } from './figure.js';
 import type { BenchServer, Setup } from './server.js';
 
 /**
@@ -13,18 +13,12 @@ export interface Load {
   readonly setup?: Setup;
   /** Figures in addition to `workFigures`; `run` returns one number for each. */
   readonly figures?: readonly Figure[];
-  /**
-   * Whether Kine can do it: it serves the requests of a Kubernetes API server. It also answers puts, but loses some of
-   * those that are concurrent.
-   */
-  readonly canRunOnKine?: boolean;
   /** Whether only Kontiki can do it. */
   readonly onlyOnKontiki?: boolean;
   /** Whether `run` may be called several times before `check`. */
   readonly canTakeTurns?: boolean;
   /** The maximum number of runs, if each takes long. */
   readonly runsMax?: number;
-  readonly targets?: readonly Target[];
   /** What it needs and this machine does not have; then it is skipped. */
   lacks?(shape: LoadSettings): string | undefined;
   /** Prepares the measurement: data, connections, watchers, a warm-up. */

@@ -4,7 +4,6 @@ import { cpus, release, tmpdir, totalmem } from 'node:os';
 import { join } from 'node:path';
 import { findEtcd, findEtcdctl, findKontiki, repositoryRoot } from '@kontiki-tools/harness';
 import { h2loadVersion } from './h2load/h2load.js';
-import { findKine } from './kine/find-kine.js';
 
 /** The exit code if something is not installed or not built. */
 export const EXIT_MISSING = 2;
@@ -58,9 +57,6 @@ export function missingServers(kinds: readonly string[], etcd?: string): string[
   if (process.platform !== 'linux') lacks.push('Linux: CPU and memory of the servers are read from /proc');
   if (kinds.includes('etcd') && findEtcd(etcd) === undefined) {
     lacks.push('etcd: run tools/setup/install-etcd.sh, or say where one is with --etcd PATH or KONTIKI_ETCD');
-  }
-  if (kinds.includes('kine') && findKine() === undefined) {
-    lacks.push('Kine: run tools/setup/install-kine.sh, or say where it is with KONTIKI_KINE');
   }
   if (kinds.includes('kontiki') && findKontiki() === undefined) lacks.push('the built server: run npm run build');
   return lacks;

@@ -7,7 +7,6 @@ import { type Arguments, parseArguments } from './command-line.js';
 import { Attempts, type Compared, compare, STEPS_PER_REPEAT, type Step, stepsOf } from './compare.js';
 import { FinishedLoads } from './finished-loads.js';
 import { imageNodeVersion } from './image-node.js';
-import { kineVersion } from './kine/find-kine.js';
 import { echoLimit } from './limits/echo.js';
 import { fsyncLimit } from './limits/fsync.js';
 import { http2Limits } from './limits/http2.js';
@@ -164,7 +163,6 @@ function contestantsOf(
 ): BenchTarget[] {
   return servers.flatMap((kind): BenchTarget[] => {
     if (kind === 'etcd') return [{ name: kind, kind, ...(etcd === undefined ? {} : { etcd }) }];
-    if (kind === 'kine') return [{ name: `Kine ${kineVersion()}`, kind }];
     const others = nodeVersion.map(nodeBinary).map(({ path, version }) => ({
       ...kontiki,
       name: `kontiki, Node ${version.slice(1)}`,

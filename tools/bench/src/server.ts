@@ -1,5 +1,4 @@
 import { rmSync } from 'node:fs';
-import { setPriority } from 'node:os';
 import {
   Authority,
   Client,
@@ -12,7 +11,6 @@ import {
   type Volume,
 } from '@kontiki-tools/harness';
 import type { BenchTarget } from './bench-target.js';
-import { findKine, KINE_LAUNCHER } from './kine/find-kine.js';
 import { logIn } from './log-in.js';
 import { sumOf, type Usage, usageOf } from './process-usage.js';
 import { Site, type SiteOptions } from './site.js';
@@ -45,8 +43,6 @@ export interface RestartTimes {
 }
 
 const READY_MS = 600_000;
-/** As if the member had a machine of its own, where its start takes no CPU time from the others. */
-const RESTARTED_NICENESS = 19;
 
 /** The server under load: one member or a cluster, with new directories. */
 export class BenchServer {
@@ -67,15 +63,14 @@ export class BenchServer {
   static async start({ contestant, setup = {}, env }: BenchServerOptions): Promise<BenchServer> {
     const { kind, etcd, kontiki, node, nodeOptions, grpcEngine } = contestant;
     const options: ServerOptions = {
-      kind: kind === 'kontiki' ? kind : 'etcd',
-      ...(kind === 'kine' ? { etcd: KINE_LAUNCHER } : etcd === undefined ? {} : { etcd }),
+      kind,
+      ...(etcd === undefined ? {} : { etcd }),
       ...(kontiki === undefined ? {} : { kontiki }),
       ...(node === undefined ? {} : { node }),
       flags: ['--log-level=warn', ...(setup.flags ?? [])],
       env: {
         ...env,
         KONTIKI_GRPC_ENGINE: grpcEngine,
-        ...(kind === 'kine' ? { KONTIKI_KINE: findKine()! } : {}),
         ...(kind !== 'kontiki' || nodeOptions === undefined ? {} : { NODE_OPTIONS: nodeOptions }),
       },
       readyMs: READY_MS,
@@ -180,15 +175,6 @@ export class BenchServer {
     const startMs = await this.#target.startAgain();
     this.#client = clientOf(this.#target);
     return { stopMs, startMs };
-  }
-
-  /** Restarts a member that does not receive the requests. */
-  async restartFollower(): Promise<void> {
-    const follower = this.#follower;
-    await follower.stop(READY_MS);
-    follower.launch();
-    setPriority(pidOf(follower), RESTARTED_NICENESS);
-    await follower.ready();
   }
 
   /**

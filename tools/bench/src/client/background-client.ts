@@ -1,6 +1,5 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { setPriority } from 'node:os';
 import { fileURLToPath } from 'node:url';
 
 /** A load generator in a separate process. It prints a line when it has started, and ends after its standard input. */
@@ -11,21 +10,16 @@ export interface BackgroundClient {
   close(): void;
 }
 
-/**
- * @param source    file in this folder
- * @param niceness  priority of the process, from -20 (highest) to 19; values below 0 need permission
- */
+/** @param source  file in this folder */
 export async function startBackgroundClient(
   source: string,
   args: readonly (string | number)[],
-  niceness = 0,
 ): Promise<BackgroundClient> {
   const path = fileURLToPath(new URL(source, import.meta.url));
   // Without threads for the garbage collection of the client, which would take CPUs from the server.
   const child = spawn(process.execPath, [...process.execArgv, '--single-threaded', path, ...args.map(String)], {
     stdio: ['pipe', 'pipe', 'inherit'],
   });
-  if (niceness !== 0) setPriority(child.pid!, niceness);
   const kill = (): void => void child.kill('SIGKILL');
   process.once('exit', kill);
   let printed = '';

@@ -20,7 +20,6 @@ const { MOD } = rpc.Compare_CompareTarget;
 export const conditionalUpdate: Load = {
   name: 'txn',
   title: `guarded update ${VALUE_BYTES} B (if mod = n)`,
-  canRunOnKine: true,
   prepare,
 };
 

@@ -1,5 +1,5 @@
 import { findEtcdctl } from '@kontiki-tools/harness';
-import type { Figure, Target } from '../figure.js';
+import type { Figure } from '../figure.js';
 import type { Load } from '../load.js';
 import { kontikictl, timeProgram } from '../programs.js';
 import { spread } from '../spread.js';
@@ -11,11 +11,6 @@ const TOOLS = ['kontikictl', 'etcdctl'] as const;
 const STARTS = 9;
 
 const figureOf = (name: string, unit: string): Figure => ({ name, title: name, unit, better: 'less' });
-const targetOf = (figure: string, factor: number, base: string, title: string): Target => ({
-  figure,
-  factor,
-  base: { server: 'kontiki', figure: base, title },
-});
 
 /** The two tools take turns at one server, so that only they differ. */
 export const ctlGet: Load = {
@@ -27,10 +22,6 @@ export const ctlGet: Load = {
     ...FORMATS.flatMap((format) => TOOLS.map((tool) => figureOf(`${tool} ${format}`, 's'))),
     ...TOOLS.map((tool) => figureOf(`${tool}, one key`, 'ms')),
     figureOf('node -e 0', 'ms'),
-  ],
-  targets: [
-    ...FORMATS.map((format) => targetOf(`kontikictl ${format}`, 2, `etcdctl ${format}`, 'etcdctl')),
-    targetOf('kontikictl, one key', 1.5, 'node -e 0', 'node -e 0'),
   ],
   async prepare({ server, shape }) {
     const { gigabytes = GIGABYTES } = shape;

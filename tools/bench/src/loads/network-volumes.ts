@@ -1,5 +1,5 @@
 import type { Volume, VolumeWrites } from '@kontiki-tools/harness';
-import type { Figure, Target } from '../figure.js';
+import type { Figure } from '../figure.js';
 import { writeLimitMs } from '../limits/volume.js';
 import type { Load } from '../load.js';
 import type { NetworkVolume } from '../site.js';
@@ -16,12 +16,6 @@ const FIGURES: readonly Figure[] = [
   { name: 'deviceRequests', title: 'its requests', better: 'less' },
   ...TRAFFIC_FIGURES,
 ];
-const HALF_OF_ETCD: readonly Target[] = ['p50Ms', 'p99Ms'].map((figure) => ({ figure, factor: 0.5 }));
-const NEAR_LIMIT: Target = {
-  figure: 'p50Ms',
-  factor: 1.5,
-  base: { server: 'kontiki', figure: 'limitMs', title: 'the limit' },
-};
 
 /** Kubernetes' traffic to three members, each with a volume of its own. */
 export function onVolumes(volume: NetworkVolume, writesPerSecond: number): Load {
@@ -32,10 +26,6 @@ export function onVolumes(volume: NetworkVolume, writesPerSecond: number): Load 
     title: `${volume.latencyMs} ms, ${writesPerSecond.toLocaleString('en')} writes/s`,
     setup: { members: 3, volume },
     figures: FIGURES,
-    targets: [
-      ...(volume === SLOW_VOLUME && writesPerSecond === 200 ? [NEAR_LIMIT] : []),
-      ...(isSmall ? [] : HALF_OF_ETCD),
-    ],
     async prepare(context) {
       const { site, volumes, members } = context.server;
       const limitMs = await writeLimitMs(members[0]!.dataDirectory);

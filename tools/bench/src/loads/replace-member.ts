@@ -32,10 +32,6 @@ export const replaceMember: Load = {
     { name: 'replacingP99Ms', title: 'p99 meanwhile', unit: 'ms', better: 'less' },
     { name: 'replacingMaxMs', title: 'longest meanwhile', unit: 'ms', better: 'less' },
   ],
-  targets: [
-    { figure: 'servesSeconds', factor: 1 },
-    { figure: 'replacingP99Ms', factor: 3, base: { server: 'kontiki', figure: 'calmP99Ms', title: 'p99 before' } },
-  ],
   async prepare({ server, shape, scratch }) {
     const { gigabytes = GIGABYTES } = shape;
     const calmMs = CALM_FACTOR * shape.seconds * 1e3;

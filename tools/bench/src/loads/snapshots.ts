@@ -1,3 +1,5 @@
+import { statfsSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { findEtcdctl } from '@kontiki-tools/harness';
 import type { Figures } from '../figure.js';
@@ -5,11 +7,12 @@ import { answered } from '../key-space.js';
 import type { Load, LoadContext } from '../load.js';
 import { findEtcdutl, kontikictl, timeProgram } from '../programs.js';
 import { fillGigabytes, LARGE_QUOTA, largeRange, PATIENCE } from './large-keys.js';
-import { lackOfDisk } from './largest-store.js';
 
 const GIGABYTES = 1;
 /** The member, its snapshot and its backup. */
 const COPIES = 3;
+/** The disk that a member needs for each byte of values: also for history, its log and files that it rewrites. */
+const DISK_FACTOR = 2;
 
 /** How long the operator waits, with the tools of each server. */
 export const snapshots: Load = {
@@ -23,12 +26,6 @@ export const snapshots: Load = {
     { name: 'statusSeconds', title: 'snapshot status', unit: 's', better: 'less' },
     { name: 'backupSeconds', title: 'a first backup', unit: 's', better: 'less', onlyOnKontiki: true },
     { name: 'restoreSeconds', title: 'until a restored member serves', unit: 's', better: 'less' },
-  ],
-  targets: [
-    { figure: 'restoreSeconds', factor: 1.25 },
-    { figure: 'saveSeconds', factor: 1.25 },
-    { figure: 'statusSeconds', factor: 2 },
-    { figure: 'backupSeconds', factor: 1.5, base: { server: 'etcd', figure: 'saveSeconds', title: "etcd's save" } },
   ],
   async prepare(context) {
     const { gigabytes = GIGABYTES } = context.shape;
@@ -58,4 +55,12 @@ async function measureWaits({ server }: LoadContext): Promise<Figures> {
   const restoreMs = await server.restore((flags) => timeProgram([...offline, 'snapshot', 'restore', file, ...flags]));
   if ((await countKeys()) !== keys) throw new Error(`the restored member does not have all ${keys} keys`);
   return { saveSeconds, statusSeconds, ...ofBackup, restoreSeconds: restoreMs / 1e3 };
+}
+
+function lackOfDisk(gigabytes: number): string | undefined {
+  const { bavail, bsize } = statfsSync(tmpdir());
+  const [needed, free] = [Math.ceil(DISK_FACTOR * gigabytes), Math.floor((bavail * bsize) / 1e9)];
+  return free >= needed
+    ? undefined
+    : `${needed} GB in ${tmpdir()}, where ${free} GB are free: lower --gigabytes, or set TMPDIR`;
 }

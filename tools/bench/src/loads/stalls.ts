@@ -1,6 +1,5 @@
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { longestTurnMs } from '../client/longest-turn.js';
 import { startSteadyPuts } from '../client/steady-puts.js';
 import type { Figure, Figures } from '../figure.js';
 import type { Load, LoadContext, PreparedLoad } from '../load.js';
@@ -18,55 +17,40 @@ const CALM_MS = 1_000;
 export interface Phase {
   readonly name: string;
   readonly title: string;
-  /** Not measured, but the puts continue. */
-  prepare?(stage: LoadContext): Promise<unknown>;
   work(stage: LoadContext): Promise<unknown>;
 }
 
-export interface StallOptions extends Pick<Load, 'name' | 'setup'> {
+export interface StallOptions extends Pick<Load, 'name'> {
   /** Completes "5,000 puts/s …". */
   readonly title: string;
   /** The first one is the reference. */
   readonly phases: readonly Phase[];
-  /** Also measures the longest event-loop iteration of each phase. */
-  readonly probesTurns?: boolean;
-  /** A further figure, which is read at the end. */
-  readonly last?: Figure & { read(stage: LoadContext): Promise<number> };
   /** Writes the data that the phases need, before the puts. */
-  readonly fill?: (stage: LoadContext) => Promise<unknown>;
+  readonly fill: (stage: LoadContext) => Promise<unknown>;
 }
 
 /** The latency of puts at a constant rate while the server does something else, one thing after another. */
 export function stallLoad(options: StallOptions): Load {
-  const { name, title, setup, phases, fill, last, probesTurns = false } = options;
+  const { name, title, phases, fill } = options;
   return {
     name,
     title: `${PUTS_PER_SECOND.toLocaleString('en')} puts/s ${title}`,
-    ...(setup && { setup }),
-
-    figures: [...phases.flatMap((phase) => figuresOf(phase, probesTurns)), ...(last === undefined ? [] : [last])],
+    figures: phases.flatMap(figuresOf),
     async prepare(stage) {
-      await fill?.(stage);
+      await fill(stage);
       return prepare(stage, options);
     },
   };
 }
 
-function figuresOf({ name, title }: Phase, probesTurns: boolean): Figure[] {
-  const turn: Figure = {
-    name: `${name}TurnMs`,
-    title: `${title}: longest serializable get`,
-    unit: 'ms',
-    better: 'less',
-  };
+function figuresOf({ name, title }: Phase): Figure[] {
   return [
     { name: `${name}P999Ms`, title: `${title}: p99.9`, unit: 'ms', better: 'less' },
     { name: `${name}MaxMs`, title: `${title}: longest`, unit: 'ms', better: 'less' },
-    ...(probesTurns ? [turn] : []),
   ];
 }
 
-async function prepare(stage: LoadContext, { phases, last, probesTurns }: StallOptions): Promise<PreparedLoad> {
+async function prepare(stage: LoadContext, { phases }: StallOptions): Promise<PreparedLoad> {
   const { url } = stage.server;
   const file = join(stage.scratch, 'puts');
   const puts = await startSteadyPuts({ url, putsPerSecond: PUTS_PER_SECOND, connections: CONNECTIONS, file });
@@ -75,17 +59,9 @@ async function prepare(stage: LoadContext, { phases, last, probesTurns }: StallO
     close: () => puts.close(),
     async run() {
       const windows: { readonly phase: Phase; readonly from: number; readonly to: number }[] = [];
-      const turns: Record<string, number> = {};
       for (const phase of phases) {
-        if (phase.prepare !== undefined) {
-          await phase.prepare(stage);
-          // Puts that were delayed by the preparation do not count.
-          await sleep(CALM_MS);
-        }
         const from = Date.now();
-        const work = Promise.all([phase.work(stage), sleep(PHASE_MS)]);
-        if (probesTurns === true) turns[`${phase.name}TurnMs`] = await longestTurnMs(stage.server, work);
-        await work;
+        await Promise.all([phase.work(stage), sleep(PHASE_MS)]);
         windows.push({ phase, from, to: Date.now() });
         await sleep(CALM_MS);
       }
@@ -98,8 +74,7 @@ async function prepare(stage: LoadContext, { phases, last, probesTurns }: StallO
           [`${phase.name}MaxMs`]: percentile(latencies, 1),
         };
       });
-      if (last !== undefined) figures.push({ [last.name]: await last.read(stage) });
-      return { figures: Object.assign(turns, ...figures) };
+      return { figures: Object.assign({}, ...figures) };
     },
   };
 }

@@ -8,7 +8,7 @@ import { workFigures } from '../figure.js';
 import { FinishedLoads } from '../finished-loads.js';
 import type { Load } from '../load.js';
 import { estimateMinutes, loadsOf, MAX_SUITE_MINUTES, SUITES, type Suite } from '../suites.js';
-import { type Report, reportText, saveReport } from './report.js';
+import { type Report, saveReport } from './report.js';
 
 /** Every figure of Kontiki is about 1,000, and of etcd about 3,000. */
 function resultOf(load: Load): Compared {
@@ -59,14 +59,11 @@ it('the README gets at most eight rows of single figures, with wins and losses, 
   ]);
 });
 
-it('the page leads with network volumes, and only the terminal shows the targets', () => {
+it('the page leads with network volumes', () => {
   const { root, read } = openRoot();
   saveReport(reportOf(SUITES.main), SUITES.main, root);
   const page = read('docs/benchmarks/README.md');
   expect(/^## .*/m.exec(page)?.[0]).toBe('## Network volumes');
-  const targets = loadsOf(SUITES.main).flatMap((load) => load.targets ?? []);
-  expect(page).not.toContain('missed');
-  expect(reportText(reportOf(SUITES.main)).match(/ (met|missed) *$/gm)).toHaveLength(targets.length);
 });
 
 it.each(Object.values(SUITES))('$title: the page keeps to the widths of Markdown, and the run to its time', (suite) => {

@@ -8,7 +8,7 @@ import type { Machine } from '../machine.js';
 import { SUITES, type Suite } from '../suites.js';
 import { headline, withHeadline } from './headline.js';
 import { figureNamed, type Summary, summarize } from './summary.js';
-import { figure, limitsTable, markdown, ownTable, plain, type Table, targetsTable, workTable } from './table.js';
+import { figure, limitsTable, markdown, ownTable, plain, type Table, workTable } from './table.js';
 
 /** The results of one call of the tool. */
 export interface Report {
@@ -40,11 +40,9 @@ trips, measured without a server. Bytes and requests are those of one member's d
 
 /** Formats the report for a terminal. */
 export function reportText(report: Report): string {
-  const targets = targetsTable(report.compared.map(summarize).filter(({ rows }) => rows.length > 0));
   return [
     ...facts(report),
     ...sectionsOf(report).flatMap(({ tables }) => tables.flatMap((table) => ['', plain(table)])),
-    ...(targets.rows.length > 1 ? ['', plain(targets)] : []),
     '',
     ...warnings(report).map((warning) => `Note: ${warning}`),
   ].join('\n');

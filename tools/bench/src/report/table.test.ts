@@ -4,7 +4,7 @@ import { type Figure, type Figures, workFigures } from '../figure.js';
 import type { Load } from '../load.js';
 import { type Report, reportText, warnings } from './report.js';
 import { summarize } from './summary.js';
-import { figure, limitsTable, markdown, ownTable, plain, targetsTable, workTable } from './table.js';
+import { figure, limitsTable, markdown, ownTable, plain, workTable } from './table.js';
 
 const runs = (...all: Figures[]): Run[] =>
   all.map((figures, run) => ({ run, figures, generatorCores: 0.3, othersCores: 0.05 }));
@@ -98,24 +98,6 @@ describe('the table', () => {
     expect(rows[1]?.slice(2, 5)).toEqual(['10,000 (9,000-12,000)', '', '20.0 (20.0-40.0)']);
     expect(rows[3]?.[2]).toBe('0.50x (0.25x-1.00x)');
     expect(rows[4]?.[2]).toBe('5.00');
-  });
-
-  it('says of each target that was measured whether it is met, if more is better and if less is', () => {
-    const base = { server: 'kontiki', figure: 'cpuMicros', title: 'CPU' } as const;
-    const targets = [
-      { figure: 'perSecond', factor: 0.5 },
-      { figure: 'perSecond', factor: 3 },
-      { figure: 'cpuMicros', factor: 1.5 },
-      { figure: 'p99Ms', factor: 0.25, base },
-      { figure: 'p50Ms', factor: 1 },
-    ];
-    const { rows } = targetsTable([summarize({ ...compared, load: { ...compared.load, targets } })]);
-    expect(rows.slice(1).map((row) => row.slice(1).join(' | '))).toEqual([
-      'per s | ≥ 0.5x etcd | met',
-      'per s | ≥ 3x etcd | missed',
-      'CPU µs each | ≤ 1.5x etcd | missed',
-      'p99 ms | ≤ 0.25x CPU | met',
-    ]);
   });
 
   it('has a row for each figure of a load’s own', () =>

@@ -1,7 +1,7 @@
 import type { Figure } from '../figure.js';
 import type { Limit } from '../limits/limit.js';
 import type { Spread } from '../spread.js';
-import { figureNamed, medianOf, REFERENCE, type Row, type Spreads, type Summary } from './summary.js';
+import { REFERENCE, type Row, type Spreads, type Summary } from './summary.js';
 
 /** The cells as text; the first row is the header. The first `left` columns are text, the others numbers. */
 export interface Table {
@@ -38,23 +38,6 @@ export function ownTable({ load, rows }: Summary): Table {
     ...compared.map(({ ratios }) => cell(ratios?.[each.name], ratio)),
   ]);
   return { rows: [head, ...body], left: 1 };
-}
-
-/** A row for each target whose figure and base were measured. The figures themselves are in the other tables. */
-export function targetsTable(summaries: readonly Summary[]): Table {
-  const rows = summaries.flatMap((summary) =>
-    (summary.load.targets ?? []).flatMap(({ figure: name, factor, base }) => {
-      const ours = medianOf(summary, 'kontiki', name);
-      const theirs = medianOf(summary, base?.server ?? REFERENCE, base?.figure ?? name);
-      if (ours === undefined || theirs === undefined) return [];
-      const measured = figureNamed(summary.load, name);
-      const isMore = measured.better === 'more';
-      const isMet = isMore ? ours >= factor * theirs : ours <= factor * theirs;
-      const target = `${isMore ? '≥' : '≤'} ${factor}x ${base?.title ?? REFERENCE}`;
-      return [[summary.load.name, titleOf(measured), target, isMet ? 'met' : 'missed']];
-    }),
-  );
-  return { rows: [['load', 'figure', 'target', 'result'], ...rows], left: 4 };
 }
 
 function titleOf({ title, unit }: Figure): string {

@@ -1,8 +1,6 @@
 import { FanOutJob } from './fan-out-job.js';
 import type { Job, Order, Ran } from './job.js';
-import { KeepaliveJob } from './keepalive-job.js';
 import { WatchJob } from './watch-job.js';
-import { WatchersJob } from './watchers-job.js';
 
 /** The messages to this process: first a job, then the duration of each run. */
 export type Said = { readonly order: Order } | { readonly seconds: number };
@@ -30,11 +28,7 @@ function jobOf(order: Order): Job {
   switch (order.kind) {
     case 'watch':
       return new WatchJob(order.options);
-    case 'watchers':
-      return new WatchersJob(order.options);
     case 'fan-out':
       return new FanOutJob(order.options);
-    case 'keepalive':
-      return new KeepaliveJob(order.options);
   }
 }

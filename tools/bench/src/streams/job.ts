@@ -3,9 +3,7 @@ import type { Target } from '../client/connection.js';
 /** The jobs of the client process. */
 export type Order =
   | { readonly kind: 'watch'; readonly options: WatchOptions }
-  | { readonly kind: 'watchers'; readonly options: WatchersOptions }
-  | { readonly kind: 'fan-out'; readonly options: FanOutOptions }
-  | { readonly kind: 'keepalive'; readonly options: KeepaliveOptions };
+  | { readonly kind: 'fan-out'; readonly options: FanOutOptions };
 
 export interface WatchOptions {
   readonly target: Target;
@@ -13,15 +11,6 @@ export interface WatchOptions {
   readonly connections: number;
   /** The number of puts whose events some watchers have not received yet. */
   readonly inFlight: number;
-}
-
-export interface WatchersOptions {
-  readonly target: Target;
-  /** The key of the first watcher; each one watches another key, across all clients. */
-  readonly first: number;
-  readonly watchers: number;
-  readonly connections: number;
-  readonly watchersPerStream: number;
 }
 
 export interface FanOutOptions {
@@ -32,17 +21,9 @@ export interface FanOutOptions {
   readonly watchersPerStream: number;
 }
 
-export interface KeepaliveOptions {
-  readonly target: Target;
-  readonly leases: number;
-  readonly connections: number;
-  /** The number of unanswered renewals over all connections. */
-  readonly inFlight: number;
-}
-
 /** A kind of load in the client process. */
 export interface Job {
-  /** Prepares the load: connections, watchers, leases. */
+  /** Prepares the load: connections and watchers. */
   open(): Promise<void>;
   /**
    * Runs the load for a duration and waits for all responses. @throws Error if one is missing or wrong
@@ -53,9 +34,9 @@ export interface Job {
 
 /** The result of a run, as the client observed it. */
 export interface Ran {
-  /** The number of events or renewals. */
+  /** The number of events. */
   readonly count: number;
   readonly seconds: number;
-  /** From a put until the last watcher has its event, or from a keepalive to its response; ascending. */
+  /** From a put until the last watcher has its event; ascending. */
   readonly latenciesMs: readonly number[];
 }
