@@ -33,13 +33,7 @@ export const TOOLS = {
     script('acceptance:matrix', 'tools/acceptance', 'use the packages with each Node and package manager', 'all'),
   ],
   Faults: [
-    script('nemesis', 'tools/nemesis', 'inject faults into a real cluster under load'),
-    script('crash', 'tools/nemesis', 'kill a server, or cut its power'),
-    script('copies', 'tools/nemesis', 'copy the data of a running member, and restore the copy'),
-    script('flood', 'tools/nemesis', 'flood a server with connections'),
-    script('container', 'tools/nemesis', 'run a member in a mock container of 128 MiB'),
-    script('raft-level', 'tools/nemesis', 'take @kontiki/raft/level with 2 GB through kills and quorum loss'),
-    script('mvcc-level', 'tools/nemesis', 'take @kontiki/mvcc/level with 2 GB through kills'),
+    script('nemesis', 'tools/nemesis', 'inject faults into real servers under load; --help lists the scenarios'),
     script('fuzz', 'tools/fuzz', 'feed damaged input to the parsers', 'installed'),
   ],
   Measurements: [

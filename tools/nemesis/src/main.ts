@@ -3,8 +3,14 @@ import { Command } from 'commander';
 import { runBackups } from './backups/run.js';
 import { runClients } from './clients/run.js';
 import { runSchedules } from './clients/run-schedules.js';
+import { flood } from './connection-flood/command.js';
+import { smallContainer } from './container/command.js';
+import { copies } from './copies/command.js';
+import { crash } from './crash/command.js';
 import { NEMESES, runNemesis } from './faults/run.js';
 import { runLocks } from './locks/run.js';
+import { mvccLevel } from './mvcc-level/command.js';
+import { raftLevel } from './raft-level/command.js';
 import { runRebuilds } from './rebuilds/run.js';
 import { type NemesisReport, type RunOptions, saveEvidence } from './scenario.js';
 import { addTroubleCommand } from './trouble/command.js';
@@ -113,6 +119,7 @@ for (const one of SCENARIOS) {
     .action((options: NemesisArguments) => runScenario(one, options));
 }
 addTroubleCommand(nemesis);
+for (const command of [crash, copies, flood, smallContainer, raftLevel, mvccLevel]) nemesis.addCommand(command);
 // Exiting in this way also stops the members.
 process.once('SIGTERM', () => process.exit(143));
 const interrupted = (): never => process.exit(130);

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { type Attempt, type Change, type Entry, eventOf, type Write } from '../check/index.js';
+import type { HoldInterval } from '../locks/check-holds.js';
 import { checkClients } from './check-clients.js';
-import type { ClientsEvidence, HoldInterval } from './evidence.js';
+import type { ClientsEvidence } from './evidence.js';
 
 const entry = (value: string, createRevision: number, modRevision = createRevision, version = 1): Entry => ({
   value,

@@ -1,5 +1,6 @@
-import { apply, groupBy, type State, type Violation } from '../check/index.js';
-import type { ClientsEvidence, HoldInterval, Stall } from './evidence.js';
+import { apply, type State, type Violation } from '../check/index.js';
+import { checkHolds, type ObservedHold } from '../locks/check-holds.js';
+import type { ClientsEvidence } from './evidence.js';
 
 /**
  * The key that lock holders write while they hold the lock: that of the recorded lock; its values begin with the
@@ -7,69 +8,28 @@ import type { ClientsEvidence, HoldInterval, Stall } from './evidence.js';
  */
 export const recordOf = (queue: string): string => `record/${queue}`;
 
-/**
- * A client relies on a key no longer than the cluster keeps it; there are no more holders at a time than permits;
- * fencing tokens increase; and writes on condition that the lock is held are only made by its holder.
- */
+/** The rules of {@link checkHolds}, and that writes on condition that a lock is held are only made by its holder. */
 export function checkLocks(evidence: ClientsEvidence): Violation[] {
-  return [...heldTooLong(evidence), ...tooMany(evidence), ...tokensFell(evidence), ...wroteOutOfTurn(evidence)];
+  return [...checkHolds(observedHolds(evidence), evidence.stalls), ...wroteOutOfTurn(evidence)];
 }
 
-/** For a process that was stalled, the order of what arrived and what expired meanwhile is unknown. */
-function isExcused(stalls: readonly Stall[], fromMs: number, toMs: number): boolean {
-  return stalls.some((stall) => stall.fromMs <= toMs && stall.toMs >= fromMs);
-}
-
-function heldTooLong({ log, receivedMs, holds, stalls, base }: ClientsEvidence): Violation[] {
-  const byKey = groupBy(holds, ({ key }) => key);
+function observedHolds({ log, receivedMs, holds, base }: ClientsEvidence): ObservedHold[] {
   const state: State = new Map(base.entries);
-  return log.flatMap(({ revision, changes }) => {
-    const received = receivedMs.get(revision) ?? Number.POSITIVE_INFINITY;
-    const late = changes.flatMap((change) => {
-      if (change.type === 'put') return [];
-      const created = state.get(change.key)?.createRevision;
-      return (byKey.get(change.key) ?? []).filter(
-        (each) => each.revision === created && each.toMs > received && !isExcused(stalls, received, each.toMs),
-      );
-    });
+  const goneMs = new Map<string, number | undefined>();
+  for (const { revision, changes } of log) {
+    for (const { type, key } of changes) {
+      if (type === 'delete') goneMs.set(`${state.get(key)?.createRevision} ${key}`, receivedMs.get(revision));
+    }
     apply(state, changes);
-    return late.map((each) => ({
-      rule: 'held too long',
-      text: `${print(each)}: gone at revision ${revision}, received ${(each.toMs - received).toFixed(1)} ms before it was given up`,
-    }));
-  });
-}
-
-function tooMany({ holds, stalls }: ClientsEvidence): Violation[] {
-  return turns(holds).flatMap(({ permits, all }) =>
-    all.flatMap((one) => {
-      const others = all.filter(
-        (other) =>
-          other !== one &&
-          (other.fromMs < one.fromMs || (other.fromMs === one.fromMs && other.revision < one.revision)) &&
-          other.toMs > one.fromMs &&
-          !isExcused(stalls, one.fromMs, other.toMs),
-      );
-      if (others.length < permits) return [];
-      return [{ rule: 'too many at a time', text: `${print(one)}, beside ${others.map(print).join(' and ')}` }];
-    }),
-  );
-}
-
-function tokensFell({ holds }: ClientsEvidence): Violation[] {
-  return turns(holds).flatMap(({ permits, all }) => {
-    if (permits > 1) return [];
-    const ordered = [...all].sort((a, b) => a.fromMs - b.fromMs);
-    return ordered.flatMap((one, at) => {
-      const before = ordered[at - 1];
-      if (before === undefined || before.revision < one.revision) return [];
-      return [{ rule: 'token fell', text: `${print(one)}, after ${print(before)}` }];
-    });
-  });
+  }
+  return holds.map((hold) => ({
+    ...hold,
+    goneMs: goneMs.get(`${hold.revision} ${hold.key}`) ?? Number.POSITIVE_INFINITY,
+  }));
 }
 
 function wroteOutOfTurn({ base, log, holds }: ClientsEvidence): Violation[] {
-  const queues = new Map(turns(holds).map((queue) => [recordOf(queue.name), queue]));
+  const queues = new Map(holds.flatMap(({ queue }) => queue ?? []).map((queue) => [recordOf(queue.name), queue]));
   const state: State = new Map(base.entries);
   const violations: Violation[] = [];
   for (const { revision, changes } of log) {
@@ -86,17 +46,4 @@ function wroteOutOfTurn({ base, log, holds }: ClientsEvidence): Violation[] {
     apply(state, changes);
   }
   return violations;
-}
-
-function turns(holds: readonly HoldInterval[]): { name: string; permits: number; all: readonly HoldInterval[] }[] {
-  const lined = holds.filter(({ queue }) => queue !== undefined);
-  return [...groupBy(lined, ({ queue }) => queue!.name)].map(([name, all]) => ({
-    name,
-    permits: all[0]!.queue!.permits,
-    all,
-  }));
-}
-
-function print({ by, key, revision }: HoldInterval): string {
-  return `${by} with ${key} of ${revision}`;
 }

@@ -4,6 +4,7 @@
  */
 import type { WatchTrace } from '@kontiki/sim';
 import type { Attempt, Commit, Entry, Snapshot } from '../check/index.js';
+import type { HoldInterval, Stall } from '../locks/check-holds.js';
 
 /** The prefix of the keys of plain writes. */
 export const WRITTEN = 'w/';
@@ -37,33 +38,6 @@ export interface Addition {
   readonly counter: string;
   readonly by: number;
   readonly outcome: { readonly kind: 'acked'; readonly sum: number } | Failure;
-}
-
-/** A key on which a client relied because its lease kept it. Times are milliseconds of one clock. */
-export interface HoldInterval {
-  readonly by: string;
-  readonly key: string;
-  /** The revision at which the key was created: the fencing token. */
-  readonly revision: number;
-  /** When the client began to rely on it. */
-  readonly fromMs: number;
-  /** When its signal aborted or it was released. */
-  readonly toMs: number;
-  /** The lock, semaphore or election it belongs to; without one it is an ordinary key. */
-  readonly queue?: LockQueue;
-}
-
-/** The keys that wait for a lock, semaphore or election, oldest first. */
-export interface LockQueue {
-  readonly name: string;
-  /** The number of holders at a time. */
-  readonly permits: number;
-}
-
-/** A time in which the observing process was stalled. */
-export interface Stall {
-  readonly fromMs: number;
-  readonly toMs: number;
 }
 
 export interface ClientsEvidence {

@@ -9,8 +9,8 @@ import {
   type Session,
   semaphore,
 } from '@kontiki/client/recipes';
+import type { LockQueue } from '../locks/check-holds.js';
 import { recordOf } from './check-locks.js';
-import type { LockQueue } from './evidence.js';
 import type { Job } from './job.js';
 
 /** Short, so that leases expire during many faults. */

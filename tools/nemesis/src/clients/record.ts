@@ -1,6 +1,7 @@
 import { type EtcdErrorCode, isEtcdError, type KeyValue } from '@kontiki/client';
 import { type Attempt, type Entry, stillOpen, type Write } from '../check/index.js';
-import type { Addition, Failure, HoldInterval, ObservedKeys } from './evidence.js';
+import type { HoldInterval } from '../locks/check-holds.js';
+import type { Addition, Failure, ObservedKeys } from './evidence.js';
 
 /** The error codes to expect while there are faults. */
 const EXPECTED = [

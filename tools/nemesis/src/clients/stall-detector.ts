@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Stall } from './evidence.js';
+import type { Stall } from '../locks/check-holds.js';
 
 const BEAT_MS = 10;
 /** A timer that is late by this much counts as a stall. */

@@ -6,6 +6,7 @@ import type { Violation } from '../check/index.js';
 import { pick } from '../faults/context.js';
 import { FAULTS, heal } from '../faults/faults.js';
 import { failureOf, type NemesisReport, type RunOptions } from '../scenario.js';
+import { checkHolds } from './check-holds.js';
 import { Contender } from './contender.js';
 import { observe } from './observe.js';
 import { Tenures } from './tenures.js';
@@ -77,18 +78,11 @@ export async function runLocks(options: LocksOptions): Promise<NemesisReport> {
     ),
   );
   const all = ran.flatMap((site) => site ?? []);
-  const overlaps = all.flatMap(({ overlaps }) => overlaps);
   return {
-    violations: [
-      ...overlaps.map(({ lock, holder, ms }) => ({
-        rule: 'one holder',
-        text: `${lock}: ${holder} relied on it for ${ms.toFixed(0)} ms after it was free`,
-      })),
-      ...failures,
-    ],
+    violations: [...all.flatMap(({ holds }) => checkHolds(holds)), ...failures],
     lines: [
       `${begun} rounds on ${sites.length} clusters, ${all.reduce((sum, { count }) => sum + count, 0)} times a lock was ` +
-        `taken, ${all.reduce((sum, { lost }) => sum + lost, 0)} times its holder lost it, ${overlaps.length} times two held it`,
+        `taken, ${all.reduce((sum, { lost }) => sum + lost, 0)} times its holder lost it`,
     ],
     acknowledged: 0,
     unknown: 0,
@@ -139,7 +133,7 @@ async function runSite({ timing, i, random }: Site, options: SiteOptions): Promi
       locks[Number(key.slice('lock-'.length))]?.goneBefore(revision, performance.now());
     const observers = cluster.members.map((member) => observe(member, 'lock-', onDeleted, () => running));
     contenders = Promise.all([...wanted, ...observers]);
-    const seen = new Map<Tenures, number>();
+    const seen = new Set<string>();
     for (let round = nextRound(); round !== undefined; round = nextRound()) {
       leader = await cluster.waitHealthy(READY_MS);
       await sleep(500 + random.int(1000));
@@ -148,13 +142,9 @@ async function runSite({ timing, i, random }: Site, options: SiteOptions): Promi
       // meanwhile.
       await sleep(1.5 * electionMs + Math.ceil((1.5 * electionMs) / 1000) * 1000 + random.int(3000));
       heal(cluster);
-      for (const tenures of locks) {
-        for (const { lock, ms } of tenures.overlaps.slice(seen.get(tenures) ?? 0)) {
-          say(
-            `round ${round}, election timeout ${electionMs} ms: ${lock} was held by two for ${ms.toFixed(0)} ms (${fault})`,
-          );
-        }
-        seen.set(tenures, tenures.overlaps.length);
+      for (const { text } of locks.flatMap(({ holds }) => checkHolds(holds))) {
+        if (!seen.has(text)) say(`round ${round}, election timeout ${electionMs} ms: ${text} (${fault})`);
+        seen.add(text);
       }
       const lost = locks.reduce((sum, each) => sum + each.lost, 0);
       say(`round ${round}, election timeout ${electionMs} ms: ${fault}; ${lost} locks lost here so far`);

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { checkHolds } from './check-holds.js';
 import { Tenures } from './tenures.js';
 
 describe('a lock', () => {
@@ -10,7 +11,7 @@ describe('a lock', () => {
     lock.end(a, true);
     const b = lock.begin({ holder: 'b', revision: 7, fromMs: 2001, untilMs: 4000 });
     lock.end(b, false);
-    expect([lock.overlaps, lock.count, lock.lost]).toEqual([[], 2, 1]);
+    expect([checkHolds(lock.holds), lock.count, lock.lost]).toEqual([[], 2, 1]);
   });
 
   it('has two holders if its key is deleted earlier', () => {
@@ -19,7 +20,9 @@ describe('a lock', () => {
     lock.goneBefore(5, 100);
     lock.goneBefore(6, 1500);
     lock.end(a, true);
-    expect(lock.overlaps).toEqual([{ lock: 'l', holder: 'a', ms: 500 }]);
+    expect(checkHolds(lock.holds)).toEqual([
+      { rule: 'held too long', text: 'a with l of 5: gone 500.0 ms before it was given up' },
+    ]);
   });
 
   it('has two holders if another one acquires it, even if a renewal is confirmed later', () => {
@@ -29,6 +32,9 @@ describe('a lock', () => {
     a.untilMs = 1450;
     lock.end(a, true);
     lock.end(b, true);
-    expect(lock.overlaps).toEqual([{ lock: 'l', holder: 'a', ms: 250 }]);
+    expect(checkHolds(lock.holds)).toEqual([
+      { rule: 'held too long', text: 'a with l of 5: gone 250.0 ms before it was given up' },
+      { rule: 'too many at a time', text: 'b with l of 8, beside a with l of 5' },
+    ]);
   });
 });

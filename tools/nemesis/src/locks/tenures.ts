@@ -1,3 +1,5 @@
+import type { ObservedHold } from './check-holds.js';
+
 /** The time during which one holder has a lock; all times are milliseconds of one clock. */
 export interface Tenure {
   readonly holder: string;
@@ -10,18 +12,12 @@ export interface Tenure {
   goneMs: number;
 }
 
-/** Two holders at the same time. */
-export interface Overlap {
-  readonly lock: string;
-  readonly holder: string;
-  readonly ms: number;
-}
-
-/** The holders of one lock over time, as observed by the clients. */
+/** Records the holders of one lock over time, as observed by the clients. */
 export class Tenures {
   readonly #lock: string;
   #open: Tenure[] = [];
-  readonly #overlaps: Overlap[] = [];
+  /** The tenures that have ended. */
+  readonly holds: ObservedHold[] = [];
   #onDeleted: (() => void)[] = [];
   /** The number of tenures, and of those that ended involuntarily. */
   count = 0;
@@ -57,15 +53,7 @@ export class Tenures {
   end(tenure: Tenure, lost: boolean): void {
     if (lost) this.lost++;
     this.#open = this.#open.filter((other) => other !== tenure);
-    this.#check(tenure);
-  }
-
-  /** The overlaps found so far. */
-  get overlaps(): readonly Overlap[] {
-    return this.#overlaps;
-  }
-
-  #check({ holder, untilMs, goneMs }: Tenure): void {
-    if (untilMs > goneMs) this.#overlaps.push({ lock: this.#lock, holder, ms: untilMs - goneMs });
+    const { holder: by, untilMs: toMs, ...rest } = tenure;
+    this.holds.push({ ...rest, by, toMs, key: this.#lock, queue: { name: this.#lock, permits: 1 } });
   }
 }

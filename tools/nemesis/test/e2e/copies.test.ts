@@ -9,7 +9,7 @@ const PLANS: readonly Plan[] = [
   { route: ['etcd', 'kontiki', 'kontiki'], tool: 'tar', placement: 'beside', end: 'stop', writes: 50 },
 ];
 
-// A copy under load may be refused, as by etcd: `npm run tool -- copies` counts those.
+// A copy under load may be refused, as by etcd: `npm run tool -- nemesis copies` counts those.
 it.for(PLANS)('a copy of a running member is put back over its directory: $route', async (plan, context) => {
   if (findKontiki() === undefined || (plan.route.includes('etcd') && findEtcd() === undefined)) {
     console.log('SKIPPED: the server is not built, or there is no etcd (tools/setup/install-etcd.sh brings one)');

@@ -13,7 +13,7 @@ describe('a server that is killed under load and restarted, five times', () => {
       context.skip('the server is not built');
       return;
     }
-    // A fixed seed repeats the load; `npm run tool -- crash` draws new seeds.
+    // A fixed seed repeats the load; `npm run tool -- nemesis crash` draws new seeds.
     const seed = Number(process.env['KONTIKI_SEED'] ?? 20_261_125);
     const { violations, acked, crashes } = await crashRun({ rounds, seed, against: 'kontiki' });
     expect(violations, `seed ${seed}`).toEqual([]);

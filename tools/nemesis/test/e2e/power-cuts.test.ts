@@ -8,7 +8,7 @@ if (lack !== undefined) console.log(`SKIPPED: power cuts need ${lack}`);
 
 /** As a process: it starts itself again in private namespaces. */
 async function cutPower(...flags: readonly string[]): Promise<{ readonly code: unknown; readonly output: string }> {
-  const main = ['--import=tsx', '--conditions=@kontiki/source', 'tools/nemesis/src/crash/main.ts'];
+  const main = ['--import=tsx', '--conditions=@kontiki/source', 'tools/nemesis/src/main.ts', 'nemesis', 'crash'];
   const args = [...main, '--power-cuts=ext4', '--rounds=2', '--seed=5', ...flags];
   const child = spawn(process.execPath, args, { cwd: repositoryRoot });
   let output = '';

@@ -1,7 +1,7 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
-import { Authority, type ServerKind, ServerProcess } from '@kontiki-tools/harness';
+import { Authority, integerArgument, type ServerKind, ServerProcess, serverKindArgument } from '@kontiki-tools/harness';
 import { Command, InvalidArgumentError } from 'commander';
 import type { AttackSettings } from './attacker.js';
 import { type Attack, megabytesOf, type Outcome, quantile, runUnderAttack } from './connection-flood.js';
@@ -20,40 +20,24 @@ function stage(text: string): Stage {
   return found;
 }
 
-function parseCount(text: string): number {
-  const number = Number(text);
-  if (!Number.isInteger(number) || number < 1) throw new InvalidArgumentError('must be an integer above 0');
-  return number;
-}
-
-function parseServer(text: string): ServerKind {
-  if (text !== 'etcd' && text !== 'kontiki') throw new InvalidArgumentError('it must be etcd or kontiki');
-  return text;
-}
-
-const program = new Command('flood')
+export const flood: Command = new Command('flood')
   .description(
-    'Opens thousands of half-open connections to a server and measures how well legitimate clients are served.',
+    'opens thousands of half-open connections to a server and measures how well legitimate clients are served',
   )
   .argument('[stages...]', 'default: all, one after another', (text, before: readonly Stage[] = []) => [
     ...before,
     stage(text),
   ])
-  .option('--connections <n>', 'number of concurrent connections', parseCount, 10_000)
-  .option('--addresses <n>', 'number of source addresses', parseCount, 4)
-  .option('--seconds <n>', 'minimum duration of each stage', parseCount, 15)
-  .option('--against <server>', 'kontiki or etcd', parseServer, 'kontiki');
+  .option('--connections <n>', 'number of concurrent connections', integerArgument(1), 10_000)
+  .option('--addresses <n>', 'number of source addresses', integerArgument(1), 4)
+  .option('--seconds <n>', 'minimum duration of each stage', integerArgument(1), 15)
+  .option('--against <server>', 'kontiki or etcd', serverKindArgument, 'kontiki')
+  .action((stages: readonly Stage[], options: Arguments) => run(stages.length > 0 ? stages : STAGES, options));
 
 /** Maximum duration of a stage that does not reach all connections, as a multiple of `--seconds`. */
 const MAX_DURATION_FACTOR = 4;
 
-process.once('SIGINT', () => process.exit(130));
-process.once('SIGTERM', () => process.exit(143));
-program.parse();
-const selected: readonly Stage[] = program.processedArgs[0] ?? [];
-await main(selected.length > 0 ? selected : STAGES, program.opts<Arguments>());
-
-async function main(stages: readonly Stage[], { connections, addresses, seconds, against }: Arguments): Promise<void> {
+async function run(stages: readonly Stage[], { connections, addresses, seconds, against }: Arguments): Promise<void> {
   const authority = await Authority.create('connection-flood');
   const identity = await authority.issue({ addresses: ['127.0.0.1'], names: ['localhost'] });
   console.log(`${against}: ${connections} attack connections from ${addresses} addresses, ${seconds} s each`);

@@ -21,8 +21,8 @@ interface Arguments {
   readonly sync: boolean;
 }
 
-const program = new Command('crash')
-  .description('Kills a server under load repeatedly, and checks that no acknowledged data is lost.')
+export const crash: Command = new Command('crash')
+  .description('kills one server under load, or cuts its power; no acknowledged data may be lost')
   .option('--rounds <n>', 'number of kills', integerArgument(0), 20)
   .option(
     '--seed <n>',
@@ -37,16 +37,13 @@ const program = new Command('crash')
   .addOption(
     new Option('--power-cuts <file-system>', 'also cut the power of its disk; needs root').choices(['ext4', 'xfs']),
   )
-  .option('--no-sync', 'start the server with --unsafe-no-fsync, to see power cuts fail');
+  .option('--no-sync', 'start the server with --unsafe-no-fsync, to see power cuts fail')
+  .action(run);
 
-process.once('SIGINT', () => process.exit(130));
-process.once('SIGTERM', () => process.exit(143));
-process.exitCode = await main(program.parse().opts<Arguments>());
-
-async function main(options: Arguments): Promise<number> {
+async function run(options: Arguments): Promise<void> {
   if (options.powerCuts !== undefined) {
     const lack = Volume.lacks(options.powerCuts);
-    if (lack !== undefined) program.error(`power cuts need ${lack}`, { exitCode: 2 });
+    if (lack !== undefined) crash.error(`power cuts need ${lack}`, { exitCode: 2 });
     await enterNamespaces();
   }
   console.log(`${options.against}, ${options.rounds} rounds, seed ${options.seed}`);
@@ -55,7 +52,7 @@ async function main(options: Arguments): Promise<number> {
     console.log(`VIOLATION (${rule}): ${text.replace(/\.{4,}/g, '...')}`);
   if (summary.evidence !== undefined) console.log(`the evidence is in ${saveEvidence(summary.evidence)}`);
   console.log(closing(summary));
-  return summary.violations.length === 0 ? 0 : 1;
+  process.exitCode = summary.violations.length === 0 ? 0 : 1;
 }
 
 function roundLine({ number, acked, unknown, revision, events, restartMs, crashes }: Round): string {

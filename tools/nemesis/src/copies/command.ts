@@ -11,21 +11,19 @@ const WITH_KONTIKI: readonly Plan['route'][] = [
 ];
 const ETCD_ALONE: Plan['route'] = ['etcd', 'etcd', 'etcd'];
 
-const options = new Command('copies')
-  .description('Copies a member under load, puts the copy back, and checks that it starts with a state that it had.')
+type Arguments = Readonly<Record<'rounds' | 'etcdRounds' | 'writes' | 'parallel', number>>;
+
+export const copies: Command = new Command('copies')
+  .description('copies a member under load, puts the copy back, and checks that it starts with a state that it had')
   .option('--rounds <n>', 'number of copies', integerArgument(0), 30)
   .option('--etcd-rounds <n>', 'number of copies with etcd alone, for comparison', integerArgument(0), 12)
   .option('--writes <n>', 'least number of writes of 2 kB before a copy', integerArgument(0), 100)
   .option('--parallel <n>', 'number of rounds at a time', integerArgument(1), 1)
-  .parse()
-  .opts<{ readonly rounds: number; readonly etcdRounds: number; readonly writes: number; readonly parallel: number }>();
-
-process.once('SIGINT', () => process.exit(130));
-process.once('SIGTERM', () => process.exit(143));
+  .action(run);
 
 const tools = Object.keys(TOOLS) as Plan['tool'][];
-const outcomes = new Map<string, Outcome[]>();
-async function play(round: number): Promise<void> {
+
+async function play(round: number, options: Arguments, outcomes: Map<string, Outcome[]>): Promise<void> {
   const plan: Plan = {
     route: round < options.rounds ? WITH_KONTIKI[round % WITH_KONTIKI.length]! : ETCD_ALONE,
     tool: tools[round % tools.length]!,
@@ -43,15 +41,21 @@ async function play(round: number): Promise<void> {
   );
   if (outcome.kind === 'wrong' && !outcome.detail.startsWith('etcd')) process.exitCode = 1;
 }
-let next = 0;
-await Promise.all(
-  Array.from({ length: options.parallel }, async () => {
-    while (next < options.rounds + options.etcdRounds) await play(next++);
-  }),
-);
-for (const [route, all] of outcomes) {
-  const counts = ['started', 'refused', 'wrong'].map(
-    (one) => `${all.filter(({ kind }) => kind === one).length} ${one}`,
+
+async function run(options: Arguments): Promise<void> {
+  const outcomes = new Map<string, Outcome[]>();
+  let next = 0;
+  await Promise.all(
+    Array.from({ length: options.parallel }, async () => {
+      while (next < options.rounds + options.etcdRounds) await play(next++, options, outcomes);
+    }),
   );
-  console.log(`${route}: ${counts.join(', ')}; the tool complained ${all.filter((one) => one.copyError).length} times`);
+  for (const [route, all] of outcomes) {
+    const counts = ['started', 'refused', 'wrong'].map(
+      (one) => `${all.filter(({ kind }) => kind === one).length} ${one}`,
+    );
+    console.log(
+      `${route}: ${counts.join(', ')}; the tool complained ${all.filter((one) => one.copyError).length} times`,
+    );
+  }
 }
