@@ -1038,6 +1038,9 @@ importers:
       '@kontiki/grpc':
         specifier: workspace:^
         version: link:../../packages/grpc
+      '@kontiki/mvcc':
+        specifier: workspace:^
+        version: link:../../packages/mvcc
       '@kontiki/proto':
         specifier: workspace:^
         version: link:../../packages/proto

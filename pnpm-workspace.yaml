@@ -53,11 +53,12 @@ catalog:
   ws: 8.23.3
   yaml: 2.9.1
 
-# What every package may use without declaring it: the tools of tools/build/package.json, and the harness. The root
-# cannot have devDependencies; docs/internals/build.md says why.
+# What every package may use without declaring it: the tools of tools/build/package.json, the harness and the
+# simulator. The root cannot have devDependencies; docs/internals/build.md says why.
 publicHoistPattern:
   - "@kontiki-tools/build"
   - "@kontiki-tools/harness"
+  - "@kontiki-tools/sim"
   - "@biomejs/biome"
   - "@changesets/cli"
   - "@types/node"

@@ -1,21 +1,15 @@
-import { noopLogger, SeededRandom } from '@kontiki/std';
 import { MemoryFileSystem } from '@kontiki/std/testing';
+import { OPTIONS, open as openMember, time } from '@kontiki-tools/sim';
 import { expect, it } from 'vitest';
 import type { PeerTransportPort } from '../src/member/dependencies.js';
 import type { LocalMember } from '../src/member/local-member.js';
-import { openMember, optionsOf } from './property/disks/simulated-member.js';
-import { SimulatedTime } from './property/disks/time.js';
-
-const OPTIONS = optionsOf(0, 1);
-const time = new SimulatedTime();
 
 function transport(stop: () => Promise<void> = async () => {}): PeerTransportPort {
   return { send() {}, addPeer() {}, removePeer() {}, activeSince: () => undefined, stop };
 }
 
 function open(disk: MemoryFileSystem, connect: () => PeerTransportPort): Promise<LocalMember> {
-  const dependencies = { disk, clock: time.clock, random: new SeededRandom(1), logger: noopLogger, connect };
-  return time.until(openMember(OPTIONS, dependencies), 'the start');
+  return openMember(disk, OPTIONS, { adaptPorts: (ports) => ({ ...ports, connect }) });
 }
 
 it('a member whose start fails releases its data directory', async () => {

@@ -5,9 +5,9 @@ import { openMemoryBackend } from '@kontiki/mvcc/testing';
 import { Deferred } from '@kontiki/std';
 import { systemClock as clock } from '@kontiki/std/node';
 import { ok } from '@kontiki-tools/harness';
+import { SimulatedCluster } from '@kontiki-tools/sim';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { InProcess } from './in-process.js';
-import { SimulatedCluster } from './simulated-cluster.js';
 
 const key = Buffer.from('k');
 

@@ -1,7 +1,7 @@
 import { all } from '@kontiki/mvcc';
 import { SeededRandom, toLatin1 } from '@kontiki/std';
+import { type Machine, SimulatedCluster } from '@kontiki-tools/sim';
 import { expect, it } from 'vitest';
-import { type Machine, SimulatedCluster } from './simulated-cluster.js';
 
 /** Snapshots and promotions so early that they would happen in every test. */
 const FLAGS = ['--snapshot-count=20', '--snapshot-catchup-entries=5', '--promote-learners-after=100ms'];

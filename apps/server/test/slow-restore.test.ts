@@ -1,7 +1,7 @@
 import { Deferred } from '@kontiki/std';
+import { type Machine, SimulatedCluster } from '@kontiki-tools/sim';
 import { describe, expect, it } from 'vitest';
 import { createHealthProbe } from '../src/http/health-probe.js';
-import { type Machine, SimulatedCluster } from './simulated-cluster.js';
 
 /** A member that joins by a snapshot whose database takes long to load: its disk gives nothing of it until the test says so. */
 let cluster: SimulatedCluster;

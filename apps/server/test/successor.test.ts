@@ -1,5 +1,5 @@
+import { SimulatedCluster } from '@kontiki-tools/sim';
 import { expect, it } from 'vitest';
-import { SimulatedCluster } from './simulated-cluster.js';
 
 // In simulated time, because on a busy machine the preferred member may rightly be passed over as overloaded.
 it.each([1, 2])('a leader that stops chooses the voter with the highest priority: voter %i', (preferred) =>

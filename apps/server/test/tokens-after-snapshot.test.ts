@@ -1,6 +1,6 @@
 import { rpc } from '@kontiki/proto';
+import { SimulatedCluster } from '@kontiki-tools/sim';
 import { expect, it } from 'vitest';
-import { SimulatedCluster } from './simulated-cluster.js';
 
 it('a token that was revoked in the entries that a snapshot replaces is not accepted afterwards', () =>
   SimulatedCluster.run(async (cluster) => {
@@ -27,4 +27,5 @@ it('a token that was revoked in the entries that a snapshot replaces is not acce
     late.isCutOff = false;
     await cluster.eventually(() => late.running.auth.revision === users.state.revision);
     await expect(identify()).rejects.toMatchObject({ code: 'INVALID_TOKEN' });
+    await cluster.eventually(() => expect(late.log.join()).toContain('applied snapshot'));
   }));

@@ -1,12 +1,13 @@
 import { CORRUPT, NOSPACE } from '@kontiki/cluster';
 import { rpc } from '@kontiki/proto';
 import { Deferred, noopHistogram, noopLogger } from '@kontiki/std';
-import { describe, expect, it } from 'vitest';
+import { type Machine, SimulatedCluster } from '@kontiki-tools/sim';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createHealthProbe } from '../../src/http/health-probe.js';
+import { PeerClient } from '../../src/peers/peer-client.js';
 import { kvService } from '../../src/rpc/kv.js';
 import { maintenanceService } from '../../src/rpc/maintenance.js';
 import { immediatePlans, immediateScheduler } from '../../src/testing/immediate-scheduler.js';
-import { type Machine, SimulatedCluster } from '../simulated-cluster.js';
 
 const MIB = 2 ** 20;
 const VALUE = new Uint8Array(100);
@@ -251,7 +252,11 @@ scenario('members whose disks all hang keep their leader, stay ready, and accept
 scenario('the comparison of data before a start does not wait for members that do not respond', async () => {
   const [leader, ...others] = await startVoters(3);
   for (const member of others) await member.stop();
+  // Not even the timeout of a request ends the wait.
+  const hashKv = vi.spyOn(PeerClient.prototype, 'hashKv').mockReturnValue(new Promise(() => {}));
+  onTestFinished(() => hashKv.mockRestore());
   await expect(leader.running.checks.initial()).resolves.toBeUndefined();
+  expect(hashKv).toHaveBeenCalled();
 });
 
 scenario('a member whose database hangs while its log does not keeps a limited amount in memory', async () => {

@@ -51,12 +51,20 @@ const COMPARED = ['version', 'createRevision', 'modRevision', 'value', 'lease'] 
 export class KeyModel {
   /** The changes of each revision. */
   readonly changes: Change[][] = [[], []];
-  compactedRevision = 0;
+  /** As in etcd, the first compaction may be at revision 0. */
+  compactedRevision = -1;
   readonly #versions = new Map<string, Version[]>();
   #keys: string[] = [];
 
   get revision(): number {
     return this.changes.length - 1;
+  }
+
+  /** Starts with the present keys of a store, without their history. */
+  adopt(store: Pick<KeyModel, 'revision' | 'compactedRevision'>, versions: readonly Version[]): void {
+    while (this.revision < store.revision) this.changes.push([]);
+    this.compactedRevision = store.compactedRevision;
+    for (const version of versions) this.#add(version, undefined);
   }
 
   /** The keys that exist at a revision, in their order. Compactions remove nothing here. */

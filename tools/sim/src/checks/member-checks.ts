@@ -1,10 +1,15 @@
-import { hexId } from '@kontiki/cluster';
+import { hexId, NOSPACE } from '@kontiki/cluster';
 import { decodeRequest } from '@kontiki/datadir';
+import { all } from '@kontiki/mvcc';
 import type { Applied, AsyncStateMachine, Entry, LogWriter, Message, RecoveredLog } from '@kontiki/raft';
 import type { LocalMember } from 'kontiki/internal';
 import type { Process } from '../world/host.js';
 import type { ClusterChecks } from './cluster-checks.js';
 import { bytesIn } from './held-bytes.js';
+import { versionOf } from './key-model.js';
+
+/** As in etcd, a member that exceeds its quota before there is an alarm applies the write, and reports this error. */
+const NO_SPACE = 'NoSpace';
 
 /** Follows one process of a member through its ports, and tells the checks of the cluster what it does. */
 export class MemberChecks {
@@ -35,6 +40,7 @@ export class MemberChecks {
     if (!life.alive) return;
     const index = member.driver.applied.value;
     world.note(host.name, `runs as ${hexId(this.#id)} (${this.#id}), from entry ${index}`);
+    if (this.#cluster.adoptsNextMember) world.guard('reference model', () => this.#adopt(index));
     this.#checkRevision(index);
     member.leadership.onChange(({ isLeader }) => {
       if (!isLeader || !life.alive) return;
@@ -74,6 +80,18 @@ export class MemberChecks {
     };
   }
 
+  /** Makes the state of this member after the entry `index` the start of the history. */
+  #adopt(index: number): void {
+    const { raft, model, results } = this.#cluster;
+    const { store, leases } = this.#member;
+    this.#cluster.adoptsNextMember = false;
+    raft.adopt(this.#id, index);
+    model.keys.adopt(store, store.range(all()).kvs.map(versionOf));
+    for (const { id } of leases.list(0)) model.leases.add(id);
+    results[index] = { revision: store.revision, error: undefined };
+    this.#recordRoster(index);
+  }
+
   /** Entries that no member has applied are applied one by one, so that the model learns the verdict on each. */
   #apply<Outcome>(
     machine: AsyncStateMachine<Outcome>,
@@ -108,19 +126,20 @@ export class MemberChecks {
     const isFirst = last.index > raft.committed.last;
     for (const entry of entries) raft.applied(this.#id, entry, this.#member.leadership.term);
     if (isFirst) {
-      const error = errorOf(applied[0]?.outcome);
+      const reported = errorOf(applied[0]?.outcome);
+      const error = reported === NO_SPACE && !this.#member.alarms.has(NOSPACE) ? undefined : reported;
       raft.commits(last, this.#cluster.fewestVoters);
       const request = last.data.length > 0 ? decodeRequest(last.data) : undefined;
       if (request !== undefined) model.apply(request, error);
       if (request?.clusterMemberAttrSet !== undefined) this.#recordRoster(this.#cluster.roster.index);
       this.#recordResult(last, error);
       host.onCommit?.();
-    } else {
+    } else if (entries[0]!.index > raft.committed.adopted) {
       const builtBytes = bytesIn(applied);
       if (builtBytes > 0) world.fail('bounded memory', `${host.name} builds results of ${builtBytes} bytes in apply`);
-      const errors = applied.flatMap(({ outcome }) => errorOf(outcome) ?? []).join();
-      const expected = entries.flatMap(({ index }) => results[index]!.error ?? []).join();
-      if (errors !== expected)
+      const errors = applied.flatMap(({ outcome }) => errorOf(outcome) ?? []);
+      const expected = entries.flatMap(({ index }) => results[index]!.error ?? []);
+      if (!agree(errors, expected))
         world.fail('equal members', `${host.name} rejects entries with [${errors}], others with [${expected}]`);
     }
     this.#checkRevision(last.index);
@@ -162,15 +181,21 @@ export class MemberChecks {
 
   /** An entry that is lost or applied twice, in a crash or with a snapshot, shows in the revision. */
   #checkRevision(index: number): void {
-    const { results, world } = this.#cluster;
+    const { results, raft, world } = this.#cluster;
     const { revision } = this.#member.store;
     const expected = index === 0 ? 1 : results[index]?.revision;
-    if (revision === expected) return;
+    if (revision === expected || index < raft.committed.adopted) return;
     world.fail(
       'equal members',
       `${this.#process.host.name} has revision ${revision} after entry ${index}, not ${expected}`,
     );
   }
+}
+
+/** Whether a member's errors are the expected ones, apart from further ones for its own quota. */
+function agree(errors: readonly string[], expected: readonly string[]): boolean {
+  const others = (all: readonly string[]): string => all.filter((error) => error !== NO_SPACE).join();
+  return errors.length >= expected.length && others(errors) === others(expected);
 }
 
 /** The code of the error in an outcome of the server's state machine. */

@@ -10,6 +10,7 @@ export const BRANCHES: ReadonlyMap<string, string> = new Map([
   ['finished scheduled compaction', 'compaction finished'],
   ['the disk is full: the member waits for space, and rejects writes', 'waits for space'],
   ['no majority of the voters has space on its disk: writes are rejected until one has', 'NOSPACE raised'],
+  ['emergency compaction dropped the oldest history', 'emergency compaction'],
   ['there is space again: the alarm NOSPACE has ended', 'NOSPACE ended'],
   ['this leader is in trouble, and hands over to another member', 'hand-over in trouble'],
   [
@@ -47,6 +48,7 @@ export const OBSERVED_BRANCHES: readonly string[] = [
   'backup restored',
   'minority in trouble',
   'all disks stall',
+  'quota reached',
   'memory full',
   'memory critical',
   'memory exhausted',

@@ -45,7 +45,7 @@ export class Cluster {
       if (blamed !== undefined) world.fail('equal members', `${blamed.name} has sound data, and counts as corrupt`);
     });
     world.onBranch((_, branch) => {
-      const standby = this.members.find((member) => this.hostOf(member).isStandby);
+      const standby = this.members.find((member) => this.hostOf(member)?.isStandby);
       if (branch !== 'members changed' || standby === undefined) return;
       if (standby.wasAutoPromoted) world.fail('promotion', `the standby ${standby.name} was promoted unasked`);
       // From now on it may be rebuilt as a voter.

@@ -7,7 +7,7 @@ import { MemberChecks } from '../checks/member-checks.js';
 import { Host, type Process } from '../world/host.js';
 import type { World } from '../world/world.js';
 import { CLIENT_PORT } from './grpc-frames.js';
-import { MemberProcess, PEER_PORT } from './member-process.js';
+import { type AdaptPorts, MemberProcess, PEER_PORT } from './member-process.js';
 import type { Settings } from './settings.js';
 
 export function peerUrlOf(name: string): string {
@@ -31,6 +31,9 @@ export class MemberHost {
   isReplica = false;
   /** A learner that was added beside the founders, whose number is odd. It votes only on request. */
   isStandby = false;
+  /** The error with which the last process has ended by itself. */
+  exit: unknown;
+  adaptPorts: AdaptPorts = (ports) => ports;
   readonly #settings: Settings;
   readonly #checks: ClusterChecks;
   #running: MemberProcess | undefined;
@@ -66,10 +69,10 @@ export class MemberHost {
     return member.leadership.isLeader ? 'L' : member.consensus.isLearner ? 'n' : member.consensus.hasLeader ? 'f' : '?';
   }
 
-  /** Ends the process as SIGTERM does. */
-  async terminate(): Promise<void> {
+  /** Ends the process as SIGTERM does, if it has opened its data. */
+  async stop(): Promise<void> {
     const { running } = this;
-    if (running?.isServing !== true) return;
+    if (running?.member === undefined) return;
     await running.stop().catch((error: unknown) => this.host.crash(running.process, error, this.#mayFail));
     if (running.process.life.alive) this.host.end('kill', 'stopped');
   }
@@ -82,15 +85,19 @@ export class MemberHost {
     const { host } = this;
     const running = new MemberProcess(process);
     this.#running = running;
+    this.exit = undefined;
     const checks = new MemberChecks(this.#checks, process, (id) => {
       this.id = id;
       if (id !== this.damagedId) [this.damagedId, this.hasCrashed] = [undefined, false];
     });
     try {
-      await running.run(this.#options(), this.#settings.limits, checks);
+      await running.run(this.#options(), this.#settings, checks, this.adaptPorts);
     } catch (error) {
+      if (process.life.alive) this.exit = error;
+      // A script decides for itself whether the refusal of a start is right.
+      const isRefusal = host.script !== undefined && running.member === undefined;
       // A member cannot join while nobody answers, or if the members have changed since its flags were written.
-      const mayFail = this.#mayFail || error instanceof ClusterBootstrapError;
+      const mayFail = this.#mayFail || isRefusal || error instanceof ClusterBootstrapError;
       if (this.#mayFail && process.life.alive) this.hasCrashed ||= !(error instanceof MemberRemovedError);
       if (!(error instanceof MemberRemovedError)) return host.crash(process, error, mayFail);
       await running.stop().catch((failure: unknown) => host.crash(process, failure, mayFail));
@@ -103,21 +110,22 @@ export class MemberHost {
   }
 
   #options(): ServerOptions {
-    const parsed = parseCommandLine(
-      [
-        ...[`--name=${this.name}`, '--data-dir=/data', `--advertise-client-urls=${this.clientUrl}`],
-        ...[`--listen-peer-urls=http://0.0.0.0:${PEER_PORT}`, `--initial-advertise-peer-urls=${this.peerUrl}`],
-        ...this.#settings.flags,
-        ...this.clusterFlags(),
-        ...(this.priority === 1 ? [] : [`--leader-priority=${this.priority}`]),
-        ...(this.isReplica ? ['--read-replica'] : []),
-      ],
-      {},
-      () => '',
-    );
-    assert(parsed.kind === 'run', `the flags are wrong: ${'message' in parsed && parsed.message}`);
-    const { options } = parsed;
-    // Few runs last as long as the default.
-    return { ...options, clustering: { ...options.clustering, promoteLearnersAfterMs: 2000 } };
+    const options = optionsOf([
+      ...[`--name=${this.name}`, '--data-dir=/data', `--advertise-client-urls=${this.clientUrl}`],
+      ...[`--listen-peer-urls=http://0.0.0.0:${PEER_PORT}`, `--initial-advertise-peer-urls=${this.peerUrl}`],
+      ...this.#settings.flags,
+      ...this.clusterFlags(),
+      ...(this.priority === 1 ? [] : [`--leader-priority=${this.priority}`]),
+      ...(this.isReplica ? ['--read-replica'] : []),
+    ]);
+    const { promoteLearnersAfterMs } = this.#settings;
+    if (promoteLearnersAfterMs === undefined) return options;
+    return { ...options, clustering: { ...options.clustering, promoteLearnersAfterMs } };
   }
+}
+
+export function optionsOf(flags: readonly string[]): ServerOptions {
+  const parsed = parseCommandLine(flags, {}, () => '');
+  assert(parsed.kind === 'run', `the flags are wrong: ${'message' in parsed && parsed.message}`);
+  return parsed.options;
 }

@@ -1,6 +1,6 @@
 import type { Passwords } from '@kontiki/auth';
 import { isFile, removeDatabaseDir, sha256 } from '@kontiki/datadir';
-import { pause } from '@kontiki/std';
+import { type FileSystem, pause, type Random } from '@kontiki/std';
 import { type MemberPorts, streamSnapshot } from 'kontiki/internal';
 import { busyClock } from '../world/busy-clock.js';
 import type { Process } from '../world/host.js';
@@ -15,7 +15,8 @@ export function localPortsOf(process: Process): Omit<MemberPorts, 'connect' | 'r
     random,
     fileSystem,
     nextIteration: (callback) => (host.busyMs > 0 ? void life.after(host.busyMs / 10, callback) : life.soon(callback)),
-    removeDatabase: (directory) => removeDatabaseDir(fileSystem, directory, (path) => removeTree(process, path)),
+    removeDatabase: (directory) =>
+      removeDatabaseDir(fileSystem, directory, (path) => removeTree(fileSystem, path, random)),
     streamSnapshot: (view) => streamSnapshot(fileSystem, view, sha256()),
     openPasswords: () => plainPasswords(process),
     // Used only with a budget. Members differ in their garbage.
@@ -40,16 +41,17 @@ function plainPasswords({ clock }: Process): Passwords {
 }
 
 /** File by file in any order, as the system does it. */
-async function removeTree(process: Process, directory: string): Promise<void> {
-  const { fileSystem, random } = process;
+export async function removeTree(fileSystem: FileSystem, directory: string, random: Random): Promise<void> {
   if (!(await fileSystem.exists(directory))) return;
   const names = [...(await fileSystem.list(directory))];
   while (names.length > 0) {
     const path = `${directory}/${names.splice(random.int(names.length), 1)[0]}`;
     if (await isFile(fileSystem, path)) await fileSystem.remove(path);
-    else await removeTree(process, path);
+    else await removeTree(fileSystem, path, random);
   }
   // The port removes no directories: an empty one is moved away.
   await fileSystem.makeDirectory('/removed');
-  await fileSystem.rename(directory, `/removed/${random.bits64()}`);
+  let target = `/removed/${random.bits64()}`;
+  while (await fileSystem.exists(target)) target += '+';
+  await fileSystem.rename(directory, target);
 }

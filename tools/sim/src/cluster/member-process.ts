@@ -17,8 +17,12 @@ import { GrpcListener } from './grpc-listener.js';
 import { localPortsOf } from './member-ports.js';
 import { answerRequest, peerHttpOf, type RequestHello } from './peer-requests.js';
 import { PeerTransport, type RaftHello } from './peer-transport.js';
+import type { Settings } from './settings.js';
 
 export const PEER_PORT = 2380;
+
+/** Lets a scripted test observe or replace ports. */
+export type AdaptPorts = (ports: MemberPorts) => MemberPorts;
 
 /** One start of the shipped member, as `Server.start` makes it, with the simulation in place of sockets and files. */
 export class MemberProcess {
@@ -28,6 +32,8 @@ export class MemberProcess {
   /** From the moment at which raft runs. */
   member: LocalMember | undefined;
   isServing = false;
+  /** Called when `member` is set. */
+  onOpen: (member: LocalMember) => void = () => {};
   readonly #stopSteps: (() => Promise<unknown>)[] = [];
   #transport: PeerTransport | undefined;
   #peerRoutes: Routes | undefined;
@@ -45,8 +51,9 @@ export class MemberProcess {
   }
 
   /** Rejects with the error that ends the member. */
-  async run(options: ServerOptions, limits: NonNullable<MemberPorts['limits']>, checks: MemberChecks): Promise<never> {
+  async run(options: ServerOptions, settings: Settings, checks: MemberChecks, adapt: AdaptPorts): Promise<never> {
     const { process } = this;
+    const { limits } = settings;
     const logger = loggerOf(process, BRANCHES);
     let clusterId: bigint | undefined;
     const ports: MemberPorts = {
@@ -56,7 +63,7 @@ export class MemberProcess {
       connect: (peers) => {
         ({ clusterId } = peers);
         checks.connected(peers.memberId, peers.clusterId);
-        this.#transport = new PeerTransport(process, peers, (message) => checks.sent(message));
+        this.#transport = new PeerTransport(process, peers, settings, (message) => checks.sent(message));
         return this.#transport;
       },
       tracing: {
@@ -73,12 +80,13 @@ export class MemberProcess {
       onStopped: (step: () => Promise<unknown>) => void this.#stopSteps.unshift(step),
     };
     context.onStop(() => this.#closeListeners());
-    const { member, rpc, gate } = await startServingMember(context, ports, {
+    const { member, rpc, gate } = await startServingMember(context, adapt(ports), {
       serve: ({ peers }, started) => {
         this.#peerRoutes = peers;
         this.member = started;
         checks.runs(started);
         this.#checkWatchEnds(started, options.member.electionMs);
+        this.onOpen(started);
       },
       close: () => this.#closeListeners(),
     });

@@ -26,6 +26,7 @@ export function peerHttpOf(process: Process): PeerHttpPort {
       const timer = process.clock.after(timeoutMs, () => fail('REMOTE_TIMEOUT', 'no response in time'));
       socket.onMessage = (response) => result.resolve(response);
       socket.onClose = (reason) => fail('REMOTE_UNREACHABLE', `connection ${reason}`);
+      if (process.host.unreachableUrls.has(url)) fail('REMOTE_UNREACHABLE', 'no route');
       if (signal?.aborted === true) abort();
       signal?.addEventListener('abort', abort);
       try {

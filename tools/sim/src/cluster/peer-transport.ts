@@ -5,6 +5,7 @@ import type { PeerOptions, PeerTransportPort } from 'kontiki/internal';
 import type { Process } from '../world/host.js';
 import { Socket } from '../world/socket.js';
 import { receiveTransfer, sendTransfer } from '../world/transfer.js';
+import type { Settings } from './settings.js';
 import { withTransferFaults } from './transfer-faults.js';
 
 type Files = PeerOptions['snapshots']['files'];
@@ -45,6 +46,7 @@ const SNAPSHOT_RETRY_MS = 500;
 export class PeerTransport implements PeerTransportPort {
   readonly #process: Process;
   readonly #options: PeerOptions;
+  readonly #settings: Settings;
   readonly #onSend: (message: Message) => void;
   readonly #peers = new Map<bigint, Peer>();
   /** Also from members that this one does not know yet. */
@@ -59,11 +61,12 @@ export class PeerTransport implements PeerTransportPort {
    */
   readonly #files: Files | undefined;
 
-  constructor(process: Process, options: PeerOptions, onSend: (message: Message) => void) {
+  constructor(process: Process, options: PeerOptions, settings: Settings, onSend: (message: Message) => void) {
+    this.#settings = settings;
     this.#process = process;
     this.#options = options;
     this.#onSend = onSend;
-    this.#files = chance(process.random, 150) ? undefined : options.snapshots.files;
+    this.#files = settings.hasTransportFaults && chance(process.random, 150) ? undefined : options.snapshots.files;
   }
 
   send(messages: readonly Message[]): void {
@@ -177,7 +180,8 @@ export class PeerTransport implements PeerTransportPort {
   #update(id: bigint): void {
     const peer = this.#peers.get(id);
     if (peer === undefined) return;
-    if (peer.isAccepted && this.#accepted.has(id)) peer.activeSince ??= this.#process.clock.monotonic();
+    if (peer.isAccepted && this.#accepted.has(id))
+      peer.activeSince ??= this.#process.clock.monotonic() - (this.#settings.connectionAgeMs ?? 0);
     else peer.activeSince = undefined;
   }
 
@@ -201,7 +205,8 @@ export class PeerTransport implements PeerTransportPort {
     const send = (hello: Partial<RaftHello>, chunks?: AsyncIterable<Uint8Array>, hash?: () => Uint8Array) => {
       this.#stopping.signal.throwIfAborted();
       const whole: RaftHello = { purpose: 'snapshot', clusterId, from: memberId, to: message.to, ...hello };
-      return sendTransfer(this.#process, url, whole, chunks ? withTransferFaults(this.#process, chunks) : [], hash);
+      const sent = chunks && this.#settings.hasTransportFaults ? withTransferFaults(this.#process, chunks) : chunks;
+      return sendTransfer(this.#process, url, whole, sent ?? [], hash);
     };
     const files = this.#files?.open(data);
     try {

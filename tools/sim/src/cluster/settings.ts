@@ -2,12 +2,18 @@ import { chance, pick } from '@kontiki/sim';
 import type { Random } from '@kontiki/std';
 import type { MemberLimits } from 'kontiki/internal';
 
-/** What the seed decides before a run starts. Limits are often small, so that each is reached. */
+/** What the seed or a script decides before a run starts. Limits are often small, so that each is reached. */
 export interface Settings {
   readonly voters: number;
   readonly electionMs: number;
   readonly flags: readonly string[];
   readonly limits: MemberLimits;
+  /** Whether snapshots are cut or damaged at random, and some processes act as an earlier release. */
+  readonly hasTransportFaults: boolean;
+  /** The age that a new connection between members reports. Default 0. */
+  readonly connectionAgeMs?: number;
+  /** Replaces the default delay of automatic promotions. */
+  readonly promoteLearnersAfterMs?: number;
   readonly hasProxy: boolean;
   /** A learner or a read replica is added before the first fault. */
   readonly hasLearner: boolean;
@@ -52,6 +58,9 @@ export function drawSettings(random: Random): Settings {
         watch: { bufferMaxEvents: events, recentMaxEvents: events, batchMaxRevisions: one(2, 1000) },
       },
     },
+    hasTransportFaults: true,
+    // Few runs last as long as the default.
+    promoteLearnersAfterMs: 2000,
     hasProxy: chance(random, 300),
     hasLearner: chance(random, 200),
   };

@@ -15,6 +15,7 @@ import type { Scenario } from '../world/scenario.js';
 import { Schedule } from '../world/schedule.js';
 import { checkCommonStalls } from './common-stalls.js';
 import { compareMembers, readEverywhere } from './equal-members.js';
+import { checkFullDatabase, drawQuota, withQuota } from './full-database.js';
 import { checkFullMembers, withSmallBudget } from './full-members.js';
 import { checkCleanStop, checkHealthyMajority, leftOver, missingForRecovery, RECOVERY_BOUND_MS } from './liveness.js';
 import { checkLeadershipSettles, watchHandOvers } from './preferred-leader.js';
@@ -46,8 +47,11 @@ export const CLUSTER: Scenario = {
     const drawn = drawSettings(world.randomFor('settings'));
     const memory = world.randomFor('memory');
     const fillsMemory = chance(memory, 60) && schedule.has('memory');
+    const space = world.randomFor('quota');
+    const quota = !fillsMemory && chance(space, 80) && schedule.has('quota') ? drawQuota(space) : undefined;
     const settings = {
       ...(fillsMemory ? withSmallBudget(drawn, memory) : drawn),
+      ...(quota && withQuota(drawn, quota)),
       voters: plan.members ?? drawn.voters,
     };
     const workloads = [...drawWorkloads(world.randomFor('workloads'), clocksDrift)].filter(([id]) => schedule.has(id));
@@ -58,6 +62,10 @@ export const CLUSTER: Scenario = {
     await recover();
     if (fillsMemory) {
       await checkFullMembers(cluster);
+      return checkRest(cluster);
+    }
+    if (quota !== undefined) {
+      await checkFullDatabase(cluster, schedule, quota);
       return checkRest(cluster);
     }
     if (chance(world.randomFor('stalls'), 120) && schedule.has('stalls')) {

@@ -40,7 +40,7 @@ export async function maintenance(user: User): Promise<void> {
       },
       async () => {
         world.note(user.name, `restarts ${host.name}`);
-        void host.terminate();
+        if (host.running?.isServing === true) void host.stop();
       },
     ];
     return pick(random, steps)();

@@ -1,5 +1,5 @@
 import { Machine, ProcessLifetime, type SimProcess } from '@kontiki/sim';
-import { AssertionError, type SeededRandom } from '@kontiki/std';
+import { AssertionError, type FileSystem, type SeededRandom } from '@kontiki/std';
 import type { Run } from './run.js';
 
 /** What a process knows of each of its sockets. */
@@ -30,6 +30,14 @@ export interface Process extends SimProcess {
 /** Faults hit members and proxies in every way, and clients through their network only. */
 export type HostKind = 'member' | 'proxy' | 'client';
 
+/** What a scripted test puts in place of the disk and the supervisor of a host. */
+export interface HostScript {
+  /** The disk of the next process. */
+  mount(): FileSystem;
+  /** Called when the process was killed or has lost power. Nothing starts the next one. */
+  onEnd(how: 'kill' | 'power cut'): void;
+}
+
 /** A machine with a supervisor, which starts its program again whenever that ends. */
 export class Host {
   readonly world: Surroundings;
@@ -42,6 +50,8 @@ export class Host {
   kernel: ProcessLifetime;
   /** The hosts whose connections are refused, as by a firewall. */
   readonly refused: Set<Host> = new Set();
+  /** The URLs to which its HTTP requests fail. */
+  readonly unreachableUrls: Set<string> = new Set();
   /** A fault keeps the program from being started. */
   isHeldDown = false;
   /** The program is not wanted: it is removed from its cluster, or waits for an operator. */
@@ -54,6 +64,9 @@ export class Host {
   onCommit: (() => void) | undefined;
   /** Called when a process has been created, before its program runs. */
   onBoot: ((process: Process) => void) | undefined;
+  /** Called with each message that its program logs, from the level `info` up. */
+  onLog: ((message: string) => void) | undefined;
+  script: HostScript | undefined;
   readonly #program: (process: Process) => void;
 
   constructor(world: Surroundings, name: string, kind: HostKind, program: (process: Process) => void = () => {}) {
@@ -72,7 +85,7 @@ export class Host {
     if (this.process !== undefined || this.isHeldDown || this.isDisabled) return;
     if (!this.kernel.alive) this.kernel = this.#switchOn();
     const process = { ...this.machine.boot(), host: this, listeners: new Map(), sockets: new Set<Connection>() };
-    this.process = { ...process, hasDiskFailed: false };
+    this.process = { ...process, fileSystem: this.script?.mount() ?? process.fileSystem, hasDiskFailed: false };
     this.world.record('start', this.name);
     this.onBoot?.(this.process);
     this.#program(this.process);
@@ -88,10 +101,11 @@ export class Host {
       this.machine.powerCut();
       this.kernel.end();
     }
+    this.script?.onEnd(how);
     if (process === undefined) return;
     for (const socket of [...process.sockets]) socket.close();
     this.world.note(this.name, `ends: ${reason}`);
-    this.world.after(20 + this.random.int(600), () => this.start());
+    if (this.script === undefined) this.world.after(20 + this.random.int(600), () => this.start());
   }
 
   /**

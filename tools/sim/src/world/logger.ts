@@ -12,6 +12,7 @@ const NOISE = /took too long|slow fdatasync|failed to (reach|get)|heartbeat|requ
 export function loggerOf({ host, life }: Process, branches: ReadonlyMap<string, string>): ServerLogger {
   const log = (isNotable: boolean, message: string, fields: LogFields | undefined): void => {
     if (!life.alive) return;
+    host.onLog?.(message);
     const branch = branches.get(message);
     if (branch !== undefined || (isNotable && !NOISE.test(message)))
       host.world.note(host.name, lineOf(message, fields));

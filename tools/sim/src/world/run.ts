@@ -29,6 +29,7 @@ export class Run {
   endedMs: number | undefined;
   /** The first one. */
   violation: Violation | undefined;
+  onViolation: (violation: Violation) => void = () => {};
 
   constructor(seed: number) {
     this.simulation = new Simulation({ seed, nextIteration, traceLimit: 0 });
@@ -63,6 +64,7 @@ export class Run {
     this.note('BROKEN', `${rule}: ${message}`);
     this.violation = new Violation(rule, message, { cause });
     this.simulation.fail(this.violation);
+    this.onViolation(this.violation);
   }
 
   /** Fails if `check` throws. */

@@ -25,6 +25,7 @@ export type Rule =
   | 'no crash'
   | 'bounded memory'
   | 'memory policy'
+  | 'quota'
   // Liveness.
   | 'healthy majority'
   | 'common trouble'

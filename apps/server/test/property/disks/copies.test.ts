@@ -6,16 +6,15 @@ import { dataDirPaths } from '@kontiki/datadir';
 import { verifyFiles } from '@kontiki/datadir/testing';
 import { single } from '@kontiki/mvcc';
 import { rpc } from '@kontiki/proto';
-import { noopLogger, type Random, SeededRandom, toLatin1 } from '@kontiki/std';
+import { type Random, SeededRandom, toLatin1 } from '@kontiki/std';
 import { MemoryFileSystem } from '@kontiki/std/testing';
+import { OPTIONS, start, time } from '@kontiki-tools/sim';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import type { PeerOptions, PeerTransportPort } from '../../../src/member/dependencies.js';
 import type { LocalMember } from '../../../src/member/local-member.js';
 import { asEtcd, asFormat1, copyAtOnce, copyStepwise, type Files, putOver } from './copy-files.js';
-import { exportSnapshot, OPTIONS, photograph, time } from './lone-member.js';
+import { exportSnapshot, photograph } from './disk-states.js';
 import { put, remove } from './requests.js';
-import { openMember } from './simulated-member.js';
 
 const KEYS = 30;
 const ROUNDS = 5;
@@ -41,7 +40,6 @@ class History {
   #damagedPaths: readonly string[] = [];
   #disk = new MemoryFileSystem();
   #member!: LocalMember;
-  #peers!: PeerOptions;
   #values = 0;
   #snapshots = 0;
   /** Copies that have started. */
@@ -107,21 +105,12 @@ class History {
   }
 
   async #start(): Promise<void> {
-    const connect = (peers: PeerOptions): PeerTransportPort => {
-      this.#peers = peers;
-      return { send() {}, addPeer() {}, removePeer() {}, activeSince: () => undefined, stop: async () => {} };
-    };
-    const info = (message: string): void => void (message === 'saved snapshot to disk' && this.#snapshots++);
-    const opening = openMember(options, {
-      disk: this.#disk,
-      clock: time.clock,
-      random: this.#random,
-      logger: { ...noopLogger, info },
-      connect,
-      logSegmentBytes: this.#logSegmentBytes,
+    const wal = { segmentBytes: this.#logSegmentBytes };
+    this.#member = await start(this.#disk, options, {
+      seed: this.#random.int(2 ** 31),
+      adaptPorts: (ports) => ({ ...ports, limits: { ...ports.limits, wal } }),
+      onLog: (message) => void (message === 'saved snapshot to disk' && this.#snapshots++),
     });
-    this.#member = await time.until(opening, 'a start');
-    await time.until(this.#member.consensus.readBarrier(), 'a leader');
   }
 
   #state(): string {
@@ -158,10 +147,10 @@ class History {
     const kind = (['format 2', 'format 2', 'format 2', 'format 1', 'etcd'] as const)[random.int(5)]!;
     if (kind === 'etcd') {
       const early = copyAtOnce(disk);
-      const snapshot = await exportSnapshot(this.#peers);
+      const snapshot = await exportSnapshot(this.#member);
       await this.#work(random.int(3));
       const files =
-        random.int(2) === 0 ? asEtcd(early, await exportSnapshot(this.#peers)) : asEtcd(copyAtOnce(disk), snapshot);
+        random.int(2) === 0 ? asEtcd(early, await exportSnapshot(this.#member)) : asEtcd(copyAtOnce(disk), snapshot);
       return { kind, files, revision, isOrderly: isSound && logOf() === logBefore };
     }
     const files: Files = new Map();

@@ -2,7 +2,7 @@
 import { isFile } from '@kontiki/datadir';
 import { type Random, SeededRandom } from '@kontiki/std';
 import type { MemoryFileSystem } from '@kontiki/std/testing';
-import { removeTree } from './simulated-member.js';
+import { removeTree } from '@kontiki-tools/sim';
 
 /** Contents by path. */
 export type Files = Map<string, Uint8Array>;

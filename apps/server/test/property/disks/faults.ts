@@ -1,5 +1,6 @@
-import { type Random, SeededRandom } from '@kontiki/std';
-import type { MemoryFileSystem, PowerCutMode } from '@kontiki/std/testing';
+import type { Random } from '@kontiki/std';
+import type { PowerCutMode } from '@kontiki/std/testing';
+import type { Machine } from '@kontiki-tools/sim';
 
 /**
  * - `kill`: the process ends; what it wrote can be read.
@@ -20,33 +21,30 @@ export class DiskFaults {
   /** How many of each have happened. */
   readonly counts: Record<Fault, number>;
   readonly #random: Random;
-  #disk!: MemoryFileSystem;
+  readonly #machine: Machine;
   #ordered: { readonly fault: Fault; after: number } | undefined;
-  /** Called with what the next process finds, when the present one ends with its machine or by a signal. */
-  #onEnd: (found: MemoryFileSystem) => void = () => {};
-  /** An operation has failed since the disk was attached: the process may end by itself, or not start. */
+  /** An operation has failed since the last start: the process may end by itself, or not start. */
   hasFailed = false;
 
-  constructor(random: Random, counts: Record<Fault, number>) {
+  constructor(machine: Machine, random: Random, counts: Record<Fault, number>) {
     this.#random = random;
     this.counts = counts;
+    this.#machine = machine;
+    machine.onDisk = ({ kind, path }) => this.#before(kind, path);
   }
 
   get isOrdered(): boolean {
     return this.#ordered !== undefined;
   }
 
-  attach(disk: MemoryFileSystem, onEnd: (found: MemoryFileSystem) => void): void {
-    this.#disk = disk;
-    this.#onEnd = onEnd;
-    this.hasFailed = disk.capacityBytes !== Number.POSITIVE_INFINITY;
-    disk.before = ({ kind, path }) => this.#before(kind, path);
+  get isFull(): boolean {
+    return this.#machine.disk.capacityBytes !== Number.POSITIVE_INFINITY;
   }
 
   order(fault: Fault): void {
     if (fault === 'full disk') {
-      const used = this.#disk.paths().reduce((sum, path) => sum + this.#disk.contents(path).length, 0);
-      this.#disk.capacityBytes = used + this.#random.int(6000);
+      const used = this.#machine.disk.paths().reduce((sum, path) => sum + this.#machine.disk.contents(path).length, 0);
+      this.#machine.disk.capacityBytes = used + this.#random.int(6000);
       this.hasFailed = true;
       this.counts[fault]++;
     } else this.#ordered = { fault, after: this.#random.int(120) };
@@ -55,7 +53,7 @@ export class DiskFaults {
   /** No more faults, and there is room again. */
   stop(): void {
     this.#ordered = undefined;
-    this.#disk.capacityBytes = Number.POSITIVE_INFINITY;
+    this.#machine.disk.capacityBytes = Number.POSITIVE_INFINITY;
   }
 
   #before(kind: string, path: string): void {
@@ -66,10 +64,10 @@ export class DiskFaults {
     if (fault === 'failed operation' && RELIABLE.has(kind)) return;
     this.#ordered = undefined;
     this.counts[fault]++;
-    if (fault === 'kill') return this.#onEnd(this.#disk.restart());
+    if (fault === 'kill') return this.#machine.kill();
     if (fault === 'power cut') {
-      const tear = TEARS[this.#random.int(TEARS.length)]!;
-      return this.#onEnd(this.#disk.powerCut(new SeededRandom(this.#random.int(2 ** 31)), tear));
+      this.#machine.powerCutMode = TEARS[this.#random.int(TEARS.length)]!;
+      return this.#machine.kill('power cut');
     }
     this.hasFailed = true;
     throw Object.assign(new Error(`EIO: ${kind} '${path}'`), { code: 'EIO', path });

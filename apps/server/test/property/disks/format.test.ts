@@ -4,20 +4,10 @@ import { dataDirPaths } from '@kontiki/datadir';
 import { rollBackFiles, verifyFiles } from '@kontiki/datadir/testing';
 import { noopLogger } from '@kontiki/std';
 import { MemoryFileSystem } from '@kontiki/std/testing';
+import { OPTIONS, start, startAndStop, time, withWal } from '@kontiki-tools/sim';
 import { beforeAll, describe, expect, it } from 'vitest';
-import type { PeerOptions } from '../../../src/member/dependencies.js';
 import { asEtcd, asFormat1, copyAtOnce, type Files, putMissing, putOver } from './copy-files.js';
-import {
-  exportSnapshot,
-  INTERRUPTIONS,
-  interrupt,
-  OPTIONS,
-  photograph,
-  start,
-  startAndStop,
-  time,
-  withWal,
-} from './lone-member.js';
+import { exportSnapshot, INTERRUPTIONS, interrupt, photograph } from './disk-states.js';
 import { put } from './requests.js';
 
 const DB = '/data/member/snap/db';
@@ -29,12 +19,9 @@ let lateSnapshot: Uint8Array;
 beforeAll(async () => {
   const disk = new MemoryFileSystem();
   const run = async (): Promise<Files> => {
-    let peers!: PeerOptions;
-    const member = await start(disk, options, (given) => {
-      peers = given;
-    });
+    const member = await start(disk, options);
     for (let i = 0; i < 40; i++) await time.until(put(member, `k${i}`, 'x'.repeat(200)), 'a write');
-    lateSnapshot = await exportSnapshot(peers);
+    lateSnapshot = await exportSnapshot(member);
     await time.until(member.stop(), 'a stop');
     return copyAtOnce(disk);
   };

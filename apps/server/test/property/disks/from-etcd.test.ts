@@ -7,20 +7,10 @@ import type { MvccError } from '@kontiki/mvcc';
 import { readFileBackend } from '@kontiki/mvcc/files';
 import { toLatin1 } from '@kontiki/std';
 import { MemoryFileSystem } from '@kontiki/std/testing';
+import { OPTIONS, start, startAndStop, time, withWal } from '@kontiki-tools/sim';
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { ServerOptions } from '../../../src/config/options.js';
-import type { PeerOptions } from '../../../src/member/dependencies.js';
-import {
-  exportSnapshot,
-  INTERRUPTIONS,
-  interrupt,
-  OPTIONS,
-  photograph,
-  start,
-  startAndStop,
-  time,
-  withWal,
-} from './lone-member.js';
+import { exportSnapshot, INTERRUPTIONS, interrupt, photograph } from './disk-states.js';
 import { Promises } from './promises.js';
 import { put } from './requests.js';
 
@@ -32,15 +22,12 @@ const etcdFiles = new Map<string, Uint8Array>();
 beforeAll(async () => {
   const disk = new MemoryFileSystem();
   const options = { ...OPTIONS, member: { ...OPTIONS.member, snapshotEveryEntries: 1000 } };
-  let peers!: PeerOptions;
-  const member = await start(disk, options, (connected) => {
-    peers = connected;
-  });
+  const member = await start(disk, options);
   for (let i = 0; i < 60; i++) {
     const [key, value] = [`k${i % 20}`, `v${i}`];
     promises.acknowledged(key, value, await time.until(put(member, key, `${value} ${'x'.repeat(60)}`), 'a write'));
     if (i !== 40) continue;
-    etcdFiles.set('/snap/db', await exportSnapshot(peers));
+    etcdFiles.set('/snap/db', await exportSnapshot(member));
   }
   await time.until(member.stop(), 'a stop');
   for (const path of disk.paths()) {

@@ -1,30 +1,21 @@
 import { all } from '@kontiki/mvcc';
 import { rpc } from '@kontiki/proto';
-import { SeededRandom } from '@kontiki/std';
-import type { PeerTransportPort } from '../../../src/member/dependencies.js';
-import type { Fault } from './faults.js';
-import { Host } from './host.js';
+import type { Random } from '@kontiki/std';
+import { Machine, SimulatedCluster } from '@kontiki-tools/sim';
+import type { LocalMember } from '../../../src/member/local-member.js';
+import { DiskFaults, type Fault } from './faults.js';
 import { Promises } from './promises.js';
 import { put, remove } from './requests.js';
-import { optionsOf } from './simulated-member.js';
-import { SimulatedTime } from './time.js';
 
-const OPTIONS = optionsOf(0, 1);
+const FLAGS = ['--max-wals=1', '--heartbeat-interval=10', '--election-timeout=100'];
 const KEYS = 30;
-
-const ALONE: PeerTransportPort = {
-  send() {},
-  addPeer() {},
-  removePeer() {},
-  activeSince: () => undefined,
-  stop: async () => {},
-};
 
 /** One member without others, its clients, and whatever happens to its disk; all of it follows from the seed. */
 export class MemberHistory {
-  readonly #random: SeededRandom;
-  readonly #time = new SimulatedTime();
-  readonly #host: Host;
+  readonly #cluster: SimulatedCluster;
+  readonly #random: Random;
+  readonly #machine: Machine;
+  readonly #disk: DiskFaults;
   readonly #faults: readonly Fault[];
   readonly #promises = new Promises();
   /** Keys with a write under way. */
@@ -32,50 +23,63 @@ export class MemberHistory {
   #values = 0;
 
   constructor(seed: number, faults: readonly Fault[], counts: Record<Fault, number>) {
-    this.#random = new SeededRandom(seed);
+    this.#cluster = new SimulatedCluster(seed);
+    this.#random = this.#cluster.random;
     this.#faults = faults;
-    this.#host = new Host(OPTIONS, { clock: this.#time.clock, random: this.#random, counts }, () => ALONE);
+    this.#machine = new Machine(this.#cluster, FLAGS);
+    this.#disk = new DiskFaults(this.#machine, this.#random, counts);
   }
 
   /** @returns acknowledged writes. @throws what is wrong, with what happened before */
   async run(): Promise<number> {
+    this.#cluster.time.clock.every(200, () => this.#attendToFullDisk());
     try {
       await this.#start();
       for (let steps = 25 + this.#random.int(30); steps > 0; steps--) {
-        if (!this.#host.faults.isOrdered && this.#random.int(100) < 35 && this.#faults.length > 0) {
-          this.#host.faults.order(this.#faults[this.#random.int(this.#faults.length)]!);
+        if (!this.#disk.isOrdered && this.#random.int(100) < 35 && this.#faults.length > 0) {
+          this.#disk.order(this.#faults[this.#random.int(this.#faults.length)]!);
         }
-        await this.#time.until(this.#step(), 'a step');
-        if (this.#host.member === undefined) await this.#start();
+        await this.#cluster.time.until(this.#step(), 'a step');
+        if (this.#machine.member === undefined) await this.#start();
       }
-      this.#host.heal();
+      this.#disk.stop();
       for (let i = 0; i < 2; i++) {
-        await this.#time.until(this.#host.stop(), 'a stop');
+        await this.#cluster.time.until(this.#machine.stop(), 'a stop');
         await this.#start();
       }
-      await this.#time.until(this.#host.stop(), 'the last stop');
+      await this.#cluster.time.until(this.#machine.stop(), 'the last stop');
       return this.#promises.count;
     } catch (error) {
-      const { trace, files } = this.#host;
-      throw new Error(`${error}\n${trace.slice(-25).join('\n')}\n${files.join(' ')}`, { cause: error });
+      throw new Error(`${error}\n${this.#cluster.timeline}\n${this.#machine.disk.paths().join(' ')}`, { cause: error });
     }
+  }
+
+  /** A member waits while its disk is full. The operator restarts it, or makes room. */
+  #attendToFullDisk(): void {
+    if (!this.#disk.isFull) return;
+    if (this.#random.int(2) === 0) this.#machine.kill();
+    else this.#machine.disk.capacityBytes = Number.POSITIVE_INFINITY;
   }
 
   /** Until it serves reads; then everything that was promised must be there. */
   async #start(): Promise<void> {
     for (let attempts = 0; ; attempts++) {
       if (attempts > 100) throw new Error('it never gets to serve anything');
-      await this.#time.until(this.#host.start(), 'a start');
-      const { member, process } = this.#host;
+      const machine = this.#machine;
+      if (!machine.isRunning) this.#disk.hasFailed = this.#disk.isFull;
+      machine.start();
+      await this.#cluster.until('a start', () => machine.member !== undefined || !machine.isRunning);
+      const { member, exit } = machine;
+      if (exit !== undefined && !this.#disk.hasFailed) throw new Error(`it does not start: ${exit}`, { cause: exit });
       if (member === undefined) continue;
       const ready = member.consensus.readBarrier().then(
         () => true,
         () => false,
       );
-      const isReady = await this.#time.until(Promise.race([ready, this.#ended(process)]), 'a leader');
-      if (isReady && process.isAlive) break;
+      const isReady = await this.#cluster.time.until(Promise.race([ready, this.#ended(member)]), 'a leader');
+      if (isReady && this.#machine.member === member) break;
     }
-    const { store } = this.#host.member!;
+    const { store } = this.#machine.member!;
     const wrong = this.#promises.checkPresent(store) ?? this.#promises.checkHistory(store);
     if (wrong !== undefined) throw new Error(`a promise was broken: ${wrong}`);
     const { count } = store.range(all());
@@ -83,7 +87,7 @@ export class MemberHistory {
   }
 
   async #step(): Promise<void> {
-    const { member, process } = this.#host;
+    const { member } = this.#machine;
     if (member === undefined) return;
     const dice = this.#random.int(100);
     let work: Promise<unknown>;
@@ -96,15 +100,14 @@ export class MemberHistory {
           : Promise.resolve();
     } else if (dice < 77) work = member.database.defragment();
     else if (dice < 87) {
-      await this.#host.stop();
-      return;
-    } else work = this.#time.sleep(this.#random.int(200));
-    // What fails, or is never answered, does so because of a fault: else the host reports it.
-    await Promise.race([work.catch(() => {}), this.#ended(process)]);
+      work = this.#machine.stop();
+    } else work = this.#cluster.time.sleep(this.#random.int(200));
+    // What fails, or is never answered, does so because of a fault: else the simulator reports it.
+    await Promise.race([work.catch(() => {}), this.#ended(member)]);
   }
 
   async #write(): Promise<void> {
-    const { member, process } = this.#host;
+    const { member } = this.#machine;
     const key = `k${this.#random.int(KEYS)}`;
     if (member === undefined || this.#busy.has(key)) return;
     this.#busy.add(key);
@@ -114,8 +117,8 @@ export class MemberHistory {
     this.#promises.sent(key, value);
     try {
       const writing = isDelete ? remove(member, key) : put(member, key, `${value} ${filler}`);
-      const revision = await Promise.race([writing, this.#ended(process)]);
-      if (revision !== false && process.isAlive) this.#promises.acknowledged(key, value, revision);
+      const revision = await Promise.race([writing, this.#ended(member)]);
+      if (revision !== false && this.#machine.member === member) this.#promises.acknowledged(key, value, revision);
     } catch {
       // It may have taken effect all the same.
     } finally {
@@ -124,8 +127,8 @@ export class MemberHistory {
   }
 
   /** Resolves when the process has ended. */
-  async #ended(process: { readonly isAlive: boolean }): Promise<false> {
-    while (process.isAlive) await this.#time.sleep(2);
+  async #ended(member: LocalMember): Promise<false> {
+    while (this.#machine.member === member) await this.#cluster.time.sleep(2);
     return false;
   }
 }

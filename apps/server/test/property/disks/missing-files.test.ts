@@ -2,41 +2,19 @@
  * A data directory from which one file was lost, emptied or cut short: the member has everything that was acknowledged, or is refused with the place
  * named, and then nothing was changed.
  */
-import { noopLogger, SeededRandom, toLatin1 } from '@kontiki/std';
 import { MemoryFileSystem } from '@kontiki/std/testing';
+import { start, time } from '@kontiki-tools/sim';
 import { expect, it } from 'vitest';
-import type { PeerTransportPort } from '../../../src/member/dependencies.js';
 import type { LocalMember } from '../../../src/member/local-member.js';
+import { photograph } from './disk-states.js';
 import { Promises } from './promises.js';
 import { put } from './requests.js';
-import { openMember, optionsOf } from './simulated-member.js';
-import { SimulatedTime } from './time.js';
-
-const OPTIONS = optionsOf(0, 1);
-const ALONE: PeerTransportPort = {
-  send() {},
-  addPeer() {},
-  removePeer() {},
-  activeSince: () => undefined,
-  stop: async () => {},
-};
-const time = new SimulatedTime();
-
-async function start(disk: MemoryFileSystem): Promise<LocalMember> {
-  const random = new SeededRandom(1);
-  const surroundings = { disk, clock: time.clock, random, logger: noopLogger, connect: () => ALONE };
-  const member = await time.until(openMember(OPTIONS, surroundings), 'a start');
-  await time.until(member.consensus.readBarrier(), 'a leader');
-  return member;
-}
 
 const copyOf = (disk: MemoryFileSystem): MemoryFileSystem => {
   const copy = new MemoryFileSystem();
   for (const path of disk.paths()) copy.alter(path, () => disk.contents(path));
   return copy;
 };
-const photograph = (disk: MemoryFileSystem): string[] =>
-  disk.paths().map((path) => `${path} ${toLatin1(disk.contents(path))}`);
 
 const DAMAGES: Readonly<Record<string, (disk: MemoryFileSystem, path: string) => Promise<void> | void>> = {
   missing: (disk, path) => disk.remove(path),

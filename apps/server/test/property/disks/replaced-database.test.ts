@@ -3,20 +3,11 @@ import { createHash } from 'node:crypto';
 import { dataDirPaths } from '@kontiki/datadir';
 import { verifyFiles } from '@kontiki/datadir/testing';
 import { MemoryFileSystem } from '@kontiki/std/testing';
+import { OPTIONS, start, startAndStop, time } from '@kontiki-tools/sim';
 import { beforeAll, expect, it } from 'vitest';
 import type { ServerOptions } from '../../../src/config/options.js';
-import type { PeerOptions } from '../../../src/member/dependencies.js';
 import { copyAtOnce, type Files, putOver } from './copy-files.js';
-import {
-  exportSnapshot,
-  INTERRUPTIONS,
-  interrupt,
-  OPTIONS,
-  photograph,
-  start,
-  startAndStop,
-  time,
-} from './lone-member.js';
+import { exportSnapshot, INTERRUPTIONS, interrupt, photograph } from './disk-states.js';
 import { put } from './requests.js';
 
 const DB = '/data/member/snap/db';
@@ -29,12 +20,9 @@ interface Moment {
 }
 
 async function run(disk: MemoryFileSystem, writes: number, given: ServerOptions = options): Promise<Moment> {
-  let peers!: PeerOptions;
-  const member = await start(disk, given, (connected) => {
-    peers = connected;
-  });
+  const member = await start(disk, given);
   for (let i = 0; i < writes; i++) await time.until(put(member, `k${i}`, 'x'.repeat(200)), 'a write');
-  const snapshot = await exportSnapshot(peers);
+  const snapshot = await exportSnapshot(member);
   await time.until(member.stop(), 'a stop');
   return { files: copyAtOnce(disk), snapshot };
 }

@@ -4,21 +4,17 @@ import { isFile } from '@kontiki/datadir';
 import { type Host, nodeHost, restoreOn } from '@kontiki/datadir/testing';
 import { SeededRandom } from '@kontiki/std';
 import { MemoryFileSystem } from '@kontiki/std/testing';
+import { OPTIONS, removeTree, start, time, withWal } from '@kontiki-tools/sim';
 import { beforeAll, describe, expect, it } from 'vitest';
-import type { PeerOptions } from '../../../src/member/dependencies.js';
-import { exportSnapshot, INTERRUPTIONS, interrupt, OPTIONS, start, time, withWal } from './lone-member.js';
+import { exportSnapshot, INTERRUPTIONS, interrupt } from './disk-states.js';
 import { put } from './requests.js';
-import { removeTree } from './simulated-member.js';
 
 let snapshot: Uint8Array;
 
 beforeAll(async () => {
-  let peers!: PeerOptions;
-  const member = await start(new MemoryFileSystem(), OPTIONS, (connected) => {
-    peers = connected;
-  });
+  const member = await start(new MemoryFileSystem(), OPTIONS);
   for (let i = 0; i < 5; i++) await time.until(put(member, `k${i}`, 'v'), 'a write');
-  snapshot = await exportSnapshot(peers);
+  snapshot = await exportSnapshot(member);
   await time.until(member.stop(), 'a stop');
 });
 

@@ -5,10 +5,10 @@ import type { VerifyResult } from '@kontiki/datadir/offline';
 import { verifyFiles } from '@kontiki/datadir/testing';
 import { SeededRandom } from '@kontiki/std';
 import { MemoryFileSystem } from '@kontiki/std/testing';
+import { OPTIONS, start, time, withWal } from '@kontiki-tools/sim';
 import fc from 'fast-check';
 import { beforeAll, expect, it } from 'vitest';
-import type { PeerOptions } from '../../../src/member/dependencies.js';
-import { exportSnapshot, OPTIONS, photograph, start, time, withWal } from './lone-member.js';
+import { exportSnapshot, photograph } from './disk-states.js';
 import { Promises } from './promises.js';
 import { put } from './requests.js';
 
@@ -21,15 +21,12 @@ let files: readonly string[];
 let snapshot: Uint8Array;
 
 beforeAll(async () => {
-  let peers!: PeerOptions;
-  const member = await start(stopped, options, (connected) => {
-    peers = connected;
-  });
+  const member = await start(stopped, options);
   for (let i = 0; i < 90; i++) {
     const [key, value] = [`k${i % 20}`, `v${i}`];
     promises.acknowledged(key, value, await time.until(put(member, key, `${value} ${'x'.repeat(150)}`), 'a write'));
   }
-  snapshot = await exportSnapshot(peers);
+  snapshot = await exportSnapshot(member);
   await time.until(member.stop(), 'a stop');
   // The origin is a file without contents.
   files = stopped.paths().filter((path) => !path.includes('origin'));

@@ -1,6 +1,6 @@
 import type { Operation } from '@kontiki/std/testing';
+import { type Machine, SimulatedCluster } from '@kontiki-tools/sim';
 import { describe, expect, it } from 'vitest';
-import { type Machine, SimulatedCluster } from '../../simulated-cluster.js';
 
 /** `KONTIKI_HISTORIES` tries every point; else every so many, beginning where the seed says. */
 const STRIDE = process.env['KONTIKI_HISTORIES'] === undefined ? 24 : 1;

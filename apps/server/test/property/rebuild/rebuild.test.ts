@@ -1,7 +1,7 @@
 import { MemberRemovedError } from '@kontiki/datadir';
 import { rpc } from '@kontiki/proto';
+import { Machine, SimulatedCluster } from '@kontiki-tools/sim';
 import { afterEach, expect, it } from 'vitest';
-import { Machine, SimulatedCluster } from '../../simulated-cluster.js';
 import { put } from '../disks/requests.js';
 
 let cluster: SimulatedCluster;
@@ -32,6 +32,7 @@ it('is refused, with nothing changed, whenever a later step could not succeed', 
   await expectRefusal(m1, id, /needs 65 MiB beside its old data.*Nothing was changed/);
   m3.disk.capacityBytes = Number.POSITIVE_INFINITY;
 
+  m2.expectDamage();
   m2.member!.trouble.begin('corruption', 'a test');
   await expectRefusal(m1, id, /unhealthy cluster/);
   m2.kill();
@@ -117,12 +118,13 @@ it('is abandoned by --force-new-cluster, which a rebuilt member does not apply t
   const id = m3.member!.consensus.memberId;
   await start(m1, id);
   cluster.stop();
+  cluster.simulated.checks.forgetHistory();
   m1.flags = ['--force-new-cluster'];
   m1.start();
   await pass(10_000);
   expect([phaseOf(id), cluster.roles]).toEqual(['abandoned', ['m1']]);
 
-  cluster.machines.splice(1);
+  cluster.keepMachines(1);
   await cluster.add();
   await cluster.add();
   const own = m1.member!.consensus.memberId;
@@ -160,6 +162,7 @@ it('a copy of the old directory does not take the identity of a replacement that
   m3.kill();
   await m3.disk.rename('/data', '/lost');
   for (const [path, bytes] of copy) m3.disk.alter(path, () => bytes);
+  cluster.simulated.checks.raft.forgetLog(id);
   m3.start();
   await cluster.until('its exit', () => m3.exit);
   expect(m3.exit).toMatchObject({ name: 'MemberRemovedError', rejoins: false });
@@ -232,6 +235,9 @@ it('a learner that is seconds behind is not promoted, however few entries that i
   );
   expect(cluster.roles).toEqual(['m1', 'm2 learner']);
   learner.delayMs = 1;
+  // A comparison with the leader would show that its data is sound.
+  learner.unreachable.add(m1.peerUrl);
+  learner.expectDamage();
   learner.member!.trouble.begin('corruption', 'a test');
   await pass(12_000);
   expect(cluster.roles).toEqual(['m1', 'm2 learner']);
@@ -252,6 +258,7 @@ it('a voter with corrupt data counts as down when members are removed, and gets 
     a.member!.consensus.memberId < b.member!.consensus.memberId ? -1 : 1,
   ) as [Machine, Machine];
   const id = corrupt.member!.consensus.memberId;
+  corrupt.expectDamage();
   corrupt.member!.trouble.begin('corruption', 'a test');
   await expect(cluster.wait(m1.member!.members.remove(sound.member!.consensus.memberId))).rejects.toThrow('Unhealthy');
   await cluster.wait(m1.member!.members.transferLeadershipBeforeStop(2000, [id]));

@@ -12,9 +12,12 @@ export class CommittedLog {
   readonly #entries: Committed[] = [];
   /** The highest index applied on any member. */
   last = 0;
+  /** Entries up to this index were applied before the checks began, and are unknown. */
+  adopted = 0;
 
   applied(id: NodeId, entry: Entry, currentTerm: number): void {
     const { index, term, data } = entry;
+    if (index <= this.adopted) return;
     const known = this.#entries[index];
     if (known !== undefined) {
       assert(known.term === term, `${id} applies entry ${index} of term ${term}, others of term ${known.term}`);

@@ -12,7 +12,7 @@ export class LeaderCompleteness {
   }
 
   leads(id: NodeId, term: number, { written }: LogMirror): void {
-    for (let index = this.#committed.last; index > written.base.index; index--) {
+    for (let index = this.#committed.last; index > Math.max(written.base.index, this.#committed.adopted); index--) {
       const committed = this.#committed.at(index)!;
       // Committed by this leader or a later one: a leader elected with late votes need not have the entry.
       if (committed.knownIn >= term) continue;

@@ -23,6 +23,8 @@ export class RaftChecks {
   readonly #commitRule = new CommitRule();
   readonly #matching = new LogMatching();
   readonly #completeness = new LeaderCompleteness(this.committed);
+  /** Entries up to this index were written before the checks began. */
+  #adoptedLogEnd = 0;
 
   constructor(world: Pick<World, 'guard'>) {
     this.#world = world;
@@ -48,6 +50,17 @@ export class RaftChecks {
     };
   }
 
+  /** Starts with the log that this member has opened, and has applied up to `index`. */
+  adopt(id: NodeId, index: number): void {
+    this.committed.last = this.committed.adopted = index;
+    this.#adoptedLogEnd = this.lastOf(id);
+  }
+
+  /** The next start of this member may find any log. */
+  forgetLog(id: NodeId): void {
+    this.#mirrors.delete(id);
+  }
+
   sent(id: NodeId, message: Message): void {
     const mirror = this.#mirrors.get(id)!;
     this.#commitRule.sent(message);
@@ -67,6 +80,7 @@ export class RaftChecks {
 
   /** An entry is applied for the first time. @param voters  no more than the cluster has had */
   commits(entry: Entry, voters: number): void {
+    if (entry.index <= this.#adoptedLogEnd) return;
     this.#world.guard('commit rule', () => this.#commitRule.commits(entry, voters));
   }
 
