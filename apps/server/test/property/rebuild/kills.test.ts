@@ -133,7 +133,7 @@ describe.each(Object.entries(SETTINGS))('a rebuild, %s,', (_, setting) => {
   };
   // Around the removal, the addition, the join and the promotion.
   const TIMES_MS = [
-    0, 1, 2, 3, 4, 5, 6, 7, 8, 10, 100, 254, 256, 258, 260, 262, 600, 1010, 1020, 1100, 2000, 4000, 6000, 7000,
+    0, 2, 4, 6, 7, 8, 9, 10, 11, 12, 100, 261, 262, 263, 264, 265, 600, 646, 650, 746, 2000, 4000, 5940, 7000,
   ];
   it.each(Object.entries(victims))('ends well or has changed nothing after a power cut of %s', async (_, choose) => {
     const outcomes = new Set<string>();
