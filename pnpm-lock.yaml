@@ -803,9 +803,6 @@ importers:
       '@grpc/grpc-js':
         specifier: 'catalog:'
         version: 1.14.7
-      '@kontiki-tools/compat':
-        specifier: workspace:^
-        version: link:../compat
       '@kontiki-tools/harness':
         specifier: workspace:^
         version: link:../harness

@@ -7,7 +7,7 @@ export const RESOURCES = ['leases', 'pods', 'events'] as const;
 export type Resource = (typeof RESOURCES)[number];
 
 /** The watch of an API server: all objects of a resource, with previous values. */
-export function watchOf(resource: Resource): Watched {
+function watchOf(resource: Resource): Watched {
   return { key: Buffer.from(`/registry/${resource}/`), rangeEnd: Buffer.from(`/registry/${resource}0`), prevKv: true };
 }
 
