@@ -803,9 +803,6 @@ importers:
       '@grpc/grpc-js':
         specifier: 'catalog:'
         version: 1.14.7
-      '@kontiki-tools/compat':
-        specifier: workspace:^
-        version: link:../compat
       '@kontiki-tools/harness':
         specifier: workspace:^
         version: link:../harness
@@ -1038,6 +1035,9 @@ importers:
       '@kontiki/grpc':
         specifier: workspace:^
         version: link:../../packages/grpc
+      '@kontiki/mvcc':
+        specifier: workspace:^
+        version: link:../../packages/mvcc
       '@kontiki/proto':
         specifier: workspace:^
         version: link:../../packages/proto
