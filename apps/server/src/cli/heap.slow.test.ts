@@ -34,11 +34,11 @@ const churn = (budgetBytes: number): string => `
   gc();
   const alive = new Array(80_000);
   let largest = 0;
-  for (let at = 0; at < 5 * alive.length; ) {
+  for (let at = 0; at < 7 * alive.length; ) {
     for (let i = 0; i < 1000; i++) alive[at++ % alive.length] = new Array(100).fill(at);
     await new Promise(setImmediate);
-    // V8 uses a changed setting only after its next full collection.
-    if (at > 3 * alive.length) largest = Math.max(largest, getHeapStatistics().used_heap_size);
+    // A changed setting can take two full collections to apply.
+    if (at > 5 * alive.length) largest = Math.max(largest, getHeapStatistics().used_heap_size);
   }
   console.log(largest);
 `;
