@@ -36,7 +36,7 @@ export class AuthState {
   /** Cache. A role is replaced when it changes. */
   readonly #roleRights = new WeakMap<Role, Rights>();
   readonly #store: AuthStore;
-  /** The revision at which a user was created or got its present password, if that happened since the start. */
+  /** The revision at which a user was created or got its password. For restored users, it is an upper bound. */
   readonly #credentialRevisions = new Map<string, number>();
   readonly #listeners = new Set<() => void>();
 
@@ -215,6 +215,7 @@ export class AuthState {
 
   /**
    * Checks that the user has the role `root`, regardless of the revision of its authentication. Does nothing while auth is disabled.
+   * To refuse a signed token from before a password change, also call {@link checkSession} when the request arrives.
    * @throws AuthError ANONYMOUS, USER_NOT_FOUND, DENIED
    */
   checkAdmin(identity: Identity | undefined): void {
@@ -239,7 +240,8 @@ export class AuthState {
 
   /**
    * Checks that the credentials of a long-lived session, such as a stream, are still valid. Unlike {@link checkRevision} it ignores
-   * changes of other users and of roles.
+   * changes of other users and of roles. After {@link restore}, it also refuses older identities for which it cannot rule out such a
+   * change. Members can therefore disagree, so never call it while applying a replicated request.
    * @throws AuthError ANONYMOUS, INVALID_TOKEN (the user was deleted, created again or has a new password)
    */
   checkSession(identity: Identity | undefined): void {
@@ -295,12 +297,15 @@ export class AuthState {
   restore({ enabled, revision, users, roles }: AuthContent): void {
     assert(revision > 0, 'an auth revision must be at least 1');
     const before = this.#users;
+    const hasMissedChanges = revision !== this.#revision;
     this.#enabled = enabled;
     this.#revision = revision;
     this.#users = new Map(users.map((user) => [user.name, user]));
     this.#roles = new Map(roles.map((role) => [role.name, role]));
     for (const { name, passwordHash } of users) {
-      if (before.get(name)?.passwordHash !== passwordHash) this.#credentialRevisions.set(name, revision);
+      // Without a salted hash, nothing shows whether the user was deleted and created again.
+      const isUncertain = passwordHash === '' && hasMissedChanges;
+      if (isUncertain || before.get(name)?.passwordHash !== passwordHash) this.#credentialRevisions.set(name, revision);
     }
     this.#rights.clear();
     this.#notify();

@@ -52,6 +52,7 @@ export class CallerPermissions implements Caller {
   }
 
   mustManage(): void {
+    if (this.#isSession) this.#state.auth.checkSession(this.#identity);
     this.#state.auth.checkAdmin(this.#identity);
   }
 

@@ -1,6 +1,7 @@
 import { Authenticator, type AuthState, type Identity, type Passwords } from '@kontiki/auth';
 import { type JwtTokens, PASSWORD_BYTES_MAX, SimpleTokens } from '@kontiki/auth/node';
 import type { rpc } from '@kontiki/proto';
+import { RaftError } from '@kontiki/raft';
 import type { Reply, Request } from '@kontiki/rules';
 import type { Clock } from '@kontiki/std';
 import { ServerError } from '../errors.js';
@@ -31,6 +32,12 @@ export interface PresentedCredentials {
   readonly connection?: object | undefined;
 }
 
+/** The caller of a request about users and roles. */
+interface ManagingOrigin extends Origin {
+  /** @throws AuthError if the caller has lost its permission since the call was admitted */
+  reauthorize?(): void;
+}
+
 /** Logins, tokens, and changes of users and roles. */
 export class UserAuthentication {
   readonly #options: UserAuthenticationOptions;
@@ -55,7 +62,10 @@ export class UserAuthentication {
     const { auth, tokens, jwt, applied } = this.#options;
     if (token === undefined)
       return commonName === undefined ? undefined : { user: commonName, revision: auth.revision };
-    if (jwt !== undefined) return jwt.identify(token, auth.revision, connection);
+    if (jwt !== undefined) {
+      const signed = jwt.identify(token, auth.revision, connection);
+      return signed instanceof Promise ? signed.then((each) => this.#unlessRevoked(each)) : this.#unlessRevoked(signed);
+    }
     const issuedAt = SimpleTokens.logIndexOf(token);
     // Another member issued it, and the entry is not applied here yet.
     if (issuedAt !== undefined && issuedAt > applied.value) return this.#identifyLater(token);
@@ -95,14 +105,14 @@ export class UserAuthentication {
    * Handles all requests about users and roles. Replaces passwords by their hashes, so that they are never written to
    * the log.
    */
-  async manage(request: Request, origin: Origin | undefined): Promise<Reply> {
+  async manage(request: Request, origin: ManagingOrigin | undefined): Promise<Reply> {
     const { propose } = this.#options;
     const { authUserAdd, authUserChangePassword } = request;
     if (authUserAdd !== undefined && authUserAdd.options?.noPassword !== true) {
-      return propose({ authUserAdd: await this.#hashed(authUserAdd) }, origin);
+      return propose({ authUserAdd: await this.#hashed(authUserAdd, origin) }, origin);
     }
     if (authUserChangePassword !== undefined) {
-      return propose({ authUserChangePassword: await this.#hashed(authUserChangePassword) }, origin);
+      return propose({ authUserChangePassword: await this.#hashed(authUserChangePassword, origin) }, origin);
     }
     return propose(request, origin);
   }
@@ -126,9 +136,21 @@ export class UserAuthentication {
     try {
       return await propose(request);
     } catch (error) {
-      if (!(error instanceof ServerError) || error.condition !== 'TimeoutDueToLeaderFail') throw error;
+      if (!(error instanceof ServerError)) throw error;
+      const hasLostLeader = error.cause instanceof RaftError && error.cause.code === 'LEADER_CHANGED';
+      if (!hasLostLeader && error.condition !== 'TimeoutDueToLeaderFail') throw error;
       return await propose(request);
     }
+  }
+
+  /**
+   * Refuses a JWT from before its user's password change or deletion. This is decided at admission, because etcd
+   * applies administrative entries regardless of the revision of their token.
+   */
+  #unlessRevoked(identity: Identity): Identity {
+    const { auth } = this.#options;
+    if (identity.revision < auth.revision) auth.checkSession(identity);
+    return identity;
   }
 
   async #identifyLater(token: string): Promise<Identity> {
@@ -137,9 +159,14 @@ export class UserAuthentication {
     return tokens.identify(token, auth.revision);
   }
 
-  async #hashed<R extends { readonly password: string; readonly hashedPassword: string }>(request: R): Promise<R> {
+  async #hashed<R extends { readonly password: string; readonly hashedPassword: string }>(
+    request: R,
+    origin: ManagingOrigin | undefined,
+  ): Promise<R> {
     if (Buffer.byteLength(request.password) > PASSWORD_BYTES_MAX) throw new ServerError('PasswordTooLong');
     const hash = await this.#options.passwords.hash(request.password);
+    // Hashes wait in a queue, so the caller's token may have been revoked meanwhile.
+    origin?.reauthorize?.();
     return { ...request, password: '', hashedPassword: btoa(hash) };
   }
 }
