@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { Proposer, type ProposerOptions } from './propose.js';
 import { RequestIds } from './request-ids.js';
 
-function withBacklog(backlog: number) {
+function withBacklog(backlog: number, hasSeenElection = false) {
   const proposed: bigint[] = [];
   const batches: ProposalBatch[] = [];
   const outcome = { ok: true, reply: {} };
@@ -25,6 +25,7 @@ function withBacklog(backlog: number) {
     clock: systemClock,
     timeoutMs: 1000,
     timeoutCondition: () => 'Timeout',
+    hasSeenElection: () => hasSeenElection,
   });
   return { proposer, proposed, batches };
 }
@@ -52,4 +53,16 @@ it('a member publishes its attributes however much of its log it has yet to appl
   const { proposer } = withBacklog(1_000_000);
   const clusterMemberAttrSet = { memberID: 1n, memberAttributes: { name: 'a', clientUrls: [] } };
   await expect(proposer.propose({ clusterMemberAttrSet })).resolves.toEqual({});
+});
+
+it.each([
+  [true, 'TimeoutDueToLeaderFail'],
+  [false, 'TimeoutDueToConnectionLost'],
+])('a lost write blames the leader only after an election: %s', (hasSeenElection, condition) => {
+  const { proposer, batches } = withBacklog(0, hasSeenElection);
+  const failures: unknown[] = [];
+  proposer.submit('put', new Uint8Array(1), { applied() {}, failed: (error) => void failures.push(error) }, undefined);
+  batches[0]!.take();
+  batches[0]!.fail(new RaftError('LEADER_CHANGED', 'lost'), 0, 1);
+  expect(failures).toMatchObject([{ condition }]);
 });

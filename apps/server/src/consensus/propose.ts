@@ -54,6 +54,8 @@ export interface ProposerOptions {
   readonly timeoutMs: number;
   /** Returns the error for a request that was sent to the leader at `sinceMs` (monotonic) and timed out. */
   timeoutCondition(sinceMs: number): Condition;
+  /** Whether this member has learned of an election since `sinceMs` (monotonic). */
+  hasSeenElection(sinceMs: number): boolean;
 }
 
 /** Proposes requests to raft: checks their size and the backlog, and assigns ids. */
@@ -195,8 +197,14 @@ export class Proposer {
     const condition = error instanceof RaftError ? CONDITIONS[error.code] : undefined;
     if (condition === undefined) return error;
     this.#onFailed();
-    const shown = condition === 'Timeout' ? this.#options.timeoutCondition(sinceMs) : condition;
-    return new ServerError(shown, { cause: error });
+    return new ServerError(this.#likelyCause(condition, sinceMs), { cause: error });
+  }
+
+  #likelyCause(condition: Condition, sinceMs: number): Condition {
+    if (condition === 'Timeout') return this.#options.timeoutCondition(sinceMs);
+    // A member that is cut off also loses its leader, although that one may be healthy.
+    const isCutOff = condition === 'TimeoutDueToLeaderFail' && !this.#options.hasSeenElection(sinceMs);
+    return isCutOff ? 'TimeoutDueToConnectionLost' : condition;
   }
 
   /** Whether too many requests are pending, or too many committed entries are not applied. */

@@ -50,6 +50,10 @@ export function createParts(context: StartContext, inputs: Inputs): CreatedParts
   const passwords = dependencies.openPasswords(options.auth.bcryptCost);
   onStop(() => passwords.close());
   const ids = new RequestIds(memberId, clock.now());
+  let election = { term: leadership.term, seenMs: Number.NEGATIVE_INFINITY };
+  leadership.onChange(({ term }) => {
+    if (term !== election.term) election = { term, seenMs: clock.monotonic() };
+  });
   const proposer = new Proposer({
     driver,
     ids,
@@ -59,6 +63,7 @@ export function createParts(context: StartContext, inputs: Inputs): CreatedParts
     clock,
     timeoutMs: options.limits.requestTimeoutMs,
     timeoutCondition: (sinceMs) => (isConnectedSince(sinceMs, inputs) ? 'Timeout' : 'TimeoutDueToConnectionLost'),
+    hasSeenElection: (sinceMs) => election.seenMs >= sinceMs,
   });
   const consensus = new Consensus({
     memberId,
