@@ -15,10 +15,13 @@ export const ExitCode = {
 export class Exit extends Error {
   override readonly name = 'Exit';
   readonly code: number;
+  /** Replaces the usual remedy for the message. `%s` stands for the program. */
+  readonly hint: string | undefined;
 
-  constructor(code: number, message = '', options?: ErrorOptions) {
+  constructor(code: number, message = '', options?: ErrorOptions & { readonly hint?: string | undefined }) {
     super(message, options);
     this.code = code;
+    this.hint = options?.hint;
   }
 }
 

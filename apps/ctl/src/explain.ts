@@ -36,6 +36,10 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
   [/corrupt cluster/, '"%s alarm list" names the member; replace its data with "%s member rebuild"'],
   [/too many requests/, 'the cluster is overloaded: try again later'],
   [
+    /due to connection lost/,
+    'this member is cut off from the leader, and a write may still be applied: "%s doctor" finds the cause',
+  ],
+  [
     /no leader|request timed out|unhealthy cluster|not enough started members/,
     'a majority of the members must run and reach each other: "%s doctor" finds the cause',
   ],
@@ -48,9 +52,13 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
  *
  * @param path  of the command, if it was called wrongly
  */
-export function errorText(message: string, { name, stderr }: Pick<Host, 'name' | 'stderr'>, path?: string): string {
+export function errorText(
+  { message, hint }: { readonly message: string; readonly hint?: string | undefined },
+  { name, stderr }: Pick<Host, 'name' | 'stderr'>,
+  path?: string,
+): string {
   if (!stderr.isTerminal) return `Error: ${message}\n`;
   const plain = PLAIN_WORDS.reduce((text, [pattern, words]) => text.replace(pattern, words), message);
-  const remedy = REMEDIES.find(([pattern]) => pattern.test(`${message} ${path ?? ''}`))?.[1];
+  const remedy = hint ?? REMEDIES.find(([pattern]) => pattern.test(`${message} ${path ?? ''}`))?.[1];
   return `Error: ${plain}\n${remedy === undefined ? '' : `Hint: ${remedy.replaceAll('%s', name)}\n`}`;
 }

@@ -25,7 +25,7 @@ import type { Host } from './host.js';
 export async function run(host: Host): Promise<number> {
   const code = await dispatch(commandTree(host.name), host).catch((error: unknown) => {
     if (!(error instanceof Exit)) throw error;
-    if (error.message !== '') host.stderr.write(errorText(error.message, host));
+    if (error.message !== '') host.stderr.write(errorText(error, host));
     return error.code;
   });
   await Promise.all([host.stdout.flushed(), host.stderr.flushed()]);
@@ -67,7 +67,7 @@ function failUsage(resolved: ResolvedCommand, problem: string, host: Host): numb
   const path = pathOf(resolved);
   // On a terminal the list of flags would push the error out of sight.
   const usage = host.stderr.isTerminal ? `Run '${path} --help' for usage.` : usageText(resolved);
-  host.stderr.write(`${errorText(problem, host, path)}${usage}\n`);
+  host.stderr.write(`${errorText({ message: problem }, host, path)}${usage}\n`);
   return ExitCode.Error;
 }
 

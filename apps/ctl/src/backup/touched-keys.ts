@@ -35,7 +35,7 @@ export async function findTouchedKeys(
     for (let messages = await stream.receive(); messages !== undefined; messages = await stream.receive()) {
       for (const message of messages) {
         const { header, created, canceled, cancelReason, compactRevision, events } = rpc.WatchResponse.decode(message);
-        if (compactRevision > 0) throw new CallError('etcdserver: mvcc: required revision has been compacted');
+        if (compactRevision > 0) throw CallError.of('Compacted');
         if (canceled) throw new CallError(cancelReason);
         for (const { kv } of events) touched.add(toLatin1(kv!.key));
         if (events.length === 0 && !created && header!.revision >= upTo) return touched;

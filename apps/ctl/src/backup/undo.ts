@@ -5,6 +5,7 @@
  */
 import { type DeepPartial, type kv, rpc } from '@kontiki/proto';
 import { fromLatin1, toLatin1 } from '@kontiki/std';
+import { failedWith } from '../session/error-kinds.js';
 import { pagesOf } from '../session/pages.js';
 import type { CallOptions, Session } from '../session/session.js';
 import { type KeySelector, outermost } from './read/key-selection.js';
@@ -142,7 +143,7 @@ export async function applyUndo(
       granted.add(ID);
     }
     const isWritten = await write(batch).catch((error: Error) => {
-      if (batch.length > 1 && /too many operations|request is too large/.test(error.message)) return false;
+      if (batch.length > 1 && failedWith(error, 'TooManyOps', 'RequestTooLarge')) return false;
       throw error;
     });
     for (const difference of isWritten ? [] : batch) {

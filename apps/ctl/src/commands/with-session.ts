@@ -66,9 +66,9 @@ export async function withSession(invocation: Invocation, use: (connected: Conne
 /** For `catch`: ends the program with the error of a call. */
 export function exitWith(
   code: number = ExitCode.Error,
-  describe: (message: string) => string = (message) => message,
+  describe: (message: string, error: CallError) => string = (message) => message,
 ): (error: unknown) => never {
   return (error) => {
-    throw error instanceof CallError ? new Exit(code, describe(error.message), { cause: error }) : error;
+    throw error instanceof CallError ? new Exit(code, describe(error.message, error), { cause: error }) : error;
   };
 }

@@ -4,34 +4,33 @@ import { errors } from '@kontiki/proto';
 /** What ends a call whose time is up. */
 const TIMED_OUT = 'context deadline exceeded';
 
-const CODE_NAMES: Readonly<Record<number, string>> = {
-  1: 'Canceled',
-  2: 'Unknown',
-  3: 'InvalidArgument',
-  4: 'DeadlineExceeded',
-  5: 'NotFound',
-  6: 'AlreadyExists',
-  7: 'PermissionDenied',
-  8: 'ResourceExhausted',
-  9: 'FailedPrecondition',
-  10: 'Aborted',
-  11: 'OutOfRange',
-  12: 'Unimplemented',
-  13: 'Internal',
-  14: 'Unavailable',
-  15: 'DataLoss',
-  16: 'Unauthenticated',
-};
+/** The form of {@link statusText}, in which servers also send the cancel reason of a watch. */
+const STATUS_TEXT = /^rpc error: code = (\w+) desc = (.*)$/s;
 
 /** A call that has failed. The message is etcd's where the server refused, else that of the connection. */
 export class CallError extends Error {
   override readonly name = 'CallError';
   /** Why no answer came, and what may help; undefined when the server has answered. */
   readonly obstacle: string | undefined;
+  /** The name in etcd's table of errors, if it has this one. */
+  readonly errorName: errors.ErrorName | undefined;
+  /** The name of the gRPC status. That of the table takes precedence, because etcd's proxy sends `Unknown`. */
+  readonly status: string | undefined;
+  /** The message without the status. */
+  readonly description: string;
 
   constructor(message: string, obstacle?: string) {
     super(message);
+    const [, status, description = message] = STATUS_TEXT.exec(message) ?? [];
+    const known = errors.rpcErrorOf(description);
     this.obstacle = obstacle;
+    this.errorName = known?.name;
+    this.status = known === undefined ? status : errors.codeName(known.code);
+    this.description = description;
+  }
+
+  static of(name: errors.ErrorName): CallError {
+    return new CallError(errors.rpcError(name).message);
   }
 }
 
@@ -49,7 +48,7 @@ export function toCallError(error: unknown): CallError {
 
 /** A failure as gRPC's clients print it. */
 export function statusText(grpcCode: number, message: string): string {
-  return `rpc error: code = ${CODE_NAMES[grpcCode] ?? `Code(${grpcCode})`} desc = ${message}`;
+  return `rpc error: code = ${errors.codeName(grpcCode)} desc = ${message}`;
 }
 
 /** The client names its options in the remedy; here they are flags. */

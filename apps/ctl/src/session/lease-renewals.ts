@@ -2,11 +2,11 @@ import type { MessageStream } from '@kontiki/client';
 import { rpc } from '@kontiki/proto';
 import type { Host } from '../host.js';
 import { CallError, toCallError } from './call-error.js';
+import { failedWith } from './error-kinds.js';
 import type { Session } from './session.js';
 
 const { path } = rpc.LeaseDefinition.methods.leaseKeepAlive;
 const RETRY_MS = 500;
-const LEASE_NOT_FOUND = 'etcdserver: requested lease not found';
 
 /** Renews a lease on a stream of its own. */
 export class LeaseRenewals {
@@ -30,7 +30,7 @@ export class LeaseRenewals {
       const [message] = (await this.#stream.receive()) ?? [];
       if (message === undefined) throw new CallError('the server has ended the stream');
       const response = rpc.LeaseKeepAliveResponse.decode(message);
-      if (response.TTL <= 0) throw new CallError(LEASE_NOT_FOUND);
+      if (response.TTL <= 0) throw CallError.of('LeaseNotFound');
       return response;
     } catch (error) {
       throw error instanceof CallError ? error : toCallError(error);
@@ -48,10 +48,10 @@ export class LeaseRenewals {
         await this.#host.sleep((response.TTL * 1000) / 3);
       } catch (error) {
         if (!(error instanceof CallError)) throw error;
-        if (error.message === LEASE_NOT_FOUND || this.#host.now() >= endsMs) return;
+        if (failedWith(error, 'LeaseNotFound') || this.#host.now() >= endsMs) return;
         this.#stream?.cancel();
         this.#stream = undefined;
-        await Promise.all([this.#session.renewLoginAfter(error.message), this.#host.sleep(RETRY_MS)]);
+        await Promise.all([this.#session.renewLoginAfter(error), this.#host.sleep(RETRY_MS)]);
       }
     }
   }

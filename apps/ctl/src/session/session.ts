@@ -3,6 +3,7 @@ import { type DeepPartial, kontiki, type MethodDefinition, rpc } from '@kontiki/
 import { Exit, ExitCode } from '../exit.js';
 import type { Log } from '../log.js';
 import { CallError, statusText, toCallError } from './call-error.js';
+import { failedWith } from './error-kinds.js';
 import type { Credentials, Settings } from './settings.js';
 
 /** For calls without a limit: a day, which Node's timers can still count. */
@@ -11,7 +12,8 @@ const FOREVER_MS = 24 * 60 * 60 * 1000;
 const MIN_KEEPALIVE_MS = 10_000;
 const DEFAULT_KEEPALIVE_TIMEOUT_MS = 20_000;
 const LOGIN_CHECK_MS = 2000;
-const STALE_TOKEN = /invalid auth token|revision of auth store is old|user name is empty/;
+/** As in etcdctl, the login is part of connecting, so `--command-timeout` does not apply. */
+const SLOW_LOGIN = 'check --endpoints, and run "%s doctor"; a slow login needs a higher --dial-timeout';
 const { path: AUTHENTICATE } = rpc.AuthDefinition.methods.authenticate;
 
 /** Methods that only read, so that they can be asked again. */
@@ -103,9 +105,9 @@ export class Session implements AsyncDisposable {
    * Logs in again if a stream has failed because its token has expired or is outdated.
    * @returns whether a new stream may succeed
    */
-  async renewLoginAfter(errorText: string): Promise<boolean> {
+  async renewLoginAfter(error: CallError): Promise<boolean> {
     const { credentials } = this.settings;
-    if (credentials === undefined || 'token' in credentials || !STALE_TOKEN.test(errorText)) return false;
+    if (credentials === undefined || 'token' in credentials || !failedWith(error, 'stale-token')) return false;
     // The client replaces its token when a unary call is refused. A restarted member may be the only one to refuse it.
     const { status } = rpc.MaintenanceDefinition.methods;
     await Promise.allSettled(
@@ -170,9 +172,10 @@ async function authenticate(settings: Settings, credentials: Credentials, log: L
     return rpc.AuthenticateResponse.decode(response).token;
   } catch (cause) {
     const error = toCallError(cause);
-    if (error.message === 'etcdserver: authentication is not enabled') return '';
+    if (failedWith(error, 'AuthNotEnabled')) return '';
     explain(error, AUTHENTICATE, settings.endpoints, log);
-    throw new Exit(ExitCode.BadConnection, error.message);
+    const hint = failedWith(error, 'ContextDeadlineExceeded') ? SLOW_LOGIN : undefined;
+    throw new Exit(ExitCode.BadConnection, error.message, { cause: error, hint });
   } finally {
     await client.close();
   }

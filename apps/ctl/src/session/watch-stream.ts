@@ -1,7 +1,8 @@
 import type { MessageStream } from '@kontiki/client';
 import { type DeepPartial, rpc } from '@kontiki/proto';
 import type { Host } from '../host.js';
-import { toCallError } from './call-error.js';
+import { CallError, toCallError } from './call-error.js';
+import { failedWith } from './error-kinds.js';
 import type { Session } from './session.js';
 
 const { path } = rpc.WatchDefinition.methods.watch;
@@ -73,7 +74,8 @@ export class WatchStream {
         const response = rpc.WatchResponse.decode(message);
         if (response.created) {
           // If a new login has not helped, the refusal is final.
-          this.#hasNewLogin = !this.#hasNewLogin && (await this.#session.renewLoginAfter(response.cancelReason));
+          this.#hasNewLogin =
+            !this.#hasNewLogin && (await this.#session.renewLoginAfter(new CallError(response.cancelReason)));
           if (this.#hasNewLogin) return stream.cancel();
         }
         await this.#receive(response);
@@ -121,7 +123,7 @@ async function next(stream: MessageStream): Promise<readonly Uint8Array[] | unde
     return await stream.receive();
   } catch (error) {
     const failure = toCallError(error);
-    if (/permission denied|invalid auth token|user name is empty/.test(failure.message)) throw failure;
+    if (failedWith(failure, 'needs-login', 'wrong-credentials')) throw failure;
     return undefined;
   }
 }

@@ -2,6 +2,7 @@ import type { MessageStream } from '@kontiki/client';
 import { type DeepPartial, type MethodDefinition, rpc } from '@kontiki/proto';
 import { EMPTY } from '@kontiki/std';
 import { CallError, toCallError } from '../../session/call-error.js';
+import { failedWith } from '../../session/error-kinds.js';
 import type { Metrics } from '../../session/metrics.js';
 import type { Session } from '../../session/session.js';
 import { BackupError } from '../errors.js';
@@ -18,7 +19,6 @@ const TIMEOUT_MS = 10_000;
 const FIRST_CALL_TIMEOUT_MS = 1_000;
 /** For each question to a member. A member that hangs delays a run by this much. */
 const PROCESS_TIMEOUT_MS = 5_000;
-const NO_PERMISSION = /permission denied|user name is empty/;
 
 /** What a backup needs of a session. */
 export interface SourceSession extends Pick<Session, 'client' | 'call'> {
@@ -72,7 +72,7 @@ class MemberConnection implements SourceConnection {
   async open(timeoutMs: number): Promise<void> {
     // Unlike a stream, a call gives up on a member that does not answer, and renews its token. This one needs root.
     await this.#call(rpc.AuthDefinition.methods.userList, {}, timeoutMs).catch((cause: Error) => {
-      if (!NO_PERMISSION.test(cause.message)) throw cause;
+      if (!failedWith(cause, 'needs-login')) throw cause;
       const remedy = 'a backup needs a user with the role root: name it with --user';
       throw new BackupError('REFUSED', `${cause.message}: ${remedy}`, { cause });
     });

@@ -2,11 +2,11 @@ import { rpc } from '@kontiki/proto';
 import type { Run } from '../../command-line/command.js';
 import { badArguments } from '../../exit.js';
 import type { CallError } from '../../session/call-error.js';
+import { failedWith } from '../../session/error-kinds.js';
 import { exitWith, withSession } from '../with-session.js';
 
 const { methods } = rpc.AuthDefinition;
 const ROOT = 'root';
-const NO_ROOT_ROLE = 'etcdserver: root user does not have root role';
 
 /** A root user without the role of that name gets it on the way. */
 export const enable: Run = async (invocation) => {
@@ -15,7 +15,7 @@ export const enable: Run = async (invocation) => {
     await session
       .call(methods.authEnable, {}, limited)
       .catch(async (error: CallError) => {
-        if (error.message !== NO_ROOT_ROLE) throw error;
+        if (!failedWith(error, 'RootRoleNotExist')) throw error;
         await session.call(methods.roleAdd, { name: ROOT }, limited);
         await session.call(methods.userGrantRole, { user: ROOT, role: ROOT }, limited);
         await session.call(methods.authEnable, {}, limited);

@@ -2,6 +2,7 @@ import { kontiki } from '@kontiki/proto';
 import type { Run } from '../../command-line/command.js';
 import { badArguments, ExitCode } from '../../exit.js';
 import { quote } from '../../go/quote.js';
+import { failedWith } from '../../session/error-kinds.js';
 import { toBytes, toText } from '../../text.js';
 import { exitWith, withSession } from '../with-session.js';
 
@@ -33,7 +34,9 @@ export const du: Run = async (invocation) => {
     const response = await session
       .call(kontiki.UsageDefinition.methods.measure, request, limited)
       .catch(
-        exitWith(ExitCode.Error, (message) => (/code = Unimplemented/.test(message) ? UNKNOWN_TO_SERVER : message)),
+        exitWith(ExitCode.Error, (message, error) =>
+          failedWith(error, 'unimplemented') ? UNKNOWN_TO_SERVER : message,
+        ),
       );
     const entries = response.entries.toSorted((a, b) => weightOf(b) - weightOf(a));
     print.show('usage', { response: { ...response, entries } });

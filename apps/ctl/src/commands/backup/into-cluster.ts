@@ -9,6 +9,7 @@ import { applyUndo, type Difference, type EndedLeases, planUndo, type UndoPlan }
 import type { Invocation } from '../../command-line/command.js';
 import { badArguments, Exit, ExitCode } from '../../exit.js';
 import { openProgress } from '../../progress.js';
+import { failedWith } from '../../session/error-kinds.js';
 import { forCell, toText } from '../../text.js';
 import { withSession } from '../with-session.js';
 import { fetchPoint } from './fetch-point.js';
@@ -48,7 +49,7 @@ export async function restoreIntoCluster(invocation: Invocation): Promise<void> 
     const wanted = await readKeys(point, selectors);
     const options = { session, limits: limited, selectors, endedLeases };
     const plan = await planUndo(options, wanted, flags.number('apply')).catch((error: Error) => {
-      if (!/required revision (?:has been compacted|is a future)/.test(error.message)) throw error;
+      if (!failedWith(error, 'Compacted', 'FutureRev')) throw error;
       throw new Exit(ExitCode.Error, `${error.message}: repeat the dry run, without --plan and --apply`, {
         cause: error,
       });

@@ -5,14 +5,11 @@ import { type Invocation, inheritedFlags } from '../../command-line/command.js';
 import { applyEnvironment } from '../../command-line/environment.js';
 import { Log } from '../../log.js';
 import { CallError } from '../../session/call-error.js';
+import { failedWith } from '../../session/error-kinds.js';
 import { Session } from '../../session/session.js';
 import { limitsOf, readTls, type Settings } from '../../session/settings.js';
 import { CONNECTION_FLAGS, refuseFlags } from './flag-values.js';
 
-/** Refusals that end by themselves, soon after members have started. */
-const TRANSIENT = /unhealthy cluster|no leader|leader changed|not supported for learner|not enough started members/;
-/** Of a member that has not applied the latest change of authentication yet. The refused call has had no effect. */
-const LAGGING = /user name is empty|revision of auth store is old/;
 const RETRY_MS = 500;
 const MAX_RETRIES = 30;
 /** The client's own warning would advise flags that do not apply here. */
@@ -85,7 +82,8 @@ export class Administrator implements AsyncDisposable {
           const remedy = `Run \`${this.#folder.command('cert check')}\`; ${leaderRemedy(addHost)}.`;
           throw new Error(`the cluster has not answered: ${cause.obstacle}\n${remedy}`, { cause });
         }
-        if (![TRANSIENT, LAGGING].some((texts) => texts.test(cause.message)) || retries === MAX_RETRIES) throw cause;
+        // A member that has not applied the latest change of authentication refuses the call as with a stale token.
+        if (!failedWith(cause, 'not-ready', 'stale-token') || retries === MAX_RETRIES) throw cause;
         await this.#invocation.host.sleep(RETRY_MS);
       }
     }

@@ -7,7 +7,7 @@ import { error, type Remedies } from '../../certificates/diagnose.js';
 import { hostOf, type MemberUrls } from '../../certificates/member-address.js';
 import { probe } from '../../certificates/probe.js';
 import type { Invocation } from '../../command-line/command.js';
-import { CallError } from '../../session/call-error.js';
+import { failedWith } from '../../session/error-kinds.js';
 import { Administrator, leaderRemedy } from './administrator.js';
 import { checkConnections } from './check-connections.js';
 import { checkFile, checkSecrets } from './check-files.js';
@@ -81,8 +81,7 @@ async function askCluster(
     }
     return await admin.memberUrls();
   } catch (failure) {
-    const { cause, message } = failure as Error;
-    if (!(cause instanceof CallError) && !/no leader|timed out/.test(message)) throw failure;
+    if (!failedWith(failure, 'NoLeader', 'timed-out')) throw failure;
     const remedy = leaderRemedy(folder.command('cert renew NAME --add-host ADDRESS'));
     report.add(
       folder.path,

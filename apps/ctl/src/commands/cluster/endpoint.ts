@@ -4,6 +4,7 @@ import type { Invocation, Run } from '../../command-line/command.js';
 import { Exit, ExitCode } from '../../exit.js';
 import type { Host } from '../../host.js';
 import type { EndpointHealth, EndpointResponse } from '../../printers/results.js';
+import { failedWith } from '../../session/error-kinds.js';
 import type { Session } from '../../session/session.js';
 import { toBytes } from '../../text.js';
 import { type Prepared, prepare } from '../with-session.js';
@@ -46,13 +47,13 @@ async function checkHealth(endpoint: string, prepared: Prepared, { now }: Host):
     await using session = await openEndpoint(prepared, endpoint);
     const startedMs = now();
     const error = await session.call(rpc.KVDefinition.methods.range, { key: toBytes('health') }, { timeoutMs }).then(
-      () => '',
-      (reason: Error) => reason.message,
+      () => undefined,
+      (reason: Error) => reason,
     );
     const took = formatDuration(now() - startedMs);
     // A denied permission is the response of a member that can commit.
-    const isServing = error === '' || error === 'etcdserver: permission denied';
-    const problem = isServing ? await alarmProblem(session, timeoutMs - (now() - startedMs)) : error;
+    const isServing = error === undefined || failedWith(error, 'PermissionDenied');
+    const problem = isServing ? await alarmProblem(session, timeoutMs - (now() - startedMs)) : error.message;
     return { endpoint, isHealthy: problem === '', took, error: problem };
   } catch (error) {
     return { endpoint, isHealthy: false, took: '', error: (error as Error).message };

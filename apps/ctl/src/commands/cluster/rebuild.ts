@@ -4,6 +4,7 @@ import { badArguments, Exit, ExitCode } from '../../exit.js';
 import type { Host } from '../../host.js';
 import { phaseText } from '../../printers/rows.js';
 import { CallError } from '../../session/call-error.js';
+import { failedWith } from '../../session/error-kinds.js';
 import { type Connected, exitWith, withSession } from '../with-session.js';
 import { joinSettings, memberIdOf } from './member.js';
 
@@ -13,11 +14,6 @@ const { ADDING, JOINING, DONE, ABANDONED } = kontiki.Rebuild_Phase;
 /** How long calls are repeated that fail: members restart, elect a leader, or have only just connected. */
 const PATIENCE_MS = 30_000;
 const PAUSE_MS = 500;
-
-/** Errors of calls that had no effect, and would fail again. */
-const REFUSED = /code = FailedPrecondition desc = (.*)|^etcdserver: (?:permission denied|user name is empty)/;
-const UNHEALTHY = /code = Unavailable desc = (unhealthy cluster.*)/;
-const UNIMPLEMENTED = /code = Unimplemented/;
 
 /**
  * Has the cluster rebuild a member, and follows it until its address is added anew or, with `--wait`, to the end. The
@@ -79,13 +75,14 @@ async function startPatiently(
       return { response: await calls.call(methods.start, { ID: id }), wasRepeated };
     } catch (error) {
       if (!(error instanceof CallError)) throw error;
-      const { message } = error;
-      if (message === 'etcdserver: member not found') throw new Exit(ExitCode.Error, `no member has the ID ${hex(id)}`);
-      const refused = isRecorded ? null : REFUSED.exec(message);
-      if (refused !== null) throw new Exit(ExitCode.Error, refused[1] ?? message);
+      const { message, description } = error;
+      if (failedWith(error, 'MemberNotFound')) throw new Exit(ExitCode.Error, `no member has the ID ${hex(id)}`);
+      if (!isRecorded && failedWith(error, 'rebuild-refused', 'needs-login'))
+        throw new Exit(ExitCode.Error, description);
       if (host.now() >= untilMs) {
+        if (failedWith(error, 'rebuild-unhealthy')) throw new Exit(ExitCode.Error, description);
         const outlook = isRecorded ? 'The rebuild goes on by itself' : 'The rebuild may have begun';
-        throw new Exit(ExitCode.Error, UNHEALTHY.exec(message)?.[1] ?? `${message}. ${outlook}: see "member rebuilds"`);
+        throw new Exit(ExitCode.Error, `${message}. ${outlook}: see "member rebuilds"`);
       }
     }
     await host.sleep(PAUSE_MS);
@@ -117,7 +114,7 @@ class RebuildCalls {
         return await session.call(method, request, { ...limited, ...target });
       } catch (error) {
         this.#targets.shift();
-        if (error instanceof CallError && UNIMPLEMENTED.test(error.message)) continue;
+        if (failedWith(error, 'unimplemented')) continue;
         if (target.endpoint !== undefined) this.#targets.push(target);
         throw error;
       }

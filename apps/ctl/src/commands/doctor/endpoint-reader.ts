@@ -7,6 +7,7 @@ import {
 } from '@kontiki/diagnosis';
 import { type DeepPartial, type MethodDefinition, rpc } from '@kontiki/proto';
 import { Log } from '../../log.js';
+import { failedWith } from '../../session/error-kinds.js';
 import { Session } from '../../session/session.js';
 import type { Settings } from '../../session/settings.js';
 import { type Deadline, get } from './http.js';
@@ -16,9 +17,6 @@ import { checkScheme, readCertificate } from './read-tls.js';
 
 const { status: STATUS, hashKV: HASH } = rpc.MaintenanceDefinition.methods;
 const { memberList: MEMBER_LIST } = rpc.ClusterDefinition.methods;
-const NEEDS_LOGIN = /user name is empty|permission denied|user name not found/;
-const WRONG_LOGIN = /authentication failed|invalid auth token/;
-const TIMED_OUT = /deadline exceeded|timed out/;
 /** Failures become facts instead. */
 const SILENT = new Log({ write: () => {} });
 
@@ -107,8 +105,8 @@ export class EndpointReader implements AsyncDisposable {
     { deadline, hashRevision: revision, onMembers }: ReadOptions,
     signal: AbortSignal,
   ): Promise<Partial<ServerFacts> & { readonly status: ServerFacts | undefined }> {
-    const errors: string[] = [];
-    const note = ({ message }: Error): undefined => void errors.push(message);
+    const errors: Error[] = [];
+    const note = (error: Error): undefined => void errors.push(error);
     const [status, members] = await Promise.all([
       this.#call(STATUS, {}, deadline, signal).then((response) => statusFacts(this.#url, response), note),
       this.#call(MEMBER_LIST, { linearizable: false }, deadline, signal).then(({ header, members: list }) => {
@@ -118,12 +116,12 @@ export class EndpointReader implements AsyncDisposable {
         return list.map(storedMemberOf);
       }, note),
     ]);
-    const [callError] = errors;
+    const callError = errors[0]?.message;
     const [isStalled, hash] = await Promise.all([
       status?.hasLeader && members
         ? this.#call(MEMBER_LIST, { linearizable: true }, deadline, signal).then(
             () => false,
-            ({ message }: Error) => TIMED_OUT.test(message) || undefined,
+            (error: Error) => failedWith(error, 'timed-out') || undefined,
           )
         : undefined,
       status && revision
@@ -133,7 +131,8 @@ export class EndpointReader implements AsyncDisposable {
           )
         : undefined,
     ]);
-    return { status, members, isStalled, hash, callError, loginError: errors.find((text) => WRONG_LOGIN.test(text)) };
+    const loginError = errors.find((error) => failedWith(error, 'wrong-credentials'))?.message;
+    return { status, members, isStalled, hash, callError, loginError };
   }
 
   /** Logs in only when the server demands it, because a login needs a quorum. */
@@ -148,12 +147,12 @@ export class EndpointReader implements AsyncDisposable {
     try {
       if (this.#loggedIn === undefined) return await call(await this.#anonymous);
     } catch (error) {
-      if (this.#settings.credentials === undefined || !NEEDS_LOGIN.test((error as Error).message)) throw error;
+      if (this.#settings.credentials === undefined || !failedWith(error, 'needs-login')) throw error;
     }
     this.#loggedIn ??= Session.open({ ...this.#settings, dialTimeoutMs: deadline.leftMs() }, SILENT).catch(
       (error: Error) => {
         // A wrong password is not tried again.
-        if (!WRONG_LOGIN.test(error.message)) this.#loggedIn = undefined;
+        if (!failedWith(error, 'wrong-credentials')) this.#loggedIn = undefined;
         throw error;
       },
     );

@@ -2,6 +2,7 @@ import { type DeepPartial, type kv, rpc } from '@kontiki/proto';
 import { fromLatin1, toLatin1 } from '@kontiki/std';
 import type { Store, StoredKey, Transaction } from '@kontiki/transfer';
 import type { Flags } from '../../command-line/flag.js';
+import { failedWith } from '../../session/error-kinds.js';
 import type { Connected } from '../with-session.js';
 
 const { range, txn } = rpc.KVDefinition.methods;
@@ -74,7 +75,7 @@ function leaseIdOf(hex = ''): bigint {
 }
 
 function unlessRefused(error: Error): undefined {
-  if (!/permission denied|code = Unimplemented/.test(error.message)) throw error;
+  if (!failedWith(error, 'PermissionDenied', 'unimplemented')) throw error;
   return undefined;
 }
 
