@@ -93,7 +93,21 @@ export class Authority {
 
   /** A certificate for the key of an earlier one, with its chain. @throws Error if it would be rejected */
   async renew(old: X509Certificate, validMs: number, added: Scope = { hosts: [], usages: [] }): Promise<Chain> {
-    const leaf = await signAgain(old, this.#signer, this.#endAfter(validMs), added);
+    return await this.#signAgain(old, validMs, added);
+  }
+
+  /** Like {@link renew}, but for a new key, which is returned as PEM. */
+  async renewWithNewKey(
+    old: X509Certificate,
+    validMs: number,
+    added: Scope,
+  ): Promise<{ readonly chain: Chain; readonly key: string }> {
+    const { privateKey, publicKey } = generateKeys();
+    return { chain: await this.#signAgain(old, validMs, added, publicKey), key: textOf(privateKey) };
+  }
+
+  async #signAgain(old: X509Certificate, validMs: number, added: Scope, newKey?: KeyObject): Promise<Chain> {
+    const leaf = await signAgain(old, this.#signer, this.#endAfter(validMs), added, newKey);
     const { purposes } = readFields(leaf);
     const usages = (['client', 'server'] satisfies Purpose[]).filter((usage) => purposes[usage]);
     return this.#completed(leaf, { hosts: added.hosts, usages });

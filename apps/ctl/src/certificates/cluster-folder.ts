@@ -37,6 +37,8 @@ export interface State {
   readonly trusted: readonly number[];
   /** The CA that was replaced last. */
   readonly retired?: number;
+  /** The user names that each CA has certified, by its number. Those of 0.2.0 and of other tools may be missing. */
+  readonly logins?: Readonly<Record<number, readonly string[]>>;
 }
 
 /** A member or client that has a folder. */
@@ -183,7 +185,7 @@ export class ClusterFolder implements AsyncDisposable {
   checkUnused(name: string): void {
     if (name !== ADMIN) checkNewName(name);
     if (!existsSync(this.at(name))) return;
-    const remedy = `\`${this.command(`cert renew ${name}`)}\` renews its certificate; for a new key, move it away`;
+    const remedy = `\`${this.command(`cert renew ${name}`)}\` renews its certificate; for a new key, add --new-key`;
     throw new Error(`${this.at(name)} exists: ${remedy}`);
   }
 

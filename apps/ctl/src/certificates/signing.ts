@@ -68,16 +68,19 @@ export function signLeaf(
  * Signs the name, the public key and the extensions of a certificate anew.
  *
  * @param added  a certificate without an extended key usage has all usages, and keeps them
+ * @param newKey  replaces the public key
  */
 export function signAgain(
   old: X509Certificate,
   signer: Signer,
   untilMs: number,
   added?: Scope,
+  newKey?: KeyObject,
 ): Promise<X509Certificate> {
   const { subjectName, extensions: all } = new x509.X509Certificate(new Uint8Array(old.raw));
   const extensions = all.flatMap((each): readonly x509.Extension[] => {
     if (each instanceof x509.AuthorityKeyIdentifierExtension) return [];
+    if (each instanceof x509.SubjectKeyIdentifierExtension && newKey !== undefined) return [];
     if (each instanceof x509.ExtendedKeyUsageExtension) return [usagesExtension(each.usages, added?.usages ?? [])];
     return each instanceof x509.SubjectAlternativeNameExtension && added?.hosts.length ? [] : [each];
   });
@@ -91,7 +94,7 @@ export function signAgain(
   // Certificates may name their CA by its issuer and serial number, and OpenSSL then accepts no other.
   const keepsSerial = isSelfSigned || (old.ca && isIssuedBy(old, signer.certificate));
   const serial = keepsSerial && !/^(?:-|0+$)/.test(old.serialNumber) && { serialNumber: old.serialNumber };
-  const contents = { subject: subjectName, publicKey: old.publicKey, extensions, ...serial };
+  const contents = { subject: subjectName, publicKey: newKey ?? old.publicKey, extensions, ...serial };
   return sign(contents, isSelfSigned ? { key: signer.key } : signer, untilMs);
 }
 

@@ -285,6 +285,18 @@ print(web.build_opener(web.ProxyHandler({}), web.HTTPSHandler(context=context)).
     },
   );
 
+  it('cert issue does not revive the certificate of a deleted user, unless the user is created first', async () => {
+    const asRoot = `--endpoints 127.0.0.1:${ports[0]} --cacert @/c/admin/ca.crt --cert @/c/admin/client.crt --key @/c/admin/client.key`;
+    await bench.ctl(`user delete alice ${asRoot}`);
+    copy('c/alice', 'revoked');
+    rmSync(bench.at('c/alice'), { recursive: true });
+    await changesNothing('cert issue alice --role root', 'user add alice --no-password');
+    expect(await canWrite('revoked')).toBe(false);
+    await bench.ctl(`user add alice --no-password ${asRoot}`);
+    expect((await ctl('cert issue alice --role root')).stdout).toContain('Warning: an earlier certificate');
+    expect(await canWrite('c/alice')).toBe(true);
+  });
+
   it('a CA whose key is lost is replaced once the clients have the new one', async () => {
     for (const number of readdirSync(bench.at('c/ca'))) rmSync(bench.at(`c/ca/${number}/ca.key`));
     await succeeds('cert replace-ca start');

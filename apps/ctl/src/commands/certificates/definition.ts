@@ -26,7 +26,7 @@ another address from which the member connects to its peers.
 `;
 const RENEW = `
 Renews the named certificates in the cluster folder, or all member and client certificates. Use the name \`ca\` to renew
-the CA. Private keys are kept, so only .crt files change. The cluster does not need to be running.
+the CA. Without --new-key, only .crt files change. The cluster does not need to be running.
 
 With --ca-cert, the arguments are certificate files that this CA issued, or the CA's own file. To import a CA that was
 renewed elsewhere, such as an intermediate CA, run \`cert renew ca --ca-cert FILE\`.
@@ -34,6 +34,8 @@ renewed elsewhere, such as an intermediate CA, run \`cert renew ca --ca-cert FIL
 const REPLACE = `
 Each step checks on every member that the one before has taken effect, and otherwise changes nothing. After each step,
 copy the .crt files to the members and clients. If a step is interrupted, run it again.
+
+Members and clients keep their private keys. If one has leaked, first run \`cert renew NAME --new-key\`.
 `;
 const CHECK = `
 Lists expiry dates, and prints each problem with its fix on standard error. The exit code is 1 if something is wrong,
@@ -122,6 +124,11 @@ export const certCommand: Command = {
       flags: [
         ...[DIR, ...existingCa('renew files that this CA certificate issued, without a cluster folder')],
         { name: 'valid-for', type: 'string', usage: 'lifetime of the certificates (default 365d, or 3650d for a CA)' },
+        {
+          name: 'new-key',
+          type: 'bool',
+          usage: 'also replace the private keys; the old ones stay valid until the CA is replaced',
+        },
         { name: 'add-host', type: 'strings', usage: 'host names and IP addresses (SANs) to add' },
         { name: 'add-usage', type: 'strings', choices: ['client', 'server'], usage: 'usages to add: client, server' },
       ],

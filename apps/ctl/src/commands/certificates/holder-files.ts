@@ -11,21 +11,22 @@ import { replaceFile } from '../../certificates/durable-files.js';
 import { hostOf } from '../../certificates/member-address.js';
 
 /**
- * @param addedHosts  those that the certificate is about to get
+ * @param change  the hosts that the certificate is about to get, and whether its key is about to be replaced
  * @throws Error for a certificate of another CA, which would give a stranger a login, or of another holder
  */
 export async function readOwnCertificate(
   folder: ClusterFolder,
   { name, certFile, keyFile, kind }: Holder,
   issuers: Chain,
-  addedHosts: readonly string[] = [],
+  change: { readonly addedHosts?: readonly string[]; readonly replacesKey?: boolean } = {},
 ): Promise<Chain[number]> {
+  const { addedHosts = [], replacesKey = false } = change;
   const certificate = (await readCertificates(certFile))[0]!;
   if (!issuers.some((issuer) => isIssuedBy(certificate, issuer))) {
     throw new Error(`${certFile} is not of this cluster's CA: move ${folder.at(name)} away`);
   }
   // A key may be kept only where it is used.
-  if (existsSync(keyFile)) await checkOwnKey(certificate, { certFile, keyFile }, kind === 'client');
+  if (!replacesKey && existsSync(keyFile)) await checkOwnKey(certificate, { certFile, keyFile }, kind === 'client');
   const member = folder.state.members.find((each) => each.name === name);
   const missing = (member === undefined ? [] : [member.clientUrl, member.peerUrl])
     .map(hostOf)
@@ -45,7 +46,8 @@ export async function checkOwnKey(
   if (mayBeEncrypted && file.blocks.some(({ isEncrypted }) => isEncrypted)) return;
   if (certificate.checkPrivateKey(createPrivateKey(privateKeyOf(file)))) return;
   throw new Error(
-    `${keyFile} is not the key of ${certFile}: restore both from the machine that uses them, or from a backup`,
+    `${keyFile} is not the key of ${certFile}: restore both from the machine that uses them, or from a backup. ` +
+      'If `cert renew --new-key` was interrupted, repeat it instead',
   );
 }
 
@@ -72,4 +74,13 @@ export async function writeCaFiles(folder: ClusterFolder): Promise<void> {
 /** The remedy for an intermediate CA that expires. */
 export function intermediateRenewal(folder: ClusterFolder): string {
   return `${ASK_ISSUER}, and run \`${folder.command('cert renew ca --ca-cert FILE')}\``;
+}
+
+/** How to revoke certificates that are no longer in the folder. After `switch`, the new CA may have signed them too. */
+export function revocationRemedy(folder: ClusterFolder): string {
+  const { signer, trusted } = folder.state;
+  const start = `\`${folder.command('cert replace-ca start')}\``;
+  return signer === trusted[1]
+    ? `finish the present replacement, and replace the CA again with ${start}`
+    : `replace the CA with ${start}`;
 }

@@ -5,10 +5,12 @@ import { pemOf } from '../../certificates/chain.js';
 import { ADMIN, type ClusterFolder, checkNewName, shellWord } from '../../certificates/cluster-folder.js';
 import { createFolder } from '../../certificates/durable-files.js';
 import { clientFiles } from '../../certificates/folder-files.js';
+import { loginsWith, wasIssued } from '../../certificates/issued-logins.js';
 import { parseHost } from '../../certificates/member-address.js';
 import type { Invocation, Run } from '../../command-line/command.js';
 import { Administrator, openFolder } from './administrator.js';
 import { CONNECTION_FLAGS, lifetimeOf, refuseFlags } from './flag-values.js';
+import { revocationRemedy } from './holder-files.js';
 import { folderAuthority, givenAuthority } from './open-authority.js';
 
 const { methods } = rpc.AuthDefinition;
@@ -23,12 +25,10 @@ export const issue: Run = async (invocation) => {
   if (isOffline || flags.isOn('no-login')) refuseFlags(flags, ['role'], 'no user is created');
   await using folder = await openFolder(invocation);
   folder.checkUnused(name);
-  const identity = await identityOf(
-    invocation,
-    await folderAuthority(invocation, folder),
-    name === ADMIN ? 'root' : name,
-  );
+  const user = name === ADMIN ? 'root' : name;
+  const identity = await identityOf(invocation, await folderAuthority(invocation, folder), user);
   if (!isOffline) await prepareLogin(invocation, folder, name);
+  if (!flags.isOn('no-login')) await recordLogin(invocation, folder, user);
   await folder.createFolder(name, clientFiles(identity, await folder.trustedBy('client'), folder.environment(name)));
   const use = `. ${shellWord(folder.at(name, 'env'))}`;
   host.stdout.write(`Wrote ca.crt, client.crt and client.key to ${folder.at(name)}. To use them: ${use}\n`);
@@ -42,6 +42,24 @@ async function issueWithoutFolder(invocation: Invocation, name: string): Promise
   const { cert, key } = await identityOf(invocation, authority, name);
   await createFolder(name, { 'ca.crt': pemOf(authority.chain), 'client.crt': cert, 'client.key': key });
   invocation.host.stdout.write(`Wrote ca.crt, client.crt and client.key to ${name}.\n`);
+}
+
+/** Runs before the certificate is written, so that a kill leaves none unrecorded. */
+async function recordLogin({ host }: Invocation, folder: ClusterFolder, user: string): Promise<void> {
+  host.stdout.write(
+    user === 'root' || wasIssued(folder.state, user)
+      ? `Warning: an earlier certificate also logs in as ${user} until it expires. To revoke it, ${revocationRemedy(folder)}\n`
+      : `Any earlier certificate from this CA with the name ${user} logs in as the same user.\n`,
+  );
+  await folder.update({ logins: await loginsWith(folder, folder.state.signer, user) });
+}
+
+function revivalError(folder: ClusterFolder, user: string): Error {
+  return new Error(
+    `an earlier certificate for ${user} would log in again if that user were created: ` +
+      `choose another name, or first ${revocationRemedy(folder)}. ` +
+      `If that certificate is safe or has expired, run \`kontikictl user add ${user} --no-password\` and repeat this command`,
+  );
 }
 
 function identityOf({ flags }: Invocation, authority: Authority, name: string): Promise<Identity> {
@@ -65,7 +83,10 @@ async function prepareLogin(invocation: Invocation, folder: ClusterFolder, name:
   const known = (await admin.call(methods.roleList, {})).roles;
   const unknown = flags.list('role').find((role) => role !== 'root' && !known.includes(role));
   if (unknown !== undefined) throw new Error(`there is no role ${unknown}: create it with \`kontikictl role add\``);
-  if (!(await admin.users()).includes(name)) await admin.call(methods.userAdd, { name, options: { noPassword: true } });
+  if (!(await admin.users()).includes(name)) {
+    if (wasIssued(folder.state, name)) throw revivalError(folder, name);
+    await admin.call(methods.userAdd, { name, options: { noPassword: true } });
+  }
   for (const role of flags.list('role')) await admin.call(methods.userGrantRole, { user: name, role });
   const { roles } = await admin.call(methods.userGet, { name });
   const granted =

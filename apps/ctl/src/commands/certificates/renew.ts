@@ -21,18 +21,20 @@ import { badArguments } from '../../exit.js';
 import { openFolder } from './administrator.js';
 import { keyBeside } from './check-files.js';
 import { CONNECTION_FLAGS, lifetimeOf, refuseFlags, usagesOf } from './flag-values.js';
-import { checkOwnKey, isCaFileOutdated, readOwnCertificate, writeCaFiles } from './holder-files.js';
+import { checkOwnKey, isCaFileOutdated, readOwnCertificate, revocationRemedy, writeCaFiles } from './holder-files.js';
 import { folderAuthority, givenAuthority, renewedAuthority } from './open-authority.js';
 
 const ADDING = ['add-host', 'add-usage'];
 const SAMPLE_VALID_MS = 2000;
 const RESTART = 'Restart clients and members of etcd, which read a CA file only at their start.';
 
-/** Each file is valid with the old and the new version of every other, so it does not matter where a kill falls. */
+/** Except for a new key, each file is valid with the old and the new version of every other, so a kill does no harm. */
 export const renew: Run = async (invocation) => {
   const { args, flags } = invocation;
   const added = { hosts: flags.list('add-host').map(parseHost), usages: usagesOf(flags, 'add-usage') };
   if (args.length === 0) refuseFlags(flags, ADDING, 'name the certificate that gets it');
+  if (args.includes('ca')) refuseFlags(flags, ['new-key'], 'a CA gets a new key with `cert replace-ca`');
+  if (flags.isSet('ca-cert')) refuseFlags(flags, ['new-key'], 'without a cluster folder, use `cert issue`');
   if (flags.isSet('ca-cert') && !args.includes('ca')) return renewFiles(invocation, added);
   if (args.some((name) => /[/\\]|\.(?:crt|pem)$/.test(name))) {
     throw badArguments('a file needs --ca-cert and --ca-key; in the folder of a cluster, give a name such as m1');
@@ -54,14 +56,26 @@ async function renewHolders(invocation: Invocation, folder: ClusterFolder, added
   const issuers = (await Promise.all(folder.state.trusted.map((each) => folder.authorityChain(each)))).flat();
   const renewed = new Map<string, Chain>();
   const caFiles = new Map<string, Chain>();
+  const keys = new Map<string, string>();
+  const replacesKey = flags.isOn('new-key');
   for (const holder of all.filter(({ name }) => args.length === 0 || args.includes(name))) {
-    const old = await readOwnCertificate(folder, holder, issuers, added.hosts);
-    renewed.set(holder.certFile, await authority.renew(old, lifetimeOf(flags), added));
+    const old = await readOwnCertificate(folder, holder, issuers, { addedHosts: added.hosts, replacesKey });
+    if (replacesKey) {
+      const { chain, key } = await authority.renewWithNewKey(old, lifetimeOf(flags), added);
+      renewed.set(holder.certFile, chain);
+      keys.set(holder.keyFile, key);
+    } else renewed.set(holder.certFile, await authority.renew(old, lifetimeOf(flags), added));
     if (await isCaFileOutdated(folder, holder)) caFiles.set(holder.caFile, await folder.trustedBy(holder.kind));
+  }
+  // After a kill, a key does not match its certificate. No command signs such a certificate again, except this one.
+  for (const [file, key] of keys) {
+    await replaceFile(file, key);
+    host.stdout.write(`${file} is a new key\n`);
   }
   await write(invocation, new Map([...caFiles, ...renewed]));
   host.stdout.write(`Copy each file to its member or client. ${caFiles.size > 0 ? RESTART : 'Members need no restart.'}
 Then: ${folder.command('cert check')}\n`);
+  if (replacesKey) host.stdout.write(`Old keys stay valid. To revoke them, ${revocationRemedy(folder)}\n`);
 }
 
 async function renewAuthority(invocation: Invocation, folder: ClusterFolder): Promise<void> {

@@ -11,6 +11,7 @@ import type { Authority } from '../../certificates/authority.js';
 import { type Chain, firstPathOf, isIssuedBy, isSelfSigned, pemOf, titleOf } from '../../certificates/chain.js';
 import { ADMIN, type ClusterFolder, MEMBER_NAME, trustedPart } from '../../certificates/cluster-folder.js';
 import { replaceFile } from '../../certificates/durable-files.js';
+import { loginsWith } from '../../certificates/issued-logins.js';
 import { probe } from '../../certificates/probe.js';
 import type { Invocation, Run } from '../../command-line/command.js';
 import { openFolder } from './administrator.js';
@@ -49,6 +50,7 @@ export const start: Run = async (invocation) => {
   }
   await writeCaFiles(folder);
   host.stdout.write(`Each ca.crt now has the old and the new CA. Copy it to every member. ${RESTART_ETCD}
+The next step certifies the present keys again. If one has leaked, first run: ${folder.command('cert renew NAME --new-key')}
 Next: ${folder.command('cert replace-ca switch')}\n`);
 };
 
@@ -62,7 +64,8 @@ export const switchOver: Run = async (invocation) => {
   if (isRecorded && !hasKey && existsSync(pending)) await writePending(folder, pending);
   else await signAll(invocation, folder, pending);
   await rm(pending, { force: true });
-  host.stdout.write(`All certificates are now of the new CA. Copy the .crt files to every member and client, and restart the clients.
+  host.stdout.write(`All certificates are now of the new CA. Their keys are unchanged, so a leaked key that is in the folder stays valid.
+Copy the .crt files to every member and client, and restart the clients.
 Next: ${folder.command('cert replace-ca finish --clients-updated')}\n`);
 };
 
@@ -100,7 +103,7 @@ async function signAll(invocation: Invocation, folder: ClusterFolder, pending: s
       renewed.has(certFile) ? [[name, pemOf(renewed.get(certFile)!)]] : [],
     );
     await replaceFile(pending, JSON.stringify(Object.fromEntries(texts)));
-    await folder.update({ signer: next });
+    await folder.update({ signer: next, logins: await loginsWith(folder, next) });
   }
   for (const [file, chain] of renewed) await replaceFile(file, pemOf(chain));
 }
@@ -140,6 +143,7 @@ export const finish: Run = async (invocation) => {
   }
   await writeCaFiles(folder);
   host.stdout.write(`Each ca.crt now has only the new CA. Copy it to every member and client. ${RESTART_ETCD}
+If a key has leaked, restart Kontiki members too, because connections with old certificates stay open until then.
 Then: ${folder.command('cert check')}\n`);
 };
 

@@ -5,7 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { keyIdOf } from '@kontiki/daemon/tls';
 import type { Identity } from '../../certificates/authority.js';
 import { type Chain, isIssuedBy } from '../../certificates/chain.js';
-import { ADMIN, type ClusterFolder } from '../../certificates/cluster-folder.js';
+import { ADMIN, type ClusterFolder, shellWord } from '../../certificates/cluster-folder.js';
 import { type Probe, probe } from '../../certificates/probe.js';
 import type { Invocation } from '../../command-line/command.js';
 import { Administrator } from './administrator.js';
@@ -73,7 +73,7 @@ export async function obstaclesToFinish(
       if (client.ca === keyIdOf(authority) || flags.list('lock-out').includes(client.name)) continue;
       obstacles.push(
         `the client ${JSON.stringify(client.name)} is connected to ${name} with a certificate of the old CA: ` +
-          'give it its new .crt files, and restart it',
+          `give it its new .crt files, and restart it. If its key has leaked, add --lock-out ${listItem(client.name)}`,
       );
     }
   }
@@ -119,6 +119,11 @@ async function probeMembers(
     }
   }
   return { members: members.sort((a, b) => a.name.localeCompare(b.name)), obstacles };
+}
+
+/** A name as the value of a list flag, for a shell. That of a `--no-login` certificate is empty. */
+function listItem(name: string): string {
+  return shellWord(/^[^",]+$/.test(name) ? name : `"${name.replaceAll('"', '""')}"`);
 }
 
 function isHttps(url: string): boolean {
