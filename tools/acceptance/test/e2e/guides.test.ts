@@ -7,6 +7,7 @@ import { parseGuide } from '../../src/guides/guide.js';
 import { canCreateMachines, machinesOf } from '../../src/guides/machines.js';
 import { findPrograms, missingPrograms } from '../../src/guides/programs.js';
 import { runGuide, runSessions } from '../../src/guides/run-guide.js';
+import { withRevocationChecks } from './leaked-credential-checks.js';
 
 /** It only ends a guide that hangs: on a busy machine, a guide takes several times as long as usual. */
 const timeoutMs = 560_000;
@@ -39,7 +40,8 @@ for (const name of [...readdirSync(folder).filter((each) => each !== WITHOUT_COM
     ...(machinesOf(guide).length > 0 ? noMachines : []),
   ];
   const title = missing.length === 0 ? name : `${name} (there is no ${missing.join(', ')} here)`;
-  const follow = (): Promise<void> => runGuide(join(folder, name), { timeoutMs });
+  const checks = name === 'leaked-credential.md' && { edit: withRevocationChecks };
+  const follow = (): Promise<void> => runGuide(join(folder, name), { timeoutMs, ...checks });
   it.skipIf(missing.length > 0).concurrent(title, follow);
 }
 
