@@ -9,6 +9,8 @@ export interface Entry {
   /** One character per byte. */
   readonly value: string;
   readonly line: number;
+  /** Whether the key had a lease when it was exported. */
+  readonly isLeased?: true;
 }
 
 /** What is stored differently from how the file has it, and how often. */
@@ -40,10 +42,10 @@ export class Entries {
   }
 
   /** @throws TransferError */
-  add(key: Key, value: string, line: number): void {
+  add(key: Key, value: string, line: number, isLeased = false): void {
     this.budget.spend(key.length + value.length);
     if (value[1] === ':' && /^[A-Z]:[\b\t\n\f\r]/i.test(value)) this.note('transfer.note.path');
-    if (this.#all.push({ key, value, line }) > MAX_KEYS)
+    if (this.#all.push({ key, value, line, ...(isLeased && { isLeased }) }) > MAX_KEYS)
       throw new TransferError('transfer.keyCount', { max: MAX_KEYS });
   }
 
@@ -111,7 +113,7 @@ export class Entries {
     if (this.budget.characters + (to.length - from.length) * this.#all.length > MAX_FILE_BYTES)
       throw new TransferError('transfer.expanded');
     const byKey = new Map<Key, Entry>();
-    for (const { key: name, value, line } of this.#all) {
+    for (const { key: name, value, line, isLeased } of this.#all) {
       // Consul has an empty key for each folder, also for those that the prefix consists of.
       if (value === '' && name.endsWith('/') && from.startsWith(name) && (name !== from || to === '')) {
         this.note('transfer.note.folder');
@@ -122,7 +124,7 @@ export class Entries {
       const key = to + name.slice(from.length);
       if (key === '') throw new TransferError('transfer.emptyKey', { line });
       const first = byKey.get(key);
-      if (first === undefined) byKey.set(key, { key, value, line });
+      if (first === undefined) byKey.set(key, { key, value, line, ...(isLeased && { isLeased }) });
       else if (first.value !== value)
         throw new TransferError('transfer.duplicate', { line, key: nameOf(key), first: first.line });
     }

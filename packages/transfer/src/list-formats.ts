@@ -19,8 +19,9 @@ export function readExport(document: Node, entries: Entries): void {
       if (text === undefined && base64 !== undefined) return base64Of(base64);
       return utf8Of(textOf(base64 === undefined ? text : undefined, item, `"${name}": "…"`), item.line);
     };
-    entries.add(bytesOf('key'), bytesOf('value'), item.line);
-    if (isSet(fieldOf(item, 'lease'))) entries.note('transfer.note.lease');
+    const isLeased = isSet(fieldOf(item, 'lease'));
+    entries.add(bytesOf('key'), bytesOf('value'), item.line, isLeased);
+    if (isLeased) entries.note('transfer.note.lease');
   }
 }
 
@@ -40,8 +41,9 @@ export function readResponse(document: Node, entries: Entries, isChosen: boolean
     throw new TransferError('transfer.keysOnly');
   for (const item of items) {
     checkNames(item, ['key', 'value', 'create_revision', 'mod_revision', 'version', 'lease']);
-    entries.add(base64Of(fieldOf(item, 'key')), base64Of(fieldOf(item, 'value')), item.line);
-    if (isSet(fieldOf(item, 'lease'))) entries.note('transfer.note.lease');
+    const isLeased = isSet(fieldOf(item, 'lease'));
+    entries.add(base64Of(fieldOf(item, 'key')), base64Of(fieldOf(item, 'value')), item.line, isLeased);
+    if (isLeased) entries.note('transfer.note.lease');
   }
   if (isSet(fieldOf(document, 'more'))) entries.note('transfer.note.partial');
 }

@@ -33,6 +33,11 @@ export interface ComparedPlan extends Plan {
   readonly counts: Readonly<Record<Change['kind'], number>>;
 }
 
+interface ImportOptions extends ActionOptions {
+  /** Whether only new keys become steps. Each is written on the condition that it still does not exist. */
+  readonly skipsExisting?: boolean;
+}
+
 /**
  * Compares the keys of a file with the cluster, and checks them against its limits. Changes nothing. After an
  * interruption the same file plans what is left: what is written is equal then.
@@ -42,7 +47,7 @@ export interface ComparedPlan extends Plan {
 export async function planImport(
   store: Store,
   entries: readonly Entry[],
-  { signal, onProgress }: ActionOptions = {},
+  { signal, onProgress, skipsExisting = false }: ImportOptions = {},
 ): Promise<ComparedPlan> {
   const limits = await readLimits(store);
   const checkSize = ({ key, line }: Entry, size: number): void => {
@@ -55,6 +60,7 @@ export async function planImport(
     if (limits.mayRead?.(entry.key) === false)
       throw new TransferError('transfer.action.forbidden', { key: nameOf(entry.key) });
   }
+  const isWritten = (change: Change): boolean => (skipsExisting ? change.kind === 'new' : isStep(change));
   const changes: Change[] = [];
   for (const batch of batchesOf(entries, limits)) {
     signal?.throwIfAborted();
@@ -65,13 +71,13 @@ export async function planImport(
     );
     for (const entry of batch) {
       const change = changeOf(entry.key, entry.value, existing.get(entry.key), entries.length);
-      if (change.kind !== 'equal') checkSize(entry, sizeOf(change));
+      if (isWritten(change)) checkSize(entry, sizeOf(change));
       changes.push(change);
     }
     onProgress?.('comparing', changes.length, entries.length);
   }
-  const equal = changes.filter((change) => !isStep(change));
-  return { ...planOf(changes.filter(isStep), limits, 'transfer.quota'), equal, changes, counts: countsOf(changes) };
+  const equal = skipsExisting ? [] : changes.filter((change) => !isStep(change));
+  return { ...planOf(changes.filter(isWritten), limits, 'transfer.quota'), equal, changes, counts: countsOf(changes) };
 }
 
 export interface Restore {

@@ -65,6 +65,8 @@ export const kvCommand: Command = {
           type: 'string',
           usage: 'active Spring profiles, separated by commas; use "default" for none',
         },
+        { name: 'skip-existing', type: 'bool', usage: 'only create keys, and never change one that exists' },
+        { name: 'skip-leased', type: 'bool', usage: 'leave out keys that had a lease when they were exported' },
         {
           name: 'strip-prefix',
           type: 'string',

@@ -43,18 +43,24 @@ export const importCommand: Run = async (invocation) => {
   };
   const prefix = toLatin1(toBytes(flags.text('prefix')));
   const stripPrefix = toLatin1(toBytes(flags.text('strip-prefix')));
-  const { entries, notes } = await contentOf(name, host)
+  const [skipsExisting, skipsLeased] = [flags.isOn('skip-existing'), flags.isOn('skip-leased')];
+  const file = await contentOf(name, host)
     .then((bytes) => readImportFile(bytes, { name, format, profile: flags.text('profile'), prefix, stripPrefix }))
     .catch(refuse);
+  const entries = file.entries.filter(({ isLeased }) => !(skipsLeased && isLeased));
+  const notes = file.notes.filter(({ id }) => !(skipsLeased && id === 'transfer.note.lease'));
+  const leased = file.entries.length - entries.length;
+  if (leased > 0) host.stderr.write(`Keys that had a lease are left out: ${leased}\n`);
   for (const { id, ...values } of notes) host.stderr.write(`${messageText(id, values)}\n`);
 
   await withSession(invocation, async (connected) => {
     const store = storeOf(connected, flags);
-    const plan = await planImport(store, entries, { onProgress }).catch(refuse);
+    const plan = await planImport(store, entries, { onProgress, skipsExisting }).catch(refuse);
     status.close();
     const { counts } = plan;
-    if (flags.isOn('dry-run')) await printChanges(plan, host);
-    host.stdout.write(`${counts.new} new, ${counts.changed} changed, ${counts.equal} equal\n`);
+    if (flags.isOn('dry-run')) await printChanges(plan, host, skipsExisting);
+    const changed = skipsExisting ? 'different and skipped' : 'changed';
+    host.stdout.write(`${counts.new} new, ${counts.changed} ${changed}, ${counts.equal} equal\n`);
     if (flags.isOn('dry-run')) return host.stdout.write('Nothing was written: this is a dry run\n');
     if (plan.count === 0) return;
     await host.stdout.flushed();
@@ -86,7 +92,7 @@ function refusalOf(error: unknown, file: string): unknown {
 const SIGNS = { new: '+', changed: '~', equal: '=', deleted: '-' } as const;
 
 /** As `diff` prints changes. */
-async function printChanges({ changes }: ComparedPlan, { stdout }: Host): Promise<void> {
+async function printChanges({ changes }: ComparedPlan, { stdout }: Host, skipsExisting: boolean): Promise<void> {
   const textOf = (bytes: string): string => toText(fromLatin1(bytes));
   const oldLines = ({ before }: Change): string => {
     if (before === undefined) return '';
@@ -94,8 +100,10 @@ async function printChanges({ changes }: ComparedPlan, { stdout }: Host): Promis
     return `${markedLines('-', textOf(before.start))}${rest > 0 ? `  … ${rest} more bytes\n` : ''}`;
   };
   for (const [i, change] of changes.entries()) {
+    if (skipsExisting && change.kind === 'equal') continue;
+    const sign = skipsExisting && change.kind === 'changed' ? '!' : SIGNS[change.kind];
     const lines = markedLines(change.kind === 'equal' ? '=' : '+', textOf(change.value ?? ''));
-    stdout.write(`${SIGNS[change.kind]} ${textOf(change.key)}\n${oldLines(change)}${lines}`);
+    stdout.write(`${sign} ${textOf(change.key)}\n${oldLines(change)}${lines}`);
     if (i % 1000 === 0) await stdout.flushed();
   }
 }

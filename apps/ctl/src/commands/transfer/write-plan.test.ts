@@ -58,3 +58,11 @@ it('fails if it has skipped a key whose outcome is unknown', async () => {
   expect(print(0)).not.toThrow();
   expect(print(1)).toThrow('not known whether 1 more');
 });
+
+it('with --skip-existing, changes neither a key that exists nor one that is created meanwhile', async () => {
+  const store = new MemoryStore().put([['k1000', 'before']]);
+  const plan = await planImport(store, entries, { skipsExisting: true });
+  store.put([['k1200', 'meanwhile']]);
+  expect(await writePlan(store, plan, 'skip', {})).toMatchObject({ ending: 'complete', done: 298 });
+  expect(['k1000', 'k1200', 'k1201'].map((key) => store.content.get(key))).toEqual(['before', 'meanwhile', 'v']);
+});

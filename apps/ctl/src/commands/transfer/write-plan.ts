@@ -21,8 +21,11 @@ const MAX_NAMED_KEYS = 100;
 
 /** @throws Exit */
 export function onConflictOf(flags: Flags): OnConflict {
-  const choice = ON_CONFLICT.find((each) => each === (flags.text('on-conflict') || 'stop'));
+  const skipsExisting = flags.isOn('skip-existing');
+  const choice = ON_CONFLICT.find((each) => each === (flags.text('on-conflict') || (skipsExisting ? 'skip' : 'stop')));
   if (choice === undefined) throw badArguments(`--on-conflict is one of ${ON_CONFLICT.join(', ')}`);
+  if (skipsExisting && choice === 'overwrite')
+    throw badArguments('--skip-existing never overwrites a key: leave out either it or --on-conflict=overwrite');
   return choice;
 }
 
