@@ -1,7 +1,7 @@
 import type { Message, SnapshotMessage } from '@kontiki/raft';
 import type { Clock, Logger, Random } from '@kontiki/std';
 import type { Dialer } from './dial.js';
-import type { LocalPeerInfo } from './headers.js';
+import type { LocalPeerInfo, RefusalReason } from './headers.js';
 import type { PeerLimits } from './limits.js';
 import type { PeerMetrics } from './metrics.js';
 import type { FilePart, FilesOffer } from './wire/files-offer.js';
@@ -71,11 +71,19 @@ export interface PeerEvents {
   onRemoved(): void;
 }
 
+/** Learns of peers that are rejected because their cluster, version or origin does not match. */
+export interface RefusalObserver {
+  record(id: bigint, reason: RefusalReason): void;
+  /** Log fields that say what data this member holds. */
+  describeData(): Readonly<Record<string, number>>;
+}
+
 /** Dependencies shared by all components of the transport. */
 export interface PeerContext {
   readonly identity: LocalPeerInfo;
   readonly ownPeerUrls: () => readonly string[];
   readonly events: PeerEvents;
+  readonly refusals?: RefusalObserver | undefined;
   readonly snapshots: SnapshotPort;
   readonly dialer: Dialer;
   readonly clock: Clock;

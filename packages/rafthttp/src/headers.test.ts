@@ -70,11 +70,12 @@ describe('an error response', () => {
   });
 });
 
-it('members with different origins are advised to keep the data of a healthy majority', () => {
+it('members with different origins are advised to compare their data, and to replace none', () => {
   const own = mismatchOf({ ...good, 'x-kontiki-origin': 'a' }, { ...identity, origin: 'b' })!;
   const ofEarlierRelease =
     'the members were restored from different points, or one was not restored; restore all of them';
-  expect(own).toMatch(/majority is healthy.*member rebuild/);
+  expect(own).toMatch(/delete nothing.*kontikictl doctor/);
+  expect(own).not.toMatch(/majority|rebuild/);
   for (const body of [own, ofEarlierRelease]) {
     expect(parseRejection(412, good, body, identity)).toEqual({ reason: `status 412, ${own}` });
   }

@@ -21,7 +21,15 @@ export interface LocalPeerInfo {
 export type Mismatch = 'incompatible version' | 'cluster ID mismatch' | typeof OTHER_ORIGIN;
 
 const ORIGINS_DIFFER = 'the members were restored from different points, or one was not restored';
-const OTHER_ORIGIN: `${typeof ORIGINS_DIFFER}. ${string}` = `${ORIGINS_DIFFER}. If a majority is healthy, keep its data and replace only the refused member with "kontikictl member rebuild". If you are restoring the whole cluster, use the same backup point and flags for each member`;
+const OTHER_ORIGIN: `${typeof ORIGINS_DIFFER}. ${string}` = `${ORIGINS_DIFFER}. Either side may have the data that you need, so delete nothing. Run "kontikictl doctor" with the endpoints of all members to see what each holds`;
+
+/** A {@link Mismatch}, named for programs. */
+export type RefusalReason = 'version' | 'cluster-id' | 'origin';
+
+export function refusalReasonOf(mismatch: Mismatch): RefusalReason {
+  if (mismatch === 'incompatible version') return 'version';
+  return mismatch === 'cluster ID mismatch' ? 'cluster-id' : 'origin';
+}
 
 const UNKNOWN_ORIGIN = 'unknown';
 
@@ -120,7 +128,7 @@ export function parseRejection(
   const removed = status === 410 || (status === 403 && body.includes('removed member'));
   if (removed && isOurCluster(headers, identity)) return 'removed';
   const text = body.trim().slice(0, 200);
-  // The text was cut above, and a peer of an earlier release adds advice that would discard the majority's writes.
+  // The text was cut above, and a peer of an earlier release adds advice that can discard data.
   if (text.startsWith(ORIGINS_DIFFER)) return { reason: `status ${status}, ${OTHER_ORIGIN}` };
   if (text === 'cluster ID mismatch') {
     return { reason: `${text}: the peer is in cluster ${headers['x-etcd-cluster-id'] ?? 'unknown'}` };

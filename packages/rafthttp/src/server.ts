@@ -4,7 +4,15 @@ import { type HttpResponse, NOT_FOUND, textResponse } from '@kontiki/daemon/http
 import type { PeerContext } from './context.js';
 import { type EndlessResponse, endlessResponse } from './endless-response.js';
 import { PeerError } from './errors.js';
-import { mismatchOf, PROPOSAL_TERM_HEADER, parseId, parseSenderInfo, type SenderInfo } from './headers.js';
+import {
+  type Mismatch,
+  mismatchOf,
+  PROPOSAL_TERM_HEADER,
+  parseId,
+  parseSenderInfo,
+  refusalReasonOf,
+  type SenderInfo,
+} from './headers.js';
 import { PROBING_PATH, probeResponse } from './prober.js';
 import { NO_CONTENT, rejectionResponse, SnapshotReceiver } from './snapshot-receiver.js';
 import type { StreamKind } from './stream-reader.js';
@@ -203,12 +211,16 @@ export class PeerServer {
     return { id, kind: match[1] as StreamKind };
   }
 
-  #rejectMismatch(request: IncomingMessage, mismatch: string): HttpResponse {
+  #rejectMismatch(request: IncomingMessage, mismatch: Mismatch): HttpResponse {
     const { headers } = request;
-    this.#context.logger.warn(`rejected a request of a peer: ${mismatch}`, {
+    const { logger, refusals } = this.#context;
+    const id = parseId(String(headers['x-server-from']));
+    if (id !== undefined) refusals?.record(id, refusalReasonOf(mismatch));
+    logger.warn(`rejected a request of a peer: ${mismatch}`, {
       'remote-peer-server-name': headers['x-server-from'],
       'remote-peer-server-version': headers['x-server-version'],
       'remote-peer-cluster-id': headers['x-etcd-cluster-id'],
+      ...refusals?.describeData(),
     });
     return textResponse(412, mismatch);
   }

@@ -2,7 +2,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { hexId } from '@kontiki/cluster';
 import type { Message, Transport } from '@kontiki/raft';
 import type { Clock, Logger, Random } from '@kontiki/std';
-import type { PeerContext, PeerEvents, SnapshotPort } from './context.js';
+import type { PeerContext, PeerEvents, RefusalObserver, SnapshotPort } from './context.js';
 import { type Dialer, plainDialer } from './dial.js';
 import type { LocalPeerInfo, SenderInfo } from './headers.js';
 import { DEFAULT_LIMITS, type PeerLimits } from './limits.js';
@@ -15,6 +15,7 @@ export interface PeerTransportOptions extends LocalPeerInfo, PeerEvents {
   /** URLs at which other members reach this one. */
   ownPeerUrls(): readonly string[];
   readonly snapshots: SnapshotPort;
+  readonly refusals?: RefusalObserver;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
@@ -52,6 +53,7 @@ export class PeerTransport implements Transport {
         onRemoved: () => whileRunning(() => options.onRemoved()),
       },
       snapshots: options.snapshots,
+      refusals: options.refusals,
       dialer: options.dialer ?? plainDialer,
       clock: options.clock,
       random: options.random,

@@ -76,7 +76,7 @@ export class CorruptionCheck {
         `${hexId(memberId)} found data inconsistency with peers: its history differs from theirs. ` +
           (comparison.isSplit
             ? 'No majority agrees on the data, so this member may have the correct copy. Keep every data directory, and compare the members with "kontikictl endpoint hashkv"'
-            : 'Remove the member, and add it anew with an empty data directory'),
+            : 'A majority agrees on other data, which does not prove that it is right. Keep a copy of this data directory, and compare the data before you replace the member: see "Members hold different data" in docs/troubleshooting.md'),
       );
     }
     this.#log('the data of this member is equal to that of the others', comparison);

@@ -10,6 +10,7 @@ import { formatDuration, type Logger, noopCounter } from '@kontiki/std';
 import { type Outcome, operationName } from '../apply/state-machine.js';
 import { stageOf } from '../config/feature-gates.js';
 import type { ServerOptions } from '../config/options.js';
+import { estimatedBytes } from '../memory/states.js';
 import type { ServerMetrics } from '../observability/server-metrics.js';
 import { TROUBLE_KINDS } from '../observability/trouble.js';
 import type { RpcMetrics } from '../rpc/metrics.js';
@@ -104,6 +105,7 @@ export function registerMemberGauges(metrics: ServerMetrics, member: LocalMember
   backend.sizeInUseBytes.readFrom(() => member.database.sizeInUseBytes());
   service.quotaBytes.readFrom(() => member.quota.limitBytes ?? 0);
   for (const kind of TROUBLE_KINDS) service.trouble(kind).readFrom(() => (member.trouble.has(kind) ? 1 : 0));
+  service.memoryEstimateBytes.readFrom(() => (member.memory ? estimatedBytes(member.memory.stored) : 0));
   service.leaderPriority.readFrom(() => member.candidacies.priority);
   service.rebuilds.readFrom(() => member.membership.rebuilds().filter(isRunning).length);
   service.authRevision.readFrom(() => member.auth.revision);

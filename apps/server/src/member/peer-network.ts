@@ -4,7 +4,9 @@ import type { ServerLogger } from '@kontiki/daemon/log';
 import { type Dialer, PeerTransport } from '@kontiki/rafthttp';
 import { systemClock, systemRandom } from '@kontiki/std/node';
 import type { ServerOptions } from '../config/options.js';
+import type { Parts } from '../member-parts.js';
 import { MIN_CLUSTER_VERSION } from '../membership/cluster-version-monitor.js';
+import { RefusedPeers } from '../observability/refused-peers.js';
 import type { ServerMetrics } from '../observability/server-metrics.js';
 import { PeerClient } from '../peers/peer-client.js';
 import { PeerHttpClient } from '../peers/peer-http-client.js';
@@ -25,10 +27,12 @@ export class PeerNetwork {
   readonly #metrics: ServerMetrics;
   readonly #dialer: Dialer;
   readonly remote: PeerClient;
+  readonly refusedPeers: RefusedPeers = new RefusedPeers(systemClock);
+  /** `undefined` until {@link open}. */
+  #member: Parts<'store' | 'database'> | undefined;
   #transport: PeerTransport | undefined;
   /** `undefined` until {@link connect}. Responses of other clusters are rejected from then on. */
   #clusterId: bigint | undefined;
-  #isOpen = false;
   /** Each answers a request that waits for raft. */
   readonly #held = new Set<() => void>();
 
@@ -54,6 +58,10 @@ export class PeerNetwork {
       random: systemRandom,
       logger: this.#logger.named('peers'),
       dialer: this.#dialer,
+      refusals: {
+        record: (id, reason) => this.refusedPeers.record(id, reason),
+        describeData: () => this.#describeData(),
+      },
       metrics: this.#metrics.peers(hexId(options.memberId)),
       limits: { dialMs: DIAL_MS + electionMs, readMs: raftReadTimeoutMs, writeMs: raftWriteTimeoutMs },
     });
@@ -69,18 +77,24 @@ export class PeerNetwork {
   }
 
   /** Called when the member is ready. Before, all requests except those of raft get status 503. */
-  open(): void {
-    this.#isOpen = true;
+  open(member: Parts<'store' | 'database'>): void {
+    this.#member = member;
   }
 
   /** Handles a request to the peer address. @returns false if it is for another handler */
   take(request: IncomingMessage, response: ServerResponse): boolean {
     if (this.#transport?.handle(request, response) === true) return true;
-    if (this.#isOpen) return false;
+    if (this.#member !== undefined) return false;
     // Members that bootstrap a cluster ask each other for other paths, and must not wait.
     if (/^\/raft(\/stream\/|$)/.test(request.url ?? '')) this.#hold(response);
     else refuse(response);
     return true;
+  }
+
+  #describeData(): Readonly<Record<string, number>> {
+    if (this.#member === undefined) return {};
+    const { store, database } = this.#member;
+    return { 'local-revision': store.revision, 'local-keys': store.size, 'local-bytes': database.sizeInUseBytes() };
   }
 
   #hold(response: ServerResponse): void {

@@ -134,6 +134,10 @@ export const METRICS: readonly MetricSpec[] = [
       "Memory budget, from --memory-budget, the container limit or the machine's memory",
     ],
     [
+      'kontiki_server_memory_estimate_bytes',
+      'Estimated memory need of the member and its data. New keys are refused from 90% of the budget',
+    ],
+    [
       'kontiki_server_trouble',
       '1 while this member has a problem of this kind: low_space, corruption, disk_stall or low_memory',
       ['kind'],

@@ -208,6 +208,7 @@ export function createMetrics(
       rebuilds: value('kontiki_server_rebuilds'),
       floodPaced: value('kontiki_server_flood_paced'),
       memoryBudgetBytes: value('kontiki_server_memory_budget_bytes'),
+      memoryEstimateBytes: value('kontiki_server_memory_estimate_bytes'),
       memoryRefusals: value('kontiki_server_memory_refusals_total'),
       leaderPriority: value('kontiki_server_leader_priority'),
       clientGate: (state) => value('kontiki_server_client_gate', state),

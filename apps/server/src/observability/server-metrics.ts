@@ -85,6 +85,7 @@ export interface ServiceMetrics {
   readonly rebuilds: LiveGauge;
   readonly floodPaced: LiveGauge;
   readonly memoryBudgetBytes: LiveGauge;
+  readonly memoryEstimateBytes: LiveGauge;
   readonly memoryRefusals: Counter;
   readonly leaderPriority: LiveGauge;
   trouble(kind: string): LiveGauge;

@@ -3,11 +3,13 @@ import { createHttp2Handler, createPageGuard, type Routes, textResponse } from '
 import { rpc as messages } from '@kontiki/proto';
 import { systemClock } from '@kontiki/std/node';
 import { clientLimitsOf } from '../config/client-limits.js';
+import { reportedSettingsOf } from '../config/reported-settings.js';
 import { ActivityRecorder } from '../console/activity.js';
 import { consoleRoutes } from '../console/routes.js';
 import { gatewayRoutes, maxJsonBytes } from '../gateway/gateway.js';
 import { limitsHandler } from '../http/limits.js';
 import { clientRoutes } from '../http/routes.js';
+import { selfReportHandler } from '../http/self-report.js';
 import type { LocalMember } from '../member/local-member.js';
 import type { PreloadedModules } from '../member/preload.js';
 import { sharesOf } from '../memory/shares.js';
@@ -32,9 +34,9 @@ const STATUS_TIMEOUT_MS = 1000;
 
 export function listenersOf({ tls, frontends }: Network, { peerNetwork, routes }: PeerSide): Listeners {
   return {
-    serve({ peers, metrics }) {
+    serve({ peers, metrics }, member) {
       for (const [path, handler] of peers) routes.set(path, handler);
-      peerNetwork.open();
+      peerNetwork.open(member);
       frontends.serveHttp('metrics', frontends.openHttp({ routes: metrics, access: undefined }));
     },
     hasInvalidCertificateFiles: () => [tls.client, tls.peer].some((side) => side?.hasInvalidFiles),
@@ -46,7 +48,8 @@ export function listenersOf({ tls, frontends }: Network, { peerNetwork, routes }
 export function serveClients(
   { options, logger }: StartContext,
   { tls, listeners, frontends }: Network,
-  { member, rpc: { server: rpc }, gate, endpoints }: ServingMember,
+  { peerNetwork: { refusedPeers } }: PeerSide,
+  { member, rpc: { server: rpc, scheduler, logs }, gate, endpoints }: ServingMember,
   optional: Routes,
 ): void {
   const { corsOrigins, hostWhitelist, pageGuard, jsonGateway, clientHttpUrls } = options.listening;
@@ -64,6 +67,15 @@ export function serveClients(
     });
   const maxBodyBytes = maxJsonBytes(maxReceiveBytes(options));
   const limits = receiveLimitsOf(shares, maxBodyBytes);
+  const selfReport = selfReportHandler({
+    member,
+    settings: reportedSettingsOf(options),
+    refusedPeers,
+    gate,
+    authorizer: logs.authorizer,
+    scheduler,
+    clock: systemClock,
+  });
   const http = frontends.openHttp({
     limits: {
       maxTotalBodyBytes: limits.maxReceivedBytesOfAll,
@@ -73,6 +85,7 @@ export function serveClients(
     routes: new Map([
       ...clientRoutes(endpoints),
       ['/limits', limitsHandler(clientLimitsOf(options))],
+      ['/self-report', selfReport],
       ...(jsonGateway ? gateway() : []),
       ...optional,
     ]),

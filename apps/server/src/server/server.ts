@@ -117,7 +117,7 @@ export async function startServer(
     const serving = await startServingMember(context, ports, listeners, signal);
     const { member, rpc, gate, ready } = serving;
     const page = routesBehindGate(gate, openConsole(context, member, peerSide, rpc, modules));
-    serveClients(context, network, serving, new Map([...(modules.profiles?.routes ?? []), ...page]));
+    serveClients(context, network, peerSide, serving, new Map([...(modules.profiles?.routes ?? []), ...page]));
     return { member, stop, hasConsole: modules.consoleFiles.size > 0, ready };
   } catch (error) {
     await stop();
