@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { diagnose, needsAction } from './diagnose.js';
-import type { Failure, Sample, ServerFacts } from './facts.js';
+import type { Failure, ReportedSettings, Sample, SelfReport, ServerFacts } from './facts.js';
 import type { Diagnosis } from './finding.js';
 
 const DAY_MS = 86_400_000;
@@ -160,4 +160,107 @@ it('forces nothing while a majority may run elsewhere', () => {
 
 it('removes no member if no majority agrees on the data', () => {
   expect(remedyOf({ b: hashed(2), c: hashed(3) })).not.toMatch(/member remove|member rebuild/);
+});
+
+const reporting = (report: Partial<SelfReport>): Change => ({ report: { id: '', refusedPeers: [], ...report } });
+const PRODUCTION: ReportedSettings = {
+  ...{ unsafeNoFsync: false, forceNewCluster: false, authentication: true, advertisedPeerUrls: [] },
+  ...{ clientExposure: 'tls', peerExposure: 'mutual-tls', autoCompaction: true, emergencyCompaction: true },
+  ...{ heartbeatMs: 100, electionMs: 1000 },
+};
+const configured = (settings: Partial<ReportedSettings>): Change =>
+  reporting({ settings: { ...PRODUCTION, ...settings } });
+
+it.each<[string, Change]>([
+  ['', configured({})],
+  ['', configured({ authentication: false, clientExposure: 'mutual-tls' })],
+  [
+    '',
+    {
+      fsyncs: [
+        { seconds: 0.128, count: 4 },
+        { seconds: Number.POSITIVE_INFINITY, count: 10 },
+      ],
+    },
+  ],
+  ['warning unsafe-no-fsync', configured({ unsafeNoFsync: true })],
+  ['warning open-access,warning plaintext-clients', configured({ authentication: false, clientExposure: 'plaintext' })],
+  ['warning open-peer-port', configured({ peerExposure: 'tls' })],
+  [
+    'advice unsafe-no-fsync,advice production-checklist',
+    configured({ unsafeNoFsync: true, authentication: false, clientExposure: 'local', peerExposure: 'local' }),
+  ],
+  ['advice low-memory', { memoryBudgetBytes: 100, ...reporting({ memoryEstimateBytes: 88 }) }],
+  ['warning peer-refused', reporting({ refusedPeers: [{ id: 'f', reason: 'cluster-id' }] })],
+])('judges what a member reports: "%s" (%#)', (expected, c) => {
+  expect(
+    diagnoseWith({ c })
+      .findings.map(({ severity, rule }) => `${severity} ${rule}`)
+      .join(),
+  ).toBe(expected);
+});
+
+it('says whose settings it could not check', () => {
+  const { unchecked } = diagnoseWith({ a: configured({}), b: reporting({}) });
+  expect(unchecked.join('\n')).toMatch(/Unsafe settings.* of c: .*etcd.*\nUnsafe settings.* of b: .*root/);
+});
+
+it('accepts members that each serve the clients of their own machine', () => {
+  const url = 'https://127.0.0.1:2379';
+  const server: ServerFacts = {
+    ...{ url, id: 'a', hasLeader: true, isLeader: true, isLearner: false, alarms: [], trouble: [], activePeers: IDS },
+    members: members.map((member) => ({ ...member, clientUrls: [url] })),
+  };
+  const sample: Sample = { atMs: NOW_MS, endpoints: [{ url, isGiven: true, server }], peers: [] };
+  expect(diagnose({ first: sample, latest: sample }).findings).toEqual([]);
+});
+
+const unconditionalCommands = (changes: Changes): string =>
+  diagnoseWith(changes)
+    .findings.flatMap(({ remedy }) => remedy)
+    .flatMap(({ text, command }) => (text.startsWith('Only if') ? [] : (command ?? [])))
+    .join('\n');
+
+it.each([
+  [{ liveBytes: 1, historyBytes: 99 }, true],
+  [{ liveBytes: 99, historyBytes: 1 }, false],
+  [undefined, false],
+])('blames and discards the history only if it takes the space: %j', (sizes, isBlamed) => {
+  const changes = { all: { ...full, ...reporting({ sizes }) } };
+  expect(diagnoseWith(changes).findings[0]!.summary.includes('history')).toBe(isBlamed);
+  expect(unconditionalCommands(changes).includes('compaction')).toBe(isBlamed);
+});
+
+const refused: Change = { ...alone, waitingState: 'joining', hash: undefined, appliedIndex: 3 };
+const refusingC: Change = { ...withoutC, ...reporting({ refusedPeers: [{ id: 'c', reason: 'origin' }] }) };
+
+it.each<[string, Changes]>([
+  ['the hashes differ', { c: hashed(2) }],
+  ['a member was outvoted', { c: { trouble: ['corruption'] } }],
+  ['both sides were restored', { all: refusingC, c: { ...refused, ...reporting({}) } }],
+  [
+    'the majority has deleted its keys',
+    { all: { ...refusingC, keys: 0 }, c: { ...refused, keys: 1, ...reporting({}) } },
+  ],
+  ['the refused member cannot be read', { all: refusingC, c: { client: 'unreachable' } }],
+])('lets the operator choose the data if %s', (_, changes) => {
+  expect(remedyOf(changes)).toMatch(/snapshot save.*Choose the data.*keep the data of a, b.*keep the data of c/);
+  expect(unconditionalCommands(changes)).not.toMatch(/member |restore|import|mv /);
+});
+
+it('names no cause, and replaces nobody, if a member without a self-report cannot join', () => {
+  const { findings } = diagnoseWith({ all: withoutC, c: refused });
+  expect(JSON.stringify(findings)).toMatch(/cause is unknown.*revision 100; keys 1.*Replace no member/);
+});
+
+it('quotes the names of members for the shell', () => {
+  const name = "$(id) it's";
+  const named = (clientUrls: string[]): Changes => ({
+    all: { ...withoutC, members: members.with(2, { ...members[2]!, name, clientUrls }) },
+    c: down,
+  });
+  const stepsOf = (changes: Changes) => diagnoseWith(changes).findings[0]!.remedy;
+  expect(stepsOf(named([]))[0]!.text).toMatch(/ '--initial-cluster=\$\(id\) it'\\''s=\S+'$/);
+  const add = stepsOf(named(['http://c:2379'])).find(({ invocation }) => invocation?.argv.includes(name));
+  expect(add?.command).toContain("member add '$(id) it'\\''s' --learner");
 });

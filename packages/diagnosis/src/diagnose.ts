@@ -4,16 +4,26 @@ import type { Diagnosis, Finding } from './finding.js';
 import { checkAddresses } from './rules/addresses.js';
 import { checkAvailability } from './rules/availability.js';
 import { checkCertificates } from './rules/certificates.js';
+import { checkChecklist } from './rules/checklist.js';
+import { checkData, differentOrigins, hasEqualData } from './rules/different-data.js';
 import { checkEndpoints } from './rules/endpoints.js';
 import { checkPerformance } from './rules/performance.js';
 import { separateClusters } from './rules/separate-clusters.js';
 import { checkSettings } from './rules/settings.js';
-import { checkStorage, hasEqualData } from './rules/storage.js';
+import { checkStorage } from './rules/storage.js';
 import { labels, versionOf } from './rules/text.js';
 
 const SEVERITIES: readonly Finding['severity'][] = ['critical', 'warning', 'advice'];
 /** Causes come before their symptoms. */
-const CLUSTER_RULES = [checkAddresses, checkAvailability, checkStorage, checkPerformance, checkSettings];
+const CLUSTER_RULES = [
+  checkAddresses,
+  checkAvailability,
+  checkData,
+  checkStorage,
+  checkPerformance,
+  checkSettings,
+  checkChecklist,
+];
 
 export function diagnose(facts: Facts): Diagnosis {
   const clusters = clustersOf(facts);
@@ -22,7 +32,7 @@ export function diagnose(facts: Facts): Diagnosis {
   const findings = [
     ...(clusters.length > 1 ? [separateClusters(clusters)] : []),
     ...checkCertificates(facts),
-    ...(only === undefined ? [] : CLUSTER_RULES.flatMap((rule) => [...rule(only)])),
+    ...(only === undefined ? [] : checkCluster(only)),
     ...checkEndpoints(facts, clusters),
   ];
   const reason = clusters.length === 0 ? 'no member responds' : 'the servers are not one cluster';
@@ -43,6 +53,13 @@ export function diagnose(facts: Facts): Diagnosis {
 
 export function needsAction({ findings }: Diagnosis): boolean {
   return findings.some(({ severity }) => severity !== 'advice');
+}
+
+function checkCluster(cluster: Cluster): readonly Finding[] {
+  const origins = differentOrigins(cluster);
+  // The other rules would report its symptoms, with remedies that assume equal data.
+  if (origins !== undefined) return [origins, ...checkSettings(cluster)];
+  return CLUSTER_RULES.flatMap((rule) => [...rule(cluster)]);
 }
 
 function stateOf({ server, isConnected, isStarted, isLearner }: Member): string {
@@ -72,6 +89,16 @@ function* uncheckedOf({ members, running, hasList }: Cluster): Iterable<string> 
       'Connections, disk and elections',
       running.filter(({ server }) => !server.activePeers),
       'no metrics at the client URL',
+    ],
+    [
+      'Unsafe settings, refused peers, the memory estimate and the history size',
+      running.filter(({ server }) => server.report === undefined),
+      'no self-report was received, and etcd and Kontiki up to 0.2.0 have none',
+    ],
+    [
+      'Unsafe settings and the history size',
+      running.filter(({ server: { report } }) => report !== undefined && report.settings === undefined),
+      'a member reports them only while it serves clients, and with authentication only to root',
     ],
     ['The peer URL', running.filter(({ peers }) => peers.some(({ failure }) => failure)), 'no response from here'],
     [

@@ -71,6 +71,36 @@ export interface ServerFacts extends Optional<RaftFacts & StoreFacts & ProcessFa
   readonly trouble: readonly string[];
 }
 
+/** What a Kontiki member after 0.2.0 says about itself. */
+export interface SelfReport extends Optional<RootReport> {
+  readonly id: string;
+  readonly memoryEstimateBytes?: number;
+  /** The reasons are `origin`, `cluster-id` and `version`. */
+  readonly refusedPeers: readonly { readonly id: string; readonly reason: string }[];
+}
+
+/** With authentication, only root gets these parts. */
+interface RootReport {
+  settings: ReportedSettings;
+  troubleReasons: Readonly<Record<string, string>>;
+  sizes: { readonly liveBytes: number; readonly historyBytes: number };
+}
+
+type Exposure = 'local' | 'plaintext' | 'tls' | 'mutual-tls';
+
+export interface ReportedSettings {
+  readonly unsafeNoFsync: boolean;
+  readonly forceNewCluster: boolean;
+  readonly authentication: boolean;
+  readonly clientExposure: Exposure;
+  readonly peerExposure: Exposure;
+  readonly autoCompaction: boolean;
+  readonly emergencyCompaction: boolean;
+  readonly heartbeatMs: number;
+  readonly electionMs: number;
+  readonly advertisedPeerUrls: readonly string[];
+}
+
 interface RaftFacts {
   clusterId: string;
   members: readonly StoredMember[];
@@ -109,13 +139,13 @@ interface ProcessFacts {
   startedMs: number;
   /** Its clock minus that of this machine lies in this range. */
   clockOffsetMs: readonly [least: number, most: number];
-  memoryBytes: number;
+  report: SelfReport;
   memoryBudgetBytes: number;
   openFiles: number;
   maxOpenFiles: number;
   expiries: readonly Expiry[];
   hasInvalidCertificateFiles: boolean;
-  /** From its command line. */
+  /** From its report, or else from its command line. */
   configuredPeerUrls: string;
   forcesNewCluster: boolean;
   /** Why its status or its member list could not be read. */

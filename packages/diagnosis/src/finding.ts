@@ -15,6 +15,16 @@ export interface Step {
   readonly text: string;
   /** A shell command. Words in capitals are to be replaced. */
   readonly command?: string;
+  /** The same command, unquoted. */
+  readonly invocation?: Invocation;
+}
+
+export interface Invocation {
+  readonly argv: readonly string[];
+  /** The value of `ETCDCTL_ENDPOINTS`. */
+  readonly endpoints?: string | undefined;
+  /** Receives the standard output. */
+  readonly outputFile?: string | undefined;
 }
 
 export interface Diagnosis {

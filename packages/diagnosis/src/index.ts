@@ -8,6 +8,7 @@ export type {
   Histogram,
   PeerFacts,
   Sample,
+  SelfReport,
   ServerFacts,
   StoredMember,
 } from './facts.js';

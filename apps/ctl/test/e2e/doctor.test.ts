@@ -36,6 +36,12 @@ for (const { title, kind, path } of SERVERS) {
     await ok(m1.client.auth.userGrantRole({ user: 'root', role: 'root' }));
     await ok(m1.client.auth.authEnable({}));
     await finds();
+    if (kind === 'kontiki') {
+      const anonymous = await fetch(`${m1.process.clientUrl}/self-report?sizes=true`);
+      expect(await anonymous.text()).toMatch(/^(?!.*(?:settings|sizes)).*"revision"/);
+      const { stdout } = await runInProcess(['doctor', '--command-timeout=30s', ...flags]);
+      expect(stdout).toContain('- m1: --auto-compaction-retention is not set');
+    }
     // Its address comes from the member list, so it must not get the password.
     expect((await m2.metrics()).text).not.toMatch(/^grpc_server_started_total\{.*"Authenticate".*\} [1-9]/m);
 

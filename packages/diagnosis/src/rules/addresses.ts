@@ -1,6 +1,15 @@
 import { type Cluster, differ, isSameProcess, type Member, type RunningMember } from '../clusters.js';
+import { ctlStep } from '../command.js';
 import type { Finding, Step } from '../finding.js';
-import { bestServer, commandAt, failuresOf, labels, shellWord } from './text.js';
+import { DIFFERENT_DATA_GUIDE } from './data-steps.js';
+import { bestServer, failuresOf, holdingsOf, labels } from './text.js';
+
+const LOOPBACK_URL = /^unixs?:|^https?:\/\/(?:localhost|127\.[\d.]+|\[::1\]):/;
+const REFUSALS: Readonly<Record<string, string>> = {
+  'cluster-id': 'it has another cluster id',
+  version: 'its version is incompatible',
+  origin: 'it was restored from other data, or not at all',
+};
 
 /** Compares the stored addresses with what responds there, and finds members that do not reach each other. */
 export function checkAddresses(cluster: Cluster): readonly Finding[] {
@@ -11,7 +20,26 @@ export function checkAddresses(cluster: Cluster): readonly Finding[] {
     if (found !== undefined) explained.push(member);
     return [found, wrongClientUrl(cluster, member)];
   });
-  return [...findings, partition(cluster, explained)].filter((each) => each !== undefined);
+  return [...findings, refusedPeers(cluster), partition(cluster, explained)].filter((each) => each !== undefined);
+}
+
+function refusedPeers({ running, members }: Cluster): Finding | undefined {
+  const evidence = running.flatMap(({ label, server: { report, activePeers } }) =>
+    (report?.refusedPeers ?? [])
+      .filter(({ id }) => !activePeers?.includes(id))
+      .map(({ id, reason }) => {
+        const peer = members.find((each) => each.id === id)?.label ?? `a server with the member id ${id}`;
+        return `${label} refuses ${peer}: ${REFUSALS[reason] ?? reason}.`;
+      }),
+  );
+  if (evidence.length === 0) return undefined;
+  return {
+    rule: 'peer-refused',
+    severity: 'warning',
+    summary: 'Members refuse a server that tries to connect as their peer',
+    evidence,
+    remedy: [{ text: 'Add the client URL of that server to the endpoints, and run this command again. Keep its data' }],
+  };
 }
 
 /** The running members that lack a connection to or from this one. */
@@ -30,16 +58,15 @@ function foreignPeer(cluster: Cluster, { label, peers, server }: Member): Findin
     evidence: [
       `${foreign.url} has the cluster id ${foreign.clusterId}, and this cluster has ${cluster.id}.`,
       'It was wiped and bootstrapped again, was restored alone, has old data, or was started with another --initial-cluster or token, or without --initial-cluster-state=existing.',
+      ...cluster.running.map(holdingsOf),
     ],
     remedy: [
+      { text: 'Replace nothing yet: that server may have data that this cluster lacks' },
       {
-        text: `If that server is meant to be ${label}, stop it, and move its data directory aside. Keep that directory`,
-      },
-      {
-        text: 'Start it on its original data, if that exists. Otherwise replace the member, while the others have a leader',
+        text: 'Add its client URL to the endpoints, and run this command again to see what it holds. If it does not respond there, follow the guide',
       },
     ],
-    guide: 'docs/guides/lose-a-member.md',
+    guide: DIFFERENT_DATA_GUIDE,
   };
 }
 
@@ -62,12 +89,14 @@ function wrongPeerUrl(cluster: Cluster, member: Member): Finding | undefined {
     if (!isException && !isConfirmed && configured === undefined) return undefined;
   }
   const otherScheme = peerUrls.map((url) => url.replace(/^https?/, kind === 'expects-tls' ? 'https' : 'http')).join();
-  const target = shellWord(configured ?? (hasWrongScheme ? otherScheme : 'NEW_PEER_URL'));
+  const target = configured ?? (hasWrongScheme ? otherScheme : 'NEW_PEER_URL');
   const update: Step = cluster.hasLeader
-    ? {
-        text: 'If its address has changed, store the new one',
-        command: commandAt(bestServer(cluster, member) ?? server, `member update ${id} --peer-urls=${target}`),
-      }
+    ? ctlStep('If its address has changed, store the new one', bestServer(cluster, member) ?? server, [
+        'member',
+        'update',
+        id,
+        `--peer-urls=${target}`,
+      ])
     : {
         text: hasWrongScheme
           ? 'Restart the members with their previous peer URLs and TLS flags. Then change one member at a time: run `member update` with its new URL, and restart it with the new flags'
@@ -138,12 +167,21 @@ function partition(cluster: Cluster, explained: readonly Member[]): Finding | un
   };
 }
 
+/** Whether each member is meant for the clients of its own machine, as under k0s. */
+function servesOnlyLocalClients(members: readonly Member[]): boolean {
+  const clientUrls = new Set(members.flatMap((member) => member.clientUrls));
+  const isOnOneMachine = members.every(({ peerUrls }) => peerUrls.every((url) => LOOPBACK_URL.test(url)));
+  const shareOneUrl = members.length > 1 && clientUrls.size === 1;
+  return [...clientUrls].every((url) => LOOPBACK_URL.test(url)) && (shareOneUrl || !isOnOneMachine);
+}
+
 function wrongClientUrl({ members, hasLeader }: Cluster, member: Member): Finding | undefined {
   const isReached = ({ server, endpoints }: Member): boolean =>
     endpoints.some((each) => server && each.server && isSameProcess(server, each.server));
   const { label, server, endpoints, isConnected } = member;
   if (!hasLeader || !isConnected || endpoints.length === 0 || isReached(member)) return undefined;
   if (endpoints.some(({ failure }) => failure?.kind === 'tls' || failure?.kind === 'silent')) return undefined;
+  if (servesOnlyLocalClients(members)) return undefined;
   // From outside a container network or a firewall, the advertised URLs of a healthy cluster fail too.
   const isCertain = members.some(isReached) && endpoints.every(({ failure }) => failure?.kind !== 'unreachable');
   return {

@@ -1,6 +1,8 @@
 import type { Cluster, Member } from '../clusters.js';
+import { ctlStep, shellWords } from '../command.js';
 import type { Finding, Step } from '../finding.js';
-import { bestServer, commandAt, failuresOf, labels, snapshotStep } from './text.js';
+import { DIFFERENT_DATA_GUIDE, onlyIf, replaceSteps, snapshotStep } from './data-steps.js';
+import { bestServer, failuresOf, holdingsOf, labels } from './text.js';
 
 /** Finds a lost quorum, and members that are down, have never started or do not serve. */
 export function checkAvailability(cluster: Cluster): readonly Finding[] {
@@ -28,6 +30,7 @@ function checkQuorum(cluster: Cluster): readonly Finding[] {
       ({ label, server }) =>
         `${label} has ${server.hasLeader ? 'a' : 'no'} leader, and is at raft index ${server.commitIndex ?? 'unknown'}.`,
     ),
+    ...running.map(holdingsOf),
   ];
   const common = { severity: 'critical', evidence, guide: 'docs/guides/lose-the-quorum.md' } as const;
   if (!isQuorumLost && hasList) {
@@ -52,7 +55,7 @@ function lastResort(cluster: Cluster, missing: readonly Member[]): readonly Step
     !isStarted || (peers.length > 0 && [...endpoints, ...peers].every(({ failure }) => failure?.kind === 'refused'));
   const survivor = cluster.running.find(({ server }) => server === bestServer(cluster));
   const isAllKnown = cluster.hasList && cluster.members.every((member) => member.server || isStopped(member));
-  if (survivor === undefined || survivor.isLearner || !isAllKnown) {
+  if (survivor === undefined || survivor.isLearner || survivor.server.waitingState === 'joining' || !isAllKnown) {
     const text =
       'Force nothing yet: the other members may be running as a majority that cannot be reached from here. Check on their machines, and follow the guide only if their data is lost';
     return [{ text }];
@@ -92,18 +95,16 @@ function memberDown(cluster: Cluster, member: Member): Finding {
   const server = bestServer(cluster);
   const works = cluster.hasLeader && !cluster.health.isQuorumLost;
   const changes: readonly Step[] = [
+    ctlStep('If it has moved to another address, store that address', server, [
+      'member',
+      'update',
+      id,
+      '--peer-urls=NEW_PEER_URL',
+    ]),
     {
-      text: 'If it has moved to another address, store that address',
-      command: commandAt(server, `member update ${id} --peer-urls=NEW_PEER_URL`),
+      text: `If it cannot start, read its log. Its data is lost if its disk is gone, wiped or damaged. If its data only differs from that of the others, follow ${DIFFERENT_DATA_GUIDE}`,
     },
-    snapshotStep(
-      server,
-      'If its machine is gone, or its data was wiped or damaged (its log has "already been bootstrapped", "out of range" or "corrupt"), save a snapshot',
-    ),
-    {
-      text: 'Only in that case, remove it, and then add its replacement',
-      command: commandAt(server, `member remove ${id}`),
-    },
+    ...onlyIf('its data is lost', [snapshotStep(cluster, server), ...replaceSteps(cluster, member, server)]),
   ];
   return {
     rule: 'member-down',
@@ -114,6 +115,7 @@ function memberDown(cluster: Cluster, member: Member): Finding {
       ...failuresOf(peers, 'Peer URL'),
       ...(kinds.length === 0 ? [`${labels(cluster.running)}: no connection to it.`] : []),
       ...(works ? [`The cluster works. Further voters that can fail: ${cluster.health.spare}.`] : []),
+      ...(works ? cluster.running.map(holdingsOf) : []),
     ],
     remedy: [{ text }, ...(works ? changes : [])],
     ...(works && { guide: 'docs/guides/lose-a-member.md' }),
@@ -125,24 +127,26 @@ function memberUnstarted(cluster: Cluster, { id, name, label, peerUrls, peers, i
     each.peerUrls.map((url) => `${each.name || (each.id === id ? 'NAME' : each.id)}=${url}`),
   );
   // Only a founder has a name before its first start.
-  const settings =
+  const flags = ['--name=NAME', '--initial-cluster-state=existing', `--initial-advertise-peer-urls=${peerUrls.join()}`];
+  const start =
     name === ''
-      ? `--name=NAME --initial-cluster-state=existing --initial-advertise-peer-urls=${peerUrls.join()}`
-      : 'the --initial-cluster-token of the others and';
-  const removal: Step = {
-    text: 'If it was added by mistake or with a wrong URL, remove it',
-    command: commandAt(bestServer(cluster), `member remove ${id}`),
-  };
+      ? `Start it on a new data directory, with ${shellWords(...flags)}`
+      : 'Start it, on its data directory if it has one, with the --initial-cluster-token of the others and';
+  const removal = ctlStep('If it was added by mistake or with a wrong URL, remove it', bestServer(cluster), [
+    'member',
+    'remove',
+    id,
+  ]);
   return {
     rule: 'member-unstarted',
     severity: 'warning',
-    summary: `Member ${label} was added at ${peerUrls.join()}, but has never started`,
+    summary: `Member ${label} was added at ${peerUrls.join()}, but has never joined`,
     evidence: [
       `It has published no client URL. ${isLearner ? 'It is a learner.' : 'As a voter, it counts as a failed member.'}`,
       ...failuresOf(peers, 'Peer URL'),
     ],
     remedy: [
-      { text: `Start it on a new data directory, with ${settings} --initial-cluster=${list.join()}` },
+      { text: `${start} ${shellWords(`--initial-cluster=${list.join()}`)}` },
       ...(cluster.hasLeader && !cluster.health.isQuorumLost ? [removal] : []),
     ],
   };
@@ -164,11 +168,15 @@ function* checkServing({ running, hasLeader, health, nowMs }: Cluster): Iterable
       ...{ evidence, remedy: [{ text }] },
     });
     if (!server.hasLeader && waitingState === 'joining') {
-      yield finding(
-        'member-isolated',
-        'cannot join: it is new, was wiped or was restored alone, and the others refuse it or do not reach it',
-        'Its log has the reason. If it was wiped or restored, move its data directory aside and replace the member. Do not restore the others',
-      );
+      yield {
+        ...finding(
+          'member-isolated',
+          'has not joined the cluster. The cause is unknown',
+          'Read its log, and check its connections. If the log says "restored from different points" or "mismatch", follow the guide. Replace no member before that: this one may have data that the others lack',
+        ),
+        evidence: [...evidence, ...running.map(holdingsOf)],
+        guide: DIFFERENT_DATA_GUIDE,
+      };
     } else if (!server.hasLeader) {
       yield finding(
         'member-isolated',
@@ -196,13 +204,12 @@ function* checkShape(cluster: Cluster): Iterable<Finding> {
   if (!cluster.hasList || !cluster.hasLeader || level !== 'good') return;
   for (const { id, label, isLearner, server } of cluster.running) {
     if (!isLearner || server.isReadReplica) continue;
-    const command = commandAt(bestServer(cluster), `member promote ${id}`);
     yield {
       rule: 'learner',
       severity: 'advice',
       summary: `Member ${label} is a learner that has not been promoted`,
       evidence: ['A learner does not vote, and rejects most requests of clients.'],
-      remedy: [{ text: 'Unless it is meant as a standby, promote it', command }],
+      remedy: [ctlStep('Unless it is meant as a standby, promote it', bestServer(cluster), ['member', 'promote', id])],
     };
   }
   if (voters % 2 === 1) return;

@@ -1,3 +1,4 @@
+import { ctlStep } from '../command.js';
 import type { Facts } from '../facts.js';
 import type { Finding } from '../finding.js';
 import { type Expiry, expiryStateOf } from '../health.js';
@@ -30,7 +31,7 @@ export function* checkCertificates({ latest, ownCertificate }: Facts): Iterable<
       severity,
       summary,
       evidence: [...urlsOf].map(([text, urls]) => `${text} (${[...urls].join(', ')})`),
-      remedy: [{ text: 'Renew them. This prints the command for each', command: 'kontikictl cert check' }],
+      remedy: [ctlStep('Renew them. This prints the command for each', undefined, ['cert', 'check'])],
       guide: 'docs/guides/expired-certificates.md',
     };
   }

@@ -1,7 +1,8 @@
 import type { Cluster, Member } from '../clusters.js';
 import type { EndpointFacts, Facts, Failure } from '../facts.js';
 import type { Finding } from '../finding.js';
-import { failuresOf, snapshotStep } from './text.js';
+import { snapshotStep } from './data-steps.js';
+import { failuresOf, holdingsOf } from './text.js';
 
 const EXPLANATIONS: Readonly<Record<Failure['kind'], readonly [state: string, remedy: string]>> = {
   refused: [
@@ -69,7 +70,7 @@ export function* checkEndpoints({ latest, ownCertificate }: Facts, clusters: rea
       ],
     };
   }
-  if (dropped.length > 0) yield membersDropped(forced!, dropped);
+  if (dropped.length > 0) yield membersDropped(clusters[0]!, forced!, dropped);
   for (const { url, isGiven, members: stored = [], clusterId } of latest.peers) {
     if (!isGiven) continue;
     const list = stored.map(({ id, name, peerUrls }) => `${name || id}=${peerUrls.join()}`).join(', ');
@@ -97,20 +98,23 @@ export function* checkEndpoints({ latest, ownCertificate }: Facts, clusters: rea
   yield { rule: 'login-failed', severity: 'warning', summary: 'The login is refused', evidence: refusals, remedy };
 }
 
-function membersDropped({ label, server }: Member, dropped: readonly EndpointFacts[]): Finding {
+function membersDropped(cluster: Cluster, member: Member, dropped: readonly EndpointFacts[]): Finding {
+  const { label, server } = member;
   return {
     rule: 'members-dropped',
     severity: 'critical',
     summary: `${label} was started with --force-new-cluster, which removed all other members. They may have newer data`,
     evidence: [
-      `${label} is the only member, and is at revision ${server?.revision}.`,
+      `The only member is ${holdingsOf(member)}`,
       ...failuresOf(dropped, 'Endpoint'),
       'Members that were running exit when they learn of their removal.',
     ],
     remedy: [
-      snapshotStep(server, `Stop the clients, delete no data directory, and save a snapshot of ${label}`),
+      snapshotStep(cluster, server, `Stop the clients, delete no data directory, and save a snapshot of ${label}`),
       { text: "If another member's data still exists, copy the missing keys from it, as the guide describes" },
-      { text: `Restart ${label} without the flag. Then add the other members again, with empty data directories` },
+      {
+        text: `Restart ${label} without that setting. Then move the data directories of the others aside, and add them again`,
+      },
     ],
     guide: 'docs/guides/lose-the-quorum.md#if-you-forced-the-wrong-member',
   };
@@ -123,11 +127,11 @@ function noneServing(endpoints: readonly EndpointFacts[]): Finding {
     rule: 'none-serving',
     severity: 'critical',
     summary: isMajority
-      ? 'The members run but form no quorum: their addresses may have changed, so that the stored peer URLs are outdated'
+      ? 'The members run, but none responds. The cause is unknown'
       : 'The quorum is lost: most endpoints are down, and the others wait for them',
     evidence: [
       ...failuresOf(endpoints, 'Endpoint'),
-      'Frozen processes, blocked peer ports, rejected peer certificates and different cluster ids look the same from here.',
+      'Changed addresses, frozen processes, blocked peer ports, rejected peer certificates and different cluster ids look the same from here.',
     ],
     remedy: [
       { text: 'Start any stopped members with their data. Delete no data directory, and force no new cluster' },

@@ -1,15 +1,19 @@
 import type { Cluster, RunningMember } from '../clusters.js';
 import type { Histogram } from '../facts.js';
 import type { Finding } from '../finding.js';
-import { megabytes } from './text.js';
+import { sizeText, troubleText } from './text.js';
 
 const HOUR_MS = 3_600_000;
 const FREQUENT_ELECTIONS = 4;
 /** Fewer slow operations are outliers, as during a start. */
-const MIN_SLOW_OPERATIONS = 5;
+const MIN_SLOW_OPERATIONS = 20;
+/** A slow disk completes only a few operations between two samples. */
+const MIN_RECENT_OPERATIONS = 5;
 /** A start or a short CPU shortage delays more operations slightly than severely. */
 const MIN_DELAYED_OPERATIONS = 100;
 const NEAR_LIMIT = 0.9;
+/** A member refuses new keys when its estimate reaches 90 % of the budget. */
+const NEAR_MEMORY_BUDGET = 0.8;
 
 const TROUBLES: Readonly<Record<string, readonly [rule: string, state: string, remedy: string]>> = {
   low_space: [
@@ -34,7 +38,7 @@ export function* checkPerformance(cluster: Cluster): Iterable<Finding> {
   for (const { member, kind } of cluster.health.troubles) {
     if (kind === 'corruption') continue;
     const [rule, state, text] = TROUBLES[kind] ?? ['trouble', 'is in trouble', 'Read its log'];
-    const evidence = [`It reports the trouble ${kind}.`];
+    const evidence = [troubleText(member, kind)];
     yield { rule, severity: 'warning', summary: `Member ${member.label} ${state}`, evidence, remedy: [{ text }] };
   }
   for (const member of cluster.running) yield* checkMember(member);
@@ -42,7 +46,9 @@ export function* checkPerformance(cluster: Cluster): Iterable<Finding> {
 }
 
 function* checkMember({ label, server, earlier, trouble }: RunningMember): Iterable<Finding> {
-  const { fsyncs = [], roundTrips = [], memoryBytes = 0, memoryBudgetBytes, openFiles = 0, maxOpenFiles } = server;
+  const { fsyncs = [], roundTrips = [], memoryBudgetBytes, openFiles = 0, maxOpenFiles } = server;
+  const estimateBytes = server.report?.memoryEstimateBytes ?? 0;
+  const isPastStart = (fsyncs.at(-1)?.count ?? 0) >= MIN_DELAYED_OPERATIONS;
   const recent = fsyncs.map(({ seconds, count }, i) => ({
     seconds,
     count: count - (earlier?.fsyncs?.[i]?.count ?? 0),
@@ -50,7 +56,7 @@ function* checkMember({ label, server, earlier, trouble }: RunningMember): Itera
   const verySlow =
     slowPart(fsyncs, 0.128, 0.1) ??
     slowPart(fsyncs, 0.032, 0.5, MIN_DELAYED_OPERATIONS) ??
-    slowPart(recent, 0.128, 0.5);
+    (isPastStart ? slowPart(recent, 0.128, 0.5, MIN_RECENT_OPERATIONS) : undefined);
   const slow = verySlow ?? slowPart(fsyncs, 0.016, 0.1, MIN_DELAYED_OPERATIONS);
   if (slow !== undefined) {
     yield {
@@ -71,12 +77,14 @@ function* checkMember({ label, server, earlier, trouble }: RunningMember): Itera
       remedy: [{ text: 'Check the network. On all members, --election-timeout should be at least ten round trips' }],
     };
   }
-  if (memoryBudgetBytes && memoryBytes > NEAR_LIMIT * memoryBudgetBytes && !trouble.includes('low_memory')) {
+  if (memoryBudgetBytes && estimateBytes > NEAR_MEMORY_BUDGET * memoryBudgetBytes && !trouble.includes('low_memory')) {
     yield {
       rule: 'low-memory',
       severity: 'advice',
       summary: `Member ${label} is near its memory budget`,
-      evidence: [`It uses ${megabytes(memoryBytes)} of ${megabytes(memoryBudgetBytes)}.`],
+      evidence: [
+        `It needs an estimated ${sizeText(estimateBytes)} of ${sizeText(memoryBudgetBytes)}, and refuses new keys from 90 %.`,
+      ],
       remedy: [{ text: 'Give all members more memory before the data grows' }],
     };
   }

@@ -1,6 +1,10 @@
-import { type Cluster, differ } from '../clusters.js';
-import type { Finding } from '../finding.js';
-import { bestServer, labels, snapshotStep } from './text.js';
+import { type Cluster, differ, type RunningMember } from '../clusters.js';
+import { ctlStep } from '../command.js';
+import type { Finding, Step } from '../finding.js';
+import { copyOf, DIFFERENT_DATA_GUIDE, isBlank, mergeSteps, onlyIf, replaceSteps } from './data-steps.js';
+import { bestServer, holdingsOf, labels } from './text.js';
+
+const ANY_SERVER = { id: 'MEMBER_ID', name: '', label: 'that server', peerUrls: [] };
 
 /** Explains why servers that were expected to be one cluster are several. */
 export function separateClusters(clusters: readonly Cluster[]): Finding {
@@ -14,29 +18,54 @@ export function separateClusters(clusters: readonly Cluster[]): Finding {
     rule: 'separate-clusters',
     severity: 'critical',
     summary: `The servers belong to ${clusters.length} separate clusters, which do not share their data`,
-    evidence: [...new Set(causes), ...clusters.map(describe)],
-    remedy: [
-      { text: 'If they are meant to be separate, correct the endpoints, and skip the other steps' },
-      { text: 'Stop the clients: each cluster may have writes that the others lack' },
-      ...clusters.map((cluster, i) =>
-        snapshotStep(bestServer(cluster), `Save a snapshot of cluster ${i + 1}`, `cluster${i + 1}`),
-      ),
-      {
-        text: 'Choose the cluster to keep. Copy the keys that it lacks from the others, with `kontikictl kv export` and `kv import`',
-      },
-      {
-        text: 'When that cluster has a leader, take the other servers one at a time: stop it, move its data directory aside, remove it from the member list if it is there, and add it as a new member',
-      },
-    ],
-    guide: 'docs/guides/lose-a-member.md',
+    evidence: [...new Set(causes), ...clusters.flatMap(describe)],
+    remedy: reunite(clusters),
+    guide: DIFFERENT_DATA_GUIDE,
   };
 }
 
-function describe(cluster: Cluster, i: number): string {
-  const { id = 'unknown', members, running, hasLeader } = cluster;
-  const { revision = 'unknown', keys = 'unknown' } = bestServer(cluster) ?? {};
-  const urls = running.map(({ server }) => server.url).join(', ');
-  return `Cluster ${i + 1} at ${urls}: id ${id}; members ${labels(members)}; ${hasLeader ? 'has a' : 'no'} leader; revision ${revision}; keys ${keys}`;
+function reunite(clusters: readonly Cluster[]): readonly Step[] {
+  const copies = clusters.map((cluster, i) => copyOf(cluster, bestMember(cluster), `cluster${i + 1}`));
+  // Without a leader, an empty member says nothing about those that do not respond.
+  const withData = clusters.filter(
+    ({ hasLeader, running, members }) => !(hasLeader ? running : members).every(isBlank),
+  );
+  const certain = withData.length === 1 && bestServer(withData[0]!)?.keys ? withData[0] : undefined;
+  const kept = certain === undefined ? { url: 'KEPT_ENDPOINT' } : bestServer(certain);
+  const choice =
+    certain === undefined
+      ? 'Choose the cluster to keep, by what each holds. Neither more members nor a higher revision proves that it is right. KEPT_ENDPOINT is one of its client URLs'
+      : `Keep cluster ${clusters.indexOf(certain) + 1}: no other has any data`;
+  const recover = {
+    text: 'Stop the servers of the other clusters, and start its own missing members. If their data is lost, follow docs/guides/lose-the-quorum.md',
+  };
+  const merges = copies.flatMap((copy, i) => onlyIf(`you do not keep cluster ${i + 1}`, mergeSteps(copy, kept)));
+  return [
+    { text: 'If they are meant to be separate, correct the endpoints, and skip the other steps' },
+    { text: 'Stop the clients, and run this command again if any has written meanwhile' },
+    ...copies.flatMap(({ steps }) => steps),
+    { text: choice },
+    ...(withData.every(({ hasLeader }) => hasLeader) ? [] : onlyIf('the kept cluster has no leader', [recover])),
+    ...(certain === undefined ? merges : []),
+    { text: 'Remove force-new-cluster from the settings of every server that has it' },
+    ctlStep(
+      'List the kept members. Then take the next steps for one server of the other clusters at a time. MEMBER_ID is the id that is listed with its peer URL, and never that of a kept server',
+      kept,
+      ['member', 'list'],
+    ),
+    ...replaceSteps(clusters[0]!, ANY_SERVER, kept),
+  ];
+}
+
+function bestMember(cluster: Cluster): RunningMember {
+  return cluster.running.find(({ server }) => server === bestServer(cluster))!;
+}
+
+function describe({ id = 'unknown', members, running, hasLeader }: Cluster, i: number): readonly string[] {
+  return [
+    `Cluster ${i + 1}: id ${id}; members ${labels(members)}; ${hasLeader ? 'has a' : 'no'} leader`,
+    ...running.map((member) => `Cluster ${i + 1}, ${holdingsOf(member)}`),
+  ];
 }
 
 /** What has happened to the servers of `other`, from the point of view of `own`. */

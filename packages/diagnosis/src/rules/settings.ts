@@ -48,7 +48,9 @@ export function* checkSettings({ running, members }: Cluster): Iterable<Finding>
       severity: members.length > 1 ? 'warning' : 'advice',
       summary: `Member ${label} still runs with --force-new-cluster`,
       evidence: ['Each start with this flag drops all other members from its list, and so splits the cluster.'],
-      remedy: [{ text: 'Remove the flag, and then restart the member' }],
+      remedy: [
+        { text: 'Remove the setting from its flags, variables or configuration file, and only then restart it' },
+      ],
     };
   }
 }

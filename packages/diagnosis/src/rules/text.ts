@@ -1,16 +1,15 @@
 /*
- * Phrases and steps that several rules use.
+ * Phrases and lookups that several rules use.
  */
 import type { Cluster, Member } from '../clusters.js';
 import type { EndpointFacts, PeerFacts, ServerFacts } from '../facts.js';
-import type { Step } from '../finding.js';
 
 export function labels(members: readonly Member[]): string {
   return members.map(({ label }) => label).join(', ');
 }
 
-export function megabytes(bytes: number): string {
-  return `${(bytes / 1e6).toFixed(1)} MB`;
+export function sizeText(bytes: number): string {
+  return bytes < 1e5 ? `${(bytes / 1e3).toFixed(1)} kB` : `${(bytes / 1e6).toFixed(1)} MB`;
 }
 
 /** Empty if it is not known which program runs. */
@@ -19,13 +18,28 @@ export function versionOf({ version, kontikiVersion }: ServerFacts): string {
   return kontikiVersion === '' ? `etcd ${version}` : `Kontiki ${kontikiVersion}`;
 }
 
-export function shellWord(text: string): string {
-  return /^[\w./:,@=-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
+/** What a member holds, for an operator who has to choose between members. */
+export function holdingsOf({ label, server }: Member): string {
+  if (server === undefined) return `${label}: its data is unknown. If it runs, add its client URL to the endpoints.`;
+  const { url, revision = 'unknown', keys = 'unknown', usedBytes } = server;
+  const size = usedBytes === undefined ? 'unknown' : sizeText(usedBytes);
+  return `${label} at ${url}: revision ${revision}; keys ${keys}; size ${size}`;
 }
 
-/** A command for one server. It uses the variable, because `--endpoints` is refused while that variable is set. */
-export function commandAt(server: Pick<ServerFacts, 'url'> | undefined, words: string): string {
-  return `${server === undefined ? '' : `ETCDCTL_ENDPOINTS=${shellWord(server.url)} `}kontikictl ${words}`;
+export function troubleText({ label, server }: Member, kind: string): string {
+  return `${label} reports the trouble ${kind}: ${server?.report?.troubleReasons?.[kind] ?? 'its log has the reason'}.`;
+}
+
+/** The ids of the members that have raised this alarm. A member that lags may have an outdated list. */
+function alarmed(cluster: Cluster, alarm: string): readonly string[] {
+  return (bestServer(cluster)?.alarms ?? []).filter(({ name }) => name === alarm).map(({ memberId }) => memberId);
+}
+
+export function alarmTexts(cluster: Cluster, alarm: string): readonly string[] {
+  return alarmed(cluster, alarm).map((id) => {
+    const label = cluster.members.find((each) => each.id === id)?.label;
+    return `The alarm ${alarm} is raised for ${label ?? (id === '0' ? 'the cluster' : `the former member ${id}`)}.`;
+  });
 }
 
 /** The server to send commands to: the leader, or else the voter with the most data. */
@@ -36,11 +50,6 @@ export function bestServer({ running }: Cluster, except?: Member): ServerFacts |
     .filter((member) => member !== except)
     .map(({ server }) => server)
     .sort((a, b) => rank(b) - rank(a) || (b.commitIndex ?? 0) - (a.commitIndex ?? 0))[0];
-}
-
-/** The file is named after the time, so that it replaces no earlier snapshot. */
-export function snapshotStep(server: ServerFacts | undefined, text = 'Save a snapshot', name = 'snapshot'): Step {
-  return { text, command: commandAt(server, `snapshot save "${name}-$(date +%s).db"`) };
 }
 
 export function failuresOf(urls: readonly (EndpointFacts | PeerFacts)[], title: string): readonly string[] {

@@ -2,6 +2,7 @@ import {
   type EndpointFacts,
   type PeerFacts,
   parseAlarm,
+  type SelfReport,
   type ServerFacts,
   type StoredMember,
 } from '@kontiki/diagnosis';
@@ -13,6 +14,7 @@ import { type Deadline, get } from './http.js';
 import { commandLineFacts, metricsFacts, versionFacts } from './http-facts.js';
 import { parseMembership } from './read-peer.js';
 import { checkScheme, readCertificate } from './read-tls.js';
+import { parseSelfReport, selfReportFacts } from './self-report.js';
 
 const { status: STATUS, hashKV: HASH } = rpc.MaintenanceDefinition.methods;
 const { memberList: MEMBER_LIST } = rpc.ClusterDefinition.methods;
@@ -41,6 +43,8 @@ export class EndpointReader implements AsyncDisposable {
   readonly #isGiven: boolean;
   readonly #settings: Settings;
   #constants: Constants | undefined;
+  #sizes: SelfReport['sizes'];
+  #token: string | undefined;
   #anonymous: Promise<Session> | undefined;
   #loggedIn: Promise<Session> | undefined;
 
@@ -69,7 +73,10 @@ export class EndpointReader implements AsyncDisposable {
     // The client would retry until the deadline. After other failures, this may be a port for gRPC only.
     if (membership || /refused|dns|expects/.test(httpFailure?.kind ?? '')) pointless.abort();
     if (membership?.members) onMembers(membership.members, membership.clusterId);
-    const { status, ...called } = await calling;
+    // Not after the calls, which take until the deadline if the member serves no clients.
+    const reporting = measured && version.kontikiVersion ? this.#readReport(measured.id, deadline) : undefined;
+    const [{ status, ...called }, report] = await Promise.all([calling, reporting]);
+    if (report && !report.settings && status?.hasLeader && !called.loginError) await this.#fetchToken(deadline);
     if (membership) return { peer: { url, isGiven, certificate, ...membership } };
     const known = status ?? measured;
     if (known === undefined) {
@@ -80,7 +87,7 @@ export class EndpointReader implements AsyncDisposable {
       return { endpoint: { url, isGiven, certificate, failure: refusal || failure } };
     }
     // Behind a load balancer, the metrics may be those of another member.
-    const ofHttp = measured?.id === known.id && { ...measured, ...variables };
+    const ofHttp = measured?.id === known.id && { ...measured, ...variables, ...selfReportFacts(report) };
     return { endpoint: { url, isGiven, certificate, server: { ...version, ...ofHttp, ...called, ...known } } };
   }
 
@@ -88,6 +95,35 @@ export class EndpointReader implements AsyncDisposable {
     await Promise.allSettled(
       [this.#anonymous, this.#loggedIn].map(async (each) => (await each)?.[Symbol.asyncDispose]()),
     );
+  }
+
+  /** The sizes are measured once, in a request of their own: a large database may need longer than the deadline. */
+  async #readReport(id: string, deadline: Deadline): Promise<SelfReport | undefined> {
+    const read = async (path: string): Promise<SelfReport | undefined> =>
+      parseSelfReport(await get(this.#url, path, this.#settings.tls?.(), deadline, this.#token), id);
+    const report = await read('/self-report');
+    if (report?.settings !== undefined) this.#sizes ??= (await read('/self-report?sizes=true'))?.sizes;
+    return report && { ...report, sizes: this.#sizes };
+  }
+
+  /** Logs in for the self-report of the next sample. */
+  async #fetchToken(deadline: Deadline): Promise<void> {
+    const { credentials } = this.#settings;
+    if (credentials === undefined || this.#token !== undefined) return;
+    if ('token' in credentials) {
+      this.#token = credentials.token;
+      return;
+    }
+    const request = { name: credentials.username, password: credentials.password };
+    this.#token = await this.#anonymous
+      ?.then((session) =>
+        session.call(rpc.AuthDefinition.methods.authenticate, request, { timeoutMs: deadline.leftMs() }),
+      )
+      // Without a token, the settings are listed as not checked.
+      .then(
+        ({ token }) => token,
+        () => undefined,
+      );
   }
 
   async #readConstants(deadline: Deadline): Promise<Constants> {

@@ -51,7 +51,6 @@ export function metricsFacts(url: string, text: string): ServerFacts | undefined
     sizeBytes: metrics.get('etcd_mvcc_db_total_size_in_bytes'),
     usedBytes: metrics.get('etcd_mvcc_db_total_size_in_use_in_bytes'),
     quotaBytes: metrics.get('etcd_server_quota_backend_bytes'),
-    memoryBytes: metrics.get('process_resident_memory_bytes'),
     memoryBudgetBytes: metrics.get('kontiki_server_memory_budget_bytes'),
     openFiles: metrics.get('process_open_fds'),
     maxOpenFiles: metrics.get('process_max_fds'),
@@ -73,13 +72,13 @@ export function versionFacts({ body, headers }: HttpResult, sentMs: number): Par
   };
 }
 
-/** From `/debug/vars`. Settings in variables or in a configuration file are not shown there. */
+/** From `/debug/vars`, for members that report no settings. It shows neither variables nor a configuration file. */
 export function commandLineFacts({ body }: HttpResult): Partial<ServerFacts> {
   const { cmdline } = (parseJson(body) ?? {}) as Readonly<Record<string, unknown>>;
   const line = Array.isArray(cmdline) ? `${cmdline.join(' ')} ` : '';
   if (/ --?config-file[= ]/.test(line)) return {};
   return {
     configuredPeerUrls: /.* --?initial-advertise-peer-urls[= ](\S+)/.exec(line)?.[1]?.split(',').sort().join(),
-    forcesNewCluster: / --?force-new-cluster(?:=true)? /.test(line),
+    forcesNewCluster: / --?force-new-cluster(?:=true)? /.test(line) || undefined,
   };
 }

@@ -26,12 +26,18 @@ export function get(
   path: string,
   tls: ConnectionOptions | undefined,
   { signal }: Pick<Deadline, 'signal'>,
+  token?: string,
 ): Promise<HttpResult> {
   const socketPath = /^unixs?:(?:\/\/)?(.*)$/.exec(url)?.[1];
   const isTls = /^(?:https|unixs):/.test(url);
   const target = socketPath === undefined ? url : `${isTls ? 'https' : 'http'}://localhost`;
   // Each request has a new connection, which shows how far it gets.
-  const options = { path, socketPath, signal, headers: { connection: 'close' } };
+  const options = {
+    path,
+    socketPath,
+    signal,
+    headers: { connection: 'close', ...(token && { authorization: token }) },
+  };
   const { lookup } = systemResolver;
   let isConnected = false;
   return new Promise<HttpResult>((resolve, reject) => {

@@ -1,0 +1,247 @@
+/** Each case breaks a cluster and follows the printed remedy. Neighbouring cases look alike, but need opposite remedies. */
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { expect, it, vi } from 'vitest';
+import { type Choices, PATIENCE, RemedyRig } from '../remedy-rig.js';
+
+type Keys = Readonly<Record<string, string>>;
+
+interface Case {
+  readonly title: string;
+  readonly rule: string;
+  breakCluster(rig: RemedyRig): Promise<Choices>;
+  /** Must match the finding. */
+  readonly says: RegExp;
+  /** What each member must have afterwards, and how many members there must be. */
+  readonly keys: Keys;
+  readonly voters: number;
+  check?(rig: RemedyRig): Promise<void>;
+}
+
+const ALL = ['m1', 'm2', 'm3'];
+const TIMEOUT_MS = 300_000;
+const LARGE = 'x'.repeat(100_000);
+
+async function bootstrap(rig: RemedyRig, names: readonly string[], keys: Keys, ...flags: string[]): Promise<void> {
+  rig.plan(...names);
+  await rig.start(names, ...flags);
+  for (const [key, value] of Object.entries(keys)) await rig.ctl(names[0]!, 'put', key, value);
+}
+
+async function wipe(rig: RemedyRig, name: string): Promise<void> {
+  await rig.member(name).kill();
+  rmSync(rig.member(name).dataDirectory, { recursive: true });
+}
+
+/** Gives some members of a cluster of three a snapshot with these keys. */
+async function restore(rig: RemedyRig, names: readonly string[], keys: Keys): Promise<void> {
+  const [source, file] = [names[0]!, `${rig.directory}/source.db`];
+  await bootstrap(rig, [source], keys);
+  await rig.ctl(source, 'snapshot', 'save', file);
+  await wipe(rig, source);
+  for (const name of names) {
+    const { dataDirectory, peerUrl } = rig.member(name);
+    const flags = `--name=${name} --initial-cluster=${rig.plan(...ALL)} --initial-advertise-peer-urls=${peerUrl}`;
+    await rig.shell(`kontikictl snapshot restore '${file}' --data-dir='${dataDirectory}' ${flags}`);
+  }
+}
+
+/** m1 is refused by m2 and m3. A side without keys is started empty. */
+async function restoreDifferently(rig: RemedyRig, ofOne?: Keys, ofTwo?: Keys): Promise<void> {
+  if (ofOne) await restore(rig, ['m1'], ofOne);
+  if (ofTwo) await restore(rig, ['m2', 'm3'], ofTwo);
+  rig.member('m1').launch();
+  await vi.waitFor(() => fetch(`${rig.member('m1').clientUrl}/version`), PATIENCE);
+  await rig.start(['m2', 'm3']);
+}
+
+/** Like {@link restoreDifferently}, but m1 forgets its origin, so that it is accepted with its other data. */
+async function diverge(rig: RemedyRig): Promise<void> {
+  await restoreDifferently(rig, { config: 'one', first: '1' }, { config: 'two', second: '2' });
+  await rig.member('m1').stop();
+  const snap = `${rig.member('m1').dataDirectory}/member/snap`;
+  for (const name of readdirSync(snap)) if (name.startsWith('kontiki-origin-')) rmSync(`${snap}/${name}`);
+  await rig.start(['m1']);
+}
+
+/** Reaches the quota. Revision 2 has a value that only the history keeps. */
+async function fill(rig: RemedyRig, keyOf: (i: number) => string): Promise<Choices> {
+  await bootstrap(rig, ['m1'], { config: 'old' }, '--quota-backend-bytes=4000000', '--nospace-recovery=false');
+  for (let i = 0; i < 100; i++) await rig.ctl('m1', 'put', 'config', 'new');
+  await expect(async () => {
+    for (let i = 0; i < 100; i++) await rig.ctl('m1', 'put', `~${keyOf(i)}`, LARGE);
+  }).rejects.toThrow('database space exceeded');
+  return {};
+}
+
+async function addLearner(rig: RemedyRig): Promise<string> {
+  await bootstrap(rig, ['m1'], { a: '1' });
+  return rig.changeMembers(`kontikictl member add m2 --learner --peer-urls=${rig.member('m2').peerUrl}`);
+}
+
+const CASES: readonly Case[] = [
+  {
+    title: 'only one member was restored',
+    rule: 'different-origins',
+    breakCluster: (rig) => restoreDifferently(rig, { a: '1' }).then(() => ({})),
+    says: /m1 at \S+ revision 2; keys 1.*m2 at \S+ revision 1; keys 0.*Keep the data of m1/,
+    keys: { a: '1' },
+    voters: 3,
+    check: async (rig) => expect(rig.member('m1').log(1e7)).toMatch(/delete nothing.*"local-keys":1/),
+  },
+  {
+    title: 'only one member was not restored',
+    rule: 'different-origins',
+    breakCluster: (rig) => restoreDifferently(rig, undefined, { a: '1' }).then(() => ({})),
+    says: /^(?!.*snapshot restore)/,
+    keys: { a: '1' },
+    voters: 3,
+  },
+  {
+    title: 'the hashes differ, and the majority is right',
+    rule: 'corrupt-data',
+    breakCluster: (rig) => diverge(rig).then(() => ({ conditions: /keep the data of m2, m3/ })),
+    says: /Choose the data to keep/,
+    keys: { config: 'two', first: '1', second: '2' },
+    voters: 3,
+  },
+  {
+    title: 'the hashes differ, and the majority is wrong',
+    rule: 'corrupt-data',
+    breakCluster: (rig) => diverge(rig).then(() => ({ conditions: /keep the data of m1/ })),
+    says: /Choose the data to keep/,
+    keys: { config: 'one', first: '1', second: '2' },
+    voters: 3,
+  },
+  {
+    title: 'both sides of a split have writes',
+    rule: 'separate-clusters',
+    async breakCluster(rig) {
+      await bootstrap(rig, ['m1'], { config: 'new', deleted: '1' });
+      await rig.ctl('m1', 'del', 'deleted');
+      await bootstrap(rig, ['m2'], { config: 'old', deleted: '1', missing: '1' });
+      const [, lease] = (await rig.ctl('m2', 'lease', 'grant', '600')).split(' ');
+      await rig.ctl('m2', 'put', 'lock', 'holder', `--lease=${lease}`);
+      return {
+        conditions: /do not keep cluster 2/,
+        subject: 'm2',
+        values: { KEPT_ENDPOINT: rig.member('m1').clientUrl },
+        review(preview, file) {
+          expect(preview.match(/^[+!~] .*/gm)).toEqual(['! config', '+ deleted', '+ missing']);
+          writeFileSync(file, readFileSync(file, 'utf8').replace(/.*"deleted".*\n/, ''));
+        },
+      };
+    },
+    says: /Choose the cluster to keep/,
+    keys: { config: 'new', missing: '1' },
+    voters: 2,
+  },
+  {
+    title: 'the first side of a split is empty',
+    rule: 'separate-clusters',
+    async breakCluster(rig) {
+      await bootstrap(rig, ['m1'], {});
+      await bootstrap(rig, ['m2'], { a: '1' });
+      return {};
+    },
+    says: /Keep cluster 2/,
+    keys: { a: '1' },
+    voters: 2,
+  },
+  {
+    title: 'history fills the quota',
+    rule: 'no-space',
+    breakCluster: (rig) => fill(rig, () => 'same'),
+    says: /full of uncompacted history/,
+    keys: { config: 'new' },
+    voters: 1,
+  },
+  {
+    title: 'current keys fill the quota',
+    rule: 'no-space',
+    breakCluster: (rig) => fill(rig, String),
+    says: /full of current keys/,
+    keys: { config: 'new' },
+    voters: 1,
+    check: async (rig) => expect(await rig.ctl('m1', 'get', 'config', '--rev=2')).toContain('old'),
+  },
+  {
+    title: 'a member has lost its disk',
+    rule: 'member-down',
+    async breakCluster(rig) {
+      await bootstrap(rig, ALL, { a: '1' });
+      await wipe(rig, 'm1');
+      await rig.member('m2').ready();
+      return { conditions: /^Only if its data is lost/ };
+    },
+    says: /m1 is down/,
+    keys: { a: '1' },
+    voters: 3,
+  },
+  {
+    title: 'a member is stopped, and the quorum is lost with it',
+    rule: 'member-down',
+    async breakCluster(rig) {
+      await bootstrap(rig, ['m1', 'm2'], { a: '1' });
+      await rig.member('m1').kill();
+      await rig.finding('quorum-lost');
+      // This state fires the alert KontikiNoLeader.
+      const guide = readFileSync(new URL('../../../../docs/guides/monitoring.md', import.meta.url), 'utf8');
+      const [, runbook] = /## No leader.*?```sh\n(.*?)```/s.exec(guide)!;
+      expect(await rig.shell(runbook!)).toContain(rig.member('m2').endpoint);
+      return { conditions: /./ };
+    },
+    says: /^(?!.*member remove)/,
+    keys: { a: '1' },
+    voters: 2,
+  },
+  {
+    title: 'a stored peer URL is wrong',
+    rule: 'peer-url-mismatch',
+    async breakCluster(rig) {
+      await bootstrap(rig, ['m1'], { a: '1' });
+      const [id] = (await rig.ctl('m1', 'member', 'list')).split(',');
+      await rig.ctl('m1', 'member', 'update', id!, `--peer-urls=${rig.member('m2').peerUrl}`);
+      return { conditions: /address has changed/ };
+    },
+    says: /not at its stored peer URL/,
+    keys: { a: '1' },
+    voters: 1,
+    check: async (rig) => expect(await rig.ctl('m1', 'member', 'list')).toContain(rig.member('m1').peerUrl),
+  },
+  {
+    title: 'a learner was added by mistake',
+    rule: 'member-unstarted',
+    breakCluster: (rig) => addLearner(rig).then(() => ({ conditions: /by mistake/ })),
+    says: /^(?!.*member promote)/,
+    keys: { a: '1' },
+    voters: 1,
+  },
+  {
+    title: 'a learner was not promoted',
+    rule: 'learner',
+    async breakCluster(rig) {
+      rig.join('m2', await addLearner(rig));
+      return { conditions: /standby/ };
+    },
+    says: /^(?!.*member remove)/,
+    keys: { a: '1' },
+    voters: 2,
+  },
+];
+
+it.for(CASES)('the remedy works if $title', { timeout: TIMEOUT_MS }, async ({ rule, says, keys, voters, ...hooks }) => {
+  await using rig = await RemedyRig.create();
+  const choices = await hooks.breakCluster(rig);
+  const finding = await rig.finding(rule);
+  expect(JSON.stringify(finding)).toMatch(says);
+  await rig.follow(finding, choices);
+
+  expect(rig.running).toHaveLength(voters);
+  for (const name of rig.running) {
+    await rig.member(name).ready();
+    expect((await rig.ctl(name, 'get', 'a', '~')).trim().split('\n')).toEqual(Object.entries(keys).flat());
+    expect((await rig.ctl(name, 'member', 'list')).match(/\w+$/gm)).toEqual(Array(voters).fill('false'));
+    await rig.ctl(name, 'put', '~writable', LARGE);
+  }
+  await hooks.check?.(rig);
+});

@@ -1,0 +1,126 @@
+/*
+ * Steps that copy, merge and replace data. A remedy takes them in that order: nothing is discarded before it is copied.
+ */
+import type { Cluster, Member } from '../clusters.js';
+import { commandStep, ctlStep, type Target } from '../command.js';
+import type { Step } from '../finding.js';
+
+export const DIFFERENT_DATA_GUIDE = 'docs/troubleshooting.md#members-hold-different-data';
+
+/** A name with the time of the diagnosis, so that a later remedy replaces no file of an earlier one. */
+export function datedName({ nowMs }: Cluster, name: string): string {
+  return `${name.replace(/^-|[^\w-]/g, '_')}-${Math.floor(nowMs / 1000)}`;
+}
+
+/** Starts each step with a condition, so that none can be mistaken for an unconditional one. */
+export function onlyIf(condition: string, steps: readonly Step[]): readonly Step[] {
+  return steps.map((step) => ({
+    ...step,
+    text: `Only if ${condition}: ${step.text[0]!.toLowerCase()}${step.text.slice(1)}`,
+  }));
+}
+
+export function snapshotStep(cluster: Cluster, target: Target, text = 'Save a snapshot'): Step {
+  return ctlStep(text, target, ['snapshot', 'save', `${datedName(cluster, 'snapshot')}.db`]);
+}
+
+/** Whether it is known that no key was ever written to this member's data. */
+export function isBlank({ server }: Member): boolean {
+  return server?.keys === 0 && server.revision !== undefined && server.revision <= 1;
+}
+
+export interface Copy {
+  readonly member: Member;
+  readonly steps: readonly Step[];
+  /** The path that `snapshot restore` reads. */
+  readonly database: string;
+  /** The file with its keys; `undefined` if the member serves no reads. */
+  readonly exported: string | undefined;
+}
+
+/** Copies a member's data: through its API if that works, and else from its disk. @param name  unique in the remedy */
+export function copyOf(cluster: Cluster, member: Member, name: string = member.id): Copy {
+  const { label, server, isLearner, trouble } = member;
+  const base = datedName(cluster, name);
+  if (server?.hasLeader && server.waitingState === undefined && !isLearner && !trouble.includes('corruption')) {
+    const [database, exported] = [`${base}.db`, `${base}.json`];
+    const steps = [
+      ctlStep(`Save a snapshot of ${label}`, server, ['snapshot', 'save', database]),
+      ctlStep(`Export the keys of ${label}`, server, ['kv', 'export', ''], exported),
+    ];
+    return { member, steps, database, exported };
+  }
+  const database = `${base}.copy/member/snap/${server?.kontikiVersion === '' ? 'db' : 'kontiki-db'}`;
+  const steps = [
+    commandStep(`Stop ${label}, copy its data directory, and start it again`, {
+      argv: ['cp', '-a', 'DATA_DIR/.', `${base}.copy`],
+    }),
+    ctlStep('Check that copy. If it is damaged, do not choose it', undefined, ['snapshot', 'status', database]),
+  ];
+  return { member, steps, database, exported: undefined };
+}
+
+/** Shows the keys of a copy that the kept cluster lacks, and adds them. Existing and leased keys are never written. */
+export function mergeSteps({ member, exported }: Copy, kept: Target): readonly Step[] {
+  if (isBlank(member)) return [];
+  if (exported === undefined) {
+    return [{ text: `Keep the copy of ${member.label}. The guide shows how to list and recover its keys` }];
+  }
+  const args = ['kv', 'import', exported, '--skip-existing', '--skip-leased'];
+  return [
+    ctlStep(`Preview the keys that only ${member.label} has (+), and the values that differ (!)`, kept, [
+      ...args,
+      '--dry-run',
+    ]),
+    ctlStep(
+      'Review the keys marked +, because they include those that were deleted on purpose. Remove the unwanted ones from the file, and then add the rest',
+      kept,
+      args,
+    ),
+  ];
+}
+
+export function moveAsideStep(cluster: Cluster, text: string): Step {
+  return commandStep(text, { argv: ['mv', 'DATA_DIR', `DATA_DIR.${datedName(cluster, 'old')}`] });
+}
+
+/** Replaces a member by an empty one, which receives the data of `kept`. */
+export function replaceSteps(
+  cluster: Cluster,
+  { id, name, label, peerUrls }: Pick<Member, 'id' | 'name' | 'label' | 'peerUrls'>,
+  kept: Target,
+): readonly Step[] {
+  const add = ['member', 'add', name || 'NAME', '--learner', `--peer-urls=${peerUrls.join() || 'PEER_URL'}`];
+  return [
+    moveAsideStep(cluster, `Stop ${label}, and move its data directory aside if it has one`),
+    ctlStep('Remove it, if the member list has it', kept, ['member', 'remove', id]),
+    ctlStep(`Add ${label} again, and start it with the settings that this prints`, kept, add),
+    ctlStep('Promote it when it has caught up', kept, ['member', 'promote', 'NEW_MEMBER_ID']),
+  ];
+}
+
+/** Gives all members the data of one copy. The new token keeps out a member that was forgotten. */
+export function restoreSteps(cluster: Cluster, database: string): readonly Step[] {
+  const voters = cluster.members.filter(({ isLearner }) => !isLearner);
+  const isKnown = voters.every(({ name, peerUrls }) => name !== '' && peerUrls.length > 0);
+  const list = voters.flatMap(({ name, peerUrls }) => peerUrls.map((url) => `${name}=${url}`)).join();
+  const restore = (whose: string, name: string, peerUrls: string): Step =>
+    ctlStep(`Bring the copy to the machine of ${whose}, and restore it as the user that runs the member`, undefined, [
+      ...['snapshot', 'restore', database, '--data-dir=DATA_DIR', `--name=${name}`],
+      `--initial-advertise-peer-urls=${peerUrls}`,
+      `--initial-cluster=${isKnown ? list : 'INITIAL_CLUSTER'}`,
+      `--initial-cluster-token=${datedName(cluster, 'restored')}`,
+      // A database from a data directory has no hash at its end.
+      ...(database.endsWith('.db') ? [] : ['--skip-hash-check']),
+      ...['--bump-revision=1000000000', '--mark-compacted'],
+    ]);
+  return [
+    moveAsideStep(cluster, 'Stop all members, and move the data directory of each aside'),
+    ...(isKnown
+      ? voters.map(({ name, peerUrls }) => restore(name, name, peerUrls.join()))
+      : [restore('each member', 'NAME', 'PEER_URL')]),
+    {
+      text: `Start all members${voters.length < cluster.members.length ? ' that vote, and add the learners again' : ''}`,
+    },
+  ];
+}
