@@ -44,8 +44,7 @@ export class RemedyRig implements AsyncDisposable {
       const addresses = { clientPort, peerPort, advertisedPeerUrl: `http://127.0.0.1:${peerPort}` };
       const cluster = { initialCluster: () => rig.#initialCluster, initialClusterState: () => 'new' as const };
       const member = { name, directory, ...addresses, ...cluster };
-      const env = { KONTIKI_PROMOTE_LEARNERS_AFTER: '0' };
-      rig.#members.set(name, ServerProcess.ofMember({ kind: 'kontiki', member, env }));
+      rig.#members.set(name, ServerProcess.ofMember({ kind: 'kontiki', member }));
     }
     return rig;
   }

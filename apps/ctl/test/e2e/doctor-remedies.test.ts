@@ -46,21 +46,21 @@ async function restore(rig: RemedyRig, names: readonly string[], keys: Keys): Pr
 }
 
 /** m1 is refused by m2 and m3. A side without keys is started empty. */
-async function restoreDifferently(rig: RemedyRig, ofOne?: Keys, ofTwo?: Keys): Promise<void> {
+async function restoreDifferently(rig: RemedyRig, ofOne?: Keys, ofTwo?: Keys, ...flags: string[]): Promise<void> {
   if (ofOne) await restore(rig, ['m1'], ofOne);
   if (ofTwo) await restore(rig, ['m2', 'm3'], ofTwo);
   rig.member('m1').launch();
   await vi.waitFor(() => fetch(`${rig.member('m1').clientUrl}/version`), PATIENCE);
-  await rig.start(['m2', 'm3']);
+  await rig.start(['m2', 'm3'], ...flags);
 }
 
 /** Like {@link restoreDifferently}, but m1 forgets its origin, so that it is accepted with its other data. */
-async function diverge(rig: RemedyRig): Promise<void> {
-  await restoreDifferently(rig, { config: 'one', first: '1' }, { config: 'two', second: '2' });
+async function diverge(rig: RemedyRig, ...flags: string[]): Promise<void> {
+  await restoreDifferently(rig, { config: 'one', first: '1' }, { config: 'two', second: '2' }, ...flags);
   await rig.member('m1').stop();
   const snap = `${rig.member('m1').dataDirectory}/member/snap`;
   for (const name of readdirSync(snap)) if (name.startsWith('kontiki-origin-')) rmSync(`${snap}/${name}`);
-  await rig.start(['m1']);
+  rig.member('m1').launch(flags);
 }
 
 /** Reaches the quota. Revision 2 has a value that only the history keeps. */
@@ -74,7 +74,7 @@ async function fill(rig: RemedyRig, keyOf: (i: number) => string): Promise<Choic
 }
 
 async function addLearner(rig: RemedyRig): Promise<string> {
-  await bootstrap(rig, ['m1'], { a: '1' });
+  await bootstrap(rig, ['m1'], { a: '1' }, '--promote-learners-after=0');
   return rig.changeMembers(`kontikictl member add m2 --learner --peer-urls=${rig.member('m2').peerUrl}`);
 }
 
@@ -97,17 +97,25 @@ const CASES: readonly Case[] = [
     voters: 3,
   },
   {
-    title: 'the hashes differ, and the majority is right',
+    title: 'a minority has the wrong data',
     rule: 'corrupt-data',
-    breakCluster: (rig) => diverge(rig).then(() => ({ conditions: /keep the data of m2, m3/ })),
+    async breakCluster(rig) {
+      await diverge(rig);
+      await rig.member('m1').ready();
+      return { conditions: /keep the data of m2, m3/ };
+    },
     says: /Choose the data to keep/,
     keys: { config: 'two', first: '1', second: '2' },
     voters: 3,
   },
   {
-    title: 'the hashes differ, and the majority is wrong',
+    title: 'a majority has the wrong data',
     rule: 'corrupt-data',
-    breakCluster: (rig) => diverge(rig).then(() => ({ conditions: /keep the data of m1/ })),
+    async breakCluster(rig) {
+      await diverge(rig, '--corrupt-check-time=1s');
+      await expect.poll(() => rig.ctl('m2', 'alarm', 'list'), PATIENCE).toContain('CORRUPT');
+      return { conditions: /keep the data of m1/ };
+    },
     says: /Choose the data to keep/,
     keys: { config: 'one', first: '1', second: '2' },
     voters: 3,
@@ -178,7 +186,7 @@ const CASES: readonly Case[] = [
     voters: 3,
   },
   {
-    title: 'a member is stopped, and the quorum is lost with it',
+    title: 'a stopped member costs the quorum',
     rule: 'member-down',
     async breakCluster(rig) {
       await bootstrap(rig, ['m1', 'm2'], { a: '1' });

@@ -73,7 +73,7 @@ export function mergeSteps({ member, exported }: Copy, kept: Target): readonly S
       '--dry-run',
     ]),
     ctlStep(
-      'Review the keys marked +, because they include those that were deleted on purpose. Remove the unwanted ones from the file, and then add the rest',
+      'Keys marked + may have been deleted on purpose. Remove those from the file. Run this only if you want all that remain',
       kept,
       args,
     ),
@@ -122,5 +122,9 @@ export function restoreSteps(cluster: Cluster, database: string): readonly Step[
     {
       text: `Start all members${voters.length < cluster.members.length ? ' that vote, and add the learners again' : ''}`,
     },
+    ctlStep('Clear any alarm that was restored with the copy', voters.find(({ server }) => server)?.server, [
+      'alarm',
+      'disarm',
+    ]),
   ];
 }

@@ -121,7 +121,8 @@ export const cluster = {
   'snapshot.purpose': 'All data of this member in one file, for kontikictl snapshot restore.',
   'snapshot.saved': 'Complete: {file}. It has all keys and the hashes of passwords, so keep it safe.',
   'trouble.corruption': 'corrupt data',
-  'trouble.corruptionRemedy': 'Rebuild it with kontikictl member rebuild. A single member is restored from a backup.',
+  'trouble.corruptionRemedy':
+    'Compare the members’ data with kontikictl doctor. If this data is wrong, use kontikictl member rebuild. A single member is restored from a backup.',
   'trouble.disk_stall': 'disk hangs',
   'trouble.disk_stallRemedy': 'It cannot write. Look at its disk; it continues by itself when that responds.',
   'trouble.low_memory': 'low on memory',

@@ -112,7 +112,8 @@ export const cluster: Readonly<Record<keyof typeof english, string>> = {
   'snapshot.purpose': '将此成员的全部数据保存为一个文件，可用 kontikictl snapshot restore 恢复。',
   'snapshot.saved': '已完成：{file}。其中包含所有键和密码哈希，请妥善保管。',
   'trouble.corruption': '数据损坏',
-  'trouble.corruptionRemedy': '请用 kontikictl member rebuild 重建它。单成员集群请从备份恢复。',
+  'trouble.corruptionRemedy':
+    '请先用 kontikictl doctor 比较各成员的数据。若此成员的数据有误，请用 kontikictl member rebuild 重建它。单成员集群请从备份恢复。',
   'trouble.disk_stall': '磁盘无响应',
   'trouble.disk_stallRemedy': '它无法写入。请检查其磁盘；磁盘恢复响应后它会自行继续。',
   'trouble.low_memory': '内存不足',
