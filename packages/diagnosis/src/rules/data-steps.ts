@@ -80,7 +80,7 @@ export function mergeSteps({ member, exported }: Copy, kept: Target): readonly S
   ];
 }
 
-export function moveAsideStep(cluster: Cluster, text: string): Step {
+function moveAsideStep(cluster: Cluster, text: string): Step {
   return commandStep(text, { argv: ['mv', 'DATA_DIR', `DATA_DIR.${datedName(cluster, 'old')}`] });
 }
 
