@@ -31,6 +31,8 @@ export interface MemberParts {
   // The files and the condition of this member.
   readonly database: Database;
   readonly snapshots: MemberSnapshots;
+  /** Loads the snapshots of the leader. */
+  readonly installer: { readonly waitsForReads: boolean };
   readonly quota: Quota;
   /** Absent without a budget. */
   readonly memory?: MemoryGuard | undefined;

@@ -7,6 +7,8 @@ import { systemClock as clock } from '@kontiki/std/node';
 import { ok } from '@kontiki-tools/harness';
 import { SimulatedCluster } from '@kontiki-tools/sim';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
+import * as room from '../src/member/make-room.js';
+import { isMemberBlocked } from '../src/server/blocked-member.js';
 import { InProcess } from './in-process.js';
 
 const key = Buffer.from('k');
@@ -39,6 +41,23 @@ it('a member releases its keys before it reads those of a snapshot, and keeps it
     await cluster.eventually(() => store.revision === leader.running.store.revision);
     expect(whileLoading).toEqual({ keys: 0, leased: [], members: 2 });
     expect(state()).toEqual({ keys: 51, leased: ['leased'], members: 2 });
+  }));
+
+it('a member without room for two indexes counts as blocked until its reads have ended', () =>
+  SimulatedCluster.run(async (cluster) => {
+    vi.spyOn(room, 'hasRoomForSecondIndex').mockReturnValue(false);
+    const [leader] = await cluster.bootstrap(1);
+    for (let i = 0; i < 50; i++) await leader.put(`missed/${i}`, key);
+    const late = await cluster.announce(true);
+    late.isCutOff = true;
+    await late.open();
+    const read = late.running.store.pin();
+    expect(isMemberBlocked(late.running)).toBe(false);
+    late.isCutOff = false;
+    await cluster.eventually(() => isMemberBlocked(late.running));
+    read.release();
+    await cluster.eventually(() => late.running.store.size === 50);
+    expect(isMemberBlocked(late.running)).toBe(false);
   }));
 
 it('requests for keys wait for the new state, while status and liveness are answered', async () => {

@@ -14,7 +14,6 @@ export { checkNotRunning, type EtcdMigrationOptions, migrateFromEtcd } from './e
 export { correctMembers, readMembers } from './etcd/read-members.js';
 export { findV2Data, storesV2Data, v2DataError } from './etcd/v2-data.js';
 export { encodeV2Store } from './etcd/v2-store.js';
-export { readCorruptionMark, setCorruptionMark } from './layout/corruption-mark.js';
 export {
   type DataDir,
   DataDirError,
@@ -36,6 +35,13 @@ export {
 export { removeBlankDatabase } from './layout/etcd-database.js';
 export { restrictDataDirectory } from './layout/file-permissions.js';
 export { missingLog, setAsideSuperseded, upgradeFormat } from './layout/format.js';
+export {
+  readCorruptionMark,
+  readRefusalMark,
+  refusalMarkIn,
+  setCorruptionMark,
+  setRefusalMark,
+} from './layout/marks.js';
 export { lockMemberDirectory } from './layout/member-lock.js';
 export { MemberRemovedError } from './layout/member-removed-error.js';
 export type { Names } from './layout/names.js';

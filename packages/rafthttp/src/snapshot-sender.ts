@@ -1,4 +1,5 @@
 import { hexId } from '@kontiki/cluster';
+import { startStallTimer } from '@kontiki/daemon/net';
 import type { SnapshotMessage } from '@kontiki/raft';
 import { messageOf } from '@kontiki/std';
 import type { OutgoingSnapshot, PeerContext } from './context.js';
@@ -7,7 +8,6 @@ import { PeerError } from './errors.js';
 import { isOurCluster, parseRejection, requestHeaders } from './headers.js';
 import { type InFlightRequest, type PeerResponse, startRequest } from './in-flight-request.js';
 import type { Traffic } from './metrics.js';
-import { Watchdog } from './watchdog.js';
 import {
   FILES_PATH,
   type FilePart,
@@ -40,6 +40,8 @@ interface Transfer {
  * more.
  */
 const MAX_TRANSFERS = 2;
+/** Far below the rate that clients must reach: the peer needs the snapshot, and another attempt would be no faster. */
+const MIN_BYTES_PER_SECOND = 1000;
 
 /**
  * Sends snapshots to one peer, each on a separate connection, and reports the result to raft. Every attempt asks the peer anew whether it takes
@@ -232,8 +234,12 @@ export class SnapshotSender {
     const { chunks, sizeBytes } = contents;
     const { clock, limits } = this.#context;
     const { request, response } = posted;
-    const watchdog = new Watchdog(clock, limits.dialMs + limits.writeMs, () => {
-      posted.abort(new PeerError('PEER_SILENT', 'the peer accepted no byte in time'));
+    let isWriting = false;
+    const stall = startStallTimer({
+      clock,
+      minBytesPerSecond: MIN_BYTES_PER_SECOND,
+      graceMs: () => (isWriting ? limits.dialMs + limits.writeMs : undefined),
+      onStall: () => posted.abort(new PeerError('PEER_SILENT', 'the peer has stopped reading the snapshot')),
     });
     let hasResponded = false;
     const onResponse = (): undefined => {
@@ -243,14 +249,15 @@ export class SnapshotSender {
     const responded = response.then(onResponse, onResponse);
     // Waits until the kernel has the bytes, even if more fit into Node's buffer: the source reuses their memory.
     const write = async (bytes: Uint8Array): Promise<void> => {
-      watchdog.start();
+      stall.progressed(bytes.length);
+      isWriting = true;
       await Promise.race([new Promise<void>((resolve) => request.write(bytes, () => resolve())), responded]);
-      watchdog.stop();
+      isWriting = false;
     };
-    await write(head);
     const source = chunks[Symbol.asyncIterator]();
     let bytes = 0;
     try {
+      await write(head);
       while (!hasResponded) {
         const read = await Promise.race([source.next(), responded]);
         if (read === undefined || hasResponded) break;
@@ -267,7 +274,7 @@ export class SnapshotSender {
         await write(read.value);
       }
     } finally {
-      watchdog.stop();
+      stall.cancel();
       // Not awaited: a read that hangs must not delay the end of an aborted transfer.
       source.return?.()?.catch(() => {});
     }

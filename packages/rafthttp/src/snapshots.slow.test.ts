@@ -2,9 +2,11 @@ import { createHash, randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { setImmediate as nextIteration } from 'node:timers/promises';
 import type { SnapshotMessage } from '@kontiki/raft';
 import { type Clock, type LogFields, noopLogger } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
+import { ManualClock } from '@kontiki/std/testing';
 import { until } from '@kontiki-tools/harness';
 import { afterEach, expect, it } from 'vitest';
 import type { OutgoingSnapshot, SnapshotPort } from './context.js';
@@ -197,6 +199,35 @@ it('is cancelled if the peer is silent', async () => {
   });
   await until(() => sink.failures === 1);
   expect([source.released, sink.stored.length]).toEqual([1, 0]);
+});
+
+it('waits while the peer may be reading what the socket has buffered, but not for ever', async () => {
+  let isRequested = false;
+  const peer = createServer(({ url }) => {
+    isRequested ||= url === '/raft/snapshot';
+  });
+  await once(peer.listen(0, '127.0.0.1'), 'listening');
+  running.push({ stop: async () => peer.close().closeAllConnections() });
+  const chunk = new Uint8Array(64 * 1024 * 1024);
+  let isRead = false;
+  const chunks = (async function* (): AsyncGenerator<Uint8Array> {
+    isRead = true;
+    yield chunk;
+  })();
+  const clock = new ManualClock();
+  const one = await start(1n, {
+    clock,
+    limits: { dialMs: 2000, writeMs: 5000 },
+    snapshots: new Source(chunk, { chunks }),
+  });
+  one.transport.addPeer(2n, [`http://127.0.0.1:${(peer.address() as AddressInfo).port}`]);
+  one.transport.send([message]);
+  await until(() => isRequested && isRead);
+  for (let second = 0; second < 30; second++) await clock.advance(1000).then(() => nextIteration());
+  expect(one.snapshots).toEqual([]);
+  await clock.advance(90_000);
+  await until(() => one.snapshots.length > 0);
+  expect(one.snapshots).toEqual([[2n, false]]);
 });
 
 it('is cancelled if there is no response to the complete snapshot', async () => {

@@ -91,4 +91,15 @@ describe.skipIf(findKontiki() === undefined)('a stopped member whose log is not 
     const { stdout } = run('verify', 'data', '--wal-dir=log', '-w', 'json');
     expect(JSON.parse(stdout)).toMatchObject({ sound: false, findings: [{ path, severity: 'damaged' }] });
   });
+
+  it('repair brings back the keys of that damaged database', async () => {
+    expect(run('repair', '--data-dir=data')).toMatchObject({ status: 1, stderr: expect.stringContaining('--wal-dir') });
+    const repair = (): SpawnSyncReturns<string> => run('repair', '--data-dir=data', '--wal-dir=log');
+    expect(repair()).toMatchObject({ status: 0, stdout: expect.stringContaining('data/member/snap/before-repair') });
+    await member.startAgain();
+    expect(repair()).toMatchObject({ status: 1, stderr: expect.stringContaining('stop the server first') });
+    await member.stop();
+    const { stdout } = run('snapshot', 'status', 'data/member/snap/db', '-w', 'json');
+    expect(JSON.parse(stdout)).toMatchObject({ totalKey: 389 });
+  });
 });

@@ -37,6 +37,13 @@ const SPLIT_SHARE = 0.25;
 /** The data of this member differs from that of the others, so it must not serve clients. */
 export class CorruptDataError extends Error {
   override readonly name = 'CorruptDataError';
+  /** Whether a majority agrees on other data. If not, this member may have the correct copy. */
+  readonly isOutvoted: boolean;
+
+  constructor(message: string, isOutvoted: boolean) {
+    super(message);
+    this.isOutvoted = isOutvoted;
+  }
 }
 
 /** Compares the data of all members at an interval while this one leads. The autopilot acts on what it finds. */
@@ -77,6 +84,7 @@ export class CorruptionCheck {
           (comparison.isSplit
             ? 'No majority agrees on the data, so this member may have the correct copy. Keep every data directory, and compare the members with "kontikictl endpoint hashkv"'
             : 'A majority agrees on other data, which does not prove that it is right. Keep a copy of this data directory, and compare the data before you replace the member: see "Members hold different data" in docs/troubleshooting.md'),
+        !comparison.isSplit,
       );
     }
     this.#log('the data of this member is equal to that of the others', comparison);

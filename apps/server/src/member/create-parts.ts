@@ -91,6 +91,7 @@ export function createParts(context: StartContext, inputs: Inputs): CreatedParts
     ...{ consensus, store, leases, auth, membership, alarms, database, snapshots, quota, trouble, clusterTrouble },
     ...createProcedures(context, { ...inputs, consensus, clusterTrouble, proposer, passwords }),
     memory: inputs.memory,
+    installer: inputs.raft.installer,
     rejoinReadiness: (sizeBytes) => rejoinReadiness(context, storage.dataDir, sizeBytes),
   };
   return { parts, proposer };

@@ -98,9 +98,15 @@ export class SnapshotInstaller {
   readonly #stopping = new AbortController();
   /** Replaced databases that are still read, or being removed. */
   readonly #removals = new Set<Promise<void>>();
+  #waitsForReads = false;
 
   constructor(options: SnapshotInstallerOptions) {
     this.#options = options;
+  }
+
+  /** Whether the store is paused until the reads of its old index end, because there is no memory for a second one. */
+  get waitsForReads(): boolean {
+    return this.#waitsForReads;
   }
 
   /**
@@ -113,10 +119,14 @@ export class SnapshotInstaller {
     const { backend: next, removeBefore } = await snapshots.openReceived(index);
     const { options, dependencies } = this.#options.context;
     const { signal } = this.#stopping;
+    // With enough memory, responses in progress continue from the old index.
+    this.#waitsForReads = !hasRoomForSecondIndex(options, dependencies);
     const releaseFirst = {
-      // With enough memory, a slow client need not prolong the pause.
-      waitForReads: !hasRoomForSecondIndex(options, dependencies),
-      onReleased: () => awaitCollection(options, dependencies),
+      waitForReads: this.#waitsForReads,
+      onReleased: (): Promise<void> => {
+        this.#waitsForReads = false;
+        return awaitCollection(options, dependencies);
+      },
     };
     logger.info('loading the snapshot of the leader; requests for keys wait meanwhile', { 'snapshot-index': index });
     // Tokens are revoked by log entries, and the snapshot does not tell which of those it has skipped.

@@ -4,7 +4,7 @@ import type { Outcome } from '../apply/state-machine.js';
 import type { ServerOptions } from '../config/options.js';
 import type { Leadership } from '../consensus/leadership.js';
 import type { Proposer } from '../consensus/propose.js';
-import type { CorruptionCheck } from '../maintenance/corruption-check.js';
+import { CorruptDataError, type CorruptionCheck } from '../maintenance/corruption-check.js';
 import { EmergencyCompaction } from '../maintenance/emergency-compaction.js';
 import type { MemberParts, Parts } from '../member-parts.js';
 import { estimateData, NO_DATA } from '../memory/estimate.js';
@@ -17,6 +17,7 @@ import type { MemberDependencies } from './dependencies.js';
 import { createSnapshots } from './install-snapshots.js';
 import { loadTables } from './load-tables.js';
 import { openMemberStorage } from './open-storage.js';
+import { checkNotRefused, recordRefusal } from './refusal.js';
 import { startAutopilot } from './start-autopilot.js';
 import type { StartContext } from './start-context.js';
 import { startLeaderTasks } from './start-leader-tasks.js';
@@ -28,6 +29,8 @@ export interface LocalMember extends MemberParts {
   readonly proposer: Proposer;
   readonly leadership: Leadership;
   readonly checks: CorruptionCheck;
+  /** Runs {@link CorruptionCheck.initial}. If a majority has other data, the member also refuses its later starts. */
+  readonly checkBeforeServing: () => Promise<void>;
   /** The commit index in the member's own log at its start. */
   readonly recoveredCommit: number;
   /** Rejects with the error that made the member stop by itself. */
@@ -69,6 +72,7 @@ export async function openLocalMember(options: ServerOptions, dependencies: Memb
     const storage = await openMemberStorage(context);
     await keepCorruptionMark(context, storage);
     const tables = await loadTables(context, storage, () => memory?.garbagePauseMs() ?? 0);
+    await checkNotRefused(context, storage, tables.membership);
     let estimate = NO_DATA;
     memory?.follow({
       estimate() {
@@ -101,7 +105,22 @@ export async function openLocalMember(options: ServerOptions, dependencies: Memb
     const watching = dependencies.diskWatchdog?.start(dependencies.clock, trouble);
     context.onStop(async () => watching?.cancel());
     const recoveredCommit = storage.log.hardState?.commit ?? 0;
-    return { ...member, driver, proposer, leadership, checks, recoveredCommit, failed: failure.promise, stop };
+    const checkBeforeServing = (): Promise<void> =>
+      checks.initial().catch(async (error: unknown) => {
+        const isProven = error instanceof CorruptDataError && error.isOutvoted;
+        throw isProven ? await recordRefusal(context, storage, error.message) : error;
+      });
+    return {
+      ...member,
+      driver,
+      proposer,
+      leadership,
+      checks,
+      checkBeforeServing,
+      recoveredCommit,
+      failed: failure.promise,
+      stop,
+    };
   } catch (error) {
     await stop();
     throw error;

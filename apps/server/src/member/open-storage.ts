@@ -13,6 +13,7 @@ import {
   openOrigin,
   type RaftLog,
   type RecoveredRaftLog,
+  readRefusalMark,
   restoreDatabaseName,
 } from '@kontiki/datadir';
 import type { ConfState } from '@kontiki/raft';
@@ -43,6 +44,8 @@ export interface MemberStorage {
   readonly origin: string | undefined;
   /** Whether this start has created the log. */
   readonly isNew: boolean;
+  /** Why an earlier process has refused to run on this data, if one has. */
+  readonly refusal: string | undefined;
 }
 
 /**
@@ -97,9 +100,10 @@ async function open({ options, dependencies, onStop, fail }: StartContext): Prom
   await defragmentAtBoot(database, options.tuning.bootstrapDefragThresholdMegabytes, logger('storage/boot-defrag'));
   const meta = new MetaTable(backend);
   const applied = meta.applied().index;
+  const refusal = await readRefusalMark(fileSystem, dataDir.snap);
   // After a rejoin the flag is left over from an earlier start, and there is no data to go on with.
   const log =
-    options.clustering.forceNewCluster && !opened.hasRejoined
+    options.clustering.forceNewCluster && !opened.hasRejoined && refusal === undefined
       ? await forceNewCluster(opened.log, opened.raftLog, meta.confState() ?? NO_MEMBERS, applied)
       : opened.log;
   const { nodeId: memberId, clusterId } = log.metadata;
@@ -122,5 +126,6 @@ async function open({ options, dependencies, onStop, fail }: StartContext): Prom
     raftLog: opened.raftLog,
     knownMembers: opened.known,
     isNew: opened.isNew,
+    refusal,
   };
 }

@@ -1,15 +1,15 @@
 import { EventEmitter } from 'node:events';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { ServerLogger } from '@kontiki/daemon/log';
-import type { Dialer } from '@kontiki/rafthttp';
+import { type Dialer, PeerTransport } from '@kontiki/rafthttp';
 import { noopLogger } from '@kontiki/std';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import type { ServerOptions } from '../config/options.js';
 import type { ServerMetrics } from '../observability/server-metrics.js';
 import type { PeerOptions } from './dependencies.js';
 import { PeerNetwork } from './peer-network.js';
 
-it('before raft runs, its requests wait for their 503 until it does, and others do not wait', async () => {
+it('before raft runs, its requests wait until it does, and its messages are delivered then; others do not wait', async () => {
   const network = new PeerNetwork(
     { member: { raftReadTimeoutMs: 5000, raftWriteTimeoutMs: 5000, electionMs: 1000 } } as ServerOptions,
     { named: () => noopLogger } as unknown as ServerLogger,
@@ -26,6 +26,9 @@ it('before raft runs, its requests wait for their 503 until it does, and others 
   for (const url of ['/raft', '/raft/stream/message/1', '/members', '/version']) request(url);
   request('/raft/stream/msgapp/1').emit('close');
   expect(answered.splice(0)).toEqual(['/members 503', '/version 503']);
+  const handle = vi.spyOn(PeerTransport.prototype, 'handle').mockReturnValue(true);
   await network.connect({ memberId: 2n, clusterId: 3n } as PeerOptions).stop();
-  expect(answered).toEqual(['/raft 503', '/raft/stream/message/1 503']);
+  expect(answered).toEqual(['/raft/stream/message/1 503']);
+  expect(handle.mock.calls.map(([{ url }]) => url)).toEqual(['/raft']);
+  handle.mockRestore();
 });

@@ -15,7 +15,7 @@ import type { PeerOptions, PeerTransportPort } from './dependencies.js';
 /** Added to the election timeout for establishing a connection to a peer, as in etcd. */
 const DIAL_MS = 1000;
 /**
- * How long a request of raft waits for its 503 while this member recovers. Peers ask again at once, each time with a TLS handshake, which would
+ * How long a request of raft waits while this member recovers. Peers ask again at once, each time with a TLS handshake, which would
  * take the CPU that the recovery needs. Well below their timeout of five seconds.
  */
 const HOLD_MS = 2000;
@@ -67,7 +67,10 @@ export class PeerNetwork {
     });
     this.#transport = transport;
     this.#clusterId = options.clusterId;
-    for (const answer of this.#held) answer();
+    // The caller starts raft first, synchronously.
+    queueMicrotask(() => {
+      for (const answer of this.#held) answer();
+    });
     return transport;
   }
 
@@ -86,7 +89,7 @@ export class PeerNetwork {
     if (this.#transport?.handle(request, response) === true) return true;
     if (this.#member !== undefined) return false;
     // Members that bootstrap a cluster ask each other for other paths, and must not wait.
-    if (/^\/raft(\/stream\/|$)/.test(request.url ?? '')) this.#hold(response);
+    if (/^\/raft(\/stream\/|$)/.test(request.url ?? '')) this.#hold(request, response);
     else refuse(response);
     return true;
   }
@@ -97,14 +100,16 @@ export class PeerNetwork {
     return { 'local-revision': store.revision, 'local-keys': store.size, 'local-bytes': database.sizeInUseBytes() };
   }
 
-  #hold(response: ServerResponse): void {
+  #hold(request: IncomingMessage, response: ServerResponse): void {
     const forget = (): void => {
       timer.cancel();
       this.#held.delete(answer);
     };
     const answer = (): void => {
       forget();
-      refuse(response);
+      // A message may prove that this member has lost its data, and the next one could come after its first client.
+      const isDelivered = request.url === '/raft' && this.#transport?.handle(request, response) === true;
+      if (!isDelivered) refuse(response);
     };
     const timer = systemClock.after(HOLD_MS, answer);
     this.#held.add(answer);

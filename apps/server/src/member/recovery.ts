@@ -160,6 +160,7 @@ async function openLog(
       ...world.limits?.wal,
     },
     maxSegments: options.member.maxWalFiles,
+    replays: true,
   });
   return { ...bootstrapped, known };
 }

@@ -31,6 +31,21 @@ function othersOf(
   return [...members.values(), ...flagged.map(([, urls]) => urls.map(({ text }) => text))];
 }
 
+/** Asks the other members once. False if none that responds knows of a removal. */
+export async function isRemovedByOthers(
+  context: StartContext,
+  storage: MemberStorage,
+  membership: Membership,
+): Promise<boolean> {
+  const { remote } = context.dependencies;
+  const removals = await Promise.all(
+    othersOf(context, storage, membership).map((urls) =>
+      remote.removal(urls, storage.memberId, REQUEST_MS).catch(() => undefined),
+    ),
+  );
+  return removals.some((removal) => removal !== undefined && removal.state !== 'member');
+}
+
 /**
  * A member learns of its removal from its log, or from the peers that it dials. One that was restarted before it had
  * applied its own addition may know no peer, and nobody dials a removed member. So it asks, until it has that entry.
@@ -41,7 +56,7 @@ export function inquireAboutRemoval(
   membership: Membership,
   removed: () => void,
 ): void {
-  const { clock, remote } = context.dependencies;
+  const { clock } = context.dependencies;
   const { memberId } = storage;
   const isListed = (): boolean => membership.member(memberId) !== undefined || membership.isRemoved(memberId);
   if (storage.isNew || isListed()) return;
@@ -50,15 +65,14 @@ export function inquireAboutRemoval(
     isAsking = false;
     timer.cancel();
   };
-  const ask = async (urls: readonly string[]): Promise<void> => {
-    const removal = await remote.removal(urls, memberId, REQUEST_MS).catch(() => undefined);
-    if (!isAsking || removal === undefined || removal.state === 'member') return;
+  const ask = async (): Promise<void> => {
+    if (!(await isRemovedByOthers(context, storage, membership)) || !isAsking) return;
     end();
     removed();
   };
   const timer = clock.every(INQUIRY_MS, () => {
     if (isListed()) end();
-    else for (const urls of othersOf(context, storage, membership)) void ask(urls);
+    else void ask();
   });
   context.onStop(async () => end());
 }

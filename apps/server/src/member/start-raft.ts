@@ -1,7 +1,7 @@
 import { SimpleTokens } from '@kontiki/auth/node';
-import { CORRUPT, storageVersionOf } from '@kontiki/cluster';
+import { CORRUPT, hexId, storageVersionOf } from '@kontiki/cluster';
 import { hasBeenLed, type RecoveredRaftLog, restoredIndexOf } from '@kontiki/datadir';
-import { NO_NODE, RaftDriver, type RaftStatus } from '@kontiki/raft';
+import { NO_NODE, RaftDriver, RaftError, type RaftStatus } from '@kontiki/raft';
 import type { Timer } from '@kontiki/std';
 import { Quota } from '../apply/quota.js';
 import { type Outcome, ServerStateMachine, type StateMachinePorts } from '../apply/state-machine.js';
@@ -15,8 +15,9 @@ import { createCatchUpFiles } from './catch-up-files.js';
 import type { PeerTransportPort } from './dependencies.js';
 import { SnapshotInstaller } from './install-snapshots.js';
 import type { MemberTables } from './load-tables.js';
-import { explainLostLog } from './lost-log.js';
+import { trackLoneFounder } from './lone-founder.js';
 import { type MemberStorage, NO_MEMBERS } from './open-storage.js';
+import { recordRefusal } from './refusal.js';
 import { inquireAboutRemoval, removalError } from './removal.js';
 import type { StartContext } from './start-context.js';
 import { createV2DataPolicy } from './v2-data-policy.js';
@@ -46,6 +47,7 @@ export interface StartedRaft {
   readonly quota: Quota;
   /** Tokens of logged-in users; removed when a committed entry changes a user. */
   readonly tokens: SimpleTokens;
+  readonly installer: SnapshotInstaller;
 }
 
 /**
@@ -71,6 +73,15 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
     isLeaving = true;
     removalError(context, storage, membership).then(fail, fail);
   };
+  const isLoneFounder = trackLoneFounder(storage, membership);
+  let isRefusing = false;
+  const refuse = (finding: string): void => {
+    if (isRefusing) return;
+    isRefusing = true;
+    // At once, so that nothing is acknowledged while the finding is written.
+    driver.stop().catch(fail);
+    recordRefusal(context, storage, finding).then(fail, fail);
+  };
   // Raft sends through the transport, so the transport comes first. It has no peers, and so nothing to report, until
   // the driver exists.
   const transport = dependencies.connect({
@@ -84,6 +95,11 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
         : [],
     ownPeerUrls: () => membership.member(memberId)?.peerUrls ?? options.advertise.peerUrls,
     receive: (message) => {
+      if (isLoneFounder()) {
+        return refuse(
+          `it has founded a cluster alone, but that cluster already has the member ${hexId(message.from)}, so its earlier data is missing`,
+        );
+      }
       // Raft sends the entries again.
       if (message.type === 'append' && trouble.any && backend.pending.bytes > MAX_UNWRITTEN_BYTES) return;
       if (message.type === 'propose') forwarded.receive(message);
@@ -160,7 +176,8 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
       // The process goes on without raft, to say what is wrong and to notice its removal.
       if (corruptionIn(error) !== undefined) leaveRaft(driver.status(), transport, leadership);
       void catchUpFiles.close();
-      fail(explainLostLog(error, memberId));
+      if (error instanceof RaftError && error.code === 'LOG_LOST') refuse(error.message);
+      else fail(error);
     },
   });
   // A window admits one request of any length.
@@ -180,7 +197,7 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
   new PeerSynchronizer(memberId, membership, transport, storage.knownMembers);
   followOwnMembership(context, parts, removed);
   inquireAboutRemoval(context, storage, membership, removed);
-  return { driver, transport, leadership, quota, tokens };
+  return { driver, transport, leadership, quota, tokens, installer };
 }
 
 /** Raft has stopped. If this member led, the most complete voter need not wait for an election timeout. */

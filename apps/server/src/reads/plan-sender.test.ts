@@ -11,7 +11,7 @@ import { PlanSender } from './plan-sender.js';
 import { RangeScheduler } from './range-scheduler.js';
 
 /** A large range whose client has read its first bytes. Its values are overwritten afterwards. */
-async function stalledRange(isShort = false, valueBytes = 100) {
+async function stalledRange(isShort = false, valueBytes = 100, isBlocked = false) {
   const clock = new ManualClock();
   const store = await MvccStore.open({ backend: await openMemoryBackend({ clock }), clock });
   store.put('a', new Uint8Array(valueBytes).fill(1));
@@ -23,6 +23,7 @@ async function stalledRange(isShort = false, valueBytes = 100) {
     logger: { ...noopLogger, warn },
     maxWholeBytes: 0,
     isSpaceShort: () => isShort,
+    isMemberBlocked: () => isBlocked,
   });
   const ended = new Deferred<void>();
   const fail = vi.fn(() => ended.resolve());
@@ -104,4 +105,27 @@ it.each([
     await pass(1);
   }
   expect(fail).toHaveBeenCalledTimes(failures);
+});
+
+it('a steady client keeps its response although the socket takes it in large steps', async () => {
+  const { clock, source, fail, compact, pass } = await stalledRange(true, 10_000_000);
+  compact();
+  for (let step = 0; step < 3; step++) {
+    await clock.until(source.read(new Uint8Array(1_500_000)));
+    await pass(12);
+    expect(fail).not.toHaveBeenCalled();
+  }
+});
+
+it('a member that refuses writes ends even a steady response, but only if a compaction waits for it', async () => {
+  const { clock, source, fail, compact, pass } = await stalledRange(true, 10_000_000, true);
+  await pass(10);
+  expect(fail).not.toHaveBeenCalled();
+  const done = compact();
+  for (let second = 0; second < 10 && fail.mock.calls.length === 0; second++) {
+    await clock.until(source.read(new Uint8Array(200_000)));
+    await pass(1);
+  }
+  expect(fail.mock.calls).toMatchObject([[{ code: errors.GrpcCode.Unavailable }]]);
+  await expect.poll(() => pass(1).then(() => done.mock.calls.length)).toBe(1);
 });

@@ -1,11 +1,12 @@
 import { RpcError } from '@kontiki/daemon/grpc';
+import type { StallTimer } from '@kontiki/daemon/net';
 import type { MessageSource } from '@kontiki/grpc';
 import type { PlanReader, Steps } from '@kontiki/mvcc';
 import { errors } from '@kontiki/proto';
 import { type KvResponseOptions, PlannedMessage, type PlannedResponses } from '@kontiki/rules';
 import type { Logger } from '@kontiki/std';
 import type { Call, OutgoingMessage, StreamCall, UnaryCall } from './calls.js';
-import { type CompactionHold, CompactionHolds, type CompactionHoldsOptions } from './compaction-holds.js';
+import { CompactionHolds, type CompactionHoldsOptions, RELEASE_TEXTS } from './compaction-holds.js';
 import { LongReads } from './long-reads.js';
 import type { Pause, RangeScheduler } from './range-scheduler.js';
 
@@ -163,12 +164,12 @@ export class PlanSender {
   }
 }
 
-/** The reads for one call that has a pin. It ends the call if the client keeps a compaction waiting for too long. */
+/** The reads for one call that has a pin. It ends the call if the client keeps the member waiting for too long. */
 class Transfer {
   readonly #call: Call;
   readonly #reader: PlanReader;
   readonly #scheduler: RangeScheduler;
-  readonly #hold: CompactionHold;
+  readonly #hold: StallTimer;
   #isReading = false;
 
   constructor(
@@ -180,18 +181,15 @@ class Transfer {
     this.#call = call;
     this.#reader = reader;
     this.#scheduler = scheduler;
-    const isHolding = (): boolean => reader.isInTheWay && !this.#isReading;
-    this.#hold = holds.limit(isHolding, () => {
-      logger.warn('ended a response that its client read too slowly: a compaction was waiting for it', {
-        remote: call.peer,
-      });
-      this.end();
-      fail(
-        new RpcError(
-          errors.GrpcCode.Unavailable,
-          'the response was read too slowly, and its revision is compacted; a write in the request was applied',
-        ),
-      );
+    this.#hold = holds.limit({
+      isInTheWay: () => reader.isInTheWay,
+      waitsForClient: () => !this.#isReading,
+      release: (reason) => {
+        const { log, client } = RELEASE_TEXTS[reason];
+        logger.warn(log, { remote: call.peer });
+        this.end();
+        fail(new RpcError(errors.GrpcCode.Unavailable, client));
+      },
     });
   }
 

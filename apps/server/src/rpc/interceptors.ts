@@ -1,6 +1,6 @@
 import { RpcError } from '@kontiki/daemon/grpc';
 import type { MvccStore } from '@kontiki/mvcc';
-import { type AnyMethodDefinition, errors, rpc, type ServiceDefinition } from '@kontiki/proto';
+import { type AnyMethodDefinition, errors, kontiki, rpc, type ServiceDefinition } from '@kontiki/proto';
 import type { Counter } from '@kontiki/std';
 import type { Consensus } from '../consensus/consensus.js';
 import { ServerError } from '../errors.js';
@@ -61,10 +61,17 @@ export function refuseUntilGateOpens(gate: ClientGate): Interceptor {
   };
 }
 
+/** Besides the KV service. A small member waits for running scans before it loads a snapshot, so none may begin then. */
+const READ_KEYS: ReadonlySet<string> = new Set([
+  rpc.LeaseDefinition.methods.leaseLeases.path,
+  rpc.MaintenanceDefinition.methods.hashKV.path,
+  kontiki.UsageDefinition.methods.measure.path,
+]);
+
 /** Holds requests for keys while a snapshot of the leader is loaded. Status, health checks and lease renewals go on. */
 export function waitWhilePaused(store: Pick<MvccStore, 'paused'>): Interceptor {
   return (service, method) => {
-    if (service !== rpc.KVDefinition && method !== rpc.LeaseDefinition.methods.leaseLeases) return undefined;
+    if (service !== rpc.KVDefinition && !READ_KEYS.has(method.path)) return undefined;
     return (call) =>
       store.paused?.then(() => {
         if (call.cancelled) throw new RpcError(errors.GrpcCode.Canceled, 'context canceled');

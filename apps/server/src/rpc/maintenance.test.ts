@@ -1,9 +1,11 @@
 import { Deferred, EMPTY, noopLogger } from '@kontiki/std';
 import { ManualClock } from '@kontiki/std/testing';
 import { expect, it } from 'vitest';
-import { maintenanceService } from './maintenance.js';
+import { Quota } from '../apply/quota.js';
+import type { ServingStatus } from './health.js';
+import { type MaintenanceOptions, maintenanceService } from './maintenance.js';
 
-function setUp(hasSpareMemory = false) {
+function setUp(hasSpareMemory = false, more: Partial<MaintenanceOptions> = {}) {
   const clock = new ManualClock();
   const open = { snapshots: 0, hashes: 0 };
   const hashed = new Deferred<void>();
@@ -17,7 +19,8 @@ function setUp(hasSpareMemory = false) {
     membership: { clusterVersion: '3.7.0' },
     auth: { enabled: false },
     store: { hash },
-    database: { hash },
+    database: { hash, sizeBytes: () => 0, defragment: hash },
+    quota: new Quota(undefined, () => 0),
     snapshots: {
       async export() {
         open.snapshots++;
@@ -35,6 +38,7 @@ function setUp(hasSpareMemory = false) {
   };
   const { handlers } = maintenanceService(member as never, {
     ...options,
+    ...more,
     scheduler: { run: (_, read) => read(async () => {}) },
   });
   const call = (name: string, ...args: object[]) => (handlers[name] as (...all: object[]) => Promise<void>)(...args);
@@ -94,4 +98,14 @@ it('two hashes are computed at a time', async () => {
   hashed.resolve();
   await Promise.all(calls);
   expect(open.hashes).toBe(5);
+});
+
+it('a defragmentation leaves the member in service while it waits for a compaction', async () => {
+  const [status, compacted] = [{ isServing: true } as ServingStatus, new Deferred<void>()];
+  const { clock, call } = setUp(false, { status, compacted: () => compacted.promise });
+  void call('defragment');
+  await clock.advance(1);
+  expect(status.isServing).toBe(true);
+  compacted.resolve();
+  await expect.poll(() => status.isServing).toBe(false);
 });

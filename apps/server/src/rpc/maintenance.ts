@@ -102,10 +102,11 @@ export function maintenanceService(
     async defragment() {
       const startedMs = clock.monotonic();
       logger.info('starting defragment', { 'current-db-size-bytes': member.database.sizeBytes() });
-      if (status !== undefined) status.isServing = false;
       try {
         // Otherwise the versions that a compaction has not removed yet would keep their space.
         if (compacted !== undefined) await member.quota.unlessDiskFull(compacted);
+        // Not before: the compaction may wait for a slow client.
+        if (status !== undefined) status.isServing = false;
         await member.quota.unlessDiskFull(() => member.database.defragment());
       } catch (error) {
         logger.warn('failed to defragment', { error });
@@ -130,7 +131,7 @@ export function maintenanceService(
 
     /** Sends a bbolt file in chunks and then its SHA-256, as etcd's tools expect. */
     snapshot: (stream) =>
-      snapshots.run(stream, async () => {
+      snapshots.run(stream, async (write) => {
         const startedMs = clock.monotonic();
         const snapshot = await member.snapshots.export();
         const storageVersion = storageVersionOf(member.membership.clusterVersion);
@@ -140,8 +141,7 @@ export function maintenanceService(
           let remainingBytes = snapshot.sizeBytes;
           const send = async (blob: Uint8Array): Promise<void> => {
             if (member.auth.enabled) stream.admission.mustStill('root', undefined);
-            if (!stream.writeWith(new SnapshotChunk(remainingBytes, blob, storageVersion)))
-              await snapshots.drained(stream);
+            await write(new SnapshotChunk(remainingBytes, blob, storageVersion));
           };
           for await (const bytes of snapshot.chunks) {
             for (let at = 0; at < bytes.length && !stream.cancelled; at += CHUNK_BYTES) {

@@ -47,6 +47,7 @@ async function ask(
   request: Partial<rpc.RangeRequest>,
   maxBytes = 100,
   onPart: () => void | Promise<void> = () => {},
+  isBlocked = false,
 ): Promise<rpc.RangeResponse[]> {
   const parts: rpc.RangeResponse[] = [];
   const stream = {
@@ -59,7 +60,7 @@ async function ask(
     admission: { mustStill() {} },
   } as unknown as StreamCall<rpc.RangeRequest, rpc.RangeStreamResponse>;
   const scheduler = immediateScheduler();
-  const plans = { holds: new CompactionHolds({ clock }) };
+  const plans = { holds: new CompactionHolds({ clock, isMemberBlocked: () => isBlocked }) };
   const options = { member, headers: new HeaderField(member.consensus), scheduler, plans };
   await streamRange(options, rpc.RangeRequest.fromPartial(request), stream, maxBytes);
   expect(clock.pending).toBe(0);
@@ -132,11 +133,23 @@ it('ends if its revision is compacted because the client is too slow', async () 
   const query = ask({ key: bytes('k'), rangeEnd: bytes('l') }, 100, async () => {
     store.put('k00', EMPTY);
     compacted = store.compact(store.revision).done;
-    await clock.advance(30_000);
+    await clock.advance(31_000);
     // The compaction does not wait for the client.
     await compacted;
   });
   await expect(query).rejects.toMatchObject({ condition: 'Compacted' });
+});
+
+it('ends without waiting for its client if it blocks the member', async () => {
+  const neverRead = async (): Promise<void> => {
+    store.put('k00', EMPTY);
+    store.compact(store.revision);
+    await clock.advance(10_000);
+    await new Promise(() => {});
+  };
+  await expect(ask({ key: bytes('k'), rangeEnd: bytes('l') }, 100, neverRead, true)).rejects.toMatchObject({
+    code: 14,
+  });
 });
 
 it('a sort target without an order gives what a range gives', async () => {
@@ -158,7 +171,7 @@ it('a compaction does not wait for the slow client of a sorted range', async () 
   const query = ask({ key: bytes('k'), rangeEnd: bytes('l'), sortTarget: 3 }, 100, async () => {
     store.put('k00', EMPTY);
     const { done } = store.compact(store.revision);
-    await clock.advance(30_000);
+    await clock.advance(31_000);
     await done;
   });
   await expect(query).rejects.toMatchObject({ condition: 'Compacted' });

@@ -1,5 +1,6 @@
+import { RpcError } from '@kontiki/daemon/grpc';
 import { type Cursor, fromEtcd, type RangeItem, type Steps } from '@kontiki/mvcc';
-import { bytesFieldBytes, PreencodedRangeResponse, putBytesField, type rpc } from '@kontiki/proto';
+import { bytesFieldBytes, errors, PreencodedRangeResponse, putBytesField, type rpc } from '@kontiki/proto';
 import { RangeResponseTag } from '@kontiki/proto/tags';
 import {
   checkRangePermission,
@@ -11,6 +12,7 @@ import {
 } from '@kontiki/rules';
 import { EMPTY } from '@kontiki/std';
 import type { Parts } from '../member-parts.js';
+import { RELEASE_TEXTS } from '../reads/compaction-holds.js';
 import type { PlanSender } from '../reads/plan-sender.js';
 import type { RangeScheduler } from '../reads/range-scheduler.js';
 import type { StreamCall } from './service.js';
@@ -49,23 +51,39 @@ export async function streamRange(
   const selection = planned.range(fromEtcd(request.key, request.rangeEnd), toRangeOptions(request));
   const reader = planned.reader(selection.revision);
   reader.pin();
-  let isCompacted = false;
-  const hold = plans.holds.limit(
-    () => reader.isInTheWay,
-    () => {
-      isCompacted = true;
+  let failure: Error | undefined;
+  let stopWaiting: (() => void) | undefined;
+  const hold = plans.holds.limit({
+    isInTheWay: () => reader.isInTheWay,
+    waitsForClient: () => stopWaiting !== undefined,
+    release(reason) {
+      // A stalled client gets the error of etcd, whose compaction does not wait for it at all.
+      failure =
+        reason === 'stalled'
+          ? new RequestError('Compacted')
+          : new RpcError(errors.GrpcCode.Unavailable, RELEASE_TEXTS[reason].client);
       reader.release();
+      // While this function waits, it keeps a replaced index in memory.
+      if (reason === 'blocks the member') stopWaiting?.();
     },
-  );
+  });
   const check = (): void => {
-    // As from etcd, which does not wait for the client at all.
-    if (isCompacted) throw new RequestError('Compacted');
+    if (failure !== undefined) throw failure;
+  };
+  const drained = async (): Promise<void> => {
+    await new Promise<void>((resolve) => {
+      stopWaiting = resolve;
+      void stream.drained().then(resolve);
+    });
+    stopWaiting = undefined;
   };
   const run = <T>(steps: Steps<T>): Promise<T> =>
     scheduler.run(stream.client, (pause) => reader.run(steps, pause, check));
   const send = (response: PreencodedRangeResponse): boolean => {
     stream.admission.mustStill(checkRangePermission, request);
-    return stream.write(new EncodedParts([response.toStreamResponse()]));
+    const encoded = response.toStreamResponse();
+    hold.progressed(encoded.byteLength);
+    return stream.write(new EncodedParts([encoded]));
   };
   try {
     const { plan } = selection;
@@ -78,8 +96,7 @@ export async function streamRange(
         return void send(
           new PreencodedRangeResponse(header, { kvs, more: !plan.countOnly && count > plan.limit, count }),
         );
-      if (!send(new PreencodedRangeResponse(EMPTY, { kvs, more: false, count: 0 }))) await stream.drained();
-      hold.progressed(maxBytes);
+      if (!send(new PreencodedRangeResponse(EMPTY, { kvs, more: false, count: 0 }))) await drained();
     }
   } finally {
     hold.cancel();

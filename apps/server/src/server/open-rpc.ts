@@ -23,6 +23,7 @@ import { createRpcServer, type RpcServer } from '../rpc/server.js';
 import { createServices, RPC_OVERHEAD_BYTES } from '../rpc/services.js';
 import { SlowRequestLog } from '../rpc/slow-request-log.js';
 import { SlowestRequests } from '../rpc/slowest-requests.js';
+import { isMemberBlocked } from './blocked-member.js';
 import type { StartContext } from './start-context.js';
 
 /** The gRPC services, and who may call them. */
@@ -60,6 +61,7 @@ export function openRpc(
       clock,
       logger: logger.named('rpc'),
       isSpaceShort: () => member.database.sizeBytes() > (member.quota.limitBytes ?? Number.POSITIVE_INFINITY) / 2,
+      isMemberBlocked: () => isMemberBlocked(member),
       isQueueLong: () => server.queuedBytes > shares.responses / 4,
       ...limits?.responses,
     }),

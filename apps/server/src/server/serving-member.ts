@@ -83,7 +83,7 @@ export async function startServingMember(
   const peers = new Map([...peerApiRoutes(member, options.tuning, context.lifetimes), ...peerRoutes(endpoints)]);
   listeners.serve({ peers, metrics: metricsRoutes(endpoints) }, member);
   // Before clients can read corrupt data.
-  if (options.tuning.initialCorruptCheck && !member.trouble.has('corruption')) await member.checks.initial();
+  if (options.tuning.initialCorruptCheck && !member.trouble.has('corruption')) await member.checkBeforeServing();
   // Before clients are served, so that the cluster can tell them the addresses of this member.
   const published = publish(context, ports, member);
   const authEnabled = applyInitialRootPassword(context, ports, member, published);

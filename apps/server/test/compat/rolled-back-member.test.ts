@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { poll } from '@kontiki-tools/harness';
 import { afterEach, expect, it } from 'vitest';
-import { missing } from './etcdctl.js';
+import { missing, runKontikictl } from './etcdctl.js';
 import { TestCluster } from './test-cluster.js';
 
 let c: TestCluster;
@@ -14,7 +14,7 @@ async function put(value: string): Promise<void> {
   expect(await poll(isDone, { timeoutMs: 30_000 })).toBe(true);
 }
 
-it.skipIf(missing)('it stops while the leader counts on those entries, and catches up under the next one', async () => {
+it.skipIf(missing)('it stops, also under the next leader, until it is rebuilt', async () => {
   c = await TestCluster.found({ kinds: ['kontiki', 'kontiki', 'kontiki'] });
   await c.lead('m1');
   const server = c.server('m3');
@@ -32,6 +32,13 @@ it.skipIf(missing)('it stops while the leader counts on those entries, and catch
   expect(server.log()).not.toContain(`member ${BigInt(`0x${c.id('m3')}`)}`);
 
   await c.lead('m2');
-  await server.startAgain();
-  expect((await c.ctl('m3', 'get', 'key', '--print-value-only')).stdout).toBe('late\n');
+  server.launch();
+  expect((await server.exited).code).toBe(1);
+
+  const rebuild = [`--endpoints=${c.endpoints('m2').join()}`, 'member', 'rebuild', c.id('m3')];
+  expect(await poll(async () => (await runKontikictl(rebuild)).code === 0, { timeoutMs: 30_000 })).toBe(true);
+  server.launch();
+  const read = async (): Promise<string> =>
+    (await c.ctl('m3', 'get', 'key', '--consistency=s', '--print-value-only')).stdout;
+  await expect.poll(read, { timeout: 60_000 }).toBe('late\n');
 });

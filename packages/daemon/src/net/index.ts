@@ -3,3 +3,4 @@ export { bindTo } from './bind.js';
 export { ConnectionLimit } from './connection-limit.js';
 export { type ConnectionHandler, ConnectionMux, listen, type ProtocolHandlers } from './connection-mux.js';
 export { ConnectionQueue } from './connection-queue.js';
+export { type StallTimer, startStallTimer } from './stall-timer.js';

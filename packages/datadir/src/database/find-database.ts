@@ -6,7 +6,7 @@ import { mayBeCutShort } from '@kontiki/wal';
 import { type DataDir, DataDirError } from '../layout/data-dir.js';
 import { databasesUpTo } from '../layout/database-dirs.js';
 import { NAMES, type Names } from '../layout/names.js';
-import { REBUILD_OR_RESTORE } from '../layout/remedies.js';
+import { REBUILD_OR_RESTORE, REPAIR_OR_REBUILD } from '../layout/remedies.js';
 import { canContinue, fitLog } from '../log/fit-log.js';
 import { isCovered } from '../log/open-log.js';
 import type { RecoveredRaftLog } from '../log/raft-log.js';
@@ -114,7 +114,7 @@ export async function findOne(
   } catch (error) {
     const reason = error instanceof Error ? rootMessage(error) : String(error);
     throw new DataDirError(
-      `the database in ${path} cannot be opened: ${reason}. Nothing was changed. ${REBUILD_OR_RESTORE}`,
+      `the database in ${path} cannot be opened: ${reason}. Nothing was changed. ${REPAIR_OR_REBUILD}`,
       {
         cause: error,
       },

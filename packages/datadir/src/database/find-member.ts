@@ -1,15 +1,19 @@
+import { DataDirError } from '../layout/data-dir.js';
 import type { Paths } from '../layout/inventory.js';
 import { NAMES, type Names } from '../layout/names.js';
 import { skipTo } from '../log/fit-log.js';
-import { type BootstrapOptions, type Bootstrapped, bootstrap } from '../log/open-log.js';
+import { type BootstrapOptions, type Bootstrapped, bootstrap, boundsOf } from '../log/open-log.js';
 import { type RecoveredRaftLog, recoverRaftLog } from '../log/raft-log.js';
 import { readUnapplied } from '../log/read-bounded.js';
 import { confStateIn } from '../tables/meta.js';
 import { type DatabaseDependencies, type FoundDatabases, findDatabase } from './find-database.js';
+import { findReplayableDatabase } from './replay-database.js';
 
 export interface FindMemberOptions extends Omit<BootstrapOptions, 'accept' | 'walDirectory' | 'logSuffix'> {
   /** Default: those of the current format. */
   readonly names?: Names;
+  /** Whether the caller applies the entries, so that a database before the last snapshot mark can do. Default: no. */
+  readonly replays?: boolean;
   /** Called if the database fails after it was opened. */
   readonly fail: (error: unknown) => void;
 }
@@ -28,12 +32,19 @@ export interface FoundMember extends Bootstrapped {
 export async function findMember(
   dependencies: DatabaseDependencies,
   paths: Paths,
-  { names = NAMES, fail, ...options }: FindMemberOptions,
+  { names = NAMES, replays = false, fail, ...options }: FindMemberOptions,
 ): Promise<FoundMember> {
   let databases: FoundDatabases | undefined;
   let isAhead = false;
   const accept: BootstrapOptions['accept'] = async (log, records) => {
-    databases = await findDatabase(dependencies, paths, log, fail, names);
+    try {
+      databases = await findDatabase(dependencies, paths, log, fail, names);
+    } catch (error) {
+      if (replays && error instanceof DataDirError)
+        databases = await findReplayableDatabase(dependencies, paths, log, fail);
+      if (databases === undefined) throw error;
+      return;
+    }
     isAhead = databases.log !== log;
     if (isAhead || records === undefined) return;
     const { found, applied } = databases.inUse;
@@ -51,7 +62,7 @@ export async function findMember(
   );
   const log: RecoveredRaftLog = databases!.log;
   const { raftLog } = opened;
-  const isShortened = log.snapshot?.index !== opened.log.snapshot?.index;
+  const isShortened = boundsOf(log).base > boundsOf(opened.log).base;
   const alignLog = async (): Promise<void> => {
     if (isAhead) {
       await skipTo(log, raftLog);

@@ -14,6 +14,9 @@ export const NAMES: Names = { database: 'kontiki-db', logSuffix: '.kontiki.wal' 
 /** A file in `member/snap` during an upgrade or a rollback. While it exists, files with both sets of names belong together. */
 export const UPGRADE_MARK = 'kontiki-upgrade';
 
+/** A folder in `member/snap` with what `kontikictl repair` has set aside. It lets a start build a missing database from the log. */
+export const BEFORE_REPAIR = 'before-repair';
+
 /** Whether this is a segment of a log with these names. */
 export function isSegmentName(name: string, { logSuffix }: Names): boolean {
   return /^[0-9a-f]{16}-[0-9a-f]{16}(.*)$/.exec(name)?.[1] === logSuffix;

@@ -8,6 +8,11 @@ const REBUILD =
 
 export const REBUILD_OR_RESTORE: string = `${REBUILD}. Only if no other member has the data, restore a backup into an empty directory`;
 
+/** For a sound log without a usable database. */
+export const REPAIR_OR_REBUILD: string =
+  'Check that --data-dir and --wal-dir are right and mounted, then run "kontikictl repair" with the same two flags: ' +
+  `it changes nothing unless the log still has every write. If it refuses, replace the data. ${REBUILD_OR_RESTORE}`;
+
 /** For a sound database without a usable log. */
 export const REBUILD_OR_FORCE: string =
   `${REBUILD}. Only if the majority is lost for good, or this was the only member, found a new cluster on the database alone: ` +

@@ -5,7 +5,7 @@ import { checkOneHistory, Wal, type WalOptions, type WalRecord } from '@kontiki/
 import { DataDirError } from '../layout/data-dir.js';
 import { NAMES } from '../layout/names.js';
 import { listEtcdSegments } from '../layout/placeholder.js';
-import { REBUILD_OR_RESTORE } from '../layout/remedies.js';
+import { REBUILD_OR_RESTORE, REPAIR_OR_REBUILD } from '../layout/remedies.js';
 import { RaftLog, type RecoveredRaftLog } from './raft-log.js';
 import {
   checkRecord,
@@ -133,6 +133,7 @@ export async function bootstrap(options: BootstrapOptions): Promise<Bootstrapped
     current.mark = log.snapshot;
     const raftLog = new RaftLog(wal, {
       last: boundsOf(log).last,
+      markIndex: boundsOf(log).base,
       maxSegments: options.maxSegments,
       logger: options.wal.logger,
       onState: (state) => {
@@ -169,7 +170,7 @@ export function checkApplied(log: RecoveredRaftLog, applied: number, walDirector
     const { base, last } = boundsOf(log);
     throw new DataDirError(
       `the database has applied entry ${applied}, but the log in ${walDirectory} covers ${base + 1} to ${last}: they ` +
-        'are from different points in time. Restore both from one backup, into an empty directory',
+        `are from different points in time. ${applied < base ? REPAIR_OR_REBUILD : 'Restore both from one backup, into an empty directory'}`,
     );
   }
 }

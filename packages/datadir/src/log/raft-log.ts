@@ -157,10 +157,12 @@ export class RaftLog implements LogWriter {
   readonly #onState: (state: HardState) => void;
   readonly #onMark: (mark: SnapshotMark) => void;
   readonly #logger: Logger | undefined;
+  readonly #markIndex: number;
   #last: number;
 
   /**
    * @param last  index of the last entry in the log
+   * @param markIndex  index of the last snapshot mark in the log
    * @param maxSegments  number of segments kept although a snapshot covers them; 0 keeps all
    * @param onState  called with every hard state written, and `onMark` with every snapshot mark: a new segment begins with the latest ones
    */
@@ -168,6 +170,7 @@ export class RaftLog implements LogWriter {
     wal: Wal,
     options: {
       readonly last: number;
+      readonly markIndex?: number;
       readonly maxSegments: number;
       readonly onState: (state: HardState) => void;
       readonly onMark: (mark: SnapshotMark) => void;
@@ -176,6 +179,7 @@ export class RaftLog implements LogWriter {
   ) {
     this.#wal = wal;
     this.#last = options.last;
+    this.#markIndex = options.markIndex ?? 0;
     this.#maxSegments = options.maxSegments;
     this.#onState = options.onState;
     this.#onMark = options.onMark;
@@ -194,12 +198,14 @@ export class RaftLog implements LogWriter {
       records.push(encodeHardState(batch.hardState));
       this.#onState(batch.hardState);
     }
-    if (batch.compacted !== undefined) records.push(encodeSnapshotMark(batch.compacted));
-    const mark = batch.compacted ?? batch.snapshot?.meta;
+    // Raft also saves snapshots while it applies old entries again (replay-database.ts), but marks must not go back.
+    const compacted = (batch.compacted?.index ?? 0) < this.#markIndex ? undefined : batch.compacted;
+    if (compacted !== undefined) records.push(encodeSnapshotMark(compacted));
+    const mark = compacted ?? batch.snapshot?.meta;
     if (mark !== undefined) this.#onMark(mark);
     await this.#wal.append(records, { sync: batch.mustSync, nextPosition: this.#last + 1 });
-    if (batch.compacted !== undefined) {
-      this.#logger?.info('saved snapshot to disk', { 'snapshot-index': batch.compacted.index });
+    if (compacted !== undefined) {
+      this.#logger?.info('saved snapshot to disk', { 'snapshot-index': compacted.index });
     }
     if (mark !== undefined && this.#maxSegments > 0) {
       // The entry of the mark stays: see `isFromLeader`.

@@ -10,6 +10,7 @@ export { type HashKvOptions, type HashKvResult, hashKv } from './hash-kv.js';
 export { type Host as OfflineHost, nodeHost as nodeOfflineHost } from './host.js';
 export { type MigrateOptions, type MigrateResult, migrate } from './migrate.js';
 export type { ChangeSource, RecordedChanges, RecordedLease } from './recorded-changes.js';
+export { repair } from './repair.js';
 export {
   type RestoreOptions,
   type RestoreResult,

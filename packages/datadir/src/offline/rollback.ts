@@ -1,7 +1,7 @@
 import { hexId, parseMember } from '@kontiki/cluster';
 import { findFileBackend } from '@kontiki/mvcc/files';
-import type { Clock, DirectoryLock, FileSystem, Logger } from '@kontiki/std';
-import { nodeFileSystem, stayAlive, systemClock } from '@kontiki/std/node';
+import type { Clock, FileSystem, Logger } from '@kontiki/std';
+import { nodeFileSystem, systemClock } from '@kontiki/std/node';
 import type { DatabaseDependencies } from '../database/find-database.js';
 import { findMember } from '../database/find-member.js';
 import { OfflineError } from '../errors.js';
@@ -9,11 +9,11 @@ import { migrationPaths } from '../etcd/migration-switch.js';
 import { DataDirError, type DataDirPaths, dataDirPaths } from '../layout/data-dir.js';
 import { downgradeFormat, formatOf, missingLog, namesIn, upgradeFormat } from '../layout/format.js';
 import { readInventory } from '../layout/inventory.js';
+import { readRefusalMark, refusalMarkIn } from '../layout/marks.js';
 import type { Names } from '../layout/names.js';
 import { intentPath } from '../layout/rejoin.js';
 import type { Rows } from '../tables/meta.js';
-import { lockDirectory } from './data-directory.js';
-import { nodeHost } from './host.js';
+import { whileLocked } from './while-locked.js';
 
 /** Of a longer log, only the entries that the database lacks are held in memory. */
 const MAX_ENTRY_BYTES = 8 * 2 ** 20;
@@ -51,18 +51,9 @@ export async function rollBack(options: RollbackOptions): Promise<1 | 2> {
     );
   }
   const paths = dataDirPaths(dataDirectory, walDirectory);
-  const locks = new Map<string, DirectoryLock>();
-  const end = stayAlive();
-  try {
-    locks.set(paths.root, await lockDirectory(paths.root));
-    if (await nodeFileSystem.exists(paths.wal)) locks.set(paths.wal, await lockDirectory(paths.wal));
-    return await rollBackFiles(paths, format, { fileSystem: nodeFileSystem, clock: systemClock, logger }, name);
-  } finally {
-    end();
-    for (const lock of [...locks.values()].reverse()) await lock.release();
-    // Without a log nothing was written, and the directory may not be that of a member.
-    if (locks.has(paths.wal)) for (const directory of locks.keys()) await nodeHost.adoptOwner(directory);
-  }
+  return whileLocked(paths, () =>
+    rollBackFiles(paths, format, { fileSystem: nodeFileSystem, clock: systemClock, logger }, name),
+  );
 }
 
 /** {@link rollBack} on directories that are locked. */
@@ -77,6 +68,12 @@ export async function rollBackFiles(
   for (const path of [snap.staging, wal.staging, intentPath(paths.root)]) {
     if (!(await fileSystem.exists(path))) continue;
     throw new DataDirError(`${path} is left from an unfinished conversion or rebuild: start and stop kontikid once`);
+  }
+  if ((await readRefusalMark(fileSystem, paths.snap)) !== undefined) {
+    throw new DataDirError(
+      `${refusalMarkIn(paths.snap)} says that this member must not serve its data, and an earlier release would ` +
+        'ignore that: start kontikid, and follow its advice first',
+    );
   }
   const inventory = await readInventory(fileSystem, paths);
   const format = formatOf(inventory);

@@ -1,6 +1,7 @@
 import { verifyFileBackend } from '@kontiki/mvcc/files';
 import { snap as snapshots } from '@kontiki/proto';
 import { crc32c, type FileSystem } from '@kontiki/std';
+import { EMPTY_DATABASE } from '../database/replay-database.js';
 import { OfflineError } from '../errors.js';
 import { SmallTables } from '../etcd/small-tables.js';
 import { DataDirError } from '../layout/data-dir.js';
@@ -22,6 +23,7 @@ export interface VerifiedDatabase {
 const UNUSED = 'It is not in use. The next start removes it';
 const IN_COPY =
   'In a copy of a running member, the next start continues from the database. Otherwise it is damage: rebuild the member';
+const REPLAYED = 'The next start applies the missing entries again from the log. Look at the health of the disk';
 const CACHE = 'It is only a cache, which the next start builds again. Look at the health of the disk';
 
 /**
@@ -68,7 +70,8 @@ export async function verifyKontikiDatabases(
   }
   if (inUse === undefined) {
     const path = `${snap}/${names.database}`;
-    if (log?.base === 0) findings.repairable(path, `${path} is missing`, 'The next start builds it again from the log');
+    if (log?.base === 0 || (await log?.isReplayable(snap, EMPTY_DATABASE)))
+      findings.repairable(path, `${path} is missing`, 'The next start builds it again from the log');
     else findings.damaged(path, `${path} is missing`);
   }
   // One that cannot be opened may be the later one.
@@ -96,7 +99,8 @@ export async function verifyEtcdDatabase(
 
 /** Checks that the log has the entries that the database needs. */
 export async function verifyTogether(
-  { log, base, last, lastSegment, mayBeCutShort }: VerifiedLog,
+  { log, base, last, lastSegment, mayBeCutShort, isReplayable }: VerifiedLog,
+  snap: string,
   { path, applied, tables }: VerifiedDatabase,
   findings: Findings,
 ): Promise<void> {
@@ -108,7 +112,8 @@ export async function verifyTogether(
     else findings.damaged(lastSegment, `${problem}: it is cut short or older, or a later file is missing`, REPLACE_LOG);
   } else if (applied < base) {
     const problem = `${path} has applied entry ${applied}, but the log begins behind ${base}`;
-    findings.damaged(path, `${problem}: its last file is cut short, older or missing`);
+    if (tables !== undefined && (await isReplayable(snap, tables))) findings.repairable(path, problem, REPLAYED);
+    else findings.damaged(path, `${problem}: its last file is cut short, older or missing`);
   } else if (!fits) findings.damaged(path, `${path} and the log have different entries at index ${applied}`);
 }
 

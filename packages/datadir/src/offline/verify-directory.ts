@@ -5,7 +5,6 @@ import { checkNotFoundedBeside } from '../etcd/leftovers.js';
 import { migrationPaths } from '../etcd/migration-switch.js';
 import { hasReplacedDatabase, openReplacedDatabase } from '../etcd/replaced-database.js';
 import { isRestoreLeftover, UNFINISHED_LOG_MARK } from '../etcd/write-directory.js';
-import { readCorruptionMark } from '../layout/corruption-mark.js';
 import {
   DataDirError,
   type DataDirPaths,
@@ -17,6 +16,7 @@ import {
 } from '../layout/data-dir.js';
 import { isDatabaseName } from '../layout/database-dirs.js';
 import { findFormat, namesIn } from '../layout/format.js';
+import { readCorruptionMark, readRefusalMark, refusalMarkIn } from '../layout/marks.js';
 import { isSegmentName, NAMES, type Names, UPGRADE_MARK } from '../layout/names.js';
 import { intentPath } from '../layout/rejoin.js';
 import { type CommandOptions, Meter, meteredFiles } from '../progress.js';
@@ -114,10 +114,13 @@ export async function verifyFiles(
   const isSnapPresent = await disk.exists(snap);
   if (!isSnapPresent) findings.damaged(snap, `${snap} is missing`);
   const database = isSnapPresent ? await verifyDatabase(fileSystem, snap, log, findings, names) : undefined;
-  if (log !== undefined && database !== undefined) await verifyTogether(log, database, findings);
+  if (log !== undefined && database !== undefined) await verifyTogether(log, snap, database, findings);
   const reason = format === 'kontiki' ? await readCorruptionMark(disk, snap) : undefined;
   if (reason !== undefined)
     findings.damaged(`${snap}/corrupt`, `${snap}/corrupt says that the data is corrupt: ${reason}`);
+  const refusal = await readRefusalMark(disk, snap);
+  if (refusal !== undefined)
+    findings.damaged(refusalMarkIn(snap), `${refusalMarkIn(snap)} keeps the member from starting: ${refusal}`);
   meter.finish();
 
   if (String([...sizes]) !== String([...(await sizesOfFiles(disk, paths, names))])) {

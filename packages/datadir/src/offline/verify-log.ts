@@ -1,9 +1,11 @@
 import { EMPTY, type FileSystem } from '@kontiki/std';
 import { mayBeCutShort, readWal, verifyWal, type WalRecord } from '@kontiki/wal';
+import { isReplayable } from '../database/replay-database.js';
 import { ETCD_SEGMENT_BYTES, recoverEtcdLog } from '../etcd/read-log.js';
-import { isSegmentName, type Names } from '../layout/names.js';
+import { isSegmentName, NAMES, type Names } from '../layout/names.js';
 import { RaftLogError, type RecoveredRaftLog, recoverRaftLog } from '../log/raft-log.js';
 import { checkRecord, decodeEntry, ENTRY, encodeEntry } from '../log/raft-records.js';
+import type { Rows } from '../tables/meta.js';
 import { AFTER_CRASH, type Findings, REPLACE_LOG } from './findings.js';
 
 /** A log whose files are readable. */
@@ -15,6 +17,8 @@ export interface VerifiedLog {
   readonly last: number;
   readonly lastSegment: string;
   readonly mayBeCutShort: () => Promise<boolean>;
+  /** Whether a start brings a database from before `base` up to date. */
+  readonly isReplayable: (snap: string, database: Rows) => Promise<boolean>;
 }
 
 /**
@@ -52,7 +56,15 @@ export async function verifyLog(
     findings.damaged(lastSegment, `${lastSegment} ends at entry ${last}, but ${commit} are committed`, REPLACE_LOG);
   }
   const full = writer === 'etcd' && { segmentBytes: ETCD_SEGMENT_BYTES };
-  return { log, base, last, lastSegment, mayBeCutShort: () => mayBeCutShort({ ...options, ...full }) };
+  return {
+    log,
+    base,
+    last,
+    lastSegment,
+    mayBeCutShort: () => mayBeCutShort({ ...options, ...full }),
+    isReplayable: async (snap, database) =>
+      names === NAMES && isReplayable({ fileSystem, directory }, snap, log, database),
+  };
 }
 
 /** The entries since the last snapshot are kept in memory, and may be large. Can be iterated again, like `records`. */

@@ -99,7 +99,7 @@ export class RaftNode<Result> {
         else this.#founding.follow(state.leader);
         options.onState?.(state);
       },
-      onFatal: (error) => this.fail(error),
+      onFatal: (error) => (isLogLost(error) ? this.#stopForGood(error) : this.fail(error)),
     });
     this.#driver = driver;
     // The driver has its own list of them.
@@ -394,3 +394,5 @@ export class RaftNode<Result> {
     await storage.close().catch(warn('cannot close the log'));
   }
 }
+
+const isLogLost = (error: unknown): error is RaftError => error instanceof RaftError && error.code === 'LOG_LOST';

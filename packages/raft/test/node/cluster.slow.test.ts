@@ -1,6 +1,7 @@
+import { cp } from 'node:fs/promises';
 import { SeededRandom } from '@kontiki/std';
 import { afterEach, describe, expect, it } from 'vitest';
-import { encode, freeAddresses, TestCluster, type TestMember } from './test-cluster.js';
+import { encode, freeAddresses, STEADY, TestCluster, type TestMember } from './test-cluster.js';
 
 let cluster: TestCluster;
 afterEach(() => cluster.close());
@@ -60,6 +61,21 @@ describe('a cluster of nodes', () => {
     await node.ready;
     expect(list.words).toHaveLength(100);
     expect(list.restored).toBeGreaterThan(0);
+  });
+
+  it('a member that has lost the end of its log does not start again', async () => {
+    cluster = await TestCluster.create(3);
+    const [first, , third] = await Promise.all([1n, 2n, 3n].map((id) => cluster.start(id, STEADY)));
+    await third!.node.propose(encode('copied'));
+    await cluster.acquainted(1, 2, 3);
+    await cp(cluster.path(3n), cluster.path('copy'), { recursive: true, filter: (path) => !/LOCK|\.tmp$/.test(path) });
+    await cluster.stop(2n);
+    await first!.node.propose(encode('lost'));
+    await cluster.start(2n, STEADY);
+    await cluster.stop(3n);
+    const onCopy = { ...STEADY, directory: cluster.path('copy') };
+    await expect((await cluster.start(3n, onCopy)).node.closed).rejects.toThrow('its log ends at');
+    await expect(cluster.start(3n, onCopy)).rejects.toMatchObject({ code: 'LOG_LOST' });
   });
 
   it('refuses a member that has lost its files, and goes on with a new one in its place', async () => {

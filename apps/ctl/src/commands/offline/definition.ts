@@ -139,6 +139,22 @@ export const offlineCommands: readonly Command[] = [
     load: async () => (await import('./migrate.js')).migrate,
   },
   {
+    use: 'repair',
+    summary: 'Makes a stopped member rebuild its damaged database from its log',
+    description:
+      'Checks that the write-ahead log has every write since the member was created, and sets the damaged database ' +
+      'aside. The next start rebuilds it. If the log lacks a write, nothing is changed. If it is interrupted, run it again.',
+    group,
+    isAddition: true,
+    check: (args) => (args.length === 0 ? undefined : `accepts 0 arg(s), received ${args.length}`),
+    flags: [
+      { name: 'data-dir', type: 'string', isRequired: true, usage: 'data directory of the member' },
+      SEPARATE_LOG,
+      TIMEOUT,
+    ],
+    load: async () => (await import('./repair.js')).repair,
+  },
+  {
     use: 'rollback',
     summary: 'Converts the data directory of a stopped member to the format of an earlier release',
     description:

@@ -1,0 +1,56 @@
+/*
+ * A member that gets proof that its data is not that of its cluster records it, and refuses to start from then on. The
+ * proof comes from other members and need not come again, so after a restart the member could serve that data.
+ */
+import { hexId, type Membership } from '@kontiki/cluster';
+import { DataDirError, refusalMarkIn, setRefusalMark } from '@kontiki/datadir';
+import { RaftError } from '@kontiki/raft';
+import { messageOf } from '@kontiki/std';
+import type { MemberStorage } from './open-storage.js';
+import { isRemovedByOthers, removalError } from './removal.js';
+import type { StartContext } from './start-context.js';
+
+/** Records the finding durably. @returns the error with which the member stops */
+export async function recordRefusal(
+  { dependencies, onStop }: StartContext,
+  storage: MemberStorage,
+  finding: string,
+): Promise<Error> {
+  const recording = setRefusalMark(dependencies.fileSystem, storage.dataDir.snap, finding).then(
+    () => refusalError(storage, finding),
+    (error: unknown) =>
+      new DataDirError(
+        `${refusalError(storage, finding).message}. That file could not be written (${messageOf(error)}), so keep the member from being restarted`,
+      ),
+  );
+  // Before the lock of the directory is released.
+  onStop(async () => void (await recording));
+  return recording;
+}
+
+/**
+ * Must be called before raft starts.
+ * @throws RaftError LOG_LOST if a refusal is recorded; MemberRemovedError if the operator has removed or rebuilt the member since
+ */
+export async function checkNotRefused(
+  context: StartContext,
+  storage: MemberStorage,
+  membership: Membership,
+): Promise<void> {
+  if (storage.refusal === undefined) return;
+  if (await isRemovedByOthers(context, storage, membership)) throw await removalError(context, storage, membership);
+  throw refusalError(storage, storage.refusal);
+}
+
+function refusalError({ memberId, dataDir }: MemberStorage, finding: string): RaftError {
+  const id = hexId(memberId);
+  const directories = dataDir.isWalSeparate ? 'data and WAL directories' : 'data directory';
+  return new RaftError(
+    'LOG_LOST',
+    `member ${id} refuses to run on the data in ${dataDir.root}: ${finding}. First check that this is the right ` +
+      'directory, and that its disk is mounted. To replace the member while a majority is healthy, run ' +
+      `"kontikictl member rebuild ${id}" against the other members, move its ${directories} away without deleting ` +
+      'anything, and start it with the settings that the command prints. Only if you have put its latest files back, ' +
+      `or have stopped the other members for good, delete ${refusalMarkIn(dataDir.snap)} instead`,
+  );
+}
