@@ -1,5 +1,5 @@
-import { expect, it } from 'vitest';
 import { SimulatedCluster } from '@kontiki-tools/sim';
+import { expect, it } from 'vitest';
 
 it('a write that times out on a broken link does not blame the leader', () =>
   SimulatedCluster.run(async (cluster) => {

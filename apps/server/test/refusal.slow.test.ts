@@ -3,11 +3,11 @@ import { dataDirPaths } from '@kontiki/datadir';
 import { rollBackFiles, verifyFiles } from '@kontiki/datadir/testing';
 import { noopLogger } from '@kontiki/std';
 import { MemoryFileSystem } from '@kontiki/std/testing';
+import { type Machine, SimulatedCluster } from '@kontiki-tools/sim';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { CorruptDataError } from '../src/maintenance/corruption-check.js';
 import { copyAtOnce, putOver } from './property/disks/copy-files.js';
 import { put } from './property/disks/requests.js';
-import { type Machine, SimulatedCluster } from '@kontiki-tools/sim';
 
 const MARK = '/data/member/snap/refused.txt';
 
@@ -39,6 +39,7 @@ async function rolledBack() {
   await cluster.hashes();
   await cluster.wait(follower.stop());
   const latest = copyAtOnce(follower.disk);
+  follower.expectDamage();
   cluster.simulated.checks.raft.forgetLog(id);
   follower.disk = new MemoryFileSystem();
   await putOver(follower.disk, old);
@@ -53,7 +54,7 @@ it.each(['before', 'after'])(
     const [cluster, founder] = await grown();
     const id = founder.running.consensus.memberId;
     founder.kill();
-    founder.disk = new MemoryFileSystem();
+    founder.wipe();
     if (when === 'after') await cluster.until('a leader', () => cluster.leader);
     await refusalOf(cluster, founder);
     await expectRefusalInIsolation(cluster, founder);
@@ -63,8 +64,8 @@ it.each(['before', 'after'])(
     await cluster.until('the new member', () =>
       cluster.machines.slice(1).every(({ running }) => running.membership.rebuildOf(id)?.phase === 'joining'),
     );
-    founder.disk = new MemoryFileSystem();
     founder.joins = cluster.machines.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join();
+    founder.wipe();
     founder.start();
     expect((await cluster.hashes()).size).toBe(1);
     expect(founder.running.store.size).toBe(31);
@@ -74,7 +75,7 @@ it.each(['before', 'after'])(
 it('a wiped founder refuses although restarts have raised its term, and keeps what it has acknowledged', async () => {
   const [cluster, founder, ...others] = await grown();
   founder.kill();
-  founder.disk = new MemoryFileSystem();
+  founder.wipe();
   founder.isCutOff = true;
   for (let i = 0; i < 3; i++) {
     founder.start();
@@ -100,9 +101,10 @@ it('a member that is rebuilt joins again by itself, and keeps the refused data',
 });
 
 it('a member whose latest files are put back continues when the mark is deleted, but not on its old files', async () => {
-  const { cluster, follower, latest } = await rolledBack();
+  const { cluster, follower, id, latest } = await rolledBack();
   await follower.disk.remove(MARK);
   await refusalOf(cluster, follower);
+  cluster.simulated.checks.raft.forgetLog(id);
   await putOver(follower.disk, latest);
   await expectRefusalInIsolation(cluster, follower);
   await follower.disk.remove(MARK);
@@ -117,6 +119,7 @@ it('--force-new-cluster changes nothing until the mark is deleted, even if a cra
   const lastIndex = async (): Promise<number> =>
     (await verifyFiles(follower.disk, dataDirPaths('/data', undefined), {})).member!.lastIndex;
   const before = await lastIndex();
+  cluster.simulated.checks.forgetHistory();
   follower.flags = ['--force-new-cluster'];
   await expectRefusalInIsolation(cluster, follower);
   expect(await lastIndex()).toBe(before);

@@ -4,12 +4,12 @@ import { dataDirPaths, isFile } from '@kontiki/datadir';
 import { type Host, nodeHost, repairFiles, restoreOn, verifyFiles } from '@kontiki/datadir/testing';
 import { SeededRandom } from '@kontiki/std';
 import { MemoryFileSystem } from '@kontiki/std/testing';
+import { OPTIONS, removeTree, SimulatedCluster, start, time } from '@kontiki-tools/sim';
 import { beforeAll, expect, it } from 'vitest';
 import type { LocalMember } from '../src/member/local-member.js';
 import { asEtcd, copyAtOnce, type Files } from './property/disks/copy-files.js';
 import { exportSnapshot, INTERRUPTIONS, interrupt, photograph } from './property/disks/disk-states.js';
 import { put, remove } from './property/disks/requests.js';
-import { OPTIONS, removeTree, SimulatedCluster, start, time } from '@kontiki-tools/sim';
 
 const PATHS = dataDirPaths('/data', undefined);
 const KEEPS_LOG = { ...OPTIONS, member: { ...OPTIONS.member, maxWalFiles: 0 } };

@@ -34,6 +34,8 @@ export class MemberHost {
   /** The error with which the last process has ended by itself. */
   exit: unknown;
   adaptPorts: AdaptPorts = (ports) => ports;
+  /** For a member whose history is not that of the cluster. */
+  ownChecks: ClusterChecks | undefined;
   readonly #settings: Settings;
   readonly #checks: ClusterChecks;
   #running: MemberProcess | undefined;
@@ -86,7 +88,7 @@ export class MemberHost {
     const running = new MemberProcess(process);
     this.#running = running;
     this.exit = undefined;
-    const checks = new MemberChecks(this.#checks, process, (id) => {
+    const checks = new MemberChecks(this.ownChecks ?? this.#checks, process, (id) => {
       this.id = id;
       if (id !== this.damagedId) [this.damagedId, this.hasCrashed] = [undefined, false];
     });

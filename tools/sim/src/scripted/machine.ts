@@ -2,6 +2,7 @@ import { rpc } from '@kontiki/proto';
 import type { Random } from '@kontiki/std';
 import { MemoryFileSystem, type PowerCutMode } from '@kontiki/std/testing';
 import type { LocalMember, MemberPorts, PeerOptions } from 'kontiki/internal';
+import { ClusterChecks } from '../checks/cluster-checks.js';
 import type { Cluster } from '../cluster/cluster.js';
 import type { MemberHost } from '../cluster/member-host.js';
 
@@ -106,6 +107,13 @@ export class Machine {
   /** Tells the checks that the test damages this member, which may then count as corrupt, or end with an error. */
   expectDamage(): void {
     this.#host.damagedId = this.#host.id;
+  }
+
+  /** Empties the disk of a stopped member. Unless it {@link joins}, it begins another history, which is checked apart. */
+  wipe(): void {
+    this.expectDamage();
+    this.disk = new MemoryFileSystem();
+    this.#host.ownChecks = this.joins === undefined ? new ClusterChecks(this.#host.host.world, 1, 1) : undefined;
   }
 
   /** Resolves when the write is applied on this member. */
