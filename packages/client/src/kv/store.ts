@@ -5,6 +5,7 @@ import { CHECKED, COUNT, checkOptions, type KindsOf, required } from '../argumen
 import { type CallExecutor, type Method, REQUEST_OPTIONS, type RequestOptions } from '../call-executor.js';
 import type { Duration } from '../duration.js';
 import { isTransient } from '../error-table.js';
+import { isEtcdError } from '../errors.js';
 import { createProbe, PROBE } from '../history-probe.js';
 import { LEASE, LEASE_OR_KEEP, type LeaseRef } from '../ids.js';
 import { checkRange, type Key, type Range, type Target } from '../key.js';
