@@ -96,7 +96,7 @@ function installDependencies(needed) {
     process.env.CI ? '--frozen-lockfile' : '--prefer-frozen-lockfile',
     // Replaces what was installed with other settings, without a question.
     '--config.confirm-modules-purge=false',
-    ...(process.stdout.isTTY ? [] : ['--reporter=append-only']),
+    ...(process.stdout.isTTY ? [] : ['--reporter=append-only', '--loglevel=warn']),
     ...INSTALLS[level],
   ]);
   writeFileSync(stampFile, `${manifestsHash()} ${level}`);
