@@ -8,7 +8,7 @@ const output = (program: string, ...args: string[]) =>
   execFileSync(program, args, { cwd: root, encoding: 'utf8', env: { ...process.env, KONTIKI_THOROUGH: '1' } });
 
 it('every test file is in exactly one project, and every smoke test is quick', () => {
-  const listed = JSON.parse(
+  const listed: { file: string; projectName: string }[] = JSON.parse(
     output(process.execPath, 'node_modules/vitest/vitest.mjs', 'list', '--filesOnly', '--json'),
   );
   const files = output('git', 'ls-files', '--cached', '--others', '--exclude-standard', '*.test.*')

@@ -113,7 +113,8 @@ export class Machine {
   wipe(): void {
     this.expectDamage();
     this.disk = new MemoryFileSystem();
-    this.#host.ownChecks = this.joins === undefined ? new ClusterChecks(this.#host.host.world, 1, 1) : undefined;
+    this.#host.ownChecks =
+      this.joins === undefined ? new ClusterChecks(this.#cluster.simulated.world, 1, 1) : undefined;
   }
 
   /** Resolves when the write is applied on this member. */
