@@ -117,3 +117,13 @@ it('users that share a role share the memory of its permissions', () => {
   for (const { name } of users) auth.checkPermission({ user: name, revision: 1 }, 'read', { start: '7/', end: '7/\0' });
   expect(process.memoryUsage().heapUsed - before).toBeLessThan(40e6);
 });
+
+it('a permission that was in use ends with a restored state that lacks it', () => {
+  const state = begun();
+  const without = state.content();
+  state.grantPermission('team', { type: 'read', key: 'a', rangeEnd: 'b' });
+  const read = () => state.checkPermission({ user: 'ann', revision: state.revision }, 'read', { start: 'a', end: 'b' });
+  read();
+  state.restore({ ...without, revision: state.revision + 1 });
+  expect(read).toThrow('no read permission');
+});

@@ -267,3 +267,13 @@ describe('watches on a stream that is closed repeatedly', () => {
     );
   });
 });
+
+it('the progress of a member that lags behind does not make a watch repeat events', () => {
+  const session = new WatchSession<string>();
+  session.add('watch', 10);
+  session.requests();
+  session.received({ ...QUIET, created: true, watchId: 1, revision: 5 });
+  session.received({ ...QUIET, watchId: 1, revision: 6 });
+  session.streamClosed();
+  expect(session.requests()).toMatchObject([{ kind: 'create', next: 10 }]);
+});
