@@ -264,3 +264,15 @@ it('quotes the names of members for the shell', () => {
   const add = stepsOf(named(['http://c:2379'])).find(({ invocation }) => invocation?.argv.includes(name));
   expect(add?.command).toContain("member add '$(id) it'\\''s' --learner");
 });
+
+it('a member that is ahead of a working leader holds other data, but one that is ahead of a stale leader does not', () => {
+  const c = { appliedIndex: 300, commitIndex: 300, hash: undefined };
+  const rulesWith = (isStalled: boolean) => diagnoseWith({ a: { isStalled }, c }).findings.map(({ rule }) => rule);
+  expect(rulesWith(false)).toEqual(['ahead-of-leader']);
+  expect(rulesWith(true)).not.toContain('ahead-of-leader');
+});
+
+it('a restore continues after the revisions of every member', () => {
+  const [finding] = diagnoseWith({ all: { revision: 3e9 }, c: { revision: 100, ...hashed(2) } }).findings;
+  expect(Number(/--bump-revision=(\d+)/.exec(JSON.stringify(finding))![1])).toBeGreaterThan(3e9);
+});

@@ -5,7 +5,7 @@ import { checkAddresses } from './rules/addresses.js';
 import { checkAvailability } from './rules/availability.js';
 import { checkCertificates } from './rules/certificates.js';
 import { checkChecklist } from './rules/checklist.js';
-import { checkData, differentOrigins, hasEqualData } from './rules/different-data.js';
+import { aheadOfLeader, checkData, differentOrigins, hasEqualData } from './rules/different-data.js';
 import { checkEndpoints } from './rules/endpoints.js';
 import { checkPerformance } from './rules/performance.js';
 import { separateClusters } from './rules/separate-clusters.js';
@@ -56,9 +56,9 @@ export function needsAction({ findings }: Diagnosis): boolean {
 }
 
 function checkCluster(cluster: Cluster): readonly Finding[] {
-  const origins = differentOrigins(cluster);
+  const difference = differentOrigins(cluster) ?? aheadOfLeader(cluster);
   // The other rules would report its symptoms, with remedies that assume equal data.
-  if (origins !== undefined) return [origins, ...checkSettings(cluster)];
+  if (difference !== undefined) return [difference, ...checkSettings(cluster)];
   return CLUSTER_RULES.flatMap((rule) => [...rule(cluster)]);
 }
 

@@ -7,6 +7,9 @@ import type { Step } from '../finding.js';
 
 export const DIFFERENT_DATA_GUIDE = 'docs/troubleshooting.md#members-hold-different-data';
 
+/** For writes after the diagnosis, and for members that do not respond. */
+const REVISION_MARGIN = 1_000_000_000;
+
 /** A name with the time of the diagnosis, so that a later remedy replaces no file of an earlier one. */
 export function datedName({ nowMs }: Cluster, name: string): string {
   return `${name.replace(/^-|[^\w-]/g, '_')}-${Math.floor(nowMs / 1000)}`;
@@ -92,7 +95,10 @@ export function replaceSteps(
 ): readonly Step[] {
   const add = ['member', 'add', name || 'NAME', '--learner', `--peer-urls=${peerUrls.join() || 'PEER_URL'}`];
   return [
-    moveAsideStep(cluster, `Stop ${label}, and move its data directory aside if it has one`),
+    moveAsideStep(
+      cluster,
+      `Stop ${label} so that nothing restarts it, and move its data directory aside if it has one`,
+    ),
     ctlStep('Remove it, if the member list has it', kept, ['member', 'remove', id]),
     ctlStep(`Add ${label} again, and start it with the settings that this prints`, kept, add),
     ctlStep('Promote it when it has caught up', kept, ['member', 'promote', 'NEW_MEMBER_ID']),
@@ -104,6 +110,8 @@ export function restoreSteps(cluster: Cluster, database: string): readonly Step[
   const voters = cluster.members.filter(({ isLearner }) => !isLearner);
   const isKnown = voters.every(({ name, peerUrls }) => name !== '' && peerUrls.length > 0);
   const list = voters.flatMap(({ name, peerUrls }) => peerUrls.map((url) => `${name}=${url}`)).join();
+  // Clients may have seen the revisions of any member, and those may have been bumped before.
+  const highestRevision = Math.max(0, ...cluster.running.map(({ server }) => server.revision ?? 0));
   const restore = (whose: string, name: string, peerUrls: string): Step =>
     ctlStep(`Bring the copy to the machine of ${whose}, and restore it as the user that runs the member`, undefined, [
       ...['snapshot', 'restore', database, '--data-dir=DATA_DIR', `--name=${name}`],
@@ -112,10 +120,10 @@ export function restoreSteps(cluster: Cluster, database: string): readonly Step[
       `--initial-cluster-token=${datedName(cluster, 'restored')}`,
       // A database from a data directory has no hash at its end.
       ...(database.endsWith('.db') ? [] : ['--skip-hash-check']),
-      ...['--bump-revision=1000000000', '--mark-compacted'],
+      ...[`--bump-revision=${highestRevision + REVISION_MARGIN}`, '--mark-compacted'],
     ]);
   return [
-    moveAsideStep(cluster, 'Stop all members, and move the data directory of each aside'),
+    moveAsideStep(cluster, 'Stop all members so that nothing restarts them, and move the data directory of each aside'),
     ...(isKnown
       ? voters.map(({ name, peerUrls }) => restore(name, name, peerUrls.join()))
       : [restore('each member', 'NAME', 'PEER_URL')]),

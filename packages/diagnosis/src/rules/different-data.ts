@@ -33,6 +33,33 @@ export function differentOrigins(cluster: Cluster): Finding | undefined {
   };
 }
 
+/** Finds members that have applied entries which the leader lacks, as after a majority was started from old copies. */
+export function aheadOfLeader(cluster: Cluster): Finding | undefined {
+  const { members, running, health } = cluster;
+  const leaders = running.filter(({ server }) => server.isLeader);
+  const [leader] = leaders;
+  // A leader that was just replaced or elected can be behind too, but it completes no linearizable read.
+  const isConfirmed = [leader?.earlier, leader?.server].every((each) => each?.isLeader && each.isStalled === false);
+  const committed = leader?.server.commitIndex;
+  if (leaders.length !== 1 || !isConfirmed || committed === undefined) return undefined;
+  const ahead = running.filter(({ earlier }) => (earlier?.appliedIndex ?? 0) > committed);
+  if (ahead.length === 0) return undefined;
+  const rest = running.filter((member) => !member.isLearner && !ahead.includes(member));
+  const [majority, others] = rest.length >= health.needed ? [rest, ahead] : [[], members];
+  return {
+    rule: 'ahead-of-leader',
+    severity: 'critical',
+    summary: `The members hold different data: the leader lacks entries that were applied by ${labels(ahead)}`,
+    evidence: [
+      `The leader has committed raft index ${committed}. Its data may come from an older copy.`,
+      ...ahead.map(({ label, earlier }) => `${label} has applied raft index ${earlier!.appliedIndex}.`),
+      ...members.map(holdingsOf),
+    ],
+    remedy: chooseData(cluster, majority, others, (member) => replaceSteps(cluster, member, leader!.server)),
+    guide: DIFFERENT_DATA_GUIDE,
+  };
+}
+
 /** Whether the data of two members is equal; `undefined` if it cannot be compared. */
 export function hasEqualData(a: RunningMember, b: RunningMember): boolean | undefined {
   // A status is not atomic, so its index and revision belong together only while nothing is written.
