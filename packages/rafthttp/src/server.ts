@@ -120,6 +120,7 @@ export class PeerServer {
       if (rejection !== undefined) {
         metrics.receivedFailures(remote).add();
         logger.warn('rejected a raft message', { 'remote-peer-id': remote, reason: rejection });
+        if (rejection === 'mismatch') events.reportMisaddressed?.(message.from);
         return rejectionResponse(rejection);
       }
       events.receive(message);

@@ -48,7 +48,10 @@ function refusalError({ memberId, dataDir }: MemberStorage, finding: string): Ra
   return new RaftError(
     'LOG_LOST',
     `member ${id} refuses to run on the data in ${dataDir.root}: ${finding}. First check that this is the right ` +
-      'directory, and that its disk is mounted. To replace the member while a majority is healthy, run ' +
+      'directory, and that its disk is mounted. If other members were restored or started from old copies, this may be ' +
+      'the only current data: follow "Members hold different data" in docs/troubleshooting.md instead. ' +
+      'To replace the member while a majority is healthy, first stop its ' +
+      'service, because a restart on an empty directory could found a new cluster. Then run ' +
       `"kontikictl member rebuild ${id}" against the other members, move its ${directories} away without deleting ` +
       'anything, and start it with the settings that the command prints. Only if you have put its latest files back, ' +
       `or have stopped the other members for good, delete ${refusalMarkIn(dataDir.snap)} instead`,

@@ -82,6 +82,10 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
     driver.stop().catch(fail);
     recordRefusal(context, storage, finding).then(fail, fail);
   };
+  const refuseAsFounder = (peer: bigint): void =>
+    refuse(
+      `it has founded a cluster alone, but that cluster already has the member ${hexId(peer)}, so its earlier data is missing`,
+    );
   // Raft sends through the transport, so the transport comes first. It has no peers, and so nothing to report, until
   // the driver exists.
   const transport = dependencies.connect({
@@ -95,11 +99,7 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
         : [],
     ownPeerUrls: () => membership.member(memberId)?.peerUrls ?? options.advertise.peerUrls,
     receive: (message) => {
-      if (isLoneFounder()) {
-        return refuse(
-          `it has founded a cluster alone, but that cluster already has the member ${hexId(message.from)}, so its earlier data is missing`,
-        );
-      }
+      if (isLoneFounder()) return refuseAsFounder(message.from);
       // Raft sends the entries again.
       if (message.type === 'append' && trouble.any && backend.pending.bytes > MAX_UNWRITTEN_BYTES) return;
       if (message.type === 'propose') forwarded.receive(message);
@@ -107,6 +107,8 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
     },
     reportUnreachable: (id) => driver.reportUnreachable(id),
     reportSnapshot: (id, delivered) => driver.reportSnapshot(id, delivered),
+    // The founder was replaced, and then started with its old settings.
+    reportMisaddressed: (from) => (isLoneFounder() ? refuseAsFounder(from) : undefined),
     reportProcessExit: (id) => driver.reportProcessExit(id),
     isRemoved: (id) => membership.isRemoved(id),
     onRemoved: removed,

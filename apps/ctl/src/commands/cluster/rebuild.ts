@@ -145,7 +145,7 @@ function startHint(name: string, peerUrls: readonly string[], id: bigint, member
   const { variables, forConfigFile } = joinSettings(name, peerUrls.join(','), id, members);
   return (
     'If the member is stopped and still has its data, start it. If it has lost its data or does not join by itself, ' +
-    'stop it, move its data directory away, and start it with these settings:\n' +
+    'stop it so that nothing restarts it, move its data directory away, and start it with these settings:\n' +
     `${variables}${forConfigFile}\n`
   );
 }
