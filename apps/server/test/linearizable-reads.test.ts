@@ -13,7 +13,7 @@ it('a member that cannot confirm its state serves only serializable reads, on ev
   const key = Buffer.from('a');
   await client.kv.put({ key });
   vi.spyOn(RaftDriver.prototype, 'canReadLocally', 'get').mockReturnValue(false);
-  vi.spyOn(RaftDriver.prototype, 'readIndex').mockImplementation(() => Promise.reject(new RaftError('TIMEOUT', '')));
+  vi.spyOn(RaftDriver.prototype, 'readIndex').mockImplementation(() => Promise.reject(new RaftError('STOPPED', '')));
   const read = (serializable: boolean) =>
     ({ request: { $case: 'requestRange', value: { key, serializable } } }) as const;
   for (const serializable of [true, false]) {
