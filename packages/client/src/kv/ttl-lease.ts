@@ -68,7 +68,9 @@ async function renewOwnLease<Result>(
     if (keys.some((other) => !equals(other, key))) return undefined;
     const { signal, timeout } = limits();
     // The other half of the time remains for a new lease.
-    return (await renewOnce(calls, lease, timeout / 2, signal)) ? lease : undefined;
+    const leftMs = await renewOnce(calls, lease, timeout / 2, signal);
+    // If etcd's gRPC proxy cannot renew a lease, it responds with the remaining time.
+    return leftMs >= toMs(ttl, 'ttl') ? lease : undefined;
   } catch (error) {
     if (!isEtcdError(error, 'PERMISSION_DENIED')) throw error;
     warnOnce('KONTIKI_TTL_LEASES', WRITE_ONLY_WARNING);

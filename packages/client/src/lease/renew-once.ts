@@ -7,32 +7,32 @@ import { KEEP_ALIVE } from './stream.js';
 /** Also for callers without a time limit. */
 const MAX_WAIT_MS = 2_500;
 
-/** Makes one attempt to restart the TTL of a lease. @returns whether the server has confirmed it */
+/** Makes one attempt to restart the TTL of a lease. @returns the time that the server has confirmed, or 0 */
 export async function renewOnce(
   calls: CallExecutor,
   id: LeaseId,
   timeoutMs: number,
   signal: AbortSignal | undefined,
-): Promise<boolean> {
+): Promise<number> {
   calls.inFlight.begin();
   const end = new LinkedAbortController(signal);
   const timer = calls.options.clock.after(Math.min(timeoutMs, MAX_WAIT_MS), () => end.abort(undefined));
+  let ttlMs = 0;
   try {
     const { stream } = await calls.stream(KEEP_ALIVE, end.signal);
     stream.send(rpc.LeaseKeepAliveRequest.encode({ ID: id }).finish());
+    const [response] = (await stream.receive()) ?? [];
+    if (response !== undefined) ttlMs = 1_000 * rpc.LeaseKeepAliveResponse.decode(response).TTL;
+    // Not before the response, which etcd's gRPC proxy would drop.
     stream.end();
-    let isRenewed = false;
     // Reads to the end, because servers limit the rate at which streams are cancelled.
-    for (let messages = await stream.receive(); messages !== undefined; messages = await stream.receive()) {
-      isRenewed ||= messages.some((message) => rpc.LeaseKeepAliveResponse.decode(message).TTL > 0);
-    }
-    return isRenewed;
+    while ((await stream.receive()) !== undefined);
   } catch {
     // A lasting cause also fails the caller's next request, which reports it.
-    return false;
   } finally {
     timer.cancel();
     end.abort(undefined);
     calls.inFlight.end();
   }
+  return ttlMs;
 }
