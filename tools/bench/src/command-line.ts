@@ -88,6 +88,7 @@ function command(): Command {
   return new Command('bench')
     .description('Sends the same requests to Kontiki and etcd alternately, and compares the results.')
     .addHelpText('after', "\nFor everyday workloads through etcd's Go client, see: bench sweep --help")
+    .addHelpText('after', 'To compare the CPU time of two builds, see: bench paired --help')
     .addOption(
       new Option('--suite <name>', 'the loads of a published page')
         .choices(Object.keys(SUITES))

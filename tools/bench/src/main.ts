@@ -13,6 +13,7 @@ import { http2Limits } from './limits/http2.js';
 import type { Limit } from './limits/limit.js';
 import type { Load, LoadSettings } from './load.js';
 import { describeMachine, EXIT_MISSING, isOfCommit, type Machine, missing, openScratch } from './machine.js';
+import { paired } from './paired/paired.js';
 import { profileLoad } from './profile/profile-load.js';
 import { profileText } from './profile/text.js';
 import { type Report, reportText, saveReport } from './report/report.js';
@@ -26,13 +27,13 @@ import { sweep } from './sweep/sweep.js';
 import { compareInTurns } from './turns.js';
 
 const FUNCTIONS_SHOWN = 40;
+const SUBCOMMANDS = new Map(Object.entries({ sweep, paired }));
 
 process.once('SIGINT', () => process.exit(130));
 process.once('SIGTERM', () => process.exit(143));
 try {
-  process.exitCode = await (process.argv[2] === 'sweep'
-    ? sweep(process.argv.slice(3))
-    : main(parseArguments(process.argv)));
+  const subcommand = SUBCOMMANDS.get(process.argv[2] ?? '');
+  process.exitCode = await (subcommand?.(process.argv.slice(3)) ?? main(parseArguments(process.argv)));
 } catch (error) {
   console.error(`bench: ${error instanceof Error ? error.message : String(error)}`);
   process.exitCode = 1;

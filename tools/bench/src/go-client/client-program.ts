@@ -22,6 +22,8 @@ interface Sample {
 export interface Run {
   readonly server: string;
   readonly samples: readonly Sample[];
+  /** Of all members together. Absent if the run ended early. */
+  readonly peakRssBytes?: number | undefined;
   /** Why the run ended early. */
   readonly error?: string | undefined;
 }
@@ -81,6 +83,8 @@ export class ClientProgram {
     process.removeListener('exit', kill);
     if (child.exitCode !== 0) error ??= `the client ended with ${child.exitCode ?? child.signalCode}:\n${stderr}`;
     const lines = stdout.split('\n').slice(0, -1);
-    return { server: server.contestant.name, samples: lines.map((line) => JSON.parse(line) as Sample), error };
+    const samples = lines.map((line) => JSON.parse(line) as Sample);
+    const peakRssBytes = error === undefined ? server.usage().peakRssBytes : undefined;
+    return { server: server.contestant.name, samples, peakRssBytes, error };
   }
 }

@@ -40,7 +40,7 @@ export function parseSweepArguments(args: readonly string[]): SweepArguments {
     .opts<SweepArguments>();
 }
 
-function builtServer(path: string): string {
+export function builtServer(path: string): string {
   const isCheckout = statSync(path, { throwIfNoEntry: false })?.isDirectory();
   const main = isCheckout ? resolve(path, 'apps', 'server', 'dist', 'main.js') : resolve(path);
   if (!existsSync(main)) throw new InvalidArgumentError(`${main} does not exist: run npm run build in that checkout`);

@@ -20,8 +20,13 @@ it('shows medians, ranges, and the ratio of the medians', () => {
     '| put | 200 (100-900) | 400 | 0.50x | 2 (1-9) | 4 |',
     '| list | 800 | 100 | 8.00x | 8 | 1 |',
     '',
-    'Time of kontiki / etcd: geometric mean 2.00x; worst row list, 8.00x.',
+    'Time of kontiki / etcd: geometric mean 2.00x; worst row list, 8.00x; median row 4.25x.',
   ]);
+});
+
+it('shows the peak memory of each server', () => {
+  const runs = [300e6, 100e6, 200e6].map((peakRssBytes) => ({ ...run('kontiki', 1, 1), peakRssBytes }));
+  expect(textOf(...runs)).toContain('Peak resident memory of kontiki: 200 (100-300) MB.');
 });
 
 it('summarizes each opponent separately', () => {

@@ -38,6 +38,7 @@ export function sweepText(sweep: Sweep): string {
   return [
     markdown({ rows: [header, ...rows], left: 1 }),
     ...opponents.map((opponent) => summaryOf(sweep, opponent)),
+    ...servers.flatMap((server) => peakMemoryOf(sweep, server)),
     ...runs.flatMap(failuresOf).map((failure) => `Failed: ${failure}`),
   ].join('\n\n');
 }
@@ -61,5 +62,12 @@ function summaryOf(sweep: Sweep, opponent: string): string {
   if (!ratios.every((value) => value !== undefined)) return `${title}: no mean, because a workload has failed.`;
   const mean = Math.exp(ratios.reduce((sum, value) => sum + Math.log(value), 0) / ratios.length);
   const worst = Math.max(...ratios);
-  return `${title}: geometric mean ${ratio(mean)}; worst row ${sweep.workloads[ratios.indexOf(worst)]}, ${ratio(worst)}.`;
+  const worstRow = `worst row ${sweep.workloads[ratios.indexOf(worst)]}, ${ratio(worst)}`;
+  return `${title}: geometric mean ${ratio(mean)}; ${worstRow}; median row ${ratio(spread(ratios).median)}.`;
+}
+
+function peakMemoryOf({ runs }: Sweep, server: string): string[] {
+  const peaks = runs.filter((run) => run.server === server).flatMap((run) => run.peakRssBytes ?? []);
+  if (peaks.length === 0) return [];
+  return [`Peak resident memory of ${server}: ${cellWithRange(spread(peaks), (bytes) => figure(bytes / 1e6))} MB.`];
 }
