@@ -1,17 +1,17 @@
 import type { Op, Txn } from '@kontiki/mvcc';
-import type { rpc } from '@kontiki/proto';
-import { assert } from '@kontiki/std';
-import type { KvOutcome } from './response/kv-response.js';
+import { rpc } from '@kontiki/proto';
+import { assert, EMPTY } from '@kontiki/std';
+import { type KvOutcome, measureResponse } from './response/kv-response.js';
+import { PlannedMessage } from './response/planned-message.js';
 import { type CompactionReply, followChanges, type Reply, type Request, type State } from './state.js';
-import {
-  fromDelete,
-  fromProtoTxn,
-  fromPut,
-  revisionHeader,
-  toDelete,
-  toProtoTxnResponse,
-  toPut,
-} from './txn-conversion.js';
+import { fromProtoTxn, revisionHeader, toDelete, toPut } from './txn-conversion.js';
+
+const RESPONSES = {
+  range: rpc.RangeResponse,
+  put: rpc.PutResponse,
+  delete: rpc.DeleteRangeResponse,
+  txn: rpc.TxnResponse,
+};
 
 /** The result of a put, delete or transaction, of which no range and no previous value was read. */
 export interface WriteReply extends Reply {
@@ -39,24 +39,19 @@ export function applyWrite({ put, txn, deleteRange }: Request, state: State): Wr
   return { header: revisionHeader(revision), outcome, oldestRevision };
 }
 
-export function applyPut(put: rpc.PutRequest, state: State): rpc.PutResponse {
-  const result = write([toPut(put)], state);
-  const [putResult] = result.results;
-  assert(putResult?.kind === 'put', 'the result of a put must be a put');
-  return { ...fromPut(putResult), header: revisionHeader(result.revision) };
-}
-
-export function applyDelete(request: rpc.DeleteRangeRequest, state: State): rpc.DeleteRangeResponse {
-  const result = write([toDelete(request)], state);
-  const [deletion] = result.results;
-  assert(deletion?.kind === 'delete', 'the result of a delete must be a delete');
-  return { ...fromDelete(deletion), header: revisionHeader(result.revision) };
-}
-
-export function applyTxn(txn: rpc.TxnRequest, state: State): rpc.TxnResponse {
-  const result = state.store.txn(fromProtoTxn(txn), { leaseExists: (id) => state.leases.has(id) });
-  followChanges(result.changes, state.leases);
-  return toProtoTxnResponse(result);
+/** Like {@link applyWrite}, and reads the whole response at once, with the code that a server sends it with. */
+export function applyAndRead(request: Request, state: State): Reply | undefined {
+  const reply = applyWrite(request, state);
+  if (reply === undefined) return undefined;
+  const { header, outcome, oldestRevision } = reply;
+  const reader = state.store.planned.reader(oldestRevision);
+  const steps = measureResponse(outcome, { reader, header: EMPTY, maxWholeBytes: Number.POSITIVE_INFINITY });
+  let step = steps.next();
+  while (step.done !== true) step = steps.next();
+  assert(!(step.value instanceof PlannedMessage), 'a response without a size limit is kept in memory');
+  const bytes = new Uint8Array(step.value.byteLength);
+  step.value.writeTo(bytes, 0);
+  return { ...RESPONSES[outcome.kind].decode(bytes), header };
 }
 
 export function applyCompaction(request: rpc.CompactionRequest, state: State): CompactionReply {
@@ -64,13 +59,4 @@ export function applyCompaction(request: rpc.CompactionRequest, state: State): C
   // Requests with `physical` wait for it. The store reports its failures.
   done.catch(() => {});
   return { header: revisionHeader(state.store.revision), deleted: done };
-}
-
-function write(ops: Parameters<State['store']['txn']>[0]['success'], state: State): ReturnType<State['store']['txn']> {
-  const result = state.store.txn(
-    { compares: [], success: ops, failure: [] },
-    { leaseExists: (id) => state.leases.has(id) },
-  );
-  followChanges(result.changes, state.leases);
-  return result;
 }

@@ -142,11 +142,11 @@ function fromOpResult(result: OpResult): rpc.ResponseOp {
   }
 }
 
-export function fromPut(result: OpResult & { kind: 'put' }): rpc.PutResponse {
+function fromPut(result: OpResult & { kind: 'put' }): rpc.PutResponse {
   return { header: revisionHeader(result.revision), prevKv: result.prevKv };
 }
 
-export function fromDelete(result: OpResult & { kind: 'delete' }): rpc.DeleteRangeResponse {
+function fromDelete(result: OpResult & { kind: 'delete' }): rpc.DeleteRangeResponse {
   return {
     header: revisionHeader(result.revision),
     deleted: result.deleted,
