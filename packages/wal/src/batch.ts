@@ -96,10 +96,9 @@ function largeData(record: NewRecord): Uint8Array | undefined {
 export function assertWritable(record: NewRecord): void {
   assert(typeof record === 'object' && record !== null, 'a record must be an object: { type, data }');
   const { type } = record;
-  assert(
-    Number.isInteger(type) && type >= 0 && type < 2 ** 31 && type !== CRC_TYPE,
-    `${type} is not a valid record type`,
-  );
+  const isValid = Number.isInteger(type) && type >= 0 && type < 2 ** 31 && type !== CRC_TYPE;
+  // The message is not built for every record.
+  if (!isValid) assert(false, `${type} is not a valid record type`);
   if ('data' in record) checkBytes(record.data, 'the data of a record');
   assert(lengthOf(record) < 2 ** 31, 'a record must be smaller than 2 GiB');
 }

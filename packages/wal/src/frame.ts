@@ -49,7 +49,7 @@ const LENGTH_MAX = 2 ** 48;
 export const SYNC_MARKER_BYTES = 16;
 
 export function aligned(length: number): number {
-  return Math.ceil(length / 8) * 8;
+  return length + (-(length | 0) & 7);
 }
 
 /** Maximum bytes of an encoded record. It can be a few bytes shorter, depending on its crc. */
@@ -87,11 +87,8 @@ export function writeFrameHeader(
   const data = dataLength === undefined ? 0 : 1 + varintSize(dataLength) + dataLength;
   const length = 2 + varintSize(type) + varintSize(crc) + data;
   const padding = aligned(length) - length;
-  let rest = length;
-  for (let i = 0; i < 7; i++) {
-    target[at + i] = rest % 0x100;
-    rest = Math.floor(rest / 0x100);
-  }
+  // Records are smaller than 2 GiB, and shifts are much faster than divisions.
+  for (let i = 0, rest = length; i < 7; i++, rest >>>= 8) target[at + i] = rest;
   target[at + 7] = padding === 0 ? 0 : 0x80 | padding;
   let end = at + LENGTH_BYTES;
   target[end++] = TYPE_TAG;

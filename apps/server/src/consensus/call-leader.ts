@@ -94,12 +94,16 @@ function untilElected(
 }
 
 /** Rejects when the leader changes, because a deposed leader may never respond. */
-export async function untilLeaderChanges<T>(leadership: Leadership, response: Promise<T>): Promise<T> {
-  // It may reject after the leader has changed.
-  response.catch(() => {});
-  let stopListening!: () => void;
-  const changed = new Promise<never>((_, reject) => {
-    stopListening = leadership.onChange(() => reject(new LeaderUnavailableError('the leader changed')));
+export function untilLeaderChanges<T>(leadership: Leadership, response: Promise<T>): Promise<T> {
+  return new Promise((resolve, reject) => {
+    const fail = (error: unknown): void => {
+      stopListening();
+      reject(error);
+    };
+    const stopListening = leadership.onChange(() => fail(new LeaderUnavailableError('the leader changed')));
+    response.then((result) => {
+      stopListening();
+      resolve(result);
+    }, fail);
   });
-  return Promise.race([response, changed]).finally(stopListening);
 }

@@ -6,7 +6,7 @@ let alone: boolean;
 let open: boolean;
 let revision: number;
 /** Batches of renewals, and the promises that complete them. */
-let rounds: { ids: readonly bigint[]; go: Deferred<void> }[];
+let rounds: { ids: readonly bigint[]; go: Deferred<void>; signal: AbortSignal | undefined }[];
 let answers: string[];
 let failures: unknown[];
 let stream: RenewalStream;
@@ -25,9 +25,9 @@ beforeEach(() => {
     leases: {
       authRevision: 0,
       renewNow: () => (alone ? 10 : undefined),
-      async renewAll(ids, respond) {
+      async renewAll(ids, respond, signal) {
         const go = new Deferred<void>();
-        rounds.push({ ids, go });
+        rounds.push({ ids, go, signal });
         await go.promise;
         for (const id of ids) await respond(id, 10);
       },
@@ -39,7 +39,6 @@ beforeEach(() => {
       if (id < 0n) throw new Error('not yours');
     },
     fail: (error) => void failures.push(error),
-    signal: new AbortController().signal,
   });
 });
 
@@ -86,4 +85,15 @@ it('responds to the requests before one that is not permitted, and fails then', 
   await stream.settled();
   expect(answers).toHaveLength(2);
   expect(failures).toEqual([new Error('not yours')]);
+});
+
+it('cancelling aborts the renewals in progress, and reports no failure', async () => {
+  stream.renew(1n);
+  await settle();
+  stream.cancel();
+  await stream.settled();
+  expect(rounds[0]!.signal?.aborted).toBe(true);
+  rounds[0]!.go.reject(rounds[0]!.signal?.reason);
+  await settle();
+  expect(failures).toEqual([]);
 });

@@ -2,6 +2,8 @@ import { isStaleAuth, type LeaseForwarder } from './lease-forwarder.js';
 
 /** Renewals that may wait in one stream before reading from the client is paused. */
 const MAX_WAITING = 1000;
+/** The default reason would capture a stack trace each time. */
+const CANCELLED = new DOMException('This operation was aborted', 'AbortError');
 
 export interface RenewalStreamOptions {
   readonly leases: Pick<LeaseForwarder, 'renewNow' | 'renewAll' | 'authRevision'>;
@@ -22,8 +24,6 @@ export interface RenewalStreamOptions {
   admit(id: bigint): Promise<void>;
   /** Ends the stream with an error. */
   fail(error: unknown): void;
-  /** Aborted when the client disconnects. */
-  readonly signal: AbortSignal;
 }
 
 /**
@@ -35,6 +35,9 @@ export class RenewalStream {
   readonly #options: RenewalStreamOptions;
   /** `undefined` while no renewal is processed. */
   #waiting: bigint[] | undefined;
+  /** Exists only while renewals are processed: clients open and cancel a stream for each single one, and aborting is slow. */
+  #processing: AbortController | undefined;
+  #isCancelled = false;
   #settled: Promise<void> | undefined;
   #resume: (() => void) | undefined;
 
@@ -47,6 +50,7 @@ export class RenewalStream {
    * @returns a promise if the queue is full: the caller must wait for it before the next call
    */
   renew(id: bigint): void | Promise<void> {
+    if (this.#isCancelled) return;
     if (this.#waiting !== undefined) {
       this.#waiting.push(id);
       if (this.#waiting.length < MAX_WAITING) return;
@@ -61,12 +65,19 @@ export class RenewalStream {
       if (ttlSeconds !== undefined) return respond(revisionBefore, id, ttlSeconds);
     }
     this.#waiting = [id];
+    this.#processing = new AbortController();
     this.#settled = this.#processAll();
   }
 
-  /** Resolves when all responses are sent or the stream has failed. */
+  /** To be called when the client disconnects. */
+  cancel(): void {
+    this.#isCancelled = true;
+    this.#processing?.abort(CANCELLED);
+  }
+
+  /** Resolves when all responses are sent or the stream has failed, and at once if it was cancelled. */
   async settled(): Promise<void> {
-    await this.#settled;
+    if (!this.#isCancelled) await this.#settled;
   }
 
   async #processAll(): Promise<void> {
@@ -74,9 +85,9 @@ export class RenewalStream {
       // Requests that arrived in the same chunk of bytes join the first one.
       await undefined;
       for (let ids = this.#takeWaiting(); ids.length > 0; ids = this.#takeWaiting()) await this.#process(ids);
-      this.#waiting = undefined;
+      this.#waiting = this.#processing = undefined;
     } catch (error) {
-      this.#options.fail(error);
+      if (!this.#isCancelled) this.#options.fail(error);
     }
   }
 
@@ -100,7 +111,8 @@ export class RenewalStream {
   }
 
   async #admitAndRenew(ids: readonly bigint[], authRevision: number | undefined): Promise<void> {
-    const { leases, respond, revision, isOpen, admit, signal } = this.#options;
+    const { leases, respond, revision, isOpen, admit } = this.#options;
+    const { signal } = this.#processing!;
     let admitted = 0;
     let failure: { readonly error: unknown } | undefined;
     try {

@@ -12,10 +12,12 @@ export function parseRequests(type: string, body: Uint8Array): IterableIterator<
     const { done, value } = values.next();
     return done === true ? undefined : fromJson(type, value);
   };
-  const first = encode();
-  return (function* () {
-    for (let message = first; message !== undefined; message = undefinedOnError(encode)) yield message;
-  })();
+  return messagesFrom(encode(), encode);
+}
+
+/** Not a closure: V8 creates a prototype and a hidden class for each generator function. */
+function* messagesFrom(first: Uint8Array | undefined, next: () => Uint8Array | undefined): Generator<Uint8Array> {
+  for (let message = first; message !== undefined; message = undefinedOnError(next)) yield message;
 }
 
 function undefinedOnError<T>(read: () => T): T | undefined {

@@ -19,8 +19,6 @@ import { type Service, service } from './service.js';
 const NOT_FOUND = -1;
 /** A longer list of keys is encoded as the client reads it. */
 const MAX_WHOLE_BYTES = 16 * 1024;
-/** Clients cancel a stream for each single renewal. The default reason would capture a stack trace each time. */
-const CANCELLED = new DOMException('This operation was aborted', 'AbortError');
 
 /** At its memory budget, a member refuses a stream of renewals only beyond both numbers, which a leak reaches. */
 const FREE_STREAMS = { inAll: 1000, perConnection: 16 };
@@ -64,8 +62,6 @@ export function leaseService(
         streams.inAll < FREE_STREAMS.inAll || (streams.byClient.get(client) ?? 0) < FREE_STREAMS.perConnection;
       if (!isFree && member.memory?.limitsClients) throw lackOfMemory(member.memory);
       countStream(client, 1);
-      const cancelled = new AbortController();
-      stream.onCancel(() => cancelled.abort(CANCELLED));
       return new Promise<void>((resolve, reject) => {
         const renewals = new RenewalStream({
           leases: member.renewals,
@@ -80,14 +76,12 @@ export function leaseService(
           },
           isOpen: () => !member.auth.enabled,
           admit: (ID) => stream.admission.admit(checkKeepAlivePermission, { ID }),
-          fail(error) {
-            if (!cancelled.signal.aborted) reject(error);
-          },
-          signal: cancelled.signal,
+          fail: reject,
         });
+        stream.onCancel(() => renewals.cancel());
         stream
           .receive(({ ID }) => renewals.renew(ID))
-          .then(() => (cancelled.signal.aborted ? undefined : renewals.settled()))
+          .then(() => renewals.settled())
           .then(resolve, reject);
       }).finally(() => countStream(client, -1));
     },
