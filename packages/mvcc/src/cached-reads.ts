@@ -1,8 +1,10 @@
 import { assert, EMPTY } from '@kontiki/std';
+import type { VersionLog } from './backend/backend.js';
 import { countOperations, type MvccMetrics } from './metrics.js';
 import type { StoreState } from './store-state.js';
 import { isReadOnly, runTxn, type Txn, type TxnResult } from './txn/txn.js';
-import { type VersionSource, View } from './txn/view.js';
+import type { VersionSource } from './txn/version-reader.js';
+import { View } from './txn/view.js';
 import type { EncodedRangeResult, Key, KeyRange, RangeOptions } from './types.js';
 
 export interface CachedReadsOptions {
@@ -10,7 +12,16 @@ export interface CachedReadsOptions {
   state(): StoreState;
   /** @returns what a new read must wait for, while there is no index */
   loading(): Promise<void> | undefined;
+  /** @returns that of the current state, also while it is loading or closed */
+  history(): VersionLog;
   readonly metrics: MvccMetrics;
+}
+
+/** A version that was read past the cache. In another state, its ordinal belongs to another version. */
+interface Uncached {
+  readonly state: StoreState;
+  readonly ordinal: number;
+  readonly entry: Uint8Array | undefined;
 }
 
 /** One for the comparisons of a transaction, and one for the branch that they choose. */
@@ -76,15 +87,17 @@ export class CachedReads {
     read: (source: VersionSource, revision: number) => T,
     use: (result: T) => U,
     fetches: number = MAX_FETCHES,
+    uncached: readonly Uncached[] = [],
   ): U | Promise<U> {
     const loading = this.#options.loading();
     if (loading !== undefined) return loading.then(() => this.run(read, use, fetches));
     const state = this.#options.state();
     const { versions, revision } = state;
-    if (fetches === 0) return use(read(versions, revision));
     const missing: number[] = [];
     const load = (ordinal: number): Uint8Array => {
-      const cached = versions.loadCached(ordinal);
+      const cached =
+        uncached.find((each) => each.ordinal === ordinal && each.state === state)?.entry ??
+        (fetches === 0 ? versions.load(ordinal) : versions.loadCached(ordinal));
       if (cached === undefined) missing.push(ordinal);
       // A valid entry, so that one pass finds all that are missing. Its result is discarded, and so is its error.
       return cached ?? EMPTY;
@@ -95,11 +108,28 @@ export class CachedReads {
     } catch (error) {
       if (missing.length === 0) throw error;
     }
-    const fetch = async (): Promise<void> => {
-      for (let at = 0; at < missing.length; ) at = await versions.fetch(missing, at);
-    };
-    return state.whileReading(fetch).then(() => this.run(read, use, fetches - 1));
+    return state
+      .whileReading(() => fetchMissing(state, missing))
+      .then((entry) => this.run(read, use, fetches - 1, [...uncached, { state, ordinal: missing[0]!, entry }]));
   }
+
+  /** See `VersionLog.hotCacheBytes`. @internal */
+  get hotCacheBytes(): number {
+    return this.#options.history().hotCacheBytes ?? 0;
+  }
+
+  /** See `VersionLog.limitHotCache`. @internal */
+  limitHotCache(maxBytes: number, nowMs: number): void {
+    this.#options.history().limitHotCache?.(maxBytes, nowMs);
+  }
+}
+
+/** @returns the only missing version, if it was read past the cache */
+async function fetchMissing({ versions }: StoreState, missing: readonly number[]): Promise<Uint8Array | undefined> {
+  if (missing.length === 1 && versions.history.fetchOne !== undefined)
+    return await versions.history.fetchOne(missing[0]!);
+  for (let at = 0; at < missing.length; ) at = await versions.fetch(missing, at, missing);
+  return undefined;
 }
 
 function counting(source: VersionSource, checkBytes: (bytes: number) => void): VersionSource {

@@ -118,6 +118,19 @@ export function writeKvField(bytes: Uint8Array, start: number, kv: Uint8Array): 
   return at + kv.length;
 }
 
+/** The length of a KeyValue without a value. Only the lease may be empty. */
+export function keyOnlyLength(
+  key: Key,
+  createRevision: number,
+  modRevision: number,
+  version: number,
+  lease: bigint,
+): number {
+  const numberBytes =
+    varintSize(key.length) + varintSize(createRevision) + varintSize(modRevision) + varintSize(version);
+  return 4 + numberBytes + key.length + (lease === 0n ? 0 : 1 + bigVarintSize(lease));
+}
+
 /** Like {@link writeKvField} for a KeyValue without a value. Only the lease may be empty. */
 export function writeKeyOnlyField(
   bytes: Uint8Array,
@@ -128,19 +141,14 @@ export function writeKeyOnlyField(
   version: number,
   lease: bigint,
 ): number {
-  const leaseBytes = lease === 0n ? 0 : 1 + bigVarintSize(lease);
-  const numberBytes =
-    varintSize(key.length) + varintSize(createRevision) + varintSize(modRevision) + varintSize(version);
-  let at = writeNumber(bytes, start, KVS, 4 + numberBytes + key.length + leaseBytes);
+  let at = writeNumber(bytes, start, KVS, keyOnlyLength(key, createRevision, modRevision, version, lease));
   at = writeKey(bytes, at, key);
   at = writeNumber(bytes, at, CREATE_REVISION, createRevision);
   at = writeNumber(bytes, at, MOD_REVISION, modRevision);
   at = writeNumber(bytes, at, VERSION, version);
-  if (leaseBytes > 0) {
-    bytes[at] = LEASE;
-    writeBigVarint(bytes, at + 1, lease);
-  }
-  return at + leaseBytes;
+  if (lease === 0n) return at;
+  bytes[at] = LEASE;
+  return writeBigVarint(bytes, at + 1, lease);
 }
 
 /** Throws `CORRUPT`. */

@@ -104,16 +104,19 @@ export class PlanReader {
   /**
    * @param options.packs  see {@link MeasureOptions}
    * @param options.responseBytes  the length of the whole response: one that fits the caches fills them. Absent: it does not
+   * @param options.mayRepeat  whether versions that other reads have needed too are worth keeping. Default: with `responseBytes`
    */
   entries(
     selection: Selection,
     {
       packs,
       responseBytes = Number.POSITIVE_INFINITY,
-    }: Pick<MeasureOptions, 'packs'> & { readonly responseBytes?: number | undefined },
+      mayRepeat = Number.isFinite(responseBytes),
+    }: Pick<MeasureOptions, 'packs'> & { readonly responseBytes?: number | undefined; readonly mayRepeat?: boolean },
   ): Cursor<RangeItem> {
     const { versions } = this.#state;
-    return new RangeCursor(versions, selection, packs, responseBytes <= versions.cacheBytes ? 0 : undefined);
+    const expectedEntries = responseBytes <= versions.cacheBytes ? 0 : undefined;
+    return new RangeCursor(versions, selection, packs, expectedEntries, mayRepeat);
   }
 
   events(planned: PlannedEvents): Cursor<EventItem> {

@@ -100,7 +100,7 @@ export class MvccStore implements AsyncClosable {
     this.#reads = new SlicedReads({ ...access, clock, ranges });
     this.encoded = new EncodedReads({ ...access, sliced: this.#reads, ranges });
     this.scan = new Scans(this.#reads);
-    this.cached = new CachedReads({ ...access, metrics: this.#metrics });
+    this.cached = new CachedReads({ ...access, history: () => this.#state.versions.history, metrics: this.#metrics });
     this.planned = new PlannedReads({ ...access, cached: this.cached, clock, metrics: this.#metrics });
     this.#hashes = new HistoryHashes({ ...access, clock, hashSeconds, maxStored });
     const lifecycle = { state: () => this.#state, assertOpen, paused: () => this.paused, isClosed: () => this.#closed };

@@ -3,7 +3,7 @@
  */
 import { PerformanceObserver } from 'node:perf_hooks';
 import { getHeapSpaceStatistics, setFlagsFromString } from 'node:v8';
-import { isCollectionWanted, processMemory } from '../member/process-memory.js';
+import { isCollectionWanted, processMemory, reportedHotCacheBytes } from '../member/process-memory.js';
 import { sharesOf } from '../memory/shares.js';
 
 /** The young generation stays so small unless it is collected more often than {@link BUSY_COLLECTIONS} times in {@link BUSY_MS}. */
@@ -16,6 +16,9 @@ const DEFAULT_YOUNG_BYTES = sharesOf().youngGeneration;
 /** By how much the heap may grow between two full collections: less when the process has reached this share of its budget. */
 const GROWING_PERCENT = { usual: 100, nearBudget: 25 };
 const NEAR_BUDGET = 0.6;
+
+/** About what a busy member has allocated without its hot cache. */
+const USUAL_ALLOCATED_BYTES = 128 * 2 ** 20;
 
 /** A smaller budget has no room for the bursts of Maglev, V8's middle compiler. */
 const MIN_MAGLEV_BUDGET_BYTES = 2 ** 30;
@@ -43,13 +46,23 @@ export function configureHeap(budgetBytes: number): void {
  */
 function limitGrowth(budgetBytes: number, releasesPages: boolean): void {
   let wasNear: boolean | undefined;
+  let lastPercent: number | undefined;
   nowAndAfterCollections(() => {
     const isNear = isCollectionWanted() || processMemory.ownBytes() >= NEAR_BUDGET * budgetBytes;
+    const percent = isNear ? GROWING_PERCENT.nearBudget : usualGrowingPercent();
+    if (percent !== lastPercent) setFlagsFromString(`--heap-growing-percent=${percent}`);
+    lastPercent = percent;
     if (isNear === wasNear) return;
     wasNear = isNear;
-    setFlagsFromString(`--heap-growing-percent=${GROWING_PERCENT[isNear ? 'nearBudget' : 'usual']}`);
     if (releasesPages) setFlagsFromString(isNear ? '--optimize-for-size' : '--no-optimize-for-size');
   });
+}
+
+/** Where buffers count towards V8's limit, each byte of the hot cache would otherwise allow another byte of garbage. */
+function usualGrowingPercent(): number {
+  const cacheBytes = HAS_BUFFERS_IN_LIMIT ? reportedHotCacheBytes() : 0;
+  const share = USUAL_ALLOCATED_BYTES / (USUAL_ALLOCATED_BYTES + cacheBytes);
+  return Math.max(GROWING_PERCENT.nearBudget, Math.round(share * GROWING_PERCENT.usual));
 }
 
 /** V8 doubles it up to 128 MiB under any steady load, and reads `--max-semi-space-size` only before a program runs. */

@@ -82,6 +82,7 @@ export async function openLocalMember(options: ServerOptions, dependencies: Memb
         return estimate;
       },
       clearCaches: () => tables.store.clearCaches(),
+      cached: tables.store.cached,
     });
     const snapshots = createSnapshots(context, storage, memory);
     // Raft applies its first entry in the next event-loop iteration and then needs `proposer` and `member`: no `await`

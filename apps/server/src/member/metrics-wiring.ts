@@ -105,6 +105,7 @@ export function registerMemberGauges(metrics: ServerMetrics, member: LocalMember
   backend.sizeInUseBytes.readFrom(() => member.database.sizeInUseBytes());
   service.quotaBytes.readFrom(() => member.quota.limitBytes ?? 0);
   for (const kind of TROUBLE_KINDS) service.trouble(kind).readFrom(() => (member.trouble.has(kind) ? 1 : 0));
+  service.hotCacheBytes.readFrom(() => member.store.cached.hotCacheBytes);
   service.memoryEstimateBytes.readFrom(() => (member.memory ? estimatedBytes(member.memory.stored) : 0));
   service.leaderPriority.readFrom(() => member.candidacies.priority);
   service.rebuilds.readFrom(() => member.membership.rebuilds().filter(isRunning).length);

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { totalmem } from 'node:os';
+import { freemem, totalmem } from 'node:os';
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
 import { containerLimitBytes, kernelMemoryMeter } from '../memory/container-limit.js';
 import type { ProcessMemory } from '../memory/memory-guard.js';
@@ -12,6 +12,7 @@ const WANTED_MS = 10_000;
 
 /** Of the buffers that exist for this purpose alone. They are never written, so that they take no memory. */
 let pressureBytes = 0;
+let hotCacheBytes = 0;
 let encouragedMs = Number.NEGATIVE_INFINITY;
 /** A closed port frees what is transferred to it. */
 let drain: MessagePort | undefined;
@@ -42,6 +43,11 @@ export function isCollectionWanted(): boolean {
   return performance.now() < encouragedMs + WANTED_MS;
 }
 
+/** The size of the hot cache, as the member has last reported it. */
+export function reportedHotCacheBytes(): number {
+  return hotCacheBytes;
+}
+
 export const processMemory: ProcessMemory = {
   ownBytes() {
     const status = process.platform === 'linux' ? readIfPossible('/proc/self/status') : undefined;
@@ -51,6 +57,13 @@ export const processMemory: ProcessMemory = {
   allocatedBytes() {
     const { heapTotal, arrayBuffers } = process.memoryUsage();
     return heapTotal + arrayBuffers - pressureBytes;
+  },
+  onHotCache(bytes) {
+    hotCacheBytes = bytes;
+  },
+  machineUse() {
+    const totalBytes = totalmem();
+    return { totalBytes, usedBytes: totalBytes - freemem() };
   },
   chargeMeter(directories, budgetBytes) {
     const [files, kernel] = [tmpfsMeter(directories), kernelMemoryMeter(readIfPossible)];

@@ -7,12 +7,12 @@ import { MemoryGuard } from './memory-guard.js';
 
 const MIB = 2 ** 20;
 
-function setUp(hasTls = false) {
+function setUp(hasTls = false, budgetBytes = 1000 * MIB) {
   const [clock, trouble] = [new ManualClock(), new Trouble(noopLogger)];
   const [ownBytes, warn, closeInactive] = [vi.fn(() => 0), vi.fn(), vi.fn()];
   const memory = { ownBytes, allocatedBytes: ownBytes, encourageCollection: vi.fn() };
   const guard = new MemoryGuard({
-    ...{ budgetBytes: 1000 * MIB, maxRequestBytes: MIB, clock, memory, trouble, logger: { ...noopLogger, warn } },
+    ...{ budgetBytes, maxRequestBytes: MIB, clock, memory, trouble, logger: { ...noopLogger, warn } },
     charges: () => ({ fileBytes: 0, kernelBytes: 0 }),
     onRefused() {},
   });
@@ -72,4 +72,35 @@ it.each([false, true])('leaves room for connections to grow if they have TLS: %s
   const { fits, use } = setUp(hasTls);
   await use(700);
   expect(fits(6000)).toBe(!hasTls);
+});
+
+/** A hot cache that takes all that it may. */
+function followGreedyCache(guard: MemoryGuard) {
+  const cached = { hotCacheBytes: 0, limitHotCache: (bytes: number) => void (cached.hotCacheBytes = bytes) };
+  guard.follow({ estimate: () => NO_DATA, clearCaches() {}, cached });
+  return cached;
+}
+
+it.each(['member', 'machine'])('the hot cache is given back while the %s is short of memory', async (which) => {
+  const { guard, memory, use } = setUp();
+  const machine = { usedBytes: 0, totalBytes: 8000 * MIB };
+  Object.assign(memory, { machineUse: () => machine });
+  const cached = followGreedyCache(guard);
+  await use(100);
+  expect(cached.hotCacheBytes).toBeGreaterThan(0);
+  expect(memory.encourageCollection).not.toHaveBeenCalled();
+  if (which === 'machine') machine.usedBytes = 7600 * MIB;
+  await use(which === 'member' ? 750 : 100);
+  expect(cached.hotCacheBytes).toBe(0);
+  expect(memory.encourageCollection).toHaveBeenCalled();
+  machine.usedBytes = 0;
+  await use(100);
+  expect(cached.hotCacheBytes).toBeGreaterThan(0);
+});
+
+it('a small member has no hot cache', async () => {
+  const { guard, use } = setUp(false, 256 * MIB);
+  const cached = followGreedyCache(guard);
+  await use(50);
+  expect(cached.hotCacheBytes).toBe(0);
 });

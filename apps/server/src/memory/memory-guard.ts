@@ -1,6 +1,7 @@
 import type { Clock, Logger, Timer } from '@kontiki/std';
 import { ConnectionRoom } from './connection-room.js';
 import { type DataEstimate, NO_DATA } from './estimate.js';
+import { hotCacheLimit, type MemoryUse } from './hot-cache-limit.js';
 import { type Action, type Allowance, next, type PolicyState, processSpareBytes, type Sample } from './policy.js';
 import { ADMISSION, estimatedBytes, type MemoryState, type RequestClass, type Stored, stateOf } from './states.js';
 
@@ -13,6 +14,10 @@ export interface ProcessMemory {
   ownBytes(): number;
   /** The heap and all buffers, garbage included. */
   allocatedBytes(): number;
+  /** The memory of the machine, and how much of it the system cannot reclaim. */
+  machineUse?(): MemoryUse;
+  /** Called regularly with the size of the hot cache, so that garbage is not allowed to grow with it. */
+  onHotCache?(bytes: number): void;
   /** Must make a garbage collection likely soon, and must not block. */
   encourageCollection(): void;
   /** Returns a function that measures the charges of a member with these directories. That must not wait for a disk. */
@@ -21,6 +26,8 @@ export interface ProcessMemory {
 
 /** Sampling intervals: of the timer, and under load once a quarter of the budget is in use. */
 const SAMPLE_MS = { idle: 100, busy: 10 };
+/** Interval at which the limit of the hot cache follows the free memory. */
+const HOT_CACHE_MS = 1000;
 /** Time for a garbage collection while memory is short. */
 const COLLECTION_MS = 50;
 /** One inactive connection of each kind stays open per this many bytes of the budget. */
@@ -29,6 +36,7 @@ const BYTES_PER_INACTIVE_CONNECTION = 2 ** 21;
 interface Data {
   estimate(): DataEstimate;
   clearCaches(): void;
+  readonly cached?: { readonly hotCacheBytes: number; limitHotCache(maxBytes: number, nowMs: number): void };
 }
 
 interface Connections {
@@ -54,6 +62,7 @@ export class MemoryGuard {
   #policy: PolicyState;
   #charges: Charges;
   #sampledMs = 0;
+  #hotCache = { limitedMs: Number.NEGATIVE_INFINITY, bytes: 0 };
   /** `undefined` while the store is loaded. */
   #data: Data | undefined;
   #clients: { readonly room: ConnectionRoom; closeInactive(keep: number): void } | undefined;
@@ -160,6 +169,20 @@ export class MemoryGuard {
     this.#sampledMs = sample.nowMs;
     this.#clients?.room.onMeasured(state.allowance.usedBytes / sample.budgetBytes);
     for (const action of actions) this.#perform(action, sample);
+    if (sample.nowMs - this.#hotCache.limitedMs >= HOT_CACHE_MS) this.#limitHotCache(sample);
+  }
+
+  #limitHotCache({ nowMs, budgetBytes, ownBytes, kernelBytes, fileBytes, data }: Sample): void {
+    const { memory } = this.#options;
+    const cached = this.#data?.cached;
+    if (cached === undefined) return;
+    const usedBytes = ownBytes + kernelBytes + fileBytes + data.reserveBytes;
+    const before = cached.hotCacheBytes;
+    cached.limitHotCache(hotCacheLimit(before, { usedBytes, totalBytes: budgetBytes }, memory.machineUse?.()), nowMs);
+    // An idle member makes no garbage, so it would keep what the cache has released.
+    if (cached.hotCacheBytes < Math.max(before, this.#hotCache.bytes)) memory.encourageCollection();
+    this.#hotCache = { limitedMs: nowMs, bytes: cached.hotCacheBytes };
+    memory.onHotCache?.(cached.hotCacheBytes);
   }
 
   #perform(action: Action, sample: Sample): void {

@@ -130,6 +130,10 @@ export const METRICS: readonly MetricSpec[] = [
     ['kontiki_server_flood_paced', '1 while --flood-pause throttles busy clients'],
     ['kontiki_server_leader_priority', 'The value of --leader-priority'],
     [
+      'kontiki_server_hot_cache_bytes',
+      'Memory for values that are read repeatedly. It is released when memory is short',
+    ],
+    [
       'kontiki_server_memory_budget_bytes',
       "Memory budget, from --memory-budget, the container limit or the machine's memory",
     ],

@@ -207,6 +207,7 @@ export function createMetrics(
       slowApplies: value('etcd_server_slow_apply_total'),
       rebuilds: value('kontiki_server_rebuilds'),
       floodPaced: value('kontiki_server_flood_paced'),
+      hotCacheBytes: value('kontiki_server_hot_cache_bytes'),
       memoryBudgetBytes: value('kontiki_server_memory_budget_bytes'),
       memoryEstimateBytes: value('kontiki_server_memory_estimate_bytes'),
       memoryRefusals: value('kontiki_server_memory_refusals_total'),

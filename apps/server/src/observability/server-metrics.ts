@@ -86,6 +86,7 @@ export interface ServiceMetrics {
   readonly floodPaced: LiveGauge;
   readonly memoryBudgetBytes: LiveGauge;
   readonly memoryEstimateBytes: LiveGauge;
+  readonly hotCacheBytes: LiveGauge;
   readonly memoryRefusals: Counter;
   readonly leaderPriority: LiveGauge;
   trouble(kind: string): LiveGauge;

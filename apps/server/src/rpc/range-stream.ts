@@ -89,7 +89,7 @@ export async function streamRange(
     const { plan } = selection;
     const counted = { ...selection, plan: { ...plan, countOnly: true } };
     const { count } = await run(reader.measure(counted, { packs: false, held: { heldBytes: 0 }, maxHeldBytes: 0 }));
-    const cursor = reader.entries(selection, { packs: false });
+    const cursor = reader.entries(selection, { packs: false, mayRepeat: true });
     while (!stream.cancelled) {
       const { kvs, isLast } = await run(nextEntries(cursor, maxBytes));
       if (isLast)

@@ -65,14 +65,25 @@ export interface VersionLog {
   /**
    * Brings versions into memory without blocking: those of `ordinals` from the index `from` on, as many as is good for
    * the cache. Must ignore versions that do not exist any more.
+   * @param read  identifies a client's read across its fetches. Versions that several reads fetch are worth keeping.
    * @returns the index of the first one that was left out, which is above `from`
    */
-  fetch?(ordinals: readonly number[], from: number): Promise<number>;
+  fetch?(ordinals: readonly number[], from: number, read?: object): Promise<number>;
+  /**
+   * Like `fetch`, for a get. Optional.
+   * @returns the version if it was read past the cache, otherwise `undefined`
+   * @internal
+   */
+  fetchOne?(ordinal: number): Promise<Uint8Array | undefined>;
+  /** The memory that versions take in addition to the cache, because they are read repeatedly. Optional. @internal */
+  readonly hotCacheBytes?: number;
+  /** Limits `hotCacheBytes`, initially to 0, and frees what is no longer read. To be called regularly. Optional. @internal */
+  limitHotCache?(maxBytes: number, nowMs: number): void;
   /**
    * Like `fetch`, for a read that is larger than the cache: into buffers that later calls overwrite. Optional, together
    * with `readPassing`.
    */
-  fetchPassing?(ordinals: readonly number[], from: number): Promise<number>;
+  fetchPassing?(ordinals: readonly number[], from: number, read?: object): Promise<number>;
   /** @returns a version from those buffers, valid until the synchronous code ends; `undefined` if they do not have it */
   readPassing?(ordinal: number): Uint8Array | undefined;
   /** Like `read`, into one buffer: valid until the next call, or until the synchronous code ends. Optional. */

@@ -41,7 +41,11 @@ export class Block {
         : searchOrdinal(this.#ordinals, ordinal, 0, this.#ordinals.length);
     const start = this.starts[index];
     if (start === undefined) return undefined;
-    return new Uint8Array(this.#buffer, this.#offset + start, lengthAt(this.bytes, start));
+    return this.view(start, lengthAt(this.bytes, start));
+  }
+
+  view(start: number, length: number): Uint8Array {
+    return new Uint8Array(this.#buffer, this.#offset + start, length);
   }
 
   /** @returns the frames with its versions so far, without a copy. None of them may be open in a `TailWriter`. */
@@ -68,7 +72,7 @@ export class Extent {
   dropped: OrdinalList | undefined = undefined;
   /** Its versions, while they are in memory. */
   block: Block | undefined = undefined;
-  /** The block was read since the last eviction of the `ExtentCache`. */
+  /** The block was read since its cache last looked for unused ones. */
   used = false;
   /** Contains its layout at `layoutAt`, if that is known: see extent-layout.ts. */
   layout: Uint32Array | undefined = undefined;

@@ -1,4 +1,4 @@
-import { assert, Semaphore } from '@kontiki/std';
+import { assert, copy } from '@kontiki/std';
 import type { HistoryScanOptions, LongVersion, VersionCursor, VersionLog } from '../backend/backend.js';
 import { MvccError } from '../errors.js';
 import type { DroppedVersions } from './dropped-versions.js';
@@ -6,13 +6,13 @@ import type { Extent } from './extent.js';
 import { ExtentCache } from './extent-cache.js';
 import { versionLength } from './extent-layout.js';
 import type { Checksum } from './frame.js';
+import { SLAB_BYTES } from './hot-cache.js';
 import { longVersionsOf } from './long-versions.js';
 import { acquireSegments, HistoryScan, type SegmentSnapshot, scanBounds } from './scan.js';
-import { ScatteredReader } from './scattered-reader.js';
 import type { Segment } from './segment.js';
 import { TailWriter } from './tail-writer.js';
 import { UncachedReader } from './uncached-reader.js';
-import { RING_OVERHEAD_BYTES, VersionRing } from './version-ring.js';
+import { VersionFetcher } from './version-fetcher.js';
 
 /** The owner of the files. */
 export interface VersionLogHost {
@@ -26,31 +26,13 @@ export interface VersionLogHost {
   onReadError(error: unknown): void;
 }
 
-/** Limits of one `fetch`. Writes of the log wait for the same threads as its reads. */
-const MAX_FETCH_EXTENTS = 64;
-const MAX_FETCH_VERSIONS = 4096;
-/** Of the extents that all fetches read at a time. Each has its buffer from the start of its read. */
-const MAX_READING_BYTES = 4 * 2 ** 20;
-/** What it reads must still be in the cache when it is used. */
-const FETCH_CACHE_SHARE = 1 / 16;
-/** The ring of large reads takes this share of the cache's size, but holds two values of the usual maximum. */
-const PASSING_SHARE = 1 / 8;
-const MIN_PASSING_BYTES = 4 * 2 ** 20;
-const MAX_PASSING_BYTES = 32 * 2 ** 20;
-
 /** All versions, in segments. New versions are appended to the last one. */
 export class FileVersionLog implements VersionLog {
   readonly #host: VersionLogHost;
   readonly #checksum: Checksum;
   readonly #cache: ExtentCache;
   readonly #uncached: UncachedReader;
-  readonly #ring: VersionRing;
-  readonly #scattered: ScatteredReader;
-  readonly #fillingRing = new Semaphore(1);
-  readonly #maxFetchBytes: number;
-  /** Extents that another thread is reading. */
-  readonly #fetching = new Map<Extent, Promise<void>>();
-  readonly #reading = new Semaphore(MAX_READING_BYTES);
+  readonly #fetcher: VersionFetcher;
   #segments: Segment[];
   #tail: TailWriter;
   #next: number;
@@ -67,9 +49,14 @@ export class FileVersionLog implements VersionLog {
     this.#next = next;
     this.#cache = new ExtentCache(cacheBytes);
     this.#uncached = new UncachedReader(checksum);
-    this.#ring = new VersionRing(Math.min(Math.max(MIN_PASSING_BYTES, PASSING_SHARE * cacheBytes), MAX_PASSING_BYTES));
-    this.#scattered = new ScatteredReader(checksum, (ordinal) => this.#segmentOf(ordinal));
-    this.#maxFetchBytes = FETCH_CACHE_SHARE * cacheBytes;
+    this.#fetcher = new VersionFetcher({
+      cache: this.#cache,
+      cacheBytes,
+      checksum,
+      segmentOf: (ordinal) => this.#segmentOf(ordinal),
+      assertUsable: () => host.assertUsable(),
+      onReadError: (error) => host.onReadError(error),
+    });
     this.#checksum = checksum;
     this.#host = host;
     this.#tail = new TailWriter(this.last.extents, checksum);
@@ -98,7 +85,9 @@ export class FileVersionLog implements VersionLog {
   }
 
   readOnce(ordinal: number): Uint8Array {
-    return this.#load(ordinal, 'read');
+    const found = this.#load(ordinal, 'read');
+    // The caller may keep it for long, and must not keep a slab of the hot cache with it.
+    return found.buffer.byteLength === SLAB_BYTES ? copy(found) : found;
   }
 
   readPassingNow(ordinal: number): Uint8Array {
@@ -138,38 +127,13 @@ export class FileVersionLog implements VersionLog {
     }
   }
 
-  async fetch(ordinals: readonly number[], from: number): Promise<number> {
-    this.#host.assertUsable();
-    const fetches = new Set<Promise<void>>();
-    const end = Math.min(ordinals.length, from + MAX_FETCH_VERSIONS);
-    let at = from;
-    for (let bytes = 0; at < end && bytes <= this.#maxFetchBytes && fetches.size < MAX_FETCH_EXTENTS; at++) {
-      const segment = this.#segmentOf(ordinals[at]!);
-      const extent = segment?.extentOf(ordinals[at]!);
-      if (segment === undefined || extent === undefined || extent.block !== undefined) continue;
-      const fetch = this.#fetching.get(extent) ?? this.#fetch(segment, extent);
-      if (!fetches.has(fetch)) bytes += extent.bytes;
-      fetches.add(fetch);
-    }
-    await Promise.all(fetches);
-    return at;
+  fetch(ordinals: readonly number[], from: number, read?: object): Promise<number> {
+    return this.#fetcher.fetch(ordinals, from, read);
   }
 
-  #fetch(segment: Segment, extent: Extent): Promise<void> {
-    const fetch = segment.fetch(extent, this.#checksum, this.#reading).then(
-      (isLoaded) => {
-        this.#fetching.delete(extent);
-        extent.used = true;
-        if (isLoaded) this.#cache.addRead(extent);
-      },
-      (error: unknown) => {
-        this.#fetching.delete(extent);
-        this.#host.onReadError(error);
-        throw error;
-      },
-    );
-    this.#fetching.set(extent, fetch);
-    return fetch;
+  fetchOne(ordinal: number): Promise<Uint8Array | undefined> {
+    this.#host.assertUsable();
+    return this.#fetcher.fetchOne(ordinal, this.#fitsCache());
   }
 
   fetchBytes(ordinal: number): number {
@@ -182,51 +146,30 @@ export class FileVersionLog implements VersionLog {
   }
 
   readPassing(ordinal: number): Uint8Array | undefined {
-    return this.#ring.find(ordinal);
+    return this.#fetcher.readPassing(ordinal);
   }
 
-  fetchPassing(ordinals: readonly number[], from: number): Promise<number> {
+  fetchPassing(ordinals: readonly number[], from: number, read?: object): Promise<number> {
     // A small history evicts nothing from the cache. Past the cache, each batch of small values would read most of it.
-    if (this.#cache.canHold(this.#segments.reduce((sum, { versionBytes }) => sum + versionBytes, 0))) {
-      return this.fetch(ordinals, from);
-    }
-    return this.#fillingRing.run(async () => {
-      // The caller's synchronous code may still use versions of the ring.
-      await undefined;
-      return this.#fillRing(ordinals, from);
-    });
+    return this.#fitsCache() ? this.fetch(ordinals, from) : this.#fetcher.fetchPassing(ordinals, from, read);
   }
 
-  async #fillRing(ordinals: readonly number[], from: number): Promise<number> {
-    this.#host.assertUsable();
-    const wanted: number[] = [];
-    /** Their versions have unknown lengths, which together are below the length of the extent. */
-    const withoutLayout = new Set<Extent>();
+  #fitsCache(): boolean {
     let bytes = 0;
-    let at = from;
-    for (; at < ordinals.length; at++) {
-      const ordinal = ordinals[at]!;
-      const extent = this.#segmentOf(ordinal)?.extentOf(ordinal);
-      if (extent === undefined || extent.block !== undefined) continue;
-      const length = versionLength(extent, ordinal);
-      const needed = RING_OVERHEAD_BYTES + (length ?? (withoutLayout.has(extent) ? 0 : extent.bytes));
-      if (bytes + needed > this.#ring.batchBytes && wanted.length > 0) break;
-      if (length === undefined) withoutLayout.add(extent);
-      bytes += needed;
-      wanted.push(ordinal);
-    }
-    this.#cache.onMiss(bytes);
-    try {
-      if (wanted.length > 0) await this.#ring.fill(wanted, bytes, this.#scattered);
-      return at;
-    } catch (error) {
-      this.#host.onReadError(error);
-      throw error;
-    }
+    return this.#segments.every(({ versionBytes }) => this.#cache.canHold((bytes += versionBytes)));
+  }
+
+  get hotCacheBytes(): number {
+    return this.#fetcher.hotCacheBytes;
+  }
+
+  limitHotCache(maxBytes: number, nowMs: number): void {
+    this.#fetcher.limitHotCache(maxBytes, nowMs);
   }
 
   clearCache(): void {
     this.#cache.clear();
+    this.#fetcher.clear();
     this.#uncached.clear();
     for (const { layouts, extents } of this.#segments) layouts.clear(extents);
   }

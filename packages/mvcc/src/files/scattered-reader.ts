@@ -26,6 +26,13 @@ interface Piece extends FileRange {
 /** Called with a wanted version, and its index among them. The bytes are valid only during the call. */
 export type TakeVersion = (index: number, version: FileVersionCursor) => void;
 
+/** Extents that are read whole, for a cache. */
+export interface WholeExtents {
+  readonly extents: ReadonlySet<Extent>;
+  /** The frames are valid only during the call. @returns false if the wanted versions must still be taken one by one */
+  take(extent: Extent, frames: Uint8Array): boolean;
+}
+
 /** Reads versions from anywhere in the files: in file order, each with only its frame, and without blocking. */
 export class ScatteredReader {
   readonly #checksum: Checksum;
@@ -42,22 +49,27 @@ export class ScatteredReader {
    * One call at a time. Versions that do not exist are left out. Rejects with `CORRUPT` and errors of the file system.
    * @param ordinals  ascending, each within a complete extent that is in its file
    */
-  async read(ordinals: Float64Array, take: TakeVersion): Promise<void> {
+  async read(ordinals: ArrayLike<number>, take: TakeVersion, whole?: WholeExtents): Promise<void> {
     let next = 0;
     const readWith = async (index: number): Promise<void> => {
       while (next < ordinals.length) {
-        const { pieces, end } = this.#plan(ordinals, next);
+        const { pieces, end } = this.#plan(ordinals, next, whole);
         next = end;
         const buffer = await this.#readPieces(pieces, index);
-        for (const piece of pieces) this.#takeVersions(piece, buffer, ordinals, take);
+        for (const piece of pieces) this.#takeVersions(piece, buffer, ordinals, take, whole);
       }
     };
     // Reads that begin in the same synchronous code may also end together, and would not overlap with the checks.
-    await whenAllEnded([readWith(0), Promise.resolve(1).then(readWith)]);
+    const first = readWith(0);
+    await (next === ordinals.length ? first : whenAllEnded([first, Promise.resolve(1).then(readWith)]));
   }
 
   /** Finds the pieces that fit the buffer. */
-  #plan(ordinals: Float64Array, from: number): { readonly pieces: readonly Piece[]; readonly end: number } {
+  #plan(
+    ordinals: ArrayLike<number>,
+    from: number,
+    whole: WholeExtents | undefined,
+  ): { readonly pieces: readonly Piece[]; readonly end: number } {
     const pieces: Piece[] = [];
     let last: Piece | undefined;
     let end = from;
@@ -67,7 +79,9 @@ export class ScatteredReader {
       const segment = isNear ? last!.segment : this.#segmentOf(ordinal);
       const extent = isNear ? last!.extent : segment?.extentOf(ordinal);
       if (segment === undefined || extent === undefined) continue;
-      const { position, length } = rangeOf(extent, ordinal);
+      const { position, length } = whole?.extents.has(extent)
+        ? { position: extent.position, length: extent.bytes }
+        : rangeOf(extent, ordinal);
       if (isNear && position === last!.position && length === last!.length) {
         last!.end = end + 1;
         continue;
@@ -107,11 +121,18 @@ export class ScatteredReader {
     return buffer;
   }
 
-  #takeVersions(piece: Piece, buffer: Uint8Array, ordinals: Float64Array, take: TakeVersion): void {
+  #takeVersions(
+    piece: Piece,
+    buffer: Uint8Array,
+    ordinals: ArrayLike<number>,
+    take: TakeVersion,
+    whole: WholeExtents | undefined,
+  ): void {
     const { segment, extent, position, length, at, end } = piece;
     const bytes = buffer.subarray(at, at + length);
     checkFrames(bytes, segment.file.path, position, this.#checksum);
     if (length === extent.bytes) segment.layouts.record(extent, bytes);
+    if (whole?.extents.has(extent) && whole.take(extent, bytes)) return;
     const versions = new FileVersionCursor(buffer, at, at + length);
     for (let index = piece.first; index < end && versions.next(); ) {
       for (; index < end && ordinals[index]! <= versions.ordinal; index++) {

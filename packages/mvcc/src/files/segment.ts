@@ -121,11 +121,10 @@ export class Segment {
   }
 
   /**
-   * Like {@link load}, in another thread.
+   * Reads and checks the frames of an extent, in another thread.
    * @param reading  limits the bytes that are read at a time
-   * @returns false if the extent was loaded meanwhile
    */
-  async fetch(extent: Extent, checksum: Checksum, reading: Semaphore): Promise<boolean> {
+  async fetch(extent: Extent, checksum: Checksum, reading: Semaphore): Promise<Uint8Array> {
     const read = async (): Promise<Uint8Array> => {
       const into = new Uint8Array(extent.bytes);
       await this.file.read(into, extent.position);
@@ -133,10 +132,8 @@ export class Segment {
     };
     this.acquire();
     const bytes = await reading.run(read, { weight: extent.bytes }).finally(() => this.release());
-    if (extent.block !== undefined) return false;
     checkFrames(bytes, this.file.path, extent.position, checksum);
-    extent.block = createBlock(extent, bytes);
-    return true;
+    return bytes;
   }
 
   async closeFile(): Promise<void> {

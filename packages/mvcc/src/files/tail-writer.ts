@@ -66,7 +66,7 @@ export class TailWriter {
     extent.last = ordinal;
     this.#used = start + length;
     this.#extentBytes += this.#used - before;
-    return new Uint8Array(page.buffer, start, length);
+    return extent.block!.view(start, length);
   }
 
   /**

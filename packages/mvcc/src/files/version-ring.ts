@@ -1,5 +1,5 @@
 import { searchOrdinal } from './extent.js';
-import type { ScatteredReader } from './scattered-reader.js';
+import type { TakeVersion } from './scattered-reader.js';
 
 const WORD_BYTES = 8;
 /** What a version takes in the ring in addition to its length: ordinal, offset, length, and padding. */
@@ -50,7 +50,11 @@ export class VersionRing {
    * Reads versions over the oldest ones. One call at a time.
    * @param bytes  at least their lengths, plus {@link RING_OVERHEAD_BYTES} for each
    */
-  async fill(wanted: readonly number[], bytes: number, reader: ScatteredReader): Promise<void> {
+  async fill(
+    wanted: readonly number[],
+    bytes: number,
+    read: (ascending: Float64Array, take: TakeVersion) => Promise<void>,
+  ): Promise<void> {
     const start = this.#makeRoom(bytes);
     const ring = new Uint8Array(this.#buffer);
     const ordinals = new Float64Array(this.#buffer, start, wanted.length);
@@ -58,7 +62,7 @@ export class VersionRing {
     ordinals.sort();
     const places = new Uint32Array(this.#buffer, start + ordinals.byteLength, 2 * wanted.length).fill(0);
     let end = start + ordinals.byteLength + places.byteLength;
-    await reader.read(ordinals, (index, version) => {
+    await read(ordinals, (index, version) => {
       const length = version.end - version.start;
       if (index === 0 || ordinals[index - 1] !== version.ordinal) {
         // V8 copies from shared memory byte by byte unless source and target have the same alignment.

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { collectOrdinals } from '../../test/collect-ordinals.js';
 import { all, between, contains, from, single } from '../range.js';
 import type { KeyRange } from '../types.js';
 import { BTree } from './btree.js';
@@ -78,18 +79,13 @@ function build(
   return { index, model, undos };
 }
 
-function agree(index: KeyIndex, model: ReferenceModel, range: KeyRange, revision: number, limit: number): void {
+function agree(index: KeyIndex, model: ReferenceModel, range: KeyRange, revision: number): void {
   const shown = model.shown(range, revision);
   expect(index.count(range, revision)).toBe(shown.length);
   for (const backwards of [false, true]) {
-    const hits: number[] = [];
-    index.collect(range, revision, limit, backwards, hits);
-    expect(hits).toEqual((backwards ? shown.toReversed() : shown).slice(0, limit).map(({ ordinal }) => ordinal));
-
-    const inSteps: number[] = [];
-    let rest: KeyRange | null = range;
-    while (rest !== null) rest = index.collectStep(rest, revision, limit, backwards, inSteps, 30);
-    expect(inSteps).toEqual(hits);
+    const hits = collectOrdinals(index, range, revision, { backwards });
+    expect(hits).toEqual((backwards ? shown.toReversed() : shown).map(({ ordinal }) => ordinal));
+    expect(collectOrdinals(index, range, revision, { backwards, inSteps: true })).toEqual(hits);
   }
   let counted = 0;
   let rest: KeyRange | null = range;
@@ -104,10 +100,10 @@ function agree(index: KeyIndex, model: ReferenceModel, range: KeyRange, revision
 describe('KeyIndex', () => {
   it('has the same states as the reference model', () =>
     fc.assert(
-      fc.property(histories, ranges, fc.integer({ min: 0, max: 400 }), fc.nat(60), (list, range, revision, limit) => {
+      fc.property(histories, ranges, fc.integer({ min: 0, max: 400 }), (list, range, revision) => {
         const { index, model } = build(list);
-        agree(index, model, range, revision, limit);
-        agree(index, model, range, Number.POSITIVE_INFINITY, limit);
+        agree(index, model, range, revision);
+        agree(index, model, range, Number.POSITIVE_INFINITY);
         expect(index.live).toBe(model.shown(all(), Number.POSITIVE_INFINITY).length);
         for (const key of [name(0), name(7), range.start]) {
           const version = model.at(key, revision);
@@ -141,10 +137,10 @@ describe('KeyIndex', () => {
             return true;
           },
         });
-        for (const revision of [main - 1, main]) agree(index, model, range, revision, 1000);
+        for (const revision of [main - 1, main]) agree(index, model, range, revision);
         expect(index.live).toBe(model.shown(all(), main).length);
         while (undos.length > before.undos.length) index.revert(undos.pop()!);
-        agree(index, before.model, range, main, 1000);
+        agree(index, before.model, range, main);
       }),
       { numRuns: 40 },
     ));
@@ -155,7 +151,7 @@ describe('KeyIndex', () => {
         const { index, undos } = build(list);
         const before = build(list.slice(0, keep));
         while (undos.length > before.undos.length) index.revert(undos.pop()!);
-        agree(index, before.model, range, Number.POSITIVE_INFINITY, 1000);
+        agree(index, before.model, range, Number.POSITIVE_INFINITY);
         expect(index.size).toBe(before.index.size);
         expect(index.stale).toBe(before.index.stale);
         for (let n = 0; n < MANY; n += 10) expect(index.head(name(n))).toEqual(before.index.head(name(n)));
@@ -175,7 +171,7 @@ describe('KeyIndex', () => {
           steps++;
         }
         expect(steps).toBeGreaterThanOrEqual(Math.floor(dropped.length / 600));
-        for (const revision of [compacted, compacted + later]) agree(index, model, range, revision, 1000);
+        for (const revision of [compacted, compacted + later]) agree(index, model, range, revision);
 
         const text = (version: Version): string => JSON.stringify(version);
         const left = new Set(model.changes.map(text));
@@ -204,7 +200,7 @@ describe('KeyIndex', () => {
           live: index.live,
           stale: index.stale,
         });
-        for (const revision of [compacted, compacted + later]) agree(restored, model, range, revision, 1000);
+        for (const revision of [compacted, compacted + later]) agree(restored, model, range, revision);
       }),
       { numRuns: 60 },
     ));
@@ -214,7 +210,7 @@ describe('KeyIndex', () => {
       ...Array.from({ length: 300 }, (_, key) => ({ key, dead: 1, next: true })),
       ...Array.from({ length: 300 }, (_, key) => ({ key, dead: 0, next: true })),
     ]);
-    for (const revision of [2, 150, 301, 302, 303, 450, 602, 603]) agree(index, model, all(), revision, 1000);
+    for (const revision of [2, 150, 301, 302, 303, 450, 602, 603]) agree(index, model, all(), revision);
   });
 
   it('removes no more versions per step if all are of one key', () => {

@@ -170,45 +170,6 @@ export class KeyIndex {
     return tree.find(key) && findVersion(tree.leaf, tree.at, revision, endOrdinal);
   }
 
-  /** Appends the ordinals of the range's versions at `revision` to `hits`, in key order, until that has `limit` elements. */
-  collect(range: KeyRange, revision: number, limit: number, backwards: boolean, hits: number[]): void {
-    this.collectStep(range, revision, limit, backwards, hits, Number.POSITIVE_INFINITY);
-  }
-
-  /** Like {@link collect}, but stops after about `budget` keys. @returns the rest of the range; null if there is none */
-  collectStep(
-    range: KeyRange,
-    revision: number,
-    limit: number,
-    backwards: boolean,
-    hits: number[],
-    budget: number,
-  ): KeyRange | null {
-    if (range.single) {
-      if (hits.length < limit && this.#exists(range.start, revision)) hits.push(ordinalOf(foundCode));
-      return null;
-    }
-    let visited = 0;
-    let rest: KeyRange | null = null;
-    const enter = (node: Node): boolean => node.newest > revision || node.live > 0;
-    const visit = (leaf: Leaf, from: number, to: number): boolean => {
-      if (visited >= budget) {
-        rest = backwards
-          ? { start: range.start, end: `${leaf.keyAt(to - 1)}\0`, single: false }
-          : { start: leaf.keyAt(from)!, end: range.end, single: false };
-        return false;
-      }
-      visited += to - from;
-      for (let i = from; i < to; i++) {
-        if (hits.length >= limit) return false;
-        if (findVersion(leaf, backwards ? from + to - 1 - i : i, revision)) hits.push(ordinalOf(foundCode));
-      }
-      return true;
-    };
-    this.#tree.walk(range.start, range.end, { enter, visit }, backwards);
-    return rest;
-  }
-
   /**
    * Calls `visit` with the leaves that may contain keys of the range which exist at `revision`, in order, until it returns false. The
    * entries `from` to before `to` are in the range.

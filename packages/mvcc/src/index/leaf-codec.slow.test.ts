@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { collectOrdinals } from '../../test/collect-ordinals.js';
 import { decodeColumns } from '../column-codec.js';
 import { all } from '../range.js';
 import { BTree } from './btree.js';
@@ -49,9 +50,7 @@ function compact(index: KeyIndex, revision: number): void {
 function contentOf(index: KeyIndex, from: number, to: number): unknown {
   const states: number[][] = [];
   for (let revision = from; revision <= to; revision++) {
-    const ordinals: number[] = [];
-    index.collect(all(), revision, Number.POSITIVE_INFINITY, false, ordinals);
-    states.push(ordinals);
+    states.push(collectOrdinals(index, all(), revision));
   }
   const heads: unknown[] = [];
   index.forEachHead(all(), (key, head) => heads.push([key, head]) > 0);

@@ -10,7 +10,7 @@ import { decodeKeyValue } from '../codec.js';
 import type { Head } from '../index/key-index.js';
 import { checkRange } from '../range.js';
 import type { KeyRange } from '../types.js';
-import type { VersionSource } from './view.js';
+import type { VersionSource } from './version-reader.js';
 
 export interface Compare {
   readonly range: KeyRange;

@@ -1,5 +1,5 @@
 import { EMPTY } from '@kontiki/std';
-import { encodePut, writeKeyOnlyField } from '../codec.js';
+import { encodePut, keyOnlyLength, kvFieldLength, writeKeyOnlyField } from '../codec.js';
 import type { Leaf } from '../index/btree-node.js';
 import { countersAt, ordinalAt } from '../index/key-index.js';
 import { allocateInBlock } from '../short-lived-bytes.js';
@@ -7,7 +7,7 @@ import type { KeyRange, KvFields } from '../types.js';
 import { INDEX_STRIDE } from './matches.js';
 import type { Selection } from './plan.js';
 import type { Steps } from './steps.js';
-import type { VersionReader } from './version-reader.js';
+import type { CursorSource } from './version-reader.js';
 
 /** Longer keys are read from the files, so that a batch stays small. */
 const MAX_KEY_BYTES = 1024;
@@ -17,19 +17,24 @@ const BATCH_BYTES = 16 * 1024;
 /** Used only within one piece of synchronous code. It has room for one more entry after `BATCH_BYTES`. */
 const scratch = new Uint8Array(BATCH_BYTES + 2 * MAX_KEY_BYTES);
 
+/** Entries are encoded one by one or as the fields of a response, or only their length is counted. */
+type Form = 'single' | 'packed' | 'skipped';
+
 /** Builds one batch of a keys-only range from the index, synchronously. */
 export class KeyEntries {
-  readonly #source: VersionReader;
+  /** In the form `skipped`: the length that the entries would have as fields of a response. */
+  skippedBytes = 0;
+  readonly #source: CursorSource;
   readonly #items: (number | Uint8Array | KvFields)[];
-  readonly #packs: boolean;
+  readonly #form: Form;
   #scratchBytes = 0;
   #bytes = 0;
 
   /** @param items  gets the entries, and the ordinals of versions that must be read */
-  constructor(source: VersionReader, items: (number | Uint8Array | KvFields)[], packs: boolean) {
+  constructor(source: CursorSource, items: (number | Uint8Array | KvFields)[], form: Form) {
     this.#source = source;
     this.#items = items;
-    this.#packs = packs;
+    this.#form = form;
   }
 
   get isFull(): boolean {
@@ -45,7 +50,9 @@ export class KeyEntries {
     const lease = isKnown ? this.#source.leaseOf?.(key) : undefined;
     if (lease === undefined || this.#scratchBytes >= BATCH_BYTES) this.flush();
     if (lease === undefined) this.#items.push(ordinal);
-    else if (this.#packs) {
+    else if (this.#form === 'skipped') {
+      this.skippedBytes += kvFieldLength({ length: keyOnlyLength(key, createRevision, modRevision, version, lease) });
+    } else if (this.#form === 'packed') {
       this.#scratchBytes = writeKeyOnlyField(
         scratch,
         this.#scratchBytes,
@@ -76,7 +83,7 @@ export class KeyEntries {
  * @returns for each its entry without the value, or its ordinal if it must be read
  */
 export function* findKeyEntries(
-  source: VersionReader,
+  source: CursorSource,
   { range, revision, endOrdinal, plan }: Selection,
   ordinals: readonly number[],
 ): Steps<(number | Uint8Array | KvFields)[]> {
@@ -85,7 +92,7 @@ export function* findKeyEntries(
   for (const [index, ordinal] of ordinals.entries())
     if (source.loadCached(ordinal) === undefined) uncached.set(ordinal, index);
   const found: typeof items = [];
-  const entries = new KeyEntries(source, found, false);
+  const entries = new KeyEntries(source, found, 'single');
   for (let rest: KeyRange | null = range; rest !== null && uncached.size > 0; yield) {
     let visited = 0;
     const visit = (leaf: Leaf, from: number, to: number): boolean => {

@@ -4,7 +4,7 @@ import type { KeyRange } from '../types.js';
 import type { Counters, Selection } from './plan.js';
 import type { Steps } from './steps.js';
 import { VersionLoader } from './version-loader.js';
-import type { VersionReader } from './version-reader.js';
+import type { CursorSource } from './version-reader.js';
 
 /** Keys of the index that one step visits. */
 export const INDEX_STRIDE = 512;
@@ -18,14 +18,14 @@ export interface Match extends Counters {
  * their counters, except for the creation and the version of a key that has changed since: those are loaded.
  */
 export class Matches {
-  readonly #source: VersionReader;
+  readonly #source: CursorSource;
   readonly #selection: Selection;
   readonly #loader: VersionLoader;
   #rest: KeyRange | null;
   /** How many were returned so far. */
   count = 0;
 
-  constructor(source: VersionReader, selection: Selection) {
+  constructor(source: CursorSource, selection: Selection) {
     this.#source = source;
     this.#selection = selection;
     this.#loader = new VersionLoader(source);

@@ -58,7 +58,7 @@ export function* measureRange(
   }
   if (plan.countOnly || count === 0) return { count, more: false, byteLength: 0, kvs: [] };
   const expectedEntries = fillsCaches ? ranges * Math.min(count, plan.limit) : undefined;
-  const cursor = new RangeCursor(source, selection, packs, expectedEntries);
+  const cursor = new RangeCursor(source, selection, packs, expectedEntries, fillsCaches);
   const kvs: RangeItem[] = [];
   let single: Uint8Array[] = [];
   const pack = (): void => {
@@ -90,6 +90,7 @@ export function* measureRange(
     yield;
   }
   pack();
+  add(cursor.skippedBytes);
   const more = (cursor.matchCount ?? count) > plan.limit;
   return { count, more, byteLength, kvs: held.heldBytes > maxHeldBytes ? undefined : kvs };
 }
@@ -106,5 +107,5 @@ function* prefetch(source: VersionReader, gets: readonly Selection[], first: Sel
       return true;
     });
   }
-  yield () => source.fetch(ordinals, 0);
+  yield () => source.fetch(ordinals, 0, first);
 }

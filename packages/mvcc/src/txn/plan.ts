@@ -5,7 +5,7 @@
  *   just these.
  * - Filters apply after the read and before the limit. `count` ignores both.
  */
-import { assert, compare } from '@kontiki/std';
+import { assert } from '@kontiki/std';
 import { compactedError, futureRevisionError } from '../errors.js';
 import { checkRevision } from '../revision.js';
 import type { KeyRange, KeyValue, RangeOptions } from '../types.js';
@@ -87,12 +87,6 @@ export function planRange(options: RangeOptions, current: number, compacted: num
   };
 }
 
-/** Applies the limit. */
-export function limitEntries<T>({ limit }: Plan, entries: readonly T[]): { entries: readonly T[]; more: boolean } {
-  const more = entries.length > limit;
-  return { entries: more ? entries.slice(0, limit) : entries, more };
-}
-
 function filterOf(options: RangeOptions): Plan['filter'] {
   const { minModRevision = 0, maxModRevision = 0, minCreateRevision = 0, maxCreateRevision = 0 } = options;
   if (minModRevision === 0 && maxModRevision === 0 && minCreateRevision === 0 && maxCreateRevision === 0)
@@ -105,9 +99,4 @@ function filterOf(options: RangeOptions): Plan['filter'] {
 /** 0 is no bound, but a negative number is one. */
 function within(min: number, max: number): (revision: number) => boolean {
   return (revision) => (min === 0 || revision >= min) && (max === 0 || revision <= max);
-}
-
-/** For a stable sort. */
-export function compareEntries({ target, sign }: Order, a: KeyValue, b: KeyValue): number {
-  return sign * (target === 'value' ? compare(a.value, b.value) : a[target] - b[target]);
 }

@@ -8,7 +8,7 @@ import type { Selection } from './plan.js';
 import { sortMatches } from './sort.js';
 import type { Cursor, Steps } from './steps.js';
 import { VersionLoader } from './version-loader.js';
-import type { VersionReader } from './version-reader.js';
+import type { CursorSource } from './version-reader.js';
 
 /** From this size of an entry on, it is worth a copy to be rid of its value. */
 const LARGE_BYTES = 1024;
@@ -27,7 +27,7 @@ export function fieldLengthOf(item: RangeItem): number {
 export class RangeCursor implements Cursor<RangeItem> {
   /** Whether the last entry from `peek` is in memory that is reused, or is a small part of a large value. */
   #mustCopy = false;
-  readonly #source: VersionReader;
+  readonly #source: CursorSource;
   readonly #selection: Selection;
   readonly #loader: VersionLoader;
   readonly #packs: boolean;
@@ -43,13 +43,19 @@ export class RangeCursor implements Cursor<RangeItem> {
   /** Leaves of the batch that were read before, and are cached when their versions have been loaded. */
   #uncachedLeaves: Leaf[] = [];
   #at = 0;
+  #isSkipping = false;
+  /** The length of the entries that were left out of the batches after the first {@link skipBatch}. */
+  skippedBytes = 0;
 
-  /** @param expectedEntries  absent: the caches are used, but not filled */
-  constructor(source: VersionReader, selection: Selection, packs: boolean, expectedEntries?: number) {
+  /**
+   * @param expectedEntries  absent: the caches are used, but not filled
+   * @param mayRepeat  whether the hot cache may take what other selections have read too
+   */
+  constructor(source: CursorSource, selection: Selection, packs: boolean, expectedEntries?: number, mayRepeat = false) {
     const { filter, order, countOnly, limit } = selection.plan;
     this.#source = source;
     this.#selection = selection;
-    this.#loader = new VersionLoader(source, expectedEntries);
+    this.#loader = new VersionLoader(source, expectedEntries, mayRepeat ? selection : undefined);
     this.#packs = packs;
     this.#matches = filter === undefined && order === undefined ? undefined : new Matches(source, selection);
     this.#rest = countOnly ? null : selection.range;
@@ -81,7 +87,7 @@ export class RangeCursor implements Cursor<RangeItem> {
     if (this.peek() !== undefined) return true;
     yield* this.#loader.load(this.#ordinalsLeft(), 0);
     if (this.#loader.fillsCaches)
-      for (const leaf of this.#uncachedLeaves) this.#source.encodedLeaves.get(leaf, leaf.width);
+      for (const leaf of this.#uncachedLeaves) this.#source.encodedLeaves?.get(leaf, leaf.width);
     return true;
   }
 
@@ -119,10 +125,14 @@ export class RangeCursor implements Cursor<RangeItem> {
     return this.#ordinalsLeft().reduce((sum, ordinal) => sum + (history.lengthOf?.(ordinal) ?? 0), 0) > maxBytes;
   }
 
-  /** Skips the rest of the batch, and reads only versions of unknown length. @returns its length in a response */
+  /**
+   * Skips the rest of the batch, and reads only versions of unknown length. All later batches must be skipped too.
+   * @returns its length in a response
+   */
   *skipBatch(): Steps<number> {
     const loader = this.#loader;
     loader.stopFillingCaches();
+    this.#isSkipping = true;
     const { keysOnly } = this.#selection.plan;
     const lengthOf = (ordinal: number): number | undefined => {
       if (!keysOnly) return loader.lengthOf(ordinal);
@@ -158,14 +168,15 @@ export class RangeCursor implements Cursor<RangeItem> {
     const stride = Math.max(INDEX_STRIDE, this.#loader.readAhead);
     let remaining = this.#remaining;
     let visited = 0;
-    const keys = keysOnly ? new KeyEntries(this.#source, items, this.#packs) : undefined;
+    const form = this.#isSkipping ? 'skipped' : this.#packs ? 'packed' : 'single';
+    const keys = keysOnly ? new KeyEntries(this.#source, items, form) : undefined;
     this.#uncachedLeaves = [];
     const visit = (leaf: Leaf, from: number, to: number): boolean => {
       // Encoded leaves have the newest versions. Wanting none of them takes a leaf only if it is cached already.
       const wanted = this.#loader.fillsCaches ? Math.min(to - from, remaining) : 0;
       const isCacheable = this.#packs && !backwards && !keysOnly && leaf.newest <= revision;
       const wasRead = leaf.encoded !== undefined;
-      const encoded = isCacheable ? encodedLeaves.get(leaf, wanted) : undefined;
+      const encoded = isCacheable ? encodedLeaves?.get(leaf, wanted) : undefined;
       if (isCacheable && wasRead && encoded === undefined && wanted > 0) this.#uncachedLeaves.push(leaf);
       if (encoded !== undefined) {
         const slice = encoded.slice(from, to, remaining);
@@ -186,6 +197,7 @@ export class RangeCursor implements Cursor<RangeItem> {
     };
     const rest = index.leavesStep(range, revision, visit, backwards);
     keys?.flush();
+    this.skippedBytes += keys?.skippedBytes ?? 0;
     this.#rest = remaining > 0 ? rest : null;
     this.#remaining = remaining;
     return items;

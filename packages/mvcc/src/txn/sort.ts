@@ -8,7 +8,7 @@ import type { Match, Matches } from './matches.js';
 import type { Order } from './plan.js';
 import type { Steps } from './steps.js';
 import { VersionLoader } from './version-loader.js';
-import type { VersionReader } from './version-reader.js';
+import type { CursorSource } from './version-reader.js';
 
 /** Values that are sorted in memory. */
 const RUN_BYTES = 1024 * 1024;
@@ -27,37 +27,36 @@ interface Run {
 const NONE = new Float64Array(0);
 
 /** @returns the ordinals of the first `limit` matches in this order. Equal entries stay in the order of their keys. */
-export function* sortMatches(
-  source: VersionReader,
-  matches: Matches,
-  order: Order,
-  limit: number,
-): Steps<Float64Array> {
+export function* sortMatches(source: CursorSource, matches: Matches, order: Order, limit: number): Steps<Float64Array> {
   const { target, sign } = order;
   // In the order of their keys, and ever shorter.
   const runs: Run[] = [];
-  function* mergeLast(): Steps<void> {
-    const [a, b] = runs.splice(-2) as [Run, Run];
-    const length = Math.min(limit, a.ordinals.length + b.ordinals.length);
-    runs.push(yield* target === 'value' ? mergeValues(source, a, b, sign, length) : mergeRanks(a, b, length));
-  }
-  function* add(sorted: readonly Match[]): Steps<void> {
-    if (sorted.length === 0) return;
-    const first = sorted.slice(0, limit);
-    const ranks = target === 'value' ? NONE : new Float64Array(first.map((match) => sign * match[target]));
-    runs.push({ ordinals: new Float64Array(first.map(({ ordinal }) => ordinal)), ranks });
-    while (runs.length > 1 && runs.at(-2)!.ordinals.length < 2 * runs.at(-1)!.ordinals.length) yield* mergeLast();
-  }
   for (let next = yield* matches.next(); next !== undefined; next = yield* matches.next()) {
-    if (target !== 'value') yield* add(next.sort((a, b) => sign * (a[target] - b[target])));
-    else while (next.length > 0) yield* add(yield* takeSortedByValue(source, next, sign));
+    while (next.length > 0) {
+      const sorted =
+        target === 'value'
+          ? yield* takeSortedByValue(source, next, sign)
+          : next.splice(0).sort((a, b) => sign * (a[target] - b[target]));
+      const first = sorted.slice(0, limit);
+      const ranks = target === 'value' ? NONE : new Float64Array(first.map((match) => sign * match[target]));
+      runs.push({ ordinals: new Float64Array(first.map(({ ordinal }) => ordinal)), ranks });
+      while (runs.length > 1 && runs.at(-2)!.ordinals.length < 2 * runs.at(-1)!.ordinals.length) {
+        yield* mergeLast(source, runs, order, limit);
+      }
+    }
   }
-  while (runs.length > 1) yield* mergeLast();
+  while (runs.length > 1) yield* mergeLast(source, runs, order, limit);
   return runs[0]?.ordinals ?? NONE;
 }
 
+function* mergeLast(source: CursorSource, runs: Run[], { target, sign }: Order, limit: number): Steps<void> {
+  const [a, b] = runs.splice(-2) as [Run, Run];
+  const length = Math.min(limit, a.ordinals.length + b.ordinals.length);
+  runs.push(yield* target === 'value' ? mergeValues(source, a, b, sign, length) : mergeRanks(a, b, length));
+}
+
 /** Removes the first matches, as many as fit one run. @returns them in the order of their values */
-function* takeSortedByValue(source: VersionReader, matches: Match[], sign: number): Steps<Match[]> {
+function* takeSortedByValue(source: CursorSource, matches: Match[], sign: number): Steps<Match[]> {
   const values = new Values(source, new Float64Array(matches.map(({ ordinal }) => ordinal)));
   const loaded: { match: Match; value: Uint8Array }[] = [];
   for (let bytes = 0; loaded.length < matches.length && bytes < RUN_BYTES; ) {
@@ -81,7 +80,7 @@ function* mergeRanks(a: Run, b: Run, length: number): Steps<Run> {
   return { ordinals, ranks };
 }
 
-function* mergeValues(source: VersionReader, a: Run, b: Run, sign: number, length: number): Steps<Run> {
+function* mergeValues(source: CursorSource, a: Run, b: Run, sign: number, length: number): Steps<Run> {
   const ordinals = new Float64Array(length);
   const [left, right] = [new Values(source, a.ordinals), new Values(source, b.ordinals)];
   for (let at = 0, i = 0, j = 0; at < length; at++) {
@@ -99,7 +98,7 @@ class Values {
   readonly #ordinals: Float64Array;
   #last: { readonly index: number; readonly value: Uint8Array } | undefined;
 
-  constructor(source: VersionReader, ordinals: Float64Array) {
+  constructor(source: CursorSource, ordinals: Float64Array) {
     this.#loader = new VersionLoader(source);
     this.#ordinals = ordinals;
   }

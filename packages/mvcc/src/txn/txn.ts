@@ -10,7 +10,8 @@ import { checkRange, single } from '../range.js';
 import type { Key, KeyRange, KeyValue, RangeOptions, RangeResult } from '../types.js';
 import { type Compare, holds } from './compare.js';
 import { planRange, type Selection, selectionOf } from './plan.js';
-import { type VersionSource, View } from './view.js';
+import type { VersionSource } from './version-reader.js';
+import { View } from './view.js';
 import type { Change, Write } from './write.js';
 
 export interface RangeOp {

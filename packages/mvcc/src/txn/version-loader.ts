@@ -1,5 +1,5 @@
 import type { Steps } from './steps.js';
-import type { VersionReader } from './version-reader.js';
+import type { CursorSource } from './version-reader.js';
 
 /** A read that lacks at most this many versions loads them into the value cache, with their neighbours in the files. */
 const MAX_CACHED_VERSIONS = 128;
@@ -13,8 +13,9 @@ const READ_AHEAD = { first: 512, max: 8192 };
 export class VersionLoader {
   /** Whether the last result of `peek` or `load` is valid only until the synchronous code ends. */
   isTransient = false;
-  readonly #source: VersionReader;
+  readonly #source: CursorSource;
   readonly #expectedVersions: number;
+  readonly #read: object | undefined;
   #fillsCaches: boolean;
   #bypassesValueCache = false;
   #loadedVersions = 0;
@@ -25,8 +26,12 @@ export class VersionLoader {
   /** A version that was evicted before its fetch had returned. Each use reads it again, so that a waiting read holds no value. */
   #evicted: number | undefined;
 
-  /** @param expectedVersions  how many will be loaded; absent: the caches are never filled */
-  constructor(source: VersionReader, expectedVersions?: number) {
+  /**
+   * @param expectedVersions  how many will be loaded; absent: the caches are never filled
+   * @param read  see `VersionLog.fetch`
+   */
+  constructor(source: CursorSource, expectedVersions?: number, read?: object) {
+    this.#read = read;
     this.#source = source;
     this.#expectedVersions = expectedVersions ?? 0;
     this.#fillsCaches = expectedVersions !== undefined;
@@ -104,7 +109,7 @@ export class VersionLoader {
     this.#fillsCaches &&= expectedBytes <= source.cacheBytes;
     this.#bypassesValueCache ||= !this.#fillsCaches || ordinals.length - from > MAX_CACHED_VERSIONS;
     const wanted = ordinals.slice(from, from + this.#readAhead);
-    const passing = this.#bypassesValueCache ? source.history.fetchPassing?.(wanted, 0) : undefined;
-    this.#fetched = wanted.slice(0, await (passing ?? source.fetch(wanted, 0)));
+    const passing = this.#bypassesValueCache ? source.history.fetchPassing?.(wanted, 0, this.#read) : undefined;
+    this.#fetched = wanted.slice(0, await (passing ?? source.fetch(wanted, 0, this.#read)));
   }
 }

@@ -2,7 +2,22 @@ import type { Backend, VersionLog } from '../backend/backend.js';
 import { DEFAULT_CACHE_BYTES, EncodedLeafCache } from '../encoded-leaf-cache.js';
 import type { KeyIndex } from '../index/key-index.js';
 import type { Key } from '../types.js';
-import type { VersionSource } from './view.js';
+
+/** The versions that reads and transactions use. */
+export interface VersionSource {
+  readonly index: KeyIndex;
+  /** The oldest revision that can be read. */
+  readonly compactedRevision: number;
+  /** @returns the stored bytes of a version in the index. Throws `CORRUPT` if they are missing. */
+  load(ordinal: number): Uint8Array;
+}
+
+/** What a `RangeCursor` reads from. Without the optional parts, it loads every version of its range. */
+export interface CursorSource extends Pick<VersionReader, 'index' | 'cacheBytes' | 'loadCached' | 'fetch'> {
+  readonly history: Omit<VersionLog, 'next' | 'add' | 'drop' | 'scan'>;
+  readonly encodedLeaves?: EncodedLeafCache;
+  readonly leaseOf?: VersionReader['leaseOf'];
+}
 
 /** Reads versions: their ordinals from the index, their bytes from the log. */
 export class VersionReader implements VersionSource {
@@ -41,7 +56,7 @@ export class VersionReader implements VersionSource {
   }
 
   /** See `VersionLog.fetch`. */
-  fetch(ordinals: readonly number[], from: number): Promise<number> {
-    return this.history.fetch?.(ordinals, from) ?? Promise.resolve(ordinals.length);
+  fetch(ordinals: readonly number[], from: number, read?: object): Promise<number> {
+    return this.history.fetch?.(ordinals, from, read) ?? Promise.resolve(ordinals.length);
   }
 }

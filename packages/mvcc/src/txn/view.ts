@@ -1,28 +1,10 @@
-import { EMPTY } from '@kontiki/std';
-import { decodeKeyValue, withoutValue } from '../codec.js';
-import type { KeyIndex } from '../index/key-index.js';
+import { decodeKeyValue } from '../codec.js';
 import { checkRange } from '../range.js';
-import type { EncodedRangeResult, KeyRange, KeyValue, RangeOptions, RangeResult } from '../types.js';
-import { compareEntries, limitEntries, type Plan, planRange } from './plan.js';
-
-/** The versions that reads and transactions use. */
-export interface VersionSource {
-  readonly index: KeyIndex;
-  /** The oldest revision that can be read. */
-  readonly compactedRevision: number;
-  /** @returns the stored bytes of a version in the index. Throws `CORRUPT` if they are missing. */
-  load(ordinal: number): Uint8Array;
-}
-
-/** A decoded entry. */
-interface Entry {
-  readonly kv: KeyValue;
-  readonly bytes: Uint8Array;
-}
-
-function withoutKvValue(kv: KeyValue): KeyValue {
-  return { ...kv, value: EMPTY };
-}
+import type { EncodedRangeResult, KeyRange, RangeOptions, RangeResult } from '../types.js';
+import { type Plan, planRange, selectionOf } from './plan.js';
+import { RangeCursor } from './range-cursor.js';
+import { runBlocking } from './steps.js';
+import type { CursorSource, VersionSource } from './version-reader.js';
 
 /**
  * Synchronous range reads. For long ranges, which would block the event loop, see `IncrementalView`.
@@ -39,11 +21,8 @@ export class View {
   }
 
   range(range: KeyRange, options: RangeOptions): RangeResult {
-    const plan = planRange(options, this.#revision, this.#source.compactedRevision);
-    checkRange(range);
-    const { count, more, entries } = this.#read(plan, range);
-    const kvs = entries.map((one) => (one instanceof Uint8Array ? decodeKeyValue(one) : one.kv));
-    return { revision: this.#revision, kvs: plan.keysOnly ? kvs.map(withoutKvValue) : kvs, more, count };
+    const { revision, kvs, more, count } = this.rangeEncoded(range, options);
+    return { revision, kvs: kvs.map((kv) => decodeKeyValue(kv)), more, count };
   }
 
   rangeEncoded(range: KeyRange, options: RangeOptions): EncodedRangeResult {
@@ -55,34 +34,31 @@ export class View {
       const kvs = version === undefined ? [] : [this.#source.load(version.ordinal)];
       return { revision: this.#revision, kvs, more: false, count: kvs.length };
     }
-    const { count, more, entries } = this.#read(plan, range);
-    const kvs = entries.map((one) => (one instanceof Uint8Array ? one : one.bytes));
-    return { revision: this.#revision, kvs: plan.keysOnly ? kvs.map(withoutValue) : kvs, more, count };
-  }
-
-  #read(plan: Plan, range: KeyRange): { count: number; more: boolean; entries: readonly (Uint8Array | Entry)[] } {
-    const { index } = this.#source;
-    const hits: number[] = [];
-    if (!plan.countOnly) index.collect(range, plan.revision, plan.readLimit, plan.backwards, hits);
-    // Fewer entries than requested are the complete range.
-    const complete = !plan.countOnly && hits.length < plan.readLimit;
-    const count = complete ? hits.length : index.count(range, plan.revision);
-    const bytes = this.#load(hits, plan.filter === undefined && plan.order === undefined ? plan.limit : plan.readLimit);
-    if (plan.filter === undefined && plan.order === undefined) {
-      return { count, more: hits.length > bytes.length, entries: bytes };
+    const cursor = new RangeCursor(blockingSource(this.#source, plan), selectionOf(range, plan), false);
+    const kvs: Uint8Array[] = [];
+    while (runBlocking(cursor.nextBatch())) {
+      for (const kv of cursor.take(Number.POSITIVE_INFINITY)) kvs.push(kv as Uint8Array);
     }
-    let entries: Entry[] = bytes.map((one) => ({ kv: decodeKeyValue(one), bytes: one }));
-    const { filter, order } = plan;
-    if (filter !== undefined) entries = entries.filter(({ kv }) => filter(kv));
-    if (order !== undefined) entries.sort((a, b) => compareEntries(order, a.kv, b.kv));
-    return { count, ...limitEntries(plan, entries) };
+    const isComplete = !plan.countOnly && plan.filter === undefined && kvs.length < plan.limit;
+    const count = isComplete ? kvs.length : this.#source.index.count(range, plan.revision);
+    const more = !plan.countOnly && (cursor.matchCount ?? count) > plan.limit;
+    return { revision: this.#revision, kvs, more, count };
   }
+}
 
-  /** @returns the stored bytes of the first `limit` hits */
-  #load(hits: readonly number[], limit: number): Uint8Array[] {
-    const length = Math.min(hits.length, limit);
-    const loaded = new Array<Uint8Array>(length);
-    for (let i = 0; i < length; i++) loaded[i] = this.#source.load(hits[i]!);
-    return loaded;
-  }
+/** A source for which a cursor never waits. It loads each version once, although sorts and filters ask several times. */
+function blockingSource(source: VersionSource, { order, filter }: Plan): CursorSource {
+  const loaded = order === undefined && filter === undefined ? undefined : new Map<number, Uint8Array>();
+  const read = (ordinal: number): Uint8Array => {
+    const bytes = loaded?.get(ordinal) ?? source.load(ordinal);
+    loaded?.set(ordinal, bytes);
+    return bytes;
+  };
+  return {
+    index: source.index,
+    history: { read },
+    cacheBytes: 0,
+    loadCached: read,
+    fetch: async ({ length }) => length,
+  };
 }

@@ -15,7 +15,8 @@ import { appendOlder, type Older, valueAt } from '../index/older-versions.js';
 import { checkRange } from '../range.js';
 import type { DeleteRun, Key, KeyRange, RangeOptions, RangeResult, StoredChange } from '../types.js';
 import { DeleteRunFolder } from './delete-runs.js';
-import { type VersionSource, View } from './view.js';
+import type { VersionSource } from './version-reader.js';
+import { View } from './view.js';
 
 /** A change of a key, for the caller that manages the leases. */
 export type Change =

@@ -29,6 +29,8 @@ parentPort.on('message', (jobs) => {
 
 /** Fewer reads than this are not worth the thread's memory. */
 const MIN_READS = 16;
+/** Fewer than this are not worth a message to a thread that is running and has nothing to do. */
+const MIN_READS_IF_IDLE = 4;
 /** The thread ends after this time without work. */
 const IDLE_MS = 30_000;
 
@@ -64,7 +66,8 @@ export function readInThread(job: ReadJob): Promise<boolean> {
 function sendBatch(): Promise<boolean> | boolean {
   const { jobs } = batch!;
   batch = undefined;
-  if (hasFailed || jobs.reduce((sum, { ranges }) => sum + ranges.length / 2, 0) < MIN_READS) return false;
+  const minReads = thread?.replies.length === 0 ? MIN_READS_IF_IDLE : MIN_READS;
+  if (hasFailed || jobs.reduce((sum, { ranges }) => sum + ranges.length / 2, 0) < minReads) return false;
   try {
     thread ??= startThread();
   } catch {
