@@ -92,6 +92,54 @@ it('a wiped founder refuses although restarts have raised its term, and keeps wh
   await cluster.until('its keys', () => founder.member?.store.size === 3);
 });
 
+it.each([0, 20])(
+  'a member refuses a majority on old copies that has %i new writes in the same term, and keeps its own',
+  async (writes) => {
+    const [cluster, first, second, newest] = await grown();
+    const majority = [first, second];
+    // A snapshot beyond the member's log would prove nothing.
+    for (const machine of cluster.machines) machine.flags = writes === 0 ? [] : ['--snapshot-count=1000'];
+    const startMajority = async (): Promise<number> => {
+      for (const machine of majority) machine.start();
+      await cluster.until('a leader', () => cluster.leader);
+      return cluster.leader!.running.driver.status().term;
+    };
+    cluster.stop();
+    const copies = majority.map(({ disk }) => copyAtOnce(disk));
+    const term = await startMajority();
+    await newest.open();
+    for (let i = 0; i < 10; i++) await cluster.wait(put(newest.running, `newer${i}`, 'value'));
+    const hash = await cluster.wait(newest.running.store.hash());
+    for (const machine of cluster.machines) machine.kill('power cut');
+
+    cluster.simulated.checks.forgetHistory();
+    for (const [i, machine] of majority.entries()) {
+      machine.disk = new MemoryFileSystem();
+      await putOver(machine.disk, copies[i]!);
+    }
+    expect(await startMajority()).toBe(term);
+    for (let i = 0; i < writes; i++) await cluster.wait(put(first.running, `other${i}`, 'value'));
+    // From here on, its history is checked apart.
+    const { disk } = newest;
+    newest.joins = undefined;
+    newest.wipe();
+    newest.disk = disk;
+    const checks = cluster.simulated.hosts[2]!.ownChecks!;
+    checks.forgetHistory();
+    expect(await refusalOf(cluster, newest)).toMatch(/old copies.*revision \d+ with \d+ keys/);
+    await expectRefusalInIsolation(cluster, newest);
+    await cluster.wait(put(first.running, 'writable', 'value'));
+
+    cluster.stop();
+    checks.forgetHistory();
+    await newest.disk.remove(MARK);
+    newest.flags = ['--force-new-cluster'];
+    newest.start();
+    await cluster.until('a new cluster', () => cluster.leader === newest);
+    expect(await cluster.wait(newest.running.store.hash())).toEqual(hash);
+  },
+);
+
 it('a member that is rebuilt joins again by itself, and keeps the refused data', async () => {
   const { cluster, leader, follower, id } = await rolledBack();
   await cluster.wait(leader.running.rebuilds.start(id));

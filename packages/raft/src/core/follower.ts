@@ -5,6 +5,7 @@ import type { AppendMessage, HeartbeatMessage, Message, SnapshotMessage } from '
 import type { LogIndex } from '../types.js';
 import { NO_NODE } from '../types.js';
 import { handleTimeoutNow } from './campaign.js';
+import { checkLeaderCommit, checkSameHistory, isCommitQuery } from './divergence.js';
 import type { State } from './state.js';
 
 /** Handles a message of the current term, or without a term, as a follower. */
@@ -26,7 +27,8 @@ export function stepFollower(state: State, message: Message): void {
       }
       break;
     case 'readIndexReply':
-      state.confirmedReads.push({ context: message.context, index: message.index });
+      if (isCommitQuery(message.context)) checkLeaderCommit(message, message.term);
+      else state.confirmedReads.push({ context: message.context, index: message.index });
       break;
     default:
       break;
@@ -45,7 +47,7 @@ export function follow(state: State, message: AppendMessage | HeartbeatMessage |
 function append(state: State, message: AppendMessage): void {
   const { log } = state;
   checkEntries(message);
-  if (message.prevIndex <= log.committed) checkCommitted(state, message);
+  checkSameHistory(state, message);
   if (message.prevIndex < log.committed) {
     // A late message, or a probe below the commit index: the leader's log has all committed entries too (§5.4).
     accept(state, message.from, log.committed);
@@ -69,19 +71,6 @@ function append(state: State, message: AppendMessage): void {
     hintIndex: hint.index,
     hintTerm: hint.term,
   });
-}
-
-/** A leader has all committed entries (§5.4), unless a majority has returned to earlier copies of its files. */
-function checkCommitted({ log }: State, { prevIndex, prevTerm, entries }: AppendMessage): void {
-  const index = Math.min(prevIndex + entries.length, log.committed);
-  const [own, theirs] = [log.term(index), index === prevIndex ? prevTerm : entries[index - prevIndex - 1]!.term];
-  if (own === undefined || own === theirs) return;
-  throw new RaftError(
-    'LOG_LOST',
-    `this member has committed entry ${index} of term ${own}, but the leader has it of term ${theirs}: a majority runs on old copies ` +
-      'or was restored without this member. Each side may have writes that the other lacks, so keep a copy of the data of this member. ' +
-      'To continue with the data of the majority, remove the member and add it anew',
-  );
 }
 
 function heartbeat(state: State, message: HeartbeatMessage): void {
