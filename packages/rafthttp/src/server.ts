@@ -120,7 +120,7 @@ export class PeerServer {
       if (rejection !== undefined) {
         metrics.receivedFailures(remote).add();
         logger.warn('rejected a raft message', { 'remote-peer-id': remote, reason: rejection });
-        if (rejection === 'mismatch') events.reportMisaddressed?.(message.from);
+        if (rejection === 'mismatch') events.reportUnexpectedSender?.(message.from);
         return rejectionResponse(rejection);
       }
       events.receive(message);
@@ -203,6 +203,7 @@ export class PeerServer {
       const sender = parseSenderInfo(request.headers);
       if (sender?.id === id) this.#peers.onSender(sender);
       logger.warn('failed to find remote peer in cluster', about);
+      events.reportUnexpectedSender?.(id);
       return reject(404, 'error sender not found');
     }
     if (request.headers['x-raft-to'] !== hexId(identity.memberId)) {

@@ -48,7 +48,7 @@ export class PeerTransport implements Transport {
         receive: (message) => whileRunning(() => options.receive(message)),
         reportUnreachable: (id) => whileRunning(() => options.reportUnreachable(id)),
         reportSnapshot: (id, delivered) => whileRunning(() => options.reportSnapshot(id, delivered)),
-        reportMisaddressed: (from) => whileRunning(() => options.reportMisaddressed?.(from)),
+        reportUnexpectedSender: (from) => whileRunning(() => options.reportUnexpectedSender?.(from)),
         reportProcessExit: (id) => whileRunning(() => options.reportProcessExit(id)),
         isRemoved: (id) => options.isRemoved(id),
         onRemoved: () => whileRunning(() => options.onRemoved()),

@@ -5,6 +5,7 @@ import type { ReportedSettings } from '../config/reported-settings.js';
 import type { Parts } from '../member-parts.js';
 import type { ClientGate } from '../membership/client-gate.js';
 import { estimatedBytes } from '../memory/states.js';
+import { countKeys } from '../observability/key-count.js';
 import type { RefusedPeers } from '../observability/refused-peers.js';
 import type { RangeScheduler } from '../reads/range-scheduler.js';
 import type { Authorizer } from '../rpc/authorization.js';
@@ -33,7 +34,7 @@ export function selfReportHandler(ports: SelfReportPorts): HttpHandler {
     const report = {
       id: hexId(consensus.memberId),
       revision: store.revision,
-      keys: store.size,
+      keys: countKeys(store),
       memoryEstimateBytes: memory && estimatedBytes(memory.stored),
       refusedPeers: refusedPeers.list(),
       ...((await maySeeAll(ports, request)) && {

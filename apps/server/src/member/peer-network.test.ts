@@ -9,7 +9,7 @@ import type { ServerMetrics } from '../observability/server-metrics.js';
 import type { PeerOptions } from './dependencies.js';
 import { PeerNetwork } from './peer-network.js';
 
-it('before raft runs, its requests wait until it does, and its messages are delivered then; others do not wait', async () => {
+it('before raft runs, its requests wait until it does, and are delivered then; others do not wait', async () => {
   const network = new PeerNetwork(
     { member: { raftReadTimeoutMs: 5000, raftWriteTimeoutMs: 5000, electionMs: 1000 } } as ServerOptions,
     { named: () => noopLogger } as unknown as ServerLogger,
@@ -28,7 +28,7 @@ it('before raft runs, its requests wait until it does, and its messages are deli
   expect(answered.splice(0)).toEqual(['/members 503', '/version 503']);
   const handle = vi.spyOn(PeerTransport.prototype, 'handle').mockReturnValue(true);
   await network.connect({ memberId: 2n, clusterId: 3n } as PeerOptions).stop();
-  expect(answered).toEqual(['/raft/stream/message/1 503']);
-  expect(handle.mock.calls.map(([{ url }]) => url)).toEqual(['/raft']);
+  expect(answered).toEqual([]);
+  expect(handle.mock.calls.map(([{ url }]) => url)).toEqual(['/raft', '/raft/stream/message/1']);
   handle.mockRestore();
 });

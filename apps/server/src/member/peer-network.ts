@@ -6,6 +6,7 @@ import { systemClock, systemRandom } from '@kontiki/std/node';
 import type { ServerOptions } from '../config/options.js';
 import type { Parts } from '../member-parts.js';
 import { MIN_CLUSTER_VERSION } from '../membership/cluster-version-monitor.js';
+import { countKeys } from '../observability/key-count.js';
 import { RefusedPeers } from '../observability/refused-peers.js';
 import type { ServerMetrics } from '../observability/server-metrics.js';
 import { PeerClient } from '../peers/peer-client.js';
@@ -97,7 +98,11 @@ export class PeerNetwork {
   #describeData(): Readonly<Record<string, number>> {
     if (this.#member === undefined) return {};
     const { store, database } = this.#member;
-    return { 'local-revision': store.revision, 'local-keys': store.size, 'local-bytes': database.sizeInUseBytes() };
+    return {
+      'local-revision': store.revision,
+      'local-keys': countKeys(store),
+      'local-bytes': database.sizeInUseBytes(),
+    };
   }
 
   #hold(request: IncomingMessage, response: ServerResponse): void {
@@ -107,9 +112,8 @@ export class PeerNetwork {
     };
     const answer = (): void => {
       forget();
-      // A message may prove that this member has lost its data, and the next one could come after its first client.
-      const isDelivered = request.url === '/raft' && this.#transport?.handle(request, response) === true;
-      if (!isDelivered) refuse(response);
+      // A request may prove that this member has lost its data, and the next one could come after its first client.
+      if (this.#transport?.handle(request, response) !== true) refuse(response);
     };
     const timer = systemClock.after(HOLD_MS, answer);
     this.#held.add(answer);

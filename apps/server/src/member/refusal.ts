@@ -50,6 +50,8 @@ function refusalError({ memberId, dataDir }: MemberStorage, finding: string): Ra
     `member ${id} refuses to run on the data in ${dataDir.root}: ${finding}. First check that this is the right ` +
       'directory, and that its disk is mounted. If other members were restored or started from old copies, this may be ' +
       'the only current data: follow "Members hold different data" in docs/troubleshooting.md instead. ' +
+      '"kontikictl doctor" shows what the other members hold. Nothing was deleted here: to recover the keys, follow ' +
+      '"Read the data of a refused member" in docs/reference/data-directory.md. ' +
       'To replace the member while a majority is healthy, first stop its ' +
       'service, because a restart on an empty directory could found a new cluster. Then run ' +
       `"kontikictl member rebuild ${id}" against the other members, move its ${directories} away without deleting ` +

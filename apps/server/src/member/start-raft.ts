@@ -9,6 +9,7 @@ import { ForwardedProposals } from '../consensus/forwarded-proposals.js';
 import { Leadership } from '../consensus/leadership.js';
 import { PeerSynchronizer } from '../membership/peer-synchronizer.js';
 import { raftLog } from '../observability/events.js';
+import { countKeys } from '../observability/key-count.js';
 import { corruptionIn } from '../storage/corruption.js';
 import type { MemberSnapshots } from '../storage/snapshots.js';
 import { createCatchUpFiles } from './catch-up-files.js';
@@ -80,11 +81,15 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
     isRefusing = true;
     // At once, so that nothing is acknowledged while the finding is written.
     driver.stop().catch(fail);
-    recordRefusal(context, storage, finding).then(fail, fail);
+    const { store } = tables;
+    // While a snapshot is loaded, the store has no index.
+    const holdings = store.paused ? '' : `. It had reached revision ${store.revision} with ${countKeys(store)} keys`;
+    recordRefusal(context, storage, `${finding}${holdings}`).then(fail, fail);
   };
   const refuseAsFounder = (peer: bigint): void =>
     refuse(
-      `it has founded a cluster alone, but that cluster already has the member ${hexId(peer)}, so its earlier data is missing`,
+      `it has founded a cluster alone, but that cluster already has the member ${hexId(peer)}, so its earlier data is missing. ` +
+        'Any writes that it has acknowledged since then are only in this directory',
     );
   // Raft sends through the transport, so the transport comes first. It has no peers, and so nothing to report, until
   // the driver exists.
@@ -107,8 +112,8 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
     },
     reportUnreachable: (id) => driver.reportUnreachable(id),
     reportSnapshot: (id, delivered) => driver.reportSnapshot(id, delivered),
-    // The founder was replaced, and then started with its old settings.
-    reportMisaddressed: (from) => (isLoneFounder() ? refuseAsFounder(from) : undefined),
+    // A learner sends no message unasked, and those for a founder that was replaced are addressed to its new id.
+    reportUnexpectedSender: (from) => (isLoneFounder() ? refuseAsFounder(from) : undefined),
     reportProcessExit: (id) => driver.reportProcessExit(id),
     isRemoved: (id) => membership.isRemoved(id),
     onRemoved: removed,
