@@ -6,18 +6,24 @@ import { run } from './program.js';
 const signals = new ProcessSignals();
 signals.setDefaults();
 const host = processHost(signals);
-process.stdout.on('error', endWithoutOutput);
+let endsWithOutput = false;
+process.stdout.on('error', onOutputError);
 // Messages that nobody reads are no reason to end a backup or to give up a lock.
 process.stderr.on('error', () => {});
 
-const code = await run(host);
+const code = await run(host, (command) => {
+  endsWithOutput = command.endsWithOutput === true;
+});
 // The event comes later than this.
-if (process.stdout.errored) endWithoutOutput(process.stdout.errored);
+if (process.stdout.errored) onOutputError(process.stdout.errored);
 process.exit(code);
 
-function endWithoutOutput(error: NodeJS.ErrnoException): never {
+function onOutputError(error: NodeJS.ErrnoException): void {
   // A reader such as `head` may have had enough.
-  if (error.code === 'EPIPE') process.exit(0);
+  if (error.code === 'EPIPE') {
+    if (endsWithOutput) process.exit(0);
+    return;
+  }
   process.stderr.write(`Error: cannot write the output: ${error.message}\n`);
   process.exit(1);
 }

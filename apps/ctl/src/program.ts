@@ -20,10 +20,11 @@ import type { Host } from './host.js';
 /**
  * Runs one command line.
  *
+ * @param onStart  called before the command runs
  * @returns the exit code; whatever goes wrong has been said on stderr
  */
-export async function run(host: Host): Promise<number> {
-  const code = await dispatch(commandTree(host.name), host).catch((error: unknown) => {
+export async function run(host: Host, onStart?: (command: Command) => void): Promise<number> {
+  const code = await dispatch(commandTree(host.name), host, onStart).catch((error: unknown) => {
     if (!(error instanceof Exit)) throw error;
     if (error.message !== '') host.stderr.write(errorText(error, host));
     return error.code;
@@ -32,7 +33,7 @@ export async function run(host: Host): Promise<number> {
   return code;
 }
 
-async function dispatch(root: Command, host: Host): Promise<number> {
+async function dispatch(root: Command, host: Host, onStart?: (command: Command) => void): Promise<number> {
   if (host.words[0] === '__complete') {
     const { complete } = await import('./commands/completion/complete.js');
     await complete(root, host.words.slice(1), host);
@@ -59,6 +60,7 @@ async function dispatch(root: Command, host: Host): Promise<number> {
   }
   const execute = await command.load();
   const invocation: Invocation = { args: parsed.args, flags, host, command: resolved };
+  onStart?.(command);
   await execute(invocation);
   return ExitCode.Success;
 }

@@ -127,6 +127,17 @@ it.each<[string, Changes]>([
   expect(diagnoseWith(changes).findings.map(({ rule }) => rule)).toEqual(rules.split(' '));
 });
 
+it('calls a network slow only after more than a few round trips', () => {
+  const rulesAfter = (count: number): readonly string[] => {
+    const roundTrips = [
+      { seconds: 0.1024, count: 0 },
+      { seconds: Number.POSITIVE_INFINITY, count },
+    ];
+    return diagnoseWith({ c: { roundTrips } }).findings.map(({ rule }) => rule);
+  };
+  expect([rulesAfter(4), rulesAfter(100)]).toEqual([[], ['slow-network']]);
+});
+
 const remedyOf = (changes: Changes): string =>
   JSON.stringify(diagnoseWith(changes).findings.map(({ remedy }) => remedy));
 

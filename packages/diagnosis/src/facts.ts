@@ -74,6 +74,7 @@ export interface ServerFacts extends Optional<RaftFacts & StoreFacts & ProcessFa
 /** What a Kontiki member after 0.2.0 says about itself. */
 export interface SelfReport extends Optional<RootReport> {
   readonly id: string;
+  readonly keys?: number;
   readonly memoryEstimateBytes?: number;
   /** The reasons are `origin`, `cluster-id` and `version`. */
   readonly refusedPeers: readonly { readonly id: string; readonly reason: string }[];

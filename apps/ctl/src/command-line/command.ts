@@ -40,6 +40,11 @@ export interface Command {
   readonly takesKey?: true;
   /** Its standard output is a file, which must not begin with the prompt for a password. */
   readonly printsFile?: true;
+  /**
+   * It ends when its standard output is closed, as by `head`. Only for commands that change nothing, or that hold
+   * something until they are stopped. All others run to completion.
+   */
+  readonly endsWithOutput?: true;
   /** Help shows the arguments and no `[flags]`. */
   readonly hidesFlags?: true;
 }

@@ -24,6 +24,18 @@ const KINDS = {
     names: ['Timeout', 'TimeoutDueToLeaderFail', 'TimeoutDueToConnectionLost', 'TimeoutWaitAppliedIndex'],
     statuses: ['DeadlineExceeded'],
   },
+  /** What a cluster responds while too few members run or reach each other. */
+  'no-majority': {
+    names: [
+      'NoLeader',
+      'Unhealthy',
+      'MemberNotEnoughStarted',
+      'Timeout',
+      'TimeoutDueToLeaderFail',
+      'TimeoutWaitAppliedIndex',
+      'LeaderTransferTimeout',
+    ],
+  },
   /** The server does not have the method. */
   unimplemented: { statuses: ['Unimplemented'] },
   /** The rebuild has not begun, and another attempt would fail too. */
@@ -45,4 +57,10 @@ export function failedWith(error: unknown, ...kinds: readonly ErrorKind[]): bool
     if (errorName === undefined && unnamed?.(error)) return true;
     return names.some((each) => each === errorName) || statuses.some((each) => each === status);
   });
+}
+
+/** Whether a server has responded with an error of etcd's table, so that the connection itself works. */
+export function isServerError(error: unknown): boolean {
+  if (!(error instanceof CallError)) return error instanceof Error && isServerError(error.cause);
+  return error.errorName !== undefined && error.obstacle === undefined;
 }

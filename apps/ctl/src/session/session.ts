@@ -149,7 +149,7 @@ function connect(
       requireLeader: false,
     });
   } catch (error) {
-    throw new Exit(ExitCode.BadConnection, (error as Error).message);
+    throw new Exit(ExitCode.BadConnection, (error as Error).message, { cause: error });
   }
 }
 

@@ -67,7 +67,7 @@ function* checkMember({ label, server, earlier, trouble }: RunningMember): Itera
       remedy: [{ text: 'Give it an SSD that other programs do not keep busy, and check that it gets enough CPU time' }],
     };
   }
-  const distant = slowPart(roundTrips, 0.1, 0.5, 2);
+  const distant = slowPart(roundTrips, 0.1, 0.5);
   if (distant !== undefined) {
     yield {
       rule: 'slow-network',

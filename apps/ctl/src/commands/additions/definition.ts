@@ -46,6 +46,7 @@ export const additionalCommands: readonly Command[] = [
     group,
     isAddition: true,
     flags: [{ name: 'depth', type: 'int', usage: 'levels to show (0: all)' }, REV],
+    endsWithOutput: true,
     load: async () => (await import('./tree.js')).tree,
   },
   {
@@ -76,6 +77,7 @@ export const additionalCommands: readonly Command[] = [
     group,
     isAddition: true,
     flags: [{ name: 'prefix', type: 'string', takesKey: true, usage: 'only keys with this prefix' }],
+    endsWithOutput: true,
     load: async () => (await import('./diff.js')).diff,
   },
   {
@@ -88,6 +90,7 @@ export const additionalCommands: readonly Command[] = [
       { name: 'interval', type: 'duration', initial: 2_000, usage: 'time between updates' },
       { name: 'count', type: 'int', usage: 'number of updates (0: until interrupted)' },
     ],
+    endsWithOutput: true,
     load: async () => (await import('./top.js')).top,
   },
 ];

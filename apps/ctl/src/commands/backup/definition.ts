@@ -127,6 +127,7 @@ which the cluster was restored or replaced, are reported on standard error.`,
         { name: 'until', type: 'string', usage: 'last revision, time or time ago' },
         { name: 'values', type: 'bool', usage: 'print values too' },
       ],
+      endsWithOutput: true,
       load: async () => (await import('./log.js')).log,
     },
     {

@@ -37,7 +37,7 @@ export const hashKv: Run = async (invocation) => {
     session.call(rpc.MaintenanceDefinition.methods.hashKV, request, { timeoutMs }),
   );
   print.show('endpointHashKv', results);
-  if (failure !== undefined) throw new Exit(ExitCode.Error, failure);
+  if (failure !== undefined) throw new Exit(ExitCode.Error, failure.message, { cause: failure });
 };
 
 /** Whether a member can commit, and has no alarm. */
@@ -70,24 +70,24 @@ async function alarmProblem(session: Session, timeoutMs: number): Promise<string
   }
 }
 
-/** Asks one endpoint after the other. `failure`: what the last one that failed has said. */
+/** Asks one endpoint after the other. `failure`: the error of the last one that failed. */
 async function askEach<Response>(
   invocation: Invocation,
   what: string,
   ask: (session: Session, timeoutMs: number) => Promise<Response>,
 ): Promise<
-  Prepared & { readonly results: readonly EndpointResponse<Response>[]; readonly failure: string | undefined }
+  Prepared & { readonly results: readonly EndpointResponse<Response>[]; readonly failure: Error | undefined }
 > {
   const prepared = await prepare(invocation);
   const results: EndpointResponse<Response>[] = [];
-  let failure: string | undefined;
+  let failure: Error | undefined;
   for (const endpoint of await askedEndpoints(invocation, prepared)) {
     await using session = await openEndpoint(prepared, endpoint);
     try {
       results.push({ endpoint, response: await ask(session, prepared.limited.timeoutMs) });
     } catch (error) {
-      failure = (error as Error).message;
-      invocation.host.stderr.write(`Failed to get the ${what} of endpoint ${endpoint} (${failure})\n`);
+      failure = error as Error;
+      invocation.host.stderr.write(`Failed to get the ${what} of endpoint ${endpoint} (${failure.message})\n`);
     }
   }
   return { ...prepared, results, failure };

@@ -1,4 +1,4 @@
-import { type DeepPartial, kontiki, type MethodDefinition, type rpc } from '@kontiki/proto';
+import { type DeepPartial, kontiki, type MethodDefinition, rpc } from '@kontiki/proto';
 import type { Run } from '../../command-line/command.js';
 import { badArguments, Exit, ExitCode } from '../../exit.js';
 import type { Host } from '../../host.js';
@@ -9,11 +9,13 @@ import { type Connected, exitWith, withSession } from '../with-session.js';
 import { joinSettings, memberIdOf } from './member.js';
 
 const { methods } = kontiki.RebuildsDefinition;
-const { ADDING, JOINING, DONE, ABANDONED } = kontiki.Rebuild_Phase;
+const { ADDING, JOINING, PROMOTING, DONE, ABANDONED } = kontiki.Rebuild_Phase;
 
 /** How long calls are repeated that fail: members restart, elect a leader, or have only just connected. */
 const PATIENCE_MS = 30_000;
 const PAUSE_MS = 500;
+/** Polls after which `--wait` requests the promotion: a leader with `--promote-learners-after=0` never promotes. */
+const POLLS_BEFORE_PROMOTION = 20;
 
 /**
  * Has the cluster rebuild a member, and follows it until its address is added anew or, with `--wait`, to the end. The
@@ -31,6 +33,7 @@ export const rebuild: Run = async (invocation) => {
       throw new Exit(ExitCode.Error, `no member has the ID ${hex(id)}: it has been rebuilt as ${hex(replacementID)}`);
     }
     let shown: kontiki.Rebuild_Phase | undefined;
+    let promotingPolls = 0;
     for (;;) {
       const { phase } = response.rebuild!;
       if (phase === ABANDONED) {
@@ -46,6 +49,8 @@ export const rebuild: Run = async (invocation) => {
       }
       shown = phase;
       if (phase === DONE || (phase !== ADDING && !flags.isOn('wait'))) break;
+      if (phase === PROMOTING && ++promotingPolls % POLLS_BEFORE_PROMOTION === 0)
+        await promote(replacementID, calls, host);
       await host.sleep(PAUSE_MS);
       ({ response } = await startPatiently(id, calls, host, true));
     }
@@ -61,6 +66,17 @@ export const rebuilds: Run = async (invocation) => {
     connected.print.show('rebuilds', { response });
   });
 };
+
+async function promote(id: bigint, calls: RebuildCalls, { stderr }: Host): Promise<void> {
+  try {
+    await calls.callAny(rpc.ClusterDefinition.methods.memberPromote, { ID: id });
+  } catch (error) {
+    if (!(error instanceof CallError)) throw error;
+    // The leader has promoted it meanwhile.
+    if (failedWith(error, 'MemberNotLearner')) return;
+    stderr.write(`Member ${hex(id)} cannot be promoted yet: ${error.description}\n`);
+  }
+}
 
 /** @param isRecorded  whether the cluster is known to have recorded the rebuild */
 async function startPatiently(
@@ -78,11 +94,11 @@ async function startPatiently(
       const { message, description } = error;
       if (failedWith(error, 'MemberNotFound')) throw new Exit(ExitCode.Error, `no member has the ID ${hex(id)}`);
       if (!isRecorded && failedWith(error, 'rebuild-refused', 'needs-login'))
-        throw new Exit(ExitCode.Error, description);
+        throw new Exit(ExitCode.Error, description, { cause: error });
       if (host.now() >= untilMs) {
-        if (failedWith(error, 'rebuild-unhealthy')) throw new Exit(ExitCode.Error, description);
+        if (failedWith(error, 'rebuild-unhealthy')) throw new Exit(ExitCode.Error, description, { cause: error });
         const outlook = isRecorded ? 'The rebuild goes on by itself' : 'The rebuild may have begun';
-        throw new Exit(ExitCode.Error, `${message}. ${outlook}: see "member rebuilds"`);
+        throw new Exit(ExitCode.Error, `${message}. ${outlook}: see "member rebuilds"`, { cause: error });
       }
     }
     await host.sleep(PAUSE_MS);

@@ -13,6 +13,7 @@ const SILENT = new Log({ write: () => {} });
  */
 export async function chooseSnapshotSource(settings: Settings, limited: CallOptions): Promise<string> {
   const failures: string[] = [];
+  let firstError: unknown;
   const ask = async (endpoint: string) => {
     try {
       await using session = await Session.open({ ...settings, endpoints: [endpoint] }, SILENT);
@@ -21,6 +22,7 @@ export async function chooseSnapshotSource(settings: Settings, limited: CallOpti
       if (errors.some((text) => /corrupt/i.test(text))) throw new Error(errors.join(', '));
       return [{ endpoint, cluster: `${header?.clusterId} ${leader}`, isLeader: leader === header?.memberId }];
     } catch (error) {
+      firstError ??= error;
       failures.push(`${endpoint}: ${(error as Error).message}`);
       return [];
     }
@@ -35,5 +37,7 @@ export async function chooseSnapshotSource(settings: Settings, limited: CallOpti
     chosen === undefined
       ? `no endpoint is known to be up to date (${failures.join('; ')})`
       : 'the endpoints do not have one leader';
-  throw new Exit(ExitCode.Interrupted, `${cause}: run \`kontikictl doctor\`, or name the one member to save`);
+  throw new Exit(ExitCode.Interrupted, `${cause}: run \`kontikictl doctor\`, or name the one member to save`, {
+    cause: chosen === undefined ? firstError : undefined,
+  });
 }

@@ -35,7 +35,7 @@ export const save: Run = async (invocation) => {
   const { encode, upload } = await openSnapshotTarget(flags, path);
   const endpoint = endpoints.length === 1 ? endpoints[0]! : await chooseSnapshotSource(settings, limited);
   await using session = await Session.open({ ...settings, endpoints: [endpoint] }, log).catch((error: Error) => {
-    throw interrupted(error.message);
+    throw interrupted(error.message, error);
   });
   let version = '';
   async function* receive(): AsyncGenerator<Uint8Array, void, undefined> {
@@ -63,7 +63,8 @@ export const save: Run = async (invocation) => {
         }
       }
     } catch (error) {
-      throw interrupted(toCallError(error).message);
+      const cause = toCallError(error);
+      throw interrupted(cause.message, cause);
     } finally {
       bar.close();
     }
@@ -94,7 +95,7 @@ async function writeFile(path: string, chunks: AsyncIterable<Uint8Array>, log: L
     for await (const chunk of chunks) {
       // Unlike `write`, it continues after the system has taken only a part.
       await file.appendFile(chunk).catch((error: Error) => {
-        throw interrupted(error.message);
+        throw interrupted(error.message, error);
       });
     }
     // Not `sync` of the handle: under Yarn's Plug'n'Play, handles do not implement it.
@@ -109,6 +110,6 @@ async function writeFile(path: string, chunks: AsyncIterable<Uint8Array>, log: L
   }
 }
 
-function interrupted(message: string): Exit {
-  return new Exit(ExitCode.Interrupted, message);
+function interrupted(message: string, cause?: unknown): Exit {
+  return new Exit(ExitCode.Interrupted, message, { cause });
 }

@@ -8,7 +8,7 @@ import {
 } from '@kontiki/diagnosis';
 import { type DeepPartial, type MethodDefinition, rpc } from '@kontiki/proto';
 import { Log } from '../../log.js';
-import { failedWith } from '../../session/error-kinds.js';
+import { failedWith, isServerError } from '../../session/error-kinds.js';
 import { Session } from '../../session/session.js';
 import type { Settings } from '../../session/settings.js';
 import { type Deadline, get } from './http.js';
@@ -73,15 +73,14 @@ export class EndpointReader implements AsyncDisposable {
     if (membership?.members) onMembers(membership.members, membership.clusterId);
     // Not after the calls, which take until the deadline if the member serves no clients.
     const reporting = measured && version.kontikiVersion ? this.#readReport(measured.id, deadline) : undefined;
-    const [{ status, ...called }, report] = await Promise.all([calling, reporting]);
+    const [{ status, isRefused, ...called }, report] = await Promise.all([calling, reporting]);
     if (report && !report.settings && status?.hasLeader && !called.loginError) await this.#fetchToken(deadline);
     if (membership) return { peer: { url, isGiven, certificate, ...membership } };
     const known = status ?? measured;
     if (known === undefined) {
       const failure = httpFailure ?? { kind: 'other', message: called.callError ?? 'no status' };
       // A port for gRPC only has no other source than the refused call.
-      const refusal =
-        called.callError?.startsWith('etcdserver:') && ({ kind: 'other', message: called.callError } as const);
+      const refusal = isRefused && called.callError && ({ kind: 'other', message: called.callError } as const);
       return { endpoint: { url, isGiven, certificate, failure: refusal || failure } };
     }
     // Behind a load balancer, the metrics may be those of another member.
@@ -140,7 +139,7 @@ export class EndpointReader implements AsyncDisposable {
   async #callAll(
     { deadline, hashRevision: revision, onMembers }: ReadOptions,
     signal: AbortSignal,
-  ): Promise<Partial<ServerFacts> & { readonly status: ServerFacts | undefined }> {
+  ): Promise<Partial<ServerFacts> & { readonly status: ServerFacts | undefined; readonly isRefused: boolean }> {
     const errors: Error[] = [];
     const note = (error: Error): undefined => void errors.push(error);
     const [status, members] = await Promise.all([
@@ -168,7 +167,7 @@ export class EndpointReader implements AsyncDisposable {
         : undefined,
     ]);
     const loginError = errors.find((error) => failedWith(error, 'wrong-credentials'))?.message;
-    return { status, members, isStalled, hash, callError, loginError };
+    return { status, members, isStalled, hash, callError, loginError, isRefused: isServerError(errors[0]) };
   }
 
   /** Logs in only when the server demands it, because a login needs a quorum. */

@@ -12,10 +12,14 @@ export function parseSelfReport({ body }: HttpResult, id: string): SelfReport | 
 
 /** The reported settings replace those of the command line, which lacks variables and the configuration file. */
 export function selfReportFacts(report: SelfReport | undefined): Partial<ServerFacts> {
-  if (report?.settings === undefined) return { report };
+  if (report === undefined) return { report };
+  // The metric also counts the row in which a restore has stored its bumped revision.
+  const { keys } = report;
+  if (report.settings === undefined) return { report, keys };
   const peerUrls = report.settings.advertisedPeerUrls.toSorted().join();
   return {
     report,
+    keys,
     forcesNewCluster: report.settings.forceNewCluster,
     configuredPeerUrls: peerUrls === DEFAULT_PEER_URL ? undefined : peerUrls,
   };

@@ -32,6 +32,7 @@ export const keyCommands: readonly Command[] = [
     takesKey: true,
     summary: 'Prints a key or a range of keys',
     group,
+    endsWithOutput: true,
     load: async () => (await import('./get.js')).get,
   },
   {
@@ -72,6 +73,7 @@ export const watchCommand: Command = {
   summary: 'Watches keys and prints each change, or runs a command for it',
   group,
   flags: WATCH_FLAGS,
+  endsWithOutput: true,
   load: async () => (await import('./watch.js')).watch,
 };
 
@@ -101,6 +103,7 @@ export const leaseCommand: Command = {
       use: 'keep-alive [options] <leaseID>',
       summary: 'Keeps a lease alive until it is revoked',
       flags: [{ name: 'once', type: 'bool', usage: 'renew the lease once and exit' }],
+      endsWithOutput: true,
       load: async () => (await import('./lease.js')).keepAlive,
     },
   ],

@@ -39,6 +39,7 @@ export const kvCommand: Command = {
         { name: 'relative', type: 'bool', usage: 'print the keys without the prefix' },
         { name: 'rev', type: 'int', usage: 'read the keys at this revision' },
       ],
+      endsWithOutput: true,
       load: async () => (await import('./export.js')).exportCommand,
     },
     {

@@ -75,5 +75,7 @@ export function printReport(report: Report, { stdout, stderr }: Pick<Host, 'stdo
   const next = ending === 'changed' || ending === 'complete' ? '' : '. The same command continues the import';
   const state =
     done + unknown === 0 ? 'Nothing was written' : `${done} of ${total} keys were written${uncertain}${next}`;
-  throw new Exit(ending === 'stopped' ? ExitCode.Interrupted : ExitCode.Error, `${cause}\n${state}`);
+  throw new Exit(ending === 'stopped' ? ExitCode.Interrupted : ExitCode.Error, `${cause}\n${state}`, {
+    cause: report.error,
+  });
 }

@@ -57,6 +57,7 @@ export const utilityCommands: readonly Command[] = [
     flags: [
       { name: 'ttl', type: 'int', initial: 10, usage: 'seconds until the lock is released if this program dies' },
     ],
+    endsWithOutput: true,
     load: async () => (await import('./lock.js')).lock,
   },
   {
@@ -64,6 +65,7 @@ export const utilityCommands: readonly Command[] = [
     summary: 'Campaigns in a leader election, or observes it',
     group: GROUPS.concurrency,
     flags: [{ name: 'listen', short: 'l', type: 'bool', usage: 'only print the leader, without being a candidate' }],
+    endsWithOutput: true,
     load: async () => (await import('./elect.js')).elect,
   },
   {

@@ -2,6 +2,7 @@ import { rpc } from '@kontiki/proto';
 import type { Run } from '../../command-line/command.js';
 import { badArguments, Exit, ExitCode } from '../../exit.js';
 import { prefixEnd } from '../../prefix-end.js';
+import { toCallError } from '../../session/call-error.js';
 import { Candidacy } from '../../session/candidacy.js';
 import { toBytes, toText } from '../../text.js';
 import { type Connected, exitWith, withSession } from '../with-session.js';
@@ -27,7 +28,7 @@ export const elect: Run = async (invocation) => {
     try {
       await candidacy.waitUntilOldest(signal).catch(exitWith());
       await hold(candidacy, connected, signal).catch((error: Exit) => {
-        throw new Exit(error.code, `elect: ${error.message}`);
+        throw new Exit(error.code, `elect: ${error.message}`, { cause: error });
       });
     } finally {
       stop();
@@ -63,6 +64,8 @@ async function observe(name: string, { session, print }: Connected, signal: Abor
     }
   } catch (error) {
     if (!signal.aborted)
-      throw new Exit(ExitCode.Error, `elect: observer lost (${toText(prefix)}: ${(error as Error).message})`);
+      throw new Exit(ExitCode.Error, `elect: observer lost (${toText(prefix)}: ${(error as Error).message})`, {
+        cause: toCallError(error),
+      });
   }
 }

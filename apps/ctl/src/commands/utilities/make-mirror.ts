@@ -3,6 +3,7 @@ import { type DeepPartial, rpc } from '@kontiki/proto';
 import type { Invocation, Run } from '../../command-line/command.js';
 import { badArguments, Exit, ExitCode } from '../../exit.js';
 import type { Host } from '../../host.js';
+import { toCallError } from '../../session/call-error.js';
 import { pagesOf } from '../../session/pages.js';
 import { Session } from '../../session/session.js';
 import { limitsOf, readCredentials, readTls, type Settings } from '../../session/settings.js';
@@ -32,7 +33,11 @@ export const makeMirror: Run = async (invocation) => {
     const revision = Math.max(flags.number('rev') - 1, 0);
     const from = revision > 0 ? revision : await mirror.copy().catch(exitWith());
     await mirror.follow(from + 1).catch((error: unknown) => {
-      exitWith()(error instanceof Exit ? error : new Exit(ExitCode.Error, (error as Error).message));
+      exitWith()(
+        error instanceof Exit
+          ? error
+          : new Exit(ExitCode.Error, (error as Error).message, { cause: toCallError(error) }),
+      );
     });
   });
 };
