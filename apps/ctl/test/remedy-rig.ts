@@ -2,7 +2,7 @@
  * Real members, and an operator who takes the printed steps of a remedy literally.
  */
 import { execFile } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -129,6 +129,13 @@ export class RemedyRig implements AsyncDisposable {
           await member.stop();
           await this.start([name], '--quota-backend-bytes=100000000');
         }
+        if (/copy their data directories/.test(action))
+          cpSync(member.dataDirectory, `${member.dataDirectory}.copy`, { recursive: true });
+        if (action.includes(`start ${name} once with --force-new-cluster`))
+          await this.start([name], '--force-new-cluster');
+        if (/^remove the setting/i.test(action)) await member.stop().then(() => this.start([name]));
+        if (/^start it on a new data directory/i.test(action) && conditions?.test(text))
+          member.launch(action.replaceAll('NAME', name).match(/--\S+/g)!);
         if (/^start it again with its data/i.test(action) && existsSync(member.dataDirectory)) await this.start([name]);
         if (command === undefined || (/if it has one/.test(action) && !existsSync(member.dataDirectory))) continue;
         if (command.includes(' MEMBER_ID') && values['MEMBER_ID'] === undefined) continue;

@@ -73,6 +73,11 @@ async function fill(rig: RemedyRig, keyOf: (i: number) => string): Promise<Choic
   return {};
 }
 
+async function compactAll(rig: RemedyRig): Promise<void> {
+  const [, revision] = /"Revision" : (\d+)/.exec(await rig.ctl('m1', 'get', 'config', '-w', 'fields'))!;
+  await rig.ctl('m1', 'compaction', revision!, '--physical');
+}
+
 async function addLearner(rig: RemedyRig): Promise<string> {
   await bootstrap(rig, ['m1'], { a: '1' }, '--promote-learners-after=0');
   return rig.changeMembers(`kontikictl member add m2 --learner --peer-urls=${rig.member('m2').peerUrl}`);
@@ -86,7 +91,12 @@ const CASES: readonly Case[] = [
     says: /m1 at \S+ revision 2; keys 1.*m2 at \S+ revision 1; keys 0.*Keep the data of m1/,
     keys: { a: '1' },
     voters: 3,
-    check: async (rig) => expect(rig.member('m1').log(1e7)).toMatch(/delete nothing.*"local-keys":1/),
+    async check(rig) {
+      expect(rig.member('m1').log(1e7)).toMatch(/delete nothing.*"local-keys":1/);
+      // The row of the bumped revision is not a key.
+      await rig.member('m3').stop();
+      expect((await rig.finding('member-down')).evidence.join()).toContain('keys 2;');
+    },
   },
   {
     title: 'only one member was not restored',
@@ -100,7 +110,7 @@ const CASES: readonly Case[] = [
     title: 'a minority has the wrong data',
     rule: 'corrupt-data',
     async breakCluster(rig) {
-      await diverge(rig);
+      await diverge(rig, '--promote-learners-after=0');
       await rig.member('m1').ready();
       return { conditions: /keep the data of m2, m3/ };
     },
@@ -171,6 +181,49 @@ const CASES: readonly Case[] = [
     keys: { config: 'new' },
     voters: 1,
     check: async (rig) => expect(await rig.ctl('m1', 'get', 'config', '--rev=2')).toContain('old'),
+  },
+  {
+    title: 'compacted history still takes the space',
+    rule: 'no-space',
+    async breakCluster(rig) {
+      await fill(rig, () => 'same');
+      await compactAll(rig);
+      return {};
+    },
+    says: /^(?!.*"compaction").*not defragmented/,
+    keys: { config: 'new' },
+    voters: 1,
+  },
+  {
+    title: 'only the alarm is left',
+    rule: 'no-space',
+    async breakCluster(rig) {
+      await fill(rig, () => 'same');
+      await compactAll(rig);
+      await rig.ctl('m1', 'defrag');
+      return {};
+    },
+    says: /there is space again/,
+    keys: { config: 'new' },
+    voters: 1,
+  },
+  {
+    title: 'a majority is lost for good',
+    rule: 'quorum-lost',
+    async breakCluster(rig) {
+      await bootstrap(rig, ALL, { a: '1' });
+      await Promise.all([wipe(rig, 'm2'), wipe(rig, 'm3')]);
+      return { conditions: /can never be started/ };
+    },
+    says: /start m1 once with --force-new-cluster/,
+    keys: { a: '1' },
+    voters: 1,
+    async check(rig) {
+      await rig.changeMembers(`kontikictl member add m2 --learner --peer-urls=${rig.member('m2').peerUrl}`);
+      await rig.follow(await rig.finding('force-new-cluster'), {});
+      await rig.follow(await rig.finding('member-unstarted'), { conditions: /^Start it/, subject: 'm2' });
+      await expect.poll(() => rig.ctl('m2', 'get', 'a', '--consistency=s'), PATIENCE).toBe('a\n1\n');
+    },
   },
   {
     title: 'a member has lost its disk',

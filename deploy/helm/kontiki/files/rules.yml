@@ -178,7 +178,7 @@ groups:
         annotations:
           summary: Member {{ $labels.instance }} uses {{ $value | humanizePercentage }} of its file descriptors
           description: It closes new connections at the limit. Raise LimitNOFILE or find the clients that open so many.
-          guide: docs/guides/monitoring.md#slow-or-unstable
+          guide: docs/guides/monitoring.md#too-many-open-files
       - alert: KontikiCertificateFilesInvalid
         expr: max without (side) (kontiki_server_certificate_files_invalid{job="kontiki"}) == 1
         for: 5m
