@@ -135,7 +135,7 @@ export class RemedyRig implements AsyncDisposable {
           await this.start([name], '--force-new-cluster');
         if (/^remove the setting/i.test(action)) await member.stop().then(() => this.start([name]));
         if (/^start it on a new data directory/i.test(action) && conditions?.test(text))
-          member.launch(action.replaceAll('NAME', name).match(/--\S+/g)!);
+          this.member(subject).launch(action.replaceAll('NAME', subject).match(/--\S+/g)!);
         if (/^start it again with its data/i.test(action) && existsSync(member.dataDirectory)) await this.start([name]);
         if (command === undefined || (/if it has one/.test(action) && !existsSync(member.dataDirectory))) continue;
         if (command.includes(' MEMBER_ID') && values['MEMBER_ID'] === undefined) continue;
