@@ -21,6 +21,8 @@ const NOT_YET = /unhealthy cluster|in sync with leader/;
 export interface Choices {
   /** Matches the conditional steps that apply. */
   readonly conditions?: RegExp;
+  /** Matches the steps that the operator cannot take. */
+  readonly impossible?: RegExp;
   /** For the words in capitals. */
   readonly values?: Readonly<Record<string, string>>;
   /** The member that "that server" refers to. */
@@ -35,7 +37,7 @@ export class RemedyRig implements AsyncDisposable {
   #initialCluster = '';
 
   /** Creates the members m1 to m3, and starts none. */
-  static async create(): Promise<RemedyRig> {
+  static async create(kind: 'kontiki' | 'etcd' = 'kontiki'): Promise<RemedyRig> {
     const rig = new RemedyRig();
     const ports = await freePorts(6);
     for (const name of ['m1', 'm2', 'm3']) {
@@ -44,7 +46,7 @@ export class RemedyRig implements AsyncDisposable {
       const addresses = { clientPort, peerPort, advertisedPeerUrl: `http://127.0.0.1:${peerPort}` };
       const cluster = { initialCluster: () => rig.#initialCluster, initialClusterState: () => 'new' as const };
       const member = { name, directory, ...addresses, ...cluster };
-      rig.#members.set(name, ServerProcess.ofMember({ kind: 'kontiki', member }));
+      rig.#members.set(name, ServerProcess.ofMember({ kind, member }));
     }
     return rig;
   }
@@ -114,6 +116,7 @@ export class RemedyRig implements AsyncDisposable {
     let stopped: readonly string[] = [];
     for (const { text, command, invocation } of remedy) {
       if (/^(?:Only if|If|Unless) /.test(text) && !conditions?.test(text)) continue;
+      if (choices.impossible?.test(text)) continue;
       const action = text.replace(/^Only if .*?: /, '');
       const names = /stop all members|one member at a time/i.test(action)
         ? this.running

@@ -1,5 +1,6 @@
 /** Each case breaks a cluster and follows the printed remedy. Neighbouring cases look alike, but need opposite remedies. */
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { freePorts } from '@kontiki-tools/harness';
 import { expect, it, vi } from 'vitest';
 import { type Choices, PATIENCE, RemedyRig } from '../remedy-rig.js';
 
@@ -183,6 +184,19 @@ const CASES: readonly Case[] = [
     check: async (rig) => expect(await rig.ctl('m1', 'get', 'config', '--rev=2')).toContain('old'),
   },
   {
+    title: 'mostly current keys fill a quota that cannot be raised',
+    rule: 'no-space',
+    async breakCluster(rig) {
+      await fill(rig, (i) => String(i % 25));
+      return { conditions: /cannot raise the quota/, impossible: /larger --quota-backend-bytes/ };
+    },
+    says: /full of current keys/,
+    keys: { config: 'new' },
+    voters: 1,
+    check: async (rig) =>
+      expect((await rig.ctl('m1', 'get', '~', '--prefix', '--keys-only')).match(/~\d+/g)).toHaveLength(25),
+  },
+  {
     title: 'compacted history still takes the space',
     rule: 'no-space',
     async breakCluster(rig) {
@@ -305,4 +319,17 @@ it.for(CASES)('the remedy works if $title', { timeout: TIMEOUT_MS }, async ({ ru
     await rig.ctl(name, 'put', '~writable', LARGE);
   }
   await hooks.check?.(rig);
+});
+
+it('the remedy works if a member has moved to another address', { timeout: TIMEOUT_MS }, async () => {
+  await using rig = await RemedyRig.create();
+  await bootstrap(rig, ALL, { a: '1' });
+  await rig.member('m1').stop();
+  await rig.member('m2').ready();
+  const NEW_PEER_URL = `http://127.0.0.1:${(await freePorts(1))[0]}`;
+  const choices = { conditions: /has moved/, impossible: /^start it again/i, values: { NEW_PEER_URL } };
+  await rig.follow(await rig.finding('member-down'), choices);
+  await rig.start(['m1'], `--listen-peer-urls=${NEW_PEER_URL}`, `--initial-advertise-peer-urls=${NEW_PEER_URL}`);
+  expect(await rig.ctl('m1', 'member', 'list')).toContain(NEW_PEER_URL);
+  expect(await rig.ctl('m1', 'get', 'a')).toBe('a\n1\n');
 });
