@@ -1,3 +1,5 @@
+import { createFolding, type Folding } from './crc32c-folding.js';
+
 /** The Castagnoli polynomial 0x1edc6f41, bit-reversed. */
 const POLYNOMIAL = 0x82f63b78;
 
@@ -7,8 +9,11 @@ const POLYNOMIAL = 0x82f63b78;
  */
 const TABLES: Int32Array = makeTables();
 
-/** From this length on, reading words saves more time than creating a `DataView` takes. */
-const MIN_VIEW_BYTES = 512;
+/** From this length on, folding or reading words saves more time than creating a view takes. */
+const MIN_LONG_BYTES = 512;
+
+/** Created for the first long input, so that a program without one never compiles it. */
+let folding: Folding | 'unavailable' | undefined;
 
 function makeTables(): Int32Array {
   const tables = new Int32Array(16 * 256);
@@ -25,7 +30,7 @@ function makeTables(): Int32Array {
 }
 
 /**
- * CRC-32C (Castagnoli), as used by iSCSI and etcd's files.
+ * CRC-32C (Castagnoli), as used by iSCSI and etcd's files. Long inputs use WebAssembly SIMD where it is available.
  *
  * @param previous checksum of the preceding bytes: `crc32c(b, crc32c(a))` is the checksum of `a` followed by `b`. That of an
  *   empty string is 0.
@@ -38,9 +43,9 @@ export function crc32c(bytes: Uint8Array, previous = 0, start = 0, end: number =
   const whole = end - 15;
   let crc = ~previous;
   let i = start;
-  if (end - start >= MIN_VIEW_BYTES && start >= 0 && end <= bytes.length) {
+  if (end - start >= MIN_LONG_BYTES && start >= 0 && end <= bytes.length) {
     i = end - ((end - start) % 16);
-    crc = updateByWords(crc, new DataView(bytes.buffer, bytes.byteOffset + start, i - start));
+    crc = updateLong(crc, bytes.buffer, bytes.byteOffset + start, bytes.byteOffset + i);
   }
   for (; i < whole; i += 16) {
     crc =
@@ -63,6 +68,21 @@ export function crc32c(bytes: Uint8Array, previous = 0, start = 0, end: number =
   }
   for (; i < end; i++) crc = table[(crc ^ bytes[i]!) & 0xff]! ^ (crc >>> 8);
   return ~crc >>> 0;
+}
+
+/** The distance from `start` to `end` must be a multiple of 16. */
+function updateLong(remainder: number, buffer: ArrayBufferLike, start: number, end: number): number {
+  folding ??= createFolding() ?? 'unavailable';
+  let crc = remainder;
+  let at = start;
+  while (folding !== 'unavailable' && end - at >= MIN_LONG_BYTES) {
+    const length = Math.min(end - at, folding.input.length);
+    folding.input.set(new Uint8Array(buffer, at, length));
+    folding.fold(length, crc);
+    crc = updateByWords(0, folding.output);
+    at += length;
+  }
+  return at === end ? crc : updateByWords(crc, new DataView(buffer, at, end - at));
 }
 
 /** @param view its length must be a multiple of 16 */
