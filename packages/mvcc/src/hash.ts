@@ -12,9 +12,9 @@
 import { crc32c, fromLatin1 } from '@kontiki/std';
 import type { Backend, VersionCursor } from './backend/backend.js';
 import { latin1Between, readFields } from './codec.js';
+import { HistoryChecksum } from './history-checksum.js';
 import type { KeyIndex } from './index/key-index.js';
 import { all } from './range.js';
-import { REVISION_BYTES, writeRevision } from './revision.js';
 import type { TimeSlicer } from './time-slicer.js';
 import type { Key } from './types.js';
 
@@ -24,7 +24,7 @@ const BUCKET = 'key';
 /** Versions processed between two checks of the time slice. */
 const STRIDE = 64;
 /** The checksums of a chunk are verified in one step. */
-const CHUNK_BYTES = 256 * 1024;
+const CHUNK_BYTES = 512 * 1024;
 
 export interface HistoryHash {
   /** CRC-32C. */
@@ -53,24 +53,18 @@ export async function hashHistory(job: HashJob): Promise<HistoryHash> {
   const { backend, index, revision, compactedRevision, slices } = job;
   const isShown = await hasKeys(job);
   const shownAt = isShown ? revision : compactedRevision;
-  let hash = crc32c(fromLatin1(BUCKET));
-  const revisionKey = new Uint8Array(REVISION_BYTES + 1);
+  const checksum = new HistoryChecksum(crc32c(fromLatin1(BUCKET)));
   let processed = 0;
-  for await (const versions of backend.history.scan({ chunkBytes: CHUNK_BYTES, passing: true })) {
+  scan: for await (const versions of backend.history.scan({ chunkBytes: CHUNK_BYTES, passing: true })) {
     while (versions.next()) {
-      const { main, sub, tombstone, bytes, start, end } = versions;
-      if (main > revision) return { hash, compactRevision: compactedRevision, hashRevision: revision };
-      if (isIncluded(index, versions, shownAt, compactedRevision)) {
-        writeRevision(revisionKey, main, sub, tombstone);
-        hash = crc32c(revisionKey, hash, 0, tombstone ? REVISION_BYTES + 1 : REVISION_BYTES);
-        hash = crc32c(bytes, hash, start, end);
-      }
+      if (versions.main > revision) break scan;
+      if (isIncluded(index, versions, shownAt, compactedRevision)) checksum.add(versions);
       if (++processed % STRIDE !== 0 || !slices.isExpired) continue;
       await slices.yield();
       job.check();
     }
   }
-  return { hash, compactRevision: compactedRevision, hashRevision: revision };
+  return { hash: checksum.flush(), compactRevision: compactedRevision, hashRevision: revision };
 }
 
 /** Whether a member with the same history that has not made this compaction yet computes the same hash. */

@@ -28,11 +28,11 @@ export function encodeRevision(main: number, sub: number, tombstone: boolean): U
 }
 
 /** Like {@link encodeRevision}, into existing bytes. */
-export function writeRevision(bytes: Uint8Array, main: number, sub: number, tombstone: boolean): void {
-  writeUint64(bytes, 0, main);
-  bytes[8] = SEPARATOR;
-  writeUint64(bytes, 9, sub);
-  if (tombstone) bytes[REVISION_BYTES] = TOMBSTONE;
+export function writeRevision(bytes: Uint8Array, main: number, sub: number, tombstone: boolean, at = 0): void {
+  writeUint64(bytes, at, main);
+  bytes[at + 8] = SEPARATOR;
+  writeUint64(bytes, at + 9, sub);
+  if (tombstone) bytes[at + REVISION_BYTES] = TOMBSTONE;
 }
 
 /** Throws `CORRUPT` if `bytes` are not a revision key. */
