@@ -1,23 +1,35 @@
 import { corrupt } from './errors.js';
 import type { PageFile } from './page-file.js';
 import { PageSet } from './page-set.js';
+import { ReadBuffers } from './read-buffers.js';
 import { leaves } from './tree.js';
+
+/** The tree of a bucket without nested buckets, all pages of which were read and found valid. */
+export interface CheckedTree {
+  readonly root: number;
+  readonly pages: PageSet;
+  readonly leafCount: number;
+}
 
 /**
  * Reads all buckets and the freelist, and checks that every page belongs to exactly one tree, or to the freelist, or is free. Needs a few
  * bits of memory per page, and one number for each bucket that is not read yet.
  *
+ * @param checked  is not read again, unless it shares a page with something else
  * @throws BboltError `BBOLT_CORRUPT`
  */
-export async function checkFile(file: PageFile): Promise<void> {
+export async function checkFile(file: PageFile, checked?: CheckedTree): Promise<void> {
   const { root, freelist, pageCount } = file.meta;
   const used = new PageSet(pageCount);
   used.add(0);
   used.add(1);
   const free = freelist === undefined ? undefined : await readFreelist(file, freelist, used);
+  const buffers = new ReadBuffers();
   const roots = [root];
   for (let next = roots.pop(); next !== undefined; next = roots.pop()) {
-    for await (const leaf of leaves(file, next, used)) {
+    if (next !== root && next === checked?.root && used.addAll(checked.pages)) continue;
+    for await (const leaf of leaves(file, next, used, buffers)) {
+      buffers.recycle();
       if (next !== root && !leaf.hasBuckets) continue;
       for (let i = 0; i < leaf.count; i++) {
         if (leaf.isBucket(i)) {

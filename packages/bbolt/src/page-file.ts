@@ -14,6 +14,7 @@ import {
   readU64,
 } from './page.js';
 import type { PageSource } from './ports.js';
+import type { ReadBuffers } from './read-buffers.js';
 import { dataEnd, TreePage } from './tree-page.js';
 
 /** Maximum size of the pages that are read together, unless a single page is larger. */
@@ -66,7 +67,7 @@ export class PageFile {
    * @param ids  the one at `index` must be valid; the others need not be
    * @param span  how many pages each is expected to take with its overflow, which is then read with it
    */
-  windows(ids: readonly number[], index: number, span = 1): Promise<readonly Window[]> {
+  windows(ids: readonly number[], index: number, span = 1, buffers?: ReadBuffers): Promise<readonly Window[]> {
     const { pageSize, pageCount } = this.meta;
     const maxSpan = Math.max(1, Math.min(span, WINDOW_BYTES / pageSize));
     const runs: { readonly first: number; end: number }[] = [];
@@ -86,16 +87,20 @@ export class PageFile {
       runs.map(async ({ first, end }) => ({
         first,
         end,
-        bytes: await this.#read(this.offset(first), (end - first) * pageSize),
+        bytes: await this.#read(this.offset(first), (end - first) * pageSize, buffers),
       })),
     );
   }
 
   /**
-   * Returns a branch or leaf page. Reads it from the file if the window does not contain all of it.
+   * Returns a branch or leaf page. Reads it from the file, into `ownBytes`, if the window does not contain all of it.
    * @throws BboltError `BBOLT_CORRUPT`
    */
-  async treePage(id: number, window: Window): Promise<{ page: TreePage; pages: number }> {
+  async treePage(
+    id: number,
+    window: Window,
+    buffers?: ReadBuffers,
+  ): Promise<{ page: TreePage; pages: number; ownBytes?: Uint8Array }> {
     const { pageSize } = this.meta;
     const at = (id - window.first) * pageSize;
     const head = window.bytes.subarray(at, at + pageSize);
@@ -109,11 +114,11 @@ export class PageFile {
     if (id + pages > this.meta.pageCount) throw corrupt(id, offset, `its ${pages} pages reach beyond the last`);
     if (pages === 1) return { page: TreePage.of(id, offset, head), pages };
     await this.#checkOverflow(id, window.bytes.subarray(at), { flags, count, pages });
-    const bytes =
-      id + pages <= window.end
-        ? window.bytes.subarray(at, at + pages * pageSize)
-        : await this.#read(offset, pages * pageSize);
-    return { page: TreePage.of(id, offset, bytes), pages };
+    if (id + pages <= window.end) {
+      return { page: TreePage.of(id, offset, window.bytes.subarray(at, at + pages * pageSize)), pages };
+    }
+    const ownBytes = await this.#read(offset, pages * pageSize, buffers);
+    return { page: TreePage.of(id, offset, ownBytes), pages, ownBytes };
   }
 
   /**
@@ -172,8 +177,8 @@ export class PageFile {
     }
   }
 
-  async #read(position: number, length: number): Promise<Uint8Array> {
-    const bytes = await this.source.read(position, length);
+  async #read(position: number, length: number, buffers?: ReadBuffers): Promise<Uint8Array> {
+    const bytes = await this.source.read(position, length, buffers?.take(length));
     if (bytes.length === length) return bytes;
     const message = `the file gave ${bytes.length} of ${length} bytes at offset ${position}`;
     throw new BboltError('BBOLT_TRUNCATED', message);

@@ -16,4 +16,11 @@ export class PageSet {
     this.#bits[id >>> 3]! |= 1 << (id & 7);
     return true;
   }
+
+  /** Adds a set for the same file. @returns false, and adds nothing, if they have a page in common */
+  addAll(other: PageSet): boolean {
+    if (other.#bits.some((bits, i) => (bits & this.#bits[i]!) !== 0)) return false;
+    for (let i = 0; i < this.#bits.length; i++) this.#bits[i]! |= other.#bits[i]!;
+    return true;
+  }
 }

@@ -7,8 +7,10 @@ export interface PageSource {
   /**
    * Must return exactly these bytes, or fewer at the end of the file. Their memory must not be changed afterwards, because records are
    * views of it.
+   *
+   * @param into  memory of this length that may be used for the result. The reader will reuse it, so it must not be cached
    */
-  read(position: number, length: number): Promise<Uint8Array>;
+  read(position: number, length: number, into?: Uint8Array): Promise<Uint8Array>;
 }
 
 /** Port for writing a database to an empty file. */
@@ -41,8 +43,7 @@ export interface RecordCursor {
 export async function fileSource(file: Pick<File, 'size' | 'read'>): Promise<PageSource> {
   return {
     sizeBytes: await file.size(),
-    async read(position, length) {
-      const bytes = new Uint8Array(length);
+    async read(position, length, bytes = new Uint8Array(length)) {
       const filled = await file.read(bytes, position);
       return filled === length ? bytes : bytes.subarray(0, filled);
     },

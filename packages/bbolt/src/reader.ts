@@ -1,9 +1,10 @@
 import { compare, printable } from '@kontiki/std';
-import { checkFile } from './check.js';
+import { type CheckedTree, checkFile } from './check.js';
 import { BboltError, badOption } from './errors.js';
 import { PageFile } from './page-file.js';
 import { PageSet } from './page-set.js';
 import type { PageSource, Records } from './ports.js';
+import { ReadBuffers } from './read-buffers.js';
 import { leafFor, leaves } from './tree.js';
 import type { TreePage } from './tree-page.js';
 
@@ -13,6 +14,8 @@ export type BucketPath = Uint8Array | readonly Uint8Array[];
 export interface RecordsOptions {
   /** Maximum number of records per chunk. Default 1,000. */
   readonly chunk?: number;
+  /** A chunk is valid only until the next one is requested, which saves time and memory. Default false. */
+  readonly reuseMemory?: boolean;
 }
 
 /** A chunk ends when its records have this size. */
@@ -30,6 +33,8 @@ type Root = number | TreePage;
  */
 export class DatabaseReader {
   readonly #file: PageFile;
+  /** The largest tree that was read to its end. */
+  #checked: CheckedTree | undefined;
 
   private constructor(file: PageFile) {
     this.#file = file;
@@ -78,13 +83,17 @@ export class DatabaseReader {
    *
    * @throws BboltError `BBOLT_CORRUPT`, `BBOLT_NO_BUCKET`, `BBOLT_OPTION`
    */
-  async *records(bucket: BucketPath, { chunk = 1000 }: RecordsOptions = {}): AsyncGenerator<Records, void, undefined> {
+  async *records(
+    bucket: BucketPath,
+    { chunk = 1000, reuseMemory = false }: RecordsOptions = {},
+  ): AsyncGenerator<Records, void, undefined> {
     if (!Number.isInteger(chunk) || chunk < 1) throw badOption('chunk', 'a whole number from 1 on', chunk);
     const { root, path } = await this.#findBucket(bucket);
     if (path.length === 0) throw badOption('bucket', 'the name of one, or at least one name', '[]');
     let records: (readonly [Uint8Array, Uint8Array])[] = [];
     let bytes = 0;
-    for await (const leaf of this.#leaves(root)) {
+    const buffers = reuseMemory ? new ReadBuffers() : undefined;
+    for await (const leaf of this.#leaves(root, buffers)) {
       for (let i = 0; i < leaf.count; i++) {
         if (leaf.hasBuckets && leaf.isBucket(i)) continue;
         const key = leaf.key(i);
@@ -93,6 +102,7 @@ export class DatabaseReader {
         bytes += key.length + value.length;
         if (records.length < chunk && bytes < CHUNK_BYTES) continue;
         yield records;
+        buffers?.recycle();
         records = [];
         bytes = 0;
       }
@@ -102,12 +112,12 @@ export class DatabaseReader {
 
   /**
    * Reads and checks the whole database, including that each page is either used once or free, like bbolt's own check. Should be called for
-   * files from untrusted sources.
+   * files from untrusted sources. The largest bucket that this reader has read to its end is not read again.
    *
    * @throws BboltError `BBOLT_CORRUPT`
    */
   check(): Promise<void> {
-    return checkFile(this.#file);
+    return checkFile(this.#file, this.#checked);
   }
 
   async #findBucket(bucket: BucketPath): Promise<{ root: Root; path: readonly Uint8Array[] }> {
@@ -126,9 +136,17 @@ export class DatabaseReader {
     return { root, path };
   }
 
-  async *#leaves(root: Root): AsyncGenerator<TreePage, void, undefined> {
-    if (typeof root === 'number') yield* leaves(this.#file, root, this.#newPageSet());
-    else yield root;
+  async *#leaves(root: Root, buffers?: ReadBuffers): AsyncGenerator<TreePage, void, undefined> {
+    if (typeof root !== 'number') return yield root;
+    const pages = this.#newPageSet();
+    let leafCount = 0;
+    let hasBuckets = false;
+    for await (const leaf of leaves(this.#file, root, pages, buffers)) {
+      leafCount++;
+      hasBuckets ||= leaf.hasBuckets;
+      yield leaf;
+    }
+    if (!hasBuckets && leafCount > (this.#checked?.leafCount ?? 0)) this.#checked = { root, pages, leafCount };
   }
 
   #newPageSet(): PageSet {

@@ -2,6 +2,7 @@ import { compare } from '@kontiki/std';
 import { corrupt } from './errors.js';
 import type { PageFile, Window } from './page-file.js';
 import type { PageSet } from './page-set.js';
+import type { ReadBuffers } from './read-buffers.js';
 import type { TreePage } from './tree-page.js';
 
 /** Maximum depth of a tree. A branch has at least two children, so no file is large enough for more levels. */
@@ -15,6 +16,8 @@ interface Frame {
   /** Index of the next child. */
   next: number;
   windows: readonly Window[];
+  /** The last child, if it did not fit into a window. */
+  ownBytes?: Uint8Array | undefined;
   /** Pages of the last child. Its siblings mostly have as many. */
   span: number;
 }
@@ -24,19 +27,27 @@ interface Frame {
  *
  * @param root  id of the root page, which need not be valid
  * @param seen  pages that were reached before. The pages of this tree are added; none may be in it
+ * @param buffers  provides the memory for reads. That of a leaf is released when a later one is requested
  * @throws BboltError `BBOLT_CORRUPT`
  */
-export async function* leaves(file: PageFile, root: number, seen: PageSet): AsyncGenerator<TreePage, void, undefined> {
+export async function* leaves(
+  file: PageFile,
+  root: number,
+  seen: PageSet,
+  buffers?: ReadBuffers,
+): AsyncGenerator<TreePage, void, undefined> {
   const stack = [singleFrame(root, undefined, undefined)];
   /** For each depth, the span of the frame that has ended last. */
   const spans: number[] = [];
   for (let frame = stack.at(-1); frame !== undefined; frame = stack.at(-1)) {
+    if (frame.ownBytes !== undefined) buffers?.release(frame.ownBytes);
     if (frame.next === frame.children.length) {
+      for (const { bytes } of frame.windows) buffers?.release(bytes);
       stack.pop();
       spans[stack.length] = frame.span;
       continue;
     }
-    const page = await visit(file, frame, seen);
+    const page = await visit(file, frame, seen, buffers);
     if (page.isLeaf) yield page;
     else if (stack.length === MAX_DEPTH) throw tooDeep(page);
     else stack.push(childrenOf(page, frame.keys[frame.next], spans[stack.length]));
@@ -76,18 +87,20 @@ function childrenOf(branch: TreePage, bound: Uint8Array | undefined, span = 1): 
 }
 
 /** Reads the next child of the frame, and checks it, including the bounds of its keys. */
-async function visit(file: PageFile, frame: Frame, seen: PageSet): Promise<TreePage> {
+async function visit(file: PageFile, frame: Frame, seen: PageSet, buffers?: ReadBuffers): Promise<TreePage> {
   const index = frame.next++;
   const id = frame.children[index]!;
   if (!file.isPage(id)) throw corrupt(id, file.offset(id), 'a bucket or branch has a page there, where none can be');
   const contains = ({ first, end }: Window): boolean => id >= first && id < end;
   let window = frame.windows.find(contains);
   if (window === undefined) {
-    frame.windows = await file.windows(frame.children, index, frame.span);
+    for (const { bytes } of frame.windows) buffers?.release(bytes);
+    frame.windows = await file.windows(frame.children, index, frame.span, buffers);
     // The first window begins with this page.
     window = frame.windows[0]!;
   }
-  const { page, pages } = await file.treePage(id, window);
+  const { page, pages, ownBytes } = await file.treePage(id, window, buffers);
+  frame.ownBytes = ownBytes;
   frame.span = pages;
   for (let i = 0; i < pages; i++) {
     if (!seen.add(id + i)) throw corrupt(id + i, file.offset(id + i), 'it is reached twice');
