@@ -1,4 +1,3 @@
-import type { PageSource } from '@kontiki/bbolt';
 import type { FileSystem } from '@kontiki/std';
 import { withReads } from './read-only-files.js';
 
@@ -63,15 +62,4 @@ export function meteredFiles(fileSystem: FileSystem, meter: Meter): FileSystem {
     meter.add(buffer.length);
     return file.read(buffer, position);
   });
-}
-
-/** The same source, with every read counted. */
-export function metered(source: PageSource, meter: Meter): PageSource {
-  return {
-    sizeBytes: source.sizeBytes,
-    read(position, length) {
-      meter.add(length);
-      return source.read(position, length);
-    },
-  };
 }

@@ -73,6 +73,7 @@ export const PACKAGES: Readonly<Record<string, PackageRules>> = {
     ioAllowed: [
       'layout/file-permissions.ts',
       'snapshot/sha256.ts',
+      'snapshot/sha256-thread.ts',
       'etcd/etcd-lock.ts',
       'layout/member-lock.ts',
       'etcd/write-log.ts',

@@ -1,3 +1,4 @@
+import type { RecordsOptions } from '@kontiki/bbolt';
 import type { Backend, Records, ScanOptions } from '@kontiki/mvcc';
 import { compare, fromLatin1, toLatin1 } from '@kontiki/std';
 
@@ -7,7 +8,7 @@ export interface DatabaseContent {
   /** In order. */
   buckets(): Promise<readonly Uint8Array[]>;
   /** In order, in chunks that are not empty. */
-  records(bucket: Uint8Array): AsyncIterable<Records>;
+  records(bucket: Uint8Array, options?: Pick<RecordsOptions, 'reuseMemory'>): AsyncIterable<Records>;
 }
 
 /** Tables about the member and its cluster. They have few rows. */

@@ -8,18 +8,20 @@ export interface CopyOptions {
   readonly tables: SmallTables;
   /** What takes the place of the records of another table. */
   readonly replace?: (table: string, records: RecordChunks) => RecordChunks;
+  /** `replace` keeps no record after it has requested the next chunk. Default false. */
+  readonly reuseMemory?: boolean;
 }
 
 /** The buckets of a database as they are to be written again: with every table that etcd expects, and other small tables. */
 export async function* bucketsOf(
   reader: DatabaseContent,
-  { tables, replace = (_, records) => records }: CopyOptions,
+  { tables, replace = (_, records) => records, reuseMemory = false }: CopyOptions,
 ): AsyncGenerator<Bucket, void, undefined> {
   const present = new Set((await reader.buckets()).map((name) => toLatin1(name)));
   const names = [...new Set([...present, ...EXPECTED_TABLES])].map((table) => ({ table, name: fromLatin1(table) }));
   for (const { table, name } of names.sort((a, b) => compare(a.name, b.name))) {
     if (SMALL_TABLES.includes(table)) yield { name, records: [tables.rows(table)] };
-    else yield { name, records: replace(table, present.has(table) ? reader.records(name) : []) };
+    else yield { name, records: replace(table, present.has(table) ? reader.records(name, { reuseMemory }) : []) };
   }
 }
 

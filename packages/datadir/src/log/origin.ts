@@ -4,7 +4,8 @@
  * `member/snap`. A member that has joined later has none.
  */
 import type { Records } from '@kontiki/mvcc';
-import { crc32c, type FileSystem } from '@kontiki/std';
+import type { FileSystem } from '@kontiki/std';
+import { checksumRecords } from '../records-checksum.js';
 import { BOOTSTRAP_TERM } from './open-log.js';
 import type { RecoveredRaftLog } from './raft-log.js';
 
@@ -19,7 +20,7 @@ export class OriginChecksum {
 
   add(table: string, records: Records): void {
     if (!DATA_TABLES.includes(table)) return;
-    for (const [key, value] of records) this.#crc = crc32c(value, crc32c(key, this.#crc));
+    this.#crc = checksumRecords(records, this.#crc);
   }
 
   toString(): string {

@@ -5,15 +5,17 @@ import { OrdinalSet } from './ordinal-set.js';
 /**
  * What a compaction of the latest revision leaves of a history: the newest version of each key that exists, and the last row, which has the
  * revision. Memory is bounded.
- * @param scan  returns the whole history; called several times
+ * @param scan  returns the whole history; called several times. With `reuseMemory`, no chunk is kept
  */
-export async function* currentVersions(scan: () => AsyncIterable<Records>): AsyncGenerator<Records, void, undefined> {
+export async function* currentVersions(
+  scan: (how?: { readonly reuseMemory: true }) => AsyncIterable<Records>,
+): AsyncGenerator<Records, void, undefined> {
   const keys = new LatestVersions();
   const current = new OrdinalSet();
   let count = 0;
   do {
     count = 0;
-    for await (const records of scan()) {
+    for await (const records of scan({ reuseMemory: true })) {
       for (const [key, value] of records) {
         count++;
         keys.set(value, isTombstone(key) ? 0 : count);

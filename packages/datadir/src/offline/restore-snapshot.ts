@@ -30,6 +30,7 @@ import { explainWriting } from './data-directory.js';
 import { type Host, nodeHost } from './host.js';
 import { addLeases, appendChanges, type ChangeSource } from './recorded-changes.js';
 import { openStoredDatabase } from './stored-database.js';
+import { whileVerifying } from './while-verifying.js';
 
 /** Term of the entries that add the first members. The first election has the next one. */
 const FIRST_TERM = 1;
@@ -112,11 +113,16 @@ export async function restoreOn(host: Host, options: RestoreOptions): Promise<Re
       throw new OfflineError('OFFLINE_CORRUPT', 'snapshot missing hash but --skip-hash-check=false');
     }
     await writeDirectory(host, paths, async ({ snap, wal }) => {
+      const { changes } = options;
+      const write = (): Promise<void> =>
+        database.read(options, 'write', (reader) =>
+          writeRestoredDatabase(host, `${snap}/db`, reader, cluster, { changes, bumpRevision, logger }),
+        );
       // Here, because it takes long: if the process is killed meanwhile, the directory shows that a restore has begun.
-      if (mustVerify) await database.verifyChecksum(options);
-      await database.read(options, 'write', (reader) =>
-        writeRestoredDatabase(host, `${snap}/db`, reader, cluster, { changes: options.changes, bumpRevision, logger }),
-      );
+      if (!mustVerify) await write();
+      else if (changes === undefined) await whileVerifying(database, options, write);
+      // Merging changes takes more memory than a plain copy, and a second thread would add to that.
+      else await database.verifyChecksum(options).then(write);
       await writeSnapshotFile(host.fileSystem, snap, cluster.log.snapshot, cluster.membership);
       await writeLog(host.fileSystem, wal, cluster.log);
     }).catch(explain);
@@ -233,7 +239,12 @@ async function writeRestoredDatabase(
     const scan = () => appendChanges(reader.records(fromLatin1(HISTORY_TABLE)), changes, compactedRevision);
     return bumped(currentVersions(scan), bumpRevision, tables, logger, Math.max(1, compactedRevision));
   };
-  await writeDatabase(fileSystem, path, bucketsOf(reader, { tables, replace }), FULL_LEAVES);
+  await writeDatabase(
+    fileSystem,
+    path,
+    bucketsOf(reader, { tables, replace, reuseMemory: changes === undefined }),
+    FULL_LEAVES,
+  );
 }
 
 /** Appends an empty version with the new latest revision, and schedules the compaction of that revision. */

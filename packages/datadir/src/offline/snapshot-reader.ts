@@ -1,3 +1,4 @@
+import type { RecordsOptions } from '@kontiki/bbolt';
 import { decodeRevision, isTombstone, type Records, readMarks } from '@kontiki/mvcc';
 import { kv } from '@kontiki/proto';
 import { type File, fromLatin1, toLatin1 } from '@kontiki/std';
@@ -28,11 +29,27 @@ export class SnapshotReader {
     const database = await DatabaseFile.of(file);
     if (!database.hasChecksum) throw new OfflineError('OFFLINE_CORRUPT', 'the snapshot has no checksum at its end');
     await database.verifyChecksum(options);
+    return SnapshotReader.#ofVerified(database, options);
+  }
+
+  /**
+   * Like {@link open} for a file that is still being appended to. Its checksum is computed meanwhile.
+   * @param sizes  yields the size of the file as it grows, and ends when it is complete
+   */
+  static async openGrowing(
+    file: File,
+    sizes: AsyncIterable<number>,
+    options: CommandOptions = {},
+  ): Promise<SnapshotReader> {
+    return SnapshotReader.#ofVerified(await DatabaseFile.ofGrowing(file, sizes), options);
+  }
+
+  static async #ofVerified(database: DatabaseFile, options: CommandOptions): Promise<SnapshotReader> {
     const { scheduled = -1, finished = -1 } = readMarks(await database.read({}, 'check', SmallTables.read));
     const compactedRevision = Math.max(scheduled, finished);
     // An empty store is at revision 1.
     let revision = Math.max(1, compactedRevision);
-    for await (const records of database.history(options, 'check')) {
+    for await (const records of database.history(options, 'check', { reuseMemory: true })) {
       revision = Math.max(revision, decodeRevision(records.at(-1)![0]).main);
     }
     return new SnapshotReader(database, options, revision, compactedRevision);
@@ -60,7 +77,7 @@ export class SnapshotReader {
    * @param revision  not before `compactedRevision`
    */
   async *versionsAt(revision: number): AsyncGenerator<readonly Uint8Array[], void, undefined> {
-    for await (const records of currentVersions(() => this.#historyUpTo(revision))) {
+    for await (const records of currentVersions((how) => this.#historyUpTo(revision, how))) {
       // The row that bumps the revision of a restored store is empty.
       yield records.filter(([key, value]) => !isTombstone(key) && value.length > 0).map(([, value]) => value);
     }
@@ -89,9 +106,9 @@ export class SnapshotReader {
     if (events.length > 0) yield events;
   }
 
-  async *#historyUpTo(revision: number): AsyncGenerator<Records, void, undefined> {
+  async *#historyUpTo(revision: number, how?: RecordsOptions): AsyncGenerator<Records, void, undefined> {
     const isLater = ([key]: Records[number]): boolean => decodeRevision(key).main > revision;
-    for await (const records of this.#database.history(this.#options, 'check')) {
+    for await (const records of this.#database.history(this.#options, 'check', how)) {
       if (!isLater(records.at(-1)!)) {
         yield records;
         continue;

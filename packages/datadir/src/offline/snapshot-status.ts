@@ -4,10 +4,12 @@ import { crc32c } from '@kontiki/std';
 import { nodeFileSystem } from '@kontiki/std/node';
 import { type DatabaseContent, SmallTables } from '../etcd/small-tables.js';
 import type { CommandOptions } from '../progress.js';
+import { checksumRecords } from '../records-checksum.js';
 import { MetaTable } from '../tables/meta.js';
 import { refuseLockedFile } from './data-directory.js';
 import { LatestVersions } from './latest-versions.js';
-import { openStoredDatabase } from './stored-database.js';
+import { openStoredDatabase, type StoredDatabase } from './stored-database.js';
+import { whileVerifying } from './while-verifying.js';
 
 /** The numbers of `etcdutl snapshot status`. */
 export interface SnapshotStatus {
@@ -34,23 +36,28 @@ export async function snapshotStatus(file: string, options: CommandOptions = {})
   await refuseLockedFile(file);
   const database = await openStoredDatabase(nodeFileSystem, file);
   try {
-    await database.check(options);
-    if (database.hasChecksum) await database.verifyChecksum(options);
-    const keys = new LatestVersions();
-    const contents = await database.read(options, 'hash', async (reader) => ({
-      ...(await hashBuckets(reader, keys)),
-      totalSize: reader.sizeBytes,
-      version: await storageVersion(reader),
-    }));
-    let totalKeys = countExisting(keys);
-    while (keys.next()) {
-      for await (const records of database.history(options, 'check')) addAll(records, keys);
-      totalKeys += countExisting(keys);
-    }
-    return { ...contents, totalKeys };
+    const read = (): Promise<SnapshotStatus> => readStatus(database, options);
+    // The check comes last, when it has little left to read. Its error replaces others, since it says where the damage is.
+    const reading = database.hasChecksum ? whileVerifying(database, options, read) : read();
+    return await reading.finally(() => database.check(options));
   } finally {
     await database.close();
   }
+}
+
+async function readStatus(database: StoredDatabase, options: CommandOptions): Promise<SnapshotStatus> {
+  const keys = new LatestVersions();
+  const contents = await database.read(options, 'hash', async (reader) => ({
+    ...(await hashBuckets(reader, keys)),
+    totalSize: reader.sizeBytes,
+    version: await storageVersion(reader),
+  }));
+  let totalKeys = countExisting(keys);
+  while (keys.next()) {
+    for await (const records of database.history(options, 'check', { reuseMemory: true })) addAll(records, keys);
+    totalKeys += countExisting(keys);
+  }
+  return { ...contents, totalKeys };
 }
 
 async function hashBuckets(
@@ -62,8 +69,8 @@ async function hashBuckets(
   for (const bucket of await reader.buckets()) {
     hash = crc32c(bucket, hash);
     const isHistory = new TextDecoder().decode(bucket) === HISTORY_TABLE;
-    for await (const records of reader.records(bucket)) {
-      for (const [key, value] of records) hash = crc32c(value, crc32c(key, hash));
+    for await (const records of reader.records(bucket, { reuseMemory: true })) {
+      hash = checksumRecords(records, hash);
       if (!isHistory) continue;
       addAll(records, keys);
       revision = decodeRevision(records.at(-1)![0]).main;

@@ -16,13 +16,13 @@ import { DatabaseDirectory } from './database-directory.js';
 export interface StoredDatabase {
   /** Whether a SHA-256 follows the database. */
   readonly hasChecksum: boolean;
-  verifyChecksum(options: CommandOptions): Promise<void>;
+  verifyChecksum(options: CommandOptions, how?: { readonly inBackground: boolean }): Promise<void>;
   /** Verifies the structure of the whole database. */
   check(options: CommandOptions): Promise<void>;
   /** Runs `work` on the database and reports its reads as one phase. */
   read<T>(options: CommandOptions, phase: Phase, work: (content: DatabaseContent) => Promise<T>): Promise<T>;
   /** Rows of the `key` bucket, reported as one phase. */
-  history(options: CommandOptions, phase: Phase): AsyncIterable<Records>;
+  history(options: CommandOptions, phase: Phase, how?: { readonly reuseMemory: boolean }): AsyncIterable<Records>;
   close(): Promise<void>;
 }
 

@@ -1,22 +1,29 @@
 /*
  * A database file of etcd. A snapshot is the same file followed by its SHA-256.
  */
-import { BboltError, DatabaseReader, fileSource, type PageSource } from '@kontiki/bbolt';
+import { BboltError, DatabaseReader, fileSource, type PageSource, type RecordsOptions } from '@kontiki/bbolt';
 import { HISTORY_TABLE, type Records } from '@kontiki/mvcc';
 import { type File, type FileSystem, fromLatin1 } from '@kontiki/std';
 import { OfflineError } from '../errors.js';
 import { isFile } from '../layout/data-dir.js';
 import { CHECKSUM_BYTES, endsWithChecksum } from '../layout/etcd-database.js';
-import { type CommandOptions, Meter, metered, type Phase } from '../progress.js';
+import { type CommandOptions, Meter, type Phase } from '../progress.js';
 import { sha256 } from './sha256.js';
+import { sha256InThread } from './sha256-thread.js';
 
 const CHUNK_BYTES = 1 << 20;
+/** Hashing less than this takes no longer than starting a thread. */
+const MIN_THREAD_BYTES = 32 << 20;
 
 export class DatabaseFile {
   readonly #file: File;
   readonly #source: PageSource;
   /** Whether a SHA-256 follows the database. */
   readonly hasChecksum: boolean;
+  /** Shared by all phases, so that `check` does not repeat what an earlier one has checked. */
+  #reader: DatabaseReader | undefined;
+  /** Of the phase that has begun last. */
+  #meter: Meter | undefined;
 
   private constructor(file: File, source: PageSource) {
     this.#file = file;
@@ -46,6 +53,30 @@ export class DatabaseFile {
     return new DatabaseFile(file, await fileSource(file));
   }
 
+  /**
+   * Opens a snapshot that is being appended to, and verifies its checksum by reading each part back as it arrives.
+   * @param sizes  yields the size of the file as it grows, and ends when it is complete
+   * @throws OfflineError `OFFLINE_CORRUPT`; what `sizes` throws
+   */
+  static async ofGrowing(file: File, sizes: AsyncIterable<number>): Promise<DatabaseFile> {
+    const hash = sha256();
+    const buffer = new Uint8Array(CHUNK_BYTES);
+    let position = 0;
+    const hashUpTo = async (end: number): Promise<void> => {
+      while (position < end) {
+        const chunk = buffer.subarray(0, end - position);
+        hash.update(chunk.subarray(0, await file.read(chunk, position)));
+        position += chunk.length;
+      }
+    };
+    for await (const size of sizes) if (size - position >= CHUNK_BYTES / 2) await hashUpTo(size - CHECKSUM_BYTES);
+    const database = await DatabaseFile.of(file);
+    if (!database.hasChecksum) throw new OfflineError('OFFLINE_CORRUPT', 'the snapshot has no checksum at its end');
+    await hashUpTo(database.sizeBytes);
+    await database.#compareChecksum(hash.digest());
+    return database;
+  }
+
   /** Size of the database without the checksum. */
   get sizeBytes(): number {
     return this.#source.sizeBytes - (this.hasChecksum ? CHECKSUM_BYTES : 0);
@@ -53,10 +84,21 @@ export class DatabaseFile {
 
   /**
    * Compares the checksum with the data before it.
+   * @param how.inBackground  the caller has other work meanwhile, so a large file is hashed in another thread
    * @throws OfflineError `OFFLINE_CORRUPT`
    */
-  async verifyChecksum(options: CommandOptions): Promise<void> {
+  async verifyChecksum(options: CommandOptions, how?: { readonly inBackground: boolean }): Promise<void> {
     const meter = new Meter(options, 'hash', this.sizeBytes);
+    const usesThread = how?.inBackground === true && this.sizeBytes >= MIN_THREAD_BYTES;
+    // Threads may be forbidden or used up. An error with another cause occurs again.
+    const hashing = usesThread
+      ? sha256InThread(this.#file, this.sizeBytes, (bytes) => meter.add(bytes)).catch(() => this.#sha256(meter))
+      : this.#sha256(meter);
+    await this.#compareChecksum(await hashing);
+    meter.finish();
+  }
+
+  async #sha256(meter: Meter): Promise<Uint8Array> {
     const hash = sha256();
     const buffers = [0, 1].map(() => new Uint8Array(Math.min(CHUNK_BYTES, this.sizeBytes)));
     const read = async (at: number): Promise<Uint8Array> => {
@@ -72,13 +114,15 @@ export class DatabaseFile {
       hash.update(bytes);
       meter.add(bytes.length);
     }
+    return hash.digest();
+  }
+
+  async #compareChecksum(actual: Uint8Array): Promise<void> {
     const expected = await this.#source.read(this.sizeBytes, CHECKSUM_BYTES);
-    const actual = hash.digest();
     if (printBytes(expected) !== printBytes(actual)) {
       const message = `expected sha256 ${printBytes(expected)}, got ${printBytes(actual)}`;
       throw new OfflineError('OFFLINE_CORRUPT', message);
     }
-    meter.finish();
   }
 
   /**
@@ -104,7 +148,7 @@ export class DatabaseFile {
   async read<T>(options: CommandOptions, phase: Phase, work: (reader: DatabaseReader) => Promise<T>): Promise<T> {
     const meter = new Meter(options, phase, this.sizeBytes);
     try {
-      const result = await work(await DatabaseReader.open(metered(this.#source, meter)));
+      const result = await work(await this.#readerFor(meter));
       meter.finish();
       return result;
     } catch (error) {
@@ -116,11 +160,15 @@ export class DatabaseFile {
    * Rows of the `key` bucket, reported as one phase.
    * @throws OfflineError `OFFLINE_CORRUPT`
    */
-  async *history(options: CommandOptions, phase: Phase): AsyncGenerator<Records, void, undefined> {
+  async *history(
+    options: CommandOptions,
+    phase: Phase,
+    how?: RecordsOptions,
+  ): AsyncGenerator<Records, void, undefined> {
     const meter = new Meter(options, phase, this.sizeBytes);
     try {
-      const reader = await DatabaseReader.open(metered(this.#source, meter));
-      yield* reader.records(fromLatin1(HISTORY_TABLE));
+      const reader = await this.#readerFor(meter);
+      yield* reader.records(fromLatin1(HISTORY_TABLE), how);
     } catch (error) {
       throw asOfflineError(error);
     }
@@ -129,6 +177,18 @@ export class DatabaseFile {
 
   close(): Promise<void> {
     return this.#file.close();
+  }
+
+  async #readerFor(meter: Meter): Promise<DatabaseReader> {
+    this.#meter = meter;
+    this.#reader ??= await DatabaseReader.open({
+      sizeBytes: this.#source.sizeBytes,
+      read: (position, length, into) => {
+        this.#meter?.add(length);
+        return this.#source.read(position, length, into);
+      },
+    });
+    return this.#reader;
   }
 }
 

@@ -103,7 +103,8 @@ export async function loadSnapshotFile(
 ): Promise<void> {
   for (const bucket of await reader.buckets()) {
     const table = new TextDecoder().decode(bucket);
-    for await (const records of reader.records(bucket)) {
+    // The backend copies versions, but may keep the rows of other tables.
+    for await (const records of reader.records(bucket, { reuseMemory: table === HISTORY_TABLE })) {
       onRecords?.(table, records);
       putAll(backend, table, records);
       if (backend.pending.bytes > MAX_PENDING_BYTES) await backend.commit();

@@ -4,7 +4,7 @@
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { promisify } from 'node:util';
-import { constants, createGunzip, deflateRawSync, gzip } from 'node:zlib';
+import { constants, createGunzip, deflateRaw, gzip } from 'node:zlib';
 import { damaged } from '../errors.js';
 
 export const COMPRESSED_SUFFIX = '.gz';
@@ -13,6 +13,8 @@ const LEVEL = 1;
 /** Of the four threads of Node's pool, one stays for files. */
 const CONCURRENT_CHUNKS = 3;
 const CHUNK_BYTES = 256 << 10;
+/** Room for headers, so that data that does not shrink needs no second output buffer. */
+const OVERHEAD_BYTES = 1 << 10;
 /** A chunk is judged by the beginning and the end of each part. The end is as long as gzip's window, to show repeated values. */
 const PART_BYTES = 256 << 10;
 const HEAD_BYTES = 4 << 10;
@@ -23,16 +25,21 @@ const MAX_SIZE_RATIO = 0.85;
 /** The port for compressing: it must return one gzip member. */
 export type Compress = (chunk: Uint8Array) => Promise<Uint8Array>;
 
-export const compress: Compress = (chunk) =>
-  promisify(gzip)(chunk, { level: isCompressible(chunk) ? LEVEL : constants.Z_NO_COMPRESSION, chunkSize: CHUNK_BYTES });
+export const compress: Compress = async (chunk) => {
+  const level = (await isCompressible(chunk)) ? LEVEL : constants.Z_NO_COMPRESSION;
+  return promisify(gzip)(chunk, { level, chunkSize: CHUNK_BYTES + OVERHEAD_BYTES });
+};
 
-function isCompressible(chunk: Uint8Array): boolean {
+/** Runs in the thread pool: the samples of random data take as long as its SHA-256. */
+async function isCompressible(chunk: Uint8Array): Promise<boolean> {
   if (chunk.length <= TAIL_BYTES) return true;
-  const shrinks = (sample: Uint8Array): boolean =>
-    deflateRawSync(sample, { level: LEVEL }).length <= MAX_SIZE_RATIO * sample.length;
+  const shrinks = async (sample: Uint8Array): Promise<boolean> => {
+    const { length } = await promisify(deflateRaw)(sample, { level: LEVEL, chunkSize: sample.length + OVERHEAD_BYTES });
+    return length <= MAX_SIZE_RATIO * sample.length;
+  };
   for (let at = 0; at < chunk.length; at += PART_BYTES) {
     const part = chunk.subarray(at, at + PART_BYTES);
-    if (shrinks(part.subarray(0, HEAD_BYTES)) || shrinks(part.subarray(-TAIL_BYTES))) return true;
+    if ((await shrinks(part.subarray(0, HEAD_BYTES))) || (await shrinks(part.subarray(-TAIL_BYTES)))) return true;
   }
   return false;
 }

@@ -34,14 +34,19 @@ export async function receiveSnapshot(
   const before = await connection.status();
   const asking = connection.processes();
   let timeMs: number | undefined;
-  for await (const chunk of connection.snapshot()) {
-    timeMs ??= options.clock.now();
-    options.onBytes((await scratch.append([chunk])).end);
+  let processes: readonly string[] = [];
+  let lastRaftIndex = 0;
+  async function* download(): AsyncGenerator<number, void, undefined> {
+    for await (const chunk of connection.snapshot()) {
+      timeMs ??= options.clock.now();
+      options.onBytes((await scratch.append([chunk])).end);
+      yield scratch.end;
+    }
+    processes = await asking;
+    // The connection has lasted, so the processes are those of the cluster that has sent the snapshot.
+    lastRaftIndex = (await connection.status()).raftIndex;
   }
-  const processes = await asking;
-  // The connection has lasted, so the processes are those of the cluster that has sent the snapshot.
-  const { raftIndex: lastRaftIndex } = await connection.status();
-  const reader = await SnapshotReader.open(scratch.file, options);
+  const reader = await SnapshotReader.openGrowing(scratch.file, download(), options);
   const table = (name: string) => SnapshotReader.table(scratch.file, name);
   const users: Record<string, readonly Row[]> = {};
   for (const name of USER_TABLES) users[name] = (await table(name)).map(([key, value]) => [base64(key), base64(value)]);
