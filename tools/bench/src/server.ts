@@ -1,4 +1,5 @@
 import { rmSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 import {
   Authority,
   Client,
@@ -43,6 +44,7 @@ export interface RestartTimes {
 }
 
 const READY_MS = 600_000;
+const POLL_MS = 50;
 
 /** The server under load: one member or a cluster, with new directories. */
 export class BenchServer {
@@ -191,6 +193,36 @@ export class BenchServer {
     await this.site.replaceVolume(follower);
     await changeMembers(() => cluster.memberAdd({ peerURLs }));
     return follower.startAgain(['--initial-cluster-state=existing']);
+  }
+
+  /**
+   * Adds a learner. Unlike a second voter, it causes no election.
+   * @returns milliseconds from its start until it has applied a snapshot, and until it serves the current revision
+   */
+  async joinLearner(): Promise<{ readonly appliedMs: number; readonly servesMs: number }> {
+    const learner = await this.site.prepareMember();
+    const request = { key: Uint8Array.of(0), serializable: true };
+    const { revision } = (await ok(this.#client.kv.range(request))).header!;
+    await changeMembers(() => this.#client.cluster.memberAdd({ peerURLs: [learner.peerUrl], isLearner: true }));
+    const startedAt = performance.now();
+    learner.launch(['--log-level=info']);
+    const timeUntil = async (isDone: () => boolean | Promise<boolean>): Promise<number> => {
+      while (!(await isDone())) {
+        const hasFailed = learner.pid === undefined || performance.now() - startedAt > READY_MS;
+        if (hasFailed) throw new Error(`the learner has not joined:\n${learner.log()}`);
+        await sleep(POLL_MS);
+      }
+      return performance.now() - startedAt;
+    };
+    // etcd can wait for several more seconds before it serves, whatever the size of the data.
+    const appliedMs = await timeUntil(() => learner.log().includes('"msg":"applied snapshot'));
+    const servesMs = await timeUntil(async () => {
+      // A new connection has no backoff.
+      const client = clientOf(learner);
+      const reply = await client.kv.range(request).finally(() => client.close());
+      return reply.ok && reply.response.header!.revision >= revision;
+    });
+    return { appliedMs, servesMs };
   }
 
   /** Stops the members and removes their data. */

@@ -43,6 +43,7 @@ export class Site {
   readonly #directory = mkdtempSync(join(tmpdir(), 'kontiki-bench-'));
   readonly #remove = (): void => rmSync(this.#directory, { recursive: true, force: true, maxRetries: 5 });
   #volume: NetworkVolume | undefined;
+  #options: ServerOptions | undefined;
 
   constructor() {
     process.once('exit', this.#remove);
@@ -51,6 +52,7 @@ export class Site {
   /** Starts a new cluster, and waits until every member serves. */
   async bootstrap(options: ServerOptions, { members = 1, volume, hasAuditLog }: SiteOptions): Promise<void> {
     this.#volume = volume;
+    this.#options = options;
     const peers: string[] = [];
     for (let i = 0; i < members; i++) {
       const [name, directory] = [`m${i + 1}`, join(this.#directory, `m${i + 1}`)];
@@ -73,6 +75,21 @@ export class Site {
     }
     for (const member of this.members) member.launch();
     await Promise.all(this.members.map((member) => member.ready()));
+  }
+
+  /** Prepares one more member for a cluster without volumes. The caller adds it to the cluster, and starts it. */
+  async prepareMember(): Promise<ServerProcess> {
+    const name = `m${this.members.length + 1}`;
+    const directory = join(this.#directory, name);
+    const [clientPort, peerPort] = (await freePorts(2)) as [number, number];
+    mkdirSync(directory);
+    const cluster = {
+      initialCluster: (): string => this.members.map(({ peerUrl }, i) => `m${i + 1}=${peerUrl}`).join(),
+      initialClusterState: () => 'existing' as const,
+    };
+    const member = { name, directory, clientPort, peerPort, ...cluster };
+    this.members.push(ServerProcess.ofMember({ ...this.#options!, member }));
+    return this.members.at(-1)!;
   }
 
   /** Gives a stopped member an empty volume. */

@@ -9,10 +9,16 @@ import { findEtcdutl, kontikictl, timeProgram } from '../programs.js';
 import { fillGigabytes, LARGE_QUOTA, largeRange, PATIENCE } from './large-keys.js';
 
 const GIGABYTES = 1;
-/** The member, its snapshot and its backup. */
-const COPIES = 3;
+/** The member, its snapshot, its backup and the learner. */
+const COPIES = 4;
 /** The disk that a member needs for each byte of values: also for history, its log and files that it rewrites. */
 const DISK_FACTOR = 2;
+/** The least that a Node program must do to verify a snapshot. etcdutl's status skips that. */
+const SHA256_PROGRAM = `
+  const [hash, buffer] = [require('node:crypto').createHash('sha256'), Buffer.alloc(2 ** 20)];
+  const file = fs.openSync(process.argv[1]);
+  for (let bytes; (bytes = fs.readSync(file, buffer)) > 0; ) hash.update(buffer.subarray(0, bytes));
+  hash.digest();`;
 
 /** How long the operator waits, with the tools of each server. */
 export const snapshots: Load = {
@@ -24,8 +30,11 @@ export const snapshots: Load = {
     { name: 'gigabytes', title: 'values of 4 KB', unit: 'GB', better: 'more' },
     { name: 'saveSeconds', title: 'snapshot save', unit: 's', better: 'less' },
     { name: 'statusSeconds', title: 'snapshot status', unit: 's', better: 'less' },
+    { name: 'sha256Seconds', title: 'one SHA-256 pass in Node', unit: 's', better: 'less', onlyOnKontiki: true },
     { name: 'backupSeconds', title: 'a first backup', unit: 's', better: 'less', onlyOnKontiki: true },
     { name: 'restoreSeconds', title: 'until a restored member serves', unit: 's', better: 'less' },
+    { name: 'copySeconds', title: 'until a new learner has applied its snapshot', unit: 's', better: 'less' },
+    { name: 'joinSeconds', title: 'until a new learner serves', unit: 's', better: 'less' },
   ],
   async prepare(context) {
     const { gigabytes = GIGABYTES } = context.shape;
@@ -50,11 +59,22 @@ async function measureWaits({ server }: LoadContext): Promise<Figures> {
   const saveSeconds = await time([...online, 'snapshot', 'save', file]);
   const statusSeconds = await time([...offline, 'snapshot', 'status', file]);
   const backup = [...online, 'backup', 'run', '--once', `--to=${join(directory, 'backup')}`];
-  const ofBackup = isKontiki ? { backupSeconds: await time(backup) } : {};
+  const sha256 = [contestant.node ?? process.execPath, '--eval', SHA256_PROGRAM, file];
+  const ofKontiki = isKontiki ? { sha256Seconds: await time(sha256), backupSeconds: await time(backup) } : {};
   await flush();
   const restoreMs = await server.restore((flags) => timeProgram([...offline, 'snapshot', 'restore', file, ...flags]));
   if ((await countKeys()) !== keys) throw new Error(`the restored member does not have all ${keys} keys`);
-  return { saveSeconds, statusSeconds, ...ofBackup, restoreSeconds: restoreMs / 1e3 };
+  await flush();
+  // The log of a restored member has no data, so both servers must send a snapshot.
+  const { appliedMs, servesMs } = await server.joinLearner();
+  return {
+    saveSeconds,
+    statusSeconds,
+    ...ofKontiki,
+    restoreSeconds: restoreMs / 1e3,
+    copySeconds: appliedMs / 1e3,
+    joinSeconds: servesMs / 1e3,
+  };
 }
 
 function lackOfDisk(gigabytes: number): string | undefined {
