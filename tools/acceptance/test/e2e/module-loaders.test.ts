@@ -35,3 +35,11 @@ it('import and require share classes, and passwords are hashed, in Node and in b
   expect(await run(process.execPath, ['--eval', code], folderOf('auth'))).toBe(output);
   expect(await checkBundles(folderOf('auth'), { code, output }, process.execPath)).toBe('');
 });
+
+it('a long input has the same CRC-32C without ES modules, without WebAssembly, and in bundles', async () => {
+  const code = `console.log(String(require('@kontiki/std').crc32c(new Uint8Array(100000).fill(7))));`;
+  const output = '3020792469\n';
+  expect(await runWithoutEsModules(code, 'wal')).toBe(output);
+  expect(await runWithoutEsModules(`delete globalThis.WebAssembly; ${code}`, 'wal')).toBe(output);
+  expect(await checkBundles(folderOf('wal'), { code, output }, process.execPath)).toBe('');
+});
