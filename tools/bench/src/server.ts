@@ -215,7 +215,7 @@ export class BenchServer {
       return performance.now() - startedAt;
     };
     // etcd can wait for several more seconds before it serves, whatever the size of the data.
-    const appliedMs = await timeUntil(() => learner.log().includes('"msg":"applied snapshot'));
+    const appliedMs = await timeUntil(() => learner.log(2 ** 20).includes('"msg":"applied snapshot'));
     const servesMs = await timeUntil(async () => {
       // A new connection has no backoff.
       const client = clientOf(learner);

@@ -77,7 +77,7 @@ export class Site {
     await Promise.all(this.members.map((member) => member.ready()));
   }
 
-  /** Prepares one more member for a cluster without volumes. The caller adds it to the cluster, and starts it. */
+  /** Prepares one more member for a cluster without volumes and TLS. The caller adds and starts it. */
   async prepareMember(): Promise<ServerProcess> {
     const name = `m${this.members.length + 1}`;
     const directory = join(this.#directory, name);
@@ -87,7 +87,8 @@ export class Site {
       initialCluster: (): string => this.members.map(({ peerUrl }, i) => `m${i + 1}=${peerUrl}`).join(),
       initialClusterState: () => 'existing' as const,
     };
-    const member = { name, directory, clientPort, peerPort, ...cluster };
+    const advertisedPeerUrl = `http://127.0.0.1:${peerPort}`;
+    const member = { name, directory, clientPort, peerPort, advertisedPeerUrl, ...cluster };
     this.members.push(ServerProcess.ofMember({ ...this.#options!, member }));
     return this.members.at(-1)!;
   }
