@@ -40,6 +40,7 @@ catalog:
   level: 10.0.0
   memory-level: 3.1.0
   papaparse: 5.7.2
+  pkijs: 4.0.1
   playwright-core: 1.66.1
   protobufjs: 8.8.1
   reflect-metadata: 0.2.2

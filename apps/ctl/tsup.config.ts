@@ -16,6 +16,6 @@ export default {
     ...['@aws-sdk/client-s3', '@smithy/core', 'age-encryption', 'cli-progress', 'cli-table3', 'yaml'],
     ...['agent-base', 'http-proxy-agent', 'https-proxy-agent'],
     ...['dot-properties', 'papaparse', 'smol-toml'],
-    ...['@peculiar/x509', 'reflect-metadata'],
+    ...['@peculiar/x509', 'asn1js', 'pkijs', 'reflect-metadata'],
   ],
 } satisfies Options;

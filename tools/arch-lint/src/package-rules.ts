@@ -153,7 +153,8 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       '@peculiar/x509': ['certificates/signing.ts'],
       // Its peer dependencies, which Yarn does not install by itself.
       '@peculiar/asn1-schema': [],
-      asn1js: [],
+      asn1js: ['certificates/pkcs12.ts'],
+      pkijs: ['certificates/pkcs12.ts'],
       '@smithy/core': ['backup/storage/s3-client.ts'],
       'age-encryption': ['backup/storage/age.ts'],
       'agent-base': ['backup/storage/s3-proxy.ts'],

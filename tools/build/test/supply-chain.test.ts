@@ -64,6 +64,8 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
       'x509-post-quantum',
     ].map((name) => `@peculiar/asn1-${name}`),
     ...['@peculiar/utils', '@peculiar/x509', 'asn1js', 'reflect-metadata', 'tsyringe'],
+    // Loaded to write a browser certificate only.
+    ...['bytestreamjs', 'pkijs'],
     // Loaded for encryption only.
     ...['age-encryption', '@noble/ciphers', '@noble/curves', '@noble/hashes', '@noble/post-quantum', '@scure/base'],
   ],

@@ -5,8 +5,8 @@ import { basename, dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { type Owner, ownerFor } from './file-access.js';
 
-/** Texts by file name. */
-export type Files = Readonly<Record<string, string>>;
+/** Contents by file name. */
+export type Files = Readonly<Record<string, string | Uint8Array>>;
 
 /** Certificates are public. Folders and all other files are their owner's alone. */
 function modeOf(path: string): number {
@@ -43,7 +43,7 @@ export async function makeFolder(path: string, owner: Owner | undefined): Promis
 }
 
 /** Writes a file in one step, so that a member reads the old or the new one. Owner, mode and links to it are kept. */
-export async function replaceFile(given: string, text: string): Promise<void> {
+export async function replaceFile(given: string, text: string | Uint8Array): Promise<void> {
   const path = await realpath(given).catch(() => given);
   const old = await stat(path).catch(() => undefined);
   const unfinished = unfinishedName(path) + randomBytes(4).toString('hex');
@@ -82,7 +82,7 @@ function unfinishedName(path: string): string {
 
 async function writeNew(
   path: string,
-  text: string,
+  text: string | Uint8Array,
   { mode, uid, gid }: { readonly mode: number; readonly uid?: number; readonly gid?: number },
 ): Promise<void> {
   const file = await open(path, 'wx', mode & 0o777);

@@ -73,6 +73,26 @@ peer-transport-security:
 ${security}
   # Clients have certificates of the same CA, and must not pose as members.
   allowed-cn: [${MEMBER_NAME}]
+
+# Settings from the production checklist. To enable one, remove its "# ". Use the same values on every member.
+# Once the cluster runs, also make sure that initial-cluster-state above is "existing".
+#
+# How long history is kept, for watchers that reconnect and for undo. Without this setting, the database grows until
+# it is full. Leave it off for a Kubernetes API server, which compacts by itself.
+# auto-compaction-retention: "1h"
+#
+# Kontiki only. The number of revisions that are kept when history is about to fill the database.
+# emergency-compaction-retention: "10000"
+#
+# The size limit of the database, including history. The disk needs three times this size plus 1 GiB.
+# quota-backend-bytes: 2147483648
+#
+# In milliseconds. Raise both if the members are in different data centres.
+# heartbeat-interval: 100
+# election-timeout: 1000
+#
+# Kontiki only. Records who changed what. Old files are never deleted.
+# audit-log: ${name}.audit.log
 `;
 }
 

@@ -1,7 +1,7 @@
 import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process';
 import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
-import { cpSync, existsSync, mkdirSync, promises, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, promises, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { createSecureServer } from 'node:http2';
 import { globalAgent } from 'node:https';
 import { syncBuiltinESMExports } from 'node:module';
@@ -47,6 +47,12 @@ async function changesNothing(line: string, cause: string): Promise<void> {
   const before = files();
   expect(await ctl(line)).toMatchObject({ code: 1, stderr: expect.stringContaining(cause) });
   expect(files()).toEqual(before);
+}
+
+function runAs(client: string, line: string, stdin = ''): ReturnType<Workbench['ctl']> {
+  const files = `--cacert @/c/${client}/ca.crt --cert @/c/${client}/client.crt --key @/c/${client}/client.key`;
+  const limits = '--dial-timeout 30s --command-timeout 30s';
+  return bench.ctl(`${line} --endpoints https://127.0.0.1:${ports[0]} ${files} ${limits}`, { stdin });
 }
 
 function copy(from: string, to: string): void {
@@ -132,6 +138,55 @@ describe('the life of a cluster, with a kill between any two writes', () => {
     await killEverywhere('cert issue alice --role root');
     await succeeds('cert check');
     copy('c/alice', 'first');
+  });
+
+  it('user passwd fails for a user who cannot log in with a password', async () => {
+    const passwd = (name: string) => runAs('admin', `user passwd ${name} --interactive=false`, 'secret\n');
+    expect(await passwd('alice')).toMatchObject({
+      code: 1,
+      stdout: '',
+      stderr: expect.stringContaining('user delete'),
+    });
+    for (const line of ['delete alice', 'add alice:x', 'grant-role alice root']) await runAs('admin', `user ${line}`);
+    expect(await passwd('alice')).toEqual({ code: 0, stdout: 'Password updated\n', stderr: '' });
+  });
+
+  it('cert issue admits a person to a prefix, also after a kill at any call or write', async () => {
+    const { call } = Session.prototype;
+    const spy = vi.spyOn(Session.prototype, 'call').mockImplementation(function (this: Session, ...args) {
+      const isKilled = /Add|Grant/.test(args[0].name) && life.renames-- <= 0;
+      return isKilled ? Promise.reject(new Error('killed')) : call.apply(this, args);
+    });
+    try {
+      for (let steps = 0, code = 1; code !== 0; steps++) {
+        const name = `person${steps}`;
+        const line = `cert issue ${name} --prefix team/ --person`;
+        life.renames = steps;
+        ({ code } = await ctl(line));
+        life.renames = Number.POSITIVE_INFINITY;
+        if (code !== 0) await succeeds(line);
+        const login = `--user ${name}:${bench.read(`c/${name}/password`).trim()}`;
+        expect(await runAs(name, `put team/a 1 ${login}`)).toMatchObject({ code: 0 });
+        expect((await runAs(name, 'put teams 1')).stderr).toContain('permission denied');
+        for (const file of ['password', 'browser.p12', 'browser.passphrase'])
+          expect(statSync(bench.at(`c/${name}/${file}`)).mode & 0o777).toBe(0o600);
+        rmSync(bench.at(`c/${name}`), { recursive: true });
+        expect(readdirSync(bench.at('c')).join()).not.toContain(name);
+      }
+    } finally {
+      spy.mockRestore();
+    }
+  });
+
+  it('cert issue widens no role, and replaces no password', async () => {
+    for (const line of ['role add idle', 'user add eve:old', 'user grant-role eve idle']) await runAs('admin', line);
+    await changesNothing('cert issue idle --prefix team/', 'the role idle exists');
+    await changesNothing('cert issue person0 --prefix other/', 'the role person0 exists');
+    await changesNothing('cert issue root --prefix team/', 'the role root exists');
+    expect((await ctl('cert issue all --prefix=')).stderr).toContain('--prefix is empty');
+    await changesNothing('cert issue eve --person', '@/c/.eve.password');
+    bench.write('c/.eve.password', 'old\n');
+    await succeeds('cert issue eve --person');
   });
 
   it("a client cannot pose as a member, and a member's certificate is no login", async () => {
@@ -235,6 +290,11 @@ describe('the life of a cluster, with a kill between any two writes', () => {
     await changesNothing('cert replace-ca start', 'at its last step');
     await changesNothing('cert replace-ca abort', 'replace-ca finish');
     await copyAndConnect('first');
+  });
+
+  it.runIf(hasOpenssl)('the switch has replaced the browser certificate', () => {
+    const text = bench.openssl('pkcs12 -in c/eve/browser.p12 -passin file:c/eve/browser.passphrase -nokeys');
+    expect(new X509Certificate(text).issuer).toBe(new X509Certificate(bench.read('c/eve/client.crt')).issuer);
   });
 
   it('cert replace-ca finish', async () => {

@@ -1,6 +1,8 @@
 import { rpc } from '@kontiki/proto';
 import type { Invocation, Run } from '../../command-line/command.js';
-import { badArguments } from '../../exit.js';
+import { badArguments, Exit, ExitCode } from '../../exit.js';
+import { failedWith } from '../../session/error-kinds.js';
+import { canLogIn } from '../../session/password-login.js';
 import { exitWith, withSession } from '../with-session.js';
 
 const { methods } = rpc.AuthDefinition;
@@ -49,8 +51,24 @@ export const list: Run = async (invocation) => {
 export const changePassword: Run = async (invocation) => {
   const name = onlyName(invocation.args, 'passwd');
   const password = await newPassword(name, invocation);
-  await withSession(invocation, async ({ session, print }) => {
+  await withSession(invocation, async ({ session, print, settings }) => {
     const response = await session.call(methods.userChangePassword, { name, password }).catch(exitWith());
+    // Servers report success also for a user without a password, and store nothing.
+    const timeoutMs = invocation.flags.number('command-timeout');
+    const isAccepted = await canLogIn(settings, { name, password }, timeoutMs).catch((error: Error) => {
+      if (!failedWith(error, 'AuthNotEnabled'))
+        invocation.host.stderr.write(`Warning: could not check that the new password logs in: ${error.message}\n`);
+      return undefined;
+    });
+    if (isAccepted === false) {
+      throw new Exit(
+        ExitCode.Error,
+        `${name} cannot log in with the new password. A user that was created without a password cannot get one later. ` +
+          (name === 'root'
+            ? 'Create another administrator with `user add` and `user grant-role`'
+            : 'Note its roles with `user get`, then run `user delete`, `user add` and `user grant-role`'),
+      );
+    }
     print.show('userChangePassword', { response });
   });
 };

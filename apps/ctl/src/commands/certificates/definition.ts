@@ -24,9 +24,15 @@ Specify each member as NAME=HOST[:CLIENT_PORT[:PEER_PORT]][,OTHER_HOST...]. The 
 peer port to the client port plus one. Each OTHER_HOST is added to the certificate. Use it for a load balancer, or for
 another address from which the member connects to its peers.
 `;
+const ISSUE = `
+Writes the client's files to a new subfolder of the cluster folder. Existing roles and passwords are never changed. If
+the command is interrupted, run it again.
+
+With --person and --no-login, it creates a browser certificate but no user, for somebody who already has a password.
+`;
 const RENEW = `
 Renews the named certificates in the cluster folder, or all member and client certificates. Use the name \`ca\` to renew
-the CA. Without --new-key, only .crt files change. The cluster does not need to be running.
+the CA. Without --new-key, only .crt files and browser.p12 change. The cluster does not need to be running.
 
 With --ca-cert, the arguments are certificate files that this CA issued, or the CA's own file. To import a CA that was
 renewed elsewhere, such as an intermediate CA, run \`cert renew ca --ca-cert FILE\`.
@@ -94,7 +100,8 @@ export const certCommand: Command = {
     {
       use: 'issue <name>',
       summary: 'Issues a client certificate, and creates its user',
-      examples: 'kontikictl cert issue apiserver --role root',
+      description: ISSUE,
+      examples: 'kontikictl cert issue ann --prefix team-a/ --person\nkontikictl cert issue apiserver --role root',
       flags: [
         ...[
           DIR,
@@ -102,6 +109,12 @@ export const certCommand: Command = {
           ...existingCa('sign with this CA certificate and write to ./NAME, without a cluster folder'),
         ],
         { name: 'role', type: 'strings', usage: 'roles to grant to the user' },
+        {
+          name: 'prefix',
+          type: 'string',
+          usage: "create and grant a role with the user's name that may read and write this prefix",
+        },
+        { name: 'person', type: 'bool', usage: 'also create a password and a browser certificate, for the console' },
         {
           name: 'no-login',
           type: 'bool',

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { readCertificates, readPemFile } from '@kontiki/daemon/tls';
 import { AUTHORITY_VALID_MS, type Authority } from '../../certificates/authority.js';
+import { renewedBrowserFiles } from '../../certificates/browser-files.js';
 import {
   type Chain,
   endOf,
@@ -57,6 +58,7 @@ async function renewHolders(invocation: Invocation, folder: ClusterFolder, added
   const renewed = new Map<string, Chain>();
   const caFiles = new Map<string, Chain>();
   const keys = new Map<string, string>();
+  const forBrowsers = new Map<string, string | Uint8Array>();
   const replacesKey = flags.isOn('new-key');
   for (const holder of all.filter(({ name }) => args.length === 0 || args.includes(name))) {
     const old = await readOwnCertificate(folder, holder, issuers, { addedHosts: added.hosts, replacesKey });
@@ -66,6 +68,13 @@ async function renewHolders(invocation: Invocation, folder: ClusterFolder, added
       keys.set(holder.keyFile, key);
     } else renewed.set(holder.certFile, await authority.renew(old, lifetimeOf(flags), added));
     if (await isCaFileOutdated(folder, holder)) caFiles.set(holder.caFile, await folder.trustedBy(holder.kind));
+    const files = await renewedBrowserFiles(folder, holder.name, { authority, validMs: lifetimeOf(flags) });
+    for (const [file, content] of Object.entries(files)) forBrowsers.set(folder.at(holder.name, file), content);
+  }
+  // These come first, so that a browser certificate is never older than the client.crt that `cert check` examines.
+  for (const [file, content] of forBrowsers) {
+    await replaceFile(file, content);
+    host.stdout.write(`${file} is new: import the browser certificate again\n`);
   }
   // After a kill, a key does not match its certificate. No command signs such a certificate again, except this one.
   for (const [file, key] of keys) {

@@ -8,6 +8,7 @@ import { readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ChainVerifier, readCertificates, readPair } from '@kontiki/daemon/tls';
 import type { Authority } from '../../certificates/authority.js';
+import { renewedBrowserFiles } from '../../certificates/browser-files.js';
 import { type Chain, firstPathOf, isIssuedBy, isSelfSigned, pemOf, titleOf } from '../../certificates/chain.js';
 import { ADMIN, type ClusterFolder, MEMBER_NAME, trustedPart } from '../../certificates/cluster-folder.js';
 import { replaceFile } from '../../certificates/durable-files.js';
@@ -23,7 +24,10 @@ import { obstaclesToFinish, obstaclesToSwitch } from './replacement-checks.js';
 
 /** Of the certificate with which the members are asked. Its key is never stored. */
 const PROBE_VALID_MS = 2 * 86_400_000;
-/** Beside the new CA, until `switch` is complete: the new certificates by the names of their holders. */
+/**
+ * Beside the new CA, until `switch` is complete: the new certificates by the names of their holders, and the browser
+ * files in base64 by HOLDER/FILE.
+ */
 const PENDING_FILE = 'pending.json';
 const RESTART_ETCD = 'Restart members of etcd one at a time; Kontiki needs no restart.';
 
@@ -65,7 +69,7 @@ export const switchOver: Run = async (invocation) => {
   else await signAll(invocation, folder, pending);
   await rm(pending, { force: true });
   host.stdout.write(`All certificates are now of the new CA. Their keys are unchanged, so a leaked key that is in the folder stays valid.
-Copy the .crt files to every member and client, and restart the clients.
+Copy the .crt files to every member and client, and restart the clients. Import each browser.p12 again.
 Next: ${folder.command('cert replace-ca finish --clients-updated')}\n`);
 };
 
@@ -75,10 +79,14 @@ async function signAll(invocation: Invocation, folder: ClusterFolder, pending: s
   const authority = await folderAuthority(invocation, folder, { number: next });
   const [oldChain, holders] = [await folder.authorityChain(old), await folder.holders()];
   const renewed = new Map<string, Chain>();
+  const forBrowsers = new Map<string, Buffer>();
   for (const holder of holders) {
     const certificate = await readOwnCertificate(folder, holder, [...oldChain, authority.certificate]);
     if (isIssuedBy(certificate, authority.certificate)) continue;
     renewed.set(holder.certFile, await authority.renew(certificate, lifetimeOf(flags)));
+    const files = await renewedBrowserFiles(folder, holder.name, { authority, validMs: lifetimeOf(flags) });
+    for (const [file, content] of Object.entries(files))
+      forBrowsers.set(`${holder.name}/${file}`, Buffer.from(content));
   }
   if (folder.state.signer !== next) {
     await checkCaFiles(folder, 'cert replace-ca start');
@@ -102,9 +110,12 @@ async function signAll(invocation: Invocation, folder: ClusterFolder, pending: s
     const texts = holders.flatMap(({ name, certFile }) =>
       renewed.has(certFile) ? [[name, pemOf(renewed.get(certFile)!)]] : [],
     );
+    for (const [path, content] of forBrowsers) texts.push([path, content.toString('base64')]);
     await replaceFile(pending, JSON.stringify(Object.fromEntries(texts)));
     await folder.update({ signer: next, logins: await loginsWith(folder, next) });
   }
+  // A holder with a new certificate counts as complete, so its browser files come first.
+  for (const [path, content] of forBrowsers) await replaceFile(folder.at(path), content);
   for (const [file, chain] of renewed) await replaceFile(file, pemOf(chain));
 }
 
@@ -112,10 +123,13 @@ async function signAll(invocation: Invocation, folder: ClusterFolder, pending: s
 async function writePending(folder: ClusterFolder, pending: string): Promise<void> {
   const texts = new Map(Object.entries(JSON.parse(await readFile(pending, 'utf8')) as Record<string, string>));
   const [authority] = await folder.authorityChain(folder.state.signer);
-  const files = new Map<string, string>();
+  const files = new Map<string, string | Uint8Array>();
   for (const { name, certFile } of await folder.holders()) {
     const [[leaf], text] = [await readCertificates(certFile), texts.get(name)];
     if (isIssuedBy(leaf!, authority!)) continue;
+    for (const [path, content] of texts) {
+      if (path.startsWith(`${name}/`)) files.set(folder.at(path), Buffer.from(content, 'base64'));
+    }
     if (text !== undefined && new X509Certificate(text).publicKey.equals(leaf!.publicKey)) files.set(certFile, text);
     else refuse([`${certFile} needs the key of the new CA: name it with --ca-key, or move ${folder.at(name)} away`]);
   }
