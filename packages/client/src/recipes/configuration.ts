@@ -1,15 +1,15 @@
-import type { AsyncClosable } from '@kontiki/std';
+import { type AsyncClosable, warnOnce } from '@kontiki/std';
 import { CALLBACK, check, checkOptions, isObject, type Kind, type KindsOf, oneOf, SIGNAL } from '../arguments.js';
 import type { RequestOptions } from '../call-executor.js';
 import { callListener } from '../call-listener.js';
 import { EtcdError } from '../errors.js';
 import type { KeyValue } from '../key-value.js';
 import type { Namespace } from '../kv/namespace.js';
-import { type Codec, json } from '../typed/codec.js';
-import type { StandardResult, StandardSchema } from '../typed/standard-schema.js';
+import type { StandardSchema } from '../typed/standard-schema.js';
 import type { ResetEvent, Watch } from '../watch/watch.js';
 import type { KeyEvent } from '../wire/watch-response.js';
 import { checkNamed } from './named.js';
+import { codecOf, decodeFields, decodeSetting, hasFields } from './setting-values.js';
 
 /** A setting. */
 export interface Setting<V> {
@@ -29,7 +29,7 @@ export type Values<S extends Settings> = { readonly [Name in keyof S]: S[Name]['
 
 /** Options of {@link configuration}. */
 export interface ConfigurationOptions {
-  /** Called for a stored value that is invalid. The last valid one stays in effect. */
+  /** Called for a stored value that is invalid. The last valid one stays in effect. Default: a process warning. */
   readonly onInvalid?: ((error: EtcdError) => void) | undefined;
   /** Closes the configuration. */
   readonly signal?: AbortSignal | undefined;
@@ -40,11 +40,18 @@ const SETTINGS: Kind = {
   accepts: (value) => isObject(value) && Object.values(value).every((each) => isObject(each) && 'default' in each),
 };
 const OPTIONS: KindsOf<ConfigurationOptions> = { onInvalid: CALLBACK, signal: SIGNAL };
+const WARNING = 'KONTIKI_SETTING_IGNORED';
+/** Further keys that are no settings get one common warning. */
+const MAX_UNKNOWN_KEYS = 20;
 
-/** Settings that can be changed at runtime. Each is stored as JSON in its own key. */
+/** Settings that can be changed at runtime. Each is stored in its own key, as JSON or as a bare string. */
 export class Configuration<S extends Settings> implements AsyncClosable {
   readonly #space: Namespace;
+  readonly #folder: string;
   readonly #settings: S;
+  /** The keys of each setting: its own, and those of its fields. */
+  readonly #stored: Map<string, Map<string, KeyValue<Uint8Array>>> = new Map();
+  readonly #unknownKeys: Set<string> = new Set();
   #onInvalid: (error: EtcdError) => void;
   readonly #values: Map<string, unknown> = new Map();
   readonly #observers: Set<(name: keyof S) => void> = new Set();
@@ -54,11 +61,13 @@ export class Configuration<S extends Settings> implements AsyncClosable {
   /** @internal */
   constructor(
     space: Namespace,
+    folder: string,
     settings: S,
     page: { readonly revision: number; readonly kvs: readonly KeyValue<Uint8Array>[] },
-    { onInvalid = () => undefined, signal }: ConfigurationOptions,
+    { onInvalid = (error) => warnOfInvalid(folder, error), signal }: ConfigurationOptions,
   ) {
     this.#space = space;
+    this.#folder = folder;
     this.#settings = settings;
     // What it throws for one of the first values rejects `configuration`.
     this.#onInvalid = onInvalid;
@@ -117,32 +126,72 @@ export class Configuration<S extends Settings> implements AsyncClosable {
   async #follow(): Promise<void> {
     for await (const event of this.#watch) {
       if (event.type === 'reset') this.#all(event.kvs);
-      else this.#changed(event.key, event.type === 'put' ? event.kv : undefined);
+      else {
+        const name = this.#store(event.key, event.type === 'put' ? event.kv : undefined);
+        if (name !== undefined) this.#changed(name);
+      }
       if (event.type === 'reset' && event.isNewHistory) for (const each of this.#resetObservers) callListener(each);
     }
   }
 
   #all(kvs: readonly KeyValue<Uint8Array>[]): void {
-    const found = new Map(kvs.map((kv) => [kv.key, kv]));
-    for (const name of Object.keys(this.#settings)) this.#changed(name, found.get(name));
+    this.#stored.clear();
+    for (const kv of kvs) this.#store(kv.key, kv);
+    for (const name of Object.keys(this.#settings)) this.#changed(name);
   }
 
-  #changed(name: string, kv: KeyValue<Uint8Array> | undefined): void {
-    const setting = Object.hasOwn(this.#settings, name) ? this.#settings[name] : undefined;
-    if (setting === undefined) return;
+  /** @returns the setting that the key belongs to */
+  #store(key: string, kv: KeyValue<Uint8Array> | undefined): string | undefined {
+    const name = this.#settingOf(key);
+    // An import from Consul has an empty key for each folder.
+    const isAbsent = kv === undefined || (name !== key && kv.value.length === 0 && /(?:^|\/)$/.test(key));
+    if (name === undefined) {
+      if (!isAbsent) this.#warnOfUnknown(key);
+    } else if (isAbsent) this.#stored.get(name)?.delete(key);
+    else this.#stored.set(name, (this.#stored.get(name) ?? new Map()).set(key, kv));
+    return name;
+  }
+
+  #settingOf(key: string): string | undefined {
+    if (Object.hasOwn(this.#settings, key)) return key;
+    const above = Object.keys(this.#settings).filter((name) => key.startsWith(`${name}/`));
+    return above
+      .sort()
+      .reverse()
+      .find((name) => hasFields(this.#settings[name]!));
+  }
+
+  #changed(name: string): void {
+    const stored = this.#stored.get(name);
     const before = JSON.stringify(this.get(name));
-    if (kv === undefined) this.#values.delete(name);
+    if (stored === undefined || stored.size === 0) this.#values.delete(name);
     else {
       try {
-        this.#values.set(name, codecOf(setting).decode(kv.value));
+        this.#values.set(name, this.#decode(name, stored));
       } catch (cause) {
         const message = `${name} keeps its last value: ${cause instanceof Error ? cause.message : cause}`;
-        const { modRevision } = kv;
+        const modRevision = [...stored.values()].reduce((latest, kv) => Math.max(latest, kv.modRevision), 0);
         return this.#onInvalid(new EtcdError('INVALID_VALUE', message, { key: name, modRevision, cause }));
       }
     }
     if (JSON.stringify(this.get(name)) === before) return;
     for (const observer of this.#observers) callListener(observer, name);
+  }
+
+  #decode(name: string, stored: ReadonlyMap<string, KeyValue<Uint8Array>>): unknown {
+    const setting = this.#settings[name]!;
+    const own = stored.get(name);
+    if (own === undefined)
+      return decodeFields(setting, new Map([...stored].map(([key, kv]) => [key.slice(name.length + 1), kv.value])));
+    const key = this.#folder + name;
+    if (stored.size > 1) warnOnce(WARNING, `the keys below ${key}/ are ignored until you delete the key ${key}`);
+    return decodeSetting(setting, own.value);
+  }
+
+  #warnOfUnknown(key: string): void {
+    if (this.#unknownKeys.size < MAX_UNKNOWN_KEYS) this.#unknownKeys.add(key);
+    const subject = this.#unknownKeys.has(key) ? `${this.#folder}${key} is` : `further keys below ${this.#folder} are`;
+    warnOnce(WARNING, `${subject} ignored: the settings are ${Object.keys(this.#settings).join(', ')}`);
   }
 }
 
@@ -166,21 +215,11 @@ export async function configuration<S extends Settings>(
   checkOptions(options, OPTIONS);
   const space = client.namespace(`${name}/`);
   const page = await space.list({ prefix: '', as: 'bytes', signal: options.signal }).all();
-  return new Configuration(space, settings, page, options);
+  return new Configuration(space, `${name}/`, settings, page, options);
 }
 
-function codecOf({ schema, default: like }: Setting<unknown>): Codec<unknown> {
-  if (schema !== undefined) return json(schema);
-  const type = typeOf(like);
-  const validate = (value: unknown): StandardResult<unknown> =>
-    like === undefined || like === null || typeOf(value) === type
-      ? { value }
-      : { issues: [{ message: `it is no ${type}` }] };
-  return json({ '~standard': { version: 1, vendor: 'kontiki', validate } });
-}
-
-/** Like `typeof`, which does not tell `null` and arrays from other objects. */
-function typeOf(value: unknown): string {
-  if (value === null) return 'null';
-  return Array.isArray(value) ? 'array' : typeof value;
+/** The error's own message may quote the value, which can be a secret. */
+function warnOfInvalid(folder: string, { key, modRevision }: EtcdError): void {
+  const problem = `${folder}${key} has an invalid value at revision ${modRevision}, so the setting keeps its last one`;
+  warnOnce(WARNING, `${problem}: correct the value, or pass onInvalid to see the reason`);
 }

@@ -1,0 +1,48 @@
+import { afterEach, expect, it, vi } from 'vitest';
+import { TestEnvironment } from '../../test/support/environment.js';
+import { configuration } from './index.js';
+
+afterEach(() => vi.restoreAllMocks());
+
+async function load(stored: Readonly<Record<string, string>>, defaults: Readonly<Record<string, unknown>>) {
+  const warnings: string[] = [];
+  vi.spyOn(process, 'emitWarning').mockImplementation((message) => void warnings.push(String(message)));
+  const environment = new TestEnvironment();
+  const client = environment.client();
+  for (const [key, value] of Object.entries(stored)) await client.put(`db/${key}`, value);
+  const settings = Object.fromEntries(Object.entries(defaults).map(([name, value]) => [name, { default: value }]));
+  const config = await configuration(client, 'db', settings);
+  return { config, client, environment, warnings, [Symbol.asyncDispose]: () => client.close() };
+}
+
+it('reads the bare texts that an import or the console stores', async () => {
+  const texts = { host: 'db.prod', version: '1.10', address: '[::1]:80', empty: '', any: 'text' };
+  await using loaded = await load(
+    { ...texts, quoted: '"a"', port: '6432' },
+    { host: '', version: '', address: '', empty: 'x', any: undefined, quoted: '', port: 1 },
+  );
+  expect(loaded.config.values).toEqual({ ...texts, quoted: 'a', port: 6432 });
+  expect(loaded.warnings).toEqual([]);
+});
+
+it('assembles an object from the keys of its fields, and follows them', async () => {
+  const tls = { on: false, ca: { file: '' }, version: '1.2' };
+  await using loaded = await load({ 'tls/': '', 'tls/on': 'true', 'tls/ca/file': '7' }, { tls });
+  const { config, client, environment, warnings } = loaded;
+  expect(config.get('tls')).toEqual({ on: true, ca: { file: '7' }, version: '1.2' });
+  await client.delete('db/tls/on');
+  await client.put('db/tls/__proto__/polluted', '1');
+  await environment.clock.advance(0);
+  expect(config.get('tls')).toMatchObject({ on: false, ca: { file: '7' } });
+  expect(['polluted' in (config.get('tls') as object), tls.ca.file, warnings]).toEqual([false, '', []]);
+  await config.set('tls', { on: true });
+  await environment.clock.advance(0);
+  expect([config.get('tls'), warnings]).toEqual([{ on: true }, [expect.stringContaining('db/tls/')]]);
+});
+
+it('warns of each value that it does not use, without showing it', async () => {
+  await using loaded = await load({ port: 'secret', any: '{"secret":', hots: 'secret' }, { port: 1, any: null });
+  expect(loaded.config.values).toEqual({ port: 1, any: null });
+  expect(loaded.warnings.map((text) => text.split(' ')[0]).sort()).toEqual(['db/any', 'db/hots', 'db/port']);
+  expect(loaded.warnings.join()).not.toContain('secret');
+});
