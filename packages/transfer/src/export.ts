@@ -43,7 +43,8 @@ export async function* exportKeys(
   store: Pick<Store, 'range'>,
   { prefix = '', revision = 0, format = 'kontiki', relative = false }: ExportOptions = {},
 ): AsyncGenerator<ExportChunk, void, undefined> {
-  const pages = pagesOf(store, prefix, revision);
+  const all = pagesOf(store, prefix, revision);
+  const pages = relative && prefix.endsWith('/') ? withoutFolderKey(all, prefix) : all;
   if (format === 'kontiki') return yield* listed(pages, prefix, relative);
   const pairs: Pair[] = [];
   let bytes = 0;
@@ -71,6 +72,14 @@ async function* pagesOf(store: Pick<Store, 'range'>, prefix: Key, revision: numb
     const bytes = page.kvs.reduce((sum, { key, value }) => sum + key.length + value.length, 0);
     limit = Math.min(Math.ceil((limit * PAGE_BYTES) / bytes), 2 * limit, MAX_PAGE_KEYS);
     page = await store.range(`${page.kvs.at(-1)!.key}\0`, end, { revision: stated, limit });
+  }
+}
+
+/** Consul has an empty key for each folder. That of the exported folder has no relative name, and holds no data. */
+async function* withoutFolderKey(pages: AsyncIterable<StoredPage>, folder: Key): AsyncGenerator<StoredPage> {
+  for await (const page of pages) {
+    const kvs = page.kvs.filter(({ key, value }) => key !== folder || value !== '');
+    if (kvs.length > 0 || !page.hasMore) yield { ...page, kvs };
   }
 }
 

@@ -92,3 +92,11 @@ it('names a key that would become a name with escapes, because it ends with base
     code: 'transfer.export.key',
   });
 });
+
+it.each(EXPORT_FORMATS)("a relative export as %s leaves out Consul's empty key for the folder", async (format) => {
+  const options = { format, prefix: 'p/', relative: true };
+  const text = await exported(Object.entries({ 'p/': '', 'p/a': '1' }), options);
+  const { entries } = await readImportFile(encodeText(text), { name: `keys${EXPORT_EXTENSIONS[format]}` });
+  expect(entries).toMatchObject([{ key: 'a', value: '1' }]);
+  await expect(exported([['p/', 'data']], options)).rejects.toThrow('nothing is left');
+});

@@ -1,4 +1,5 @@
-import { durationProblem, formatDuration, parseDuration } from '@kontiki/std';
+import { parseLongDuration } from '@kontiki/daemon/flags';
+import { durationProblem, formatDuration } from '@kontiki/std';
 import { type Parsed, parseBool, parseInt64, parseUint64, toCount } from '../go/integer.js';
 import { quote } from '../go/quote.js';
 
@@ -121,7 +122,7 @@ function parseValue({ type }: Flag, text: string): Parsed<FlagValue> {
     case 'uint':
       return counted(parseUint64(text, 0));
     case 'duration': {
-      const value = parseDuration(text);
+      const value = parseLongDuration(text);
       return value === undefined ? { problem: durationProblem(text, quote) } : { value };
     }
     case 'strings':

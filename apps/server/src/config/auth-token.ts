@@ -1,6 +1,5 @@
 import { JWT_ALGORITHMS } from '@kontiki/auth/node';
-import type { Parsed } from '@kontiki/daemon/flags';
-import { parseDuration } from '@kontiki/std';
+import { type Parsed, parseLongDuration } from '@kontiki/daemon/flags';
 import type { JwtOptions } from './options.js';
 
 const DEFAULT_TTL_MS = 300_000;
@@ -30,7 +29,7 @@ export function authToken(text: string): Parsed<JwtOptions | undefined> {
     );
   }
   const ttl = options.get('ttl');
-  const ttlMs = ttl === undefined ? DEFAULT_TTL_MS : parseDuration(ttl);
+  const ttlMs = ttl === undefined ? DEFAULT_TTL_MS : parseLongDuration(ttl);
   if (ttlMs === undefined || ttlMs < MS) return invalid('ttl must be a duration of a second or more, such as 5m');
   return { value: { algorithm, publicKeyFile, privateKeyFile, ttlSeconds: Math.floor(ttlMs / MS) } };
 }

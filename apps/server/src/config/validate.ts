@@ -1,4 +1,4 @@
-import { bindProblem, isSameAddress, type Parsed, parseInteger } from '@kontiki/daemon/flags';
+import { bindProblem, isSameAddress, type Parsed, parseInteger, parseLongDuration } from '@kontiki/daemon/flags';
 import { needsBuiltinEngine } from '@kontiki/daemon/grpc';
 import type { LogOutput, LogRotationOptions } from '@kontiki/daemon/log';
 import { tlsVersions } from '@kontiki/daemon/tls';
@@ -159,7 +159,7 @@ export function compactionPolicy(
       ? { value: { mode, revisions: number.value } }
       : { value: { mode, periodMs: number.value * HOUR_MS } };
   }
-  const periodMs = parseDuration(retention);
+  const periodMs = mode === 'revision' ? parseDuration(retention) : parseLongDuration(retention);
   if (periodMs === undefined || periodMs < 0) {
     const expected =
       mode === 'revision' ? 'a number of revisions in revision mode' : 'hours, or a duration such as 30m';

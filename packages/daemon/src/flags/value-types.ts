@@ -1,5 +1,6 @@
-import { formatDuration, parseDuration } from '@kontiki/std';
+import { formatDuration } from '@kontiki/std';
 import { parseBoolean } from './boolean.js';
+import { parseLongDuration } from './duration.js';
 import { parseInteger } from './integer.js';
 import type { Parsed } from './parsed.js';
 import { type EndpointUrl, parseUrls } from './urls.js';
@@ -77,7 +78,7 @@ export const textOrInteger: ValueType<string> = { ...text, fromYaml: integerFrom
 export const duration: ValueType<number> = {
   label: 'duration',
   parse(value) {
-    const ms = parseDuration(value);
+    const ms = parseLongDuration(value);
     return ms === undefined
       ? { problem: 'expected a duration with a unit, such as 300ms, 5s or 1h30m' }
       : { value: ms };

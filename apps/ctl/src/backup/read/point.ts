@@ -1,4 +1,4 @@
-import { parseDuration } from '@kontiki/std';
+import { parseLongDuration } from '@kontiki/daemon/flags';
 
 const DAY_MS = 86_400_000;
 
@@ -57,8 +57,6 @@ export function isRelativePoint(text: string): boolean {
 
 /** A duration, also with days: `7d`, `1d12h`. @returns milliseconds; undefined if it is none, or negative */
 export function parseAge(text: string): number | undefined {
-  const [, days = '0', rest = ''] = /^(?:(\d+)d)?(.*)$/.exec(text) ?? [];
-  if (text === '') return undefined;
-  const ms = parseDuration(rest === '' ? '0' : rest);
-  return ms === undefined || ms < 0 ? undefined : Number(days) * DAY_MS + ms;
+  const ms = parseLongDuration(text);
+  return ms === undefined || ms < 0 ? undefined : ms;
 }

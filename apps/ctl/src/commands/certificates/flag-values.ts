@@ -1,5 +1,5 @@
+import { parseLongDuration } from '@kontiki/daemon/flags';
 import type { Purpose } from '@kontiki/daemon/tls';
-import { parseDuration } from '@kontiki/std';
 import type { Flags } from '../../command-line/flag.js';
 import { badArguments } from '../../exit.js';
 
@@ -15,7 +15,7 @@ export const CONNECTION_FLAGS: readonly string[] = [
 /** Days, or a duration as in other flags. @throws Exit */
 export function spanOf(flags: Flags, name: string, leastMs: number): number {
   const text = flags.text(name);
-  const ms = /^\d+d$/.test(text) ? Number.parseInt(text, 10) * DAY_MS : parseDuration(text);
+  const ms = parseLongDuration(text);
   if (ms !== undefined && ms >= leastMs && ms <= MAX_DAYS * DAY_MS) return ms;
   throw badArguments(`--${name} must be a time such as 90d or 12h, from ${leastMs / 1000}s to ${MAX_DAYS}d`);
 }
