@@ -78,7 +78,7 @@ export function flagsReference(): string {
     '',
     '| Type | Syntax |',
     '|---|---|',
-    '| duration | A Go duration: `300ms`, `1.5s`, `1h30m` |',
+    '| duration | A Go duration: `300ms`, `1.5s`, `1h30m`. Unlike etcd, Kontiki also accepts days: `7d` |',
     '| integer | `16`, `0x10` or `1_000` |',
     '| list | Comma-separated values |',
     '| URLs | Comma-separated `http://host:port` or `unix://path`, with `https` and `unixs` for TLS |',

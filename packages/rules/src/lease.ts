@@ -9,10 +9,13 @@ export function applyLeaseGrant(request: rpc.LeaseGrantRequest, state: State): r
   return { header: revisionHeader(state.store.revision), ID: lease.id, TTL: lease.ttlSeconds, error: '' };
 }
 
-/** Deletes all keys of the lease in a single revision, in byte order. */
-export function applyLeaseRevoke(request: rpc.LeaseRevokeRequest, state: State): rpc.LeaseRevokeResponse {
+/** Deletes all keys of the lease in a single revision, in byte order. The reply lists them. */
+export function applyLeaseRevoke(
+  request: rpc.LeaseRevokeRequest,
+  state: State,
+): rpc.LeaseRevokeResponse & { readonly deletedKeys: readonly string[] } {
   const keys = state.leases.revoke(request.ID);
   synchronous(state.leaseStore.remove(request.ID), 'LeaseStore.remove');
   const revision = state.store.deleteKeys(keys).revision;
-  return { header: revisionHeader(revision) };
+  return { header: revisionHeader(revision), deletedKeys: keys };
 }

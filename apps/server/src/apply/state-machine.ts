@@ -13,7 +13,7 @@ import {
   revisionHeader,
   type WriteReply,
 } from '@kontiki/rules';
-import { ServerError } from '../errors.js';
+import { AppliedOverQuotaError, ServerError } from '../errors.js';
 import { applyAlarm } from './alarm.js';
 import { AppliedPosition } from './applied-position.js';
 import { applyChecks } from './apply-checks.js';
@@ -187,7 +187,7 @@ export class ServerStateMachine implements AsyncStateMachine<Outcome> {
       if (admitted) return reply;
       // As in etcd, the request is applied but the client gets an error.
       this.#ports.onOverQuota();
-      throw new ServerError('NoSpace');
+      throw new AppliedOverQuotaError(reply);
     });
   }
 

@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto';
 import {
   appendFileSync,
   closeSync,
@@ -13,8 +14,9 @@ import { basename, dirname, extname, join } from 'node:path';
 import { LogSink, RotatingFile } from '@kontiki/daemon/log';
 import type { Clock, Logger } from '@kontiki/std';
 import { ChainedTarget } from './chained-target.js';
+import type { Effect } from './effects.js';
 import { CHAIN_START, type ChainPosition, positionOf } from './hash-chain.js';
-import { describeKeys, type KeyAccess, type KeyPolicy, MAX_LISTED, MAX_TEXT_LENGTH } from './keys.js';
+import { describeKeys, describeWrites, type KeyAccess, type KeyPolicy, MAX_LISTED, MAX_TEXT_LENGTH } from './keys.js';
 import type { Target } from './subjects.js';
 
 export interface AuditLogOptions {
@@ -26,7 +28,7 @@ export interface AuditLogOptions {
   readonly logger: Logger;
 }
 
-export interface AuditedCall {
+export interface AuditedCall extends Readonly<Partial<Pick<Effect, 'succeeded' | 'nested' | 'deleted' | 'written'>>> {
   /** Service and method: `KV/Put`. */
   readonly method: string;
   /** `undefined` if the caller is not authenticated. */
@@ -38,12 +40,15 @@ export interface AuditedCall {
   /** Number of further key ranges. */
   readonly omittedKeys?: number;
   readonly result: string;
-  /** Store revision of the response, if it has one. */
+  /** Whether keys were changed. */
+  readonly outcome?: 'changed' | 'unchanged' | 'unknown' | undefined;
+  /** The revision that the call has made. For a read-only method, that of its response. */
   readonly revision: number | undefined;
 }
 
-/** Lines that the web console can show. */
+/** Lines of `/console/audit.json`. */
 const MAX_RECENT = 500;
+const MAX_RECENT_LENGTH = 4 * 1024 * 1024;
 const LINE_START = '{"time":';
 /** Longer than any line. */
 const TAIL_BYTES = 1024 * 1024;
@@ -53,9 +58,12 @@ const TAIL_BYTES = 1024 * 1024;
  * can lose the last ones. Lines that did not fit on a full disk are counted in the next line that is written.
  */
 export class AuditLog {
+  /** Identifies this start of the member. Revisions alone are ambiguous, because they repeat after a restore. */
+  readonly run: string = randomBytes(9).toString('base64url');
   readonly #options: AuditLogOptions;
   readonly #sink: LogSink;
   readonly #recent: string[] = [];
+  #recentLength = 0;
 
   /** @throws the errors of `fs.openSync` */
   constructor(options: AuditLogOptions) {
@@ -71,9 +79,21 @@ export class AuditLog {
     this.#sink.write(this.#line({ event: 'begins', partialLine }));
   }
 
-  record({ target, keys, omittedKeys, ...call }: AuditedCall): void {
-    const subject = { target: target && shortened(target), keys: describeKeys(keys, this.#options.keys, omittedKeys) };
-    this.#sink.write(this.#line({ ...call, ...subject }));
+  record({ target, keys, written = [], omittedKeys = 0, nested, ...call }: AuditedCall): void {
+    const { lists, omitted } = describeWrites(written, this.#options.keys);
+    lists.at(-1)!.push(...(describeKeys(keys, this.#options.keys, omittedKeys + omitted) ?? []));
+    for (const [at, list] of lists.entries()) {
+      const line = this.#line({
+        ...call,
+        nested: at === 0 ? nested : undefined,
+        run: call.outcome === 'changed' ? this.run : undefined,
+        target: target && shortened(target),
+        keys: list.length > 0 ? list : undefined,
+        omittedWrites: (at === 0 && written.length > 0 && omittedKeys + omitted) || undefined,
+        ...(lists.length > 1 && { part: at + 1, parts: lists.length }),
+      });
+      this.#sink.write(line);
+    }
   }
 
   /** The last lines that this process has written, oldest first. */
@@ -90,7 +110,10 @@ export class AuditLog {
   }
 
   #remember(line: string): void {
-    if (this.#recent.push(line) > MAX_RECENT) this.#recent.shift();
+    this.#recent.push(line);
+    this.#recentLength += line.length;
+    while (this.#recent.length > MAX_RECENT || this.#recentLength > MAX_RECENT_LENGTH)
+      this.#recentLength -= this.#recent.shift()!.length;
   }
 }
 

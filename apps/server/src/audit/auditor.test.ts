@@ -103,3 +103,14 @@ it('keeps little of a stream with many requests', () => {
   const renewals = Array.from({ length: 100 }, (_, i) => ({ ID: BigInt(i >> 1) }));
   expect(audited(rpc.LeaseDefinition, 'leaseKeepAlive', renewals)).toMatch(/^leases=0,1,2,.*,13; hasMoreLeases=true$/);
 });
+
+it.each([
+  ['Unavailable', 'unknown'],
+  ['DeadlineExceeded', 'unknown'],
+  ['PermissionDenied', 'unchanged'],
+] as const)('a write that ends with %s has the outcome %s', (status, outcome) => {
+  const lines: AuditedCall[] = [];
+  const audit = new Auditor({ record: (call) => lines.push(call) }, false).of(rpc.KVDefinition, 'put');
+  audit.ended(CALL, rpc.PutRequest.create({ key: bytes('k') }), errors.GrpcCode[status], undefined);
+  expect(lines).toMatchObject([{ outcome, revision: undefined }]);
+});

@@ -3,6 +3,7 @@ import { type KeyRange, single } from '@kontiki/mvcc';
 import { errors, type ServiceDefinition } from '@kontiki/proto';
 import { type AccessRule, type Caller, checkRule, ruleOf } from '@kontiki/rules';
 import type { AuditedCall, AuditLog } from './audit-log.js';
+import { EFFECTS, type Executed } from './effects.js';
 import { type KeyAccess, MAX_LISTED } from './keys.js';
 import { type Describe, describerOf } from './subjects.js';
 
@@ -29,6 +30,15 @@ const READ_METHODS: ReadonlySet<string> = new Set([
   'Health/Watch',
 ]);
 
+/** A request that ends with one of these may have been applied, or may be applied later. */
+const UNCERTAIN_RESULTS: ReadonlySet<string> = new Set([
+  'Unavailable',
+  'DeadlineExceeded',
+  'Canceled',
+  'Unknown',
+  'Internal',
+]);
+
 export interface CompletedCall {
   readonly by: Identity | undefined;
   readonly peer: string;
@@ -36,7 +46,7 @@ export interface CompletedCall {
 
 export interface MethodAudit {
   /**
-   * Records a unary call.
+   * Records a unary call for which {@link executed} was not called.
    *
    * @param request   `undefined` if it could not be decoded
    * @param code      gRPC status code
@@ -44,6 +54,8 @@ export interface MethodAudit {
    * @param response  `undefined` if there is none, or only its encoded form
    */
   ended(call: CompletedCall, request: unknown, code: number, revision: number | undefined, response?: unknown): void;
+  /** Records a unary call with its effect. @param revision  of the store after the request */
+  executed(call: CompletedCall, request: unknown, code: number, revision: number, result: Executed): void;
   openStream(): StreamAudit;
 }
 
@@ -53,7 +65,7 @@ export interface StreamAudit {
   ended(call: CompletedCall, code: number): void;
 }
 
-type CallSubject = Pick<AuditedCall, 'target' | 'keys' | 'omittedKeys'>;
+type CallSubject = Omit<AuditedCall, 'method' | 'user' | 'from' | 'result' | 'revision'>;
 
 /** Decides which calls are logged, and describes them. */
 export class Auditor {
@@ -69,22 +81,40 @@ export class Auditor {
   of(definition: ServiceDefinition, name: string): MethodAudit {
     const method = `${definition.name}/${definition.methods[name]!.name}`;
     const rule = ruleOf(definition, name);
-    const logsOnlyRejections = !this.#reads && READ_METHODS.has(method);
+    const isRead = READ_METHODS.has(method);
+    const logsOnlyRejections = !this.#reads && isRead;
+    const effectOf = EFFECTS[method];
     const describe = describerOf(definition, name);
-    const record = ({ by, peer }: CompletedCall, code: number, subject: () => CallSubject, revision?: number): void => {
+    const record = (
+      { by, peer }: CompletedCall,
+      code: number,
+      subject: (result: string) => CallSubject,
+      revision?: number,
+    ): void => {
       const isRejected = code === errors.GrpcCode.PermissionDenied || code === errors.GrpcCode.Unauthenticated;
       if (logsOnlyRejections && !isRejected) return;
       const result = Object.entries(errors.GrpcCode).find(([, number]) => number === code)?.[0] ?? String(code);
-      this.#log.record({ method, user: by?.user, from: peer, result, revision, ...subject() });
+      this.#log.record({ method, user: by?.user, from: peer, result, revision, ...subject(result) });
     };
     return {
       ended(call, request, code, revision, response) {
-        const subject = (): CallSubject => {
+        const subject = (result: string): CallSubject => {
           if (request === undefined) return { keys: [] };
           const { target, keys = [] } = describe(request, response);
-          return { target, keys: [...keysOf(rule, request), ...keys] };
+          const all = [...keysOf(rule, request), ...keys];
+          if (isRead || !UNCERTAIN_RESULTS.has(result)) return { outcome: effectOf && 'unchanged', target, keys: all };
+          const written = all.flatMap(({ access, range }) => (access === 'write' ? [range] : []));
+          return { outcome: 'unknown', target, written, keys: all.filter(({ access }) => access !== 'write') };
         };
-        record(call, code, subject, revision);
+        // The header of any response has the latest revision, whoever has made it.
+        record(call, code, subject, isRead ? revision : undefined);
+      },
+      executed(call, request, code, revision, result) {
+        const effect = effectOf?.(request as never, result);
+        const hasChanged = effect !== undefined && effect.written.length > 0;
+        const outcome = effect && (hasChanged ? 'changed' : 'unchanged');
+        const subject: CallSubject = { outcome, keys: [], ...effect, target: describe(request, result).target };
+        record(call, code, () => subject, hasChanged ? revision : undefined);
       },
       openStream() {
         const requests = new StreamRequests(describe);

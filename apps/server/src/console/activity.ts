@@ -5,22 +5,22 @@ import type { Clock } from '@kontiki/std';
 import type { ServerMetrics } from '../observability/server-metrics.js';
 import { type Distribution, type LoadCounters, LoadHistory } from './load.js';
 import { jsonResponse } from './response.js';
-import { RevisionTimes } from './revisions.js';
+import type { RevisionTime } from './revisions.js';
 
 const INTERVAL_MS = 5000;
 /** The last 15 minutes. */
 const MAX_POINTS = 180;
-const MAX_REVISION_TIMES = 1000;
 
-/** Records what the member does, for the charts of the console and for the times of revisions. */
+/** Records what the member does, for the charts of the console. */
 export class ActivityRecorder {
   readonly #load = new LoadHistory(MAX_POINTS);
-  readonly #revisions = new RevisionTimes(MAX_REVISION_TIMES);
+  readonly #times: () => readonly RevisionTime[];
   readonly #metrics: Pick<ServerMetrics, 'series'>;
   readonly #clock: Clock;
   readonly #close: () => void;
 
-  constructor(metrics: Pick<ServerMetrics, 'series'>, clock: Clock) {
+  constructor(metrics: Pick<ServerMetrics, 'series'>, clock: Clock, times: () => readonly RevisionTime[]) {
+    this.#times = times;
     this.#metrics = metrics;
     this.#clock = clock;
     this.#record();
@@ -48,15 +48,13 @@ export class ActivityRecorder {
 
   #currentRevisions(): object {
     const newest = this.#sum('etcd_debugging_mvcc_current_revision');
-    this.#revisions.add(newest, this.#clock.now() / 1000);
     const oldest = Math.max(1, this.#sum('etcd_debugging_mvcc_compact_revision'));
-    return { oldest, newest, times: this.#revisions.entries };
+    return { oldest, newest, times: this.#times() };
   }
 
   #record(): void {
     const time = this.#clock.now() / 1000;
     this.#load.add(time, this.#counters());
-    this.#revisions.add(this.#sum('etcd_debugging_mvcc_current_revision'), time);
   }
 
   #counters(): LoadCounters {

@@ -21,3 +21,12 @@ it('thins out the older half when there are too many', () => {
   expect(revisions.slice(-4)).toEqual([997, 998, 999, 1000]);
   expect(revisions).toEqual(revisions.toSorted((a, b) => a - b));
 });
+
+it('never gives a revision the time of a later one', () => {
+  const times = new RevisionTimes(10);
+  for (let revision = 1; revision <= 100; revision++) times.add(revision, revision * 3600);
+  for (let revision = 2; revision <= 100; revision++) {
+    const [, time, earliest = time] = times.entries.find(([known]) => known >= revision)!;
+    expect(earliest).toBeLessThanOrEqual(revision * 3600);
+  }
+});

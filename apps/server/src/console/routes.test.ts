@@ -32,13 +32,16 @@ const logs: CallLogs = {
       }) as unknown as CallAuthorization,
   },
   recent: () => ['{"number":1}', '{"number":2}'],
+  search: async () => '{"problem":"off"}',
   slowest: () => [{ time: 5, tookMs: 7, method: '/etcdserverpb.KV/Put', remote: '', content: 'key:"a"' }],
 };
 
 /** All metrics are 7. */
 const seven = new MetricValue();
 seven.set(7);
-const activity = new ActivityRecorder({ series: () => [{ labels: {}, cell: seven }] }, new ManualClock());
+const activity = new ActivityRecorder({ series: () => [{ labels: {}, cell: seven }] }, new ManualClock(), () => [
+  [7, 100],
+]);
 
 async function get(url: string, headers: HttpRequest['headers'] = {}, method = 'GET'): Promise<HttpResponse> {
   const routes = consoleRoutes({
@@ -83,6 +86,7 @@ it('tells the page whether it may offer changes', async () => {
 
 it.each([
   ['audit', { lines: [{ number: 1 }, { number: 2 }] }],
+  ['audit-search', { problem: 'off' }],
   ['slow', { requests: [expect.objectContaining({ tookMs: 7, content: 'key:"a"' })] }],
 ])('has %s.json for root only', async (name, content) => {
   const url = `/console/${name}.json`;

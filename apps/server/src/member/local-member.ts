@@ -33,6 +33,8 @@ export interface LocalMember extends MemberParts {
   readonly checkBeforeServing: () => Promise<void>;
   /** The commit index in the member's own log at its start. */
   readonly recoveredCommit: number;
+  /** The directory `member/snap`, and the term, last log index and database revision at the start. */
+  readonly opened: { readonly snap: string; readonly term: number; readonly index: number; readonly revision: number };
   /** Rejects with the error that made the member stop by itself. */
   readonly failed: Promise<never>;
   /** Undoes {@link openLocalMember}, in reverse order. */
@@ -73,6 +75,12 @@ export async function openLocalMember(options: ServerOptions, dependencies: Memb
     await keepCorruptionMark(context, storage);
     const tables = await loadTables(context, storage, () => memory?.garbagePauseMs() ?? 0);
     await checkNotRefused(context, storage, tables.membership);
+    const opened = {
+      snap: storage.dataDir.snap,
+      term: storage.log.hardState?.term ?? 0,
+      index: storage.log.entries.at(-1)?.index ?? storage.log.snapshot?.index ?? 0,
+      revision: tables.store.revision,
+    };
     let estimate = NO_DATA;
     memory?.follow({
       estimate() {
@@ -118,6 +126,7 @@ export async function openLocalMember(options: ServerOptions, dependencies: Memb
       checks,
       checkBeforeServing,
       recoveredCommit,
+      opened,
       failed: failure.promise,
       stop,
     };

@@ -137,6 +137,19 @@ export class PeerClient {
     return { rejoins: rejoins === true, obstacle: typeof obstacle === 'string' ? obstacle : undefined };
   }
 
+  /** Requests the text at a path. @returns `undefined` if the member does not have that path */
+  async text(
+    peerUrls: readonly string[],
+    path: string,
+    limits: Pick<PeerHttpRequest, 'timeoutMs' | 'maxBytes'>,
+  ): Promise<string | undefined> {
+    const request = { method: 'GET', path, headers: this.#headers(), repeatable: true, ...limits } as const;
+    const response = await this.#http.call(peerUrls, request);
+    if (response.status === 404) return undefined;
+    this.#checkStatus(response);
+    return new TextDecoder().decode(response.body);
+  }
+
   /** Requests whether a downgrade is enabled. */
   async isDowngrading(peerUrls: readonly string[], timeoutMs: number): Promise<boolean> {
     const response = await this.#get(peerUrls, '/downgrade/enabled', timeoutMs, MAX_BYTES);

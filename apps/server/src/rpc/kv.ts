@@ -212,6 +212,7 @@ class Operation implements Waiter {
 
   applied(revision: number, result: ResponseFields | WriteReply): void {
     const { headers, plans } = this.#ranges;
+    this.#call.executed?.(revision, result);
     if ('outcome' in result)
       plans.respond(
         this.#call,
@@ -250,9 +251,13 @@ async function readTxn(ranges: RangeDependencies, request: rpc.TxnRequest, call:
   if (!isSerializable(request)) await member.consensus.readBarrier();
   call.reauthorize();
   await member.store.planned.read(fromProtoTxn(request), ({ succeeded, results, revision, oldestRevision }) => {
-    const response = planResponse(ranges, call, { kind: 'txn', succeeded, results }, revision, oldestRevision);
+    const outcome: KvOutcome = { kind: 'txn', succeeded, results };
+    const response = planResponse(ranges, call, outcome, revision, oldestRevision);
     // The read may have waited for the disk.
-    response.onMeasured = () => call.reauthorize();
+    response.onMeasured = () => {
+      call.reauthorize();
+      call.executed?.(revision, { outcome });
+    };
     plans.respond(call, response);
   });
 }

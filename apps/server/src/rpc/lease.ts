@@ -55,6 +55,7 @@ export function leaseService(
 
     async leaseRevoke(request, call) {
       const reply = await member.consensus.leaseRevoke(request, call);
+      call.executed?.(reply.header?.revision ?? 0, reply);
       return { header: header(member.consensus, reply.header?.revision) };
     },
 

@@ -62,6 +62,11 @@ export interface UnaryCall extends Call {
    * @param summary  replaces the decoded request, for the logs
    */
   releaseRequest(summary: unknown): void;
+  /**
+   * Records the effect of the request in the audit log at once, whatever becomes of the response.
+   * @param result  as the state machine has returned it
+   */
+  executed?(revision: number, result: object): void;
 }
 
 /** A streaming call. */

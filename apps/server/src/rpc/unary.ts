@@ -5,6 +5,7 @@ import { type AnyMethodDefinition, errors, type ServiceDefinition } from '@konti
 import { type AccessRule, type Reply, ruleOf } from '@kontiki/rules';
 import type { Clock } from '@kontiki/std';
 import type { Auditor, MethodAudit } from '../audit/auditor.js';
+import { AppliedOverQuotaError } from '../errors.js';
 import type { Authorizer, CallAuthorization } from './authorization.js';
 import { toRpcError } from './errors.js';
 import { GrpcCall } from './grpc-call.js';
@@ -78,6 +79,7 @@ class GrpcUnaryCall extends GrpcCall implements UnaryCall {
   #fastPath: FastPath | undefined;
   #isValid = false;
   #hasFailed = false;
+  #isAudited = false;
   /** `undefined` while authentication is disabled. */
   #authorization: CallAuthorization | undefined;
 
@@ -187,9 +189,15 @@ class GrpcUnaryCall extends GrpcCall implements UnaryCall {
     if (this.#isSlow(tookMs)) this.#logSlow(tookMs, source.byteLength, source.summary);
   }
 
+  executed(revision: number, result: object, code: number = errors.GrpcCode.OK): void {
+    this.#isAudited = true;
+    this.#method.audit?.executed(this, this.#request, code, revision, result);
+  }
+
   fail(error: unknown): void {
     this.#hasFailed = true;
     const { code, message } = toRpcError(error);
+    if (error instanceof AppliedOverQuotaError) this.executed(error.reply.header?.revision ?? 0, error.reply, code);
     this.#raw.fail(code, message, this.#method.errorTrailers?.get(message));
     const tookMs = this.#finished(code, undefined);
     if (this.#isSlow(tookMs)) this.#logSlow(tookMs, 0, undefined);
@@ -218,7 +226,7 @@ class GrpcUnaryCall extends GrpcCall implements UnaryCall {
   /** Records the end of the call. @returns its duration in milliseconds */
   #finished(code: number, revision: number | undefined, response?: unknown): number {
     const { counts, clock, audit } = this.#method;
-    audit?.ended(this, this.#request, code, revision, response);
+    if (!this.#isAudited) audit?.ended(this, this.#request, code, revision, response);
     const tookMs = clock.monotonic() - this.startedMs;
     counts.handled(code).add();
     counts.handlingSeconds.observe(tookMs / 1000);

@@ -30,7 +30,9 @@ import type { StartContext } from './start-context.js';
 export interface Rpc {
   readonly server: RpcServer;
   readonly scheduler: RangeScheduler;
-  readonly logs: CallLogs;
+  readonly logs: Omit<CallLogs, 'search'>;
+  /** `undefined` if auditing is disabled. */
+  readonly auditRun: string | undefined;
 }
 
 /** Creates the gRPC services. */
@@ -128,6 +130,7 @@ export function openRpc(
   return {
     server,
     scheduler,
+    auditRun: audit?.run,
     logs: { authorizer, recent: audit && (() => audit.recent), slowest: () => slowest.recent },
   };
 }

@@ -1,7 +1,9 @@
+import { randomUUID } from 'node:crypto';
 import { isSecure } from '@kontiki/daemon/flags';
 import { createHttp2Handler, createPageGuard, type Routes, textResponse } from '@kontiki/daemon/http';
 import { rpc as messages } from '@kontiki/proto';
 import { systemClock } from '@kontiki/std/node';
+import { createAuditSearch } from '../audit/search.js';
 import { clientLimitsOf } from '../config/client-limits.js';
 import { reportedSettingsOf } from '../config/reported-settings.js';
 import { ActivityRecorder } from '../console/activity.js';
@@ -10,18 +12,19 @@ import { gatewayRoutes, maxJsonBytes } from '../gateway/gateway.js';
 import { limitsHandler } from '../http/limits.js';
 import { clientRoutes } from '../http/routes.js';
 import { selfReportHandler } from '../http/self-report.js';
-import type { LocalMember } from '../member/local-member.js';
 import type { PreloadedModules } from '../member/preload.js';
 import { sharesOf } from '../memory/shares.js';
 import { logServing } from '../observability/events.js';
 import { kontikictlCommand } from '../observability/kontikictl-command.js';
+import { AuditRequests } from '../peers/audit-requests.js';
 import { memberStatusOf } from '../peers/status.js';
 import { receiveLimitsOf } from '../rpc/server.js';
 import { connectionsBehindGate } from './behind-gate.js';
 import type { Network, PeerSide } from './open-network.js';
-import { maxReceiveBytes, type Rpc } from './open-rpc.js';
+import { maxReceiveBytes } from './open-rpc.js';
 import type { Listeners, ServingMember } from './serving-member.js';
 import type { StartContext } from './start-context.js';
+import { trackRevisions } from './track-revisions.js';
 
 /** A long JSON body is copied so many times as often as a gRPC message. */
 const JSON_COPIES = 4;
@@ -122,17 +125,33 @@ export function serveClients(
   });
 }
 
-/** The web console. Nothing is recorded for it if it is off. */
-export function openConsole(
-  { options, metrics, onStop, lifetimes }: StartContext,
-  member: LocalMember,
-  { peerNetwork }: PeerSide,
-  { server: { methods }, scheduler, logs }: Rpc,
+/** The web console, and the audit search for the consoles of other members. Nothing is recorded if both are off. */
+export async function openConsole(
+  context: StartContext,
+  serving: ServingMember,
+  { peerNetwork, routes: peerRoutes }: PeerSide,
   { consoleFiles: files }: PreloadedModules,
-): Routes {
+): Promise<Routes> {
+  const { options, metrics, onStop, lifetimes } = context;
+  const { member } = serving;
+  const {
+    server: { methods },
+    scheduler,
+    logs,
+  } = serving.rpc;
+  const hasConsole = options.listening.console !== 'off' && files.size > 0;
+  const revisions = hasConsole || options.audit ? await trackRevisions(context, serving, systemClock) : undefined;
+  const audit = new AuditRequests({
+    memberId: member.consensus.memberId,
+    remote: peerNetwork.remote,
+    searchOwn: createAuditSearch(options.audit && { ...options.audit, isInHistory: revisions!.isInHistory }),
+    members: () => member.membership.list(),
+    createTicket: () => randomUUID(),
+  });
+  for (const [path, handler] of audit.routes) peerRoutes.set(path, handler);
   if (options.listening.console === 'off') return new Map([['/console/', () => textResponse(404, CONSOLE_OFF)]]);
-  if (files.size === 0) return new Map();
-  const activity = new ActivityRecorder(metrics, systemClock);
+  if (!hasConsole) return new Map();
+  const activity = new ActivityRecorder(metrics, systemClock, revisions!.times);
   onStop(async () => activity.close());
   return consoleRoutes({
     files,
@@ -142,7 +161,7 @@ export function openConsole(
       kontikictl: kontikictlCommand(),
     },
     activity,
-    logs,
+    logs: { ...logs, search: (query) => audit.search(query) },
     members: {
       memberId: member.consensus.memberId,
       clock: systemClock,

@@ -115,8 +115,8 @@ export async function startServer(
       serve: (routes, member) => plain.serve({ ...routes, metrics: mapMetricsRoutes(routes.metrics, member) }, member),
     };
     const serving = await startServingMember(context, ports, listeners, signal);
-    const { member, rpc, gate, ready } = serving;
-    const page = routesBehindGate(gate, openConsole(context, member, peerSide, rpc, modules));
+    const { member, gate, ready } = serving;
+    const page = routesBehindGate(gate, await openConsole(context, serving, peerSide, modules));
     serveClients(context, network, peerSide, serving, new Map([...(modules.profiles?.routes ?? []), ...page]));
     return { member, stop, hasConsole: modules.consoleFiles.size > 0, ready };
   } catch (error) {

@@ -45,7 +45,7 @@ interface SwitchOptions {
 }
 
 /** The database, snapshots, and their unfinished or rejected copies. Also the data of Kontiki, if a copy of etcd's was put back over it. */
-const ETCD_SNAP_FILE = /^db(-.*)?$|^kontiki-(db|upgrade|origin)|\.snap(\.db|\.broken)?$|^(db\.)?tmp/;
+const ETCD_SNAP_FILE = /^db(-.*)?$|^kontiki-(db|upgrade|origin|revisions)|\.snap(\.db|\.broken)?$|^(db\.)?tmp/;
 /** Segments, those being prepared, and the copies of repaired ones. */
 const ETCD_LOG_FILE = /\.wal$|^(?!etcd).*\.tmp$|\.broken$/;
 const KEPT = 'etcd';

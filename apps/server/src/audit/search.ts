@@ -1,0 +1,105 @@
+import { positionOf } from './hash-chain.js';
+import type { KeyPolicy } from './keys.js';
+import { type AuditLine, authorFilter, type LineFilter, textFilter } from './line-filters.js';
+import { readBackwards } from './read-backwards.js';
+
+/** The result of searching one stretch of a member's log. */
+export interface AuditPage {
+  /** The matches, newest first. */
+  lines: AuditLine[];
+  /** The `cursor` for the older lines; absent if there are none. */
+  next?: string;
+  /** The time of the oldest line that was searched. */
+  since?: string;
+  /** Lines that were written, but whose file is deleted, moved, compressed or damaged. */
+  missing: number;
+  /** Lines that the member could not write. */
+  lost: number;
+  /** Calls that may have written more keys than they list. */
+  truncated: number;
+  /** Before each restart, the member may have crashed or run without an audit log. */
+  restarts: number;
+  keys: KeyPolicy;
+}
+
+/** Why a member was not searched. */
+export interface AuditProblem {
+  readonly problem: 'off' | 'busy' | 'unreadable' | 'unreachable' | 'unsupported';
+}
+
+/** Takes `text` or `revisions`, and optionally a `cursor`. Never rejects. */
+export type AuditSearch = (query: URLSearchParams) => Promise<AuditPage | AuditProblem>;
+
+interface SearchedLog {
+  readonly path: string;
+  readonly keys: KeyPolicy;
+  /** Must be true only if the member's present data continues what that run had at that revision. */
+  readonly isInHistory: (run: string, revision: number) => boolean;
+}
+
+/** A page ends with the chunk that reaches one of these limits. */
+const MAX_SEARCHED_BYTES = 8 * 1024 * 1024;
+const MAX_MATCHED_LENGTH = 128 * 1024;
+const MAX_SEARCHES = 4;
+/** Enough for the number and the hash at the end of a line. */
+const SUFFIX_LENGTH = 90;
+
+/** @param log  `undefined` if auditing is disabled */
+export function createAuditSearch(log: SearchedLog | undefined): AuditSearch {
+  let running = 0;
+  return async (query) => {
+    if (log === undefined) return { problem: 'off' };
+    if (running === MAX_SEARCHES) return { problem: 'busy' };
+    running++;
+    try {
+      const revisions = query.get('revisions')?.split(',').map(Number);
+      const filter = revisions ? authorFilter(revisions, log.isInHistory) : textFilter(query.get('text') ?? '');
+      return await searchPage(log, filter, query.get('cursor') ?? '');
+    } catch {
+      return { problem: 'unreadable' };
+    } finally {
+      running--;
+    }
+  };
+}
+
+async function searchPage({ path, keys }: SearchedLog, filter: LineFilter, cursor: string): Promise<AuditPage> {
+  const [, inode, offset, cursorNumber = 0] = /^(\d+)-(\d+)-(\d+)$/.exec(cursor) ?? [];
+  const page: AuditPage = { lines: [], missing: 0, lost: 0, truncated: 0, restarts: 0, keys };
+  let [lastNumber, searchedBytes, matchedLength] = [Number(cursorNumber), 0, 0];
+  const from = inode === undefined ? undefined : { inode, offset: Number(offset) };
+  for await (const { lines, place, bytes } of readBackwards(path, from)) {
+    for (const text of lines) {
+      const number = positionOf(text.slice(-SUFFIX_LENGTH))?.number;
+      if (number === undefined) continue;
+      page.missing += Math.max(0, lastNumber - number - 1);
+      lastNumber = number;
+      try {
+        noteCoverage(page, text, number);
+        const line = filter.select(text);
+        if (line === undefined) continue;
+        page.lines.push(line);
+        matchedLength += text.length;
+      } catch {
+        // The line is damaged.
+        page.missing++;
+      }
+    }
+    if (filter.isDone?.()) return page;
+    searchedBytes += bytes;
+    if (searchedBytes >= MAX_SEARCHED_BYTES || matchedLength >= MAX_MATCHED_LENGTH)
+      return { ...page, next: `${place.inode}-${place.offset}-${lastNumber}` };
+  }
+  return { ...page, missing: page.missing + Math.max(0, lastNumber - 1) };
+}
+
+/** Quotes within names and keys are escaped, so no client can imitate these patterns. */
+function noteCoverage(page: AuditPage, text: string, number: number): void {
+  const [, time, event, count] = /^\{"time":"([^"]*)"(?:,"event":"([^"]*)"(?:,"count":(\d+))?)?/.exec(text) ?? [];
+  if (time !== undefined) page.since = time;
+  if (event === 'lines were lost') page.lost += Number(count);
+  if (event === 'begins' && number > 1) page.restarts++;
+  // Release 0.2.0 listed only the first 20 ranges of a transaction.
+  const isOldAndCut = text.includes(' more"]') && text.includes('"KV/Txn"') && !text.includes('"outcome":');
+  if (isOldAndCut || text.includes('"omittedWrites":')) page.truncated++;
+}
