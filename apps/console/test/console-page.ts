@@ -71,6 +71,12 @@ export class ConsolePage {
     return this.page.getByRole('dialog').getByRole('button', { name, exact: true }).click();
   }
 
+  /** Saves the edited value of an existing key, and accepts the difference. */
+  async save(): Promise<void> {
+    await this.click('Save');
+    await this.confirm('Save');
+  }
+
   /** Chooses from the menu of the key or folder that is shown. */
   async act(name: string): Promise<void> {
     await this.click('Actions');

@@ -94,6 +94,7 @@ try {
     await web.put(`large/${key}`, versionOf(2));
     await step(`${key}: conflict`, async () => {
       await page.keyboard.press('Control+s');
+      await page.locator('dialog .actions button').first().click();
       await wait('.merge pre');
       await page.locator('dialog .primary').click();
       await wait('.cm-content');

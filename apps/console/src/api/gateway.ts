@@ -1,5 +1,5 @@
 import { isRefusal } from '@kontiki/transfer';
-import { NotOpenedError, socketLines } from './socket-lines.js';
+import { NotOpenedError, type Poll, socketLines } from './socket-lines.js';
 
 /** A call that the server rejected, or that did not reach it. */
 export class GatewayError extends Error {
@@ -97,8 +97,8 @@ export class Gateway {
    * Yields the messages of a streaming method until the server ends it or the signal aborts.
    * @throws GatewayError, but not for the signal
    */
-  stream<Message>(method: string, request: object, signal: AbortSignal): AsyncGenerator<Message, void> {
-    return this.#messages(this.#lines(method, request, signal), signal);
+  stream<Message>(method: string, request: object, signal: AbortSignal, poll?: Poll): AsyncGenerator<Message, void> {
+    return this.#messages(this.#lines(method, request, signal, poll), signal);
   }
 
   /** {@link stream} for much data. It is never a WebSocket, which receives faster than the page may read. */
@@ -125,10 +125,10 @@ export class Gateway {
   }
 
   /** A browser has six connections for the requests of all tabs to a server. WebSockets are not among them. */
-  async *#lines(method: string, request: object, signal: AbortSignal): AsyncGenerator<string, void> {
+  async *#lines(method: string, request: object, signal: AbortSignal, poll?: Poll): AsyncGenerator<string, void> {
     try {
       const socket = this.#openSocket?.(`/v3/${method}`, this.token === undefined ? [] : ['Bearer', this.token]);
-      if (socket !== undefined) return yield* socketLines(socket, JSON.stringify(request), signal);
+      if (socket !== undefined) return yield* socketLines(socket, JSON.stringify(request), signal, poll);
     } catch (error) {
       // A proxy before the member may not pass WebSockets.
       if (!(error instanceof NotOpenedError)) throw error;

@@ -180,15 +180,28 @@ export class KeyStore {
    * Yields the changes of a range from a revision on, then those that follow, in batches of one response.
    * @throws GatewayError `OutOfRange` if the revision is compacted
    */
-  async *watch(from: Key, end: Key, revision: number, signal: AbortSignal): AsyncGenerator<readonly KeyEvent[], void> {
+  async *watch(
+    from: Key,
+    end: Key,
+    revision: number,
+    signal: AbortSignal,
+    onSynced?: () => void,
+  ): AsyncGenerator<readonly KeyEvent[], void> {
     const range = { key: btoa(from || '\0'), ...(end !== '' && { range_end: btoa(end) }) };
     // In fragments: the history of a large value would otherwise be one message, which is parsed in one task.
     const request = { create_request: { ...range, start_revision: String(revision), fragment: true } };
-    for await (const response of this.#gateway.stream<WatchBody>('watch', request, signal)) {
+    // A member answers a progress request only when it has sent the whole history. Only a WebSocket can repeat it.
+    let isSynced = false;
+    const poll = onSynced && (() => (isSynced ? undefined : { progress_request: {} }));
+    for await (const response of this.#gateway.stream<WatchBody>('watch', request, signal, poll)) {
       const { canceled, cancel_reason: reason, compact_revision: compacted, events = [] } = response;
       if (compacted !== undefined)
         throw new GatewayError(Code.OutOfRange, `revisions before ${compacted} are compacted`);
       if (canceled) throw new GatewayError(Code.PermissionDenied, reason ?? 'the server ended the watch');
+      if (response.watch_id === '-1') {
+        isSynced = true;
+        onSynced?.();
+      }
       if (events.length === 0) continue;
       yield events.map(({ type, kv }) => ({ type: type === 'DELETE' ? 'delete' : 'put', kv: keyValueOf(kv) }));
     }
@@ -255,6 +268,7 @@ interface KeyValueBody {
 }
 
 interface WatchBody {
+  readonly watch_id?: string;
   readonly canceled?: boolean;
   readonly cancel_reason?: string;
   readonly compact_revision?: string;

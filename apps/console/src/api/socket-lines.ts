@@ -4,6 +4,11 @@ export class NotOpenedError extends Error {}
 /** The code with which the server closes a WebSocket at the end of its response. */
 const NORMAL_CLOSURE = 1000;
 
+const POLL_MS = 250;
+
+/** Called regularly. Returns a further request to send, if any. */
+export type Poll = () => object | undefined;
+
 /**
  * Sends a request on a WebSocket that is being opened, and yields the messages until it is closed or the signal aborts.
  * @throws NotOpenedError; Error if the connection is lost
@@ -12,6 +17,7 @@ export async function* socketLines(
   socket: WebSocket,
   request: string,
   signal: AbortSignal,
+  poll?: Poll,
 ): AsyncGenerator<string, void> {
   let lines: string[] = [];
   let isOpened = false;
@@ -31,6 +37,12 @@ export async function* socketLines(
     wake();
   };
   signal.addEventListener('abort', onAbort);
+  const polling =
+    poll &&
+    setInterval(() => {
+      const further = socket.readyState === socket.OPEN && poll();
+      if (further) socket.send(JSON.stringify(further));
+    }, POLL_MS);
   try {
     while (!signal.aborted && (lines.length > 0 || code === undefined)) {
       if (lines.length === 0) await new Promise<void>((resolve) => (wake = resolve));
@@ -41,6 +53,7 @@ export async function* socketLines(
     if (signal.aborted || code === NORMAL_CLOSURE) return;
     throw isOpened ? new Error('the connection was lost') : new NotOpenedError();
   } finally {
+    clearInterval(polling);
     signal.removeEventListener('abort', onAbort);
     // Browsers report an error if one is closed while it connects.
     if (isOpened) socket.close();

@@ -4,7 +4,7 @@ import { timeOf } from '../api/revisions.js';
 import { t, timeText } from '../i18n/index.js';
 import { useSession } from '../session/session.js';
 
-/** When a revision was written. Nothing if it is not known. */
+/** When a revision was written, as far as the member knows. */
 export function Written({ revision }: { readonly revision: number }): JSX.Element | null {
   const session = useSession();
   const revisions = session.revisions.value;
@@ -14,11 +14,17 @@ export function Written({ revision }: { readonly revision: number }): JSX.Elemen
   }, [session, revision]);
   const time = timeOf(revisions, revision);
   if (time === undefined) return null;
-  const { date, isUpperBound } = time;
+  const { date, isUpperBound, earliest } = time;
   const text = timeText(date);
+  if (isUpperBound)
+    return (
+      <span class="muted written" title={t('time.before', { time: text })}>
+        {t('time.unknown')}
+      </span>
+    );
   return (
-    <time dateTime={date.toISOString()} class="muted">
-      {isUpperBound ? t('time.before', { time: text }) : text}
+    <time dateTime={date.toISOString()} class="muted written">
+      {earliest === undefined ? text : `${timeText(earliest)} – ${text}`}
     </time>
   );
 }

@@ -262,7 +262,7 @@ describe.skipIf(launchOptions === undefined)('the console does what it has shown
     await web.write('typed');
     await web.call('kv/deleterange', { key: btoa('doomed') });
     await see('This key has been deleted');
-    await web.click('Save');
+    await web.save();
     await see('Saving once more creates it again');
     await web.picture('deleted');
     await web.click('Save');
@@ -290,10 +290,10 @@ describe.skipIf(launchOptions === undefined)('the console does what it has shown
       await route.fetch();
       await route.fulfill({ status: 503, json: { code: 14, message: 'etcdserver: request timed out' } });
     });
-    await web.click('Save');
+    await web.save();
     await see('It is not known whether this was applied');
     await web.picture('save-unknown');
-    await web.click('Save');
+    await web.save();
     await web.page.locator('pre.value', { hasText: 'after' }).waitFor();
   });
 

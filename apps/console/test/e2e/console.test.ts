@@ -45,7 +45,7 @@ describe.skipIf(launchOptions === undefined)('the console of a cluster of three'
     await page.locator('pre.value', { hasText: 'good evening' }).waitFor();
     await web.click('Edit');
     await web.write('good night');
-    await web.click('Save');
+    await web.save();
     await page.locator('pre.value', { hasText: 'good night' }).waitFor();
 
     await web.choose('History');
@@ -86,13 +86,13 @@ describe.skipIf(launchOptions === undefined)('the console of a cluster of three'
     await web.write('host: a\nport: 1\nlog: yes');
     expect(await web.violations()).toEqual([]);
     await web.put('config/app.yaml', 'host: b\nport: 1\nlog: no');
-    await web.click('Save');
+    await web.save();
     await page.getByText('The changes do not overlap').waitFor();
     await web.picture('merge');
     expect(await web.violations()).toEqual([]);
     expect(await web.stored('config/app.yaml')).toBe('host: b\nport: 1\nlog: no');
     await web.click('Use the merged text');
-    await web.click('Save');
+    await web.save();
     await page.locator('pre.value', { hasText: 'log: yes' }).waitFor();
     expect(await web.stored('config/app.yaml')).toBe('host: b\nport: 1\nlog: yes');
   });
@@ -111,7 +111,7 @@ describe.skipIf(launchOptions === undefined)('the console of a cluster of three'
     await web.open('#/keys?key=draft');
     await web.choose('Text');
     await page.locator('.cm-content', { hasText: 'after' }).waitFor();
-    await web.click('Save');
+    await web.save();
     await expect.poll(() => web.stored('draft')).toBe('after');
   });
 

@@ -74,10 +74,10 @@ describe.skipIf(launchOptions === undefined)('the console when a key changes mea
     await web.click('Edit');
     await web.write('mine');
     await loseResponse();
-    await web.click('Save');
+    await web.save();
     await web.page.locator('.editor .problem').waitFor();
     await web.write('mine again');
-    await web.click('Save');
+    await web.save();
     await web.button('Edit').waitFor();
     expect(await web.stored('own')).toBe('mine again');
   });

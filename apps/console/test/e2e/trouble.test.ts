@@ -95,7 +95,7 @@ describe.skipIf(launchOptions === undefined)('the console with awkward data, few
     await web.page.locator('.cm-content').click();
     for (const pressed of ['Control+End', 'a', 'Enter', 'b']) await web.page.keyboard.press(pressed);
     await web.picture('editor');
-    await web.click('Save');
+    await web.save();
     await web.button('Edit').waitFor();
     expect(await web.stored(key)).toBe(after);
   });
@@ -135,7 +135,7 @@ describe.skipIf(launchOptions === undefined)('the console with awkward data, few
       content: `${keys}`,
     });
     const lines = Array.from({ length: 500 }, (_, i) => line(i));
-    await page.route(/(slow|audit)\.json/, (route) => route.fulfill({ json: { lines, requests: lines } }));
+    await page.route(/(slow|audit-search)\.json/, (route) => route.fulfill({ json: { lines, requests: lines } }));
     for (const name of ['cluster', 'access']) {
       await web.open(`#/${name}`);
       await page.getByRole('heading', { name: name === 'access' ? 'Audit log' : 'Slowest' }).waitFor();

@@ -96,6 +96,8 @@ export const actions = {
   'import.profile': 'Spring profiles',
   'import.readAs': '{file} is read as {format}',
   'import.refused': 'Nothing was written.',
+  'import.doubled':
+    'The keys in the file already begin with {prefix}, and would have it twice. To keep their names, clear the prefix.',
   'import.replace': 'Replace the prefix {prefix}',
   'import.stripPrefix': 'Remove from the start of each name',
   'import.title': 'Import…',

@@ -96,6 +96,7 @@ export const actions: Readonly<Record<keyof typeof english, string>> = {
   'import.profile': '启用的 Spring profile',
   'import.readAs': '{file} 的读取格式：{format}',
   'import.refused': '未写入任何内容。',
+  'import.doubled': '文件中的键已以 {prefix} 开头，导入后该前缀会重复。如需保留原名，请清空前缀。',
   'import.replace': '替换前缀 {prefix}',
   'import.stripPrefix': '从每个名称开头去除',
   'import.title': '导入…',

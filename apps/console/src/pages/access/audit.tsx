@@ -1,64 +1,94 @@
 import type { JSX } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import { type AuditLine, continueSearch, type MemberSearch, startSearches } from '../../api/audit.js';
 import { t, timeText } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
+import { Loading } from '../../ui/loading.js';
 import { OneLine } from '../../ui/one-line.js';
 import { usePages } from '../../ui/pager.js';
 import { Scroller } from '../../ui/scroller.js';
 import { Problem, useTask } from '../../ui/task.js';
-
-/** A call that changed something or was rejected. Lines without a method are about the log itself. */
-interface AuditLine {
-  readonly number: number;
-  readonly time: string;
-  readonly method?: string;
-  readonly user?: string;
-  readonly from?: string;
-  readonly result?: string;
-  readonly target?: Readonly<Record<string, unknown>>;
-  readonly keys?: readonly string[];
-}
+import { AuditCoverage } from './audit-coverage.js';
 
 const PAGE_ROWS = 15;
+/** With more, the search goes no further back. */
+const MAX_LINES = 20_000;
+/** Time without typing after which the search starts. */
+const SETTLE_MS = 300;
 
-/** The last calls that changed something or were rejected, newest first. */
+/** Searches the audit logs of all members, newest calls first. */
 export function Audit(): JSX.Element {
   const { gateway } = useSession();
   const task = useTask();
-  const [lines, setLines] = useState<readonly AuditLine[]>();
-  const reload = (): Promise<void> =>
-    task.run(async () => setLines((await gateway.file<{ readonly lines?: readonly AuditLine[] }>('audit.json')).lines));
-  useEffect(() => void reload(), []);
   const [text, setText] = useState('');
-  const calls = (lines ?? []).filter(({ method }) => method !== undefined).reverse();
-  const shown = calls.filter((call) => contains(call, text.toLowerCase()));
-  const [page, pager] = usePages(shown, PAGE_ROWS);
+  const [reloads, setReloads] = useState(0);
+  const [searches, setSearches] = useState<readonly MemberSearch[]>();
+  const outdated = useMemo(() => new AbortController(), [text, reloads]);
+  const search = (from?: readonly MemberSearch[]): Promise<void> =>
+    task.run(async () => {
+      const { signal } = outdated;
+      try {
+        const before = from ?? (await startSearches(gateway, signal));
+        const after = await Promise.all(before.map((each) => continueSearch(gateway, each, { text }, signal)));
+        if (!signal.aborted) setSearches(after);
+      } catch (error) {
+        if (!signal.aborted) throw error;
+      }
+    });
+  const shown = (searches ?? [])
+    .flatMap(({ name, lines }) =>
+      lines.map((line) => ({ ...line, member: name, effect: effectText(line), date: new Date(line.time) })),
+    )
+    .sort((a, b) => b.date.getTime() - a.date.getTime());
+  const [page, pager, rewind] = usePages(shown, PAGE_ROWS);
+  useEffect(() => {
+    setSearches(undefined);
+    rewind();
+    const timer = setTimeout(() => void search(), text === '' ? 0 : SETTLE_MS);
+    return () => {
+      clearTimeout(timer);
+      outdated.abort();
+    };
+  }, [outdated]);
+  const isOff = searches?.every(({ problem }) => problem === 'off');
+  const hasOlder = searches?.some(({ next }) => Boolean(next));
   return (
     <section class="card">
       <div class="bar">
         <h2>{t('audit')}</h2>
         <span class="space" />
-        {lines !== undefined && (
+        {!isOff && (
           <>
             <input
               type="search"
               class="short"
+              maxLength={1000}
               aria-label={t('filter.text')}
               placeholder={t('filter.text')}
               value={text}
               onInput={(event) => setText(event.currentTarget.value)}
             />
-            <button type="button" onClick={reload}>
+            <button type="button" onClick={() => setReloads(reloads + 1)}>
               {t('reload')}
             </button>
           </>
         )}
       </div>
       <Problem error={task.error} />
-      {lines === undefined && task.error === undefined && <p class="muted">{t('audit.off')}</p>}
-      {lines !== undefined && shown.length === 0 && (
-        <p class="muted">{t(calls.length === 0 ? 'audit.empty' : 'audit.none')}</p>
+      {searches === undefined && task.error === undefined && <Loading />}
+      {isOff ? <p class="muted">{t('audit.off')}</p> : searches && <AuditCoverage searches={searches} />}
+      {hasOlder && (
+        <p>
+          {shown.length >= MAX_LINES ? (
+            t('audit.tooMany')
+          ) : (
+            <button type="button" onClick={() => search(searches)} disabled={task.isBusy}>
+              {t('audit.older')}
+            </button>
+          )}
+        </p>
       )}
+      {isOff === false && shown.length === 0 && <p class="muted">{t(text === '' ? 'audit.empty' : 'audit.none')}</p>}
       {shown.length > 0 && (
         <Scroller label={t('audit')}>
           <table class="log">
@@ -76,19 +106,22 @@ export function Audit(): JSX.Element {
               </tr>
             </thead>
             <tbody>
-              {page.map(({ number, time, user, from, method, result, target, keys }) => (
-                <tr key={number}>
-                  <td class="time-of-day">{timeText(new Date(time))}</td>
-                  <td title={from}>{user ?? '–'}</td>
+              {page.map(({ member, number, date, effect, user, from, method, result, target, keys }) => (
+                <tr key={`${member} ${number} ${date}`}>
+                  <td class="time-of-day">{timeText(date)}</td>
+                  <td title={`${from} → ${member}`}>{user ?? '–'}</td>
                   <td class="id">
                     <span class="call">{method}</span>
                     {target !== undefined && <span class="muted"> {targetText(target)}</span>}
                     {result !== 'OK' && <span class="delete if-narrow">{result}</span>}
                     <div class="if-narrow">
+                      <div class="muted">{effect}</div>
                       <OneLine text={keys?.join(' ') ?? ''} />
                     </div>
                   </td>
-                  <td class={result === 'OK' ? 'if-wide' : 'delete if-wide'}>{result}</td>
+                  <td class={result === 'OK' ? 'if-wide' : 'delete if-wide'}>
+                    {result} <span class="muted">{effect}</span>
+                  </td>
                   <td class="id if-wide">
                     <OneLine text={keys?.join(' ') ?? ''} />
                   </td>
@@ -103,12 +136,11 @@ export function Audit(): JSX.Element {
   );
 }
 
-/** @param text  in lower case */
-function contains(
-  { user = '', from = '', method, result = '', target = {}, keys = [] }: AuditLine,
-  text: string,
-): boolean {
-  return [user, from, method, result, targetText(target), ...keys].join('\n').toLowerCase().includes(text);
+function effectText({ method, result, outcome, succeeded, revision = 0 }: AuditLine): string {
+  // Release 0.2.0 logged what was requested.
+  if (outcome === undefined) return result === 'OK' && /^KV\/(Txn|Delete)/.test(method!) ? t('audit.unrecorded') : '';
+  const effect = outcome === 'changed' ? t('revision', { revision }) : t(`audit.${outcome}`);
+  return succeeded === false ? t('audit.compareFailed', { effect }) : effect;
 }
 
 function targetText(target: Readonly<Record<string, unknown>>): string {

@@ -92,6 +92,12 @@ function Credentials({ user, onChanged, onClose }: DialogProps & { readonly user
   const title = user === undefined ? t('user.add') : t('user.changePassword', { user: user.name });
   const save = async (): Promise<void> => {
     await gateway.call(user === undefined ? 'auth/user/add' : 'auth/user/changepw', { name, password });
+    if (user !== undefined) {
+      // The member reports success also for a user without a password. Other errors say nothing about that.
+      await gateway.call('auth/authenticate', { name, password }).catch(({ message }: Error) => {
+        if (message.includes('authentication failed')) throw new Error(t('user.noPassword'));
+      });
+    }
     await onChanged();
   };
   return (

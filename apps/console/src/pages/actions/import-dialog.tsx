@@ -6,6 +6,7 @@ import {
   FILE_FORMATS,
   type FileFormat,
   type ImportFile,
+  type Key,
   MAX_FILE_BYTES,
   MAX_KEYS,
   MAX_TEXT_BYTES,
@@ -38,10 +39,10 @@ type FilePlan = ComparedPlan & Omit<ImportFile, 'entries'>;
 /** Time without typing after which the file is read again. */
 const SETTLE_MS = 250;
 
-/** Reads a file, and shows what it would change. */
-export function ImportDialog({ onClose }: { readonly onClose: () => void }): JSX.Element {
+/** Reads a file, and shows what it would change. The prefix for its keys begins as the open folder. */
+export function ImportDialog({ folder, onClose }: { readonly folder: Key; readonly onClose: () => void }): JSX.Element {
   const { transferStore } = useSession();
-  const [source, setSource] = useState<Source>({ stripPrefix: '', prefix: '', profile: '' });
+  const [source, setSource] = useState<Source>({ stripPrefix: '', prefix: showKey(folder), profile: '' });
   const { file } = source;
   const planning = usePlan(file && ((options) => planFile(transferStore, file, source, options)), [source], SETTLE_MS);
   const { result: plan } = planning;
@@ -73,6 +74,9 @@ export function ImportDialog({ onClose }: { readonly onClose: () => void }): JSX
               </button>
             )}
           </p>
+          {source.prefix !== '' && source.stripPrefix === '' && shared.startsWith(source.prefix) && (
+            <p class="note">{t('import.doubled', { prefix: source.prefix })}</p>
+          )}
           {plan.notes.map(({ id, count, keys = '' }) => (
             <p key={id} class="note">
               {t(id, { count, keys })}

@@ -16,25 +16,31 @@ interface DiffViewProps {
   /** `undefined`: the key did not exist. */
   readonly before: Uint8Array<ArrayBuffer> | undefined;
   readonly after: Uint8Array<ArrayBuffer> | undefined;
+  /** Shows added lines like unchanged ones, for a value that has nothing to be compared with. */
+  readonly isUnmarked?: boolean;
 }
 
 /** The differences of two values, line by line. */
-export function DiffView({ name, before = NONE, after = NONE }: DiffViewProps): JSX.Element {
+export function DiffView({ name, before = NONE, after = NONE, isUnmarked = false }: DiffViewProps): JSX.Element {
   const input = useMemo(() => [name, before, after] as const, [name, before, after]);
   const { result: pages, error, isStale } = useJob('compare', input);
   const [[page], pager] = usePages(pages ?? [], 1);
   if (error !== undefined) return <Problem error={error} />;
   if (pages === undefined) return <Loading />;
+  if (page === undefined && isUnmarked) return <pre class="diff" />;
   if (page === undefined) return isStale ? <Loading /> : <p class="muted">{t('diff.none')}</p>;
   return (
     <>
       {pager}
       <pre class="diff" aria-busy={isStale}>
-        {page.split('\n').map((line, i) => (
-          <span key={i} class={KINDS[line[0]!] ?? 'skipped'}>
-            {line[0]! in KINDS ? <LongText text={line} /> : t('diff.skipped', { count: Number(line) })}
-          </span>
-        ))}
+        {page
+          .split('\n')
+          .map((line) => (isUnmarked ? line.replace(/^\+/, ' ') : line))
+          .map((line, i) => (
+            <span key={i} class={KINDS[line[0]!] ?? 'skipped'}>
+              {line[0]! in KINDS ? <LongText text={line} /> : t('diff.skipped', { count: Number(line) })}
+            </span>
+          ))}
       </pre>
     </>
   );

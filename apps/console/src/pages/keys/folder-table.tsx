@@ -235,7 +235,7 @@ function columnsOf(prefix: Key, isNow: boolean): readonly Column<Row>[] {
     {
       id: 'revision',
       title: t('fact.revision'),
-      class: 'number if-large',
+      class: 'number revision if-large',
       sortKey: ({ details }) => details?.modRevision,
       cell: ({ details }) => details?.modRevision,
     },

@@ -1,8 +1,9 @@
 import type { Key } from '@kontiki/transfer';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import type { AuditLine } from '../../api/audit.js';
 import type { KeyValue } from '../../api/range-response.js';
-import { t } from '../../i18n/index.js';
+import { t, timeText } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
 import { Choice } from '../../ui/choice.js';
 import { Loading } from '../../ui/loading.js';
@@ -11,6 +12,7 @@ import { Written } from '../../ui/written.js';
 import { RestoreDialog } from '../actions/restore-dialog.js';
 import { DiffView } from './diff-view.js';
 import { KeyHistory, type Version } from './key-history.js';
+import { useAuthors } from './use-authors.js';
 
 interface HistoryViewProps {
   readonly name: Key;
@@ -26,22 +28,26 @@ export function HistoryView({ name, current, isReadOnly }: HistoryViewProps): JS
   /** The revision that is to be restored. */
   const [restored, setRestored] = useState<number>();
   const [history, setHistory] = useState<KeyHistory>();
+  const [isSynced, setSynced] = useState(false);
   const [selected, setSelected] = useState<number>();
   const [comparison, setComparison] = useState<'before' | 'now'>('before');
 
   useEffect(() => {
     const closed = new AbortController();
     void reading.run(async () => {
-      const { oldest } = await session.readRevisions();
+      const { oldest, newest } = await session.readRevisions();
       const next = new KeyHistory((await keys.get(name, oldest)).kv);
       if (closed.signal.aborted) return;
       setHistory(next);
-      for await (const events of keys.watch(name, '', oldest + 1, closed.signal)) next.add(events);
+      setSynced(oldest >= newest);
+      for await (const events of keys.watch(name, '', oldest + 1, closed.signal, () => setSynced(true)))
+        next.add(events);
     });
     return () => closed.abort();
   }, [session, name]);
 
   const versions = history?.versions.value ?? [];
+  const authors = useAuthors(versions.map(({ revision }) => revision));
   const index = Math.max(
     0,
     versions.findIndex(({ revision }) => revision === selected),
@@ -52,8 +58,9 @@ export function HistoryView({ name, current, isReadOnly }: HistoryViewProps): JS
 
   if (version === undefined) {
     if (reading.error !== undefined) return <Problem error={reading.error} />;
-    return history === undefined ? <Loading /> : <p class="muted">{t('history.none')}</p>;
+    return isSynced ? <p class="muted">{t('history.none')}</p> : <Loading />;
   }
+  const lacksPrevious = index === versions.length - 1 && !version.isCreation;
   return (
     <div class="history">
       <Problem error={reading.error} />
@@ -65,7 +72,7 @@ export function HistoryView({ name, current, isReadOnly }: HistoryViewProps): JS
               <span class="muted">
                 {each.value === undefined ? t('history.deleted') : t('bytes', { count: each.value.length })}
               </span>
-              <Written revision={each.revision} />
+              <Origin revision={each.revision} authors={authors} />
             </button>
           </li>
         ))}
@@ -92,7 +99,14 @@ export function HistoryView({ name, current, isReadOnly }: HistoryViewProps): JS
             </button>
           )}
         </div>
-        {comparison === 'before' ? (
+        {comparison === 'before' && lacksPrevious ? (
+          <>
+            <p class="note">{t(history?.hasMore.value ? 'history.previousLeftOut' : 'history.previousCompacted')}</p>
+            {version.value !== undefined && (
+              <DiffView name={name} before={undefined} after={version.value} isUnmarked />
+            )}
+          </>
+        ) : comparison === 'before' ? (
           <DiffView name={name} before={versions[index + 1]?.value} after={version.value} />
         ) : (
           <DiffView name={name} before={version.value} after={versions[0]!.value} />
@@ -107,5 +121,34 @@ export function HistoryView({ name, current, isReadOnly }: HistoryViewProps): JS
         />
       )}
     </div>
+  );
+}
+
+interface OriginProps {
+  readonly revision: number;
+  readonly authors: ReadonlyMap<number, AuditLine | undefined>;
+}
+
+/** When and by whom a version was written. The audit log has the more exact time. */
+function Origin({ revision, authors }: OriginProps): JSX.Element {
+  const line = authors.get(revision);
+  if (line === undefined) {
+    return (
+      <>
+        <Written revision={revision} />
+        {authors.has(revision) && <span class="muted written">{t('history.authorUnknown')}</span>}
+      </>
+    );
+  }
+  const { time, user, from = '' } = line;
+  return (
+    <>
+      <time dateTime={time} class="muted written">
+        {timeText(new Date(time))}
+      </time>
+      <span class="written" title={from}>
+        {user ? t('history.author', { user }) : t('history.anonymous', { from })}
+      </span>
+    </>
   );
 }

@@ -7,6 +7,8 @@ export interface Version {
   readonly revision: number;
   /** `undefined`: the key was deleted. */
   readonly value: Uint8Array<ArrayBuffer> | undefined;
+  /** Whether the key did not exist before. */
+  readonly isCreation: boolean;
 }
 
 /** Older versions are left out. */
@@ -36,7 +38,13 @@ export class KeyHistory {
     const newest = this.#versions.value[0]?.revision ?? 0;
     const added = events
       .filter(({ kv }) => kv.modRevision > newest)
-      .map(({ type, kv }): Version => ({ revision: kv.modRevision, value: type === 'put' ? kv.value : undefined }));
+      .map(
+        ({ type, kv }): Version => ({
+          revision: kv.modRevision,
+          value: type === 'put' ? kv.value : undefined,
+          isCreation: type === 'put' && kv.version === 1,
+        }),
+      );
     if (added.length === 0) return;
     const versions = [...added.reverse(), ...this.#versions.value];
     this.#hasMore.value ||= versions.length > MAX_VERSIONS;

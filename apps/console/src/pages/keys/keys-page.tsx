@@ -137,7 +137,7 @@ export function KeysPage(): JSX.Element {
           )
         )}
       </section>
-      {isImporting && <ImportDialog onClose={() => setImporting(false)} />}
+      {isImporting && <ImportDialog folder={shownFolder} onClose={() => setImporting(false)} />}
     </div>
   );
 }

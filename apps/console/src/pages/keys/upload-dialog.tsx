@@ -1,11 +1,12 @@
 import { type Key, parseKey, REQUEST_OVERHEAD_BYTES, readLimits, showKey, sizeOf } from '@kontiki/transfer';
 import type { JSX } from 'preact';
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { KeyValue } from '../../api/range-response.js';
 import { t } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
 import { Confirm } from '../../ui/confirm.js';
 import { bytesOfFile } from '../../values/file-bytes.js';
+import { DiffView } from './diff-view.js';
 import { FolderNameNote } from './folder-name-note.js';
 import { selecting } from './links.js';
 import { problemOfFile, type SyntaxProblem } from './problems.js';
@@ -20,6 +21,9 @@ interface UploadDialogProps {
   readonly onClose: () => void;
 }
 
+/** Members refuse far smaller values by default. */
+const MAX_COMPARED_BYTES = 16 * 1024 * 1024;
+
 /** Stores the bytes of a file as a value. */
 export function UploadDialog({ name: start, kv, onChanged, onClose }: UploadDialogProps): JSX.Element {
   const { router, transferStore } = useSession();
@@ -33,6 +37,15 @@ export function UploadDialog({ name: start, kv, onChanged, onClose }: UploadDial
   /** Counts changes of the fields, and the end of the dialog. */
   const chosen = useRef(0);
   useLayoutEffect(() => () => void chosen.current++, [file, name]);
+  const [preview, setPreview] = useState<{ readonly file: File; readonly bytes: Uint8Array<ArrayBuffer> }>();
+  useEffect(() => {
+    if (base === undefined || file === undefined || file.size > MAX_COMPARED_BYTES) return;
+    // Saving reports a file that cannot be read.
+    bytesOfFile(file).then(
+      (bytes) => setPreview({ file, bytes }),
+      () => {},
+    );
+  }, [file]);
 
   const run = async (): Promise<'ask' | undefined> => {
     const attempt = chosen.current;
@@ -84,6 +97,11 @@ export function UploadDialog({ name: start, kv, onChanged, onClose }: UploadDial
       </label>
       {base === undefined && file !== undefined && <FolderNameNote name={name} />}
       <p class="muted">{t('upload.explained')}</p>
+      {preview !== undefined && preview.file === file && (
+        <div class="review">
+          <DiffView name={start} before={base?.value} after={preview.bytes} />
+        </div>
+      )}
       {warning !== undefined && (
         <p class="problem" role="alert">
           <strong>{t('value.invalid', { format: warning.format.toUpperCase() })}</strong> {warning.message}

@@ -12,6 +12,7 @@ import { runJob } from '../../worker/run-job.js';
 import { MergeDialog } from './merge-dialog.js';
 import { parseTtl } from './parse-ttl.js';
 import { problemOf, type SyntaxProblem } from './problems.js';
+import { type Review, ReviewDialog } from './review-dialog.js';
 import { usePut } from './use-put.js';
 
 interface ValueEditorProps {
@@ -49,7 +50,8 @@ export function ValueEditor({
   /** Replaced texts get a new editor. */
   const [edition, setEdition] = useState(0);
   const [theirs, setTheirs] = useState<KeyValue>();
-  /** An invalid text is saved by the second click. */
+  const [review, setReview] = useState<Review>();
+  /** Stays after the review, until the text is changed. */
   const [warning, setWarning] = useState<SyntaxProblem>();
   const isCanceled = useRef(false);
 
@@ -75,16 +77,25 @@ export function ValueEditor({
       const typed = drafts.get(id);
       const problem = await problemOf(text, format, name, base?.value);
       if (isCanceled.current) return;
-      if (problem !== undefined && problem.message !== warning?.message) return setWarning(problem);
-      const revision = await put({ key: name, value, expected: base?.modRevision ?? 0, ttlSeconds });
-      if (revision !== undefined && drafts.get(id)?.text === typed?.text) return end(onSaved);
-      const { kv: current } = await keys.get(name, revision);
-      if (revision !== undefined) return keepLaterTyping(current!, typed);
-      if (isNew) throw new Error(t('key.exists'));
-      if (current !== undefined) return setTheirs(current);
-      setBase(undefined);
-      throw new Error(t(base?.lease ? 'key.expiredMeanwhile' : 'key.deletedMeanwhile'));
+      setWarning(problem);
+      if (base === undefined && problem === undefined) return write(value, ttlSeconds, typed);
+      const onSave = (): Promise<void> => task.run(() => write(value, ttlSeconds, typed));
+      setReview({ name, before: base?.value, after: value, problem, onSave });
     });
+  const write = async (
+    value: Uint8Array<ArrayBuffer>,
+    ttlSeconds: number | undefined,
+    typed: Draft | undefined,
+  ): Promise<void> => {
+    const revision = await put({ key: name, value, expected: base?.modRevision ?? 0, ttlSeconds });
+    if (revision !== undefined && drafts.get(id)?.text === typed?.text) return end(onSaved);
+    const { kv: current } = await keys.get(name, revision);
+    if (revision !== undefined) return keepLaterTyping(current!, typed);
+    if (isNew) throw new Error(t('key.exists'));
+    if (current !== undefined) return setTheirs(current);
+    setBase(undefined);
+    throw new Error(t(base?.lease ? 'key.expiredMeanwhile' : 'key.deletedMeanwhile'));
+  };
   /** What was typed while the text was being saved becomes a draft of the saved key. */
   const keepLaterTyping = (saved: KeyValue, typed: Draft | undefined): void => {
     const later = drafts.get(id);
@@ -122,14 +133,14 @@ export function ValueEditor({
         onSave={() => task.isBusy || save()}
       />
       <Problem error={task.error} />
-      {warning !== undefined && (
+      {warning !== undefined && review === undefined && (
         <p class="problem" role="alert">
           <strong>{t('value.invalid', { format: warning.format.toUpperCase() })}</strong> {warning.message}
         </p>
       )}
       <div class="actions">
         <button type="button" class="primary" onClick={save} disabled={task.isBusy}>
-          {warning === undefined ? t('save') : t('saveAnyway')}
+          {t('save')}
         </button>
         {format === 'json' && (
           <button type="button" onClick={indent} disabled={!isJson || task.isBusy}>
@@ -140,6 +151,7 @@ export function ValueEditor({
           {t('cancel')}
         </button>
       </div>
+      {review !== undefined && <ReviewDialog {...review} onClose={() => setReview(undefined)} />}
       {sides !== undefined && (
         <MergeDialog
           {...sides}

@@ -1,0 +1,83 @@
+import type { Gateway } from './gateway.js';
+
+/** A call in the audit log. */
+export interface AuditLine {
+  readonly number: number;
+  readonly time: string;
+  readonly method?: string;
+  readonly user?: string;
+  readonly from?: string;
+  readonly result?: string;
+  readonly outcome?: 'changed' | 'unchanged' | 'unknown';
+  readonly succeeded?: boolean;
+  readonly revision?: number;
+  readonly target?: Readonly<Record<string, unknown>>;
+  readonly keys?: readonly string[];
+}
+
+/** The reasons why a searched stretch of a log may lack calls. Each is a count. */
+export const GAPS = ['missing', 'lost', 'truncated', 'restarts'] as const;
+
+/** A response of `audit-search.json`, or the sum of several. */
+interface AuditPage extends Readonly<Partial<Record<(typeof GAPS)[number], number>>> {
+  readonly lines?: readonly AuditLine[];
+  readonly next?: string | undefined;
+  readonly since?: string;
+  readonly keys?: 'plain' | 'hashed' | 'off';
+  readonly problem?: 'off' | 'busy' | 'unreadable' | 'unreachable' | 'unsupported' | undefined;
+}
+
+/** How far the search of one member has got. It has ended if `next` is undefined. */
+export interface MemberSearch extends AuditPage {
+  readonly id: string;
+  readonly name: string;
+  readonly lines: readonly AuditLine[];
+}
+
+type Source = Pick<Gateway, 'file'>;
+type Query = { readonly text: string } | { readonly revisions: string };
+
+/** One step of a search ends at either limit. */
+const MAX_PAGES = 32;
+const ENOUGH_LINES = 200;
+
+/** A search for each member, before its first step. */
+export async function startSearches(source: Source, signal: AbortSignal): Promise<readonly MemberSearch[]> {
+  const members = await source.file<Readonly<Record<string, { readonly name: string }>>>('members.json', signal);
+  return Object.entries(members)
+    .map(([id, { name }]) => ({ id, name: name || id, lines: [], next: '' }))
+    .sort((a, b) => a.name.localeCompare(b.name));
+}
+
+/** Searches older lines of a member. After a problem, it tries the same lines again. @throws GatewayError */
+export async function continueSearch(
+  source: Source,
+  start: MemberSearch,
+  query: Query,
+  signal: AbortSignal,
+): Promise<MemberSearch> {
+  let search = start;
+  for (let pages = 0; search.next !== undefined && pages < MAX_PAGES; pages++) {
+    const params = new URLSearchParams({ ...query, member: search.id, cursor: search.next });
+    const page = await source.file<AuditPage>(`audit-search.json?${params}`, signal);
+    const { problem, next, lines = [] } = page;
+    if (problem !== undefined) return { ...search, problem };
+    const gaps = Object.fromEntries(GAPS.map((gap) => [gap, (search[gap] ?? 0) + (page[gap] ?? 0)]));
+    search = { ...search, ...page, ...gaps, problem, next, lines: [...search.lines, ...lines] };
+    if (search.lines.length - start.lines.length >= ENOUGH_LINES) break;
+  }
+  return search;
+}
+
+/** The calls that made these revisions, as far as exactly one is known. */
+export async function readAuthors(
+  source: Source,
+  revisions: readonly number[],
+  signal: AbortSignal,
+): Promise<readonly AuditLine[]> {
+  const query = { revisions: revisions.join() };
+  const started = await startSearches(source, signal);
+  const searches = await Promise.all(started.map((each) => continueSearch(source, each, query, signal)));
+  const all = searches.flatMap(({ lines }) => lines);
+  return all.filter((line) => !all.some((other) => other !== line && other.revision === line.revision));
+}

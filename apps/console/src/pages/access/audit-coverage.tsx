@@ -1,0 +1,25 @@
+import type { JSX } from 'preact';
+import { GAPS, type MemberSearch } from '../../api/audit.js';
+import { t, timeText } from '../../i18n/index.js';
+
+/** Says for each member what a search has covered, and what it has not. */
+export function AuditCoverage({ searches }: { readonly searches: readonly MemberSearch[] }): JSX.Element {
+  return (
+    <div class="coverage">
+      {searches.map((search) => {
+        const { id, name, since, next, problem, keys = 'plain' } = search;
+        const limits = [
+          problem !== undefined ? t(`audit.problem.${problem}`) : next !== undefined && t('audit.partial'),
+          keys !== 'plain' && t(`audit.keys.${keys}`),
+          ...GAPS.map((gap) => search[gap] && t(`audit.gap.${gap}`, { count: search[gap] })),
+        ].filter(Boolean);
+        return (
+          <p key={id} class={limits.length > 0 ? 'note' : 'muted'}>
+            <strong>{name}</strong> {since && t('audit.since', { time: timeText(new Date(since)) })} {limits.join(' ')}
+          </p>
+        );
+      })}
+      <p class="muted">{t('audit.scope')}</p>
+    </div>
+  );
+}
