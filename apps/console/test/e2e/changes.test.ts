@@ -125,6 +125,7 @@ describe.skipIf(launchOptions === undefined)('what the console says about a chan
       await web.call('auth/user/add', { name, password: 'pw' });
       await web.call('auth/user/grant', { user: name, role: 'root' });
     }
+    await web.call('auth/user/add', { name: 'robot', options: { no_password: true } });
     await web.call('auth/enable', {});
     await through('m1', 'ann');
     await web.put('team/a', '1');
@@ -148,6 +149,13 @@ describe.skipIf(launchOptions === undefined)('what the console says about a chan
     for (const text of ['m3 Not searched: it keeps no audit log', 'No change (comparison failed)']) await see(text);
     await audit.locator('table').scrollIntoViewIfNeeded();
     await web.picture('audit');
+    await page.getByRole('button', { name: /robot/ }).last().click();
+    await page.getByRole('menuitem', { name: 'Password' }).click();
+    await page.locator('dialog input').fill('new');
+    await web.confirm('Save');
+    await see('does not log in');
+    await web.picture('no-password');
+    await web.confirm('Cancel');
     await web.open('#/keys?key=team/a&tab=history');
     await see('by bob');
     expect(await page.locator('.versions button > :last-child').allInnerTexts()).toEqual([
