@@ -80,6 +80,7 @@ export type {
   SortTarget,
   VisitKey,
 } from './types.js';
+export type { PrefixTotal, PrefixTotals } from './usage/prefix-totals.js';
 export type { Amount, Usage, UsageEntry, UsageOptions } from './usage/types.js';
 export type { EventItem } from './watch/event-cursor.js';
 export type { PlannedEvents } from './watch/planned-events.js';

@@ -11,7 +11,6 @@ import { HistoryReader } from './history-reader.js';
 import { countChanges, countOperations, type MvccMetrics, type Operations, withDefaults } from './metrics.js';
 import type { MvccOptions, ReplaceOptions } from './options.js';
 import { PlannedReads } from './planned-reads.js';
-import { single } from './range.js';
 import { Replacements } from './replacements.js';
 import { type Restored, restore } from './restore.js';
 import { Scans } from './scans.js';
@@ -42,6 +41,7 @@ import type {
   RangeResult,
   StoredChange,
 } from './types.js';
+import { PrefixTotals } from './usage/prefix-totals.js';
 import { WatchHub, type WatchStatus } from './watch/watch-hub.js';
 import type { NumberedWatchers, Watcher, WatchOptions } from './watch/watcher.js';
 
@@ -63,6 +63,7 @@ export class MvccStore implements AsyncClosable {
   readonly cached: CachedReads;
   /** Reads whose results may be larger than the memory. */
   readonly planned: PlannedReads;
+  readonly totals: PrefixTotals;
   readonly #options: Omit<MvccOptions, 'backend'>;
   readonly #hub: WatchHub;
   readonly #metrics: MvccMetrics;
@@ -104,6 +105,7 @@ export class MvccStore implements AsyncClosable {
     this.planned = new PlannedReads({ ...access, cached: this.cached, clock, metrics: this.#metrics });
     this.#hashes = new HistoryHashes({ ...access, clock, hashSeconds, maxStored });
     const lifecycle = { state: () => this.#state, assertOpen, paused: () => this.paused, isClosed: () => this.#closed };
+    this.totals = new PrefixTotals({ ...lifecycle, clock });
     this.#compactions = new Compactions({ ...lifecycle, hashes: this.#hashes, compactRevision });
     this.#replacements = new Replacements({
       ...lifecycle,
@@ -211,7 +213,7 @@ export class MvccStore implements AsyncClosable {
   #write<Result>(run: (write: Write) => Result): Result {
     this.#openState().assertOnlyWriter();
     const { versions, revision } = this.#state;
-    const write = new Write(versions, versions.history, revision, this.#options.watch?.plannedDeletes ?? Infinity);
+    const write = new Write(versions, versions.history, revision, this.#options.watch?.plannedDeletes, this.totals);
     let result: Result;
     try {
       result = run(write);
@@ -228,7 +230,7 @@ export class MvccStore implements AsyncClosable {
   put(key: Key, value: Uint8Array, { lease = 0n }: { readonly lease?: bigint } = {}): { readonly revision: number } {
     this.#openState().assertOnlyWriter();
     const main = this.revision + 1;
-    this.#publish([putOne(this.#state.versions, main, key, value, lease)]);
+    this.#publish([putOne(this.#state.versions, main, key, value, lease, this.totals)]);
     return { revision: main };
   }
 
@@ -237,11 +239,12 @@ export class MvccStore implements AsyncClosable {
     return { revision: this.revision, deleted };
   }
 
-  /** Deletes those of the keys that exist, in one revision. Ascending keys take the least memory. */
-  deleteKeys(keys: Iterable<Key>): { readonly revision: number } {
-    this.#write((write) => {
-      for (const key of keys) write.deleteRange(single(key));
-    });
+  /**
+   * Deletes those of the keys that exist, in one revision. Ascending keys take the least memory.
+   * @param options.lease  of all keys, if it is revoked and `MvccOptions.leaseOf` has forgotten it
+   */
+  deleteKeys(keys: Iterable<Key>, options: { readonly lease?: bigint } = {}): { readonly revision: number } {
+    this.#write((write) => write.deleteKeys(keys, options.lease));
     return { revision: this.revision };
   }
 
@@ -321,6 +324,7 @@ export class MvccStore implements AsyncClosable {
     const before = this.revision;
     this.#state = createStoreState(backend, restored, this.#options, this.#metrics);
     this.#hashes.clear();
+    this.totals.recount();
     this.#hub.replaced(before);
     this.#updateGauges();
     this.#compactions.resume(restored);

@@ -13,6 +13,6 @@ export function applyLeaseGrant(request: rpc.LeaseGrantRequest, state: State): r
 export function applyLeaseRevoke(request: rpc.LeaseRevokeRequest, state: State): rpc.LeaseRevokeResponse {
   const keys = state.leases.revoke(request.ID);
   synchronous(state.leaseStore.remove(request.ID), 'LeaseStore.remove');
-  const revision = state.store.deleteKeys(keys).revision;
+  const revision = state.store.deleteKeys(keys, { lease: request.ID }).revision;
   return { header: revisionHeader(revision) };
 }

@@ -1,6 +1,7 @@
 import { encodePut } from '../codec.js';
 import type { Key, StoredChange } from '../types.js';
 import type { VersionReader } from './version-reader.js';
+import type { ChangeObserver } from './write.js';
 
 /** Writes a put that is the only change of revision `main`. If it throws, nothing has changed. */
 export function putOne(
@@ -9,7 +10,9 @@ export function putOne(
   key: Key,
   value: Uint8Array,
   lease: bigint,
+  observer: ChangeObserver,
 ): StoredChange {
+  if (observer.isTracking) observer.beforeChange(key, value);
   const { createRevision, version, undo } = index.put(key, main, history.next);
   try {
     const encoded = encodePut(key, createRevision, main, version, value, lease, (length) =>
@@ -19,6 +22,7 @@ export function putOne(
   } catch (error) {
     // No version was added.
     index.revert(undo);
+    observer.recount();
     throw error;
   }
 }

@@ -12,7 +12,7 @@ import { decodeKey, encodePut, encodeTombstone, readFields } from '../codec.js';
 import type { Leaf } from '../index/btree-node.js';
 import type { Undo } from '../index/key-index.js';
 import { appendOlder, type Older, valueAt } from '../index/older-versions.js';
-import { checkRange } from '../range.js';
+import { checkRange, single } from '../range.js';
 import type { DeleteRun, Key, KeyRange, RangeOptions, RangeResult, StoredChange } from '../types.js';
 import { DeleteRunFolder } from './delete-runs.js';
 import { type VersionSource, View } from './view.js';
@@ -23,6 +23,18 @@ export type Change =
   | { readonly kind: 'delete'; readonly key: Key };
 
 export type VersionSink = Pick<VersionLog, 'next' | 'add' | 'drop'>;
+
+/** Follows the changes of the index: see `PrefixTotals`. */
+export interface ChangeObserver {
+  readonly isTracking: boolean;
+  /**
+   * @param value  `undefined` for a delete, whose key need not exist
+   * @param lease  of the key so far, if the caller knows it
+   */
+  beforeChange(key: Key, value: Uint8Array | undefined, lease?: bigint): void;
+  /** Called when announced changes are reverted. */
+  recount(): void;
+}
 
 /** In place of the version of a key that had none. */
 const INSERTED = -1;
@@ -37,9 +49,17 @@ export class Write {
   /** For each change, the create revision and the version of its key before it. */
   #undo: Older = [];
   readonly #folder: DeleteRunFolder;
+  readonly #observer: ChangeObserver | undefined;
 
   /** @param minRunDeletes  so many deletes of ascending keys become one of {@link stored} */
-  constructor(source: VersionSource, sink: VersionSink, base: number, minRunDeletes: number) {
+  constructor(
+    source: VersionSource,
+    sink: VersionSink,
+    base: number,
+    minRunDeletes: number = Infinity,
+    observer?: ChangeObserver,
+  ) {
+    this.#observer = observer?.isTracking ? observer : undefined;
     this.#source = source;
     this.#sink = sink;
     this.#base = base;
@@ -67,23 +87,35 @@ export class Write {
 
   put(key: Key, value: Uint8Array, lease: bigint): void {
     const main = this.#base + 1;
+    this.#observer?.beforeChange(key, value);
     const { createRevision, version, undo } = this.#source.index.put(key, main, this.nextOrdinal);
     this.#add(undo, 'put', () => encodePut(key, createRevision, main, version, value, lease, this.#allocatePut));
   }
 
   /** Deletes the existing keys of the range, in order. @returns their number */
-  deleteRange(range: KeyRange): number {
+  deleteRange(range: KeyRange, lease?: bigint): number {
     checkRange(range);
     const { index } = this.#source;
     const before = this.#count;
     const main = this.#base + 1;
     const visit = (leaf: Leaf, from: number, to: number): boolean => {
-      for (let at = from; at < to; at++) this.#addDelete(index.tombstoneAt(leaf, at, main, this.nextOrdinal));
+      for (let at = from; at < to; at++) {
+        const key = leaf.keyAt(at)!;
+        this.#observer?.beforeChange(key, undefined, lease);
+        this.#addDelete(index.tombstoneAt(leaf, at, main, this.nextOrdinal, key));
+      }
       return true;
     };
-    if (range.single) this.#addDelete(index.tombstone(range.start, main, this.nextOrdinal));
-    else index.walk(range, { enter: (node) => node.live > 0, visit });
+    if (range.single) {
+      this.#observer?.beforeChange(range.start, undefined, lease);
+      this.#addDelete(index.tombstone(range.start, main, this.nextOrdinal));
+    } else index.walk(range, { enter: (node) => node.live > 0, visit });
     return this.#count - before;
+  }
+
+  /** @param lease  of all keys, if it is known */
+  deleteKeys(keys: Iterable<Key>, lease: bigint | undefined): void {
+    for (const key of keys) this.deleteRange(single(key), lease);
   }
 
   range(range: KeyRange, options: RangeOptions): RangeResult {
@@ -121,6 +153,7 @@ export class Write {
 
   /** Reverts all changes. */
   rollback(): void {
+    if (this.#count > 0) this.#observer?.recount();
     for (let i = this.#count - 1; i >= 0; i--) {
       const key = decodeKey(this.load(this.#first + i));
       const [createRevision, version] = [valueAt(this.#undo, 2 * i), valueAt(this.#undo, 2 * i + 1)];
@@ -143,6 +176,7 @@ export class Write {
       encoded = encode();
     } catch (error) {
       this.#source.index.revert(undo);
+      this.#observer?.recount();
       throw error;
     }
     const main = this.#base + 1;
